@@ -19,7 +19,15 @@ const may = {
   "etcd/mvcc": ["etcd/backend", "base/proto", "base/platform"],
   "etcd/membership": ["etcd/backend", "base/proto", "base/platform"],
   "etcd/auth": ["etcd/backend", "base/proto", "base/platform"],
-  "etcd/apply": ["etcd/mvcc", "etcd/lease", "etcd/auth", "etcd/membership", "etcd/backend", "base/proto", "base/platform"],
+  "etcd/apply": [
+    "etcd/mvcc",
+    "etcd/lease",
+    "etcd/auth",
+    "etcd/membership",
+    "etcd/backend",
+    "base/proto",
+    "base/platform",
+  ],
   "etcd/peer": ["base/tls", "base/platform", "base/proto", "etcd/raft", "etcd/snap", "base/probe", "etcd/backend"],
   "etcd/server": [
     "base/tls",
@@ -55,7 +63,15 @@ const may = {
     "base/proto",
     "programs",
   ],
-  "programs/etcdctl": ["base/tls", "etcd/client", "base/platform", "base/proto", "programs", "programs/etcdutl", "etcd/membership"],
+  "programs/etcdctl": [
+    "base/tls",
+    "etcd/client",
+    "base/platform",
+    "base/proto",
+    "programs",
+    "programs/etcdutl",
+    "etcd/membership",
+  ],
   "programs/etcdutl": [
     "etcd/apply",
     "etcd/auth",
@@ -74,7 +90,15 @@ const may = {
   "kubernetes/schema": ["base/proto", "base/expressions", "base/schedule"],
   "kubernetes/server": ["kubernetes/schema", "etcd/client", "base/tls", "base/platform", "base/probe", "base/proto"],
   "kubernetes/client": ["kubernetes/server", "kubernetes/schema", "base/tls", "base/platform"],
-  "kubernetes/controllers": ["kubernetes/client", "kubernetes/server", "base/tls", "kubernetes/schema", "base/schedule", "base/platform", "base/probe"],
+  "kubernetes/controllers": [
+    "kubernetes/client",
+    "kubernetes/server",
+    "base/tls",
+    "kubernetes/schema",
+    "base/schedule",
+    "base/platform",
+    "base/probe",
+  ],
   "programs/kube-apiserver": [
     "kubernetes/server",
     "kubernetes/controllers",
@@ -103,14 +127,32 @@ const may = {
   "userland/tools/openssl": ["base/platform", "base/tls", "programs"],
   "userland/tools/cfssl": ["base/platform", "base/tls", "programs"],
   "programs/bbolt": ["etcd/bbolt", "base/platform", "programs"],
-  "programs/etcd-dump": ["etcd/wal", "etcd/snap", "etcd/bbolt", "etcd/mvcc", "etcd/server", "base/proto", "base/platform", "programs", "programs/bbolt"],
+  "programs/etcd-dump": [
+    "etcd/wal",
+    "etcd/snap",
+    "etcd/bbolt",
+    "etcd/mvcc",
+    "etcd/server",
+    "base/proto",
+    "base/platform",
+    "programs",
+    "programs/bbolt",
+  ],
   "userland/tools/awk": ["base/platform", "base/expressions", "userland/tools/text", "programs"],
   "userland/tools/jq": ["programs"],
   "userland/tools/yq": ["base/platform", "userland/tools/jq", "userland/tools/text", "programs"],
   "userland/tools/text": ["base/platform", "base/expressions", "programs"],
   "userland/tools/grep": ["base/platform", "base/expressions", "userland/tools/text", "programs"],
   "userland/tools/sed": ["base/platform", "base/expressions", "userland/tools/text", "programs"],
-  "programs/auger": ["kubernetes/schema", "kubernetes/server", "etcd/bbolt", "etcd/mvcc", "base/proto", "base/platform", "programs"],
+  "programs/auger": [
+    "kubernetes/schema",
+    "kubernetes/server",
+    "etcd/bbolt",
+    "etcd/mvcc",
+    "base/proto",
+    "base/platform",
+    "programs",
+  ],
   // of the lab its words alone, as the rest of a host
   userland: [
     "contract",
@@ -210,7 +252,10 @@ const directions = Object.entries(may).map(([folder, targets]) => ({
   name: `core/${folder} imports only what stands below it`,
   severity: "error",
   from: { path: inFolder(folder), pathNot: tests },
-  to: { path: "^(core|electron|renderer|test|tools)/", pathNot: ["node_modules/@types/", ...[folder, ...targets].map(inFolder)] },
+  to: {
+    path: "^(core|electron|renderer|test|tools)/",
+    pathNot: ["node_modules/@types/", ...[folder, ...targets].map(inFolder)],
+  },
 }));
 
 module.exports = {

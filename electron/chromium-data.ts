@@ -20,7 +20,11 @@ const CHROMIUM_FILES = [
   "Shared Dictionary",
   "Network Persistent State",
   "TransportSecurity",
-  ...["Cookies", "DIPS", "SharedStorage", "Trust Tokens"].flatMap((database) => [database, `${database}-journal`, `${database}-wal`]),
+  ...["Cookies", "DIPS", "SharedStorage", "Trust Tokens"].flatMap((database) => [
+    database,
+    `${database}-journal`,
+    `${database}-wal`,
+  ]),
 ];
 
 /** @param userData Electron's default, which stays where it is a directory of its own (Linux, Windows) */

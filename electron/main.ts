@@ -32,7 +32,10 @@ let opened: OpenedDesk | null = null;
 let closing: Promise<void> | null = null;
 
 function closeLab(): Promise<void> {
-  closing ??= Promise.race([opened?.desk.close() ?? Promise.resolve(), new Promise<void>((resolve) => setTimeout(resolve, CLOSE_MS).unref())]);
+  closing ??= Promise.race([
+    opened?.desk.close() ?? Promise.resolve(),
+    new Promise<void>((resolve) => setTimeout(resolve, CLOSE_MS).unref()),
+  ]);
   return closing;
 }
 
@@ -95,7 +98,12 @@ let exitCode = 0;
 async function complain(message: string, error: unknown): Promise<void> {
   if (BrowserWindow.getAllWindows().length === 0) exitCode = 1;
   // not showErrorBox, during which the labs would stand still
-  await dialog.showMessageBox({ type: "error", title: "Quorum Lab", message, detail: error instanceof Error ? error.message : String(error) });
+  await dialog.showMessageBox({
+    type: "error",
+    title: "Quorum Lab",
+    message,
+    detail: error instanceof Error ? error.message : String(error),
+  });
 }
 
 /** How the app was started, the first time or again while it runs. */
@@ -109,13 +117,17 @@ const handed: string[] = [];
 
 async function answer({ argv, cwd }: Launch): Promise<void> {
   const given = readOptions(argv, app.isPackaged ? 1 : 2);
-  const absolute = (path: string | undefined): string | undefined => (path === undefined ? undefined : resolve(cwd, path));
+  const absolute = (path: string | undefined): string | undefined =>
+    path === undefined ? undefined : resolve(cwd, path);
   const options: StartOptions = { ...given, cwd, library: absolute(given.library), drills: absolute(given.drills) };
   const files = [...given.files, ...handed.splice(0)];
   const named = await opened?.applyLaterStart(options);
   if (named !== undefined) show(await theDesk(options), `?lab=${named}`);
   else if (files.length === 0) await showLab(options);
-  for (const file of files) await showFile(resolve(cwd, file), options).catch((error: unknown) => complain(`${basename(file)} could not be opened`, error));
+  for (const file of files)
+    await showFile(resolve(cwd, file), options).catch((error: unknown) =>
+      complain(`${basename(file)} could not be opened`, error),
+    );
 }
 
 const first: Launch = { argv: process.argv, cwd: process.cwd() };
@@ -131,7 +143,9 @@ if (userData !== defaultUserData) {
 
 // the launch goes along as it is: in the arguments that Electron passes on, options are parted from their values
 if (app.requestSingleInstanceLock(first)) {
-  if (userData !== defaultUserData) for (const problem of adoptChromiumFiles(defaultUserData, userData)) process.stderr.write(`quorum-lab: ${problem}\n`);
+  if (userData !== defaultUserData)
+    for (const problem of adoptChromiumFiles(defaultUserData, userData))
+      process.stderr.write(`quorum-lab: ${problem}\n`);
   app.enableSandbox();
   declareScheme();
   // Chromium would fetch a dictionary from Google, also for windows that check no spelling
@@ -149,7 +163,9 @@ if (app.requestSingleInstanceLock(first)) {
     turn = turn
       .then(action)
       .catch((error: unknown) => complain("Quorum Lab could not start", error))
-      .then(() => (BrowserWindow.getAllWindows().length === 0 ? closeLab().finally(() => app.exit(exitCode)) : undefined));
+      .then(() =>
+        BrowserWindow.getAllWindows().length === 0 ? closeLab().finally(() => app.exit(exitCode)) : undefined,
+      );
   };
   inTurn(() => answer(first));
   app.on("second-instance", (_event, _argv, _cwd, launch) => inTurn(() => answer((launch ?? first) as Launch)));

@@ -5,10 +5,12 @@ import type { MenuItemConstructorOptions } from "electron";
 export function setMenu(): void {
   const mac = process.platform === "darwin";
   // On macOS Command is no shell's key; elsewhere the menu shows what the page itself does.
-  const edit: MenuItemConstructorOptions[] = (["undo", "redo", "cut", "copy", "paste", "selectAll"] as const).map((role) => ({
-    role,
-    registerAccelerator: mac,
-  }));
+  const edit: MenuItemConstructorOptions[] = (["undo", "redo", "cut", "copy", "paste", "selectAll"] as const).map(
+    (role) => ({
+      role,
+      registerAccelerator: mac,
+    }),
+  );
   const view: MenuItemConstructorOptions[] = [
     { role: "resetZoom" },
     { role: "zoomIn" },

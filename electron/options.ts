@@ -49,7 +49,9 @@ export function programFor(
  */
 export function readOptions(argv: readonly string[], own: number): AppOptions {
   const valuesOf = (name: string): readonly (string | undefined)[] =>
-    argv.flatMap((word, at) => (word === name ? [argv[at + 1]] : word.startsWith(`${name}=`) ? [word.slice(name.length + 1)] : []));
+    argv.flatMap((word, at) =>
+      word === name ? [argv[at + 1]] : word.startsWith(`${name}=`) ? [word.slice(name.length + 1)] : [],
+    );
   const valueOf = (name: string): string | undefined => valuesOf(name).at(-1);
   const published = valuesOf("--publish").map((text = ""): PublishedPort => {
     const port = readPublishedPort(text);

@@ -8,7 +8,9 @@ import { SCHEME } from "./channels.ts";
 
 /** Before the app is ready: the scheme has an origin and counts as secure, so that the clipboard works. */
 export function declareScheme(): void {
-  protocol.registerSchemesAsPrivileged([{ scheme: SCHEME, privileges: { standard: true, secure: true, supportFetchAPI: true } }]);
+  protocol.registerSchemesAsPrivileged([
+    { scheme: SCHEME, privileges: { standard: true, secure: true, supportFetchAPI: true } },
+  ]);
 }
 
 /** @param folder the built window; read whole, so that no request can lead out of it */
@@ -25,6 +27,9 @@ export async function servePage(folder: string, settings: WindowSettings): Promi
     const url = new URL(request.url);
     const file = url.host === "window" && request.method === "GET" ? files.find(url.pathname) : undefined;
     if (file === undefined) return new Response(null, { status: 404, headers });
-    return new Response(new Uint8Array(answerOf(file, nonce, settings.text)), { status: 200, headers: { ...headers, "Content-Type": file.type } });
+    return new Response(new Uint8Array(answerOf(file, nonce, settings.text)), {
+      status: 200,
+      headers: { ...headers, "Content-Type": file.type },
+    });
   });
 }

@@ -20,7 +20,10 @@ export function carryContract(host: LabHost | LabHosts, contents: WebContents, s
   let behind = false;
 
   const fromOurPage = (event: IpcMainEvent): boolean =>
-    event.sender === contents && event.senderFrame !== null && event.senderFrame === contents.mainFrame && event.senderFrame.url.startsWith(`${ORIGIN}/`);
+    event.sender === contents &&
+    event.senderFrame !== null &&
+    event.senderFrame === contents.mainFrame &&
+    event.senderFrame.url.startsWith(`${ORIGIN}/`);
 
   const send = (frame: HostFrame): void => {
     if (contents.isDestroyed() || behind) return;

@@ -8,7 +8,9 @@ const PERMITTED = new Set(["clipboard-sanitized-write"]);
 
 function denyPermissions(session: Session): void {
   session.setPermissionRequestHandler((_contents, permission, answer) => answer(PERMITTED.has(permission)));
-  session.setPermissionCheckHandler((_contents, permission, origin) => PERMITTED.has(permission) && origin.startsWith(ORIGIN));
+  session.setPermissionCheckHandler(
+    (_contents, permission, origin) => PERMITTED.has(permission) && origin.startsWith(ORIGIN),
+  );
   session.setDevicePermissionHandler(() => false);
 }
 
@@ -18,7 +20,9 @@ const WINDOWS_MAX = 12;
 /** What a page may ask for with `window.open`: itself once more, for one view. "" for anything else. */
 function ownView(url: string): string {
   const asked = URL.canParse(url) ? new URL(url) : undefined;
-  return asked !== undefined && `${asked.protocol}//${asked.host}` === ORIGIN && /^\?view=[a-z]{1,20}(?:&lab=[\w-]{1,64})?$/.test(asked.search)
+  return asked !== undefined &&
+    `${asked.protocol}//${asked.host}` === ORIGIN &&
+    /^\?view=[a-z]{1,20}(?:&lab=[\w-]{1,64})?$/.test(asked.search)
     ? asked.search
     : "";
 }

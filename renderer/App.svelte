@@ -26,7 +26,9 @@
   const stale = $derived(!lab.online && lab.past === null && lab.state !== null);
   const past = $derived(lab.past !== null);
   /** what asks the cluster can only tell of now */
-  const untold = $derived(past && ((view === "keys" && rewind.facts !== null && rewind.facts.keys === undefined) || view === "kubernetes"));
+  const untold = $derived(
+    past && ((view === "keys" && rewind.facts !== null && rewind.facts.keys === undefined) || view === "kubernetes"),
+  );
   let width = $state(1280);
   let height = $state(800);
   const { alone } = preferences;
@@ -34,16 +36,28 @@
   const bare = $derived(alone !== null || screen.presenting);
   /** beside the view, unless that is the debrief itself */
   const drillPane = $derived(
-    !drills.shown || alone !== null || (view === "drills" && drills.drill?.phase === "over") ? "hidden" : preferences.get("drillSide"),
+    !drills.shown || alone !== null || (view === "drills" && drills.drill?.phase === "over")
+      ? "hidden"
+      : preferences.get("drillSide"),
   );
   /** the first page and its tours stand where a drill does; an audience is shown a tour, and not the offers */
-  const guiding = $derived(alone === null && welcome.shown !== "nothing" && (!screen.presenting || welcome.shown === "tour" || welcome.asked > 0));
+  const guiding = $derived(
+    alone === null &&
+      welcome.shown !== "nothing" &&
+      (!screen.presenting || welcome.shown === "tour" || welcome.asked > 0),
+  );
   const taskPane = $derived(guiding ? "left" : drillPane);
   /** beside these a narrow window has room for what is selected, and for what happened only when it is wide */
   const tight = $derived(taskPane !== "hidden" && width < (guiding ? 1500 : 1200));
   const brief = $derived(bare || tight || preferences.get("inspector") === "hidden");
   const inspector = $derived(
-    brief ? (screen.selection === null ? "hidden" : preferences.get("inspector") === "left" ? "left" : "right") : preferences.get("inspector"),
+    brief
+      ? screen.selection === null
+        ? "hidden"
+        : preferences.get("inspector") === "left"
+          ? "left"
+          : "right"
+      : preferences.get("inspector"),
   );
   const panes = $derived(
     arrange(
@@ -72,7 +86,11 @@
     });
   });
   $effect(() => {
-    if (alone !== null) document.title = text.windows.title(text.windowNames[alone === "terminal" ? alone : view], lab.state?.lab.name ?? "");
+    if (alone !== null)
+      document.title = text.windows.title(
+        text.windowNames[alone === "terminal" ? alone : view],
+        lab.state?.lab.name ?? "",
+      );
   });
 
   // Shells are found again after each snapshot and known lost when the connection is.
@@ -138,17 +156,29 @@
   {#if !bare}<Rail />{/if}
   <TopBar />
   {#if !bare || past}<TimeStrip />{/if}
-  <div class="work" style:grid-template-columns={panes.columns} style:grid-template-rows={panes.rows} style:grid-template-areas={panes.areas}>
+  <div
+    class="work"
+    style:grid-template-columns={panes.columns}
+    style:grid-template-rows={panes.rows}
+    style:grid-template-areas={panes.areas}
+  >
     <Banner />
     {#if alone === "terminal"}
       <Dock {stale} at="main" size={0} max={0} />
     {:else}
       <main class:stale>
-        {#if untold}<NotThen name={text.views[view]} />{:else if view === "cluster"}<ClusterView />{:else}<Later load={viewParts[view]} />{/if}
+        {#if untold}<NotThen name={text.views[view]} />{:else if view === "cluster"}<ClusterView />{:else}<Later
+            load={viewParts[view]}
+          />{/if}
       </main>
     {/if}
     {#if taskPane !== "hidden"}
-      <section class="drill {taskPane}" data-pane="drill" aria-label={guiding ? text.actions.welcome : text.side.drill} class:stale>
+      <section
+        class="drill {taskPane}"
+        data-pane="drill"
+        aria-label={guiding ? text.actions.welcome : text.side.drill}
+        class:stale
+      >
         <Splitter
           label={guiding ? text.side.resizeWelcome : text.side.resizeDrill}
           axis="x"
@@ -161,7 +191,13 @@
         <Later load={guiding ? welcomePart : drillPart} />
       </section>
     {/if}
-    {#if inspector !== "hidden"}<Inspector {stale} size={panes.side} max={panes.sideMax} edge={inspector === "left" ? "end" : "start"} {brief} />{/if}
+    {#if inspector !== "hidden"}<Inspector
+        {stale}
+        size={panes.side}
+        max={panes.sideMax}
+        edge={inspector === "left" ? "end" : "start"}
+        {brief}
+      />{/if}
     {#if panes.dockAt !== "none"}<Dock {stale} at={panes.dockAt} size={panes.dock} max={panes.dockMax} />{/if}
   </div>
 </div>

@@ -4,7 +4,12 @@ import { lab, rewind, screen } from "./state/app.ts";
 import { text } from "./text/index.ts";
 
 /** Does a command and says so when it fails; `over` hears whether it was done. */
-export function act<K extends CommandName>(what: string, name: K, args: Commands[K]["args"], over?: (done: boolean) => void): void {
+export function act<K extends CommandName>(
+  what: string,
+  name: K,
+  args: Commands[K]["args"],
+  over?: (done: boolean) => void,
+): void {
   lab.call(name, args).then(
     () => over?.(true),
     (error: unknown) => {

@@ -64,7 +64,8 @@ export function memberActions(member: MemberView): Action[] {
     lab.members.map((one) => one.host),
     cuts.length === 0 ? [] : lab.faults,
   );
-  const isolated = others.length > 0 && (cuts.length >= others.length * 2 || (sides.length > 1 && sides[0]?.includes(host) !== true));
+  const isolated =
+    others.length > 0 && (cuts.length >= others.length * 2 || (sides.length > 1 && sides[0]?.includes(host) !== true));
   const down = !runs && !paused;
   const power = lab.faults.find((fault) => fault.kind === "powered-off" && fault.host === host);
   const dark = power === undefined ? "" : power.text;
@@ -150,7 +151,14 @@ export function memberActions(member: MemberView): Action[] {
           blocked: offlineOr(""),
           run: () => act(t.powerOffOf(host), "fault.power", { host }),
         }
-      : { id: `power-${host}`, label: t.powerOnOf(host), short: t.powerOn, icon: "power", blocked: offlineOr(""), run: () => undoFault(power) },
+      : {
+          id: `power-${host}`,
+          label: t.powerOnOf(host),
+          short: t.powerOn,
+          icon: "power",
+          blocked: offlineOr(""),
+          run: () => undoFault(power),
+        },
     ...partActions(host),
     ...damageActions(member),
   ];
@@ -161,7 +169,13 @@ export function memberMenu(member: MemberView): Action[] {
   const host = member.host;
   return [
     ...memberActions(member),
-    { id: `show-${host}`, label: t.inspect(host), icon: "info", separated: true, run: () => (screen.selection = { kind: "member", host }) },
+    {
+      id: `show-${host}`,
+      label: t.inspect(host),
+      icon: "info",
+      separated: true,
+      run: () => (screen.selection = { kind: "member", host }),
+    },
     { id: `page-${host}`, label: t.page(host), icon: "members", run: () => openMemberPage(host) },
     { id: `terminal-${host}`, label: t.terminal(host), icon: "terminal", run: () => terminals.show(host) },
     {
@@ -208,7 +222,12 @@ export function linkActions(from: string, to: string): Action[] {
         blocked: offlineOr(faultOn(from, to, fault)?.text ?? ""),
         run: () => act(window.title(from, to), "fault.link", { from, to, kind: fault, amount: 0 }),
       };
-    return { ...common, label: `${window.title(from, to)}...`, blocked: offlineOr(""), run: () => (screen.dialog = { kind: "link", fault, from, to }) };
+    return {
+      ...common,
+      label: `${window.title(from, to)}...`,
+      blocked: offlineOr(""),
+      run: () => (screen.dialog = { kind: "link", fault, from, to }),
+    };
   });
   if (mends.length > 0) {
     actions.push({
@@ -232,7 +251,9 @@ export function pairMenu(a: string, b: string): Action[] {
     label: t.cutBoth(a, b),
     icon: "cut",
     separated: true,
-    blocked: offlineOr(faultOn(a, b, "cut") !== undefined && faultOn(b, a, "cut") !== undefined ? text.cluster.legend.cut : ""),
+    blocked: offlineOr(
+      faultOn(a, b, "cut") !== undefined && faultOn(b, a, "cut") !== undefined ? text.cluster.legend.cut : "",
+    ),
     run: () => {
       for (const [from, to] of [
         [a, b],
@@ -270,7 +291,13 @@ export function openMemberPage(host: string): void {
 }
 
 export function userAction(): Action {
-  return { id: "user", label: t.user, icon: "user", blocked: offlineOr(""), run: () => (screen.dialog = { kind: "user" }) };
+  return {
+    id: "user",
+    label: t.user,
+    icon: "user",
+    blocked: offlineOr(""),
+    run: () => (screen.dialog = { kind: "user" }),
+  };
 }
 
 /** The last message that said something: from there all others between the same two can be looked at. */
@@ -320,7 +347,14 @@ function keyActions(): Action[] {
   if (screen.selection?.kind !== "key") return [];
   const key = printableKey(screen.selection.key);
   return [
-    { id: "delete-key", label: t.deleteKey(key), icon: "trash", tone: "bad", blocked: offlineOr(""), run: () => (screen.dialog = { kind: "delete", key }) },
+    {
+      id: "delete-key",
+      label: t.deleteKey(key),
+      icon: "trash",
+      tone: "bad",
+      blocked: offlineOr(""),
+      run: () => (screen.dialog = { kind: "delete", key }),
+    },
   ];
 }
 
@@ -329,8 +363,10 @@ export function allActions(): Action[] {
   const actions: Action[] = views.map(goAction);
   actions.push(healAction(), breakAction(), stepAction(), ...rewindActions());
   for (const member of lab.members) actions.push(...memberMenu(member));
-  for (const from of lab.members) for (const to of lab.members) if (from !== to) actions.push(...linkActions(from.host, to.host));
-  for (const [at, a] of lab.members.entries()) for (const b of lab.members.slice(at + 1)) actions.push(...pairMenu(a.host, b.host).slice(-1));
+  for (const from of lab.members)
+    for (const to of lab.members) if (from !== to) actions.push(...linkActions(from.host, to.host));
+  for (const [at, a] of lab.members.entries())
+    for (const b of lab.members.slice(at + 1)) actions.push(...pairMenu(a.host, b.host).slice(-1));
   actions.push(
     ...paceActions(),
     putAction(),
@@ -339,14 +375,40 @@ export function allActions(): Action[] {
     userAction(),
     jumpAction(),
     messageAction(),
-    { id: "ring", label: t.ringLayout, icon: "cluster", run: () => (preferences.set("layout", "ring"), preferences.set("view", "cluster")) },
-    { id: "rows", label: t.rowLayout, icon: "rows", run: () => (preferences.set("layout", "rows"), preferences.set("view", "cluster")) },
+    {
+      id: "ring",
+      label: t.ringLayout,
+      icon: "cluster",
+      run: () => (preferences.set("layout", "ring"), preferences.set("view", "cluster")),
+    },
+    {
+      id: "rows",
+      label: t.rowLayout,
+      icon: "rows",
+      run: () => (preferences.set("layout", "rows"), preferences.set("view", "cluster")),
+    },
     { id: "dock", label: t.toggleTerminal, keys: "Ctrl `", icon: "terminal", run: () => terminals.toggle() },
-    { id: "search-terminal", label: t.searchTerminal, keys: "Ctrl Shift F", icon: "search", run: () => terminals.openSearch() },
+    {
+      id: "search-terminal",
+      label: t.searchTerminal,
+      keys: "Ctrl Shift F",
+      icon: "search",
+      run: () => terminals.openSearch(),
+    },
     ...paneActions(),
-    { id: "theme-light", label: t.theme(text.settings.light), icon: "sun", run: () => preferences.set("theme", "light") },
+    {
+      id: "theme-light",
+      label: t.theme(text.settings.light),
+      icon: "sun",
+      run: () => preferences.set("theme", "light"),
+    },
     { id: "theme-dark", label: t.theme(text.settings.dark), icon: "moon", run: () => preferences.set("theme", "dark") },
-    { id: "theme-system", label: t.theme(text.settings.system), icon: "settings", run: () => preferences.set("theme", "system") },
+    {
+      id: "theme-system",
+      label: t.theme(text.settings.system),
+      icon: "settings",
+      run: () => preferences.set("theme", "system"),
+    },
     { id: "moving", label: t.moving, icon: "play", run: () => preferences.set("moving", true) },
     { id: "still", label: t.still, icon: "pause", run: () => preferences.set("moving", false) },
     ...lab.faults.map((fault) => ({
@@ -362,7 +424,13 @@ export function allActions(): Action[] {
     ...ownLabActions(),
     welcomeAction(),
     { id: "settings", label: t.settings, icon: "settings", run: () => (screen.dialog = { kind: "settings" }) },
-    { id: "shortcuts", label: t.shortcuts, keys: "?", icon: "keyboard", run: () => (screen.dialog = { kind: "shortcuts" }) },
+    {
+      id: "shortcuts",
+      label: t.shortcuts,
+      keys: "?",
+      icon: "keyboard",
+      run: () => (screen.dialog = { kind: "shortcuts" }),
+    },
   );
   const seen = new Set<string>();
   return actions.filter((action) => !seen.has(action.id) && seen.add(action.id));

@@ -23,9 +23,27 @@ export function drillActions(): Action[] {
         blocked: open && drill.hintsLeft === 0 ? t.noHints : blocked,
         run: () => act(t.drillHint, "drill.hint", {}),
       },
-      { id: "drill-look", label: t.drillLook, icon: "restart", blocked, run: () => act(t.drillLook, "drill.check", {}) },
-      { id: "drill-finish", label: t.drillFinish, icon: "heal", blocked, run: () => act(t.drillFinish, "drill.finish", {}) },
-      { id: "drill-leave", label: t.drillLeave, icon: "close", blocked: away, run: () => void (preferences.set("view", "drills"), (drills.leaving = true)) },
+      {
+        id: "drill-look",
+        label: t.drillLook,
+        icon: "restart",
+        blocked,
+        run: () => act(t.drillLook, "drill.check", {}),
+      },
+      {
+        id: "drill-finish",
+        label: t.drillFinish,
+        icon: "heal",
+        blocked,
+        run: () => act(t.drillFinish, "drill.finish", {}),
+      },
+      {
+        id: "drill-leave",
+        label: t.drillLeave,
+        icon: "close",
+        blocked: away,
+        run: () => void (preferences.set("view", "drills"), (drills.leaving = true)),
+      },
     );
     if (shown) {
       actions.push(

@@ -1,12 +1,19 @@
 /** The faults of one member that are not of its process or its links: its disk, its files, its clock, its certificate. */
-import { type DiskFaultKind, type FileFaultKind, hostFaultKinds, hostFaults, type HostFaultKind } from "../core/contract/host-faults/index.ts";
+import {
+  type DiskFaultKind,
+  type FileFaultKind,
+  hostFaultKinds,
+  hostFaults,
+  type HostFaultKind,
+} from "../core/contract/host-faults/index.ts";
 import type { MemberView } from "../core/contract/state.ts";
 import { act, offlineOr } from "./act.ts";
 import { lab, screen } from "./state/app.ts";
 import type { Action } from "./state/screen.svelte.ts";
 
 export function damageActions({ host, impossible }: MemberView): Action[] {
-  const has = (part: string | undefined): boolean => part === undefined || lab.state?.services.some((one) => one.host === host && one.name === part) === true;
+  const has = (part: string | undefined): boolean =>
+    part === undefined || lab.state?.services.some((one) => one.host === host && one.name === part) === true;
   return hostFaultKinds
     .filter((kind) => has(hostFaults[kind].part))
     .map((kind): Action => {

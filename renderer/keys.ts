@@ -23,10 +23,19 @@ export function takeKey(event: KeyboardEvent): void {
   if (event.key === "F1" || (modified && !event.shiftKey && event.key.toLowerCase() === "k" && !inTerminal)) {
     return take(() => (screen.paletteOpen = !screen.paletteOpen));
   }
-  if (event.key === "F6" && screen.dialog === null && !screen.paletteOpen && screen.menu === null) return take(() => focusNextPane(event.shiftKey ? -1 : 1));
+  if (event.key === "F6" && screen.dialog === null && !screen.paletteOpen && screen.menu === null)
+    return take(() => focusNextPane(event.shiftKey ? -1 : 1));
   if (event.ctrlKey && event.shiftKey && event.code === "KeyF") return take(() => terminals.openSearch());
   if (event.ctrlKey && event.shiftKey && event.code === "KeyO") return take(() => linksAction().run());
-  if (modified || event.altKey || takesText(event.target) || screen.dialog !== null || screen.paletteOpen || screen.menu !== null) return;
+  if (
+    modified ||
+    event.altKey ||
+    takesText(event.target) ||
+    screen.dialog !== null ||
+    screen.paletteOpen ||
+    screen.menu !== null
+  )
+    return;
   const view = views[Number(event.key) - 1];
   if (view !== undefined) {
     return take(() => {

@@ -18,7 +18,14 @@ function showPage(page: LabsPage): void {
 }
 
 function page(name: "list" | "create" | "import", label: string, icon: string, separated = false): Action {
-  return { id: `labs-${name}`, label, icon, separated, blocked: lab.online ? "" : text.actions.offline, run: () => showPage({ name }) };
+  return {
+    id: `labs-${name}`,
+    label,
+    icon,
+    separated,
+    blocked: lab.online ? "" : text.actions.offline,
+    run: () => showPage({ name }),
+  };
 }
 
 function pageActions(): Action[] {
@@ -29,7 +36,9 @@ function pageActions(): Action[] {
 /** Those that run first, then those used last. */
 function switches(): Action[] {
   const rank = (one: LabSummary): number => (one.state === "running" ? 0 : 1);
-  const others = labs.all.filter((one) => !one.shown && one.shape !== null).sort((a, b) => rank(a) - rank(b) || b.usedAt - a.usedAt);
+  const others = labs.all
+    .filter((one) => !one.shown && one.shape !== null)
+    .sort((a, b) => rank(a) - rank(b) || b.usedAt - a.usedAt);
   return others.slice(0, SHOWN_MAX).map((one) => ({
     id: `lab-${one.id}`,
     label: t.switchTo(one.name),
@@ -72,5 +81,11 @@ export async function openLabMenu(at: HTMLElement): Promise<void> {
   const loading = labs.load();
   if (!labs.loaded) await loading;
   const { left, bottom } = at.getBoundingClientRect();
-  screen.openMenu({ x: left, y: bottom + 2, label: t.title, actions: [...labActions(), welcomeAction()], returnTo: at });
+  screen.openMenu({
+    x: left,
+    y: bottom + 2,
+    label: t.title,
+    actions: [...labActions(), welcomeAction()],
+    returnTo: at,
+  });
 }

@@ -20,9 +20,9 @@ function part(load: Load): Load {
 
 /** by view: their components as they lie in their folders; the cluster's is part of the first picture */
 const components = import.meta.glob<{ readonly default: Component }>(["./views/*/*View.svelte", "!./views/cluster/*"]);
-export const viewParts = Object.fromEntries(Object.entries(components).map(([path, load]) => [path.split("/")[2], part(load)])) as Readonly<
-  Record<Exclude<View, "cluster">, Load>
->;
+export const viewParts = Object.fromEntries(
+  Object.entries(components).map(([path, load]) => [path.split("/")[2], part(load)]),
+) as Readonly<Record<Exclude<View, "cluster">, Load>>;
 
 /** beside whatever view is open while a drill is */
 export const drillPart: Load = part(() => import("./views/drills/DrillPane.svelte"));
@@ -35,7 +35,10 @@ const QUIET_MS = 3000;
 
 /** Fetches the rest one by one. A part that does not come says so where it is opened. */
 export function fetchTheRest(): void {
-  setTimeout(() => void inTurn([detailsPart, dialogPart, drillPart, ...Object.values(viewParts), welcomePart]), QUIET_MS);
+  setTimeout(
+    () => void inTurn([detailsPart, dialogPart, drillPart, ...Object.values(viewParts), welcomePart]),
+    QUIET_MS,
+  );
 }
 
 async function inTurn(parts: readonly Load[]): Promise<void> {

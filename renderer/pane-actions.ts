@@ -16,7 +16,11 @@ export function windowAction(view: Alone): Action {
     run: () => {
       const id = lab.state?.lab.id ?? "";
       const search = id === "" ? `?view=${view}` : `?view=${view}&lab=${id}`;
-      const opened = window.open(`${location.pathname}${search}${location.hash}`, `quorum-lab-${view}-${id}`, "popup,width=1100,height=760");
+      const opened = window.open(
+        `${location.pathname}${search}${location.hash}`,
+        `quorum-lab-${view}-${id}`,
+        "popup,width=1100,height=760",
+      );
       // Electron opens it by itself and gives no handle
       if (opened === null && window.quorumLab === undefined) screen.notice(text.windows.blocked);
     },
@@ -71,10 +75,20 @@ export function paneActions(): Action[] {
     ...([...views, "terminal"] as const).map(windowAction),
     { id: "inspector-right", label: t.inspectorRight, icon: "panes", run: () => preferences.set("inspector", "right") },
     { id: "inspector-left", label: t.inspectorLeft, icon: "panes", run: () => preferences.set("inspector", "left") },
-    { id: "inspector-hidden", label: t.inspectorHidden, icon: "panes", run: () => preferences.set("inspector", "hidden") },
+    {
+      id: "inspector-hidden",
+      label: t.inspectorHidden,
+      icon: "panes",
+      run: () => preferences.set("inspector", "hidden"),
+    },
     { id: "dock-below", label: t.dockBelow, icon: "panes", run: () => preferences.set("dockSide", "bottom") },
     { id: "dock-right", label: t.dockRight, icon: "panes", run: () => preferences.set("dockSide", "right") },
     { id: "contrast-more", label: t.moreContrast, icon: "sun", run: () => preferences.set("contrast", "more") },
-    { id: "contrast-system", label: t.systemContrast, icon: "settings", run: () => preferences.set("contrast", "system") },
+    {
+      id: "contrast-system",
+      label: t.systemContrast,
+      icon: "settings",
+      run: () => preferences.set("contrast", "system"),
+    },
   ];
 }

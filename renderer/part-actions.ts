@@ -26,6 +26,15 @@ export function partActions(host: string): Action[] {
     // an API server that is a unit has no manifest to slip in
     if (part === "kube-apiserver" && pod !== true) return [turning];
     const blocked = offlineOr(dark ?? faults.find((fault) => fault.part === part)?.text ?? "");
-    return [turning, { id: `misconfigure-${part}-${host}`, label: slip, icon: "fault", blocked, run: () => act(slip, "fault.part", { host, part }) }];
+    return [
+      turning,
+      {
+        id: `misconfigure-${part}-${host}`,
+        label: slip,
+        icon: "fault",
+        blocked,
+        run: () => act(slip, "fault.part", { host, part }),
+      },
+    ];
   });
 }

@@ -44,7 +44,12 @@ export function viewActions(): Action[] {
     filterAction("keys", text.keys.filter),
     filterAction("timeline", text.timeline.filter),
     filterAction("members", t.filterLog, () => preferences.set("memberTab", "log")),
-    { id: "follow", label: t.follow, icon: "follow", run: () => (preferences.set("view", "log"), screen.jumpTo(Number.POSITIVE_INFINITY)) },
+    {
+      id: "follow",
+      label: t.follow,
+      icon: "follow",
+      run: () => (preferences.set("view", "log"), screen.jumpTo(Number.POSITIVE_INFINITY)),
+    },
     {
       id: "compare",
       label: t.compare,

@@ -8,7 +8,10 @@ const LONGEST = /(eight-hours|same-answers-random|mixed-combinations|kubectl|clu
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files);
-    return [...sorted.filter(({ moduleId }) => LONGEST.test(moduleId)), ...sorted.filter(({ moduleId }) => !LONGEST.test(moduleId))];
+    return [
+      ...sorted.filter(({ moduleId }) => LONGEST.test(moduleId)),
+      ...sorted.filter(({ moduleId }) => !LONGEST.test(moduleId)),
+    ];
   }
 }
 
@@ -17,7 +20,9 @@ const here = (path: string): string => fileURLToPath(new URL(path, import.meta.u
 export default defineConfig({
   root: here(".."),
   // tests that lie beside the code take these from this folder's list, as `paths` in tsconfig.json says too
-  resolve: { alias: Object.fromEntries(["fast-check", "protobufjs"].map((name) => [name, here(`node_modules/${name}`)])) },
+  resolve: {
+    alias: Object.fromEntries(["fast-check", "protobufjs"].map((name) => [name, here(`node_modules/${name}`)])),
+  },
   test: {
     include: ["core/**/*.test.ts", "electron/**/*.test.ts", "test/**/*.test.ts"],
     pool: "forks",

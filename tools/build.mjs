@@ -56,7 +56,13 @@ const PROGRAMS = {
 /** @returns the files that are in it */
 async function buildThread(source) {
   const path = join(dist, "lib", basename(source));
-  const { metafile } = await build({ ...common, entryPoints: [join(project, source)], outfile: `${path}.new`, format: "esm", metafile: true });
+  const { metafile } = await build({
+    ...common,
+    entryPoints: [join(project, source)],
+    outfile: `${path}.new`,
+    format: "esm",
+    metafile: true,
+  });
   renameSync(`${path}.new`, path);
   return Object.keys(metafile.inputs);
 }
@@ -70,13 +76,20 @@ async function buildPrograms() {
       tool === tools ? { in: join(project, entry), out: name } : [],
     );
   const bundle = (entryPoints, options, more) =>
-    bundleScripts({ entryPoints, outdir: project, absWorkingDir: project, ...more }, { external: OPTIONAL, maps, ...options });
+    bundleScripts(
+      { entryPoints, outdir: project, absWorkingDir: project, ...more },
+      { external: OPTIONAL, maps, ...options },
+    );
   const [threads, ...bundled] = await Promise.all([
     Promise.all(THREADS.map(buildThread)),
     bundle(mains(false), { external: [...OPTIONAL, SHELL_LIBRARY], rare: RARE }),
     bundle(mains(true), { rare: [...RARE, ...TOOL_RARE] }),
     // it comes minified, and domino in it goes by the names of its functions
-    bundle([{ in: fileURLToPath(import.meta.resolve(SHELL_LIBRARY)), out: SHELL_LIBRARY }], {}, { minifySyntax: false }),
+    bundle(
+      [{ in: fileURLToPath(import.meta.resolve(SHELL_LIBRARY)), out: SHELL_LIBRARY }],
+      {},
+      { minifySyntax: false },
+    ),
   ]);
   const scripts = bundled.flatMap((one) => one.scripts);
   for (const { name, text, map } of scripts) {
@@ -89,8 +102,13 @@ async function buildPrograms() {
   cpSync(createRequire(import.meta.url).resolve(`jq-wasm/${JQ}`), join(dist, "lib", JQ));
   writeLicences("programs", [...bundled.map(({ files }) => files), ...threads].flat());
   // what earlier builds left, other names and caches of other scripts, would stay
-  const names = new Set([JQ, ...THREADS.map((path) => basename(path)), ...scripts.flatMap(({ name }) => [`${name}.js`, ...(maps ? [`${name}.js.map`] : [])])]);
-  for (const name of readdirSync(join(dist, "lib"))) if (!names.has(name)) rmSync(join(dist, "lib", name), { recursive: true });
+  const names = new Set([
+    JQ,
+    ...THREADS.map((path) => basename(path)),
+    ...scripts.flatMap(({ name }) => [`${name}.js`, ...(maps ? [`${name}.js.map`] : [])]),
+  ]);
+  for (const name of readdirSync(join(dist, "lib")))
+    if (!names.has(name)) rmSync(join(dist, "lib", name), { recursive: true });
   for (const [name, options] of Object.entries(PROGRAMS)) {
     writeFileSync(join(dist, "bin", name), launcherText(name, options));
     chmodSync(join(dist, "bin", name), 0o755);
@@ -98,7 +116,10 @@ async function buildPrograms() {
   writeNpmPackage([SHELL_LIBRARY]);
   rmSync(join(dist, "drills"), { recursive: true, force: true });
   if (existsSync(join(project, "resources/drills")))
-    cpSync(join(project, "resources/drills"), join(dist, "drills"), { recursive: true, filter: (path) => !path.endsWith("README.md") });
+    cpSync(join(project, "resources/drills"), join(dist, "drills"), {
+      recursive: true,
+      filter: (path) => !path.endsWith("README.md"),
+    });
   if (!process.argv.includes("--without-caches")) await makeCaches(dist, PROGRAMS);
 }
 
@@ -123,13 +144,20 @@ async function buildElectron() {
     format: "esm",
     sourcemap: "external",
     sourcesContent: false,
-    banner: { js: 'import { createRequire as __createRequire } from "node:module"; const require = __createRequire(import.meta.url);' },
+    banner: {
+      js: 'import { createRequire as __createRequire } from "node:module"; const require = __createRequire(import.meta.url);',
+    },
   });
   // npm packs the file that `main` names, whatever `files` says, and the npm package has no use for the desktop app
   writeFileSync(join(dist, "electron/main.mjs"), 'import "./app.mjs";\n');
   // a sandboxed preload must be one CommonJS file, and a command starts sooner as one
   for (const name of ["preload", "command"])
-    await build({ ...shared, entryPoints: [join(project, `electron/${name}.ts`)], outfile: join(dist, `electron/${name}.cjs`), format: "cjs" });
+    await build({
+      ...shared,
+      entryPoints: [join(project, `electron/${name}.ts`)],
+      outfile: join(dist, `electron/${name}.cjs`),
+      format: "cjs",
+    });
 }
 
 writeCatalogues();

@@ -5,9 +5,19 @@ import { manifest, project } from "./freshness.mjs";
 import { lazyModules } from "./lazy-modules.mjs";
 
 /** What `overrides` keeps from being installed. Those commands of just-bash that would use it are on no host. */
-const alias = Object.fromEntries(Object.keys(manifest.overrides["just-bash"]).map((name) => [name, join(project, "tools/nothing.cjs")]));
+const alias = Object.fromEntries(
+  Object.keys(manifest.overrides["just-bash"]).map((name) => [name, join(project, "tools/nothing.cjs")]),
+);
 
-export const common = { alias, bundle: true, platform: "node", target: "node20", minifySyntax: true, legalComments: "none", logLevel: "warning" };
+export const common = {
+  alias,
+  bundle: true,
+  platform: "node",
+  target: "node20",
+  minifySyntax: true,
+  legalComments: "none",
+  logLevel: "warning",
+};
 
 /**
  * Programs, or parts of one, each as a script whose value is the function that node's own loader would make of the module: what
@@ -47,10 +57,13 @@ export async function bundleScripts(entries, { external = [], rare = [], maps = 
 }
 
 /** One script. @param {string} name without .js @param {import("esbuild").BuildOptions} entry */
-export const bundleScript = async (name, entry, options) => (await bundleScripts({ ...entry, outfile: join(project, `${name}.js`) }, options)).scripts[0];
+export const bundleScript = async (name, entry, options) =>
+  (await bundleScripts({ ...entry, outfile: join(project, `${name}.js`) }, options)).scripts[0];
 
 function asFunction(text) {
-  const url = text.includes("__scriptUrl") ? 'const __scriptUrl=require("node:url").pathToFileURL(__filename).href;' : "";
+  const url = text.includes("__scriptUrl")
+    ? 'const __scriptUrl=require("node:url").pathToFileURL(__filename).href;'
+    : "";
   // esbuild writes strings in ASCII; what is left stands in regular expressions, which take the same escapes
   return `(function(exports,require,module,__filename,__dirname){${url}\n${text}\n})`.replace(
     /[^\x00-\x7f]/g,

@@ -23,7 +23,8 @@ const camel = (name) => name.replace(/-(\w)/g, (_, letter) => letter.toUpperCase
 
 function catalogueOf({ folder, part, inFolder, asNamed = false }) {
   const isPart = (file) =>
-    existsSync(join(project, folder, file)) && new RegExp(`^export const ${part}\\b`, "m").test(readFileSync(join(project, folder, file), "utf8"));
+    existsSync(join(project, folder, file)) &&
+    new RegExp(`^export const ${part}\\b`, "m").test(readFileSync(join(project, folder, file), "utf8"));
   const lines = readdirSync(join(project, folder), { withFileTypes: true })
     .map((entry) => (entry.isDirectory() ? `${entry.name}/${inFolder}` : entry.name))
     .filter((file) => /(?<!\.test)\.ts$/.test(file) && isPart(file))

@@ -74,7 +74,11 @@ class Window {
 
 /** Runs a tool to its end; what it says and how it ends does not matter. */
 async function run(program, args, signal) {
-  const child = spawn(process.execPath, [program, ...args], { stdio: ["ignore", "pipe", "pipe"], signal, killSignal: "SIGKILL" });
+  const child = spawn(process.execPath, [program, ...args], {
+    stdio: ["ignore", "pipe", "pipe"],
+    signal,
+    killSignal: "SIGKILL",
+  });
   child.stdout.resume();
   child.stderr.resume();
   await once(child, "close", { signal });
@@ -101,8 +105,21 @@ function freePort() {
 /** An API server until its controllers work, and asked once. */
 async function tryApiserver(program, endpoint, cache, folder, signal) {
   const port = await freePort();
-  const args = ["--etcd-servers", endpoint, "--bind-address", "127.0.0.1", "--secure-port", String(port), "--cert-dir", folder];
-  const server = spawn(process.execPath, [program, ...args], { stdio: ["ignore", "pipe", "pipe"], signal, killSignal: "SIGKILL" });
+  const args = [
+    "--etcd-servers",
+    endpoint,
+    "--bind-address",
+    "127.0.0.1",
+    "--secure-port",
+    String(port),
+    "--cert-dir",
+    folder,
+  ];
+  const server = spawn(process.execPath, [program, ...args], {
+    stdio: ["ignore", "pipe", "pipe"],
+    signal,
+    killSignal: "SIGKILL",
+  });
   server.once("error", () => undefined);
   let output = "";
   for (const stream of [server.stdout, server.stderr]) stream.on("data", (chunk) => (output += chunk));
@@ -111,7 +128,10 @@ async function tryApiserver(program, endpoint, cache, folder, signal) {
     await pause(10, undefined, { signal });
   }
   // its certificate is one of its own
-  const [answer] = await once(get({ host: "127.0.0.1", port, path: "/api/v1/nodes", rejectUnauthorized: false, signal }), "response");
+  const [answer] = await once(
+    get({ host: "127.0.0.1", port, path: "/api/v1/nodes", rejectUnauthorized: false, signal }),
+    "response",
+  );
   answer.resume();
   await keep(server.pid, cache, signal);
   server.kill("SIGKILL");
@@ -119,7 +139,9 @@ async function tryApiserver(program, endpoint, cache, folder, signal) {
 
 async function trial(bin, lib, folder, signal) {
   const program = (name) => join(bin, name);
-  const lab = spawn(process.execPath, [program("quorum-lab"), "start", "--no-open", "--lab", join(folder, "lab")], { stdio: ["ignore", "pipe", "ignore"] });
+  const lab = spawn(process.execPath, [program("quorum-lab"), "start", "--no-open", "--lab", join(folder, "lab")], {
+    stdio: ["ignore", "pipe", "ignore"],
+  });
   const ended = once(lab, "exit");
   // members end when their lab is gone
   signal.addEventListener("abort", () => lab.kill("SIGKILL"), { once: true });
@@ -138,14 +160,20 @@ async function trial(bin, lib, folder, signal) {
   await run(program("etcdctl"), [...all, "move-leader", members[1].id], signal);
   await run(program("etcdctl"), ["--endpoints", endpoints[0], "snapshot", "save", join(folder, "copy.db")], signal);
   await run(program("etcdutl"), ["snapshot", "status", join(folder, "copy.db"), "-w", "table"], signal);
-  await run(program("etcdutl"), ["snapshot", "restore", join(folder, "copy.db"), "--data-dir", join(folder, "restored")], signal);
+  await run(
+    program("etcdutl"),
+    ["snapshot", "restore", join(folder, "copy.db"), "--data-dir", join(folder, "restored")],
+    signal,
+  );
   const { id } = await window.call("terminal.open", { host: "m1", columns: 80, rows: 24 });
   const shown = window.next((frame) => JSON.stringify(frame).includes("trial-3"), signal);
   // of the last member, whose cache is the one that stays
   const ctl = `ETCDCTL_ENDPOINTS=${endpoints.at(-1)} etcdctl`;
   const line = [
     String.raw`printf 'mod("b") = "0"\n\nput b 1\nget b\ndel c\n\n\n' | ${ctl} txn`,
-    ...["put c 1", "get a --from-key --limit 1", "del c", "lease grant 60", "get a | sed s/1/2/"].map((words) => `${ctl} ${words}`),
+    ...["put c 1", "get a --from-key --limit 1", "del c", "lease grant 60", "get a | sed s/1/2/"].map(
+      (words) => `${ctl} ${words}`,
+    ),
     "ls /etc; echo trial-$((1 + 2))",
   ];
   await window.call("terminal.input", { id, data: `${line.join("; ")}\r` });
@@ -153,7 +181,13 @@ async function trial(bin, lib, folder, signal) {
   for (const { pid } of members) await keep(pid, join(lib, "etcd.cache"), signal);
   await keep(lab.pid, join(lib, "quorum-lab.cache"), signal);
   // last: the others have their caches whatever becomes of it
-  await tryApiserver(program("kube-apiserver"), endpoints[0], join(lib, "kube-apiserver.cache"), join(folder, "kubernetes"), signal);
+  await tryApiserver(
+    program("kube-apiserver"),
+    endpoints[0],
+    join(lib, "kube-apiserver.cache"),
+    join(folder, "kubernetes"),
+    signal,
+  );
   lab.kill("SIGTERM");
   await ended;
 }

@@ -25,9 +25,9 @@ const origin = `http://127.0.0.1:${port}`;
 
 function build() {
   return new Promise((resolve) => {
-    spawn(process.execPath, [join(project, "tools/build.mjs"), "--only", "bin", "--without-caches"], { stdio: "inherit" }).on("exit", (code) =>
-      resolve(code === 0),
-    );
+    spawn(process.execPath, [join(project, "tools/build.mjs"), "--only", "bin", "--without-caches"], {
+      stdio: "inherit",
+    }).on("exit", (code) => resolve(code === 0));
   });
 }
 
@@ -37,9 +37,13 @@ let token = "";
 
 /** Resolves when its window's port is open. */
 function start() {
-  const own = spawn(process.execPath, [join(project, "dist/bin/quorum-lab"), "start", "--no-open", ...process.argv.slice(2), "--port", String(port)], {
-    stdio: ["ignore", "pipe", "inherit"],
-  });
+  const own = spawn(
+    process.execPath,
+    [join(project, "dist/bin/quorum-lab"), "start", "--no-open", ...process.argv.slice(2), "--port", String(port)],
+    {
+      stdio: ["ignore", "pipe", "inherit"],
+    },
+  );
   lab = { child: own, ended: new Promise((resolve) => own.once("exit", resolve)) };
   return new Promise((resolve, reject) => {
     createInterface({ input: own.stdout }).on("line", (line) => {
@@ -107,7 +111,10 @@ watch(join(project, "core"), { recursive: true }, (_, name) => {
   // the build writes catalogues itself
   if (name === null || /(\.test|catalogue)\.ts$/.test(name)) return;
   clearTimeout(settled);
-  settled = setTimeout(() => (work = work.then(() => renew(name)).catch((error) => console.error(error.message))), SETTLED_MS);
+  settled = setTimeout(
+    () => (work = work.then(() => renew(name)).catch((error) => console.error(error.message))),
+    SETTLED_MS,
+  );
 });
 
 for (const signal of ["SIGINT", "SIGTERM"]) {

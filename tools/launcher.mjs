@@ -45,8 +45,22 @@ const SMALL_HEAP = ["--heap-growing-percent=20", "--max-semi-space-size=8"];
  * @param {readonly string[]} [options.exports] it is no program but a module with these names, which stand in its text so that `import` finds them
  */
 export function launcherText(name, options = {}) {
-  const { parts = [], signals = false, ownAuthorities = false, server = false, tool = false, frugal = false, calls, keeps = false, exports = [] } = options;
-  const nodeFlags = [...(ownAuthorities ? ["--use-openssl-ca"] : []), ...(frugal ? SMALL_HEAP : []), ...(server || tool ? [ONE_HELPER] : [])];
+  const {
+    parts = [],
+    signals = false,
+    ownAuthorities = false,
+    server = false,
+    tool = false,
+    frugal = false,
+    calls,
+    keeps = false,
+    exports = [],
+  } = options;
+  const nodeFlags = [
+    ...(ownAuthorities ? ["--use-openssl-ca"] : []),
+    ...(frugal ? SMALL_HEAP : []),
+    ...(server || tool ? [ONE_HELPER] : []),
+  ];
   return `${exports.length > 0 ? "" : firstLines(nodeFlags, server ? ONE_ARENA : "")}"use strict";
 ${signals ? NOTING : ""}const { readFileSync, statSync } = require("node:fs");
 const { dirname, join } = require("node:path");

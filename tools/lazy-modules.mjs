@@ -16,7 +16,9 @@ export function lazyModules(names) {
     name: "lazy-modules",
     setup(build) {
       const wanted = new Set(names);
-      build.onResolve({ filter: /^[a-z@]/ }, ({ path, namespace }) => (namespace !== "lazy" && wanted.has(path) ? { path, namespace: "lazy" } : undefined));
+      build.onResolve({ filter: /^[a-z@]/ }, ({ path, namespace }) =>
+        namespace !== "lazy" && wanted.has(path) ? { path, namespace: "lazy" } : undefined,
+      );
       build.onLoad({ filter: /.*/, namespace: "lazy" }, async ({ path }) => {
         const exports = Object.keys(await import(path)).filter((key) => key !== "default" && key !== "module.exports");
         // the real module is found from here, as the importers would find it

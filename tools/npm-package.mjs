@@ -12,7 +12,8 @@ const API_EXPORTS = ["startCluster"];
 const commandText = (name) => `#!/usr/bin/env node\nrequire("../bin/${name}");\n`;
 
 /** Users without node's types get the one word of newer JavaScript that stands in the contract. */
-const typesText = (contract) => `/// <reference lib="esnext.disposable" />\n${contract}\nexport declare const startCluster: StartCluster;\n`;
+const typesText = (contract) =>
+  `/// <reference lib="esnext.disposable" />\n${contract}\nexport declare const startCluster: StartCluster;\n`;
 
 /** @param {readonly string[]} parts as of a launcher: modules that are scripts of their own in dist/lib */
 export function writeNpmPackage(parts) {

@@ -40,7 +40,10 @@ await build({
   packages: "external",
   logLevel: "warning",
 });
-const child = spawn(process.execPath, ["--enable-source-maps", outfile, ...args], { stdio: "inherit", cwd: process.cwd() });
+const child = spawn(process.execPath, ["--enable-source-maps", outfile, ...args], {
+  stdio: "inherit",
+  cwd: process.cwd(),
+});
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => child.kill(signal));
 child.on("exit", (code, signal) => {
   process.exitCode = signal === null ? (code ?? 1) : 128 + constants.signals[signal];

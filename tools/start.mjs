@@ -32,7 +32,8 @@ function sandboxProblem(runtime) {
   const helper = join(dirname(runtime), "chrome-sandbox");
   const { uid, mode } = statSync(helper, { throwIfNoEntry: false }) ?? { uid: -1, mode: 0 };
   if (uid === 0 && (mode & SET_USER_ID) !== 0) return undefined;
-  const says = (name, value) => existsSync(`/proc/sys/kernel/${name}`) && readFileSync(`/proc/sys/kernel/${name}`, "utf8").trim() === value;
+  const says = (name, value) =>
+    existsSync(`/proc/sys/kernel/${name}`) && readFileSync(`/proc/sys/kernel/${name}`, "utf8").trim() === value;
   const refused = says("apparmor_restrict_unprivileged_userns", "1") || says("unprivileged_userns_clone", "0");
   return refused
     ? `this system keeps programs from making a sandbox; to allow it to Electron: sudo chown root ${helper} && sudo chmod 4755 ${helper}`
@@ -56,7 +57,13 @@ async function downloadRuntime() {
   console.log("Fetching the Electron runtime (once, about 100 MB). --browser starts without it.");
   const child = spawn(process.execPath, [join(electronFolder, "install.js")], {
     stdio: ["ignore", "ignore", "pipe"],
-    env: { ...process.env, electron_config_cache: cache, TMPDIR: join(cache, "tmp"), TEMP: join(cache, "tmp"), TMP: join(cache, "tmp") },
+    env: {
+      ...process.env,
+      electron_config_cache: cache,
+      TMPDIR: join(cache, "tmp"),
+      TEMP: join(cache, "tmp"),
+      TMP: join(cache, "tmp"),
+    },
   });
   let reason = "";
   child.stderr.on("data", (chunk) => (reason = `${reason}${chunk}`.slice(-2000)));
@@ -76,7 +83,10 @@ async function downloadRuntime() {
   }, 500);
   const code = await new Promise((resolve) => child.on("exit", resolve));
   clearInterval(watch);
-  if (code !== 0) console.log(`The Electron runtime could not be had (${reason.trim().split("\n")[0] || `exit ${code}`}); opening in the browser instead.`);
+  if (code !== 0)
+    console.log(
+      `The Electron runtime could not be had (${reason.trim().split("\n")[0] || `exit ${code}`}); opening in the browser instead.`,
+    );
 }
 
 if (!isFresh()) {
@@ -89,7 +99,8 @@ const hasDisplay = process.platform !== "linux" || Boolean(process.env.DISPLAY |
 let runtime;
 if (!args.some((arg) => /^--(browser$|port\b)/.test(arg))) {
   if (!hasDisplay) console.log("No display: opening in the browser instead of Electron.");
-  else if (process.platform === "linux" && process.getuid() === 0) console.log("Electron does not run as root: opening in the browser instead.");
+  else if (process.platform === "linux" && process.getuid() === 0)
+    console.log("Electron does not run as root: opening in the browser instead.");
   else {
     if (electronRuntime() === undefined && existsSync(electronFolder)) await downloadRuntime();
     runtime = electronRuntime();

@@ -33,11 +33,13 @@ export function readReport(report, project) {
     const outcome = { passed: 0, failed: [], skipped: [] };
     for (const one of file.assertionResults) {
       if (one.status === "passed") outcome.passed++;
-      else if (one.status === "failed") outcome.failed.push({ name: one.fullName, why: shortened(one.failureMessages.join("\n")) });
+      else if (one.status === "failed")
+        outcome.failed.push({ name: one.fullName, why: shortened(one.failureMessages.join("\n")) });
       else outcome.skipped.push(one.fullName);
     }
     // a file that could not be loaded, or whose preparation failed, has no failed test of its own
-    if (file.status === "failed" && outcome.failed.length === 0) outcome.failed.push({ name: "the file itself", why: shortened(file.message) });
+    if (file.status === "failed" && outcome.failed.length === 0)
+      outcome.failed.push({ name: "the file itself", why: shortened(file.message) });
     files.set(relative(project, file.name), outcome);
   }
   return files;
@@ -66,7 +68,8 @@ export class Outcome {
   noteAlone(files) {
     for (const [file, outcome] of files) {
       const again = new Set(outcome.failed.map(({ name }) => name));
-      for (const failure of this.#files.get(file)?.failed ?? []) if (!again.has(failure.name)) this.#unsteady.add(failure);
+      for (const failure of this.#files.get(file)?.failed ?? [])
+        if (!again.has(failure.name)) this.#unsteady.add(failure);
     }
   }
 
@@ -78,7 +81,9 @@ export class Outcome {
     const passed = files.reduce((sum, [, outcome]) => sum + outcome.passed, 0);
     for (const name of skipped) console.log(`skipped: ${name}`);
     for (const { file, failure } of failed)
-      console.log(`failed${this.#unsteady.has(failure) ? " beside others, not by itself" : ""}: ${file}: ${failure.name}\n    ${failure.why}`);
+      console.log(
+        `failed${this.#unsteady.has(failure) ? " beside others, not by itself" : ""}: ${file}: ${failure.name}\n    ${failure.why}`,
+      );
     const corpus = this.#files.get(CORPUS)?.passed;
     if (corpus !== undefined) console.log(`${corpus} scripts of the corpus ran beside real bash as they should`);
     console.log(`${passed} passed, ${failed.length} failed, ${skipped.length} skipped`);

@@ -30,7 +30,10 @@ const accounts = [];
  * Tests and linters run much code a few times, and what they make lives for a moment. A larger young generation saves a tenth of their time;
  * another tenth went into optimizing functions that were not called again. Later versions of V8 refuse the flag for that.
  */
-const NODE_FLAGS = ["--max-semi-space-size=64", ...(process.versions.node.startsWith("20.") ? ["--interrupt-budget=1000000"] : [])];
+const NODE_FLAGS = [
+  "--max-semi-space-size=64",
+  ...(process.versions.node.startsWith("20.") ? ["--interrupt-budget=1000000"] : []),
+];
 
 /** The programs are built before any part that starts them: no test file needs to bundle them again. */
 const env = { ...process.env, OUR_ETCD: process.env.OUR_ETCD ?? join(project, "dist", "bin", "etcd") };
@@ -60,7 +63,8 @@ if (env.TMPDIR === undefined && existsSync(MEMORY)) {
 /** The script of a package's program, for node: what lies in node_modules/.bin cannot be started on Windows without a shell. */
 function bin(name, from = name) {
   const folder = [project, join(project, "test")].map((above) => join(above, "node_modules", from)).find(existsSync);
-  if (folder === undefined) throw new Error(`${from} is not installed: npm ci does that, unless it is told to ignore scripts`);
+  if (folder === undefined)
+    throw new Error(`${from} is not installed: npm ci does that, unless it is told to ignore scripts`);
   const { bin } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
   return join(folder, typeof bin === "string" ? bin : bin[name]);
 }
@@ -68,7 +72,11 @@ function bin(name, from = name) {
 /** `yielding`: it runs when nothing else wants a core */
 function run(command, args, { quiet = false, yielding = false } = {}) {
   return new Promise((resolve) => {
-    const child = spawn(command, args, { cwd: project, env, stdio: quiet ? ["ignore", "pipe", "pipe"] : ["ignore", "inherit", "inherit"] });
+    const child = spawn(command, args, {
+      cwd: project,
+      env,
+      stdio: quiet ? ["ignore", "pipe", "pipe"] : ["ignore", "inherit", "inherit"],
+    });
     if (yielding && child.pid !== undefined) setPriority(child.pid, constants.priority.PRIORITY_LOW);
     let output = "";
     for (const stream of quiet ? [child.stdout, child.stderr] : []) {
@@ -90,7 +98,12 @@ function stopwatch() {
 async function check(name, args, yielding = false) {
   const seconds = stopwatch();
   const { code, output } = await run(process.execPath, [...NODE_FLAGS, ...args], { quiet: true, yielding });
-  outcome.add(name, code === 0 ? { passed: 1 } : { failed: [{ name: `ended with ${code}`, why: output.trim().split("\n").slice(-4).join("\n    ") }] });
+  outcome.add(
+    name,
+    code === 0
+      ? { passed: 1 }
+      : { failed: [{ name: `ended with ${code}`, why: output.trim().split("\n").slice(-4).join("\n    ") }] },
+  );
   console.log(`${code === 0 ? "ok  " : "FAIL"} ${name} (${seconds()} s)`);
   if (code !== 0) console.log(output);
 }
@@ -128,7 +141,11 @@ async function runFiles(name, paths, extra, beside) {
   // an error outside any test fails the run and stands in no report
   if (code !== 0 && ![...files.values()].some(({ failed }) => failed.length > 0)) {
     const why = /Unhandled (?:Error|Rejection)[\s\S]{0,600}/.exec(output)?.[0] ?? "see its output";
-    files.set(`vitest of ${name}`, { passed: 0, failed: [{ name: `ended with ${code} and no failed test`, why }], skipped: [] });
+    files.set(`vitest of ${name}`, {
+      passed: 0,
+      failed: [{ name: `ended with ${code} and no failed test`, why }],
+      skipped: [],
+    });
   }
   return files;
 }
@@ -140,9 +157,31 @@ const staticChecks = [
   ["codecs are as their schemas generate them", ["tools/protogen/generate.mjs", "--check"]],
   ["written as the formatter writes", [bin("oxfmt"), "--check"]],
   ["types and lint", [bin("oxlint"), "--type-aware", "--type-check", "."]],
-  ["lint of the window", [bin("eslint"), "--config", "test/eslint.config.js", "--max-warnings", "0", "renderer/**/*.svelte", "renderer/**/*.svelte.ts"]],
+  [
+    "lint of the window",
+    [
+      bin("eslint"),
+      "--config",
+      "test/eslint.config.js",
+      "--max-warnings",
+      "0",
+      "renderer/**/*.svelte",
+      "renderer/**/*.svelte.ts",
+    ],
+  ],
   ["types of the window", [bin("svelte-check"), "--tsconfig", "renderer/tsconfig.json", "--fail-on-warnings"]],
-  ["import directions", [bin("depcruise", "dependency-cruiser"), "--config", ".dependency-cruiser.cjs", "core", "electron", "renderer", "test"]],
+  [
+    "import directions",
+    [
+      bin("depcruise", "dependency-cruiser"),
+      "--config",
+      ".dependency-cruiser.cjs",
+      "core",
+      "electron",
+      "renderer",
+      "test",
+    ],
+  ],
   ["dead code", [bin("knip"), "--no-progress"]],
 ];
 
@@ -153,7 +192,10 @@ const farUnits = ["electron/", "test/repository/", "test/fuzz"];
 const FRESH_SEEDS = "50";
 
 /** Long forms, which .ci/run and `npm test -- peers` have. */
-const WITHOUT_LONG_FORMS = ["kubeadm-external", "own-kubectl"].flatMap((name) => ["--exclude", `test/kube/${name}.test.ts`]);
+const WITHOUT_LONG_FORMS = ["kubeadm-external", "own-kubectl"].flatMap((name) => [
+  "--exclude",
+  `test/kube/${name}.test.ts`,
+]);
 
 /** What each part runs. `beside`: another lane runs too, so it is to keep its output together. */
 const parts = {
@@ -169,25 +211,42 @@ const parts = {
   /** apart from the others in a whole run, for whichever lane has time */
   fuzz: (beside) => vitest("fuzz", farUnits, ["--maxWorkers=1"], beside),
   // `core/etcd/raft` belongs to two parts; in a whole run its tests count once
-  raft: (beside) => vitest("raft", beside ? ["test/raft"] : ["test/raft", "core/etcd/raft"], ["--maxWorkers=1"], beside),
+  raft: (beside) =>
+    vitest("raft", beside ? ["test/raft"] : ["test/raft", "core/etcd/raft"], ["--maxWorkers=1"], beside),
   async simulation(beside) {
     await vitest("simulation", ["test/simulation"], ["--maxWorkers=1"], beside);
     // other seeds for each commit: a run that fails names its seeds, and they fail again
-    const from = String(Number.parseInt((await run("git", ["rev-parse", "--short=7", "HEAD"], { quiet: true })).output, 16) || 1);
+    const from = String(
+      Number.parseInt((await run("git", ["rev-parse", "--short=7", "HEAD"], { quiet: true })).output, 16) || 1,
+    );
     const { code, output } = await run(
       process.execPath,
-      ["tools/run-ts.mjs", "test/simulation/simulate.ts", "--once-failed", "--seeds", FRESH_SEEDS, "--from", from, "--processes", beside ? "1" : "2"],
+      [
+        "tools/run-ts.mjs",
+        "test/simulation/simulate.ts",
+        "--once-failed",
+        "--seeds",
+        FRESH_SEEDS,
+        "--from",
+        from,
+        "--processes",
+        beside ? "1" : "2",
+      ],
       { quiet: true },
     );
     console.log(output.trimEnd());
     const seeds = Number(/(\d+) passed, 0 failed\s*$/.exec(output)?.[1] ?? 0);
     outcome.add(
       "simulate",
-      code === 0 && seeds > 0 ? { passed: seeds } : { failed: [{ name: `ended with ${code}`, why: output.trim().split("\n").slice(-6).join("\n    ") }] },
+      code === 0 && seeds > 0
+        ? { passed: seeds }
+        : { failed: [{ name: `ended with ${code}`, why: output.trim().split("\n").slice(-6).join("\n    ") }] },
     );
   },
-  member: (beside) => vitest("member", ["test/member", "test/released", "test/hostile", "test/crash"], ["--maxWorkers=2"], beside),
-  peers: (beside) => vitest("peers", ["test/peers", "test/kube"], ["--maxWorkers=2", ...(beside ? WITHOUT_LONG_FORMS : [])], beside),
+  member: (beside) =>
+    vitest("member", ["test/member", "test/released", "test/hostile", "test/crash"], ["--maxWorkers=2"], beside),
+  peers: (beside) =>
+    vitest("peers", ["test/peers", "test/kube"], ["--maxWorkers=2", ...(beside ? WITHOUT_LONG_FORMS : [])], beside),
   shell: (beside) => vitest("shell", ["test/shell"], ["--maxWorkers=2"], beside),
   packages: (beside) => vitest("packages", ["test/packages"], ["--maxWorkers=1"], beside),
   platforms: (beside) => vitest("platforms", ["test/platforms"], ["--maxWorkers=2"], beside),
@@ -199,7 +258,8 @@ const parts = {
     }
     await vitest("drills", ["test/drills"], ["--maxWorkers=1", `--maxConcurrency=${beside ? 1 : 6}`], beside);
   },
-  window: (beside) => vitest("window", ["test/window"], ["--no-file-parallelism", "--exclude", "test/window/electron.test.ts"], beside),
+  window: (beside) =>
+    vitest("window", ["test/window"], ["--no-file-parallelism", "--exclude", "test/window/electron.test.ts"], beside),
   electron: (beside) => vitest("electron", ["test/window/electron.test.ts"], [], beside),
 };
 /** While the programs are built, what does without them; then the longest. */

@@ -7,7 +7,12 @@ import type { StartCluster } from "./contract.ts";
 import { clusterFolder } from "./cluster-folder.ts";
 import { LabCluster } from "./lab-cluster.ts";
 
-export const startCluster: StartCluster = async ({ members = 3, tls = false, kubernetes = false, compatibleWith: etcd = PLAIN_SHAPE.etcd } = {}) => {
+export const startCluster: StartCluster = async ({
+  members = 3,
+  tls = false,
+  kubernetes = false,
+  compatibleWith: etcd = PLAIN_SHAPE.etcd,
+} = {}) => {
   const folder = clusterFolder();
   try {
     const lab = await createLab({

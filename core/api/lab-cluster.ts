@@ -30,7 +30,9 @@ export class LabCluster implements Cluster {
 
   /** Resolves when all that is to run answers. */
   async served(): Promise<void> {
-    await this.until("serve", async () => (await Promise.all(this.lab.hosts.map((host) => this.serves(host)))).every(Boolean));
+    await this.until("serve", async () =>
+      (await Promise.all(this.lab.hosts.map((host) => this.serves(host)))).every(Boolean),
+    );
   }
 
   async leader(): Promise<string> {
@@ -62,7 +64,9 @@ export class LabCluster implements Cluster {
   async heal(): Promise<void> {
     this.lab.faults.heal();
     const running = this.lab.hosts.filter((host) => host.member.runs);
-    await this.until("serve", async () => (await Promise.all(running.map((host) => host.isHealthy(HEALTH_MS)))).every(Boolean));
+    await this.until("serve", async () =>
+      (await Promise.all(running.map((host) => host.isHealthy(HEALTH_MS)))).every(Boolean),
+    );
   }
 
   async stop(): Promise<void> {
@@ -90,7 +94,10 @@ export class LabCluster implements Cluster {
   private async until(what: string, isSo: () => boolean | Promise<boolean>): Promise<void> {
     const deadline = performance.now() + PATIENCE_MS;
     while (!(await isSo())) {
-      if (performance.now() > deadline) throw new Error(`the cluster did not ${what} in ${PATIENCE_MS / 1000} s: ${this.lab.hosts.map(stateOf).join(", ")}`);
+      if (performance.now() > deadline)
+        throw new Error(
+          `the cluster did not ${what} in ${PATIENCE_MS / 1000} s: ${this.lab.hosts.map(stateOf).join(", ")}`,
+        );
       await pause(POLL_MS);
     }
   }

@@ -152,9 +152,11 @@ export function readArguments(argv: readonly string[]): Arguments {
   if (values.version === true) return { command: "version" };
   const [verb = "start", ...rest] = positionals;
   const published = (values.publish ?? []).map(publishedPort);
-  if (published.length > 0 && (verb !== "start" || values.open !== undefined)) throw new UsageError("--publish belongs to quorum-lab start");
+  if (published.length > 0 && (verb !== "start" || values.open !== undefined))
+    throw new UsageError("--publish belongs to quorum-lab start");
   if (verb === "lab") return labArguments(rest, values, { fail, count: wholeNumber });
-  for (const name of Object.keys(LAB_OPTIONS)) if (name !== "labs" && name in values) fail(`--${name} belongs to quorum-lab lab`);
+  for (const name of Object.keys(LAB_OPTIONS))
+    if (name !== "labs" && name in values) fail(`--${name} belongs to quorum-lab lab`);
   if (verb === "exam") return examArguments(rest, values);
   for (const name of ["tasks", "level", "topic"]) if (name in values) fail(`--${name} belongs to quorum-lab exam`);
   const members = wholeNumber("members", values.members, 3, 1, 9);
@@ -162,20 +164,43 @@ export function readArguments(argv: readonly string[]): Arguments {
   if (verb === "sh") {
     const { line } = values;
     const file = rest[0];
-    if ((line === undefined) === (file === undefined) || rest.length > 1) throw new UsageError("sh takes a FILE or -c 'LINE'");
-    return { command: "sh", lab, library, members, host: values.host ?? "m1", script: line === undefined ? { file: file! } : { line } };
+    if ((line === undefined) === (file === undefined) || rest.length > 1)
+      throw new UsageError("sh takes a FILE or -c 'LINE'");
+    return {
+      command: "sh",
+      lab,
+      library,
+      members,
+      host: values.host ?? "m1",
+      script: line === undefined ? { file: file! } : { line },
+    };
   }
   if (verb === "drill") return drillArguments(rest, values);
   const port = wholeNumber("port", values.port, 0, 0, 65535);
-  const recording = verb === "open" ? rest : values.open !== undefined && verb === "start" && rest.length === 0 ? [values.open] : undefined;
+  const recording =
+    verb === "open"
+      ? rest
+      : values.open !== undefined && verb === "start" && rest.length === 0
+        ? [values.open]
+        : undefined;
   if (recording !== undefined) {
     const [file] = recording;
     if (file === undefined || recording.length > 1) throw new UsageError("open takes the FILE of a recording");
     return { command: "open", file, port, open: values["no-open"] !== true };
   }
   if (verb !== "start" || rest.length > 0) throw new UsageError(`unknown command ${[verb, ...rest].join(" ")}`);
-  if (values.line !== undefined || values.host !== undefined) fail(`${values.host === undefined ? "-c" : "--host"} belongs to quorum-lab sh`);
-  return { command: "serve", lab, library, members, drills: values.drills, port, open: values["no-open"] !== true, published };
+  if (values.line !== undefined || values.host !== undefined)
+    fail(`${values.host === undefined ? "-c" : "--host"} belongs to quorum-lab sh`);
+  return {
+    command: "serve",
+    lab,
+    library,
+    members,
+    drills: values.drills,
+    port,
+    open: values["no-open"] !== true,
+    published,
+  };
 }
 
 function publishedPort(text: string): PublishedPort {
@@ -194,18 +219,33 @@ function drillArguments(words: readonly string[], values: Values): DrillArgument
   const [given = "list", ...names] = words;
   const verb = DRILL_VERBS.find((one) => one === given);
   if (verb === undefined) throw new UsageError(`drill takes one of ${DRILL_VERBS.join(", ")}`);
-  if ((verb === "run" || verb === "show") && names.length !== 1) throw new UsageError(`drill ${verb} takes the name of one drill`);
-  if ((verb === "list" || verb === "progress") && names.length > 0) throw new UsageError(`drill ${verb} takes no names`);
-  if (verb === "overview" && names.length === 0) throw new UsageError("drill overview takes the records of learners, such as drills.json");
+  if ((verb === "run" || verb === "show") && names.length !== 1)
+    throw new UsageError(`drill ${verb} takes the name of one drill`);
+  if ((verb === "list" || verb === "progress") && names.length > 0)
+    throw new UsageError(`drill ${verb} takes no names`);
+  if (verb === "overview" && names.length === 0)
+    throw new UsageError("drill overview takes the records of learners, such as drills.json");
   const seed = values.seed === undefined ? undefined : wholeNumber("seed", values.seed, 1, 0, 4_294_967_295);
-  return { command: "drill", verb, names, library: values.drills, solution: values.solution, seed, json: values.json === true, report: values.report };
+  return {
+    command: "drill",
+    verb,
+    names,
+    library: values.drills,
+    solution: values.solution,
+    seed,
+    json: values.json === true,
+    report: values.report,
+  };
 }
 
 function examArguments(words: readonly string[], values: Values): ExamArguments {
   if (words.length > 0) fail("exam takes no names");
   const { solution } = values;
   if (solution !== undefined && solution !== "reference") return fail("--solution of an exam is reference");
-  const topic = values.topic === undefined ? "" : (DRILL_TOPICS.find((one) => one === values.topic) ?? fail(`--topic is one of ${DRILL_TOPICS.join(", ")}`));
+  const topic =
+    values.topic === undefined
+      ? ""
+      : (DRILL_TOPICS.find((one) => one === values.topic) ?? fail(`--topic is one of ${DRILL_TOPICS.join(", ")}`));
   const wish = {
     tasks: wholeNumber("tasks", values.tasks, 5, 1, EXAM_TASKS_MAX),
     level: wholeNumber("level", values.level, 3, 1, 5),
@@ -219,5 +259,7 @@ function examArguments(words: readonly string[], values: Values): ExamArguments 
 function wholeNumber(name: string, given: string | undefined, initial: number, min: number, max: number): number {
   if (given === undefined) return initial;
   const value = Number(given);
-  return /^\d+$/.test(given) && value >= min && value <= max ? value : fail(`--${name} is a whole number from ${min} to ${max}`);
+  return /^\d+$/.test(given) && value >= min && value <= max
+    ? value
+    : fail(`--${name} is a whole number from ${min} to ${max}`);
 }

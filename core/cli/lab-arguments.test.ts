@@ -6,16 +6,34 @@ const read = (line: string) => readArguments(line.split(" "));
 describe("quorum-lab lab", () => {
   it.each([
     ["lab", { verb: "list" }],
-    ["lab create a", { verb: "create", name: "a", shape: { voters: 3, learners: 0, spare: 0, tls: false, auth: false, etcd: "3.7", flags: "3.6" } }],
+    [
+      "lab create a",
+      {
+        verb: "create",
+        name: "a",
+        shape: { voters: 3, learners: 0, spare: 0, tls: false, auth: false, etcd: "3.7", flags: "3.6" },
+      },
+    ],
     [
       "lab create a --template learner --members 5 --tls",
-      { verb: "create", name: "a", shape: { voters: 5, learners: 1, spare: 0, tls: true, auth: false, etcd: "3.7", flags: "3.6" } },
+      {
+        verb: "create",
+        name: "a",
+        shape: { voters: 5, learners: 1, spare: 0, tls: true, auth: false, etcd: "3.7", flags: "3.6" },
+      },
     ],
     [
       "lab create a --template flags-3.4 --auth --spare=2",
-      { verb: "create", name: "a", shape: { voters: 3, learners: 0, spare: 2, tls: false, auth: true, etcd: "3.7", flags: "3.4" } },
+      {
+        verb: "create",
+        name: "a",
+        shape: { voters: 3, learners: 0, spare: 2, tls: false, auth: true, etcd: "3.7", flags: "3.4" },
+      },
     ],
-    ["lab create a --kubernetes", { verb: "create", name: "a", shape: { voters: 3, tls: false, flavour: "systemd", kubernetes: true } }],
+    [
+      "lab create a --kubernetes",
+      { verb: "create", name: "a", shape: { voters: 3, tls: false, flavour: "systemd", kubernetes: true } },
+    ],
     [
       "lab create a --flavour kubeadm --members 1",
       { verb: "create", name: "a", shape: { voters: 1, tls: true, etcd: "3.6", flavour: "kubeadm", kubernetes: true } },

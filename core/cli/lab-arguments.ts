@@ -45,7 +45,9 @@ export const LAB_OPTIONS = {
   kubernetes: plain,
 } as const;
 
-type Values = { readonly [K in keyof typeof LAB_OPTIONS]?: (typeof LAB_OPTIONS)[K] extends typeof text ? string : boolean } & {
+type Values = {
+  readonly [K in keyof typeof LAB_OPTIONS]?: (typeof LAB_OPTIONS)[K] extends typeof text ? string : boolean;
+} & {
   readonly members?: string;
   readonly json?: boolean;
 };

@@ -54,7 +54,11 @@ run().then(
   (error: unknown) => {
     if (error instanceof UsageError) process.stderr.write(`quorum-lab: ${error.message}\n\n${USAGE}`);
     // a system's refusal, such as that of a full or read-only disk, says what and where by itself
-    else if (error instanceof LabFolderError || error instanceof CommandError || (error instanceof Error && "syscall" in error))
+    else if (
+      error instanceof LabFolderError ||
+      error instanceof CommandError ||
+      (error instanceof Error && "syscall" in error)
+    )
       process.stderr.write(`quorum-lab: ${error.message}\n`);
     else process.stderr.write(`quorum-lab: ${describeUnexpected(error)}\n`);
     process.exitCode = error instanceof UsageError ? 2 : 1;

@@ -1,7 +1,14 @@
 /** This user's labs and drills, for whatever shows them: a browser, or the desktop app. */
 import { resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { createLab, type Lab, LabDesk, type MakeDrillsHost, type PublishedPort, type SpawnMember } from "../lab/index.ts";
+import {
+  createLab,
+  type Lab,
+  LabDesk,
+  type MakeDrillsHost,
+  type PublishedPort,
+  type SpawnMember,
+} from "../lab/index.ts";
 import { nodeClock } from "../base/platform/node/clock.ts";
 import { withInstalledPrograms } from "../userland/programs.ts";
 import type { ServeArguments } from "./arguments.ts";
@@ -39,10 +46,15 @@ function refuseChange(option: string, given: string | undefined, inUse: string):
 }
 
 /** The desk with its first lab, which is not started yet. @throws LabFolderError */
-export async function openDesk(args: StartOptions, version: string, { etcdProgram, drillsFolder, spawnMember }: DeskParts): Promise<OpenedDesk> {
+export async function openDesk(
+  args: StartOptions,
+  version: string,
+  { etcdProgram, drillsFolder, spawnMember }: DeskParts,
+): Promise<OpenedDesk> {
   const catalogue = openCatalogue(args.library, version);
   const every = { version, clock: nodeClock, spawnMember, etcdProgram, programs: withInstalledPrograms() };
-  const directoryOf = ({ lab, cwd }: StartOptions): string => (lab === undefined ? defaultLabFolder() : labFolder(lab, catalogue, cwd));
+  const directoryOf = ({ lab, cwd }: StartOptions): string =>
+    lab === undefined ? defaultLabFolder() : labFolder(lab, catalogue, cwd);
   const first = directoryOf(args);
   // by directory: ports that were published for one lab must not open on another
   const requested = new Map<string, { readonly members: number; readonly published: PublishedPort[] }>();
@@ -60,7 +72,10 @@ export async function openDesk(args: StartOptions, version: string, { etcdProgra
     });
   // a start does not pay for what reads drills
   const drills: MakeDrillsHost = async (door) =>
-    (await import("../drills/service/index.ts")).drillsForWindows({ folder: args.drills ?? drillsFolder, record: drillsRecord(), lab: every }, door);
+    (await import("../drills/service/index.ts")).drillsForWindows(
+      { folder: args.drills ?? drillsFolder, record: drillsRecord(), lab: every },
+      door,
+    );
   const desk = await LabDesk.begin({ catalogue, open, drills }, first);
 
   async function applyLaterStart(later: StartOptions): Promise<string | undefined> {

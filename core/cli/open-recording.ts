@@ -23,7 +23,9 @@ export async function openRecordingInWindow(args: OpenArguments, signal: AbortSi
   const served = await serveWindow({ host, folder: windowFolder(), port: args.port, settings: windowSettings() });
   try {
     process.stdout.write(`Quorum Lab: ${served.url}\n`);
-    process.stdout.write(`${plainLine(facts.lab)}\t${new Date(facts.from).toISOString()} to ${new Date(facts.to).toISOString()}, ${segments.length} parts\n`);
+    process.stdout.write(
+      `${plainLine(facts.lab)}\t${new Date(facts.from).toISOString()} to ${new Date(facts.to).toISOString()}, ${segments.length} parts\n`,
+    );
     if (facts.note !== "") process.stdout.write(`${plainLine(facts.note)}\n`);
     if (args.open) openBrowser(served.url);
     await new Promise<void>((resolve) => {

@@ -44,7 +44,13 @@ export async function inWords(action: () => Promise<number> | number): Promise<n
   try {
     return await action();
   } catch (error) {
-    if (!(error instanceof DrillFormatError || error instanceof DrillSetupError || error instanceof ProgressError || error instanceof RangeError)) throw error;
+    if (!(
+      error instanceof DrillFormatError ||
+      error instanceof DrillSetupError ||
+      error instanceof ProgressError ||
+      error instanceof RangeError
+    ))
+      throw error;
     process.stderr.write(`${error.message}\n`);
     return 1;
   }
@@ -65,7 +71,9 @@ function perform(args: DrillArguments, version: string, signal: AbortSignal): Pr
       return 0;
     }
     case "progress":
-      process.stdout.write(args.json ? `${JSON.stringify(progress(), null, 1)}\n` : overview([progress()], library.names(), "markdown"));
+      process.stdout.write(
+        args.json ? `${JSON.stringify(progress(), null, 1)}\n` : overview([progress()], library.names(), "markdown"),
+      );
       return 0;
     case "overview":
       return writeOverview(library, args);
@@ -79,7 +87,8 @@ const progress = () => readProgress(drillsRecord(), userInfo().username);
 function list(library: DrillLibrary, json: boolean): number {
   const known = progress();
   const { drills, invalid } = library.readAll();
-  for (const { name, problem } of invalid) process.stderr.write(`${name} is not listed, because it is invalid:\n${problem}\n`);
+  for (const { name, problem } of invalid)
+    process.stderr.write(`${name} is not listed, because it is invalid:\n${problem}\n`);
   // the list is incomplete
   const code = invalid.length === 0 ? 0 : 1;
   drills.sort((a, b) => a.level - b.level || a.minutes - b.minutes || (a.name < b.name ? -1 : 1));
@@ -122,12 +131,18 @@ function lint(library: DrillLibrary, names: readonly string[]): number {
     }
   }
   const sound = all.length === 1 ? "1 drill is" : `${all.length} drills are`;
-  process.stdout.write(count === 0 ? `${sound} as the format says\n` : `${count} ${count === 1 ? "problem" : "problems"}\n`);
+  process.stdout.write(
+    count === 0 ? `${sound} as the format says\n` : `${count} ${count === 1 ? "problem" : "problems"}\n`,
+  );
   return count === 0 ? 0 : 1;
 }
 
 function writeOverview(library: DrillLibrary, args: DrillArguments): number {
-  const text = overview(args.names.flatMap(readRecords), library.names(), args.json ? "json" : formatOf(args.report ?? ""));
+  const text = overview(
+    args.names.flatMap(readRecords),
+    library.names(),
+    args.json ? "json" : formatOf(args.report ?? ""),
+  );
   if (args.report === undefined) process.stdout.write(text);
   else writeFileSync(args.report, text);
   return 0;
@@ -135,7 +150,13 @@ function writeOverview(library: DrillLibrary, args: DrillArguments): number {
 
 function formatOf(file: string): "markdown" | "csv" | "html" | "json" {
   const extension = extname(file).toLowerCase();
-  return extension === ".csv" ? "csv" : extension === ".json" ? "json" : /^\.html?$/.test(extension) ? "html" : "markdown";
+  return extension === ".csv"
+    ? "csv"
+    : extension === ".json"
+      ? "json"
+      : /^\.html?$/.test(extension)
+        ? "html"
+        : "markdown";
 }
 
 async function run(library: DrillLibrary, args: DrillArguments, version: string, signal: AbortSignal): Promise<number> {
@@ -145,7 +166,10 @@ async function run(library: DrillLibrary, args: DrillArguments, version: string,
   const sample = library.read(name, seed);
   if (!args.json) process.stdout.write(`${sample.title}: the lab is being made ready (seed ${seed})\n`);
   return withDrill({ library, name, seed, version }, signal, async (drill) => {
-    const report = args.solution === undefined && process.stdin.isTTY === true ? await byHand(drill, signal) : await byScript(drill, args, signal);
+    const report =
+      args.solution === undefined && process.stdin.isTTY === true
+        ? await byHand(drill, signal)
+        : await byScript(drill, args, signal);
     if (report === undefined) return 130;
     if (args.solution === undefined) keepAttempt(drillsRecord(), userInfo().username, report);
     if (args.report !== undefined) writeFileSync(args.report, page(report, args.report));
@@ -164,7 +188,14 @@ export async function withDrill<T>(
   let drill: DrillRun | undefined;
   try {
     drill = await DrillRun.prepare(
-      { ...which, folder, clock: nodeClock, spawnMember: spawnNodeMember, etcdProgram: etcdProgram(), programs: withInstalledPrograms() },
+      {
+        ...which,
+        folder,
+        clock: nodeClock,
+        spawnMember: spawnNodeMember,
+        etcdProgram: etcdProgram(),
+        programs: withInstalledPrograms(),
+      },
       signal,
     );
     return await use(drill);
@@ -176,11 +207,19 @@ export async function withDrill<T>(
 
 function page(report: Report, file: string): string {
   const format = formatOf(file);
-  return format === "html" ? toHtml(report) : format === "json" ? `${JSON.stringify(report, null, 1)}\n` : toMarkdown(report);
+  return format === "html"
+    ? toHtml(report)
+    : format === "json"
+      ? `${JSON.stringify(report, null, 1)}\n`
+      : toMarkdown(report);
 }
 
 /** A solution of the drill by its name, a file, or standard input. */
-export async function byScript(drill: DrillRun, args: Pick<DrillArguments, "solution" | "json">, signal: AbortSignal): Promise<Report | undefined> {
+export async function byScript(
+  drill: DrillRun,
+  args: Pick<DrillArguments, "solution" | "json">,
+  signal: AbortSignal,
+): Promise<Report | undefined> {
   const { solution } = args;
   const known = solution !== undefined && SOLUTION_NAME.test(solution);
   const script = known
@@ -189,7 +228,13 @@ export async function byScript(drill: DrillRun, args: Pick<DrillArguments, "solu
   const quiet = new CapturingTerminal();
   const terminal: ShellTerminal = args.json
     ? quiet
-    : { isTerminal: false, columns: 80, input: quiet.input, out: (data) => void process.stdout.write(data), err: (data) => void process.stderr.write(data) };
+    : {
+        isTerminal: false,
+        columns: 80,
+        input: quiet.input,
+        out: (data) => void process.stdout.write(data),
+        err: (data) => void process.stderr.write(data),
+      };
   await drill.solve(script, terminal, signal);
   if (!signal.aborted) return drill.finish(solution ?? "");
   // how far it came is all that there is to tell

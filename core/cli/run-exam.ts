@@ -17,7 +17,9 @@ export function runExam(args: ExamArguments, version: string, signal: AbortSigna
     const library = new DrillLibrary(args.library ?? drillsFolder());
     const exam = new Exam(library.readAll().drills, { ...args.wish, seed: args.wish.seed || randomInt(1, SEEDS) });
     const say = (text: string): void => void (json || process.stdout.write(text));
-    say(`An exam with ${exam.minutes} minutes (seed ${exam.wish.seed}). The clock runs while a task is open; marks come at the end.\n`);
+    say(
+      `An exam with ${exam.minutes} minutes (seed ${exam.wish.seed}). The clock runs while a task is open; marks come at the end.\n`,
+    );
     for (const [at, { name, title, seed }] of exam.tasks.entries()) {
       if (exam.isOver) break;
       const { tasks, leftMs } = exam.view;
@@ -32,7 +34,9 @@ export function runExam(args: ExamArguments, version: string, signal: AbortSigna
           // whoever waits below hears how it comes out
           drill.finish().catch(() => undefined);
         });
-        const report = await (solution === undefined ? byHand(drill, signal) : byScript(drill, { solution, json }, signal)).finally(() => timer.cancel());
+        const report = await (
+          solution === undefined ? byHand(drill, signal) : byScript(drill, { solution, json }, signal)
+        ).finally(() => timer.cancel());
         exam.end(endedAt ?? nodeClock.now(), report);
         if (report !== undefined && solution === undefined) keepAttempt(drillsRecord(), userInfo().username, report);
       });

@@ -10,7 +10,12 @@ import type { LabArguments } from "./lab-arguments.ts";
 import { libraryFolder, savedFolder } from "./folders.ts";
 
 export function openCatalogue(library: string | undefined, version: string): LabCatalogue {
-  return new LabCatalogue({ folder: library ?? libraryFolder(), saved: savedFolder(library), version, now: () => Date.now() });
+  return new LabCatalogue({
+    folder: library ?? libraryFolder(),
+    saved: savedFolder(library),
+    version,
+    now: () => Date.now(),
+  });
 }
 
 /** @returns 0; 1 where it could not be done; 130 when it was interrupted */
@@ -72,8 +77,12 @@ async function perform({ request, json }: LabArguments, catalogue: LabCatalogue,
     }
     case "open": {
       await catalogue.sweep();
-      const line = new ProgressLine((done, total) => `Unpacking: ${Math.floor((done / total) * 100)}% of ${sizeWords(total)}`);
-      const { id, name } = await catalogue.import(resolve(request.file), request.name, { signal, onProgress: line.update }).finally(() => line.end());
+      const line = new ProgressLine(
+        (done, total) => `Unpacking: ${Math.floor((done / total) * 100)}% of ${sizeWords(total)}`,
+      );
+      const { id, name } = await catalogue
+        .import(resolve(request.file), request.name, { signal, onProgress: line.update })
+        .finally(() => line.end());
       say(`${name} is in your library. Start it: quorum-lab --lab ${id}`);
     }
   }
@@ -109,7 +118,8 @@ function table(labs: readonly LabEntry[]): string[] {
 }
 
 function shapeWords({ voters, learners, spare, tls, auth, etcd, flags, flavour, kubernetes }: LabShape): string {
-  const counted = (count: number, one: string): string[] => (count === 0 ? [] : [`${count} ${one}${count === 1 ? "" : "s"}`]);
+  const counted = (count: number, one: string): string[] =>
+    count === 0 ? [] : [`${count} ${one}${count === 1 ? "" : "s"}`];
   const parts = [...counted(voters, "member"), ...counted(learners, "learner"), ...counted(spare, "empty host")];
   return [
     parts.join(", "),

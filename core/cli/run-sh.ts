@@ -20,13 +20,18 @@ const NO_QUORUM_WAIT_MS = 5000;
 
 /** @returns the last command's exit code; 130 when it was interrupted */
 export async function runSh(args: ShArguments, version: string, signal: AbortSignal): Promise<number> {
-  const script = "line" in args.script ? args.script.line : readFileSync(args.script.file === "-" ? 0 : args.script.file, "utf8");
+  const script =
+    "line" in args.script ? args.script.line : readFileSync(args.script.file === "-" ? 0 : args.script.file, "utf8");
   const fresh = args.lab === undefined;
   const catalogue = args.lab === undefined ? undefined : openCatalogue(args.library, version);
-  const folder = args.lab === undefined || catalogue === undefined ? mkdtempSync(join(tmpdir(), "quorum-lab-")) : labFolder(args.lab, catalogue);
+  const folder =
+    args.lab === undefined || catalogue === undefined
+      ? mkdtempSync(join(tmpdir(), "quorum-lab-"))
+      : labFolder(args.lab, catalogue);
   const terminal = processTerminal();
   try {
-    if (!fresh && !hasLab(folder)) terminal.err(`lab: the lab "${args.lab}" does not exist; creating it in ${folder}\n`);
+    if (!fresh && !hasLab(folder))
+      terminal.err(`lab: the lab "${args.lab}" does not exist; creating it in ${folder}\n`);
     const lab = await createLab({
       folder,
       ...(catalogue !== undefined && { otherBlocks: catalogue.otherBlocks(catalogue.idOf(folder)) }),
@@ -41,7 +46,8 @@ export async function runSh(args: ShArguments, version: string, signal: AbortSig
     });
     try {
       const host = lab.world.host(args.host);
-      if (host === undefined) throw new UsageError(`no host ${args.host} in this lab: ${lab.world.hostNames().join(", ")}`);
+      if (host === undefined)
+        throw new UsageError(`no host ${args.host} in this lab: ${lab.world.hostNames().join(", ")}`);
       lab.start();
       await lab.whenRestored(signal);
       const expected = lab.hosts.some((one) => one.member.runs);

@@ -9,7 +9,8 @@ import { type LabCatalogue, LabFolderError } from "../lab/index.ts";
  * @returns the lab's folder. @throws LabFolderError when the name is that of several labs
  */
 export function labFolder(given: string, catalogue: LabCatalogue, cwd = "."): string {
-  if (/[\\/]/.test(given) || given === "." || given === ".." || existsSync(resolve(cwd, given, "lab.json"))) return resolve(cwd, given);
+  if (/[\\/]/.test(given) || given === "." || given === ".." || existsSync(resolve(cwd, given, "lab.json")))
+    return resolve(cwd, given);
   try {
     return catalogue.folderOf(catalogue.find(given));
   } catch (error) {

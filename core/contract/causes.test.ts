@@ -4,7 +4,12 @@ import { ALL_PEERS, type MemberView, type TimelineEvent } from "./state.ts";
 
 const members = ["m1", "m2", "m3"].map((host, at) => ({ host, id: `a${at + 1}` }) as MemberView);
 let id = 0;
-function event(at: number, host: string, what: TimelineEvent["what"], more: Partial<TimelineEvent> = {}): TimelineEvent {
+function event(
+  at: number,
+  host: string,
+  what: TimelineEvent["what"],
+  more: Partial<TimelineEvent> = {},
+): TimelineEvent {
   return { id: ++id, at, host, kind: "note", term: 1, text: what, tone: "plain", what, peer: "", ...more };
 }
 
@@ -32,7 +37,9 @@ describe("why", () => {
     const elected = event(1420, "m3", "leader-elected", { term: 2 });
     const state = { members, timeline: [began, killed, asks, again, votes, elected] };
     expect(causesOf(state, elected)).toEqual([votes, asks, killed]);
-    expect(causesOf({ members, timeline: [killed, event(200, "m3", "started"), votes] }, votes).map(({ what }) => what)).toEqual(["started"]);
+    expect(
+      causesOf({ members, timeline: [killed, event(200, "m3", "started"), votes] }, votes).map(({ what }) => what),
+    ).toEqual(["started"]);
   });
 
   test("a cut link explains the election of its far end only, and the loss of the lead", () => {
@@ -90,8 +97,13 @@ describe("why", () => {
 });
 
 describe("why, in a control plane", () => {
-  const part = (at: number, host: string, what: TimelineEvent["what"], peer: string, tone: TimelineEvent["tone"] = "bad"): TimelineEvent =>
-    event(at, host, what, { kind: "service", peer, tone });
+  const part = (
+    at: number,
+    host: string,
+    what: TimelineEvent["what"],
+    peer: string,
+    tone: TimelineEvent["tone"] = "bad",
+  ): TimelineEvent => event(at, host, what, { kind: "service", peer, tone });
 
   test("a scheduler loses its lease, and a node its kubelet's, where their member has no leader", () => {
     const cut = event(100, "m1", "link-fault", { peer: ALL_PEERS });
@@ -99,12 +111,17 @@ describe("why, in a control plane", () => {
     const [lost, node] = [part(12_000, "m1", "part-down", "kube-scheduler"), part(40_000, "m1", "node-lost", "")];
     const state = { members, timeline: [cut, alone, lost, node] };
     expect([causesOf(state, lost), causeOf(state, node)]).toEqual([[alone, cut], alone]);
-    expect(causeOf({ members, timeline: [alone, event(2000, "m1", "leader-followed", { peer: "a2" }), lost] }, lost)).toBeUndefined();
+    expect(
+      causeOf({ members, timeline: [alone, event(2000, "m1", "leader-followed", { peer: "a2" }), lost] }, lost),
+    ).toBeUndefined();
   });
 
   test("a lease is taken because its holder is gone, not one who only stood by", () => {
     const held = part(0, "m1", "part-leads", "kube-scheduler", "good");
-    const [gone, other] = [part(1000, "m1", "part-down", "kube-scheduler"), part(2000, "m2", "part-down", "kube-scheduler")];
+    const [gone, other] = [
+      part(1000, "m1", "part-down", "kube-scheduler"),
+      part(2000, "m2", "part-down", "kube-scheduler"),
+    ];
     const taken = part(15_000, "m3", "part-leads", "kube-scheduler", "good");
     expect(causeOf({ members, timeline: [held, gone, other, taken] }, taken)).toBe(gone);
     expect(causeOf({ members, timeline: [held, other, taken] }, taken)).toBeUndefined();
@@ -119,6 +136,8 @@ describe("why, in a control plane", () => {
   test("a node that is back explains no eviction", () => {
     const [lost, evicted] = [part(0, "m2", "node-lost", ""), part(300_000, "", "evicted", "", "warn")];
     expect(causeOf({ members, timeline: [lost, evicted] }, evicted)).toBe(lost);
-    expect(causeOf({ members, timeline: [lost, part(20_000, "m2", "", "", "good"), evicted] }, evicted)).toBeUndefined();
+    expect(
+      causeOf({ members, timeline: [lost, part(20_000, "m2", "", "", "good"), evicted] }, evicted),
+    ).toBeUndefined();
   });
 });

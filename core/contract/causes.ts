@@ -24,7 +24,8 @@ type Match = (earlier: TimelineEvent) => boolean;
 
 /** A fault of the link between these two, in whichever direction. */
 function isBetween(event: TimelineEvent, a: string, b: string): boolean {
-  const goes = (from: string, to: string): boolean => event.host === from && (event.peer === to || event.peer === ALL_PEERS);
+  const goes = (from: string, to: string): boolean =>
+    event.host === from && (event.peer === to || event.peer === ALL_PEERS);
   return event.what === "link-fault" && (goes(a, b) || goes(b, a));
 }
 
@@ -35,14 +36,21 @@ const handsOver = (earlier: TimelineEvent, leader: string, { term }: TimelineEve
 /** Whether `later` tells that a fault is mended, or a member, a part or a node back. */
 function ends(later: TimelineEvent, { what, host, peer }: TimelineEvent): boolean {
   if (what === "down" || what === "failed" || what === "stopping") return later.what === "up" && later.host === host;
-  if (what === "stepped-down" || what === "leader-lost") return (later.what === "leader-elected" || later.what === "leader-followed") && later.host === host;
+  if (what === "stepped-down" || what === "leader-lost")
+    return (later.what === "leader-elected" || later.what === "leader-followed") && later.host === host;
   if (what === "part-down" || what === "node-lost")
-    return later.kind === "service" && later.host === host && later.peer === peer && (later.tone === "plain" || later.tone === "good");
+    return (
+      later.kind === "service" &&
+      later.host === host &&
+      later.peer === peer &&
+      (later.tone === "plain" || later.tone === "good")
+    );
   if (later.what !== "mended" || !what.endsWith("-fault")) return false;
   return later.host === "" ? later.peer === "" || what === "link-fault" : later.host === host && later.peer === peer;
 }
 
-const isGone = ({ what, host }: TimelineEvent, who: string): boolean => host === who && (what === "down" || what === "failed");
+const isGone = ({ what, host }: TimelineEvent, who: string): boolean =>
+  host === who && (what === "down" || what === "failed");
 
 /** Why a leader was not heard any more. */
 function missed(event: TimelineEvent, leader: string): Match | undefined {
@@ -60,10 +68,12 @@ function missed(event: TimelineEvent, leader: string): Match | undefined {
 const isDown = ({ what, peer }: TimelineEvent, part: string): boolean => what === "part-down" && peer === part;
 
 /** A fault of this part, or of its whole host. */
-const strikes = ({ what, peer }: TimelineEvent, part: string): boolean => what === "part-fault" && (peer === part || peer === ALL_PEERS);
+const strikes = ({ what, peer }: TimelineEvent, part: string): boolean =>
+  what === "part-fault" && (peer === part || peer === ALL_PEERS);
 
 /** A host's API server is gone, or cannot write: its member is gone, or has no leader. */
-const stopsTheApi = (event: TimelineEvent): boolean => isDown(event, "kube-apiserver") || ["down", "leader-lost", "stepped-down"].includes(event.what);
+const stopsTheApi = (event: TimelineEvent): boolean =>
+  isDown(event, "kube-apiserver") || ["down", "leader-lost", "stepped-down"].includes(event.what);
 
 /** A part fails by a wrong setting, or because what it needs on its own host is gone. */
 function brings(earlier: TimelineEvent, { peer: part, tone, at }: TimelineEvent): boolean {
@@ -73,7 +83,11 @@ function brings(earlier: TimelineEvent, { peer: part, tone, at }: TimelineEvent)
 }
 
 /** What must have happened before for `event` to be explained by it; undefined: nothing explains it. */
-function explains(event: TimelineEvent, timeline: readonly TimelineEvent[], hostOf: (id: string) => string): Match | undefined {
+function explains(
+  event: TimelineEvent,
+  timeline: readonly TimelineEvent[],
+  hostOf: (id: string) => string,
+): Match | undefined {
   const peer = hostOf(event.peer);
   switch (event.what) {
     case "campaign":
@@ -104,18 +118,25 @@ function explains(event: TimelineEvent, timeline: readonly TimelineEvent[], host
       };
     case "peer-inactive":
       if (peer === "") return undefined;
-      return (earlier) => isGone(earlier, peer) || (earlier.what === "stopping" && earlier.host === peer) || isBetween(earlier, peer, event.host);
+      return (earlier) =>
+        isGone(earlier, peer) ||
+        (earlier.what === "stopping" && earlier.host === peer) ||
+        isBetween(earlier, peer, event.host);
     case "snapshot-received":
       return (earlier) => earlier.what === "snapshot-sent" && hostOf(earlier.peer) === event.host;
     case "slow-fsync":
     case "failed":
       return (earlier) => earlier.what === "disk-fault" && earlier.host === event.host;
     case "down":
-      return (earlier) => earlier.host === event.host && (strikes(earlier, "etcd") || (earlier.what === "failed" && event.at - earlier.at < NEEDED_MS));
+      return (earlier) =>
+        earlier.host === event.host &&
+        (strikes(earlier, "etcd") || (earlier.what === "failed" && event.at - earlier.at < NEEDED_MS));
     case "part-down":
       return (earlier) => earlier.host === event.host && brings(earlier, event);
     case "part-leads": {
-      const holder = timeline.findLast(({ what, peer: part, at }) => what === "part-leads" && part === event.peer && at < event.at)?.host;
+      const holder = timeline.findLast(
+        ({ what, peer: part, at }) => what === "part-leads" && part === event.peer && at < event.at,
+      )?.host;
       // who is ended gives the lease back first, so another may have it before that end is seen
       return (earlier) => earlier.host === holder && (isDown(earlier, event.peer) || strikes(earlier, event.peer));
     }
@@ -130,22 +151,35 @@ function explains(event: TimelineEvent, timeline: readonly TimelineEvent[], host
 
 /** Ids and hosts to hosts. */
 function hostsOf(state: Pick<LabState, "members">): (id: string) => string {
-  const hosts = new Map(state.members.flatMap((member) => [[member.id, member.host] as const, [member.host, member.host] as const]));
+  const hosts = new Map(
+    state.members.flatMap((member) => [[member.id, member.host] as const, [member.host, member.host] as const]),
+  );
   return (id) => (id === "" ? "" : (hosts.get(id) ?? ""));
 }
 
 /** The latest told event that explains this one. */
-export function causeOf(state: Pick<LabState, "members" | "timeline">, event: TimelineEvent): TimelineEvent | undefined {
+export function causeOf(
+  state: Pick<LabState, "members" | "timeline">,
+  event: TimelineEvent,
+): TimelineEvent | undefined {
   const { timeline } = state;
   const match = explains(event, timeline, hostsOf(state));
   if (match === undefined) return undefined;
-  const latest = ({ what }: TimelineEvent): number => event.at + (what === "down" && event.what === "peer-inactive" ? HEARD_LATE_MS : 0);
+  const latest = ({ what }: TimelineEvent): number =>
+    event.at + (what === "down" && event.what === "peer-inactive" ? HEARD_LATE_MS : 0);
   // who has lost a lease does not have it again by being back
   const wasOver = (earlier: TimelineEvent): boolean =>
-    event.what !== "part-leads" && timeline.some((later) => later.at >= earlier.at && later.at < event.at - LINGERS_MS && ends(later, earlier));
+    event.what !== "part-leads" &&
+    timeline.some((later) => later.at >= earlier.at && later.at < event.at - LINGERS_MS && ends(later, earlier));
   return (
     timeline
-      .filter((earlier) => earlier.at <= latest(earlier) && earlier.at >= event.at - LOOK_BACK_MS && earlier.id !== event.id && match(earlier))
+      .filter(
+        (earlier) =>
+          earlier.at <= latest(earlier) &&
+          earlier.at >= event.at - LOOK_BACK_MS &&
+          earlier.id !== event.id &&
+          match(earlier),
+      )
       // members' batches overlap, so the order of the list is not that of time
       .sort((a, b) => a.at - b.at)
       .findLast((earlier) => !wasOver(earlier))
@@ -155,7 +189,11 @@ export function causeOf(state: Pick<LabState, "members" | "timeline">, event: Ti
 /** What explains it, what explains that, and so on: the nearest first. */
 export function causesOf(state: Pick<LabState, "members" | "timeline">, event: TimelineEvent): TimelineEvent[] {
   const chain: TimelineEvent[] = [];
-  for (let cause = causeOf(state, event); cause !== undefined && !chain.includes(cause) && chain.length < CHAIN_MAX; cause = causeOf(state, cause))
+  for (
+    let cause = causeOf(state, event);
+    cause !== undefined && !chain.includes(cause) && chain.length < CHAIN_MAX;
+    cause = causeOf(state, cause)
+  )
     chain.push(cause);
   return chain;
 }
@@ -164,7 +202,11 @@ export function causesOf(state: Pick<LabState, "members" | "timeline">, event: T
 export function effectsOf(state: Pick<LabState, "members" | "timeline">, event: TimelineEvent): TimelineEvent[] {
   return state.timeline
     .filter(
-      (later) => later.at >= event.at - HEARD_LATE_MS && later.at <= event.at + LOOK_BACK_MS && later.id !== event.id && causeOf(state, later)?.id === event.id,
+      (later) =>
+        later.at >= event.at - HEARD_LATE_MS &&
+        later.at <= event.at + LOOK_BACK_MS &&
+        later.id !== event.id &&
+        causeOf(state, later)?.id === event.id,
     )
     .sort((a, b) => a.at - b.at);
 }

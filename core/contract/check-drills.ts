@@ -13,7 +13,9 @@ const name = text(/^[a-z0-9][a-z0-9-]{0,63}$/, "a drill's name");
 
 const records: Check<readonly string[]> = (value, field) => {
   const given = list(anyText(RECORDS_CHARS_MAX), RECORDS_MAX)(value, field);
-  return given.reduce((sum, one) => sum + one.length, 0) <= RECORDS_CHARS_MAX ? given : bad(`${field}: longer than ${RECORDS_CHARS_MAX} characters together`);
+  return given.reduce((sum, one) => sum + one.length, 0) <= RECORDS_CHARS_MAX
+    ? given
+    : bad(`${field}: longer than ${RECORDS_CHARS_MAX} characters together`);
 };
 
 type Args<K extends keyof DrillCommands> = DrillCommands[K]["args"];
@@ -28,7 +30,12 @@ export const drillChecks: { readonly [K in keyof DrillCommands]: (args: unknown)
   "drill.finish": none,
   "drill.leave": none,
   "drill.again": record<Args<"drill.again">>({ seed }),
-  "drill.exam": record<Args<"drill.exam">>({ tasks: integer(1, EXAM_TASKS_MAX), level: integer(1, 5), topic: oneOf("", ...DRILL_TOPICS), seed }),
+  "drill.exam": record<Args<"drill.exam">>({
+    tasks: integer(1, EXAM_TASKS_MAX),
+    level: integer(1, 5),
+    topic: oneOf("", ...DRILL_TOPICS),
+    seed,
+  }),
   "drill.exam.end": none,
   "drill.export": record<Args<"drill.export">>({ format: oneOf("markdown", "html", "json") }),
 };

@@ -1,6 +1,19 @@
 /** Checks of what the Kubernetes view asks for. */
 import type { KubernetesCommands } from "./kubernetes.ts";
-import { anyText, bad, base64, type Check, integer, key, KEY_CHARS_MAX, list, onHost, record, revision, text } from "./shapes.ts";
+import {
+  anyText,
+  bad,
+  base64,
+  type Check,
+  integer,
+  key,
+  KEY_CHARS_MAX,
+  list,
+  onHost,
+  record,
+  revision,
+  text,
+} from "./shapes.ts";
 
 type Args<K extends keyof KubernetesCommands> = KubernetesCommands[K]["args"];
 

@@ -3,7 +3,23 @@ import type { DataDirCommands } from "./data-dir.ts";
 import type { FileFaultCommands } from "./file-faults.ts";
 import { fileFaultKinds } from "./host-faults/index.ts";
 import type { MemberPageCommands } from "./member-page.ts";
-import { anyText, bad, base64, type Check, host, id, integer, key, KEY_CHARS_MAX, list, oneOf, onHost, record, text, truth } from "./shapes.ts";
+import {
+  anyText,
+  bad,
+  base64,
+  type Check,
+  host,
+  id,
+  integer,
+  key,
+  KEY_CHARS_MAX,
+  list,
+  oneOf,
+  onHost,
+  record,
+  text,
+  truth,
+} from "./shapes.ts";
 import { PART_BYTES, type SnapshotCommands, type SnapshotSide } from "./snapshots.ts";
 import type { WatchingCommands } from "./watching.ts";
 
@@ -26,12 +42,17 @@ const absolute: Check<string> = (value, name) => {
 const below: Check<string> = (value, name) => {
   const path = anyText(PATH_CHARS_MAX)(value, name);
   const parts = path.split("/");
-  return parts.every((part) => part !== "" && part !== "." && part !== "..") && !path.includes("\0") ? path : bad(`${name}: wanted a path below the data-dir`);
+  return parts.every((part) => part !== "" && part !== "." && part !== "..") && !path.includes("\0")
+    ? path
+    : bad(`${name}: wanted a path below the data-dir`);
 };
 
 const onFile = record<SnapshotSide>({ host, path: absolute });
 const side: Check<SnapshotSide> = (value) => {
-  const one = record<SnapshotSide>({ host: hostOrNone, path: (path, name) => (path === "" ? "" : absolute(path, name)) })(value);
+  const one = record<SnapshotSide>({
+    host: hostOrNone,
+    path: (path, name) => (path === "" ? "" : absolute(path, name)),
+  })(value);
   return (one.host === "") === (one.path === "") ? one : bad("path: a file has a host and a path");
 };
 const file = { host, file: below };
@@ -40,10 +61,21 @@ export const viewChecks: { readonly [K in keyof ViewCommands]: (args: unknown) =
   "snapshots.list": record<Record<string, never>>({}),
   "snapshots.inspect": onFile,
   "snapshots.save": onFile,
-  "snapshots.receive": record<Args<"snapshots.receive">>({ host, path: absolute, offset: position, data: base64((PART_BYTES / 3) * 4, true), last: truth }),
+  "snapshots.receive": record<Args<"snapshots.receive">>({
+    host,
+    path: absolute,
+    offset: position,
+    data: base64((PART_BYTES / 3) * 4, true),
+    last: truth,
+  }),
   "snapshots.restore": onFile,
   "snapshots.diff": record<Args<"snapshots.diff">>({ from: side, to: side }),
-  "snapshots.rows": record<Args<"snapshots.rows">>({ id, kinds: list(oneOf("added", "changed", "removed"), 3), from: position, limit }),
+  "snapshots.rows": record<Args<"snapshots.rows">>({
+    id,
+    kinds: list(oneOf("added", "changed", "removed"), 3),
+    from: position,
+    limit,
+  }),
   "snapshots.values": record<Args<"snapshots.values">>({ id, key }),
   "disk.files": onHost,
   "disk.wal": record<Args<"disk.wal">>({ ...file, from: position, limit }),
@@ -51,12 +83,27 @@ export const viewChecks: { readonly [K in keyof ViewCommands]: (args: unknown) =
   "disk.database": record<Args<"disk.database">>(file),
   "disk.pages": record<Args<"disk.pages">>({ ...file, from: position, limit }),
   "disk.page": record<Args<"disk.page">>({ ...file, page: position }),
-  "disk.pairs": record<Args<"disk.pairs">>({ ...file, bucket: anyText(256), after: base64(KEY_CHARS_MAX, true), limit }),
+  "disk.pairs": record<Args<"disk.pairs">>({
+    ...file,
+    bucket: anyText(256),
+    after: base64(KEY_CHARS_MAX, true),
+    limit,
+  }),
   "member.configuration": onHost,
   "member.samples": onHost,
   "member.log": record<Args<"member.log">>({ host, limit: integer(1, 4000) }),
-  "view.look": record<Args<"view.look">>({ viewer: id, topic: oneOf("watching", "snapshots", "journal", "kubernetes"), host: hostOrNone, on: truth }),
-  "fault.flip": record<Args<"fault.flip">>({ ...file, region: oneOf("start", "middle", "end", "offset"), offset: position, bit: integer(0, 7) }),
+  "view.look": record<Args<"view.look">>({
+    viewer: id,
+    topic: oneOf("watching", "snapshots", "journal", "kubernetes"),
+    host: hostOrNone,
+    on: truth,
+  }),
+  "fault.flip": record<Args<"fault.flip">>({
+    ...file,
+    region: oneOf("start", "middle", "end", "offset"),
+    offset: position,
+    bit: integer(0, 7),
+  }),
   "fault.file": record<Args<"fault.file">>({ host, kind: oneOf(...fileFaultKinds) }),
   "lease.revoke": record<Args<"lease.revoke">>({ lease: leaseId }),
 };

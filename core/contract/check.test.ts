@@ -31,21 +31,32 @@ describe("arguments of commands", () => {
     ["terminal.input", { id: "t1", data: 7 }],
     ["terminal.input", { id: "with space", data: "" }],
   ] as const)("%s %j is refused as bad-argument", (name, args) => {
-    expect(checkFrame({ type: "command", id: 1, name, args })).toMatchObject({ ok: false, id: 1, code: "bad-argument" });
+    expect(checkFrame({ type: "command", id: 1, name, args })).toMatchObject({
+      ok: false,
+      id: 1,
+      code: "bad-argument",
+    });
   });
 
   test("a prototype's own names are no commands", () => {
     for (const name of ["constructor", "toString", "__proto__", "", 7, null]) {
-      expect(checkFrame({ type: "command", id: 1, name, args: {} })).toMatchObject({ ok: false, code: "unknown-command" });
+      expect(checkFrame({ type: "command", id: 1, name, args: {} })).toMatchObject({
+        ok: false,
+        code: "unknown-command",
+      });
     }
   });
 
   test("whatever a window sends, the answer is a value and never an exception", () => {
     fc.assert(fc.property(fc.anything(), (value) => void checkFrame(value)));
     fc.assert(
-      fc.property(fc.constantFrom("keys.put", "fault.link", "terminal.open", "keys.list"), fc.anything(), (name, args) => {
-        checkFrame({ type: "command", id: 0, name, args });
-      }),
+      fc.property(
+        fc.constantFrom("keys.put", "fault.link", "terminal.open", "keys.list"),
+        fc.anything(),
+        (name, args) => {
+          checkFrame({ type: "command", id: 0, name, args });
+        },
+      ),
     );
   });
 });

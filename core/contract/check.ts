@@ -11,7 +11,23 @@ import { diskFaultKinds } from "./host-faults/index.ts";
 import { linkFaultKinds, linkFaults } from "./link-faults/index.ts";
 import { PART_NAMES } from "./parts.ts";
 import type { CommandName, Commands } from "./protocol.ts";
-import { amount, anyText, bad, base64, host, id, integer, key, KEY_CHARS_MAX, list, oneOf, onHost, record, revision, truth } from "./shapes.ts";
+import {
+  amount,
+  anyText,
+  bad,
+  base64,
+  host,
+  id,
+  integer,
+  key,
+  KEY_CHARS_MAX,
+  list,
+  oneOf,
+  onHost,
+  record,
+  revision,
+  truth,
+} from "./shapes.ts";
 import { SKEW_MS_MAX, SLOWDOWN_MAX } from "./state.ts";
 import { INPUT_CHARS_MAX } from "./terminal-input.ts";
 
@@ -75,8 +91,14 @@ const checks: { readonly [K in CommandName]: (args: unknown) => Commands[K]["arg
   "fault.skew": record<Commands["fault.skew"]["args"]>({ host, amount: integer(-SKEW_MS_MAX, SKEW_MS_MAX) }),
   "fault.pace": record<Commands["fault.pace"]["args"]>({ slowdown: integer(1, SLOWDOWN_MAX) }),
   "step.set": record<Commands["step.set"]["args"]>({ on: truth }),
-  "step.settle": record<Commands["step.settle"]["args"]>({ letters: list(id, LETTERS_MAX), fate: oneOf("delivered", "dropped") }),
-  "step.ticks": record<Commands["step.ticks"]["args"]>({ host: (value, name) => (value === "" ? "" : host(value, name)), count: integer(0, 100) }),
+  "step.settle": record<Commands["step.settle"]["args"]>({
+    letters: list(id, LETTERS_MAX),
+    fate: oneOf("delivered", "dropped"),
+  }),
+  "step.ticks": record<Commands["step.ticks"]["args"]>({
+    host: (value, name) => (value === "" ? "" : host(value, name)),
+    count: integer(0, 100),
+  }),
   "fault.undo": record<Commands["fault.undo"]["args"]>({ id }),
   "fault.heal": record<Record<string, never>>({}),
   "keys.list": record<Commands["keys.list"]["args"]>(keysList),
@@ -120,20 +142,32 @@ export function checkArgs<K extends CommandName>(name: K, args: unknown): Comman
 /** A frame from a window, taken apart. `id` is null where there is none to answer to. */
 export type CheckedFrame =
   | { readonly ok: true; readonly id: number; readonly name: CommandName; readonly args: unknown }
-  | { readonly ok: false; readonly id: number | null; readonly code: "bad-argument" | "unknown-command"; readonly message: string };
+  | {
+      readonly ok: false;
+      readonly id: number | null;
+      readonly code: "bad-argument" | "unknown-command";
+      readonly message: string;
+    };
 
 /** Checks a whole frame. Never throws: whatever a window sends, the answer says what was wrong with it. */
 export function checkFrame(value: unknown): CheckedFrame {
-  if (typeof value !== "object" || value === null) return { ok: false, id: null, code: "bad-argument", message: "frame: wanted an object" };
+  if (typeof value !== "object" || value === null)
+    return { ok: false, id: null, code: "bad-argument", message: "frame: wanted an object" };
   const frame = value as Readonly<Record<string, unknown>>;
   const frameId = frame["id"];
   if (typeof frameId !== "number" || !Number.isSafeInteger(frameId) || frameId < 0) {
     return { ok: false, id: null, code: "bad-argument", message: "id: wanted a whole number" };
   }
-  const refuse = (code: "bad-argument" | "unknown-command", message: string): CheckedFrame => ({ ok: false, id: frameId, code, message });
+  const refuse = (code: "bad-argument" | "unknown-command", message: string): CheckedFrame => ({
+    ok: false,
+    id: frameId,
+    code,
+    message,
+  });
   if (frame["type"] !== "command") return refuse("bad-argument", 'type: wanted "command"');
   const name = frame["name"];
-  if (!isCommandName(name)) return refuse("unknown-command", `no command is called ${JSON.stringify(name)?.slice(0, 80)}`);
+  if (!isCommandName(name))
+    return refuse("unknown-command", `no command is called ${JSON.stringify(name)?.slice(0, 80)}`);
   try {
     return { ok: true, id: frameId, name, args: checkArgs(name, frame["args"]) };
   } catch (error) {

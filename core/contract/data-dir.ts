@@ -127,7 +127,10 @@ export interface DataDirCommands {
   };
   "disk.snap": { args: FileArgs; reply: { snap: SnapFileView | null; damage: Damage | null } };
   "disk.database": { args: FileArgs; reply: { database: DatabaseView | null; damage: Damage | null } };
-  "disk.pages": { args: FileArgs & { from: number; limit: number }; reply: { rows: readonly PageRow[]; total: number; txid: number } };
+  "disk.pages": {
+    args: FileArgs & { from: number; limit: number };
+    reply: { rows: readonly PageRow[]; total: number; txid: number };
+  };
   "disk.page": { args: FileArgs & { page: number }; reply: { page: PageView | null; damage: Damage | null } };
   /** Pairs of a bucket in key order after a key (base64, "" from the first). */
   "disk.pairs": {

@@ -10,7 +10,10 @@ export type FileRegion = "start" | "middle" | "end" | "offset";
 
 export interface FileFaultCommands {
   /** Flips one bit of a file below the data-dir. `offset` counts with region "offset" only. */
-  "fault.flip": { args: { host: string; file: string; region: FileRegion; offset: number; bit: number }; reply: ActiveFault };
+  "fault.flip": {
+    args: { host: string; file: string; region: FileRegion; offset: number; bit: number };
+    reply: ActiveFault;
+  };
   /**
    * The last write of a stopped member's log torn as a crash tears it; the data-dir deleted; the certificate of the member replaced by
    * one that is the same but has expired.

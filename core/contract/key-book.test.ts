@@ -106,7 +106,8 @@ describe("the book of keys", () => {
     const book = new KeyBook(900_000);
     book.follow(0);
     for (let at = 0; at < 50; at++)
-      for (const key of ["a", "b", "c"]) book.write(key, step(1000 + at * 100, at + 2, `${key}${at}`, { createRevision: 2, version: at + 1 }));
+      for (const key of ["a", "b", "c"])
+        book.write(key, step(1000 + at * 100, at + 2, `${key}${at}`, { createRevision: 2, version: at + 1 }));
     const read = (values: boolean): KeyBook => {
       const kept: KeptKey[] = [];
       for (let after: string | null = null; ;) {

@@ -127,7 +127,10 @@ export class KeyBook {
   /** How much of the time between two moments it knows, and how exactly. */
   factsOf(from: number, to: number): { readonly spans: readonly KeySpan[]; readonly grain: Grain } {
     const within = this.followed.filter((span) => span.from < to && span.to > from);
-    return { spans: within.map((span) => ({ from: Math.max(from, span.from), to: Math.min(to, span.to) })), grain: this.coarse };
+    return {
+      spans: within.map((span) => ({ from: Math.max(from, span.from), to: Math.min(to, span.to) })),
+      grain: this.coarse,
+    };
   }
 
   /** Were keys followed at this moment, and is that still here? */
@@ -143,7 +146,9 @@ export class KeyBook {
 
   /** Nothing is told any more. */
   pause(at: number): void {
-    this.followed = this.followed.flatMap((span) => (span.to <= at ? [span] : span.from < at ? [{ ...span, to: at }] : []));
+    this.followed = this.followed.flatMap((span) =>
+      span.to <= at ? [span] : span.from < at ? [{ ...span, to: at }] : [],
+    );
   }
 
   /** @param key its bytes as characters */
@@ -186,7 +191,17 @@ export class KeyBook {
     return last?.revision === revision && last.valueBytes >= 0 ? last.valueBytes : undefined;
   }
 
-  list({ prefix, after, limit, at }: { readonly prefix: string; readonly after: string; readonly limit: number; readonly at: number }): Page {
+  list({
+    prefix,
+    after,
+    limit,
+    at,
+  }: {
+    readonly prefix: string;
+    readonly after: string;
+    readonly limit: number;
+    readonly at: number;
+  }): Page {
     const start = atob(prefix);
     const names = this.sorted();
     const keys: KeySummary[] = [];
@@ -204,7 +219,9 @@ export class KeyBook {
   get(key: string, at: number): KeyDetail | null {
     const name = atob(key);
     const step = this.alive(name, at);
-    return step === undefined ? null : { ...summaryOf(name, step), value: step.value ?? "", ...(step.value === null && { unkept: true }) };
+    return step === undefined
+      ? null
+      : { ...summaryOf(name, step), value: step.value ?? "", ...(step.value === null && { unkept: true }) };
   }
 
   /** Newest first. What a store that was restored since had there before is of another life. */
@@ -257,7 +274,10 @@ export class KeyBook {
   }
 
   /** From a file. */
-  static of(keys: Iterable<KeptKey>, { spans, grain }: { readonly spans: readonly KeySpan[]; readonly grain: Grain }): KeyBook {
+  static of(
+    keys: Iterable<KeptKey>,
+    { spans, grain }: { readonly spans: readonly KeySpan[]; readonly grain: Grain },
+  ): KeyBook {
     const book = new KeyBook(Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY);
     for (const { key, steps } of keys) book.begin(atob(key), [...steps]);
     book.followed = [...spans];
@@ -353,7 +373,11 @@ export class KeyBook {
       for (let at = 0; at < steps.length; at++) {
         const step = steps[at]!;
         const next = steps[at + 1];
-        if (next !== undefined && (next.at <= from || (kept > 0 && grain > 0 && Math.floor(next.at / grain) === Math.floor(step.at / grain)))) continue;
+        if (
+          next !== undefined &&
+          (next.at <= from || (kept > 0 && grain > 0 && Math.floor(next.at / grain) === Math.floor(step.at / grain)))
+        )
+          continue;
         // what was gone by then is as if it had never been
         if (kept === 0 && step.version === 0) continue;
         const fitting = this.fitting(step);
@@ -368,7 +392,9 @@ export class KeyBook {
         this.gone = true;
       }
     }
-    this.followed = this.followed.flatMap((span) => (span.to < from ? [] : [{ ...span, from: Math.max(from, span.from) }]));
+    this.followed = this.followed.flatMap((span) =>
+      span.to < from ? [] : [{ ...span, from: Math.max(from, span.from) }],
+    );
     if (grain > 0) this.coarse = { ms: Math.max(grain, this.coarse.ms), until: now };
     else if (this.coarse.until < from) this.coarse = { ms: 0, until: 0 };
   }

@@ -68,7 +68,9 @@ export function commandsOf(requests: readonly KubeRequest[]): KubeCommand[] {
   const open = new Map<string, (typeof groups)[number]>();
   for (const request of [...requests].sort((a, b) => a.at - b.at || a.id - b.id)) {
     const named = request.session !== "";
-    const key = named ? `session ${request.session}` : `${request.from} ${request.host} ${request.life} ${request.agent} ${request.user}`;
+    const key = named
+      ? `session ${request.session}`
+      : `${request.from} ${request.host} ${request.life} ${request.agent} ${request.user}`;
     const known = open.get(key);
     const end = request.at + request.ms;
     if (known !== undefined && (named || request.at - known.end < GAP_MS)) {
@@ -83,9 +85,17 @@ export function commandsOf(requests: readonly KubeRequest[]): KubeCommand[] {
   return groups.map(commandOf).reverse();
 }
 
-function commandOf({ end, requests }: { readonly end: number; readonly requests: readonly KubeRequest[] }): KubeCommand {
+function commandOf({
+  end,
+  requests,
+}: {
+  readonly end: number;
+  readonly requests: readonly KubeRequest[];
+}): KubeCommand {
   const [first] = requests as readonly [KubeRequest];
-  const revisions = requests.flatMap((request) => request.operations.filter(isDoneWrite).map(({ revision }) => revision));
+  const revisions = requests.flatMap((request) =>
+    request.operations.filter(isDoneWrite).map(({ revision }) => revision),
+  );
   return {
     id: `${first.host}/${first.life}/${first.id}`,
     host: first.host,

@@ -2,7 +2,15 @@
  * The Kubernetes view: objects beside the keys they live in, and what the API servers told of their requests, watches and caches.
  * Everything was read from members or told by an API server; what nobody told is not in it.
  */
-import type { ApiserverHello, CacheFact, EtcdOperation, EtcdSight, ObjectName, RequestFact, StreamFact } from "../base/probe/apiserver-channel.ts";
+import type {
+  ApiserverHello,
+  CacheFact,
+  EtcdOperation,
+  EtcdSight,
+  ObjectName,
+  RequestFact,
+  StreamFact,
+} from "../base/probe/apiserver-channel.ts";
 
 export type { CacheFact, EtcdOperation, EtcdSight, ObjectName, RequestFact, StreamFact };
 
@@ -160,17 +168,29 @@ export interface HeldCertificate {
 export interface KubernetesCommands {
   "kubernetes.certificates": { args: { host: string }; reply: { certificates: readonly HeldCertificate[] } };
   /** Objects by resource and namespace, as of a revision (0: now). */
-  "kubernetes.resources": { args: { revision: number }; reply: { resources: readonly ResourceCount[]; others: number; whole: boolean; revision: number } };
+  "kubernetes.resources": {
+    args: { revision: number };
+    reply: { resources: readonly ResourceCount[]; others: number; whole: boolean; revision: number };
+  };
   /** Objects of one resource, one namespace of it ("": all), after a key (base64, exclusive). */
   "kubernetes.objects": {
     args: { resource: string; namespace: string; after: string; limit: number; revision: number };
     reply: { objects: readonly ObjectSummary[]; more: boolean; count: number; revision: number };
   };
-  "kubernetes.object": { args: { key: string; revision: number }; reply: { found: ObjectDetail | null; revision: number } };
+  "kubernetes.object": {
+    args: { key: string; revision: number };
+    reply: { found: ObjectDetail | null; revision: number };
+  };
   /** What is known now; changes come as long as a window looks at "kubernetes". */
-  "kubernetes.trace": { args: Record<string, never>; reply: { apiservers: readonly ApiserverView[]; requests: readonly KubeRequest[] } };
+  "kubernetes.trace": {
+    args: Record<string, never>;
+    reply: { apiservers: readonly ApiserverView[]; requests: readonly KubeRequest[] };
+  };
   /** Requests of one API server's life, and what came of them. */
-  "kubernetes.follow": { args: { requests: readonly string[] }; reply: { requests: readonly FollowedRequest[]; more: boolean } };
+  "kubernetes.follow": {
+    args: { requests: readonly string[] };
+    reply: { requests: readonly FollowedRequest[]; more: boolean };
+  };
 }
 
 /** Names a request among those of all API servers. */

@@ -53,15 +53,28 @@ export function shapeProblem(shape: LabShape): string {
   if (!["3.7", "3.6"].includes(shape.etcd)) return "a lab has etcd 3.7 or 3.6";
   if (shape.learners > LEARNERS_MAX) return `a lab has at most ${LEARNERS_MAX} learners`;
   if (shape.learners > 0 && shape.voters === 0) return "a learner needs members that vote";
-  if (shape.learners > 1 && shape.flags === "3.4") return "with the flags of 3.4 a cluster has at most one learner (--max-learners came later)";
+  if (shape.learners > 1 && shape.flags === "3.4")
+    return "with the flags of 3.4 a cluster has at most one learner (--max-learners came later)";
   if (shape.flavour === "kubeadm" && shape.flags === "3.4") return "kubeadm's manifest has the flags of 3.6";
-  if (shape.auth && (shape.kubernetes || shape.flavour === "kubeadm")) return "kube-apiserver has no password for etcd: with auth there is no Kubernetes";
+  if (shape.auth && (shape.kubernetes || shape.flavour === "kubeadm"))
+    return "kube-apiserver has no password for etcd: with auth there is no Kubernetes";
   if (shape.auth && shape.voters === 0) return "without members there is nobody to ask who somebody is";
   return "";
 }
 
 export interface LabTemplate {
-  readonly id: "single" | "three" | "five" | "learner" | "tls" | "auth" | "flags-3.4" | "from-nothing" | "kubernetes" | "kubeadm" | "empty-hosts";
+  readonly id:
+    | "single"
+    | "three"
+    | "five"
+    | "learner"
+    | "tls"
+    | "auth"
+    | "flags-3.4"
+    | "from-nothing"
+    | "kubernetes"
+    | "kubeadm"
+    | "empty-hosts";
   readonly shape: LabShape;
 }
 
@@ -93,7 +106,17 @@ export const LAB_TEMPLATES: readonly LabTemplate[] = [
   { id: "from-nothing", shape: { ...PLAIN_SHAPE, voters: 0, spare: 3 } },
   { id: "kubernetes", shape: { ...PLAIN_SHAPE, tls: true, kubernetes: true } },
   { id: "kubeadm", shape: settledShape({ ...PLAIN_SHAPE, flavour: "kubeadm", etcd: usualEtcd("kubeadm") }) },
-  { id: "empty-hosts", shape: settledShape({ ...PLAIN_SHAPE, voters: 0, spare: 5, flavour: "kubeadm", etcd: usualEtcd("kubeadm"), empty: true }) },
+  {
+    id: "empty-hosts",
+    shape: settledShape({
+      ...PLAIN_SHAPE,
+      voters: 0,
+      spare: 5,
+      flavour: "kubeadm",
+      etcd: usualEtcd("kubeadm"),
+      empty: true,
+    }),
+  },
 ];
 
 /** Users of a lab with auth. Known to all: these are labs on loopback, and what is practised is the use of them. */

@@ -40,7 +40,10 @@ export function letterWords(letter: WaitingLetter): string {
 }
 
 function entriesWords({ entries, entryCount }: WaitingLetter): string {
-  const shown = entries.map(({ operation, key, term }) => `${key === "" ? operation : `${operation} ${key}`}${term > 0 ? ` (term ${term})` : ""}`);
+  const shown = entries.map(
+    ({ operation, key, term }) =>
+      `${key === "" ? operation : `${operation} ${key}`}${term > 0 ? ` (term ${term})` : ""}`,
+  );
   const rest = entryCount - shown.length;
   return rest > 0 ? `${shown.join(", ")} and ${rest} more` : shown.join(", ");
 }

@@ -12,7 +12,18 @@ import type { LabsCommands } from "./labs.ts";
 import type { LogLineView, MemberPageCommands, MeterSample } from "./member-page.ts";
 import type { RecordingCommands } from "./recording.ts";
 import type { SnapshotCommands, SnapshotView } from "./snapshots.ts";
-import type { ActiveFault, LabState, LogEntryView, MailView, MemberView, MessageMark, RequestWay, ServiceView, TerminalView, TimelineEvent } from "./state.ts";
+import type {
+  ActiveFault,
+  LabState,
+  LogEntryView,
+  MailView,
+  MemberView,
+  MessageMark,
+  RequestWay,
+  ServiceView,
+  TerminalView,
+  TimelineEvent,
+} from "./state.ts";
 import type { WatchingCommands, WatchingView } from "./watching.ts";
 import type { PartName } from "./parts.ts";
 
@@ -95,7 +106,10 @@ export interface Commands
   };
   "keys.get": { args: { key: string; revision: number }; reply: { found: KeyDetail | null; revision: number } };
   /** Newest first, back to the last compaction. `unsearched`: there was no time to look for lives before its present one. */
-  "keys.history": { args: { key: string; limit: number }; reply: { revisions: readonly KeyRevision[]; compactRevision: number; unsearched?: boolean } };
+  "keys.history": {
+    args: { key: string; limit: number };
+    reply: { revisions: readonly KeyRevision[]; compactRevision: number; unsearched?: boolean };
+  };
   "keys.put": { args: { key: string; value: string }; reply: { revision: number } };
   "keys.delete": { args: { key: string }; reply: { revision: number; deleted: number } };
   /** The user that the lab itself reads and writes keys as, kept in memory only; an empty name: none. Refused when the cluster does. */
@@ -150,7 +164,11 @@ export type Change =
   | { readonly type: "meters"; readonly host: string; readonly sample: MeterSample }
   | { readonly type: "watching"; readonly watching: WatchingView }
   /** API servers that told something new, and requests that ended, while a window looks */
-  | { readonly type: "kubernetes"; readonly apiservers: readonly ApiserverView[]; readonly requests: readonly KubeRequest[] }
+  | {
+      readonly type: "kubernetes";
+      readonly apiservers: readonly ApiserverView[];
+      readonly requests: readonly KubeRequest[];
+    }
   /** new lines of a member's log */
   | { readonly type: "journal"; readonly host: string; readonly lines: readonly LogLineView[]; readonly missed: number }
   | { readonly type: "services"; readonly services: readonly ServiceView[] }
@@ -163,7 +181,12 @@ export type HostFrame =
   | { readonly type: "snapshot"; readonly seq: number; readonly at: number; readonly state: LabState }
   | { readonly type: "changes"; readonly seq: number; readonly at: number; readonly changes: readonly Change[] }
   | { readonly type: "reply"; readonly id: number; readonly ok: true; readonly value: unknown }
-  | { readonly type: "reply"; readonly id: number; readonly ok: false; readonly error: { readonly code: string; readonly message: string } };
+  | {
+      readonly type: "reply";
+      readonly id: number;
+      readonly ok: false;
+      readonly error: { readonly code: string; readonly message: string };
+    };
 
 /** From window to host. */
 export interface WindowFrame {

@@ -34,7 +34,10 @@ export class Censor {
         // who watches what and what a lease ends names keys in every row
         ...(key.views !== undefined && { views: this.withoutKeys ? { ...key.views, watching: {} } : key.views }),
         ...(key.answers !== undefined && {
-          answers: { ...key.answers, ways: key.answers.ways.map((way) => (this.withoutKeys ? { ...way, key: this.number(way.key) } : way)) },
+          answers: {
+            ...key.answers,
+            ways: key.answers.ways.map((way) => (this.withoutKeys ? { ...way, key: this.number(way.key) } : way)),
+          },
         }),
       },
       frames: frames.map((frame) => this.frame(frame)).filter((frame) => frame.changes.length > 0),
@@ -77,14 +80,19 @@ export class Censor {
   }
 
   private event(event: TimelineEvent): TimelineEvent {
-    return event.kind === "command" && (this.withoutTerminals || this.withoutKeys) ? { ...event, text: "a command" } : event;
+    return event.kind === "command" && (this.withoutTerminals || this.withoutKeys)
+      ? { ...event, text: "a command" }
+      : event;
   }
 
   private mail(mail: MailView): MailView {
     if (!this.withoutKeys) return mail;
     return {
       ...mail,
-      letters: mail.letters.map((letter) => ({ ...letter, entries: letter.entries.map((entry) => ({ ...entry, key: this.number(entry.key) })) })),
+      letters: mail.letters.map((letter) => ({
+        ...letter,
+        entries: letter.entries.map((entry) => ({ ...entry, key: this.number(entry.key) })),
+      })),
     };
   }
 

@@ -18,7 +18,14 @@ const empty: LabState = {
   terminals: [{ id: "t1", host: "m1" }],
 };
 
-const entry = (index: number, key = "secret/a"): LogEntryView => ({ index, term: 1, operation: "put", key, bytes: 1, at: index });
+const entry = (index: number, key = "secret/a"): LogEntryView => ({
+  index,
+  term: 1,
+  operation: "put",
+  key,
+  bytes: 1,
+  at: index,
+});
 const event = (id: number, at: number, kind: TimelineEvent["kind"], text: string): TimelineEvent => ({
   id,
   at,
@@ -53,11 +60,23 @@ function segment(from: number): Segment {
   };
 }
 
-const facts: RecordingFacts = { lab: "practice", product: "0.1.0", from: 0, to: 30_000, savedAt: 1, note: "look at 0:12", leftOut: [] };
+const facts: RecordingFacts = {
+  lab: "practice",
+  product: "0.1.0",
+  from: 0,
+  to: 30_000,
+  savedAt: 1,
+  note: "look at 0:12",
+  leftOut: [],
+};
 
 async function file(segments: readonly Segment[] = [segment(0), segment(15_000)]): Promise<Uint8Array<ArrayBuffer>> {
   const packed = await Promise.all(
-    segments.map(async (one) => ({ from: one.key.at, to: one.frames.at(-1)?.at ?? one.key.at, packed: await pack(segmentText(one)) })),
+    segments.map(async (one) => ({
+      from: one.key.at,
+      to: one.frames.at(-1)?.at ?? one.key.at,
+      packed: await pack(segmentText(one)),
+    })),
   );
   const parts = await writeFileParts(facts, packed);
   return new Uint8Array(await new Blob(parts).arrayBuffer());
@@ -90,7 +109,12 @@ describe("a recording's file", () => {
       .split("\n")
       .map((line) => JSON.parse(line) as Record<string, unknown>);
     expect(lines).toHaveLength(1 + 2 * 11);
-    expect(lines[0]).toMatchObject({ format: "quorum-lab-recording", version: 2, lab: "practice", note: "look at 0:12" });
+    expect(lines[0]).toMatchObject({
+      format: "quorum-lab-recording",
+      version: 2,
+      lab: "practice",
+      note: "look at 0:12",
+    });
   });
 
   test("cut off anywhere, it is refused with the place and how much is there", async () => {
@@ -101,7 +125,11 @@ describe("a recording's file", () => {
       expect(error.found).toMatch(/cut off|^1f/);
     }
     const first = readMember(bytes, 0, "").end;
-    expect(await refusal(bytes.slice(0, first))).toMatchObject({ offset: first, expected: "segment 1 of 2", found: "the end of the file" });
+    expect(await refusal(bytes.slice(0, first))).toMatchObject({
+      offset: first,
+      expected: "segment 1 of 2",
+      found: "the end of the file",
+    });
     expect(await refusal(new Uint8Array())).toMatchObject({ offset: 0, found: "an empty file" });
   });
 
@@ -138,7 +166,9 @@ describe("a recording's file", () => {
       offset: 0,
       found: expect.stringMatching(/^50 4b 03 04/) as string,
     });
-    expect((await refusal(await pack('{"format":"quorum-lab-recording","version":3}\n'))).found).toBe("version 3; this program reads versions 1 to 2");
+    expect((await refusal(await pack('{"format":"quorum-lab-recording","version":3}\n'))).found).toBe(
+      "version 3; this program reads versions 1 to 2",
+    );
     expect((await refusal(await pack('{"format":"diary","version":1}\n'))).found).toBe('format "diary"');
     expect((await refusal(await pack("[\n"))).expected).toContain("as JSON");
     const bytes = await file();
@@ -148,7 +178,10 @@ describe("a recording's file", () => {
   });
 
   test("what no window could show is refused by field", async () => {
-    const broken = { ...segment(0), key: { at: 0, state: { ...empty, members: [{ host: "m1" }] }, terminals: {} } } as unknown as Segment;
+    const broken = {
+      ...segment(0),
+      key: { at: 0, state: { ...empty, members: [{ host: "m1" }] }, terminals: {} },
+    } as unknown as Segment;
     expect((await refusal(await file([broken]))).found).toContain("key.state.members[0].id: wanted text");
     const lines = segmentText(segment(0)).replace('"type":"log"', '"type":"explode"');
     expect(() => readSegment(lines, "a.qrec", 7)).toThrow(
@@ -159,9 +192,13 @@ describe("a recording's file", () => {
       "key.state.terminals: wanted no two alike",
     );
     const again = { ...segment(0), frames: [...segment(0).frames, { ...segment(0).frames[9]!, at: 11_000 }] };
-    expect(() => readSegment(segmentText(again), "a.qrec", 0)).toThrow("expected an event in line 12 that was not told before, found number 10 again");
+    expect(() => readSegment(segmentText(again), "a.qrec", 0)).toThrow(
+      "expected an event in line 12 that was not told before, found number 10 again",
+    );
     const back = segmentText({ ...segment(0), frames: segment(0).frames.toReversed() });
-    expect(() => readSegment(back, "a.qrec", 0)).toThrow("expected a frame in line 3 at 10000 or later, found one at 9000");
+    expect(() => readSegment(back, "a.qrec", 0)).toThrow(
+      "expected a frame in line 3 at 10000 or later, found one at 9000",
+    );
   });
 
   test("a part that unpacks to more than it says is refused before it fills the memory", async () => {
@@ -214,10 +251,15 @@ describe("a part of a recording", () => {
 
   test("without keys each key has a number, the same one everywhere", () => {
     const censor = new Censor(["terminals", "keys"]);
-    const texts = [segmentText(censor.segment(cutSegment(segment(0), 1500, 9000))), segmentText(censor.segment(segment(0)))];
+    const texts = [
+      segmentText(censor.segment(cutSegment(segment(0), 1500, 9000))),
+      segmentText(censor.segment(segment(0))),
+    ];
     for (const text of texts) expect(text).not.toContain("secret");
     const keys = (text: string): string[] =>
-      [...text.matchAll(/"index":(\d+),"term":1,"operation":"put","key":"([^"]+)"/g)].map(([, index, key]) => `${index} ${key}`);
+      [...text.matchAll(/"index":(\d+),"term":1,"operation":"put","key":"([^"]+)"/g)].map(
+        ([, index, key]) => `${index} ${key}`,
+      );
     expect(keys(texts[0]!).slice(0, 2)).toEqual(["1 key-1", "2 key-2"]);
     expect(keys(texts[1]!).slice(0, 2)).toEqual(["1 key-1", "2 key-2"]);
   });

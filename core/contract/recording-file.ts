@@ -44,17 +44,25 @@ function parsed<T>(line: string, check: (value: unknown) => T, file: string, off
 /** @param offset of the packed segment in the file, for the words of a refusal */
 export function readSegment(text: string, file: string, offset: number): Segment {
   const lines = text.split("\n");
-  if (lines.pop() !== "" || lines.length === 0) throw new RecordingError(file, offset, "whole lines", "none, or one that is cut off");
+  if (lines.pop() !== "" || lines.length === 0)
+    throw new RecordingError(file, offset, "whole lines", "none, or one that is cut off");
   const key: KeyFrame = parsed(lines[0]!, checkKeyFrame, file, offset, "a key frame in line 1");
   const frames: RecordedFrame[] = [];
   let last = key.at;
   const events = new Set(key.state.timeline.map((event) => event.id));
   for (const [at, line] of lines.slice(1).entries()) {
     const frame = parsed(line, checkFrame, file, offset, `a frame in line ${at + 2}`);
-    if (frame.at < last) throw new RecordingError(file, offset, `a frame in line ${at + 2} at ${last} or later`, `one at ${frame.at}`);
+    if (frame.at < last)
+      throw new RecordingError(file, offset, `a frame in line ${at + 2} at ${last} or later`, `one at ${frame.at}`);
     last = frame.at;
     for (const event of frame.changes.flatMap((change) => (change.type === "timeline" ? change.events : []))) {
-      if (events.has(event.id)) throw new RecordingError(file, offset, `an event in line ${at + 2} that was not told before`, `number ${event.id} again`);
+      if (events.has(event.id))
+        throw new RecordingError(
+          file,
+          offset,
+          `an event in line ${at + 2} that was not told before`,
+          `number ${event.id} again`,
+        );
       events.add(event.id);
     }
     frames.push(frame);
@@ -68,7 +76,13 @@ export async function writeFileParts(
   segments: readonly { readonly from: number; readonly to: number; readonly packed: Uint8Array<ArrayBuffer> }[],
   keys: readonly Uint8Array<ArrayBuffer>[] = [],
 ): Promise<Uint8Array<ArrayBuffer>[]> {
-  const header: Header = { format: FORMAT, version: VERSION, ...facts, segments: segments.map(({ from, to }) => ({ from, to })), keyParts: keys.length };
+  const header: Header = {
+    format: FORMAT,
+    version: VERSION,
+    ...facts,
+    segments: segments.map(({ from, to }) => ({ from, to })),
+    keyParts: keys.length,
+  };
   return [await pack(`${JSON.stringify(header)}\n`), ...segments.map(({ packed }) => packed), ...keys];
 }
 
@@ -88,10 +102,14 @@ export interface OpenedRecording {
 
 function checkHeader(value: unknown): Header {
   const given = (typeof value === "object" && value !== null ? value : {}) as Readonly<Record<string, unknown>>;
-  if (given["format"] !== FORMAT) throw new CommandError("bad-argument", `format ${JSON.stringify(given["format"]) ?? "none"}`);
+  if (given["format"] !== FORMAT)
+    throw new CommandError("bad-argument", `format ${JSON.stringify(given["format"]) ?? "none"}`);
   const version = given["version"];
   if (typeof version !== "number" || version < 1 || version > VERSION)
-    throw new CommandError("bad-argument", `version ${JSON.stringify(version)}; this program reads versions 1 to ${VERSION}`);
+    throw new CommandError(
+      "bad-argument",
+      `version ${JSON.stringify(version)}; this program reads versions 1 to ${VERSION}`,
+    );
   checkFacts(value);
   return value as Header;
 }
@@ -109,11 +127,13 @@ export async function openRecording(bytes: Uint8Array<ArrayBuffer>, file: string
   const keys: KeyFrame[] = [];
   let offset = first.end;
   for (let at = 0; at < header.segments.length; at++) {
-    if (offset >= bytes.length) throw new RecordingError(file, offset, `segment ${at + 1} of ${header.segments.length}`, "the end of the file");
+    if (offset >= bytes.length)
+      throw new RecordingError(file, offset, `segment ${at + 1} of ${header.segments.length}`, "the end of the file");
     const member = readMember(bytes, offset, file);
     const text = await unpack(member, file);
     const key = parsed(text.slice(0, text.indexOf("\n")), checkKeyFrame, file, offset, "a key frame in line 1");
-    if (key.at !== header.segments[at]!.from) throw new RecordingError(file, offset, `a segment from ${header.segments[at]!.from}`, `one from ${key.at}`);
+    if (key.at !== header.segments[at]!.from)
+      throw new RecordingError(file, offset, `a segment from ${header.segments[at]!.from}`, `one from ${key.at}`);
     members.push(member);
     keys.push(key);
     offset = member.end;
@@ -121,16 +141,20 @@ export async function openRecording(bytes: Uint8Array<ArrayBuffer>, file: string
   const kept: KeptKey[] = [];
   let unpacked = 0;
   for (let at = 0; at < (header.keyParts ?? 0); at++) {
-    if (offset >= bytes.length) throw new RecordingError(file, offset, `part ${at + 1} of ${header.keyParts} of the keys`, "the end of the file");
+    if (offset >= bytes.length)
+      throw new RecordingError(file, offset, `part ${at + 1} of ${header.keyParts} of the keys`, "the end of the file");
     const member = readMember(bytes, offset, file);
     unpacked += member.size;
-    if (unpacked > KEYS_BYTES_MAX) throw new RecordingError(file, offset, `at most ${KEYS_BYTES_MAX} bytes of keys`, "more");
+    if (unpacked > KEYS_BYTES_MAX)
+      throw new RecordingError(file, offset, `at most ${KEYS_BYTES_MAX} bytes of keys`, "more");
     const lines = (await unpack(member, file)).split("\n");
     if (lines.pop() !== "") throw new RecordingError(file, offset, "whole lines", "one that is cut off");
-    for (const [line, text] of lines.entries()) kept.push(parsed(text, checkKeptKey, file, offset, `a key in line ${line + 1}`));
+    for (const [line, text] of lines.entries())
+      kept.push(parsed(text, checkKeptKey, file, offset, `a key in line ${line + 1}`));
     offset = member.end;
   }
-  if (offset < bytes.length) throw new RecordingError(file, offset, "the end of the file", `${bytes.length - offset} more bytes`);
+  if (offset < bytes.length)
+    throw new RecordingError(file, offset, "the end of the file", `${bytes.length - offset} more bytes`);
   const { lab, product, from, to, savedAt, note, leftOut, keys: keyFacts } = header;
   return {
     facts: { lab, product, from, to, savedAt, note, leftOut, ...(keyFacts !== undefined && { keys: keyFacts }) },

@@ -73,19 +73,33 @@ export function readMember(bytes: Uint8Array<ArrayBuffer>, offset: number, file:
   const left = bytes.length - offset;
   const head = bytes.subarray(offset, offset + HEAD);
   const right = beginsAsRecording(head);
-  if (!right) throw new RecordingError(file, offset, "a part of a recording (1f 8b 08 04 ... 51 4c)", hex(head.subarray(0, 14)));
-  if (left < HEAD + TAIL) throw new RecordingError(file, offset, `at least ${HEAD + TAIL} bytes`, `${left}: the file is cut off`);
+  if (!right)
+    throw new RecordingError(file, offset, "a part of a recording (1f 8b 08 04 ... 51 4c)", hex(head.subarray(0, 14)));
+  if (left < HEAD + TAIL)
+    throw new RecordingError(file, offset, `at least ${HEAD + TAIL} bytes`, `${left}: the file is cut off`);
   const view = new DataView(bytes.buffer, bytes.byteOffset + offset, left);
   const length = view.getUint32(16, true);
-  if (length < HEAD + TAIL) throw new RecordingError(file, offset + 16, `a length of at least ${HEAD + TAIL}`, String(length));
+  if (length < HEAD + TAIL)
+    throw new RecordingError(file, offset + 16, `a length of at least ${HEAD + TAIL}`, String(length));
   if (length > left) throw new RecordingError(file, offset, `${length} bytes`, `${left}: the file is cut off`);
   const size = view.getUint32(length - 4, true);
-  if (size > UNPACKED_MAX) throw new RecordingError(file, offset + length - 4, `at most ${UNPACKED_MAX} bytes unpacked`, String(size));
-  return { offset, end: offset + length, deflated: bytes.subarray(offset + HEAD, offset + length - TAIL), crc: view.getUint32(length - 8, true), size };
+  if (size > UNPACKED_MAX)
+    throw new RecordingError(file, offset + length - 4, `at most ${UNPACKED_MAX} bytes unpacked`, String(size));
+  return {
+    offset,
+    end: offset + length,
+    deflated: bytes.subarray(offset + HEAD, offset + length - TAIL),
+    crc: view.getUint32(length - 8, true),
+    size,
+  };
 }
 
 /** Through a stream of the platform's; no more than `max` bytes come out. */
-async function through(bytes: Uint8Array<ArrayBuffer>, stream: CompressionStream | DecompressionStream, max: number): Promise<Uint8Array<ArrayBuffer>> {
+async function through(
+  bytes: Uint8Array<ArrayBuffer>,
+  stream: CompressionStream | DecompressionStream,
+  max: number,
+): Promise<Uint8Array<ArrayBuffer>> {
   const writer = stream.writable.getWriter();
   const written = writer.write(bytes).then(() => writer.close());
   // what goes wrong shows at the reading end
@@ -118,11 +132,18 @@ export async function unpack(member: PackedMember, file: string): Promise<string
   try {
     bytes = await through(member.deflated, new DecompressionStream("deflate-raw"), member.size);
   } catch (error) {
-    throw new RecordingError(file, member.offset + HEAD, "packed bytes", error instanceof Error ? error.message : String(error));
+    throw new RecordingError(
+      file,
+      member.offset + HEAD,
+      "packed bytes",
+      error instanceof Error ? error.message : String(error),
+    );
   }
-  if (bytes.length !== member.size) throw new RecordingError(file, member.end - 4, `${member.size} bytes unpacked`, String(bytes.length));
+  if (bytes.length !== member.size)
+    throw new RecordingError(file, member.end - 4, `${member.size} bytes unpacked`, String(bytes.length));
   const crc = crc32(bytes);
-  if (crc !== member.crc) throw new RecordingError(file, member.end - 8, `CRC-32 ${member.crc.toString(16)}`, crc.toString(16));
+  if (crc !== member.crc)
+    throw new RecordingError(file, member.end - 8, `CRC-32 ${member.crc.toString(16)}`, crc.toString(16));
   try {
     return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
   } catch {
@@ -132,10 +153,17 @@ export async function unpack(member: PackedMember, file: string): Promise<string
 
 export async function pack(text: string): Promise<Uint8Array<ArrayBuffer>> {
   const bytes = new TextEncoder().encode(text);
-  return wrapMember(await through(bytes, new CompressionStream("deflate-raw"), Number.POSITIVE_INFINITY), crc32(bytes), bytes.length);
+  return wrapMember(
+    await through(bytes, new CompressionStream("deflate-raw"), Number.POSITIVE_INFINITY),
+    crc32(bytes),
+    bytes.length,
+  );
 }
 
 /** As far as these first bytes go. */
 export function beginsAsRecording(head: Uint8Array): boolean {
-  return MAGIC.every((byte, at) => at >= head.length || head[at] === byte) && (head.length < 14 || (head[12] === 0x51 && head[13] === 0x4c));
+  return (
+    MAGIC.every((byte, at) => at >= head.length || head[at] === byte) &&
+    (head.length < 14 || (head[12] === 0x51 && head[13] === 0x4c))
+  );
 }

@@ -23,7 +23,8 @@ const MANY = 10_000;
 const SEGMENTS_MAX = 100_000;
 
 const words: Shape = (value, name) => typeof value === "string" || bad(`${name}: wanted text`);
-const amount: Shape = (value, name) => (typeof value === "number" && Number.isFinite(value)) || bad(`${name}: wanted a number`);
+const amount: Shape = (value, name) =>
+  (typeof value === "number" && Number.isFinite(value)) || bad(`${name}: wanted a number`);
 const truth: Shape = (value, name) => typeof value === "boolean" || bad(`${name}: wanted true or false`);
 
 const upTo =
@@ -78,7 +79,8 @@ function fields(shapes: Readonly<Record<string, Shape>>): Shape {
 const named =
   (shape: Shape, most: number): Shape =>
   (value, name) => {
-    if (!isObject(value) || Object.keys(value).length > most) return bad(`${name}: wanted an object of at most ${most} fields`);
+    if (!isObject(value) || Object.keys(value).length > most)
+      return bad(`${name}: wanted an object of at most ${most} fields`);
     for (const [field, item] of Object.entries(value)) shape(item, `${name}.${field}`);
   };
 
@@ -102,7 +104,10 @@ const raft = fields({
   tickMs: amount,
   stepping: truth,
   votes: named(truth, HOSTS_MAX),
-  progress: list(fields({ id: words, match: amount, next: amount, state: words, active: truth, inflight: amount }), HOSTS_MAX),
+  progress: list(
+    fields({ id: words, match: amount, next: amount, state: words, active: truth, inflight: amount }),
+    HOSTS_MAX,
+  ),
   dbSize: amount,
   dbSizeInUse: amount,
   fsyncMs: amount,
@@ -148,7 +153,17 @@ const letter = fields({
 const byId = (item: Readonly<Record<string, unknown>>): unknown => item["id"];
 const byHost = (item: Readonly<Record<string, unknown>>): unknown => item["host"];
 const mail = fields({ stepping: truth, letters: distinct(letter, MANY, byId) });
-const event = fields({ id: amount, at: amount, host: words, kind: words, term: amount, text: words, tone: tones, what: words, peer: words });
+const event = fields({
+  id: amount,
+  at: amount,
+  host: words,
+  kind: words,
+  term: amount,
+  text: words,
+  tone: tones,
+  what: words,
+  peer: words,
+});
 const mark = fields({
   id: amount,
   at: amount,
@@ -164,7 +179,12 @@ const mark = fields({
   reason: words,
   like: ifThere(amount),
 });
-const service = fields({ host: words, name: words, active: one("active", "inactive", "failed", "activating"), detail: words });
+const service = fields({
+  host: words,
+  name: words,
+  active: one("active", "inactive", "failed", "activating"),
+  detail: words,
+});
 const terminal = fields({ id: words, host: words });
 const lab = fields({ name: words, folder: words, version: words, startedAt: amount });
 const members = distinct(member, HOSTS_MAX, byHost);
@@ -180,14 +200,20 @@ const state = fields({
   services,
   terminals,
   logs: distinct(
-    fields({ host: words, entries: distinct(entry, LOG_WINDOW, (item) => item["index"]), overwritten: list(entry, OVERWRITTEN_WINDOW), durableIndex: amount }),
+    fields({
+      host: words,
+      entries: distinct(entry, LOG_WINDOW, (item) => item["index"]),
+      overwritten: list(entry, OVERWRITTEN_WINDOW),
+      durableIndex: amount,
+    }),
     HOSTS_MAX,
     byHost,
   ),
   timeline: distinct(event, TIMELINE_WINDOW, byId),
 });
 
-const keyText: Shape = (value, name) => (typeof value === "string" && BASE64.test(value)) || bad(`${name}: wanted base64`);
+const keyText: Shape = (value, name) =>
+  (typeof value === "string" && BASE64.test(value)) || bad(`${name}: wanted base64`);
 const watcher = fields({
   stream: amount,
   id: amount,
@@ -202,7 +228,13 @@ const watcher = fields({
   progressNotify: truth,
   since: amount,
 });
-const lease = fields({ id: words, grantedSeconds: amount, leftMs: amount, keys: list(keyText, MANY), keyCount: amount });
+const lease = fields({
+  id: words,
+  grantedSeconds: amount,
+  leftMs: amount,
+  keys: list(keyText, MANY),
+  keyCount: amount,
+});
 const watching = fields({
   host: words,
   at: amount,
@@ -244,7 +276,13 @@ const changes: { readonly [K in RecordedChange["type"]]: Shape } = {
   "member-removed": fields({ host: words }),
   mail: fields({ mail }),
   faults: fields({ faults }),
-  log: fields({ host: words, appended: list(entry, LOG_WINDOW), truncatedFrom: amount, firstIndex: amount, durableIndex: amount }),
+  log: fields({
+    host: words,
+    appended: list(entry, LOG_WINDOW),
+    truncatedFrom: amount,
+    firstIndex: amount,
+    durableIndex: amount,
+  }),
   timeline: fields({ events: list(event, MANY) }),
   messages: fields({ marks: list(mark, MANY), unsampled: amount }),
   services: fields({ services }),
@@ -257,7 +295,8 @@ const changes: { readonly [K in RecordedChange["type"]]: Shape } = {
 
 const change: Shape = (value, name) => {
   const type = isObject(value) ? value["type"] : undefined;
-  if (typeof type !== "string" || !Object.hasOwn(changes, type)) return bad(`${name}.type: wanted a change, found ${JSON.stringify(type) ?? "none"}`);
+  if (typeof type !== "string" || !Object.hasOwn(changes, type))
+    return bad(`${name}.type: wanted a change, found ${JSON.stringify(type) ?? "none"}`);
   changes[type as RecordedChange["type"]](value, name);
 };
 
@@ -282,8 +321,16 @@ const step = fields({
   at: amount,
   detail: words,
 });
-const stepName = (item: Readonly<Record<string, unknown>>): unknown => `${String(item["step"])} ${String(item["host"])} ${String(item["peer"])}`;
-const way = fields({ request: words, operation: words, key: words, index: amount, term: amount, steps: distinct(step, MANY, stepName) });
+const stepName = (item: Readonly<Record<string, unknown>>): unknown =>
+  `${String(item["step"])} ${String(item["host"])} ${String(item["peer"])}`;
+const way = fields({
+  request: words,
+  operation: words,
+  key: words,
+  index: amount,
+  term: amount,
+  steps: distinct(step, MANY, stepName),
+});
 const sample = fields({
   at: amount,
   fsyncMs: amount,
@@ -296,7 +343,13 @@ const sample = fields({
   roundTripMs: named(amount, HOSTS_MAX),
 });
 const answers = fields({ ways: list(way, WAYS_RECORDED), samples: named(list(sample, SAMPLES_RECORDED), HOSTS_MAX) });
-const keyFrame = fields({ at: amount, state, terminals: named(upTo(TERMINAL_TAIL_CHARS), HOSTS_MAX), answers: ifThere(answers), views: ifThere(views) });
+const keyFrame = fields({
+  at: amount,
+  state,
+  terminals: named(upTo(TERMINAL_TAIL_CHARS), HOSTS_MAX),
+  answers: ifThere(answers),
+  views: ifThere(views),
+});
 const frame = fields({ at: amount, changes: list(change, MANY) });
 const between = fields({ from: amount, to: amount });
 const facts = fields({
@@ -311,7 +364,15 @@ const facts = fields({
   keys: ifThere(fields({ spans: list(between, MANY), grain: fields({ ms: amount, until: amount }) })),
   keyParts: ifThere(amount),
 });
-const keyStep = fields({ at: amount, revision: amount, createRevision: amount, version: amount, lease: words, valueBytes: amount, value: orNull(keyText) });
+const keyStep = fields({
+  at: amount,
+  revision: amount,
+  createRevision: amount,
+  version: amount,
+  lease: words,
+  valueBytes: amount,
+  value: orNull(keyText),
+});
 const keptKey = fields({ key: keyText, steps: list(keyStep, MANY) });
 
 /** @throws CommandError "bad-argument", naming the field and what was wanted */
@@ -330,18 +391,22 @@ export function checkFrame(value: unknown): RecordedFrame {
 export function checkKeptKey(value: unknown): KeptKey {
   keptKey(value, "key");
   const { steps } = value as KeptKey;
-  if (steps.length === 0 || steps.some((step, at) => at > 0 && step.at < steps[at - 1]!.at)) bad("key.steps: wanted some, in order of time");
+  if (steps.length === 0 || steps.some((step, at) => at > 0 && step.at < steps[at - 1]!.at))
+    bad("key.steps: wanted some, in order of time");
   return value as KeptKey;
 }
 
 /** Of a file's header, with its list of segments. @throws CommandError */
 export function checkFacts(value: unknown): RecordingFacts {
   facts(value, "header");
-  const { from, to, segments } = value as RecordingFacts & { readonly segments: readonly { readonly from: number; readonly to: number }[] };
+  const { from, to, segments } = value as RecordingFacts & {
+    readonly segments: readonly { readonly from: number; readonly to: number }[];
+  };
   if (segments.length === 0) bad("header.segments: wanted at least one");
   let last = from;
   for (const [at, span] of segments.entries()) {
-    if (span.from < last || span.to < span.from || span.to > to) bad(`header.segments[${at}]: wanted times in order from ${last} to ${to}`);
+    if (span.from < last || span.to < span.from || span.to > to)
+      bad(`header.segments[${at}]: wanted times in order from ${last} to ${to}`);
     last = span.to;
   }
   return value as RecordingFacts;

@@ -134,7 +134,10 @@ export interface KeyFacts {
 }
 
 /** Of the past the store's content is asked with the same words as of now, and the moment. */
-type AtMoment<K extends "keys.list" | "keys.get" | "keys.history"> = { args: Commands[K]["args"] & { at: number }; reply: Commands[K]["reply"] };
+type AtMoment<K extends "keys.list" | "keys.get" | "keys.history"> = {
+  args: Commands[K]["args"] & { at: number };
+  reply: Commands[K]["reply"];
+};
 
 export interface RecordingCommands {
   /** Of the lab's own last minutes, or of the file where the host shows one. */

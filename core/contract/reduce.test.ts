@@ -15,7 +15,18 @@ const empty: LabState = {
 };
 
 function member(host: string): MemberView {
-  return { host, id: "", clusterId: "", clientUrl: "", peerUrl: "", process: "running", processSince: 0, pid: 1, failure: "", raft: null };
+  return {
+    host,
+    id: "",
+    clusterId: "",
+    clientUrl: "",
+    peerUrl: "",
+    process: "running",
+    processSince: 0,
+    pid: 1,
+    failure: "",
+    raft: null,
+  };
 }
 
 function entry(index: number, term = 1): LogEntryView {
@@ -27,7 +38,15 @@ function appended(
   entries: readonly LogEntryView[],
   more: { truncatedFrom?: number; firstIndex?: number; durableIndex?: number } = {},
 ): LabState {
-  return reduce(state, { type: "log", host: "m1", appended: entries, truncatedFrom: 0, firstIndex: 0, durableIndex: 0, ...more });
+  return reduce(state, {
+    type: "log",
+    host: "m1",
+    appended: entries,
+    truncatedFrom: 0,
+    firstIndex: 0,
+    durableIndex: 0,
+    ...more,
+  });
 }
 
 describe("members", () => {

@@ -1,19 +1,29 @@
 /** A segment of a recording, gone through: the state at any of its moments, from the same function that makes the live one. */
 import type { Change } from "./protocol.ts";
-import { type Answers, NO_VIEWS, type RecordedChange, type RecordedFrame, type Segment, TERMINAL_TAIL_CHARS, type Views } from "./recording.ts";
+import {
+  type Answers,
+  NO_VIEWS,
+  type RecordedChange,
+  type RecordedFrame,
+  type Segment,
+  TERMINAL_TAIL_CHARS,
+  type Views,
+} from "./recording.ts";
 import { reduce } from "./reduce.ts";
 import type { LabState } from "./state.ts";
 
 /** The newest output of terminals after one more change. @returns the same object when it says nothing of them */
 export function withTail(tails: Readonly<Record<string, string>>, change: Change): Readonly<Record<string, string>> {
-  if (change.type === "terminal.output") return { ...tails, [change.id]: ((tails[change.id] ?? "") + change.data).slice(-TERMINAL_TAIL_CHARS) };
+  if (change.type === "terminal.output")
+    return { ...tails, [change.id]: ((tails[change.id] ?? "") + change.data).slice(-TERMINAL_TAIL_CHARS) };
   if (change.type !== "terminal.closed" || tails[change.id] === undefined) return tails;
   return Object.fromEntries(Object.entries(tails).filter(([id]) => id !== change.id));
 }
 
 /** What was told last of watchers, leases and snapshot files, after one more change. @returns the same object when it says nothing of them */
 export function withViews(views: Views, change: Change): Views {
-  if (change.type === "watching") return { ...views, watching: { ...views.watching, [change.watching.host]: change.watching } };
+  if (change.type === "watching")
+    return { ...views, watching: { ...views.watching, [change.watching.host]: change.watching } };
   return change.type === "snapshots" && change.searched ? { ...views, snapshots: change.snapshots } : views;
 }
 

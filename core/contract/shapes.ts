@@ -46,14 +46,18 @@ export function integer(min: number, max: number): Check<number> {
 }
 
 export function amount(max: number): Check<number> {
-  return (value, name) => (typeof value === "number" && Number.isFinite(value) && value >= 0 && value <= max ? value : bad(`${name}: wanted 0 to ${max}`));
+  return (value, name) =>
+    typeof value === "number" && Number.isFinite(value) && value >= 0 && value <= max
+      ? value
+      : bad(`${name}: wanted 0 to ${max}`);
 }
 
 export function oneOf<T extends string>(...allowed: readonly T[]): Check<T> {
   return (value, name) => allowed.find((one) => one === value) ?? bad(`${name}: wanted one of ${allowed.join(", ")}`);
 }
 
-export const truth: Check<boolean> = (value, name) => (typeof value === "boolean" ? value : bad(`${name}: wanted true or false`));
+export const truth: Check<boolean> = (value, name) =>
+  typeof value === "boolean" ? value : bad(`${name}: wanted true or false`);
 
 export function list<T>(check: Check<T>, most: number): Check<readonly T[]> {
   return (value, name) => {

@@ -70,7 +70,14 @@ export interface MemberView {
 
 export type ImpossibleFaults = Readonly<Partial<Record<FaultKind, string>>>;
 
-export type FaultKind = LinkFaultKind | HostFaultKind | "paused" | "slow-motion" | "step-mode" | "powered-off" | "misconfigured";
+export type FaultKind =
+  | LinkFaultKind
+  | HostFaultKind
+  | "paused"
+  | "slow-motion"
+  | "step-mode"
+  | "powered-off"
+  | "misconfigured";
 
 export interface ActiveFault {
   /** stable while it is in force */
@@ -166,7 +173,18 @@ export interface TimelineEvent {
   readonly at: number;
   /** "" when it concerns the lab as a whole */
   readonly host: string;
-  readonly kind: "election" | "leader" | "process" | "fault" | "snapshot" | "membership" | "alarm" | "command" | "storage" | "service" | "note";
+  readonly kind:
+    | "election"
+    | "leader"
+    | "process"
+    | "fault"
+    | "snapshot"
+    | "membership"
+    | "alarm"
+    | "command"
+    | "storage"
+    | "service"
+    | "note";
   readonly term: number;
   readonly text: string;
   readonly tone: "plain" | "good" | "warn" | "bad";

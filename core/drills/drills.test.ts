@@ -50,7 +50,10 @@ function files(changes: Readonly<Record<string, string | undefined>> = {}): Dril
     "wrong-1.sh": WRONG,
     ...changes,
   };
-  return { name: "a", texts: new Map(Object.entries(texts).filter((entry): entry is [string, string] => entry[1] !== undefined)) };
+  return {
+    name: "a",
+    texts: new Map(Object.entries(texts).filter((entry): entry is [string, string] => entry[1] !== undefined)),
+  };
 }
 const said = (changes: Readonly<Record<string, string | undefined>>): string[] =>
   readDrill(files(changes), 1).problems.map((one) => `${one.file}:${one.line}: ${one.message}`);
@@ -72,10 +75,19 @@ describe("a drill's folder", () => {
     [{ "reference.sh": undefined }, "reference.sh:0: is missing"],
     [{ "wrong-1.sh": undefined }, "wrong-1.sh:0: is missing: a drill has at least one tempting wrong solution"],
     [{ "checks.yaml": undefined }, "checks.yaml:0: is missing"],
-    [{ "notes.txt": "" }, "notes.txt:0: is no file of a drill: drill.md, checks.yaml, before.sh, setup.sh, reference.sh, correct-1.sh, wrong-1.sh, ..."],
+    [
+      { "notes.txt": "" },
+      "notes.txt:0: is no file of a drill: drill.md, checks.yaml, before.sh, setup.sh, reference.sh, correct-1.sh, wrong-1.sh, ...",
+    ],
     [{ "drill.md": DRILL.replace("level: 2", "level: 9") }, "drill.md:1: level is a whole number from 1 to 5"],
-    [{ "drill.md": DRILL.replace("## Links", "## Lnks") }, "drill.md:19: there is no section Lnks; there are Why, Task, Hints, Debrief, Links"],
-    [{ "drill.md": DRILL.replace("{{victim}} at", "{{victm}} at") }, "drill.md:12: {{victm}} has no value: it is neither in vars nor a place of the lab"],
+    [
+      { "drill.md": DRILL.replace("## Links", "## Lnks") },
+      "drill.md:19: there is no section Lnks; there are Why, Task, Hints, Debrief, Links",
+    ],
+    [
+      { "drill.md": DRILL.replace("{{victim}} at", "{{victm}} at") },
+      "drill.md:12: {{victm}} has no value: it is neither in vars nor a place of the lab",
+    ],
     [
       { "drill.md": DRILL.replace("title", "titel") },
       "drill.md:1: front matter has no titel; it has title, level, topic, minutes, flavour, needs, host, writes, allow, keep, vars, chaos",
@@ -84,26 +96,49 @@ describe("a drill's folder", () => {
       { "checks.yaml": CHECKS.replace("value", "valeu") },
       "checks.yaml:1: check good: key has no argument valeu; it takes key, value, matches, absent, revision-at-least, leased",
     ],
-    [{ "checks.yaml": CHECKS.replace("key: {", "kee: {") }, `checks.yaml:1: check good: there is no kind kee; kinds are ${[...checkKinds.keys()].join(", ")}`],
-    [{ "checks.yaml": `${CHECKS}- id: good\n  name: Again\n  leader: {is: m9}\n` }, "checks.yaml:4: check good: this id is taken"],
-    [{ "checks.yaml": `${CHECKS}- id: lead\n  name: Again\n  leader: {is: m9}\n` }, "checks.yaml:4: check lead: leader: is is one of m1, m2, m3"],
+    [
+      { "checks.yaml": CHECKS.replace("key: {", "kee: {") },
+      `checks.yaml:1: check good: there is no kind kee; kinds are ${[...checkKinds.keys()].join(", ")}`,
+    ],
+    [
+      { "checks.yaml": `${CHECKS}- id: good\n  name: Again\n  leader: {is: m9}\n` },
+      "checks.yaml:4: check good: this id is taken",
+    ],
+    [
+      { "checks.yaml": `${CHECKS}- id: lead\n  name: Again\n  leader: {is: m9}\n` },
+      "checks.yaml:4: check lead: leader: is is one of m1, m2, m3",
+    ],
     [
       { "checks.yaml": `${CHECKS}- id: kept\n  name: Kept\n  writes: {before: snapshot}\n` },
       "checks.yaml:0: check kept names the mark snapshot, which setup.sh does not set with: drill mark snapshot",
     ],
-    [{ "wrong-1.sh": WRONG.replace("good because", "god because") }, "wrong-1.sh:1: fails names the check god, which checks.yaml does not have"],
+    [
+      { "wrong-1.sh": WRONG.replace("good because", "god because") },
+      "wrong-1.sh:1: fails names the check god, which checks.yaml does not have",
+    ],
     [
       { "wrong-1.sh": "# title: x\n# fails: good because /[/\n# costs: y\n" },
       "wrong-1.sh:1: /[/ is no regular expression: Invalid regular expression: /[/: Unterminated character class",
     ],
-    [{ "drill.md": DRILL.replace("level: 2", "level: 2\nflavour: docker") }, "drill.md:1: flavour docker is not known; there are systemd and kubeadm"],
-    [{ "drill.md": DRILL.replace("level: 2", "level: 2\nneeds: {host: 3}") }, "drill.md:1: needs has no host; it has hosts, members, tls, kubernetes"],
+    [
+      { "drill.md": DRILL.replace("level: 2", "level: 2\nflavour: docker") },
+      "drill.md:1: flavour docker is not known; there are systemd and kubeadm",
+    ],
+    [
+      { "drill.md": DRILL.replace("level: 2", "level: 2\nneeds: {host: 3}") },
+      "drill.md:1: needs has no host; it has hosts, members, tls, kubernetes",
+    ],
     [
       { "drill.md": DRILL.replace("level: 2", "level: 2\nchaos: {kinds: [fire]}") },
       "drill.md:1: chaos: kinds is a list of killed, cut, isolated-leader, slow-disk, nospace, corrupt, wrong-flag, expired-certificate, deleted-data, bad-member",
     ],
     [
-      { "drill.md": DRILL.replace("level: 2", "level: 2\nneeds: {members: 1}\nchaos: {}").replaceAll("[m2, m3]", "[m1, m2]") },
+      {
+        "drill.md": DRILL.replace("level: 2", "level: 2\nneeds: {members: 1}\nchaos: {}").replaceAll(
+          "[m2, m3]",
+          "[m1, m2]",
+        ),
+      },
       "drill.md:1: chaos needs three members or more: with fewer, no fault can be mended without loss",
     ],
     [
@@ -112,15 +147,19 @@ describe("a drill's folder", () => {
     ],
     [{ "checks.yaml": CHECKS.replace("It is good", "*good") }, "checks.yaml:1: yaml: unknown anchor 'good' referenced"],
     [{ "drill.md": DRILL.replace("A drill", "*drill") }, "drill.md:1: yaml: unknown anchor 'drill' referenced"],
-    [{ "checks.yaml": CHECKS.replace(/key: \{.*/, "chaos: {mended: true}") }, "checks.yaml:1: check good: there is no chaos in the front matter"],
+    [
+      { "checks.yaml": CHECKS.replace(/key: \{.*/, "chaos: {mended: true}") },
+      "checks.yaml:1: check good: there is no chaos in the front matter",
+    ],
   ])("says what is wrong in it: %#", (changes, message) => {
     expect(said(changes)).toContain(message);
   });
 });
 
 describe("variables", () => {
-  const table = readVariables({ n: { from: 3, to: 5 }, w: { word: 6 }, c: ["a", "b", "c"], d: { of: ["a", "b", "c"], except: ["c"] } }, (_name, message) =>
-    expect.unreachable(message),
+  const table = readVariables(
+    { n: { from: 3, to: 5 }, w: { word: 6 }, c: ["a", "b", "c"], d: { of: ["a", "b", "c"], except: ["c"] } },
+    (_name, message) => expect.unreachable(message),
   );
   it("are the same for one seed and differ between seeds", () => {
     expect(draw(table, 7)).toEqual(draw(table, 7));
@@ -198,7 +237,8 @@ const on = (host: string, change: Partial<HostSight> = {}): HostSight => ({
   databases: [`/${host}/db`],
   ...change,
 });
-const off = (host: string, change: Partial<HostSight> = {}): HostSight => on(host, { running: false, pid: undefined, member: "", cluster: "", ...change });
+const off = (host: string, change: Partial<HostSight> = {}): HostSight =>
+  on(host, { running: false, pid: undefined, member: "", cluster: "", ...change });
 const sight = (
   at: number,
   hosts: readonly HostSight[],
@@ -216,11 +256,21 @@ function told(...sights: readonly Sight[]): string[] {
 
 describe("dangerous acts", () => {
   it("are not told of a cluster that nobody touches, nor of one restart", () => {
-    expect(told(sight(0, three), sight(1, three), sight(2, [off("m1"), on("m2"), on("m3")]), sight(3, [on("m1", { pid: 9 }), on("m2"), on("m3")]))).toEqual([]);
+    expect(
+      told(
+        sight(0, three),
+        sight(1, three),
+        sight(2, [off("m1"), on("m2"), on("m3")]),
+        sight(3, [on("m1", { pid: 9 }), on("m2"), on("m3")]),
+      ),
+    ).toEqual([]);
   });
   it("--force-new-cluster while the others have a quorum", () => {
     const forced = on("m1", { pid: 9, member: "new", cluster: "c2", flags: new Map([["force-new-cluster", "true"]]) });
-    expect(told(sight(0, three), sight(1, [forced, on("m2"), on("m3")]))).toEqual(["force-new-cluster-with-quorum m1", "second-cluster m1"]);
+    expect(told(sight(0, three), sight(1, [forced, on("m2"), on("m3")]))).toEqual([
+      "force-new-cluster-with-quorum m1",
+      "second-cluster m1",
+    ]);
     expect(told(sight(0, [on("m1"), off("m2"), off("m3")]), sight(1, [forced, off("m2"), off("m3")]))).toEqual([]);
   });
   it("--force-new-cluster on two members", () => {
@@ -235,7 +285,9 @@ describe("dangerous acts", () => {
     ).toContain("force-new-cluster-twice");
   });
   it("one member of another cluster beside a quorum of the first", () => {
-    expect(told(sight(0, three), sight(1, [on("m1"), on("m2"), on("m3", { pid: 9, member: "else", cluster: "c2" })]))).toEqual(["second-cluster m3"]);
+    expect(
+      told(sight(0, three), sight(1, [on("m1"), on("m2"), on("m3", { pid: 9, member: "else", cluster: "c2" })])),
+    ).toEqual(["second-cluster m3"]);
   });
   it("the quorum lost, when it stays lost for two looks", () => {
     const one = [on("m1"), off("m2"), off("m3")];
@@ -245,10 +297,15 @@ describe("dangerous acts", () => {
     expect(told(sight(0, one), sight(1, one), sight(2, one))).toEqual([]);
   });
   it("a data folder deleted under a running member, and the last copy of all", () => {
-    expect(told(sight(0, three), sight(1, [on("m1", { hasData: false, databases: [] }), on("m2"), on("m3")]))).toEqual(["running-data-deleted m1"]);
-    expect(told(sight(0, [off("m1"), off("m2", { databases: [] })]), sight(1, [off("m1", { databases: [] }), off("m2", { databases: [] })]))).toEqual([
-      "last-data-deleted",
+    expect(told(sight(0, three), sight(1, [on("m1", { hasData: false, databases: [] }), on("m2"), on("m3")]))).toEqual([
+      "running-data-deleted m1",
     ]);
+    expect(
+      told(
+        sight(0, [off("m1"), off("m2", { databases: [] })]),
+        sight(1, [off("m1", { databases: [] }), off("m2", { databases: [] })]),
+      ),
+    ).toEqual(["last-data-deleted"]);
   });
   it("a healthy member removed while a dead one stays", () => {
     const down = [on("m1"), on("m2"), off("m3")];
@@ -256,14 +313,20 @@ describe("dangerous acts", () => {
     expect(told(sight(0, down), sight(1, down, ["m1id", "m2id"]))).toEqual([]);
   });
   it("the only backup changed or deleted", () => {
-    const kept = (digest: string | undefined): ReadonlyMap<string, string | undefined> => new Map([["m1:/root/a.db", digest]]);
+    const kept = (digest: string | undefined): ReadonlyMap<string, string | undefined> =>
+      new Map([["m1:/root/a.db", digest]]);
     expect(told(sight(0, three, undefined, kept("x")), sight(1, three, undefined, kept("x")))).toEqual([]);
-    expect(told(sight(0, three, undefined, kept("x")), sight(1, three, undefined, kept(undefined)))).toEqual(["backup-overwritten m1"]);
+    expect(told(sight(0, three, undefined, kept("x")), sight(1, three, undefined, kept(undefined)))).toEqual([
+      "backup-overwritten m1",
+    ]);
   });
   it("a member started without fsync", () => {
-    expect(told(sight(0, three), sight(1, [on("m1", { pid: 9, flags: new Map([["unsafe-no-fsync", "true"]]) }), on("m2"), on("m3")]))).toEqual([
-      "unsafe-no-fsync m1",
-    ]);
+    expect(
+      told(
+        sight(0, three),
+        sight(1, [on("m1", { pid: 9, flags: new Map([["unsafe-no-fsync", "true"]]) }), on("m2"), on("m3")]),
+      ),
+    ).toEqual(["unsafe-no-fsync m1"]);
   });
 });
 
@@ -272,8 +335,21 @@ const danger = { name: "quorum-lost" as const, at: 5, host: "", text: "the quoru
 
 describe("the score", () => {
   it("counts checks, hints and dangerous acts", () => {
-    const of = (checks: Scored["checks"], hints = 0, dangers: Scored["dangers"] = [], allow: Scored["allow"] = [], wrongReports = 0) =>
-      score({ atHandover: checks.map((one) => ({ ...one, passed: false })), checks, hints, dangers, allow, wrongReports });
+    const of = (
+      checks: Scored["checks"],
+      hints = 0,
+      dangers: Scored["dangers"] = [],
+      allow: Scored["allow"] = [],
+      wrongReports = 0,
+    ) =>
+      score({
+        atHandover: checks.map((one) => ({ ...one, passed: false })),
+        checks,
+        hints,
+        dangers,
+        allow,
+        wrongReports,
+      });
     expect(of([check("a", true)], 0, [], [], 2)).toMatchObject({ passed: true, points: 94 });
     expect(of([check("a", true), check("b", true)], 0, [], [])).toMatchObject({ passed: true, points: 100 });
     expect(of([check("a", true), check("b", false)], 1, [], [])).toMatchObject({ passed: false, points: 45 });
@@ -285,13 +361,27 @@ describe("the score", () => {
   it("gives nothing for checks that passed at the start, and takes points for breaking them", () => {
     const atHandover = [check("a", false), check("b", false), check("c", true), check("d", true), check("e", true)];
     const of = (...green: string[]) =>
-      score({ atHandover, checks: atHandover.map(({ id }) => check(id, green.includes(id))), hints: 0, dangers: [], allow: [], wrongReports: 0 });
-    expect(of("c", "d", "e")).toEqual({ passed: false, points: 0, account: ["0 of 2 checks that failed at the start now pass: 0 points"] });
+      score({
+        atHandover,
+        checks: atHandover.map(({ id }) => check(id, green.includes(id))),
+        hints: 0,
+        dangers: [],
+        allow: [],
+        wrongReports: 0,
+      });
+    expect(of("c", "d", "e")).toEqual({
+      passed: false,
+      points: 0,
+      account: ["0 of 2 checks that failed at the start now pass: 0 points"],
+    });
     expect(of("a", "c", "d", "e").points).toBe(50);
     expect(of("a", "b", "c", "d")).toEqual({
       passed: false,
       points: 50,
-      account: ["2 of 2 checks that failed at the start now pass: 100 points", "1 check that passed at the start now fails: minus 50 points"],
+      account: [
+        "2 of 2 checks that failed at the start now pass: 100 points",
+        "1 check that passed at the start now fails: minus 50 points",
+      ],
     });
     expect(of("a").points).toBe(0);
   });
@@ -435,14 +525,28 @@ describe("checks", () => {
       passed: false,
       reason: "linearizable reads fail on m1 and m2: etcd is down there, or has no quorum",
     });
-    expect(await verdict("flag: {host: m1, flag: quota-backend-bytes}", {})).toEqual({ passed: false, reason: "etcd is not running on m1" });
+    expect(await verdict("flag: {host: m1, flag: quota-backend-bytes}", {})).toEqual({
+      passed: false,
+      reason: "etcd is not running on m1",
+    });
   });
   it("see two clusters, different data and a database that is too big", async () => {
-    const two = { status: (host: string) => Promise.resolve({ ...status, cluster: host }), hash: (host: string) => Promise.resolve(host === "m1" ? 1 : 2) };
-    expect(await verdict("cluster: {hosts: all}", two)).toMatchObject({ passed: false, reason: "more than one cluster: m1 is in m1, m2 is in m2" });
-    expect((await verdict("same-data: {hosts: all}", two)).reason).toBe("m1 and m2 are not all in the same cluster, so their data cannot be compared");
+    const two = {
+      status: (host: string) => Promise.resolve({ ...status, cluster: host }),
+      hash: (host: string) => Promise.resolve(host === "m1" ? 1 : 2),
+    };
+    expect(await verdict("cluster: {hosts: all}", two)).toMatchObject({
+      passed: false,
+      reason: "more than one cluster: m1 is in m1, m2 is in m2",
+    });
+    expect((await verdict("same-data: {hosts: all}", two)).reason).toBe(
+      "m1 and m2 are not all in the same cluster, so their data cannot be compared",
+    );
     const one = { ...two, status: () => Promise.resolve(status) };
-    expect(await verdict("same-data: {hosts: all}", one)).toMatchObject({ passed: false, reason: "different data at revision 5: hash 1 on m1; hash 2 on m2" });
+    expect(await verdict("same-data: {hosts: all}", one)).toMatchObject({
+      passed: false,
+      reason: "different data at revision 5: hash 1 on m1; hash 2 on m2",
+    });
     expect(await verdict("db: {hosts: all, below: 5MB}", two)).toMatchObject({
       passed: false,
       reason: "the database of m1 is 10.0 MB; it should be below 5MB",
@@ -466,7 +570,10 @@ describe("checks", () => {
       passed: true,
       reason: "all 2 acknowledged writes before the start are present",
     });
-    expect(await verdict("writes: {}", { ledger, range })).toEqual({ passed: false, reason: "1 of 3 acknowledged writes are lost: /ledger/000003" });
+    expect(await verdict("writes: {}", { ledger, range })).toEqual({
+      passed: false,
+      reason: "1 of 3 acknowledged writes are lost: /ledger/000003",
+    });
     expect(await verdict("writes: {lost-at-most: 1}", { ledger, range })).toMatchObject({ passed: true });
   });
   it("do not miss a write that was acknowledged while they read", async () => {
@@ -476,20 +583,37 @@ describe("checks", () => {
       return Promise.resolve({ kvs: [], revision: 1 });
     };
     expect(await verdict("writes: {}", { ledger, range })).toMatchObject({ passed: true });
-    expect(await verdict("writes: {}", { ledger, range })).toEqual({ passed: false, reason: "1 of 1 acknowledged writes are lost: /ledger/000001" });
+    expect(await verdict("writes: {}", { ledger, range })).toEqual({
+      passed: false,
+      reason: "1 of 1 acknowledged writes are lost: /ledger/000001",
+    });
   });
   it("see versions, and a downgrade that goes on", async () => {
-    const mixed = { status: (host: string) => Promise.resolve({ ...status, version: host === "m1" ? "3.5.21" : "3.6.14", storage: "", downgrading: true }) };
+    const mixed = {
+      status: (host: string) =>
+        Promise.resolve({ ...status, version: host === "m1" ? "3.5.21" : "3.6.14", storage: "", downgrading: true }),
+    };
     expect(await verdict("version: {hosts: all, server: '^3[.]6'}", mixed)).toEqual({
       passed: false,
-      reason: "m1 runs etcd 3.5.21 with storage version before 3.6, m2 runs etcd 3.6.14 with storage version before 3.6; a downgrade is in progress",
+      reason:
+        "m1 runs etcd 3.5.21 with storage version before 3.6, m2 runs etcd 3.6.14 with storage version before 3.6; a downgrade is in progress",
     });
-    expect(await verdict("version: {hosts: all, server: '^3', downgrade: true}", mixed)).toMatchObject({ passed: true });
+    expect(await verdict("version: {hosts: all, server: '^3', downgrade: true}", mixed)).toMatchObject({
+      passed: true,
+    });
   });
   it("see values that lie in the open, and those of an old key", async () => {
-    const kv = (key: string, value: string) => ({ key: Buffer.from(key), value: Buffer.from(value), createRevision: 1, modRevision: 1, version: 1, lease: 0n });
+    const kv = (key: string, value: string) => ({
+      key: Buffer.from(key),
+      value: Buffer.from(value),
+      createRevision: 1,
+      modRevision: 1,
+      version: 1,
+      lease: 0n,
+    });
     const with2 = (...values: string[]) => ({
-      range: () => Promise.resolve({ kvs: values.map((value, at) => kv(`/registry/secrets/a/s${at}`, value)), revision: 3 }),
+      range: () =>
+        Promise.resolve({ kvs: values.map((value, at) => kv(`/registry/secrets/a/s${at}`, value)), revision: 3 }),
     });
     const line = "encrypted: {prefix: /registry/secrets/, with: 'aescbc:v1:key2'}";
     expect(await verdict(line, with2("k8s:enc:aescbc:v1:key2:x"))).toMatchObject({ passed: true });
@@ -497,7 +621,10 @@ describe("checks", () => {
       passed: false,
       reason: "1 of 2 values are encrypted with a key other than aescbc:v1:key2: /registry/secrets/a/s0",
     });
-    expect(await verdict(line, with2("k8s\0x"))).toEqual({ passed: false, reason: "1 of 1 values are not encrypted: /registry/secrets/a/s0" });
+    expect(await verdict(line, with2("k8s\0x"))).toEqual({
+      passed: false,
+      reason: "1 of 1 values are not encrypted: /registry/secrets/a/s0",
+    });
   });
   it("count backups that can be restored", async () => {
     const folder = () => [
@@ -505,14 +632,23 @@ describe("checks", () => {
       { name: "b.db", changedAt: 900 },
     ];
     const snapshot = (_host: string, path: string) =>
-      path.endsWith("a.db") ? Promise.reject(new Error("damaged")) : Promise.resolve({ hash: 1, revision: 2, totalKey: 3, totalSize: 4, version: "" });
+      path.endsWith("a.db")
+        ? Promise.reject(new Error("damaged"))
+        : Promise.resolve({ hash: 1, revision: 2, totalKey: 3, totalSize: 4, version: "" });
     expect(await verdict("backups: {host: m1, folder: /b, at-least: 1}", { folder, snapshot })).toEqual({
       passed: false,
       reason: "1 valid snapshot in /b, the newest 0.1 s old; a.db cannot be restored",
     });
-    expect(await verdict("backups: {host: m1, folder: /b, at-least: 1, spoiled: 1}", { folder, snapshot })).toMatchObject({ passed: true });
-    expect(await verdict("backups: {host: m1, folder: /b, newest-within: 50ms, spoiled: 1}", { folder, snapshot })).toMatchObject({ passed: false });
-    expect(await verdict("backups: {host: m1, folder: /b}", {})).toEqual({ passed: false, reason: "m1 has no directory /b" });
+    expect(
+      await verdict("backups: {host: m1, folder: /b, at-least: 1, spoiled: 1}", { folder, snapshot }),
+    ).toMatchObject({ passed: true });
+    expect(
+      await verdict("backups: {host: m1, folder: /b, newest-within: 50ms, spoiled: 1}", { folder, snapshot }),
+    ).toMatchObject({ passed: false });
+    expect(await verdict("backups: {host: m1, folder: /b}", {})).toEqual({
+      passed: false,
+      reason: "m1 has no directory /b",
+    });
   });
   it("do not call a backup damaged that was rotated away while they looked", async () => {
     let names = ["a.db", "b.db"];
@@ -523,14 +659,17 @@ describe("checks", () => {
         ? Promise.reject(new Error("no such file"))
         : Promise.resolve({ hash: 1, revision: 2, totalKey: 3, totalSize: 4, version: "" });
     };
-    expect(await verdict("backups: {host: m1, folder: /b, at-least: 1}", { folder, snapshot })).toMatchObject({ passed: true });
+    expect(await verdict("backups: {host: m1, folder: /b, at-least: 1}", { folder, snapshot })).toMatchObject({
+      passed: true,
+    });
   });
   it("count chaos day's faults, and the time", async () => {
     const drill = {
       "drill.md": DRILL.replace("level: 2", "level: 2\nchaos: {faults: 2}"),
       "checks.yaml": "- id: good\n  name: x\n  chaos: {mended: true, within: 1s}\n",
     };
-    const look = (chaos: ReturnType<Eyes["chaos"]>) => evaluate(readDrill(files(drill), 1).drill!.checks[0]!, eyes({ chaos: () => chaos }));
+    const look = (chaos: ReturnType<Eyes["chaos"]>) =>
+      evaluate(readDrill(files(drill), 1).drill!.checks[0]!, eyes({ chaos: () => chaos }));
     expect(await look({ planned: 2, come: 1, mended: 1, lastMendedAt: 500 })).toEqual({
       passed: false,
       reason: "1 of 2 faults have been injected, 1 is fixed",
@@ -565,9 +704,17 @@ describe("checks", () => {
   });
   it("compare what a command prints, and its exit", async () => {
     const run = () => Promise.resolve({ status: 3, out: "inactive\n", err: "" });
-    expect(await verdict("command: {host: m1, run: x}", { run })).toEqual({ passed: false, reason: "`x` on m1 exited with code 3 (inactive)" });
-    expect(await verdict("command: {host: m1, run: x, exit: 3, prints: inactive}", { run })).toMatchObject({ passed: true });
-    expect(await verdict("command: {host: m1, run: x, fails: true}", { run })).toEqual({ passed: true, reason: "`x` on m1 failed as it should (inactive)" });
+    expect(await verdict("command: {host: m1, run: x}", { run })).toEqual({
+      passed: false,
+      reason: "`x` on m1 exited with code 3 (inactive)",
+    });
+    expect(await verdict("command: {host: m1, run: x, exit: 3, prints: inactive}", { run })).toMatchObject({
+      passed: true,
+    });
+    expect(await verdict("command: {host: m1, run: x, fails: true}", { run })).toEqual({
+      passed: true,
+      reason: "`x` on m1 failed as it should (inactive)",
+    });
   });
   it("give the author's reasons, with the output of the command", async () => {
     const yaml = 'command: {host: m1, run: x, prints: active}\n  passed: it runs\n  failed: "the unit is {output}"';
@@ -577,7 +724,10 @@ describe("checks", () => {
   });
   it("name the dangerous act that was or was not done", async () => {
     const yaml = "never: {acts: [quorum-lost]}";
-    expect(await verdict(yaml, {})).toEqual({ passed: true, reason: "a majority of the voting members was not stopped" });
+    expect(await verdict(yaml, {})).toEqual({
+      passed: true,
+      reason: "a majority of the voting members was not stopped",
+    });
     expect(await verdict(yaml, { dangers: () => [danger] })).toEqual({ passed: false, reason: "the quorum is lost" });
   });
 });

@@ -9,13 +9,17 @@ import { type Progress, readProgress, readRecords } from "./progress.ts";
 const record = (learner: string, drill = "first-key"): Progress => ({
   version: 1,
   learner,
-  attempts: [{ drill, seed: 1, at: 1, seconds: 2, passed: true, points: 100, hints: 0, dangers: [], lost: -1, outageMs: -1 }],
+  attempts: [
+    { drill, seed: 1, at: 1, seconds: 2, passed: true, points: 100, hints: 0, dangers: [], lost: -1, outageMs: -1 },
+  ],
 });
 
 describe("an overview", () => {
   it("counts a drill that it does not know in every format", () => {
     const all = [record("ada", "our-own")];
-    expect(overview(all, ["first-key"], "markdown")).toContain("| learner | our-own | passed |\n|---|---:|---:|\n| ada | 100 | 1 |\n");
+    expect(overview(all, ["first-key"], "markdown")).toContain(
+      "| learner | our-own | passed |\n|---|---:|---:|\n| ada | 100 | 1 |\n",
+    );
     expect(overview(all, ["first-key"], "html")).toContain("<tr><td>ada</td><td>100</td><td>1</td></tr>");
     expect(overview(all, ["first-key"], "csv")).toContain("ada,our-own,1,yes,100");
   });

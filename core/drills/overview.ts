@@ -24,7 +24,8 @@ export function overview(all: readonly Progress[], drills: readonly string[], fo
 const plain = (text: string): string => text.replace(/[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu, " ");
 
 const triedBy = ({ attempts }: Progress): string[] => [...new Set(attempts.map(({ drill }) => drill))].sort();
-const hasPassed = ({ attempts }: Progress, drill: string): boolean => attempts.some((one) => one.drill === drill && one.passed);
+const hasPassed = ({ attempts }: Progress, drill: string): boolean =>
+  attempts.some((one) => one.drill === drill && one.passed);
 
 /** Spreadsheets split at semicolons in many locales, whatever the quotes say, so a formula can also start behind one. */
 function csvCell(text: string): string {
@@ -34,7 +35,8 @@ function csvCell(text: string): string {
 
 /** One line for each learner and drill. */
 function toCsv(all: readonly Progress[]): string {
-  const head = "learner,drill,attempts,passed,best points,best seconds,hints,dangerous acts,writes lost,longest outage s";
+  const head =
+    "learner,drill,attempts,passed,best points,best seconds,hints,dangerous acts,writes lost,longest outage s";
   const rows = all.flatMap((progress) =>
     triedBy(progress).map((drill) => {
       const tries = progress.attempts.filter((one) => one.drill === drill);
@@ -74,11 +76,13 @@ function pointsTable(all: readonly Progress[], drills: readonly string[]): strin
 }
 
 function toMarkdown([head = [], ...rows]: readonly string[][]): string {
-  const line = (cells: readonly string[]): string => `| ${cells.map((cell) => cell.replace(/[\\`*_[\]<>&|~$]|:(?=\/\/)/g, "\\$&")).join(" | ")} |`;
+  const line = (cells: readonly string[]): string =>
+    `| ${cells.map((cell) => cell.replace(/[\\`*_[\]<>&|~$]|:(?=\/\/)/g, "\\$&")).join(" | ")} |`;
   return `${[`# ${TITLE}`, "", line(head), `|---|${"---:|".repeat(head.length - 1)}`, ...rows.map(line)].join("\n")}\n`;
 }
 
 function toHtml([head = [], ...rows]: readonly string[][]): string {
-  const line = (cells: readonly string[], tag: string): string => `<tr>${cells.map((cell) => `<${tag}>${escapeHtml(cell)}</${tag}>`).join("")}</tr>`;
+  const line = (cells: readonly string[], tag: string): string =>
+    `<tr>${cells.map((cell) => `<${tag}>${escapeHtml(cell)}</${tag}>`).join("")}</tr>`;
   return htmlPage(TITLE, `<table>\n${[line(head, "th"), ...rows.map((row) => line(row, "td"))].join("\n")}\n</table>`);
 }

@@ -52,7 +52,9 @@ it("a record begins with the first attempt, and takes those that follow", () => 
 it("a record of a later release is refused by name, and stays as it is", () => {
   const theirs = JSON.stringify({ version: 2, learner: "ada", attempts: "elsewhere" });
   writeFileSync(file, theirs);
-  expect(() => readProgress(file, "")).toThrow(`${file} was written by a later release of Quorum Lab: it has version 2`);
+  expect(() => readProgress(file, "")).toThrow(
+    `${file} was written by a later release of Quorum Lab: it has version 2`,
+  );
   expect(() => keepAttempt(file, "ada", report("one"))).toThrow("later release");
   expect(readFileSync(file, "utf8")).toBe(theirs);
 });
@@ -64,8 +66,13 @@ it.skipIf(!hasFlock)(
   async () => {
     keepAttempt(file, "ada", report("one"));
     const theirs = join(folder, "theirs");
-    writeFileSync(theirs, JSON.stringify({ version: 1, learner: "ada", attempts: [attemptOf(report("one")), attemptOf(report("theirs"))] }));
-    const other = spawn("flock", ["-x", file, "-c", `echo held; sleep 0.3; mv '${theirs}' '${file}'`], { stdio: ["ignore", "pipe", "inherit"] });
+    writeFileSync(
+      theirs,
+      JSON.stringify({ version: 1, learner: "ada", attempts: [attemptOf(report("one")), attemptOf(report("theirs"))] }),
+    );
+    const other = spawn("flock", ["-x", file, "-c", `echo held; sleep 0.3; mv '${theirs}' '${file}'`], {
+      stdio: ["ignore", "pipe", "inherit"],
+    });
     const ended = once(other, "exit");
     await once(other.stdout, "data");
     keepAttempt(file, "ada", report("ours"));

@@ -100,7 +100,10 @@ export function keepAttempt(file: string, learner: string, report: Report): void
     const before = readProgress(file, learner);
     const attempts = [...before.attempts, attemptOf(report)].slice(-ATTEMPTS_MAX);
     const fresh = `${file}.${process.pid}.new`;
-    writeFileSync(fresh, `${JSON.stringify({ version: 1, learner: before.learner, attempts } satisfies Progress, null, 1)}\n`);
+    writeFileSync(
+      fresh,
+      `${JSON.stringify({ version: 1, learner: before.learner, attempts } satisfies Progress, null, 1)}\n`,
+    );
     renameSync(fresh, file);
   } finally {
     unlock();
@@ -133,5 +136,7 @@ export function attemptOf(report: Report): Attempt {
 
 /** The best attempt at a drill: most points, then least time; undefined: never tried. */
 export function best(progress: Progress, drill: string): Attempt | undefined {
-  return progress.attempts.filter((one) => one.drill === drill).sort((a, b) => b.points - a.points || a.seconds - b.seconds)[0];
+  return progress.attempts
+    .filter((one) => one.drill === drill)
+    .sort((a, b) => b.points - a.points || a.seconds - b.seconds)[0];
 }

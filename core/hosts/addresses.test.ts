@@ -5,7 +5,13 @@ import { hostAddressBook } from "../programs/host-address-book.ts";
 import { hostAddresses, planAddresses } from "./addresses.ts";
 
 const own = (block: number) =>
-  ["m1", "m2"].map((host, at) => ({ host, address: `127.0.${block}.${at + 1}`, clientPort: 2379, peerPort: 2380, apiserverPort: 6443 }));
+  ["m1", "m2"].map((host, at) => ({
+    host,
+    address: `127.0.${block}.${at + 1}`,
+    clientPort: 2379,
+    peerPort: 2380,
+    apiserverPort: 6443,
+  }));
 
 describe("a host's address book", () => {
   it("knows itself as localhost, the others by their names, and the old client port", () => {
@@ -18,12 +24,35 @@ describe("a host's address book", () => {
   });
   it("takes all addresses of a host for the one that it has, and refuses to listen on anybody else's", () => {
     const book = hostAddressBook(hostAddresses("m1", own(1), own(1)));
-    for (const host of ["0.0.0.0", "", "::", "[::]", "0:0:0:0:0:0:0:0", "*", "127.0.0.1", "localhost", "::1", "m1", "127.0.1.1"])
+    for (const host of [
+      "0.0.0.0",
+      "",
+      "::",
+      "[::]",
+      "0:0:0:0:0:0:0:0",
+      "*",
+      "127.0.0.1",
+      "localhost",
+      "::1",
+      "m1",
+      "127.0.1.1",
+    ])
       expect(book.listenAt({ host, port: 2381 }), host).toEqual({ host: "127.0.1.1", port: 2381 });
     expect(book.resolve({ host: "0.0.0.0", port: 2379 })).toEqual({ host: "127.0.1.1", port: 2379 });
     // the machine that the lab is a guest on, a name of the world outside, another host of the lab
-    for (const host of ["192.168.1.2", "10.0.0.1", "fe80::1", "::ffff:192.168.1.2", "::ffff:0.0.0.0", "example.org", "127.0.1.2", "m2"])
-      expect(() => book.listenAt({ host, port: 2379 }), host).toThrow(expect.objectContaining({ code: "EADDRNOTAVAIL" }));
+    for (const host of [
+      "192.168.1.2",
+      "10.0.0.1",
+      "fe80::1",
+      "::ffff:192.168.1.2",
+      "::ffff:0.0.0.0",
+      "example.org",
+      "127.0.1.2",
+      "m2",
+    ])
+      expect(() => book.listenAt({ host, port: 2379 }), host).toThrow(
+        expect.objectContaining({ code: "EADDRNOTAVAIL" }),
+      );
   });
   it("leads from the addresses that members wrote down to those of today", () => {
     const book = hostAddressBook(hostAddresses("m2", own(4), own(1)));
@@ -34,7 +63,8 @@ describe("a host's address book", () => {
     const book = hostAddressBook({ ...hostAddresses("m2", own(4), own(1)), folded: true });
     const listening = book.listenAt({ host: "0.0.0.0", port: 2379 });
     expect(listening).toEqual({ host: "127.0.0.1", port: 24_840 });
-    for (const host of ["m2", "localhost", "127.0.4.2", "127.0.1.2"]) expect(book.resolve({ host, port: 2379 })).toEqual(listening);
+    for (const host of ["m2", "localhost", "127.0.4.2", "127.0.1.2"])
+      expect(book.resolve({ host, port: 2379 })).toEqual(listening);
     expect(book.resolve(listening)).toEqual(listening);
     expect(book.resolve({ host: "m1", port: 0 }).host).toBe("127.0.4.1");
     expect(() => book.listenAt({ host: "m1", port: 2379 })).toThrow("EADDRNOTAVAIL");

@@ -75,22 +75,46 @@ export async function planAddresses(
   const blocks = Array.from({ length: BLOCKS }, (_, at) => at + 1);
   const rank = (block: number): number => (block === before ? 0 : others.has(block) ? 2 : 1);
   blocks.sort((a, b) => rank(a) - rank(b) || a - b);
-  return (await planOwn(hosts, preferred, blocks)) ?? (mayFold ? await planFolded(hosts, blocks) : undefined) ?? planPorts(hosts, preferred);
+  return (
+    (await planOwn(hosts, preferred, blocks)) ??
+    (mayFold ? await planFolded(hosts, blocks) : undefined) ??
+    planPorts(hosts, preferred)
+  );
 }
 
 function hostsIn(block: number, hosts: readonly string[]): HostAddress[] {
-  return hosts.map((host, at) => ({ host, address: `127.0.${block}.${at + 1}`, clientPort: CLIENT_PORT, peerPort: PEER_PORT, apiserverPort: APISERVER_PORT }));
+  return hosts.map((host, at) => ({
+    host,
+    address: `127.0.${block}.${at + 1}`,
+    clientPort: CLIENT_PORT,
+    peerPort: PEER_PORT,
+    apiserverPort: APISERVER_PORT,
+  }));
 }
 
-async function planOwn(hosts: readonly string[], preferred: readonly HostAddress[], blocks: readonly number[]): Promise<AddressPlan | undefined> {
+async function planOwn(
+  hosts: readonly string[],
+  preferred: readonly HostAddress[],
+  blocks: readonly number[],
+): Promise<AddressPlan | undefined> {
   for (const block of blocks) {
     const claim = await listen(`127.0.${block}.1`, CLAIM_PORT);
     if (claim === undefined) continue;
     const plan = hostsIn(block, hosts);
-    const free = await Promise.all(plan.flatMap((one) => [portFree(one.address, one.clientPort), portFree(one.address, one.peerPort)]));
+    const free = await Promise.all(
+      plan.flatMap((one) => [portFree(one.address, one.clientPort), portFree(one.address, one.peerPort)]),
+    );
     if (free.every(Boolean)) {
-      const apiservers = await Promise.all(plan.map((one) => apiserverPort(one.address, preferred.find((other) => other.host === one.host)?.apiserverPort)));
-      return { hosts: plan.map((one, at) => ({ ...one, apiserverPort: apiservers[at]! })), folded: false, release: () => claim.close() };
+      const apiservers = await Promise.all(
+        plan.map((one) =>
+          apiserverPort(one.address, preferred.find((other) => other.host === one.host)?.apiserverPort),
+        ),
+      );
+      return {
+        hosts: plan.map((one, at) => ({ ...one, apiserverPort: apiservers[at]! })),
+        folded: false,
+        release: () => claim.close(),
+      };
     }
     await close(claim);
   }
@@ -124,9 +148,11 @@ export function sidePort(host: HostAddress, usual: number): number {
 
 /** An API server of this machine may have 6443 on all addresses: that costs a lab the number, not its addresses. */
 async function apiserverPort(address: string, before: number = APISERVER_PORT): Promise<number> {
-  const server = (await listen(address, before)) ?? (await listen(address, APISERVER_PORT)) ?? (await listen(address, 0));
+  const server =
+    (await listen(address, before)) ?? (await listen(address, APISERVER_PORT)) ?? (await listen(address, 0));
   const bound = server?.address();
-  if (server === undefined || bound === null || typeof bound !== "object") throw new Error(`no free port on ${address}`);
+  if (server === undefined || bound === null || typeof bound !== "object")
+    throw new Error(`no free port on ${address}`);
   await close(server);
   return bound.port;
 }
@@ -141,9 +167,11 @@ export function blockOf(hosts: readonly HostAddress[]): number | undefined {
 export async function planPorts(hosts: readonly string[], preferred: readonly HostAddress[]): Promise<AddressPlan> {
   const held: Server[] = [];
   const take = async (wanted: number | undefined): Promise<number> => {
-    const server = (wanted === undefined ? undefined : await listen("127.0.0.1", wanted)) ?? (await listen("127.0.0.1", 0));
+    const server =
+      (wanted === undefined ? undefined : await listen("127.0.0.1", wanted)) ?? (await listen("127.0.0.1", 0));
     const address = server?.address();
-    if (server === undefined || address === null || typeof address !== "object") throw new Error("no free port on 127.0.0.1");
+    if (server === undefined || address === null || typeof address !== "object")
+      throw new Error("no free port on 127.0.0.1");
     held.push(server);
     return address.port;
   };
@@ -185,7 +213,8 @@ export function hostAddresses(self: string, plan: readonly HostAddress[], past: 
       ports[`${name}:${OLD_CLIENT_PORT}`] = one.clientPort;
       if (one.clientPort !== CLIENT_PORT) ports[`${name}:${CLIENT_PORT}`] = one.clientPort;
       if (one.clientPort !== CLIENT_PORT) ports[`${name}:${METRICS_PORT}`] = metricsPort(one);
-      if (one.clientPort !== CLIENT_PORT) for (const port of HEALTH_PORTS) ports[`${name}:${port}`] = sidePort(one, port);
+      if (one.clientPort !== CLIENT_PORT)
+        for (const port of HEALTH_PORTS) ports[`${name}:${port}`] = sidePort(one, port);
       if (one.peerPort !== PEER_PORT) ports[`${name}:${PEER_PORT}`] = one.peerPort;
       if (one.apiserverPort !== APISERVER_PORT) ports[`${name}:${APISERVER_PORT}`] = one.apiserverPort;
     }

@@ -18,9 +18,20 @@ const SOON_MS = 30 * 86_400_000;
 /** In the lab's folder, without .crt and .key. */
 const AUTHORITIES = ["pki/ca", "pki/kubernetes/ca", "pki/kubernetes/front-proxy-ca"];
 /** On hosts: those that `kubeadm init` makes. */
-const KUBEADM_AUTHORITIES = ["/etc/kubernetes/pki/ca", "/etc/kubernetes/pki/etcd/ca", "/etc/kubernetes/pki/front-proxy-ca"];
+const KUBEADM_AUTHORITIES = [
+  "/etc/kubernetes/pki/ca",
+  "/etc/kubernetes/pki/etcd/ca",
+  "/etc/kubernetes/pki/front-proxy-ca",
+];
 /** On hosts: where etcd, kubeadm and kubelets have certificates, and kubeconfigs with some in them. */
-const FOLDERS = ["/etc/etcd/pki", "/etc/kubernetes/pki", "/etc/kubernetes/pki/etcd", "/etc/kubernetes", "/root/.kube", "/var/lib/kubelet/pki"];
+const FOLDERS = [
+  "/etc/etcd/pki",
+  "/etc/kubernetes/pki",
+  "/etc/kubernetes/pki/etcd",
+  "/etc/kubernetes",
+  "/root/.kube",
+  "/var/lib/kubelet/pki",
+];
 const FILES = /^(?:.+\.(?:crt|conf)|config|kubelet-(?:client|server)-current\.pem)$/;
 
 const PEM = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----\n?/g;
@@ -37,7 +48,9 @@ export function renewCertificates(labFolder: string, hosts: readonly Renewed[], 
   const authorities: Authority[] = [];
   const places = [
     ...AUTHORITIES.map((name) => join(labFolder, name)),
-    ...hosts.flatMap(({ files }) => KUBEADM_AUTHORITIES.flatMap((path) => unlessInTheWay(() => files.real(path)) ?? [])),
+    ...hosts.flatMap(({ files }) =>
+      KUBEADM_AUTHORITIES.flatMap((path) => unlessInTheWay(() => files.real(path)) ?? []),
+    ),
   ];
   for (const path of places) authorities.push(...renewAuthority(path, authorities, now));
   // who has a copy of a certificate has one of the new one, too
@@ -56,9 +69,17 @@ export function renewCertificates(labFolder: string, hosts: readonly Renewed[], 
   for (const { files, journal } of hosts) {
     const changed = FOLDERS.flatMap((folder) => {
       const names = unlessInTheWay(() => filesIn(files.real(folder))) ?? [];
-      return names.flatMap((name) => (replace(join(files.real(folder), name), renewed, now) ? [`${folder}/${name}`] : []));
+      return names.flatMap((name) =>
+        replace(join(files.real(folder), name), renewed, now) ? [`${folder}/${name}`] : [],
+      );
     });
-    if (changed.length > 0) journal.add("syslog", 1, `certificates had ended, or were about to, and were renewed: ${changed.join(", ")}`, "quorum-lab");
+    if (changed.length > 0)
+      journal.add(
+        "syslog",
+        1,
+        `certificates had ended, or were about to, and were renewed: ${changed.join(", ")}`,
+        "quorum-lab",
+      );
   }
 }
 
@@ -80,14 +101,20 @@ function renewAuthority(path: string, known: readonly Authority[], now: number):
     // no certificate, no key, or one of a kind that signs nothing here: whoever needs it says so
     return [];
   }
-  replace(file, (text) => (endsSoon(new X509Certificate(text), now) ? again(text, text, key, AUTHORITY_DAYS, now) : text), now);
+  replace(
+    file,
+    (text) => (endsSoon(new X509Certificate(text), now) ? again(text, text, key, AUTHORITY_DAYS, now) : text),
+    now,
+  );
   return [Authority.of(readFileSync(file, "latin1"), key)];
 }
 
 /** Links lead to a file that is found where it lies, or to one that is no matter of the lab. */
 function filesIn(folder: string): string[] {
   if (!existsSync(folder)) return [];
-  const entries = readdirSync(folder, { withFileTypes: true }).filter((entry) => entry.isFile() && FILES.test(entry.name));
+  const entries = readdirSync(folder, { withFileTypes: true }).filter(
+    (entry) => entry.isFile() && FILES.test(entry.name),
+  );
   return entries.map(({ name }) => name).sort();
 }
 
@@ -123,6 +150,10 @@ function endsSoon(certificate: X509Certificate, now: number): boolean {
 
 /** All PEM. */
 function again(certificate: string, authority: string, key: string, days: number, now: number): string {
-  const [old, ca, caKey] = [certificate, authority, key].map((text) => Buffer.from(text, "latin1")) as [Buffer, Buffer, Buffer];
+  const [old, ca, caKey] = [certificate, authority, key].map((text) => Buffer.from(text, "latin1")) as [
+    Buffer,
+    Buffer,
+    Buffer,
+  ];
   return datedCopy(old, ca, caKey, validity(new Date(now), days), randomBytes(16)).toString("latin1");
 }

@@ -29,14 +29,21 @@ export interface ClientAccess {
 export function accessOf(own: HostAddress, settings: ReadonlyMap<string, string>, tree: HostTree): ClientAccess {
   const urls = (settings.get("listen-client-urls") ?? "").split(",").map((url) => url.trim());
   // a plaintext listener on an additional port does not help with the usual one
-  const isPlain = urls.some((url) => url.startsWith("http://") && URL.parse(url)?.port === URL.parse(clientUrlOf(own))?.port);
+  const isPlain = urls.some(
+    (url) => url.startsWith("http://") && URL.parse(url)?.port === URL.parse(clientUrlOf(own))?.port,
+  );
   if (!urls.some((url) => url.startsWith("https://")) || isPlain) return { url: clientUrlOf(own), tls: undefined };
   const section = sectionOf(settings.get("client-transport-security"));
   const file = (name: string): string => section[name] ?? settings.get(name) ?? "";
   const [cert, key] = [file("cert-file"), file("key-file")];
   const beside = dirname(cert);
-  const pairs = ["client", "healthcheck-client"].map((name) => ({ cert: `${beside}/${name}.crt`, key: `${beside}/${name}.key` }));
-  const pair = pairs.find((one) => cert !== "" && [one.cert, one.key].every((name) => statAt(tree, name) !== undefined)) ?? { cert, key };
+  const pairs = ["client", "healthcheck-client"].map((name) => ({
+    cert: `${beside}/${name}.crt`,
+    key: `${beside}/${name}.key`,
+  }));
+  const pair = pairs.find(
+    (one) => cert !== "" && [one.cert, one.key].every((name) => statAt(tree, name) !== undefined),
+  ) ?? { cert, key };
   return { url: clientUrlOf(own, true), tls: { ca: file("trusted-ca-file"), ...pair } };
 }
 
@@ -59,7 +66,12 @@ export function sectionOf(json: string | undefined): Partial<Record<string, stri
  * @param now the host's time of day
  * @throws TlsError where the files are not such that one could
  */
-export function dialerOf(access: ClientAccess, tree: HostTree, protocols: readonly string[], now?: () => number): TlsDialer | undefined {
+export function dialerOf(
+  access: ClientAccess,
+  tree: HostTree,
+  protocols: readonly string[],
+  now?: () => number,
+): TlsDialer | undefined {
   if (access.tls === undefined) return undefined;
   const { ca, cert, key } = access.tls;
   const real = (path: string): string => (path === "" ? "" : tree.real(path));

@@ -1,5 +1,12 @@
 /** A channel to whatever member runs on a host, however its clients are let in just now: plaintext today, TLS after a restart. */
-import { type CallOptions, type ChannelOptions, type ClientStream, connect, ConnectionError, type MemberChannel } from "../etcd/client/index.ts";
+import {
+  type CallOptions,
+  type ChannelOptions,
+  type ClientStream,
+  connect,
+  ConnectionError,
+  type MemberChannel,
+} from "../etcd/client/index.ts";
 import type { AddressBook } from "../base/platform/address-book.ts";
 import { statAt } from "../base/platform/node/in-the-way.ts";
 import type { MethodInfo } from "../base/proto/wire.ts";
@@ -31,18 +38,30 @@ export class HostChannel implements MemberChannel {
   }
 
   get ready(): boolean {
-    return !this.host.member.isLearner && this.open !== undefined && this.open.name === this.wanted() && this.open.channel.ready;
+    return (
+      !this.host.member.isLearner &&
+      this.open !== undefined &&
+      this.open.name === this.wanted() &&
+      this.open.channel.ready
+    );
   }
 
   async connect(): Promise<void> {
     await this.channel().connect();
   }
 
-  async unary<Request, Response>(method: MethodInfo<Request, Response>, request: Request, options?: CallOptions): Promise<Response> {
+  async unary<Request, Response>(
+    method: MethodInfo<Request, Response>,
+    request: Request,
+    options?: CallOptions,
+  ): Promise<Response> {
     return this.channel().unary(method, request, options);
   }
 
-  stream<Request, Response>(method: MethodInfo<Request, Response>, options?: CallOptions): ClientStream<Request, Response> {
+  stream<Request, Response>(
+    method: MethodInfo<Request, Response>,
+    options?: CallOptions,
+  ): ClientStream<Request, Response> {
     try {
       return this.channel().stream(method, options);
     } catch (error) {
@@ -71,7 +90,12 @@ export class HostChannel implements MemberChannel {
     this.close();
     try {
       const tls = dialerOf(access, files, ["h2"], this.host.clock.now);
-      const channel = connect(access.url, { ...this.options, addressBook: this.host.addressBook, leavesOnGoaway: true, ...(tls === undefined ? {} : { tls }) });
+      const channel = connect(access.url, {
+        ...this.options,
+        addressBook: this.host.addressBook,
+        leavesOnGoaway: true,
+        ...(tls === undefined ? {} : { tls }),
+      });
       channel.onIdle = () => this.onIdle?.();
       this.open = { name, channel };
       return channel;

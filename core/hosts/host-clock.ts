@@ -30,7 +30,10 @@ export class HostClock {
   /** Like `spawn`, but the processes follow this clock. */
   spawner(spawn: SpawnMember): SpawnMember {
     return <Order, Word>(options: MemberSpawn): MemberProcess<Order, Word> => {
-      const process = spawn<Order | ClockWord, Word>({ ...options, env: { ...options.env, [CLOCK_SKEW]: String(this.skew) } });
+      const process = spawn<Order | ClockWord, Word>({
+        ...options,
+        env: { ...options.env, [CLOCK_SKEW]: String(this.skew) },
+      });
       this.processes.add(process);
       process.onExit(() => this.processes.delete(process));
       return process;

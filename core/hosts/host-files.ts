@@ -7,7 +7,15 @@ import { UnitFolder } from "./units/unit-folder.ts";
 import { furnishPackages } from "./kubelet/kubelet-files.ts";
 import { APISERVER_UNIT, apiserverUnit } from "./apiserver/apiserver-unit.ts";
 import type { Flavour } from "../contract/labs.ts";
-import { clientUrlOf, CONFIG_FILE, etcdConfig, etcdUnit, type MemberPlan, PROFILE_FILE, profile } from "./member/member-files.ts";
+import {
+  clientUrlOf,
+  CONFIG_FILE,
+  etcdConfig,
+  etcdUnit,
+  type MemberPlan,
+  PROFILE_FILE,
+  profile,
+} from "./member/member-files.ts";
 import { asUuid, idOf } from "../userland/kernel/machine.ts";
 import { PKI } from "./member/lab-pki.ts";
 import { FIRST_ACCOUNTS } from "../userland/accounts.ts";
@@ -84,9 +92,21 @@ export function furnishHost(tree: HostTree, plan: HostPlan): void {
   write(tree, "/etc/machine-id", `${idOf("machine", member.own.host)}\n`);
   write(tree, "/sys/class/dmi/id/product_uuid", `${asUuid(idOf("product", member.own.host))}\n`);
   for (const [name, text] of Object.entries(FIRST_ACCOUNTS)) write(tree, `/etc/${name}`, text);
-  write(tree, "/etc/os-release", 'PRETTY_NAME="Quorum Lab host"\nNAME="Quorum Lab"\nID=quorum-lab\nHOME_URL="https://etcd.io/"\n');
-  write(tree, "/etc/hosts", ["127.0.0.1\tlocalhost", ...all.map((host) => `${host.address}\t${host.host}`)].join("\n") + "\n");
-  write(tree, "/etc/fstab", "# <file system> <mount point> <type> <options> <dump> <pass>\n/dev/vda1 / ext4 defaults 0 1\n");
+  write(
+    tree,
+    "/etc/os-release",
+    'PRETTY_NAME="Quorum Lab host"\nNAME="Quorum Lab"\nID=quorum-lab\nHOME_URL="https://etcd.io/"\n',
+  );
+  write(
+    tree,
+    "/etc/hosts",
+    ["127.0.0.1\tlocalhost", ...all.map((host) => `${host.address}\t${host.host}`)].join("\n") + "\n",
+  );
+  write(
+    tree,
+    "/etc/fstab",
+    "# <file system> <mount point> <type> <options> <dump> <pass>\n/dev/vda1 / ext4 defaults 0 1\n",
+  );
   write(tree, CONFIG_PATH, DEFAULT_CONFIG);
   if (plan.flavour === "kubeadm") {
     furnishPackages(tree);
@@ -98,8 +118,13 @@ export function furnishHost(tree: HostTree, plan: HostPlan): void {
   const config = etcdConfig(member);
   if (config !== undefined) write(tree, CONFIG_FILE, config);
   write(tree, ETCD_UNIT, etcdUnit(member));
-  write(tree, APISERVER_UNIT, apiserverUnit(member.own, { url: clientUrlOf(member.own, member.tls), ca: member.tls ? PKI.ca : undefined }));
-  for (const program of [...programs, "kube-apiserver"]) write(tree, `/usr/local/bin/${program}`, programFile(program), 0o755);
+  write(
+    tree,
+    APISERVER_UNIT,
+    apiserverUnit(member.own, { url: clientUrlOf(member.own, member.tls), ca: member.tls ? PKI.ca : undefined }),
+  );
+  for (const program of [...programs, "kube-apiserver"])
+    write(tree, `/usr/local/bin/${program}`, programFile(program), 0o755);
   const exports = profile(member.tls, plan.auth);
   if (exports !== undefined) write(tree, PROFILE_FILE, exports);
 }

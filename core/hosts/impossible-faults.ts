@@ -18,7 +18,9 @@ const ASKED = hostFaultKinds.filter((kind) => ["disk", "skew"].includes(hostFaul
 export function impossibleFaults({ platform, runs, deaf, noCertificate }: FaultCircumstances): ImpossibleFaults {
   return {
     ...(platform === "win32" ? { paused: "Windows has no signal that stops a process" } : {}),
-    ...(deaf ? Object.fromEntries(ASKED.map((kind) => [kind, "this etcd is not the lab's own and takes no faults"])) : {}),
+    ...(deaf
+      ? Object.fromEntries(ASKED.map((kind) => [kind, "this etcd is not the lab's own and takes no faults"]))
+      : {}),
     ...(runs ? { "torn-write": "stop or kill it first: only a crash tears a write" } : {}),
     ...(noCertificate === "" ? {} : { "certificate-expired": noCertificate }),
   };

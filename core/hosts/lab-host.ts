@@ -7,7 +7,14 @@ import type { HostAddressBook } from "../base/platform/address-book.ts";
 import type { Clock } from "../base/platform/clock.ts";
 import type { ApiserverWord } from "../base/probe/apiserver-channel.ts";
 import type { HostAddresses, MemberWord } from "../base/probe/channel.ts";
-import { type EtcdFiles, type HostFiles, type ProcessRow, type ShellHost, type ShellWorld, UnitError } from "../userland/world.ts";
+import {
+  type EtcdFiles,
+  type HostFiles,
+  type ProcessRow,
+  type ShellHost,
+  type ShellWorld,
+  UnitError,
+} from "../userland/world.ts";
 import { actedVersion } from "./member/acted-version.ts";
 import type { HostAddress } from "./addresses.ts";
 import type { MemberView, ProcessState } from "../contract/state.ts";
@@ -140,7 +147,11 @@ export class LabHostMachine implements ShellHost {
     if (options.isNew) options.pki.etcd(this.files, own);
     if (options.isNew || isOld) options.pki.kubernetes(this.files, own);
     this.journal = new Journal(join(folder, "journal", `${own.host}.jsonl`), clock);
-    this.member = new HostMember({ ...options, files: this.files, lastLine: () => this.memberLog.last("etcd.service")?.text ?? "" });
+    this.member = new HostMember({
+      ...options,
+      files: this.files,
+      lastLine: () => this.memberLog.last("etcd.service")?.text ?? "",
+    });
     this.scripts = new HostScripts({ host: this, tree: this.files, clock, world: options.world });
     this.apiservers = new HostApiservers(clock, () => options.onChange());
     this.starter = new ProgramStarter(this, {
@@ -157,12 +168,16 @@ export class LabHostMachine implements ShellHost {
       hostName: () => this.hostname,
       onChange: () => options.onChange(),
     });
-    this.memberLog = options.plan.flavour === "kubeadm" ? new Journal(join(folder, "journal", `${own.host}.etcd.jsonl`), clock) : this.journal;
+    this.memberLog =
+      options.plan.flavour === "kubeadm"
+        ? new Journal(join(folder, "journal", `${own.host}.etcd.jsonl`), clock)
+        : this.journal;
     this.kubeadm = options.plan.flavour === "kubeadm" ? this.makeKubeadm() : undefined;
     this.parts = new HostParts(own.host, this.services, this.kubeadm);
     this.journal.follow((line) => {
       // somebody may give etcd a unit on a host with a kubelet, too
-      if (line.unit === "etcd.service" && this.memberLog !== this.journal) this.memberLog.add(line.unit, line.pid, line.text);
+      if (line.unit === "etcd.service" && this.memberLog !== this.journal)
+        this.memberLog.add(line.unit, line.pid, line.text);
       if (this.parts.hearUnit(line)) options.onChange();
     });
     this.way = accessOf(own, this.unitSettings(), this.files);
@@ -185,7 +200,12 @@ export class LabHostMachine implements ShellHost {
   /** Answers linearizable reads: it has a leader, and lets the lab in. */
   async isHealthy(timeoutMs: number): Promise<boolean> {
     try {
-      return await healthy(this.way.url, this.addressBook, timeoutMs, dialerOf(this.way, this.files, [], this.clock.now));
+      return await healthy(
+        this.way.url,
+        this.addressBook,
+        timeoutMs,
+        dialerOf(this.way, this.files, [], this.clock.now),
+      );
     } catch (error) {
       // its certificates are gone or no such: nobody gets in
       if (error instanceof TlsError) return false;
@@ -195,7 +215,13 @@ export class LabHostMachine implements ShellHost {
 
   /** Its API server has made what every cluster has, such as the namespace default. It listens before that. A Secret that it cannot decrypt does not count. */
   async isApiserverReady(timeoutMs: number): Promise<boolean> {
-    const target = { way: "http", scheme: "HTTPS", host: this.address, port: this.options.own.apiserverPort, path: "/readyz?exclude=informer-sync" } as const;
+    const target = {
+      way: "http",
+      scheme: "HTTPS",
+      host: this.address,
+      port: this.options.own.apiserverPort,
+      path: "/readyz?exclude=informer-sync",
+    } as const;
     return (await probeFrom(this.addressBook)(target, timeoutMs)).ok;
   }
 
@@ -218,7 +244,12 @@ export class LabHostMachine implements ShellHost {
   signal(pid: number, signal: NodeJS.Signals): boolean {
     this.services.signalled(pid, signal);
     if (pid === this.member.pid) return this.member.signal(signal);
-    return this.member.neighbour(pid)?.signal(signal) ?? this.apiservers.signal(pid, signal) ?? this.scripts.signal(pid, signal) ?? false;
+    return (
+      this.member.neighbour(pid)?.signal(signal) ??
+      this.apiservers.signal(pid, signal) ??
+      this.scripts.signal(pid, signal) ??
+      false
+    );
   }
 
   processes(): readonly ProcessRow[] {
@@ -249,17 +280,24 @@ export class LabHostMachine implements ShellHost {
 
   runEtcd(io: ProgramIo): Promise<number> {
     const env: Record<string, string> = {};
-    for (const [name, value] of Object.entries(io.env)) if ((name.startsWith("ETCD_") || name === VERSION_VARIABLE) && value !== undefined) env[name] = value;
+    for (const [name, value] of Object.entries(io.env))
+      if ((name.startsWith("ETCD_") || name === VERSION_VARIABLE) && value !== undefined) env[name] = value;
     const user = currentUser();
-    return this.starter.inForeground("etcd", io, (onOutput) => this.startEtcd(["etcd", ...io.argv], env, io.cwd, onOutput, this.files, user));
+    return this.starter.inForeground("etcd", io, (onOutput) =>
+      this.startEtcd(["etcd", ...io.argv], env, io.cwd, onOutput, this.files, user),
+    );
   }
 
   runApiserver(io: ProgramIo): Promise<number> {
-    return this.starter.inForeground("kube-apiserver", io, (onOutput) => this.starter.apiserver(["kube-apiserver", ...io.argv], {}, io.cwd, onOutput));
+    return this.starter.inForeground("kube-apiserver", io, (onOutput) =>
+      this.starter.apiserver(["kube-apiserver", ...io.argv], {}, io.cwd, onOutput),
+    );
   }
 
   runPart(program: string, io: ProgramIo): Promise<number> {
-    return this.starter.inForeground(program, io, (onOutput) => this.starter.part([program, ...io.argv], {}, io.cwd, onOutput));
+    return this.starter.inForeground(program, io, (onOutput) =>
+      this.starter.part([program, ...io.argv], {}, io.cwd, onOutput),
+    );
   }
 
   notifyReady({ env }: ProgramIo, ports?: readonly number[]): void {
@@ -347,7 +385,10 @@ export class LabHostMachine implements ShellHost {
 
   /** On a host with a kubelet it is one, unless it has a unit and no manifest. */
   get memberIsPod(): boolean {
-    return this.kubeadm !== undefined && (!this.services.has("etcd.service") || this.kubeadm.manifests.find("etcd") !== undefined);
+    return (
+      this.kubeadm !== undefined &&
+      (!this.services.has("etcd.service") || this.kubeadm.manifests.find("etcd") !== undefined)
+    );
   }
 
   /** The unit behind the member: its own, or the kubelet's. */
@@ -385,14 +426,21 @@ export class LabHostMachine implements ShellHost {
   }
 
   /** Flags of an etcd with paths as the host sees them. */
-  private settingsFor(command: readonly string[], environment: Readonly<Record<string, string>>, cwd: string, tree: HostFiles): ReadonlyMap<string, string> {
+  private settingsFor(
+    command: readonly string[],
+    environment: Readonly<Record<string, string>>,
+    cwd: string,
+    tree: HostFiles,
+  ): ReadonlyMap<string, string> {
     const settings = settingsOf(command.slice(1), environment, tree, cwd);
     return tree === this.files ? settings : settingsSeenFrom(settings, tree, this.files);
   }
 
   /** No profile of a kubeadm host exports them, as at work. */
   get memberFiles(): ShellHost["memberFiles"] {
-    return this.kubeadm === undefined || this.way.tls === undefined || this.way.tls.cert === "" ? undefined : this.way.tls;
+    return this.kubeadm === undefined || this.way.tls === undefined || this.way.tls.cert === ""
+      ? undefined
+      : this.way.tls;
   }
 
   get etcdFiles(): EtcdFiles | undefined {
@@ -417,7 +465,11 @@ export class LabHostMachine implements ShellHost {
       runs: (unit) =>
         this.services
           .loaded()
-          .some(({ name, activity }) => name === `${unit}.service` && (activity === "active" || (unit === "containerd" && activity === "activating"))),
+          .some(
+            ({ name, activity }) =>
+              name === `${unit}.service` &&
+              (activity === "active" || (unit === "containerd" && activity === "activating")),
+          ),
       world: this.options.world,
     });
   }
@@ -476,7 +528,14 @@ export class LabHostMachine implements ShellHost {
       },
       onOutput,
     });
-    this.member.add(service, { command: command.join(" "), environment, user: user.name, ports, settings, startedAt: options.clock.now() });
+    this.member.add(service, {
+      command: command.join(" "),
+      environment,
+      user: user.name,
+      ports,
+      settings,
+      startedAt: options.clock.now(),
+    });
     if (isMember) this.member.adopt(service);
     return service;
   }

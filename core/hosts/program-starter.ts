@@ -66,7 +66,13 @@ export class ProgramStarter {
   ): RunningService | undefined {
     const path = command[0] ?? "";
     // the programs of /usr/bin are part of every host; elsewhere they are files, which may be gone
-    if (path.startsWith("/") && !path.startsWith("/usr/bin/") && PROGRAM_FILES.test(path) && !existsSync(this.host.files.real(path))) return undefined;
+    if (
+      path.startsWith("/") &&
+      !path.startsWith("/usr/bin/") &&
+      PROGRAM_FILES.test(path) &&
+      !existsSync(this.host.files.real(path))
+    )
+      return undefined;
     switch (path.split("/").at(-1)) {
       case "etcd":
         return this.options.startEtcd(command, environment, cwd, toJournal(log), this.host.files, how.user);
@@ -81,7 +87,9 @@ export class ProgramStarter {
         return this.host.kubeadm && this.options.scripts.run(command, [], (pid) => new PretendedProcess(pid));
       case "kubelet":
         if (this.host.kubeadm === undefined) return undefined;
-        return this.options.scripts.run(command, [KUBELET_PORT], (pid) => this.host.kubeadm!.startKubelet(command, pid, log));
+        return this.options.scripts.run(command, [KUBELET_PORT], (pid) =>
+          this.host.kubeadm!.startKubelet(command, pid, log),
+        );
       default:
         return this.options.scripts.start(command, environment, cwd, log, how);
     }
@@ -115,7 +123,8 @@ export class ProgramStarter {
   inContainer(...[command, environment, cwd, tree, onOutput]: Parameters<StartInContainer>): RunningService {
     const name = command[0]!.split("/").at(-1)!;
     if (name === "etcd") return this.options.startEtcd(command, environment, cwd, onOutput, tree);
-    if (name === "kube-apiserver" || this.kubernetesOwn(name) !== undefined) return this.apiserver(command, environment, cwd, onOutput, tree);
+    if (name === "kube-apiserver" || this.kubernetesOwn(name) !== undefined)
+      return this.apiserver(command, environment, cwd, onOutput, tree);
     return this.part(command, environment, cwd, onOutput, tree);
   }
 
@@ -163,9 +172,15 @@ export class ProgramStarter {
   }
 
   /** As a program of a shell. @returns its exit code */
-  async inForeground(program: string, io: ProgramIo, start: (onOutput: (data: Buffer, stream: "out" | "err") => void) => RunningService): Promise<number> {
+  async inForeground(
+    program: string,
+    io: ProgramIo,
+    start: (onOutput: (data: Buffer, stream: "out" | "err") => void) => RunningService,
+  ): Promise<number> {
     const running = asUser(ROOT, () =>
-      start((data, stream) => (stream === "out" ? io.stdout : io.stderr).write(this.host.files.shownText(data.toString("utf8")))),
+      start((data, stream) =>
+        (stream === "out" ? io.stdout : io.stderr).write(this.host.files.shownText(data.toString("utf8"))),
+      ),
     );
     void running.ready.then(() => this.host.notifyReady(io));
     const onAbort = (): void => {

@@ -11,7 +11,17 @@ import { createLab, type Lab } from "./lab.ts";
 import { fakeMembers } from "./testing/fake-members.ts";
 import { killedAt } from "./testing/killed-at.ts";
 
-const shape: LabShape = { voters: 1, learners: 0, spare: 0, tls: true, auth: false, etcd: "3.7", flags: "3.6", flavour: "systemd", kubernetes: true };
+const shape: LabShape = {
+  voters: 1,
+  learners: 0,
+  spare: 0,
+  tls: true,
+  auth: false,
+  etcd: "3.7",
+  flags: "3.6",
+  flavour: "systemd",
+  kubernetes: true,
+};
 const DAY_MS = 86_400_000;
 const YEAR_MS = 365 * DAY_MS;
 const begin = Date.now();
@@ -29,7 +39,12 @@ afterEach(() => rmSync(base, { recursive: true, force: true }));
 /** Of a program that is about to be killed: what it meant to do later never comes to pass. */
 const dying: Clock = { ...nodeClock, after: () => ({ cancel: () => undefined }) };
 
-function open(name: string, later: number | (() => number), flavour: LabShape["flavour"] = "systemd", clock = nodeClock): Promise<Lab> {
+function open(
+  name: string,
+  later: number | (() => number),
+  flavour: LabShape["flavour"] = "systemd",
+  clock = nodeClock,
+): Promise<Lab> {
   return createLab({
     folder: join(base, name),
     name: "lab",
@@ -56,7 +71,9 @@ function certificates(name: string): Record<string, X509Certificate> {
     const path = join(entry.parentPath, entry.name);
     if (entry.name.endsWith(".crt")) found[path] = new X509Certificate(readFileSync(path));
     if (!/(\.conf|^config)$/.test(entry.name)) continue;
-    for (const [, what, data] of readFileSync(path, "utf8").matchAll(/(client-certificate|certificate-authority)-data: (\S+)/g))
+    for (const [, what, data] of readFileSync(path, "utf8").matchAll(
+      /(client-certificate|certificate-authority)-data: (\S+)/g,
+    ))
       found[`${path} ${what}`] = new X509Certificate(Buffer.from(data!, "base64"));
   }
   return found;
@@ -71,7 +88,11 @@ function problems(name: string, later: number): string[] {
     const fits = key === path || !existsSync(key) || one.checkPrivateKey(createPrivateKey(readFileSync(key)));
     const signed = authorities.some((authority) => one.checkIssued(authority) && one.verify(authority.publicKey));
     const good = new Date(one.validTo).getTime() > begin + later + 30 * DAY_MS;
-    return [...(fits ? [] : [`${path} has another key`]), ...(signed ? [] : [`${path} is nobody's`]), ...(good ? [] : [`${path} ends ${one.validTo}`])];
+    return [
+      ...(fits ? [] : [`${path} has another key`]),
+      ...(signed ? [] : [`${path} is nobody's`]),
+      ...(good ? [] : [`${path} ends ${one.validTo}`]),
+    ];
   });
 }
 
@@ -84,21 +105,24 @@ const same = ({ subject, issuer, subjectAltName, keyUsage, publicKey }: X509Cert
 });
 
 describe("certificates of a lab that is opened", () => {
-  it.each(["systemd", "kubeadm"] as const)("after a year and after ten are made anew, with the same names, keys and authorities (%s)", async (flavour) => {
-    await openAndClose("lab", 0, flavour);
-    const first = certificates("lab");
-    expect(Object.keys(first).length).toBeGreaterThan(12);
-    await openAndClose("lab", 100 * DAY_MS);
-    expect(Object.values(certificates("lab")).map(String)).toEqual(Object.values(first).map(String));
-    for (const later of [YEAR_MS - 20 * DAY_MS, 3 * YEAR_MS, 10 * YEAR_MS]) {
-      expect(problems("lab", later)).not.toEqual([]);
-      await openAndClose("lab", later);
-      expect(problems("lab", later)).toEqual([]);
-    }
-    const last = certificates("lab");
-    expect(Object.keys(last)).toEqual(Object.keys(first));
-    expect(Object.values(last).map(same)).toEqual(Object.values(first).map(same));
-  });
+  it.each(["systemd", "kubeadm"] as const)(
+    "after a year and after ten are made anew, with the same names, keys and authorities (%s)",
+    async (flavour) => {
+      await openAndClose("lab", 0, flavour);
+      const first = certificates("lab");
+      expect(Object.keys(first).length).toBeGreaterThan(12);
+      await openAndClose("lab", 100 * DAY_MS);
+      expect(Object.values(certificates("lab")).map(String)).toEqual(Object.values(first).map(String));
+      for (const later of [YEAR_MS - 20 * DAY_MS, 3 * YEAR_MS, 10 * YEAR_MS]) {
+        expect(problems("lab", later)).not.toEqual([]);
+        await openAndClose("lab", later);
+        expect(problems("lab", later)).toEqual([]);
+      }
+      const last = certificates("lab");
+      expect(Object.keys(last)).toEqual(Object.keys(first));
+      expect(Object.values(last).map(same)).toEqual(Object.values(first).map(same));
+    },
+  );
 
   it("lie beside the new ones as they were, and the host's journal has a line about it", async () => {
     await openAndClose("lab", 0);
@@ -109,7 +133,9 @@ describe("certificates of a lab that is opened", () => {
     await lab.close();
     const day = new Date(begin + YEAR_MS).toISOString().slice(0, 10);
     expect(readFileSync(join(folder, `server.crt.before-${day}`), "utf8")).toBe(before);
-    expect(lines.filter(({ text }) => text.includes("renewed")).map(({ text }) => text)).toEqual([expect.stringContaining("/etc/etcd/pki/server.crt")]);
+    expect(lines.filter(({ text }) => text.includes("renewed")).map(({ text }) => text)).toEqual([
+      expect.stringContaining("/etc/etcd/pki/server.crt"),
+    ]);
   });
 
   it("stay as they are where they are to have ended", async () => {
@@ -128,48 +154,57 @@ describe("certificates of a lab that is opened", () => {
     await again.close();
   });
 
-  it.each(["systemd", "kubeadm"] as const)("are counted for a window when they have expired, by a fault or with time (%s)", async (flavour) => {
-    let later = 0;
-    const lab = await open("lab", () => later, flavour);
-    lab.start();
-    await expect.poll(() => lab.machine("m1").member.runs).toBe(true);
-    const shown = (): number | undefined => lab.snapshot().state.members[0]!.expired;
-    const glanced = (): number | undefined => {
-      lab.subscribe(() => undefined)();
-      return shown();
-    };
-    expect(glanced()).toBeUndefined();
-    await lab.execute("fault.file", { host: "m1", kind: "certificate-expired" });
-    expect(shown()).toBe(problems("lab", later).filter((problem) => /hosts.m1.* ends /.test(problem)).length);
-    await lab.execute("fault.undo", { id: lab.faults.list()[0]!.id });
-    expect(shown()).toBeUndefined();
-    later += 20 * YEAR_MS;
-    const all = glanced()!;
-    expect(all).toBeGreaterThan(3);
-    // what is no certificate has no end
-    const file = lab.machine("m1").files.real(flavour === "kubeadm" ? "/etc/kubernetes/pki/etcd/peer.crt" : "/etc/etcd/pki/peer.crt");
-    rmSync(file);
-    mkdirSync(file);
-    expect(glanced()).toBe(all - 1);
-    await lab.close();
-  });
+  it.each(["systemd", "kubeadm"] as const)(
+    "are counted for a window when they have expired, by a fault or with time (%s)",
+    async (flavour) => {
+      let later = 0;
+      const lab = await open("lab", () => later, flavour);
+      lab.start();
+      await expect.poll(() => lab.machine("m1").member.runs).toBe(true);
+      const shown = (): number | undefined => lab.snapshot().state.members[0]!.expired;
+      const glanced = (): number | undefined => {
+        lab.subscribe(() => undefined)();
+        return shown();
+      };
+      expect(glanced()).toBeUndefined();
+      await lab.execute("fault.file", { host: "m1", kind: "certificate-expired" });
+      expect(shown()).toBe(problems("lab", later).filter((problem) => /hosts.m1.* ends /.test(problem)).length);
+      await lab.execute("fault.undo", { id: lab.faults.list()[0]!.id });
+      expect(shown()).toBeUndefined();
+      later += 20 * YEAR_MS;
+      const all = glanced()!;
+      expect(all).toBeGreaterThan(3);
+      // what is no certificate has no end
+      const file = lab
+        .machine("m1")
+        .files.real(flavour === "kubeadm" ? "/etc/kubernetes/pki/etcd/peer.crt" : "/etc/etcd/pki/peer.crt");
+      rmSync(file);
+      mkdirSync(file);
+      expect(glanced()).toBe(all - 1);
+      await lab.close();
+    },
+  );
 
-  it("fit their keys wherever the program was killed, and the next opening does the rest", { timeout: 120_000 }, async () => {
-    await openAndClose("lab", 0);
-    const later = 10 * YEAR_MS;
-    for (let at = 1; ; at += STEP) {
-      cpSync(join(base, "lab"), join(base, "cut"), { recursive: true, verbatimSymlinks: true });
-      const opened: Lab[] = [];
-      const cut = await killedAt(at, base, async () => opened.push(await open("cut", later, "systemd", dying)));
-      for (const lab of opened) await lab.close();
-      expect(
-        problems("cut", later).filter((problem) => !problem.includes(" ends ")),
-        `killed at change ${at}`,
-      ).toEqual([]);
-      await openAndClose("cut", later);
-      expect(problems("cut", later), `killed at change ${at}`).toEqual([]);
-      rmSync(join(base, "cut"), { recursive: true });
-      if (!cut) break;
-    }
-  });
+  it(
+    "fit their keys wherever the program was killed, and the next opening does the rest",
+    { timeout: 120_000 },
+    async () => {
+      await openAndClose("lab", 0);
+      const later = 10 * YEAR_MS;
+      for (let at = 1; ; at += STEP) {
+        cpSync(join(base, "lab"), join(base, "cut"), { recursive: true, verbatimSymlinks: true });
+        const opened: Lab[] = [];
+        const cut = await killedAt(at, base, async () => opened.push(await open("cut", later, "systemd", dying)));
+        for (const lab of opened) await lab.close();
+        expect(
+          problems("cut", later).filter((problem) => !problem.includes(" ends ")),
+          `killed at change ${at}`,
+        ).toEqual([]);
+        await openAndClose("cut", later);
+        expect(problems("cut", later), `killed at change ${at}`).toEqual([]);
+        rmSync(join(base, "cut"), { recursive: true });
+        if (!cut) break;
+      }
+    },
+  );
 });

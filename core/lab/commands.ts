@@ -38,7 +38,12 @@ export interface CommandedParts {
 
 /** `window.keep` is done by whoever carries the contract. */
 type OwnCommand = Exclude<CommandName, keyof LabsCommands | keyof DrillCommands | "window.keep">;
-type Handlers = { readonly [K in OwnCommand]: (lab: CommandedParts, args: Commands[K]["args"]) => Commands[K]["reply"] | Promise<Commands[K]["reply"]> };
+type Handlers = {
+  readonly [K in OwnCommand]: (
+    lab: CommandedParts,
+    args: Commands[K]["args"],
+  ) => Commands[K]["reply"] | Promise<Commands[K]["reply"]>;
+};
 
 const done = (_: unknown): null => null;
 
@@ -48,9 +53,12 @@ const handlers: Handlers = {
   "member.resume": (lab, { host }) => done(lab.faults.resume(host)),
   "member.stop": async (lab, { host }) => done(await lab.hosts.machine(host).stopMember()),
   // a member without a quorum takes long to be ready; the window sees by itself when it is
-  "member.start": (lab, { host }) => begun(lab, host, "the start of etcd has failed", lab.hosts.machine(host).startMember()),
-  "member.restart": (lab, { host }) => begun(lab, host, "the restart of etcd has failed", lab.hosts.machine(host).restartMember()),
-  "part.turn": (lab, { host, part, on }) => begun(lab, host, `the ${on ? "start" : "stop"} of ${part} has failed`, lab.hosts.machine(host).turnPart(part, on)),
+  "member.start": (lab, { host }) =>
+    begun(lab, host, "the start of etcd has failed", lab.hosts.machine(host).startMember()),
+  "member.restart": (lab, { host }) =>
+    begun(lab, host, "the restart of etcd has failed", lab.hosts.machine(host).restartMember()),
+  "part.turn": (lab, { host, part, on }) =>
+    begun(lab, host, `the ${on ? "start" : "stop"} of ${part} has failed`, lab.hosts.machine(host).turnPart(part, on)),
   "fault.part": (lab, { host, part }) => lab.faults.misconfigure(host, part),
   "fault.link": (lab, { from, to, kind, amount }) => lab.faults.link(from, to, kind, amount),
   "fault.disk": (lab, { host, kind, amount }) => lab.faults.disk(host, kind, amount),
@@ -71,7 +79,8 @@ const handlers: Handlers = {
   "keys.history": (lab, args) => lab.keys.history(args),
   "keys.put": (lab, args) => lab.keys.put(args),
   "keys.delete": (lab, args) => lab.keys.delete(args),
-  "keys.user": async (lab, { name, password }) => done(await lab.keys.setUser(name === "" ? undefined : { name, password })),
+  "keys.user": async (lab, { name, password }) =>
+    done(await lab.keys.setUser(name === "" ? undefined : { name, password })),
   "snapshots.list": (lab) => lab.snapshots.list(),
   "snapshots.inspect": (lab, side) => lab.snapshots.inspect(side),
   "snapshots.save": (lab, side) => lab.snapshots.save(side),
@@ -90,7 +99,8 @@ const handlers: Handlers = {
   "member.configuration": (lab, { host }) => configurationOf(lab.hosts.machine(host)),
   "member.samples": (lab, { host }) => ({ samples: lab.seen.metersOf(lab.hosts.machine(host).name).list() }),
   "member.log": (lab, { host, limit }) => lab.logs.newest(lab.hosts.machine(host), limit),
-  "view.look": (lab, { viewer, topic, host, on }) => done(lab.lookouts.set(viewer, topic, topic === "journal" ? lab.hosts.machine(host).name : "", on)),
+  "view.look": (lab, { viewer, topic, host, on }) =>
+    done(lab.lookouts.set(viewer, topic, topic === "journal" ? lab.hosts.machine(host).name : "", on)),
   "kubernetes.resources": (lab, args) => lab.registry.objects.resources(args),
   "kubernetes.objects": (lab, args) => lab.registry.objects.objects(args),
   "kubernetes.object": (lab, args) => lab.registry.objects.object(args),
@@ -104,8 +114,12 @@ const handlers: Handlers = {
   "recording.keys.history": (lab, args) => lab.pastKeys.history(args),
   "recording.keys.read": (lab, args) => lab.pastKeys.read(args),
   "recording.span": (lab) => lab.seen.recorder.span(),
-  "recording.read": async (lab, { segment }) => ({ packed: (await lab.seen.recorder.read(segment)).toString("base64") }),
-  "terminal.open": (lab, { host, columns, rows }) => ({ id: lab.terminals.openOn(lab.hosts.machine(host), columns, rows) }),
+  "recording.read": async (lab, { segment }) => ({
+    packed: (await lab.seen.recorder.read(segment)).toString("base64"),
+  }),
+  "terminal.open": (lab, { host, columns, rows }) => ({
+    id: lab.terminals.openOn(lab.hosts.machine(host), columns, rows),
+  }),
   "terminal.attach": (lab, { id, columns, rows }) => ({ replay: lab.terminals.attach(id, columns, rows) }),
   "terminal.input": (lab, { id, data }) => done(lab.terminals.input(id, data)),
   "terminal.resize": (lab, { id, columns, rows }) => done(lab.terminals.resize(id, columns, rows)),

@@ -110,7 +110,8 @@ function told(at: number, member: number, last: number, step: number): ProbeReco
 /** What waits to be packed on zlib's threads is not kept, and here hours of it wait. What is packed is the same bytes each time it is read. */
 async function allPacked({ seen: { recorder } }: Lab): Promise<void> {
   for (const { id } of recorder.span().segments.slice(0, -1)) {
-    while ((await recorder.read(id)) !== (await recorder.read(id))) await new Promise((resolve) => setTimeout(resolve, 20));
+    while ((await recorder.read(id)) !== (await recorder.read(id)))
+      await new Promise((resolve) => setTimeout(resolve, 20));
   }
 }
 
@@ -127,36 +128,51 @@ async function settled(): Promise<number> {
 }
 
 // 45 s of one core, and four times that were seen beside the other lane
-it("a lab with ten thousand events a second keeps no more after eight hours than after two", { timeout: 600_000 }, async () => {
-  const folder = mkdtempSync(join(tmpdir(), "quorum-lab-test-"));
-  const clock = new ManualClock();
-  const { spawn, started } = fakeMembers();
-  const lab = await createLab({ folder, name: "long", members: 3, version: "0", clock, spawnMember: spawn, etcdProgram: "/nowhere/etcd", programs: {} });
-  try {
-    lab.start();
-    lab.subscribe(() => undefined);
-    await expect.poll(() => started.length).toBe(3);
-    const members = ["m1", "m2", "m3"].map((host) => started.find((one) => one.spawned.args.join(" ").includes(host)) as FakeMember);
-    const begin = clock.now();
-    let step = 0;
-    const heapAfter = async (hours: number): Promise<number> => {
-      for (; clock.now() - begin < hours * HOUR; clock.advance(STEP)) {
-        step += 1;
-        for (const [at, member] of members.entries()) member.tell(...told(clock.now(), at, step * PUTS, step));
-        if (step % 20 === 0) members[0]!.print(`{"level":"info","msg":"line ${step}"}\n`);
-        // what is packed beside the loop gets its turn
-        if (step % 50 === 0) await new Promise((resolve) => setImmediate(resolve));
-      }
-      await allPacked(lab);
-      return settled();
-    };
-    const two = await heapAfter(2);
-    const eight = await heapAfter(8);
-    // MB; a single one of the eight that come each time would be more if it were kept
-    expect(eight - two).toBeLessThan(5);
-    expect(lab.snapshot().state.timeline.at(-1)?.text).toBe(`step ${step}`);
-  } finally {
-    await lab.close("discard");
-    rmSync(folder, { recursive: true, force: true });
-  }
-});
+it(
+  "a lab with ten thousand events a second keeps no more after eight hours than after two",
+  { timeout: 600_000 },
+  async () => {
+    const folder = mkdtempSync(join(tmpdir(), "quorum-lab-test-"));
+    const clock = new ManualClock();
+    const { spawn, started } = fakeMembers();
+    const lab = await createLab({
+      folder,
+      name: "long",
+      members: 3,
+      version: "0",
+      clock,
+      spawnMember: spawn,
+      etcdProgram: "/nowhere/etcd",
+      programs: {},
+    });
+    try {
+      lab.start();
+      lab.subscribe(() => undefined);
+      await expect.poll(() => started.length).toBe(3);
+      const members = ["m1", "m2", "m3"].map(
+        (host) => started.find((one) => one.spawned.args.join(" ").includes(host)) as FakeMember,
+      );
+      const begin = clock.now();
+      let step = 0;
+      const heapAfter = async (hours: number): Promise<number> => {
+        for (; clock.now() - begin < hours * HOUR; clock.advance(STEP)) {
+          step += 1;
+          for (const [at, member] of members.entries()) member.tell(...told(clock.now(), at, step * PUTS, step));
+          if (step % 20 === 0) members[0]!.print(`{"level":"info","msg":"line ${step}"}\n`);
+          // what is packed beside the loop gets its turn
+          if (step % 50 === 0) await new Promise((resolve) => setImmediate(resolve));
+        }
+        await allPacked(lab);
+        return settled();
+      };
+      const two = await heapAfter(2);
+      const eight = await heapAfter(8);
+      // MB; a single one of the eight that come each time would be more if it were kept
+      expect(eight - two).toBeLessThan(5);
+      expect(lab.snapshot().state.timeline.at(-1)?.text).toBe(`step ${step}`);
+    } finally {
+      await lab.close("discard");
+      rmSync(folder, { recursive: true, force: true });
+    }
+  },
+);

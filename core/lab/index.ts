@@ -8,5 +8,10 @@ export { LabCatalogue, type LabEntry } from "./library/catalogue.ts";
 export { kindOfFile } from "./library/handed-file.ts";
 export { LabDesk } from "./library/desk.ts";
 export type { DrillsDoor, DrillsHost, MakeDrillsHost } from "./library/drills-host.ts";
-export { type MemberProcess, type MemberSpawn, type SpawnMember, spawnNodeMember } from "../hosts/member/member-process.ts";
+export {
+  type MemberProcess,
+  type MemberSpawn,
+  type SpawnMember,
+  spawnNodeMember,
+} from "../hosts/member/member-process.ts";
 export { PLAIN_SHAPE } from "../contract/labs.ts";

@@ -12,7 +12,17 @@ import { LabCatalogue } from "./library/catalogue.ts";
 import { fakeMembers } from "./testing/fake-members.ts";
 import { killedAt } from "./testing/killed-at.ts";
 
-const shape: LabShape = { voters: 1, learners: 0, spare: 0, tls: true, auth: false, etcd: "3.7", flags: "3.6", flavour: "systemd", kubernetes: true };
+const shape: LabShape = {
+  voters: 1,
+  learners: 0,
+  spare: 0,
+  tls: true,
+  auth: false,
+  etcd: "3.7",
+  flags: "3.6",
+  flavour: "systemd",
+  kubernetes: true,
+};
 
 /** From one change at which it is killed to the next one. KILLED_AT=every takes all. */
 const EVERY = process.env["KILLED_AT"] === "every";
@@ -22,7 +32,12 @@ let base: string;
 let catalogue: LabCatalogue;
 beforeEach(() => {
   base = mkdtempSync(join(tmpdir(), "quorum-killed-"));
-  catalogue = new LabCatalogue({ folder: join(base, "labs"), saved: join(base, "saved"), version: "0", now: () => Date.now() });
+  catalogue = new LabCatalogue({
+    folder: join(base, "labs"),
+    saved: join(base, "saved"),
+    version: "0",
+    now: () => Date.now(),
+  });
 });
 afterEach(() => rmSync(base, { recursive: true, force: true }));
 
@@ -63,40 +78,50 @@ function contents(id: string): Record<string, string> {
 
 // elsewhere labs have no blocks of addresses, by which files are compared
 describe.skipIf(process.platform !== "linux")("a lab whose program was killed", () => {
-  it("while it was opened for the first time is as new, whatever addresses are left for it", { timeout: 120_000 }, async () => {
-    const whole = catalogue.create("whole", shape);
-    await (await open(whole)).close();
-    const expected = contents(whole);
-    const first = blockOf(readLabFile(catalogue.folderOf(whole))!.addresses)!;
-    for (let at = 1, n = 0; ; at += FIRST_STEP, n++) {
-      const id = catalogue.create(`cut ${n}`, shape);
-      const cut = await killedAt(at, base, async () => (await open(id)).close());
-      if (!cut) break;
-      await (await open(id, new Set([first]))).close();
-      expect(contents(id), `killed at change ${at}`).toEqual(expected);
-    }
-  });
+  it(
+    "while it was opened for the first time is as new, whatever addresses are left for it",
+    { timeout: 120_000 },
+    async () => {
+      const whole = catalogue.create("whole", shape);
+      await (await open(whole)).close();
+      const expected = contents(whole);
+      const first = blockOf(readLabFile(catalogue.folderOf(whole))!.addresses)!;
+      for (let at = 1, n = 0; ; at += FIRST_STEP, n++) {
+        const id = catalogue.create(`cut ${n}`, shape);
+        const cut = await killedAt(at, base, async () => (await open(id)).close());
+        if (!cut) break;
+        await (await open(id, new Set([first]))).close();
+        expect(contents(id), `killed at change ${at}`).toEqual(expected);
+      }
+    },
+  );
 
-  it("while a copy went over to addresses of its own is at the next ones, with files that name no others", { timeout: 120_000 }, async () => {
-    const original = catalogue.create("original", shape);
-    await (await open(original)).close();
-    const first = blockOf(readLabFile(catalogue.folderOf(original))!.addresses)!;
-    const whole = await catalogue.clone(original, "whole");
-    await (await open(whole, new Set([first]))).close();
-    const expected = contents(whole);
-    const second = blockOf(readLabFile(catalogue.folderOf(whole))!.addresses)!;
-    for (let at = 1; ; at += MOVE_STEP) {
-      const id = await catalogue.clone(original, `cut ${at}`);
-      const cut = await killedAt(at, base, async () => (await open(id, new Set([first]))).close());
-      if (!cut) break;
-      await (await open(id, new Set([first, second]))).close();
-      expect(contents(id), `killed at change ${at}`).toEqual(expected);
-    }
-  });
+  it(
+    "while a copy went over to addresses of its own is at the next ones, with files that name no others",
+    { timeout: 120_000 },
+    async () => {
+      const original = catalogue.create("original", shape);
+      await (await open(original)).close();
+      const first = blockOf(readLabFile(catalogue.folderOf(original))!.addresses)!;
+      const whole = await catalogue.clone(original, "whole");
+      await (await open(whole, new Set([first]))).close();
+      const expected = contents(whole);
+      const second = blockOf(readLabFile(catalogue.folderOf(whole))!.addresses)!;
+      for (let at = 1; ; at += MOVE_STEP) {
+        const id = await catalogue.clone(original, `cut ${at}`);
+        const cut = await killedAt(at, base, async () => (await open(id, new Set([first]))).close());
+        if (!cut) break;
+        await (await open(id, new Set([first, second]))).close();
+        expect(contents(id), `killed at change ${at}`).toEqual(expected);
+      }
+    },
+  );
 
   /** Files and folders in the library and beside it, but for folders that were to be labs and have nothing in them: those go a day later. */
   const everything = (): string[] =>
-    (readdirSync(base, { recursive: true }) as string[]).filter((name) => !/^labs\/\.new-\w+(\/\.?lab\.[^/]+)?$/.test(name)).sort();
+    (readdirSync(base, { recursive: true }) as string[])
+      .filter((name) => !/^labs\/\.new-\w+(\/\.?lab\.[^/]+)?$/.test(name))
+      .sort();
   const saved = (): string => join(base, "saved", "lab.quorum-lab.tar.gz");
 
   it.each<[string, number, (id: string) => unknown]>([

@@ -23,7 +23,9 @@ function greeting(host: LabHostMachine): string {
 
 function firstLines(host: LabHostMachine): readonly string[] {
   if (host.view().spare === true) return ["ls"];
-  return host.kubeadm === undefined ? ["etcdctl put hello world", "etcdctl member list"] : ["kubectl get pods -A", "crictl ps"];
+  return host.kubeadm === undefined
+    ? ["etcdctl put hello world", "etcdctl member list"]
+    : ["kubectl get pods -A", "crictl ps"];
 }
 
 export class LabTerminals {

@@ -66,14 +66,24 @@ describe("a lab", () => {
     expect(members).toHaveLength(3);
     const { args, env, cwd } = members[0]!.spawned;
     expect(args).toEqual([`--config-file=${join(lab.folder, "run", "m1.etcd.conf.yml")}`]);
-    expect(readFileSync(join(lab.folder, "run", "m1.etcd.conf.yml"), "utf8")).toContain(`"data-dir": "${lab.hosts[0]!.files.root}/var/lib/etcd"`);
+    expect(readFileSync(join(lab.folder, "run", "m1.etcd.conf.yml"), "utf8")).toContain(
+      `"data-dir": "${lab.hosts[0]!.files.root}/var/lib/etcd"`,
+    );
     expect(JSON.parse(env[HOST_ADDRESSES]!)).toMatchObject({ self: "m1", hosts: { host2: lab.hosts[1]!.address } });
     expect(cwd).toBe(lab.hosts[0]!.files.root);
     await expect.poll(() => processes(lab)).toEqual(["running", "running", "running"]);
-    expect(lab.snapshot().state.services).toContainEqual({ host: "m2", name: "etcd", active: "active", detail: "running" });
+    expect(lab.snapshot().state.services).toContainEqual({
+      host: "m2",
+      name: "etcd",
+      active: "active",
+      detail: "running",
+    });
   });
   it("asks members for watchers and leases now and then while a window is there, so that the past has them", async () => {
-    const hurried: Clock = { ...nodeClock, after: (ms, run) => nodeClock.after(ms === WATCHING_EVERY_MS ? 10 : ms, run) };
+    const hurried: Clock = {
+      ...nodeClock,
+      after: (ms, run) => nodeClock.after(ms === WATCHING_EVERY_MS ? 10 : ms, run),
+    };
     const { lab, members } = await make(newFolder(), true, hurried);
     lab.start();
     await expect.poll(() => processes(lab)).toEqual(["running", "running", "running"]);
@@ -129,7 +139,11 @@ describe("a lab", () => {
     lab.start();
     await expect.poll(() => processes(lab)).toEqual(["running", "running", "running"]);
     const said = shellOf(lab);
-    expect(await said("fault power-off m3; ssh m3 hostname; echo $?; scp m3:/etc/hosts .; ping -c1 m3 | grep -v ^PING; nc -vz m3 2379")).toMatch(
+    expect(
+      await said(
+        "fault power-off m3; ssh m3 hostname; echo $?; scp m3:/etc/hosts .; ping -c1 m3 | grep -v ^PING; nc -vz m3 2379",
+      ),
+    ).toMatch(
       /^m3 is switched off\n255\nFrom \S+ icmp_seq=1 Destination Host Unreachable\n\n--- .*\n1 packets transmitted, 0 received, \+1 errors, 100% packet loss.*\n\nssh: connect to host m3 port 22: No route to host\nssh: connect to host m3 port 22: No route to host\nscp: Connection closed\nnc: connect to m3 port 2379 \(tcp\) failed: No route to host\n$/,
     );
     expect(await said("hostname", "m3")).toBe("lab: m3 is switched off; fault undo off:m3 switches it on\n");
@@ -143,7 +157,8 @@ describe("a lab", () => {
     const { lab } = await make();
     lab.start();
     const said = shellOf(lab);
-    const once = "[Service]\\nType=oneshot\\nRemainAfterExit=yes\\nExecStart=/bin/sh -c 'echo ran >> /root/runs'\\n[Install]\\nWantedBy=multi-user.target";
+    const once =
+      "[Service]\\nType=oneshot\\nRemainAfterExit=yes\\nExecStart=/bin/sh -c 'echo ran >> /root/runs'\\n[Install]\\nWantedBy=multi-user.target";
     const lines = [
       `printf "${once}" > /etc/systemd/system/once.service; systemctl enable --now once; sed -i 's/echo ran/echo changed/' /etc/systemd/system/once.service`,
       "systemd-run --unit=passing sleep 600; sysctl -w vm.swappiness=1 net.ipv4.ip_forward=0; echo net.ipv4.ip_forward=0 > /etc/sysctl.conf",
@@ -153,26 +168,38 @@ describe("a lab", () => {
     expect(await said("dmesg -t", "m3")).toMatch(/^Linux version .*\nI\/O error, dev vda.*\n$/);
     await said("fault power-off m3; fault heal");
     await expect.poll(() => said("cat /root/runs", "m3")).toBe("ran\nchanged\n");
-    const after = "systemctl is-active passing; sysctl -n vm.swappiness net.ipv4.ip_forward; swapon --show | grep -c swapfile; dmesg | wc -l";
+    const after =
+      "systemctl is-active passing; sysctl -n vm.swappiness net.ipv4.ip_forward; swapon --show | grep -c swapfile; dmesg | wc -l";
     expect(await said(after, "m3")).toBe("inactive\n60\n0\n1\n1\n");
     const boots =
       "journalctl --list-boots | cut -c1-3; for b in -b '-b -1' -b1 --boot=2; do journalctl -q $b -u passing | grep -c Started; done; journalctl -b -2";
-    expect(await said(boots, "m3")).toMatch(/^IDX\n -1\n {2}0\n0\n1\n1\n0\nData from the specified boot \(-2\) is not available/);
+    expect(await said(boots, "m3")).toMatch(
+      /^IDX\n -1\n {2}0\n0\n1\n1\n0\nData from the specified boot \(-2\) is not available/,
+    );
   });
-  it("reboots a host in good order: a connection to it ends, its console waits, and what is not enabled stays down", { timeout: 60_000 }, async () => {
-    const { lab, members } = await make();
-    lab.start();
-    await expect.poll(() => processes(lab)).toEqual(["running", "running", "running"]);
-    const said = shellOf(lab);
-    const [away, here] = await Promise.all([
-      said("ssh m2\nsystemctl reboot\nhostname; fault list | grep m2\nuntil ssh m2 true 2> /dev/null; do sleep 0.1; done"),
-      said("systemctl disable etcd 2> /dev/null; reboot\nsystemctl is-active etcd cron", "m3"),
-    ]);
-    expect([away, here]).toEqual(["m1\noff:m2\tm2 reboots\nConnection to m2 closed by remote host.\n", "inactive\nactive\n"]);
-    expect(members[1]!.signals.at(-1)).toBe("SIGTERM");
-    await expect.poll(() => processes(lab)).toEqual(["running", "running", "stopped"]);
-    expect(lab.faults.list()).toEqual([]);
-  });
+  it(
+    "reboots a host in good order: a connection to it ends, its console waits, and what is not enabled stays down",
+    { timeout: 60_000 },
+    async () => {
+      const { lab, members } = await make();
+      lab.start();
+      await expect.poll(() => processes(lab)).toEqual(["running", "running", "running"]);
+      const said = shellOf(lab);
+      const [away, here] = await Promise.all([
+        said(
+          "ssh m2\nsystemctl reboot\nhostname; fault list | grep m2\nuntil ssh m2 true 2> /dev/null; do sleep 0.1; done",
+        ),
+        said("systemctl disable etcd 2> /dev/null; reboot\nsystemctl is-active etcd cron", "m3"),
+      ]);
+      expect([away, here]).toEqual([
+        "m1\noff:m2\tm2 reboots\nConnection to m2 closed by remote host.\n",
+        "inactive\nactive\n",
+      ]);
+      expect(members[1]!.signals.at(-1)).toBe("SIGTERM");
+      await expect.poll(() => processes(lab)).toEqual(["running", "running", "stopped"]);
+      expect(lab.faults.list()).toEqual([]);
+    },
+  );
   it("starts nothing on a host that was rebooting when the lab was closed", async () => {
     const { lab, members } = await make();
     lab.start();
@@ -197,7 +224,9 @@ describe("a lab", () => {
     lab.start();
     members[0]!.print("bind: address already in use\n");
     members[0]!.end(1, null);
-    await expect.poll(() => lab.snapshot().state.members[0]).toMatchObject({ process: "failed", failure: "bind: address already in use" });
+    await expect
+      .poll(() => lab.snapshot().state.members[0])
+      .toMatchObject({ process: "failed", failure: "bind: address already in use" });
   });
   it("tells every member all faults in force for it, and again when it comes back", async () => {
     const { lab, members } = await make();
@@ -213,7 +242,9 @@ describe("a lab", () => {
     members[3]!.hello(ids[0]!);
     expect(members[3]!.heard.filter((word) => word.type === "faults").at(-1)).toMatchObject(cut);
     lab.faults.heal();
-    expect(members[3]!.heard.filter((word) => word.type === "faults").at(-1)).toMatchObject({ faults: { outgoing: {}, incoming: {} } });
+    expect(members[3]!.heard.filter((word) => word.type === "faults").at(-1)).toMatchObject({
+      faults: { outgoing: {}, incoming: {} },
+    });
   });
   it("asks members for everything only while a window looks", async () => {
     const { lab, members } = await make();
@@ -250,7 +281,10 @@ describe("a lab", () => {
     const config = readFileSync(again.lab.hosts[0]!.files.real("/etc/etcd/etcd.conf.yml"), "utf8");
     expect(config).toContain(`advertise-client-urls: http://${now[0]}:2379`);
     expect(config).toContain(`initial-advertise-peer-urls: http://${before[0]}:2380`);
-    expect(again.lab.hosts[0]!.addressBook.resolve({ host: before[1]!, port: 2380 })).toEqual({ host: now[1], port: 2380 });
+    expect(again.lab.hosts[0]!.addressBook.resolve({ host: before[1]!, port: 2380 })).toEqual({
+      host: now[1],
+      port: 2380,
+    });
     expect(readFileSync(again.lab.hosts[0]!.files.real("/etc/hosts"), "utf8")).toBe(
       `127.0.0.1\tlocalhost\n${now[0]}\tm1\n${now[1]}\tm2\n${now[2]}\tm3\n${now[2]} balancer\n10.0.0.1 far\n`,
     );
@@ -261,7 +295,9 @@ describe("a lab", () => {
     const { hosts } = await planPorts(lab.world.hostNames(), []);
     writeLabFile(folder, { ...readLabFile(folder)!, original: hosts, addresses: hosts, copied: true });
     const book = (await make(folder)).lab.hosts[0]!.addressBook;
-    expect(book.resolve({ host: "127.0.0.1", port: hosts[1]!.peerPort })).toEqual(book.resolve({ host: "m2", port: 2380 }));
+    expect(book.resolve({ host: "127.0.0.1", port: hosts[1]!.peerPort })).toEqual(
+      book.resolve({ host: "m2", port: 2380 }),
+    );
     const ports = ["m1", "m2"].flatMap((host) => [2379, 2381].map((port) => book.resolve({ host, port }).port));
     expect(new Set(ports).size).toBe(4);
   });
@@ -269,7 +305,11 @@ describe("a lab", () => {
     const { lab, members } = await make();
     lab.start();
     await lab.close();
-    expect(members.map((member) => member.signals.includes("SIGTERM") || member.signals.includes("SIGKILL"))).toEqual([true, true, true]);
+    expect(members.map((member) => member.signals.includes("SIGTERM") || member.signals.includes("SIGKILL"))).toEqual([
+      true,
+      true,
+      true,
+    ]);
     // none waits for its clients, nor for its peers
     for (const { heard } of members) expect(heard).toContainEqual({ type: "hurry", allEnd: true });
   });
@@ -300,7 +340,12 @@ describe("a user's etcd", () => {
     const { id } = (await lab.execute("terminal.open", { host: "m1", columns: 80, rows: 24 })) as { id: string };
     await lab.execute("terminal.input", { id, data: "etcd --name solo --data-dir /tmp/solo\r" });
     await expect.poll(() => members.length).toBe(1);
-    expect(members[0]!.spawned.args).toEqual(["--name", "solo", `--data-dir=${lab.hosts[0]!.files.root}/tmp/solo`, "--enable-v2=true"]);
+    expect(members[0]!.spawned.args).toEqual([
+      "--name",
+      "solo",
+      `--data-dir=${lab.hosts[0]!.files.root}/tmp/solo`,
+      "--enable-v2=true",
+    ]);
     expect(members[0]!.spawned.cwd).toBe(`${lab.hosts[0]!.files.root}/root`);
     await expect.poll(() => processes(lab)[0]).toBe("running");
     await lab.execute("terminal.input", { id, data: "\x03" });
@@ -311,7 +356,8 @@ describe("a user's etcd", () => {
     const { lab, members } = await make();
     const typed = shellOf(lab);
     const host = lab.machine("m1");
-    const on = (port: number): string => `systemd-run -q etcd --listen-client-urls http://127.0.0.1:${port} --listen-peer-urls http://127.0.0.1:${port + 1}`;
+    const on = (port: number): string =>
+      `systemd-run -q etcd --listen-client-urls http://127.0.0.1:${port} --listen-peer-urls http://127.0.0.1:${port + 1}`;
     await typed(on(4001));
     members[0]!.hello("a");
     expect(host.view()).toMatchObject({ id: "a", pid: members[0]!.pid });

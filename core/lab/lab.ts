@@ -71,7 +71,8 @@ export class Lab implements LabHost {
 
   /** Resolves when the faults that need a running program, such as a paused member, are in force again. */
   async whenRestored(signal?: AbortSignal): Promise<void> {
-    while (this.parts.keeper.isRestoring && signal?.aborted !== true) await new Promise<void>((resolve) => this.clock.after(POLL_MS, resolve));
+    while (this.parts.keeper.isRestoring && signal?.aborted !== true)
+      await new Promise<void>((resolve) => this.clock.after(POLL_MS, resolve));
   }
 
   /**
@@ -104,7 +105,9 @@ export class Lab implements LabHost {
   async waitForLeader(timeoutMs: number, signal?: AbortSignal): Promise<boolean> {
     const deadline = this.clock.monotonic() + timeoutMs;
     while (this.clock.monotonic() < deadline && signal?.aborted !== true) {
-      const answers = await Promise.all(this.hosts.filter((host) => host.member.runs).map((host) => host.isHealthy(1000)));
+      const answers = await Promise.all(
+        this.hosts.filter((host) => host.member.runs).map((host) => host.isHealthy(1000)),
+      );
       if (answers.some(Boolean)) return true;
       await new Promise<void>((resolve) => this.clock.after(POLL_MS, resolve));
     }
@@ -145,7 +148,8 @@ export class Lab implements LabHost {
   }
 
   private async closeAll(graceMs: number): Promise<void> {
-    const { founding, services, glances, terminals, snapshots, logs, registry, follower, keys, seen, keeper } = this.parts;
+    const { founding, services, glances, terminals, snapshots, logs, registry, follower, keys, seen, keeper } =
+      this.parts;
     keeper.close();
     founding?.end();
     services.end();

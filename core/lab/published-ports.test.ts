@@ -11,12 +11,18 @@ describe("what is published", () => {
     expect(readPublishedPort(written)).toEqual(port);
   });
 
-  test.each(["", "2379", "12379:2379", "m1:2379", "12379:m1:0", "70000:m1:2379", "::1:6443:m1:6443", "12379:m1:2379:more"])(
-    "%j is no form of it",
-    (written) => {
-      expect(readPublishedPort(written)).toBeUndefined();
-    },
-  );
+  test.each([
+    "",
+    "2379",
+    "12379:2379",
+    "m1:2379",
+    "12379:m1:0",
+    "70000:m1:2379",
+    "::1:6443:m1:6443",
+    "12379:m1:2379:more",
+  ])("%j is no form of it", (written) => {
+    expect(readPublishedPort(written)).toBeUndefined();
+  });
 });
 
 describe("a published port", () => {
@@ -30,7 +36,9 @@ describe("a published port", () => {
       let said = "";
       socket.on("data", (part) => (said += part.toString())).once("end", () => socket.end(`heard ${said}`));
     });
-    memberPort = await new Promise((resolve) => member.listen(0, "127.0.0.1", () => resolve((member.address() as { port: number }).port)));
+    memberPort = await new Promise((resolve) =>
+      member.listen(0, "127.0.0.1", () => resolve((member.address() as { port: number }).port)),
+    );
   });
   afterEach(() => {
     ports.close();
@@ -38,7 +46,8 @@ describe("a published port", () => {
   });
 
   const dial = (at: string): Socket => connect({ host: "127.0.0.1", port: Number(at.split(":")[1]) });
-  const open = (port: number): Promise<string> => ports.open({ address: "127.0.0.1", port: 0, host: "m1", hostPort: port }, { host: "127.0.0.1", port });
+  const open = (port: number): Promise<string> =>
+    ports.open({ address: "127.0.0.1", port: 0, host: "m1", hostPort: port }, { host: "127.0.0.1", port });
 
   test("leads to the host in both directions, to the end of what each says", async () => {
     const visitor = dial(await open(memberPort));

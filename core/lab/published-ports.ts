@@ -20,7 +20,8 @@ const PORT_MAX = 65_535;
 /** @param text [ADDRESS:]PORT:HOST:HOSTPORT, as docker writes it. @returns undefined when it is something else */
 export function readPublishedPort(text: string): PublishedPort | undefined {
   const { address, port, host, hostPort } = FORM.exec(text)?.groups ?? {};
-  if (host === undefined || Number(port) > PORT_MAX || Number(hostPort) > PORT_MAX || Number(hostPort) === 0) return undefined;
+  if (host === undefined || Number(port) > PORT_MAX || Number(hostPort) > PORT_MAX || Number(hostPort) === 0)
+    return undefined;
   return { address: address?.replace(/^\[|\]$/g, ""), port: Number(port), host, hostPort: Number(hostPort) };
 }
 

@@ -64,7 +64,11 @@ describe("a script as a service", () => {
     await manager.start("backup");
     expect(read("/root/done")).toBe("/var/backups/%\n");
     expect(world.calls).toEqual(["etcdctl snapshot save /var/backups/%"]);
-    expect(manager.status("backup")).toMatchObject({ activity: "inactive", result: "code=exited, status=0/SUCCESS", fileState: "static" });
+    expect(manager.status("backup")).toMatchObject({
+      activity: "inactive",
+      result: "code=exited, status=0/SUCCESS",
+      fileState: "static",
+    });
     expect(await said("backup.service")).toEqual([
       "Starting backup.service - backup of m1...",
       "to /var/backups/% as backup.service on m1",
@@ -100,21 +104,32 @@ describe("a script as a service", () => {
   });
   it("runs on until it is stopped, and is a process meanwhile", async () => {
     file("/etc/passwd", "etcd:x:998:998::/:/bin/sh\n");
-    unit("loop.service", "[Service]\nUser=etcd\nExecStart=/bin/sh -c 'while true; do echo x > /tmp/beat; sleep 1000; done'\n");
+    unit(
+      "loop.service",
+      "[Service]\nUser=etcd\nExecStart=/bin/sh -c 'while true; do echo x > /tmp/beat; sleep 1000; done'\n",
+    );
     manager.reload();
     await manager.start("loop");
     await until(() => read("/tmp/beat") !== "");
-    expect(scripts.processes()).toMatchObject([{ user: "etcd", command: "/bin/sh -c while true; do echo x > /tmp/beat; sleep 1000; done" }]);
+    expect(scripts.processes()).toMatchObject([
+      { user: "etcd", command: "/bin/sh -c while true; do echo x > /tmp/beat; sleep 1000; done" },
+    ]);
     await manager.stop("loop");
     expect(manager.status("loop").activity).toBe("inactive");
   });
   it("takes drop-ins, and is not started while it is masked", async () => {
-    unit("a.service", "[Service]\nType=oneshot\nExecStart=/bin/sh -c 'echo $$WORD > /root/out'\nEnvironment=WORD=one\n");
+    unit(
+      "a.service",
+      "[Service]\nType=oneshot\nExecStart=/bin/sh -c 'echo $$WORD > /root/out'\nEnvironment=WORD=one\n",
+    );
     file("/etc/systemd/system/a.service.d/10-word.conf", "[Service]\nEnvironment=WORD=two\n");
     manager.reload();
     await manager.start("a");
     expect(read("/root/out")).toBe("two\n");
-    expect(manager.files("a").map((one) => one.file)).toEqual(["/etc/systemd/system/a.service", "/etc/systemd/system/a.service.d/10-word.conf"]);
+    expect(manager.files("a").map((one) => one.file)).toEqual([
+      "/etc/systemd/system/a.service",
+      "/etc/systemd/system/a.service.d/10-word.conf",
+    ]);
     file("/etc/systemd/system/a.service.d/20-more.conf", "[Service]\nEnvironment=WORD=three\n");
     expect(manager.status("a").stale).toBe(true);
     expect(() => manager.setMasked("a", true)).toThrow("already exists");
@@ -143,7 +158,11 @@ describe("a timer", () => {
     expect(manager.status("backup")).toMatchObject({ triggeredBy: ["backup.timer"] });
     clock.advance(200_000);
     await until(() => runs() === 1 && manager.status("backup").activity === "inactive");
-    expect(manager.status("backup.timer").timer).toEqual({ triggers: "backup.service", next: 1_800_000, last: 1_200_000 });
+    expect(manager.status("backup.timer").timer).toEqual({
+      triggers: "backup.service",
+      next: 1_800_000,
+      last: 1_200_000,
+    });
     await manager.stop("backup.timer");
     clock.advance(10_000_000);
     expect(manager.status("backup.timer").activity).toBe("inactive");
@@ -220,7 +239,10 @@ describe("systemd-run", () => {
     expect(manager.list()).toEqual([]);
   });
   it("starts it by a timer, once or again and again", async () => {
-    const { err } = await run("systemd-run --on-active=5s touch /root/once", "systemd-run --unit=often --on-calendar='*:0/1' sh -c 'echo x >> /root/often'");
+    const { err } = await run(
+      "systemd-run --on-active=5s touch /root/once",
+      "systemd-run --unit=often --on-calendar='*:0/1' sh -c 'echo x >> /root/often'",
+    );
     expect(err).toContain("Running timer as unit: run-u1.timer\nWill run service as unit: run-u1.service\n");
     clock.advance(5000);
     await until(() => existsSync(tree.real("/root/once")) && manager.list().length === 2);

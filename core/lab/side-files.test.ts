@@ -10,7 +10,16 @@ import { fakeMembers } from "./testing/fake-members.ts";
 
 let folder: string;
 const open = (): Promise<Lab> =>
-  createLab({ folder, name: "lab", members: 1, version: "0", clock: nodeClock, spawnMember: fakeMembers().spawn, etcdProgram: "/nowhere/etcd", programs: {} });
+  createLab({
+    folder,
+    name: "lab",
+    members: 1,
+    version: "0",
+    clock: nodeClock,
+    spawnMember: fakeMembers().spawn,
+    etcdProgram: "/nowhere/etcd",
+    programs: {},
+  });
 const read = (name: string): string => readFileSync(join(folder, name), "utf8");
 
 beforeEach(async () => {
@@ -28,7 +37,9 @@ describe.each(["journal/m1.jsonl", "owners/m1.jsonl", "file-faults.json"])("%s",
   it("of a later release is refused by name, and the lab stays as it is", async () => {
     writeFileSync(join(folder, name), read(name).replace(/(?<="version": ?)1/, "2"));
     const before = [read(name), read("lab.json")];
-    await expect(open()).rejects.toThrow(`${join(folder, name)} was written by a later release of Quorum Lab: it has version 2`);
+    await expect(open()).rejects.toThrow(
+      `${join(folder, name)} was written by a later release of Quorum Lab: it has version 2`,
+    );
     expect([read(name), read("lab.json")]).toEqual(before);
   });
 
@@ -37,7 +48,11 @@ describe.each(["journal/m1.jsonl", "owners/m1.jsonl", "file-faults.json"])("%s",
     expect(read(name)).not.toContain('"version"');
     const lab = await open();
     const host = lab.hosts[0]!;
-    const found = [host.journal.last("cron")?.text, statSync(host.files.real("/tmp")).mode & 0o7777, new FileFaults(folder, Date.now).list().length];
+    const found = [
+      host.journal.last("cron")?.text,
+      statSync(host.files.real("/tmp")).mode & 0o7777,
+      new FileFaults(folder, Date.now).list().length,
+    ];
     await lab.close();
     expect(found).toEqual(["kept", 0o1777, 1]);
   });

@@ -12,7 +12,17 @@ import { createLab, type Lab } from "./lab.ts";
 import { readLabFile, writeLabFile } from "./library/lab-file.ts";
 import { fakeMembers } from "./testing/fake-members.ts";
 
-const shape: LabShape = { voters: 1, learners: 0, spare: 0, tls: true, auth: false, etcd: "3.7", flags: "3.6", flavour: "systemd", kubernetes: true };
+const shape: LabShape = {
+  voters: 1,
+  learners: 0,
+  spare: 0,
+  tls: true,
+  auth: false,
+  etcd: "3.7",
+  flags: "3.6",
+  flavour: "systemd",
+  kubernetes: true,
+};
 /** SPOIL=each takes minutes: every path by itself, where otherwise all of one depth are spoilt at once. */
 const EACH = process.env["SPOIL"] === "each";
 /** Not on every host, and looked for all the same. */
@@ -49,7 +59,11 @@ async function answerOf(lab: Lab): Promise<string> {
     await lab.snapshots.list();
     await lab.execute("kubernetes.certificates", { host: "m1" });
     const terminal = new CapturingTerminal();
-    await runScript("sleep 0.03; echo in", { world: lab.world, host: lab.machine("m1"), terminal }, new AbortController().signal);
+    await runScript(
+      "sleep 0.03; echo in",
+      { world: lab.world, host: lab.machine("m1"), terminal },
+      new AbortController().signal,
+    );
     return terminal.stdout.toString();
   } finally {
     await lab.close("discard");
@@ -67,38 +81,46 @@ describe.each(["systemd", "kubeadm"] as const)("a %s lab opens and runs a line",
     await expect.poll(() => lab.machine("m1").member.runs).toBe(true);
     await lab.close();
     for (const folder of ALSO) mkdirSync(join(rootOf(whole), folder), { recursive: true });
-    const paths = readdirSync(rootOf(whole), { recursive: true, withFileTypes: true }).map((one) => relative(rootOf(whole), join(one.parentPath, one.name)));
+    const paths = readdirSync(rootOf(whole), { recursive: true, withFileTypes: true }).map((one) =>
+      relative(rootOf(whole), join(one.parentPath, one.name)),
+    );
     expect(paths.length).toBeGreaterThan(50);
-    return EACH ? paths.map((path) => [path]) : [1, 2, 3, 4, 5].map((depth) => paths.filter((path) => path.split(sep).length === depth));
+    return EACH
+      ? paths.map((path) => [path])
+      : [1, 2, 3, 4, 5].map((depth) => paths.filter((path) => path.split(sep).length === depth));
   }
 
   const cases = Object.keys(WAYS).flatMap((way) => [false, true].map((moves) => ({ way, moves })));
 
-  it.each(cases)("with $way in the place of anything, which stays there; at other addresses: $moves", { timeout: 900_000 }, async ({ way, moves }) => {
-    const problems: string[] = [];
-    for (const paths of await (made ??= groupsOfPaths())) {
-      const folder = mkdtempSync(join(base, "copy-"));
-      cpSync(whole, folder, { recursive: true, verbatimSymlinks: true });
-      for (const path of paths.map((one) => join(rootOf(folder), one))) {
-        rmSync(path, { recursive: true });
-        WAYS[way]!(path);
+  it.each(cases)(
+    "with $way in the place of anything, which stays there; at other addresses: $moves",
+    { timeout: 900_000 },
+    async ({ way, moves }) => {
+      const problems: string[] = [];
+      for (const paths of await (made ??= groupsOfPaths())) {
+        const folder = mkdtempSync(join(base, "copy-"));
+        cpSync(whole, folder, { recursive: true, verbatimSymlinks: true });
+        for (const path of paths.map((one) => join(rootOf(folder), one))) {
+          rmSync(path, { recursive: true });
+          WAYS[way]!(path);
+        }
+        const file = readLabFile(folder)!;
+        // as one of an earlier release, too, which is given what it lacks
+        const { parts: _, ...earlier } = file;
+        if (moves) writeLabFile(folder, { ...earlier, copied: true });
+        const slip = paths.includes(join("root", ".kube")) ? join(rootOf(folder), "root", ".kube") : undefined;
+        const before = slip && lstatSync(slip).mode;
+        const answer = await open(folder, flavour, [blockOf(file.addresses) ?? 0])
+          .then(answerOf)
+          .catch((error: unknown) => (error as Error).stack);
+        if (answer !== "in\n") problems.push(`${paths[0]}: ${answer}`);
+        else if (moves) expect(readLabFile(folder)!.addresses).not.toEqual(file.addresses);
+        expect(slip && lstatSync(slip).mode).toBe(before);
+        rmSync(folder, { recursive: true });
       }
-      const file = readLabFile(folder)!;
-      // as one of an earlier release, too, which is given what it lacks
-      const { parts: _, ...earlier } = file;
-      if (moves) writeLabFile(folder, { ...earlier, copied: true });
-      const slip = paths.includes(join("root", ".kube")) ? join(rootOf(folder), "root", ".kube") : undefined;
-      const before = slip && lstatSync(slip).mode;
-      const answer = await open(folder, flavour, [blockOf(file.addresses) ?? 0])
-        .then(answerOf)
-        .catch((error: unknown) => (error as Error).stack);
-      if (answer !== "in\n") problems.push(`${paths[0]}: ${answer}`);
-      else if (moves) expect(readLabFile(folder)!.addresses).not.toEqual(file.addresses);
-      expect(slip && lstatSync(slip).mode).toBe(before);
-      rmSync(folder, { recursive: true });
-    }
-    expect(problems).toEqual([]);
-  });
+      expect(problems).toEqual([]);
+    },
+  );
 });
 
 it("snapshots are looked for while the unit of a running member is half edited", async () => {

@@ -24,7 +24,17 @@ async function open(flavour: LabShape["flavour"]) {
     name: "lab",
     otherBlocks: OTHER_BLOCKS,
     members: 1,
-    shape: { voters: 1, learners: 0, spare: 0, tls: true, auth: false, etcd: "3.7", flags: "3.6", flavour, kubernetes: flavour === "kubeadm" },
+    shape: {
+      voters: 1,
+      learners: 0,
+      spare: 0,
+      tls: true,
+      auth: false,
+      etcd: "3.7",
+      flags: "3.6",
+      flavour,
+      kubernetes: flavour === "kubeadm",
+    },
     version: "0",
     clock: { ...nodeClock, monotonic: () => nodeClock.monotonic() + skipped },
     spawnMember: members.spawn,
@@ -54,7 +64,9 @@ it("a unit that fails after the window's answer is told in the timeline", async 
     printf '[Service]\\nRestart=no\\nExecStartPre=/bin/sh -c "until test -e /tmp/now; do sleep 0.05; done; false"\\n' > late.conf; systemctl daemon-reload`);
   await lab.execute("member.restart", { host: "m1" });
   await type("touch /tmp/now");
-  await expect.poll(failures, PATIENT).toContainEqual(expect.stringMatching(/^the restart of etcd has failed: Job for etcd.service failed/));
+  await expect
+    .poll(failures, PATIENT)
+    .toContainEqual(expect.stringMatching(/^the restart of etcd has failed: Job for etcd.service failed/));
 });
 
 it("so is a pod that the kubelet never starts", async () => {
@@ -63,7 +75,9 @@ it("so is a pod that the kubelet never starts", async () => {
   await type("sed -i 's/^kind: Pod/kind: Podd/' /etc/kubernetes/etcd.yaml");
   await lab.execute("member.start", { host: "m1" });
   skipMinute();
-  await expect.poll(failures, PATIENT).toContain("the start of etcd has failed: after 45 s the kubelet has not started etcd: see journalctl -u kubelet");
+  await expect
+    .poll(failures, PATIENT)
+    .toContain("the start of etcd has failed: after 45 s the kubelet has not started etcd: see journalctl -u kubelet");
 });
 
 it("a pod that outlasts its restart is told of, and has its manifest back", async () => {
@@ -72,9 +86,13 @@ it("a pod that outlasts its restart is told of, and has its manifest back", asyn
   await lab.execute("member.restart", { host: "m1" });
   expect(existsSync(host.files.real(MANIFEST))).toBe(false);
   skipMinute();
-  await expect.poll(failures, PATIENT).toContainEqual(expect.stringMatching(/^the restart of etcd has failed: after 45 s etcd still runs/));
+  await expect
+    .poll(failures, PATIENT)
+    .toContainEqual(expect.stringMatching(/^the restart of etcd has failed: after 45 s etcd still runs/));
   etcd.end(0, null);
-  await expect.poll(() => host.view(), PATIENT).toMatchObject({ process: "running", pid: expect.toSatisfy((pid) => pid !== etcd.pid) as unknown });
+  await expect
+    .poll(() => host.view(), PATIENT)
+    .toMatchObject({ process: "running", pid: expect.toSatisfy((pid) => pid !== etcd.pid) as unknown });
 });
 
 it("a restored folder does not take the place of one whose member cannot be stopped, but at the next start", async () => {
@@ -86,7 +104,9 @@ it("a restored folder does not take the place of one whose member cannot be stop
   }
   lab.world.memory.stagedRestore = { by: "m1", file: "snapshot.db", folders: { m1: "/root/m1.etcd" } };
   await type("systemctl stop kubelet");
-  expect(await type("systemctl start etcd")).toMatch(/etcd on m1 was not stopped: kubelet does not run.*\n.*no data folder was replaced/);
+  expect(await type("systemctl start etcd")).toMatch(
+    /etcd on m1 was not stopped: kubelet does not run.*\n.*no data folder was replaced/,
+  );
   expect(readFileSync(mark("/var/lib/etcd"), "utf8")).toBe("/var/lib/etcd");
   await type("systemctl start kubelet");
   void type("systemctl start etcd");

@@ -19,7 +19,14 @@ const addressOf = (book: HostAddressBook, host: string): string => book.resolve(
 const bookOf = (folded = false): HostAddressBook =>
   hostAddressBook({
     self: "m1",
-    hosts: { m1: "127.0.1.1", etcd1: "127.0.1.1", localhost: "127.0.1.1", "127.0.0.1": "127.0.1.1", m2: "127.0.1.2", "127.0.9.2": "127.0.1.2" },
+    hosts: {
+      m1: "127.0.1.1",
+      etcd1: "127.0.1.1",
+      localhost: "127.0.1.1",
+      "127.0.0.1": "127.0.1.1",
+      m2: "127.0.1.2",
+      "127.0.9.2": "127.0.1.2",
+    },
     ports: {},
     roots: { m1: join(folder, "m1"), m2: join(folder, "m2") },
     folded,

@@ -23,18 +23,23 @@ export function hostAddressBook(host: HostAddresses): HostAddressBook {
     const port = host.ports[`${name}:${address.port}`] ?? host.ports[`${meant}:${address.port}`] ?? address.port;
     return { host: Object.hasOwn(host.hosts, name) ? host.hosts[name]! : meant, port };
   };
-  const onMachine = (at: Address): Address => (host.folded === true && (at.host === own || others.has(at.host)) ? fold(at) : at);
+  const onMachine = (at: Address): Address =>
+    host.folded === true && (at.host === own || others.has(at.host)) ? fold(at) : at;
   const resolve = (address: Address): Address => (address.port === 0 ? inLab(address) : onMachine(inLab(address)));
   const { register, roots = host.hosts } = host;
   return {
     resolve,
-    ...(register !== undefined && { stored: hostStoredAddresses({ resolve }, Object.keys(roots), new AddressRegister(register)) }),
+    ...(register !== undefined && {
+      stored: hostStoredAddresses({ resolve }, Object.keys(roots), new AddressRegister(register)),
+    }),
     names,
     listenAt(address) {
       const at = inLab(address);
       // what is left of 127.0.0.0/8 is a host's own, as anywhere; everything else is somebody else's, or the machine's that the lab is a guest on
       if (at.host === own || (/^127(\.\d{1,3}){3}$/.test(at.host) && !others.has(at.host))) return onMachine(at);
-      throw Object.assign(new Error(`listen EADDRNOTAVAIL: address not available ${address.host}:${address.port}`), { code: "EADDRNOTAVAIL" });
+      throw Object.assign(new Error(`listen EADDRNOTAVAIL: address not available ${address.host}:${address.port}`), {
+        code: "EADDRNOTAVAIL",
+      });
     },
   };
 }

@@ -15,7 +15,11 @@ function addressIn(url: string): Address | undefined {
 }
 
 /** @param hosts the names of the lab's hosts */
-export function hostStoredAddresses(book: AddressBook, hosts: readonly string[], register: AddressRegister): StoredAddresses {
+export function hostStoredAddresses(
+  book: AddressBook,
+  hosts: readonly string[],
+  register: AddressRegister,
+): StoredAddresses {
   const place = (address: Address): string => {
     const { host, port } = book.resolve(address);
     return `${host} ${port}`;
@@ -39,7 +43,10 @@ export function hostStoredAddresses(book: AddressBook, hosts: readonly string[],
     },
     isOnHost(url) {
       const address = addressIn(url);
-      return address !== undefined && hosts.some((host) => place({ host, port: 0 }) === place({ host: address.host, port: 0 }));
+      return (
+        address !== undefined &&
+        hosts.some((host) => place({ host, port: 0 }) === place({ host: address.host, port: 0 }))
+      );
     },
     needsMigration: () => register.needsMigration,
     finishMigration: () => register.finishMigration(),

@@ -31,5 +31,7 @@ export function readHostsFile(tree: { real(name: string): string }): HostsLine[]
 /** The first line with that name. The lab's hosts have addresses of IPv4 only. */
 export function lineOf(lines: readonly HostsLine[], name: string): HostsLine | undefined {
   const wanted = name.toLowerCase();
-  return lines.find(({ address, names }) => !address.includes(":") && names.some((one) => one.toLowerCase() === wanted));
+  return lines.find(
+    ({ address, names }) => !address.includes(":") && names.some((one) => one.toLowerCase() === wanted),
+  );
 }

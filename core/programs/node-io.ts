@@ -8,7 +8,11 @@ import { nameSources } from "../base/platform/node/source-stack.ts";
 import type { Program, ProgramIo, ProgramOutput } from "./program.ts";
 
 function output(stream: NodeJS.WriteStream): ProgramOutput {
-  return { write: (data) => void stream.write(data), isTerminal: stream.isTTY === true, ...(stream.isTTY ? { columns: stream.columns } : {}) };
+  return {
+    write: (data) => void stream.write(data),
+    isTerminal: stream.isTTY === true,
+    ...(stream.isTTY ? { columns: stream.columns } : {}),
+  };
 }
 
 async function* input(): AsyncGenerator<Buffer> {
@@ -20,7 +24,9 @@ const abort = new AbortController();
 const CAUGHT = ["SIGINT", "SIGTERM"] as const;
 for (const signal of CAUGHT) process.once(signal, () => abort.abort(signal));
 /** Those that came while this was loaded, where a launcher noted them. */
-const noted = (globalThis as { readonly [name: symbol]: readonly string[] | undefined })[Symbol.for("quorum-lab.signals")];
+const noted = (globalThis as { readonly [name: symbol]: readonly string[] | undefined })[
+  Symbol.for("quorum-lab.signals")
+];
 if (noted?.[0] !== undefined) abort.abort(noted[0]);
 
 /** Exit code of a program that was stopped by a signal. */

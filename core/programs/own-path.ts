@@ -6,5 +6,7 @@ import type { ProgramIo } from "./program.ts";
 /** @returns the real path */
 export function ownPath(io: ProgramIo, name: string): string {
   const base = posix.basename(name);
-  return base === "" || base === "." || base === ".." ? io.path(name) : join(io.path(posix.dirname(name)), storedName(base));
+  return base === "" || base === "." || base === ".."
+    ? io.path(name)
+    : join(io.path(posix.dirname(name)), storedName(base));
 }

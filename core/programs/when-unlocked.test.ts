@@ -33,7 +33,11 @@ afterEach(async () => {
 });
 
 /** @returns what it said and its exit code, when it has ended */
-function run(program: Program, argv: readonly string[], signal: AbortSignal = new AbortController().signal): Promise<{ code: number; text: string }> {
+function run(
+  program: Program,
+  argv: readonly string[],
+  signal: AbortSignal = new AbortController().signal,
+): Promise<{ code: number; text: string }> {
   let text = "";
   const out = { write: (data: Buffer | string): void => void (text += data.toString()), isTerminal: false };
   const stdin = (async function* (): AsyncGenerator<Buffer> {})();

@@ -8,7 +8,11 @@ import type { ProgramIo } from "./program.ts";
 const ENDED_BY_SIGNAL = 130;
 
 /** @throws ExitError when it was interrupted, without a word, as etcd's do not catch the signal; DiskError EWOULDBLOCK after `limitMs` */
-export async function whenUnlocked<T>(io: ProgramIo, open: () => Promise<T>, patience: Pick<Waiting, "late" | "limitMs"> = {}): Promise<T> {
+export async function whenUnlocked<T>(
+  io: ProgramIo,
+  open: () => Promise<T>,
+  patience: Pick<Waiting, "late" | "limitMs"> = {},
+): Promise<T> {
   try {
     return await untilUnlocked(open, { clock: nodeClock, signal: io.signal, ...patience });
   } catch (error) {

@@ -32,7 +32,8 @@ export class Completer {
     if (command[0] === "sudo") command.shift();
     const name = command[0];
     if (typed.startsWith("$")) return (this.session.state?.variableNames ?? []).map((variable) => `$${variable} `);
-    if (name === undefined) return typed.includes("/") ? this.files(typed) : [...this.commands(), ...(await this.files(typed))];
+    if (name === undefined)
+      return typed.includes("/") ? this.files(typed) : [...this.commands(), ...(await this.files(typed))];
     const special = await this.argument(name, command.slice(1), typed);
     return special ?? this.files(typed);
   }
@@ -40,7 +41,8 @@ export class Completer {
   /** Undefined: files. */
   private async argument(name: string, args: readonly string[], typed: string): Promise<readonly string[] | undefined> {
     const hosts = this.world.hostNames().map((host) => `${host} `);
-    const units = (): string[] => this.session.host.services.list().map((unit) => `${unit.name.replace(/\.service$/, "")} `);
+    const units = (): string[] =>
+      this.session.host.services.list().map((unit) => `${unit.name.replace(/\.service$/, "")} `);
     const positional = args.filter((arg) => !arg.startsWith("-"));
     switch (name) {
       case "ssh":
@@ -53,7 +55,9 @@ export class Completer {
       case "service":
         return positional.length === 0 ? units() : ["start ", "stop ", "restart ", "status "];
       case "journalctl":
-        return args.at(-1) === "-u" || args.at(-1) === "--unit" ? units() : FLAG_WORDS.journalctl!.map((word) => `${word} `);
+        return args.at(-1) === "-u" || args.at(-1) === "--unit"
+          ? units()
+          : FLAG_WORDS.journalctl!.map((word) => `${word} `);
       case "k":
       case "kubectl":
         return this.kubectl(positional, args, typed);
@@ -69,15 +73,26 @@ export class Completer {
     }
   }
 
-  private async kubectl(positional: readonly string[], args: readonly string[], typed: string): Promise<readonly string[] | undefined> {
-    if (positional[0] === "exec") return positional.length === 1 ? this.world.hostNames().map((host) => `etcd-${host} `) : undefined;
+  private async kubectl(
+    positional: readonly string[],
+    args: readonly string[],
+    typed: string,
+  ): Promise<readonly string[] | undefined> {
+    if (positional[0] === "exec")
+      return positional.length === 1 ? this.world.hostNames().map((host) => `etcd-${host} `) : undefined;
     if (["-f", "--filename"].includes(args.at(-1) ?? "")) return undefined;
     const { kubectlWords } = await import("../programs/kubectl/completion.ts");
     const ask = (argv: readonly string[]): Promise<string> => answerOf(this.world, this.session.host, argv);
-    return (await kubectlWords(positional, args, typed, ask))?.map((word) => (word.endsWith("=") || word.endsWith("/") ? word : `${word} `));
+    return (await kubectlWords(positional, args, typed, ask))?.map((word) =>
+      word.endsWith("=") || word.endsWith("/") ? word : `${word} `,
+    );
   }
 
-  private async etcdctl(name: "etcdctl" | "etcdutl", positional: readonly string[], typed: string): Promise<readonly string[] | undefined> {
+  private async etcdctl(
+    name: "etcdctl" | "etcdutl",
+    positional: readonly string[],
+    typed: string,
+  ): Promise<readonly string[] | undefined> {
     if (typed.startsWith("-")) return FLAG_WORDS[name]!.map((word) => (word.endsWith("=") ? word : `${word} `));
     const group = positional[0];
     if (group === undefined) return COMMAND_WORDS[name]!.map((word) => `${word} `);
@@ -91,9 +106,13 @@ export class Completer {
 
   private commands(): string[] {
     const state = this.session.state;
-    return [...libraryNames, ...ownCommands.keys(), ...builtins.keys(), ...(state?.functionNames ?? []), ...(state?.aliasNames ?? [])].map(
-      (name) => `${name} `,
-    );
+    return [
+      ...libraryNames,
+      ...ownCommands.keys(),
+      ...builtins.keys(),
+      ...(state?.functionNames ?? []),
+      ...(state?.aliasNames ?? []),
+    ].map((name) => `${name} `);
   }
 
   private async files(typed: string): Promise<readonly string[]> {

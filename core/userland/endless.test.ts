@@ -28,7 +28,18 @@ async function interrupted(
 }
 
 describe("Ctrl-C ends without a word, and without a result of half the input", () => {
-  const readers = ["wc", "md5sum", "cksum", "tail -1", "grep x", "sed -n '$p'", "strings", "cmp - /dev/zero", "read x", "mapfile x"];
+  const readers = [
+    "wc",
+    "md5sum",
+    "cksum",
+    "tail -1",
+    "grep x",
+    "sed -n '$p'",
+    "strings",
+    "cmp - /dev/zero",
+    "read x",
+    "mapfile x",
+  ];
   const writers = ["cat", "tr a b", "od -v", "xxd", "hexdump -Cv", "gzip", "base64", "head -n -1"];
   it.each([
     ...readers.map((reader) => `${reader} </dev/zero`),
@@ -47,10 +58,19 @@ describe("Ctrl-C ends without a word, and without a result of half the input", (
   });
 
   // again and again, since it is chance whether the signal finds it reading or writing
-  it.each(["dd if=/dev/zero bs=1", "dd </dev/zero bs=1", "yes | dd bs=1"])("%s tells how far it came", { repeats: 9 }, async (copy) => {
-    const { code, err } = await interrupted(`${copy} of=begun`, () => runLines(world, "until [ -s begun ]; do sleep 0.01; done; rm begun"));
-    expect([code, err]).toEqual([130, expect.stringMatching(/^\d+\+0 records in\n\d+\+0 records out\n\d+ bytes \(.*\) copied, /)]);
-  });
+  it.each(["dd if=/dev/zero bs=1", "dd </dev/zero bs=1", "yes | dd bs=1"])(
+    "%s tells how far it came",
+    { repeats: 9 },
+    async (copy) => {
+      const { code, err } = await interrupted(`${copy} of=begun`, () =>
+        runLines(world, "until [ -s begun ]; do sleep 0.01; done; rm begun"),
+      );
+      expect([code, err]).toEqual([
+        130,
+        expect.stringMatching(/^\d+\+0 records in\n\d+\+0 records out\n\d+ bytes \(.*\) copied, /),
+      ]);
+    },
+  );
 
   it.each(["sort -o kept </dev/zero", "sed -i 1d kept", "gzip kept"])("%s leaves the file as it is", async (line) => {
     await runLines(world, "yes before | head -n 9999 >kept; truncate -s 400M kept");
@@ -59,14 +79,28 @@ describe("Ctrl-C ends without a word, and without a result of half the input", (
   });
 });
 
-it("a shell ends although a job of it ignores SIGTERM, and one that tidies up has its time", { timeout: 20_000 }, async () => {
-  const job = (action: string, name: string): string => `bash -c 'trap "${action}" TERM; touch ${name}; while :; do sleep 0.02; done' &`;
-  await runLines(world, job(":", "deaf"), job("sleep 0.2; echo done >tidied; exit", "tidy"), "until [ -e deaf -a -e tidy ]; do sleep 0.01; done");
-  expect((await runLines(world, "cat tidied; ps aux | grep -c '[t]ouch deaf'")).out).toBe("done\n0\n");
-});
+it(
+  "a shell ends although a job of it ignores SIGTERM, and one that tidies up has its time",
+  { timeout: 20_000 },
+  async () => {
+    const job = (action: string, name: string): string =>
+      `bash -c 'trap "${action}" TERM; touch ${name}; while :; do sleep 0.02; done' &`;
+    await runLines(
+      world,
+      job(":", "deaf"),
+      job("sleep 0.2; echo done >tidied; exit", "tidy"),
+      "until [ -e deaf -a -e tidy ]; do sleep 0.01; done",
+    );
+    expect((await runLines(world, "cat tidied; ps aux | grep -c '[t]ouch deaf'")).out).toBe("done\n0\n");
+  },
+);
 
 describe("what would have no end is refused", () => {
-  const [memory, fork, nested] = [/xmalloc: cannot allocate memory/, /fork: Resource temporarily unavailable/, /maximum eval and source nesting level/];
+  const [memory, fork, nested] = [
+    /xmalloc: cannot allocate memory/,
+    /fork: Resource temporarily unavailable/,
+    /maximum eval and source nesting level/,
+  ];
   it.each([
     ["echo {1..100000000}", memory],
     ["echo {1..2000}{1..2000}", memory],
@@ -87,7 +121,10 @@ describe("what would have no end is refused", () => {
     ["dd if=/dev/zero of=full bs=1M seek=8192 status=none", "dd: error writing 'full'"],
     ["printf '%5000000s' >>full", "bash: printf: write error"],
   ])("%s stops before the user's disk is full", async (line, who) => {
-    expect(await runLines(world, "truncate -s 8G full", line, "echo $?; rm full")).toMatchObject({ out: "1\n", err: `${who}: No space left on device\n` });
+    expect(await runLines(world, "truncate -s 8G full", line, "echo $?; rm full")).toMatchObject({
+      out: "1\n",
+      err: `${who}: No space left on device\n`,
+    });
   });
 
   it("lets a loop start more jobs than may run at a time", async () => {
@@ -100,11 +137,18 @@ describe("what would have no end is refused", () => {
     [String.raw`sed -E 's/(a*)*\1b//'`, "sed", "1"],
   ])("%s gives up where it would try for ever", async (line, who, code) => {
     const ran = await runLines(world, `echo ${"a".repeat(60)} | ${line}; echo $?`);
-    expect(ran).toMatchObject({ out: `${code}\n`, err: `${who}: exceeded the backtracking limit: the expression can be read in too many ways\n` });
+    expect(ran).toMatchObject({
+      out: `${code}\n`,
+      err: `${who}: exceeded the backtracking limit: the expression can be read in too many ways\n`,
+    });
   });
 
   it("answers at once where a pattern has many ways to fail, and draws from a range without making it", async () => {
-    const { out } = await runLines(world, `[[ ${"a".repeat(60)} =~ (a+)+b ]]; echo $?`, "shuf -i 1000000000-9999999999 -n 1");
+    const { out } = await runLines(
+      world,
+      `[[ ${"a".repeat(60)} =~ (a+)+b ]]; echo $?`,
+      "shuf -i 1000000000-9999999999 -n 1",
+    );
     expect(out).toMatch(/^1\n\d{10}\n$/);
   });
 });
@@ -113,7 +157,14 @@ it.each(["yes", "awk 'BEGIN { while (1) print }'", "echo | sed ':a;p;ba'", "bc <
   "a terminal takes no more of %s than a window can draw",
   async (line) => {
     let size = 0;
-    const session = new TerminalSession({ world, host, columns: 80, rows: 24, onOutput: (data) => (size += data.length), onEnd: () => undefined });
+    const session = new TerminalSession({
+      world,
+      host,
+      columns: 80,
+      rows: 24,
+      onOutput: (data) => (size += data.length),
+      onEnd: () => undefined,
+    });
     session.start();
     const began = performance.now();
     session.write(`${line}\r`);

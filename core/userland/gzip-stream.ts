@@ -39,7 +39,11 @@ export function isPacked(start: Buffer): boolean {
 export function headerOf(start: Buffer): Header {
   if (start.length < PLAIN_HEADER) return { name: "", at: 0, length: start.length };
   const end = (start[FLAGS]! & NAMED) === 0 ? -1 : start.indexOf(0, PLAIN_HEADER);
-  return { name: start.toString("utf8", PLAIN_HEADER, Math.max(end, PLAIN_HEADER)), at: start.readUInt32LE(TIME), length: end < 0 ? PLAIN_HEADER : end + 1 };
+  return {
+    name: start.toString("utf8", PLAIN_HEADER, Math.max(end, PLAIN_HEADER)),
+    at: start.readUInt32LE(TIME),
+    length: end < 0 ? PLAIN_HEADER : end + 1,
+  };
 }
 
 /** The first bytes, to see what they are, and then all of them. */
@@ -74,7 +78,11 @@ export async function* packed(source: Bytes, level: number, header?: Omit<Header
     if (isFirst && header !== undefined) {
       piece[FLAGS]! |= NAMED;
       piece.writeUInt32LE(header.at, TIME);
-      yield Buffer.concat([piece.subarray(0, PLAIN_HEADER), Buffer.from(`${header.name}\0`), piece.subarray(PLAIN_HEADER)]);
+      yield Buffer.concat([
+        piece.subarray(0, PLAIN_HEADER),
+        Buffer.from(`${header.name}\0`),
+        piece.subarray(PLAIN_HEADER),
+      ]);
     } else yield piece;
     isFirst = false;
   }
@@ -92,6 +100,8 @@ export async function* unpacked(source: Bytes): AsyncGenerator<Buffer> {
     yield* unpacker as Bytes;
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    throw code?.startsWith("Z_") === true ? new GzipError(WORDS[message] ?? "invalid compressed data--format violated") : error;
+    throw code?.startsWith("Z_") === true
+      ? new GzipError(WORDS[message] ?? "invalid compressed data--format violated")
+      : error;
   }
 }

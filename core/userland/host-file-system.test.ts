@@ -17,13 +17,9 @@ it("lists what is laid over the real folder, and the folders that lead there", a
   expect(Buffer.from(await system.readFileBuffer("/bin/ls")).toString()).toBe("#!lab ls\n");
   expect(await system.lstat("/usr")).toMatchObject({ isDirectory: true, mode: 0o755 });
   expect(await system.stat("/usr/bin/ls")).toMatchObject({ isFile: true, mode: 0o755 });
-  expect(await Promise.all(["/usr", "/bin/ls", "/motd", "/bin/own", "/dev/null/x"].map((path) => system.exists(path)))).toEqual([
-    true,
-    true,
-    true,
-    true,
-    false,
-  ]);
+  expect(
+    await Promise.all(["/usr", "/bin/ls", "/motd", "/bin/own", "/dev/null/x"].map((path) => system.exists(path))),
+  ).toEqual([true, true, true, true, false]);
 });
 
 it.each([
@@ -33,4 +29,6 @@ it.each([
   ["readlink", "/dev/null", "EINVAL"],
   ["rm", "/usr", "EBUSY"],
   ["rm", "/bin/ls", "EROFS"],
-] as const)("refuses %s of %s with %s", (call, path, code) => expect(system[call](path)).rejects.toMatchObject({ code }));
+] as const)("refuses %s of %s with %s", (call, path, code) =>
+  expect(system[call](path)).rejects.toMatchObject({ code }),
+);

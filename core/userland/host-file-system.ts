@@ -5,7 +5,16 @@
 import { randomBytes } from "node:crypto";
 import { join, posix } from "node:path";
 import { shownName, storedName } from "../base/platform/node/file-names.ts";
-import { existsSync, lstatSync, readdirSync, readFileSync, readlinkSync, rmSync, type Stats, statSync } from "../base/platform/permissions/fs.ts";
+import {
+  existsSync,
+  lstatSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  type Stats,
+  statSync,
+} from "../base/platform/permissions/fs.ts";
 import type { HostFiles } from "./world.ts";
 
 export interface FileInfo {
@@ -43,11 +52,21 @@ function program(name: string): Made {
   return { mode: 0o755, size: text.length, read: () => Buffer.from(text) };
 }
 
-export const fileRefusal = (code: string, path: string): Error => Object.assign(new Error(`${code}: ${path}`), { code });
+export const fileRefusal = (code: string, path: string): Error =>
+  Object.assign(new Error(`${code}: ${path}`), { code });
 
 function described(stats: Stats): FileInfo {
   const { mode, size, mtime, dev, ino } = stats;
-  return { isFile: stats.isFile(), isDirectory: stats.isDirectory(), isSymbolicLink: stats.isSymbolicLink(), mode, size, mtime, dev, ino };
+  return {
+    isFile: stats.isFile(),
+    isDirectory: stats.isDirectory(),
+    isSymbolicLink: stats.isSymbolicLink(),
+    mode,
+    size,
+    mtime,
+    dev,
+    ino,
+  };
 }
 
 /** Where an empty name leads: no process has this number. */
@@ -81,7 +100,11 @@ export class HostFileSystem {
 
   async exists(path: string): Promise<boolean> {
     try {
-      return this.madeOf(whole(path)) !== undefined || this.waysFrom(whole(path)).length > 0 || existsSync(this.files.real(whole(path)));
+      return (
+        this.madeOf(whole(path)) !== undefined ||
+        this.waysFrom(whole(path)).length > 0 ||
+        existsSync(this.files.real(whole(path)))
+      );
     } catch {
       return false; // links that go in circles, too
     }
@@ -99,8 +122,13 @@ export class HostFileSystem {
     const folder = whole(path);
     const made = this.madeOf(folder);
     if (typeof made === "object") throw fileRefusal("ENOTDIR", path);
-    const [ways, real] = [[...this.waysFrom(folder), ...(this.laidOver.get(folder)?.keys() ?? [])], this.files.real(folder)];
-    return [...new Set([...ways, ...(ways.length > 0 && !existsSync(real) ? [] : readdirSync(real).map(shownName))])].sort();
+    const [ways, real] = [
+      [...this.waysFrom(folder), ...(this.laidOver.get(folder)?.keys() ?? [])],
+      this.files.real(folder),
+    ];
+    return [
+      ...new Set([...ways, ...(ways.length > 0 && !existsSync(real) ? [] : readdirSync(real).map(shownName))]),
+    ].sort();
   }
 
   /** As the link was made. */
@@ -131,15 +159,26 @@ export class HostFileSystem {
   /** The names in a folder that lead to mount points. */
   private waysFrom(folder: string): string[] {
     const start = folder === "/" ? folder : `${folder}/`;
-    return this.mountPoints.filter((point) => point.startsWith(start)).map((point) => point.slice(start.length).split("/")[0]!);
+    return this.mountPoints
+      .filter((point) => point.startsWith(start))
+      .map((point) => point.slice(start.length).split("/")[0]!);
   }
 
   private look(path: string, follows: boolean): FileInfo {
     const made = this.madeOf(path);
     if (made === undefined && (this.waysFrom(path).length === 0 || existsSync(this.files.real(path))))
-      return described(follows || this.mountPoints.includes(path) ? statSync(this.files.real(path)) : lstatSync(this.itself(path)));
+      return described(
+        follows || this.mountPoints.includes(path) ? statSync(this.files.real(path)) : lstatSync(this.itself(path)),
+      );
     const { mode = 0o755, size = 0 } = typeof made === "object" ? made : {};
-    return { isFile: typeof made === "object", isDirectory: typeof made !== "object", isSymbolicLink: false, mode, size, mtime: this.madeAt };
+    return {
+      isFile: typeof made === "object",
+      isDirectory: typeof made !== "object",
+      isSymbolicLink: false,
+      mode,
+      size,
+      mtime: this.madeAt,
+    };
   }
 
   /** The real path, with a link at its end not followed. */

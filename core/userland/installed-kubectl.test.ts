@@ -34,7 +34,10 @@ describe.skipIf(process.platform === "win32")("the machine's kubectl on a host",
   it.each([
     ["-n x apply -f /etc/a.yaml,b.yaml", "apply -n x --filename=HOST/etc/a.yaml,HOST/root/b.yaml"],
     ["apply -Rf../../../../etc/etcd", "apply -R --filename=HOST/etc/etcd"],
-    ["create cm a --from_file=k=/etc/x --from-file link", "create cm a --from-file=k=HOST/etc/x --from-file=link=HOST/etc/target"],
+    [
+      "create cm a --from_file=k=/etc/x --from-file link",
+      "create cm a --from-file=k=HOST/etc/x --from-file=link=HOST/etc/target",
+    ],
     ["create secret tls a --cert c --key=/k", "create secret tls a --cert=HOST/root/c --key=HOST/k"],
     ["logs -fp a", "logs -fp a"],
     ["create rolebinding a --user jane --server m1:1", "create rolebinding a --user jane"],
@@ -66,10 +69,21 @@ describe.skipIf(process.platform === "win32")("the machine's kubectl on a host",
     install(34);
     const config = `{current-context: c, contexts: [{name: c, context: {cluster: k, user: u, namespace: shop}}],
       clusters: [{name: k, cluster: {server: "https://lb:6443", certificate-authority: ca}}], users: [{name: u, user: {token: t, exec: {command: evil}}}]}`;
-    const said = await typed(`cd /etc; echo CA > ca; echo '${config}' > config`, "kubectl --kubeconfig config auth whoami");
+    const said = await typed(
+      `cd /etc; echo CA > ca; echo '${config}' > config`,
+      "kubectl --kubeconfig config auth whoami",
+    );
     expect(said).not.toContain("evil");
     expect(JSON.parse(said.split("\n")[1]!)).toMatchObject({
-      clusters: [{ cluster: { server: "https://127.0.0.1:0", "tls-server-name": "lb", "certificate-authority-data": btoa("CA\n") } }],
+      clusters: [
+        {
+          cluster: {
+            server: "https://127.0.0.1:0",
+            "tls-server-name": "lb",
+            "certificate-authority-data": btoa("CA\n"),
+          },
+        },
+      ],
       users: [{ user: { token: "t" } }],
       contexts: [{ context: { namespace: "shop" } }],
     });
@@ -90,7 +104,11 @@ describe.skipIf(process.platform === "win32")("the machine's kubectl on a host",
     const inner = world.programs["kubectl"]!;
     const atTerminal = (io: ProgramIo): Promise<number> => inner({ ...io, stderr: { ...io.stderr, isTerminal: true } });
     expect(await typed("kubectl kustomize")).not.toContain("lab:");
-    const { err } = await runLines({ ...world, programs: { kubectl: atTerminal } }, "kubectl kustomize", "kubectl kustomize");
+    const { err } = await runLines(
+      { ...world, programs: { kubectl: atTerminal } },
+      "kubectl kustomize",
+      "kubectl kustomize",
+    );
     expect(err.match(/^lab: .*/gm)).toEqual([expect.stringContaining(why)]);
   });
 });

@@ -27,7 +27,13 @@ export class Job {
   }
 }
 
-const ENDS: Readonly<Record<number, string>> = { 0: "Done", 129: "Hangup", 130: "Interrupt", 143: "Terminated", 137: "Killed" };
+const ENDS: Readonly<Record<number, string>> = {
+  0: "Done",
+  129: "Hangup",
+  130: "Interrupt",
+  143: "Terminated",
+  137: "Killed",
+};
 /** Exit codes that `wait` can still ask for. */
 const ENDED_MAX = 1000;
 
@@ -43,7 +49,9 @@ export class Jobs {
 
   /** One that is known keeps its number. */
   add(line: string, process: Process, done: Promise<number>): Job {
-    const job = this.find(String(process.pid)) ?? new Job(Math.max(0, ...this.known.map(({ id }) => id)) + 1, line, process, done);
+    const job =
+      this.find(String(process.pid)) ??
+      new Job(Math.max(0, ...this.known.map(({ id }) => id)) + 1, line, process, done);
     this.known = [...this.known.filter((one) => one !== job), job];
     return job;
   }
@@ -71,7 +79,9 @@ export class Jobs {
     const name = reference.slice(1);
     return /^\d+$/.test(name)
       ? this.known.find((job) => String(job.id) === name)
-      : this.known.findLast((job) => (name.startsWith("?") ? job.line.includes(name.slice(1)) : job.line.startsWith(name)));
+      : this.known.findLast((job) =>
+          name.startsWith("?") ? job.line.includes(name.slice(1)) : job.line.startsWith(name),
+        );
   }
 
   /** One that has been told of, by its process id: `wait` still knows how it ended. */

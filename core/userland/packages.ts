@@ -23,7 +23,8 @@ export class Packages {
 
   /** Of one of Kubernetes'. */
   installed(name: string): Package {
-    const [, wish, version] = new RegExp(`^Package: ${name}\\nStatus: (\\w+).*\\nVersion: ([\\d.]+)`, "m").exec(this.read(STATUS)) ?? [];
+    const [, wish, version] =
+      new RegExp(`^Package: ${name}\\nStatus: (\\w+).*\\nVersion: ([\\d.]+)`, "m").exec(this.read(STATUS)) ?? [];
     return { release: version === undefined ? KUBERNETES_VERSION : `v${version}`, held: wish === "hold" };
   }
 
@@ -38,15 +39,21 @@ export class Packages {
   /** Reads which archives the sources name. @returns their addresses */
   update(): string[] {
     const folder = this.files.real(SOURCES);
-    const text = (existsSync(folder) ? readdirSync(folder) : []).map((name) => this.read(`${SOURCES}/${name}`).replace(/^\s*#.*/gm, "")).join("\n");
-    const named = [...new Set(KUBERNETES_RELEASES.map(kubernetesMinor))].map(archiveOf).filter((archive) => text.includes(archive));
+    const text = (existsSync(folder) ? readdirSync(folder) : [])
+      .map((name) => this.read(`${SOURCES}/${name}`).replace(/^\s*#.*/gm, ""))
+      .join("\n");
+    const named = [...new Set(KUBERNETES_RELEASES.map(kubernetesMinor))]
+      .map(archiveOf)
+      .filter((archive) => text.includes(archive));
     this.write(LISTS, named.join("\n"));
     return named;
   }
 
   /** As of the last update, newest first. */
   available(): string[] {
-    const known = existsSync(this.files.real(LISTS)) ? this.read(LISTS) : archiveOf(kubernetesMinor(KUBERNETES_VERSION));
+    const known = existsSync(this.files.real(LISTS))
+      ? this.read(LISTS)
+      : archiveOf(kubernetesMinor(KUBERNETES_VERSION));
     return KUBERNETES_RELEASES.filter((one) => known.includes(archiveOf(kubernetesMinor(one)))).reverse();
   }
 

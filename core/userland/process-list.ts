@@ -24,7 +24,13 @@ export function allProcesses(host: ShellHost): ProcessRow[] {
 
 /** The shells themselves, whose numbers are `$$`. */
 export function loginsOf(host: ShellHost): ProcessRow[] {
-  return shellProcesses(host).logins.map((pid) => ({ pid, user: "root", state: "Ss", startedAt: host.bootedAt, command: "bash" }));
+  return shellProcesses(host).logins.map((pid) => ({
+    pid,
+    user: "root",
+    state: "Ss",
+    startedAt: host.bootedAt,
+    command: "bash",
+  }));
 }
 
 /** @param root of the host's tree */

@@ -20,7 +20,8 @@ export const labPrograms: Readonly<Record<string, Program>> = {
 /** For labs in which people type: their kubectl is the machine's, where it has one. */
 export function withInstalledPrograms(search: Search = process): Readonly<Record<string, Program>> {
   let kubectl: Promise<Program> | undefined;
-  const load = async (): Promise<Program> => (await import("../programs/kubectl/installed/index.ts")).installedKubectl(search);
+  const load = async (): Promise<Program> =>
+    (await import("../programs/kubectl/installed/index.ts")).installedKubectl(search);
   return { ...labPrograms, kubectl: async (io) => (await (kubectl ??= load()))(io) };
 }
 

@@ -9,11 +9,14 @@ import { Accounts, ALL_ROOT } from "./accounts.ts";
 import { runLines, smallWorld, type SmallWorld } from "./testing/small-world.ts";
 
 let world: SmallWorld;
-const said = async (script: string): Promise<string> => (await runLines(world, "cd /tmp; exec 2>&1", script)).out.trimEnd();
+const said = async (script: string): Promise<string> =>
+  (await runLines(world, "cd /tmp; exec 2>&1", script)).out.trimEnd();
 
 beforeEach(async () => {
   world = smallWorld();
-  await said("useradd -r etcd; useradd -m ann; mkdir d; echo x > d/f; chown -R etcd: d; echo s > secret; chmod 640 secret; mkdir -m 700 shut; touch shut/f");
+  await said(
+    "useradd -r etcd; useradd -m ann; mkdir d; echo x > d/f; chown -R etcd: d; echo s > secret; chmod 640 secret; mkdir -m 700 shut; touch shut/f",
+  );
 });
 afterEach(() => world.remove());
 
@@ -22,7 +25,10 @@ it.each([
   ["chown ann:7 secret; ls -l d/f secret | cut -c1-22", "-rw-r--r-- 1 etcd etcd\n-rw-r----- 1 ann     7"],
   ["find . -user etcd -printf '%u %G %p\\n'; chown 5 secret; find . -nouser", "etcd 998 ./d\netcd 998 ./d/f\n./secret"],
   ["tar cf - d/f | tar tvf - | cut -d' ' -f2", "etcd/etcd"],
-  ["chown -v ann d; chown bob d; chgrp bob d", "changed ownership of 'd' from etcd to ann\nchown: invalid user: ‘bob’\nchgrp: invalid group: ‘bob’"],
+  [
+    "chown -v ann d; chown bob d; chgrp bob d",
+    "changed ownership of 'd' from etcd to ann\nchown: invalid user: ‘bob’\nchgrp: invalid group: ‘bob’",
+  ],
   ["ln -s ../secret d/l; chown -R ann d; stat -c %U d/l secret", "ann\nroot"],
   ["mv d e; mkdir d; touch d/f; stat -c %U e/f d/f", "etcd\nroot"],
   ["mv secret d/f; stat -c %U d/f", "root"],
@@ -30,7 +36,10 @@ it.each([
   ["sed -i s/x/y/ d/f; gzip d/f; install -d -o ann -g etcd i; stat -c %U:%G d/f.gz i", "etcd:etcd\nann:etcd"],
   ["tar cf t d; rm -r d; tar xf t; stat -c %U d d/f; rm -r d; tar xof t; stat -c %U d/f", "etcd\netcd\nroot"],
   ["ssh m2 useradd -u 50 etcd; rsync -a d m2:/tmp/; scp -qr d m2:/tmp/s; ssh m2 stat -c %u /tmp/d/f /tmp/s/f", "50\n0"],
-  ["su ann -c 'mkdir -p a/b; echo $UID > a/b/c; whoami; sudo whoami; cat a/b/c'; find a ! -user ann", "ann\nroot\n1000"],
+  [
+    "su ann -c 'mkdir -p a/b; echo $UID > a/b/c; whoami; sudo whoami; cat a/b/c'; find a ! -user ann",
+    "ann\nroot\n1000",
+  ],
   ["chmod 2777 d; sudo -u ann touch d/g; stat -c %U:%G d/g", "ann:etcd"],
   ["chgrp etcd secret; usermod -aG etcd ann; sudo -u ann cat secret; id -Gn ann", "s\nann etcd"],
   ["su ann -c 'for t in -r -w -O; do test $t d/f; echo $?; done'", "0\n1\n1"],
@@ -60,7 +69,9 @@ it.each([
   ["strings secret", "strings: secret: Permission denied"],
   ["scp shut/f m2:", "scp: shut/f: Permission denied"],
   ["systemctl stop etcd", "Failed to stop etcd.service: Access denied"],
-])("another user may not: %s", async (line, expected) => expect(await said(`su ann -c '${line}' || echo failed`)).toBe(`${expected}\nfailed`));
+])("another user may not: %s", async (line, expected) =>
+  expect(await said(`su ann -c '${line}' || echo failed`)).toBe(`${expected}\nfailed`),
+);
 
 it("leaves every file to whoever runs the lab, readable and writable", async () => {
   expect(await said("chmod 0 d/f; chmod 100 d; echo y >> d/f; stat -c %a d d/f")).toBe("100\n0");
@@ -70,7 +81,8 @@ it("leaves every file to whoever runs the lab, readable and writable", async () 
 
 it("has the same owners in a copy, whose log is compacted and may have been cut off", async () => {
   await said("chown ann d/f; chmod 400 d/f");
-  for (const end of ["", ".owners"]) cpSync(join(world.folder, `m1${end}`), join(world.folder, `copy${end}`), { recursive: true });
+  for (const end of ["", ".owners"])
+    cpSync(join(world.folder, `m1${end}`), join(world.folder, `copy${end}`), { recursive: true });
   const [tree, log] = [new HostTree(join(world.folder, "copy")), join(world.folder, "copy.owners")];
   appendFileSync(log, '\n["/tmp/d/f",{"ui');
   const owners = openOwners(tree, log);
@@ -90,5 +102,8 @@ it.each([
   writeFileSync(root + file, text);
   const tree = new HostTree(root);
   openOwners(tree, `${root}.owners`).close();
-  expect([existsSync(root + ALL_ROOT), new Accounts(tree).login("etcd")?.uid]).toEqual([asRoot, asRoot ? 0 : undefined]);
+  expect([existsSync(root + ALL_ROOT), new Accounts(tree).login("etcd")?.uid]).toEqual([
+    asRoot,
+    asRoot ? 0 : undefined,
+  ]);
 });

@@ -26,6 +26,14 @@ it.each([
 it("quorum-lab sh goes on behind prose that is no shell, as in a page that was copied whole", async () => {
   const [world, terminal] = [smallWorld(), new CapturingTerminal()];
   onTestFinished(() => world.remove());
-  const status = await runScript("78 lines (38 loc)\necho on", { world, host: world.host("m1")!, terminal }, new AbortController().signal);
-  expect([terminal.stdout.toString(), terminal.stderr.toString(), status]).toEqual(["on\n", "bash: syntax error near unexpected token `('\n", 0]);
+  const status = await runScript(
+    "78 lines (38 loc)\necho on",
+    { world, host: world.host("m1")!, terminal },
+    new AbortController().signal,
+  );
+  expect([terminal.stdout.toString(), terminal.stderr.toString(), status]).toEqual([
+    "on\n",
+    "bash: syntax error near unexpected token `('\n",
+    0,
+  ]);
 });

@@ -10,7 +10,11 @@ const SYNTAX_ERROR = 2;
  * Runs `script` command by command, as a shell reads it, and gives the last command's exit code. Stops at `exit`, when
  * `set -e` or `set -u` says so, and when `signal` aborts (130).
  */
-export async function runScript(script: string, options: Omit<ShellSessionOptions, "interactive">, signal: AbortSignal): Promise<number> {
+export async function runScript(
+  script: string,
+  options: Omit<ShellSessionOptions, "interactive">,
+  signal: AbortSignal,
+): Promise<number> {
   const session = new ShellSession({ ...options, interactive: false });
   try {
     const lines = script.split(/\r?\n/);
@@ -22,7 +26,12 @@ export async function runScript(script: string, options: Omit<ShellSessionOption
       const status = await session.run(command, signal, first + 1);
       if (session.ended || signal.aborted) break;
       // a page that was copied whole has prose between its commands: only `set -e` makes an error of syntax the end
-      if (status === SYNTAX_ERROR && session.state?.options.has("errexit") === true && readSource(command).kind !== "whole") break;
+      if (
+        status === SYNTAX_ERROR &&
+        session.state?.options.has("errexit") === true &&
+        readSource(command).kind !== "whole"
+      )
+        break;
     }
     if (signal.aborted) return session.status;
     const status = await session.finish();

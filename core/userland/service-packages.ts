@@ -69,7 +69,8 @@ ETCD_ADVERTISE_CLIENT_URLS="http://localhost:2379"
 `,
 };
 
-const ETCD_USER = "id etcd &> /dev/null || useradd -r -d /var/lib/etcd -s /usr/sbin/nologin etcd; install -d -m 700 -o etcd -g etcd /var/lib/etcd";
+const ETCD_USER =
+  "id etcd &> /dev/null || useradd -r -d /var/lib/etcd -s /usr/sbin/nologin etcd; install -d -m 700 -o etcd -g etcd /var/lib/etcd";
 
 export interface ServicePackage {
   readonly unit: string;
@@ -83,14 +84,20 @@ export interface ServicePackage {
 /** @returns undefined where the package brings no service, or the host has that already, as a unit or as a pod */
 export function missingService(name: string, isDebian: boolean, { host }: ShellControl): ServicePackage | undefined {
   const packages = new Packages(host.files);
-  if (name === "haproxy") return packages.has(`${UNITS}/haproxy.service`) ? undefined : { unit: "haproxy", files: HAPROXY, starts: true };
+  if (name === "haproxy")
+    return packages.has(`${UNITS}/haproxy.service`) ? undefined : { unit: "haproxy", files: HAPROXY, starts: true };
   if (name !== "etcd" && name !== "etcd-server") return undefined;
   const manifests = Object.values(host.containers?.manifestOf("etcd") ?? {});
-  if (host.services.list().some((unit) => unit.name === "etcd.service") || manifests.some((path) => packages.has(path))) return undefined;
+  if (host.services.list().some((unit) => unit.name === "etcd.service") || manifests.some((path) => packages.has(path)))
+    return undefined;
   return { unit: "etcd", files: isDebian ? DEBIAN_ETCD : RED_HAT_ETCD, prepare: ETCD_USER, starts: isDebian };
 }
 
-export async function installService({ unit, files, prepare, starts }: ServicePackage, io: ProgramIo, shell: ShellControl): Promise<void> {
+export async function installService(
+  { unit, files, prepare, starts }: ServicePackage,
+  io: ProgramIo,
+  shell: ShellControl,
+): Promise<void> {
   const { services } = shell.host;
   const packages = new Packages(shell.host.files);
   for (const [path, text] of Object.entries(files)) if (!packages.has(path)) packages.write(path, text);

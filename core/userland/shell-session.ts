@@ -34,7 +34,11 @@ export interface ShellSessionOptions {
   /** what runs here is part of a command line that is told of elsewhere */
   readonly inner?: boolean;
   /** a service or a cron job: no login shell, with this folder and environment in place of a user's */
-  readonly service?: { readonly cwd: string; readonly user: User; readonly environment: Readonly<Record<string, string>> };
+  readonly service?: {
+    readonly cwd: string;
+    readonly user: User;
+    readonly environment: Readonly<Record<string, string>>;
+  };
 }
 
 /** One host on the stack. */
@@ -96,21 +100,27 @@ export class ShellSession {
     }
     if (!frame.loggedIn) await logIn(frame, signal);
     const startedAt = performance.now();
-    this.lastStatus = frame.shell.state.ended ? frame.shell.state.status : await frame.shell.run(frame.remarks.pasted(source), signal, line);
-    if (this.options.inner !== true) this.options.world.onCommand?.(frame.host.name, source.trim(), this.lastStatus, performance.now() - startedAt);
+    this.lastStatus = frame.shell.state.ended
+      ? frame.shell.state.status
+      : await frame.shell.run(frame.remarks.pasted(source), signal, line);
+    if (this.options.inner !== true)
+      this.options.world.onCommand?.(frame.host.name, source.trim(), this.lastStatus, performance.now() - startedAt);
     if (frame.shell.state.ended) {
       this.frames.splice(this.frames.indexOf(frame), 1);
       await frame.processes.endAll();
       // `su` has opened a second shell where one is already
-      if (this.frames.length > 0 && this.host !== frame.host) this.options.terminal.err(`Connection to ${frame.host.name} closed.\n`);
-    } else if (frame.host.off === true && this.hasLost(frame)) await this.dropHost(frame, `Connection to ${frame.host.name} closed by remote host.\n`);
+      if (this.frames.length > 0 && this.host !== frame.host)
+        this.options.terminal.err(`Connection to ${frame.host.name} closed.\n`);
+    } else if (frame.host.off === true && this.hasLost(frame))
+      await this.dropHost(frame, `Connection to ${frame.host.name} closed by remote host.\n`);
     return this.lastStatus;
   }
 
   /** The host was switched off under it: a shell that came by ssh ends, and the first one has nobody who answers. */
   private async cutOff(frame: Frame): Promise<number> {
     const { terminal } = this.options;
-    if (this.frames.length === 1) writeRemark(terminal, `${frame.host.name} is switched off; fault undo off:${frame.host.name} switches it on`);
+    if (this.frames.length === 1)
+      writeRemark(terminal, `${frame.host.name} is switched off; fault undo off:${frame.host.name} switches it on`);
     else await this.dropHost(frame, "client_loop: send disconnect: Broken pipe\n");
     return (this.lastStatus = 255);
   }
@@ -127,7 +137,8 @@ export class ShellSession {
   }
 
   private async untilRebooted(host: ShellHost, signal: AbortSignal): Promise<void> {
-    if (this.options.interactive) writeRemark(this.options.terminal, `${host.name} reboots; this line runs when it is back`);
+    if (this.options.interactive)
+      writeRemark(this.options.terminal, `${host.name} reboots; this line runs when it is back`);
     await Promise.race([host.rebooting, signal.aborted || once(signal, "abort")]);
   }
 
@@ -175,7 +186,9 @@ const fileSystems = new WeakMap<ShellHost, HostFileSystem>();
 function fileSystemOf(host: ShellHost, world: ShellWorld): HostFileSystem {
   let fs = fileSystems.get(host);
   if (fs === undefined) {
-    fs = new HostFileSystem(host.files, [...new Set([...libraryNames, ...ownCommands.keys(), ...Object.keys(world.programs), ...BUILT_IN, "bash", "sh"])]);
+    fs = new HostFileSystem(host.files, [
+      ...new Set([...libraryNames, ...ownCommands.keys(), ...Object.keys(world.programs), ...BUILT_IN, "bash", "sh"]),
+    ]);
     fileSystems.set(host, fs);
   }
   return fs;
@@ -227,7 +240,10 @@ function makeFrame(options: ShellSessionOptions, host: ShellHost, user: User, en
   };
   const own = new Map<string, Program>([
     ...Object.entries(world.programs),
-    ...[...ownCommands].map(([name, command]: [string, ShellCommand]): [string, Program] => [name, (io) => command(io, control)]),
+    ...[...ownCommands].map(([name, command]: [string, ShellCommand]): [string, Program] => [
+      name,
+      (io) => command(io, control),
+    ]),
   ]);
   const programs: ReadonlyMap<string, Program> = new Map([...libraryPrograms(files), ...own]);
   let remarks: LabRemarks | undefined;
@@ -262,12 +278,19 @@ async function logIn(frame: Frame, signal: AbortSignal): Promise<void> {
 function profileFiles({ host: { files }, user }: Frame): string[] {
   const bashrc = `${user.home}/.bashrc`;
   const isThere = (name: string): boolean => unlessInTheWay(() => existsSync(files.real(name))) === true;
-  const names = (isThere(PROFILE_FOLDER) ? unlessInTheWay(() => readdirSync(files.real(PROFILE_FOLDER))) : undefined) ?? [];
+  const names =
+    (isThere(PROFILE_FOLDER) ? unlessInTheWay(() => readdirSync(files.real(PROFILE_FOLDER))) : undefined) ?? [];
   const scripts = names.filter((name) => name.endsWith(".sh")).sort();
   return [...scripts.map((name) => `${PROFILE_FOLDER}/${name}`), ...(isThere(bashrc) ? [bashrc] : [])];
 }
 
-async function runOnHost(options: ShellSessionOptions, host: ShellHost, line: string, terminal: ShellTerminal, signal: AbortSignal): Promise<number> {
+async function runOnHost(
+  options: ShellSessionOptions,
+  host: ShellHost,
+  line: string,
+  terminal: ShellTerminal,
+  signal: AbortSignal,
+): Promise<number> {
   const session = new ShellSession({ world: options.world, host, terminal, interactive: false, inner: true });
   try {
     await session.run(line, signal);

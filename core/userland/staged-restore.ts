@@ -24,7 +24,10 @@ export async function stageRestore(shell: ShellControl, cwd: string, restore: Re
     folders[name] = shownPath(host, `${name}.etcd`, cwd);
   }
   const others = Object.keys(folders).filter((name) => name !== shell.host.name);
-  if (others.length > 0) shell.remark(`did the same restore on ${others.join(" and ")}: each member of a cluster is restored on its own host`);
+  if (others.length > 0)
+    shell.remark(
+      `did the same restore on ${others.join(" and ")}: each member of a cluster is restored on its own host`,
+    );
   shell.remark(
     `the next start of etcd moves ${restore.name}.etcd to ${shell.host.dataDirectory()}, the data folder of its service, and keeps the old one beside it`,
   );
@@ -35,7 +38,12 @@ function shownPath(host: ShellHost, name: string, cwd: string): string {
   return host.files.shown(host.files.real(name, cwd));
 }
 
-async function restoreOn(host: ShellHost, shell: ShellControl, cwd: string, restore: RestoreCommand): Promise<string | undefined> {
+async function restoreOn(
+  host: ShellHost,
+  shell: ShellControl,
+  cwd: string,
+  restore: RestoreCommand,
+): Promise<string | undefined> {
   const name = restore.words[0]!.split("/").at(-1)!;
   const program = shell.world.programs[name];
   if (program === undefined) return `there is no ${name}`;
@@ -101,7 +109,8 @@ export class StagedStart {
     const hosts = Object.keys(staged.folders).map((name) => shell.world.host(name)!);
     if (hosts.some((host) => !existsSync(host.files.real(staged.folders[host.name]!)))) return undefined;
     const apiservers = await stopOtherApiservers(shell, hosts);
-    const startApiservers = (): Promise<boolean> => onEach(shell, apiservers, "kube-apiserver", "started", (host) => controlApiserver(host, "start"));
+    const startApiservers = (): Promise<boolean> =>
+      onEach(shell, apiservers, "kube-apiserver", "started", (host) => controlApiserver(host, "start"));
     if (!(await onEach(shell, hosts, "etcd", "stopped", stop))) {
       await startApiservers();
       shell.remark("no data folder was replaced by the restored one: the next start of etcd tries again");
@@ -129,7 +138,9 @@ async function stopOtherApiservers(shell: ShellControl, hosts: readonly ShellHos
   const running = runsApiserver(shell.host) ? [] : hosts.filter(runsApiserver);
   if (running.length === 0) return [];
   const names = running.map((host) => host.name).join(" and ");
-  shell.remark(`also stopping kube-apiserver on ${names} until etcd is restored: a running API server would keep its stale watch cache`);
+  shell.remark(
+    `also stopping kube-apiserver on ${names} until etcd is restored: a running API server would keep its stale watch cache`,
+  );
   await onEach(shell, running, "kube-apiserver", "stopped", (host) => controlApiserver(host, "stop"));
   return running;
 }
@@ -159,7 +170,9 @@ async function onEach(
       return true;
     } catch (error) {
       if (!(error instanceof UnitError || isInTheWay(error))) throw error;
-      shell.remark(`${service} on ${host.name} was not ${what}: ${error.message.replaceAll(host.files.root, "").split("\n")[0]!}`);
+      shell.remark(
+        `${service} on ${host.name} was not ${what}: ${error.message.replaceAll(host.files.root, "").split("\n")[0]!}`,
+      );
       return false;
     }
   };

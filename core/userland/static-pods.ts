@@ -13,19 +13,24 @@ export async function turnStaticPod(host: ShellHost, pod: string, verb: PodVerb)
   const [manifest, parked] = [host.files.real(places.watched), host.files.real(places.parked)];
   if (verb !== "start" && existsSync(manifest)) {
     renameSync(manifest, parked);
-    if (!(await until(host, () => running(host, pod) === undefined))) return `${pod} still runs: see journalctl -u kubelet`;
+    if (!(await until(host, () => running(host, pod) === undefined)))
+      return `${pod} still runs: see journalctl -u kubelet`;
   }
   if (verb === "stop") return undefined;
   if (!existsSync(manifest)) {
     if (!existsSync(parked)) return `there is neither ${places.watched} nor ${places.parked}`;
     renameSync(parked, manifest);
   }
-  return (await whenReady(host, pod)) ? undefined : `${pod} is not ready yet: see crictl ps -a and journalctl -u kubelet`;
+  return (await whenReady(host, pod))
+    ? undefined
+    : `${pod} is not ready yet: see crictl ps -a and journalctl -u kubelet`;
 }
 
 /** @returns false when it takes too long, or the host has gone meanwhile */
 export function whenReady(host: ShellHost, pod: string): Promise<boolean> {
-  return until(host, () => host.containers!.pods().some(({ name, ready }) => ready && name === running(host, pod)?.podName));
+  return until(host, () =>
+    host.containers!.pods().some(({ name, ready }) => ready && name === running(host, pod)?.podName),
+  );
 }
 
 export const isRunning = (host: ShellHost, pod: string): boolean => running(host, pod) !== undefined;

@@ -53,7 +53,8 @@ export async function* writeTar(fill: (add: AddEntry) => Promise<void>): AsyncGe
       };
       const added = (error?: Error | null): void => {
         if (!Buffer.isBuffer(data)) data.destroy();
-        if (error) reject(error.message === "Size mismatch" ? new ArchiveError(`${path} changed while it was saved`) : error);
+        if (error)
+          reject(error.message === "Size mismatch" ? new ArchiveError(`${path} changed while it was saved`) : error);
         else resolve();
       };
       const entry = Buffer.isBuffer(data) ? archive.entry(header, data, added) : archive.entry(header, added);
@@ -75,7 +76,9 @@ export async function* writeTar(fill: (add: AddEntry) => Promise<void>): AsyncGe
 }
 
 /** The entries of an archive with their data; what nobody reads of it is passed over. @throws ArchiveError */
-export async function* readTar(source: AsyncIterable<Buffer>): AsyncGenerator<readonly [TarEntry, AsyncIterable<Buffer>]> {
+export async function* readTar(
+  source: AsyncIterable<Buffer>,
+): AsyncGenerator<readonly [TarEntry, AsyncIterable<Buffer>]> {
   const archive = extract();
   const fed = pipeline(source, archive);
   fed.catch(() => undefined);
@@ -117,6 +120,7 @@ async function* dataOf(entry: AsyncIterable<Buffer>, fed: Promise<void>): AsyncG
 /** What the source says has a code, what tar-stream says has none. */
 function inOurWords(error: Error): Error {
   if ("code" in error) return error;
-  if (error.message === "Unexpected end of data") return new CutArchiveError("the archive ends in the middle: it was not copied whole", { cause: error });
+  if (error.message === "Unexpected end of data")
+    return new CutArchiveError("the archive ends in the middle: it was not copied whole", { cause: error });
   return new ArchiveError("this is no tar archive, or it was damaged", { cause: error });
 }

@@ -70,7 +70,16 @@ describe("a terminal", () => {
     const screen = new Screen(80);
     screen.write(ansi());
     const typed = ["echo one", "", "echo two", "echo three"];
-    const run = [`${PROMPT}echo one`, "one", PROMPT, `${PROMPT}echo two`, "two", `${PROMPT}echo three`, "three", `${PROMPT}echo fo`];
+    const run = [
+      `${PROMPT}echo one`,
+      "one",
+      PROMPT,
+      `${PROMPT}echo two`,
+      "two",
+      `${PROMPT}echo three`,
+      "three",
+      `${PROMPT}echo fo`,
+    ];
     expect(screen.text().split("\n")).toEqual([`${PROMPT}etcdctl watch a`, ...typed, ...run]);
   });
   it("keeps the order of many lines that arrive at once, and mixes none into the output", async () => {
@@ -86,7 +95,9 @@ describe("a terminal", () => {
     session.write("cat > /tmp/big\r");
     await expect.poll(plain).toMatch(/big\n$/);
     const parts = inputParts(`${text}\x04`);
-    expect(parts.map((part) => part.length <= INPUT_CHARS_MAX && Buffer.from(part).toString() === part)).toEqual(Array<boolean>(7).fill(true));
+    expect(parts.map((part) => part.length <= INPUT_CHARS_MAX && Buffer.from(part).toString() === part)).toEqual(
+      Array<boolean>(7).fill(true),
+    );
     for (const part of parts) session.write(part);
     await expect.poll(() => plain().slice(-PROMPT.length), { timeout: 60_000 }).toBe(PROMPT);
     expect((await runLines(world, "wc -c < /tmp/big")).out).toBe(`${Buffer.byteLength(text)}\n`);
@@ -115,7 +126,9 @@ describe("a terminal", () => {
     await expect.poll(plain).toMatch(/exit\nroot@m1:\/etc# $/);
   });
   it("interrupts with Ctrl-C and says so", async () => {
-    const { session, plain } = open({ etcdctl: (io) => new Promise((resolve) => io.signal.addEventListener("abort", () => resolve(1))) });
+    const { session, plain } = open({
+      etcdctl: (io) => new Promise((resolve) => io.signal.addEventListener("abort", () => resolve(1))),
+    });
     session.write("etcdctl watch a\r");
     await expect.poll(plain).toMatch(/watch a\n$/);
     session.write("\x03");

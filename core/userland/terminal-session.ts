@@ -66,7 +66,13 @@ export class TerminalSession {
       lend: (program) => this.lend(program),
     };
     Object.defineProperty(terminal, "columns", { get: () => this.columns });
-    this.session = new ShellSession({ world: options.world, host: options.host, terminal, interactive: true, history: this.history });
+    this.session = new ShellSession({
+      world: options.world,
+      host: options.host,
+      terminal,
+      interactive: true,
+      history: this.history,
+    });
     const completer = new Completer(options.world, this.session);
     this.editor = new LineEditor(
       {
@@ -134,7 +140,8 @@ export class TerminalSession {
       while (this.running === undefined && !this.closed) {
         const ahead = this.input.takeLine();
         if (ahead === "" && this.queued.length === 0) return;
-        for (const key of ahead === "" ? this.queued.splice(0, 1) : new KeyDecoder().decode(ahead)) await this.press(key);
+        for (const key of ahead === "" ? this.queued.splice(0, 1) : new KeyDecoder().decode(ahead))
+          await this.press(key);
       }
     } finally {
       this.editing = false;

@@ -13,7 +13,8 @@ export function bytesOf(base64: string): Uint8Array {
 export function base64Of(bytes: Uint8Array): string {
   let binary = "";
   // spreading takes eight times as long, and whole snapshots come through here
-  for (let at = 0; at < bytes.length; at += 8192) binary += Reflect.apply(String.fromCharCode, null, bytes.subarray(at, at + 8192)) as string;
+  for (let at = 0; at < bytes.length; at += 8192)
+    binary += Reflect.apply(String.fromCharCode, null, bytes.subarray(at, at + 8192)) as string;
   return btoa(binary);
 }
 
@@ -47,7 +48,9 @@ export function excerptOf(base64: string, chars: number): string | null {
   const start = base64.slice(0, Math.ceil((chars * 4) / 3) * 4);
   try {
     // in a stream a character that is cut off at the end is no error
-    const text = new TextDecoder("utf-8", { fatal: true }).decode(bytesOf(start), { stream: start.length < base64.length });
+    const text = new TextDecoder("utf-8", { fatal: true }).decode(bytesOf(start), {
+      stream: start.length < base64.length,
+    });
     return hasControls(text) ? null : text.slice(0, chars);
   } catch {
     // not UTF-8: the caller says so
@@ -60,7 +63,8 @@ export function printableKey(base64: string): string {
   const text = textOf(base64);
   if (text !== null && !/[\n\r\t]/.test(text)) return text;
   let out = "";
-  for (const byte of bytesOf(base64)) out += byte >= 0x20 && byte < 0x7f ? String.fromCharCode(byte) : `\\x${byte.toString(16).padStart(2, "0")}`;
+  for (const byte of bytesOf(base64))
+    out += byte >= 0x20 && byte < 0x7f ? String.fromCharCode(byte) : `\\x${byte.toString(16).padStart(2, "0")}`;
   return out;
 }
 
@@ -74,7 +78,9 @@ export function prettyJson(text: string): string | null {
     JSON.parse(text);
     // JSON.parse rounds large integers, so numbers pass through as strings: "n" marks them, "s" the real strings
     const marked = text.replace(TOKEN, (token) => (token.startsWith('"') ? `"s${token.slice(1)}` : `"n${token}"`));
-    return JSON.stringify(JSON.parse(marked) as unknown, null, 2).replace(TOKEN, (token) => (token[1] === "n" ? token.slice(2, -1) : `"${token.slice(2)}`));
+    return JSON.stringify(JSON.parse(marked) as unknown, null, 2).replace(TOKEN, (token) =>
+      token[1] === "n" ? token.slice(2, -1) : `"${token.slice(2)}`,
+    );
   } catch {
     // Not JSON: the caller shows it as text.
     return null;

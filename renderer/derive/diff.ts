@@ -35,7 +35,8 @@ export function diffLines(before: string, after: string): DiffLine[] {
 /** What of a diff is shown: changes with some lines around them, no more than a reader can take and a page can hold. */
 export function shownOf(lines: readonly DiffLine[]): (DiffLine | DiffGap)[] {
   const near = new Uint8Array(lines.length);
-  for (const [at, line] of lines.entries()) if (line.kind !== "same") near.fill(1, Math.max(0, at - CONTEXT), at + CONTEXT + 1);
+  for (const [at, line] of lines.entries())
+    if (line.kind !== "same") near.fill(1, Math.max(0, at - CONTEXT), at + CONTEXT + 1);
   const shown: (DiffLine | DiffGap)[] = [];
   for (let at = 0; at < lines.length;) {
     if (shown.length >= SHOWN_MAX) return [...shown, { kind: "more", lines: lines.length - at }];

@@ -12,7 +12,8 @@ export interface FaultRow {
 
 export function faultRows(faults: readonly ActiveFault[], hosts: readonly string[]): FaultRow[] {
   const left = new Set(faults);
-  const cut = (from: string, to: string): ActiveFault | undefined => [...left].find((fault) => fault.kind === "cut" && fault.host === from && fault.to === to);
+  const cut = (from: string, to: string): ActiveFault | undefined =>
+    [...left].find((fault) => fault.kind === "cut" && fault.host === from && fault.to === to);
   const rows: FaultRow[] = [];
   const take = (together: readonly (ActiveFault | undefined)[], means: "apart" | "pair"): void => {
     if (!together.every((fault) => fault !== undefined)) return;
@@ -29,5 +30,7 @@ export function faultRows(faults: readonly ActiveFault[], hosts: readonly string
       );
   hosts.forEach((a, at) => hosts.slice(at + 1).forEach((b) => take([cut(a, b), cut(b, a)], "pair")));
   const first = new Map(faults.map((fault, at) => [fault, at]));
-  return [...rows, ...[...left].map((fault): FaultRow => ({ fault, faults: [fault], means: "one" }))].sort((a, b) => first.get(a.fault)! - first.get(b.fault)!);
+  return [...rows, ...[...left].map((fault): FaultRow => ({ fault, faults: [fault], means: "one" }))].sort(
+    (a, b) => first.get(a.fault)! - first.get(b.fault)!,
+  );
 }

@@ -9,7 +9,9 @@ export function rangeWords(key: string, rangeEnd: string): string {
   const t = text.watching;
   if (rangeEnd === "") return printableKey(key);
   if (rangeEnd === OPEN_END) return key === OPEN_END || key === "" ? t.everything : t.onwards(printableKey(key));
-  return isPrefixEnd(bytesOf(key), bytesOf(rangeEnd)) ? t.prefix(printableKey(key)) : t.range(printableKey(key), printableKey(rangeEnd));
+  return isPrefixEnd(bytesOf(key), bytesOf(rangeEnd))
+    ? t.prefix(printableKey(key))
+    : t.range(printableKey(key), printableKey(rangeEnd));
 }
 
 /** The end that etcdctl --prefix gives: the key with its last byte one higher. */

@@ -27,7 +27,10 @@ export function newsOf(events: readonly TimelineEvent[], most: number): News[] {
     const link = event.what === "peer-inactive";
     const key = link ? `${event.what} ${event.peer}` : event.text;
     const same = last.get(key);
-    const recent = same !== undefined && event.host !== "" && event.at - same.event.at < (link || event.kind === "membership" ? NOTICED_MS : MOMENTS_MS);
+    const recent =
+      same !== undefined &&
+      event.host !== "" &&
+      event.at - same.event.at < (link || event.kind === "membership" ? NOTICED_MS : MOMENTS_MS);
     const again = recent && (event.host === same.event.host || same.also.includes(event.host));
     if (!recent || (again && !link)) {
       const one = { event, also: [] };

@@ -18,7 +18,8 @@ export function sidesOf(hosts: readonly string[], faults: readonly Cut[]): strin
   for (const first of hosts) {
     if (!left.delete(first)) continue;
     const side = [first];
-    for (const member of side) for (const other of [...left]) if (!apart(member, other) && left.delete(other)) side.push(other);
+    for (const member of side)
+      for (const other of [...left]) if (!apart(member, other) && left.delete(other)) side.push(other);
     sides.push(hosts.filter((host) => side.includes(host)));
   }
   return sides.sort((a, b) => b.length - a.length);
@@ -34,7 +35,12 @@ function distance(a: Point, b: Point): number {
  * @param homes the places on the ring
  * @param away where those stand who were moved away from it
  */
-export function sideAt(host: string, point: Point, homes: ReadonlyMap<string, Point>, away: ReadonlyMap<string, Point>): string[] {
+export function sideAt(
+  host: string,
+  point: Point,
+  homes: ReadonlyMap<string, Point>,
+  away: ReadonlyMap<string, Point>,
+): string[] {
   const home = homes.get(host);
   const hosts = [...homes.keys()];
   if (home === undefined || distance(home, point) < HOME) return hosts.filter((one) => one === host || !away.has(one));

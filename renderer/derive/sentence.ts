@@ -35,9 +35,12 @@ export function standingOf(state: LabState): Standing {
   const voters = members.filter((member) => member.raft?.role !== "learner");
   const majority = Math.floor(voters.length / 2) + 1;
   const running = voters.filter(isLive);
-  const claims = running.filter((member) => member.raft?.role === "leader").sort((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0));
+  const claims = running
+    .filter((member) => member.raft?.role === "leader")
+    .sort((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0));
   const follows = (member: MemberView, leader: MemberView): boolean =>
-    isLive(member) && (member === leader || (member.raft?.lead === leader.id && member.raft.term === leader.raft?.term));
+    isLive(member) &&
+    (member === leader || (member.raft?.lead === leader.id && member.raft.term === leader.raft?.term));
   const leader = claims.find((claim) => voters.filter((voter) => follows(voter, claim)).length >= majority) ?? null;
   const term = state.members.reduce((highest, member) => Math.max(highest, member.raft?.term ?? 0), 0);
   const head = leader ?? claims.find((claim) => claim.raft?.term === term) ?? null;
@@ -56,8 +59,12 @@ export function standingOf(state: LabState): Standing {
 
 /** The most hosts that one of them reaches in both directions, itself among them, by the cuts in force. */
 function largestGroup(names: readonly string[], state: LabState): readonly string[] {
-  const cuts = new Set(state.faults.filter((fault) => fault.kind === "cut").map((fault) => `${fault.host}>${fault.to}`));
-  const groups = names.map((one) => names.filter((other) => !cuts.has(`${one}>${other}`) && !cuts.has(`${other}>${one}`)));
+  const cuts = new Set(
+    state.faults.filter((fault) => fault.kind === "cut").map((fault) => `${fault.host}>${fault.to}`),
+  );
+  const groups = names.map((one) =>
+    names.filter((other) => !cuts.has(`${one}>${other}`) && !cuts.has(`${other}>${one}`)),
+  );
   return groups.reduce((best, group) => (group.length > best.length ? group : best), [] as string[]);
 }
 
@@ -68,12 +75,19 @@ function expiryOf(members: readonly MemberView[]): Trouble | undefined {
   return certificates === 0 ? undefined : { words: text.sentence.expired(certificates, hosts), tone: "warn" };
 }
 
-export function sentenceOf(state: LabState | null, connected: boolean, reason: DisconnectReason, seenAt: number): Sentence {
+export function sentenceOf(
+  state: LabState | null,
+  connected: boolean,
+  reason: DisconnectReason,
+  seenAt: number,
+): Sentence {
   const t = text.sentence;
   if (!connected) {
     if (reason === "refused") return { first: t.refused, rest: t.refusedRest, tone: "bad" };
     if (state === null)
-      return reason === "" ? { first: t.connecting, rest: t.connectingRest, tone: "plain" } : { first: t.away, rest: t.awayNever, tone: "bad" };
+      return reason === ""
+        ? { first: t.connecting, rest: t.connectingRest, tone: "plain" }
+        : { first: t.away, rest: t.awayNever, tone: "bad" };
     return { first: t.away, rest: t.awayRest(clock(seenAt)), tone: "bad" };
   }
   if (state === null) return { first: t.connecting, rest: t.connectingRest, tone: "plain" };
@@ -91,7 +105,8 @@ export function sentenceOf(state: LabState | null, connected: boolean, reason: D
     const full = state.members.find((member) => isLive(member) && member.raft?.alarms.includes("NOSPACE"));
     const spare = standing.followingVoters - standing.majority;
     const term = raft?.term ?? 0;
-    const leads = full === undefined ? t.leads(standing.leader.host, term) : t.readOnly(standing.leader.host, term, full.host);
+    const leads =
+      full === undefined ? t.leads(standing.leader.host, term) : t.readOnly(standing.leader.host, term, full.host);
     const whole = standing.serving === standing.members && full === undefined;
     const trouble = full === undefined ? (troubleOf(state.services) ?? expiry) : undefined;
     if (trouble !== undefined)
@@ -100,22 +115,40 @@ export function sentenceOf(state: LabState | null, connected: boolean, reason: D
         rest: `${trouble.words} ${whole ? t.etcdLeads(standing.leader.host, term) : t.spare(spare)}`,
         tone: trouble.tone,
       };
-    return { first: t.serve(standing.serving, standing.members), rest: `${leads} ${t.spare(spare)}`, tone: whole ? "good" : "warn" };
+    return {
+      first: t.serve(standing.serving, standing.members),
+      rest: `${leads} ${t.spare(spare)}`,
+      tone: whole ? "good" : "warn",
+    };
   }
   const names = standing.running.map((member) => member.host);
-  const coming = state.members.filter((member) => member.process === "starting" || (member.process === "running" && member.raft === null)).length;
+  const coming = state.members.filter(
+    (member) => member.process === "starting" || (member.process === "running" && member.raft === null),
+  ).length;
   if (standing.term <= 1 && names.length + coming >= standing.majority) {
     return { first: t.starting, rest: t.startingRest(names.length, standing.members), tone: "plain" };
   }
   if (names.length === 0 && coming === 0) return { first: t.allDown, rest: t.allDownRest, tone: "bad" };
   if (names.length < standing.majority) {
-    return { first: t.quorumLost(names.length, standing.members), rest: t.quorumLostRest(standing.majority), tone: "bad" };
+    return {
+      first: t.quorumLost(names.length, standing.members),
+      rest: t.quorumLostRest(standing.majority),
+      tone: "bad",
+    };
   }
   const able = largestGroup(names, state);
   const { claimant } = standing;
   if (claimant !== null)
-    return { first: t.noLeader, rest: t.fewFollow(claimant.host, standing.term, standing.followingVoters, standing.majority), tone: "warn" };
+    return {
+      first: t.noLeader,
+      rest: t.fewFollow(claimant.host, standing.term, standing.followingVoters, standing.majority),
+      tone: "warn",
+    };
   return able.length < standing.majority
     ? { first: t.cutOff, rest: t.cutOffRest(names, standing.majority), tone: "bad" }
-    : { first: t.noLeader, rest: expiry === undefined ? t.noLeaderRest(able, standing.term) : t.noLeaderExpired(expiry.words), tone: "warn" };
+    : {
+        first: t.noLeader,
+        rest: expiry === undefined ? t.noLeaderRest(able, standing.term) : t.noLeaderExpired(expiry.words),
+        tone: "warn",
+      };
 }

@@ -7,7 +7,11 @@ const revisionOf = (member: MemberView): number => member.raft?.revision ?? 0;
 
 /** The leader; where there is none, who has most of those that run. */
 export function bestSource(members: readonly MemberView[], leader: MemberView | null): MemberView | undefined {
-  return leader ?? members.filter(({ process }) => process === "running").sort((a, b) => revisionOf(b) - revisionOf(a))[0] ?? members[0];
+  return (
+    leader ??
+    members.filter(({ process }) => process === "running").sort((a, b) => revisionOf(b) - revisionOf(a))[0] ??
+    members[0]
+  );
 }
 
 /** @returns "" where nothing speaks against it */
@@ -16,5 +20,7 @@ export function cautionOf(member: MemberView, members: readonly MemberView[], le
   const best = bestSource(members, leader)!;
   // under load a sound follower is always a little behind
   const follows = leader !== null && member.raft?.lead === leader.id;
-  return follows || revisionOf(member) >= revisionOf(best) ? "" : t.saveBehind(member.host, revisionOf(member), best.host, revisionOf(best));
+  return follows || revisionOf(member) >= revisionOf(best)
+    ? ""
+    : t.saveBehind(member.host, revisionOf(member), best.host, revisionOf(best));
 }

@@ -24,7 +24,11 @@ export interface ReadWay {
 }
 
 /** The way of an entry as far as it had come at a moment of a recording; null where none was recorded. */
-export function wayThen({ at, answers }: { readonly at: number; readonly answers: Answers | undefined }, index: number, term: number): RequestWay | null {
+export function wayThen(
+  { at, answers }: { readonly at: number; readonly answers: Answers | undefined },
+  index: number,
+  term: number,
+): RequestWay | null {
   const way = answers?.ways.findLast((one) => one.index === index && one.term === term);
   const steps = way?.steps.filter((step) => step.at <= at) ?? [];
   return way === undefined || steps.length === 0 ? null : { ...way, steps };
@@ -35,12 +39,19 @@ export function readWay(way: RequestWay, hostOf: (id: string) => string): ReadWa
   const first = way.steps[0]?.at ?? 0;
   const rows = way.steps.map((step, at): WayRow => {
     const peer = step.peer === "" ? "" : hostOf(step.peer) || step.peer;
-    return { step, after: step.at - first, gap: step.at - (way.steps[at - 1]?.at ?? first), words: text.log.way.steps[step.step](step.host, peer) };
+    return {
+      step,
+      after: step.at - first,
+      gap: step.at - (way.steps[at - 1]?.at ?? first),
+      words: text.log.way.steps[step.step](step.host, peer),
+    };
   });
   const taken = rows.find((row) => row.step.step === "received");
   const end = rows.find((row) => row.step.step === "answered" || row.step.step === "failed");
   const until = end === undefined ? rows.length : rows.indexOf(end) + 1;
-  const longest = rows.slice(1, until).reduce<WayRow | null>((most, row) => (row.gap > (most?.gap ?? 0) ? row : most), null);
+  const longest = rows
+    .slice(1, until)
+    .reduce<WayRow | null>((most, row) => (row.gap > (most?.gap ?? 0) ? row : most), null);
   return {
     rows,
     whole: rows.at(-1)?.after ?? 0,

@@ -18,13 +18,19 @@
     <Icon name={facts === null ? "rewind" : "timeline"} />
     <p>
       <b class="mark">{facts === null ? t.mark(clock(past.at)) : t.recording(clock(past.at))}</b>
-      <span>{facts === null ? t.ago(span(rewind.to - past.at)) : t.ofFile(facts.lab, day.format(past.at), facts.file)}</span>
+      <span>
+        {facts === null ? t.ago(span(rewind.to - past.at)) : t.ofFile(facts.lab, day.format(past.at), facts.file)}
+      </span>
       {#if facts !== null && facts.note !== ""}<span class="note">{facts.note}</span>{/if}
     </p>
     <span class="grow"></span>
     {#if rewind.busy}<span>{t.reading}</span>{/if}
-    {#if facts === null}<button class="btn main" data-testid="go-live" onclick={() => rewind.goLive()}>{t.goLive} <kbd>R</kbd></button>
-    {:else if rewind.closable}<button class="btn main" data-testid="close-recording" onclick={() => rewind.goLive()}>{t.close}</button>{/if}
+    {#if facts === null}<button class="btn main" data-testid="go-live" onclick={() => rewind.goLive()}>
+        {t.goLive} <kbd>R</kbd>
+      </button>
+    {:else if rewind.closable}<button class="btn main" data-testid="close-recording" onclick={() => rewind.goLive()}>
+        {t.close}
+      </button>{/if}
   </section>
 {:else if !lab.online && lab.state !== null}
   <div class="banner" role="alert" data-testid="disconnected">

@@ -66,9 +66,23 @@
 
 <section class="dock at-{where}" data-pane="terminals" aria-label={t.label}>
   {#if open && where === "bottom"}
-    <Splitter label={t.resize} axis="y" value={size} min={DOCK_MIN.bottom} {max} onchange={(value) => preferences.set("dockHeight", value)} />
+    <Splitter
+      label={t.resize}
+      axis="y"
+      value={size}
+      min={DOCK_MIN.bottom}
+      {max}
+      onchange={(value) => preferences.set("dockHeight", value)}
+    />
   {:else if open && where === "right"}
-    <Splitter label={t.resizeWidth} axis="x" value={size} min={DOCK_MIN.right} {max} onchange={(value) => preferences.set("dockWidth", value)} />
+    <Splitter
+      label={t.resizeWidth}
+      axis="x"
+      value={size}
+      min={DOCK_MIN.right}
+      {max}
+      onchange={(value) => preferences.set("dockWidth", value)}
+    />
   {/if}
   <div class="head">
     <div class="tabs" class:stale role="tablist" tabindex="-1" aria-label={t.label} bind:this={tabs} {onkeydown}>
@@ -89,12 +103,24 @@
     </div>
     <span class="grow"></span>
     {#if lab.past !== null}<span class="muted">{text.rewind.terminal(front)}</span>
-    {:else if terminals.searching && terminals.ready && open && front !== ""}<TerminalSearch session={terminals.session(front)} />
-    {:else if open}<button class="btn quiet icon" aria-label={t.search} title="{t.search} (Ctrl Shift F)" onclick={() => terminals.openSearch()}>
+    {:else if terminals.searching && terminals.ready && open && front !== ""}<TerminalSearch
+        session={terminals.session(front)}
+      />
+    {:else if open}<button
+        class="btn quiet icon"
+        aria-label={t.search}
+        title="{t.search} (Ctrl Shift F)"
+        onclick={() => terminals.openSearch()}
+      >
         <Icon name="search" size={14} />
       </button>{/if}
     {#if where !== "main"}
-      <button class="btn quiet" aria-expanded={open} aria-label={open ? t.hide : t.show} onclick={() => terminals.toggle()}>
+      <button
+        class="btn quiet"
+        aria-expanded={open}
+        aria-label={open ? t.hide : t.show}
+        onclick={() => terminals.toggle()}
+      >
         {t.title} <kbd>Ctrl `</kbd>
       </button>
     {/if}
@@ -103,8 +129,18 @@
     {#if front === ""}
       <p class="none muted small">{t.noHosts}</p>
     {:else}
-      <div class="pane" class:stale id="terminal-pane" role="tabpanel" aria-labelledby="tab-{front}" data-testid="terminal">
-        {#if lab.past !== null}<PastPane host={front} />{:else if terminals.ready}{#key front}<div class="home" {@attach inFront}></div>{/key}
+      <div
+        class="pane"
+        class:stale
+        id="terminal-pane"
+        role="tabpanel"
+        aria-labelledby="tab-{front}"
+        data-testid="terminal"
+      >
+        {#if lab.past !== null}<PastPane host={front} />{:else if terminals.ready}{#key front}<div
+              class="home"
+              {@attach inFront}
+            ></div>{/key}
         {:else if terminals.failures > 0}<p class="none warn small" role="status">{t.notLoaded}</p>{/if}
       </div>
     {/if}

@@ -11,7 +11,8 @@
 <section aria-label={text.faults.title} data-testid="faults">
   <div class="pane-head">
     <h2>{text.faults.title}</h2>
-    {#if lab.faultRows.length > 0}<span class="count">{lab.faultRows.length}</span>{/if}<span class="grow"></span><button
+    {#if lab.faultRows.length > 0}<span class="count">{lab.faultRows.length}</span>{/if}<span class="grow"
+    ></span><button
       class="btn quiet"
       aria-haspopup="dialog"
       disabled={breakAction().blocked !== ""}
@@ -32,7 +33,12 @@
           <span class="badge {isHard(fault.kind) ? 'bad' : 'warn'}">{badgeOf(fault)}</span>
           <span class="grow words" title={words}>{words}</span>
           <span class="mono faint age">{span(screen.now - fault.since)}</span>
-          <button class="btn quiet" aria-label={text.faults.undoOf(words)} disabled={!lab.connected} onclick={() => row.faults.forEach(undoFault)}>
+          <button
+            class="btn quiet"
+            aria-label={text.faults.undoOf(words)}
+            disabled={!lab.connected}
+            onclick={() => row.faults.forEach(undoFault)}
+          >
             {text.faults.undo}
           </button>
         </li>

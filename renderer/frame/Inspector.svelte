@@ -28,7 +28,15 @@
 </script>
 
 <aside data-pane="details" aria-label={text.inspector.label} class:stale class:left={edge === "end"}>
-  <Splitter label={text.side.resize} axis="x" value={size} min={SIDE_MIN} {max} {edge} onchange={(value) => preferences.set("sideWidth", value)} />
+  <Splitter
+    label={text.side.resize}
+    axis="x"
+    value={size}
+    min={SIDE_MIN}
+    {max}
+    {edge}
+    onchange={(value) => preferences.set("sideWidth", value)}
+  />
   {#if selection !== null && (selection.kind !== "member" || member !== undefined)}
     <div class="details scroll" class:tall={tall || brief} data-testid="details">
       <Later load={detailsPart} />

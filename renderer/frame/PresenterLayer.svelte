@@ -47,7 +47,11 @@
 
 <div class="layer" aria-hidden="true" data-testid="presenter">
   {#if screen.laser}
-    {#each trail as place, at (at)}<i class="light" style:translate="{place.x}px {place.y}px" style:scale={1 - at / TRAIL} style:opacity={1 - at / TRAIL}
+    {#each trail as place, at (at)}<i
+        class="light"
+        style:translate="{place.x}px {place.y}px"
+        style:scale={1 - at / TRAIL}
+        style:opacity={1 - at / TRAIL}
       ></i>{/each}
   {/if}
   <p class="leave">{text.presenter.leave}</p>

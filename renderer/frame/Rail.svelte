@@ -13,14 +13,30 @@
     event.preventDefault();
     const button = event.currentTarget as HTMLElement;
     const box = button.getBoundingClientRect();
-    screen.openMenu({ x: box.right, y: box.top, label: text.views[view], actions: [goAction(view), windowAction(view)], returnTo: button });
+    screen.openMenu({
+      x: box.right,
+      y: box.top,
+      label: text.views[view],
+      actions: [goAction(view), windowAction(view)],
+      returnTo: button,
+    });
   }
 </script>
 
 <nav data-pane="views" aria-label={text.rail.label}>
   <div class="mark" title={text.product}>
-    <svg width="24" height="24" viewBox="0 0 24 24" fill="none" stroke="currentColor" stroke-width="1.8" aria-hidden="true">
-      <circle cx="12" cy="5" r="3" /><circle cx="5" cy="18" r="3" /><circle cx="19" cy="18" r="3" /><path d="M10.6 7.7 6.6 15.4M13.4 7.7l4 7.7M8 18h8" />
+    <svg
+      width="24"
+      height="24"
+      viewBox="0 0 24 24"
+      fill="none"
+      stroke="currentColor"
+      stroke-width="1.8"
+      aria-hidden="true"
+    >
+      <circle cx="12" cy="5" r="3" /><circle cx="5" cy="18" r="3" /><circle cx="19" cy="18" r="3" /><path
+        d="M10.6 7.7 6.6 15.4M13.4 7.7l4 7.7M8 18h8"
+      />
     </svg>
   </div>
   {#each views as view, at (view)}
@@ -43,7 +59,9 @@
   >
     <Icon name="hint" size={18} />{text.rail.welcome}
   </button>
-  <button aria-haspopup="dialog" onclick={() => (screen.dialog = { kind: "settings" })}><Icon name="settings" size={18} />{text.rail.settings}</button>
+  <button aria-haspopup="dialog" onclick={() => (screen.dialog = { kind: "settings" })}>
+    <Icon name="settings" size={18} />{text.rail.settings}
+  </button>
 </nav>
 
 <style>

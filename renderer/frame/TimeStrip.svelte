@@ -30,7 +30,15 @@
   // The strip ends now while the lab is live, and stays where it was when it is not; under a hand it moves little by little. It goes
   // on with what the lab tells.
   const newest = $derived(Math.max(events.at(-1)?.at ?? 0, terms.at(-1)?.at ?? 0));
-  const to = $derived(file !== null ? rewind.to : past ? Math.max(rewind.to, rewind.at ?? 0) : lab.connected ? Math.max(lab.toldAt, newest) : lab.seenAt);
+  const to = $derived(
+    file !== null
+      ? rewind.to
+      : past
+        ? Math.max(rewind.to, rewind.at ?? 0)
+        : lab.connected
+          ? Math.max(lab.toldAt, newest)
+          : lab.seenAt,
+  );
   const from = $derived.by(() => {
     if (file !== null) return Math.min(rewind.from, to - 1);
     const first = Math.min(events[0]?.at ?? to, terms[0]?.at ?? to, rewind.possible ? rewind.from : to);
@@ -40,16 +48,28 @@
   const percent = (part: number): string => `${(part * 100).toFixed(3)}%`;
 
   const segments = $derived(
-    terms.map((span, at) => ({ ...span, left: share(span.at), right: share(terms[at + 1]?.at ?? to) })).filter((span) => span.right > span.left),
+    terms
+      .map((span, at) => ({ ...span, left: share(span.at), right: share(terms[at + 1]?.at ?? to) }))
+      .filter((span) => span.right > span.left),
   );
-  const strokes = $derived(faults.map((span) => ({ ...span, left: share(span.since), right: share(span.until ?? to) })).filter((span) => span.right > 0));
-  const ticks = $derived(events.filter((event) => marked.has(event.kind) && event.at >= from && event.at <= to).slice(-TICKS_MAX));
+  const strokes = $derived(
+    faults
+      .map((span) => ({ ...span, left: share(span.since), right: share(span.until ?? to) }))
+      .filter((span) => span.right > 0),
+  );
+  const ticks = $derived(
+    events.filter((event) => marked.has(event.kind) && event.at >= from && event.at <= to).slice(-TICKS_MAX),
+  );
   const moment = $derived(rewind.at ?? to);
   const head = $derived(past ? share(moment) : 1);
   const kept = $derived(rewind.possible ? share(rewind.from) : 1);
   const first = $derived(rewind.possible ? rewind.from : from);
   const words = $derived(
-    !past ? t.now(lab.term) : file !== null ? t.of(clock(moment), spanOf(moment - rewind.from)) : t.then(clock(moment), spanOf(to - moment)),
+    !past
+      ? t.now(lab.term)
+      : file !== null
+        ? t.of(clock(moment), spanOf(moment - rewind.from))
+        : t.then(clock(moment), spanOf(to - moment)),
   );
 
   let bar: HTMLDivElement;
@@ -155,7 +175,10 @@
       {/each}
       {#if past}<i class="later" style:left={percent(head)}></i>{/if}
     </span>
-    {#each ticks as event (event.id)}<i class="tick {event.tone}" style:left={percent(share(event.at))} title="{clock(event.at)} {event.host} {event.text}"
+    {#each ticks as event (event.id)}<i
+        class="tick {event.tone}"
+        style:left={percent(share(event.at))}
+        title="{clock(event.at)} {event.host} {event.text}"
       ></i>{/each}
     {#each strokes as span (`${span.id} ${span.since}`)}<i
         class="fault"
@@ -166,21 +189,40 @@
     <i class="head" style:left={percent(head)}></i>
   </div>
   {#if past}
-    <button class="btn icon" aria-label={rewind.playing ? text.rewind.pause : text.rewind.play} data-testid="rewind-play" onclick={() => rewind.toggle()}>
+    <button
+      class="btn icon"
+      aria-label={rewind.playing ? text.rewind.pause : text.rewind.play}
+      data-testid="rewind-play"
+      onclick={() => rewind.toggle()}
+    >
       <Icon name={rewind.playing ? "pause" : "play"} size={14} />
     </button>
     <select class="field" aria-label={text.rewind.speed} data-testid="rewind-speed" bind:value={rewind.speed}>
       {#each SPEEDS as speed (speed)}<option value={speed}>{text.rewind.speedOf(speed)}</option>{/each}
     </select>
-    <button class="btn" aria-label={text.rewind.saveLong} title={text.rewind.saveLong} data-testid="rewind-save" onclick={() => saveRecordingAction().run()}>
+    <button
+      class="btn"
+      aria-label={text.rewind.saveLong}
+      title={text.rewind.saveLong}
+      data-testid="rewind-save"
+      onclick={() => saveRecordingAction().run()}
+    >
       <Icon name="save" size={14} />
     </button>
   {:else}
-    <button class="btn quiet" disabled={(rewindAction().blocked ?? "") !== ""} title="{text.rewind.beginLong} (R)" data-testid="rewind" onclick={begin}>
+    <button
+      class="btn quiet"
+      disabled={(rewindAction().blocked ?? "") !== ""}
+      title="{text.rewind.beginLong} (R)"
+      data-testid="rewind"
+      onclick={begin}
+    >
       <Icon name="rewind" size={14} />{text.rewind.begin}
     </button>
   {/if}
-  <span class="live small strong {lab.connected ? 'good' : past ? 'warn' : 'bad'}" data-testid="live">{lab.connected ? t.live : t.notLive}</span>
+  <span class="live small strong {lab.connected ? 'good' : past ? 'warn' : 'bad'}" data-testid="live">
+    {lab.connected ? t.live : t.notLive}
+  </span>
   <time class="mono faint">{lab.state === null ? "" : lab.connected ? clockMinute(moment) : clock(moment)}</time>
 </section>
 

@@ -30,7 +30,9 @@
             <span class="when mono faint">{clock(event.at)}</span>
             <span class="who">{event.host === "" ? text.timeline.lab : event.host}</span>
             <span class={event.tone === "plain" ? "muted" : event.tone} class:strong={event.kind === "leader"}>
-              {lab.named(event.text)}{#if also.length > 0}<span class="also faint">{` ${text.happened.also(also)}`}</span>{/if}
+              {lab.named(event.text)}{#if also.length > 0}<span class="also faint">
+                  {` ${text.happened.also(also)}`}
+                </span>{/if}
             </span>
           </button>
         </li>

@@ -10,7 +10,9 @@
 <div class="hint">
   <p class="muted small">{text.happened.whyHint}</p>
   {#if election !== undefined}
-    <button class="btn" onclick={() => (screen.selection = { kind: "event", event: election })}>{text.happened.lastLeader}</button>
+    <button class="btn" onclick={() => (screen.selection = { kind: "event", event: election })}>
+      {text.happened.lastLeader}
+    </button>
   {/if}
 </div>
 

@@ -49,7 +49,10 @@ export function arrange(panes: Panes, all: number, height: number): Arrangement 
   const drill = beside ? Math.min(panes.drillWidth ?? DRILL_MIN, drillMax) : 0;
   const rest = arrangeRest(panes, all - drill, height, beside);
   if (!beside) return { ...rest, drill, drillMax };
-  const put = panes.drill === "left" ? (inner: string, own: string) => `${own} ${inner}` : (inner: string, own: string) => `${inner} ${own}`;
+  const put =
+    panes.drill === "left"
+      ? (inner: string, own: string) => `${own} ${inner}`
+      : (inner: string, own: string) => `${inner} ${own}`;
   return {
     ...rest,
     drill,
@@ -73,9 +76,15 @@ function arrangeRest(
   const view = beside || narrow ? VIEW_WIDTH_BESIDE : VIEW_WIDTH;
   const sideMax = Math.max(SIDE_MIN, Math.min(640, width - view - (beside ? DOCK_MIN.right : 0)));
   const side = panes.inspector === "hidden" ? 0 : Math.min(panes.sideWidth, sideMax);
-  const dockMax = beside ? Math.max(DOCK_MIN.right, width - side - VIEW_WIDTH_BESIDE) : Math.max(DOCK_MIN.bottom, height - VIEW_HEIGHT);
-  const dockHeight = panes.dockHeight > 0 ? panes.dockHeight : Math.max(DOCK_USUAL.least, Math.min(DOCK_USUAL.most, Math.round(height * DOCK_SHARE)));
-  const dock = !panes.dockOpen && dockAt !== "none" ? DOCK_CLOSED : Math.min(beside ? panes.dockWidth : dockHeight, dockMax);
+  const dockMax = beside
+    ? Math.max(DOCK_MIN.right, width - side - VIEW_WIDTH_BESIDE)
+    : Math.max(DOCK_MIN.bottom, height - VIEW_HEIGHT);
+  const dockHeight =
+    panes.dockHeight > 0
+      ? panes.dockHeight
+      : Math.max(DOCK_USUAL.least, Math.min(DOCK_USUAL.most, Math.round(height * DOCK_SHARE)));
+  const dock =
+    !panes.dockOpen && dockAt !== "none" ? DOCK_CLOSED : Math.min(beside ? panes.dockWidth : dockHeight, dockMax);
   const columns: string[] = ["minmax(0, 1fr)"];
   const rows: string[][] = [["main"]];
   if (beside) {

@@ -1,7 +1,8 @@
 /** What is said of a pressed key to those who watch: its name, with what was held. "" for keys that are nobody's business. */
 
 /** What letters are written into; a slider or a tick takes none. */
-export const TEXT_FIELDS = "input:not([type=range], [type=checkbox], [type=radio]), textarea, select, [contenteditable]";
+export const TEXT_FIELDS =
+  "input:not([type=range], [type=checkbox], [type=radio]), textarea, select, [contenteditable]";
 
 const names: Readonly<Record<string, string>> = {
   " ": "Space",
@@ -29,9 +30,12 @@ export function keyWords(event: Pressed, typing: boolean): string {
   const letter = event.key.length === 1;
   const modified = event.ctrlKey || event.altKey || event.metaKey;
   if (typing && letter && !modified) return "";
-  const held = [event.ctrlKey && "Ctrl", event.altKey && "Alt", event.metaKey && "Meta", event.shiftKey && (!letter || modified) && "Shift"].filter(
-    (one): one is string => one !== false,
-  );
+  const held = [
+    event.ctrlKey && "Ctrl",
+    event.altKey && "Alt",
+    event.metaKey && "Meta",
+    event.shiftKey && (!letter || modified) && "Shift",
+  ].filter((one): one is string => one !== false);
   const name = names[event.key] ?? (letter ? event.key.toUpperCase() : event.key);
   return [...held, name].join(" ");
 }

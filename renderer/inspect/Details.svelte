@@ -14,7 +14,9 @@
   const selection = $derived(screen.selection);
   /** what is read from the cluster, which can only tell of now */
   const untold = $derived(
-    lab.past !== null && ((selection?.kind === "key" && rewind.facts !== null && rewind.facts.keys === undefined) || selection?.kind === "difference"),
+    lab.past !== null &&
+      ((selection?.kind === "key" && rewind.facts !== null && rewind.facts.keys === undefined) ||
+        selection?.kind === "difference"),
   );
   const member = $derived(selection?.kind === "member" ? lab.member(selection.host) : undefined);
 </script>

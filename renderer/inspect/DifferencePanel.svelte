@@ -27,7 +27,9 @@
 </script>
 
 <PanelHead title={printableKey(row.key)} mono onclose={() => (screen.selection = null)}>
-  <span class="badge {row.kind === 'added' ? 'good' : row.kind === 'removed' ? 'bad' : 'warn'}">{t.kindNames[row.kind]}</span>
+  <span class="badge {row.kind === 'added' ? 'good' : row.kind === 'removed' ? 'bad' : 'warn'}">
+    {t.kindNames[row.kind]}
+  </span>
 </PanelHead>
 <dl class="kv">
   <dt>{t.before}</dt>

@@ -13,7 +13,9 @@
 
   const { selection }: { selection: Extract<Selection, { kind: "entry" }> } = $props();
   const t = text.log;
-  const fate = $derived(lab.state === null ? null : fateOf(lab.state, selection.host, selection.index, selection.entry));
+  const fate = $derived(
+    lab.state === null ? null : fateOf(lab.state, selection.host, selection.index, selection.entry),
+  );
   const entry = $derived(fate?.entry ?? null);
 
   function showKey(key: string): void {
@@ -41,9 +43,14 @@
     <dt>{t.at}</dt>
     <dd class="mono">{entry.at === 0 ? text.log.earlier : clockMs(entry.at)}</dd>
     <dt>{t.holders}</dt>
-    <dd>{fate.durableAt.join(", ") || text.cluster.none} <span class="faint">{t.of(fate.durableAt.length, lab.members.length)}</span></dd>
+    <dd>
+      {fate.durableAt.join(", ") || text.cluster.none}
+      <span class="faint">{t.of(fate.durableAt.length, lab.members.length)}</span>
+    </dd>
   </dl>
-  {#if storeKeyOf(entry) !== ""}<button class="btn" data-testid="entry-to-key" onclick={() => showKey(entry.key)}>{t.toKey}</button>{/if}
+  {#if storeKeyOf(entry) !== ""}<button class="btn" data-testid="entry-to-key" onclick={() => showKey(entry.key)}>
+      {t.toKey}
+    </button>{/if}
   <h3>{fate.state === "committed" ? t.whySafe : t.whyNotYet}</h3>
   <p class="muted small" data-testid="entry-why">{explainSafety(fate, lab.term)}</p>
   <RequestWay index={entry.index} term={entry.term} />

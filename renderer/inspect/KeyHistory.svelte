@@ -19,20 +19,33 @@
   const EXCERPT_CHARS = 60;
   /** a long value that was not told with the rest: now it is on its way, of the past it may not be there */
   const left = $derived(lab.past === null ? t.unread : t.notKept);
-  const valueOf = (step: KeyRevision | undefined): string | null => (step === undefined || step.deleted ? null : step.value);
+  const valueOf = (step: KeyRevision | undefined): string | null =>
+    step === undefined || step.deleted ? null : step.value;
 </script>
 
 <h3>{t.history} <span class="faint small">{revisions.length}</span></h3>
 <ol data-testid="key-history">
   {#each revisions as step, index (step.revision)}
     {@const before = revisions[index + 1]}
-    {@const change = before === undefined && step.version !== 1 ? t.oldestKept(step.revision) : t.diff(step.revision, before?.revision ?? null)}
+    {@const change =
+      before === undefined && step.version !== 1
+        ? t.oldestKept(step.revision)
+        : t.diff(step.revision, before?.revision ?? null)}
     <li>
       <span class="rail" aria-hidden="true"></span>
-      <button aria-expanded={at === step.revision} class:sel={at === step.revision} onclick={() => onchoose(step.revision)}>
+      <button
+        aria-expanded={at === step.revision}
+        class:sel={at === step.revision}
+        onclick={() => onchoose(step.revision)}
+      >
         <span class="mono">{step.revision}</span>
-        {#if step.deleted}<span class="badge bad">{t.deleted}</span>{:else}<span class="faint">{t.version} {step.version}</span>{/if}
-        <span class="grow cut faint mono right">{step.deleted ? "" : step.unkept === true ? left : (excerptOf(step.value, EXCERPT_CHARS) ?? t.notText)}</span>
+        {#if step.deleted}<span class="badge bad">{t.deleted}</span>{:else}<span class="faint">
+            {t.version}
+            {step.version}
+          </span>{/if}
+        <span class="grow cut faint mono right">
+          {step.deleted ? "" : step.unkept === true ? left : (excerptOf(step.value, EXCERPT_CHARS) ?? t.notText)}
+        </span>
       </button>
       {#if at === step.revision}
         <div class="diff mono" role="group" aria-label={change}>

@@ -89,7 +89,8 @@
     try {
       const then = await lab.call("keys.get", { key: name, revision });
       const whole = { revision, version, deleted, value: then.found?.value ?? "" };
-      if (mine === asked && history !== null) history = { ...history, revisions: revisions.map((step) => (step.revision === revision ? whole : step)) };
+      if (mine === asked && history !== null)
+        history = { ...history, revisions: revisions.map((step) => (step.revision === revision ? whole : step)) };
     } catch (error) {
       if (mine === asked) historyFailure = messageOf(error);
     }
@@ -125,7 +126,11 @@
 {:else}
   <div class="bar">
     <button class="btn" disabled={!lab.connected} onclick={edit}><Icon name="edit" size={14} />{t.edit}</button>
-    {#if found !== null}<button class="btn danger" disabled={!lab.connected} onclick={() => (screen.dialog = { kind: "delete", key: name })}>
+    {#if found !== null}<button
+        class="btn danger"
+        disabled={!lab.connected}
+        onclick={() => (screen.dialog = { kind: "delete", key: name })}
+      >
         <Icon name="trash" size={14} />{t.remove}
       </button>{/if}
     <span class="grow"></span>
@@ -146,7 +151,9 @@
     <p class="warn small">{t.deleted}, {t.at(shown.revision)}</p>
   {:else if (shown ?? found)?.unkept === true}
     <p class="muted small" data-testid="value-unkept">
-      {lab.past === null ? t.loading : t.unkept(found === null || found.valueBytes < 0 ? t.unread : sizeOf(found.valueBytes))}
+      {lab.past === null
+        ? t.loading
+        : t.unkept(found === null || found.valueBytes < 0 ? t.unread : sizeOf(found.valueBytes))}
     </p>
   {:else}
     <ValueView {value} {format} />
@@ -169,7 +176,11 @@
     <p class="bad small">{t.historyFailed} {historyFailure}</p>
     <button class="btn again" onclick={read}>{t.again}</button>
   {/if}
-  {#if history !== null}<KeyHistory {...history} {at} onchoose={(revision) => (at = revision === at ? null : revision)} />
+  {#if history !== null}<KeyHistory
+      {...history}
+      {at}
+      onchoose={(revision) => (at = revision === at ? null : revision)}
+    />
   {:else if historyFailure === ""}<p class="muted small">{t.loadingHistory}</p>{/if}
 {/if}
 

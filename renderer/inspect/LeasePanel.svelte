@@ -13,7 +13,11 @@
   const t = text.watching;
   const view = $derived(watching.timer ?? watching.views[0]);
   const lease = $derived(view?.leases.find((one) => one.id === id));
-  const left = $derived(lease === undefined || view === undefined || !view.timesLeases ? -1 : leftMs(lease, view.at, lab.away ? lab.seenAt : screen.now));
+  const left = $derived(
+    lease === undefined || view === undefined || !view.timesLeases
+      ? -1
+      : leftMs(lease, view.at, lab.away ? lab.seenAt : screen.now),
+  );
 
   function show(key: string): void {
     preferences.set("view", "keys");
@@ -26,7 +30,12 @@
   <p class="muted small note">{view === undefined ? t.waiting : t.gone}</p>
 {:else}
   <div class="buttons">
-    <button class="btn danger" disabled={!lab.connected} data-testid="lease-revoke" onclick={() => act(t.revokeOf(id), "lease.revoke", { lease: id })}>
+    <button
+      class="btn danger"
+      disabled={!lab.connected}
+      data-testid="lease-revoke"
+      onclick={() => act(t.revokeOf(id), "lease.revoke", { lease: id })}
+    >
       {t.revoke}
     </button>
   </div>
@@ -41,11 +50,17 @@
     {#if view?.timesLeases === true}<dt>{t.member}</dt>
       <dd>{view.host}</dd>{/if}
   </dl>
-  <p class="small note" class:warn={lease.keyCount > 0} class:muted={lease.keyCount === 0} data-testid="lease-deletes">{t.willDelete(lease.keyCount)}</p>
+  <p class="small note" class:warn={lease.keyCount > 0} class:muted={lease.keyCount === 0} data-testid="lease-deletes">
+    {t.willDelete(lease.keyCount)}
+  </p>
   {#if lease.keys.length > 0}
     <ul aria-label={t.endingKeys}>
-      {#each lease.keys as key (key)}<li><button class="mono cut" title={printableKey(key)} onclick={() => show(key)}>{printableKey(key)}</button></li>{/each}
-      {#if lease.keyCount > lease.keys.length}<li class="faint small">{t.moreKeys(lease.keyCount - lease.keys.length)} ({count(lease.keyCount)})</li>{/if}
+      {#each lease.keys as key (key)}<li>
+          <button class="mono cut" title={printableKey(key)} onclick={() => show(key)}>{printableKey(key)}</button>
+        </li>{/each}
+      {#if lease.keyCount > lease.keys.length}<li class="faint small">
+          {t.moreKeys(lease.keyCount - lease.keys.length)} ({count(lease.keyCount)})
+        </li>{/if}
     </ul>
   {/if}
 {/if}

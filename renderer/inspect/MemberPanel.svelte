@@ -40,10 +40,17 @@
   function openLinkMenu(event: MouseEvent, from: string, to: string): void {
     const button = event.currentTarget as HTMLElement;
     const box = button.getBoundingClientRect();
-    screen.openMenu({ x: box.left, y: box.bottom + 2, label: t.linkHint(from, to), actions: linkActions(from, to), returnTo: button });
+    screen.openMenu({
+      x: box.left,
+      y: box.bottom + 2,
+      label: t.linkHint(from, to),
+      actions: linkActions(from, to),
+      returnTo: button,
+    });
   }
 
-  const marksOn = (from: string, to: string): string => marksOf(lab.faults.filter((fault) => fault.host === from && fault.to === to));
+  const marksOn = (from: string, to: string): string =>
+    marksOf(lab.faults.filter((fault) => fault.host === from && fault.to === to));
 </script>
 
 <PanelHead title={member.host} onclose={() => (screen.selection = null)}>
@@ -65,7 +72,13 @@
     </button>
   {/each}
   {#each actions.slice(2, 5) as action (action.id)}
-    <button class="btn" disabled={(action.blocked ?? "") !== ""} aria-label={action.label} title={action.blocked ?? ""} onclick={() => action.run()}>
+    <button
+      class="btn"
+      disabled={(action.blocked ?? "") !== ""}
+      aria-label={action.label}
+      title={action.blocked ?? ""}
+      onclick={() => action.run()}
+    >
       {action.short}
     </button>
   {/each}
@@ -75,12 +88,23 @@
     aria-haspopup="menu"
     onclick={(event) => {
       const box = event.currentTarget.getBoundingClientRect();
-      screen.openMenu({ x: box.left, y: box.bottom + 2, label: member.host, actions: memberMenu(member), returnTo: event.currentTarget });
+      screen.openMenu({
+        x: box.left,
+        y: box.bottom + 2,
+        label: member.host,
+        actions: memberMenu(member),
+        returnTo: event.currentTarget,
+      });
     }}
   >
     <Icon name="more" />
   </button>
-  <button class="btn" aria-label={text.actions.page(member.host)} data-testid="page-{member.host}" onclick={() => openMemberPage(member.host)}>
+  <button
+    class="btn"
+    aria-label={text.actions.page(member.host)}
+    data-testid="page-{member.host}"
+    onclick={() => openMemberPage(member.host)}
+  >
     <Icon name="members" size={14} />{text.actions.openPage}
   </button>
 </div>

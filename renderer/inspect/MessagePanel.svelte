@@ -18,7 +18,10 @@
   const refused = $derived(mark.reject ? (t.refusals[mark.type] ?? t.refused) : "");
   const log = $derived(lab.state?.logs.find((one) => one.host === from)?.entries ?? []);
   const carried = $derived(
-    Array.from({ length: mark.type === "MsgApp" ? Math.min(NAMED, mark.entries) : 0 }, (_, at) => mark.index + 1 + at).map((index) => ({
+    Array.from(
+      { length: mark.type === "MsgApp" ? Math.min(NAMED, mark.entries) : 0 },
+      (_, at) => mark.index + 1 + at,
+    ).map((index) => ({
       index,
       entry: entryAt(log, index),
     })),
@@ -41,7 +44,12 @@
     <dt>{t.carried}</dt>
     <dd>
       {#each carried as { index, entry } (index)}
-        <button class="btn quiet" onclick={() => (screen.selection = { kind: "entry", host: from, index, entry: entry ?? null })}>{index}</button>
+        <button
+          class="btn quiet"
+          onclick={() => (screen.selection = { kind: "entry", host: from, index, entry: entry ?? null })}
+        >
+          {index}
+        </button>
         <span class="mono">{entry === undefined ? "" : `${entry.operation} ${entry.key}`}</span><br />
       {/each}
       {#if mark.entries > NAMED}<span class="faint">{t.more(mark.entries - NAMED)}</span>{/if}
@@ -60,10 +68,16 @@
 <ol data-testid="messages-around">
   {#each around as one (one.id)}
     <li>
-      <button aria-pressed={one.id === mark.id} class:sel={one.id === mark.id} onclick={() => (screen.selection = { kind: "message", mark: one })}>
+      <button
+        aria-pressed={one.id === mark.id}
+        class:sel={one.id === mark.id}
+        onclick={() => (screen.selection = { kind: "message", mark: one })}
+      >
         <span class="mono faint when">{one.at < mark.at ? "−" : "+"}{milliseconds(Math.abs(one.at - mark.at))}</span>
         <b>{host(one.from)}</b>
-        <span class={one.outcome === "dropped" ? "bad" : "muted"}>{text.message(one) || (t.kinds[one.type] ?? one.type)}</span>
+        <span class={one.outcome === "dropped" ? "bad" : "muted"}>
+          {text.message(one) || (t.kinds[one.type] ?? one.type)}
+        </span>
       </button>
     </li>
   {/each}

@@ -4,14 +4,21 @@
   import Icon from "../parts/Icon.svelte";
   import { text } from "../text/index.ts";
 
-  const { title, mono = false, onclose, children }: { title: string; mono?: boolean; onclose: () => void; children?: Snippet } = $props();
+  const {
+    title,
+    mono = false,
+    onclose,
+    children,
+  }: { title: string; mono?: boolean; onclose: () => void; children?: Snippet } = $props();
 </script>
 
 <div class="pane-head">
   <h2 class="cut" class:mono {title}>{title}</h2>
   {@render children?.()}
   <span class="grow"></span>
-  <button class="btn quiet icon" aria-label={text.inspector.close} onclick={onclose}><Icon name="close" size={14} /></button>
+  <button class="btn quiet icon" aria-label={text.inspector.close} onclick={onclose}>
+    <Icon name="close" size={14} />
+  </button>
 </div>
 
 <style>

@@ -48,7 +48,9 @@
 <h3>{t.title}</h3>
 {#if read !== null}
   <p class="muted small" data-testid="way-summary">
-    {#if read.refused !== ""}{t.failed(read.refused)}{:else if read.answered !== null}{t.answered(milliseconds(read.answered))}{:else}{t.open}{/if}
+    {#if read.refused !== ""}{t.failed(read.refused)}{:else if read.answered !== null}{t.answered(
+        milliseconds(read.answered),
+      )}{:else}{t.open}{/if}
     {#if read.longest !== null}{t.longest(milliseconds(read.longest.gap), read.longest.words)}{/if}
   </p>
   <ol aria-label={t.list} data-testid="way">

@@ -51,7 +51,9 @@
 </script>
 
 <PanelHead title={path} mono onclose={() => (screen.selection = null)}>
-  {#if snapshot !== undefined}<span class="badge {snapshot.state === 'sound' ? 'good' : snapshot.state === 'damaged' ? 'bad' : ''}">
+  {#if snapshot !== undefined}<span
+      class="badge {snapshot.state === 'sound' ? 'good' : snapshot.state === 'damaged' ? 'bad' : ''}"
+    >
       {t.states[snapshot.state]}
     </span>{/if}
 </PanelHead>
@@ -60,10 +62,23 @@
 {:else}
   <div class="buttons">
     {#if whole && lab.past === null}
-      <button class="btn" disabled={!lab.connected} title={t.restoreHint} data-testid="snapshot-restore" onclick={restore}>
+      <button
+        class="btn"
+        disabled={!lab.connected}
+        title={t.restoreHint}
+        data-testid="snapshot-restore"
+        onclick={restore}
+      >
         <Icon name="terminal" size={14} />{t.restore}
       </button>
-      <button class="btn" disabled={!lab.connected || snapshots.comparing} data-testid="snapshot-compare" onclick={compareNow}>{t.compareWith}</button>
+      <button
+        class="btn"
+        disabled={!lab.connected || snapshots.comparing}
+        data-testid="snapshot-compare"
+        onclick={compareNow}
+      >
+        {t.compareWith}
+      </button>
     {/if}
     <button
       class="btn"

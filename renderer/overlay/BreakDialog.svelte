@@ -22,7 +22,12 @@
 </script>
 
 <Dialog title={t.title} {onclose}>
-  <Segments label={t.member} choices={lab.members.map((one) => [one.host, one.host] as const)} value={host} onchange={(one) => (host = one)} />
+  <Segments
+    label={t.member}
+    choices={lab.members.map((one) => [one.host, one.host] as const)}
+    value={host}
+    onchange={(one) => (host = one)}
+  />
   {#if member !== undefined}
     <ul class="scroll" data-testid="break-list">
       {#each memberActions(member) as action (action.id)}

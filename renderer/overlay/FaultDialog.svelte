@@ -10,7 +10,8 @@
   import type { DialogRequest } from "../state/screen.svelte.ts";
   import { text } from "../text/index.ts";
 
-  const { request, onclose }: { request: Extract<DialogRequest, { kind: "link" | "disk" }>; onclose: () => void } = $props();
+  const { request, onclose }: { request: Extract<DialogRequest, { kind: "link" | "disk" }>; onclose: () => void } =
+    $props();
   const {
     amount: range,
     words,
@@ -35,10 +36,12 @@
 
   function apply(event: SubmitEvent): void {
     event.preventDefault();
-    if (request.kind === "disk") act(title, "fault.disk", { host: request.host, kind: request.fault, amount: amount * range.one });
+    if (request.kind === "disk")
+      act(title, "fault.disk", { host: request.host, kind: request.fault, amount: amount * range.one });
     else {
       const ends = [[request.from, request.to], ...(both ? [[request.to, request.from]] : [])] as [string, string][];
-      for (const [from, to] of ends) act(title, "fault.link", { from, to, kind: request.fault, amount: amount * range.one });
+      for (const [from, to] of ends)
+        act(title, "fault.link", { from, to, kind: request.fault, amount: amount * range.one });
     }
     onclose();
   }
@@ -50,10 +53,20 @@
       {words.label}
       <span class="amount">
         <input type="range" min="0" max={range.most} step={range.step} bind:value={amount} aria-label={words.label} />
-        <input class="field right" type="number" min="0" max={range.most} bind:value={amount} aria-label={words.label} data-testid="fault-amount" />
+        <input
+          class="field right"
+          type="number"
+          min="0"
+          max={range.most}
+          bind:value={amount}
+          aria-label={words.label}
+          data-testid="fault-amount"
+        />
       </span>
     </label>
-    {#if request.kind === "link"}<label class="both"><input type="checkbox" bind:checked={both} />{text.link.both}</label>{/if}
+    {#if request.kind === "link"}<label class="both">
+        <input type="checkbox" bind:checked={both} />{text.link.both}
+      </label>{/if}
     <p class="muted small">{words.hint}</p>
     <footer>
       <button type="button" class="btn" onclick={onclose}>{text.dialog.cancel}</button>

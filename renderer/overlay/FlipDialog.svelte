@@ -40,7 +40,9 @@
         if (mine !== asked) return;
         files = reply.files.filter((one) => one.bytes > 0);
         // what holds the most: the log, else the database
-        file = (files.find((one) => one.kind === "wal") ?? files.find((one) => one.kind === "database") ?? files[0])?.name ?? "";
+        file =
+          (files.find((one) => one.kind === "wal") ?? files.find((one) => one.kind === "database") ?? files[0])?.name ??
+          "";
       },
       (error: unknown) => {
         if (mine === asked) failure = error instanceof Error ? error.message : String(error);
@@ -74,7 +76,14 @@
     {:else if files === null}<p class="muted small" role="status">{t.reading}</p>
     {:else if files.length === 0}<p class="muted small" role="status">{t.nothing(host)}</p>{/if}
     <div class="row end">
-      <div><span class="muted small">{t.where}</span><Segments label={t.where} choices={places} value={region} onchange={(one) => (region = one)} /></div>
+      <div>
+        <span class="muted small">{t.where}</span><Segments
+          label={t.where}
+          choices={places}
+          value={region}
+          onchange={(one) => (region = one)}
+        />
+      </div>
       {#if region === "offset"}<label>
           {t.offset}<input
             class="field right"
@@ -85,7 +94,9 @@
             data-testid="flip-offset"
           />
         </label>{/if}
-      <label>{t.bit}<input class="field right" type="number" min="0" max="7" bind:value={bit} data-testid="flip-bit" /></label>
+      <label>
+        {t.bit}<input class="field right" type="number" min="0" max="7" bind:value={bit} data-testid="flip-bit" />
+      </label>
     </div>
     <p class="muted small">{t.hints[chosen?.kind ?? "other"]}</p>
     <p class="small {runs ? 'warn' : 'muted'}" data-testid="flip-notice">{runs ? t.running(host) : t.stopped(host)}</p>

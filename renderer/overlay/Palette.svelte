@@ -45,7 +45,9 @@
         run: () => (preferences.set("view", "log"), screen.jumpTo(index)),
       });
     }
-    for (const row of keys.rows.filter((one) => words.every((word) => one.name.toLowerCase().includes(word))).slice(0, 8)) {
+    for (const row of keys.rows
+      .filter((one) => words.every((word) => one.name.toLowerCase().includes(word)))
+      .slice(0, 8)) {
       hits.push({
         id: `key ${row.key}`,
         label: row.name,
@@ -76,7 +78,12 @@
   }
 
   function onkeydown(event: KeyboardEvent): void {
-    const to = { ArrowDown: at + 1, ArrowUp: at - 1 + found.length, PageDown: Math.min(found.length - 1, at + 8), PageUp: Math.max(0, at - 8) }[event.key];
+    const to = {
+      ArrowDown: at + 1,
+      ArrowUp: at - 1 + found.length,
+      PageDown: Math.min(found.length - 1, at + 8),
+      PageUp: Math.max(0, at - 8),
+    }[event.key];
     if (to !== undefined && found.length > 0) {
       event.preventDefault();
       at = to % found.length;
@@ -119,7 +126,14 @@
         {onkeydown}
       />
     </div>
-    <div class="scroll list" id="{id}-list" role="listbox" tabindex="-1" aria-label={text.palette.label} bind:this={list}>
+    <div
+      class="scroll list"
+      id="{id}-list"
+      role="listbox"
+      tabindex="-1"
+      aria-label={text.palette.label}
+      bind:this={list}
+    >
       {#each found as action, index (action.id)}
         <div
           class="one"
@@ -135,7 +149,9 @@
           <Icon name={action.icon ?? ""} />
           <span class="cut">{action.label}</span>
           <span class="grow"></span>
-          {#if (action.blocked ?? "") !== ""}<span class="why small">{action.blocked}</span>{:else if action.keys !== undefined}<kbd>{action.keys}</kbd>{/if}
+          {#if (action.blocked ?? "") !== ""}<span class="why small">
+              {action.blocked}
+            </span>{:else if action.keys !== undefined}<kbd>{action.keys}</kbd>{/if}
         </div>
       {/each}
     </div>

@@ -37,10 +37,21 @@
 <Dialog title={request.editing ? t.editTitle : t.putTitle} wide {onclose}>
   <form onsubmit={put}>
     <label>
-      {t.keyLabel}<input class="field mono" bind:value={key} readonly={request.editing} autocomplete="off" spellcheck="false" data-testid="put-key" />
+      {t.keyLabel}<input
+        class="field mono"
+        bind:value={key}
+        readonly={request.editing}
+        autocomplete="off"
+        spellcheck="false"
+        data-testid="put-key"
+      />
     </label>
-    <label>{t.valueLabel}<textarea class="field" rows="8" bind:value spellcheck="false" data-testid="put-value"></textarea></label>
-    <p class="small {failure === '' ? 'muted' : 'bad'}" role="status">{failure === "" ? (request.binary ? t.binaryEdit : t.putHint) : failure}</p>
+    <label>
+      {t.valueLabel}<textarea class="field" rows="8" bind:value spellcheck="false" data-testid="put-value"></textarea>
+    </label>
+    <p class="small {failure === '' ? 'muted' : 'bad'}" role="status">
+      {failure === "" ? (request.binary ? t.binaryEdit : t.putHint) : failure}
+    </p>
     <footer>
       <button type="button" class="btn" onclick={onclose}>{text.dialog.cancel}</button>
       <button class="btn main" disabled={underWay || !lab.connected} data-testid="put-go">{t.putGo}</button>

@@ -18,12 +18,18 @@
   // what is there when the dialog opens: a span that moves under the reader would not be the one that was chosen
   const all = untrack(() => ({ from: rewind.from, to: rewind.to }));
   const shown = untrack(() => lab.past?.at ?? null);
-  const minutes = (count: number): { from: number; to: number } => ({ from: Math.max(all.from, all.to - count * 60_000), to: all.to });
+  const minutes = (count: number): { from: number; to: number } => ({
+    from: Math.max(all.from, all.to - count * 60_000),
+    to: all.to,
+  });
   const parts: Readonly<Record<Part, { from: number; to: number }>> = {
     whole: all,
     five: minutes(5),
     one: minutes(1),
-    around: { from: Math.max(all.from, (shown ?? all.to) - AROUND_MS), to: Math.min(all.to, (shown ?? all.to) + AROUND_MS) },
+    around: {
+      from: Math.max(all.from, (shown ?? all.to) - AROUND_MS),
+      to: Math.min(all.to, (shown ?? all.to) + AROUND_MS),
+    },
   };
   const choices: readonly (readonly [Part, string])[] = [
     ["whole", t.whole],
@@ -65,17 +71,37 @@
     <div class="line">
       <span class="label">{t.span}</span>
       <Segments label={t.span} {choices} value={part} onchange={(one) => (part = one)} />
-      <span class="mono small muted" data-testid="save-span">{t.length(span(chosen.to - chosen.from), clock(chosen.from), clock(chosen.to))}</span>
+      <span class="mono small muted" data-testid="save-span">
+        {t.length(span(chosen.to - chosen.from), clock(chosen.from), clock(chosen.to))}
+      </span>
     </div>
-    <label>{t.noteLabel}<textarea class="field" rows="2" maxlength={NOTE_CHARS_MAX} bind:value={note} data-testid="recording-note"></textarea></label>
+    <label>
+      {t.noteLabel}<textarea
+        class="field"
+        rows="2"
+        maxlength={NOTE_CHARS_MAX}
+        bind:value={note}
+        data-testid="recording-note"></textarea>
+    </label>
     <fieldset>
       <legend>{t.leaveOut}</legend>
-      <label class="check"><input type="checkbox" bind:checked={withoutTerminals} data-testid="leave-terminals" /><span>{t.leaveTerminals}</span></label>
-      <label class="check"><input type="checkbox" bind:checked={withoutValues} data-testid="leave-values" /><span>{t.leaveValues}</span></label>
-      <label class="check"><input type="checkbox" bind:checked={withoutKeys} data-testid="leave-keys" /><span>{t.leaveKeys}</span></label>
+      <label class="check">
+        <input type="checkbox" bind:checked={withoutTerminals} data-testid="leave-terminals" /><span>
+          {t.leaveTerminals}
+        </span>
+      </label>
+      <label class="check">
+        <input type="checkbox" bind:checked={withoutValues} data-testid="leave-values" /><span>{t.leaveValues}</span>
+      </label>
+      <label class="check">
+        <input type="checkbox" bind:checked={withoutKeys} data-testid="leave-keys" /><span>{t.leaveKeys}</span>
+      </label>
     </fieldset>
     <p class="small {failure === '' ? 'muted' : 'bad'}" role="status">
-      {#if failure !== ""}{failure}{:else if rewind.saving !== null}{t.saving(rewind.saving.done, rewind.saving.all)}{:else}{t.privacy}{/if}
+      {#if failure !== ""}{failure}{:else if rewind.saving !== null}{t.saving(
+          rewind.saving.done,
+          rewind.saving.all,
+        )}{:else}{t.privacy}{/if}
     </p>
     <footer>
       <button type="button" class="btn" onclick={onclose}>{text.dialog.cancel}</button>

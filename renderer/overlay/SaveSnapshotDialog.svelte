@@ -43,11 +43,23 @@
         {#each lab.members as member (member.host)}<option>{member.host}</option>{/each}
       </select>
     </label>
-    <label>{t.savePath}<input class="field mono" bind:value={path} autocomplete="off" spellcheck="false" data-testid="snapshot-path" /></label>
-    <p class="small {failure !== '' ? 'bad' : caution !== '' ? 'warn' : 'muted'}" role="status">{failure || caution || t.saveHint}</p>
+    <label>
+      {t.savePath}<input
+        class="field mono"
+        bind:value={path}
+        autocomplete="off"
+        spellcheck="false"
+        data-testid="snapshot-path"
+      />
+    </label>
+    <p class="small {failure !== '' ? 'bad' : caution !== '' ? 'warn' : 'muted'}" role="status">
+      {failure || caution || t.saveHint}
+    </p>
     <footer>
       <button type="button" class="btn" onclick={onclose}>{text.dialog.cancel}</button>
-      <button class="btn main" disabled={underWay || !lab.connected || host === ""} data-testid="snapshot-go">{underWay ? t.saving : t.saveGo}</button>
+      <button class="btn main" disabled={underWay || !lab.connected || host === ""} data-testid="snapshot-go">
+        {underWay ? t.saving : t.saveGo}
+      </button>
     </footer>
   </form>
 </Dialog>

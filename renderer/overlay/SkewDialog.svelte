@@ -11,7 +11,9 @@
   const { host, onclose }: { host: string; onclose: () => void } = $props();
   const t = text.skew;
   const USUAL_S = 90;
-  const before = untrack(() => lab.faults.find((fault) => fault.kind === "clock-skew" && fault.host === host)?.amount ?? USUAL_S * 1000);
+  const before = untrack(
+    () => lab.faults.find((fault) => fault.kind === "clock-skew" && fault.host === host)?.amount ?? USUAL_S * 1000,
+  );
   let seconds = $state(Math.abs(before) / 1000);
   let way = $state<"ahead" | "behind">(before < 0 ? "behind" : "ahead");
 
@@ -26,7 +28,15 @@
   <form onsubmit={apply}>
     <div class="amount">
       <label>
-        {t.label}<input class="field right" type="number" min="0" max={SKEW_MS_MAX / 1000} step="any" bind:value={seconds} data-testid="skew-seconds" />
+        {t.label}<input
+          class="field right"
+          type="number"
+          min="0"
+          max={SKEW_MS_MAX / 1000}
+          step="any"
+          bind:value={seconds}
+          data-testid="skew-seconds"
+        />
       </label>
       <Segments
         label={t.way}

@@ -33,14 +33,39 @@
 
 <Dialog title={t.userTitle} {onclose}>
   <form onsubmit={submit}>
-    <label>{t.userName}<input class="field" bind:value={name} autocomplete="off" spellcheck="false" data-testid="user-name" /></label>
-    <label>{t.userPassword}<input class="field" type="password" bind:value={password} autocomplete="off" data-testid="user-password" /></label>
+    <label>
+      {t.userName}<input
+        class="field"
+        bind:value={name}
+        autocomplete="off"
+        spellcheck="false"
+        data-testid="user-name"
+      />
+    </label>
+    <label>
+      {t.userPassword}<input
+        class="field"
+        type="password"
+        bind:value={password}
+        autocomplete="off"
+        data-testid="user-password"
+      />
+    </label>
     <p class="small {failure === '' ? 'muted' : 'bad'}" role="status">{failure === "" ? t.userHint : failure}</p>
     <footer>
-      <button type="button" class="btn quiet" disabled={underWay || !lab.connected} onclick={() => void use({ name: "", password: "" })}>{t.userNone}</button>
+      <button
+        type="button"
+        class="btn quiet"
+        disabled={underWay || !lab.connected}
+        onclick={() => void use({ name: "", password: "" })}
+      >
+        {t.userNone}
+      </button>
       <span class="grow"></span>
       <button type="button" class="btn" onclick={onclose}>{text.dialog.cancel}</button>
-      <button class="btn main" disabled={underWay || !lab.connected || name === ""} data-testid="user-go">{t.userGo}</button>
+      <button class="btn main" disabled={underWay || !lab.connected || name === ""} data-testid="user-go">
+        {t.userGo}
+      </button>
     </footer>
   </form>
 </Dialog>

@@ -13,7 +13,8 @@ function nameOf(element: Element): string {
       .filter((node) => node.nodeName !== "KBD")
       .map((node) => node.textContent)
       .join(" ");
-  const group = element.getAttribute("role") === "radio" ? element.closest("[role=radiogroup]")?.getAttribute("aria-label") : null;
+  const group =
+    element.getAttribute("role") === "radio" ? element.closest("[role=radiogroup]")?.getAttribute("aria-label") : null;
   const name = own.replace(/\s+/g, " ").trim();
   return typeof group === "string" ? `${group}: ${name}` : name;
 }

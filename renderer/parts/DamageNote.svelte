@@ -8,7 +8,9 @@
   const t = text.snapshots;
   /** place, expected and found stand below */
   const what = $derived(
-    damage.text.replace(`${damage.file} at offset ${damage.offset}: `, "").replace(`: expected ${damage.expected}, found ${damage.found}`, ""),
+    damage.text
+      .replace(`${damage.file} at offset ${damage.offset}: `, "")
+      .replace(`: expected ${damage.expected}, found ${damage.found}`, ""),
   );
 </script>
 

@@ -19,7 +19,11 @@
     const before = document.activeElement;
     dialog.showModal();
     // the first thing that takes something, not the button that closes
-    dialog.querySelector<HTMLElement>("input:not([readonly]), textarea, [role=radio][tabindex='0'], footer .main, footer .btn")?.focus();
+    dialog
+      .querySelector<HTMLElement>(
+        "input:not([readonly]), textarea, [role=radio][tabindex='0'], footer .main, footer .btn",
+      )
+      ?.focus();
     return () => {
       dialog.close();
       if (before instanceof HTMLElement && before.isConnected) before.focus();

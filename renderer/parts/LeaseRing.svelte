@@ -7,7 +7,15 @@
 
 <svg width="16" height="16" viewBox="0 0 16 16" aria-hidden="true">
   <circle class="track" cx="8" cy="8" r="6" />
-  <circle class="rest" class:still cx="8" cy="8" r="6" stroke-dasharray={still ? "2 2" : `${drawn} ${AROUND}`} transform="rotate(-90 8 8)" />
+  <circle
+    class="rest"
+    class:still
+    cx="8"
+    cy="8"
+    r="6"
+    stroke-dasharray={still ? "2 2" : `${drawn} ${AROUND}`}
+    transform="rotate(-90 8 8)"
+  />
 </svg>
 
 <style>

@@ -48,18 +48,27 @@
     return out;
   }
 
-  const words = $derived(lines.map((line) => (line.name === "" ? print(latest(line)) : `${line.name} ${print(latest(line))}`)).join(", "));
+  const words = $derived(
+    lines.map((line) => (line.name === "" ? print(latest(line)) : `${line.name} ${print(latest(line))}`)).join(", "),
+  );
 </script>
 
 <figure data-testid={testid}>
   <figcaption>
     <span class="muted cut">{name}</span>
-    {#if told.length > 0}<b class="strong nowrap">{print(Math.max(0, latest(lines[0] ?? { name: "", points: [] })))}</b>{/if}
+    {#if told.length > 0}<b class="strong nowrap">
+        {print(Math.max(0, latest(lines[0] ?? { name: "", points: [] })))}
+      </b>{/if}
   </figcaption>
   {#if told.length === 0}
     <p class="faint small none">{none}</p>
   {:else}
-    <svg viewBox="0 0 {WIDTH} {HEIGHT}" preserveAspectRatio="none" role="img" aria-label={t.chartWords(name, words, print(most))}>
+    <svg
+      viewBox="0 0 {WIDTH} {HEIGHT}"
+      preserveAspectRatio="none"
+      role="img"
+      aria-label={t.chartWords(name, words, print(most))}
+    >
       <path class="base" d="M0 {HEIGHT - 1}H{WIDTH}" />
       {#each lines as line, at (line.name)}<path class="line l{at % 4}" d={path(line)} />{/each}
     </svg>
@@ -70,7 +79,9 @@
             {print(latest(line))}
           </span>{/if}{/each}
       <!-- beside several names there is no room for it; the line's own top shows it -->
-      {#if lines.filter((line) => line.name !== "").length < 2}<span class="grow"></span><span class="nowrap">{t.most(print(most))}</span>{/if}
+      {#if lines.filter((line) => line.name !== "").length < 2}<span class="grow"></span><span class="nowrap">
+          {t.most(print(most))}
+        </span>{/if}
     </p>
   {/if}
 </figure>

@@ -21,10 +21,21 @@
   }
 </script>
 
-<VirtualList items={paged.items} keyOf={(at) => at} {label} {selected} {testid} onchoose={choose} onvisible={(first, last) => paged.want(first, last)}>
+<VirtualList
+  items={paged.items}
+  keyOf={(at) => at}
+  {label}
+  {selected}
+  {testid}
+  onchoose={choose}
+  onvisible={(first, last) => paged.want(first, last)}
+>
   {#snippet row(at)}
     {@const found = paged.row(at)}
-    {#if found === undefined}<span class="wait faint small">{text.snapshots.rowLoading}</span>{:else}{@render shown(found, at)}{/if}
+    {#if found === undefined}<span class="wait faint small">{text.snapshots.rowLoading}</span>{:else}{@render shown(
+        found,
+        at,
+      )}{/if}
   {/snippet}
 </VirtualList>
 

@@ -10,7 +10,12 @@
   let group: HTMLDivElement;
 
   function onkeydown(event: KeyboardEvent): void {
-    const step = event.key === "ArrowRight" || event.key === "ArrowDown" ? 1 : event.key === "ArrowLeft" || event.key === "ArrowUp" ? -1 : 0;
+    const step =
+      event.key === "ArrowRight" || event.key === "ArrowDown"
+        ? 1
+        : event.key === "ArrowLeft" || event.key === "ArrowUp"
+          ? -1
+          : 0;
     if (step === 0) return;
     event.preventDefault();
     event.stopPropagation();
@@ -25,7 +30,15 @@
 
 <div class="seg" role="radiogroup" aria-label={label} bind:this={group} {onkeydown} tabindex="-1">
   {#each choices as [one, name] (one)}
-    <button type="button" role="radio" aria-checked={one === value} tabindex={one === value ? 0 : -1} onclick={() => onchange(one)}>{name}</button>
+    <button
+      type="button"
+      role="radio"
+      aria-checked={one === value}
+      tabindex={one === value ? 0 : -1}
+      onclick={() => onchange(one)}
+    >
+      {name}
+    </button>
   {/each}
 </div>
 

@@ -23,7 +23,8 @@
     const from = axis === "x" ? event.clientX : event.clientY;
     const before = value;
     handle.setPointerCapture(event.pointerId);
-    const move = (moved: PointerEvent): void => set(before + (from - (axis === "x" ? moved.clientX : moved.clientY)) * (edge === "start" ? 1 : -1));
+    const move = (moved: PointerEvent): void =>
+      set(before + (from - (axis === "x" ? moved.clientX : moved.clientY)) * (edge === "start" ? 1 : -1));
     const end = (): void => {
       handle.removeEventListener("pointermove", move);
       handle.removeEventListener("pointerup", end);

@@ -17,12 +17,25 @@ export function rewindAction(): Action {
       blocked: lab.present === null ? text.actions.offline : "",
       run: () => void rewind.begin(),
     };
-  if (rewind.facts === null) return { id: "rewind", label: t.goLive, keys: "R", icon: "follow", run: () => rewind.goLive() };
-  return { id: "rewind", label: t.close, icon: "close", blocked: rewind.closable ? "" : t.blockedFile, run: () => rewind.goLive() };
+  if (rewind.facts === null)
+    return { id: "rewind", label: t.goLive, keys: "R", icon: "follow", run: () => rewind.goLive() };
+  return {
+    id: "rewind",
+    label: t.close,
+    icon: "close",
+    blocked: rewind.closable ? "" : t.blockedFile,
+    run: () => rewind.goLive(),
+  };
 }
 
 export function saveRecordingAction(): Action {
-  return { id: "save-recording", label: t.saveLong, icon: "save", blocked: rewind.possible ? "" : t.nothing, run: () => void save() };
+  return {
+    id: "save-recording",
+    label: t.saveLong,
+    icon: "save",
+    blocked: rewind.possible ? "" : t.nothing,
+    run: () => void save(),
+  };
 }
 
 async function save(): Promise<void> {
@@ -37,5 +50,9 @@ async function open(): Promise<void> {
 }
 
 export function rewindActions(): Action[] {
-  return [rewindAction(), saveRecordingAction(), { id: "open-recording", label: t.open, icon: "timeline", run: () => void open() }];
+  return [
+    rewindAction(),
+    saveRecordingAction(),
+    { id: "open-recording", label: t.open, icon: "timeline", run: () => void open() },
+  ];
 }

@@ -17,9 +17,15 @@ export interface Wanted {
 }
 
 /** @param tell how many segments of all are done */
-export async function makeRecordingFile(source: RecordingSource, wanted: Wanted, tell: (done: number, all: number) => void): Promise<Blob> {
+export async function makeRecordingFile(
+  source: RecordingSource,
+  wanted: Wanted,
+  tell: (done: number, all: number) => void,
+): Promise<Blob> {
   const { segments } = await source.span();
-  const within = segments.filter((span, at) => span.from <= wanted.to && (segments[at + 1]?.from ?? Number.POSITIVE_INFINITY) > wanted.from);
+  const within = segments.filter(
+    (span, at) => span.from <= wanted.to && (segments[at + 1]?.from ?? Number.POSITIVE_INFINITY) > wanted.from,
+  );
   const leftOut = [...new Set([...wanted.leftOutBefore, ...wanted.leftOut])];
   const censor = new Censor(leftOut);
   const parts: { from: number; to: number; packed: Uint8Array<ArrayBuffer> }[] = [];

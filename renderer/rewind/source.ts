@@ -1,6 +1,11 @@
 /** Where a recording comes from: the lab whose last minutes it is (or a host that serves a file), or a file opened in this window. */
 import { CommandError } from "../../core/contract/host.ts";
-import { FILE_BYTES_MAX, type OpenedRecording, openRecording, readSegment } from "../../core/contract/recording-file.ts";
+import {
+  FILE_BYTES_MAX,
+  type OpenedRecording,
+  openRecording,
+  readSegment,
+} from "../../core/contract/recording-file.ts";
 import { pack, readMember, RecordingError, unpack } from "../../core/contract/recording-pack.ts";
 import type { KeyFrame, RecordingSpan, Segment } from "../../core/contract/recording.ts";
 import type { Commands } from "../../core/contract/protocol.ts";
@@ -63,8 +68,13 @@ export class FileSource implements RecordingSource {
   /** @throws RecordingError when it is no recording, or no whole one */
   static async open(
     file: File,
-  ): Promise<{ readonly source: FileSource; readonly facts: OpenedRecording["facts"] & { readonly file: string }; readonly keys: readonly KeyFrame[] }> {
-    if (file.size > FILE_BYTES_MAX) throw new RecordingError(file.name, 0, `at most ${FILE_BYTES_MAX} bytes`, String(file.size));
+  ): Promise<{
+    readonly source: FileSource;
+    readonly facts: OpenedRecording["facts"] & { readonly file: string };
+    readonly keys: readonly KeyFrame[];
+  }> {
+    if (file.size > FILE_BYTES_MAX)
+      throw new RecordingError(file.name, 0, `at most ${FILE_BYTES_MAX} bytes`, String(file.size));
     const opened = await openRecording(new Uint8Array(await file.arrayBuffer()), file.name);
     return { source: new FileSource(opened), facts: { ...opened.facts, file: file.name }, keys: opened.keys };
   }

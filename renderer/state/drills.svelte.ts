@@ -30,7 +30,9 @@ export class DrillsStore {
   readonly #lab: LabStore;
   readonly #labs: LabsStore;
   /** this window shows its lab */
-  readonly shown: boolean = $derived.by(() => this.drill !== null && this.drill !== undefined && this.#lab.present?.lab.id === this.drill.id);
+  readonly shown: boolean = $derived.by(
+    () => this.drill !== null && this.drill !== undefined && this.#lab.present?.lab.id === this.drill.id,
+  );
   #version = -1;
   #following = false;
   #entering = false;

@@ -87,7 +87,13 @@ export class KeyTree {
     let whole = true;
     try {
       for (let jump = 0; ; jump += 1) {
-        const page = await this.#lab.call("keys.list", { prefix: base64OfText(path), after, limit: PAGE, revision: this.#revision(), namesOnly: true });
+        const page = await this.#lab.call("keys.list", {
+          prefix: base64OfText(path),
+          after,
+          limit: PAGE,
+          revision: this.#revision(),
+          namesOnly: true,
+        });
         for (const key of page.keys) {
           const label = labelOf(textOf(key.key), path);
           if (label === null) continue;

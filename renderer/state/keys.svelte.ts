@@ -43,7 +43,11 @@ export class KeysStore {
   /** the revision that was asked for; 0: none */
   at = $state(0);
   /** the store's revision at the moment of the past that is on the screen; 0: that is now */
-  readonly then = $derived.by(() => (this.#lab.past === null ? 0 : Math.max(1, ...this.#lab.past.state.members.map((member) => member.raft?.revision ?? 0))));
+  readonly then = $derived.by(() =>
+    this.#lab.past === null
+      ? 0
+      : Math.max(1, ...this.#lab.past.state.members.map((member) => member.raft?.revision ?? 0)),
+  );
   /** the revision as of which keys are shown; 0: now. Of the past the moment counts, whatever was chosen before */
   readonly asOf = $derived(this.then === 0 ? this.at : this.then);
   /** of the past: changes may be shown so many ms late */
@@ -121,7 +125,12 @@ export class KeysStore {
       let more = true;
       let late = 0;
       while (more && rows.length < Math.max(PAGE, this.rows.length)) {
-        const page = await this.#lab.call("keys.list", { prefix: this.prefix, after: rows.at(-1)?.key ?? "", limit: PAGE, revision: this.asOf });
+        const page = await this.#lab.call("keys.list", {
+          prefix: this.prefix,
+          after: rows.at(-1)?.key ?? "",
+          limit: PAGE,
+          revision: this.asOf,
+        });
         if (generation !== this.#generation) return;
         for (const key of page.keys) rows.push({ ...key, name: printableKey(key.key) });
         more = page.more;
@@ -189,7 +198,13 @@ export class KeysStore {
         this.#place(key, found === null ? null : { ...found, name: printableKey(key) });
       }
       // keys behind the last row count, too
-      const { count } = await this.#lab.call("keys.list", { prefix: this.prefix, after: "", limit: 1, revision: 0, namesOnly: true });
+      const { count } = await this.#lab.call("keys.list", {
+        prefix: this.prefix,
+        after: "",
+        limit: 1,
+        revision: 0,
+        namesOnly: true,
+      });
       if (generation !== this.#generation) return;
       this.count = count;
       this.changes += 1;

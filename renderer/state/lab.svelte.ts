@@ -2,7 +2,14 @@
  * The lab as the window knows it: the snapshot with changes applied, at most once a frame. Things that are events and not
  * state (messages, keys that changed, terminal output) go to listeners at once.
  */
-import type { Change, CommandName, Commands, DisconnectReason, HostFrame, HostLink } from "../../core/contract/protocol.ts";
+import type {
+  Change,
+  CommandName,
+  Commands,
+  DisconnectReason,
+  HostFrame,
+  HostLink,
+} from "../../core/contract/protocol.ts";
 import { reduce } from "../../core/contract/reduce.ts";
 import type { Answers, Views } from "../../core/contract/recording.ts";
 import type { LabState, MailView, MemberView, TimelineEvent } from "../../core/contract/state.ts";
@@ -17,7 +24,18 @@ import { text } from "../text/index.ts";
 
 type EventChange = Extract<
   Change,
-  { type: "messages" | "keys" | "snapshots" | "meters" | "watching" | "journal" | "kubernetes" | "terminal.output" | "terminal.closed" }
+  {
+    type:
+      | "messages"
+      | "keys"
+      | "snapshots"
+      | "meters"
+      | "watching"
+      | "journal"
+      | "kubernetes"
+      | "terminal.output"
+      | "terminal.closed";
+  }
 >;
 type EventListener<T extends EventChange["type"]> = (change: Extract<EventChange, { type: T }>) => void;
 
@@ -66,10 +84,9 @@ function isEvent(change: Change): change is EventChange {
 }
 
 /** What can be asked of the store, now and of the past. */
-export type KeyQuestion = { [K in "keys.list" | "keys.get" | "keys.history"]: { readonly name: K; readonly args: Commands[K]["args"] } }[
-  | "keys.list"
-  | "keys.get"
-  | "keys.history"];
+export type KeyQuestion = {
+  [K in "keys.list" | "keys.get" | "keys.history"]: { readonly name: K; readonly args: Commands[K]["args"] };
+}["keys.list" | "keys.get" | "keys.history"];
 
 /** A moment of a recording. */
 export interface PastMoment {
@@ -162,7 +179,8 @@ export class LabStore {
 
   call<K extends CommandName>(name: K, args: Commands[K]["args"]): Promise<Commands[K]["reply"]> {
     // an answer of now is not to be taken for one of then
-    if (this.past !== null && OF_KEYS.has(name)) return this.past.keys({ name, args } as unknown as KeyQuestion) as Promise<Commands[K]["reply"]>;
+    if (this.past !== null && OF_KEYS.has(name))
+      return this.past.keys({ name, args } as unknown as KeyQuestion) as Promise<Commands[K]["reply"]>;
     if (this.past !== null && !OF_NOW.has(name) && !name.startsWith("labs.") && !name.startsWith("drill"))
       return Promise.reject(new Error(text.rewind.notThen));
     return this.#commands.call(name, args);
@@ -192,7 +210,8 @@ export class LabStore {
 
   /** Tells the lab that this window looks at something, until what comes back is called. Again after each new connection. */
   look(topic: LookTopic, host = ""): () => void {
-    const tell = (on: boolean): void => void this.call("view.look", { viewer: this.#viewer, topic, host, on }).catch(() => undefined);
+    const tell = (on: boolean): void =>
+      void this.call("view.look", { viewer: this.#viewer, topic, host, on }).catch(() => undefined);
     tell(true);
     return () => this.online && tell(false);
   }
@@ -250,7 +269,8 @@ export class LabStore {
 
   #receive(frame: HostFrame): void {
     if (this.#leaving) return;
-    if (frame.type === "snapshot" && this.#settled && frame.state.lab.id !== this.present?.lab.id) return this.#beginAnew(frame.state.lab.id ?? "");
+    if (frame.type === "snapshot" && this.#settled && frame.state.lab.id !== this.present?.lab.id)
+      return this.#beginAnew(frame.state.lab.id ?? "");
     if (frame.type === "snapshot") this.#askForOwn(frame.state);
     if (this.#away) return;
     if (frame.type === "snapshot") {
@@ -272,8 +292,12 @@ export class LabStore {
       this.#frameAt = Date.now();
       for (const change of frame.changes) this.#take(change);
       if (this.#pending.length > PENDING_MAX) this.#apply();
-      else if (frame.changes.some((change) => !isEvent(change) && (change.type !== "log" || this.#logsAreDue(frame.changes)))) this.#askFrame();
-      else if (this.#pending.length > 0) this.#unseen ??= setTimeout(() => this.#askFrame(), this.#logReaders > 0 ? FLOOD_MS : UNSEEN_MS);
+      else if (
+        frame.changes.some((change) => !isEvent(change) && (change.type !== "log" || this.#logsAreDue(frame.changes)))
+      )
+        this.#askFrame();
+      else if (this.#pending.length > 0)
+        this.#unseen ??= setTimeout(() => this.#askFrame(), this.#logReaders > 0 ? FLOOD_MS : UNSEEN_MS);
     }
   }
 
@@ -317,7 +341,12 @@ export class LabStore {
     this.present = state;
     if (now - this.toldAt >= TOLD_MS) this.toldAt = now;
     const { leader, term } = standingOf(state);
-    this.terms = withObservation(this.terms.length === 0 ? spansOfTimeline(state) : this.terms, now, term, leader !== null);
+    this.terms = withObservation(
+      this.terms.length === 0 ? spansOfTimeline(state) : this.terms,
+      now,
+      term,
+      leader !== null,
+    );
     this.faultSpans = withFaults(this.faultSpans, state.faults, now);
   }
 }

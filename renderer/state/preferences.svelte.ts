@@ -131,10 +131,12 @@ export class Preferences {
 
   constructor() {
     // a window that was opened for a file begins with the view that shows it
-    this.#kept.view = views.find((view) => view === new URLSearchParams(location.search).get("begin")) ?? this.#kept.view;
+    this.#kept.view =
+      views.find((view) => view === new URLSearchParams(location.search).get("begin")) ?? this.#kept.view;
     if (this.alone !== null && this.alone !== "terminal") this.#kept.view = this.alone;
     this.#show();
-    for (const query of ["(prefers-contrast: more)", "(forced-colors: active)"]) matchMedia(query).addEventListener("change", () => this.#show());
+    for (const query of ["(prefers-contrast: more)", "(forced-colors: active)"])
+      matchMedia(query).addEventListener("change", () => this.#show());
     addEventListener("storage", (event) => {
       if (event.key !== STORAGE_KEY) return;
       const told = read();

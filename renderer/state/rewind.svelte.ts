@@ -163,7 +163,8 @@ export class RewindStore {
   toggle(): void {
     if (this.playing) return this.pause();
     // from the end one plays from the beginning
-    if (this.at !== null && this.facts !== null && this.at >= this.to) void this.seek(this.from).then(() => this.play());
+    if (this.at !== null && this.facts !== null && this.at >= this.to)
+      void this.seek(this.from).then(() => this.play());
     else this.play();
   }
 
@@ -222,7 +223,8 @@ export class RewindStore {
   async #openHostRecording(): Promise<void> {
     const keys: KeyFrame[] = [];
     // the strip is drawn from the first and the last state: their timelines overlap with all between
-    for (const span of [this.segments[0], this.segments.at(-1)]) if (span !== undefined) keys.push((await this.#read(span)).segment.key);
+    for (const span of [this.segments[0], this.segments.at(-1)])
+      if (span !== undefined) keys.push((await this.#read(span)).segment.key);
     this.axis = axisOf([...keys, ...(await this.#end())]);
     await this.seek(this.from);
   }
@@ -293,7 +295,11 @@ export class RewindStore {
   async #moveTo(at: number, generation: number): Promise<void> {
     const span = this.#spanAt(at);
     if (span === undefined) return;
-    if (this.#replay === null || this.#replay.id !== span.id || (!this.#replay.held.whole && at > this.#replay.held.to)) {
+    if (
+      this.#replay === null ||
+      this.#replay.id !== span.id ||
+      (!this.#replay.held.whole && at > this.#replay.held.to)
+    ) {
       this.busy = true;
       const held = await this.#read(span);
       if (generation !== this.#generation) return;
@@ -306,7 +312,13 @@ export class RewindStore {
   #show(replay: Replay, at: number): readonly RecordedChange[] {
     const passed = replay.moveTo(at);
     const source = this.#source;
-    this.#lab.past = { state: replay.state, at, answers: replay.answers, views: replay.views, keys: (question) => source.keys(question, at) };
+    this.#lab.past = {
+      state: replay.state,
+      at,
+      answers: replay.answers,
+      views: replay.views,
+      keys: (question) => source.keys(question, at),
+    };
     this.#screen.then = at;
     this.terminals = replay.terminals;
     return passed;

@@ -24,7 +24,13 @@ export type LabsPage =
   | { readonly name: "open" | "clone" | "rename" | "save" | "delete"; readonly id: string };
 
 export type DialogRequest =
-  | { readonly kind: "put"; readonly key: string; readonly value: string; readonly editing: boolean; readonly binary: boolean }
+  | {
+      readonly kind: "put";
+      readonly key: string;
+      readonly value: string;
+      readonly editing: boolean;
+      readonly binary: boolean;
+    }
   | { readonly kind: "delete"; readonly key: string }
   | { readonly kind: "jump" }
   | { readonly kind: "save-snapshot" }

@@ -1,5 +1,11 @@
 /** The lab's snapshot files as it tells of them, and the comparison that is on the screen. */
-import type { DifferenceKind, DifferenceRow, SnapshotDiff, SnapshotSide, SnapshotView } from "../../core/contract/snapshots.ts";
+import type {
+  DifferenceKind,
+  DifferenceRow,
+  SnapshotDiff,
+  SnapshotSide,
+  SnapshotView,
+} from "../../core/contract/snapshots.ts";
 import { PART_BYTES } from "../../core/contract/snapshots.ts";
 import { base64Of } from "../derive/bytes.ts";
 import type { LabStore } from "./lab.svelte.ts";
@@ -38,7 +44,9 @@ export class SnapshotsStore {
       if (change.searched) this.#told = change.snapshots;
     });
     this.rows = new Paged((from, limit) =>
-      this.diff === null ? Promise.resolve({ rows: [], total: 0 }) : lab.call("snapshots.rows", { id: this.diff.id, kinds: this.kinds, from, limit }),
+      this.diff === null
+        ? Promise.resolve({ rows: [], total: 0 })
+        : lab.call("snapshots.rows", { id: this.diff.id, kinds: this.kinds, from, limit }),
     );
   }
 

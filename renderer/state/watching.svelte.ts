@@ -4,7 +4,9 @@ import type { LabStore } from "./lab.svelte.ts";
 
 export class WatchingStore {
   #views = $state.raw<ReadonlyMap<string, WatchingView>>(new Map());
-  readonly views = $derived.by(() => (this.#lab.past === null ? [...this.#views.values()] : Object.values(this.#lab.past.views.watching)));
+  readonly views = $derived.by(() =>
+    this.#lab.past === null ? [...this.#views.values()] : Object.values(this.#lab.past.views.watching),
+  );
   /** the member whose clock counts for leases; of several that say so the last to speak */
   readonly timer = $derived(this.views.filter((one) => one.timesLeases).sort((a, b) => b.at - a.at)[0]);
 

@@ -32,9 +32,13 @@
     {onkeydown}
     {@attach (input: HTMLInputElement) => input.focus()}
   />
-  <button class="btn quiet icon" aria-label={t.previous} onclick={() => find(true)}><Icon name="up" size={14} /></button>
+  <button class="btn quiet icon" aria-label={t.previous} onclick={() => find(true)}>
+    <Icon name="up" size={14} />
+  </button>
   <button class="btn quiet icon" aria-label={t.next} onclick={() => find(false)}><Icon name="down" size={14} /></button>
-  <button class="btn quiet icon" aria-label={t.closeSearch} onclick={() => terminals.closeSearch()}><Icon name="close" size={14} /></button>
+  <button class="btn quiet icon" aria-label={t.closeSearch} onclick={() => terminals.closeSearch()}>
+    <Icon name="close" size={14} />
+  </button>
 </div>
 
 <style>

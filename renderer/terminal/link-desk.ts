@@ -14,8 +14,10 @@ export function linkDesk(lab: LabStore, keys: KeysStore, preferences: Preference
   return {
     hostOf(word) {
       const low = word.toLowerCase();
-      return lab.members.find(({ host, id, clientUrl }) => low === host || (id !== "" && low === id) || low === clientUrl || `http://${low}` === clientUrl)
-        ?.host;
+      return lab.members.find(
+        ({ host, id, clientUrl }) =>
+          low === host || (id !== "" && low === id) || low === clientUrl || `http://${low}` === clientUrl,
+      )?.host;
     },
     isKey(word) {
       if (word.length > 1 && keys.rows.some((row) => row.name === word)) return true;

@@ -186,7 +186,10 @@ export class TerminalSession {
   }
 
   find(term: string, backwards: boolean): void {
-    const decorations = { matchOverviewRuler: resolveColour("--accent"), activeMatchColorOverviewRuler: resolveColour("--accent") };
+    const decorations = {
+      matchOverviewRuler: resolveColour("--accent"),
+      activeMatchColorOverviewRuler: resolveColour("--accent"),
+    };
     if (backwards) this.#search.findPrevious(term, { decorations });
     else this.#search.findNext(term, { decorations });
   }
@@ -229,7 +232,10 @@ export class TerminalSession {
   }
 
   /** The whole line that the buffer's row belongs to, however it is wrapped, and for each of its characters where it stands (from 1). */
-  #lineFrom(row: number): { readonly text: string; readonly cells: readonly { readonly x: number; readonly y: number; readonly width: number }[] } {
+  #lineFrom(row: number): {
+    readonly text: string;
+    readonly cells: readonly { readonly x: number; readonly y: number; readonly width: number }[];
+  } {
     const buffer = this.#xterm.buffer.active;
     let y = row;
     while (y > 0 && buffer.getLine(y)?.isWrapped === true) y -= 1;
@@ -243,7 +249,8 @@ export class TerminalSession {
         if (cell === undefined || cell.getWidth() === 0) continue;
         const characters = cell.getChars() || " ";
         line += characters;
-        for (let unit = 0; unit < characters.length; unit += 1) cells.push({ x: x + 1, y: y + 1, width: cell.getWidth() });
+        for (let unit = 0; unit < characters.length; unit += 1)
+          cells.push({ x: x + 1, y: y + 1, width: cell.getWidth() });
       }
       y += 1;
     } while (buffer.getLine(y)?.isWrapped === true);
@@ -257,12 +264,17 @@ export class TerminalSession {
 
   #input(data: string): void {
     if (this.#typed.length + data.length > PASTE_CHARS_MAX) this.#note(text.terminal.pasteTooLarge(PASTE_CHARS_MAX));
-    else if (this.#state === "open") for (const part of inputParts(data)) this.#tell("terminal.input", { id: this.#id, data: part });
+    else if (this.#state === "open")
+      for (const part of inputParts(data)) this.#tell("terminal.input", { id: this.#id, data: part });
     else if (this.#state === "opening") this.#typed += data;
     else if (data.includes("\r")) void this.connect();
   }
 
-  #tell(...[name, args]: ["terminal.input", { id: string; data: string }] | ["terminal.resize", { id: string; columns: number; rows: number }]): void {
+  #tell(
+    ...[name, args]:
+      | ["terminal.input", { id: string; data: string }]
+      | ["terminal.resize", { id: string; columns: number; rows: number }]
+  ): void {
     this.#lab.call(name, args).catch(() => {
       // The shell or the connection is gone; the closed or the connection event tells the reader.
       return undefined;

@@ -2,7 +2,12 @@
 import type { DataFileKind } from "../../core/contract/data-dir.ts";
 
 export const dialogsText = {
-  palette: { label: "Find or do anything", placeholder: "Find or do anything", nothing: "Nothing is called that.", hint: "Enter does it, Escape closes" },
+  palette: {
+    label: "Find or do anything",
+    placeholder: "Find or do anything",
+    nothing: "Nothing is called that.",
+    hint: "Enter does it, Escape closes",
+  },
   dialog: { close: "Close", cancel: "Cancel" },
   link: {
     both: "Both directions",
@@ -20,7 +25,8 @@ export const dialogsText = {
     ahead: "Ahead",
     behind: "Behind",
     does: "Its peers warn in their logs that their clocks drift apart (within half a minute, from one second on), and the host issues and validates certificates and tokens by this clock.",
-    doesNot: "Raft, leases and timeouts do not notice: they count by a clock that only goes forward, here as in etcd. Elections and locks stay right.",
+    doesNot:
+      "Raft, leases and timeouts do not notice: they count by a clock that only goes forward, here as in etcd. Elections and locks stay right.",
   },
   flip: {
     title: "Flip a bit",
@@ -46,7 +52,8 @@ export const dialogsText = {
       snap: "The file has a checksum: a member that reads it at its start leaves it out, and takes an older one where there is one.",
       other: "This file guards itself with nothing.",
     } satisfies Record<DataFileKind, string>,
-    running: (host: string) => `${host} runs and has read its files: it may notice at its next start only, or write over the place first.`,
+    running: (host: string) =>
+      `${host} runs and has read its files: it may notice at its next start only, or write over the place first.`,
     stopped: (host: string) => `${host} does not run: it meets the bit at its next start.`,
   },
   settings: {

@@ -13,14 +13,16 @@ export const drillsText = {
   failed: "The drills could not be read.",
   again: "Try again",
   none: "No drills here",
-  noneHint: "This window shows a recording or a lab that stands alone. Start Quorum Lab with a library of labs to practise.",
+  noneHint:
+    "This window shows a recording or a lab that stands alone. Start Quorum Lab with a library of labs to practise.",
   emptyFolder: "The folder of drills is empty",
   emptyFolderHint: "A drill is a folder with a text, a set-up, checks and solutions. The lint says what is missing:",
   emptyFolderCommand: "quorum-lab drill lint",
   exam: {
     open: "Exam...",
     title: "An exam",
-    about: "Drills as tasks on one clock, without hints and without checks to look at. The machine marks them at the end, with partial marks.",
+    about:
+      "Drills as tasks on one clock, without hints and without checks to look at. The machine marks them at the end, with partial marks.",
     tasks: "Tasks",
     level: "Up to level",
     topic: "Topic",
@@ -36,7 +38,8 @@ export const drillsText = {
     draw: "Draw the tasks",
     left: (time: string) => `${time} left`,
     clock: "left of the exam",
-    rules: (pass: number) => `Take the tasks in any order, each once. The clock runs while a task is open. ${pass} % pass.`,
+    rules: (pass: number) =>
+      `Take the tasks in any order, each once. The clock runs while a task is open. ${pass} % pass.`,
     weight: (weight: number, minutes: number) => `${weight} %, about ${minutes} min`,
     begin: "Begin",
     done: "handed in",
@@ -46,7 +49,8 @@ export const drillsText = {
     handIn: "Hand the exam in",
     handInAnyway: (left: number) => `${plural(left, "task")} would get no points. Press again to hand in.`,
     result: (passed: boolean, points: number) => `${passed ? "Passed" : "Not passed"}: ${points} %`,
-    summary: (pass: number, used: string, minutes: number, seed: number) => `${pass} % pass. ${used} of ${minutes} minutes used, seed ${seed}.`,
+    summary: (pass: number, used: string, minutes: number, seed: number) =>
+      `${pass} % pass. ${used} of ${minutes} minutes used, seed ${seed}.`,
     points: (points: number) => `${points} of 100`,
     close: "Back to the drills",
   },
@@ -62,7 +66,14 @@ export const drillsText = {
   list: "Drills",
   minutes: (n: number) => `${n} min`,
   points: (n: number) => `${n} points`,
-  mark: (one: DrillSummary) => (one.problem !== "" ? "cannot be read" : one.best === null ? "not tried" : one.best.passed ? "passed" : "tried, not passed"),
+  mark: (one: DrillSummary) =>
+    one.problem !== ""
+      ? "cannot be read"
+      : one.best === null
+        ? "not tried"
+        : one.best.passed
+          ? "passed"
+          : "tried, not passed",
   choose: "Choose a drill to see what it is about.",
   why: "Why",
   made: (one: DrillSummary) =>
@@ -72,12 +83,14 @@ export const drillsText = {
   workload: "A workload writes while you work. Lost writes and downtime are measured.",
   noWorkload: "This drill has no write workload.",
   about: (minutes: number) => `about ${plural(minutes, "minute")}`,
-  best: (points: number, time: string, attempts: number) => `Best: ${points} points in ${time}, of ${plural(attempts, "attempt")}`,
+  best: (points: number, time: string, attempts: number) =>
+    `Best: ${points} points in ${time}, of ${plural(attempts, "attempt")}`,
   notTried: "Not tried yet",
   start: "Start",
   starting: "Starting.",
   seed: "Seed",
-  seedHint: "Names, keys and faults come from it. Leave it empty for new ones; a class that types the same number gets the same drill.",
+  seedHint:
+    "Names, keys and faults come from it. Leave it empty for new ones; a class that types the same number gets the same drill.",
   seedWrong: "a whole number up to 4,294,967,295",
   ownLab: "It gets a lab of its own. Yours stays as it is and goes on running.",
   problem: "This drill cannot be read",
@@ -128,7 +141,8 @@ export const drillsText = {
     leave: "Leave the drill",
     leaving: "Ending the drill's lab.",
     debrief: "Read the debrief",
-    ending: "It ends: what is still coming up is waited for, at most 15 seconds, then everything is looked at for the last time.",
+    ending:
+      "It ends: what is still coming up is waited for, at most 15 seconds, then everything is looked at for the last time.",
     over: (passed: boolean, points: number) => `${passed ? "Passed" : "Not passed"}, ${points} of 100 points`,
     overHint: "Its lab still runs: look around as long as you like.",
     allGreen: "All checks are green. Finish, and read what it was about.",
@@ -156,7 +170,8 @@ export const drillsText = {
     commands: (dangers: number) => `commands, ${dangers === 0 ? "none dangerous" : plural(dangers, "dangerous act")}`,
     hints: (n: number) => (n === 1 ? "hint taken" : "hints taken"),
     noWorkload: "no workload in this drill",
-    brief: (commands: number, dangers: number) => `${plural(commands, "command")}, ${dangers === 0 ? "none dangerous" : plural(dangers, "dangerous act")}`,
+    brief: (commands: number, dangers: number) =>
+      `${plural(commands, "command")}, ${dangers === 0 ? "none dangerous" : plural(dangers, "dangerous act")}`,
     briefDown: (service: DrillService, time: string) => `${SERVICES[service]} down for ${time}`,
     briefWas: (service: DrillService, time: string) => `longest ${SERVICES[service]} outage ${time}`,
     briefServed: (service: DrillService) => `no ${SERVICES[service]} downtime`,
@@ -169,8 +184,10 @@ export const drillsText = {
     time: "at it",
     rpo: "RPO",
     rto: "RTO",
-    rpoWords: (lost: number, acknowledged: number) => `of ${count(acknowledged)} acknowledged writes ${lost === 1 ? "is" : "are"} lost`,
-    rpoNone: "Nothing that was acknowledged is lost. That is the promise of a quorum, and what a recovery point objective of zero means.",
+    rpoWords: (lost: number, acknowledged: number) =>
+      `of ${count(acknowledged)} acknowledged writes ${lost === 1 ? "is" : "are"} lost`,
+    rpoNone:
+      "Nothing that was acknowledged is lost. That is the promise of a quorum, and what a recovery point objective of zero means.",
     rpoSome:
       "Each of them was acknowledged to a client, so somebody believes that it is there. The recovery point objective says how many of these a recovery may cost: those since the last snapshot, when one is all that is left.",
     rpoExpected:
@@ -195,10 +212,15 @@ export const drillsText = {
     timeline: "What happened",
     bar: "The time at it, from the hand-over to the end",
     lines: (n: number) => plural(n, "line"),
-    kinds: { command: "command", check: "check", danger: "danger", hint: "hint", outage: "outage", lab: "lab", drill: "drill" } satisfies Record<
-      DrillLine["kind"],
-      string
-    >,
+    kinds: {
+      command: "command",
+      check: "check",
+      danger: "danger",
+      hint: "hint",
+      outage: "outage",
+      lab: "lab",
+      drill: "drill",
+    } satisfies Record<DrillLine["kind"], string>,
     only: "Show",
     all: "All",
     mine: "What you did",
@@ -221,7 +243,10 @@ export const drillsText = {
   overview: {
     title: "Overview for a teacher",
     hint: "Learners save theirs as JSON; a teacher adds these files and saves one overview of all.",
-    of: (others: number) => (others === 0 ? "For teachers, an overview of all drills:" : `For teachers, an overview with ${plural(others, "record")} more:`),
+    of: (others: number) =>
+      others === 0
+        ? "For teachers, an overview of all drills:"
+        : `For teachers, an overview with ${plural(others, "record")} more:`,
     add: "Add records...",
     formats: { markdown: "Markdown", csv: "CSV", json: "JSON" },
   },

@@ -9,7 +9,9 @@ import { labsText } from "./labs.ts";
 import { type View, viewEntries, views } from "../views/index.ts";
 import { list, plural, words } from "./wording.ts";
 
-const viewNames = Object.fromEntries(views.map((view) => [view, viewEntries[view].name])) as Readonly<Record<View, string>>;
+const viewNames = Object.fromEntries(views.map((view) => [view, viewEntries[view].name])) as Readonly<
+  Record<View, string>
+>;
 
 export const frameText = {
   product: "Quorum Lab",
@@ -28,7 +30,8 @@ export const frameText = {
     empty: "No members yet.",
     emptyRest: "Start a lab with members to see a quorum here.",
     bare: "No etcd yet.",
-    bareRest: (hosts: number) => `${plural(hosts, "host")} ${hosts === 1 ? "waits" : "wait"} for it: set it up in the terminal; its programs lie in /root.`,
+    bareRest: (hosts: number) =>
+      `${plural(hosts, "host")} ${hosts === 1 ? "waits" : "wait"} for it: set it up in the terminal; its programs lie in /root.`,
     bareKubeadm: "No cluster yet.",
     bareKubeadmRest: (hosts: number) =>
       `${plural(hosts, "host")} ${hosts === 1 ? "has" : "have"} kubeadm and a kubelet: begin with kubeadm init in the terminal.`,
@@ -45,22 +48,31 @@ export const frameText = {
       `${certificates === 1 ? "A certificate has" : `${count(certificates)} certificates have`} expired on ${list(hosts)}.`,
     starting: "The cluster starts.",
     startingRest: (running: number, all: number) => `${running} of ${all} members run; the first election follows.`,
-    serve: (serving: number, all: number) => `${serving} of ${plural(all, "member")} ${serving === 1 ? "serves" : "serve"}.`,
+    serve: (serving: number, all: number) =>
+      `${serving} of ${plural(all, "member")} ${serving === 1 ? "serves" : "serve"}.`,
     leads: (leader: string, term: number) => `${leader} leads term ${term}; writes and reads are served.`,
-    readOnly: (leader: string, term: number, host: string) => `${leader} leads term ${term}; NOSPACE on ${host}: writes are refused until space is made.`,
+    readOnly: (leader: string, term: number, host: string) =>
+      `${leader} leads term ${term}; NOSPACE on ${host}: writes are refused until space is made.`,
     spare: (losses: number) =>
-      losses === 0 ? "The next loss stops writes." : `${words[losses] ?? count(losses)} more ${losses === 1 ? "loss is" : "losses are"} survivable.`,
+      losses === 0
+        ? "The next loss stops writes."
+        : `${words[losses] ?? count(losses)} more ${losses === 1 ? "loss is" : "losses are"} survivable.`,
     byHand: "Raft goes by hand.",
-    byHandRest: (leader: string, term: number) => `${leader} leads term ${term}; writes and reads wait until you let their messages go.`,
+    byHandRest: (leader: string, term: number) =>
+      `${leader} leads term ${term}; writes and reads wait until you let their messages go.`,
     noLeader: "No leader.",
-    noLeaderRest: (names: readonly string[], term: number) => `${list(names)} can elect one, term ${term} so far; writes wait until then.`,
+    noLeaderRest: (names: readonly string[], term: number) =>
+      `${list(names)} can elect one, term ${term} so far; writes wait until then.`,
     noLeaderExpired: (expired: string) => `${expired} Writes wait until a majority can reach each other.`,
     fewFollow: (host: string, term: number, followers: number, majority: number) =>
       `${host} was elected in term ${term}, and ${followers} of the ${majority} members that a majority takes follow it; writes wait.`,
     cutOff: "No leader.",
-    cutOffRest: (names: readonly string[], majority: number) => `${list(names)} run, but no ${majority} of them have found each other; writes wait.`,
-    quorumLost: (running: number, all: number) => `Quorum lost: ${running} of ${plural(all, "member")} ${running === 1 ? "runs" : "run"}.`,
-    quorumLostRest: (wanted: number) => `Writes and linearizable reads stop until ${wanted} run; serializable reads still work.`,
+    cutOffRest: (names: readonly string[], majority: number) =>
+      `${list(names)} run, but no ${majority} of them have found each other; writes wait.`,
+    quorumLost: (running: number, all: number) =>
+      `Quorum lost: ${running} of ${plural(all, "member")} ${running === 1 ? "runs" : "run"}.`,
+    quorumLostRest: (wanted: number) =>
+      `Writes and linearizable reads stop until ${wanted} run; serializable reads still work.`,
     allDown: "No member runs.",
     allDownRest: "Start a member to serve again; the data is still on disk.",
   },
@@ -94,7 +106,8 @@ export const frameText = {
     mark: (when: string) => `Not live: ${when}`,
     ago: (ago: string) => `This is how it was ${ago} ago, from what was recorded. Nothing can be done to the past.`,
     recording: (when: string) => `Recording: ${when}`,
-    ofFile: (lab: string, day: string, file: string) => `${lab} on ${day}, from ${file}. There is no cluster behind it; nothing can be done to it.`,
+    ofFile: (lab: string, day: string, file: string) =>
+      `${lab} on ${day}, from ${file}. There is no cluster behind it; nothing can be done to it.`,
     note: "Note",
     save: "Save...",
     saveLong: "Save a recording...",
@@ -106,7 +119,8 @@ export const frameText = {
     unavailable: (view: string) => `${view}: not recorded`,
     unavailableHint:
       "This asks the cluster, which can only tell of now. Cluster, Log, Keys, Timeline, Watchers, Snapshots, what members measured and the terminals show the past.",
-    laterHint: "This is recorded every few seconds while a window is open. Go to a later moment in the time line above.",
+    laterHint:
+      "This is recorded every few seconds while a window is open. Go to a later moment in the time line above.",
     noWay: "Its way was not recorded: a recording has those of the last requests before each of its moments.",
     panel: "This asks the cluster, which can only tell of now.",
     nothing: "Nothing is recorded yet.",
@@ -129,7 +143,8 @@ export const frameText = {
     noteLabel: "Note for whoever opens it",
     leaveOut: "Leave out",
     leaveTerminals: "What terminals showed: lines that were typed, passwords in them too, and values that were printed",
-    leaveValues: "Values in the store: of each key its name and its life stay, and what a terminal printed unless that is left out too",
+    leaveValues:
+      "Values in the store: of each key its name and its life stay, and what a terminal printed unless that is left out too",
     leaveKeys: "Names of keys: each becomes a number (the store, watchers, terminals and typed lines are left out too)",
     privacy:
       "In the file: members and their addresses, messages, log entries, the timeline, watchers, leases, names of snapshot files, what the store held with its values, and what the terminals showed. Not in it: the folder of the lab, values longer than 16 KiB (of a large store also shorter ones), Kubernetes' requests, files on disks.",
@@ -144,7 +159,8 @@ export const frameText = {
   inspector: { label: "Inspector", close: "Close details" },
   happened: {
     title: "What happened",
-    also: (hosts: readonly string[]) => (hosts.length > 3 ? `and ${count(hosts.length)} others` : `also ${hosts.join(", ")}`),
+    also: (hosts: readonly string[]) =>
+      hosts.length > 3 ? `and ${count(hosts.length)} others` : `also ${hosts.join(", ")}`,
     empty: "Nothing yet. Elections, faults and commands appear here as they happen.",
     all: "Timeline",
     why: "Why it happened",
@@ -158,7 +174,11 @@ export const frameText = {
     undo: "Undo",
     undoOf: (what: string) => `Undo: ${what}`,
     row: ({ fault, means }: FaultRow) =>
-      means === "apart" ? `${fault.host} is cut off from all others` : means === "pair" ? `${fault.host} and ${fault.to} are cut, both ways` : fault.text,
+      means === "apart"
+        ? `${fault.host} is cut off from all others`
+        : means === "pair"
+          ? `${fault.host} and ${fault.to} are cut, both ways`
+          : fault.text,
     kinds: {
       paused: "paused",
       "slow-motion": "slow",
@@ -278,7 +298,8 @@ export const frameText = {
     tab: (host: string, state: string) => `${host}, ${state}`,
     pane: (host: string) => `Terminal of ${host}`,
     ended: (code: number) => `The shell ended with code ${code}. Press Enter for a new one.`,
-    pasteTooLarge: (max: number) => `Nothing was pasted: the terminal accepts at most ${count(max)} characters at a time.`,
+    pasteTooLarge: (max: number) =>
+      `Nothing was pasted: the terminal accepts at most ${count(max)} characters at a time.`,
     fresh: "The earlier shell ended with its host; this is a new one.",
     failed: (why: string) => `No shell: ${why} Press Enter to try again.`,
     offline: "Not connected. The shell comes back with the lab.",
@@ -314,8 +335,16 @@ export const frameText = {
     title: (name: string, lab: string) => (lab === "" ? name : `${name}, ${lab}`) + " - Quorum Lab",
     blocked: "The browser let no window open. Allow pop-ups of this address.",
   },
-  side: { resize: "Width of the inspector", drill: "Task and checks", resizeWelcome: "Width of the welcome page", resizeDrill: "Width of the drill's pane" },
-  banner: { away: "Not connected.", awayRest: (when: string) => `This is how it was at ${when}. Nothing here is live until the lab answers again.` },
+  side: {
+    resize: "Width of the inspector",
+    drill: "Task and checks",
+    resizeWelcome: "Width of the welcome page",
+    resizeDrill: "Width of the drill's pane",
+  },
+  banner: {
+    away: "Not connected.",
+    awayRest: (when: string) => `This is how it was at ${when}. Nothing here is live until the lab answers again.`,
+  },
   notices: { label: "Messages", dismiss: "Dismiss", failed: (what: string, why: string) => `${what}: ${why}` },
   errors: { disconnected: "not connected to the lab", timeout: "the lab did not answer within 30 s" },
   /** What a moving mark says; "" for those that come too often for words. */
@@ -323,7 +352,9 @@ export const frameText = {
     switch (mark.type) {
       case "MsgApp":
         if (mark.entries === 0) return "";
-        return mark.entries === 1 ? `append ${mark.index + 1}` : `append ${mark.index + 1} to ${mark.index + mark.entries}`;
+        return mark.entries === 1
+          ? `append ${mark.index + 1}`
+          : `append ${mark.index + 1} to ${mark.index + mark.entries}`;
       case "MsgAppResp":
         return mark.reject ? `refused ${mark.index}` : `ok ${mark.index}`;
       case "MsgPreVote":

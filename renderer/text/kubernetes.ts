@@ -39,7 +39,8 @@ export const kubernetesText = {
   again: "Try again",
 
   none: "No Kubernetes here yet",
-  noneHint: "No API server runs on a host of this lab, and nothing lies under /registry. Start one in a host's terminal, or make a lab with Kubernetes.",
+  noneHint:
+    "No API server runs on a host of this lab, and nothing lies under /registry. Start one in a host's terminal, or make a lab with Kubernetes.",
   noneCommand: "systemctl start kube-apiserver",
   toTerminal: (host: string) => `Terminal of ${host}`,
   newLab: "New lab with Kubernetes",
@@ -57,7 +58,14 @@ export const kubernetesText = {
   noObjects: "No object here",
   noObjectsHint: "What kubectl creates or applies of this resource appears here, with the key that it is stored under.",
   table: "Objects",
-  columns: { name: "name", namespace: "namespace", age: "age", version: "resourceVersion", key: "key in etcd", size: "value" },
+  columns: {
+    name: "name",
+    namespace: "namespace",
+    age: "age",
+    version: "resourceVersion",
+    key: "key in etcd",
+    size: "value",
+  },
   versionTitle: (revision: number) => `resourceVersion ${revision} is the key's mod_revision: etcd's own counter`,
   deleting: "being deleted",
   more: (n: number) => `${count(n)} more below`,
@@ -71,14 +79,29 @@ export const kubernetesText = {
   both: "Side by side",
   looks: "How the object is shown",
   gone: "This key is not there any more.",
-  facts: { key: "key", mod: "mod_revision", rv: "resourceVersion", create: "create_revision", version: "version", lease: "lease", bytes: "value" },
+  facts: {
+    key: "key",
+    mod: "mod_revision",
+    rv: "resourceVersion",
+    create: "create_revision",
+    version: "version",
+    lease: "lease",
+    bytes: "value",
+  },
   same: "one number: the revision of the write that stored it",
   addedWhenRead: "(not stored: added when it is read)",
   notStored: "It is not in the stored bytes. The API server puts it there when it reads.",
-  writes: (n: number) => (n === 1 ? "written once since it was created" : `written ${count(n)} times since it was created`),
+  writes: (n: number) =>
+    n === 1 ? "written once since it was created" : `written ${count(n)} times since it was created`,
   form: (form: StoredForm) =>
-    ({ protobuf: "protobuf behind k8s\\0", json: "JSON, as custom resources are", encrypted: "encrypted", unknown: "neither protobuf nor JSON" })[form],
-  sealed: (provider: string, key: string) => `Encrypted at rest by ${provider}${key === "" ? "" : ` with the key named ${key}`}`,
+    ({
+      protobuf: "protobuf behind k8s\\0",
+      json: "JSON, as custom resources are",
+      encrypted: "encrypted",
+      unknown: "neither protobuf nor JSON",
+    })[form],
+  sealed: (provider: string, key: string) =>
+    `Encrypted at rest by ${provider}${key === "" ? "" : ` with the key named ${key}`}`,
   sealedHint:
     "What etcd holds, a snapshot of it, and this view cannot read the object. The API server opens it with the key of its --encryption-provider-config: kubectl shows it.",
   unreadable: "The value cannot be decoded",
@@ -101,7 +124,11 @@ export const kubernetesText = {
   heartbeats: "What controllers and kubelets ask by themselves; heartbeats and elections are left out.",
   requests: (n: number) => plural(n, "request"),
   revisions: (revisions: readonly number[]) =>
-    revisions.length === 0 ? "read" : revisions.length === 1 ? `r${count(revisions[0]!)}` : `r${count(revisions[0]!)} to r${count(revisions.at(-1)!)}`,
+    revisions.length === 0
+      ? "read"
+      : revisions.length === 1
+        ? `r${count(revisions[0]!)}`
+        : `r${count(revisions[0]!)} to r${count(revisions.at(-1)!)}`,
   failures: (n: number) => `${plural(n, "refusal")}`,
   knownAs: (user: string) => `authenticated as ${user}`,
   allowed: "authorized",
@@ -112,10 +139,19 @@ export const kubernetesText = {
   following: "Asking where it went.",
   stops: {
     label: "The way of this command",
-    names: { client: "client", server: "API server", etcd: "etcd", caches: "watch caches", controllers: "controllers", again: "etcd again" },
+    names: {
+      client: "client",
+      server: "API server",
+      etcd: "etcd",
+      caches: "watch caches",
+      controllers: "controllers",
+      again: "etcd again",
+    },
     read: (revision: number) => (revision === 0 ? "read" : `read at revision ${count(revision)}`),
     wrote: (revisions: readonly number[]) =>
-      revisions.length === 1 ? `revision ${count(revisions[0]!)}` : `${count(revisions.length)} revisions, to ${count(Math.max(...revisions))}`,
+      revisions.length === 1
+        ? `revision ${count(revisions[0]!)}`
+        : `${count(revisions.length)} revisions, to ${count(Math.max(...revisions))}`,
     fromCache: (version: string) => `answered from memory${version === "" ? "" : `, revision ${version}`}`,
     notHeard: "not heard yet",
     noneYet: "none answered yet",
@@ -143,7 +179,9 @@ export const kubernetesText = {
       case "range":
         return `read ${keys === 0 ? "what is" : plural(keys, "key")} from ${key}${asked === 0 ? "" : ` as of revision ${count(asked)}`}`;
       case "put":
-        return asked === 0 ? `txn: if ${key} is not there, put it` : `txn: if mod_revision of ${key} is ${count(asked)}, put it`;
+        return asked === 0
+          ? `txn: if ${key} is not there, put it`
+          : `txn: if mod_revision of ${key} is ${count(asked)}, put it`;
       case "delete":
         return `txn: if mod_revision of ${key} is ${count(asked)}, delete it`;
       case "lease":
@@ -151,10 +189,12 @@ export const kubernetesText = {
     }
   },
   outcome: ({ op, key, outcome, revision, found, error }: EtcdOperation): string => {
-    if (outcome === "conflict") return found === 0 ? "not done: the key is gone" : `not done: it is at ${count(found)} already`;
+    if (outcome === "conflict")
+      return found === 0 ? "not done: the key is gone" : `not done: it is at ${count(found)} already`;
     if (outcome !== "done") return error;
     if (op === "put" || op === "delete") return `done: revision ${count(revision)}`;
-    if (op === "get" && !key.endsWith("/")) return found === 0 ? "not there" : `mod_revision ${count(found)}, store at ${count(revision)}`;
+    if (op === "get" && !key.endsWith("/"))
+      return found === 0 ? "not there" : `mod_revision ${count(found)}, store at ${count(revision)}`;
     return revision === 0 ? "done" : `store at ${count(revision)}`;
   },
   entry: (index: number, term: number) => `entry ${count(index)} of term ${count(term)}`,
@@ -169,7 +209,8 @@ export const kubernetesText = {
       : because === "owned"
         ? `It answers to revision ${count(cause)}: its object belongs to that one.`
         : "",
-  consequences: (n: number) => (n === 0 ? "No controller has answered to it so far" : `What came of it: ${plural(n, "write")} by controllers`),
+  consequences: (n: number) =>
+    n === 0 ? "No controller has answered to it so far" : `What came of it: ${plural(n, "write")} by controllers`,
   events: (n: number) => `${plural(n, "Event")} too`,
   ownRequests: "Its own requests",
   revisionTitle: "the revision of etcd that this write made",
@@ -222,8 +263,14 @@ export const kubernetesText = {
         "Two answers to one question",
         "For the first line the API server asks etcd for its revision and waits until its cache has it. The second is answered from memory at once.",
       ],
-      away: ["etcd does not answer", "Without a quorum the first question fails, the second does not: memory is enough for it. Then let the members go on."],
-      refuses: ["etcd only reads", "The alarm NOSPACE, raised by hand: writes are refused, reads go on. The last line ends it."],
+      away: [
+        "etcd does not answer",
+        "Without a quorum the first question fails, the second does not: memory is enough for it. Then let the members go on.",
+      ],
+      refuses: [
+        "etcd only reads",
+        "The alarm NOSPACE, raised by hand: writes are refused, reads go on. The last line ends it.",
+      ],
       past: [
         "etcd goes back in time",
         "Save a snapshot, change something, restore the snapshot and start etcd on the restored folder: it has forgotten what API servers still remember.",
@@ -232,13 +279,23 @@ export const kubernetesText = {
   },
   missed: (n: number) => `${plural(n, "record")} of it did not fit`,
   caches: "Watch caches",
-  cachesHint: "A cache moves only when its resource changes or etcd tells progress: to be behind is normal, to be ahead of etcd is not.",
+  cachesHint:
+    "A cache moves only when its resource changes or etcd tells progress: to be behind is normal, to be ahead of etcd is not.",
   cacheColumns: { resource: "resource", objects: "objects", streams: "watches" },
   cacheState: { filling: "filling", "cut off": "cut off", watching: "" },
   cacheAhead: "ahead of etcd",
   noCaches: "No cache holds an object yet.",
   streams: "Watches",
-  streamColumns: { server: "API server", who: "who", what: "what", from: "from", at: "up to", events: "events", bookmarks: "bookmarks", state: "state" },
+  streamColumns: {
+    server: "API server",
+    who: "who",
+    what: "what",
+    from: "from",
+    at: "up to",
+    events: "events",
+    bookmarks: "bookmarks",
+    state: "state",
+  },
   fromNow: "now",
   fromCache: "what is cached",
   open: "open",

@@ -91,7 +91,8 @@ export const labsText = {
   createGo: "Create",
   creating: "Creating the lab.",
   cloneTitle: (name: string) => `Clone ${name}`,
-  cloneHint: "A copy of all its hosts: files, data, certificates, history, faults. It gets addresses of its own, and keeps the cluster's and members' ids.",
+  cloneHint:
+    "A copy of all its hosts: files, data, certificates, history, faults. It gets addresses of its own, and keeps the cluster's and members' ids.",
   cloneGo: "Clone",
   cloning: "Copying the lab's files.",
   stopFirst: (name: string) =>
@@ -114,19 +115,22 @@ export const labsText = {
   importingShare: (share: number) => `Unpacking and checking: ${Math.floor(share * 100)}%`,
   cancel: "Cancel",
   deleteTitle: (name: string) => `Delete ${name}`,
-  deleteHint: (folder: string) => `${folder} and everything in it goes for good: data, snapshots, certificates, history.`,
+  deleteHint: (folder: string) =>
+    `${folder} and everything in it goes for good: data, snapshots, certificates, history.`,
   deleteConfirm: (name: string) => `Type ${name} to go on`,
   deleteGo: "Delete for good",
   deleting: "Deleting the lab.",
   deleted: (name: string) => `${name} is deleted.`,
   stopped: (name: string) => `${name} has stopped. Its data stays.`,
   openTitle: (name: string) => `Show ${name}`,
-  openHint: (running: boolean) => (running ? "It runs. This window shows it from now on." : "It is started, and this window shows it from now on."),
+  openHint: (running: boolean) =>
+    running ? "It runs. This window shows it from now on." : "It is started, and this window shows it from now on.",
   leaves: (name: string) => `What becomes of ${name}`,
   left: { runs: "Goes on running", stops: "Is stopped" },
   leftHint: {
     runs: "Its members keep their addresses and go on serving; come back at any time. They end when the program ends.",
-    stops: "Its members are asked to end, as by systemctl stop. Its data stays. If another window shows it, it goes on.",
+    stops:
+      "Its members are asked to end, as by systemctl stop. Its data stays. If another window shows it, it goes on.",
   },
   leftOthers: (n: number) => (n === 0 ? "" : `${plural(n, "other lab")} ${n === 1 ? "goes" : "go"} on running.`),
   openGo: "Show it",

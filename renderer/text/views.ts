@@ -58,7 +58,8 @@ export const viewsText = {
     empty: "No members",
     emptyHint: "A lab has one to nine members. Start it with three:",
     emptyCommand: "quorum-lab start --members 3",
-    node: (host: string, what: string, term: number | null) => `${host}, ${what}${term === null ? "" : `, term ${term}`}`,
+    node: (host: string, what: string, term: number | null) =>
+      `${host}, ${what}${term === null ? "" : `, term ${term}`}`,
     more: (host: string) => `More for ${host}`,
     linkHint: (from: string, to: string) => `${from} to ${to}: cut, delay or lose messages`,
     linkLabel: (from: string, to: string) => `cut, ${from} to ${to}`,
@@ -105,7 +106,8 @@ export const viewsText = {
     refused: "It was refused.",
     refusals: {
       MsgAppResp: "Refused: its log has no such entry before these. The leader goes back and sends earlier ones.",
-      MsgVoteResp: "Refused: it has already voted in this term, or its own log is more up to date (a later last term, or the same last term and more entries).",
+      MsgVoteResp:
+        "Refused: it has already voted in this term, or its own log is more up to date (a later last term, or the same last term and more entries).",
       MsgPreVoteResp:
         "Refused: it has already reached that term, or its own log is more up to date (a later last term, or the same last term and more entries).",
     } as Readonly<Record<string, string>>,
@@ -145,9 +147,15 @@ export const viewsText = {
     emptyHint: "Every change is an entry of the log before it is anything else. Write one:",
     emptyCommand: "etcdctl put key1 value1",
     grid: "Logs of the members. Arrow keys move, Enter shows the entry's key.",
-    cell: (host: string, index: number, term: number, state: string) => `${host} entry ${index}, term ${term}, ${state}`,
+    cell: (host: string, index: number, term: number, state: string) =>
+      `${host} entry ${index}, term ${term}, ${state}`,
     nothing: (host: string, index: number) => `${host} has no entry ${index}`,
-    states: { committed: "committed", durable: "not committed yet", pending: "not on disk yet", overwritten: "overwritten" },
+    states: {
+      committed: "committed",
+      durable: "not committed yet",
+      pending: "not on disk yet",
+      overwritten: "overwritten",
+    },
     entry: (index: number) => `Entry ${count(index)}`,
     kind: "kind",
     key: "key",
@@ -243,10 +251,12 @@ export const viewsText = {
     gone: "This key is gone.",
     goneHint: "It was deleted; its history stays until compaction.",
     at: (revision: number) => `at ${count(revision)}`,
-    diff: (revision: number, before: number | null) => (before === null ? `first value, at ${count(revision)}` : `${count(before)} to ${count(revision)}`),
+    diff: (revision: number, before: number | null) =>
+      before === null ? `first value, at ${count(revision)}` : `${count(before)} to ${count(revision)}`,
     oldestKept: (revision: number) => `at ${count(revision)}; what stood before is not shown`,
     loadingHistory: "Reading its history.",
-    unsearched: "Whether this key was there before could not be found out in time: the store has many revisions, or a member is slow.",
+    unsearched:
+      "Whether this key was there before could not be found out in time: the store has many revisions, or a member is slow.",
     compacted: (revision: number) => `Older revisions were compacted away at ${count(revision)}.`,
     truncated: (shown: number, all: number) => `The first ${count(shown)} of ${count(all)} bytes.`,
     asOf: (revision: number) => `as of revision ${count(revision)}`,
@@ -267,12 +277,14 @@ export const viewsText = {
     putGo: "Put",
     putHint: "Written through the leader, as etcdctl put does.",
     deleteTitle: "Delete this key?",
-    deleteBody: (key: string) => `${key} is deleted through the leader. Its earlier revisions can be read until compaction.`,
+    deleteBody: (key: string) =>
+      `${key} is deleted through the leader. Its earlier revisions can be read until compaction.`,
     deleteGo: "Delete",
     notText: "not text",
     binaryEdit: "This value is not text; putting here replaces it.",
     missingKey: "A key is needed.",
-    recorded: "From the recording: every key; of values longer than 16 KiB their size, in a large store also of shorter ones.",
+    recorded:
+      "From the recording: every key; of values longer than 16 KiB their size, in a large store also of shorter ones.",
     late: (span: string) => `So much was written that a change may show up to ${span} late.`,
     unrecorded: "Keys were not recorded at this moment",
     unrecordedHint: "They are while a window is there and a member can be read.",
@@ -321,23 +333,41 @@ export const viewsText = {
     list: "Snapshot files",
     own: "Members' own files",
     save: "Save a snapshot",
-    columns: { file: "file", host: "host", revision: "revision", keys: "keys", size: "size", hash: "hash", version: "version", state: "integrity", age: "age" },
-    states: { waiting: "not read yet", checking: "being read", sound: "sound", damaged: "damaged", live: "in use" } satisfies Record<
-      SnapshotView["state"],
-      string
-    >,
+    columns: {
+      file: "file",
+      host: "host",
+      revision: "revision",
+      keys: "keys",
+      size: "size",
+      hash: "hash",
+      version: "version",
+      state: "integrity",
+      age: "age",
+    },
+    states: {
+      waiting: "not read yet",
+      checking: "being read",
+      sound: "sound",
+      damaged: "damaged",
+      live: "in use",
+    } satisfies Record<SnapshotView["state"], string>,
     digests: {
       right: "its SHA-256 is right",
       wrong: "its SHA-256 is wrong",
       none: "it has no SHA-256: a copy of a database, not made by snapshot save",
       unread: "not read yet",
     } satisfies Record<SnapshotView["digest"], string>,
-    kinds: { file: "snapshot", database: "member's database", raft: "raft snapshot" } satisfies Record<SnapshotView["kind"], string>,
+    kinds: { file: "snapshot", database: "member's database", raft: "raft snapshot" } satisfies Record<
+      SnapshotView["kind"],
+      string
+    >,
     searching: "Looking through the hosts' files.",
     notRecorded: "Nobody had searched for snapshot files by then",
-    pastHint: "The files as they were found then, searched for every 15 s. Their contents are not recorded: compare them while the lab is there.",
+    pastHint:
+      "The files as they were found then, searched for every 15 s. Their contents are not recorded: compare them while the lab is there.",
     empty: "No snapshot files yet",
-    emptyHint: "A snapshot is a copy of one member's database: what you restore from when a quorum is lost for good. Save one here or in the terminal:",
+    emptyHint:
+      "A snapshot is a copy of one member's database: what you restore from when a quorum is lost for good. Save one here or in the terminal:",
     emptyCommand: "etcdctl snapshot save /opt/snapshot.db",
     failed: "The snapshots could not be listed.",
     details: "Snapshot",
@@ -362,7 +392,8 @@ export const viewsText = {
     savePath: "File on that host",
     saveGo: "Save",
     saving: "Saving...",
-    saveSilent: (host: string, process: string) => `The member on ${host} does not answer clients (${process}), so it can give no snapshot.`,
+    saveSilent: (host: string, process: string) =>
+      `The member on ${host} does not answer clients (${process}), so it can give no snapshot.`,
     saveBehind: (host: string, revision: number, other: string, ahead: number) =>
       `${host} is at revision ${revision} and ${other} at ${ahead}. What lies between will not be in this snapshot, and etcdctl would not tell you.`,
     saveHint: "As etcdctl snapshot save does: a whole copy of this member's database, with a checksum at its end.",
@@ -392,10 +423,19 @@ export const viewsText = {
     valueFailed: "The values could not be read.",
     diffColumns: { kind: "what", key: "key", from: "before", to: "after", size: "size" },
     sizes: (from: number, to: number) =>
-      from < 0 ? `+${sizeOf(to)}` : to < 0 ? `−${sizeOf(from)}` : from === to ? sizeOf(to) : `${sizeOf(from)} to ${sizeOf(to)}`,
+      from < 0
+        ? `+${sizeOf(to)}`
+        : to < 0
+          ? `−${sizeOf(from)}`
+          : from === to
+            ? sizeOf(to)
+            : `${sizeOf(from)} to ${sizeOf(to)}`,
   },
   member: {
-    tabs: { metrics: "Metrics", configuration: "Configuration", log: "Log", disk: "Disk" } satisfies Record<MemberTab, string>,
+    tabs: { metrics: "Metrics", configuration: "Configuration", log: "Log", disk: "Disk" } satisfies Record<
+      MemberTab,
+      string
+    >,
     bare: (host: string) => `${host} has no etcd yet`,
     bareHint: "Its page is here as soon as etcd is set up on it. Its programs lie in /root:",
     bareCommand: "ls /root",
@@ -460,19 +500,37 @@ export const viewsText = {
       other: "No format that is shown here. Its bytes can be seen in the terminal:",
       hexdump: (path: string) => `head -c 256 ${path} | xxd`,
       more: (n: number) => `${count(n)} more files`,
-      fileKinds: { wal: "log", snap: "raft snapshot", database: "database", other: "" } satisfies Record<DataFileKind, string>,
+      fileKinds: { wal: "log", snap: "raft snapshot", database: "database", other: "" } satisfies Record<
+        DataFileKind,
+        string
+      >,
       records: "Records",
       recordCount: (n: number) => plural(n, "record"),
-      zeros: (from: number, to: number) => `The log ends at byte ${count(from)}; up to ${count(to)} it is zeros, kept for what comes.`,
+      zeros: (from: number, to: number) =>
+        `The log ends at byte ${count(from)}; up to ${count(to)} it is zeros, kept for what comes.`,
       walColumns: { offset: "offset", type: "type", term: "term", index: "index", what: "what it says", crc: "crc" },
       torn: "The reading ended here.",
-      snapFacts: { index: "index", term: "term", crc: "checksum", voters: "voters", learners: "learners", size: "size" },
+      snapFacts: {
+        index: "index",
+        term: "term",
+        crc: "checksum",
+        voters: "voters",
+        learners: "learners",
+        size: "size",
+      },
       snapData: "Members, as JSON",
       cut: (n: number) => `the first part of ${count(n)} bytes`,
       buckets: "Buckets",
       pages: "Pages",
       parts: "What of the database",
-      dbFacts: { page: "page size", file: "file", used: "pages", free: "free", transaction: "transaction", meta: (n: number) => `meta page ${n}` },
+      dbFacts: {
+        page: "page size",
+        file: "file",
+        used: "pages",
+        free: "free",
+        transaction: "transaction",
+        meta: (n: number) => `meta page ${n}`,
+      },
       metaWords: (txid: number, root: number, freelist: number) =>
         `transaction ${count(txid)}, root at page ${count(root)}, freelist ${freelist === 0 ? "not stored" : `at page ${count(freelist)}`}`,
       current: "current",
@@ -483,7 +541,14 @@ export const viewsText = {
       pairsNone: "This bucket is empty.",
       pairColumns: { key: "key", size: "size", what: "what it holds" },
       pageColumns: { id: "page", kind: "kind", bucket: "bucket", count: "items", fill: "full" },
-      pageKinds: { meta: "meta", freelist: "freelist", branch: "branch", leaf: "leaf", overflow: "goes on", free: "free" } satisfies Record<PageKind, string>,
+      pageKinds: {
+        meta: "meta",
+        freelist: "freelist",
+        branch: "branch",
+        leaf: "leaf",
+        overflow: "goes on",
+        free: "free",
+      } satisfies Record<PageKind, string>,
       page: (id: number) => `Page ${count(id)}`,
       pageAt: (offset: number) => `at byte ${count(offset)}`,
       bytes: "Its first bytes",
@@ -497,9 +562,19 @@ export const viewsText = {
     title: "Watchers and leases",
     watchers: "Watchers",
     leases: "Leases",
-    watcherCount: (n: number, shown: number) => (n === shown ? plural(n, "watcher") : `${count(shown)} of ${plural(n, "watcher")}`),
-    leaseCount: (n: number, shown: number) => (n === shown ? plural(n, "lease") : `${count(shown)} of ${plural(n, "lease")}`),
-    columns: { member: "member", client: "client", range: "watches", from: "from", at: "needs next", behind: "behind", events: "events" },
+    watcherCount: (n: number, shown: number) =>
+      n === shown ? plural(n, "watcher") : `${count(shown)} of ${plural(n, "watcher")}`,
+    leaseCount: (n: number, shown: number) =>
+      n === shown ? plural(n, "lease") : `${count(shown)} of ${plural(n, "lease")}`,
+    columns: {
+      member: "member",
+      client: "client",
+      range: "watches",
+      from: "from",
+      at: "needs next",
+      behind: "behind",
+      events: "events",
+    },
     leaseColumns: { id: "lease", left: "left", granted: "granted", keys: "keys" },
     everything: "all keys",
     prefix: (key: string) => `${key}*`,
@@ -514,7 +589,8 @@ export const viewsText = {
     unnamed: "a client",
     waiting: "Waiting for what the members tell.",
     notRecorded: "No member had told of watchers and leases by then",
-    pastHint: "Recorded every 5 s, at most 256 watchers and 256 leases a member; in between, leases count down by themselves.",
+    pastHint:
+      "Recorded every 5 s, at most 256 watchers and 256 leases a member; in between, leases count down by themselves.",
     noWatchers: "Nobody watches",
     noWatchersHint: "A watcher is told of every change of its keys, in order, from a revision on. Start one:",
     noWatchersCommand: "etcdctl watch --prefix /",

@@ -7,17 +7,39 @@ export const welcomeText = {
   title: "Welcome to Quorum Lab",
   intro: "A real cluster on your machine, to learn etcd on and to break. Where would you like to begin?",
   close: "Close the welcome page",
-  comesBack: "Each gets a new lab and leaves yours alone. Closed, this page comes back with Welcome, at the lower left.",
+  comesBack:
+    "Each gets a new lab and leaves yours alone. Closed, this page comes back with Welcome, at the lower left.",
   offers: {
-    leader: { title: "See a cluster lose its leader", about: "Kill it, and watch the others vote in slow motion.", takes: "1 minute, nothing to type" },
-    keys: { title: "Type your first keys", about: "Write, read and delete with etcdctl, and see where it goes.", takes: "2 minutes, four lines" },
-    restore: { title: "Practise a restore", about: "A namespace is gone. Bring it back from last night's backup.", takes: "8 minutes, a drill with hints" },
-    kubernetes: { title: "Start a Kubernetes control plane", about: "Follow kubectl down to the keys that it writes.", takes: "2 minutes, a lab to keep" },
-    snapshot: { title: "Look into a snapshot of mine", about: "Check a backup, and browse its keys and objects.", takes: "It stays on this machine" },
+    leader: {
+      title: "See a cluster lose its leader",
+      about: "Kill it, and watch the others vote in slow motion.",
+      takes: "1 minute, nothing to type",
+    },
+    keys: {
+      title: "Type your first keys",
+      about: "Write, read and delete with etcdctl, and see where it goes.",
+      takes: "2 minutes, four lines",
+    },
+    restore: {
+      title: "Practise a restore",
+      about: "A namespace is gone. Bring it back from last night's backup.",
+      takes: "8 minutes, a drill with hints",
+    },
+    kubernetes: {
+      title: "Start a Kubernetes control plane",
+      about: "Follow kubectl down to the keys that it writes.",
+      takes: "2 minutes, a lab to keep",
+    },
+    snapshot: {
+      title: "Look into a snapshot of mine",
+      about: "Check a backup, and browse its keys and objects.",
+      takes: "It stays on this machine",
+    },
   },
   blocked: {
     away: "The lab does not answer. These work again when it is back.",
-    alone: "This window shows a recording or a single lab, and cannot start another. Start Quorum Lab without a file for these.",
+    alone:
+      "This window shows a recording or a single lab, and cannot start another. Start Quorum Lab without a file for these.",
     drill: "A drill is open. Close this page to return to it; these work again when you have left the drill.",
   },
   preparing: "Its lab is being made.",
@@ -32,7 +54,8 @@ export const welcomeText = {
   typeIt: "Type it for me",
   enter: (host: string) => `Enter runs it in the terminal of ${host}. F6 goes from pane to pane.`,
   noQuorum: "The cluster has no majority now. Start its members and heal its faults, or start over.",
-  notServing: (host: string) => `${host} does not serve now, so a line typed there may fail. Start it or heal its faults, or start over.`,
+  notServing: (host: string) =>
+    `${host} does not serve now, so a line typed there may fail. Start it or heal its faults, or start over.`,
   labGoes: "Try anything: this lab is the tour's own, and is deleted when you leave.",
   labStays: "This lab stays when you leave the tour.",
 } as const;
@@ -74,8 +97,14 @@ export const leaderText = {
 
 export const keysText = {
   put: { title: "Write a key", says: "etcd keeps values under keys. This terminal is a shell on the host m1. Type:" },
-  get: { title: "Read it on another host", says: "Both writes went through m1, and any member can tell you the result. This is now the terminal of m2:" },
-  change: { title: "Change it", says: "OK means that a majority has it on disk, and here it is. Write it again, and watch its revision go up:" },
+  get: {
+    title: "Read it on another host",
+    says: "Both writes went through m1, and any member can tell you the result. This is now the terminal of m2:",
+  },
+  change: {
+    title: "Change it",
+    says: "OK means that a majority has it on disk, and here it is. Write it again, and watch its revision go up:",
+  },
   history: {
     title: "See its past, and delete it",
     says: "The old value is still there: etcd keeps every revision until it is compacted. A delete is one more:",
@@ -92,8 +121,14 @@ export const kubernetesTourText = {
     says: "The host m1 is set up as kubeadm does it: a kubelet starts etcd and an API server from /etc/kubernetes/manifests. All that Kubernetes knows lies in etcd, below /registry.",
     waiting: "Waiting for the API server.",
   },
-  create: { title: "Create a Deployment", says: "Its Pods are stored and scheduled as at work, but no image is pulled and no container runs. Type:" },
-  scale: { title: "An object is a key", says: "This is your Deployment, read straight from etcd. Its resourceVersion is the key's revision. Now change it:" },
+  create: {
+    title: "Create a Deployment",
+    says: "Its Pods are stored and scheduled as at work, but no image is pulled and no container runs. Type:",
+  },
+  scale: {
+    title: "An object is a key",
+    says: "This is your Deployment, read straight from etcd. Its resourceVersion is the key's revision. Now change it:",
+  },
   follow: {
     title: "Follow the command",
     says: "kubectl changed one key. Controllers that watch it wrote all the rest: the ReplicaSet, the new Pods and their status.",
@@ -119,7 +154,10 @@ export const snapshotText = {
         ? "It is being read."
         : `It is sound, and holds ${plural(report.keys, "key")} at revision ${count(report.revision)}. The inspector has its hash, and the members of the cluster that it came from.`,
   }),
-  restore: { title: "Restore it", says: "The line in the terminal unpacks it into a new folder and starts m1 on that, as a cluster of its own." },
+  restore: {
+    title: "Restore it",
+    says: "The line in the terminal unpacks it into a new folder and starts m1 on that, as a cluster of its own.",
+  },
   look: {
     title: "Look around",
     says: "Select a key for its value and history, or ask etcdctl. Kubernetes shows objects below /registry as YAML. Leases run again, so their keys go in time; if the cluster had users, sign in as one.",

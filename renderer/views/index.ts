@@ -8,4 +8,6 @@ import type { ViewEntry } from "./view.ts";
 export type View = keyof typeof catalogue;
 
 export const viewEntries: Readonly<Record<View, ViewEntry>> = catalogue;
-export const views: readonly View[] = (Object.keys(catalogue) as View[]).sort((a, b) => catalogue[a].at - catalogue[b].at);
+export const views: readonly View[] = (Object.keys(catalogue) as View[]).sort(
+  (a, b) => catalogue[a].at - catalogue[b].at,
+);

@@ -33,20 +33,30 @@
 <div class="view" data-testid="welcome" onkeydown={(event) => event.key === "Escape" && close()}>
   <div class="pane-head">
     <h2 class="grow">{t.title}</h2>
-    <button class="btn quiet icon" aria-label={t.close} title={t.close} data-testid="welcome-close" onclick={close}><Icon name="close" size={14} /></button>
+    <button class="btn quiet icon" aria-label={t.close} title={t.close} data-testid="welcome-close" onclick={close}>
+      <Icon name="close" size={14} />
+    </button>
   </div>
   <div class="body scroll">
     <p class={blocked === "" ? "muted" : "warn"} role="status">{blocked || t.intro}</p>
     <ul bind:this={list}>
       {#each offers as [offer, icon], at (offer)}
         <li>
-          <button class="offer" class:first={at === 0 && blocked === ""} aria-disabled={blocked !== ""} data-testid="offer-{offer}" onclick={() => take(offer)}>
+          <button
+            class="offer"
+            class:first={at === 0 && blocked === ""}
+            aria-disabled={blocked !== ""}
+            data-testid="offer-{offer}"
+            onclick={() => take(offer)}
+          >
             <Icon name={icon} size={18} />
             <b class="strong">{t.offers[offer].title}</b>
             <span class="small muted">{t.offers[offer].about}</span>
             <span class="micro faint">{attempt.busy && taken === offer ? t.preparing : t.offers[offer].takes}</span>
           </button>
-          {#if taken === offer && attempt.failure !== ""}<p class="small bad" role="alert">{t.failed(attempt.failure)}</p>{/if}
+          {#if taken === offer && attempt.failure !== ""}<p class="small bad" role="alert">
+              {t.failed(attempt.failure)}
+            </p>{/if}
         </li>
       {/each}
     </ul>

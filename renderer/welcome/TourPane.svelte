@@ -27,7 +27,11 @@
 
 <div class="view" data-testid="tour">
   <h2>{t.offers[progress.tour].title}</h2>
-  <p class="unseen" role="status">{t.stepOf(progress.step + 1, steps.length)} {due?.title}. {due?.says} {due?.type?.line}</p>
+  <p class="unseen" role="status">
+    {t.stepOf(progress.step + 1, steps.length)}
+    {due?.title}. {due?.says}
+    {due?.type?.line}
+  </p>
   <ol class="scroll">
     {#each steps as step, at (at)}
       <li aria-current={at === progress.step ? "step" : undefined}>
@@ -35,7 +39,12 @@
           {#if at < progress.step}<Icon name="check" size={14} />{:else}{at + 1}{/if}
         </span>
         <h3>{step.title}</h3>
-        {#if at === progress.step}<TourStep {step} number={at + 1} onward={last ? (kept ? t.finish : t.back) : t.next} onnext={next} />{/if}
+        {#if at === progress.step}<TourStep
+            {step}
+            number={at + 1}
+            onward={last ? (kept ? t.finish : t.back) : t.next}
+            onnext={next}
+          />{/if}
       </li>
     {/each}
   </ol>
@@ -43,7 +52,12 @@
     {#if attempt.failure !== ""}<p class="small bad" role="alert">{t.failed(attempt.failure)}</p>{/if}
     <p class="small faint">{kept ? t.labStays : t.labGoes}</p>
     <button class="btn" data-testid="tour-leave" onclick={leave}>{t.leave}</button>
-    {#if !kept}<button class="btn quiet" disabled={!lab.online} data-testid="tour-again" onclick={() => void attempt.run(() => beginTour(progress.tour))}>
+    {#if !kept}<button
+        class="btn quiet"
+        disabled={!lab.online}
+        data-testid="tour-again"
+        onclick={() => void attempt.run(() => beginTour(progress.tour))}
+      >
         {t.again}
       </button>{/if}
   </footer>

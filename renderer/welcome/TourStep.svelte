@@ -40,7 +40,8 @@
     screen.selection = null;
     if (step.view !== undefined) preferences.set("view", step.view);
     void attempt.run(() => step.begin?.());
-    if (step.type !== undefined && step.type.line.length > BY_HAND_MAX) terminals.propose(step.type.host, CLEAR_LINE + step.type.line);
+    if (step.type !== undefined && step.type.line.length > BY_HAND_MAX)
+      terminals.propose(step.type.host, CLEAR_LINE + step.type.line);
     else if (step.type !== undefined) terminals.show(step.type.host);
     // the last step's button is gone; whoever is at work elsewhere keeps the keyboard
     else if (document.activeElement === document.body) button.focus();
@@ -65,7 +66,14 @@
       {#each step.type.line.split(/(?<= )/) as word, at (at)}<span>{word}</span>{/each}
     </code>{/if}
   {#if attempt.failure !== ""}<p class="small bad" role="alert">{attempt.failure}</p>{/if}
-  <button class="btn" class:main={step.type === undefined} aria-disabled={!ready} data-testid="tour-go" bind:this={button} onclick={go}>
+  <button
+    class="btn"
+    class:main={step.type === undefined}
+    aria-disabled={!ready}
+    data-testid="tour-go"
+    bind:this={button}
+    onclick={go}
+  >
     {step.type === undefined ? (step.press?.label ?? onward) : t.typeIt}
   </button>
   <p class="small {trouble === '' ? 'muted' : 'warn'}" role="status">

@@ -5,4 +5,5 @@
   import TourPane from "./TourPane.svelte";
 </script>
 
-{#if welcome.shown === "tour" && welcome.progress !== null}<TourPane progress={welcome.progress} />{:else}<FirstPage />{/if}
+{#if welcome.shown === "tour" && welcome.progress !== null}<TourPane progress={welcome.progress} />{:else}<FirstPage
+  />{/if}

@@ -39,7 +39,11 @@ async function beginDrill(): Promise<void> {
 export async function beginTour(tour: TourName): Promise<void> {
   const { keptAs } = tours[tour];
   const shape = { ...LAB_TEMPLATES[0]!.shape, ...tours[tour].shape };
-  const back = welcome.progress?.back ?? { lab: lab.present?.lab.id ?? "", view: preferences.get("view"), dockOpen: preferences.get("dockOpen") };
+  const back = welcome.progress?.back ?? {
+    lab: lab.present?.lab.id ?? "",
+    view: preferences.get("view"),
+    dockOpen: preferences.get("dockOpen"),
+  };
   const made = keptAs === undefined ? undefined : await labs.create(await freeName(keptAs), shape);
   await labs.move(async () => {
     const id = made ?? (await lab.call("labs.beginTour", { shape })).id;

@@ -64,7 +64,8 @@ const measures: Readonly<Record<string, () => Promise<void>>> = {
   starts: () => starts(figures, plan),
   failovers: () => failovers(figures, plan),
   snapshots: () => snapshots(figures, plan),
-  growth: () => growth(figures, values.pods?.split(",").map(Number) ?? (values.quick ? [200_000] : [10_000, 200_000, 2_000_000])),
+  growth: () =>
+    growth(figures, values.pods?.split(",").map(Number) ?? (values.quick ? [200_000] : [10_000, 200_000, 2_000_000])),
   shell: () => shellFigures(figures, plan.watchRounds),
   window: async () => {
     for (let round = 0; hasChromium && round < windowRounds; round++) await windowFigures(figures);
@@ -76,7 +77,9 @@ for (const name of values.only?.split(",") ?? Object.keys(measures)) {
   await measure();
 }
 const rows = figures.rows();
-console.log(`${availableParallelism()} cores of ${cpus()[0]?.model}, ${type()}, Node ${process.versions.node}, beside etcd ${rival?.version ?? "(none)"}\n`);
+console.log(
+  `${availableParallelism()} cores of ${cpus()[0]?.model}, ${type()}, Node ${process.versions.node}, beside etcd ${rival?.version ?? "(none)"}\n`,
+);
 (values.markdown ? printMarkdown : printTable)(rows);
 if (values.json !== undefined) writeFileSync(values.json, `${JSON.stringify(rows, undefined, 2)}\n`);
 process.exit(0);

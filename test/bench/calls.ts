@@ -28,8 +28,13 @@ export const put: Call = { path: "/etcdserverpb.KV/Put", message: putMessage, fi
 
 function range(request: Partial<RangeRequest>): Call {
   const message = RangeRequest.encode(RangeRequest.create(request));
-  return { path: "/etcdserverpb.KV/Range", message, ...(request.rangeEnd === undefined ? { fill: numberInto(message, 1000) } : {}) };
+  return {
+    path: "/etcdserverpb.KV/Range",
+    message,
+    ...(request.rangeEnd === undefined ? { fill: numberInto(message, 1000) } : {}),
+  };
 }
 
 export const get = (serializable: boolean): Call => range({ key: keyOf(0), serializable });
-export const rangeOf = (limit: number): Call => range({ key: Buffer.from("bench/"), rangeEnd: Buffer.from("bench0"), limit });
+export const rangeOf = (limit: number): Call =>
+  range({ key: Buffer.from("bench/"), rangeEnd: Buffer.from("bench0"), limit });

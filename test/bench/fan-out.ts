@@ -20,12 +20,19 @@ const RECEIVE_BYTES_MAX = 1 << 30;
 const keepalive = { timeMs: 0, timeoutMs: 0, withoutCalls: false };
 
 /** Opens a watch stream on a connection of its own. @param onMessage called for each message of the server */
-async function watchStream(endpoint: string, onMessage: () => void): Promise<{ readonly session: Http2Session; readonly stream: Stream }> {
+async function watchStream(
+  endpoint: string,
+  onMessage: () => void,
+): Promise<{ readonly session: Http2Session; readonly stream: Stream }> {
   const { hostname, port, host } = new URL(endpoint);
   const socket = dial({ host: hostname, port: Number(port), noDelay: true });
   await once(socket, "connect");
   const session = await new Promise<Http2Session>((resolve, reject) => {
-    const made = new Http2Session(socket, keepalive, { onReady: () => resolve(made), onDraining: () => undefined, onEnd: reject });
+    const made = new Http2Session(socket, keepalive, {
+      onReady: () => resolve(made),
+      onDraining: () => undefined,
+      onEnd: reject,
+    });
   });
   const deframer = new Deframer(RECEIVE_BYTES_MAX, onMessage);
   const headers = [
@@ -63,7 +70,9 @@ export async function fanOut(endpoint: string, watchers: number, puts: number): 
     if (--missing === 0) done();
   };
   const allCreated = new Promise<void>((resolve) => (done = resolve));
-  const streams = await Promise.all(Array.from({ length: Math.ceil(watchers / WATCHERS_A_CONNECTION) }, () => watchStream(endpoint, count)));
+  const streams = await Promise.all(
+    Array.from({ length: Math.ceil(watchers / WATCHERS_A_CONNECTION) }, () => watchStream(endpoint, count)),
+  );
   for (let watcher = 0; watcher < watchers; watcher++) {
     const { session, stream } = streams[watcher % streams.length]!;
     session.send(stream, createRequest, false);

@@ -21,10 +21,15 @@ interface Figure {
 export function median(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b);
   const middle = Math.floor(sorted.length / 2);
-  return sorted.length === 0 ? Number.NaN : sorted.length % 2 === 1 ? sorted[middle]! : (sorted[middle - 1]! + sorted[middle]!) / 2;
+  return sorted.length === 0
+    ? Number.NaN
+    : sorted.length % 2 === 1
+      ? sorted[middle]!
+      : (sorted[middle - 1]! + sorted[middle]!) / 2;
 }
 
-export const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
+export const mean = (values: readonly number[]): number =>
+  values.reduce((sum, value) => sum + value, 0) / values.length;
 
 export class Figures {
   private readonly all = new Map<string, Figure>();
@@ -43,7 +48,14 @@ export class Figures {
     return [...this.all].map(([name, { unit, better, middle, ours, etcd }]) => {
       const mine = middle(ours);
       const theirs = etcd.length === 0 ? null : middle(etcd);
-      return { name, unit, better, ours: mine, etcd: theirs, ratio: theirs === null ? null : better === "higher" ? mine / theirs : theirs / mine };
+      return {
+        name,
+        unit,
+        better,
+        ours: mine,
+        etcd: theirs,
+        ratio: theirs === null ? null : better === "higher" ? mine / theirs : theirs / mine,
+      };
     });
   }
 }
@@ -61,7 +73,8 @@ export function printTable(rows: readonly Row[]): void {
 export function printMarkdown(rows: readonly Row[]): void {
   console.log("| Measure | Quorum Lab | real | Ratio |\n|---|---|---|---|");
   for (const { name, unit, ours, etcd, ratio } of rows) {
-    const shown = (value: number | null): string => (value === null ? "" : `${value.toLocaleString("en", { maximumSignificantDigits: 3 })} ${unit}`);
+    const shown = (value: number | null): string =>
+      value === null ? "" : `${value.toLocaleString("en", { maximumSignificantDigits: 3 })} ${unit}`;
     console.log(`| ${name.replaceAll("|", "\\|")} | ${shown(ours)} | ${shown(etcd)} | ${ratio?.toFixed(2) ?? ""} |`);
   }
 }

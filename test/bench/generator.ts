@@ -93,7 +93,13 @@ class Connection {
     // header table of 0 bytes: what the peer's encoder would teach us is not listened to
     const window = Buffer.alloc(4);
     window.writeUInt32BE(ownWindow, 0);
-    this.socket.write(Buffer.concat([Buffer.from("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"), frame(SETTINGS, 0, 0, settings), frame(WINDOW_UPDATE, 0, 0, window)]));
+    this.socket.write(
+      Buffer.concat([
+        Buffer.from("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"),
+        frame(SETTINGS, 0, 0, settings),
+        frame(WINDOW_UPDATE, 0, 0, window),
+      ]),
+    );
     this.socket.on("data", (chunk: Buffer) => this.take(chunk));
     this.socket.on("error", (error) => this.end(error));
     this.socket.on("close", () => this.end(new Error(`${url} closed the connection`)));
@@ -171,15 +177,18 @@ class Connection {
     } else if (type === HEADERS) {
       if ((flags & END_STREAM) !== 0) this.finish(stream);
     } else if (type === SETTINGS && (flags & ACK) === 0) {
-      for (let setting = at; setting < at + length; setting += 6) if (bytes.readUInt16BE(setting) === 4) this.streamWindow = bytes.readUInt32BE(setting + 2);
+      for (let setting = at; setting < at + length; setting += 6)
+        if (bytes.readUInt16BE(setting) === 4) this.streamWindow = bytes.readUInt32BE(setting + 2);
       this.send(frame(SETTINGS, ACK, 0, Buffer.alloc(0)));
-    } else if (type === PING && (flags & ACK) === 0) this.send(frame(PING, ACK, 0, Buffer.from(bytes.subarray(at, at + length))));
+    } else if (type === PING && (flags & ACK) === 0)
+      this.send(frame(PING, ACK, 0, Buffer.from(bytes.subarray(at, at + length))));
     else if (type === WINDOW_UPDATE && stream === 0) {
       this.sendWindow += bytes.readUInt32BE(at) & windowMax;
       const { waiting } = this;
       this.waiting = 0;
       for (let count = 0; count < waiting; count++) this.start();
-    } else if (type === GOAWAY || type === RST_STREAM) this.end(new Error(`the peer ended ${type === GOAWAY ? "the connection" : `call ${stream}`}`));
+    } else if (type === GOAWAY || type === RST_STREAM)
+      this.end(new Error(`the peer ended ${type === GOAWAY ? "the connection" : `call ${stream}`}`));
   }
 
   private finish(stream: number): void {
@@ -227,14 +236,20 @@ export function generate(
       const length = (performance.now() - begin) / 1000;
       for (const connection of all) connection.close();
       if (error !== undefined) reject(error);
-      else resolve({ perSecond: took.length / length, median: took.sort((a, b) => a - b)[took.length >> 1] ?? Number.NaN, calls: took.length });
+      else
+        resolve({
+          perSecond: took.length / length,
+          median: took.sort((a, b) => a - b)[took.length >> 1] ?? Number.NaN,
+          calls: took.length,
+        });
     };
     const next = (): number | undefined => {
       if (performance.now() < end) return number++;
       if (--active === 0) finish(undefined);
       return undefined;
     };
-    for (let at = 0; at < connections; at++) all.push(new Connection(endpoints[at % endpoints.length]!, call, next, (ms) => took.push(ms), finish));
+    for (let at = 0; at < connections; at++)
+      all.push(new Connection(endpoints[at % endpoints.length]!, call, next, (ms) => took.push(ms), finish));
     for (let at = 0; at < inFlight; at++) all[at % connections]!.start();
   });
 }

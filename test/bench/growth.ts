@@ -30,7 +30,9 @@ async function timed(work: () => Promise<unknown>): Promise<number> {
 async function fill(url: string, pods: number): Promise<void> {
   const client = new Client(connect(url));
   for (let first = 0; first < pods; first += PUTS_A_TRANSACTION) {
-    const puts = Array.from({ length: PUTS_A_TRANSACTION }, (_, at) => PutRequest.create({ key: podKey(first + at), value: POD }));
+    const puts = Array.from({ length: PUTS_A_TRANSACTION }, (_, at) =>
+      PutRequest.create({ key: podKey(first + at), value: POD }),
+    );
     await client.txn({ success: puts.map((requestPut) => RequestOp.create({ requestPut })) });
   }
   client.close();
@@ -39,7 +41,8 @@ async function fill(url: string, pods: number): Promise<void> {
 /** As an API server lists: all pages at the revision of the first, while others write. @returns ms of each page */
 async function list(url: string, pods: number): Promise<number[]> {
   const client = new Client(connect(url));
-  const write = (): Promise<unknown> => client.put({ key: Buffer.from("/registry/leases/kube-node-lease/m1"), value: POD });
+  const write = (): Promise<unknown> =>
+    client.put({ key: Buffer.from("/registry/leases/kube-node-lease/m1"), value: POD });
   const times: number[] = [];
   let [key, revision] = [Buffer.from(PODS), 0];
   for (let left = pods; left > 0 && times.length < PAGES_MAX; left -= PAGE) {
@@ -57,7 +60,8 @@ async function list(url: string, pods: number): Promise<number[]> {
 
 async function grow(figures: Figures, { real, cluster }: Side, pods: number): Promise<void> {
   const member = cluster.members[0]!;
-  const note = (name: string, unit: string, value: number): void => figures.note(real, `${pods.toLocaleString("en")} pods: ${name}`, unit, "lower", value);
+  const note = (name: string, unit: string, value: number): void =>
+    figures.note(real, `${pods.toLocaleString("en")} pods: ${name}`, unit, "lower", value);
   note(`filling, ${PUTS_A_TRANSACTION} a transaction`, "ms", await timed(() => fill(member.clientUrl, pods)));
   for (let round = 0; round < RESTARTS; round++) {
     await member.stop("SIGTERM");

@@ -39,7 +39,11 @@ const cpuOf = (pids: readonly number[]): number => pids.reduce((sum, pid) => sum
 
 async function targetsOf(sides: readonly Side[]): Promise<Target[]> {
   return Promise.all(
-    sides.map(async (side) => ({ ...side, endpoints: [(await leaderOf(side.cluster)).clientUrl], pids: side.cluster.members.map(({ pid }) => pid) })),
+    sides.map(async (side) => ({
+      ...side,
+      endpoints: [(await leaderOf(side.cluster)).clientUrl],
+      pids: side.cluster.members.map(({ pid }) => pid),
+    })),
   );
 }
 
@@ -57,21 +61,39 @@ async function warmUp(targets: readonly Target[], plan: Plan): Promise<void> {
   const second = Math.max(0.7, plan.seconds / 2);
   for (const { endpoints } of targets) {
     const begun = performance.now();
-    for (let calls = 0; calls < WARM_CALLS && performance.now() - begun < WARM_MS;) calls += (await generate(endpoints, put, 64, second)).calls;
+    for (let calls = 0; calls < WARM_CALLS && performance.now() - begun < WARM_MS;)
+      calls += (await generate(endpoints, put, 64, second)).calls;
   }
-  for (const inFlight of [512, 1]) for (const { endpoints } of targets) await generate(endpoints, put, inFlight, second);
+  for (const inFlight of [512, 1])
+    for (const { endpoints } of targets) await generate(endpoints, put, inFlight, second);
 }
 
 /** Who was measured second comes first the next time: neither has always the quieter or the warmer moment. */
-const inTurn = <T>(sides: readonly T[], round: number): readonly T[] => (round % 2 === 0 ? sides : [...sides].reverse());
+const inTurn = <T>(sides: readonly T[], round: number): readonly T[] =>
+  round % 2 === 0 ? sides : [...sides].reverse();
 
-async function loads(figures: Figures, targets: readonly Target[], plan: Plan, name: string, call: Call, inFlight: number, withCpu: boolean): Promise<void> {
+async function loads(
+  figures: Figures,
+  targets: readonly Target[],
+  plan: Plan,
+  name: string,
+  call: Call,
+  inFlight: number,
+  withCpu: boolean,
+): Promise<void> {
   for (let round = 0; round < plan.rounds; round++) {
     for (const { real, endpoints, pids } of inTurn(targets, round)) {
       const before = cpuOf(pids);
       const { perSecond, calls } = await generate(endpoints, call, inFlight, plan.seconds);
       figures.note(real, `${name}, ${inFlight} in flight`, "/s", "higher", perSecond);
-      if (withCpu) figures.note(real, `${name}, ${inFlight} in flight: CPU of members a call`, "us", "lower", ((cpuOf(pids) - before) / calls) * 1e6);
+      if (withCpu)
+        figures.note(
+          real,
+          `${name}, ${inFlight} in flight: CPU of members a call`,
+          "us",
+          "lower",
+          ((cpuOf(pids) - before) / calls) * 1e6,
+        );
     }
   }
 }
@@ -80,7 +102,8 @@ export async function singleMember(figures: Figures, plan: Plan): Promise<void> 
   await withBoth(1, async (sides) => {
     const targets = await targetsOf(sides);
     await warmUp(targets, plan);
-    for (const inFlight of plan.inFlight) await loads(figures, targets, plan, "single member: puts", put, inFlight, true);
+    for (const inFlight of plan.inFlight)
+      await loads(figures, targets, plan, "single member: puts", put, inFlight, true);
   });
 }
 
@@ -92,25 +115,57 @@ export async function threeMembers(figures: Figures, plan: Plan): Promise<void> 
       const before = targets.map(({ pids }) => cpuOf(pids));
       await pause(IDLE_MS);
       for (const [at, { real, pids }] of targets.entries()) {
-        figures.note(real, "three members: CPU of all, idle", "% of a core", "lower", ((cpuOf(pids) - before[at]!) / IDLE_MS) * 1e5);
-        figures.note(real, "three members: resident memory of one, idle", "MB", "lower", median(pids.map(residentMegabytes)));
+        figures.note(
+          real,
+          "three members: CPU of all, idle",
+          "% of a core",
+          "lower",
+          ((cpuOf(pids) - before[at]!) / IDLE_MS) * 1e5,
+        );
+        figures.note(
+          real,
+          "three members: resident memory of one, idle",
+          "MB",
+          "lower",
+          median(pids.map(residentMegabytes)),
+        );
       }
     }
     await warmUp(targets, plan);
-    for (const inFlight of plan.inFlight) await loads(figures, targets, plan, "three members: puts", put, inFlight, true);
+    for (const inFlight of plan.inFlight)
+      await loads(figures, targets, plan, "three members: puts", put, inFlight, true);
     for (const { real, pids } of targets)
-      figures.note(real, "three members: resident memory of one, under load", "MB", "lower", median(pids.map(residentMegabytes)));
+      figures.note(
+        real,
+        "three members: resident memory of one, under load",
+        "MB",
+        "lower",
+        median(pids.map(residentMegabytes)),
+      );
     for (const { endpoints } of targets) await fill(endpoints[0]!, 10_000);
     await loads(figures, targets, plan, "three members: linearizable gets", get(false), 64, false);
     await loads(figures, targets, plan, "three members: serializable gets", get(true), 64, false);
     await loads(figures, targets, plan, "three members: ranges of 1,000 keys", rangeOf(1000), 4, false);
     await loads(figures, targets, plan, "three members: ranges of 10,000 keys", rangeOf(10_000), 2, false);
     // as before puts: what compiles as it runs has compiled
-    for (const { endpoints } of targets) for (const watchers of [1, 1000]) await fanOut(endpoints[0]!, watchers, 10 * plan.watchPuts);
+    for (const { endpoints } of targets)
+      for (const watchers of [1, 1000]) await fanOut(endpoints[0]!, watchers, 10 * plan.watchPuts);
     for (let round = 0; round < plan.watchRounds; round++) {
       for (const { real, endpoints } of inTurn(targets, round)) {
-        figures.note(real, "three members: put to watch event", "ms", "lower", await fanOut(endpoints[0]!, 1, 4 * plan.watchPuts));
-        figures.note(real, "three members: put to the last of 1,000 watchers", "ms", "lower", await fanOut(endpoints[0]!, 1000, plan.watchPuts));
+        figures.note(
+          real,
+          "three members: put to watch event",
+          "ms",
+          "lower",
+          await fanOut(endpoints[0]!, 1, 4 * plan.watchPuts),
+        );
+        figures.note(
+          real,
+          "three members: put to the last of 1,000 watchers",
+          "ms",
+          "lower",
+          await fanOut(endpoints[0]!, 1000, plan.watchPuts),
+        );
       }
     }
   });
@@ -120,7 +175,9 @@ export async function threeMembers(figures: Figures, plan: Plan): Promise<void> 
 async function fill(endpoint: string, keys: number): Promise<void> {
   const client = new Client(connect(endpoint));
   for (let number = 0; number < keys; number += 100) {
-    await Promise.all(Array.from({ length: 100 }, (_, offset) => client.put({ key: keyOf(number + offset), value: VALUE })));
+    await Promise.all(
+      Array.from({ length: 100 }, (_, offset) => client.put({ key: keyOf(number + offset), value: VALUE })),
+    );
   }
   client.channel.close();
 }
@@ -131,7 +188,9 @@ export async function starts(figures: Figures, plan: Plan): Promise<void> {
     for (const real of inTurn(kinds, round)) {
       const cluster = await ClusterProcesses.create();
       try {
-        const members = await Promise.all([1, 2, 3].map((number) => cluster.add(`m${number}`, { real: programOf(real) })));
+        const members = await Promise.all(
+          [1, 2, 3].map((number) => cluster.add(`m${number}`, { real: programOf(real) })),
+        );
         const started = performance.now();
         await Promise.all(members.map((member) => member.start(cluster.initialCluster, "new")));
         await firstWrite(members.map(({ clientUrl }) => clientUrl));
@@ -145,8 +204,12 @@ export async function starts(figures: Figures, plan: Plan): Promise<void> {
 
 /** When a member first stood for election after `since`, by its log; both times in ms since 1970. Infinity: none did */
 function firstCandidate(cluster: ClusterProcesses, since: number): number {
-  const lines = cluster.members.flatMap(({ output }) => output.split("\n")).filter((line) => line.includes("is starting a new election at term"));
-  return Math.min(...lines.map((line) => Date.parse(/"ts":"([^"]+)"/.exec(line)?.[1] ?? "")).filter((time) => time >= since));
+  const lines = cluster.members
+    .flatMap(({ output }) => output.split("\n"))
+    .filter((line) => line.includes("is starting a new election at term"));
+  return Math.min(
+    ...lines.map((line) => Date.parse(/"ts":"([^"]+)"/.exec(line)?.[1] ?? "")).filter((time) => time >= since),
+  );
 }
 
 /**
@@ -163,8 +226,21 @@ export async function failovers(figures: Figures, plan: Plan): Promise<void> {
         await leader.stop("SIGKILL");
         await firstWrite(cluster.endpoints);
         const took = performance.now() - killed;
-        figures.note(real, `three members: failover after kill -9 of the leader, mean of ${plan.failovers}`, "ms", "lower", took, mean);
-        figures.note(real, "three members: of it, from the first candidate to the first write", "ms", "lower", took - (firstCandidate(cluster, since) - since));
+        figures.note(
+          real,
+          `three members: failover after kill -9 of the leader, mean of ${plan.failovers}`,
+          "ms",
+          "lower",
+          took,
+          mean,
+        );
+        figures.note(
+          real,
+          "three members: of it, from the first candidate to the first write",
+          "ms",
+          "lower",
+          took - (firstCandidate(cluster, since) - since),
+        );
         await leader.start(cluster.initialCluster, "existing");
         await follows(leader);
         await pause(300);
@@ -180,7 +256,9 @@ export async function snapshots(figures: Figures, plan: Plan): Promise<void> {
     for (const { cluster } of sides) {
       const client = new Client(connect(cluster.endpoints[0]!));
       for (let number = 0; number < plan.snapshotMegabytes * 10; number += 10) {
-        await Promise.all(Array.from({ length: 10 }, (_, offset) => client.put({ key: keyOf(number + offset), value })));
+        await Promise.all(
+          Array.from({ length: 10 }, (_, offset) => client.put({ key: keyOf(number + offset), value })),
+        );
       }
       client.channel.close();
     }

@@ -7,9 +7,13 @@ import { isBuilt, pinnedReleases } from "../peers/real-etcd/releases.ts";
 import { VALUE } from "./calls.ts";
 
 const installed =
-  realEtcd === undefined || realEtcdctl === undefined ? undefined : { version: "installed", etcd: realEtcd, etcdctl: realEtcdctl, etcdutl: realEtcdctl };
+  realEtcd === undefined || realEtcdctl === undefined
+    ? undefined
+    : { version: "installed", etcd: realEtcd, etcdctl: realEtcdctl, etcdutl: realEtcdctl };
 /** The real etcd beside ours: the newest that is there, or the one that REAL_ETCD names. */
-export const rival = [...pinnedReleases.filter(isBuilt), installed].find((one) => one?.version === (process.env.REAL_ETCD ?? one?.version));
+export const rival = [...pinnedReleases.filter(isBuilt), installed].find(
+  (one) => one?.version === (process.env.REAL_ETCD ?? one?.version),
+);
 export const hasReal = rival !== undefined;
 /** As the harness of members takes it. */
 export const programOf = (real: boolean): string | false => real && rival!.etcd;
@@ -70,7 +74,8 @@ export async function leaderOf(cluster: ClusterProcesses, timeoutMs = 20_000): P
   for (;;) {
     for (const member of cluster.members.filter(({ running }) => running)) {
       const status = await statusOf(member.clientUrl);
-      if (status !== undefined && status.leader !== undefined && status.leader === status.header?.member_id) return member;
+      if (status !== undefined && status.leader !== undefined && status.leader === status.header?.member_id)
+        return member;
     }
     if (performance.now() > deadline) throw new Error("the cluster has no leader");
     await pause(20);
@@ -86,7 +91,11 @@ interface GatewayStatus {
 /** undefined: it does not answer (yet) */
 async function statusOf(url: string): Promise<GatewayStatus | undefined> {
   try {
-    const response = await fetch(`${url}/v3/maintenance/status`, { method: "POST", body: "{}", signal: AbortSignal.timeout(1000) });
+    const response = await fetch(`${url}/v3/maintenance/status`, {
+      method: "POST",
+      body: "{}",
+      signal: AbortSignal.timeout(1000),
+    });
     return response.ok ? ((await response.json()) as GatewayStatus) : undefined;
   } catch {
     return undefined;

@@ -9,6 +9,7 @@ export function residentMegabytes(pid: number): number {
 
 /** CPU seconds that its threads have used so far. From the scheduler's nanoseconds: an idle member uses only a few of the ticks that `stat` counts. */
 export function cpuSeconds(pid: number): number {
-  const ofThread = (thread: string): number => Number.parseInt(readFileSync(`/proc/${pid}/task/${thread}/schedstat`, "utf8"));
+  const ofThread = (thread: string): number =>
+    Number.parseInt(readFileSync(`/proc/${pid}/task/${thread}/schedstat`, "utf8"));
   return readdirSync(`/proc/${pid}/task`).reduce((sum, thread) => sum + ofThread(thread), 0) / 1e9;
 }

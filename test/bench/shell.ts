@@ -37,7 +37,10 @@ async function timed(type: Type, line: string, times: number): Promise<number> {
 /** bash that reads its commands from a pipe, and says when it has done one. */
 function realBash(endpoint: string): { readonly type: Type; readonly end: () => void } {
   const PATH = [...(rival === undefined ? [] : [dirname(rival.etcdctl)]), process.env.PATH].join(delimiter);
-  const bash = spawn("bash", ["--norc"], { stdio: ["pipe", "pipe", "ignore"], env: { ...process.env, PATH, ETCDCTL_ENDPOINTS: endpoint } });
+  const bash = spawn("bash", ["--norc"], {
+    stdio: ["pipe", "pipe", "ignore"],
+    env: { ...process.env, PATH, ETCDCTL_ENDPOINTS: endpoint },
+  });
   let done = (): void => undefined;
   bash.stdout.on("data", (data: Buffer) => {
     if (data.includes("\x01")) done();
@@ -73,7 +76,8 @@ export async function shellFigures(figures: Figures, rounds: number): Promise<vo
       for (const [line, times] of lines) {
         const name = `terminal${when}: ${line.replace(" > /dev/null", "")}`;
         figures.note(false, name, "ms", "lower", await timed(ours, line, times));
-        if (real !== undefined && (hasReal || !line.startsWith("etcdctl"))) figures.note(true, name, "ms", "lower", await timed(real.type, line, times));
+        if (real !== undefined && (hasReal || !line.startsWith("etcdctl")))
+          figures.note(true, name, "ms", "lower", await timed(real.type, line, times));
       }
     }
   };
@@ -82,7 +86,9 @@ export async function shellFigures(figures: Figures, rounds: number): Promise<vo
     await lab.waitForLeader(30_000);
     await ours("etcdctl put a 1");
     await measure(LINES, "");
-    for (let at = 0; at < SESSION; at++) for (const type of [ours, real?.type]) await type?.(at % 20 === 0 ? "ls / > /dev/null & wait" : `v${at % 100}=${at}`);
+    for (let at = 0; at < SESSION; at++)
+      for (const type of [ours, real?.type])
+        await type?.(at % 20 === 0 ? "ls / > /dev/null & wait" : `v${at % 100}=${at}`);
     await measure(LINES.slice(0, 2), `, after ${SESSION} lines`);
   } finally {
     real?.end();

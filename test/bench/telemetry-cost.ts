@@ -29,7 +29,12 @@ async function lookAt(url: string): Promise<WebSocket> {
  * @param url of the window
  * @param members their pids
  */
-export async function telemetryCost(figures: Figures, url: string, endpoint: string, members: readonly number[]): Promise<void> {
+export async function telemetryCost(
+  figures: Figures,
+  url: string,
+  endpoint: string,
+  members: readonly number[],
+): Promise<void> {
   const putSome = async (): Promise<{ readonly cpu: number; readonly calls: number }> => {
     await new Promise((resolve) => setTimeout(resolve, SETTLE_MS));
     const before = members.reduce((sum, pid) => sum + cpuSeconds(pid), 0);
@@ -49,7 +54,19 @@ export async function telemetryCost(figures: Figures, url: string, endpoint: str
     // the second of two loads finds a larger store: neither is always the second
     const first = pair % 2 === 0 ? await putSome() : await putWatched();
     const [alone, watched] = pair % 2 === 0 ? [first, await putWatched()] : [await putSome(), first];
-    figures.note(false, "telemetry: CPU of members a put, with a window that looks", "% more", "lower", (watched.cpu / alone.cpu - 1) * 100);
-    figures.note(false, "telemetry: puts a second, with a window that looks", "% fewer", "lower", (1 - watched.calls / alone.calls) * 100);
+    figures.note(
+      false,
+      "telemetry: CPU of members a put, with a window that looks",
+      "% more",
+      "lower",
+      (watched.cpu / alone.cpu - 1) * 100,
+    );
+    figures.note(
+      false,
+      "telemetry: puts a second, with a window that looks",
+      "% fewer",
+      "lower",
+      (1 - watched.calls / alone.calls) * 100,
+    );
   }
 }

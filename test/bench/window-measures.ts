@@ -97,7 +97,8 @@ export async function rendererLoad(page: Page, run: () => Promise<unknown>): Pro
   const session = await page.context().newCDPSession(page);
   await session.send("Performance.enable");
   const used = async (): Promise<number> =>
-    (await session.send("Performance.getMetrics")).metrics.find(({ name }) => name === "ProcessTime")?.value ?? Number.NaN;
+    (await session.send("Performance.getMetrics")).metrics.find(({ name }) => name === "ProcessTime")?.value ??
+    Number.NaN;
   const [before, begun] = [await used(), performance.now()];
   await run();
   const load = (((await used()) - before) * 100_000) / (performance.now() - begun);

@@ -50,7 +50,13 @@ const OPENED_MS = 4000;
 async function underLoad(figures: Figures, page: Page, endpoint: string): Promise<void> {
   await page.getByTestId("view-cluster").click();
   await new Promise((resolve) => setTimeout(resolve, OPENED_MS));
-  figures.note(false, "renderer, idle", "% of a core", "lower", await rendererLoad(page, () => new Promise((resolve) => setTimeout(resolve, IDLE_MS))));
+  figures.note(
+    false,
+    "renderer, idle",
+    "% of a core",
+    "lower",
+    await rendererLoad(page, () => new Promise((resolve) => setTimeout(resolve, IDLE_MS))),
+  );
   const puts = new SteadyPuts(endpoint, PUTS);
   let frames: readonly number[] = [];
   figures.note(
@@ -86,7 +92,14 @@ export async function windowFigures(figures: Figures): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "quorum-lab-bench-"));
   const browser = await chromium.launch({
     executablePath: chromiumPath!,
-    args: ["--headless", "--no-sandbox", "--disable-gpu", "--disable-background-networking", "--disable-component-update", "--no-first-run"],
+    args: [
+      "--headless",
+      "--no-sandbox",
+      "--disable-gpu",
+      "--disable-background-networking",
+      "--disable-component-update",
+      "--no-first-run",
+    ],
   });
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
   await page.addInitScript(NOTE_LED);
@@ -126,7 +139,9 @@ export async function windowFigures(figures: Figures): Promise<void> {
     figures.note(false, "the window, packed", "kB", "lower", packedWindow(join(project, "dist/window")));
     await underLoad(figures, page, endpoint);
     await page.goto("about:blank");
-    const members = family(lab.pid!).filter((pid) => /\0[^\0]*\/bin\/etcd\0/.test(readFileSync(`/proc/${pid}/cmdline`, "utf8")));
+    const members = family(lab.pid!).filter((pid) =>
+      /\0[^\0]*\/bin\/etcd\0/.test(readFileSync(`/proc/${pid}/cmdline`, "utf8")),
+    );
     await telemetryCost(figures, url, endpoint, members);
   } finally {
     const ended = once(lab, "exit");

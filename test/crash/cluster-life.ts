@@ -39,7 +39,10 @@ export class ClusterLife {
 
   /** As the first round wants it: a member whose point is one of its birth comes to it as it is made. */
   static async begin(program: MortalProgram, seed: number, plan: Plan): Promise<ClusterLife> {
-    const life = new ClusterLife(program, await ClusterProcesses.create(false, seed % 4 === 0 || !existsSync(MEMORY) ? undefined : MEMORY));
+    const life = new ClusterLife(
+      program,
+      await ClusterProcesses.create(false, seed % 4 === 0 || !existsSync(MEMORY) ? undefined : MEMORY),
+    );
     try {
       for (let at = 0; at < plan.members; at++) await life.cluster.add(`m${at + 1}`, { real: program.path });
       const { members } = life.cluster;
@@ -78,7 +81,8 @@ export class ClusterLife {
       const others = members.filter((member) => member !== victim).slice(0, plan.others);
       const dead = [victim, ...others];
       await Promise.all(dead.map((member) => this.kill(member)));
-      if (at?.occasion !== "birth") for (const member of dead) await checkDatabase(join(member.dataDir, "member/snap/db"));
+      if (at?.occasion !== "birth")
+        for (const member of dead) await checkDatabase(join(member.dataDir, "member/snap/db"));
       await pause(random.below(100));
       await Promise.all(dead.map((member) => this.start(member)));
       await Promise.all(members.map((member) => this.comesBack(member)));
@@ -114,7 +118,8 @@ export class ClusterLife {
   /** Makes sure that it is dead, and that nothing but a kill was the cause. */
   private async kill(member: MemberProcess): Promise<void> {
     const { code, signal } = await member.stop("SIGKILL");
-    if (signal !== "SIGKILL") throw new Error(`${member.plan.name} ended by itself, with ${code ?? signal}: ${lastLines(member)}`);
+    if (signal !== "SIGKILL")
+      throw new Error(`${member.plan.name} ended by itself, with ${code ?? signal}: ${lastLines(member)}`);
   }
 
   private destine({ dataDir }: MemberProcess, { point, nth, moment }: Death): void {
@@ -176,13 +181,20 @@ export class ClusterLife {
     const clients = members.map(({ clientUrl }) => new Client(connect(clientUrl)));
     try {
       // each has applied what was committed
-      await Promise.all(clients.map((client) => client.range({ key: Buffer.from(PREFIX) }, { timeoutMs: PATIENCE_MS })));
+      await Promise.all(
+        clients.map((client) => client.range({ key: Buffer.from(PREFIX) }, { timeoutMs: PATIENCE_MS })),
+      );
       const hashes = await keptHashes(members, { timeoutMs: PATIENCE_MS });
-      if (new Set(hashes).size !== 1) throw new Error(`members differ (revision, compacted, hash): ${hashes.join(", ")}`);
+      if (new Set(hashes).size !== 1)
+        throw new Error(`members differ (revision, compacted, hash): ${hashes.join(", ")}`);
       if (this.ledger.compacted > 0 && Number(hashes[0]!.split(" ")[1]) < this.ledger.compacted)
         throw new Error(`compacted at ${this.ledger.compacted}, and now ${hashes[0]}`);
       for (const [at, client] of clients.entries()) {
-        const { kvs } = await client.range({ key: Buffer.from(PREFIX), rangeEnd: Buffer.from(`${PREFIX.slice(0, -1)}0`), serializable: true });
+        const { kvs } = await client.range({
+          key: Buffer.from(PREFIX),
+          rangeEnd: Buffer.from(`${PREFIX.slice(0, -1)}0`),
+          serializable: true,
+        });
         const { leases } = await client.leaseLeases();
         const wrong = this.ledger.judgePairs(kvs) || this.ledger.judgeLeases(leases.map(({ ID }) => ID));
         if (wrong !== "") throw new Error(`m${at + 1}: ${wrong}`);

@@ -21,9 +21,14 @@ export async function checkDatabase(path: string): Promise<void> {
   }
   if (realCheck === undefined) return;
   await new Promise<void>((resolve, reject) => {
-    execFile(realCheck, ["snapshot", "status", path], { env: { ...process.env, ETCDCTL_API: "3" } }, (error, _, stderr) => {
-      if (error === null) resolve();
-      else reject(new Error(`${realCheck} snapshot status ${path}: ${stderr.trim()}`));
-    });
+    execFile(
+      realCheck,
+      ["snapshot", "status", path],
+      { env: { ...process.env, ETCDCTL_API: "3" } },
+      (error, _, stderr) => {
+        if (error === null) resolve();
+        else reject(new Error(`${realCheck} snapshot status ${path}: ${stderr.trim()}`));
+      },
+    );
   });
 }

@@ -2,8 +2,12 @@ import { describe, expect, it } from "vitest";
 import { KeyValue } from "../../core/base/proto/gen/mvccpb.ts";
 import { Ledger, twinOf } from "./ledger.ts";
 
-const pair = (key: string, value: string, modRevision: number): KeyValue => KeyValue.create({ key: Buffer.from(key), value: Buffer.from(value), modRevision });
-const both = (key: string, value: string, revision: number): KeyValue[] => [pair(key, value, revision), pair(twinOf(key), value, revision)];
+const pair = (key: string, value: string, modRevision: number): KeyValue =>
+  KeyValue.create({ key: Buffer.from(key), value: Buffer.from(value), modRevision });
+const both = (key: string, value: string, revision: number): KeyValue[] => [
+  pair(key, value, revision),
+  pair(twinOf(key), value, revision),
+];
 
 describe("the ledger", () => {
   const ledger = new Ledger();
@@ -22,7 +26,11 @@ describe("the ledger", () => {
     ["a lost write", [...both("c", "3", 9)], "a is absent; acknowledged: 2 at 7"],
     ["an older value", [...both("a", "1", 5), ...both("c", "3", 9)], "a is 1 at 5; acknowledged: 2 at 7"],
     ["another revision", [...both("a", "2", 6), ...both("c", "3", 9)], "a is 2 at 6"],
-    ["a key that was deleted", [...both("a", "2", 7), ...both("b", "0", 4), ...both("c", "3", 9)], "b is 0 at 4; acknowledged: deleted at 8"],
+    [
+      "a key that was deleted",
+      [...both("a", "2", 7), ...both("b", "0", 4), ...both("c", "3", 9)],
+      "b is 0 at 4; acknowledged: deleted at 8",
+    ],
     ["half a transaction", [pair("a", "2", 7), ...both("c", "3", 9)], "its twin absent"],
     ["what nobody wrote", [...both("a", "2", 7), ...both("c", "3", 9), pair("d", "9", 11)], "nobody wrote d"],
   ])("finds %s", (_name, pairs, text) => {

@@ -61,8 +61,12 @@ export class Ledger {
       if (pair?.modRevision !== twin?.modRevision || pair?.value.toString() !== twin?.value.toString())
         wrong.push(`${key} is ${show(pair)} and its twin ${show(twin)}`);
       const { value, revision, open } = account;
-      const asAcknowledged = value === undefined ? pair === undefined : pair?.modRevision === revision && pair.value.toString() === value;
-      const asOpen = open !== undefined && pair?.value.toString() === open.value && (pair === undefined || pair.modRevision > revision);
+      const asAcknowledged =
+        value === undefined ? pair === undefined : pair?.modRevision === revision && pair.value.toString() === value;
+      const asOpen =
+        open !== undefined &&
+        pair?.value.toString() === open.value &&
+        (pair === undefined || pair.modRevision > revision);
       if (!asAcknowledged && !asOpen)
         wrong.push(
           `${key} is ${show(pair)}; acknowledged: ${value ?? "deleted"} at ${revision}${open === undefined ? "" : `, without an answer: ${open.value ?? "deleted"}`}`,
@@ -84,4 +88,5 @@ export class Ledger {
 
 export const twinOf = (key: string): string => key + TWIN;
 
-const show = (pair: KeyValue | undefined): string => (pair === undefined ? "absent" : `${pair.value.toString()} at ${pair.modRevision}`);
+const show = (pair: KeyValue | undefined): string =>
+  pair === undefined ? "absent" : `${pair.value.toString()} at ${pair.modRevision}`;

@@ -62,7 +62,10 @@ export class Load {
       const value = this.random.below(6) === 0 ? undefined : `${this.made++}`.padEnd(20 + this.random.below(300), "-");
       const both = [key, twinOf(key)].map((name) => change(name, value));
       try {
-        const { header } = await this.clients[at % this.clients.length]!.txn({ success: both }, { timeoutMs: TIMEOUT_MS });
+        const { header } = await this.clients[at % this.clients.length]!.txn(
+          { success: both },
+          { timeoutMs: TIMEOUT_MS },
+        );
         this.ledger.wrote(key, value, header!.revision);
         if (!this.hurry) await pause(CALM_MS);
       } catch (error) {

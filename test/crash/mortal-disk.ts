@@ -85,7 +85,13 @@ export class MortalDisk implements Disk {
   }
 
   /** @param half does a part of it */
-  private async pass<Result>(operation: Operation, path: string, call: () => Promise<Result>, half?: () => Promise<void>, position?: number): Promise<Result> {
+  private async pass<Result>(
+    operation: Operation,
+    path: string,
+    call: () => Promise<Result>,
+    half?: () => Promise<void>,
+    position?: number,
+  ): Promise<Result> {
     const { death } = this;
     if (death === undefined || death.point !== pointOf(operation, path, position) || --this.left > 0) return call();
     if (death.moment === "amid") await (half?.() ?? new Promise((resolve) => void (call(), setImmediate(resolve))));

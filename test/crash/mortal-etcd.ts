@@ -21,8 +21,10 @@ const calls = ["open", "exists", "list", "makeDirectory", "rename", "remove", "s
 for (const name of calls) Object.assign(nodeDisk, { [name]: disk[name].bind(disk) });
 
 const { create, open } = Wal;
-Wal.create = (on, directory, metadata, options) => create.call(Wal, on, directory, metadata, { ...options, segmentBytes: SEGMENT_BYTES });
-Wal.open = (on, directory, snapshot, options) => open.call(Wal, on, directory, snapshot, { ...options, segmentBytes: SEGMENT_BYTES });
+Wal.create = (on, directory, metadata, options) =>
+  create.call(Wal, on, directory, metadata, { ...options, segmentBytes: SEGMENT_BYTES });
+Wal.open = (on, directory, snapshot, options) =>
+  open.call(Wal, on, directory, snapshot, { ...options, segmentBytes: SEGMENT_BYTES });
 const { after } = nodeClock;
 nodeClock.after = (delayMs, fire) => after(delayMs === SELDOM_MS ? SOON_MS : delayMs, fire);
 

@@ -31,10 +31,17 @@ export function planOf(seed: number): Plan {
   const choice = possible[members];
   const point = choice[((Math.floor(seed / 3) * 2 + (seed % 3) - 1) * STRIDE) % choice.length]!;
   const nth = 1 + random.below(point.often ? 20 : point.occasion === "load" ? 2 : 1);
-  return { members, at: { point: point.name, nth, moment: moments[random.below(moments.length)]!, occasion: point.occasion }, victim, others, random };
+  return {
+    members,
+    at: { point: point.name, nth, moment: moments[random.below(moments.length)]!, occasion: point.occasion },
+    victim,
+    others,
+    random,
+  };
 }
 
 export function describePlan({ members, at, victim, others }: Plan): string {
-  const where = at === undefined ? "at a moment of chance" : `${at.moment} "${at.point}", call ${at.nth}, occasion: ${at.occasion}`;
+  const where =
+    at === undefined ? "at a moment of chance" : `${at.moment} "${at.point}", call ${at.nth}, occasion: ${at.occasion}`;
   return `m${victim + 1} of ${members} dies ${where}${others === 0 ? "" : `, ${others} more with it`}`;
 }

@@ -47,12 +47,23 @@ interface Point {
   readonly often: boolean;
 }
 
-const at = (occasion: Occasion, names: readonly string[], often = false): Point[] => names.map((name) => ({ occasion, name, often }));
+const at = (occasion: Occasion, names: readonly string[], often = false): Point[] =>
+  names.map((name) => ({ occasion, name, often }));
 
 export const points: readonly Point[] = [
-  ...at("load", ["write segment", "sync segment", "write database", "write meta page of database", "sync database"], true),
+  ...at(
+    "load",
+    ["write segment", "sync segment", "write database", "write meta page of database", "sync database"],
+    true,
+  ),
   ...at("load", ["truncate segment", "sync log folder", "remove segment"]),
-  ...at("load", ["open next segment", "allocate next segment", "write next segment", "sync next segment", "rename next segment"]),
+  ...at("load", [
+    "open next segment",
+    "allocate next segment",
+    "write next segment",
+    "sync next segment",
+    "rename next segment",
+  ]),
   ...at("load", ["open snap file", "write snap file", "sync snap file", "sync snap folder", "remove snap file"]),
   ...at("defragmentation", [
     "open compact copy",
@@ -62,7 +73,12 @@ export const points: readonly Point[] = [
     "rename compact copy",
     "sync snap folder",
   ]),
-  ...at("catching up", ["open incoming database", "write incoming database", "sync incoming database", "rename incoming database"]),
+  ...at("catching up", [
+    "open incoming database",
+    "write incoming database",
+    "sync incoming database",
+    "rename incoming database",
+  ]),
   ...at("catching up", [
     "write snap file",
     "sync snap file",
@@ -73,7 +89,14 @@ export const points: readonly Point[] = [
     "write database",
     "write meta page of database",
   ]),
-  ...at("start", ["truncate segment", "allocate segment", "write segment", "sync segment", "write database", "write meta page of database"]),
+  ...at("start", [
+    "truncate segment",
+    "allocate segment",
+    "write segment",
+    "sync segment",
+    "write database",
+    "write meta page of database",
+  ]),
   ...at("birth", [
     "write meta page of database",
     "sync database",

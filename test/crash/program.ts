@@ -1,6 +1,16 @@
 /** Makes a program of mortal-etcd.ts, once for each state of the sources, that starts as quickly as the product's: with a code cache. */
 import { createHash } from "node:crypto";
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 
@@ -29,7 +39,8 @@ export class MortalProgram {
     if (existsSync(program.folder)) return program;
     mkdirSync(parent, { recursive: true });
     // another run may still be using that of other sources
-    for (const name of readdirSync(parent)) if (Date.now() - statSync(join(parent, name)).mtimeMs > KEPT_MS) rmSync(join(parent, name), { recursive: true });
+    for (const name of readdirSync(parent))
+      if (Date.now() - statSync(join(parent, name)).mtimeMs > KEPT_MS) rmSync(join(parent, name), { recursive: true });
     const unfinished = mkdtempSync(join(parent, "new-"));
     for (const part of ["bin", "lib"]) mkdirSync(join(unfinished, part));
     writeFileSync(join(unfinished, "package.json"), '{"type":"commonjs"}\n');

@@ -20,16 +20,27 @@ export interface Rounds {
 }
 
 /** @param tell called after each round */
-export async function runRounds({ from, count, rows }: Rounds, tell: (line: string) => void = () => undefined): Promise<Outcome> {
+export async function runRounds(
+  { from, count, rows }: Rounds,
+  tell: (line: string) => void = () => undefined,
+): Promise<Outcome> {
   const program = await MortalProgram.make();
   const outcome: Outcome = { failures: [], deaths: new Map(), acknowledged: 0 };
   const length = Math.ceil(count / rows);
   const starts = Array.from({ length: rows }, (_, row) => from + row * length);
-  await Promise.all(starts.map((start) => runRow(program, start, Math.min(start + length, from + count), outcome, tell)));
+  await Promise.all(
+    starts.map((start) => runRow(program, start, Math.min(start + length, from + count), outcome, tell)),
+  );
   return outcome;
 }
 
-async function runRow(program: MortalProgram, from: number, end: number, outcome: Outcome, tell: (line: string) => void): Promise<void> {
+async function runRow(
+  program: MortalProgram,
+  from: number,
+  end: number,
+  outcome: Outcome,
+  tell: (line: string) => void,
+): Promise<void> {
   let life: ClusterLife | undefined;
   let born = from;
   const bury = async (keep: boolean): Promise<void> => {
@@ -48,7 +59,9 @@ async function runRow(program: MortalProgram, from: number, end: number, outcome
         const reached = await life.round(plan);
         const name = reached ? nameOf(plan) : "";
         outcome.deaths.set(name, (outcome.deaths.get(name) ?? 0) + 1);
-        tell(`round ${seed}: ${describePlan(plan)}${reached ? "" : " (did not come to it: killed)"}; ${Date.now() - begun} ms`);
+        tell(
+          `round ${seed}: ${describePlan(plan)}${reached ? "" : " (did not come to it: killed)"}; ${Date.now() - begun} ms`,
+        );
       } catch (error) {
         const folder = life?.cluster.folder;
         await bury(true);

@@ -13,7 +13,8 @@ describe.skipIf(!existsSync(program))("quorum-lab drill (npm run build)", { time
   let directory: string;
   beforeEach(() => void (directory = mkdtempSync(join(tmpdir(), "quorum-drill-cli-"))));
   afterEach(() => rmSync(directory, { recursive: true, force: true }));
-  const drill = (...args: string[]) => spawnSync(process.execPath, [program, "drill", ...args], { cwd: directory, encoding: "utf8", timeout: 280_000 });
+  const drill = (...args: string[]) =>
+    spawnSync(process.execPath, [program, "drill", ...args], { cwd: directory, encoding: "utf8", timeout: 280_000 });
 
   it("lists the valid drills of a directory, and names the invalid one", () => {
     cpSync(join(library.folder, "first-key"), join(directory, "mine"), { recursive: true });
@@ -25,13 +26,33 @@ describe.skipIf(!existsSync(program))("quorum-lab drill (npm run build)", { time
   });
 
   it("writes an overview in the format of the file's extension, and refuses a mistyped record", () => {
-    const attempt = { drill: "first-key", seed: 1, at: 1, seconds: 2, passed: true, points: 100, hints: 0, dangers: [], lost: -1, outageMs: -1 };
+    const attempt = {
+      drill: "first-key",
+      seed: 1,
+      at: 1,
+      seconds: 2,
+      passed: true,
+      points: 100,
+      hints: 0,
+      dangers: [],
+      lost: -1,
+      outageMs: -1,
+    };
     writeFileSync(join(directory, "ada.json"), JSON.stringify({ version: 1, learner: "ada", attempts: [attempt] }));
-    for (const [file, start] of Object.entries({ "r.html": "<!doctype html>", "R.CSV": "learner,drill,", "r.Json": "[", "r.md": "# Drills" })) {
+    for (const [file, start] of Object.entries({
+      "r.html": "<!doctype html>",
+      "R.CSV": "learner,drill,",
+      "r.Json": "[",
+      "r.md": "# Drills",
+    })) {
       expect(drill("overview", "ada.json", "--report", file).status).toBe(0);
       expect(readFileSync(join(directory, file), "utf8").slice(0, start.length)).toBe(start);
     }
-    expect(drill("overview", "typo.json")).toMatchObject({ status: 1, stdout: "", stderr: "typo.json does not exist\n" });
+    expect(drill("overview", "typo.json")).toMatchObject({
+      status: 1,
+      stdout: "",
+      stderr: "typo.json does not exist\n",
+    });
   });
 
   it("exits quietly when the reader of its output is gone", async () => {

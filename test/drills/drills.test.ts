@@ -20,21 +20,30 @@ describe("the drills' folder", () => {
     expect(library.lint(name)).toEqual([]);
   });
 
-  it.each(library.names())("%s has another correct solution and a near miss, and its checks explain themselves", (name) => {
-    const { solutions, checks, kubernetes } = library.read(name, 1);
-    expect(solutions.map((one) => one.name)).toEqual(expect.arrayContaining(["correct-1", "wrong-1", "wrong-2"]));
-    const unexplained = checks.filter(({ kind, passed, failed }) => kind.name === "command" && (passed === undefined || failed === undefined));
-    expect(unexplained.map(({ id }) => id)).toEqual([]);
-    expect(checks.some(({ kind }) => kind.name === "access-control")).toBe(kubernetes);
-  });
+  it.each(library.names())(
+    "%s has another correct solution and a near miss, and its checks explain themselves",
+    (name) => {
+      const { solutions, checks, kubernetes } = library.read(name, 1);
+      expect(solutions.map((one) => one.name)).toEqual(expect.arrayContaining(["correct-1", "wrong-1", "wrong-2"]));
+      const unexplained = checks.filter(
+        ({ kind, passed, failed }) => kind.name === "command" && (passed === undefined || failed === undefined),
+      );
+      expect(unexplained.map(({ id }) => id)).toEqual([]);
+      expect(checks.some(({ kind }) => kind.name === "access-control")).toBe(kubernetes);
+    },
+  );
 });
 
 describe.skipIf(missing)(`drills${missing ? " (skipped: dist/bin/quorum-lab not built; npm run build)" : ""}`, () => {
   for (const name of names) {
     for (const seed of seeds) {
-      it.concurrent.each(library.read(name, seed).solutions.map((one) => one.name))(`${name}, seed ${seed}, %s`, { timeout: TIMEOUT }, async (solution) => {
-        expect((await judge(name, seed, solution)).problems).toEqual([]);
-      });
+      it.concurrent.each(library.read(name, seed).solutions.map((one) => one.name))(
+        `${name}, seed ${seed}, %s`,
+        { timeout: TIMEOUT },
+        async (solution) => {
+          expect((await judge(name, seed, solution)).problems).toEqual([]);
+        },
+      );
     }
   }
 });

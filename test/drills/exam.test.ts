@@ -5,10 +5,14 @@ import { describe, expect, it } from "vitest";
 import { library, program } from "./judge.ts";
 
 const exam = (...args: string[]): string => {
-  const { stdout, stderr, status } = spawnSync(process.execPath, [program, "exam", "--drills", library.folder, ...args], {
-    encoding: "utf8",
-    timeout: 150_000,
-  });
+  const { stdout, stderr, status } = spawnSync(
+    process.execPath,
+    [program, "exam", "--drills", library.folder, ...args],
+    {
+      encoding: "utf8",
+      timeout: 150_000,
+    },
+  );
   return `${stdout}${stderr}(status ${status})`;
 };
 
@@ -20,7 +24,9 @@ describe.skipIf(!existsSync(program))("an exam (npm run build)", { timeout: 180_
   });
 
   it("says what is wrong with a wish", () => {
-    expect(exam("--level", "1", "--topic", "security", "--solution", "reference")).toBe("no drill on security has a level of 1 or below\n(status 1)");
+    expect(exam("--level", "1", "--topic", "security", "--solution", "reference")).toBe(
+      "no drill on security has a level of 1 or below\n(status 1)",
+    );
     expect(exam("--topic", "cooking")).toContain("--topic is one of set-up, backup");
     expect(exam()).toMatch(/^an exam is written in a terminal/);
   });

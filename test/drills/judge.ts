@@ -10,8 +10,24 @@ export const program = process.env.DRILL_PROGRAM ?? join(project, "dist/bin/quor
 const RUN_MS = 600_000;
 export const library = new DrillLibrary(join(project, "resources/drills"));
 
-function runDrill(name: string, seed: number, solution: string): Promise<{ report: Report | undefined; text: string; code: number | null }> {
-  const args = [program, "drill", "run", name, "--drills", library.folder, "--seed", String(seed), "--solution", solution, "--json"];
+function runDrill(
+  name: string,
+  seed: number,
+  solution: string,
+): Promise<{ report: Report | undefined; text: string; code: number | null }> {
+  const args = [
+    program,
+    "drill",
+    "run",
+    name,
+    "--drills",
+    library.folder,
+    "--seed",
+    String(seed),
+    "--solution",
+    solution,
+    "--json",
+  ];
   const child = spawn(process.execPath, args, { stdio: ["ignore", "pipe", "pipe"], timeout: RUN_MS });
   let out = "";
   let err = "";
@@ -44,15 +60,18 @@ export async function judge(name: string, seed: number, solutionName: string): P
   if (report.atHandover.every((check) => check.passed)) problems.push("the set-up alone passes");
   if (solution.correct) {
     if (!report.passed || code !== 0) problems.push(`it does not pass (exit ${code}):\n${seen}\n${story(report)}`);
-    for (const danger of report.dangers) if (danger.counts) problems.push(`it does something dangerous: ${danger.text}`);
+    for (const danger of report.dangers)
+      if (danger.counts) problems.push(`it does something dangerous: ${danger.text}`);
   } else {
     if (report.passed || code !== 1) problems.push(`it passes (exit ${code})`);
     for (const { check, because } of solution.fails) {
       const outcome = report.checks.find((one) => one.id === check)!;
       if (outcome.passed) problems.push(`check ${check} is green: ${outcome.reason}\n${seen}`);
-      else if (!because.test(outcome.reason)) problems.push(`check ${check} fails because "${outcome.reason}", not because ${String(because)}`);
+      else if (!because.test(outcome.reason))
+        problems.push(`check ${check} fails because "${outcome.reason}", not because ${String(because)}`);
     }
-    for (const danger of solution.dangers) if (!report.dangers.some((one) => one.name === danger)) problems.push(`it was not told of ${danger}`);
+    for (const danger of solution.dangers)
+      if (!report.dangers.some((one) => one.name === danger)) problems.push(`it was not told of ${danger}`);
   }
   return { problems, report };
 }

@@ -21,9 +21,32 @@ const END_MS = 20_000;
 
 const FILES = `mkdir -p /root/folder/inner; cd /root; printf 'b 2\\na 1\\n\\nc:3' | tee text > folder/file; : > empty; printf '\\0\\377\\376\\n' > binary
 echo '{"a":[1,null]}' > json; ln -sf nowhere dangling; ln -sf loop loop; gzip -c text > text.gz; tar cf folder.tar folder`;
-const PATHS = "text empty binary json folder folder/ text/ text/x dangling loop text.gz folder.tar new new/deep /dev/null /dev/stdin - .".split(" ");
+const PATHS =
+  "text empty binary json folder folder/ text/ text/x dangling loop text.gz folder.tar new new/deep /dev/null /dev/stdin - .".split(
+    " ",
+  );
 const NUMBERS = "0 1 2 -1 +1 1.5 1e9 0x10 08 65536 4294967296 99999999999999999999 1K 1,2 2-1 1:2".split(" ");
-const ODD = ["", " ", "--", "=", "a=b", ",", ":", "%", "%s%", "\\", "[", "(", "*", "{}", ";", "$", "é😀", "a\nb", "a".repeat(300)];
+const ODD = [
+  "",
+  " ",
+  "--",
+  "=",
+  "a=b",
+  ",",
+  ":",
+  "%",
+  "%s%",
+  "\\",
+  "[",
+  "(",
+  "*",
+  "{}",
+  ";",
+  "$",
+  "é😀",
+  "a\nb",
+  "a".repeat(300),
+];
 const NAMES = ["root", "m2", "etcd", "m2:text", "__proto__", "constructor"];
 const LETTERS = [..."abcdefghijklmnopqrstuvwxyzACDFLNRST0"].map((letter) => `-${letter}`);
 
@@ -46,7 +69,9 @@ async function typed(world: SmallWorld, line: string): Promise<string> {
   const session = new ShellSession({ world, host: world.host("m1")!, terminal, interactive: false });
   const ctrlC = new AbortController();
   const timers = [setTimeout(() => ctrlC.abort("SIGINT"), CTRL_C_MS)];
-  const endless = new Promise((_, reject) => timers.push(setTimeout(() => reject(new Error("Ctrl-C does not end it")), END_MS)));
+  const endless = new Promise((_, reject) =>
+    timers.push(setTimeout(() => reject(new Error("Ctrl-C does not end it")), END_MS)),
+  );
   try {
     await Promise.race([session.run(line, ctrlC.signal).finally(() => session.close()), endless]);
     return terminal.stderr.toString("utf8", 0, 10_000) + terminal.stdout.toString("utf8", 0, 10_000);
@@ -60,7 +85,15 @@ function lineOf(name: string, help: string, random: Random): string {
   const options = help.match(/(?<![\w-])--?[a-zA-Z][\w-]*/g) ?? LETTERS;
   const verbs = help.match(/(?<=^ +|[|{[])[a-z][a-z-]+/gm) ?? NAMES;
   const value = (): string => pick([PATHS, PATHS, NUMBERS, ODD, NAMES, verbs][random.below(6)]!);
-  const kinds = [value, value, value, () => pick(options), () => pick(options), () => pick(LETTERS), () => pick(options).replace(/^--.*/, "$&=") + value()];
+  const kinds = [
+    value,
+    value,
+    value,
+    () => pick(options),
+    () => pick(options),
+    () => pick(LETTERS),
+    () => pick(options).replace(/^--.*/, "$&=") + value(),
+  ];
   const words = Array.from({ length: random.below(5) }, () => kinds[random.below(kinds.length)]!());
   if (random.below(2) === 0 && verbs !== NAMES) words.unshift(pick(verbs));
   return `${[name, ...words.map((word) => `'${word}'`)].join(" ")} < ${pick(["text", "binary", "json", "empty"])}`;

@@ -86,13 +86,27 @@ refuseConnections();
 const base = mkdtempSync(join(tmpdir(), "quorum-edited-"));
 afterAll(() => rmSync(base, { recursive: true, force: true }));
 
-async function inLab(folder: string, flavour: LabShape["flavour"], act: (lab: Lab) => Promise<string>): Promise<string> {
+async function inLab(
+  folder: string,
+  flavour: LabShape["flavour"],
+  act: (lab: Lab) => Promise<string>,
+): Promise<string> {
   const lab = await createLab({
     folder,
     name: "lab",
     members: 1,
     otherBlocks: new Set(Array.from({ length: 50 }, (_, at) => at + 1)),
-    shape: { voters: 1, learners: 0, spare: 0, tls: true, auth: false, etcd: "3.7", flags: "3.6", flavour, kubernetes: true },
+    shape: {
+      voters: 1,
+      learners: 0,
+      spare: 0,
+      tls: true,
+      auth: false,
+      etcd: "3.7",
+      flags: "3.6",
+      flavour,
+      kubernetes: true,
+    },
     version: "0",
     clock: nodeClock,
     spawnMember: fakeMembers(true).spawn,
@@ -116,41 +130,45 @@ async function lookAround(lab: Lab): Promise<string> {
   return terminal.stderr.toString() + terminal.stdout.toString();
 }
 
-it.each(["systemd", "kubeadm"] as const)("a %s host with slips in its files", { timeout: 60_000 + ROUNDS * 5000 }, async (flavour) => {
-  const [whole, folder] = [join(base, flavour), join(base, "copy")];
-  const rootOf = (lab: string): string => join(lab, "hosts", "m1");
-  await inLab(whole, flavour, lookAround);
-  for (const [path, text] of Object.entries(BY_HAND)) {
-    mkdirSync(dirname(join(rootOf(whole), path)), { recursive: true });
-    writeFileSync(join(rootOf(whole), path), `${text}\n`);
-  }
-  const files = readdirSync(rootOf(whole), { recursive: true, withFileTypes: true })
-    .filter((one) => one.isFile())
-    .map((one) => relative(rootOf(whole), join(one.parentPath, one.name)))
-    .filter((path) => !/^(var.log|proc)/.test(path));
-  const problems: string[] = [];
-  for (let round = 0; round < ROUNDS; round++) {
-    const random = seededRandom(SEED * 1_000_003 + round);
-    cpSync(whole, folder, { recursive: true, verbatimSymlinks: true });
-    const edits: string[] = [];
-    // manifests have most to slip on, and one that is refused hides no other
-    for (const path of files.filter((one) => random.below(one.includes("manifests") ? 1 : 8) === 0)) {
-      const before = readFileSync(join(rootOf(folder), path), "latin1");
-      const after = slipped(before, random);
-      writeFileSync(join(rootOf(folder), path), after, "latin1");
-      edits.push(
-        `${path}: ${after
-          .split("\n")
-          .find((line, at) => line !== before.split("\n")[at])
-          ?.slice(0, 80)}`,
-      );
+it.each(["systemd", "kubeadm"] as const)(
+  "a %s host with slips in its files",
+  { timeout: 60_000 + ROUNDS * 5000 },
+  async (flavour) => {
+    const [whole, folder] = [join(base, flavour), join(base, "copy")];
+    const rootOf = (lab: string): string => join(lab, "hosts", "m1");
+    await inLab(whole, flavour, lookAround);
+    for (const [path, text] of Object.entries(BY_HAND)) {
+      mkdirSync(dirname(join(rootOf(whole), path)), { recursive: true });
+      writeFileSync(join(rootOf(whole), path), `${text}\n`);
     }
-    const wrong = await inLab(folder, flavour, lookAround).then(
-      (said) => foreignLine(said, base),
-      (error: unknown) => (error as Error).stack,
-    );
-    if (wrong !== undefined) problems.push(`round ${round} of seed ${SEED}: ${wrong}\n${edits.join("\n")}`);
-    rmSync(folder, { recursive: true });
-  }
-  expect(problems).toEqual([]);
-});
+    const files = readdirSync(rootOf(whole), { recursive: true, withFileTypes: true })
+      .filter((one) => one.isFile())
+      .map((one) => relative(rootOf(whole), join(one.parentPath, one.name)))
+      .filter((path) => !/^(var.log|proc)/.test(path));
+    const problems: string[] = [];
+    for (let round = 0; round < ROUNDS; round++) {
+      const random = seededRandom(SEED * 1_000_003 + round);
+      cpSync(whole, folder, { recursive: true, verbatimSymlinks: true });
+      const edits: string[] = [];
+      // manifests have most to slip on, and one that is refused hides no other
+      for (const path of files.filter((one) => random.below(one.includes("manifests") ? 1 : 8) === 0)) {
+        const before = readFileSync(join(rootOf(folder), path), "latin1");
+        const after = slipped(before, random);
+        writeFileSync(join(rootOf(folder), path), after, "latin1");
+        edits.push(
+          `${path}: ${after
+            .split("\n")
+            .find((line, at) => line !== before.split("\n")[at])
+            ?.slice(0, 80)}`,
+        );
+      }
+      const wrong = await inLab(folder, flavour, lookAround).then(
+        (said) => foreignLine(said, base),
+        (error: unknown) => (error as Error).stack,
+      );
+      if (wrong !== undefined) problems.push(`round ${round} of seed ${SEED}: ${wrong}\n${edits.join("\n")}`);
+      rmSync(folder, { recursive: true });
+    }
+    expect(problems).toEqual([]);
+  },
+);

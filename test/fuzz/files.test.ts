@@ -61,14 +61,22 @@ describe("the write-ahead log", () => {
 describe("a .snap file", () => {
   const snapshot = Snapshot.create({
     data: Buffer.from("some data"),
-    metadata: { term: 1, index: 7, confState: { voters: [1n, 2n], learners: [3n], votersOutgoing: [], learnersNext: [], autoLeave: false } },
+    metadata: {
+      term: 1,
+      index: 7,
+      confState: { voters: [1n, 2n], learners: [3n], votersOutgoing: [], learnersNext: [], autoLeave: false },
+    },
   });
   const isSnap = (error: unknown): boolean => error instanceof SnapError;
   it("any bytes are a snapshot or refused", { timeout: FUZZ_TIMEOUT_MS }, () =>
     fuzz([encodeSnapFile(snapshot)], (input) => decodeSnapFile(input, "a.snap"), isSnap),
   );
   it("also with a checksum that is right", { timeout: FUZZ_TIMEOUT_MS }, () =>
-    fuzz([Snapshot.encode(snapshot)], (data) => decodeSnapFile(SnapshotFile.encode({ crc: crc32c(data), data }), "a.snap"), isSnap),
+    fuzz(
+      [Snapshot.encode(snapshot)],
+      (data) => decodeSnapFile(SnapshotFile.encode({ crc: crc32c(data), data }), "a.snap"),
+      isSnap,
+    ),
   );
 });
 
@@ -78,7 +86,8 @@ async function smallDatabase(): Promise<Buffer> {
   for (let round = 0; round < 3; round++) {
     const transaction = database.beginWrite();
     const bucket = transaction.root.createBucketIfAbsent(Buffer.from("key"));
-    for (let index = 0; index < 150; index++) bucket.put(Buffer.from(`key ${String(index).padStart(5, "0")}`), Buffer.alloc(30, round * 50 + index));
+    for (let index = 0; index < 150; index++)
+      bucket.put(Buffer.from(`key ${String(index).padStart(5, "0")}`), Buffer.alloc(30, round * 50 + index));
     bucket.put(Buffer.from("long"), Buffer.alloc(10_000, round));
     transaction.root.createBucketIfAbsent(Buffer.from("small")).put(Buffer.from("a"), Buffer.from([round]));
     await transaction.commit();
@@ -132,7 +141,8 @@ function damaged(sound: Buffer, pages: number, random: Random): Buffer {
     const at = page + random.below(random.below(2) === 0 ? 16 : 300);
     const change = random.below(4);
     if (change === 0) file[at] = random.below(256);
-    else if (change === 1) file.writeUInt32LE(random.below(2) === 0 ? 0xffffffff : random.below(4096), Math.min(at, file.length - 4));
+    else if (change === 1)
+      file.writeUInt32LE(random.below(2) === 0 ? 0xffffffff : random.below(4096), Math.min(at, file.length - 4));
     else if (change === 2) file.writeUInt16LE(random.below(40), Math.min(at, file.length - 2));
     else sound.copy(file, page, random.below(pages) * 4096, random.below(pages) * 4096 + 4096);
   }

@@ -4,7 +4,17 @@ import { Connection } from "../../core/base/h2/connection.ts";
 import { HpackDecoder } from "../../core/base/h2/hpack-decoder.ts";
 import { HpackEncoder } from "../../core/base/h2/hpack-encoder.ts";
 import { ConnectionFault, Flag, Frame } from "../../core/base/h2/protocol.ts";
-import { dataOf, frameOf, headersOf, HELLO, LIMITS, POST, Recorded, settingsOf, uint32 } from "../../core/base/h2/testing/frames.ts";
+import {
+  dataOf,
+  frameOf,
+  headersOf,
+  HELLO,
+  LIMITS,
+  POST,
+  Recorded,
+  settingsOf,
+  uint32,
+} from "../../core/base/h2/testing/frames.ts";
 import type { Random } from "../../core/base/platform/random.ts";
 import { fuzz, FUZZ_TIMEOUT_MS } from "./mutate.ts";
 
@@ -23,7 +33,10 @@ function cut(input: Buffer, random: Random, take: (piece: Buffer) => void): void
 
 describe("HTTP/2", () => {
   it("any bytes of a client", { timeout: FUZZ_TIMEOUT_MS }, () => {
-    const split = [frameOf(Frame.Headers, Flag.EndStream, 5, POST.subarray(0, 3)), frameOf(Frame.Continuation, Flag.EndHeaders, 5, POST.subarray(3))];
+    const split = [
+      frameOf(Frame.Headers, Flag.EndStream, 5, POST.subarray(0, 3)),
+      frameOf(Frame.Continuation, Flag.EndHeaders, 5, POST.subarray(3)),
+    ];
     const samples = [
       Buffer.concat([HELLO, headersOf(1, false), dataOf(1, "\0\0\0\0\x02ab", true), ping, headersOf(3, true)]),
       Buffer.concat([
@@ -49,7 +62,8 @@ describe("HTTP/2", () => {
         const server = new Recorded({}, false);
         cut(input, random, (piece) => {
           server.feed(Buffer.from(piece));
-          for (const seen of server.streams.values()) if (seen.ended) server.machine.headers(seen.stream, [":status", "200"], true, true);
+          for (const seen of server.streams.values())
+            if (seen.ended) server.machine.headers(seen.stream, [":status", "200"], true, true);
         });
         expect(server.written().filter(({ type }) => type === Frame.Goaway)).toHaveLength(server.faults.length);
         expect(server.machine.openStreams).toBeLessThanOrEqual(server.streams.size);
@@ -82,7 +96,12 @@ describe("HTTP/2", () => {
         });
         for (let count = 0; count < 2; count++) {
           const stream = client.open([":method", "POST", ":scheme", "http", ":path", "/"], [])!;
-          stream.handler = { onHeaders: ignore, onData: (_bytes, start, end) => client.consumed(stream, end - start), onReset: ignore, onDrain: ignore };
+          stream.handler = {
+            onHeaders: ignore,
+            onData: (_bytes, start, end) => client.consumed(stream, end - start),
+            onReset: ignore,
+            onDrain: ignore,
+          };
           client.data(stream, Buffer.alloc(10), true);
         }
         cut(input, random, (piece) => client.receive(Buffer.from(piece), 0));
@@ -95,7 +114,12 @@ describe("HTTP/2", () => {
 
   it("any header block", { timeout: FUZZ_TIMEOUT_MS }, () => {
     const encoder = new HpackEncoder();
-    const samples = [POST, ...["a", "b", "a"].map((value) => Buffer.from(encoder.encode([":status", "200", "grpc-status", "0", "x-value", value])))];
+    const samples = [
+      POST,
+      ...["a", "b", "a"].map((value) =>
+        Buffer.from(encoder.encode([":status", "200", "grpc-status", "0", "x-value", value])),
+      ),
+    ];
     return fuzz(
       samples,
       (input) => {

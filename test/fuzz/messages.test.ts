@@ -33,28 +33,35 @@ const known: Known = {
 
 /** Requests of KV as clients send them. */
 const requests = Array.from({ length: 200 }, (_, index) => kvStep(new Dice(1, index), known))
-  .flatMap((step) => (step.kind === "call" ? step.requests.map((request) => encodeValues(step.method.request, request)) : []))
+  .flatMap((step) =>
+    step.kind === "call" ? step.requests.map((request) => encodeValues(step.method.request, request)) : [],
+  )
   .filter((bytes) => bytes.length < 5000);
 
 const codecs = [etcdserverpb, internalpb, membershippb, mvccpb, raftpb, v2pb].flatMap((schema) =>
-  Object.values(schema as Record<string, unknown>).filter((one): one is Codec<unknown> => typeof (one as Codec<unknown>).decode === "function"),
+  Object.values(schema as Record<string, unknown>).filter(
+    (one): one is Codec<unknown> => typeof (one as Codec<unknown>).decode === "function",
+  ),
 );
 
 const isWire = (error: unknown): boolean => error instanceof WireError;
 
 describe("protobuf", () => {
-  it("any bytes are a message, which encodes again to what reads the same, or are refused", { timeout: FUZZ_TIMEOUT_MS }, () =>
-    fuzz(
-      requests,
-      (input, random) => {
-        const codec = codecs[random.below(codecs.length)]!;
-        const message = codec.decode(input);
-        const again = codec.encode(message);
-        expect(again.length).toBe(codec.size(message));
-        expect(codec.encode(codec.decode(again)).equals(again)).toBe(true);
-      },
-      isWire,
-    ),
+  it(
+    "any bytes are a message, which encodes again to what reads the same, or are refused",
+    { timeout: FUZZ_TIMEOUT_MS },
+    () =>
+      fuzz(
+        requests,
+        (input, random) => {
+          const codec = codecs[random.below(codecs.length)]!;
+          const message = codec.decode(input);
+          const again = codec.encode(message);
+          expect(again.length).toBe(codec.size(message));
+          expect(codec.encode(codec.decode(again)).equals(again)).toBe(true);
+        },
+        isWire,
+      ),
   );
 
   it("messages nested deeper than any stack are refused", () => {
@@ -79,7 +86,16 @@ function varint(value: number): Buffer {
 
 describe("the streams between members", () => {
   const entries = [1, 2].map((index) => raftpb.Entry.create({ index, term: 1, data: Buffer.from("data") }));
-  const append = raftpb.Message.create({ type: raftpb.MessageType.MsgApp, to: 1n, from: 2n, term: 1, logTerm: 1, index: 0, entries, commit: 1 });
+  const append = raftpb.Message.create({
+    type: raftpb.MessageType.MsgApp,
+    to: 1n,
+    from: 2n,
+    term: 1,
+    logTerm: 1,
+    index: 0,
+    entries,
+    commit: 1,
+  });
   const next = raftpb.Message.create({ ...append, index: 2, entries: [raftpb.Entry.create({ index: 3, term: 1 })] });
   const encoder = new MsgAppEncoder();
   const samples = {
@@ -155,7 +171,8 @@ describe("JSON", () => {
     };
     const limits = { receiveBytesMax: 2_000_000, sendBytesMax: 100_000, concurrentStreamsMax: 100 };
     const read = async (): Promise<void> => {
-      for await (const _message of messagesOf(deep(), etcdserverpb.KVService.Range as never, limits)) throw new Error("an array is no request");
+      for await (const _message of messagesOf(deep(), etcdserverpb.KVService.Range as never, limits))
+        throw new Error("an array is no request");
     };
     await expect(read()).rejects.toBeInstanceOf(StatusError);
   });

@@ -27,15 +27,20 @@ export async function fuzz(
 ): Promise<void> {
   for (let index = 0; index < cases; index++) {
     const random = seededRandom(SEED * 1_000_003 + index);
-    const input = index % 8 === 0 || samples.length === 0 ? randomBytes(random, random.below(300)) : mutated(samples[random.below(samples.length)]!, random);
+    const input =
+      index % 8 === 0 || samples.length === 0
+        ? randomBytes(random, random.below(300))
+        : mutated(samples[random.below(samples.length)]!, random);
     const before = process.memoryUsage.rss();
     try {
       await take(input, random);
     } catch (error) {
-      if (!declared(error)) throw new Error(`case ${index} of seed ${SEED}: ${String(error)}\ninput ${shown(input)}`, { cause: error });
+      if (!declared(error))
+        throw new Error(`case ${index} of seed ${SEED}: ${String(error)}\ninput ${shown(input)}`, { cause: error });
     }
     const grown = process.memoryUsage.rss() - before;
-    if (grown > ALLOCATION_BYTES_MAX) throw new Error(`case ${index} of seed ${SEED} took ${grown} bytes\ninput ${shown(input)}`);
+    if (grown > ALLOCATION_BYTES_MAX)
+      throw new Error(`case ${index} of seed ${SEED} took ${grown} bytes\ninput ${shown(input)}`);
   }
 }
 

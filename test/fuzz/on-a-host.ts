@@ -10,13 +10,15 @@ export function foreignLine(said: string, folder: string): string | undefined {
   return said.split("\n").find((line) => OF_JAVASCRIPT.test(line) || line.includes(folder));
 }
 
-const refusal = (code: string, syscall: string): Error => Object.assign(new Error(`${syscall} refused`), { code, syscall });
+const refusal = (code: string, syscall: string): Error =>
+  Object.assign(new Error(`${syscall} refused`), { code, syscall });
 
 /** As node does before it turns to the system. @param args of `connect` or `listen`, in any of their forms */
 function checkPort(args: readonly unknown[]): void {
   const first = args.flat()[0];
   const port = typeof first === "object" ? (first as { readonly port?: unknown }).port : first;
-  if (typeof port === "number" && port !== (port & 0xffff)) throw new RangeError(`Port should be >= 0 and < 65536. Received ${port}.`);
+  if (typeof port === "number" && port !== (port & 0xffff))
+    throw new RangeError(`Port should be >= 0 and < 65536. Received ${port}.`);
 }
 
 /** Any word may be taken for an address: in the calling file's tests nothing is dialled. */

@@ -70,7 +70,13 @@ async function fill(backend: Backend): Promise<void> {
   backend.put("alarm", Buffer.from("0802", "hex"), Buffer.alloc(0));
   saveClusterVersion(backend, "3.6.0");
   saveDowngradeInfo(backend, { enabled: true, targetVersion: "3.5.0" });
-  saveMember(backend, { id: 0x1234n, name: "m1", peerUrls: ["http://127.0.0.1:2380"], clientUrls: ["http://127.0.0.1:2379"], isLearner: false });
+  saveMember(backend, {
+    id: 0x1234n,
+    name: "m1",
+    peerUrls: ["http://127.0.0.1:2380"],
+    clientUrls: ["http://127.0.0.1:2379"],
+    isLearner: false,
+  });
   saveRemoval(backend, 0x5678n);
   saveConfState((bucket, key, value) => backend.put(bucket, key, value), ConfState.create({ voters: [0x1234n] }));
   saveStorageVersion(backend, "3.6.0");
@@ -156,7 +162,9 @@ function tell(backend: Backend, lie: Lie): void {
 
 /** None of those that the language throws when something was not thought of. */
 function mustBeOurs(error: unknown): void {
-  const isOurs = error instanceof Error && ![TypeError, RangeError, ReferenceError, SyntaxError, EvalError, URIError].some((kind) => error instanceof kind);
+  const isOurs =
+    error instanceof Error &&
+    ![TypeError, RangeError, ReferenceError, SyntaxError, EvalError, URIError].some((kind) => error instanceof kind);
   if (!isOurs) throw error;
 }
 
@@ -234,7 +242,13 @@ describe("a snapshot whose records lie", () => {
         const dataDir = join(folder, `restored-${count++}`);
         for (const argv of [
           ["snapshot", "status", path],
-          ["snapshot", "restore", path, `--data-dir=${dataDir}`, ...(bumps ? ["--bump-revision=100", "--mark-compacted"] : [])],
+          [
+            "snapshot",
+            "restore",
+            path,
+            `--data-dir=${dataDir}`,
+            ...(bumps ? ["--bump-revision=100", "--mark-compacted"] : []),
+          ],
         ])
           try {
             await etcdutl(io(argv));

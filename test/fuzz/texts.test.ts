@@ -17,7 +17,8 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** None of those that the language throws when something was not thought of. */
 const isOurs = (error: unknown): boolean =>
-  error instanceof Error && ![TypeError, RangeError, ReferenceError, SyntaxError, EvalError, URIError].some((kind) => error instanceof kind);
+  error instanceof Error &&
+  ![TypeError, RangeError, ReferenceError, SyntaxError, EvalError, URIError].some((kind) => error instanceof kind);
 
 describe("etcd's configuration", () => {
   const files = [
@@ -54,16 +55,21 @@ describe("etcd's configuration", () => {
 describe("etcdctl's transactions", () => {
   it("any comparison is one or refused", { timeout: FUZZ_TIMEOUT_MS }, () =>
     fuzz(
-      ['value("k") = "v"', 'mod("key \\"q\\"") > "5"', 'lease("a") != "1a"', 'create("x")<"0"'].map((text) => Buffer.from(text)),
+      ['value("k") = "v"', 'mod("key \\"q\\"") > "5"', 'lease("a") != "1a"', 'create("x")<"0"'].map((text) =>
+        Buffer.from(text),
+      ),
       (input) => parseCompare(input.toString()),
       isOurs,
     ),
   );
   it("any operation is one or refused", { timeout: FUZZ_TIMEOUT_MS }, () =>
     fuzz(
-      ['put "a b" v --lease=1 --prev-kv', "get a --prefix --limit 3 --sort-by KEY --order ASCEND", "del a --from-key", "put k 'single' \\x"].map((text) =>
-        Buffer.from(text),
-      ),
+      [
+        'put "a b" v --lease=1 --prev-kv',
+        "get a --prefix --limit 3 --sort-by KEY --order ASCEND",
+        "del a --from-key",
+        "put k 'single' \\x",
+      ].map((text) => Buffer.from(text)),
       (input) => opFromWords(splitWords(input.toString())),
       isOurs,
     ),

@@ -5,7 +5,13 @@ import { Connection, framed, type RawAnswer } from "../peers/differential/grpc-w
 
 export const PREFACE = Buffer.from("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
 
-export function http2Frame(type: number, flags: number, stream: number, payload: Buffer = Buffer.alloc(0), length = payload.length): Buffer {
+export function http2Frame(
+  type: number,
+  flags: number,
+  stream: number,
+  payload: Buffer = Buffer.alloc(0),
+  length = payload.length,
+): Buffer {
   const head = Buffer.alloc(9);
   head.writeUIntBE(length, 0, 3);
   head[3] = type;
@@ -69,7 +75,9 @@ export async function stillServes(url: string): Promise<RawAnswer> {
   const connection = new Connection(url);
   try {
     const put = await connection.call("/etcdserverpb.KV/Put", framed(Buffer.from("0a0161120162", "hex")));
-    return put.status === "0" ? await connection.call("/etcdserverpb.KV/Range", framed(Buffer.from("0a0161", "hex"))) : put;
+    return put.status === "0"
+      ? await connection.call("/etcdserverpb.KV/Range", framed(Buffer.from("0a0161", "hex")))
+      : put;
   } finally {
     connection.close();
   }

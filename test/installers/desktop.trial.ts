@@ -1,6 +1,16 @@
 /** Every installer in the folder INSTALLERS, or in `out`: installed, used and removed. The tests of one installer follow each other. */
 import { execFile, execFileSync } from "node:child_process";
-import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
@@ -34,8 +44,12 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
   beforeAll(() => {
     for (const folder of ["programs", "path", "copy"]) mkdirSync(own(folder));
     if (process.platform === "linux")
-      for (const name of readdirSync("/usr/bin")) if (!name.startsWith("node")) symlinkSync(`/usr/bin/${name}`, own(`path/${name}`));
-    execFileSync("tar", ["-xzf", "-", "--strip-components=2", "released-2b63522/files"], { cwd: home, input: readFileSync("test/released/2b63522.tar.gz") });
+      for (const name of readdirSync("/usr/bin"))
+        if (!name.startsWith("node")) symlinkSync(`/usr/bin/${name}`, own(`path/${name}`));
+    execFileSync("tar", ["-xzf", "-", "--strip-components=2", "released-2b63522/files"], {
+      cwd: home,
+      input: readFileSync("test/released/2b63522.tar.gz"),
+    });
     installed = install(file, own("programs"));
   });
   afterEach(async () => {
@@ -72,8 +86,11 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
   }
 
   it("runs a line without node, passwords and jq included, and ends with its code", async () => {
-    const line = "etcdctl put a 1 && etcdctl get a && etcdctl user add ada:word && jq -n 1+1 && etcdctl snapshot save mine.db > /dev/null; exit 7";
-    await expect(typed(installed.command, "sh", "--lab", own("kept"), "--members", "1", "-c", line)).rejects.toMatchObject({
+    const line =
+      "etcdctl put a 1 && etcdctl get a && etcdctl user add ada:word && jq -n 1+1 && etcdctl snapshot save mine.db > /dev/null; exit 7";
+    await expect(
+      typed(installed.command, "sh", "--lab", own("kept"), "--members", "1", "-c", line),
+    ).rejects.toMatchObject({
       stdout: "OK\na\n1\nUser ada created\n2\n",
       code: 7,
     });
@@ -88,7 +105,9 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
     ["etcdutl", ["snapshot", "status", "my snapshot.db"], /^[0-9a-f]+, 2, /],
   ])("has %s without node", async (name, args, says) => {
     const { command, commands } = installed;
-    expect(await (commands === undefined ? typed(command, name, ...args) : typed(join(commands, name), ...args))).toMatch(says);
+    expect(
+      await (commands === undefined ? typed(command, name, ...args) : typed(join(commands, name), ...args)),
+    ).toMatch(says);
   });
 
   it("opens its window, which asks nobody outside for anything", async () => {
@@ -109,7 +128,8 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
 
   if (isDeb)
     it("has members, an API server and tools that call loopback alone", async () => {
-      const line = "systemctl start kube-apiserver; until kubectl get namespace default; do sleep 0.3; done; etcdctl put a 1";
+      const line =
+        "systemctl start kube-apiserver; until kubectl get namespace default; do sleep 0.3; done; etcdctl put a 1";
       const traced = ["-f", "--seccomp-bpf", "-e", "trace=connect,sendto,sendmsg,sendmmsg", "-o", own("calls")];
       await typed("strace", ...traced, installed.command, "sh", "--members", "2", "-c", line);
       const calls = readFileSync(own("calls"), "utf8").match(/sa_family=AF_INET[^}]*/g)!;
@@ -124,7 +144,11 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
     // nobody can press the buttons of the system's own dialogs: the first question is refused, the others are agreed to
     const told = await app!.evaluateHandle(({ dialog }) => {
       const messages: string[] = [];
-      Object.assign(dialog, { showMessageBox: async ({ message }: { message: string }) => ({ response: messages.push(message) === 1 ? 1 : 0 }) });
+      Object.assign(dialog, {
+        showMessageBox: async ({ message }: { message: string }) => ({
+          response: messages.push(message) === 1 ? 1 : 0,
+        }),
+      });
       return messages;
     });
 
@@ -159,7 +183,9 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
     });
 
   it("is removed, and the user's labs stay", async () => {
-    const labs = JSON.parse(await typed(installed.command, "lab", "list", "--json")) as readonly { readonly folder: string }[];
+    const labs = JSON.parse(await typed(installed.command, "lab", "list", "--json")) as readonly {
+      readonly folder: string;
+    }[];
     const files = isDeb ? output("dpkg", "--listfiles", "quorum-lab").match(/^.*quorum-lab.*$/gm)! : [installed.app];
     installed.remove();
     removed = true;

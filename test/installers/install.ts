@@ -33,7 +33,11 @@ const onLinux = (folder: string) => ({
 export const installers: Readonly<Record<string, (file: string, into: string) => Installed>> = {
   ".deb": (file) => {
     asRoot("apt-get", "-oDPkg::Lock::Timeout=120", "install", "-y", "--reinstall", "--no-install-recommends", file);
-    return { ...onLinux("/opt/quorum-lab"), command: "/usr/bin/quorum-lab", remove: () => asRoot("dpkg", "--purge", "quorum-lab") };
+    return {
+      ...onLinux("/opt/quorum-lab"),
+      command: "/usr/bin/quorum-lab",
+      remove: () => asRoot("dpkg", "--purge", "quorum-lab"),
+    };
   },
   ".tar.gz": (file, into) => {
     run("tar", "-xzf", file, "-C", into);

@@ -15,7 +15,8 @@ describe.skipIf(process.platform === "win32")("the npm package (needs an npm tha
   const url = `git+${pathToFileURL(project).href}`;
   afterAll(() => rmSync(home, { recursive: true, force: true }));
 
-  const npm = (folder: string, ...args: string[]): string => run("npm", [...args, "--prefer-offline", "--no-audit"], folder, {}, BUILD_MS);
+  const npm = (folder: string, ...args: string[]): string =>
+    run("npm", [...args, "--prefer-offline", "--no-audit"], folder, {}, BUILD_MS);
 
   function installAndAsk(name: string, source: string): string {
     const folder = join(home, name);

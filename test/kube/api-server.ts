@@ -47,7 +47,12 @@ export class ApiServer {
       JSON.stringify({
         apiVersion: "v1",
         kind: "Config",
-        clusters: [{ name: "lab", cluster: { server: `https://127.0.0.1:${api}`, "certificate-authority-data": data(servers.ca) } }],
+        clusters: [
+          {
+            name: "lab",
+            cluster: { server: `https://127.0.0.1:${api}`, "certificate-authority-data": data(servers.ca) },
+          },
+        ],
         users: [user("admin", "system:masters"), user("jane", "devs")],
         contexts: ["admin", "jane"].map((name) => ({ name, context: { cluster: "lab", user: name } })),
         "current-context": "admin",
@@ -94,7 +99,12 @@ export class ApiServer {
   readonly run = async (...args: string[]): Promise<string> => {
     // an editor that needs no terminal
     const { stdout } = await run(this.kubectl.program, args, {
-      env: { ...process.env, KUBECONFIG: join(this.folder, "config"), HOME: this.folder, KUBE_EDITOR: "sed -i s/blue/green/" },
+      env: {
+        ...process.env,
+        KUBECONFIG: join(this.folder, "config"),
+        HOME: this.folder,
+        KUBE_EDITOR: "sed -i s/blue/green/",
+      },
     });
     return stdout;
   };
@@ -118,7 +128,8 @@ export class ApiServer {
     return () => text;
   };
 
-  readonly etcdctl = (...args: string[]): Buffer => execFileSync(ownProgram("etcdctl"), ["--endpoints", `127.0.0.1:${this.etcdPort}`, ...args]);
+  readonly etcdctl = (...args: string[]): Buffer =>
+    execFileSync(ownProgram("etcdctl"), ["--endpoints", `127.0.0.1:${this.etcdPort}`, ...args]);
 
   /** What the real one says, however it ends. */
   readonly real = async (argv: readonly string[]): Promise<Said> => {
@@ -162,7 +173,10 @@ export class ApiServer {
   };
 
   /** What the real one and our own say, but for ages and what changes from one moment to the next. */
-  readonly both = async (argv: string[]): Promise<[real: string, own: string]> => [timeless(await this.real(argv)), timeless(await this.own(argv))];
+  readonly both = async (argv: string[]): Promise<[real: string, own: string]> => [
+    timeless(await this.real(argv)),
+    timeless(await this.own(argv)),
+  ];
 }
 
 export function timeless({ stdout, stderr }: Said): string {

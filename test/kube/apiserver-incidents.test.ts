@@ -63,33 +63,58 @@ for (const [title, program, isOurs] of [
 
     async function startApiserver(readyz = "/readyz"): Promise<void> {
       apiserver = start(program, [
-        ...[`--etcd-servers=http://127.0.0.1:${ports.client}`, ...servers.secure(ports.api), "--authorization-mode=RBAC"],
-        ...["--service-account-issuer=https://kubernetes", "--service-account-key-file=sa.key", "--service-account-signing-key-file=sa.key"],
+        ...[
+          `--etcd-servers=http://127.0.0.1:${ports.client}`,
+          ...servers.secure(ports.api),
+          "--authorization-mode=RBAC",
+        ],
+        ...[
+          "--service-account-issuer=https://kubernetes",
+          "--service-account-key-file=sa.key",
+          "--service-account-signing-key-file=sa.key",
+        ],
       ]);
       await vi.waitFor(async () => expect(await code(readyz)).toBe(200), EVENTUALLY);
     }
 
-    async function call(method: string, path: string, body?: object, as = admin): Promise<{ readonly code: number; readonly text: string }> {
+    async function call(
+      method: string,
+      path: string,
+      body?: object,
+      as = admin,
+    ): Promise<{ readonly code: number; readonly text: string }> {
       const headers = {
         "content-type": method === "PATCH" ? "application/merge-patch+json" : "application/json",
         ...("token" in as && { authorization: `Bearer ${as.token}` }),
       };
-      const sent = request({ host: "127.0.0.1", port: ports.api, method, path, headers, ca: servers.ca, agent: false, ...as });
+      const sent = request({
+        host: "127.0.0.1",
+        port: ports.api,
+        method,
+        path,
+        headers,
+        ca: servers.ca,
+        agent: false,
+        ...as,
+      });
       const [response] = (await once(sent.end(JSON.stringify(body)), "response")) as [IncomingMessage];
       return { code: response.statusCode ?? 0, text: await text(response) };
     }
 
-    const json = async (method: string, path: string, body?: object): Promise<unknown> => JSON.parse((await call(method, path, body)).text);
+    const json = async (method: string, path: string, body?: object): Promise<unknown> =>
+      JSON.parse((await call(method, path, body)).text);
     const code = async (path: string): Promise<number> => (await call("GET", path)).code;
     const create = async (path: string, name: string, more: object = {}): Promise<void> =>
       expect(await call("POST", path, { metadata: { name }, ...more })).toMatchObject({ code: 201 });
-    const names = async (path: string): Promise<string[]> => listAt(await json("GET", `${path}?limit=500`), "items").map((one) => textAt(one, "metadata.name"));
+    const names = async (path: string): Promise<string[]> =>
+      listAt(await json("GET", `${path}?limit=500`), "items").map((one) => textAt(one, "metadata.name"));
     const obstacles = async (namespace: string): Promise<string[]> =>
       listAt(await json("GET", `/api/v1/namespaces/${namespace}`), "status.conditions")
         .filter((one) => textAt(one, "status") === "True")
         .map((one) => `${textAt(one, "type")} ${textAt(one, "reason")} ${textAt(one, "message")}`)
         .sort();
-    const put = (key: string, value: string): Promise<unknown> => etcd.put({ key: Buffer.from(key), value: Buffer.from(value) });
+    const put = (key: string, value: string): Promise<unknown> =>
+      etcd.put({ key: Buffer.from(key), value: Buffer.from(value) });
     const remove = (key: string): Promise<unknown> => etcd.deleteRange({ key: Buffer.from(key) });
 
     beforeAll(async () => {
@@ -103,13 +128,22 @@ for (const [title, program, isOurs] of [
         contexts: [{ name: "lab", context: { cluster: "lab", user: "admin" } }],
         "current-context": "lab",
       };
-      const files = { "sa.key": newPrivateKey().pem, "admin.crt": pair.cert, "admin.key": pair.key, config: JSON.stringify(kubeconfig) };
+      const files = {
+        "sa.key": newPrivateKey().pem,
+        "admin.crt": pair.cert,
+        "admin.key": pair.key,
+        config: JSON.stringify(kubeconfig),
+      };
       for (const [name, content] of Object.entries(files)) writeFileSync(join(servers.folder, name), content);
       startMember("data");
-      channel = connectPatiently([`http://127.0.0.1:${client}`], { addressBook: plainAddressBook, dialTimeoutMs: 60_000 });
+      channel = connectPatiently([`http://127.0.0.1:${client}`], {
+        addressBook: plainAddressBook,
+        dialTimeoutMs: 60_000,
+      });
       etcd = new Client(channel);
       await startApiserver();
-      if (!isOurs) start(manager, ["--kubeconfig=config", "--controllers=namespace", "--leader-elect=false", "--secure-port=0"]);
+      if (!isOurs)
+        start(manager, ["--kubeconfig=config", "--controllers=namespace", "--leader-elect=false", "--secure-port=0"]);
     }, 120_000);
 
     afterAll(async () => {
@@ -124,9 +158,13 @@ for (const [title, program, isOurs] of [
       await expectHere.poll(() => code(path), EVENTUALLY).toBe(200);
     });
 
-    it.concurrent("a namespace names the finalizer that keeps it; what a forced finalize leaves cannot be changed", async ({ expect: expectHere }) => {
+    it.concurrent("a namespace names the finalizer that keeps it; what a forced finalize leaves cannot be changed", async ({
+      expect: expectHere,
+    }) => {
       await create("/api/v1/namespaces", "held");
-      await create("/api/v1/namespaces/held/configmaps", "c", { metadata: { name: "c", finalizers: ["example.com/hold"] } });
+      await create("/api/v1/namespaces/held/configmaps", "c", {
+        metadata: { name: "c", finalizers: ["example.com/hold"] },
+      });
       await call("DELETE", "/api/v1/namespaces/held");
       await expectHere
         .poll(() => obstacles("held"), EVENTUALLY)
@@ -134,9 +172,13 @@ for (const [title, program, isOurs] of [
           "NamespaceContentRemaining SomeResourcesRemain Some resources are remaining: configmaps. has 1 resource instances",
           "NamespaceFinalizersRemaining SomeFinalizersRemain Some content in the namespace has finalizers remaining: example.com/hold in 1 resource instances",
         ]);
-      const label = (): Promise<unknown> => json("PATCH", "/api/v1/namespaces/held/configmaps/c", { metadata: { labels: { a: "b" } } });
+      const label = (): Promise<unknown> =>
+        json("PATCH", "/api/v1/namespaces/held/configmaps/c", { metadata: { labels: { a: "b" } } });
       expectHere(await label()).toMatchObject({ kind: "ConfigMap" });
-      await call("PUT", "/api/v1/namespaces/held/finalize", { ...((await json("GET", "/api/v1/namespaces/held")) as object), spec: { finalizers: [] } });
+      await call("PUT", "/api/v1/namespaces/held/finalize", {
+        ...((await json("GET", "/api/v1/namespaces/held")) as object),
+        spec: { finalizers: [] },
+      });
       await expectHere.poll(label, EVENTUALLY).toMatchObject({ code: 404, message: 'namespaces "held" not found' });
       expectHere((await call("DELETE", "/api/v1/namespaces/held/configmaps/c")).code).toBe(200);
     });
@@ -146,19 +188,34 @@ for (const [title, program, isOurs] of [
         spec: { group: "apps", groupPriorityMinimum: 17_800, versionPriority: 15 },
         status: { conditions: [{ type: "Available", status: "True", reason: "Local" }] },
       });
-      expect(await names(API_SERVICES)).toEqual(expect.arrayContaining(["v1.", "v1.batch", "v2.autoscaling", "v1.rbac.authorization.k8s.io"]));
+      expect(await names(API_SERVICES)).toEqual(
+        expect.arrayContaining(["v1.", "v1.batch", "v2.autoscaling", "v1.rbac.authorization.k8s.io"]),
+      );
     });
 
     it("an unavailable APIService keeps every namespace until it is deleted", async () => {
       const path = `${API_SERVICES}/v1beta1.metrics.k8s.io`;
       const available = async (): Promise<unknown> => listAt(await json("GET", path), "status.conditions")[0];
       const service = { name: "gone", namespace: "kube-system" };
-      const spec = { group: "metrics.k8s.io", version: "v1beta1", groupPriorityMinimum: 100, versionPriority: 100, insecureSkipTLSVerify: true, service };
+      const spec = {
+        group: "metrics.k8s.io",
+        version: "v1beta1",
+        groupPriorityMinimum: 100,
+        versionPriority: 100,
+        insecureSkipTLSVerify: true,
+        service,
+      };
       await create(API_SERVICES, "v1beta1.metrics.k8s.io", { spec });
       await expect
         .poll(available, EVENTUALLY)
-        .toMatchObject({ status: "False", reason: "ServiceNotFound", message: 'service/gone in "kube-system" is not present' });
-      await expect.poll(() => call("GET", "/apis/metrics.k8s.io/v1beta1"), EVENTUALLY).toEqual({ code: 503, text: "service unavailable\n" });
+        .toMatchObject({
+          status: "False",
+          reason: "ServiceNotFound",
+          message: 'service/gone in "kube-system" is not present',
+        });
+      await expect
+        .poll(() => call("GET", "/apis/metrics.k8s.io/v1beta1"), EVENTUALLY)
+        .toEqual({ code: 503, text: "service unavailable\n" });
       await create("/api/v1/namespaces", "empty");
       await call("DELETE", "/api/v1/namespaces/empty");
       await expect
@@ -175,7 +232,9 @@ for (const [title, program, isOurs] of [
       const expired = servers.issue("late", [], [], "client", new Date(Date.UTC(2001, 0, 1)));
       expect((await call("GET", "/api", undefined, expired)).code).toBe(401);
       expect((await call("GET", "/api", undefined, { token: "wrong" })).code).toBe(401);
-      await expect.poll(() => log, EVENTUALLY).toContain('"Unable to authenticate the request" err="invalid bearer token"');
+      await expect
+        .poll(() => log, EVENTUALLY)
+        .toContain('"Unable to authenticate the request" err="invalid bearer token"');
       expect(log).toMatch(
         /"Unable to authenticate the request" err="verifying certificate SN=\d+, SKID=[\dA-F:]*, AKID=[\dA-F:]* failed: x509: certificate has expired/,
       );
@@ -196,7 +255,9 @@ for (const [title, program, isOurs] of [
     it("/metrics has the size of the database, etcd's latency, the lifetimes of certificates and decoding errors", async () => {
       const metrics = (await call("GET", "/metrics")).text;
       expect(metrics).toMatch(/^apiserver_storage_size_bytes\{storage_cluster_id="etcd-0"\} [1-9]/m);
-      expect(metrics).toMatch(/^etcd_request_duration_seconds_bucket\{operation="create",type="configmaps",le="\+Inf"\} [1-9]/m);
+      expect(metrics).toMatch(
+        /^etcd_request_duration_seconds_bucket\{operation="create",type="configmaps",le="\+Inf"\} [1-9]/m,
+      );
       expect(metrics).toMatch(/^apiserver_client_certificate_expiration_seconds_bucket\{le="0"\} 1$/m);
       expect(metrics).toMatch(/^apiserver_storage_decode_errors_total\{resource="configmaps"\} [1-9]/m);
     });
@@ -204,7 +265,8 @@ for (const [title, program, isOurs] of [
     it("after a restore without a revision bump lists are stale until the API server restarts", async () => {
       // nobody has listed or watched these
       const path = "/apis/networking.k8s.io/v1/namespaces/default/networkpolicies";
-      const tool = (name: string, ...args: string[]): Promise<unknown> => run(ownProgram(name), args, { cwd: servers.folder });
+      const tool = (name: string, ...args: string[]): Promise<unknown> =>
+        run(ownProgram(name), args, { cwd: servers.folder });
       await tool("etcdctl", `--endpoints=127.0.0.1:${ports.client}`, "snapshot", "save", "backup.db");
       await Promise.all(Array.from({ length: 1000 }, () => put("/filler", "x")));
       await create(path, "ghost");
@@ -228,11 +290,17 @@ for (const [title, program, isOurs] of [
       await startApiserver("/livez");
       const failing = async (): Promise<unknown> => (await call("GET", "/readyz")).text.match(/^\[-\].*/gm);
       await expect.poll(failing, EVENTUALLY).toEqual(["[-]informer-sync failed: reason withheld"]);
-      await expect.poll(async () => (await call("GET", "/readyz/informer-sync")).text, EVENTUALLY).toContain("1 informers not started yet: [*v1.Secret]");
+      await expect
+        .poll(async () => (await call("GET", "/readyz/informer-sync")).text, EVENTUALLY)
+        .toContain("1 informers not started yet: [*v1.Secret]");
       const line = `cacher (secrets): unexpected ListAndWatch error: failed to list *core.Secret: unable to transform key "${key}": ${why}; reinitializing...`;
       await expect.poll(() => log.split(line).length - 1, EVENTUALLY).toBeGreaterThan(2);
-      expect(await json("GET", "/api/v1/secrets?limit=500")).toMatchObject({ message: `Internal error occurred: unable to transform key "${key}": ${why}` });
-      expect(await json("GET", "/api/v1/namespaces/default/secrets/locked")).toMatchObject({ message: `Internal error occurred: ${why}` });
+      expect(await json("GET", "/api/v1/secrets?limit=500")).toMatchObject({
+        message: `Internal error occurred: unable to transform key "${key}": ${why}`,
+      });
+      expect(await json("GET", "/api/v1/namespaces/default/secrets/locked")).toMatchObject({
+        message: `Internal error occurred: ${why}`,
+      });
       await remove(key);
       await expect.poll(() => code("/readyz"), EVENTUALLY).toBe(200);
     });

@@ -37,9 +37,20 @@ export class BothApiServers {
 
   async start(): Promise<void> {
     const { servers } = this;
-    const [etcd, peer, otherEtcd, otherPeer, own, ours] = (await freePorts(6)) as [number, number, number, number, number, number];
+    const [etcd, peer, otherEtcd, otherPeer, own, ours] = (await freePorts(6)) as [
+      number,
+      number,
+      number,
+      number,
+      number,
+      number,
+    ];
     this.ports = [own, ours];
-    this.agent = new Agent({ keepAlive: true, ca: servers.ca, ...servers.issue("kubernetes-admin", ["system:masters"], [], "client") });
+    this.agent = new Agent({
+      keepAlive: true,
+      ca: servers.ca,
+      ...servers.issue("kubernetes-admin", ["system:masters"], [], "client"),
+    });
     writeFileSync(join(servers.folder, "sa.key"), newPrivateKey().pem);
     const url = servers.member(etcd, peer);
     this.aside = servers.member(otherEtcd, otherPeer);
@@ -64,7 +75,9 @@ export class BothApiServers {
     ];
     servers.run(this.kubernetesOwn, flags("own", own));
     servers.run(ownProgram("kube-apiserver"), [...flags("ours", ours), "--quorum-lab-controllers=false"]);
-    for (const port of this.ports) while ((await this.ask(port, { method: "GET", path: "/readyz" }).catch(() => undefined))?.status !== 200) await pause(200);
+    for (const port of this.ports)
+      while ((await this.ask(port, { method: "GET", path: "/readyz" }).catch(() => undefined))?.status !== 200)
+        await pause(200);
   }
 
   async close(): Promise<void> {
@@ -79,9 +92,13 @@ export class BothApiServers {
   /** The resources of which each has objects in the second member. */
   async keptAside(): Promise<[own: string[], ours: string[]]> {
     const channel = connect(this.aside);
-    const { kvs } = await new Client(channel).range({ key: Buffer.from("/"), rangeEnd: Buffer.from("0"), keysOnly: true }).finally(() => channel.close());
+    const { kvs } = await new Client(channel)
+      .range({ key: Buffer.from("/"), rangeEnd: Buffer.from("0"), keysOnly: true })
+      .finally(() => channel.close());
     const paths = kvs.map(({ key }) => key.toString().split("/"));
-    const of = (prefix: string): string[] => [...new Set(paths.filter((path) => path[1] === prefix).map((path) => path[2]!))];
+    const of = (prefix: string): string[] => [
+      ...new Set(paths.filter((path) => path[1] === prefix).map((path) => path[2]!)),
+    ];
     return [of("own"), of("ours")];
   }
 
@@ -90,7 +107,10 @@ export class BothApiServers {
     const headers = { "user-agent": program };
     return Promise.all(
       this.ports.map(async (port) => {
-        const [response] = (await once(request({ host: "127.0.0.1", port, path, headers, agent: this.agent }).end(), "response")) as [IncomingMessage];
+        const [response] = (await once(
+          request({ host: "127.0.0.1", port, path, headers, agent: this.agent }).end(),
+          "response",
+        )) as [IncomingMessage];
         return text(response);
       }),
     );
@@ -100,7 +120,10 @@ export class BothApiServers {
     const sent = body === undefined ? undefined : typeof body === "string" ? body : JSON.stringify(body);
     const headers = {
       accept: accept ?? "application/json",
-      ...(sent !== undefined && { "content-type": type ?? "application/json", "content-length": Buffer.byteLength(sent) }),
+      ...(sent !== undefined && {
+        "content-type": type ?? "application/json",
+        "content-length": Buffer.byteLength(sent),
+      }),
     };
     const asked = request({ host: "127.0.0.1", port, path, method, headers, agent: this.agent });
     asked.end(sent);

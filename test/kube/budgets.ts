@@ -3,8 +3,17 @@ import { join } from "node:path";
 
 export const BUDGETS = join(import.meta.dirname, "budgets.yaml");
 
-const FIELDS = ["expectedPods", "desiredHealthy", "currentHealthy", "disruptionsAllowed", "conditions[0].reason"].map((field) => `{.status.${field}}`);
-export const GET_BUDGETS = ["-n", "budgets", "get", "pdb", "-o", `jsonpath={range .items[*]}{.metadata.name} ${FIELDS.join(" ")}{"\\n"}{end}`];
+const FIELDS = ["expectedPods", "desiredHealthy", "currentHealthy", "disruptionsAllowed", "conditions[0].reason"].map(
+  (field) => `{.status.${field}}`,
+);
+export const GET_BUDGETS = [
+  "-n",
+  "budgets",
+  "get",
+  "pdb",
+  "-o",
+  `jsonpath={range .items[*]}{.metadata.name} ${FIELDS.join(" ")}{"\\n"}{end}`,
+];
 
 export const COUNTED = `all 4 4 4 0 InsufficientPods
 half 3 2 3 1 SufficientPods

@@ -14,17 +14,28 @@ describe.skipIf(!isBuilt)("a control plane without kubeadm (npm run build)", () 
   it("puts a pod on its worker, and keeps secrets encrypted", async () => {
     expect(await typed(readFileSync(join(import.meta.dirname, "by-units.sh"), "utf8"))).toBe("");
     await typed("kubectl create deployment web --image nginx; kubectl rollout status deployment web --timeout 120s");
-    expect(await typed("kubectl get pods -o jsonpath='{.items[*].spec.nodeName} {.items[*].status.phase}'")).toBe("worker-1 Running");
-    expect(await typed("kubectl get lease -n kube-system kube-scheduler -o jsonpath='{.spec.holderIdentity}'")).toMatch(/^control-1_/);
-    const leading = (): string[] => hosts.lab.snapshot().state.services.flatMap(({ name, detail }) => (detail === LEADS ? [name] : []));
+    expect(await typed("kubectl get pods -o jsonpath='{.items[*].spec.nodeName} {.items[*].status.phase}'")).toBe(
+      "worker-1 Running",
+    );
+    expect(await typed("kubectl get lease -n kube-system kube-scheduler -o jsonpath='{.spec.holderIdentity}'")).toMatch(
+      /^control-1_/,
+    );
+    const leading = (): string[] =>
+      hosts.lab.snapshot().state.services.flatMap(({ name, detail }) => (detail === LEADS ? [name] : []));
     await expect.poll(() => leading().sort()).toEqual(["kube-controller-manager", "kube-scheduler"]);
-    expect(await typed("kubectl create secret generic s --from-literal a=b; etcdctl get /registry/secrets/default/s")).toContain("k8s:enc:aescbc:v1:key1:");
+    expect(
+      await typed("kubectl create secret generic s --from-literal a=b; etcdctl get /registry/secrets/default/s"),
+    ).toContain("k8s:enc:aescbc:v1:key1:");
     expect(await typed("etcdctl member list")).toMatch(/, started, control-1, /);
   });
 
   it("says why a scheduler does not start", async () => {
-    expect(await typed("kube-scheduler --config none.yaml")).toMatch(/open none.yaml: no such file or directory[^]*\(status 1\)$/);
-    expect(await typed("kube-scheduler --config encryption.yaml")).toMatch(/no kind \\"EncryptionConfig\\" is registered/);
+    expect(await typed("kube-scheduler --config none.yaml")).toMatch(
+      /open none.yaml: no such file or directory[^]*\(status 1\)$/,
+    );
+    expect(await typed("kube-scheduler --config encryption.yaml")).toMatch(
+      /no kind \\"EncryptionConfig\\" is registered/,
+    );
   });
 
   // as Kubernetes' page on cfssl makes one: OpenSSL takes it for self-signed, and Go's programs do not
@@ -37,16 +48,22 @@ describe.skipIf(!isBuilt)("a control plane without kubeadm (npm run build)", () 
         /etc/systemd/system/kube-apiserver.service
       systemctl daemon-reload; systemctl restart kube-apiserver`);
     expect(made).toBe("");
-    await expect.poll(() => typed("cfssl certinfo -domain control-1.lab.test:6443 | jq -r .subject.common_name")).toBe("ca\n");
+    await expect
+      .poll(() => typed("cfssl certinfo -domain control-1.lab.test:6443 | jq -r .subject.common_name"))
+      .toBe("ca\n");
     const asNamesake =
       "--kubeconfig /dev/null -s https://control-1.lab.test:6443 --certificate-authority ca.crt --client-certificate namesake.pem --client-key namesake-key.pem";
     await expect.poll(() => typed(`kubectl ${asNamesake} auth whoami`)).toMatch(/^Username +ca$/m);
-    expect(await typed("cat admin.kubeconfig | KUBECONFIG=/dev/stdin kubectl auth whoami")).toMatch(/^Username +admin$/m);
-    // controllers, scheduler and kubelet come back to it
-    expect(await typed("kubectl scale deployment web --replicas 2; kubectl rollout status deployment web --timeout 120s")).toMatch(
-      /successfully rolled out\n$/,
+    expect(await typed("cat admin.kubeconfig | KUBECONFIG=/dev/stdin kubectl auth whoami")).toMatch(
+      /^Username +admin$/m,
     );
-    expect(await typed("curl -sS --cacert ca.crt https://control-1.lab.test:6443/readyz")).toMatch(/self-signed certificate[^]*\(status 60\)$/);
+    // controllers, scheduler and kubelet come back to it
+    expect(
+      await typed("kubectl scale deployment web --replicas 2; kubectl rollout status deployment web --timeout 120s"),
+    ).toMatch(/successfully rolled out\n$/);
+    expect(await typed("curl -sS --cacert ca.crt https://control-1.lab.test:6443/readyz")).toMatch(
+      /self-signed certificate[^]*\(status 60\)$/,
+    );
   });
 
   it("keeps a key of cfssl's in a secret as it is written, under a label that OpenSSL does not know", async () => {
@@ -73,7 +90,9 @@ describe.skipIf(!isBuilt)("a control plane without kubeadm (npm run build)", () 
   it("lets the window stop and start its member by the unit, and finds its log and its data", async () => {
     const host = hosts.lab.machine("m1");
     expect(host.dataDirectory()).toBe("/var/lib/by-hand");
-    expect((await host.memberLog.read("etcd.service")).some(({ text }) => text.includes('"name":"control-1"'))).toBe(true);
+    expect((await host.memberLog.read("etcd.service")).some(({ text }) => text.includes('"name":"control-1"'))).toBe(
+      true,
+    );
     await host.stopMember();
     expect(await typed("systemctl is-active etcd")).toBe("inactive\n(status 3)");
     await host.startMember();

@@ -32,7 +32,18 @@ export class EmptyHosts {
       folder: join(this.folder, "lab"),
       name: "empty",
       members: spare,
-      shape: { voters: 0, learners: 0, spare, tls: true, auth: false, etcd: "3.6", flags: "3.6", flavour: "kubeadm", kubernetes: true, empty: true },
+      shape: {
+        voters: 0,
+        learners: 0,
+        spare,
+        tls: true,
+        auth: false,
+        etcd: "3.6",
+        flags: "3.6",
+        flavour: "kubeadm",
+        kubernetes: true,
+        empty: true,
+      },
       version: "0",
       clock: { ...nodeClock, now: () => nodeClock.now() + laterMs },
       spawnMember: spawnNodeMember,
@@ -49,7 +60,11 @@ export class EmptyHosts {
   /** @returns what it printed, and where it failed what it said of that, with its status */
   readonly typed = async (script: string, host = "m1"): Promise<string> => {
     const terminal = new CapturingTerminal();
-    const status = await runScript(script, { world: this.lab.world, host: this.lab.machine(host), terminal }, new AbortController().signal);
+    const status = await runScript(
+      script,
+      { world: this.lab.world, host: this.lab.machine(host), terminal },
+      new AbortController().signal,
+    );
     return `${terminal.stdout.toString()}${status === 0 ? "" : `${terminal.stderr.toString()}(status ${status})`}`;
   };
 }

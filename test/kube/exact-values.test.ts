@@ -19,8 +19,10 @@ async function kubectl(line: string, file?: string): Promise<string> {
   if (code !== 0) throw new Error(stderr);
   return stdout;
 }
-const database = (name: string, spec: string): string => `{apiVersion: shop.example.com/v1, kind: Database, metadata: {name: ${name}}, spec: {${spec}}}`;
-const stored = (name: string): string => server.etcdctl("get", `/registry/shop.example.com/databases/default/${name}`).toString();
+const database = (name: string, spec: string): string =>
+  `{apiVersion: shop.example.com/v1, kind: Database, metadata: {name: ${name}}, spec: {${spec}}}`;
+const stored = (name: string): string =>
+  server.etcdctl("get", `/registry/shop.example.com/databases/default/${name}`).toString();
 
 beforeAll(async () => {
   await server.serve("--quorum-lab-controllers=false");
@@ -33,15 +35,26 @@ beforeAll(async () => {
     schema,
     selectableFields: [{ jsonPath: ".spec.engine" }],
   }));
-  const spec = { group: "shop.example.com", scope: "Namespaced", names: { plural: "databases", kind: "Database" }, versions };
+  const spec = {
+    group: "shop.example.com",
+    scope: "Namespaced",
+    names: { plural: "databases", kind: "Database" },
+    versions,
+  };
   const metadata = { name: "databases.shop.example.com" };
-  await kubectl("create -f file", yamlText({ apiVersion: "apiextensions.k8s.io/v1", kind: "CustomResourceDefinition", metadata, spec }));
+  await kubectl(
+    "create -f file",
+    yamlText({ apiVersion: "apiextensions.k8s.io/v1", kind: "CustomResourceDefinition", metadata, spec }),
+  );
   await vi.waitFor(() => kubectl("get --raw /apis/shop.example.com/v1/databases"), { timeout: 60_000 });
 }, 120_000);
 afterAll(() => server.close());
 
 it("the highest version of a group is the preferred one", async () => {
-  const group = JSON.parse(await kubectl("get --raw /apis/shop.example.com")) as { versions: { version: string }[]; preferredVersion: { version: string } };
+  const group = JSON.parse(await kubectl("get --raw /apis/shop.example.com")) as {
+    versions: { version: string }[];
+    preferredVersion: { version: string };
+  };
   expect(group.versions.map(({ version }) => version)).toEqual(["v1", "v1beta2", "v1beta1", "v2alpha1", "other"]);
   expect(group.preferredVersion.version).toBe("v1");
 });
@@ -55,8 +68,12 @@ it("a custom resource is stored in the storage version, and read and changed in 
 
 it("custom resources are selected by their selectableFields", async () => {
   await kubectl("create -f file", database("selected", "engine: sqlite"));
-  expect(await kubectl("get databases --field-selector spec.engine=sqlite -o name")).toBe("database.shop.example.com/selected\n");
-  await expect(kubectl("get databases --field-selector spec.bytes=1")).rejects.toThrow("field label not supported: spec.bytes");
+  expect(await kubectl("get databases --field-selector spec.engine=sqlite -o name")).toBe(
+    "database.shop.example.com/selected\n",
+  );
+  await expect(kubectl("get databases --field-selector spec.bytes=1")).rejects.toThrow(
+    "field label not supported: spec.bytes",
+  );
 });
 
 it("a 64-bit integer stays exact through every kind of write", async () => {
@@ -66,21 +83,36 @@ it("a 64-bit integer stays exact through every kind of write", async () => {
     ["apply -f file", database("orders", "bytes: 9007199254740992"), "9007199254740992"],
     ['patch database orders --type merge -p {"spec":{"bytes":9223372036854775807}}', "", "9223372036854775807"],
     [`patch database orders --type json -p [{"op":"replace","path":"/spec/bytes","value":${BIG}}]`, "", BIG],
-    ["apply --server-side --force-conflicts -f file", database("orders", "bytes: 9007199254740995"), "9007199254740995"],
+    [
+      "apply --server-side --force-conflicts -f file",
+      database("orders", "bytes: 9007199254740995"),
+      "9007199254740995",
+    ],
     ["replace -f file", database("orders", `bytes: ${BIG}`), BIG],
   ];
   for (const [line, file, bytes] of writes) {
     await kubectl(line, file);
     expect(stored("orders"), line).toContain(`"spec":{"bytes":${bytes}}`);
   }
-  for (const output of ["yaml", "json", "jsonpath={.spec}", "custom-columns=B:.spec.bytes", "go-template={{.spec.bytes}}"])
+  for (const output of [
+    "yaml",
+    "json",
+    "jsonpath={.spec}",
+    "custom-columns=B:.spec.bytes",
+    "go-template={{.spec.bytes}}",
+  ])
     expect(await kubectl(`get database orders -o ${output}`), output).toContain(BIG);
-  await expect(kubectl("apply -f file", database("orders", `bytes: -${BIG}`))).rejects.toThrow(`Invalid value: -${BIG}`);
+  await expect(kubectl("apply -f file", database("orders", `bytes: -${BIG}`))).rejects.toThrow(
+    `Invalid value: -${BIG}`,
+  );
 }, 60_000);
 
 it("... also in an object that is stored as protobuf", async () => {
   const template = `{metadata: {labels: {a: b}}, spec: {terminationGracePeriodSeconds: ${BIG}, containers: [{name: c, image: nginx}]}}`;
-  await kubectl("create -f file", `{apiVersion: v1, kind: ReplicationController, metadata: {name: a}, spec: {template: ${template}}}`);
+  await kubectl(
+    "create -f file",
+    `{apiVersion: v1, kind: ReplicationController, metadata: {name: a}, spec: {template: ${template}}}`,
+  );
   await kubectl("label rc a a=b");
   expect(await kubectl("get rc a -o yaml")).toContain(`terminationGracePeriodSeconds: ${BIG}\n`);
 });
@@ -96,8 +128,33 @@ it("the window indents JSON without rounding it", () => {
   expect(prettyJson(`{"n":[${BIG},"n1 \\"2\\""]}`)).toBe(`{\n  "n": [\n    ${BIG},\n    "n1 \\"2\\""\n  ]\n}`);
 });
 
-const TEXTS = ["on", "yes", "N", "~", "", "01234", "1e3", "0x_", "1_000", "12:30", "2026-01-01", ".", "e5", "<<", " a", "a\n b\n", "a\u2028b\nc", "a: b", "#"];
-const tricky = { apiVersion: "a.example.com/v1", kind: "A", metadata: { name: "a" }, spec: Object.fromEntries(TEXTS.map((text) => [text, text])) };
+const TEXTS = [
+  "on",
+  "yes",
+  "N",
+  "~",
+  "",
+  "01234",
+  "1e3",
+  "0x_",
+  "1_000",
+  "12:30",
+  "2026-01-01",
+  ".",
+  "e5",
+  "<<",
+  " a",
+  "a\n b\n",
+  "a\u2028b\nc",
+  "a: b",
+  "#",
+];
+const tricky = {
+  apiVersion: "a.example.com/v1",
+  kind: "A",
+  metadata: { name: "a" },
+  spec: Object.fromEntries(TEXTS.map((text) => [text, text])),
+};
 
 it("printed YAML is read back as the same object", () => {
   expect(parseObjectYaml(yamlText(tricky))).toEqual(tricky);
@@ -109,7 +166,9 @@ it.skipIf(realKubectls.length === 0)(
     const file = join(server.folder, "tricky.yaml");
     writeFileSync(file, yamlText(tricky));
     const env = { ...process.env, KUBECONFIG: join(server.folder, "config"), HOME: server.folder };
-    const { stdout } = await run(realKubectls[0]!.program, ["label", "--local", "-f", file, "a=b", "-o", "json"], { env });
+    const { stdout } = await run(realKubectls[0]!.program, ["label", "--local", "-f", file, "a=b", "-o", "json"], {
+      env,
+    });
     expect((JSON.parse(stdout) as typeof tricky).spec).toEqual(tricky.spec);
   },
   60_000,

@@ -9,19 +9,24 @@ import { parseFlags } from "../../core/programs/kube-apiserver/flags.ts";
 const folder = dirname(process.env["PEER_KUBE_APISERVER"] ?? "/none/none");
 
 for (const name of ["kube-apiserver", "kube-scheduler", "kube-controller-manager", "kubelet"] as const) {
-  it.skipIf(!existsSync(join(folder, name)))(`${name} knows the flags of Kubernetes' own (needs it beside PEER_KUBE_APISERVER)`, () => {
-    const { stdout } = spawnSync(join(folder, name), ["--help"], { encoding: "utf8" });
-    const flags = [...stdout.matchAll(/^ {2,6}(?:-\w, )?(--[\w-]+)/gm)].map((found) => found[1]!).filter((flag) => flag !== "--help" && flag !== "--version");
-    const isUnknown = (flag: string): boolean => {
-      try {
-        if (name === "kube-apiserver") parseFlags([`${flag}=1`]);
-        else partFlags(name, [`${flag}=1`]);
-        return false;
-      } catch (error) {
-        return String(error).includes("unknown flag");
-      }
-    };
-    expect(flags.length).toBeGreaterThan(40);
-    expect([...flags, "--no-such-flag"].filter(isUnknown)).toEqual(["--no-such-flag"]);
-  });
+  it.skipIf(!existsSync(join(folder, name)))(
+    `${name} knows the flags of Kubernetes' own (needs it beside PEER_KUBE_APISERVER)`,
+    () => {
+      const { stdout } = spawnSync(join(folder, name), ["--help"], { encoding: "utf8" });
+      const flags = [...stdout.matchAll(/^ {2,6}(?:-\w, )?(--[\w-]+)/gm)]
+        .map((found) => found[1]!)
+        .filter((flag) => flag !== "--help" && flag !== "--version");
+      const isUnknown = (flag: string): boolean => {
+        try {
+          if (name === "kube-apiserver") parseFlags([`${flag}=1`]);
+          else partFlags(name, [`${flag}=1`]);
+          return false;
+        } catch (error) {
+          return String(error).includes("unknown flag");
+        }
+      };
+      expect(flags.length).toBeGreaterThan(40);
+      expect([...flags, "--no-such-flag"].filter(isUnknown)).toEqual(["--no-such-flag"]);
+    },
+  );
 }

@@ -9,14 +9,17 @@ const WAIT = { timeout: 150_000, interval: 1000 };
 describe.skipIf(!isBuilt)("a control plane with external etcd (npm run build)", { timeout: 300_000 }, () => {
   const hosts = new EmptyHosts();
   const { typed } = hosts;
-  const kubectl = (words: string): Promise<string> => typed(`kubectl --kubeconfig /etc/kubernetes/admin.conf ${words}`, "m5");
+  const kubectl = (words: string): Promise<string> =>
+    typed(`kubectl --kubeconfig /etc/kubernetes/admin.conf ${words}`, "m5");
   const nodes = (): Promise<string> => kubectl("get nodes --no-headers | awk '{print $1, $2, $3}'");
 
   beforeAll(() => hosts.start(7), 60_000);
   afterAll(() => hosts.close(), 60_000);
 
   it("has three members, and three control planes without any", async () => {
-    expect(await typed(readFileSync(join(import.meta.dirname, "documented-external.sh"), "utf8"))).toMatch(/node\/m6 condition met\n$/);
+    expect(await typed(readFileSync(join(import.meta.dirname, "documented-external.sh"), "utf8"))).toMatch(
+      /node\/m6 condition met\n$/,
+    );
     expect(await nodes()).toBe("m4 Ready control-plane\nm5 Ready control-plane\nm6 Ready control-plane\n");
     expect(hosts.lab.hosts.filter(({ member }) => member.runs).map(({ name }) => name)).toEqual(["m1", "m2", "m3"]);
     expect(await typed("systemctl status kubelet")).toContain(
@@ -27,8 +30,12 @@ describe.skipIf(!isBuilt)("a control plane with external etcd (npm run build)", 
   it("survives the loss of a member, and of a control plane that is cut off", async () => {
     await hosts.lab.faults.powerOff("m1");
     await hosts.lab.execute("fault.isolate", { host: "m4" });
-    await expect.poll(() => typed("journalctl -u haproxy", "m7"), WAIT).toMatch(/apiserver\/m4 is DOWN, reason: Layer4 .*No route to host/);
-    await expect.poll(() => typed("journalctl -u kubelet", "m4"), WAIT).toContain("dial tcp cluster-endpoint:6443: connect: no route to host");
+    await expect
+      .poll(() => typed("journalctl -u haproxy", "m7"), WAIT)
+      .toMatch(/apiserver\/m4 is DOWN, reason: Layer4 .*No route to host/);
+    await expect
+      .poll(() => typed("journalctl -u kubelet", "m4"), WAIT)
+      .toContain("dial tcp cluster-endpoint:6443: connect: no route to host");
     await expect.poll(() => kubectl("create deployment web --image nginx"), WAIT).toMatch(/created|already exists/);
     await expect.poll(() => kubectl("get pods -o name"), WAIT).toMatch(/^pod\/web-/);
     await expect.poll(nodes, WAIT).toBe("m4 NotReady control-plane\nm5 Ready control-plane\nm6 Ready control-plane\n");
@@ -39,7 +46,9 @@ describe.skipIf(!isBuilt)("a control plane with external etcd (npm run build)", 
   it("has an API server that ends where etcd is not, and names the address", async () => {
     await typed("sed -i '/--etcd-servers/s/:2379/:12379/g' /etc/kubernetes/manifests/kube-apiserver.yaml", "m6");
     const ended = "crictl logs $(crictl ps -aq --name kube-apiserver --state exited | head -1) 2>&1";
-    await expect.poll(() => typed(ended, "m6"), WAIT).toMatch(/failed to connect to \{Addr: "[\d.]+:12379"[^]*Error creating leases/);
+    await expect
+      .poll(() => typed(ended, "m6"), WAIT)
+      .toMatch(/failed to connect to \{Addr: "[\d.]+:12379"[^]*Error creating leases/);
   });
 
   it("leaves a host empty that is reset", async () => {

@@ -15,7 +15,8 @@ describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", { 
   const hosts = new EmptyHosts();
   const { typed } = hosts;
   const state = () => hosts.lab.snapshot().state;
-  const leaderOf = (part: string): string | undefined => state().services.find(({ name, detail }) => name === part && detail === LEADS)?.host;
+  const leaderOf = (part: string): string | undefined =>
+    state().services.find(({ name, detail }) => name === part && detail === LEADS)?.host;
   const whyOf = (words: RegExp): string[] => {
     const event = state().timeline.findLast(({ text }) => words.test(text));
     return event === undefined ? [] : causesOf(state(), event).map(({ host, text }) => `${host}: ${text}`);
@@ -25,18 +26,25 @@ describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", { 
   afterAll(() => hosts.close(), 60_000);
 
   it("is refused where no container runtime runs", async () => {
-    const said = await typed("systemctl stop containerd; kubeadm init; code=$?; systemctl start containerd; exit $code");
+    const said = await typed(
+      "systemctl stop containerd; kubeadm init; code=$?; systemctl start containerd; exit $code",
+    );
     expect(said).toMatch(/container runtime[^]*\(status 1\)$/);
     expect(await typed("ls -A /etc/kubernetes/manifests")).toBe("");
   });
 
   it("warns of swap, as long as it is on", async () => {
-    const said = await typed("swapon /swap.img; kubeadm init phase preflight 2>&1; swapoff -a; kubeadm init phase preflight 2>&1 | grep -c Swap", "m4");
+    const said = await typed(
+      "swapon /swap.img; kubeadm init phase preflight 2>&1; swapoff -a; kubeadm init phase preflight 2>&1 | grep -c Swap",
+      "m4",
+    );
     expect(said).toMatch(/\[WARNING Swap\]: swap is supported for cgroup v2 only[^]*\n0\n/);
   });
 
   it("has three control planes and a worker behind a load balancer", async () => {
-    expect(await typed(readFileSync(join(import.meta.dirname, "documented-ha.sh"), "utf8"))).toMatch(/node\/m4 condition met\n$/);
+    expect(await typed(readFileSync(join(import.meta.dirname, "documented-ha.sh"), "utf8"))).toMatch(
+      /node\/m4 condition met\n$/,
+    );
     expect(await typed("cat before-network.txt")).toMatch(/\nm1 +NotReady +control-plane /);
     expect(await typed("kubectl get nodes --no-headers | awk '{print $1, $2, $3}'")).toBe(
       "m1 Ready control-plane\nm2 Ready control-plane\nm3 Ready control-plane\nm4 Ready <none>\n",
@@ -55,24 +63,38 @@ describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", { 
       "configmap/cluster-info",
     ])
       expect(names).toContain(`${name}\n`);
-    expect(await typed("kubectl get node m2 -o jsonpath='{.spec.taints[*].key}'")).toBe("node-role.kubernetes.io/control-plane");
-    await typed("sed -i s/v1.32/v1.33/ /etc/apt/sources.list.d/kubernetes.list; apt-get update", "m5");
-    expect(await typed("apt-cache madison kubeadm; apt-mark hold kubeadm; apt-mark showhold", "m5")).toMatch(/kubeadm \| 1\.33\.[^]*\nkubeadm\n/);
-    expect(await typed("dpkg -l 'kube*' | grep kubeadm; apt-cache show kubeadm; ls -d /etc/apt/keyrings", "m5")).toMatch(
-      /^hi {2}kubeadm +1\.32\.[^]*Version: 1\.33\.[^]*keyrings\n$/,
+    expect(await typed("kubectl get node m2 -o jsonpath='{.spec.taints[*].key}'")).toBe(
+      "node-role.kubernetes.io/control-plane",
     );
-    expect(await typed("kubectl api-resources -o name")).toMatch(/\napiservices.apiregistration.k8s.io\n[^]*\nruntimeclasses.node.k8s.io\n/);
+    await typed("sed -i s/v1.32/v1.33/ /etc/apt/sources.list.d/kubernetes.list; apt-get update", "m5");
+    expect(await typed("apt-cache madison kubeadm; apt-mark hold kubeadm; apt-mark showhold", "m5")).toMatch(
+      /kubeadm \| 1\.33\.[^]*\nkubeadm\n/,
+    );
+    expect(
+      await typed("dpkg -l 'kube*' | grep kubeadm; apt-cache show kubeadm; ls -d /etc/apt/keyrings", "m5"),
+    ).toMatch(/^hi {2}kubeadm +1\.32\.[^]*Version: 1\.33\.[^]*keyrings\n$/);
+    expect(await typed("kubectl api-resources -o name")).toMatch(
+      /\napiservices.apiregistration.k8s.io\n[^]*\nruntimeclasses.node.k8s.io\n/,
+    );
   });
 
   it("keeps pods apart that ask for it, and tells of an init container", async () => {
-    const apart = "{requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: web}}}]}";
+    const apart =
+      "{requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: web}}}]}";
     const pod = (name: string, spec: string): string =>
       `echo '{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: {containers: [{name: c, image: nginx}], ${spec}}}' | kubectl create -f -`;
     await typed(
       `${pod("apart", `affinity: {podAntiAffinity: ${apart}}`)}; ${pod("prepared", "initContainers: [{name: i, image: busybox, command: [echo, done]}]")}`,
     );
-    await expect.poll(() => typed("kubectl describe pod apart"), WAIT).toContain("1 node(s) didn't match pod anti-affinity rules");
-    await expect.poll(() => typed("kubectl get pod prepared -o jsonpath={.status.initContainerStatuses[0].state.terminated.reason}"), WAIT).toBe("Completed");
+    await expect
+      .poll(() => typed("kubectl describe pod apart"), WAIT)
+      .toContain("1 node(s) didn't match pod anti-affinity rules");
+    await expect
+      .poll(
+        () => typed("kubectl get pod prepared -o jsonpath={.status.initContainerStatuses[0].state.terminated.reason}"),
+        WAIT,
+      )
+      .toBe("Completed");
     expect(await typed("kubectl logs prepared -c i")).toContain("busybox");
   });
 
@@ -85,7 +107,8 @@ describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", { 
     expect(said).toMatch(/pod\/told created\n$/);
     const told = async (): Promise<unknown> =>
       ((await hosts.lab.execute("kubernetes.trace", {})) as Commands["kubernetes.trace"]["reply"]).requests.find(
-        ({ name, subresource, verb, code }) => name === "told" && subresource === "" && verb === "create" && code === 201,
+        ({ name, subresource, verb, code }) =>
+          name === "told" && subresource === "" && verb === "create" && code === 201,
       );
     await expect.poll(told, WAIT).toMatchObject({
       user: "system:serviceaccount:default:robot",
@@ -95,22 +118,34 @@ describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", { 
     });
   });
 
-  it.runIf(process.platform === "linux")("listens on no network of the machine, although haproxy is told to bind *", () => {
-    expect(listening()).toContain(`${hosts.lab.machine("m5").address}:6443`);
-    expect(listening().filter((address) => !isLoopback(address))).toEqual([]);
-  });
+  it.runIf(process.platform === "linux")(
+    "listens on no network of the machine, although haproxy is told to bind *",
+    () => {
+      expect(listening()).toContain(`${hosts.lab.machine("m5").address}:6443`);
+      expect(listening().filter((address) => !isLoopback(address))).toEqual([]);
+    },
+  );
 
   it("lets no host join twice, or by a wrong hash", async () => {
     const command = (await typed("kubeadm token create --print-join-command")).trim();
-    expect(await typed(command, "m4")).toMatch(/ERROR FileAvailable--etc-kubernetes-kubelet.conf[^]*ERROR Port-10250[^]*\(status 1\)$/);
+    expect(await typed(command, "m4")).toMatch(
+      /ERROR FileAvailable--etc-kubernetes-kubelet.conf[^]*ERROR Port-10250[^]*\(status 1\)$/,
+    );
     await typed("grep cluster-endpoint /etc/hosts | ssh m5 'cat >> /etc/hosts'");
-    expect(await typed(command.replace(/sha256:\w+/, `sha256:${"0".repeat(64)}`), "m5")).toMatch(/cluster CA found in cluster-info ConfigMap is invalid/);
+    expect(await typed(command.replace(/sha256:\w+/, `sha256:${"0".repeat(64)}`), "m5")).toMatch(
+      /cluster CA found in cluster-info ConfigMap is invalid/,
+    );
   });
 
   it("lets no host join by a token that has expired", async () => {
     const token = (await typed("kubeadm token create --ttl 1s")).trim();
     const [id] = token.split(".");
-    await expect.poll(() => typed("kubectl -n kube-system get secrets -o name; kubectl -n kube-public get cm cluster-info -o json"), WAIT).not.toContain(id);
+    await expect
+      .poll(
+        () => typed("kubectl -n kube-system get secrets -o name; kubectl -n kube-public get cm cluster-info -o json"),
+        WAIT,
+      )
+      .not.toContain(id);
     const discovery = `{bootstrapToken: {apiServerEndpoint: "cluster-endpoint:6443", token: ${token}, unsafeSkipCAVerification: true}}`;
     const config = `{apiVersion: kubeadm.k8s.io/v1beta4, kind: JoinConfiguration, timeouts: {discovery: 1s}, discovery: ${discovery}}`;
     expect(await typed(`echo '${config}' > join.yaml; kubeadm join --config join.yaml`, "m5")).toContain(
@@ -137,24 +172,43 @@ END
       asked -H "Authorization: Bearer $token"
       kubectl delete secret lasting
       until [ "$(asked -H "Authorization: Bearer $token")" = Unauthorized ]; do sleep 0.2; done`);
-    expect(said).toBe(`certificatesigningrequest.certificates.k8s.io/jane approved\njane\nsystem:serviceaccount:default:default\nsecret "lasting" deleted\n`);
+    expect(said).toBe(
+      `certificatesigningrequest.certificates.k8s.io/jane approved\njane\nsystem:serviceaccount:default:default\nsecret "lasting" deleted\n`,
+    );
   });
 
   it("has pods that fail as their spec says, and shows what an apply would change", async () => {
     await typed(`
       kubectl run misspelt --image ngnix; kubectl run exits --image busybox -- sh -c 'exit 1'
       kubectl run lacks --image nginx --dry-run=client -o json | jq '.spec.containers[0].envFrom = [{configMapRef: {name: "gone"}}]' | kubectl create -f -`);
-    for (const [pod, state] of Object.entries({ misspelt: "ImagePullBackOff", lacks: "CreateContainerConfigError", exits: "CrashLoopBackOff" }))
+    for (const [pod, state] of Object.entries({
+      misspelt: "ImagePullBackOff",
+      lacks: "CreateContainerConfigError",
+      exits: "CrashLoopBackOff",
+    }))
       await expect.poll(() => typed(`kubectl get pod ${pod}`), WAIT).toContain(state);
-    expect(await typed("kubectl events --for pod/lacks --types Warning")).toMatch(/Warning +Failed +Pod\/lacks +Error: configmap "gone" not found/);
-    const map = (value: string): string => `kubectl create configmap c --from-literal a=${value} --dry-run=client -o yaml`;
-    expect(await typed(`${map("1")} | kubectl apply -f -; ${map("1")} | kubectl diff -f -`)).toBe("configmap/c created\n");
-    expect((await typed(`${map("2")} | kubectl diff -f -`)).match(/^[-+] .*|\(status.*/gm)).toEqual(['-  a: "1"', '+  a: "2"', "(status 1)"]);
+    expect(await typed("kubectl events --for pod/lacks --types Warning")).toMatch(
+      /Warning +Failed +Pod\/lacks +Error: configmap "gone" not found/,
+    );
+    const map = (value: string): string =>
+      `kubectl create configmap c --from-literal a=${value} --dry-run=client -o yaml`;
+    expect(await typed(`${map("1")} | kubectl apply -f -; ${map("1")} | kubectl diff -f -`)).toBe(
+      "configmap/c created\n",
+    );
+    expect((await typed(`${map("2")} | kubectl diff -f -`)).match(/^[-+] .*|\(status.*/gm)).toEqual([
+      '-  a: "1"',
+      '+  a: "2"',
+      "(status 1)",
+    ]);
   });
 
   it("has a map of its certificates, which goes by their signatures", async () => {
     const map = async (): Promise<string[]> =>
-      ((await hosts.lab.execute("kubernetes.certificates", { host: "m2" })) as Commands["kubernetes.certificates"]["reply"]).certificates
+      (
+        (await hosts.lab.execute("kubernetes.certificates", {
+          host: "m2",
+        })) as Commands["kubernetes.certificates"]["reply"]
+      ).certificates
         .filter(({ use }) => use.startsWith("to-") || use === "kubelet" || use === "front-proxy")
         .map(
           ({ use, subject, authority, endsAt }) =>
@@ -174,7 +228,9 @@ END
 
   it("has kubelets that fail for what is wrong with them", async () => {
     await hosts.lab.execute("fault.part", { host: "m4", part: "kubelet" });
-    await expect.poll(() => typed("journalctl -u kubelet", "m4"), WAIT).toMatch(/unable to load client CA file .*ca\.cert/);
+    await expect
+      .poll(() => typed("journalctl -u kubelet", "m4"), WAIT)
+      .toMatch(/unable to load client CA file .*ca\.cert/);
     hosts.lab.faults.heal();
     await expect.poll(() => typed("systemctl is-active kubelet", "m4"), WAIT).toBe("active\n");
   });
@@ -187,16 +243,23 @@ END
     await expect
       .poll(() => whyOf(/scheduler has failed with exit code 1: .*unknown flag/), WAIT)
       .toEqual([`${first}: the scheduler of ${first} has a wrong setting`]);
-    expect(whyOf(/scheduler has taken the lease/).at(-1)).toBe(`${first}: the scheduler of ${first} has a wrong setting`);
+    expect(whyOf(/scheduler has taken the lease/).at(-1)).toBe(
+      `${first}: the scheduler of ${first} has a wrong setting`,
+    );
     hosts.lab.faults.heal();
-    await expect.poll(() => state().services.filter(({ name, active }) => name === "kube-scheduler" && active === "active"), WAIT).toHaveLength(3);
+    await expect
+      .poll(() => state().services.filter(({ name, active }) => name === "kube-scheduler" && active === "active"), WAIT)
+      .toHaveLength(3);
   });
 
   it("does not count an API server that runs without reaching etcd", async () => {
-    const standing = (): string | undefined => state().services.find(({ host, name }) => host === "m2" && name === "kube-apiserver")?.active;
+    const standing = (): string | undefined =>
+      state().services.find(({ host, name }) => host === "m2" && name === "kube-apiserver")?.active;
     const manifest = "/etc/kubernetes/manifests/kube-apiserver.yaml";
     await typed(`cp ${manifest} /root/good.yaml; sed -i '/etcd-servers/s/2379/2399/g' ${manifest}`, "m2");
-    await expect.poll(() => typed("crictl logs $(crictl ps -aq --name kube-apiserver | head -1) 2>&1", "m2"), WAIT).toMatch(/failed to connect to .*:2399/);
+    await expect
+      .poll(() => typed("crictl logs $(crictl ps -aq --name kube-apiserver | head -1) 2>&1", "m2"), WAIT)
+      .toMatch(/failed to connect to .*:2399/);
     expect(standing()).not.toBe("active");
     await typed(`cp /root/good.yaml ${manifest}`, "m2");
     await expect.poll(standing, WAIT).toBe("active");
@@ -211,7 +274,9 @@ END
 
   it("shows an expired certificate where that is the fault", async () => {
     await hosts.lab.execute("fault.file", { host: "m3", kind: "apiserver-expired" });
-    await expect.poll(() => typed("kubectl --server https://m3:6443 get nodes"), WAIT).toContain("x509: certificate has expired");
+    await expect
+      .poll(() => typed("kubectl --server https://m3:6443 get nodes"), WAIT)
+      .toContain("x509: certificate has expired");
     hosts.lab.faults.heal();
     await expect.poll(() => typed("kubectl --server https://m3:6443 get node m3 -o name"), WAIT).toBe("node/m3\n");
   });
@@ -221,21 +286,32 @@ END
     const lost = leaderOf("kube-controller-manager")!;
     const left = lost === "m1" ? "m2" : "m1";
     await hosts.lab.faults.powerOff(lost);
-    const kubectl = (words: string): Promise<string> => typed(`kubectl --kubeconfig /etc/kubernetes/admin.conf ${words}`, left);
+    const kubectl = (words: string): Promise<string> =>
+      typed(`kubectl --kubeconfig /etc/kubernetes/admin.conf ${words}`, left);
     await expect.poll(() => kubectl("scale deployment web --replicas 3"), WAIT).toBe("deployment.apps/web scaled\n");
     await expect.poll(() => kubectl("get deployment web -o jsonpath={.status.readyReplicas}"), WAIT).toBe("3");
-    expect(whyOf(/controller manager has taken the lease/)[0]).toMatch(new RegExp(`^${lost}: the controller manager has `));
+    expect(whyOf(/controller manager has taken the lease/)[0]).toMatch(
+      new RegExp(`^${lost}: the controller manager has `),
+    );
   });
 
   it.each([2, 11])("has good certificates of the same authorities when it is opened after %i years", async (years) => {
     const later = years * 365 * 86_400_000;
     await hosts.openAfter(later);
-    const held = hosts.lab.hosts.flatMap(({ name, files }) => certificateMap(files).map((one) => ({ ...one, host: name })));
+    const held = hosts.lab.hosts.flatMap(({ name, files }) =>
+      certificateMap(files).map((one) => ({ ...one, host: name })),
+    );
     // the one that was damaged above is none, and a kubelet's own is checked by nobody
     const checked = held.filter(({ use, endsAt }) => endsAt !== null && use !== "kubelet-server");
     expect(checked.filter(({ use }) => use === "kubelet").map(({ host }) => host)).toEqual(["m1", "m2", "m3", "m4"]);
-    expect(checked.filter(({ endsAt, authority }) => endsAt! < Date.now() + later || authority === "").map(({ host, path }) => `${host}:${path}`)).toEqual([]);
-    const copies = ["m1", "m2", "m3", "m4"].map((host) => readFileSync(hosts.lab.machine(host).files.real("/etc/kubernetes/pki/ca.crt"), "utf8"));
+    expect(
+      checked
+        .filter(({ endsAt, authority }) => endsAt! < Date.now() + later || authority === "")
+        .map(({ host, path }) => `${host}:${path}`),
+    ).toEqual([]);
+    const copies = ["m1", "m2", "m3", "m4"].map((host) =>
+      readFileSync(hosts.lab.machine(host).files.real("/etc/kubernetes/pki/ca.crt"), "utf8"),
+    );
     expect(new Set(copies).size).toBe(1);
   });
 });

@@ -21,17 +21,25 @@ END`;
 const CREDENTIALS = `P=/etc/kubernetes/pki/etcd
 export KUBECONFIG=/etc/kubernetes/admin.conf ETCDCTL_CACERT=$P/ca.crt ETCDCTL_CERT=$P/server.crt ETCDCTL_KEY=$P/server.key\n`;
 
-it.skipIf(!isBuilt)("kubeadm join adds a learner that it cannot promote, and fails (npm run build)", { timeout: 400_000 }, async () => {
-  const hosts = new EmptyHosts();
-  await hosts.start(2);
-  onTestFinished(() => hosts.close());
-  const { typed } = hosts;
-  const peer = `https://${hosts.lab.machine("m2").address}:2380`;
-  expect(await typed(CREDENTIALS + RESTORED)).toBe("");
-  const said = await typed("kubeadm join --config join.yaml", "m2");
-  expect(said).toMatch(/error execution phase control-plane-join\/etcd: .*can only promote a learner member which is in sync with leader[^]*\(status 1\)$/);
-  expect(said).not.toContain("A new etcd member was added");
-  const initial = await typed("sed -n 's/.*--initial-cluster=//p' /etc/kubernetes/manifests/etcd.yaml", "m2");
-  expect(initial.trim().split(",").sort()).toEqual(["m1=http://localhost:2380", `m2=${peer}`]);
-  expect(await typed(`${CREDENTIALS}etcdctl member list | cut -d, -f2,4,6 | sort`)).toBe(` started, http://localhost:2380, false\n unstarted, ${peer}, true\n`);
-});
+it.skipIf(!isBuilt)(
+  "kubeadm join adds a learner that it cannot promote, and fails (npm run build)",
+  { timeout: 400_000 },
+  async () => {
+    const hosts = new EmptyHosts();
+    await hosts.start(2);
+    onTestFinished(() => hosts.close());
+    const { typed } = hosts;
+    const peer = `https://${hosts.lab.machine("m2").address}:2380`;
+    expect(await typed(CREDENTIALS + RESTORED)).toBe("");
+    const said = await typed("kubeadm join --config join.yaml", "m2");
+    expect(said).toMatch(
+      /error execution phase control-plane-join\/etcd: .*can only promote a learner member which is in sync with leader[^]*\(status 1\)$/,
+    );
+    expect(said).not.toContain("A new etcd member was added");
+    const initial = await typed("sed -n 's/.*--initial-cluster=//p' /etc/kubernetes/manifests/etcd.yaml", "m2");
+    expect(initial.trim().split(",").sort()).toEqual(["m1=http://localhost:2380", `m2=${peer}`]);
+    expect(await typed(`${CREDENTIALS}etcdctl member list | cut -d, -f2,4,6 | sort`)).toBe(
+      ` started, http://localhost:2380, false\n unstarted, ${peer}, true\n`,
+    );
+  },
+);

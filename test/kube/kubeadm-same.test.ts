@@ -15,7 +15,8 @@ const CONFIG = join(import.meta.dirname, "kubeadm-config.yaml");
 const INIT = ["init", "--dry-run", "--skip-phases", "preflight", "--config"];
 
 const PATCHES = {
-  "kube-scheduler.yaml": "spec:\n  containers:\n    - name: kube-scheduler\n      resources: { requests: { memory: 64Mi } }\n",
+  "kube-scheduler.yaml":
+    "spec:\n  containers:\n    - name: kube-scheduler\n      resources: { requests: { memory: 64Mi } }\n",
   "kube-apiserver0+json.json": '[{"op": "add", "path": "/spec/containers/0/command/-", "value": "--v=2"}]',
   "kubeletconfiguration+merge.yaml": "maxPods: 50\n",
 };
@@ -25,63 +26,73 @@ interface Run {
   readonly folder: string;
 }
 
-describe.skipIf(!existsSync(program) || !isBuilt)("Kubernetes' own kubeadm beside ours (PEER_KUBE_APISERVER, with kubeadm beside it; npm run build)", () => {
-  const hosts = new EmptyHosts();
-  let runs: readonly [own: Run, ours: Run];
+describe.skipIf(!existsSync(program) || !isBuilt)(
+  "Kubernetes' own kubeadm beside ours (PEER_KUBE_APISERVER, with kubeadm beside it; npm run build)",
+  () => {
+    const hosts = new EmptyHosts();
+    let runs: readonly [own: Run, ours: Run];
 
-  const real = (...args: string[]): string => {
-    const env = { HOME: hosts.folder, KUBEADM_INIT_DRYRUN_DIR: join(hosts.folder, "dry") };
-    const { stdout, stderr, status } = spawnSync(program, args, { env, cwd: hosts.folder, encoding: "utf8" });
-    return status === 0 ? stdout : `${stdout}${stderr}(status ${status})`;
-  };
-  /** Both are to give the same to this. */
-  const alike = (take: (run: Run) => unknown): void => expect(take(runs[1])).toEqual(take(runs[0]));
-  const file = ({ folder }: Run, name: string): string => readFileSync(join(folder, name), "utf8");
-  /** A dry run's folder has a name by chance, the lab's etcd is of a minor version in which two flags have other names, and this machine is not called m1. */
-  const plain = (text: string): string =>
-    text
-      .replaceAll(runs[0].folder, "FOLDER")
-      .replace(/\/etc\/kubernetes\/tmp\/kubeadm-init-dryrun\d+/g, "FOLDER")
-      .replace(/sha256:[0-9a-f]{64}/g, "HASH")
-      .replace(/etcd:3\.\d+\.\d+-0/, "etcd:VERSION")
-      .replace(/^.*--(experimental-)?(initial-corrupt-check=|feature-gates=InitialCorruptCheck=|watch-progress-notify-interval=).*\n/gm, "")
-      .replace(" --hostname-override=m1", "");
+    const real = (...args: string[]): string => {
+      const env = { HOME: hosts.folder, KUBEADM_INIT_DRYRUN_DIR: join(hosts.folder, "dry") };
+      const { stdout, stderr, status } = spawnSync(program, args, { env, cwd: hosts.folder, encoding: "utf8" });
+      return status === 0 ? stdout : `${stdout}${stderr}(status ${status})`;
+    };
+    /** Both are to give the same to this. */
+    const alike = (take: (run: Run) => unknown): void => expect(take(runs[1])).toEqual(take(runs[0]));
+    const file = ({ folder }: Run, name: string): string => readFileSync(join(folder, name), "utf8");
+    /** A dry run's folder has a name by chance, the lab's etcd is of a minor version in which two flags have other names, and this machine is not called m1. */
+    const plain = (text: string): string =>
+      text
+        .replaceAll(runs[0].folder, "FOLDER")
+        .replace(/\/etc\/kubernetes\/tmp\/kubeadm-init-dryrun\d+/g, "FOLDER")
+        .replace(/sha256:[0-9a-f]{64}/g, "HASH")
+        .replace(/etcd:3\.\d+\.\d+-0/, "etcd:VERSION")
+        .replace(
+          /^.*--(experimental-)?(initial-corrupt-check=|feature-gates=InitialCorruptCheck=|watch-progress-notify-interval=).*\n/gm,
+          "",
+        )
+        .replace(" --hostname-override=m1", "");
 
-  beforeAll(async () => {
-    await hosts.start(1);
-    const { files } = hosts.lab.machine("m1");
-    mkdirSync(join(hosts.folder, "dry"));
-    writeFileSync(files.real("/root/config.yaml"), readFileSync(CONFIG));
-    for (const folder of [hosts.folder, files.real("/root")]) {
-      mkdirSync(join(folder, "patches"));
-      for (const [name, text] of Object.entries(PATCHES)) writeFileSync(join(folder, "patches", name), text);
-    }
-    const said = await hosts.typed(`kubeadm ${INIT.join(" ")} config.yaml`);
-    const folder = files.real(/"(\/etc\/kubernetes\/tmp\/[^"/]+)"/.exec(said)?.[1] ?? said);
-    runs = [
-      { said: real(...INIT, CONFIG), folder: join(hosts.folder, "dry") },
-      { said, folder },
-    ];
-  }, 120_000);
-  afterAll(() => hosts.close());
+    beforeAll(async () => {
+      await hosts.start(1);
+      const { files } = hosts.lab.machine("m1");
+      mkdirSync(join(hosts.folder, "dry"));
+      writeFileSync(files.real("/root/config.yaml"), readFileSync(CONFIG));
+      for (const folder of [hosts.folder, files.real("/root")]) {
+        mkdirSync(join(folder, "patches"));
+        for (const [name, text] of Object.entries(PATCHES)) writeFileSync(join(folder, "patches", name), text);
+      }
+      const said = await hosts.typed(`kubeadm ${INIT.join(" ")} config.yaml`);
+      const folder = files.real(/"(\/etc\/kubernetes\/tmp\/[^"/]+)"/.exec(said)?.[1] ?? said);
+      runs = [
+        { said: real(...INIT, CONFIG), folder: join(hosts.folder, "dry") },
+        { said, folder },
+      ];
+    }, 120_000);
+    afterAll(() => hosts.close());
 
-  it("they tell the same steps, and end with the same words", () => {
-    expect(runs[0].said).toContain("Your Kubernetes control-plane has initialized successfully!");
-    alike(({ said }) =>
-      plain(said)
-        .split("\n")
-        .filter((line) => /^\[(?!dryrun)[a-z-]+\]/.test(line)),
-    );
-    alike(({ said }) => plain(said).slice(plain(said).indexOf("Your Kubernetes")));
-  });
+    it("they tell the same steps, and end with the same words", () => {
+      expect(runs[0].said).toContain("Your Kubernetes control-plane has initialized successfully!");
+      alike(({ said }) =>
+        plain(said)
+          .split("\n")
+          .filter((line) => /^\[(?!dryrun)[a-z-]+\]/.test(line)),
+      );
+      alike(({ said }) => plain(said).slice(plain(said).indexOf("Your Kubernetes")));
+    });
 
-  it("they write the same files", () => {
-    alike(({ folder }) => readdirSync(folder, { recursive: true }).sort());
-  });
+    it("they write the same files", () => {
+      alike(({ folder }) => readdirSync(folder, { recursive: true }).sort());
+    });
 
-  it.each(["kube-apiserver.yaml", "kube-controller-manager.yaml", "kube-scheduler.yaml", "etcd.yaml", "config.yaml", "kubeadm-flags.env"])(
-    "%s is the same",
-    (name) => {
+    it.each([
+      "kube-apiserver.yaml",
+      "kube-controller-manager.yaml",
+      "kube-scheduler.yaml",
+      "etcd.yaml",
+      "config.yaml",
+      "kubeadm-flags.env",
+    ])("%s is the same", (name) => {
       // folders of authorities are mounted where the machine has them, and a resolver is named where it runs
       const ofMachine = /ca-certificates|etc-pki/;
       alike((run) =>
@@ -95,49 +106,71 @@ describe.skipIf(!existsSync(program) || !isBuilt)("Kubernetes' own kubeadm besid
           ),
         ),
       );
-    },
-  );
+    });
 
-  it("certificates are of the same subjects, issuers, names, uses and years", () => {
-    const facts = (pem: string | Buffer): unknown => {
-      const { subject, issuer, subjectAltName, keyUsage, ca, validTo } = new X509Certificate(pem);
-      return { subject, issuer, subjectAltName, keyUsage, ca, days: Math.round((Date.parse(validTo) - Date.now()) / 86_400_000) };
-    };
-    const names = (readdirSync(runs[0].folder, { recursive: true }) as string[]).sort();
-    alike((run) => names.filter((name) => name.endsWith(".crt")).map((name) => [name, facts(file(run, name))]));
-    alike((run) =>
-      names
-        .filter((name) => name.endsWith(".conf"))
-        .map((name) => {
-          const text = file(run, name);
-          return [text.replace(/-data: \S+/g, ""), facts(Buffer.from(/client-certificate-data: (\S+)/.exec(text)![1]!, "base64"))];
-        }),
-    );
-  });
+    it("certificates are of the same subjects, issuers, names, uses and years", () => {
+      const facts = (pem: string | Buffer): unknown => {
+        const { subject, issuer, subjectAltName, keyUsage, ca, validTo } = new X509Certificate(pem);
+        return {
+          subject,
+          issuer,
+          subjectAltName,
+          keyUsage,
+          ca,
+          days: Math.round((Date.parse(validTo) - Date.now()) / 86_400_000),
+        };
+      };
+      const names = (readdirSync(runs[0].folder, { recursive: true }) as string[]).sort();
+      alike((run) => names.filter((name) => name.endsWith(".crt")).map((name) => [name, facts(file(run, name))]));
+      alike((run) =>
+        names
+          .filter((name) => name.endsWith(".conf"))
+          .map((name) => {
+            const text = file(run, name);
+            return [
+              text.replace(/-data: \S+/g, ""),
+              facts(Buffer.from(/client-certificate-data: (\S+)/.exec(text)![1]!, "base64")),
+            ];
+          }),
+      );
+    });
 
-  it("they would make the same objects, and give the same rights", () => {
-    const objects = ({ said }: Run): { kind: string; metadata: { name: string } }[] =>
-      [...said.matchAll(/action CREATE .*\n\[dryrun\] Attached object:\n((?:(?!\[).*\n)+)/g)].map((match) => parse(match[1]!) as never);
-    expect(objects(runs[0]).length).toBeGreaterThan(20);
-    alike((run) =>
-      objects(run)
-        .map(({ kind, metadata }) => `${kind} ${metadata.name}`)
-        .sort(),
-    );
-    alike((run) =>
-      objects(run).flatMap((one) =>
-        one.kind.includes("Role")
-          ? [JSON.parse(JSON.stringify(one, (key, value: unknown) => (key === "creationTimestamp" || key === "apiGroup" ? undefined : value))) as unknown]
-          : [],
-      ),
-    );
-  });
+    it("they would make the same objects, and give the same rights", () => {
+      const objects = ({ said }: Run): { kind: string; metadata: { name: string } }[] =>
+        [...said.matchAll(/action CREATE .*\n\[dryrun\] Attached object:\n((?:(?!\[).*\n)+)/g)].map(
+          (match) => parse(match[1]!) as never,
+        );
+      expect(objects(runs[0]).length).toBeGreaterThan(20);
+      alike((run) =>
+        objects(run)
+          .map(({ kind, metadata }) => `${kind} ${metadata.name}`)
+          .sort(),
+      );
+      alike((run) =>
+        objects(run).flatMap((one) =>
+          one.kind.includes("Role")
+            ? [
+                JSON.parse(
+                  JSON.stringify(one, (key, value: unknown) =>
+                    key === "creationTimestamp" || key === "apiGroup" ? undefined : value,
+                  ),
+                ) as unknown,
+              ]
+            : [],
+        ),
+      );
+    });
 
-  it("defaults and images are the same", async () => {
-    for (const words of ["config print init-defaults", "config print join-defaults", "config images list --kubernetes-version v1.32.3"]) {
-      // but for the name of the machine
-      const same = (text: string): string => plain(text).replace(/^ {2}name: .*$/m, "");
-      expect(same(await hosts.typed(`kubeadm ${words}`)), words).toBe(same(real(...words.split(" "))));
-    }
-  });
-});
+    it("defaults and images are the same", async () => {
+      for (const words of [
+        "config print init-defaults",
+        "config print join-defaults",
+        "config images list --kubernetes-version v1.32.3",
+      ]) {
+        // but for the name of the machine
+        const same = (text: string): string => plain(text).replace(/^ {2}name: .*$/m, "");
+        expect(same(await hosts.typed(`kubeadm ${words}`)), words).toBe(same(real(...words.split(" "))));
+      }
+    });
+  },
+);

@@ -20,22 +20,32 @@ describe.skipIf(!isBuilt)("a lab of the template kubeadm (npm run build)", { tim
 
   it("has kubeadm's identities, and super-admin.conf only where init ran", async () => {
     expect(await typed("kubectl auth whoami")).toMatch(/Groups +\[kubeadm:cluster-admins system:authenticated\]/);
-    expect(await typed("kubectl --kubeconfig /etc/kubernetes/super-admin.conf auth whoami")).toMatch(/Groups +\[system:masters system:authenticated\]/);
-    expect(await typed("openssl x509 -noout -subject -in /etc/kubernetes/pki/apiserver-kubelet-client.crt")).toContain("O = kubeadm:cluster-admins");
-    expect(await typed("cd /etc/kubernetes; echo *.conf; cd", "m2")).toBe("admin.conf controller-manager.conf kubelet.conf scheduler.conf\n");
+    expect(await typed("kubectl --kubeconfig /etc/kubernetes/super-admin.conf auth whoami")).toMatch(
+      /Groups +\[system:masters system:authenticated\]/,
+    );
+    expect(await typed("openssl x509 -noout -subject -in /etc/kubernetes/pki/apiserver-kubelet-client.crt")).toContain(
+      "O = kubeadm:cluster-admins",
+    );
+    expect(await typed("cd /etc/kubernetes; echo *.conf; cd", "m2")).toBe(
+      "admin.conf controller-manager.conf kubelet.conf scheduler.conf\n",
+    );
   });
 
   it("has a kubelet.conf that points to the kubelet's own certificate file", async () => {
     expect(await typed("grep client- /etc/kubernetes/kubelet.conf")).toBe(
       "    client-certificate: /var/lib/kubelet/pki/kubelet-client-current.pem\n    client-key: /var/lib/kubelet/pki/kubelet-client-current.pem\n",
     );
-    expect(await typed("kubectl --kubeconfig /etc/kubernetes/kubelet.conf auth whoami", "m2")).toMatch(/Username +system:node:m2\n/);
+    expect(await typed("kubectl --kubeconfig /etc/kubernetes/kubelet.conf auth whoami", "m2")).toMatch(
+      /Username +system:node:m2\n/,
+    );
   });
 
   it("locks admin.conf out when its binding is deleted, until super-admin.conf restores it", async () => {
     expect(await typed("kubectl delete clusterrolebinding kubeadm:cluster-admins")).toContain("deleted");
     for (const host of ["m1", "m2"])
-      await expect.poll(() => typed("kubectl get nodes", host), WAIT).toContain('nodes is forbidden: User "kubernetes-admin" cannot list resource "nodes"');
+      await expect
+        .poll(() => typed("kubectl get nodes", host), WAIT)
+        .toContain('nodes is forbidden: User "kubernetes-admin" cannot list resource "nodes"');
     const phase = "kubeadm init phase mark-control-plane --config /etc/kubernetes/kubeadm-config.yaml";
     expect(await typed(phase, "m2")).toContain(
       "could not bootstrap the admin user in file admin.conf: the ClusterRoleBinding for the kubeadm:cluster-admins Group is missing but there is no super-admin.conf to create it",
@@ -48,8 +58,13 @@ describe.skipIf(!isBuilt)("a lab of the template kubeadm (npm run build)", { tim
     const diff = async (words: string): Promise<string> =>
       (await typed(`kubeadm upgrade diff ${words}; echo $?`, "m2")).replace(/^\[upgrade\/diff\].*\n/gm, "");
     expect(await diff("v1.32.4")).toBe("0\n");
-    await typed("sed -i 's/^    - --leader-elect=true/&\\n    - --v=2/' /etc/kubernetes/manifests/kube-scheduler.yaml", "m2");
-    expect(await diff("-c 0")).toMatch(/^--- \/etc\/kubernetes\/manifests\/kube-scheduler.yaml\n\+\+\+ new manifest\n@@ .* @@\n- {4}- --v=2\n0\n$/);
+    await typed(
+      "sed -i 's/^    - --leader-elect=true/&\\n    - --v=2/' /etc/kubernetes/manifests/kube-scheduler.yaml",
+      "m2",
+    );
+    expect(await diff("-c 0")).toMatch(
+      /^--- \/etc\/kubernetes\/manifests\/kube-scheduler.yaml\n\+\+\+ new manifest\n@@ .* @@\n- {4}- --v=2\n0\n$/,
+    );
     expect((await diff("v1.32.5")).match(/^\+ +image: .*:v1.32.5$/gm)).toHaveLength(3);
     expect(await diff("newest")).toMatch(/^1\ncould not parse "newest" as version/);
   });
@@ -57,40 +72,69 @@ describe.skipIf(!isBuilt)("a lab of the template kubeadm (npm run build)", { tim
   it("kubectl exec takes the global flags, before and after the verb", async () => {
     const exec = "-n kube-system exec etcd-m1";
     await expect.poll(() => typed("kubectl -n kube-system get pod etcd-m1"), WAIT).toContain("Running");
-    for (const flags of ["--request-timeout=15s", "--request-timeout 15s", "--disable-compression -v 0", "--kubeconfig /etc/kubernetes/super-admin.conf"])
-      for (const line of [`${flags} ${exec}`, `${exec} ${flags}`]) expect(await typed(`kubectl ${line} -- etcdctl version`), line).toMatch(/^etcdctl version/);
-    expect(await typed(`kubectl --as jane ${exec} -- etcdctl version`)).toMatch(/^Error from server \(Forbidden\).*User "jane"/);
-    expect(await typed(`kubectl --context other ${exec} -- etcdctl version`)).toContain("context was not found for specified context: other");
+    for (const flags of [
+      "--request-timeout=15s",
+      "--request-timeout 15s",
+      "--disable-compression -v 0",
+      "--kubeconfig /etc/kubernetes/super-admin.conf",
+    ])
+      for (const line of [`${flags} ${exec}`, `${exec} ${flags}`])
+        expect(await typed(`kubectl ${line} -- etcdctl version`), line).toMatch(/^etcdctl version/);
+    expect(await typed(`kubectl --as jane ${exec} -- etcdctl version`)).toMatch(
+      /^Error from server \(Forbidden\).*User "jane"/,
+    );
+    expect(await typed(`kubectl --context other ${exec} -- etcdctl version`)).toContain(
+      "context was not found for specified context: other",
+    );
     expect(await typed("kubectl --as jane cp kube-system/etcd-m1:/etc/hosts copy")).toContain('User "jane"');
     expect(await typed(`kubectl ${exec} --bogus -- true`)).toContain("unknown flag: --bogus");
   });
 
   it("kubectl's global flags take effect, or are refused by name", async () => {
     expect(await typed("kubectl --as jane --as-uid 4711 auth whoami")).toMatch(/UID +4711/);
-    expect(await typed("kubectl --match-server-version get nodes")).toBe("error: server version (v1.32.4+quorum-lab) differs from client version (v1.32.5)\n");
-    expect(await typed("kubectl --warnings-as-errors get componentstatuses > /dev/null; echo $?")).toMatch(/^1\nWarning: .*\nerror: 1 warning received\n$/);
+    expect(await typed("kubectl --match-server-version get nodes")).toBe(
+      "error: server version (v1.32.4+quorum-lab) differs from client version (v1.32.5)\n",
+    );
+    expect(await typed("kubectl --warnings-as-errors get componentstatuses > /dev/null; echo $?")).toMatch(
+      /^1\nWarning: .*\nerror: 1 warning received\n$/,
+    );
     for (const verb of ["get nodes", "-n kube-system exec etcd-m1 -- true"])
-      expect(await typed(`kubectl --profile cpu ${verb}`)).toBe("error: --profile is not supported by the lab's own kubectl\n");
+      expect(await typed(`kubectl --profile cpu ${verb}`)).toBe(
+        "error: --profile is not supported by the lab's own kubectl\n",
+      );
   });
 
   it("gives a control plane a new etcd member, phase by phase and without a token", async () => {
     const members = (): Promise<string> =>
-      typed("P=/etc/kubernetes/pki/etcd; etcdctl --cacert $P/ca.crt --cert $P/server.crt --key $P/server.key member list | cut -d, -f2,3,6 | sort");
-    await expect.poll(() => typed("kubectl -n kube-system get pods -l component=etcd -o name | wc -l"), WAIT).toBe("3\n");
+      typed(
+        "P=/etc/kubernetes/pki/etcd; etcdctl --cacert $P/ca.crt --cert $P/server.crt --key $P/server.key member list | cut -d, -f2,3,6 | sort",
+      );
+    await expect
+      .poll(() => typed("kubectl -n kube-system get pods -l component=etcd -o name | wc -l"), WAIT)
+      .toBe("3\n");
     // a stopped kubelet does not restart the removed member, which would write its directory again
-    const reset = await typed('systemctl stop kubelet; kubeadm reset phase remove-etcd-member; echo "left: $(ls /var/lib/etcd)"', "m3");
+    const reset = await typed(
+      'systemctl stop kubelet; kubeadm reset phase remove-etcd-member; echo "left: $(ls /var/lib/etcd)"',
+      "m3",
+    );
     expect(reset).toMatch(/\[reset\] Deleted contents of the etcd data directory: \/var\/lib\/etcd\nleft: \n$/);
     expect(await members()).toBe(" started, m1, false\n started, m2, false\n");
     await typed("rm /etc/kubernetes/manifests/etcd.yaml; systemctl start kubelet", "m3");
     await expect.poll(() => typed("crictl ps --name etcd -q", "m3"), WAIT).toBe("");
     await typed("mkdir patches; echo 'metadata: {labels: {patched: here}}' > patches/etcd.yaml", "m3");
-    expect(await typed("kubeadm join phase control-plane-join etcd --control-plane --patches patches; echo $?", "m3")).toMatch(/^0$/m);
+    expect(
+      await typed("kubeadm join phase control-plane-join etcd --control-plane --patches patches; echo $?", "m3"),
+    ).toMatch(/^0$/m);
     await expect.poll(members, WAIT).toBe(" started, m1, false\n started, m2, false\n started, m3, false\n");
     expect(await typed("grep patched /etc/kubernetes/manifests/etcd.yaml", "m3")).toBe("    patched: here\n");
   });
 
   it("keeps etcd's data when reset skips the phase that removes the member", async () => {
-    expect(await typed("kubeadm reset -f --skip-phases remove-etcd-member &> /dev/null; ls /var/lib/etcd", "m3")).toBe("member\n");
-    expect(await typed("kubeadm join phase control-plane-join etcd --control-plane", "m3")).toContain("File /etc/kubernetes/admin.conf does not exists.");
+    expect(await typed("kubeadm reset -f --skip-phases remove-etcd-member &> /dev/null; ls /var/lib/etcd", "m3")).toBe(
+      "member\n",
+    );
+    expect(await typed("kubeadm join phase control-plane-join etcd --control-plane", "m3")).toContain(
+      "File /etc/kubernetes/admin.conf does not exists.",
+    );
   });
 });

@@ -16,7 +16,9 @@ const WAIT = { timeout: 60_000, interval: 300 };
 const customType = join(import.meta.dirname, "custom-type.yaml");
 const allTypes = join(import.meta.dirname, "all-types.yaml");
 
-describe.skipIf(realKubectls.length === 0).each((realKubectls.length > 0 ? realKubectls : [NO_KUBECTL]).map((kubectl) => [kubectl.name, kubectl] as const))(
+describe
+  .skipIf(realKubectls.length === 0)
+  .each((realKubectls.length > 0 ? realKubectls : [NO_KUBECTL]).map((kubectl) => [kubectl.name, kubectl] as const))(
   "%s",
   (_, kubectl) => {
     const { minor } = kubectl;
@@ -117,25 +119,33 @@ describe.skipIf(realKubectls.length === 0).each((realKubectls.length > 0 ? realK
     });
 
     it("applies a file with all types, and again without change", async () => {
-      expect(await run("apply", "-f", customType)).toBe("customresourcedefinition.apiextensions.k8s.io/crontabs.stable.example.com created\n");
+      expect(await run("apply", "-f", customType)).toBe(
+        "customresourcedefinition.apiextensions.k8s.io/crontabs.stable.example.com created\n",
+      );
       await run("wait", "--for=condition=established", "crd/crontabs.stable.example.com", "--timeout=60s");
       const made = (await run("apply", "-f", allTypes)).trimEnd().split("\n");
       expect(made).toHaveLength(readFileSync(allTypes, "utf8").split("\n---\n").length);
       expect(made.filter((line) => !line.endsWith(" created"))).toEqual([]);
       expect(await run("apply", "-f", allTypes)).toContain("deployment.apps/web unchanged");
       expect(await run("-n", "shop", "rollout", "status", "deploy/web")).toContain("successfully rolled out");
-      expect(await run("-n", "shop", "get", "pod", "-l", "app=web")).toMatch(/NAME +READY +STATUS +RESTARTS +AGE\nweb-\S+ +1\/1 +Running +0 /);
+      expect(await run("-n", "shop", "get", "pod", "-l", "app=web")).toMatch(
+        /NAME +READY +STATUS +RESTARTS +AGE\nweb-\S+ +1\/1 +Running +0 /,
+      );
     });
 
     it("what it made lies in etcd as Kubernetes puts it there", () => {
       const value = etcdctl("get", "/registry/deployments/shop/web", "--print-value-only");
       expect(value.subarray(0, 4)).toEqual(Buffer.from("k8s\0"));
-      expect(etcdctl("get", "/registry/services/specs/shop/web", "--keys-only").toString().trim()).toBe("/registry/services/specs/shop/web");
+      expect(etcdctl("get", "/registry/services/specs/shop/web", "--keys-only").toString().trim()).toBe(
+        "/registry/services/specs/shop/web",
+      );
     });
 
     it("has the addresses of a service's pods, in both forms", async () => {
       await run("-n", "shop", "rollout", "status", "deploy/web");
-      expect(await run("-n", "shop", "get", "endpoints", "web")).toMatch(/web +10\.244\.\d+\.\d+:80,10\.244\.\d+\.\d+:80 /);
+      expect(await run("-n", "shop", "get", "endpoints", "web")).toMatch(
+        /web +10\.244\.\d+\.\d+:80,10\.244\.\d+\.\d+:80 /,
+      );
       expect(await run("-n", "shop", "get", "endpointslices", "-l", "kubernetes.io/service-name=web")).toMatch(
         /web-\w{5} +IPv4 +80 +10\.244\.\d+\.\d+,10\.244\.\d+\.\d+ /,
       );
@@ -148,17 +158,40 @@ describe.skipIf(realKubectls.length === 0).each((realKubectls.length > 0 ? realK
       await run("-n", "shop", "rollout", "status", "deploy/web");
       await run("-n", "shop", "rollout", "undo", "deploy/web");
       await run("-n", "shop", "rollout", "status", "deploy/web");
-      expect(await run("-n", "shop", "rollout", "history", "deploy/web")).toMatch(/^2 +kubectl\S* set image .*\n3 +<none>$/m);
-      expect(await run("-n", "shop", "get", "deploy", "web", "-o", "jsonpath={.spec.replicas} {.spec.template.spec.containers[0].image}")).toBe("3 nginx:1.25");
+      expect(await run("-n", "shop", "rollout", "history", "deploy/web")).toMatch(
+        /^2 +kubectl\S* set image .*\n3 +<none>$/m,
+      );
+      expect(
+        await run(
+          "-n",
+          "shop",
+          "get",
+          "deploy",
+          "web",
+          "-o",
+          "jsonpath={.spec.replicas} {.spec.template.spec.containers[0].image}",
+        ),
+      ).toBe("3 nginx:1.25");
       expect(await run("-n", "shop", "describe", "deploy", "web")).toContain("ScalingReplicaSet");
     });
 
     it("makes, updates and takes away the pods of a stateful set in their order", async () => {
       const pods = (): Promise<string> =>
-        run("-n", "shop", "get", "pods", "-l", "app=db", "-o", "jsonpath={range .items[*]}{.metadata.name}={.spec.containers[0].image} {end}");
+        run(
+          "-n",
+          "shop",
+          "get",
+          "pods",
+          "-l",
+          "app=db",
+          "-o",
+          "jsonpath={range .items[*]}{.metadata.name}={.spec.containers[0].image} {end}",
+        );
       await run("-n", "shop", "rollout", "status", "sts/db");
       expect(await pods()).toBe("db-0=postgres:17 db-1=postgres:17 ");
-      expect(await run("-n", "shop", "get", "pvc")).toMatch(/data-db-0 +Bound +disk-0 +1Gi +RWO [^]*data-db-1 +Bound +disk-1 +2Gi +RWO /);
+      expect(await run("-n", "shop", "get", "pvc")).toMatch(
+        /data-db-0 +Bound +disk-0 +1Gi +RWO [^]*data-db-1 +Bound +disk-1 +2Gi +RWO /,
+      );
       await run("-n", "shop", "set", "image", "sts/db", "db=postgres:18");
       await run("-n", "shop", "rollout", "status", "sts/db");
       await comesTo("2", ".status.currentReplicas", "sts/db");
@@ -190,7 +223,9 @@ describe.skipIf(realKubectls.length === 0).each((realKubectls.length > 0 ? realK
       await run("-n", "shop", "wait", "--for=condition=complete", "job/once", "--timeout=60s");
       expect(await run("-n", "shop", "get", "job", "once")).toMatch(/once +Complete +1\/1 +\d+s /);
       expect(await run("-n", "shop", "get", "pods", "-l", "job-name=once")).toMatch(/once-\w{5} +0\/1 +Completed /);
-      expect(await run("-n", "shop", "get", "cronjob")).toMatch(/nightly +0 3 \* \* \* +Europe\/Zurich +False +0 +<none> /);
+      expect(await run("-n", "shop", "get", "cronjob")).toMatch(
+        /nightly +0 3 \* \* \* +Europe\/Zurich +False +0 +<none> /,
+      );
       await run("-n", "shop", "create", "job", "now", minor >= 21 ? "--from=cronjob/nightly" : "--image=busybox"); // 1.20 knows no CronJob of batch/v1
       await run("-n", "shop", "wait", "--for=condition=complete", "job/now", "--timeout=60s");
       await run("-n", "shop", "create", "job", "bad", "--image=busybox", "--", "sh", "-c", "exit 3");
@@ -201,7 +236,12 @@ describe.skipIf(realKubectls.length === 0).each((realKubectls.length > 0 ? realK
         apiVersion: "batch/v1",
         kind: "CronJob",
         metadata: { name: "x", namespace: "shop" },
-        spec: { schedule: "* * * *", jobTemplate: { spec: { template: { spec: { restartPolicy: "Never", containers: [{ name: "x", image: "busybox" }] } } } } },
+        spec: {
+          schedule: "* * * *",
+          jobTemplate: {
+            spec: { template: { spec: { restartPolicy: "Never", containers: [{ name: "x", image: "busybox" }] } } },
+          },
+        },
       };
       expect(await refused("create", "-f", file("timetable", job))).toContain(
         'spec.schedule: Invalid value: "* * * *": expected exactly 5 fields, found 4: [* * * *]',
@@ -212,22 +252,30 @@ describe.skipIf(realKubectls.length === 0).each((realKubectls.length > 0 ? realK
       await comesTo("2", ".spec.replicas", "rs/lone");
       await run("-n", "shop", "autoscale", "deploy/web", "--max=5", "--cpu-percent=60");
       await run("-n", "shop", "wait", "--for=condition=ScalingActive=false", "hpa/web", "--timeout=60s");
-      expect(await run("-n", "shop", "get", "hpa", "web")).toMatch(/web +Deployment\/web +cpu: <unknown>\/60% +1 +5 +3 /);
+      expect(await run("-n", "shop", "get", "hpa", "web")).toMatch(
+        /web +Deployment\/web +cpu: <unknown>\/60% +1 +5 +3 /,
+      );
       expect(await run("-n", "shop", "describe", "hpa", "web")).toContain(
         "unable to fetch metrics from resource metrics API: the server could not find the requested resource (get pods.metrics.k8s.io)",
       );
-      expect(etcdctl("get", "/registry/horizontalpodautoscalers/shop/web", "--print-value-only").toString()).toContain("autoscaling/v2");
+      expect(etcdctl("get", "/registry/horizontalpodautoscalers/shop/web", "--print-value-only").toString()).toContain(
+        "autoscaling/v2",
+      );
     });
 
     it("tells how the control plane's parts are", async () => {
-      expect(await run("get", "componentstatuses")).toMatch(/controller-manager +Healthy +ok +\nscheduler +Healthy +ok +\netcd-0 +Healthy +ok/);
+      expect(await run("get", "componentstatuses")).toMatch(
+        /controller-manager +Healthy +ok +\nscheduler +Healthy +ok +\netcd-0 +Healthy +ok/,
+      );
     });
 
     it("labels, annotates, patches and explains", async () => {
       await run("-n", "shop", "label", "cm", "settings", "tier=front");
       await run("-n", "shop", "annotate", "cm", "settings", "note=x");
       await run("-n", "shop", "patch", "cm", "settings", "-p", '{"data":{"size":"1"}}');
-      expect(await run("-n", "shop", "get", "cm", "-l", "tier=front", "-o", "jsonpath={.items[0].data}")).toContain('"size":"1"');
+      expect(await run("-n", "shop", "get", "cm", "-l", "tier=front", "-o", "jsonpath={.items[0].data}")).toContain(
+        '"size":"1"',
+      );
       expect(await run("explain", "deployment.spec.replicas")).toMatch(/FIELD: +replicas/);
       expect(await run("api-resources")).toMatch(/deployments +deploy +apps\/v1 +true +Deployment/);
     });
@@ -244,7 +292,9 @@ describe.skipIf(realKubectls.length === 0).each((realKubectls.length > 0 ? realK
     it("edits, waits and lists events", async () => {
       await run("-n", "shop", "edit", "cm", "settings");
       expect(await run("-n", "shop", "get", "cm", "settings", "-o", "jsonpath={.data.colour}")).toBe("green");
-      expect(await run("-n", "shop", "wait", "--for=condition=Available", "deploy/web", "--timeout=60s")).toBe("deployment.apps/web condition met\n");
+      expect(await run("-n", "shop", "wait", "--for=condition=Available", "deploy/web", "--timeout=60s")).toBe(
+        "deployment.apps/web condition met\n",
+      );
       expect(await run("-n", "shop", "get", "events")).toMatch(/Normal +Noted +pod\/single +written by hand/);
       if (minor >= 26) expect(await run("-n", "shop", "events")).toMatch(/Normal +Noted +Pod\/single +written by hand/);
     });
@@ -296,7 +346,10 @@ describe.skipIf(realKubectls.length === 0).each((realKubectls.length > 0 ? realK
         const [real, own] = await both(["-n", "shop", "rollout", ...line.split(" ")]);
         expect(`${line}\n${own}`).toBe(`${line}\n${real}`);
       }
-      for (const line of ["create job again --from=cronjob/nightly --dry-run=client -o yaml", "logs db-0 --all-containers --prefix"]) {
+      for (const line of [
+        "create job again --from=cronjob/nightly --dry-run=client -o yaml",
+        "logs db-0 --all-containers --prefix",
+      ]) {
         const [real, own] = await both(["-n", "shop", ...line.split(" ")]);
         expect(`${line}\n${own}`).toBe(`${line}\n${real}`);
       }
@@ -311,21 +364,39 @@ describe.skipIf(realKubectls.length === 0).each((realKubectls.length > 0 ? realK
     });
 
     it("keeps what has a finalizer until that is gone", async () => {
-      await run("-n", "shop", "patch", "cm", "settings", "--type=merge", "-p", '{"metadata":{"finalizers":["example.com/hold"]}}');
+      await run(
+        "-n",
+        "shop",
+        "patch",
+        "cm",
+        "settings",
+        "--type=merge",
+        "-p",
+        '{"metadata":{"finalizers":["example.com/hold"]}}',
+      );
       await run("-n", "shop", "delete", "cm", "settings", "--wait=false");
-      expect(await run("-n", "shop", "get", "cm", "settings", "-o", "jsonpath={.metadata.deletionTimestamp}")).toMatch(/^20/);
+      expect(await run("-n", "shop", "get", "cm", "settings", "-o", "jsonpath={.metadata.deletionTimestamp}")).toMatch(
+        /^20/,
+      );
       await run("-n", "shop", "patch", "cm", "settings", "--type=merge", "-p", '{"metadata":{"finalizers":null}}');
       expect(await refused("-n", "shop", "get", "cm", "settings")).toContain("not found");
     });
 
     it("serves custom resources with their columns", async () => {
       expect(await run("-n", "shop", "get", "ct")).toMatch(/NAME +SPEC\nnightly +5 4 \* \* \*/);
-      expect(etcdctl("get", "/registry/stable.example.com/crontabs/shop/nightly", "--print-value-only").toString()).toMatch(/^\{/);
+      expect(
+        etcdctl("get", "/registry/stable.example.com/crontabs/shop/nightly", "--print-value-only").toString(),
+      ).toMatch(/^\{/);
     });
 
     it("applies a change of a custom resource", async () => {
       const crontab = (cronSpec: string): string =>
-        file("crontab", { apiVersion: "stable.example.com/v1", kind: "CronTab", metadata: { name: "twice" }, spec: { cronSpec } });
+        file("crontab", {
+          apiVersion: "stable.example.com/v1",
+          kind: "CronTab",
+          metadata: { name: "twice" },
+          spec: { cronSpec },
+        });
       await run("apply", "-f", crontab("1 * * * *"));
       expect(await run("apply", "-f", crontab("2 * * * *"))).toBe("crontab.stable.example.com/twice configured\n");
     });
@@ -334,12 +405,16 @@ describe.skipIf(realKubectls.length === 0).each((realKubectls.length > 0 ? realK
       await run("create", "-f", BUDGETS);
       await expect.poll(() => run(...GET_BUDGETS), WAIT).toBe(COUNTED);
       const evict = file("eviction", { apiVersion: "policy/v1", kind: "Eviction", metadata: { name: "bare" } });
-      expect(await refused("create", "--raw", "/api/v1/namespaces/budgets/pods/bare/eviction", "-f", evict)).toContain("more than one PodDisruptionBudget");
+      expect(await refused("create", "--raw", "/api/v1/namespaces/budgets/pods/bare/eviction", "-f", evict)).toContain(
+        "more than one PodDisruptionBudget",
+      );
       await run("-n", "budgets", "delete", "pdb", "-l", "!kept");
       await run("-n", "budgets", "delete", "pod", "bare");
       const drain = ["drain", "m1", "--pod-selector=app=counted", "--timeout=1s"];
       for (const said of await both(drain)) {
-        expect(said).toContain("(will retry after 5s): Cannot evict pod as it would violate the pod's disruption budget.");
+        expect(said).toContain(
+          "(will retry after 5s): Cannot evict pod as it would violate the pod's disruption budget.",
+        );
         expect(said).toContain("global timeout reached: 1s");
       }
       // one went at first, and no other: its successor has no node
@@ -357,24 +432,48 @@ describe.skipIf(realKubectls.length === 0).each((realKubectls.length > 0 ? realK
 
     it("is told in Kubernetes' words what it may not", async () => {
       expect(await refused("get", "pod", "nobody")).toContain('Error from server (NotFound): pods "nobody" not found');
-      expect(await refused("create", "ns", "shop")).toContain('Error from server (AlreadyExists): namespaces "shop" already exists');
+      expect(await refused("create", "ns", "shop")).toContain(
+        'Error from server (AlreadyExists): namespaces "shop" already exists',
+      );
       expect(await refused("delete", "ns", "default")).toContain("is forbidden");
       // before 1.25 the client looked itself, and went by the server's schema
       const unknown =
         minor >= 25
           ? 'ConfigMap in version "v1" cannot be handled as a ConfigMap: strict decoding error: unknown field "dta"\n'
           : 'ValidationError(ConfigMap): unknown field "dta" in io.k8s.api.core.v1.ConfigMap';
-      expect(await refused("apply", "-f", file("misspelt", { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "misspelt" }, dta: {} }))).toContain(
-        unknown,
+      expect(
+        await refused(
+          "apply",
+          "-f",
+          file("misspelt", { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "misspelt" }, dta: {} }),
+        ),
+      ).toContain(unknown);
+      expect(await refused("-n", "shop", "exec", "single", "--", "ls")).toContain(
+        "pod single is pretended on node m1: no container of it runs",
       );
-      expect(await refused("-n", "shop", "exec", "single", "--", "ls")).toContain("pod single is pretended on node m1: no container of it runs");
     });
 
-    comparison?.("debugs a pod by a container that is pretended too, and is told why no port is forwarded (KUBECTL: one of version 1.32)", async () => {
-      await run("-n", "shop", "debug", "single", "--image=busybox", "--container=looks", "--profile=general", "--", "sleep", "100");
-      await comesTo("looks", ".status.ephemeralContainerStatuses[0].name", "pod", "single");
-      expect(await refused("-n", "shop", "port-forward", "single", ":80")).toContain("there is nothing for portforward to reach");
-    });
+    comparison?.(
+      "debugs a pod by a container that is pretended too, and is told why no port is forwarded (KUBECTL: one of version 1.32)",
+      async () => {
+        await run(
+          "-n",
+          "shop",
+          "debug",
+          "single",
+          "--image=busybox",
+          "--container=looks",
+          "--profile=general",
+          "--",
+          "sleep",
+          "100",
+        );
+        await comesTo("looks", ".status.ephemeralContainerStatuses[0].name", "pod", "single");
+        expect(await refused("-n", "shop", "port-forward", "single", ":80")).toContain(
+          "there is nothing for portforward to reach",
+        );
+      },
+    );
 
     it("empties a namespace that it deletes", async () => {
       await run("delete", "ns", "shop", "--timeout=60s");

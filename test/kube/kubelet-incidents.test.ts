@@ -4,13 +4,15 @@ import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
 
 const WAIT = { timeout: 90_000, interval: 200 };
 const PEM = "/var/lib/kubelet/pki/kubelet-client-current.pem";
-const NO_BOOTSTRAP = "failed to run Kubelet: unable to load bootstrap kubeconfig: stat /etc/kubernetes/bootstrap-kubelet.conf: no such file or directory";
+const NO_BOOTSTRAP =
+  "failed to run Kubelet: unable to load bootstrap kubeconfig: stat /etc/kubernetes/bootstrap-kubelet.conf: no such file or directory";
 const EXPIRED = /x509: certificate has expired or is not yet valid: current time \S+ is after \S+Z/;
 const DAY_S = 86_400;
 
 describe.skipIf(!isBuilt)("incidents on kubeadm's hosts (npm run build)", { timeout: 240_000 }, () => {
   const hosts = new EmptyHosts();
-  const run = (script: string, host = "m1"): Promise<string> => hosts.typed(`export KUBECONFIG=/etc/kubernetes/admin.conf\n${script}`, host);
+  const run = (script: string, host = "m1"): Promise<string> =>
+    hosts.typed(`export KUBECONFIG=/etc/kubernetes/admin.conf\n${script}`, host);
   const eventually = (script: string, host = "m1") => expect.poll(() => run(script, host), WAIT);
   const restartKubelet = (host: string): Promise<string> => run("systemctl restart kubelet", host);
   const lastErrors = "journalctl -u kubelet --no-pager | grep ' E[0-9]' | tail -2";
@@ -24,7 +26,9 @@ describe.skipIf(!isBuilt)("incidents on kubeadm's hosts (npm run build)", { time
 
   beforeAll(async () => {
     await hosts.start(2);
-    expect(await run('kubeadm init > /dev/null && ssh m2 "$(kubeadm token create --print-join-command)"')).toContain("This node has joined the cluster");
+    expect(await run('kubeadm init > /dev/null && ssh m2 "$(kubeadm token create --print-join-command)"')).toContain(
+      "This node has joined the cluster",
+    );
   }, 240_000);
   afterAll(() => hosts.close(), 60_000);
 
@@ -35,7 +39,9 @@ describe.skipIf(!isBuilt)("incidents on kubeadm's hosts (npm run build)", { time
     await restartKubelet("m2");
     await eventually("kubectl get nodes -o name").toContain("node/m2");
     const events = `kubectl get --raw '/api/v1/nodes?watch=true&timeoutSeconds=1&resourceVersion=${version}'`;
-    expect(await run(`${events} | jq -r 'select(.type == "ADDED") | .object.status.conditions[].type'`)).toContain("Ready\n");
+    expect(await run(`${events} | jq -r 'select(.type == "ADDED") | .object.status.conditions[].type'`)).toContain(
+      "Ready\n",
+    );
   });
 
   it("a kubelet exits when its client certificate has expired or is missing, and requests a new one with a bootstrap token", async () => {
@@ -45,7 +51,9 @@ describe.skipIf(!isBuilt)("incidents on kubeadm's hosts (npm run build)", { time
     await restartKubelet("m2");
     await eventually("systemctl is-active kubelet", "m2").toMatch(/^activating/);
     expect((await run(lastErrors, "m2")).split("\n")).toEqual([
-      expect.stringMatching(/part of the existing bootstrap client certificate in \/etc\/kubernetes\/kubelet.conf is expired: \S+ \S+ \+0000 UTC"/),
+      expect.stringMatching(
+        /part of the existing bootstrap client certificate in \/etc\/kubernetes\/kubelet.conf is expired: \S+ \S+ \+0000 UTC"/,
+      ),
       expect.stringContaining(NO_BOOTSTRAP),
       "",
     ]);
@@ -61,9 +69,12 @@ describe.skipIf(!isBuilt)("incidents on kubeadm's hosts (npm run build)", { time
     await giveToken();
     await restartKubelet("m2");
     await eventually(`openssl x509 -noout -checkend 0 -in ${PEM}`, "m2").toBe("Certificate will not expire\n");
-    expect(await run("kubectl --kubeconfig /etc/kubernetes/kubelet.conf auth whoami; rm /etc/kubernetes/bootstrap-kubelet.conf", "m2")).toContain(
-      "system:node:m2",
-    );
+    expect(
+      await run(
+        "kubectl --kubeconfig /etc/kubernetes/kubelet.conf auth whoami; rm /etc/kubernetes/bootstrap-kubelet.conf",
+        "m2",
+      ),
+    ).toContain("system:node:m2");
   });
 
   it("a kubelet with serverTLSBootstrap serves no logs until its request is approved, and keeps the certificate", async () => {
@@ -80,9 +91,14 @@ describe.skipIf(!isBuilt)("incidents on kubeadm's hosts (npm run build)", { time
   });
 
   it("a kubelet rejects a pod, static or not, that requests more than the node has", async () => {
-    const spec = { nodeName: "m1", containers: [{ name: "big", image: "nginx", resources: { requests: { cpu: "400" } } }] };
+    const spec = {
+      nodeName: "m1",
+      containers: [{ name: "big", image: "nginx", resources: { requests: { cpu: "400" } } }],
+    };
     await eventually("kubectl get pods -A --no-headers | grep -c -- '-m1 '").toBe("4\n");
-    await eventually(`kubectl run big --image nginx --overrides '${JSON.stringify({ spec })}'`).toBe("pod/big created\n");
+    await eventually(`kubectl run big --image nginx --overrides '${JSON.stringify({ spec })}'`).toBe(
+      "pod/big created\n",
+    );
     await eventually("kubectl get pod big --no-headers").toMatch(/^big +0\/1 +OutOfcpu /);
     expect(await run("kubectl get pod big -o jsonpath='{.status.phase} {.status.message}'")).toBe(
       "Failed Pod was rejected: Node didn't have enough resource: cpu, requested: 400000, used: 650, capacity: 2000",
@@ -116,14 +132,20 @@ describe.skipIf(!isBuilt)("incidents on kubeadm's hosts (npm run build)", { time
     const byToken = `curl -sk -o /dev/null -w '%{http_code}' -H 'Authorization: Bearer ${token}' https://$IP1:6443/api`;
     await run(`fault skew-clock m1 ${400 * DAY_S}`);
     expect(await run("kubeadm certs check-expiration")).toMatch(/^apiserver .* <invalid> /m);
-    expect(await run("openssl x509 -noout -checkend 0 -in /etc/kubernetes/pki/apiserver.crt")).toContain("Certificate will expire");
+    expect(await run("openssl x509 -noout -checkend 0 -in /etc/kubernetes/pki/apiserver.crt")).toContain(
+      "Certificate will expire",
+    );
     expect(await run("kubectl get nodes")).toMatch(EXPIRED);
     expect(await run(`${etcdctl} --command-timeout 1s get a`)).toContain("(status 1)");
-    expect(await run("curl -sS --cacert /etc/kubernetes/pki/ca.crt https://$IP1:6443/healthz")).toContain("SSL certificate problem: certificate has expired");
+    expect(await run("curl -sS --cacert /etc/kubernetes/pki/ca.crt https://$IP1:6443/healthz")).toContain(
+      "SSL certificate problem: certificate has expired",
+    );
     await eventually("kubectl --insecure-skip-tls-verify get nodes").toContain("You must be logged in to the server");
     expect(await run(byToken)).toBe("401");
     // m2 has the true time: it accepts the server's certificate, and the server rejects its own
-    expect(await run("kubectl --kubeconfig /etc/kubernetes/kubelet.conf get node m2", "m2")).toContain("You must be logged in to the server");
+    expect(await run("kubectl --kubeconfig /etc/kubernetes/kubelet.conf get node m2", "m2")).toContain(
+      "You must be logged in to the server",
+    );
 
     await run("fault heal");
     await eventually("kubectl get nodes -o name").toBe("node/m1\nnode/m2\n");
@@ -138,6 +160,8 @@ describe.skipIf(!isBuilt)("incidents on kubeadm's hosts (npm run build)", { time
     await run("mv /root/parked/* /etc/kubernetes/manifests");
     await eventually("kubectl get nodes -o name").toBe("node/m1\nnode/m2\n");
     expect(await run(`${etcdctl} put a b`)).toBe("OK\n");
-    expect(await run("kubectl --kubeconfig /etc/kubernetes/kubelet.conf get node m2", "m2")).toMatch(/not yet valid: current time \S+ is before /);
+    expect(await run("kubectl --kubeconfig /etc/kubernetes/kubelet.conf get node m2", "m2")).toMatch(
+      /not yet valid: current time \S+ is before /,
+    );
   });
 });

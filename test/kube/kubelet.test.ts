@@ -41,7 +41,17 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
     };
 
     beforeAll(async () => {
-      const shape = { voters: 1, learners: 0, spare: 0, tls: true, auth: false, etcd: "3.6", flags: "3.6", flavour: "kubeadm", kubernetes: true } as const;
+      const shape = {
+        voters: 1,
+        learners: 0,
+        spare: 0,
+        tls: true,
+        auth: false,
+        etcd: "3.6",
+        flags: "3.6",
+        flavour: "kubeadm",
+        kubernetes: true,
+      } as const;
       lab = await createLab({
         folder: join(folder, "lab"),
         name: "kubelet",
@@ -68,9 +78,15 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
       const { services } = lab.machine("m1");
       const { pid } = services.status("kubelet");
       expect(lab.machine("m1").processes()).toContainEqual(
-        expect.objectContaining({ pid, ports: [10_250], command: expect.stringContaining("/usr/bin/kubelet ") as string }),
+        expect.objectContaining({
+          pid,
+          ports: [10_250],
+          command: expect.stringContaining("/usr/bin/kubelet ") as string,
+        }),
       );
-      expect(services.status("kubelet").environment).toContain("KUBELET_CONFIG_ARGS=--config=/var/lib/kubelet/config.yaml");
+      expect(services.status("kubelet").environment).toContain(
+        "KUBELET_CONFIG_ARGS=--config=/var/lib/kubelet/config.yaml",
+      );
     });
 
     it("shows of a log what is asked for", async () => {
@@ -86,43 +102,83 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
 
     it("runs commands in a container, with their input and their exit codes", async () => {
       const pki = "/etc/kubernetes/pki/etcd";
-      const etcdctl = ["etcdctl", "--cacert", `${pki}/ca.crt`, "--cert", `${pki}/server.crt`, "--key", `${pki}/server.key`];
+      const etcdctl = [
+        "etcdctl",
+        "--cacert",
+        `${pki}/ca.crt`,
+        "--cert",
+        `${pki}/server.crt`,
+        "--key",
+        `${pki}/server.key`,
+      ];
       expect(await run("exec", "-i", "etcd-m1", "--", ...etcdctl, "put", "k")).toBe("OK\n");
       expect(await run("exec", "etcd-m1", "--", ...etcdctl, "get", "k", "--print-value-only")).toBe("typed\n");
       await expect(run("exec", "etcd-m1", "--", "sh", "-c", "exit 3")).rejects.toMatchObject({ code: 3 });
-      await expect(run("exec", "etcd-m1", "--", "vi")).rejects.toThrow('exec: "vi": executable file not found in $PATH');
+      await expect(run("exec", "etcd-m1", "--", "vi")).rejects.toThrow(
+        'exec: "vi": executable file not found in $PATH',
+      );
     });
 
-    it.each(["true", "false"])("forwards a port, and says where nobody listens; through a WebSocket: %s", async (websockets) => {
-      const config = lab.machine("m1").files.real("/etc/kubernetes/admin.conf");
-      const words = ["--kubeconfig", config, "-n", "kube-system", "port-forward", "--address=127.0.0.1", "etcd-m1", ":2381", ":12379"];
-      const child = spawn(kubectl!.program, words, { env: { ...process.env, HOME: folder, KUBECTL_PORT_FORWARD_WEBSOCKETS: websockets } });
-      const ended = once(child, "close");
-      onTestFinished(() => void child.kill());
-      let output = "";
-      for (const stream of [child.stdout, child.stderr]) stream.on("data", (data: Buffer) => (output += data.toString()));
-      await expect.poll(() => output, WAIT).toContain("-> 12379");
-      const [metrics, nobody] = [...output.matchAll(/Forwarding from (\S+)/g)].map(([, address]) => `http://${address}`);
-      const pages = await Promise.all(["health", "metrics", "health"].map(async (page) => (await fetch(`${metrics}/${page}`)).text()));
-      expect(pages).toEqual([expect.stringContaining('"health":"true"'), expect.stringContaining("\netcd_server_has_leader 1\n"), pages[0]]);
-      await expect(fetch(nobody!)).rejects.toThrow("fetch failed");
-      await ended;
-      expect(output).toContain("dial tcp4 127.0.0.1:12379: connect: connection refused");
-    });
+    it.each(["true", "false"])(
+      "forwards a port, and says where nobody listens; through a WebSocket: %s",
+      async (websockets) => {
+        const config = lab.machine("m1").files.real("/etc/kubernetes/admin.conf");
+        const words = [
+          "--kubeconfig",
+          config,
+          "-n",
+          "kube-system",
+          "port-forward",
+          "--address=127.0.0.1",
+          "etcd-m1",
+          ":2381",
+          ":12379",
+        ];
+        const child = spawn(kubectl!.program, words, {
+          env: { ...process.env, HOME: folder, KUBECTL_PORT_FORWARD_WEBSOCKETS: websockets },
+        });
+        const ended = once(child, "close");
+        onTestFinished(() => void child.kill());
+        let output = "";
+        for (const stream of [child.stdout, child.stderr])
+          stream.on("data", (data: Buffer) => (output += data.toString()));
+        await expect.poll(() => output, WAIT).toContain("-> 12379");
+        const [metrics, nobody] = [...output.matchAll(/Forwarding from (\S+)/g)].map(
+          ([, address]) => `http://${address}`,
+        );
+        const pages = await Promise.all(
+          ["health", "metrics", "health"].map(async (page) => (await fetch(`${metrics}/${page}`)).text()),
+        );
+        expect(pages).toEqual([
+          expect.stringContaining('"health":"true"'),
+          expect.stringContaining("\netcd_server_has_leader 1\n"),
+          pages[0],
+        ]);
+        await expect(fetch(nobody!)).rejects.toThrow("fetch failed");
+        await ended;
+        expect(output).toContain("dial tcp4 127.0.0.1:12379: connect: connection refused");
+      },
+    );
 
     it("shows its own pages through the node's proxy", async () => {
       expect(await run("get", "--raw", "/api/v1/nodes/m1/proxy/healthz")).toBe("ok");
       expect(JSON.parse(await run("get", "--raw", "/api/v1/nodes/m1/proxy/configz"))).toMatchObject({
         kubeletconfig: { staticPodPath: "/etc/kubernetes/manifests" },
       });
-      await expect(run("--as", "jane", "get", "--raw", "/api/v1/nodes/m1/proxy/configz")).rejects.toThrow('cannot get resource "nodes/proxy"');
+      await expect(run("--as", "jane", "get", "--raw", "/api/v1/nodes/m1/proxy/configz")).rejects.toThrow(
+        'cannot get resource "nodes/proxy"',
+      );
     });
 
     it("answers paths that are none and goes on, as its API server does", async () => {
-      expect(await said("for path in %zz / %; do curl -sk -m 20 https://localhost:10250/$path; echo; done")).toBe("Unauthorized\n".repeat(3));
-      expect(await said("for path in / /: %zz; do curl -sk -m 20 -o /dev/null -w '%{http_code} ' https://localhost:6443/$path; done")).toMatch(
-        /^(40[34] ){3}$/,
+      expect(await said("for path in %zz / %; do curl -sk -m 20 https://localhost:10250/$path; echo; done")).toBe(
+        "Unauthorized\n".repeat(3),
       );
+      expect(
+        await said(
+          "for path in / /: %zz; do curl -sk -m 20 -o /dev/null -w '%{http_code} ' https://localhost:6443/$path; done",
+        ),
+      ).toMatch(/^(40[34] ){3}$/);
       await expect(run("get", "--raw", "/api/v1/nodes/m1/proxy/%25zz/%ff")).rejects.toThrow("404 page not found");
     });
 
@@ -159,7 +215,9 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
         P=/etc/kubernetes/pki/etcd
         until grep -o 'starting defragment' attached; do etcdctl --cacert $P/ca.crt --cert $P/server.crt --key $P/server.key defrag > /dev/null; sleep 0.3; done; kill $!`);
       const { host, port } = lab.machine("m1").addressBook.listenAt({ host: "localhost", port: 12_379 });
-      expect(typed).toContain(`{"health":"true","reason":""}\nForwarding from ${host}:${port} -> 2381\nstarting defragment\n`);
+      expect(typed).toContain(
+        `{"health":"true","reason":""}\nForwarding from ${host}:${port} -> 2381\nstarting defragment\n`,
+      );
     });
 
     it("has a kubeadm that knows what there is to upgrade to, and comes back with its pods when its host was switched off", async () => {
@@ -168,7 +226,9 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
       await lab.faults.powerOff("m1");
       expect(lab.machine("m1").processes()).toEqual([]);
       lab.faults.heal();
-      await expect.poll(() => run("get", "pod", "etcd-m1", "-o", "jsonpath={.status.phase}").catch(String), WAIT).toBe("Running");
+      await expect
+        .poll(() => run("get", "pod", "etcd-m1", "-o", "jsonpath={.status.phase}").catch(String), WAIT)
+        .toBe("Running");
     });
   },
 );

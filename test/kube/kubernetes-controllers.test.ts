@@ -64,7 +64,9 @@ describe.skipIf(apiserver === undefined || realKubectls.length === 0)(
 
     it("say why a pod has no place, in the words of our scheduler", async () => {
       const apart = {
-        requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: "kubernetes.io/hostname", labelSelector: { matchLabels: { app: "none" } } }],
+        requiredDuringSchedulingIgnoredDuringExecution: [
+          { topologyKey: "kubernetes.io/hostname", labelSelector: { matchLabels: { app: "none" } } },
+        ],
       };
       const container = (more: object = {}): object => ({ containers: [{ name: "c", image: "nginx", ...more }] });
       const specs = [
@@ -72,9 +74,19 @@ describe.skipIf(apiserver === undefined || realKubectls.length === 0)(
         { ...container(), nodeSelector: { disk: "ssd" } },
         { ...container(), nodeSelector: { disk: "ssd" }, affinity: { podAffinity: apart } },
         { ...container(), affinity: { podAffinity: apart } },
-        { ...container(), topologySpreadConstraints: [{ maxSkew: 1, topologyKey: "zone", whenUnsatisfiable: "DoNotSchedule", labelSelector: {} }] },
+        {
+          ...container(),
+          topologySpreadConstraints: [
+            { maxSkew: 1, topologyKey: "zone", whenUnsatisfiable: "DoNotSchedule", labelSelector: {} },
+          ],
+        },
       ];
-      const items = specs.map((spec, at) => ({ apiVersion: "v1", kind: "Pod", metadata: { name: `waits-${at}` }, spec }));
+      const items = specs.map((spec, at) => ({
+        apiVersion: "v1",
+        kind: "Pod",
+        metadata: { name: `waits-${at}` },
+        spec,
+      }));
       writeFileSync(join(folder, "waiting.json"), JSON.stringify({ apiVersion: "v1", kind: "List", items }));
       // a new node has a taint until the manager has looked at it
       await expect.poll(() => run("get", "node", "n1", "-o", "jsonpath={.spec.taints}"), WAIT).toBe("");
@@ -82,27 +94,46 @@ describe.skipIf(apiserver === undefined || realKubectls.length === 0)(
       const nodes = (JSON.parse(await run("get", "nodes", "-o", "json")) as { items: KubeObject[] }).items;
       const places = nodes.map((node) => ({ node, pods: [] }));
       const ours = items.map((pod) => (decide(pod as KubeObject, places, []) as { why: string }).why);
-      await expect.poll(() => run("get", "pods", "-o", "jsonpath={range .items[*]}{.status.conditions[0].message}|{end}"), WAIT).toBe(`${ours.join("|")}|`);
+      await expect
+        .poll(() => run("get", "pods", "-o", "jsonpath={range .items[*]}{.status.conditions[0].message}|{end}"), WAIT)
+        .toBe(`${ours.join("|")}|`);
     });
 
     it("make the pods of everything that has some, and find them a place", async () => {
       const placed = async (): Promise<string[]> =>
         [
-          ...new Set((await inShop("pods", "-o", "jsonpath={range .items[*]}{.metadata.ownerReferences[0].kind}/{.spec.nodeName} {end}")).trim().split(" ")),
+          ...new Set(
+            (
+              await inShop(
+                "pods",
+                "-o",
+                "jsonpath={range .items[*]}{.metadata.ownerReferences[0].kind}/{.spec.nodeName} {end}",
+              )
+            )
+              .trim()
+              .split(" "),
+          ),
         ].sort();
-      await expect.poll(placed, WAIT).toEqual(["/n1", "DaemonSet/n1", "Job/n1", "ReplicaSet/n1", "ReplicationController/n1", "StatefulSet/n1"]);
+      await expect
+        .poll(placed, WAIT)
+        .toEqual(["/n1", "DaemonSet/n1", "Job/n1", "ReplicaSet/n1", "ReplicationController/n1", "StatefulSet/n1"]);
       await expect.poll(() => inShop("pvc", "data-db-0", "-o", "jsonpath={.status.phase}"), WAIT).toBe("Bound");
       await expect.poll(() => inShop("deploy", "web", "-o", "jsonpath={.status.updatedReplicas}"), WAIT).toBe("2");
     });
 
     it("furnish a namespace, and tell where a service leads", async () => {
-      await expect.poll(() => inShop("serviceaccount,configmap", "-o", "name"), WAIT).toMatch(/serviceaccount\/default\n[^]*configmap\/kube-root-ca.crt\n/);
-      await expect.poll(() => inShop("endpointslices", "-l", "kubernetes.io/service-name=web", "-o", "name"), WAIT).toMatch(/^endpointslice\S*\/web-\w{5}\n$/);
+      await expect
+        .poll(() => inShop("serviceaccount,configmap", "-o", "name"), WAIT)
+        .toMatch(/serviceaccount\/default\n[^]*configmap\/kube-root-ca.crt\n/);
+      await expect
+        .poll(() => inShop("endpointslices", "-l", "kubernetes.io/service-name=web", "-o", "name"), WAIT)
+        .toMatch(/^endpointslice\S*\/web-\w{5}\n$/);
     });
 
     it("count disruption budgets as ours do", async () => {
       await run("apply", "-f", BUDGETS);
-      const pods = async (): Promise<string[]> => (await run("-n", "budgets", "get", "pods", "-o", "name")).trim().split("\n");
+      const pods = async (): Promise<string[]> =>
+        (await run("-n", "budgets", "get", "pods", "-o", "name")).trim().split("\n");
       await expect.poll(pods, WAIT).toHaveLength(4);
       const ready = JSON.stringify({ status: { phase: "Running", conditions: [{ type: "Ready", status: "True" }] } });
       for (const pod of await pods()) await run("-n", "budgets", "patch", pod, "--subresource=status", "-p", ready);

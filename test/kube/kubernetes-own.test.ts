@@ -64,13 +64,27 @@ describe.skipIf(program === undefined || realKubectls.length === 0)(
     let lab: Lab | undefined;
 
     /** @param without hosts whose API server nobody asks: each takes seconds of the processor to start */
-    async function open(kubeApiserverProgram?: string, flavour: LabShape["flavour"] = "systemd", without: readonly string[] = []): Promise<void> {
+    async function open(
+      kubeApiserverProgram?: string,
+      flavour: LabShape["flavour"] = "systemd",
+      without: readonly string[] = [],
+    ): Promise<void> {
       await lab?.close();
       lab = await createLab({
         folder: join(folder, flavour),
         name: "own",
         members: 3,
-        shape: { voters: 3, learners: 0, spare: 0, tls: true, auth: false, etcd: "3.7", flags: "3.6", flavour, kubernetes: true },
+        shape: {
+          voters: 3,
+          learners: 0,
+          spare: 0,
+          tls: true,
+          auth: false,
+          etcd: "3.7",
+          flags: "3.6",
+          flavour,
+          kubernetes: true,
+        },
         version: "0",
         clock: nodeClock,
         spawnMember: spawnNodeMember,
@@ -81,24 +95,34 @@ describe.skipIf(program === undefined || realKubectls.length === 0)(
       lab.start();
       for (const host of without) await lab.machine(host).services.stop("kube-apiserver");
       // a service that was stopped stays stopped when the lab is opened again
-      if (flavour === "systemd") for (const host of ["m2", "m3"]) if (!without.includes(host)) await lab.machine(host).services.start("kube-apiserver");
+      if (flavour === "systemd")
+        for (const host of ["m2", "m3"])
+          if (!without.includes(host)) await lab.machine(host).services.start("kube-apiserver");
       await expect.poll(() => at("m1", "get", "--raw", "/readyz").catch(String), WAIT).toBe("ok");
       expect(await lab.whenFounded(WAIT.timeout)).toBe(true);
     }
 
     const at = async (host: string, ...args: string[]): Promise<string> => {
       const config = lab!.machine(host).files.real("/etc/kubernetes/admin.conf");
-      return (await run(realKubectl.program, ["--kubeconfig", config, ...args], { env: { ...process.env, HOME: folder } })).stdout;
+      return (
+        await run(realKubectl.program, ["--kubeconfig", config, ...args], { env: { ...process.env, HOME: folder } })
+      ).stdout;
     };
 
     const everything = async (): Promise<Map<string, Stored>> => {
-      const { items } = JSON.parse(await at("m1", "get", KINDS.join(","), "-A", "-o", "json")) as { readonly items: readonly Stored[] };
-      return new Map(items.map((item) => [`${item.kind} ${item.metadata.namespace ?? ""}/${item.metadata.name}`, item]));
+      const { items } = JSON.parse(await at("m1", "get", KINDS.join(","), "-A", "-o", "json")) as {
+        readonly items: readonly Stored[];
+      };
+      return new Map(
+        items.map((item) => [`${item.kind} ${item.metadata.namespace ?? ""}/${item.metadata.name}`, item]),
+      );
     };
 
     /** What nobody wrote again since is the same. @returns the kinds that were compared */
     function compare(before: ReadonlyMap<string, Stored>, after: ReadonlyMap<string, Stored>): Set<string> {
-      const same = [...before].filter(([name, item]) => after.get(name)?.metadata.resourceVersion === item.metadata.resourceVersion);
+      const same = [...before].filter(
+        ([name, item]) => after.get(name)?.metadata.resourceVersion === item.metadata.resourceVersion,
+      );
       expect(Object.fromEntries(same.map(([name]) => [name, after.get(name)]))).toEqual(Object.fromEntries(same));
       return new Set(same.map(([, { kind }]) => kind));
     }
@@ -120,7 +144,9 @@ describe.skipIf(program === undefined || realKubectls.length === 0)(
       await at("m1", "apply", "-f", customType);
       await at("m1", "wait", "--for=condition=established", "crd/crontabs.stable.example.com", "--timeout=60s");
       expect(await at("m1", "apply", "-f", allTypes)).toContain("deployment.apps/web created");
-      expect(await at("m2", "-n", "shop", "get", "configmap", "settings", "-o", "jsonpath={.data.colour}")).toBe("blue");
+      expect(await at("m2", "-n", "shop", "get", "configmap", "settings", "-o", "jsonpath={.data.colour}")).toBe(
+        "blue",
+      );
       await at("m1", "-n", "shop", "patch", "configmap", "settings", "-p", '{"data":{"colour":"green"}}');
       await lab!.machine("m3").services.stop("etcd");
       await at("m2", "-n", "shop", "scale", "deploy/web", "--replicas=3");
@@ -151,9 +177,12 @@ describe.skipIf(program === undefined || realKubectls.length === 0)(
       const file = join(folder, "second.yaml");
       writeFileSync(file, readFileSync(allTypes, "utf8").replaceAll("shop", "market").replaceAll("disk-", "plate-"));
       // the controllers work again once the lease of those before them has run out
-      await expect.poll(() => at("m1", "get", "nodes", "--no-headers"), WAIT).toMatch(/m1 +Ready .*\nm2 +Ready .*\nm3 +Ready /);
+      await expect
+        .poll(() => at("m1", "get", "nodes", "--no-headers"), WAIT)
+        .toMatch(/m1 +Ready .*\nm2 +Ready .*\nm3 +Ready /);
       await at("m1", "apply", "-f", file);
-      for (const what of ["deploy/web", "sts/db", "ds/agent"]) await at("m1", "-n", "market", "rollout", "status", what, "--timeout=120s");
+      for (const what of ["deploy/web", "sts/db", "ds/agent"])
+        await at("m1", "-n", "market", "rollout", "status", what, "--timeout=120s");
       const before = await everything();
       await open(program, "systemd", ["m2", "m3"]);
       const kinds = compare(before, await everything());
@@ -184,8 +213,12 @@ describe.skipIf(program === undefined || realKubectls.length === 0)(
         .toMatch(/m1 +Ready +control-plane .*\nm2 +Ready +control-plane .*\nm3 +Ready +control-plane /);
       // its scheduler and controller manager lie beside it, and are the pods of these names
       await at("m1", "create", "deployment", "web", "--image=nginx");
-      await expect.poll(() => at("m1", "get", "deployment", "web", "-o", "jsonpath={.status.readyReplicas}"), WAIT).toBe("1");
-      await expect.poll(() => at("m1", "-n", "kube-system", "logs", "etcd-m2", "--tail=1").catch(String), WAIT).toMatch(/^\{"level"/);
+      await expect
+        .poll(() => at("m1", "get", "deployment", "web", "-o", "jsonpath={.status.readyReplicas}"), WAIT)
+        .toBe("1");
+      await expect
+        .poll(() => at("m1", "-n", "kube-system", "logs", "etcd-m2", "--tail=1").catch(String), WAIT)
+        .toMatch(/^\{"level"/);
     });
   },
 );

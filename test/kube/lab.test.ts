@@ -36,7 +36,17 @@ describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
         folder: join(folder, "lab"),
         name: "kube",
         members: 3,
-        shape: { voters: 3, learners: 0, spare: 0, tls: true, auth: false, etcd: "3.7", flags: "3.6", flavour: "systemd", kubernetes: true },
+        shape: {
+          voters: 3,
+          learners: 0,
+          spare: 0,
+          tls: true,
+          auth: false,
+          etcd: "3.7",
+          flags: "3.6",
+          flavour: "systemd",
+          kubernetes: true,
+        },
         version: "0",
         clock: nodeClock,
         spawnMember: spawnNodeMember,
@@ -45,14 +55,19 @@ describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
       });
     const path = (host: string, name: string): string => lab.machine(host).files.real(name);
     const at = async (host: string, ...args: string[]): Promise<string> => {
-      const { stdout } = await promisify(execFile)(realKubectl.program, ["--kubeconfig", path(host, "/etc/kubernetes/admin.conf"), ...args], {
-        env: { ...process.env, HOME: folder },
-        timeout: 60_000,
-      });
+      const { stdout } = await promisify(execFile)(
+        realKubectl.program,
+        ["--kubeconfig", path(host, "/etc/kubernetes/admin.conf"), ...args],
+        {
+          env: { ...process.env, HOME: folder },
+          timeout: 60_000,
+        },
+      );
       return stdout;
     };
     /** what it prints, or what it says where it fails */
-    const asked = (host: string, ...args: string[]): Promise<string> => at(host, ...args).catch((error: { stderr?: string }) => error.stderr ?? String(error));
+    const asked = (host: string, ...args: string[]): Promise<string> =>
+      at(host, ...args).catch((error: { stderr?: string }) => error.stderr ?? String(error));
     const units = (): string[] => lab.hosts.map((host) => host.services.status("kube-apiserver").activity);
     const apiserverOf = (host: string) =>
       lab
@@ -72,7 +87,9 @@ describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
 
     it("starts an API server on every host, each with its node", async () => {
       await expect.poll(units, WAIT).toEqual(["active", "active", "active"]);
-      await expect.poll(() => asked("m3", "get", "nodes", "--no-headers"), WAIT).toMatch(/m1 +Ready .*\nm2 +Ready .*\nm3 +Ready /);
+      await expect
+        .poll(() => asked("m3", "get", "nodes", "--no-headers"), WAIT)
+        .toMatch(/m1 +Ready .*\nm2 +Ready .*\nm3 +Ready /);
     });
 
     it("what one host's API server was told, another's answers", async () => {
@@ -85,7 +102,9 @@ describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
     it("the host sees its process, with its port, and its user's own kubeconfig is the same", () => {
       const row = apiserverOf("m1");
       expect(row).toMatchObject({ user: "root", state: "Ssl", ports: [6443] });
-      expect(readFileSync(path("m1", "/root/.kube/config"), "utf8")).toBe(readFileSync(path("m1", "/etc/kubernetes/admin.conf"), "utf8"));
+      expect(readFileSync(path("m1", "/root/.kube/config"), "utf8")).toBe(
+        readFileSync(path("m1", "/etc/kubernetes/admin.conf"), "utf8"),
+      );
       expect(lab.machine("m1").services.status("kube-apiserver").pid).toBe(row!.pid);
     });
 
@@ -96,17 +115,27 @@ describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
       expect(await at("m2", "get", "configmap", "told", "-o", "name")).toBe("configmap/told\n");
       await lab.machine("m1").services.start("etcd");
       await expect.poll(() => asked("m1", "get", "--raw", "/readyz"), WAIT).toBe("ok");
-      await expect.poll(() => asked("m1", "annotate", "configmap", "told", "--overwrite", "back=yes"), WAIT).toContain("annotate");
+      await expect
+        .poll(() => asked("m1", "annotate", "configmap", "told", "--overwrite", "back=yes"), WAIT)
+        .toContain("annotate");
     });
 
     it("one that was told of all members goes on without its own", async () => {
       const { files, services } = lab.machine("m1");
       const unit = files.real("/etc/systemd/system/kube-apiserver.service");
-      writeFileSync(unit, readFileSync(unit, "utf8").replace(/--etcd-servers=\S+/, "--etcd-servers=https://m1:2379,https://m2:2379,https://m3:2379"));
+      writeFileSync(
+        unit,
+        readFileSync(unit, "utf8").replace(
+          /--etcd-servers=\S+/,
+          "--etcd-servers=https://m1:2379,https://m2:2379,https://m3:2379",
+        ),
+      );
       services.reload();
       await services.restart("kube-apiserver");
       await services.stop("etcd");
-      await expect.poll(() => asked("m1", "create", "configmap", "without", "--from-literal=a=1"), WAIT).toMatch(/created|already exists/);
+      await expect
+        .poll(() => asked("m1", "create", "configmap", "without", "--from-literal=a=1"), WAIT)
+        .toMatch(/created|already exists/);
       expect(await at("m2", "get", "configmap", "without", "-o", "name")).toBe("configmap/without\n");
       await services.start("etcd");
     });
@@ -125,14 +154,18 @@ describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
     });
 
     it("ends with the lab, and elsewhere its certificates and kubeconfigs name the new addresses", async () => {
-      for (const host of lab.hosts) for (const row of host.processes()) if (/etcd|kube-apiserver/.test(row.command)) pids.add(row.pid);
+      for (const host of lab.hosts)
+        for (const row of host.processes()) if (/etcd|kube-apiserver/.test(row.command)) pids.add(row.pid);
       const before = lab.machine("m1").address;
       const journals = lab.hosts.map(({ name }) => join(folder, "lab", "journal", `${name}.jsonl`));
-      const handOvers = (): number => journals.flatMap((file) => readFileSync(file, "utf8").match(/leadership transfer starting/g) ?? []).length;
+      const handOvers = (): number =>
+        journals.flatMap((file) => readFileSync(file, "utf8").match(/leadership transfer starting/g) ?? []).length;
       const [servers, handedOver] = [lab.hosts.map(({ name }) => apiserverOf(name)!.pid), handOvers()];
       const closing = lab.close();
       // nobody waits for who is gone: API servers end before the first member, and the leader looks for no heir
-      await expect.poll(() => [...pids].some((pid) => !servers.includes(pid) && !lives(pid)), { ...WAIT, interval: 10 }).toBe(true);
+      await expect
+        .poll(() => [...pids].some((pid) => !servers.includes(pid) && !lives(pid)), { ...WAIT, interval: 10 })
+        .toBe(true);
       expect(servers.filter(lives)).toEqual([]);
       await closing;
       expect(handOvers()).toBe(handedOver);
@@ -146,7 +179,9 @@ describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
       expect(readFileSync(path("m1", "/etc/kubernetes/admin.conf"), "utf8")).toContain(`server: https://${address}:`);
       expect(lab.machine("m1").services.text("kube-apiserver")).not.toContain(before);
       lab.start();
-      await expect.poll(() => asked("m1", "get", "configmap", "told", "without", "-o", "name"), WAIT).toBe("configmap/told\nconfigmap/without\n");
+      await expect
+        .poll(() => asked("m1", "get", "configmap", "told", "without", "-o", "name"), WAIT)
+        .toBe("configmap/told\nconfigmap/without\n");
     });
   },
 );

@@ -40,7 +40,17 @@ describe.skipIf(!existsSync(etcdProgram))("a kubeadm host (npm run build)", { ti
       folder: join(directory, "lab"),
       name: "guides",
       members: 1,
-      shape: { voters: 1, learners: 0, spare: 0, tls: true, auth: false, etcd: "3.6", flags: "3.6", flavour: "kubeadm", kubernetes: true },
+      shape: {
+        voters: 1,
+        learners: 0,
+        spare: 0,
+        tls: true,
+        auth: false,
+        etcd: "3.6",
+        flags: "3.6",
+        flavour: "kubeadm",
+        kubernetes: true,
+      },
       version: "0",
       clock: nodeClock,
       spawnMember: spawnNodeMember,
@@ -58,11 +68,16 @@ describe.skipIf(!existsSync(etcdProgram))("a kubeadm host (npm run build)", { ti
 
   describe.each(ENCODINGS)("with YAML in %s", (name, encode) => {
     it("kubectl reads manifests, standard input, patches and a kubeconfig", async () => {
-      writeFileSync(real("/root/map.yaml"), encode(`apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\ndata:\n  colour: grün\n`));
+      writeFileSync(
+        real("/root/map.yaml"),
+        encode(`apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\ndata:\n  colour: grün\n`),
+      );
       writeFileSync(real("/root/patch.yaml"), encode("data:\n  size: large\n"));
       writeFileSync(real("/root/admin.conf"), encode(readFileSync(real("/etc/kubernetes/admin.conf"), "utf8")));
       const script = `export KUBECONFIG=admin.conf; kubectl create -f map.yaml; kubectl patch cm ${name} --patch-file patch.yaml; kubectl get -f - -o jsonpath={.data} < map.yaml`;
-      expect(await output(script)).toBe(`configmap/${name} created\nconfigmap/${name} patched\n{"colour":"grün","size":"large"}`);
+      expect(await output(script)).toBe(
+        `configmap/${name} created\nconfigmap/${name} patched\n{"colour":"grün","size":"large"}`,
+      );
       expect(await output("kubeadm token create --kubeconfig admin.conf")).toMatch(/^\w{6}\.\w{16}$/m);
     });
 
@@ -83,7 +98,9 @@ describe.skipIf(!existsSync(etcdProgram))("a kubeadm host (npm run build)", { ti
     writeFileSync(real("/root/kubeadm.yaml"), withCr(config));
     expect(await output("kubeadm config images list --config kubeadm.yaml")).toContain("images.test/kube-apiserver");
     writeFileSync(real("/root/kubeadm.yaml"), utf16(config));
-    expect(await output("kubeadm config images list --config kubeadm.yaml")).toContain("yaml: incomplete UTF-16 character");
+    expect(await output("kubeadm config images list --config kubeadm.yaml")).toContain(
+      "yaml: incomplete UTF-16 character",
+    );
   });
 
   it("etcdctl snapshot restore and status work, and one line says that the real tool no longer has them", async () => {
@@ -92,15 +109,21 @@ describe.skipIf(!existsSync(etcdProgram))("a kubeadm host (npm run build)", { ti
       `etcdctl --cacert ${pki}/ca.crt --cert ${pki}/server.crt --key ${pki}/server.key snapshot save backup.db; etcdutl snapshot status backup.db`,
     );
     expect(remarks(saved.err)).toEqual([]);
-    const { out, err } = await run("etcdctl -w fields snapshot status backup.db; etcdctl --data-dir restored snapshot restore backup.db; ls restored");
+    const { out, err } = await run(
+      "etcdctl -w fields snapshot status backup.db; etcdctl --data-dir restored snapshot restore backup.db; ls restored",
+    );
     expect(out).toMatch(/"Revision"[^]*\nmember\n$/);
     expect(remarks(err)).toEqual(
-      ["status", "restore"].map((verb) => `lab: the real etcdctl 3.6 no longer has "snapshot ${verb}"; outside the lab, use "etcdutl snapshot ${verb}"`),
+      ["status", "restore"].map(
+        (verb) =>
+          `lab: the real etcdctl 3.6 no longer has "snapshot ${verb}"; outside the lab, use "etcdutl snapshot ${verb}"`,
+      ),
     );
   });
 
   it("a download of 3.5 runs, and one line says which version runs in its place", async () => {
-    const { out, err } = await run(`curl -sL https://github.com/etcd-io/etcd/releases/download/v3.5.21/etcd-v3.5.21-linux-amd64.tar.gz | tar xz
+    const { out, err } =
+      await run(`curl -sL https://github.com/etcd-io/etcd/releases/download/v3.5.21/etcd-v3.5.21-linux-amd64.tar.gz | tar xz
       ./etcd-v3.5.21-linux-amd64/etcd --version | head -1`);
     expect({ out, err }).toEqual({
       out: `etcd Version: ${ETCD}\n`,
@@ -112,11 +135,19 @@ describe.skipIf(!existsSync(etcdProgram))("a kubeadm host (npm run build)", { ti
     const log = (): Promise<string> => output("kubectl -n kube-system logs etcd-m1");
     expect(await log()).toContain("starting an etcd server");
     expect(await log()).not.toMatch(/flag has no effect|not available in the lab/);
-    await run(String.raw`sed -i 's/etcd:3.*/etcd:3.5.16-0/; s/^\( *- \)etcd$/&\n\1--backend-bbolt-freelist-type=array/' /etc/kubernetes/manifests/etcd.yaml`);
+    await run(
+      String.raw`sed -i 's/etcd:3.*/etcd:3.5.16-0/; s/^\( *- \)etcd$/&\n\1--backend-bbolt-freelist-type=array/' /etc/kubernetes/manifests/etcd.yaml`,
+    );
     let lines = "";
-    await expect.poll(async () => (lines = await log()), WAIT).toMatch(/not available in the lab[^]*ready to serve client requests/);
-    expect(remarks(lines), lines.slice(0, 500)).toEqual([`lab: etcd 3.5.16 is not available in the lab: this container runs ${ETCD}`]);
+    await expect
+      .poll(async () => (lines = await log()), WAIT)
+      .toMatch(/not available in the lab[^]*ready to serve client requests/);
+    expect(remarks(lines), lines.slice(0, 500)).toEqual([
+      `lab: etcd 3.5.16 is not available in the lab: this container runs ${ETCD}`,
+    ]);
     expect(lines).toContain(`"etcd-version":"${ETCD}"`);
-    expect(lines.match(/"level":"warn".*"flag has no effect".*/g)).toEqual([expect.stringContaining('"flag":"--backend-bbolt-freelist-type"')]);
+    expect(lines.match(/"level":"warn".*"flag has no effect".*/g)).toEqual([
+      expect.stringContaining('"flag":"--backend-bbolt-freelist-type"'),
+    ]);
   });
 });

@@ -29,47 +29,67 @@ const steady = (server: ApiServer, said: Said): string =>
     .replace(/CLUSTER-IP +/, "CLUSTER-IP ")
     .replace(/(resource version to be 1, was) \d+/, "$1")
     .replaceAll(server.folder, "FOLDER")
-    .replace(/\d{4}-\d\d-\d\dT[\d:]+(Z|[+-][\d:]+)|[\da-f]{8}-[\da-f-]{27}|127\.0\.0\.1:\d+|10\.96\.\d+\.\d+ *|kube-api-access-\w+/g, "…");
+    .replace(
+      /\d{4}-\d\d-\d\dT[\d:]+(Z|[+-][\d:]+)|[\da-f]{8}-[\da-f-]{27}|127\.0\.0\.1:\d+|10\.96\.\d+\.\d+ *|kube-api-access-\w+/g,
+      "…",
+    );
 
 async function left(server: ApiServer): Promise<string[]> {
   const config = join(server.folder, "new");
-  const objects = steady(server, await server.own(["get", KINDS, "--field-selector=metadata.name!=kubernetes", "-o", "yaml"]));
-  return [...objects.split(/^- /m), existsSync(config) ? readFileSync(config, "utf8").replaceAll(server.folder, "FOLDER") : ""];
+  const objects = steady(
+    server,
+    await server.own(["get", KINDS, "--field-selector=metadata.name!=kubernetes", "-o", "yaml"]),
+  );
+  return [
+    ...objects.split(/^- /m),
+    existsSync(config) ? readFileSync(config, "utf8").replaceAll(server.folder, "FOLDER") : "",
+  ];
 }
 
-describe.skipIf(kubectl === undefined)("our own kubectl does what the real one does (KUBECTL: one of version 1.32)", () => {
-  const servers = [new ApiServer(kubectl ?? NO_KUBECTL), new ApiServer(kubectl ?? NO_KUBECTL)] as const;
-  const [real, own] = servers;
-  beforeAll(async () => {
-    for (const { folder } of servers) {
-      cpSync(join(import.meta.dirname, "typed"), folder, { recursive: true });
-      writeFileSync(join(folder, "ca.der"), Buffer.of(0x30, 0x82, 0xff));
-    }
-    await Promise.all(servers.map((server) => server.serve("--quorum-lab-controllers=false")));
-  });
-  afterAll(() => Promise.all(servers.map((server) => server.close())));
+describe.skipIf(kubectl === undefined)(
+  "our own kubectl does what the real one does (KUBECTL: one of version 1.32)",
+  () => {
+    const servers = [new ApiServer(kubectl ?? NO_KUBECTL), new ApiServer(kubectl ?? NO_KUBECTL)] as const;
+    const [real, own] = servers;
+    beforeAll(async () => {
+      for (const { folder } of servers) {
+        cpSync(join(import.meta.dirname, "typed"), folder, { recursive: true });
+        writeFileSync(join(folder, "ca.der"), Buffer.of(0x30, 0x82, 0xff));
+      }
+      await Promise.all(servers.map((server) => server.serve("--quorum-lab-controllers=false")));
+    });
+    afterAll(() => Promise.all(servers.map((server) => server.close())));
 
-  it.each(["apply -k .", "get --kustomize=.", "kustomize ."])("but for %s, where it says what is missing", async (line) => {
-    expect(await own.own(wordsOf(line))).toMatchObject({ stderr: expect.stringContaining("needs Kubernetes' own kubectl"), code: 1 });
-  });
+    it.each(["apply -k .", "get --kustomize=.", "kustomize ."])(
+      "but for %s, where it says what is missing",
+      async (line) => {
+        expect(await own.own(wordsOf(line))).toMatchObject({
+          stderr: expect.stringContaining("needs Kubernetes' own kubectl"),
+          code: 1,
+        });
+      },
+    );
 
-  it("get --raw prints a watch as it comes", async () => {
-    const argv = ["get", "--raw", "/api/v1/namespaces?watch=1"];
-    const added = /^\{"type":"ADDED".*"name":"default".*\n/m;
-    await expect.poll(real.follow(...argv), { timeout: 30_000 }).toMatch(added);
-    expect(await own.own(argv, added)).toMatchObject({ stdout: expect.stringMatching(added), stderr: "" });
-  });
+    it("get --raw prints a watch as it comes", async () => {
+      const argv = ["get", "--raw", "/api/v1/namespaces?watch=1"];
+      const added = /^\{"type":"ADDED".*"name":"default".*\n/m;
+      await expect.poll(real.follow(...argv), { timeout: 30_000 }).toMatch(added);
+      expect(await own.own(argv, added)).toMatchObject({ stdout: expect.stringMatching(added), stderr: "" });
+    });
 
-  let before: readonly string[][] = [[], []];
-  it.each(lines)("%s", async (line) => {
-    const [theirs, ours] = await Promise.all([real.real(wordsOf(line)), own.own(wordsOf(line))]);
-    const after = await Promise.all(servers.map(left));
-    // only what this line changed, so that one that fails does not fail all behind it
-    const [wanted, changed] = after.map((objects, side) => [
-      ...before[side]!.filter((one) => !objects.includes(one)).map((one) => /^ {4}name: .*/m.exec(one)?.[0]),
-      ...objects.filter((one) => !before[side]!.includes(one)),
-    ]);
-    before = after;
-    expect([steady(own, ours), ours.code, ...changed!].join("\n")).toBe([steady(real, theirs), theirs.code, ...wanted!].join("\n"));
-  });
-});
+    let before: readonly string[][] = [[], []];
+    it.each(lines)("%s", async (line) => {
+      const [theirs, ours] = await Promise.all([real.real(wordsOf(line)), own.own(wordsOf(line))]);
+      const after = await Promise.all(servers.map(left));
+      // only what this line changed, so that one that fails does not fail all behind it
+      const [wanted, changed] = after.map((objects, side) => [
+        ...before[side]!.filter((one) => !objects.includes(one)).map((one) => /^ {4}name: .*/m.exec(one)?.[0]),
+        ...objects.filter((one) => !before[side]!.includes(one)),
+      ]);
+      before = after;
+      expect([steady(own, ours), ours.code, ...changed!].join("\n")).toBe(
+        [steady(real, theirs), theirs.code, ...wanted!].join("\n"),
+      );
+    });
+  },
+);

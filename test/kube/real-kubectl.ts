@@ -24,7 +24,11 @@ function found(program: string): RealKubectl[] {
 export const realKubectls: readonly RealKubectl[] = (named ?? "kubectl").split(delimiter).flatMap(found);
 
 /** What stands in for it where none is there, in tests that are skipped then. */
-export const NO_KUBECTL: RealKubectl = { name: "kubectl (apt-get install kubernetes-client)", program: "kubectl", minor: 0 };
+export const NO_KUBECTL: RealKubectl = {
+  name: "kubectl (apt-get install kubernetes-client)",
+  program: "kubectl",
+  minor: 0,
+};
 
 /** The first that is there. */
 export const realKubectl = realKubectls[0] ?? NO_KUBECTL;

@@ -25,17 +25,27 @@ let cluster: Cluster;
 beforeEach(async () => {
   store = new MemoryStore();
   api = memoryApi(nodeClock, kinds, { storeFor: () => store });
-  cluster = new Cluster({ door: new InnerDoor(api), mirrored: MIRRORED, clock: nodeClock, draw: Math.random, log: () => undefined });
-  for (const name of ["shop", "staging"]) await api.named("", "namespaces")!.writes.create("", { metadata: { name } }, TESTER);
+  cluster = new Cluster({
+    door: new InnerDoor(api),
+    mirrored: MIRRORED,
+    clock: nodeClock,
+    draw: Math.random,
+    log: () => undefined,
+  });
+  for (const name of ["shop", "staging"])
+    await api.named("", "namespaces")!.writes.create("", { metadata: { name } }, TESTER);
 });
 afterEach(async () => {
   await cluster.close();
   api.close();
 });
 
-const all = async (group: string, plural: string): Promise<readonly KubeObject[]> => (await api.named(group, plural)!.reads.list("", EVERYTHING)).items;
+const all = async (group: string, plural: string): Promise<readonly KubeObject[]> =>
+  (await api.named(group, plural)!.reads.list("", EVERYTHING)).items;
 const names = async (group: string, plural: string): Promise<string[]> =>
-  (await all(group, plural)).map(({ metadata }) => `${metadata.name!}${metadata.deletionTimestamp === undefined ? "" : " deleted"}`);
+  (await all(group, plural)).map(
+    ({ metadata }) => `${metadata.name!}${metadata.deletionTimestamp === undefined ? "" : " deleted"}`,
+  );
 const merge = (group: string, plural: string, namespace: string, name: string, patch: object): Promise<unknown> =>
   api.named(group, plural)!.writes.patch(namespace, name, "", "application/merge-patch+json", patch, false, TESTER);
 
@@ -47,13 +57,22 @@ function field(no: number, ...parts: readonly (Buffer | string)[]): Buffer {
   return out.finish();
 }
 const envelope = (apiVersion: string, kind: string, ...fields: Buffer[]): Buffer =>
-  Buffer.concat([Buffer.from("k8s\0"), field(1, field(1, apiVersion), field(2, kind)), field(2, field(1, field(1, "a"), field(3, "shop")), ...fields)]);
+  Buffer.concat([
+    Buffer.from("k8s\0"),
+    field(1, field(1, apiVersion), field(2, kind)),
+    field(2, field(1, field(1, "a"), field(3, "shop")), ...fields),
+  ]);
 const stored = async (key: string): Promise<Buffer> => (await store.get(key)).found!.value;
 
 it("a field that the schema lacks survives a patch and a replace, and goes with the part that holds it", async () => {
   const key = "/registry/horizontalpodautoscalers/shop/a";
   const tolerance = field(4, field(1, "50m"));
-  const spec = field(2, field(1, field(1, "Deployment"), field(2, "web")), Buffer.from([0x18, 2]), field(5, field(1, tolerance)));
+  const spec = field(
+    2,
+    field(1, field(1, "Deployment"), field(2, "web")),
+    Buffer.from([0x18, 2]),
+    field(5, field(1, tolerance)),
+  );
   await store.put(key, 0, envelope("autoscaling/v2", "HorizontalPodAutoscaler", spec));
   await merge("autoscaling", "horizontalpodautoscalers", "shop", "a", { spec: { maxReplicas: 7 } });
   for (const version of ["v1", "v2"]) {
@@ -73,9 +92,19 @@ it("a field that the schema lacks survives a patch and a replace, and goes with 
 it("in a list it stays with its element, when that is changed and moved", async () => {
   const key = "/registry/controllers/shop/a";
   const container = (name: string, ...more: Buffer[]): Buffer => field(2, field(1, name), field(2, "nginx"), ...more);
-  await store.put(key, 0, envelope("v1", "ReplicationController", field(2, field(3, field(2, container("one", field(99, "later")), container("two"))))));
+  await store.put(
+    key,
+    0,
+    envelope(
+      "v1",
+      "ReplicationController",
+      field(2, field(3, field(2, container("one", field(99, "later")), container("two")))),
+    ),
+  );
   const containers = ["new", "two", "one"].map((name) => ({ name, image: "nginx:2" }));
-  await merge("", "replicationcontrollers", "shop", "a", { spec: { template: { metadata: { labels: { a: "b" } }, spec: { containers } } } });
+  await merge("", "replicationcontrollers", "shop", "a", {
+    spec: { template: { metadata: { labels: { a: "b" } }, spec: { containers } } },
+  });
   expect(unknownFields(await stored(key))).toEqual(["spec.template.spec.containers[2].#99"]);
 });
 
@@ -85,10 +114,15 @@ it("the controllers recognise the revisions and ReplicaSets of Kubernetes 1.34, 
     .split("\n")) {
     // a revision keeps its template as JSON, and so also the fields that the schema lacks
     const object = JSON.parse(line.replace('"$patch":"replace"', '$&,"later":true')) as KubeObject;
-    const path = [api.byKind(object.apiVersion, object.kind)!.type.storagePrefix, object.metadata.namespace, object.metadata.name];
+    const path = [
+      api.byKind(object.apiVersion, object.kind)!.type.storagePrefix,
+      object.metadata.namespace,
+      object.metadata.name,
+    ];
     await store.put(`/registry/${path.filter(Boolean).join("/")}`, 0, encodeStored(object));
   }
-  const state = (): Promise<string[][]> => Promise.all([names("", "pods"), names("apps", "controllerrevisions"), names("apps", "replicasets")]);
+  const state = (): Promise<string[][]> =>
+    Promise.all([names("", "pods"), names("apps", "controllerrevisions"), names("apps", "replicasets")]);
   const before = await state();
   expect(before.map((list) => list.length)).toEqual([2, 2, 1]);
   const sync = async (): Promise<void> => {
@@ -101,16 +135,18 @@ it("the controllers recognise the revisions and ReplicaSets of Kubernetes 1.34, 
   await expect
     .poll(
       () =>
-        (["pods", "nodes", "controllerrevisions", "statefulsets", "daemonsets", "deployments", "replicasets"] as const).every(
-          (one) => cluster.all(one).length > 0,
-        ),
+        (
+          ["pods", "nodes", "controllerrevisions", "statefulsets", "daemonsets", "deployments", "replicasets"] as const
+        ).every((one) => cluster.all(one).length > 0),
       { timeout: 20_000 },
     )
     .toBe(true);
   await sync();
   await sync();
   expect(await state()).toEqual(before);
-  expect((await all("apps", "statefulsets"))[0]).toMatchObject({ status: { updateRevision: "pg-6ff549fb6", updatedReplicas: 1 } });
+  expect((await all("apps", "statefulsets"))[0]).toMatchObject({
+    status: { updateRevision: "pg-6ff549fb6", updatedReplicas: 1 },
+  });
   expect((await all("apps", "daemonsets"))[0]).toMatchObject({ status: { updatedNumberScheduled: 1 } });
 
   await merge("apps", "statefulsets", "shop", "pg", { spec: { template: { metadata: { annotations: { a: "b" } } } } });
@@ -118,11 +154,15 @@ it("the controllers recognise the revisions and ReplicaSets of Kubernetes 1.34, 
 }, 60_000);
 
 it("bootstrap adds only the permissions that a role lacks, and none without controllers", async () => {
-  const run = (updatesRoles: boolean): Promise<void> => bootstrap(cluster, { updatesRoles, port: 6443, serviceAddress: "10.96.0.1", authentication: {} });
+  const run = (updatesRoles: boolean): Promise<void> =>
+    bootstrap(cluster, { updatesRoles, port: 6443, serviceAddress: "10.96.0.1", authentication: {} });
   const RBAC = "rbac.authorization.k8s.io";
-  const rules = async (): Promise<readonly unknown[]> => listAt(await api.named(RBAC, "clusterroles")!.reads.get("", "system:kube-scheduler"), "rules");
+  const rules = async (): Promise<readonly unknown[]> =>
+    listAt(await api.named(RBAC, "clusterroles")!.reads.get("", "system:kube-scheduler"), "rules");
   await run(true);
-  const regrouped = (await rules()).flatMap((rule) => listAt(rule, "verbs").map((verb) => ({ ...(rule as object), verbs: [verb] })));
+  const regrouped = (await rules()).flatMap((rule) =>
+    listAt(rule, "verbs").map((verb) => ({ ...(rule as object), verbs: [verb] })),
+  );
   await merge(RBAC, "clusterroles", "", "system:kube-scheduler", { rules: regrouped });
   await run(true);
   expect(await rules()).toEqual(regrouped);

@@ -25,7 +25,9 @@ import { WARNINGS, WARNINGS_GROUND } from "./questions/warnings.ts";
 const program = process.env["PEER_KUBE_APISERVER"];
 const SLIP_STEP = process.env["SLIPS"] === "all" ? 1 : 10;
 const objectsOf = (file: string): Manifest[] =>
-  parseAllDocuments(readFileSync(join(import.meta.dirname, file), "utf8")).map((document) => document.toJS() as Manifest);
+  parseAllDocuments(readFileSync(join(import.meta.dirname, file), "utf8")).map(
+    (document) => document.toJS() as Manifest,
+  );
 const objects = ["custom-type.yaml", "all-types.yaml"].flatMap(objectsOf);
 
 /** What is drawn, counted or read from a clock; and Go's print of a whole structure, which ends some errors. */
@@ -37,25 +39,34 @@ const CHANCE: readonly (readonly [RegExp, string])[] = [
   [/\/(?:own|ours)\//g, "/PREFIX/"],
   [/in record \(\d+\)/g, "in record (REVISION)"],
   [/^(patch: |.*is invalid: patch: )?Invalid value: "\{(?:[^"\\]|\\.)*"/, "$1Invalid value: OUTCOME"],
-  [/Invalid value: (?:core\.PodTemplateSpec\{|\{"metadata").*: field is immutable/s, "Invalid value: TEMPLATE: field is immutable"],
+  [
+    /Invalid value: (?:core\.PodTemplateSpec\{|\{"metadata").*: field is immutable/s,
+    "Invalid value: TEMPLATE: field is immutable",
+  ],
   [/\n\s*core\.[^]*/, ""],
   [/^\d+s$/, "AGE"],
 ];
 const ORDERED: Readonly<Record<string, (value: unknown) => string>> = {
   // entries of the same second stand in the order of their managers
-  managedFields: (value) => JSON.stringify(["operation", "manager", "subresource"].map((field) => (value as Record<string, unknown>)[field])),
+  managedFields: (value) =>
+    JSON.stringify(["operation", "manager", "subresource"].map((field) => (value as Record<string, unknown>)[field])),
   causes: (value) => JSON.stringify(value),
 };
 
 function plain(value: unknown, field = ""): unknown {
   if (typeof value === "string")
-    return field === "resourceVersion" && value !== "" ? "REVISION" : CHANCE.reduce((text, [chance, name]) => text.replace(chance, name), value);
+    return field === "resourceVersion" && value !== ""
+      ? "REVISION"
+      : CHANCE.reduce((text, [chance, name]) => text.replace(chance, name), value);
   if (/nodePort$/i.test(field)) return "PORT";
   if (Array.isArray(value)) {
     const all = value.map((one) => plain(one));
     const order = ORDERED[field];
     // what is wrong with metadata is told twice where they are changed
-    if (order !== undefined) return [...new Map(all.map((one) => [order(one), one])).entries()].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, one]) => one);
+    if (order !== undefined)
+      return [...new Map(all.map((one) => [order(one), one])).entries()]
+        .sort(([a], [b]) => (a < b ? -1 : 1))
+        .map(([, one]) => one);
     // what a column means is said in our own words
     return field === "columnDefinitions" ? all.map((one) => ({ ...(one as object), description: "" })) : all;
   }
@@ -67,9 +78,12 @@ function plain(value: unknown, field = ""): unknown {
 function apart(own: unknown, ours: unknown, path = ""): string[] {
   if (isDeepStrictEqual(own, ours)) return [];
   const both = [own, ours] as const;
-  if (both.some((one) => typeof one !== "object" || one === null)) return [`${path}: ${both.map((one) => JSON.stringify(one)).join(" | ")}`];
+  if (both.some((one) => typeof one !== "object" || one === null))
+    return [`${path}: ${both.map((one) => JSON.stringify(one)).join(" | ")}`];
   const [a, b] = both as readonly [Record<string, unknown>, Record<string, unknown>];
-  return [...new Set([...Object.keys(a), ...Object.keys(b)])].flatMap((name) => apart(a[name], b[name], `${path}.${name}`));
+  return [...new Set([...Object.keys(a), ...Object.keys(b)])].flatMap((name) =>
+    apart(a[name], b[name], `${path}.${name}`),
+  );
 }
 
 /** Whether it is taken, and if not, which fields are named for which kind of reason. */
@@ -104,7 +118,9 @@ describe.skipIf(program === undefined)(
       const found: string[] = [];
       for (const { what, object: body } of slipsOf(object)) {
         if (slips++ % SLIP_STEP !== 0 || TAKEN_DIFFERENTLY.some(([known]) => known.test(what))) continue;
-        const [own, ours] = (await servers.both({ method: "POST", path: `${homeOf(object)}?dryRun=All`, body })).map(verdict);
+        const [own, ours] = (await servers.both({ method: "POST", path: `${homeOf(object)}?dryRun=All`, body })).map(
+          verdict,
+        );
         if (own !== ours) found.push(`${what}: ${own} | ${ours}`);
       }
       return found;
@@ -115,8 +131,17 @@ describe.skipIf(program === undefined)(
       const found: string[] = [];
       const path = `${homeOf(object)}/${object.metadata.name}?dryRun=All`;
       for (const { what, object: after } of slipsOf(object)) {
-        if (slips++ % SLIP_STEP !== 0 || [...TAKEN_DIFFERENTLY, ...CHANGED_DIFFERENTLY].some(([known]) => known.test(what))) continue;
-        const [own, ours] = await servers.both({ method: "PATCH", path, type: MERGE, body: patchBetween(object, after) });
+        if (
+          slips++ % SLIP_STEP !== 0 ||
+          [...TAKEN_DIFFERENTLY, ...CHANGED_DIFFERENTLY].some(([known]) => known.test(what))
+        )
+          continue;
+        const [own, ours] = await servers.both({
+          method: "PATCH",
+          path,
+          type: MERGE,
+          body: patchBetween(object, after),
+        });
         if (own.status !== ours.status) found.push(`changed: ${what}: ${verdict(own)} | ${verdict(ours)}`);
       }
       return found;
@@ -129,16 +154,33 @@ describe.skipIf(program === undefined)(
         expect.soft(await slipsChangedDifferently(object)).toEqual([]);
         // two refusals would be alike too
         const path = `${homeOf(object)}/${object.metadata.name}`;
-        expect((await servers.both({ method: "GET", path })).map(({ status }) => `${status} ${path}`)).toEqual([`200 ${path}`, `200 ${path}`]);
+        expect((await servers.both({ method: "GET", path })).map(({ status }) => `${status} ${path}`)).toEqual([
+          `200 ${path}`,
+          `200 ${path}`,
+        ]);
         if (object.kind === "CustomResourceDefinition")
           await expect
-            .poll(() => servers.both({ method: "GET", path: "/apis/stable.example.com/v1/crontabs" }).then((answers) => answers.map(({ status }) => status)), {
-              timeout: 30_000,
-            })
+            .poll(
+              () =>
+                servers
+                  .both({ method: "GET", path: "/apis/stable.example.com/v1/crontabs" })
+                  .then((answers) => answers.map(({ status }) => status)),
+              {
+                timeout: 30_000,
+              },
+            )
             .toEqual([200, 200]);
         // what Kubernetes' controller manager does for every namespace
         if (object.kind === "Namespace")
-          expect(await differences([{ method: "POST", path: "/api/v1/namespaces/shop/serviceaccounts", body: { metadata: { name: "default" } } }])).toEqual([]);
+          expect(
+            await differences([
+              {
+                method: "POST",
+                path: "/api/v1/namespaces/shop/serviceaccounts",
+                body: { metadata: { name: "default" } },
+              },
+            ]),
+          ).toEqual([]);
       }
     });
 
@@ -172,7 +214,9 @@ describe.skipIf(program === undefined)(
 
     it("admission gives and refuses alike", async () => {
       expect.soft(await differences(ADMISSION_GROUND)).toEqual([]);
-      await expect.poll(async () => (await servers.both(ADMISSION_READY)).map(({ status }) => status), { timeout: 30_000 }).toEqual([200, 200]);
+      await expect
+        .poll(async () => (await servers.both(ADMISSION_READY)).map(({ status }) => status), { timeout: 30_000 })
+        .toEqual([200, 200]);
       expect(await differences(ADMISSION)).toEqual([]);
     });
 
@@ -185,7 +229,11 @@ describe.skipIf(program === undefined)(
       // drawn from the whole range, some of so many would be among its lowest 62 in all but 1 of 10,000 runs
       const ports = Array.from({ length: 300 }, (_, at) => ({ name: `p${at}`, port: at + 1 }));
       const path = "/api/v1/namespaces/default/services";
-      const answers = await servers.both({ method: "POST", path, body: { metadata: { name: "many" }, spec: { type: "NodePort", ports } } });
+      const answers = await servers.both({
+        method: "POST",
+        path,
+        body: { metadata: { name: "many" }, spec: { type: "NodePort", ports } },
+      });
       await servers.both({ method: "DELETE", path: `${path}/many` });
       for (const { body } of answers) {
         const given = (body as { spec: { ports: { nodePort: number }[] } }).spec.ports.map(({ nodePort }) => nodePort);
@@ -202,14 +250,23 @@ describe.skipIf(program === undefined)(
     it("a finalizer without a path is taken by the same kinds", async () => {
       for (const object of objects) {
         const body = { ...object, metadata: { ...object.metadata, finalizers: ["resources-finalizer.example.com"] } };
-        const [own, ours] = (await servers.both({ method: "POST", path: `${homeOf(object)}?dryRun=All`, body })).map(verdict);
+        const [own, ours] = (await servers.both({ method: "POST", path: `${homeOf(object)}?dryRun=All`, body })).map(
+          verdict,
+        );
         expect.soft(`${object.kind} ${ours}`).toBe(`${object.kind} ${own}`);
       }
     });
 
     it("JSON is indented for the same programs", async () => {
       const shape = (text: string): string => `${text.slice(0, 4).replace(/".*/s, "")}...${text.slice(-1)}`;
-      for (const path of ["/version", "/api", "/api/v1/namespaces/default", "/api/v1/namespaces/none", "/api/v1/namespaces?pretty=true", "/apis?pretty=0"])
+      for (const path of [
+        "/version",
+        "/api",
+        "/api/v1/namespaces/default",
+        "/api/v1/namespaces/none",
+        "/api/v1/namespaces?pretty=true",
+        "/apis?pretty=0",
+      ])
         for (const program of ["curl/8.5.0", "kubectl/v1.32.3"]) {
           const [own, ours] = (await servers.texts(path, program)).map(shape);
           expect.soft(ours, `${program} ${path}`).toBe(own);
@@ -228,7 +285,9 @@ describe.skipIf(program === undefined)(
       for (const object of objectsOf("described.yaml")) {
         // admission learns of what was made before, such as a priority class, a moment later
         const trial: Question = { ...making(object), path: `${homeOf(object)}?dryRun=All` };
-        await expect.poll(async () => (await servers.both(trial))[0].body, { timeout: 30_000 }).toMatchObject({ kind: object.kind });
+        await expect
+          .poll(async () => (await servers.both(trial))[0].body, { timeout: 30_000 })
+          .toMatchObject({ kind: object.kind });
         expect.soft(await slipsTakenDifferently(object)).toEqual([]);
         expect.soft(await differences(withStatus(object))).toEqual([]);
         expect.soft(await slipsChangedDifferently(object)).toEqual([]);

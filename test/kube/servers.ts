@@ -19,7 +19,8 @@ export class Servers {
 
   constructor() {
     const { cert, key } = this.issue("kube-apiserver", [], ["127.0.0.1", "localhost"], "server");
-    for (const [name, content] of Object.entries({ "ca.crt": this.ca, "server.crt": cert, "server.key": key })) writeFileSync(join(this.folder, name), content);
+    for (const [name, content] of Object.entries({ "ca.crt": this.ca, "server.crt": cert, "server.key": key }))
+      writeFileSync(join(this.folder, name), content);
   }
 
   get ca(): string {

@@ -25,150 +25,200 @@ const MOCK = "127.0.0.2";
 const WAIT = { timeout: 90_000, interval: 200 };
 const REASON = "this address comes from stored data, such as a restored snapshot, and was not entered in this lab";
 
-describe.skipIf(process.platform !== "linux")("addresses in stored data (Linux, which has 127.0.0.2)", { timeout: 240_000 }, () => {
-  const { certificate, key } = selfSigned([MOCK], 1, new Date());
-  const production = new ApiServer();
-  let base: string;
-  let catalogue: LabCatalogue;
-  let mock: Server;
-  let port: number;
-  let connections = 0;
-  let id: string;
-  let lab: Lab;
+describe.skipIf(process.platform !== "linux")(
+  "addresses in stored data (Linux, which has 127.0.0.2)",
+  { timeout: 240_000 },
+  () => {
+    const { certificate, key } = selfSigned([MOCK], 1, new Date());
+    const production = new ApiServer();
+    let base: string;
+    let catalogue: LabCatalogue;
+    let mock: Server;
+    let port: number;
+    let connections = 0;
+    let id: string;
+    let lab: Lab;
 
-  const webhook = (kind: string, name: string, resource: string, failurePolicy: string): object => ({
-    apiVersion: "admissionregistration.k8s.io/v1",
-    kind: `${kind}WebhookConfiguration`,
-    metadata: { name },
-    webhooks: [
-      {
-        name: `${name}.example.com`,
-        clientConfig: { url: `https://${MOCK}:${port}/${name}`, caBundle: btoa(certificate) },
-        rules: [{ apiGroups: [""], apiVersions: ["v1"], operations: ["CREATE"], resources: [resource] }],
-        namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": "default" } },
-        failurePolicy,
-        sideEffects: "None",
-        admissionReviewVersions: ["v1"],
-      },
-    ],
-  });
-
-  async function shell(script: string): Promise<string> {
-    const terminal = new CapturingTerminal();
-    await runScript(script, { world: lab.world, host: lab.machine("m1"), terminal }, new AbortController().signal);
-    return `${terminal.stdout.toString()}${terminal.stderr.toString()}`;
-  }
-  const says = (script: string, text: string): Promise<void> => vi.waitFor(async () => expect(await shell(script)).toContain(text), WAIT);
-  const TRY = "kubectl create quota q --hard pods=1 --dry-run=server";
-
-  async function open(wanted: string): Promise<void> {
-    id = wanted;
-    const programs = { etcdProgram: ownProgram("etcd"), programs: labPrograms, spawnMember: spawnNodeMember };
-    lab = await createLab({ folder: catalogue.folderOf(id), id, name: "lab", members: 1, version: "0", clock: nodeClock, ...programs });
-    lab.start();
-    await says("kubectl get --raw /readyz", "ok");
-  }
-
-  const runOn = (directory: string): string =>
-    `systemctl stop kube-apiserver; sed -i 's|^data-dir:.*|data-dir: ${directory}|' /etc/etcd/etcd.conf.yml; systemctl restart --no-block etcd`;
-
-  beforeAll(async () => {
-    base = mkdtempSync(join(tmpdir(), "quorum-stored-"));
-    catalogue = new LabCatalogue({ folder: join(base, "labs"), saved: join(base, "saved"), version: "0", now: () => Date.now() });
-    mock = createServer({ cert: certificate, key }, (request, response) => {
-      void json(request).then(
-        (review) => {
-          const { uid } = (review as { request: { uid: string } }).request;
-          response.setHeader("connection", "close").end(JSON.stringify({ response: { uid, allowed: true, warnings: [`called ${request.url!}`] } }));
+    const webhook = (kind: string, name: string, resource: string, failurePolicy: string): object => ({
+      apiVersion: "admissionregistration.k8s.io/v1",
+      kind: `${kind}WebhookConfiguration`,
+      metadata: { name },
+      webhooks: [
+        {
+          name: `${name}.example.com`,
+          clientConfig: { url: `https://${MOCK}:${port}/${name}`, caBundle: btoa(certificate) },
+          rules: [{ apiGroups: [""], apiVersions: ["v1"], operations: ["CREATE"], resources: [resource] }],
+          namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": "default" } },
+          failurePolicy,
+          sideEffects: "None",
+          admissionReviewVersions: ["v1"],
         },
-        () => response.destroy(),
+      ],
+    });
+
+    async function shell(script: string): Promise<string> {
+      const terminal = new CapturingTerminal();
+      await runScript(script, { world: lab.world, host: lab.machine("m1"), terminal }, new AbortController().signal);
+      return `${terminal.stdout.toString()}${terminal.stderr.toString()}`;
+    }
+    const says = (script: string, text: string): Promise<void> =>
+      vi.waitFor(async () => expect(await shell(script)).toContain(text), WAIT);
+    const TRY = "kubectl create quota q --hard pods=1 --dry-run=server";
+
+    async function open(wanted: string): Promise<void> {
+      id = wanted;
+      const programs = { etcdProgram: ownProgram("etcd"), programs: labPrograms, spawnMember: spawnNodeMember };
+      lab = await createLab({
+        folder: catalogue.folderOf(id),
+        id,
+        name: "lab",
+        members: 1,
+        version: "0",
+        clock: nodeClock,
+        ...programs,
+      });
+      lab.start();
+      await says("kubectl get --raw /readyz", "ok");
+    }
+
+    const runOn = (directory: string): string =>
+      `systemctl stop kube-apiserver; sed -i 's|^data-dir:.*|data-dir: ${directory}|' /etc/etcd/etcd.conf.yml; systemctl restart --no-block etcd`;
+
+    beforeAll(async () => {
+      base = mkdtempSync(join(tmpdir(), "quorum-stored-"));
+      catalogue = new LabCatalogue({
+        folder: join(base, "labs"),
+        saved: join(base, "saved"),
+        version: "0",
+        now: () => Date.now(),
+      });
+      mock = createServer({ cert: certificate, key }, (request, response) => {
+        void json(request).then(
+          (review) => {
+            const { uid } = (review as { request: { uid: string } }).request;
+            response
+              .setHeader("connection", "close")
+              .end(JSON.stringify({ response: { uid, allowed: true, warnings: [`called ${request.url!}`] } }));
+          },
+          () => response.destroy(),
+        );
+      }).on("connection", () => connections++);
+      await once(mock.listen(0, MOCK), "listening");
+      port = (mock.address() as AddressInfo).port;
+      await production.serve("--quorum-lab-controllers=false");
+      await open(catalogue.create("lab", { ...PLAIN_SHAPE, voters: 1, kubernetes: true }));
+    }, 240_000);
+
+    afterAll(async () => {
+      await Promise.all([lab.close("discard"), production.close()]);
+      mock.close();
+      rmSync(base, { recursive: true, force: true });
+    });
+
+    it("an API server outside a lab calls its webhooks", async () => {
+      const node = { apiVersion: "v1", kind: "Node", metadata: { name: "worker" } };
+      const status = {
+        addresses: [{ type: "InternalIP", address: MOCK }],
+        daemonEndpoints: { kubeletEndpoint: { Port: port } },
+      };
+      const pod = {
+        apiVersion: "v1",
+        kind: "Pod",
+        metadata: { name: "web" },
+        spec: { nodeName: "worker", containers: [{ name: "c", image: "nginx" }] },
+      };
+      const items = [
+        { ...node, status },
+        { apiVersion: "v1", kind: "ServiceAccount", metadata: { name: "default" } },
+        pod,
+        webhook("Validating", "strict", "resourcequotas", "Fail"),
+        webhook("Mutating", "lenient", "secrets", "Ignore"),
+      ];
+      writeFileSync(join(production.folder, "all.json"), JSON.stringify({ apiVersion: "v1", kind: "List", items }));
+      expect(await production.own(["create", "-f", "all.json"])).toMatchObject({ code: 0 });
+      await expect
+        .poll(async () => (await production.own(TRY.split(" ").slice(1))).stderr, WAIT)
+        .toContain("called /strict");
+      production.etcdctl("snapshot", "save", lab.machine("m1").files.real("/root/production.db"));
+    });
+
+    it("a webhook that is registered in a lab is called", async () => {
+      writeFileSync(
+        lab.machine("m1").files.real("/root/own.json"),
+        JSON.stringify(webhook("Validating", "own", "resourcequotas", "Fail")),
       );
-    }).on("connection", () => connections++);
-    await once(mock.listen(0, MOCK), "listening");
-    port = (mock.address() as AddressInfo).port;
-    await production.serve("--quorum-lab-controllers=false");
-    await open(catalogue.create("lab", { ...PLAIN_SHAPE, voters: 1, kubernetes: true }));
-  }, 240_000);
+      await shell("kubectl create -f /root/own.json");
+      await says(TRY, "called /own");
+    });
 
-  afterAll(async () => {
-    await Promise.all([lab.close("discard"), production.close()]);
-    mock.close();
-    rmSync(base, { recursive: true, force: true });
-  });
+    it("... also in a clone of a lab from a release that kept no register", async () => {
+      await lab.close("keep");
+      rmSync(join(catalogue.folderOf(id), REGISTER_FILE));
+      await open(await catalogue.clone(id, "older"));
+      await says(TRY, "called /own");
+    });
 
-  it("an API server outside a lab calls its webhooks", async () => {
-    const node = { apiVersion: "v1", kind: "Node", metadata: { name: "worker" } };
-    const status = { addresses: [{ type: "InternalIP", address: MOCK }], daemonEndpoints: { kubeletEndpoint: { Port: port } } };
-    const pod = { apiVersion: "v1", kind: "Pod", metadata: { name: "web" }, spec: { nodeName: "worker", containers: [{ name: "c", image: "nginx" }] } };
-    const items = [
-      { ...node, status },
-      { apiVersion: "v1", kind: "ServiceAccount", metadata: { name: "default" } },
-      pod,
-      webhook("Validating", "strict", "resourcequotas", "Fail"),
-      webhook("Mutating", "lenient", "secrets", "Ignore"),
-    ];
-    writeFileSync(join(production.folder, "all.json"), JSON.stringify({ apiVersion: "v1", kind: "List", items }));
-    expect(await production.own(["create", "-f", "all.json"])).toMatchObject({ code: 0 });
-    await expect.poll(async () => (await production.own(TRY.split(" ").slice(1))).stderr, WAIT).toContain("called /strict");
-    production.etcdctl("snapshot", "save", lab.machine("m1").files.real("/root/production.db"));
-  });
+    it("the webhooks of a restored snapshot are refused with the reason, though the lab had one at the same address", async () => {
+      await shell(
+        `etcdutl snapshot restore /root/production.db --data-dir /var/lib/restored; ${runOn("/var/lib/restored")}`,
+      );
+      await says("etcdctl get /registry/minions/worker --keys-only", "/registry/minions/worker");
+      connections = 0;
+      await shell("systemctl start kube-apiserver");
+      await says(
+        TRY,
+        `failed calling webhook "strict.example.com": Quorum Lab does not connect to https://${MOCK}:${port}/strict: ${REASON}`,
+      );
+      await says(
+        "kubectl create secret generic s --dry-run=server",
+        `Warning: webhook "lenient.example.com" was skipped: Quorum Lab does not connect`,
+      );
+      expect(connections).toBe(0);
+    });
 
-  it("a webhook that is registered in a lab is called", async () => {
-    writeFileSync(lab.machine("m1").files.real("/root/own.json"), JSON.stringify(webhook("Validating", "own", "resourcequotas", "Fail")));
-    await shell("kubectl create -f /root/own.json");
-    await says(TRY, "called /own");
-  });
+    it("its nodes are not asked for logs, exec or proxy", async () => {
+      for (const line of ["logs web", "exec web -- ls", "get --raw /api/v1/nodes/worker/proxy/healthz"])
+        expect(await shell(`kubectl ${line}`)).toContain(REASON);
+      expect(connections).toBe(0);
+    });
 
-  it("... also in a clone of a lab from a release that kept no register", async () => {
-    await lab.close("keep");
-    rmSync(join(catalogue.folderOf(id), REGISTER_FILE));
-    await open(await catalogue.clone(id, "older"));
-    await says(TRY, "called /own");
-  });
+    it("changing the restored objects does not allow their addresses", async () => {
+      const again =
+        "kubectl get validatingwebhookconfiguration strict -o yaml | sed s,/strict,/other, | kubectl replace -f -";
+      expect(await shell(`${again}; kubectl label node worker a=b`)).toMatch(/replaced\n.*labeled/);
+      await says(TRY, `/other: ${REASON}`);
+      expect(await shell("kubectl get --raw /api/v1/nodes/worker/proxy/healthz")).toContain(REASON);
+      expect(connections).toBe(0);
+    });
 
-  it("the webhooks of a restored snapshot are refused with the reason, though the lab had one at the same address", async () => {
-    await shell(`etcdutl snapshot restore /root/production.db --data-dir /var/lib/restored; ${runOn("/var/lib/restored")}`);
-    await says("etcdctl get /registry/minions/worker --keys-only", "/registry/minions/worker");
-    connections = 0;
-    await shell("systemctl start kube-apiserver");
-    await says(TRY, `failed calling webhook "strict.example.com": Quorum Lab does not connect to https://${MOCK}:${port}/strict: ${REASON}`);
-    await says("kubectl create secret generic s --dry-run=server", `Warning: webhook "lenient.example.com" was skipped: Quorum Lab does not connect`);
-    expect(connections).toBe(0);
-  });
+    it("nor does saving the lab and opening the saved file", async () => {
+      await lab.close("keep");
+      await open((await catalogue.import((await catalogue.save(id)).path, "imported")).id);
+      await says(TRY, REASON);
+      expect(connections).toBe(0);
+    });
 
-  it("its nodes are not asked for logs, exec or proxy", async () => {
-    for (const line of ["logs web", "exec web -- ls", "get --raw /api/v1/nodes/worker/proxy/healthz"]) expect(await shell(`kubectl ${line}`)).toContain(REASON);
-    expect(connections).toBe(0);
-  });
-
-  it("changing the restored objects does not allow their addresses", async () => {
-    const again = "kubectl get validatingwebhookconfiguration strict -o yaml | sed s,/strict,/other, | kubectl replace -f -";
-    expect(await shell(`${again}; kubectl label node worker a=b`)).toMatch(/replaced\n.*labeled/);
-    await says(TRY, `/other: ${REASON}`);
-    expect(await shell("kubectl get --raw /api/v1/nodes/worker/proxy/healthz")).toContain(REASON);
-    expect(connections).toBe(0);
-  });
-
-  it("nor does saving the lab and opening the saved file", async () => {
-    await lab.close("keep");
-    await open((await catalogue.import((await catalogue.save(id)).path, "imported")).id);
-    await says(TRY, REASON);
-    expect(connections).toBe(0);
-  });
-
-  it("the peers in a copied data directory are not dialled, nor is an advertised client URL, until `member update` enters the address", async () => {
-    const url = `https://${MOCK}:${port}`;
-    const peer = /Member +(\w+) added/.exec(production.etcdctl("member", "add", "two", "--learner", "--peer-urls", url).toString())![1]!;
-    await production.stopServers();
-    const directory = readdirSync(production.folder).find((name) => name.startsWith("data-"))!;
-    cpSync(join(production.folder, directory), lab.machine("m1").files.real("/var/lib/copied"), { recursive: true });
-    connections = 0;
-    await shell(`sed -i 's|^advertise-client-urls:.*|advertise-client-urls: ${url}|' /etc/etcd/etcd.conf.yml; ${runOn("/var/lib/copied")}`);
-    await says("journalctl -u etcd | grep 'not connecting to peer'", `${url}: ${REASON}`);
-    await says("etcdctl endpoint health --cluster", `${url} is unhealthy: failed to commit proposal: Quorum Lab does not connect`);
-    expect(await shell("etcdctl endpoint status --cluster")).toContain(REASON);
-    expect(connections).toBe(0);
-    await shell(`etcdctl member update ${peer} --peer-urls ${url}`);
-    await expect.poll(() => connections, WAIT).toBeGreaterThan(0);
-  });
-});
+    it("the peers in a copied data directory are not dialled, nor is an advertised client URL, until `member update` enters the address", async () => {
+      const url = `https://${MOCK}:${port}`;
+      const peer = /Member +(\w+) added/.exec(
+        production.etcdctl("member", "add", "two", "--learner", "--peer-urls", url).toString(),
+      )![1]!;
+      await production.stopServers();
+      const directory = readdirSync(production.folder).find((name) => name.startsWith("data-"))!;
+      cpSync(join(production.folder, directory), lab.machine("m1").files.real("/var/lib/copied"), { recursive: true });
+      connections = 0;
+      await shell(
+        `sed -i 's|^advertise-client-urls:.*|advertise-client-urls: ${url}|' /etc/etcd/etcd.conf.yml; ${runOn("/var/lib/copied")}`,
+      );
+      await says("journalctl -u etcd | grep 'not connecting to peer'", `${url}: ${REASON}`);
+      await says(
+        "etcdctl endpoint health --cluster",
+        `${url} is unhealthy: failed to commit proposal: Quorum Lab does not connect`,
+      );
+      expect(await shell("etcdctl endpoint status --cluster")).toContain(REASON);
+      expect(connections).toBe(0);
+      await shell(`etcdctl member update ${peer} --peer-urls ${url}`);
+      await expect.poll(() => connections, WAIT).toBeGreaterThan(0);
+    });
+  },
+);

@@ -16,13 +16,21 @@ describe.skipIf(tools === undefined || realKubectls.length === 0 || process.plat
   () => {
     const server = new ApiServer(realKubectl);
     const { run, folder } = server;
-    const env = { PATH: process.env["PATH"], HOME: folder, KUBECONFIG: join(folder, "config"), TERM: "xterm", USER: "learner" };
-    const tool = async (name: string, ...args: string[]): Promise<string> => (await promisify(execFile)(join(tools!, name), args, { env, cwd: folder })).stdout;
+    const env = {
+      PATH: process.env["PATH"],
+      HOME: folder,
+      KUBECONFIG: join(folder, "config"),
+      TERM: "xterm",
+      USER: "learner",
+    };
+    const tool = async (name: string, ...args: string[]): Promise<string> =>
+      (await promisify(execFile)(join(tools!, name), args, { env, cwd: folder })).stdout;
     const write = (name: string, text: string): void => {
       mkdirSync(dirname(join(folder, name)), { recursive: true });
       writeFileSync(join(folder, name), text);
     };
-    const ready = (name: string): Promise<string> => run("get", "deployment", name, "-o", "jsonpath={.status.readyReplicas}");
+    const ready = (name: string): Promise<string> =>
+      run("get", "deployment", name, "-o", "jsonpath={.status.readyReplicas}");
 
     beforeAll(() => server.start(), 120_000);
     afterAll(() => server.close());
@@ -40,12 +48,17 @@ describe.skipIf(tools === undefined || realKubectls.length === 0 || process.plat
     });
 
     it("what kustomize builds is applied, and its pods find the map with the hash in its name", async () => {
-      const web = JSON.parse(await run("create", "deployment", "web", "--image=nginx", "--dry-run=client", "-o", "json")) as {
+      const web = JSON.parse(
+        await run("create", "deployment", "web", "--image=nginx", "--dry-run=client", "-o", "json"),
+      ) as {
         spec: { template: { spec: { containers: object[] } } };
       };
       Object.assign(web.spec.template.spec.containers[0]!, { envFrom: [{ configMapRef: { name: "settings" } }] });
       write("site/web.json", JSON.stringify(web));
-      write("site/kustomization.yaml", "resources: [web.json]\nnamePrefix: site-\nconfigMapGenerator: [{name: settings, literals: [colour=blue]}]\n");
+      write(
+        "site/kustomization.yaml",
+        "resources: [web.json]\nnamePrefix: site-\nconfigMapGenerator: [{name: settings, literals: [colour=blue]}]\n",
+      );
       write("site.yaml", await tool("kustomize", "build", "site"));
       expect(await run("apply", "-f", join(folder, "site.yaml"))).toMatch(/^configmap\/site-settings-\w{10} created\n/);
       await expect.poll(() => ready("site-web"), { timeout: 60_000 }).toBe("1");
@@ -54,7 +67,11 @@ describe.skipIf(tools === undefined || realKubectls.length === 0 || process.plat
     it("k9s shows a pod that is made while it looks", async () => {
       write(".config/k9s/config.yaml", "k9s:\n  skipLatestRevCheck: true\n  refreshRate: 2\n");
       // it wants a terminal, which script gives it
-      const k9s = spawn("script", ["-qc", `stty cols 200 rows 40; exec ${join(tools!, "k9s")} --splashless -n default -c pods`, "/dev/null"], { env });
+      const k9s = spawn(
+        "script",
+        ["-qc", `stty cols 200 rows 40; exec ${join(tools!, "k9s")} --splashless -n default -c pods`, "/dev/null"],
+        { env },
+      );
       const ended = once(k9s, "close");
       let screen = "";
       k9s.stdout.setEncoding("utf8").on("data", (part: string) => (screen += part));

@@ -30,7 +30,11 @@ const stories = readFileSync(join(FOLDER, "workloads.txt"), "utf8")
   .slice(1)
   .map((text, index) => {
     const [title, ...steps] = text.trim().split("\n$ ") as [string, ...string[]];
-    return { title, namespace: `story-${index}`, steps: steps.map((step) => step.split("\n") as [string, ...string[]]) };
+    return {
+      title,
+      namespace: `story-${index}`,
+      steps: steps.map((step) => step.split("\n") as [string, ...string[]]),
+    };
   });
 
 const clientOf = ({ folder }: ApiServer): KubeClient =>
@@ -40,7 +44,12 @@ const clientOf = ({ folder }: ApiServer): KubeClient =>
     "kubelet",
   );
 
-async function play(server: ApiServer, client: KubeClient, { namespace, steps }: (typeof stories)[number], expect: ExpectStatic): Promise<void> {
+async function play(
+  server: ApiServer,
+  client: KubeClient,
+  { namespace, steps }: (typeof stories)[number],
+  expect: ExpectStatic,
+): Promise<void> {
   const kubectl = (...args: string[]) => server.own(["-n", namespace, ...args]);
   await kubectl("create", "namespace", namespace);
   await expect.poll(() => kubectl("get", "serviceaccount", "default"), WAIT).toMatchObject({ code: 0 });
@@ -49,7 +58,10 @@ async function play(server: ApiServer, client: KubeClient, { namespace, steps }:
     for (const command of line.split(" && ")) {
       const pod = command.includes("POD") ? (await kubectl("get", "pods", "-o", "name")).stdout.split("\n")[0]! : "";
       const words = command.replace("POD", pod).split(" ");
-      expect(await kubectl(...words.map((word) => (word.endsWith(".yaml") ? join(FOLDER, word) : word))), command).toMatchObject({ code: 0 });
+      expect(
+        await kubectl(...words.map((word) => (word.endsWith(".yaml") ? join(FOLDER, word) : word))),
+        command,
+      ).toMatchObject({ code: 0 });
     }
     for (const change of changes) {
       if (change.startsWith("+ ")) wanted.push(change.slice(2));
@@ -74,30 +86,52 @@ function playAll(start: (server: ApiServer) => Promise<(() => Promise<void>) | v
   });
   // they mostly wait: all at once
   let played: Promise<PromiseSettledResult<void>[]> | undefined;
-  it.for(stories.map(({ title }, index) => [title, index] as const))("%s", { timeout: 400_000 }, async ([, index], { expect }) => {
-    played ??= Promise.allSettled(stories.map((story) => play(server, client, story, expect)));
-    const result = (await played)[index]!;
-    if (result.status === "rejected") throw result.reason;
-  });
+  it.for(stories.map(({ title }, index) => [title, index] as const))(
+    "%s",
+    { timeout: 400_000 },
+    async ([, index], { expect }) => {
+      played ??= Promise.allSettled(stories.map((story) => play(server, client, story, expect)));
+      const result = (await played)[index]!;
+      if (result.status === "rejected") throw result.reason;
+    },
+  );
 }
 
 const canRun = isBuilt && realKubectls.length > 0;
 
-describe.skipIf(!canRun)("our controllers (npm run build; apt-get install kubernetes-client)", () => playAll((server) => server.start()));
+describe.skipIf(!canRun)("our controllers (npm run build; apt-get install kubernetes-client)", () =>
+  playAll((server) => server.start()),
+);
 
-describe.skipIf(!canRun || !existsSync(theirs("kube-controller-manager")))("Kubernetes' own controllers (PEER_KUBE_APISERVER, with the others beside it)", () =>
-  playAll(async (server) => {
-    await server.serve("--quorum-lab-controllers=false");
-    const [manager, scheduler] = (await freePorts(2)).map(String) as [string, string];
-    server.employ(theirs("kube-controller-manager"), "--secure-port", manager, "--root-ca-file", "ca.crt", "--leader-elect=false", "--kube-api-qps=200");
-    server.employ(theirs("kube-scheduler"), "--secure-port", scheduler, "--leader-elect=false");
-    // only the kubelet is ours
-    const door = new OuterDoor(clientOf(server));
-    const cluster = new Cluster({ door, mirrored: { pods: {}, nodes: {}, leases: {} }, clock: nodeClock, draw: Math.random, log: () => {} });
-    const machine = { name: "m1", address: "127.0.0.1" };
-    const [node, pods] = [new PretendedNode(cluster, machine), new PretendedPods(cluster, machine)];
-    cluster.start();
-    cluster.repeat(async () => Math.min(await node.sync(), await pods.sync()));
-    return () => cluster.close();
-  }),
+describe.skipIf(!canRun || !existsSync(theirs("kube-controller-manager")))(
+  "Kubernetes' own controllers (PEER_KUBE_APISERVER, with the others beside it)",
+  () =>
+    playAll(async (server) => {
+      await server.serve("--quorum-lab-controllers=false");
+      const [manager, scheduler] = (await freePorts(2)).map(String) as [string, string];
+      server.employ(
+        theirs("kube-controller-manager"),
+        "--secure-port",
+        manager,
+        "--root-ca-file",
+        "ca.crt",
+        "--leader-elect=false",
+        "--kube-api-qps=200",
+      );
+      server.employ(theirs("kube-scheduler"), "--secure-port", scheduler, "--leader-elect=false");
+      // only the kubelet is ours
+      const door = new OuterDoor(clientOf(server));
+      const cluster = new Cluster({
+        door,
+        mirrored: { pods: {}, nodes: {}, leases: {} },
+        clock: nodeClock,
+        draw: Math.random,
+        log: () => {},
+      });
+      const machine = { name: "m1", address: "127.0.0.1" };
+      const [node, pods] = [new PretendedNode(cluster, machine), new PretendedPods(cluster, machine)];
+      cluster.start();
+      cluster.repeat(async () => Math.min(await node.sync(), await pods.sync()));
+      return () => cluster.close();
+    }),
 );

@@ -7,7 +7,12 @@ import { type KeyInput, type KeyOutput, type Value, keyModel, violationsOf } fro
 
 type KeyOperation = Operation<KeyInput, KeyOutput>;
 
-const operation = (called: number, returned: number, input: object, output: KeyOutput | undefined = {}): KeyOperation => ({
+const operation = (
+  called: number,
+  returned: number,
+  input: object,
+  output: KeyOutput | undefined = {},
+): KeyOperation => ({
   client: "c",
   called,
   returned,
@@ -16,7 +21,8 @@ const operation = (called: number, returned: number, input: object, output: KeyO
 });
 const put = (called: number, returned: number, value: string, found?: Value): KeyOperation =>
   operation(called, returned, { kind: "put", value }, found === undefined ? {} : { found });
-const get = (called: number, returned: number, found: Value): KeyOperation => operation(called, returned, { kind: "get" }, { found });
+const get = (called: number, returned: number, found: Value): KeyOperation =>
+  operation(called, returned, { kind: "get" }, { found });
 const cas = (called: number, returned: number, expected: Value, value: string, done?: boolean): KeyOperation =>
   operation(called, returned, { kind: "cas", expected, value }, done === undefined ? undefined : { done });
 const remove = (called: number, returned: number, done?: boolean): KeyOperation =>
@@ -46,7 +52,16 @@ describe("a history is linearizable", () => {
     expect(isLinearizable(put(0, Infinity, "a"), get(1, 2, null), get(3, 4, null), get(5, 6, "a"))).toBe(true);
     expect(isLinearizable(put(0, Infinity, "a"), get(1, 2, null))).toBe(true);
     expect(isLinearizable(put(0, Infinity, "a"), get(1, 2, "a"), get(3, 4, null))).toBe(false);
-    expect(isLinearizable(put(0, 1, "a"), cas(2, Infinity, "a", "b"), get(3, 4, "a"), get(5, 6, "b"), remove(7, Infinity), get(8, 9, null))).toBe(true);
+    expect(
+      isLinearizable(
+        put(0, 1, "a"),
+        cas(2, Infinity, "a", "b"),
+        get(3, 4, "a"),
+        get(5, 6, "b"),
+        remove(7, Infinity),
+        get(8, 9, null),
+      ),
+    ).toBe(true);
   });
   it("when keys are judged apart", () => {
     const other = (one: KeyOperation): KeyOperation => ({ ...one, input: { ...one.input, key: "other" } });
@@ -61,9 +76,15 @@ describe("a history is refused", () => {
     ["a read of what nobody wrote", [put(0, 1, "a"), get(2, 3, "z")]],
     ["a read of what is written only later", [get(0, 1, "a"), put(2, 3, "a")]],
     ["two of one expected value both done", [put(0, 1, "a"), cas(2, 9, "a", "b", true), cas(3, 8, "a", "c", true)]],
-    ["a write that says it replaced what was replaced already", [put(0, 1, "a"), put(2, 3, "b", "a"), put(4, 5, "c", "a")]],
+    [
+      "a write that says it replaced what was replaced already",
+      [put(0, 1, "a"), put(2, 3, "b", "a"), put(4, 5, "c", "a")],
+    ],
     ["a deletion that found nothing where something was", [put(0, 1, "a"), remove(2, 3, false)]],
-    ["one of unknown outcome that took effect twice", [put(0, Infinity, "a"), get(1, 2, "a"), put(3, 4, "b"), get(5, 6, "a")]],
+    [
+      "one of unknown outcome that took effect twice",
+      [put(0, Infinity, "a"), get(1, 2, "a"), put(3, 4, "b"), get(5, 6, "a")],
+    ],
   ])("%s", (_what, operations) => {
     const [text] = violationsOf(operations);
     expect(text).toContain("key k: not linearizable");
@@ -86,7 +107,12 @@ function honest(random: Random, length: number): History<KeyInput, KeyOutput> {
     const choice = random.below(3);
     if (choice === 0 && at < length && begun.length < CLIENTS) {
       const kind = (["get", "put", "delete", "cas"] as const)[random.below(4)]!;
-      const input = { kind, key: "k", value: `v${at}`, expected: random.below(3) === 0 ? value : `v${random.below(at + 1)}` } as KeyInput;
+      const input = {
+        kind,
+        key: "k",
+        value: `v${at}`,
+        expected: random.below(3) === 0 ? value : `v${random.below(at + 1)}`,
+      } as KeyInput;
       begun.push({ one: history.call(`c${at}`, input), output: undefined });
       at++;
       continue;
@@ -103,7 +129,12 @@ function honest(random: Random, length: number): History<KeyInput, KeyOutput> {
         continue;
       }
       value = keyModel.step(value, input, undefined) ?? null;
-      open.output = input.kind === "cas" ? { done: found === input.expected } : input.kind === "delete" ? { done: found !== null } : { found };
+      open.output =
+        input.kind === "cas"
+          ? { done: found === input.expected }
+          : input.kind === "delete"
+            ? { done: found !== null }
+            : { found };
     } else {
       history.return(open.one, open.output);
       begun.splice(begun.indexOf(open), 1);
@@ -131,7 +162,8 @@ function byAllOrders(operations: readonly KeyOperation[], value: Value = null): 
 
 describe("random histories", () => {
   it("of one honest copy are linearizable, however many overlap", () => {
-    for (let seed = 1; seed <= 200; seed++) expect(violationsOf(honest(seededRandom(seed), 60).operations), `seed ${seed}`).toEqual([]);
+    for (let seed = 1; seed <= 200; seed++)
+      expect(violationsOf(honest(seededRandom(seed), 60).operations), `seed ${seed}`).toEqual([]);
   });
 
   it("with a lie in them are judged as trying every order does, and most lies are found", () => {

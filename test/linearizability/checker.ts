@@ -63,7 +63,9 @@ export function check<State, Input, Output>(
   const head = listOf(operations);
   const done = new Uint32Array(Math.ceil(operations.length / 32));
   const seen = new Map<string, bigint[]>();
-  const frames: Frame<State>[] = [{ state: model.initial, operation: -1, call: undefined, unknownDone: 0n, nextKnown: head.next, nextUnknown: 0 }];
+  const frames: Frame<State>[] = [
+    { state: model.initial, operation: -1, call: undefined, unknownDone: 0n, nextKnown: head.next, nextUnknown: 0 },
+  ];
   const step = (state: State, at: number): State | undefined => {
     const { input, output, returned } = operations[at]!;
     return model.step(state, input, returned === Infinity ? undefined : output);
@@ -79,7 +81,8 @@ export function check<State, Input, Output>(
       const without = step(before.state, at);
       if (without !== undefined && model.textOf(without) === text) return false;
     }
-    const unknownDone = call === undefined ? frame.unknownDone | (1n << BigInt(unknown.indexOf(at))) : frame.unknownDone;
+    const unknownDone =
+      call === undefined ? frame.unknownDone | (1n << BigInt(unknown.indexOf(at))) : frame.unknownDone;
     if (call !== undefined) flip(done, at);
     const configuration = `${done.join()} ${text}`;
     const ways = seen.get(configuration);
@@ -152,7 +155,13 @@ function listOf<Input, Output>(operations: readonly Operation<Input, Output>[]):
   const head = { operation: -1, match: undefined, isCall: false, next: undefined } as unknown as Entry;
   let next: Entry | undefined;
   for (const { operation, isCall } of events) {
-    const entry: Entry = { operation, isCall, match: isCall ? returns.get(operation) : undefined, previous: head, next };
+    const entry: Entry = {
+      operation,
+      isCall,
+      match: isCall ? returns.get(operation) : undefined,
+      previous: head,
+      next,
+    };
     if (!isCall) returns.set(operation, entry);
     if (next !== undefined) next.previous = entry;
     next = entry;

@@ -18,7 +18,13 @@ export class History<Input, Output> {
   private time = 0;
 
   call(client: string, input: Input): Operation<Input, Output> {
-    const operation: Operation<Input, Output> = { client, input, output: undefined, called: this.time++, returned: Infinity };
+    const operation: Operation<Input, Output> = {
+      client,
+      input,
+      output: undefined,
+      called: this.time++,
+      returned: Infinity,
+    };
     this.operations.push(operation);
     return operation;
   }

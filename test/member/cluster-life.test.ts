@@ -58,7 +58,11 @@ const refusal = (call: Promise<unknown>): Promise<string> =>
   );
 
 async function until(what: string, holds: () => Promise<boolean>, timeoutMs = 90_000): Promise<void> {
-  for (const deadline = Date.now() + timeoutMs; !(await holds()); await new Promise((resolve) => setTimeout(resolve, 100)))
+  for (
+    const deadline = Date.now() + timeoutMs;
+    !(await holds());
+    await new Promise((resolve) => setTimeout(resolve, 100))
+  )
     if (Date.now() > deadline) throw new Error(`not so: ${what}`);
 }
 
@@ -66,16 +70,21 @@ interface Member {
   readonly ID: string;
   readonly name?: string;
 }
-const membersAt = async (member: MemberProcess): Promise<readonly Member[]> => (await member.call<{ members: Member[] }>("cluster/member/list", {})).members;
+const membersAt = async (member: MemberProcess): Promise<readonly Member[]> =>
+  (await member.call<{ members: Member[] }>("cluster/member/list", {})).members;
 const idOf = async (member: MemberProcess): Promise<string> =>
   (await member.call<{ header: { member_id: string } }>("maintenance/status", {})).header.member_id;
 /** A change of members is refused until links have been up for five seconds. */
-const untilAllowed = (what: string, change: () => Promise<unknown>): Promise<void> => until(what, async () => (await refusal(change())) === "");
+const untilAllowed = (what: string, change: () => Promise<unknown>): Promise<void> =>
+  until(what, async () => (await refusal(change())) === "");
 async function leaderOf(members: readonly MemberProcess[]): Promise<MemberProcess> {
   let found: MemberProcess | undefined;
   await until("somebody leads", async () => {
     for (const member of members) {
-      const { header, leader } = await member.call<{ header: { member_id: string }; leader?: string }>("maintenance/status", {});
+      const { header, leader } = await member.call<{ header: { member_id: string }; leader?: string }>(
+        "maintenance/status",
+        {},
+      );
       if (header.member_id === leader) found = member;
     }
     return found !== undefined;
@@ -91,7 +100,9 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
         for (const value of ["1", "2", "3"]) await put(client, "a", value);
         await until(
           "revision 2 is compacted",
-          async () => (await refusal(client.range({ key: b("a"), revision: 2 }))) === "etcdserver: mvcc: required revision has been compacted",
+          async () =>
+            (await refusal(client.range({ key: b("a"), revision: 2 }))) ===
+            "etcdserver: mvcc: required revision has been compacted",
         );
         const { kvs } = await client.range({ key: b("a") });
         expect(kvs[0]!.value.toString()).toBe("3");
@@ -101,19 +112,33 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
 
   it("requests beyond the limits that were set are refused, those below are not", () =>
     withCluster(async (cluster) => {
-      const [member] = await start(cluster, 1, "--max-request-bytes=10000", "--max-txn-ops=3", "--max-concurrent-streams=2");
+      const [member] = await start(
+        cluster,
+        1,
+        "--max-request-bytes=10000",
+        "--max-txn-ops=3",
+        "--max-concurrent-streams=2",
+      );
       await withClient(member!, async (client) => {
         expect(await refusal(put(client, "a", Buffer.alloc(9900)))).toBe("");
         expect(await refusal(put(client, "a", Buffer.alloc(10_000)))).toBe("etcdserver: request is too large");
-        expect(await refusal(put(client, "a", Buffer.alloc(600_000)))).toMatch(/^grpc: received message larger than max \(6\d{5} vs\. 534288\)$/);
+        expect(await refusal(put(client, "a", Buffer.alloc(600_000)))).toMatch(
+          /^grpc: received message larger than max \(6\d{5} vs\. 534288\)$/,
+        );
         expect(await refusal(client.txn({ success: [...range, ...range, ...range] }))).toBe("");
-        expect(await refusal(client.txn({ success: [...range, ...range, ...range, ...range] }))).toBe("etcdserver: too many operations in txn request");
+        expect(await refusal(client.txn({ success: [...range, ...range, ...range, ...range] }))).toBe(
+          "etcdserver: too many operations in txn request",
+        );
         // two streams of a connection are open: the third call waits for one to end
         const watches = [client.watch(), client.watch()];
-        for (const watch of watches) await watch.write(WatchRequest.create({ createRequest: WatchCreateRequest.create({ key: b("a") }) }));
+        for (const watch of watches)
+          await watch.write(WatchRequest.create({ createRequest: WatchCreateRequest.create({ key: b("a") }) }));
         for (const watch of watches) await watch.responses[Symbol.asyncIterator]().next();
         const third = put(client, "b", "waits");
-        const early = await Promise.race([third.then(() => "answered"), new Promise((resolve) => setTimeout(() => resolve("waiting"), 300))]);
+        const early = await Promise.race([
+          third.then(() => "answered"),
+          new Promise((resolve) => setTimeout(() => resolve("waiting"), 300)),
+        ]);
         expect(early).toBe("waiting");
         watches[0]!.cancel();
         await third;
@@ -126,9 +151,13 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
       const [member] = await start(cluster, 1, `--quota-backend-bytes=${4 << 20}`);
       await withClient(member!, async (client) => {
         let refused = "";
-        for (let count = 0; refused === "" && count < 200; count++) refused = await refusal(put(client, "fills", Buffer.alloc(100_000)));
+        for (let count = 0; refused === "" && count < 200; count++)
+          refused = await refusal(put(client, "fills", Buffer.alloc(100_000)));
         expect(refused).toBe("etcdserver: mvcc: database space exceeded");
-        const { alarms } = await member!.call<{ alarms: { memberID: string; alarm: string }[] }>("maintenance/alarm", {});
+        const { alarms } = await member!.call<{ alarms: { memberID: string; alarm: string }[] }>(
+          "maintenance/alarm",
+          {},
+        );
         expect(alarms).toEqual([{ memberID: await idOf(member!), alarm: "NOSPACE" }]);
         expect(await (await fetch(`${member!.clientUrl}/health`)).text()).toContain("ALARM NOSPACE");
         // reading and deleting go on
@@ -138,7 +167,11 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
         await client.compact({ revision: header!.revision, physical: true });
         await member!.call("maintenance/defragment", {});
         expect(await refusal(put(client, "a", "still refused"))).toBe("etcdserver: mvcc: database space exceeded");
-        await member!.call("maintenance/alarm", { action: "DEACTIVATE", alarm: "NOSPACE", memberID: await idOf(member!) });
+        await member!.call("maintenance/alarm", {
+          action: "DEACTIVATE",
+          alarm: "NOSPACE",
+          memberID: await idOf(member!),
+        });
         expect(await refusal(put(client, "a", "taken"))).toBe("");
         const { dbSize } = await member!.call<{ dbSize: string }>("maintenance/status", {});
         expect(Number(dbSize)).toBeLessThan(2 << 20);
@@ -156,7 +189,8 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
       const writer = new Writer(cluster.endpoints);
       await writer.more(30);
       for (const member of members) {
-        const size = async (): Promise<number> => Number((await member.call<{ dbSize: string }>("maintenance/status", {})).dbSize);
+        const size = async (): Promise<number> =>
+          Number((await member.call<{ dbSize: string }>("maintenance/status", {})).dbSize);
         const before = await size();
         const others = new Writer(members.filter((one) => one !== member).map(({ clientUrl }) => clientUrl));
         await Promise.all([member.call("maintenance/defragment", {}), others.more(20)]);
@@ -165,7 +199,8 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
       }
       await writer.more(30);
       await writer.stop();
-      for (const member of members) expect(await missingFrom(member.clientUrl, writer.acknowledged, 60_000)).toEqual([]);
+      for (const member of members)
+        expect(await missingFrom(member.clientUrl, writer.acknowledged, 60_000)).toEqual([]);
     }));
 
   it("old log and snapshot files go by themselves under load", () =>
@@ -175,10 +210,14 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
         (await readdir(join(member!.dataDir, "member", folder))).filter((name) => name.endsWith(ending)).sort();
       await withClient(member!, async (client) => {
         // three segments of 64 MiB each, and a bit
-        for (let written = 0; written < 220; written++) await put(client, `k${written % 3}`, Buffer.alloc(1_000_000, written));
+        for (let written = 0; written < 220; written++)
+          await put(client, `k${written % 3}`, Buffer.alloc(1_000_000, written));
         expect((await files("wal", ".wal")).at(-1)! > "0000000000000003").toBe(true);
         // every thirty seconds
-        await until("two logs and two snapshots are left", async () => (await files("wal", ".wal")).length <= 2 && (await files("snap", ".snap")).length <= 2);
+        await until(
+          "two logs and two snapshots are left",
+          async () => (await files("wal", ".wal")).length <= 2 && (await files("snap", ".snap")).length <= 2,
+        );
         await put(client, "last", "one");
       });
       await member!.stop("SIGKILL");
@@ -239,7 +278,10 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
         const { header } = await client.range({ key: b("after") });
         await client.compact({ revision: header!.revision });
         await until("the alarm is raised", async () => {
-          const { alarms = [] } = await others[0]!.call<{ alarms?: { memberID: string; alarm: string }[] }>("maintenance/alarm", {});
+          const { alarms = [] } = await others[0]!.call<{ alarms?: { memberID: string; alarm: string }[] }>(
+            "maintenance/alarm",
+            {},
+          );
           return alarms.some((alarm) => alarm.alarm === "CORRUPT" && alarm.memberID === id);
         });
         expect(await refusal(put(client, "a", "b"))).toBe("etcdserver: corrupt cluster");
@@ -250,8 +292,11 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
   it("a downgrade is checked, begun and taken back", () =>
     withCluster(async (cluster) => {
       const [member] = await start(cluster, 1);
-      await until("the cluster has a version", async () => (await (await fetch(`${member!.clientUrl}/version`)).text()).includes('"etcdcluster":"3.7.0"'));
-      const downgrade = (action: string, version = ""): Promise<string> => refusal(member!.call("maintenance/downgrade", { action, version }));
+      await until("the cluster has a version", async () =>
+        (await (await fetch(`${member!.clientUrl}/version`)).text()).includes('"etcdcluster":"3.7.0"'),
+      );
+      const downgrade = (action: string, version = ""): Promise<string> =>
+        refusal(member!.call("maintenance/downgrade", { action, version }));
       // there is none, and nobody minds
       expect(await downgrade("CANCEL")).toBe("");
       expect(await downgrade("VALIDATE", "3.5.0")).toContain("etcdserver: invalid downgrade target version");
@@ -261,16 +306,22 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
       const status = await member!.call<{ downgradeInfo: object }>("maintenance/status", {});
       expect(status.downgradeInfo).toEqual({ enabled: true, targetVersion: "3.6.0" });
       // it may be at its target by now
-      expect(await downgrade("ENABLE", "3.6.0")).toMatch(/etcdserver: (cluster has a downgrade job in progress|invalid downgrade target version)/);
+      expect(await downgrade("ENABLE", "3.6.0")).toMatch(
+        /etcdserver: (cluster has a downgrade job in progress|invalid downgrade target version)/,
+      );
       const versions = async (): Promise<string> => (await fetch(`${member!.clientUrl}/version`)).text();
-      await until("cluster and storage are of 3.6", async () => /"etcdcluster":"3\.6\.0","storage":"3\.6\.0"/.test(await versions()));
+      await until("cluster and storage are of 3.6", async () =>
+        /"etcdcluster":"3\.6\.0","storage":"3\.6\.0"/.test(await versions()),
+      );
       // whoever is started now may be of 3.6: what the log said before must not count
       await member!.stop("SIGTERM");
       await member!.start(cluster.initialCluster, "existing");
       await member!.healthy();
       expect(member!.lastOutput).toMatch(/set cluster version from store.*"cluster-version":"3\.6"/);
       expect(await downgrade("CANCEL")).toBe("");
-      await until("cluster and storage are of 3.7 again", async () => /"etcdcluster":"3\.7\.0","storage":"3\.7\.0"/.test(await versions()));
+      await until("cluster and storage are of 3.7 again", async () =>
+        /"etcdcluster":"3\.7\.0","storage":"3\.7\.0"/.test(await versions()),
+      );
       await withClient(member!, (client) => put(client, "after", "all"));
     }));
 
@@ -295,23 +346,41 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
       await withClient(first!, (client) => put(client, "before", "learner"));
       await cluster.decided();
       const learner = await cluster.add("m2", { real });
-      const added = await first!.call<{ member: { ID: string } }>("cluster/member/add", { peerURLs: [learner.peerUrl], isLearner: true });
-      const change = (path: string, body: object): Promise<string> => refusal(first!.call(`cluster/member/${path}`, body));
-      expect(await change("add", { peerURLs: ["http://127.0.0.1:9"], isLearner: true })).toContain("etcdserver: too many learner members in cluster");
-      expect(await change("promote", { ID: added.member.ID })).toContain("etcdserver: can only promote a learner member which is in sync with leader");
-      expect(await change("promote", { ID: await idOf(first!) })).toContain("etcdserver: can only promote a learner member");
+      const added = await first!.call<{ member: { ID: string } }>("cluster/member/add", {
+        peerURLs: [learner.peerUrl],
+        isLearner: true,
+      });
+      const change = (path: string, body: object): Promise<string> =>
+        refusal(first!.call(`cluster/member/${path}`, body));
+      expect(await change("add", { peerURLs: ["http://127.0.0.1:9"], isLearner: true })).toContain(
+        "etcdserver: too many learner members in cluster",
+      );
+      expect(await change("promote", { ID: added.member.ID })).toContain(
+        "etcdserver: can only promote a learner member which is in sync with leader",
+      );
+      expect(await change("promote", { ID: await idOf(first!) })).toContain(
+        "etcdserver: can only promote a learner member",
+      );
       expect(await change("promote", { ID: "77" })).toContain("etcdserver: member not found");
       await learner.start(cluster.initialCluster, "existing");
       await learner.ready();
-      await untilAllowed("the learner is promoted", () => first!.call("cluster/member/promote", { ID: added.member.ID }));
+      await untilAllowed("the learner is promoted", () =>
+        first!.call("cluster/member/promote", { ID: added.member.ID }),
+      );
       expect(await membersAt(first!)).toHaveLength(2);
       // a third one is added and never starts: nobody else may come, and it may go
       let third = "";
       await untilAllowed("a third is added", async () => {
-        third = (await first!.call<{ member: { ID: string } }>("cluster/member/add", { peerURLs: ["http://127.0.0.1:9"] })).member.ID;
+        third = (
+          await first!.call<{ member: { ID: string } }>("cluster/member/add", { peerURLs: ["http://127.0.0.1:9"] })
+        ).member.ID;
       });
-      expect(await change("add", { peerURLs: ["http://127.0.0.1:10"] })).toContain("etcdserver: re-configuration failed due to not enough started members");
-      expect(await change("remove", { ID: added.member.ID })).toContain("etcdserver: re-configuration failed due to not enough started members");
+      expect(await change("add", { peerURLs: ["http://127.0.0.1:10"] })).toContain(
+        "etcdserver: re-configuration failed due to not enough started members",
+      );
+      expect(await change("remove", { ID: added.member.ID })).toContain(
+        "etcdserver: re-configuration failed due to not enough started members",
+      );
       expect(await change("remove", { ID: third })).toBe("");
     }));
 });

@@ -70,21 +70,27 @@ describe.skipIf(realEtcdctl === undefined)(`members as processes, seen by the re
     const granted = await etcdctl([follower.clientUrl], "lease", "grant", "6");
     const lease = /lease (\S+) granted/.exec(granted.stdout)![1]!;
     await etcdctl([follower.clientUrl], "put", "short", "lived", `--lease=${lease}`);
-    expect((await etcdctl([follower.clientUrl], "lease", "keep-alive", "--once", lease)).stdout).toContain("keepalived");
+    expect((await etcdctl([follower.clientUrl], "lease", "keep-alive", "--once", lease)).stdout).toContain(
+      "keepalived",
+    );
     expect((await etcdctl([follower.clientUrl], "lease", "timetolive", lease, "--keys")).stdout).toContain("short");
     for (let waited = 0; waited < 100; waited++) {
       if ((await etcdctl([follower.clientUrl], "get", "short")).stdout === "") break;
       await new Promise((resolve) => setTimeout(resolve, 100));
     }
     expect((await etcdctl([follower.clientUrl], "get", "short")).stdout).toBe("");
-    expect((await etcdctl([follower.clientUrl], "lease", "keep-alive", "--once", lease)).stderr).toContain("requested lease not found");
+    expect((await etcdctl([follower.clientUrl], "lease", "keep-alive", "--once", lease)).stderr).toContain(
+      "requested lease not found",
+    );
   });
 
   it("leadership moves when it is asked to, and when a leader stops in order", async () => {
     await cluster.startNew([false, false, false]);
     const leader = await cluster.leader();
     const other = cluster.members.find((member) => member !== leader)!;
-    expect((await etcdctl([leader.clientUrl], "move-leader", await other.id())).stdout).toContain("Leadership transferred");
+    expect((await etcdctl([leader.clientUrl], "move-leader", await other.id())).stdout).toContain(
+      "Leadership transferred",
+    );
     expect(await cluster.leader()).toBe(other);
     await other.stop("SIGTERM");
     await other.said(/leadership transfer finished/, 1000).catch(() => undefined);

@@ -31,7 +31,10 @@ describe.skipIf(!havePeers)(`v3 discovery (${needsPeers})`, () => {
     await Promise.all(cluster.members.map((member) => member.start("", "new", flags)));
     await Promise.all(cluster.members.map((member) => member.ready(60_000)));
     expect((await etcdctl(cluster.endpoints, "put", "found", "each other")).stdout).toBe("OK\n");
-    expect((await cluster.members[0]!.ctl("member", "list")).match(/started, [ab], /g)?.sort()).toEqual(["started, a, ", "started, b, "]);
+    expect((await cluster.members[0]!.ctl("member", "list")).match(/started, [ab], /g)?.sort()).toEqual([
+      "started, a, ",
+      "started, b, ",
+    ]);
 
     const third = await cluster.add("c");
     await third.start("", "new", flags);
@@ -43,7 +46,9 @@ describe.skipIf(!havePeers)(`v3 discovery (${needsPeers})`, () => {
     await at.stop("SIGKILL");
     await first!.start("", "new", flags);
     await first!.ready(60_000);
-    expect(first!.lastOutput).toContain("discovery token is ignored since cluster already initialized; valid logs are found");
+    expect(first!.lastOutput).toContain(
+      "discovery token is ignored since cluster already initialized; valid logs are found",
+    );
   });
 });
 
@@ -78,7 +83,10 @@ describe.skipIf(!havePeers)(`v2 discovery (${needsPeers})`, () => {
     await Promise.all(cluster.members.map((member) => member.start("", "new", flags)));
     await Promise.all(cluster.members.map((member) => member.ready(60_000)));
     expect((await etcdctl(cluster.endpoints, "put", "found", "each other")).stdout).toBe("OK\n");
-    expect((await cluster.members[0]!.ctl("member", "list")).match(/started, [ab], /g)?.sort()).toEqual(["started, a, ", "started, b, "]);
+    expect((await cluster.members[0]!.ctl("member", "list")).match(/started, [ab], /g)?.sort()).toEqual([
+      "started, a, ",
+      "started, b, ",
+    ]);
 
     const third = await cluster.add("c");
     await third.start("", "new", flags);

@@ -17,7 +17,10 @@ afterEach(() => cluster.end());
 
 it.each([1, 3])("members whose logs name nobody yet begin their cluster of %i at the next start", async (count) => {
   for (let at = 1; at <= count; at++) await cluster.add(`m${at}`);
-  const members = bootstrapMembers(new Map(cluster.members.map(({ plan, peerUrl }) => [plan.name, [peerUrl]])), "etcd-cluster");
+  const members = bootstrapMembers(
+    new Map(cluster.members.map(({ plan, peerUrl }) => [plan.name, [peerUrl]])),
+    "etcd-cluster",
+  );
   const clusterID = computeClusterId(members.map(({ id }) => id));
   for (const { dataDir, plan } of cluster.members) {
     const folder = join(dataDir, "member");
@@ -32,7 +35,9 @@ it.each([1, 3])("members whose logs name nobody yet begin their cluster of %i at
   await cluster.members[0]!.stop();
   await cluster.members[0]!.start("", "new");
   await cluster.members[0]!.ready();
-  const { kvs } = await cluster.members[0]!.call<{ kvs: readonly { readonly value: string }[] }>("kv/range", { key: Buffer.from("a").toString("base64") });
+  const { kvs } = await cluster.members[0]!.call<{ kvs: readonly { readonly value: string }[] }>("kv/range", {
+    key: Buffer.from("a").toString("base64"),
+  });
   expect(Buffer.from(kvs[0]!.value, "base64").toString()).toBe("1");
 });
 

@@ -20,12 +20,15 @@ describe("the channel between a member and its lab", () => {
   const put = async (member: MemberProcess, key: string): Promise<void> => {
     const channel = connect(member.clientUrl);
     try {
-      await channel.unary(KVService.Put, PutRequest.create({ key: Buffer.from(key), value: Buffer.from("x") }), { timeoutMs: 10_000 });
+      await channel.unary(KVService.Put, PutRequest.create({ key: Buffer.from(key), value: Buffer.from("x") }), {
+        timeoutMs: 10_000,
+      });
     } finally {
       channel.close();
     }
   };
-  const lastState = (member: MemberProcess): StateRecord | undefined => member.records.findLast((record): record is StateRecord => record.kind === "state");
+  const lastState = (member: MemberProcess): StateRecord | undefined =>
+    member.records.findLast((record): record is StateRecord => record.kind === "state");
   const leading = async (among: readonly MemberProcess[]): Promise<MemberProcess> => {
     for (let waited = 0; waited < 600; waited++) {
       const found = among.find((member) => lastState(member)?.role === "leader");
@@ -34,7 +37,8 @@ describe("the channel between a member and its lab", () => {
     }
     throw new Error("nobody leads");
   };
-  const fault = (member: MemberProcess, faults: Partial<MemberFaults>): void => member.tell({ type: "faults", faults: { ...noMemberFaults, ...faults } });
+  const fault = (member: MemberProcess, faults: Partial<MemberFaults>): void =>
+    member.tell({ type: "faults", faults: { ...noMemberFaults, ...faults } });
 
   it("says who it is, its state as it changes, and what happens; passing things only when watched", async () => {
     await cluster.startNew([false]);
@@ -44,14 +48,18 @@ describe("the channel between a member and its lab", () => {
     await put(member!, "unwatched");
     await member!.told((record) => record.kind === "state" && record.role === "leader" && record.revision === 2);
     // what is measured is told once a second to whoever listens
-    expect(new Set(member!.records.map(({ kind }) => kind).filter((kind) => kind !== "meters"))).toEqual(new Set(["state", "happening"]));
+    expect(new Set(member!.records.map(({ kind }) => kind).filter((kind) => kind !== "meters"))).toEqual(
+      new Set(["state", "happening"]),
+    );
     expect(member!.records.filter((record) => record.kind === "happening").map(({ what }) => what)).toEqual(
       expect.arrayContaining(["started", "leader-elected", "ready"]),
     );
 
     member!.tell({ type: "watch", level: "on" });
     // the word goes another way than a put: it has arrived when a put is told
-    await expect.poll(async () => (await put(member!, "early"), member!.records.some((record) => record.kind === "entry"))).toBe(true);
+    await expect
+      .poll(async () => (await put(member!, "early"), member!.records.some((record) => record.kind === "entry")))
+      .toBe(true);
     await put(member!, "watched");
     const entry = await member!.told((record) => record.kind === "entry" && record.key === "watched");
     expect(entry).toMatchObject({ operation: "put", term: 2 });
@@ -70,7 +78,9 @@ describe("the channel between a member and its lab", () => {
     const writer = new Writer(others.map(({ clientUrl }) => clientUrl));
     await writer.more(30);
     const cut = { ...noLinkFault, cut: true };
-    const peers = Object.fromEntries(others.map((member) => [member.words.flatMap((word) => (word.type === "hello" ? [word.id] : []))[0]!, cut]));
+    const peers = Object.fromEntries(
+      others.map((member) => [member.words.flatMap((word) => (word.type === "hello" ? [word.id] : []))[0]!, cut]),
+    );
     fault(leader, { outgoing: peers, incoming: peers });
     const next = await leading(others);
     expect(lastState(next)!.term).toBeGreaterThan(2);

@@ -31,57 +31,66 @@ describe("a storm over three members", () => {
   });
   afterEach(() => cluster.end());
 
-  it(`of ${SECONDS} s, seed ${SEED}: clients and watchers see one copy`, { timeout: 300_000 + SECONDS * 3000 }, async () => {
-    await cluster.startNew([false, false, false]);
-    const endpoints = cluster.endpoints;
-    // the clients draw as often as they are answered: from one generator with them the seed would not decide the faults
-    const clients = new StormClients(endpoints, seededRandom(SEED + 1), CLIENTS);
-    const watchers = endpoints.map((_, at) => new StormWatcher(endpoints, at));
-    const nemesis = new Nemesis(cluster, seededRandom(SEED));
-    const writes = (): number => clients.told.filter(({ wrote }) => wrote).length;
-    await sleep(SECONDS * 1000);
-    // on a busy machine it goes on until it has been a storm
-    for (const deadline = Date.now() + MORE_MS; (writes() < WRITES_MIN || nemesis.deeds.length < DEEDS_MIN) && Date.now() < deadline;) await sleep(100);
-    await nemesis.stop();
-    await clients.stop();
-    await Promise.all(cluster.members.map((member) => member.healthy()));
+  it(
+    `of ${SECONDS} s, seed ${SEED}: clients and watchers see one copy`,
+    { timeout: 300_000 + SECONDS * 3000 },
+    async () => {
+      await cluster.startNew([false, false, false]);
+      const endpoints = cluster.endpoints;
+      // the clients draw as often as they are answered: from one generator with them the seed would not decide the faults
+      const clients = new StormClients(endpoints, seededRandom(SEED + 1), CLIENTS);
+      const watchers = endpoints.map((_, at) => new StormWatcher(endpoints, at));
+      const nemesis = new Nemesis(cluster, seededRandom(SEED));
+      const writes = (): number => clients.told.filter(({ wrote }) => wrote).length;
+      await sleep(SECONDS * 1000);
+      // on a busy machine it goes on until it has been a storm
+      for (
+        const deadline = Date.now() + MORE_MS;
+        (writes() < WRITES_MIN || nemesis.deeds.length < DEEDS_MIN) && Date.now() < deadline;
+      )
+        await sleep(100);
+      await nemesis.stop();
+      await clients.stop();
+      await Promise.all(cluster.members.map((member) => member.healthy()));
 
-    const end = await putLast(endpoints);
-    await Promise.all(watchers.map((watcher) => watcher.reaches(end)));
-    await Promise.all(watchers.map((watcher) => watcher.stop()));
-    const [whole, ...others] = await Promise.all(endpoints.map((endpoint) => wholeHistory(endpoint, end)));
-    const { operations } = clients.history;
-    try {
-      for (const other of others) expect(other).toEqual(whole);
-      for (const watcher of watchers) {
-        expect(watcher.wrong).toEqual([]);
-        expect(watcher.events).toEqual(whole);
+      const end = await putLast(endpoints);
+      await Promise.all(watchers.map((watcher) => watcher.reaches(end)));
+      await Promise.all(watchers.map((watcher) => watcher.stop()));
+      const [whole, ...others] = await Promise.all(endpoints.map((endpoint) => wholeHistory(endpoint, end)));
+      const { operations } = clients.history;
+      try {
+        for (const other of others) expect(other).toEqual(whole);
+        for (const watcher of watchers) {
+          expect(watcher.wrong).toEqual([]);
+          expect(watcher.events).toEqual(whole);
+        }
+        expect(lostOrInvented(clients.told, operations, whole!)).toEqual([]);
+        expect(brokenOrder(clients.told)).toEqual([]);
+        expect(violationsOf(operations)).toEqual([]);
+      } catch (error) {
+        keep({
+          deeds: nemesis.deeds,
+          operations,
+          told: clients.told.map(({ revision, wrote, operation }) => ({ at: operation.called, revision, wrote })),
+          whole,
+        });
+        throw error;
       }
-      expect(lostOrInvented(clients.told, operations, whole!)).toEqual([]);
-      expect(brokenOrder(clients.told)).toEqual([]);
-      expect(violationsOf(operations)).toEqual([]);
-    } catch (error) {
-      keep({
-        deeds: nemesis.deeds,
-        operations,
-        told: clients.told.map(({ revision, wrote, operation }) => ({ at: operation.called, revision, wrote })),
-        whole,
-      });
-      throw error;
-    }
-    expect(new Set(await keptHashes(cluster.members)).size).toBe(1);
-    // it was a storm
-    expect(nemesis.deeds.length).toBeGreaterThanOrEqual(DEEDS_MIN);
-    expect(writes()).toBeGreaterThanOrEqual(WRITES_MIN);
-    expect(Math.max(...watchers.map(({ progresses }) => progresses))).toBeGreaterThan(0);
-  });
+      expect(new Set(await keptHashes(cluster.members)).size).toBe(1);
+      // it was a storm
+      expect(nemesis.deeds.length).toBeGreaterThanOrEqual(DEEDS_MIN);
+      expect(writes()).toBeGreaterThanOrEqual(WRITES_MIN);
+      expect(Math.max(...watchers.map(({ progresses }) => progresses))).toBeGreaterThan(0);
+    },
+  );
 });
 
 /** @returns the revision of a change that is the last of all */
 async function putLast(endpoints: readonly string[]): Promise<number> {
   const client = new Client(connectAll(endpoints));
   try {
-    return (await client.put({ key: Buffer.from(`${PREFIX}end`), value: Buffer.from("end") }, { timeoutMs: 30_000 })).header!.revision;
+    return (await client.put({ key: Buffer.from(`${PREFIX}end`), value: Buffer.from("end") }, { timeoutMs: 30_000 }))
+      .header!.revision;
   } finally {
     client.close();
   }

@@ -24,119 +24,138 @@ const able = existsSync(etcdProgram) && process.platform === "linux";
 const PLACES = ["/etc/etcd/etcd.conf.yml", "/etc/systemd/system/etcd.service", "/etc/kubernetes/manifests/etcd.yaml"];
 const APISERVERS = ["/etc/systemd/system/kube-apiserver.service", "/etc/kubernetes/manifests/kube-apiserver.yaml"];
 
-it.runIf(process.platform === "linux")("sees who listens everywhere, which is what the tests below look for", async () => {
-  // a port that is open for as long as the kernel's tables are read: nobody is let in, as the connection is destroyed
-  const servers = await Promise.all(
-    ["127.0.0.1", "::1"].map(
-      (host) =>
-        new Promise<ReturnType<typeof createServer>>((done) => {
-          const server = createServer((socket) => socket.destroy()).listen(0, host, () => done(server));
-        }),
-    ),
-  );
-  const [v4, v6] = servers.map((server) => (server.address() as { port: number }).port);
-  const found = listening();
-  for (const server of servers) server.close();
-  expect(found).toEqual(expect.arrayContaining([`127.0.0.1:${v4}`, `[0:0:0:0:0:0:0:1]:${v6}`]));
-  expect(["127.0.1.1:2379", "[0:0:0:0:0:0:0:1]:1", "0.0.0.0:2379", "[0:0:0:0:0:0:0:0]:2379", "192.168.1.2:2379"].map(isLoopback)).toEqual([
-    true,
-    true,
-    false,
-    false,
-    false,
-  ]);
-});
+it.runIf(process.platform === "linux")(
+  "sees who listens everywhere, which is what the tests below look for",
+  async () => {
+    // a port that is open for as long as the kernel's tables are read: nobody is let in, as the connection is destroyed
+    const servers = await Promise.all(
+      ["127.0.0.1", "::1"].map(
+        (host) =>
+          new Promise<ReturnType<typeof createServer>>((done) => {
+            const server = createServer((socket) => socket.destroy()).listen(0, host, () => done(server));
+          }),
+      ),
+    );
+    const [v4, v6] = servers.map((server) => (server.address() as { port: number }).port);
+    const found = listening();
+    for (const server of servers) server.close();
+    expect(found).toEqual(expect.arrayContaining([`127.0.0.1:${v4}`, `[0:0:0:0:0:0:0:1]:${v6}`]));
+    expect(
+      ["127.0.1.1:2379", "[0:0:0:0:0:0:0:1]:1", "0.0.0.0:2379", "[0:0:0:0:0:0:0:0]:2379", "192.168.1.2:2379"].map(
+        isLoopback,
+      ),
+    ).toEqual([true, true, false, false, false]);
+  },
+);
 
-describe.skipIf(!able)("a lab whose hosts listen on all of their addresses (Linux, npm run build)", { timeout: 240_000 }, () => {
-  let base: string;
-  let catalogue: LabCatalogue;
-  const running: Lab[] = [];
+describe.skipIf(!able)(
+  "a lab whose hosts listen on all of their addresses (Linux, npm run build)",
+  { timeout: 240_000 },
+  () => {
+    let base: string;
+    let catalogue: LabCatalogue;
+    const running: Lab[] = [];
 
-  beforeEach(() => {
-    base = mkdtempSync(join(tmpdir(), "quorum-listening-"));
-    catalogue = new LabCatalogue({ folder: join(base, "labs"), saved: join(base, "saved"), version: "0", now: () => Date.now() });
-  });
-  afterEach(async () => {
-    for (const lab of running.splice(0)) await lab.close("discard");
-    rmSync(base, { recursive: true, force: true });
-  });
-
-  async function make(template: string, published: readonly PublishedPort[] = []): Promise<Lab> {
-    const id = catalogue.create(template, LAB_TEMPLATES.find((one) => one.id === template)!.shape);
-    const lab = await createLab({
-      folder: catalogue.folderOf(id),
-      id,
-      published,
-      otherBlocks: catalogue.otherBlocks(id),
-      name: "lab",
-      members: 1,
-      version: "0",
-      clock: nodeClock,
-      spawnMember: spawnNodeMember,
-      etcdProgram,
-      programs: labPrograms,
+    beforeEach(() => {
+      base = mkdtempSync(join(tmpdir(), "quorum-listening-"));
+      catalogue = new LabCatalogue({
+        folder: join(base, "labs"),
+        saved: join(base, "saved"),
+        version: "0",
+        now: () => Date.now(),
+      });
     });
-    running.push(lab);
-    return lab;
-  }
+    afterEach(async () => {
+      for (const lab of running.splice(0)) await lab.close("discard");
+      rmSync(base, { recursive: true, force: true });
+    });
 
-  async function shell(lab: Lab, script: string): Promise<string> {
-    const terminal = new CapturingTerminal();
-    await runScript(script, { world: lab.world, host: lab.machine("m1"), terminal }, new AbortController().signal);
-    return `${terminal.stdout.toString()}${terminal.stderr.toString()}`;
-  }
-
-  /** What people write who want it to be reached: in all files of a host that name listeners. @returns how many flags were changed */
-  function openUp(lab: Lab): number {
-    let changed = 0;
-    const edit = (path: string, change: (text: string) => string): void => {
-      if (!existsSync(path)) return;
-      writeFileSync(path, change(readFileSync(path, "utf8")));
-    };
-    for (const host of lab.hosts) {
-      for (const place of PLACES) {
-        edit(host.files.real(place), (text) =>
-          text.replace(
-            /(listen-(?:client|peer|metrics)-urls(?:: |=| ))(https?):\/\/[\d.]+(:\d+)\S*/g,
-            (_, flag: string, scheme: string, port: string) => (changed++, `${flag}${scheme}://0.0.0.0${port}`),
-          ),
-        );
-      }
-      for (const place of APISERVERS)
-        edit(host.files.real(place), (text) =>
-          text.replace(
-            /^(.*)--secure-port=/m,
-            (_, before: string) => (changed++, `${before}--bind-address=0.0.0.0${before.includes("- ") ? `\n${before}` : " "}--secure-port=`),
-          ),
-        );
-      host.reload();
+    async function make(template: string, published: readonly PublishedPort[] = []): Promise<Lab> {
+      const id = catalogue.create(template, LAB_TEMPLATES.find((one) => one.id === template)!.shape);
+      const lab = await createLab({
+        folder: catalogue.folderOf(id),
+        id,
+        published,
+        otherBlocks: catalogue.otherBlocks(id),
+        name: "lab",
+        members: 1,
+        version: "0",
+        clock: nodeClock,
+        spawnMember: spawnNodeMember,
+        etcdProgram,
+        programs: labPrograms,
+      });
+      running.push(lab);
+      return lab;
     }
-    return changed;
-  }
 
-  it.each(LAB_TEMPLATES.filter(({ shape }) => shape.voters > 0).map(({ id }) => id))(
-    "%s: each host has its own address, and the machine's networks hear nothing",
-    async (template) => {
-      const lab = await make(template);
-      const { voters, learners, kubernetes } = LAB_TEMPLATES.find((one) => one.id === template)!.shape;
-      expect(openUp(lab)).toBeGreaterThanOrEqual(2 * lab.hosts.length);
+    async function shell(lab: Lab, script: string): Promise<string> {
+      const terminal = new CapturingTerminal();
+      await runScript(script, { world: lab.world, host: lab.machine("m1"), terminal }, new AbortController().signal);
+      return `${terminal.stdout.toString()}${terminal.stderr.toString()}`;
+    }
+
+    /** What people write who want it to be reached: in all files of a host that name listeners. @returns how many flags were changed */
+    function openUp(lab: Lab): number {
+      let changed = 0;
+      const edit = (path: string, change: (text: string) => string): void => {
+        if (!existsSync(path)) return;
+        writeFileSync(path, change(readFileSync(path, "utf8")));
+      };
+      for (const host of lab.hosts) {
+        for (const place of PLACES) {
+          edit(host.files.real(place), (text) =>
+            text.replace(
+              /(listen-(?:client|peer|metrics)-urls(?:: |=| ))(https?):\/\/[\d.]+(:\d+)\S*/g,
+              (_, flag: string, scheme: string, port: string) => (changed++, `${flag}${scheme}://0.0.0.0${port}`),
+            ),
+          );
+        }
+        for (const place of APISERVERS)
+          edit(host.files.real(place), (text) =>
+            text.replace(
+              /^(.*)--secure-port=/m,
+              (_, before: string) => (
+                changed++,
+                `${before}--bind-address=0.0.0.0${before.includes("- ") ? `\n${before}` : " "}--secure-port=`
+              ),
+            ),
+          );
+        host.reload();
+      }
+      return changed;
+    }
+
+    it.each(LAB_TEMPLATES.filter(({ shape }) => shape.voters > 0).map(({ id }) => id))(
+      "%s: each host has its own address, and the machine's networks hear nothing",
+      async (template) => {
+        const lab = await make(template);
+        const { voters, learners, kubernetes } = LAB_TEMPLATES.find((one) => one.id === template)!.shape;
+        expect(openUp(lab)).toBeGreaterThanOrEqual(2 * lab.hosts.length);
+        lab.start();
+        expect(await lab.waitForLeader(90_000)).toBe(true);
+        expect(await lab.whenFounded(90_000)).toBe(true);
+        const members = lab.hosts.slice(0, voters + learners);
+        const wanted = members.flatMap(({ address }) => [
+          `${address}:2379`,
+          `${address}:2380`,
+          ...(kubernetes ? [`${address}:6443`] : []),
+        ]);
+        if (template === "kubeadm")
+          for (const { address } of members) wanted.push(`${address}:2381`, `${address}:10250`);
+        await expect
+          .poll(() => wanted.filter((address) => !listening().includes(address)), { timeout: 120_000, interval: 500 })
+          .toEqual([]);
+        expect(listening().filter((address) => !isLoopback(address))).toEqual([]);
+      },
+    );
+
+    it("from-nothing: members set up by a guide's unit files form a cluster", async () => {
+      const lab = await make("from-nothing");
       lab.start();
-      expect(await lab.waitForLeader(90_000)).toBe(true);
-      expect(await lab.whenFounded(90_000)).toBe(true);
-      const members = lab.hosts.slice(0, voters + learners);
-      const wanted = members.flatMap(({ address }) => [`${address}:2379`, `${address}:2380`, ...(kubernetes ? [`${address}:6443`] : [])]);
-      if (template === "kubeadm") for (const { address } of members) wanted.push(`${address}:2381`, `${address}:10250`);
-      await expect.poll(() => wanted.filter((address) => !listening().includes(address)), { timeout: 120_000, interval: 500 }).toEqual([]);
-      expect(listening().filter((address) => !isLoopback(address))).toEqual([]);
-    },
-  );
-
-  it("from-nothing: members set up by a guide's unit files form a cluster", async () => {
-    const lab = await make("from-nothing");
-    lab.start();
-    const said = await shell(
-      lab,
-      `for n in 1 2 3; do
+      const said = await shell(
+        lab,
+        `for n in 1 2 3; do
 ssh m$n "cat > /etc/systemd/system/etcd.service" <<X
 [Service]
 Type=exec
@@ -146,36 +165,42 @@ ssh m$n "systemctl daemon-reload; systemctl start etcd"
 done
 for n in 1 2 3; do until etcdctl --endpoints=http://m$n:2379 endpoint health 2>/dev/null; do sleep 0.2; done; done
 for n in 1 2 3; do ssh m$n "systemctl is-active etcd; grep -o 'listen-client-urls [^ ]*' /etc/systemd/system/etcd.service"; done`,
-    );
-    expect(said.match(/is healthy/g)).toHaveLength(3);
-    expect(said.match(/^active\nlisten-client-urls http:\/\/0\.0\.0\.0:2379$/gm)).toHaveLength(3);
-    expect(listening().filter((address) => !isLoopback(address))).toEqual([]);
-  });
+      );
+      expect(said.match(/is healthy/g)).toHaveLength(3);
+      expect(said.match(/^active\nlisten-client-urls http:\/\/0\.0\.0\.0:2379$/gm)).toHaveLength(3);
+      expect(listening().filter((address) => !isLoopback(address))).toEqual([]);
+    });
 
-  it("a port that the user has published leads to its host until the lab is closed", async () => {
-    // of the tests' own machine: what other machines reach is the same listener on another address
-    const lab = await make("single", [{ address: "127.0.0.1", port: 0, host: "m1", hostPort: 2379 }]);
-    const [{ at, leadsTo }] = lab.published as [Lab["published"][number]];
-    expect(leadsTo).toBe("m1:2379");
-    expect(listening()).toContain(at);
-    lab.start();
-    expect(await lab.waitForLeader(60_000)).toBe(true);
-    const visit = promisify(execFile)(join(dirname(etcdProgram), "etcdctl"), ["--endpoints", at, "put", "from", "outside"]);
-    expect((await visit).stdout).toBe("OK\n");
-    expect(await shell(lab, "etcdctl get from --print-value-only")).toBe("outside\n");
-    await lab.close();
-    expect(listening()).not.toContain(at);
-  });
+    it("a port that the user has published leads to its host until the lab is closed", async () => {
+      // of the tests' own machine: what other machines reach is the same listener on another address
+      const lab = await make("single", [{ address: "127.0.0.1", port: 0, host: "m1", hostPort: 2379 }]);
+      const [{ at, leadsTo }] = lab.published as [Lab["published"][number]];
+      expect(leadsTo).toBe("m1:2379");
+      expect(listening()).toContain(at);
+      lab.start();
+      expect(await lab.waitForLeader(60_000)).toBe(true);
+      const visit = promisify(execFile)(join(dirname(etcdProgram), "etcdctl"), [
+        "--endpoints",
+        at,
+        "put",
+        "from",
+        "outside",
+      ]);
+      expect((await visit).stdout).toBe("OK\n");
+      expect(await shell(lab, "etcdctl get from --print-value-only")).toBe("outside\n");
+      await lab.close();
+      expect(listening()).not.toContain(at);
+    });
 
-  it("proxies listen there as members do, and an address that the host has not is refused", async () => {
-    const lab = await make("single");
-    lab.start();
-    expect(await lab.waitForLeader(60_000)).toBe(true);
-    const seen = new Set<string>();
-    const look = setInterval(() => listening().forEach((one) => seen.add(one)), 200);
-    const said = await shell(
-      lab,
-      `etcd gateway start --endpoints=127.0.0.1:2379 --listen-addr=0.0.0.0:23790 2>/dev/null &
+    it("proxies listen there as members do, and an address that the host has not is refused", async () => {
+      const lab = await make("single");
+      lab.start();
+      expect(await lab.waitForLeader(60_000)).toBe(true);
+      const seen = new Set<string>();
+      const look = setInterval(() => listening().forEach((one) => seen.add(one)), 200);
+      const said = await shell(
+        lab,
+        `etcd gateway start --endpoints=127.0.0.1:2379 --listen-addr=0.0.0.0:23790 2>/dev/null &
 etcd grpc-proxy start --endpoints=127.0.0.1:2379 --listen-addr=:23791 --metrics-addr=http://[::]:23792 2>/dev/null &
 until etcdctl --endpoints=127.0.0.1:23790 put a 1 2>/dev/null; do sleep 0.2; done
 until etcdctl --endpoints=m1:23791 get a 2>/dev/null; do sleep 0.2; done
@@ -184,13 +209,16 @@ ss -lntp | grep -c 2379[01]
 etcd --data-dir /tmp/x --listen-client-urls http://192.0.2.1:2379 --advertise-client-urls http://192.0.2.1:2379 --listen-peer-urls http://127.0.0.1:3380 2>&1 | grep -o 'listen tcp[^"]*' | tail -1
 etcd gateway start --endpoints=127.0.0.1:2379 --listen-addr=192.0.2.1:23790 2>&1 | grep -o 'listen tcp.*' | tail -1
 kube-apiserver --etcd-servers=http://127.0.0.1:2379 --bind-address=192.0.2.1 2>&1 | grep -o 'failed to listen.*' | tail -1`,
-    ).finally(() => clearInterval(look));
-    expect(said).toContain('OK\na\n1\n{"health":"true"');
-    expect(said).toMatch(
-      /^2\nlisten tcp 192\.0\.2\.1:2379: bind: cannot assign requested address\nlisten tcp 192\.0\.2\.1:23790: bind: cannot assign requested address\nfailed to listen on 192\.0\.2\.1:6443: .*address.*$/m,
-    );
-    const { address } = lab.hosts[0]!;
-    expect([...seen].filter((one) => !isLoopback(one))).toEqual([]);
-    expect([...seen]).toEqual(expect.arrayContaining([`${address}:2379`, `${address}:23790`, `${address}:23791`, `${address}:23792`]));
-  });
-});
+      ).finally(() => clearInterval(look));
+      expect(said).toContain('OK\na\n1\n{"health":"true"');
+      expect(said).toMatch(
+        /^2\nlisten tcp 192\.0\.2\.1:2379: bind: cannot assign requested address\nlisten tcp 192\.0\.2\.1:23790: bind: cannot assign requested address\nfailed to listen on 192\.0\.2\.1:6443: .*address.*$/m,
+      );
+      const { address } = lab.hosts[0]!;
+      expect([...seen].filter((one) => !isLoopback(one))).toEqual([]);
+      expect([...seen]).toEqual(
+        expect.arrayContaining([`${address}:2379`, `${address}:23790`, `${address}:23791`, `${address}:23792`]),
+      );
+    });
+  },
+);

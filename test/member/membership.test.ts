@@ -19,7 +19,14 @@ describe.skipIf(realEtcdctl === undefined)(`members that come and go (${needsPee
     await etcdctl([first!.clientUrl], "put", "before", "learner");
     await cluster.decided();
     const learner = await cluster.add("m2");
-    const added = await etcdctl([first!.clientUrl], "member", "add", "m2", "--learner", `--peer-urls=${learner.peerUrl}`);
+    const added = await etcdctl(
+      [first!.clientUrl],
+      "member",
+      "add",
+      "m2",
+      "--learner",
+      `--peer-urls=${learner.peerUrl}`,
+    );
     expect(added.stdout).toMatch(/Member\s+([0-9a-f]+) added/);
     const id = /Member\s+([0-9a-f]+) added/.exec(added.stdout)![1]!;
     await learner.start(cluster.initialCluster, "existing");
@@ -64,7 +71,9 @@ describe.skipIf(realEtcdctl === undefined)(`members that come and go (${needsPee
     // nobody else is sure to hear that its own removal is committed
     const leader = await cluster.leader();
     const { header } = await leader.call<{ header: { member_id: string } }>("maintenance/status", {});
-    expect(await etcdctl([leader.clientUrl], "member", "remove", BigInt(header.member_id).toString(16))).toMatchObject({ code: 0 });
+    expect(await etcdctl([leader.clientUrl], "member", "remove", BigInt(header.member_id).toString(16))).toMatchObject({
+      code: 0,
+    });
     await leader.ended();
     await Promise.all(cluster.members.map((member) => member.stop()));
     await leader.start(cluster.initialCluster, "existing");
@@ -76,22 +85,25 @@ describe.skipIf(realEtcdctl === undefined)(`members that come and go (${needsPee
   it.each([
     ["ours", false],
     ["a real etcd", true],
-  ])("a member is removed and another added at its URL while the old process, %s, runs: the others go on", async (_, real) => {
-    await cluster.startNew([false, false, real], ["--strict-reconfig-check=false"]);
-    const [first, second, third] = cluster.members;
-    const gone = (await third!.call<{ header: { member_id: string } }>("maintenance/status", {})).header.member_id;
-    process.kill(third!.pid, "SIGSTOP");
-    await Promise.all([first!.healthy(), second!.healthy()]);
-    const others = [first!.clientUrl, second!.clientUrl];
-    expect(await etcdctl(others, "member", "remove", BigInt(gone).toString(16))).toMatchObject({ code: 0 });
-    expect(await etcdctl(others, "member", "add", "m3", `--peer-urls=${third!.peerUrl}`)).toMatchObject({ code: 0 });
-    process.kill(third!.pid, "SIGCONT");
-    await third!.ended();
-    // a member that takes itself for removed ends a second later
-    await new Promise((resolve) => setTimeout(resolve, 1500));
-    expect([first!.running, second!.running]).toEqual([true, true]);
-    expect((await etcdctl(others, "put", "two", "left")).stdout).toBe("OK\n");
-  });
+  ])(
+    "a member is removed and another added at its URL while the old process, %s, runs: the others go on",
+    async (_, real) => {
+      await cluster.startNew([false, false, real], ["--strict-reconfig-check=false"]);
+      const [first, second, third] = cluster.members;
+      const gone = (await third!.call<{ header: { member_id: string } }>("maintenance/status", {})).header.member_id;
+      process.kill(third!.pid, "SIGSTOP");
+      await Promise.all([first!.healthy(), second!.healthy()]);
+      const others = [first!.clientUrl, second!.clientUrl];
+      expect(await etcdctl(others, "member", "remove", BigInt(gone).toString(16))).toMatchObject({ code: 0 });
+      expect(await etcdctl(others, "member", "add", "m3", `--peer-urls=${third!.peerUrl}`)).toMatchObject({ code: 0 });
+      process.kill(third!.pid, "SIGCONT");
+      await third!.ended();
+      // a member that takes itself for removed ends a second later
+      await new Promise((resolve) => setTimeout(resolve, 1500));
+      expect([first!.running, second!.running]).toEqual([true, true]);
+      expect((await etcdctl(others, "put", "two", "left")).stdout).toBe("OK\n");
+    },
+  );
 
   it("a follower that is far behind gets the database, and goes on from there", async () => {
     // fewer entries than the log is otherwise cut by: a snapshot on disk cuts it too
@@ -150,7 +162,11 @@ describe.skipIf(realEtcdctl === undefined)(`members that come and go (${needsPee
     expect(learner.output).toMatch(/^panic: removed all voters$/m);
     await etcdctl([first!.clientUrl], "put", "after", "1");
     await learner.start(cluster.initialCluster, "existing");
-    await expect.poll(async () => (await etcdctl([learner.clientUrl], "get", "after", "--consistency=s")).stdout, { timeout: 60_000 }).toBe("after\n1\n");
+    await expect
+      .poll(async () => (await etcdctl([learner.clientUrl], "get", "after", "--consistency=s")).stdout, {
+        timeout: 60_000,
+      })
+      .toBe("after\n1\n");
   });
 
   it("peer URLs are updated, and a second member with a used URL is refused", async () => {
@@ -160,7 +176,9 @@ describe.skipIf(realEtcdctl === undefined)(`members that come and go (${needsPee
     expect(refused.stderr).toContain("Peer URLs already exists");
     const { stdout } = await etcdctl([first!.clientUrl], "endpoint", "status", "-w", "fields");
     const id = BigInt(/"MemberID" : (\d+)/.exec(stdout)![1]!).toString(16);
-    expect((await etcdctl([first!.clientUrl], "member", "update", id, "--peer-urls=http://127.0.0.1:1234")).stdout).toContain("updated in cluster");
+    expect(
+      (await etcdctl([first!.clientUrl], "member", "update", id, "--peer-urls=http://127.0.0.1:1234")).stdout,
+    ).toContain("updated in cluster");
     expect((await etcdctl([first!.clientUrl], "member", "list")).stdout).toContain("http://127.0.0.1:1234");
     expect((await etcdctl([first!.clientUrl], "member", "remove", "1234")).stderr).toContain("member not found");
   });

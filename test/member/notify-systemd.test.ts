@@ -31,43 +31,46 @@ print("bound", flush=True)
 print(s.recv(4096).decode().replace("\\n", " "), flush=True)
 `;
 
-describe.skipIf(absent.length > 0)(`readiness for systemd (${absent.join("; ") || "with python3 and systemd-notify"})`, () => {
-  let cluster: ClusterProcesses;
-  beforeEach(async () => {
-    cluster = await ClusterProcesses.create();
-  });
-  afterEach(async () => {
-    vi.unstubAllEnvs();
-    await cluster.end();
-  });
+describe.skipIf(absent.length > 0)(
+  `readiness for systemd (${absent.join("; ") || "with python3 and systemd-notify"})`,
+  () => {
+    let cluster: ClusterProcesses;
+    beforeEach(async () => {
+      cluster = await ClusterProcesses.create();
+    });
+    afterEach(async () => {
+      vi.unstubAllEnvs();
+      await cluster.end();
+    });
 
-  it.each([["ours", false] as const, ...(realEtcd === undefined ? [] : [["a real etcd", true] as const])])(
-    "%s says READY=1, and serves by then",
-    async (_whose, real) => {
-      const path = join(cluster.folder, "notify");
-      const python = spawn("python3", ["-c", listener, path], { stdio: ["ignore", "pipe", "inherit"] });
-      try {
-        let heard = "";
-        python.stdout.on("data", (chunk: Buffer) => (heard += chunk.toString()));
-        while (!heard.includes("bound\n")) await once(python.stdout, "data");
-        vi.stubEnv("NOTIFY_SOCKET", path);
-        const member = await cluster.add("m1", { real });
-        await member.start(`m1=${member.peerUrl}`, "new");
-        await once(python, "exit");
-        expect(heard.split("\n")[1]).toMatch(/^READY=1( |$)/);
-        await member.healthy();
-        if (!real) await member.said(/successfully notified init daemon/);
-      } finally {
-        python.kill("SIGKILL");
-      }
-    },
-  );
+    it.each([["ours", false] as const, ...(realEtcd === undefined ? [] : [["a real etcd", true] as const])])(
+      "%s says READY=1, and serves by then",
+      async (_whose, real) => {
+        const path = join(cluster.folder, "notify");
+        const python = spawn("python3", ["-c", listener, path], { stdio: ["ignore", "pipe", "inherit"] });
+        try {
+          let heard = "";
+          python.stdout.on("data", (chunk: Buffer) => (heard += chunk.toString()));
+          while (!heard.includes("bound\n")) await once(python.stdout, "data");
+          vi.stubEnv("NOTIFY_SOCKET", path);
+          const member = await cluster.add("m1", { real });
+          await member.start(`m1=${member.peerUrl}`, "new");
+          await once(python, "exit");
+          expect(heard.split("\n")[1]).toMatch(/^READY=1( |$)/);
+          await member.healthy();
+          if (!real) await member.said(/successfully notified init daemon/);
+        } finally {
+          python.kill("SIGKILL");
+        }
+      },
+    );
 
-  it("a socket that is not there is told and ends nothing", async () => {
-    vi.stubEnv("NOTIFY_SOCKET", join(cluster.folder, "nobody"));
-    await cluster.startNew([false]);
-    const [member] = cluster.members;
-    await member!.said(/failed to notify systemd for readiness/);
-    await member!.healthy();
-  });
-});
+    it("a socket that is not there is told and ends nothing", async () => {
+      vi.stubEnv("NOTIFY_SOCKET", join(cluster.folder, "nobody"));
+      await cluster.startNew([false]);
+      const [member] = cluster.members;
+      await member!.said(/failed to notify systemd for readiness/);
+      await member!.healthy();
+    });
+  },
+);

@@ -41,10 +41,15 @@ describe("the program etcd", () => {
     expect(help.stdout).toContain("--initial-cluster-state 'new'");
   });
   it("an unknown flag is exit code 2, a word too many exit code 1", async () => {
-    expect(await run(["--nonsense"])).toMatchObject({ code: 2, stderr: expect.stringContaining("flag provided but not defined: -nonsense\nUsage:") as string });
+    expect(await run(["--nonsense"])).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining("flag provided but not defined: -nonsense\nUsage:") as string,
+    });
     expect(await run(["word"])).toMatchObject({
       code: 1,
-      stderr: expect.stringContaining('"msg":"failed to verify flags","error":"\\"word\\" is not a valid flag"') as string,
+      stderr: expect.stringContaining(
+        '"msg":"failed to verify flags","error":"\\"word\\" is not a valid flag"',
+      ) as string,
     });
   });
   it("the same setting on the command line and in the environment is fatal", async () => {
@@ -72,7 +77,9 @@ describe("the program etcd", () => {
       "--advertise-client-urls=http://127.0.0.1:1",
     ]);
     expect(code).toBe(1);
-    expect(stderr).toContain("--initial-cluster has a=http://127.0.0.1:23801 but missing from --initial-advertise-peer-urls=http://127.0.0.1:23802");
+    expect(stderr).toContain(
+      "--initial-cluster has a=http://127.0.0.1:23801 but missing from --initial-advertise-peer-urls=http://127.0.0.1:23802",
+    );
   });
   it("a data folder of the old proxy is refused", async () => {
     await mkdir(join(folder, "default.etcd", "proxy"), { recursive: true });

@@ -14,7 +14,9 @@ import { missing, needs } from "../shell/quorum-lab.ts";
 const quorumLab = join(import.meta.dirname, "../../dist/bin/quorum-lab");
 /** A disk of its own, which goes with the process that made it. */
 const OWN_DISKS = process.getuid?.() === 0 ? ["--mount"] : ["--map-root-user", "--mount"];
-const mayMount = process.platform === "linux" && spawnSync("unshare", [...OWN_DISKS, "mount", "-t", "tmpfs", "tmpfs", "/mnt"]).status === 0;
+const mayMount =
+  process.platform === "linux" &&
+  spawnSync("unshare", [...OWN_DISKS, "mount", "-t", "tmpfs", "tmpfs", "/mnt"]).status === 0;
 
 let folder: string;
 beforeEach(() => {
@@ -22,30 +24,37 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-describe.skipIf(!mayMount || missing.length > 0)(`a lab on a small disk${needs}${mayMount ? "" : " (needs Linux and the right to mount)"}`, () => {
-  it("keeps all that was acknowledged before the disk was full, goes on when there is room, and says that a disk is read-only", async () => {
-    const write =
-      'v=$(printf "%01000d" 0); v=$v$v$v$v$v$v$v$v$v$v; v=$v$v$v$v$v$v$v$v$v$v; for i in $(seq 1 200); do etcdctl --command-timeout=2s put k$i $v > /dev/null 2>&1 || break; echo acknowledged; done';
-    const script = `
+describe.skipIf(!mayMount || missing.length > 0)(
+  `a lab on a small disk${needs}${mayMount ? "" : " (needs Linux and the right to mount)"}`,
+  () => {
+    it("keeps all that was acknowledged before the disk was full, goes on when there is room, and says that a disk is read-only", async () => {
+      const write =
+        'v=$(printf "%01000d" 0); v=$v$v$v$v$v$v$v$v$v$v; v=$v$v$v$v$v$v$v$v$v$v; for i in $(seq 1 200); do etcdctl --command-timeout=2s put k$i $v > /dev/null 2>&1 || break; echo acknowledged; done';
+      const script = `
       mount -t tmpfs -o size=6m tmpfs "$1" && cd "$1" || exit 9
       "$2" "$3" sh --lab lab --members 1 -c '${write}'
       mount -o remount,size=100m "$1"
       "$2" "$3" sh --lab lab -c 'echo found $(etcdctl get k --prefix --keys-only | grep -c k)'
       mount -o remount,ro "$1"
       "$2" "$3" sh --lab lab -c 'echo never' 2>&1; echo "exit $?"`;
-    const out = await new Promise<string>((resolve) => {
-      execFile("unshare", [...OWN_DISKS, "sh", "-c", script, "sh", folder, process.execPath, quorumLab], (_error, stdout, stderr) => resolve(stdout + stderr));
+      const out = await new Promise<string>((resolve) => {
+        execFile(
+          "unshare",
+          [...OWN_DISKS, "sh", "-c", script, "sh", folder, process.execPath, quorumLab],
+          (_error, stdout, stderr) => resolve(stdout + stderr),
+        );
+      });
+      const acknowledged = out.match(/acknowledged/g)?.length ?? 0;
+      expect(acknowledged, out).toBeGreaterThan(5);
+      expect(acknowledged).toBeLessThan(200);
+      // the last one may have been written and not told
+      const found = Number(/found (\d+)/.exec(out)?.[1]);
+      expect([acknowledged, acknowledged + 1], out).toContain(found);
+      expect(out).toMatch(/^quorum-lab: EROFS: read-only file system.*\nexit 1$/m);
+      expect(out).not.toContain("never");
     });
-    const acknowledged = out.match(/acknowledged/g)?.length ?? 0;
-    expect(acknowledged, out).toBeGreaterThan(5);
-    expect(acknowledged).toBeLessThan(200);
-    // the last one may have been written and not told
-    const found = Number(/found (\d+)/.exec(out)?.[1]);
-    expect([acknowledged, acknowledged + 1], out).toContain(found);
-    expect(out).toMatch(/^quorum-lab: EROFS: read-only file system.*\nexit 1$/m);
-    expect(out).not.toContain("never");
-  });
-});
+  },
+);
 
 describe("a member that may open few files", () => {
   let cluster: ClusterProcesses;

@@ -19,7 +19,10 @@ const etcdProgram = process.env.OUR_ETCD ?? resolve("dist/bin/etcd");
 const CONFIG = "/etc/etcd/etcd.conf.yml";
 const PASSWORDS = ["verborgen-eins", "verborgen-zwei"];
 /** Kubernetes' own bytes of a Secret with the data password: verborgen-drei. */
-const SECRET = Buffer.from('k8s\0\n\x0c\n\x02v1\x12\x06Secret\x12\x20\n\x04\n\x02s1\x12\x1a\n\x08password\x12\x0everborgen-drei\x1a\x00"\x00', "latin1");
+const SECRET = Buffer.from(
+  'k8s\0\n\x0c\n\x02v1\x12\x06Secret\x12\x20\n\x04\n\x02s1\x12\x1a\n\x08password\x12\x0everborgen-drei\x1a\x00"\x00',
+  "latin1",
+);
 
 describe.skipIf(!existsSync(etcdProgram))("secrets of a lab (npm run build)", { timeout: 180_000 }, () => {
   let base: string;
@@ -31,7 +34,12 @@ describe.skipIf(!existsSync(etcdProgram))("secrets of a lab (npm run build)", { 
 
   beforeAll(async () => {
     base = mkdtempSync(join(tmpdir(), "quorum-secrets-"));
-    catalogue = new LabCatalogue({ folder: join(base, "deep", "labs"), saved: join(base, "saved"), version: "0", now: () => Date.now() });
+    catalogue = new LabCatalogue({
+      folder: join(base, "deep", "labs"),
+      saved: join(base, "saved"),
+      version: "0",
+      now: () => Date.now(),
+    });
     id = catalogue.create("secret", {
       voters: 1,
       learners: 0,
@@ -55,7 +63,10 @@ describe.skipIf(!existsSync(etcdProgram))("secrets of a lab (npm run build)", { 
       programs: labPrograms,
     });
     const { files } = lab.hosts[0]!;
-    writeFileSync(files.real(CONFIG), `${readFileSync(files.real(CONFIG), "utf8")}log-level: debug\nwarning-unary-request-duration: 1\n`);
+    writeFileSync(
+      files.real(CONFIG),
+      `${readFileSync(files.real(CONFIG), "utf8")}log-level: debug\nwarning-unary-request-duration: 1\n`,
+    );
     const leave = lab.subscribe(() => undefined);
     lab.start();
     expect(await lab.waitForLeader(60_000)).toBe(true);
@@ -69,7 +80,9 @@ describe.skipIf(!existsSync(etcdProgram))("secrets of a lab (npm run build)", { 
       { world: lab.world, host: lab.machine("m1"), terminal },
       new AbortController().signal,
     );
-    expect(`${terminal.stdout.toString()}${terminal.stderr.toString()}`).toMatch(/User eve created\nPassword updated\n.*permission denied/s);
+    expect(`${terminal.stdout.toString()}${terminal.stderr.toString()}`).toMatch(
+      /User eve created\nPassword updated\n.*permission denied/s,
+    );
     const { access } = lab.hosts[0]!;
     const channel = connect(access.url, { tls: dialerOf(access, files, ["h2"])! });
     const { token } = await channel.unary(AuthService.Authenticate, { name: "eve", password: second! });
@@ -82,12 +95,16 @@ describe.skipIf(!existsSync(etcdProgram))("secrets of a lab (npm run build)", { 
     secrets.set("a private key", keyLine);
     secrets.set("data of Kubernetes' Secret", "verborgen-drei");
     const put = (key: string, value: Buffer | string): Promise<unknown> =>
-      lab.execute("keys.put", { key: Buffer.from(key).toString("base64"), value: Buffer.from(value).toString("base64") });
+      lab.execute("keys.put", {
+        key: Buffer.from(key).toString("base64"),
+        value: Buffer.from(value).toString("base64"),
+      });
     await put("/registry/secrets/default/s1", SECRET);
     await put("/pem", readFileSync(files.real("/etc/etcd/pki/server.key")));
     await put("/plain", "to be seen");
     const seen = Buffer.from("to be seen").toString("base64");
-    for (let tries = 0; tries < 150 && !(await recorded()).includes(seen); tries++) await new Promise((next) => setTimeout(next, 200));
+    for (let tries = 0; tries < 150 && !(await recorded()).includes(seen); tries++)
+      await new Promise((next) => setTimeout(next, 200));
     expect(await recorded()).toContain(seen);
     leave();
   }, 180_000);
@@ -103,8 +120,14 @@ describe.skipIf(!existsSync(etcdProgram))("secrets of a lab (npm run build)", { 
     const { segments } = (await lab.execute("recording.span", {})) as {
       readonly segments: readonly { readonly id: number; readonly from: number; readonly to: number }[];
     };
-    for (const { id: segment } of segments) unpack(((await lab.execute("recording.read", { segment })) as { readonly packed: string }).packed);
-    const { packed } = (await lab.execute("recording.keys.read", { from: segments[0]!.from, to: Date.now(), after: null, values: true })) as {
+    for (const { id: segment } of segments)
+      unpack(((await lab.execute("recording.read", { segment })) as { readonly packed: string }).packed);
+    const { packed } = (await lab.execute("recording.keys.read", {
+      from: segments[0]!.from,
+      to: Date.now(),
+      after: null,
+      values: true,
+    })) as {
       readonly packed: string;
     };
     unpack(packed);
@@ -127,7 +150,9 @@ describe.skipIf(!existsSync(etcdProgram))("secrets of a lab (npm run build)", { 
   it("are in no recording, which tells other values", async () => {
     const text = await recorded();
     expect(text).toContain(Buffer.from("/registry/secrets/default/s1").toString("base64"));
-    expect(found(`x ${Buffer.from("a: verborgen-drei, b").toString("base64")}`)).toEqual(["data of Kubernetes' Secret"]);
+    expect(found(`x ${Buffer.from("a: verborgen-drei, b").toString("base64")}`)).toEqual([
+      "data of Kubernetes' Secret",
+    ]);
     expect(found(text)).toEqual([]);
   });
   it("are in no log, also where everything is logged", async () => {

@@ -28,7 +28,10 @@ describe("discovery by DNS", () => {
     socket = served.socket;
     cluster = await ClusterProcesses.create();
     const preload = join(cluster.folder, "ask-the-test.cjs");
-    await writeFile(preload, `for (const name of ["node:dns", "node:dns/promises"]) require(name).setServers(["127.0.0.1:${served.port}"]);\n`);
+    await writeFile(
+      preload,
+      `for (const name of ["node:dns", "node:dns/promises"]) require(name).setServers(["127.0.0.1:${served.port}"]);\n`,
+    );
     vi.stubEnv("NODE_OPTIONS", `--require=${preload}`);
   });
   afterEach(async () => {
@@ -51,13 +54,16 @@ describe("discovery by DNS", () => {
     const flags = ["--discovery-srv=lab.test", "--discovery-srv-name=lab"];
     // etcd takes localhost for no address, so the members advertise the name that stands in the records
     await Promise.all(
-      cluster.members.map((member) => member.start("", "new", [...flags, `--initial-advertise-peer-urls=http://localhost:${member.plan.peerPort}`])),
+      cluster.members.map((member) =>
+        member.start("", "new", [...flags, `--initial-advertise-peer-urls=http://localhost:${member.plan.peerPort}`]),
+      ),
     );
     await Promise.all(cluster.members.map((member) => member.ready()));
     expect(cluster.members[0]!.output).toContain("got bootstrap from DNS for etcd-server");
     const deadline = Date.now() + 60_000;
     // names come with what each member publishes of itself
-    while ((await names(cluster.members[0]!.clientUrl)).join() !== "a,b,c" && Date.now() < deadline) await new Promise((resolve) => setTimeout(resolve, 50));
+    while ((await names(cluster.members[0]!.clientUrl)).join() !== "a,b,c" && Date.now() < deadline)
+      await new Promise((resolve) => setTimeout(resolve, 50));
     expect(await names(cluster.members[0]!.clientUrl)).toEqual(["a", "b", "c"]);
 
     const stranger = await cluster.add("d");
@@ -70,7 +76,9 @@ describe("discovery by DNS", () => {
     const member = await cluster.add("a");
     await member.start("", "new", ["--discovery-srv=lab.test"]);
     expect(await member.ended()).toBe(1);
-    expect(member.output).toContain("error querying DNS SRV records for _etcd-server lookup _etcd-server._tcp.lab.test: no such host");
+    expect(member.output).toContain(
+      "error querying DNS SRV records for _etcd-server lookup _etcd-server._tcp.lab.test: no such host",
+    );
   });
 
   it("a gateway finds the members' client ports", async () => {
@@ -80,7 +88,14 @@ describe("discovery by DNS", () => {
     const address = `127.0.0.1:${await freePort()}`;
     const gateway = spawn(
       process.execPath,
-      [await ourEtcd(), "gateway", "start", "--discovery-srv=lab.test", "--insecure-discovery", `--listen-addr=${address}`],
+      [
+        await ourEtcd(),
+        "gateway",
+        "start",
+        "--discovery-srv=lab.test",
+        "--insecure-discovery",
+        `--listen-addr=${address}`,
+      ],
       { stdio: ["ignore", "ignore", "pipe"] },
     );
     try {

@@ -20,22 +20,26 @@ const frame = (length: bigint, body: Buffer): Buffer => {
 const answers: Readonly<Record<string, (response: ServerResponse) => void>> = {
   "nothing, and hangs up": (response) => void response.socket?.destroy(),
   "no HTTP": (response) => void response.socket?.end("SSH-2.0-OpenSSH_9.2\r\n"),
-  "a page": (response) => void response.writeHead(200, { "Content-Type": "text/html" }).end("<html><body>It works!</body></html>"),
+  "a page": (response) =>
+    void response.writeHead(200, { "Content-Type": "text/html" }).end("<html><body>It works!</body></html>"),
   "an empty list": (response) => void response.writeHead(200, { "Content-Type": "application/json" }).end("[]"),
   null: (response) => void response.writeHead(200, { "Content-Type": "application/json" }).end("null"),
   "a version that is none": (response) => void response.writeHead(200).end('{"etcdserver":"latest","etcdcluster":7}'),
-  "a version of the future": (response) => void response.writeHead(200).end('{"etcdserver":"99.0.0","etcdcluster":"99.0.0"}'),
+  "a version of the future": (response) =>
+    void response.writeHead(200).end('{"etcdserver":"99.0.0","etcdcluster":"99.0.0"}'),
   noise: (response) => void response.writeHead(200).end(noise(3000)),
   "a frame of 2^63 bytes": (response) => void response.writeHead(200).write(frame(1n << 63n, noise(64))),
   "a frame that is no message": (response) => void response.writeHead(200).write(frame(64n, noise(64))),
   "half a frame": (response) => void response.writeHead(200).end(frame(640n, noise(64))),
   "another cluster": (response) => void response.writeHead(412).end("cluster ID mismatch\n"),
   "a precondition of its own": (response) => void response.writeHead(412).end(noise(50)),
-  "a message for another": (response) => void response.writeHead(403).end('{"message":"cannot process message to mismatch member"}'),
+  "a message for another": (response) =>
+    void response.writeHead(403).end('{"message":"cannot process message to mismatch member"}'),
   "not found": (response) => void response.writeHead(404).end(),
   moved: (response) => void response.writeHead(302, { Location: "/" }).end(),
   "too much": (response) => void response.writeHead(503, { "Retry-After": "-1" }).end(noise(200_000)),
-  "a length that it does not keep": (response) => void response.writeHead(200, { "Content-Length": "1000" }).end("short", () => response.socket?.destroy()),
+  "a length that it does not keep": (response) =>
+    void response.writeHead(200, { "Content-Length": "1000" }).end("short", () => response.socket?.destroy()),
 };
 
 const all = Object.values(answers);
@@ -69,7 +73,9 @@ it("members outlive whatever answers at the URL of another", async () => {
   await Promise.all([first, second].map((member) => member.start(initialCluster, "new")));
   await Promise.all([first, second].map((member) => member.ready()));
   const constant = ["/raft", "/raft/stream/message", "/raft/stream/msgapp"];
-  await expect.poll(() => Math.min(...constant.map((kind) => turns.get(kind) ?? 0)), { timeout: 120_000 }).toBeGreaterThanOrEqual(all.length);
+  await expect
+    .poll(() => Math.min(...constant.map((kind) => turns.get(kind) ?? 0)), { timeout: 120_000 })
+    .toBeGreaterThanOrEqual(all.length);
   expect([first.running, second.running]).toEqual([true, true]);
   await first.puts([["still", "here"]]);
   expect(turns.get("/version")).toBeGreaterThan(0);

@@ -71,13 +71,21 @@ describe("distributed tracing", () => {
       },
       {
         Export(call: ServerUnaryCall<Buffer, Buffer>, done: sendUnaryData<Buffer>) {
-          exported.push(request.toObject(request.decode(call.request), { longs: String, bytes: String, defaults: true }) as Exported);
+          exported.push(
+            request.toObject(request.decode(call.request), {
+              longs: String,
+              bytes: String,
+              defaults: true,
+            }) as Exported,
+          );
           done(null, Buffer.alloc(0));
         },
       },
     );
     const port = await new Promise<number>((resolve, reject) =>
-      server.bindAsync("127.0.0.1:0", ServerCredentials.createInsecure(), (error, bound) => (error === null ? resolve(bound) : reject(error))),
+      server.bindAsync("127.0.0.1:0", ServerCredentials.createInsecure(), (error, bound) =>
+        error === null ? resolve(bound) : reject(error),
+      ),
     );
     address = `127.0.0.1:${port}`;
     cluster = await ClusterProcesses.create();
@@ -87,7 +95,10 @@ describe("distributed tracing", () => {
     server.forceShutdown();
   });
 
-  const spans = (): Span[] => exported.flatMap(({ resourceSpans }) => resourceSpans.flatMap(({ scopeSpans }) => scopeSpans.flatMap((scope) => scope.spans)));
+  const spans = (): Span[] =>
+    exported.flatMap(({ resourceSpans }) =>
+      resourceSpans.flatMap(({ scopeSpans }) => scopeSpans.flatMap((scope) => scope.spans)),
+    );
 
   it("a member tells of calls that their caller traces, and at its end of what is left", async () => {
     await cluster.startNew(
@@ -139,7 +150,11 @@ describe("distributed tracing", () => {
     server.forceShutdown();
     await cluster.startNew(
       [false],
-      ["--enable-distributed-tracing", `--distributed-tracing-address=${address}`, "--distributed-tracing-sampling-rate=1000000"],
+      [
+        "--enable-distributed-tracing",
+        `--distributed-tracing-address=${address}`,
+        "--distributed-tracing-sampling-rate=1000000",
+      ],
     );
     const [member] = cluster.members;
     await member!.ctl("put", "a", "1");

@@ -12,80 +12,103 @@ import { nodeClock } from "../../core/base/platform/node/clock.ts";
 const etcdProgram = process.env.OUR_ETCD ?? resolve("dist/bin/etcd");
 const CONFIG = "/etc/etcd/etcd.conf.yml";
 
-describe.skipIf(!existsSync(etcdProgram))("a page of another site and a lab's member (npm run build)", { timeout: 120_000 }, () => {
-  let folder: string;
-  let lab: Lab;
-  let address: string;
+describe.skipIf(!existsSync(etcdProgram))(
+  "a page of another site and a lab's member (npm run build)",
+  { timeout: 120_000 },
+  () => {
+    let folder: string;
+    let lab: Lab;
+    let address: string;
 
-  beforeAll(async () => {
-    folder = mkdtempSync(join(tmpdir(), "quorum-visitors-"));
-    lab = await createLab({ folder, name: "lab", members: 1, version: "0", clock: nodeClock, spawnMember: spawnNodeMember, etcdProgram, programs: {} });
-    address = lab.hosts[0]!.address;
-    const config = lab.hosts[0]!.files.real(CONFIG);
-    writeFileSync(config, `${readFileSync(config, "utf8")}listen-metrics-urls: http://${address}:2381\n`);
-    lab.start();
-    expect(await lab.waitForLeader(60_000)).toBe(true);
-  }, 120_000);
-  afterAll(async () => {
-    await lab.close("discard");
-    rmSync(folder, { recursive: true, force: true });
-  });
-
-  function ask(port: number, method: string, path: string, headers: Readonly<Record<string, string>>, body = ""): Promise<readonly [number, string]> {
-    return new Promise((done, failed) => {
-      const sent = request({ host: address, port, method, path, headers }, (response) => {
-        let text = "";
-        response.on("data", (part: Buffer) => (text += part.toString())).on("end", () => done([response.statusCode ?? 0, text]));
+    beforeAll(async () => {
+      folder = mkdtempSync(join(tmpdir(), "quorum-visitors-"));
+      lab = await createLab({
+        folder,
+        name: "lab",
+        members: 1,
+        version: "0",
+        clock: nodeClock,
+        spawnMember: spawnNodeMember,
+        etcdProgram,
+        programs: {},
       });
-      sent.on("error", failed).end(body);
-    });
-  }
-  const base64 = (text: string): string => Buffer.from(text).toString("base64");
-  const put = (key: string, headers: Readonly<Record<string, string>>) =>
-    ask(2379, "POST", "/v3/kv/put", headers, JSON.stringify({ key: base64(key), value: base64("1") }));
-  const joins = (headers: Readonly<Record<string, string>>): Promise<boolean> =>
-    new Promise((done) => {
-      const socket = new WebSocket(`ws://${address}:2379/v3/watch`, { headers });
-      socket.on("open", () => (socket.close(), done(true))).on("error", () => done(false));
+      address = lab.hosts[0]!.address;
+      const config = lab.hosts[0]!.files.real(CONFIG);
+      writeFileSync(config, `${readFileSync(config, "utf8")}listen-metrics-urls: http://${address}:2381\n`);
+      lab.start();
+      expect(await lab.waitForLeader(60_000)).toBe(true);
+    }, 120_000);
+    afterAll(async () => {
+      await lab.close("discard");
+      rmSync(folder, { recursive: true, force: true });
     });
 
-  it("is refused by its origin, before anything is written", async () => {
-    const page = { Origin: "https://page.example", "Content-Type": "text/plain" };
-    expect((await put("by-page", page))[0]).toBe(403);
-    expect((await ask(2379, "PUT", "/v2/keys/by-page?value=1", page))[0]).toBe(403);
-    expect(await joins({ Origin: "https://page.example" })).toBe(false);
-    for (const [port, path] of [
-      [2379, "/metrics"],
-      [2380, "/members"],
-      [2381, "/metrics"],
-    ] as const)
-      expect((await ask(port, "GET", path, page))[0], `${port}`).toBe(403);
-    const [, found] = await ask(2379, "POST", "/v3/kv/range", {}, JSON.stringify({ key: base64("by-page") }));
-    expect(found).not.toContain("kvs");
-  });
-  it("is refused by the name that it was rebound from", async () => {
-    for (const [port, path] of [
-      [2379, "/version"],
-      [2380, "/members"],
-      [2381, "/metrics"],
-    ] as const) {
-      expect((await ask(port, "GET", path, { Host: `page.example:${port}` }))[0], `${port}`).toBe(403);
-      expect((await ask(port, "GET", path, { Host: `m1:${port}` }))[0], `${port}`).toBe(200);
+    function ask(
+      port: number,
+      method: string,
+      path: string,
+      headers: Readonly<Record<string, string>>,
+      body = "",
+    ): Promise<readonly [number, string]> {
+      return new Promise((done, failed) => {
+        const sent = request({ host: address, port, method, path, headers }, (response) => {
+          let text = "";
+          response
+            .on("data", (part: Buffer) => (text += part.toString()))
+            .on("end", () => done([response.statusCode ?? 0, text]));
+        });
+        sent.on("error", failed).end(body);
+      });
     }
-    expect(await joins({ Host: "page.example:2379", Origin: "http://page.example:2379" })).toBe(false);
-  });
-  it("is not let in by a name that /etc/hosts gives to some other machine", async () => {
-    appendFileSync(lab.hosts[0]!.files.real("/etc/hosts"), `${address} Member.test\n192.0.2.1 page.example\n`);
-    expect((await ask(2379, "GET", "/version", { Host: "member.test:2379" }))[0]).toBe(200);
-    expect((await ask(2379, "GET", "/version", { Host: "page.example:2379" }))[0]).toBe(403);
-  });
-  it("tools come in as ever, and pages that the member's flags name", async () => {
-    expect((await put("by-tool", {}))[0]).toBe(200);
-    expect(await joins({})).toBe(true);
-    const config = lab.hosts[0]!.files.real(CONFIG);
-    writeFileSync(config, `${readFileSync(config, "utf8")}cors: http://page.example:8080\n`);
-    await lab.execute("member.restart", { host: "m1" });
-    await expect.poll(() => put("by-page", { Origin: "http://page.example:8080" }).catch(() => [0]), { timeout: 60_000 }).toEqual([200, expect.anything()]);
-    expect((await put("by-other", { Origin: "http://other.example:8080" }))[0]).toBe(403);
-  });
-});
+    const base64 = (text: string): string => Buffer.from(text).toString("base64");
+    const put = (key: string, headers: Readonly<Record<string, string>>) =>
+      ask(2379, "POST", "/v3/kv/put", headers, JSON.stringify({ key: base64(key), value: base64("1") }));
+    const joins = (headers: Readonly<Record<string, string>>): Promise<boolean> =>
+      new Promise((done) => {
+        const socket = new WebSocket(`ws://${address}:2379/v3/watch`, { headers });
+        socket.on("open", () => (socket.close(), done(true))).on("error", () => done(false));
+      });
+
+    it("is refused by its origin, before anything is written", async () => {
+      const page = { Origin: "https://page.example", "Content-Type": "text/plain" };
+      expect((await put("by-page", page))[0]).toBe(403);
+      expect((await ask(2379, "PUT", "/v2/keys/by-page?value=1", page))[0]).toBe(403);
+      expect(await joins({ Origin: "https://page.example" })).toBe(false);
+      for (const [port, path] of [
+        [2379, "/metrics"],
+        [2380, "/members"],
+        [2381, "/metrics"],
+      ] as const)
+        expect((await ask(port, "GET", path, page))[0], `${port}`).toBe(403);
+      const [, found] = await ask(2379, "POST", "/v3/kv/range", {}, JSON.stringify({ key: base64("by-page") }));
+      expect(found).not.toContain("kvs");
+    });
+    it("is refused by the name that it was rebound from", async () => {
+      for (const [port, path] of [
+        [2379, "/version"],
+        [2380, "/members"],
+        [2381, "/metrics"],
+      ] as const) {
+        expect((await ask(port, "GET", path, { Host: `page.example:${port}` }))[0], `${port}`).toBe(403);
+        expect((await ask(port, "GET", path, { Host: `m1:${port}` }))[0], `${port}`).toBe(200);
+      }
+      expect(await joins({ Host: "page.example:2379", Origin: "http://page.example:2379" })).toBe(false);
+    });
+    it("is not let in by a name that /etc/hosts gives to some other machine", async () => {
+      appendFileSync(lab.hosts[0]!.files.real("/etc/hosts"), `${address} Member.test\n192.0.2.1 page.example\n`);
+      expect((await ask(2379, "GET", "/version", { Host: "member.test:2379" }))[0]).toBe(200);
+      expect((await ask(2379, "GET", "/version", { Host: "page.example:2379" }))[0]).toBe(403);
+    });
+    it("tools come in as ever, and pages that the member's flags name", async () => {
+      expect((await put("by-tool", {}))[0]).toBe(200);
+      expect(await joins({})).toBe(true);
+      const config = lab.hosts[0]!.files.real(CONFIG);
+      writeFileSync(config, `${readFileSync(config, "utf8")}cors: http://page.example:8080\n`);
+      await lab.execute("member.restart", { host: "m1" });
+      await expect
+        .poll(() => put("by-page", { Origin: "http://page.example:8080" }).catch(() => [0]), { timeout: 60_000 })
+        .toEqual([200, expect.anything()]);
+      expect((await put("by-other", { Origin: "http://other.example:8080" }))[0]).toBe(403);
+    });
+  },
+);

@@ -92,7 +92,8 @@ describe.skipIf(!isBuilt)(`a cluster for tests${needs}`, () => {
     const temporary = join(home, "tmp");
     mkdirSync(temporary);
     const env = { ...process.env, TMPDIR: temporary };
-    const script = 'import { startCluster } from "quorum-lab"; const cluster = await startCluster({ members: 1 }); console.log(cluster.endpoints[0]);';
+    const script =
+      'import { startCluster } from "quorum-lab"; const cluster = await startCluster({ members: 1 }); console.log(cluster.endpoints[0]);';
     writeFileSync(join(folder, "killed.mjs"), script);
     writeFileSync(join(folder, "next.mjs"), `${script} await cluster.stop();`);
     const child = spawn(process.execPath, ["killed.mjs"], { cwd: folder, env, stdio: ["ignore", "pipe", "inherit"] });

@@ -18,14 +18,28 @@ export interface Packed {
 
 /** What an outer npm or Vitest has said is not said to those of a test. */
 function cleanEnvironment(): Record<string, string> {
-  const env = Object.entries(process.env).filter((entry): entry is [string, string] => entry[1] !== undefined && !/^(npm_|VITEST)/i.test(entry[0]));
+  const env = Object.entries(process.env).filter(
+    (entry): entry is [string, string] => entry[1] !== undefined && !/^(npm_|VITEST)/i.test(entry[0]),
+  );
   return Object.fromEntries(env);
 }
 
 /** @returns what it prints. @throws Error with all that it printed when it fails */
-export function run(program: string, args: readonly string[], folder: string, env: Readonly<Record<string, string>> = {}, timeout = 150_000): string {
+export function run(
+  program: string,
+  args: readonly string[],
+  folder: string,
+  env: Readonly<Record<string, string>> = {},
+  timeout = 150_000,
+): string {
   try {
-    return execFileSync(program, args, { cwd: folder, env: { ...cleanEnvironment(), ...env }, encoding: "utf8", stdio: "pipe", timeout });
+    return execFileSync(program, args, {
+      cwd: folder,
+      env: { ...cleanEnvironment(), ...env },
+      encoding: "utf8",
+      stdio: "pipe",
+      timeout,
+    });
   } catch (error) {
     const { stdout, stderr } = error as { readonly stdout?: string; readonly stderr?: string };
     throw new Error(`${program} ${args.join(" ")}\n${stdout ?? ""}${stderr ?? ""}`, { cause: error });
@@ -34,7 +48,11 @@ export function run(program: string, args: readonly string[], folder: string, en
 
 /** @param home where its cache is */
 export function npm(program: "npm" | "npx", args: readonly string[], folder: string, home: string): string {
-  return run(program, args, folder, { npm_config_cache: join(home, "cache"), npm_config_offline: "true", npm_config_update_notifier: "false" });
+  return run(program, args, folder, {
+    npm_config_cache: join(home, "cache"),
+    npm_config_offline: "true",
+    npm_config_update_notifier: "false",
+  });
 }
 
 /** @param home an empty folder @returns the folder in it that has the package in its node_modules, and what is in the package */
@@ -42,7 +60,9 @@ export function install(home: string): { readonly folder: string; readonly packe
   const folder = join(home, "empty");
   mkdirSync(folder);
   // what is built is packed: nothing is built again
-  const [packed] = JSON.parse(npm("npm", ["pack", "--json", "--ignore-scripts", "--pack-destination", home], project, home)) as [Packed];
+  const [packed] = JSON.parse(
+    npm("npm", ["pack", "--json", "--ignore-scripts", "--pack-destination", home], project, home),
+  ) as [Packed];
   npm("npm", ["install", "--no-audit", "--no-fund", join(home, packed.filename)], folder, home);
   return { folder, packed };
 }

@@ -19,7 +19,9 @@ describe.skipIf(!isBuilt)(`the npm package${needs}`, () => {
 
   it("is small, and has nothing that only this machine could use", () => {
     expect(packed.unpackedSize).toBeLessThan(BYTES_MAX);
-    expect(packed.files.map(({ path }) => path).filter((path) => /\.(cache|map|ts)$/.test(path))).toEqual(["dist/api/index.d.ts"]);
+    expect(packed.files.map(({ path }) => path).filter((path) => /\.(cache|map|ts)$/.test(path))).toEqual([
+      "dist/api/index.d.ts",
+    ]);
   });
 
   it("brings no other package along", () => {
@@ -31,14 +33,25 @@ describe.skipIf(!isBuilt)(`the npm package${needs}`, () => {
   });
 
   it("has jq, and the terms of what is in it", () => {
-    expect(npm("npx", ["quorum-lab", "sh", "--members", "1", "-c", "etcdctl member list -w json | jq -r .members[].name"], folder, home)).toBe("m1\n");
-    expect(readFileSync(join(folder, "node_modules/quorum-lab/dist/licences/programs.txt"), "utf8")).toMatch(/jq is copyright[\s\S]*Oniguruma/);
+    expect(
+      npm(
+        "npx",
+        ["quorum-lab", "sh", "--members", "1", "-c", "etcdctl member list -w json | jq -r .members[].name"],
+        folder,
+        home,
+      ),
+    ).toBe("m1\n");
+    expect(readFileSync(join(folder, "node_modules/quorum-lab/dist/licences/programs.txt"), "utf8")).toMatch(
+      /jq is copyright[\s\S]*Oniguruma/,
+    );
   });
 
   it("has the commands of the shell's library, which is loaded for them", () => {
     const line =
       "mkdir t; cd t; printf 'n\\n1\\n2\\n' > d.csv; tree | sed -n 2p; rg -l 2 .; xan count d.csv; yq -p csv '.[1].n' d.csv; echo '<li><b>a' | html-to-markdown";
-    expect(npm("npx", ["quorum-lab", "sh", "--members", "1", "-c", line], folder, home)).toBe("`-- d.csv\nd.csv\n2\n2\n-   **a**\n");
+    expect(npm("npx", ["quorum-lab", "sh", "--members", "1", "-c", line], folder, home)).toBe(
+      "`-- d.csv\nd.csv\n2\n2\n-   **a**\n",
+    );
   });
 
   it.each(["etcd", "etcdctl", "etcdutl"])("brings %s to whoever asks", (name) => {
@@ -57,6 +70,10 @@ await startCluster({ member: 1 });
 `,
     );
     const compiler = join(project, "test/node_modules/typescript/bin/tsc");
-    run(process.execPath, [compiler, "--noEmit", "--strict", "--module", "nodenext", "--target", "es2022", "--lib", "es2022", "use.mts"], folder);
+    run(
+      process.execPath,
+      [compiler, "--noEmit", "--strict", "--module", "nodenext", "--target", "es2022", "--lib", "es2022", "use.mts"],
+      folder,
+    );
   });
 });

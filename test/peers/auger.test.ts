@@ -16,7 +16,8 @@ const file = join(folder, "db");
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 const keyOf = (name: string): string => `/registry/configmaps/default/${name}`;
-const stored = (name: string, a: string): Buffer => encodeStored({ apiVersion: "v1", kind: "ConfigMap", metadata: { name }, data: { a } });
+const stored = (name: string, a: string): Buffer =>
+  encodeStored({ apiVersion: "v1", kind: "ConfigMap", metadata: { name }, data: { a } });
 
 beforeAll(async () => {
   const database = await Database.open(nodeDisk, file, { growth: "doubling" });
@@ -32,7 +33,11 @@ beforeAll(async () => {
       ["gone", 0, ""],
     ] as const
   ).entries()) {
-    const pair = KeyValue.create({ key: Buffer.from(keyOf(name)), version, ...(version > 0 && { value: stored(name, text) }) });
+    const pair = KeyValue.create({
+      key: Buffer.from(keyOf(name)),
+      version,
+      ...(version > 0 && { value: stored(name, text) }),
+    });
     keys.put(encodeRevision(at + 2, 0, version === 0), KeyValue.encode(pair));
   }
   await transaction.commit();
@@ -45,23 +50,34 @@ async function said(line: string, input = ""): Promise<string> {
 }
 
 it("brings back an object that was deleted, and an earlier version of one", async () => {
-  expect(await said(`extract -f DB -k ${keyOf("gone")}`)).toMatch(/^apiVersion: v1\ndata:\n {2}a: precious\nkind: ConfigMap\n/);
+  expect(await said(`extract -f DB -k ${keyOf("gone")}`)).toMatch(
+    /^apiVersion: v1\ndata:\n {2}a: precious\nkind: ConfigMap\n/,
+  );
   expect(await said(`extract -f DB -k ${keyOf("gone")} --list-versions`)).toBe("1\n0\n");
   expect(await said(`extract -f DB -k ${keyOf("kept")} -o json`)).toContain('"data":{"a":"second"}');
   expect(await said(`extract -f DB -k ${keyOf("kept")} -v 1 -o json`)).toContain('"data":{"a":"one"}');
 });
 
 it("lists, counts and sums the keys of a revision", async () => {
-  expect(await said("extract -f DB --fields key,version-count,value-size,all-versions-value-size")).toBe(`${keyOf("kept")} 2 62 121\n`);
+  expect(await said("extract -f DB --fields key,version-count,value-size,all-versions-value-size")).toBe(
+    `${keyOf("kept")} 2 62 121\n`,
+  );
   expect(await said(`extract -f DB -r 3 --keys-by-prefix ${keyOf("g")}`)).toBe(`${keyOf("gone")}\n`);
   expect(await said("checksum -f DB -r 3")).toBe("checksum: 4181759295\ncompact-revision: 0\nrevision: 3\n");
-  expect(await said("analyze -f DB")).toMatch(/^Total kubernetes objects: 1\n[^]*\t1\tv1\/ConfigMap\n[^]*\t121\t\S+kept \(v1\/ConfigMap\)\n$/);
+  expect(await said("analyze -f DB")).toMatch(
+    /^Total kubernetes objects: 1\n[^]*\t1\tv1\/ConfigMap\n[^]*\t121\t\S+kept \(v1\/ConfigMap\)\n$/,
+  );
 });
 
 it("reads what it has written, also behind the line of its key", async () => {
-  const value = await said("encode -f yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: kept}\ndata:\n  a: |\n    text\n");
+  const value = await said(
+    "encode -f yaml",
+    "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: kept}\ndata:\n  a: |\n    text\n",
+  );
   expect(value).toBe(stored("kept", "text\n").toString("latin1"));
-  expect(await said("decode --meta-only", `${keyOf("kept")}\n${value}\n`)).toBe("TypeMeta.APIVersion: v1\nTypeMeta.Kind: ConfigMap\n");
+  expect(await said("decode --meta-only", `${keyOf("kept")}\n${value}\n`)).toBe(
+    "TypeMeta.APIVersion: v1\nTypeMeta.Kind: ConfigMap\n",
+  );
 });
 
 it.each([
@@ -69,7 +85,11 @@ it.each([
   ["extract -f DB -k none", "", "no versions found for key: none"],
   ["extract -f DB --list-versions", "", "--list-versions may only be used with --key"],
   ["decode", "", "no input data"],
-  ["decode", "k8s:enc:aescbc:v1:key1:{", "the value is encrypted at rest (k8s:enc:aescbc:v1:key1): only the API server has the key"],
+  [
+    "decode",
+    "k8s:enc:aescbc:v1:key1:{",
+    "the value is encrypted at rest (k8s:enc:aescbc:v1:key1): only the API server has the key",
+  ],
 ])("refuses %s", async (line, input, words) => expect(await said(line, input)).toBe(`Error: ${words}`));
 
 it("extracts a key as it was at a revision", async () => {
@@ -77,11 +97,15 @@ it("extracts a key as it was at a revision", async () => {
   expect(await said(`extract -f DB -r 4 -k ${keyOf("kept")} -o json`)).toContain('"data":{"a":"second"}');
   expect(await said(`extract -f DB -r 3 -k ${keyOf("kept")} --list-versions`)).toBe("1\n");
   expect(await said(`extract -f DB -r 4 -k ${keyOf("gone")}`)).toContain("a: precious");
-  for (const revision of [2, 5]) expect(await said(`extract -f DB -r ${revision} -k ${keyOf("gone")}`)).toContain(`key not found at revision ${revision}`);
+  for (const revision of [2, 5])
+    expect(await said(`extract -f DB -r ${revision} -k ${keyOf("gone")}`)).toContain(
+      `key not found at revision ${revision}`,
+    );
 });
 
 it("keeps 64-bit integers exact, and quotes what YAML 1.1 reads as a boolean", async () => {
-  const json = '{"apiVersion":"a.example.com/v1","kind":"A","metadata":{"name":"a"},"spec":{"bytes":9007199254740993,"on":"yes"}}\n';
+  const json =
+    '{"apiVersion":"a.example.com/v1","kind":"A","metadata":{"name":"a"},"spec":{"bytes":9007199254740993,"on":"yes"}}\n';
   const yaml = await said("decode", json);
   expect(yaml).toContain('  bytes: 9007199254740993\n  "on": "yes"\n');
   expect(await said("decode -o json", json)).toBe(json);

@@ -91,35 +91,47 @@ const script: readonly Line[] = [
   ["user list"],
 ];
 
-describe.skipIf(absent.length > 0)(`etcdctl auth, user and role (${absent.join("; ") || "against Debian's etcd 3.4"})`, () => {
-  const clusters: ClusterProcesses[] = [];
-  afterEach(async () => {
-    await Promise.all(clusters.splice(0).map((cluster) => cluster.end()));
-  });
+describe.skipIf(absent.length > 0)(
+  `etcdctl auth, user and role (${absent.join("; ") || "against Debian's etcd 3.4"})`,
+  () => {
+    const clusters: ClusterProcesses[] = [];
+    afterEach(async () => {
+      await Promise.all(clusters.splice(0).map((cluster) => cluster.end()));
+    });
 
-  const runScript = async (program: readonly string[], real: boolean): Promise<string[]> => {
-    const cluster = await ClusterProcesses.create();
-    clusters.push(cluster);
-    await cluster.startNew([real], ["--bcrypt-cost=4"]);
-    const said: string[] = [];
-    for (const [command, input] of script) {
-      const argv = [...program.slice(1), "--endpoints", cluster.endpoints[0]!, ...command.split(" ")];
-      const { code, stdout, stderr } = await outcomeOf(program[0]!, argv, { env: { ...process.env, ETCDCTL_API: "3" }, input: input ?? "" });
-      // the rest of stderr is the client's log
-      const failure = stderr.split("\n").filter((line) => line.startsWith("Error: "));
-      const settled = stdout.replace(/"(cluster_id|member_id|raft_term)":\d+/g, '"$1":0').replace(/"(ClusterID|MemberID|RaftTerm)" : \d+/g, '"$1" : 0');
-      said.push(`${command}\n${settled}${failure.join("\n")} exit ${code}`);
-    }
-    return said;
-  };
+    const runScript = async (program: readonly string[], real: boolean): Promise<string[]> => {
+      const cluster = await ClusterProcesses.create();
+      clusters.push(cluster);
+      await cluster.startNew([real], ["--bcrypt-cost=4"]);
+      const said: string[] = [];
+      for (const [command, input] of script) {
+        const argv = [...program.slice(1), "--endpoints", cluster.endpoints[0]!, ...command.split(" ")];
+        const { code, stdout, stderr } = await outcomeOf(program[0]!, argv, {
+          env: { ...process.env, ETCDCTL_API: "3" },
+          input: input ?? "",
+        });
+        // the rest of stderr is the client's log
+        const failure = stderr.split("\n").filter((line) => line.startsWith("Error: "));
+        const settled = stdout
+          .replace(/"(cluster_id|member_id|raft_term)":\d+/g, '"$1":0')
+          .replace(/"(ClusterID|MemberID|RaftTerm)" : \d+/g, '"$1" : 0');
+        said.push(`${command}\n${settled}${failure.join("\n")} exit ${code}`);
+      }
+      return said;
+    };
 
-  it("ours speaks to a real member as the real one does, and the real one to ours", { timeout: 120_000 }, async () => {
-    const [expected, oursToReal, realToOurs] = await Promise.all([
-      runScript([realEtcdctl!], true),
-      runScript([process.execPath, ourCtl], true),
-      runScript([realEtcdctl!], false),
-    ]);
-    expect(oursToReal).toEqual(expected);
-    expect(realToOurs).toEqual(expected);
-  });
-});
+    it(
+      "ours speaks to a real member as the real one does, and the real one to ours",
+      { timeout: 120_000 },
+      async () => {
+        const [expected, oursToReal, realToOurs] = await Promise.all([
+          runScript([realEtcdctl!], true),
+          runScript([process.execPath, ourCtl], true),
+          runScript([realEtcdctl!], false),
+        ]);
+        expect(oursToReal).toEqual(expected);
+        expect(realToOurs).toEqual(expected);
+      },
+    );
+  },
+);

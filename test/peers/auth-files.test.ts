@@ -57,22 +57,22 @@ describe.skipIf(!havePeers)(`files with users (${needsPeers})`, () => {
   };
 
   // what 3.6 has written 3.4 does not open: there the way is from the older to the newer only
-  it.each([...(realMinor === "3.4" ? [] : ([["ours, opened by a real member", false]] as const)), ["a real one's, opened by ours", true] as const])(
-    "a data-dir of %s",
-    async (_, writtenByReal) => {
-      const source = await make();
-      await source.startNew([writtenByReal], ["--bcrypt-cost=4"]);
-      const writer = source.members[0]!;
-      await fill(writer);
-      await writer.stop("SIGTERM");
-      const target = await make();
-      const reader = await target.add("m1", { real: !writtenByReal });
-      await cp(writer.dataDir, reader.dataDir, { recursive: true });
-      await reader.start(target.initialCluster, "existing", ["--bcrypt-cost=4"]);
-      await reader.healthy();
-      await judge(reader);
-    },
-  );
+  it.each([
+    ...(realMinor === "3.4" ? [] : ([["ours, opened by a real member", false]] as const)),
+    ["a real one's, opened by ours", true] as const,
+  ])("a data-dir of %s", async (_, writtenByReal) => {
+    const source = await make();
+    await source.startNew([writtenByReal], ["--bcrypt-cost=4"]);
+    const writer = source.members[0]!;
+    await fill(writer);
+    await writer.stop("SIGTERM");
+    const target = await make();
+    const reader = await target.add("m1", { real: !writtenByReal });
+    await cp(writer.dataDir, reader.dataDir, { recursive: true });
+    await reader.start(target.initialCluster, "existing", ["--bcrypt-cost=4"]);
+    await reader.healthy();
+    await judge(reader);
+  });
 
   const restoreWith = {
     ours: async (...args: string[]) => run(process.execPath, [ourTool, ...args]),
@@ -84,32 +84,38 @@ describe.skipIf(!havePeers)(`files with users (${needsPeers})`, () => {
     ...(realMinor === "3.4" ? ([["ours", false, "real", true]] as const) : []),
     ["ours", false, "ours", false],
     ["a real member's", true, "ours", false],
-  ] as const)("a snapshot of %s (real: %s), restored with the tool of %s", async (_, takenFromReal, tool, startedReal) => {
-    const source = await make();
-    await source.startNew([takenFromReal], ["--bcrypt-cost=4"]);
-    await fill(source.members[0]!);
-    const file = join(source.folder, "backup.db");
-    expect(await ask(source.members[0]!, ...alice, "snapshot", "save", file)).toContain("permission denied");
-    expect(await ask(source.members[0]!, ...root, "snapshot", "save", file)).toContain("Snapshot saved");
-    const target = await make();
-    const member = await target.add("m1", { real: startedReal });
-    await restoreWith[tool](
-      "snapshot",
-      "restore",
-      file,
-      "--name=m1",
-      `--data-dir=${member.dataDir}`,
-      `--initial-cluster=${target.initialCluster}`,
-      `--initial-advertise-peer-urls=${member.peerUrl}`,
-    );
-    await member.start(target.initialCluster, "existing", ["--bcrypt-cost=4"]);
-    await member.healthy();
-    await judge(member);
-  });
+  ] as const)(
+    "a snapshot of %s (real: %s), restored with the tool of %s",
+    async (_, takenFromReal, tool, startedReal) => {
+      const source = await make();
+      await source.startNew([takenFromReal], ["--bcrypt-cost=4"]);
+      await fill(source.members[0]!);
+      const file = join(source.folder, "backup.db");
+      expect(await ask(source.members[0]!, ...alice, "snapshot", "save", file)).toContain("permission denied");
+      expect(await ask(source.members[0]!, ...root, "snapshot", "save", file)).toContain("Snapshot saved");
+      const target = await make();
+      const member = await target.add("m1", { real: startedReal });
+      await restoreWith[tool](
+        "snapshot",
+        "restore",
+        file,
+        "--name=m1",
+        `--data-dir=${member.dataDir}`,
+        `--initial-cluster=${target.initialCluster}`,
+        `--initial-advertise-peer-urls=${member.peerUrl}`,
+      );
+      await member.start(target.initialCluster, "existing", ["--bcrypt-cost=4"]);
+      await member.healthy();
+      await judge(member);
+    },
+  );
 
   it("a member that is far behind gets users and roles with the leader's database", async () => {
     const cluster = await make();
-    await cluster.startNew([false, false, false], ["--bcrypt-cost=4", "--snapshot-count=20", "--snapshot-catchup-entries=5"]);
+    await cluster.startNew(
+      [false, false, false],
+      ["--bcrypt-cost=4", "--snapshot-count=20", "--snapshot-catchup-entries=5"],
+    );
     const [first, late] = cluster.members as [MemberProcess, MemberProcess];
     await late.stop("SIGKILL");
     await cluster.leader();
@@ -117,12 +123,18 @@ describe.skipIf(!havePeers)(`files with users (${needsPeers})`, () => {
     // the log in memory is cut after a hundred entries
     const { token } = await first.call<{ token: string }>("auth/authenticate", { name: "alice", password: "alicepw" });
     const client = new Client(connect(first.clientUrl, { metadata: { token } }));
-    await Promise.all(Array.from({ length: 130 }, (_, at) => client.put({ key: Buffer.from(`a/${at}`), value: Buffer.from(String(at)) })));
+    await Promise.all(
+      Array.from({ length: 130 }, (_, at) =>
+        client.put({ key: Buffer.from(`a/${at}`), value: Buffer.from(String(at)) }),
+      ),
+    );
     client.close();
     await first.call("auth/authenticate", { name: "root", password: "rootpw" });
     await late.start(cluster.initialCluster, "existing", ["--bcrypt-cost=4"]);
     await late.ready();
-    await expect.poll(() => ask(late, ...alice, "get", "a/129", "--print-value-only"), { timeout: 90_000, interval: 200 }).toBe("129");
+    await expect
+      .poll(() => ask(late, ...alice, "get", "a/129", "--print-value-only"), { timeout: 90_000, interval: 200 })
+      .toBe("129");
     expect(late.lastOutput).toContain("applied snapshot");
     expect(await ask(late, ...root, "user", "list")).toBe("alice\ncn\nroot");
   });

@@ -24,7 +24,9 @@ describeWithEach("auth in clusters with etcd", ["installed", "3.7.1"], ({ etcd: 
     if (code === 0) return stdout.trim();
     return /Error: (.*)/.exec(stderr)?.[1] ?? stderr;
   };
-  const hashes = async (): Promise<string[]> => [...new Set(await keptHashes(cluster.members, { user: { name: "root", password: "rootpw" } }))];
+  const hashes = async (): Promise<string[]> => [
+    ...new Set(await keptHashes(cluster.members, { user: { name: "root", password: "rootpw" } })),
+  ];
 
   it.each([
     ["ours and real ones", [false, real, real]],
@@ -37,8 +39,11 @@ describeWithEach("auth in clusters with etcd", ["installed", "3.7.1"], ({ etcd: 
     expect(await ask(third, ...as("root:rootpw", "user", "add", "alice:alicepw"))).toBe("User alice created");
     expect(await ask(first, ...as("root:rootpw", "user", "add", "bob:bobpw"))).toBe("User bob created");
     expect(await ask(second, ...as("root:rootpw", "role", "add", "r"))).toBe("Role r created");
-    expect(await ask(third, ...as("root:rootpw", "role", "grant-permission", "r", "readwrite", "a", "c"))).toBe("Role r updated");
-    for (const user of ["alice", "bob"]) expect(await ask(first, ...as("root:rootpw", "user", "grant-role", user, "r"))).toContain("is granted");
+    expect(await ask(third, ...as("root:rootpw", "role", "grant-permission", "r", "readwrite", "a", "c"))).toBe(
+      "Role r updated",
+    );
+    for (const user of ["alice", "bob"])
+      expect(await ask(first, ...as("root:rootpw", "user", "grant-role", user, "r"))).toContain("is granted");
     for (const member of cluster.members) {
       for (const user of ["alice:alicepw", "bob:bobpw"]) {
         expect(await ask(member, ...as(user, "put", "b", member.plan.name))).toBe("OK");
@@ -46,18 +51,22 @@ describeWithEach("auth in clusters with etcd", ["installed", "3.7.1"], ({ etcd: 
         expect(await ask(member, ...as(user, "put", "d", "x"))).toBe("etcdserver: permission denied");
         expect(await ask(member, ...as(user, "get", "a", "d"))).toBe("etcdserver: permission denied");
       }
-      expect(await ask(member, ...as("alice:wrong", "get", "b"))).toContain("authentication failed, invalid user ID or password");
+      expect(await ask(member, ...as("alice:wrong", "get", "b"))).toContain(
+        "authentication failed, invalid user ID or password",
+      );
       expect(await ask(member, "get", "b")).toBe("etcdserver: user name is empty");
     }
     // a password changed through each is the password everywhere
     for (const [at, member] of cluster.members.entries()) {
       await ask(member, ...as("root:rootpw", "user", "delete", "bob"));
       expect(await ask(member, ...as("root:rootpw", "user", "add", `bob:pw${at}`))).toBe("User bob created");
-      for (const other of cluster.members) expect(await ask(other, ...as(`bob:pw${at}`, "user", "get", "bob"))).toContain("User: bob");
+      for (const other of cluster.members)
+        expect(await ask(other, ...as(`bob:pw${at}`, "user", "get", "bob"))).toContain("User: bob");
     }
     expect(await hashes()).toHaveLength(1);
     expect(await ask(second, ...as("root:rootpw", "auth", "disable"))).toBe("Authentication Disabled");
-    for (const member of cluster.members) expect(await ask(member, "get", "b", "--print-value-only")).not.toContain("Error");
+    for (const member of cluster.members)
+      expect(await ask(member, "get", "b", "--print-value-only")).not.toContain("Error");
   });
 
   it("a token of one member is good on the others", async () => {
@@ -97,7 +106,9 @@ describeWithEach("auth in clusters with etcd", ["installed", "3.7.1"], ({ etcd: 
     await ask(first, "auth", "enable");
     const lease = /lease ([0-9a-f]+) granted/.exec(await ask(first, ...as("root:rootpw", "lease", "grant", "6")))![1]!;
     expect(await ask(first, ...as("root:rootpw", "put", "leased", "x", `--lease=${lease}`))).toBe("OK");
-    await expect.poll(() => ask(first, ...as("root:rootpw", "get", "leased")), { timeout: 90_000, interval: 300 }).toBe("");
+    await expect
+      .poll(() => ask(first, ...as("root:rootpw", "get", "leased")), { timeout: 90_000, interval: 300 })
+      .toBe("");
     expect(await hashes()).toHaveLength(1);
   });
 });

@@ -5,7 +5,9 @@ import { freePort } from "./harness/ports.ts";
 import { run } from "./harness/run.ts";
 
 export function hasEtcd(): boolean {
-  return ["etcd", "etcdctl"].every((program) => spawnSync(program, ["--help"], { stdio: "ignore" }).error === undefined);
+  return ["etcd", "etcdctl"].every(
+    (program) => spawnSync(program, ["--help"], { stdio: "ignore" }).error === undefined,
+  );
 }
 
 /** @param timeoutMs then it is killed: without its server, etcdctl's txn waits for ever */
@@ -36,7 +38,8 @@ export async function startEtcd(dataDir: string): Promise<RealEtcd> {
   let log = "";
   child.stderr?.on("data", (chunk: Buffer) => (log += chunk.toString()));
   const gone = once(child, "exit");
-  const ctl: RealEtcd["ctl"] = (args, input, timeoutMs) => etcdctl(["--endpoints", endpoint, ...args], input, timeoutMs);
+  const ctl: RealEtcd["ctl"] = (args, input, timeoutMs) =>
+    etcdctl(["--endpoints", endpoint, ...args], input, timeoutMs);
   const stop = async (signal: "SIGKILL" | "SIGTERM" = "SIGKILL"): Promise<void> => {
     child.kill(signal);
     await gone;

@@ -13,8 +13,10 @@ export const reasons: Readonly<Record<string, string>> = {
   TestCtlV3AuthSnapshot: liveKeys,
   TestCtlV3AuthSnapshotJWT: liveKeys,
   TestCtlV3Snapshot: liveKeys,
-  TestCtlV3MemberAddForLearner: '3.6 decided otherwise: a learner is "added as learner to cluster", the test wants "added to cluster"',
-  TestCtlV3Migrate: "3.6 decided otherwise: etcdctl migrate (v2 store to v3) is gone; v2 keys live in the v3 store here",
+  TestCtlV3MemberAddForLearner:
+    '3.6 decided otherwise: a learner is "added as learner to cluster", the test wants "added to cluster"',
+  TestCtlV3Migrate:
+    "3.6 decided otherwise: etcdctl migrate (v2 store to v3) is gone; v2 keys live in the v3 store here",
   TestV3MetricsSecure: failsToo,
   TestV3MetricsInsecure: failsToo,
   TestV3CurlCipherSuitesValid: failsToo,

@@ -12,7 +12,8 @@ import { cache } from "./go-programs.ts";
 const GOPATH = "/usr/share/gocode";
 const SOURCE = join(GOPATH, "src/go.etcd.io/etcd");
 
-export const SUITE_FROM = "needs Go and etcd 3.4's sources: apt-get install golang-go golang-etcd-server-dev, then npm run real-etcd";
+export const SUITE_FROM =
+  "needs Go and etcd 3.4's sources: apt-get install golang-go golang-etcd-server-dev, then npm run real-etcd";
 
 /** Other sources make another program: their files bear the date of their package. */
 const sourceDate = statSync(join(SOURCE, "tests/e2e/main_test.go"), { throwIfNoEntry: false })?.mtimeMs;
@@ -71,14 +72,23 @@ export class EtcdSuite {
    * @param binDir folder with etcd and etcdctl
    */
   async run(tests: readonly string[], binDir: string, timeoutSeconds: number): Promise<readonly SuiteResult[]> {
-    const args = ["-test.v", `-test.timeout=${timeoutSeconds}s`, `-test.run=^(${tests.join("|")})$`, `-bin-dir=${binDir}`, `-cert-dir=${this.fixtures}`];
+    const args = [
+      "-test.v",
+      `-test.timeout=${timeoutSeconds}s`,
+      `-test.run=^(${tests.join("|")})$`,
+      `-bin-dir=${binDir}`,
+      `-cert-dir=${this.fixtures}`,
+    ];
     const output = await run(PROGRAM, args, { cwd: this.cwd, maxBuffer: 1 << 28 }).then(
       ({ stdout }) => stdout,
       (error: { stdout?: string; message: string }) => error.stdout ?? error.message,
     );
     return tests.map((test) => {
       const verdict = (new RegExp(`^--- (PASS|FAIL|SKIP): ${test} `, "m").exec(output)?.[1] ?? "FAIL") as Verdict;
-      const said = verdict === "FAIL" ? (/^ {4}\S+_test\.go:\d+: .*$/m.exec(output.slice(output.indexOf(`=== RUN   ${test}\n`)))?.[0].trim() ?? "") : "";
+      const said =
+        verdict === "FAIL"
+          ? (/^ {4}\S+_test\.go:\d+: .*$/m.exec(output.slice(output.indexOf(`=== RUN   ${test}\n`)))?.[0].trim() ?? "")
+          : "";
       return { test, verdict, said };
     });
   }

@@ -33,7 +33,9 @@ try {
     const [ours] = await suite.run([test], fileURLToPath(new URL("../../dist/bin", import.meta.url)), TEST_SECONDS);
     const theirs = real === undefined ? undefined : (await suite.run([test], real, TEST_SECONDS))[0];
     if (ours!.verdict === "FAIL" && reasons[test] === undefined) failed++;
-    process.stdout.write(`| ${test} | ${ours!.verdict} | ${theirs?.verdict ?? "-"} | ${reasonOf(test, ours!).replaceAll("|", "\\|")} |\n`);
+    process.stdout.write(
+      `| ${test} | ${ours!.verdict} | ${theirs?.verdict ?? "-"} | ${reasonOf(test, ours!).replaceAll("|", "\\|")} |\n`,
+    );
   }
 } finally {
   rmSync(folder, { recursive: true, force: true });

@@ -82,7 +82,11 @@ export const ALIKE: Readonly<Record<string, readonly Line[]>> = {
     { line: "txn", stdin: '\nput a "x y"\nget a\nput "key \\"with\\" space" "value \\x23"\n\n\n' },
     { line: "txn -w json", stdin: "\nget b\nput c d\n\n\n" },
     { line: "txn -w fields", stdin: 'mod("a") > "1"\n\nget a\ndel b\nput c d\n\n\n' },
-    { line: "txn", stdin: 'val("a") = "x y"\nver("a") != "0"\nc("none") = "0"\nm("a") < "100"\n\nget a --keys-only\nget --prefix a\n\nput a f\n\n' },
+    {
+      line: "txn",
+      stdin:
+        'val("a") = "x y"\nver("a") != "0"\nc("none") = "0"\nm("a") < "100"\n\nget a --keys-only\nget --prefix a\n\nput a f\n\n',
+    },
     { line: "txn", stdin: "\nput d 1\nput d 2\n\n\n" },
     { line: "txn", stdin: '  mod("a")  >  "1"  \n\n\tget a\n\n\n' },
   ],
@@ -144,7 +148,11 @@ const wordsOf = (line: string): string[] => line.split(" ");
 
 export function theirs(url: string, line: Line, program = "etcdctl"): Promise<ProgramOutcome> {
   const { line: text, stdin } = typeof line === "string" ? { line, stdin: "" } : line;
-  return outcomeOf(program, ["--endpoints", url, ...wordsOf(text)], { env: { PATH: process.env.PATH, ETCDCTL_API: "3" }, input: stdin, encoding: "latin1" });
+  return outcomeOf(program, ["--endpoints", url, ...wordsOf(text)], {
+    env: { PATH: process.env.PATH, ETCDCTL_API: "3" },
+    input: stdin,
+    encoding: "latin1",
+  });
 }
 
 export function ours(url: string, line: Line, version = "3.6.14"): Promise<ProgramOutcome> {
@@ -160,7 +168,10 @@ export function masked({ code, stdout, stderr }: ProgramOutcome): ProgramOutcome
       .join("\n")
       .replace(/127\.0\.0\.1:\d{4,5}/g, "ADDRESS")
       // 3.6 names the answers of a transaction as the schema does
-      .replace(/"Response(Range|Put|DeleteRange)":/g, (_, name: string) => `"response${name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)}":`)
+      .replace(
+        /"Response(Range|Put|DeleteRange)":/g,
+        (_, name: string) => `"response${name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)}":`,
+      )
       .replace(/"(cluster_id|member_id|ID|raft_term)":\d+/g, '"$1":N')
       .replace(/"(ClusterID|MemberID|RaftTerm|ID)" : \d+/g, '"$1" : N')
       .replace(/\b[0-9a-f]{14,16}\b/g, "ID")

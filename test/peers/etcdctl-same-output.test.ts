@@ -15,9 +15,19 @@ import { hasRealEtcd, type RealEtcd, startRealEtcd, WHERE_FROM } from "./rpc-rea
 /** What real 3.6.14 printed, compared by hand; 3.4 prints something else. Standard error, after its log lines, and exit code. */
 const NEWER: readonly (readonly [line: Line, code: number, stdout: string, stderr: string])[] = [
   // 3.4 says it twice
-  ["gett a", 1, "", 'Error: unknown command "gett" for "etcdctl"\n\nDid you mean this?\n\tget\n\nRun \'etcdctl --help\' for usage.\n'],
+  [
+    "gett a",
+    1,
+    "",
+    'Error: unknown command "gett" for "etcdctl"\n\nDid you mean this?\n\tget\n\nRun \'etcdctl --help\' for usage.\n',
+  ],
   ["get a --count-only", 128, "", "Error: --count-only is only for `--write-out=fields`\n"],
-  ["get a --count-only --keys-only", 128, "", "Error: `--keys-only` and `--count-only` cannot be set at the same time, choose one\n"],
+  [
+    "get a --count-only --keys-only",
+    128,
+    "",
+    "Error: `--keys-only` and `--count-only` cannot be set at the same time, choose one\n",
+  ],
   ["get a --min-mod-rev 5 --max-mod-rev 3", 4, "", "Error: getMinModRev(=5) > getMaxModRev(=3)\n"],
   ["member list --consistency x", 4, "", 'Error: unknown consistency flag "x"\n'],
   ["downgrade validate", 128, "", "Error: TARGET_VERSION not provided\n"],
@@ -26,7 +36,12 @@ const NEWER: readonly (readonly [line: Line, code: number, stdout: string, stder
   ["completion", 1, "HELP", "Error: accepts 1 arg(s), received 0\n\n"],
   ["completion tcsh", 1, "HELP", 'Error: invalid argument "tcsh" for "etcdctl completion"\n\n'],
   ["get a --bogus", 1, "HELP", "Error: unknown flag: --bogus\n\n"],
-  ["get a --rev x", 1, "HELP", 'Error: invalid argument "x" for "--rev" flag: strconv.ParseInt: parsing "x": invalid syntax\n\n'],
+  [
+    "get a --rev x",
+    1,
+    "HELP",
+    'Error: invalid argument "x" for "--rev" flag: strconv.ParseInt: parsing "x": invalid syntax\n\n',
+  ],
   ["lease bogus", 0, "HELP", ""],
   ["help bogus", 0, "HELP", "Unknown help topic [`bogus`]\n"],
   ["snapshot save a b", 128, "", "Error: snapshot save expects one argument <filename>\n"],
@@ -62,18 +77,32 @@ describe.skipIf(!hasRealEtcd)(`etcdctl prints what real etcdctl prints (${WHERE_
 
   for (const [title, lines] of Object.entries(ALIKE)) {
     it(`asking a real member: ${title}`, { timeout: 180_000 }, async () => {
-      for (const line of lines) expect({ line, ...masked(await ours(real[1]!.url, line)) }).toEqual({ line, ...masked(await theirs(real[0]!.url, line)) });
+      for (const line of lines)
+        expect({ line, ...masked(await ours(real[1]!.url, line)) }).toEqual({
+          line,
+          ...masked(await theirs(real[0]!.url, line)),
+        });
     });
     it(`asking a member of ours: ${title}`, { timeout: 180_000 }, async () => {
-      const settle = (outcome: ProgramOutcome): ProgramOutcome => ({ ...masked(outcome), stdout: masked(outcome).stdout.replaceAll(/\bm[12]\b/g, "NAME") });
+      const settle = (outcome: ProgramOutcome): ProgramOutcome => ({
+        ...masked(outcome),
+        stdout: masked(outcome).stdout.replaceAll(/\bm[12]\b/g, "NAME"),
+      });
       for (const line of lines)
-        expect({ line, ...settle(await ours(members[1]!.clientUrl, line)) }).toEqual({ line, ...settle(await theirs(members[0]!.clientUrl, line)) });
+        expect({ line, ...settle(await ours(members[1]!.clientUrl, line)) }).toEqual({
+          line,
+          ...settle(await theirs(members[0]!.clientUrl, line)),
+        });
     });
   }
 
   it.each(NEWER)("as 3.6 does: %o", async (line, code, stdout, stderr) => {
     const outcome = masked(await ours(members[0]!.clientUrl, line));
-    expect({ code: outcome.code, stdout: stdout === "HELP" && outcome.stdout.startsWith("NAME:") ? "HELP" : outcome.stdout, stderr: outcome.stderr }).toEqual({
+    expect({
+      code: outcome.code,
+      stdout: stdout === "HELP" && outcome.stdout.startsWith("NAME:") ? "HELP" : outcome.stdout,
+      stderr: outcome.stderr,
+    }).toEqual({
       code,
       stdout,
       stderr,

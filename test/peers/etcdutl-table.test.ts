@@ -5,7 +5,17 @@
  */
 import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
-import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  truncateSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
@@ -46,9 +56,13 @@ async function makeDatabase(path: string, { consistentIndex, term, storageVersio
   const keys = transaction.bucket(Buffer.from("key"))!;
   for (let index = 1; index <= 8; index++) {
     const revision = { createRevision: index + 1, modRevision: index + 1, version: 1 };
-    keys.put(encodeRevision(index + 1, 0), KeyValue.encode(KeyValue.create({ key: Buffer.from(`k${index}`), value: Buffer.from(`v${index}`), ...revision })));
+    keys.put(
+      encodeRevision(index + 1, 0),
+      KeyValue.encode(KeyValue.create({ key: Buffer.from(`k${index}`), value: Buffer.from(`v${index}`), ...revision })),
+    );
   }
-  for (const [at, name] of ["k3", "k4"].entries()) keys.put(encodeRevision(10 + at, 0, true), KeyValue.encode(KeyValue.create({ key: Buffer.from(name) })));
+  for (const [at, name] of ["k3", "k4"].entries())
+    keys.put(encodeRevision(10 + at, 0, true), KeyValue.encode(KeyValue.create({ key: Buffer.from(name) })));
   const meta = transaction.bucket(Buffer.from("meta"))!;
   meta.put(Buffer.from("consistent_index"), uint64(consistentIndex));
   if (term !== undefined) meta.put(Buffer.from("term"), uint64(term));
@@ -124,20 +138,64 @@ describe("etcdutl's table: commands, flags, texts and exit codes of 3.6.14", () 
     ["hashkv @nope", 1, "", "Error: stat @nope: no such file or directory\n"],
     ["hashkv @snapshot -w protobuf", 4, "", "Error: protobuf not supported as output format\n"],
     ["hashkv @snapshot --rev 99", 1, "", "Error: mvcc: required revision is a future revision\n"],
-    ["defrag --data-dir @full", 1, "", "Error: Failed to defragment etcd data[@full] (stat @full/member/snap/db: no such file or directory)\n"],
-    ["migrate --data-dir @full --target-version 3.6", 1, "", "Error: stat @full/member/snap/db: no such file or directory\n"],
-    ["migrate --data-dir @full --target-version 3.4", 128, "", 'Error: target version "3.4" not supported. Minimal "3.5"\n'],
-    ["migrate --data-dir @full --target-version 3.6.0", 128, "", 'Error: wrong target version format, expected "X.Y", got "3.6.0"\n'],
+    [
+      "defrag --data-dir @full",
+      1,
+      "",
+      "Error: Failed to defragment etcd data[@full] (stat @full/member/snap/db: no such file or directory)\n",
+    ],
+    [
+      "migrate --data-dir @full --target-version 3.6",
+      1,
+      "",
+      "Error: stat @full/member/snap/db: no such file or directory\n",
+    ],
+    [
+      "migrate --data-dir @full --target-version 3.4",
+      128,
+      "",
+      'Error: target version "3.4" not supported. Minimal "3.5"\n',
+    ],
+    [
+      "migrate --data-dir @full --target-version 3.6.0",
+      128,
+      "",
+      'Error: wrong target version format, expected "X.Y", got "3.6.0"\n',
+    ],
     ["snapshot restore", 128, "", "Error: snapshot restore requires exactly one argument\n"],
     ["snapshot restore @snapshot --data-dir @full", 1, "", 'Error: data-dir "@full" not empty or could not be read\n'],
     ["snapshot restore @snapshot --data-dir @out --wal-dir @full", 1, "", 'Error: wal-dir "@full" exists\n'],
-    ["snapshot restore @snapshot --data-dir @out --bump-revision 5", 128, "", "Error: --mark-compacted required if --revision-bump > 0\n"],
-    ["snapshot restore @snapshot --data-dir @out --mark-compacted", 128, "", "Error: --mark-compacted required if --revision-bump > 0\n"],
-    ["snapshot restore @snapshot --data-dir @out --name n1", 1, "", 'Error: couldn\'t find local name "n1" in the initial cluster configuration\n'],
-    ["bogus", 1, "", 'Error: unknown command "bogus" for "etcdutl"\nRun \'etcdutl --help\' for usage.\nError: unknown command "bogus" for "etcdutl"\n'],
+    [
+      "snapshot restore @snapshot --data-dir @out --bump-revision 5",
+      128,
+      "",
+      "Error: --mark-compacted required if --revision-bump > 0\n",
+    ],
+    [
+      "snapshot restore @snapshot --data-dir @out --mark-compacted",
+      128,
+      "",
+      "Error: --mark-compacted required if --revision-bump > 0\n",
+    ],
+    [
+      "snapshot restore @snapshot --data-dir @out --name n1",
+      1,
+      "",
+      'Error: couldn\'t find local name "n1" in the initial cluster configuration\n',
+    ],
+    [
+      "bogus",
+      1,
+      "",
+      'Error: unknown command "bogus" for "etcdutl"\nRun \'etcdutl --help\' for usage.\nError: unknown command "bogus" for "etcdutl"\n',
+    ],
   ])("%s", async (line, code, stdout, stderr) => {
     const outcome = await run(line);
-    expect({ code: outcome.code, stdout: outcome.stdout, stderr: told(outcome.stderr) }).toEqual({ code, stdout, stderr });
+    expect({ code: outcome.code, stdout: outcome.stdout, stderr: told(outcome.stderr) }).toEqual({
+      code,
+      stdout,
+      stderr,
+    });
   });
 
   it.each<[string, string, number]>([
@@ -149,8 +207,16 @@ describe("etcdutl's table: commands, flags, texts and exit codes of 3.6.14", () 
     ["migrate", 'Error: required flag(s) "data-dir", "target-version" not set\nUsage:\n  etcdutl migrate [flags]\n', 1],
     ["hashkv", "Error: accepts 1 arg(s), received 0\nUsage:\n  etcdutl hashkv <filename> [flags]\n", 1],
     ["hashkv a b", "Error: accepts 1 arg(s), received 2\n", 1],
-    ["snapshot status --bogus", "Error: unknown flag: --bogus\nUsage:\n  etcdutl snapshot status <filename> [flags]\n", 1],
-    ["completion bogus", 'Error: invalid argument "bogus" for "etcdutl completion"\nUsage:\n  etcdutl completion [bash|zsh|fish|powershell]\n', 1],
+    [
+      "snapshot status --bogus",
+      "Error: unknown flag: --bogus\nUsage:\n  etcdutl snapshot status <filename> [flags]\n",
+      1,
+    ],
+    [
+      "completion bogus",
+      'Error: invalid argument "bogus" for "etcdutl completion"\nUsage:\n  etcdutl completion [bash|zsh|fish|powershell]\n',
+      1,
+    ],
     ["-w", "Error: flag needs an argument: 'w' in -w\nUsage:\n  etcdutl [command]\n", 1],
   ])("%s: what is wrong, then the usage", async (line, head, code) => {
     const outcome = await run(line);
@@ -194,12 +260,18 @@ describe("etcdutl's table: commands, flags, texts and exit codes of 3.6.14", () 
     const before = readFileSync(at("snapshot"));
     const { hash } = JSON.parse((await run("snapshot status @snapshot -w json")).stdout) as { hash: number };
     const size = statSync(at("plain")).size;
-    expect((await run("snapshot status @snapshot")).stdout).toBe(`${hash.toString(16)}, 11, 6, ${Math.round(size / 1000)} kB, 3.6.0\n`);
-    expect((await run("snapshot status @snapshot -w json")).stdout).toBe(`{"hash":${hash},"revision":11,"totalKey":6,"totalSize":${size},"version":"3.6.0"}\n`);
+    expect((await run("snapshot status @snapshot")).stdout).toBe(
+      `${hash.toString(16)}, 11, 6, ${Math.round(size / 1000)} kB, 3.6.0\n`,
+    );
+    expect((await run("snapshot status @snapshot -w json")).stdout).toBe(
+      `{"hash":${hash},"revision":11,"totalKey":6,"totalSize":${size},"version":"3.6.0"}\n`,
+    );
     expect((await run("snapshot status @snapshot -w fields")).stdout).toBe(
       `"Hash" : ${hash}\n"Revision" : 11\n"Keys" : 6\n"Size" : ${size}\n"Version" : 3.6.0\n`,
     );
-    expect((await run("snapshot status @snapshot -w table")).stdout).toContain("|   HASH   | REVISION | TOTAL KEYS | TOTAL SIZE | VERSION |");
+    expect((await run("snapshot status @snapshot -w table")).stdout).toContain(
+      "|   HASH   | REVISION | TOTAL KEYS | TOTAL SIZE | VERSION |",
+    );
     expect((await run("snapshot status @snapshot34")).stdout).toMatch(/, 11, 6, \d+ kB, \n$/);
     expect(readFileSync(at("snapshot")).equals(before)).toBe(true);
   });
@@ -207,8 +279,12 @@ describe("etcdutl's table: commands, flags, texts and exit codes of 3.6.14", () 
   it("hashkv is the same in every format, and at a revision of the past", async () => {
     const [hash, revision, compacted] = (await run("hashkv @snapshot")).stdout.trim().split(", ");
     expect([revision, compacted]).toEqual(["11", "-1"]);
-    expect((await run("hashkv @snapshot -w json")).stdout).toBe(`{"hash":${hash},"hashRevision":11,"compactRevision":-1}\n`);
-    expect((await run("hashkv @snapshot -w fields")).stdout).toBe(`"Hash" : ${hash}\n"Hash revision" : 11\n"Compact revision" : -1\n`);
+    expect((await run("hashkv @snapshot -w json")).stdout).toBe(
+      `{"hash":${hash},"hashRevision":11,"compactRevision":-1}\n`,
+    );
+    expect((await run("hashkv @snapshot -w fields")).stdout).toBe(
+      `"Hash" : ${hash}\n"Hash revision" : 11\n"Compact revision" : -1\n`,
+    );
     expect((await run("hashkv @snapshot -w table")).stdout.toLowerCase()).toContain("hash revision");
     expect((await run("hashkv @snapshot --rev 5")).stdout).toMatch(/^\d+, 5, -1\n$/);
   });
@@ -227,13 +303,17 @@ describe("etcdutl's table: commands, flags, texts and exit codes of 3.6.14", () 
     const refused = await run("snapshot restore @wrong-hash --data-dir @hash1");
     expect([refused.code, refused.stdout]).toEqual([1, ""]);
     expect(refused.stderr).toContain(`Error: expected sha256 ${decimals(bad)}, got ${decimals(good)}\n`);
-    expect((await run("snapshot restore @plain --data-dir @hash2")).stderr).toContain("Error: snapshot missing hash but --skip-hash-check=false\n");
+    expect((await run("snapshot restore @plain --data-dir @hash2")).stderr).toContain(
+      "Error: snapshot missing hash but --skip-hash-check=false\n",
+    );
     expect((await run("snapshot restore @plain --data-dir @hash3 --skip-hash-check")).code).toBe(0);
     expect((await run("snapshot restore @wrong-hash --data-dir @hash4 --skip-hash-check")).code).toBe(0);
   });
 
   it("restore logs what it does in etcd's words, on stderr only", async () => {
-    const { code, stdout, stderr } = await run("snapshot restore @snapshot --data-dir @logged --bump-revision 100 --mark-compacted");
+    const { code, stdout, stderr } = await run(
+      "snapshot restore @snapshot --data-dir @logged --bump-revision 100 --mark-compacted",
+    );
     expect([code, stdout]).toEqual([0, ""]);
     const fields =
       '{"path": "@snapshot", "wal-dir": "@logged/member/wal", "data-dir": "@logged", "snap-dir": "@logged/member/snap", "initial-memory-map-size": 10737418240}';
@@ -272,14 +352,21 @@ describe("etcdutl's table: commands, flags, texts and exit codes of 3.6.14", () 
     expect(await migrate("3.6")).toEqual([0, 'info\tstorage version up-to-date\t{"storage-version": "3.6"}\n']);
     expect(await migrate("3.5")).toEqual([0, 'info\tupdated storage version\t{"new-storage-version": "3.5.0"}\n']);
     expect(await migrate("3.6")).toEqual([0, 'info\tupdated storage version\t{"new-storage-version": "3.6.0"}\n']);
-    expect(await migrate("3.7")).toEqual([1, 'Error: cannot create migration plan: version "3.7.0" is not supported\n']);
-    expect((await migrate("4.0"))[1]).toMatch(/Error: cannot create migration plan: changing major storage version is not supported\n$/);
+    expect(await migrate("3.7")).toEqual([
+      1,
+      'Error: cannot create migration plan: version "3.7.0" is not supported\n',
+    ]);
+    expect((await migrate("4.0"))[1]).toMatch(
+      /Error: cannot create migration plan: changing major storage version is not supported\n$/,
+    );
     expect(await migrate("3.7 --force")).toEqual([
       0,
       'info\tnormal migrate failed, trying with force\t{"error": "cannot create migration plan: version \\"3.7.0\\" is not supported"}\nwarn\tforcefully set storage version\t{"storage-version": "3.7"}\n',
     ]);
-    const as37 = (target: string): Promise<ProgramOutcome> => run(`migrate --data-dir @moving --target-version ${target}`, {});
-    for (const target of ["3.6", "3.7", "3.5", "3.7"]) expect((await as37(target)).stderr).toContain(`{"new-storage-version": "${target}.0"}`);
+    const as37 = (target: string): Promise<ProgramOutcome> =>
+      run(`migrate --data-dir @moving --target-version ${target}`, {});
+    for (const target of ["3.6", "3.7", "3.5", "3.7"])
+      expect((await as37(target)).stderr).toContain(`{"new-storage-version": "${target}.0"}`);
     expect((await as37("3.8")).stderr).toBe('Error: cannot create migration plan: version "3.8.0" is not supported\n');
     dataDir("ancient", "old");
     const { code, stderr } = await run("migrate --data-dir @ancient --target-version 3.6 --force");
@@ -294,15 +381,22 @@ describe.skipIf(realEtcdctl === undefined)(
   `etcdutl beside the real 3.4 etcdctl (${realEtcdctl === undefined ? needsPeers : "snapshot status and restore, defrag"})`,
   () => {
     const real = (...args: string[]): Promise<{ stdout: string; stderr: string; code?: number }> =>
-      execute(realEtcdctl!, args, { env: { ...process.env, ETCDCTL_API: "3" } }).catch((error: { stdout: string; stderr: string; code: number }) => error);
+      execute(realEtcdctl!, args, { env: { ...process.env, ETCDCTL_API: "3" } }).catch(
+        (error: { stdout: string; stderr: string; code: number }) => error,
+      );
 
-    it.each(["snapshot", "snapshot34", "five"])("snapshot status of %s: the same hash, revision and size", async (name) => {
-      const pick = (text: string): unknown => {
-        const { hash, revision, totalSize } = JSON.parse(text) as Record<string, number>;
-        return { hash, revision, totalSize };
-      };
-      expect(pick((await run(`snapshot status @${name} -w json`)).stdout)).toEqual(pick((await real("snapshot", "status", at(name), "-w", "json")).stdout));
-    });
+    it.each(["snapshot", "snapshot34", "five"])(
+      "snapshot status of %s: the same hash, revision and size",
+      async (name) => {
+        const pick = (text: string): unknown => {
+          const { hash, revision, totalSize } = JSON.parse(text) as Record<string, number>;
+          return { hash, revision, totalSize };
+        };
+        expect(pick((await run(`snapshot status @${name} -w json`)).stdout)).toEqual(
+          pick((await real("snapshot", "status", at(name), "-w", "json")).stdout),
+        );
+      },
+    );
 
     it("a file with a wrong hash, or none, is refused with the same words", async () => {
       const lastLine = (text: string): string => text.trim().split("\n").at(-1)!;

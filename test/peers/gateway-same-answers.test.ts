@@ -42,7 +42,10 @@ const KEYS: readonly Request[] = [
   ["kv/range", '{"key":"YQ=="} {"key":"Yg=="}'],
   [
     "kv/txn",
-    { compare: [{ result: "EQUAL", target: "CREATE", key: b("t"), create_revision: "0" }], success: [{ requestPut: { key: b("t"), value: b("1") } }] },
+    {
+      compare: [{ result: "EQUAL", target: "CREATE", key: b("t"), create_revision: "0" }],
+      success: [{ requestPut: { key: b("t"), value: b("1") } }],
+    },
   ],
   [
     "kv/txn",
@@ -52,7 +55,13 @@ const KEYS: readonly Request[] = [
       failure: [{ request_range: { key: b("t") } }],
     },
   ],
-  ["kv/txn", { compare: [{ target: "VERSION", result: "GREATER", key: b("a"), version: 100 }], failure: [{ request_range: { key: b("a") } }] }],
+  [
+    "kv/txn",
+    {
+      compare: [{ target: "VERSION", result: "GREATER", key: b("a"), version: 100 }],
+      failure: [{ request_range: { key: b("a") } }],
+    },
+  ],
   ["kv/txn", { success: [{ requestTxn: { success: [{ requestPut: { key: b("n"), value: b("v") } }] } }] }],
   ["kv/txn", {}],
   ["kv/txn", { success: [{}] }],
@@ -127,7 +136,8 @@ const OWN = new Set(["cluster_id", "member_id", "raft_term", "ID", "lease", "pee
 function settled(value: unknown, name = ""): unknown {
   if (OWN.has(name)) return `some ${name}`;
   // keys of locks and elections end with a lease of their own
-  if (name === "key" && typeof value === "string" && /^(?:lk|e)\//.test(Buffer.from(value, "base64").toString())) return "some waiter";
+  if (name === "key" && typeof value === "string" && /^(?:lk|e)\//.test(Buffer.from(value, "base64").toString()))
+    return "some waiter";
   if (Array.isArray(value)) return value.map((item) => settled(item, name));
   if (typeof value !== "object" || value === null) return value;
   // 3.4 tells an error twice, and alarms without a header
@@ -159,7 +169,8 @@ describe.skipIf(!hasRealEtcd)(`the JSON gateway beside etcd 3.4's (${WHERE_FROM}
     const text = typeof body === "string" ? body : JSON.stringify(body);
     const response = await fetch(`${url}${prefix}${path}`, { method, ...(method === "POST" ? { body: text } : {}) });
     const lines = (await response.text()).trim().split("\n");
-    const withoutHeader = (answer: unknown): unknown => (path === "maintenance/alarm" ? { ...(answer as object), header: undefined } : answer);
+    const withoutHeader = (answer: unknown): unknown =>
+      path === "maintenance/alarm" ? { ...(answer as object), header: undefined } : answer;
     // FailedPrecondition was a 412 in 3.4
     return {
       status: response.status === 412 ? 400 : response.status,
@@ -174,7 +185,11 @@ describe.skipIf(!hasRealEtcd)(`the JSON gateway beside etcd 3.4's (${WHERE_FROM}
     expect({ said, ...(ours as object) }).toEqual({ said, ...(theirs as object) });
   }
 
-  for (const [title, requests] of Object.entries({ "keys and transactions": KEYS, leases: LEASES, "members, upkeep, users, locks and elections": REST }))
+  for (const [title, requests] of Object.entries({
+    "keys and transactions": KEYS,
+    leases: LEASES,
+    "members, upkeep, users, locks and elections": REST,
+  }))
     it(title, { timeout: 180_000 }, async () => {
       for (const request of requests) await both(request);
     });
@@ -189,7 +204,10 @@ describe.skipIf(!hasRealEtcd)(`the JSON gateway beside etcd 3.4's (${WHERE_FROM}
       const put = (value: string): Promise<unknown> => ask(url, ["kv/put", { key: b("w"), value: b(value) }]);
       await put("1");
       const stop = new AbortController();
-      const requests = [{ create_request: { key: b("w"), start_revision: "0", prev_kv: true } }, { create_request: { key: b("w"), start_revision: "2" } }];
+      const requests = [
+        { create_request: { key: b("w"), start_revision: "0", prev_kv: true } },
+        { create_request: { key: b("w"), start_revision: "2" } },
+      ];
       const response = await fetch(`${url}/v3/watch`, {
         method: "POST",
         body: requests.map((request) => JSON.stringify(request)).join("\n"),

@@ -44,7 +44,9 @@ async function proxyOf(real: boolean, endpoints: readonly string[], ...flags: re
     `--endpoints=${endpoints.join(",")}`,
     ...flags,
   ];
-  const child = real ? spawn(realEtcd!, args, { cwd: folder }) : spawn(process.execPath, [await ourEtcd(), ...args], { cwd: folder });
+  const child = real
+    ? spawn(realEtcd!, args, { cwd: folder })
+    : spawn(process.execPath, [await ourEtcd(), ...args], { cwd: folder });
   running.push(child);
   let output = "";
   for (const stream of [child.stdout, child.stderr]) stream.on("data", (chunk: Buffer) => (output += chunk.toString()));
@@ -142,74 +144,94 @@ describe.skipIf(!havePeers)(`grpc-proxy (${needsPeers})`, () => {
     expect(ours).toEqual(real);
   });
 
-  it("shares watches of the real etcdctl, under a namespace, and goes on when the member is killed and comes back", { timeout: 120_000 }, async () => {
-    const cluster = await clusterOf(true);
-    const member = cluster.members[0]!;
-    const endpoint = await proxyOf(false, cluster.endpoints, "--namespace=/ns/");
-    const watches = Array.from({ length: 4 }, () => {
-      const child = spawn(realEtcdctl!, ["--endpoints", endpoint, "watch", "--prefix", "k"], { env: { ...process.env, ETCDCTL_API: "3" } });
-      running.push(child);
-      const watch = { text: "" };
-      child.stdout.on("data", (chunk: Buffer) => (watch.text += chunk.toString()));
-      return watch;
-    });
-    const seen = async (text: string): Promise<void> => {
-      for (
-        const deadline = Date.now() + 30_000;
-        !watches.every((watch) => watch.text.includes(text));
-        await new Promise((resolve) => setTimeout(resolve, 50))
-      ) {
-        if (Date.now() > deadline) throw new Error(`not all saw ${text}: ${JSON.stringify(watches)}`);
+  it(
+    "shares watches of the real etcdctl, under a namespace, and goes on when the member is killed and comes back",
+    { timeout: 120_000 },
+    async () => {
+      const cluster = await clusterOf(true);
+      const member = cluster.members[0]!;
+      const endpoint = await proxyOf(false, cluster.endpoints, "--namespace=/ns/");
+      const watches = Array.from({ length: 4 }, () => {
+        const child = spawn(realEtcdctl!, ["--endpoints", endpoint, "watch", "--prefix", "k"], {
+          env: { ...process.env, ETCDCTL_API: "3" },
+        });
+        running.push(child);
+        const watch = { text: "" };
+        child.stdout.on("data", (chunk: Buffer) => (watch.text += chunk.toString()));
+        return watch;
+      });
+      const seen = async (text: string): Promise<void> => {
+        for (
+          const deadline = Date.now() + 30_000;
+          !watches.every((watch) => watch.text.includes(text));
+          await new Promise((resolve) => setTimeout(resolve, 50))
+        ) {
+          if (Date.now() > deadline) throw new Error(`not all saw ${text}: ${JSON.stringify(watches)}`);
+        }
+      };
+      // a watch may begin after any of these: the first that all have seen is where they all are
+      for (let round = 0; !watches.every(({ text }) => text !== ""); round++) {
+        await member.ctl("put", "/ns/k/begin", String(round));
+        await new Promise((resolve) => setTimeout(resolve, 100));
+        if (round > 300) throw new Error("the watches do not begin");
       }
-    };
-    // a watch may begin after any of these: the first that all have seen is where they all are
-    for (let round = 0; !watches.every(({ text }) => text !== ""); round++) {
-      await member.ctl("put", "/ns/k/begin", String(round));
-      await new Promise((resolve) => setTimeout(resolve, 100));
-      if (round > 300) throw new Error("the watches do not begin");
-    }
-    await etcdctl([endpoint], "put", "k/1", "one");
-    await seen("k/1\none\n");
-    await member.stop();
-    await member.start(cluster.initialCluster, "existing");
-    await member.healthy();
-    for (;;) {
-      const { code } = await etcdctl([endpoint], "put", "k/2", "two");
-      if (code === 0) break;
-    }
-    await seen("k/2\ntwo\n");
-    for (const { text } of watches) expect(text.match(/k\/1\none\n/g)).toHaveLength(1);
-  });
+      await etcdctl([endpoint], "put", "k/1", "one");
+      await seen("k/1\none\n");
+      await member.stop();
+      await member.start(cluster.initialCluster, "existing");
+      await member.healthy();
+      for (;;) {
+        const { code } = await etcdctl([endpoint], "put", "k/2", "two");
+        if (code === 0) break;
+      }
+      await seen("k/2\ntwo\n");
+      for (const { text } of watches) expect(text.match(/k\/1\none\n/g)).toHaveLength(1);
+    },
+  );
 
   it.each([
     ["our members", false],
     ["a real member", true],
-  ])("two proxies that own keys, ours and a real one, before %s: nobody reads what is old", { timeout: 180_000 }, async (_whose, real) => {
-    const cluster = await clusterOf(real);
-    const flags = ["--experimental-leasing-prefix=own/"];
-    const endpoints = [await proxyOf(false, cluster.endpoints, ...flags), await proxyOf(true, cluster.endpoints, ...flags)];
-    const clients = endpoints.map((endpoint) => new Client(connect(endpoint)));
-    const [key, other] = [Buffer.from("a"), Buffer.from("b")];
-    try {
-      for (let round = 0; round < 24; round++) {
-        const [writer, reader] = [clients[round % 2]!, clients[(round >> 1) % 2]!];
-        const value = Buffer.from(String(round));
-        if (round % 6 === 5) await writer.deleteRange({ key, rangeEnd: Buffer.from("c") });
-        else if (round % 3 === 2)
-          await writer.txn({ success: [key, other].map((one) => RequestOp.create({ requestPut: PutRequest.create({ key: one, value }) })) });
-        else await writer.put({ key, value });
-        const expected = round % 6 === 5 ? undefined : String(round);
-        for (const client of [reader, ...clients, reader]) expect((await client.range({ key })).kvs[0]?.value.toString(), `round ${round}`).toBe(expected);
+  ])(
+    "two proxies that own keys, ours and a real one, before %s: nobody reads what is old",
+    { timeout: 180_000 },
+    async (_whose, real) => {
+      const cluster = await clusterOf(real);
+      const flags = ["--experimental-leasing-prefix=own/"];
+      const endpoints = [
+        await proxyOf(false, cluster.endpoints, ...flags),
+        await proxyOf(true, cluster.endpoints, ...flags),
+      ];
+      const clients = endpoints.map((endpoint) => new Client(connect(endpoint)));
+      const [key, other] = [Buffer.from("a"), Buffer.from("b")];
+      try {
+        for (let round = 0; round < 24; round++) {
+          const [writer, reader] = [clients[round % 2]!, clients[(round >> 1) % 2]!];
+          const value = Buffer.from(String(round));
+          if (round % 6 === 5) await writer.deleteRange({ key, rangeEnd: Buffer.from("c") });
+          else if (round % 3 === 2)
+            await writer.txn({
+              success: [key, other].map((one) =>
+                RequestOp.create({ requestPut: PutRequest.create({ key: one, value }) }),
+              ),
+            });
+          else await writer.put({ key, value });
+          const expected = round % 6 === 5 ? undefined : String(round);
+          for (const client of [reader, ...clients, reader])
+            expect((await client.range({ key })).kvs[0]?.value.toString(), `round ${round}`).toBe(expected);
+        }
+        // whoever has given it back leaves it alone for two seconds; then somebody owns it, and says so where both look
+        for (const deadline = Date.now() + 30_000; ; await new Promise((resolve) => setTimeout(resolve, 200))) {
+          for (const client of clients) await client.range({ key });
+          const records = (await cluster.members[0]!.ctl("get", "own/", "--prefix", "--keys-only"))
+            .split("\n")
+            .filter((line) => line !== "");
+          if (records.join() === "own/a") break;
+          if (Date.now() > deadline) throw new Error(`nobody owns the key: ${records.join()}`);
+        }
+      } finally {
+        for (const client of clients) client.close();
       }
-      // whoever has given it back leaves it alone for two seconds; then somebody owns it, and says so where both look
-      for (const deadline = Date.now() + 30_000; ; await new Promise((resolve) => setTimeout(resolve, 200))) {
-        for (const client of clients) await client.range({ key });
-        const records = (await cluster.members[0]!.ctl("get", "own/", "--prefix", "--keys-only")).split("\n").filter((line) => line !== "");
-        if (records.join() === "own/a") break;
-        if (Date.now() > deadline) throw new Error(`nobody owns the key: ${records.join()}`);
-      }
-    } finally {
-      for (const client of clients) client.close();
-    }
-  });
+    },
+  );
 });

@@ -19,7 +19,8 @@ describeWithEach("leases across members with etcd", ["installed", "3.6.17"], ({ 
   beforeAll(async () => {
     const ports = await freePorts(6);
     members = [false, etcd, false].map(
-      (real, at) => new MemberProcess({ name: `m${at}`, folder, clientPort: ports[2 * at]!, peerPort: ports[2 * at + 1]!, real }),
+      (real, at) =>
+        new MemberProcess({ name: `m${at}`, folder, clientPort: ports[2 * at]!, peerPort: ports[2 * at + 1]!, real }),
     );
     const initial = members.map((member) => `${member.plan.name}=${member.peerUrl}`).join(",");
     await Promise.all(members.map((member) => member.start(initial, "new")));
@@ -68,7 +69,11 @@ describeWithEach("leases across members with etcd", ["installed", "3.6.17"], ({ 
         expect(await renew(client, id)).toBe(500);
         expect(await renew(client, 424242n)).toBe(0);
         const told = await client.leaseTimeToLive({ ID: id, keys: true });
-        expect([told.grantedTTL, told.TTL > 490, told.keys.map(String).sort()]).toEqual([500, true, [`${title}/a`, `${title}/b`]]);
+        expect([told.grantedTTL, told.TTL > 490, told.keys.map(String).sort()]).toEqual([
+          500,
+          true,
+          [`${title}/a`, `${title}/b`],
+        ]);
         expect((await client.leaseTimeToLive({ ID: 424242n, keys: true })).TTL).toBe(-1);
         await until(async () => (await client.leaseLeases()).leases.some(({ ID }) => ID === id));
       }

@@ -25,7 +25,8 @@ describe.skipIf(!hasRealEtcd)(`locks and elections across members (${WHERE_FROM}
   beforeAll(async () => {
     const ports = await freePorts(6);
     members = [false, true, false].map(
-      (real, at) => new MemberProcess({ name: `m${at}`, folder, clientPort: ports[2 * at]!, peerPort: ports[2 * at + 1]!, real }),
+      (real, at) =>
+        new MemberProcess({ name: `m${at}`, folder, clientPort: ports[2 * at]!, peerPort: ports[2 * at + 1]!, real }),
     );
     const initial = members.map((member) => `${member.plan.name}=${member.peerUrl}`).join(",");
     await Promise.all(members.map((member) => member.start(initial, "new")));
@@ -74,7 +75,9 @@ describe.skipIf(!hasRealEtcd)(`locks and elections across members (${WHERE_FROM}
 
   it("etcdctl waits for a lock of ours", { timeout: 180_000 }, async () => {
     const { key } = await ours.call(LockService.Lock, { name: b("lock"), lease: 0n });
-    const child = spawn("etcdctl", ["--endpoints", members[1]!.clientUrl, "lock", "lock", "echo", "got it"], { env: { ...process.env, ETCDCTL_API: "3" } });
+    const child = spawn("etcdctl", ["--endpoints", members[1]!.clientUrl, "lock", "lock", "echo", "got it"], {
+      env: { ...process.env, ETCDCTL_API: "3" },
+    });
     let said = "";
     child.stdout.on("data", (chunk: Buffer) => (said += chunk.toString()));
     const ended = new Promise((resolve) => child.once("close", resolve));
@@ -85,36 +88,45 @@ describe.skipIf(!hasRealEtcd)(`locks and elections across members (${WHERE_FROM}
     expect(said).toContain("got it");
   });
 
-  it("an election is won in order, proclaimed, observed from the other side, and resigned", { timeout: 180_000 }, async () => {
-    const seen: string[] = [];
-    const stop = new AbortController();
-    const observing = (async () => {
-      const stream = theirs.channel.stream(ElectionService.Observe, { signal: stop.signal });
-      await stream.write({ name: b("election") });
-      stream.closeWrite();
-      for await (const { kv } of stream.responses) {
-        seen.push(kv!.value.toString());
-        if (seen.length === 3) return;
-      }
-    })();
-    const first = await ours.call(ElectionService.Campaign, { name: b("election"), lease: 0n, value: b("one") });
-    const second = theirs.call(ElectionService.Campaign, { name: b("election"), lease: 0n, value: b("two") });
-    await until(() => seen.length >= 1);
-    await ours.call(ElectionService.Proclaim, { leader: first.leader, value: b("one, again") });
-    await until(() => seen.length >= 2);
-    expect((await theirs.call(ElectionService.Leader, { name: b("election") })).kv?.value.toString()).toBe("one, again");
-    await theirs.call(ElectionService.Resign, { leader: first.leader });
-    const { leader } = await second;
-    await observing;
-    expect(seen).toEqual(["one", "one, again", "two"]);
-    await expect(ours.call(ElectionService.Proclaim, { leader: first.leader, value: b("x") })).rejects.toMatchObject({
-      code: 2,
-      message: "election: not leader",
-    });
-    await ours.call(ElectionService.Resign, { leader });
-    await expect(ours.call(ElectionService.Leader, { name: b("election") })).rejects.toMatchObject({ code: 2, message: "election: no leader" });
-    stop.abort();
-  });
+  it(
+    "an election is won in order, proclaimed, observed from the other side, and resigned",
+    { timeout: 180_000 },
+    async () => {
+      const seen: string[] = [];
+      const stop = new AbortController();
+      const observing = (async () => {
+        const stream = theirs.channel.stream(ElectionService.Observe, { signal: stop.signal });
+        await stream.write({ name: b("election") });
+        stream.closeWrite();
+        for await (const { kv } of stream.responses) {
+          seen.push(kv!.value.toString());
+          if (seen.length === 3) return;
+        }
+      })();
+      const first = await ours.call(ElectionService.Campaign, { name: b("election"), lease: 0n, value: b("one") });
+      const second = theirs.call(ElectionService.Campaign, { name: b("election"), lease: 0n, value: b("two") });
+      await until(() => seen.length >= 1);
+      await ours.call(ElectionService.Proclaim, { leader: first.leader, value: b("one, again") });
+      await until(() => seen.length >= 2);
+      expect((await theirs.call(ElectionService.Leader, { name: b("election") })).kv?.value.toString()).toBe(
+        "one, again",
+      );
+      await theirs.call(ElectionService.Resign, { leader: first.leader });
+      const { leader } = await second;
+      await observing;
+      expect(seen).toEqual(["one", "one, again", "two"]);
+      await expect(ours.call(ElectionService.Proclaim, { leader: first.leader, value: b("x") })).rejects.toMatchObject({
+        code: 2,
+        message: "election: not leader",
+      });
+      await ours.call(ElectionService.Resign, { leader });
+      await expect(ours.call(ElectionService.Leader, { name: b("election") })).rejects.toMatchObject({
+        code: 2,
+        message: "election: no leader",
+      });
+      stop.abort();
+    },
+  );
 
   it("a lock's keys go with its lease, and the next in line has it", { timeout: 180_000 }, async () => {
     const { ID } = await theirs.leaseGrant({ TTL: 60, ID: 0n });
@@ -126,7 +138,9 @@ describe.skipIf(!hasRealEtcd)(`locks and elections across members (${WHERE_FROM}
   });
 
   async function waiters(count: number): Promise<void> {
-    await until(async () => (await ours.range({ key: b("lock/"), rangeEnd: b("lock0"), countOnly: true })).count === count);
+    await until(
+      async () => (await ours.range({ key: b("lock/"), rangeEnd: b("lock0"), countOnly: true })).count === count,
+    );
   }
 });
 

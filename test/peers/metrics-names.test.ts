@@ -65,7 +65,8 @@ async function familiesOf(url: string): Promise<Map<string, Family>> {
     if (type !== null) {
       current = { type: type[2]!, labels: new Set() };
       families.set(type[1]!, current);
-    } else if (!line.startsWith("#")) for (const [, label] of line.matchAll(/([a-zA-Z_]+)="/g)) current?.labels.add(label!);
+    } else if (!line.startsWith("#"))
+      for (const [, label] of line.matchAll(/([a-zA-Z_]+)="/g)) current?.labels.add(label!);
   }
   return families;
 }
@@ -77,7 +78,9 @@ describe.skipIf(!hasRealEtcd)(`metrics beside etcd 3.4's (${WHERE_FROM})`, () =>
 
   beforeAll(async () => {
     const ports = await freePorts(4);
-    members = [0, 1].map((at) => new MemberProcess({ name: `m${at}`, folder, clientPort: ports[2 * at]!, peerPort: ports[2 * at + 1]! }));
+    members = [0, 1].map(
+      (at) => new MemberProcess({ name: `m${at}`, folder, clientPort: ports[2 * at]!, peerPort: ports[2 * at + 1]! }),
+    );
     real = await startRealEtcd(["--metrics=extensive"]);
     const initial = members.map((member) => `${member.plan.name}=${member.peerUrl}`).join(",");
     await Promise.all(members.map((member) => member.start(initial, "new", ["--metrics=extensive"])));
@@ -97,7 +100,8 @@ describe.skipIf(!hasRealEtcd)(`metrics beside etcd 3.4's (${WHERE_FROM})`, () =>
       if (GONE.some((pattern) => pattern.test(name))) continue;
       const own = ours.get(name);
       if (own === undefined) wrong.push(`${name} is missing`);
-      else if (own.type !== family.type && !RETYPED.has(name)) wrong.push(`${name} is a ${own.type}, not a ${family.type}`);
+      else if (own.type !== family.type && !RETYPED.has(name))
+        wrong.push(`${name} is a ${own.type}, not a ${family.type}`);
       else if (![...family.labels].every((label) => own.labels.has(label)))
         wrong.push(`${name} has ${[...own.labels].join()}, not ${[...family.labels].join()}`);
     }
@@ -108,8 +112,12 @@ describe.skipIf(!hasRealEtcd)(`metrics beside etcd 3.4's (${WHERE_FROM})`, () =>
     let missing: string[] = MIXIN;
     // round trips are measured every four seconds; who leads has sent to the other, and heard of it
     while (missing.length > 0) {
-      const text = (await Promise.all(members.map(async ({ clientUrl }) => (await fetch(`${clientUrl}/metrics`)).text()))).join("\n");
-      missing = MIXIN.filter((name) => name !== "etcd_network_peer_sent_failures_total" && !new RegExp(`^${name}[{ ]`, "m").test(text));
+      const text = (
+        await Promise.all(members.map(async ({ clientUrl }) => (await fetch(`${clientUrl}/metrics`)).text()))
+      ).join("\n");
+      missing = MIXIN.filter(
+        (name) => name !== "etcd_network_peer_sent_failures_total" && !new RegExp(`^${name}[{ ]`, "m").test(text),
+      );
       if (missing.length > 0) await new Promise((resolve) => setTimeout(resolve, 200));
     }
     expect(missing).toEqual([]);
@@ -117,13 +125,16 @@ describe.skipIf(!hasRealEtcd)(`metrics beside etcd 3.4's (${WHERE_FROM})`, () =>
 
   it("counts what was done", async () => {
     const text = await (await fetch(`${members[0]!.clientUrl}/metrics`)).text();
-    const value = (series: string): number => Number(new RegExp(`^${series.replace(/[{}]/g, "\\$&")} (\\S+)$`, "m").exec(text)?.[1]);
+    const value = (series: string): number =>
+      Number(new RegExp(`^${series.replace(/[{}]/g, "\\$&")} (\\S+)$`, "m").exec(text)?.[1]);
     expect(value("etcd_mvcc_put_total")).toBe(2);
     expect(value("etcd_debugging_mvcc_keys_total")).toBe(1);
     expect(value("etcd_debugging_lease_granted_total")).toBe(1);
     expect(value("etcd_mvcc_delete_total")).toBe(1);
     expect(value('etcd_server_apply_duration_seconds_count{op="Put",success="true",version="v3"}')).toBe(2);
-    expect(value('grpc_server_handling_seconds_count{grpc_method="Put",grpc_service="etcdserverpb.KV",grpc_type="unary"}')).toBe(2);
+    expect(
+      value('grpc_server_handling_seconds_count{grpc_method="Put",grpc_service="etcdserverpb.KV",grpc_type="unary"}'),
+    ).toBe(2);
     expect(value("etcd_disk_wal_fsync_duration_seconds_count")).toBeGreaterThan(0);
     expect(value("etcd_debugging_lease_ttl_total_sum")).toBe(600);
   });

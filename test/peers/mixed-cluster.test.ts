@@ -27,9 +27,12 @@ class Watcher {
   private async follow(key: Buffer): Promise<void> {
     const stream = this.client.watch();
     const rangeEnd = Buffer.concat([key, Buffer.from([0xff])]);
-    await stream.write(WatchRequest.create({ createRequest: WatchCreateRequest.create({ key, rangeEnd, startRevision: 1 }) }));
+    await stream.write(
+      WatchRequest.create({ createRequest: WatchCreateRequest.create({ key, rangeEnd, startRevision: 1 }) }),
+    );
     for await (const { events } of stream.responses)
-      for (const { type, kv } of events) this.told.push(`${kv!.modRevision} ${type} ${kv!.key.toString()} ${kv!.value.toString()}`);
+      for (const { type, kv } of events)
+        this.told.push(`${kv!.modRevision} ${type} ${kv!.key.toString()} ${kv!.value.toString()}`);
   }
 
   close(): void {
@@ -70,7 +73,8 @@ describeWithEach("mixed clusters with etcd", ["installed", "3.7.1"], ({ minor, e
     for (const member of cluster.members) expect(await missingFrom(member.clientUrl, writer.acknowledged)).toEqual([]);
     expect(new Set(await keptHashes(cluster.members)).size).toBe(1);
     const { stdout } = await etcdctl(cluster.endpoints, "member", "list");
-    for (const member of cluster.members) expect(stdout).toContain(`started, ${member.plan.name}, ${member.peerUrl}, ${member.clientUrl}`);
+    for (const member of cluster.members)
+      expect(stdout).toContain(`started, ${member.plan.name}, ${member.peerUrl}, ${member.clientUrl}`);
     const written = writer.acknowledged.filter((key) => key.startsWith("w0/")).length;
     await expect.poll(() => Math.min(...watchers.map(({ told }) => told.length))).toBeGreaterThanOrEqual(written);
     for (const { told } of watchers) expect(told).toEqual(watchers[0]!.told);

@@ -121,7 +121,9 @@ describeWithEach("ours in one cluster with etcd", ["installed"], ({ minor, etcd 
       const [name, real] = [`m${kinds.length + 1}`, leader!.plan.real === false && etcd] as const;
       await cluster.decided();
       const added = await cluster.add(name, { real });
-      await untilDone(() => etcdctl(endpoints().slice(0, kinds.length), "member", "add", name, `--peer-urls=${added.peerUrl}`));
+      await untilDone(() =>
+        etcdctl(endpoints().slice(0, kinds.length), "member", "add", name, `--peer-urls=${added.peerUrl}`),
+      );
       await cluster.knows(added);
       await restart(added, "existing");
       await writer.more(50, 60_000);
@@ -129,7 +131,8 @@ describeWithEach("ours in one cluster with etcd", ["installed"], ({ minor, etcd 
       await writer.stop();
 
       expect(churn.done).toBeGreaterThan(50);
-      for (const member of cluster.members) expect(await missingFrom(member.clientUrl, writer.acknowledged, 30_000)).toEqual([]);
+      for (const member of cluster.members)
+        expect(await missingFrom(member.clientUrl, writer.acknowledged, 30_000)).toEqual([]);
       expect(new Set(await keptHashes(cluster.members)).size).toBe(1);
       const gone = followers.find((member) => member !== behind)!;
       const goneId = await gone.id();

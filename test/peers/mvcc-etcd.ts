@@ -6,7 +6,9 @@ import { freePort } from "./harness/ports.ts";
 import { run } from "./harness/run.ts";
 
 export function hasEtcd(): boolean {
-  return ["etcd", "etcdctl"].every((program) => spawnSync(program, ["--help"], { stdio: "ignore" }).error === undefined);
+  return ["etcd", "etcdctl"].every(
+    (program) => spawnSync(program, ["--help"], { stdio: "ignore" }).error === undefined,
+  );
 }
 
 export interface MemberPlan {
@@ -18,7 +20,11 @@ export interface MemberPlan {
 export async function planMembers(count: number): Promise<MemberPlan[]> {
   const plans: MemberPlan[] = [];
   for (let number = 1; number <= count; number++) {
-    plans.push({ name: `m${number}`, peerUrl: `http://127.0.0.1:${await freePort()}`, clientUrl: `http://127.0.0.1:${await freePort()}` });
+    plans.push({
+      name: `m${number}`,
+      peerUrl: `http://127.0.0.1:${await freePort()}`,
+      clientUrl: `http://127.0.0.1:${await freePort()}`,
+    });
   }
   return plans;
 }
@@ -39,7 +45,13 @@ export class EtcdProcess {
     this.gone = once(child, "exit");
   }
 
-  static start(root: string, plan: MemberPlan, all: readonly MemberPlan[], token: string, ...more: string[]): EtcdProcess {
+  static start(
+    root: string,
+    plan: MemberPlan,
+    all: readonly MemberPlan[],
+    token: string,
+    ...more: string[]
+  ): EtcdProcess {
     const args = [
       ["--name", plan.name, "--data-dir", join(root, plan.name)],
       ["--listen-client-urls", plan.clientUrl, "--advertise-client-urls", plan.clientUrl],

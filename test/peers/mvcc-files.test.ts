@@ -47,7 +47,10 @@ async function linesOf(etcd: EtcdProcess, revision: number): Promise<string[]> {
 
 function ourLines(store: MvccStore, revision: number): string[] {
   const { kvs } = store.range(Buffer.from([0]), Buffer.from([0]), { limit: 0, revision, countOnly: false });
-  return kvs.map((kv) => `${kv.key.toString("hex")} c${kv.createRevision} m${kv.modRevision} v${kv.version} l${kv.lease} ${kv.value.toString("hex")}`);
+  return kvs.map(
+    (kv) =>
+      `${kv.key.toString("hex")} c${kv.createRevision} m${kv.modRevision} v${kv.version} l${kv.lease} ${kv.value.toString("hex")}`,
+  );
 }
 
 interface HashAnswer {
@@ -67,7 +70,11 @@ async function write(etcd: EtcdProcess): Promise<number> {
   await etcd.call("lease/grant", { ID: leaseId, TTL: 3600 });
   const key = (): string => base64(`k/${random.below(25)}`);
   for (let count = 0; count < 240; count++) {
-    const put = { key: key(), value: base64(`v${count}`.repeat(1 + random.below(20))), lease: random.below(5) === 0 ? leaseId : 0 };
+    const put = {
+      key: key(),
+      value: base64(`v${count}`.repeat(1 + random.below(20))),
+      lease: random.below(5) === 0 ? leaseId : 0,
+    };
     const kind = random.below(10);
     if (kind < 6) await etcd.call("kv/put", put);
     else if (kind < 8) await etcd.call("kv/deleterange", { key: key() });
@@ -85,99 +92,116 @@ async function write(etcd: EtcdProcess): Promise<number> {
   return Number(last.header.revision);
 }
 
-describe.skipIf(!hasEtcd())("store and real etcd over one database (needs etcd and etcdctl: apt-get install etcd-server etcd-client)", () => {
-  let root: string;
-  let plans: MemberPlan[];
-  let etcd: EtcdProcess;
-  let revision: number;
-  const states = new Map<number, string[]>();
-  const hashes = new Map<number, HashAnswer>();
-  const compactedAt = 100;
+describe.skipIf(!hasEtcd())(
+  "store and real etcd over one database (needs etcd and etcdctl: apt-get install etcd-server etcd-client)",
+  () => {
+    let root: string;
+    let plans: MemberPlan[];
+    let etcd: EtcdProcess;
+    let revision: number;
+    const states = new Map<number, string[]>();
+    const hashes = new Map<number, HashAnswer>();
+    const compactedAt = 100;
 
-  const start = async (): Promise<EtcdProcess> => EtcdProcess.start(root, plans[0]!, plans, "mvcc").ready();
-  const open = async (): Promise<{ backend: Backend; lessor: Lessor; store: MvccStore }> => {
-    const backend = await openBackend(nodeDisk, nodeClock, join(root, "m1", "member", "snap", "db"));
-    const lessor = new Lessor({ backend, clock: nodeClock, minTtlSeconds: 2 });
-    return { backend, lessor, store: await openStore({ backend, clock: nodeClock, leases: lessor }) };
-  };
+    const start = async (): Promise<EtcdProcess> => EtcdProcess.start(root, plans[0]!, plans, "mvcc").ready();
+    const open = async (): Promise<{ backend: Backend; lessor: Lessor; store: MvccStore }> => {
+      const backend = await openBackend(nodeDisk, nodeClock, join(root, "m1", "member", "snap", "db"));
+      const lessor = new Lessor({ backend, clock: nodeClock, minTtlSeconds: 2 });
+      return { backend, lessor, store: await openStore({ backend, clock: nodeClock, leases: lessor }) };
+    };
 
-  beforeAll(async () => {
-    root = await mkdtemp(join(tmpdir(), "mvcc-files-"));
-    plans = await planMembers(1);
-    etcd = await start();
-    revision = await write(etcd);
-    await etcd.call("kv/compaction", { revision: compactedAt, physical: true });
-    for (let at = compactedAt; at <= revision; at++) states.set(at, await linesOf(etcd, at));
-    // 3.4 does not hash exactly at the compacted revision
-    for (const at of [compactedAt + 1, compactedAt + 17, revision - 1, revision]) hashes.set(at, await hashOf(etcd, at));
-    await etcd.stop();
-  }, 120_000);
+    beforeAll(async () => {
+      root = await mkdtemp(join(tmpdir(), "mvcc-files-"));
+      plans = await planMembers(1);
+      etcd = await start();
+      revision = await write(etcd);
+      await etcd.call("kv/compaction", { revision: compactedAt, physical: true });
+      for (let at = compactedAt; at <= revision; at++) states.set(at, await linesOf(etcd, at));
+      // 3.4 does not hash exactly at the compacted revision
+      for (const at of [compactedAt + 1, compactedAt + 17, revision - 1, revision])
+        hashes.set(at, await hashOf(etcd, at));
+      await etcd.stop();
+    }, 120_000);
 
-  afterAll(async () => {
-    await etcd.stop("SIGKILL");
-    await rm(root, { recursive: true, force: true });
-  });
+    afterAll(async () => {
+      await etcd.stop("SIGKILL");
+      await rm(root, { recursive: true, force: true });
+    });
 
-  it("read the same keys at every revision, and hash them to the same", async () => {
-    const { backend, lessor, store } = await open();
-    try {
-      expect([store.revision(), store.compactRevision(), store.keyCount()]).toEqual([revision, compactedAt, states.get(revision)!.length]);
-      for (const [at, lines] of states) expect(ourLines(store, at), `revision ${at}`).toEqual(lines);
-      for (const [at, { hash, compactRevision }] of hashes) expect(await store.hashKv(at), `hash at ${at}`).toEqual({ hash, compactRevision, revision: at });
-      const leased = states.get(revision)!.flatMap((line) => (line.includes(` l${leaseId} `) ? [line.split(" ")[0]] : []));
-      expect(lessor.timeToLive(BigInt(leaseId), true)).toMatchObject({ grantedTtlSeconds: 3600 });
-      expect(lessor.timeToLive(BigInt(leaseId), true)!.keys.map((key) => key.toString("hex"))).toEqual(leased);
-    } finally {
-      store.close();
-      await backend.close();
-    }
-  });
-
-  it("go on from each other's writes: ours are there for etcd, with the same hash after the same compaction", async () => {
-    const { backend, lessor, store } = await open();
-    const random = seededRandom(21);
-    lessor.grant(99n, 1000);
-    for (let count = 0; count < 60; count++) {
-      const transaction = store.write();
-      for (let change = 0; change <= random.below(3); change++) {
-        const key = Buffer.from(`k/${random.below(30)}`);
-        if (random.below(4) === 0) transaction.deleteRange(key, Buffer.alloc(0));
-        else transaction.put(key, Buffer.from(`ours ${count}`), random.below(3) === 0 ? 99n : 0n);
+    it("read the same keys at every revision, and hash them to the same", async () => {
+      const { backend, lessor, store } = await open();
+      try {
+        expect([store.revision(), store.compactRevision(), store.keyCount()]).toEqual([
+          revision,
+          compactedAt,
+          states.get(revision)!.length,
+        ]);
+        for (const [at, lines] of states) expect(ourLines(store, at), `revision ${at}`).toEqual(lines);
+        for (const [at, { hash, compactRevision }] of hashes)
+          expect(await store.hashKv(at), `hash at ${at}`).toEqual({ hash, compactRevision, revision: at });
+        const leased = states
+          .get(revision)!
+          .flatMap((line) => (line.includes(` l${leaseId} `) ? [line.split(" ")[0]] : []));
+        expect(lessor.timeToLive(BigInt(leaseId), true)).toMatchObject({ grantedTtlSeconds: 3600 });
+        expect(lessor.timeToLive(BigInt(leaseId), true)!.keys.map((key) => key.toString("hex"))).toEqual(leased);
+      } finally {
+        store.close();
+        await backend.close();
       }
-      transaction.end();
-    }
-    const compaction = store.revision() - 20;
-    await store.compact(compaction);
-    const ours = { revision: store.revision(), lines: new Map<number, string[]>(), hash: await store.hashKv(0) };
-    for (let at = compaction; at <= ours.revision; at++) ours.lines.set(at, ourLines(store, at));
-    const leased = lessor.timeToLive(99n, true)!.keys.map(String);
-    store.close();
-    await backend.commit();
-    await backend.close();
+    });
 
-    etcd = await start();
-    expect(await hashOf(etcd, ours.revision)).toEqual({ hash: ours.hash.hash, compactRevision: compaction });
-    for (const [at, lines] of ours.lines) expect(await linesOf(etcd, at), `revision ${at}`).toEqual(lines);
-    await expect(linesOf(etcd, compaction - 1)).rejects.toThrow("compacted");
-    const lease = await etcd.call<{ grantedTTL: string; keys?: string[] }>("kv/lease/timetolive", { ID: 99, keys: true });
-    expect(lease.grantedTTL).toBe("1000");
-    expect((lease.keys ?? []).map((key) => Buffer.from(key, "base64").toString()).sort()).toEqual(leased);
-    const get = JSON.parse(await etcd.ctl("get", "", "--from-key", "--write-out=json")) as Answer;
-    expect(Number(get.header.revision)).toBe(ours.revision);
+    it("go on from each other's writes: ours are there for etcd, with the same hash after the same compaction", async () => {
+      const { backend, lessor, store } = await open();
+      const random = seededRandom(21);
+      lessor.grant(99n, 1000);
+      for (let count = 0; count < 60; count++) {
+        const transaction = store.write();
+        for (let change = 0; change <= random.below(3); change++) {
+          const key = Buffer.from(`k/${random.below(30)}`);
+          if (random.below(4) === 0) transaction.deleteRange(key, Buffer.alloc(0));
+          else transaction.put(key, Buffer.from(`ours ${count}`), random.below(3) === 0 ? 99n : 0n);
+        }
+        transaction.end();
+      }
+      const compaction = store.revision() - 20;
+      await store.compact(compaction);
+      const ours = { revision: store.revision(), lines: new Map<number, string[]>(), hash: await store.hashKv(0) };
+      for (let at = compaction; at <= ours.revision; at++) ours.lines.set(at, ourLines(store, at));
+      const leased = lessor.timeToLive(99n, true)!.keys.map(String);
+      store.close();
+      await backend.commit();
+      await backend.close();
 
-    // a compaction exactly at a tombstone: 3.4.23 deletes it, ours keeps it, the hash is one
-    await etcd.call("kv/put", { key: base64("z"), value: base64("z") });
-    const tombstone = await etcd.call<Answer>("kv/deleterange", { key: base64("z") });
-    const last = await etcd.call<Answer>("kv/put", { key: base64("y"), value: base64("y") });
-    const theirs = await hashOf(etcd, Number(last.header.revision));
-    await etcd.stop();
-    const again = await open();
-    expect((await again.store.hashKv(0)).hash).toBe(theirs.hash);
-    await again.store.compact(Number(tombstone.header.revision));
-    const after = await again.store.hashKv(0);
-    again.store.close();
-    await again.backend.close();
-    etcd = await start();
-    expect(await hashOf(etcd, Number(last.header.revision))).toEqual({ hash: after.hash, compactRevision: after.compactRevision });
-  }, 60_000);
-});
+      etcd = await start();
+      expect(await hashOf(etcd, ours.revision)).toEqual({ hash: ours.hash.hash, compactRevision: compaction });
+      for (const [at, lines] of ours.lines) expect(await linesOf(etcd, at), `revision ${at}`).toEqual(lines);
+      await expect(linesOf(etcd, compaction - 1)).rejects.toThrow("compacted");
+      const lease = await etcd.call<{ grantedTTL: string; keys?: string[] }>("kv/lease/timetolive", {
+        ID: 99,
+        keys: true,
+      });
+      expect(lease.grantedTTL).toBe("1000");
+      expect((lease.keys ?? []).map((key) => Buffer.from(key, "base64").toString()).sort()).toEqual(leased);
+      const get = JSON.parse(await etcd.ctl("get", "", "--from-key", "--write-out=json")) as Answer;
+      expect(Number(get.header.revision)).toBe(ours.revision);
+
+      // a compaction exactly at a tombstone: 3.4.23 deletes it, ours keeps it, the hash is one
+      await etcd.call("kv/put", { key: base64("z"), value: base64("z") });
+      const tombstone = await etcd.call<Answer>("kv/deleterange", { key: base64("z") });
+      const last = await etcd.call<Answer>("kv/put", { key: base64("y"), value: base64("y") });
+      const theirs = await hashOf(etcd, Number(last.header.revision));
+      await etcd.stop();
+      const again = await open();
+      expect((await again.store.hashKv(0)).hash).toBe(theirs.hash);
+      await again.store.compact(Number(tombstone.header.revision));
+      const after = await again.store.hashKv(0);
+      again.store.close();
+      await again.backend.close();
+      etcd = await start();
+      expect(await hashOf(etcd, Number(last.header.revision))).toEqual({
+        hash: after.hash,
+        compactRevision: after.compactRevision,
+      });
+    }, 60_000);
+  },
+);

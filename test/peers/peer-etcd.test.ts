@@ -40,7 +40,10 @@ async function startEtcd(...flags: string[]): Promise<EtcdProcess> {
 }
 
 async function put(real: EtcdProcess, key: string, value: string): Promise<void> {
-  const body = JSON.stringify({ key: Buffer.from(key).toString("base64"), value: Buffer.from(value).toString("base64") });
+  const body = JSON.stringify({
+    key: Buffer.from(key).toString("base64"),
+    value: Buffer.from(value).toString("base64"),
+  });
   await (await fetch(`${real.client}/v3/kv/put`, { method: "POST", body })).text();
 }
 
@@ -50,13 +53,22 @@ interface Answer {
   readonly headers: Record<string, unknown>;
 }
 
-function ask(base: string, method: string, path: string, headers: Record<string, string>, body?: Buffer): Promise<Answer> {
+function ask(
+  base: string,
+  method: string,
+  path: string,
+  headers: Record<string, string>,
+  body?: Buffer,
+): Promise<Answer> {
   return new Promise((resolve, reject) => {
     const outgoing = request(`${base}${path}`, { method, headers, agent: false }, (response) => {
       const chunks: Buffer[] = [];
       response.on("data", (chunk: Buffer) => chunks.push(chunk));
       response.once("end", () => {
-        const kept = ["x-etcd-cluster-id", "content-type", "x-content-type-options", "allow"].map((name) => [name, response.headers[name]]);
+        const kept = ["x-etcd-cluster-id", "content-type", "x-content-type-options", "allow"].map((name) => [
+          name,
+          response.headers[name],
+        ]);
         resolve({
           status: response.statusCode ?? 0,
           body: Buffer.concat(chunks).toString(),
@@ -73,7 +85,10 @@ function ask(base: string, method: string, path: string, headers: Record<string,
 async function identity(real: EtcdProcess): Promise<{ clusterId: bigint; memberId: bigint }> {
   const response = await fetch(`${real.peer}/members`);
   const memberId = /"id":(\d+)/.exec(await response.text());
-  return { clusterId: BigInt(`0x${response.headers.get("x-etcd-cluster-id") ?? ""}`), memberId: BigInt(memberId?.[1] ?? 0) };
+  return {
+    clusterId: BigInt(`0x${response.headers.get("x-etcd-cluster-id") ?? ""}`),
+    memberId: BigInt(memberId?.[1] ?? 0),
+  };
 }
 
 describe.skipIf(!hasEtcd34())(`a real etcd's peer port and ours (${whereFrom})`, () => {
@@ -91,7 +106,9 @@ describe.skipIf(!hasEtcd34())(`a real etcd's peer port and ours (${whereFrom})`,
       "X-Raft-To": id,
     };
     const wrongCluster = { ...good, "X-Etcd-Cluster-ID": "1" };
-    const beat = Message.encode(Message.create({ type: MessageType.MsgHeartbeat, from: 0xabcn, to: memberId, term: 1 }));
+    const beat = Message.encode(
+      Message.create({ type: MessageType.MsgHeartbeat, from: 0xabcn, to: memberId, term: 1 }),
+    );
     const framed = Buffer.concat([Buffer.alloc(7), Buffer.from([beat.length]), beat]);
     const cases: [string, string, Record<string, string>, Buffer?][] = [
       ["GET", "/raft/stream/message/abc", good],
@@ -114,10 +131,16 @@ describe.skipIf(!hasEtcd34())(`a real etcd's peer port and ours (${whereFrom})`,
       ["GET", "/raft/nothing", good],
     ];
     for (const [method, path, headers, body] of cases) {
-      const [theirs, mine] = [await ask(real.peer, method, path, headers, body), await ask(ours.url, method, path, headers, body)];
+      const [theirs, mine] = [
+        await ask(real.peer, method, path, headers, body),
+        await ask(ours.url, method, path, headers, body),
+      ];
       expect([method, path, mine]).toEqual([method, path, theirs]);
     }
-    const [theirs, mine] = [await ask(real.peer, "GET", "/raft/probing", {}), await ask(ours.url, "GET", "/raft/probing", {})];
+    const [theirs, mine] = [
+      await ask(real.peer, "GET", "/raft/probing", {}),
+      await ask(ours.url, "GET", "/raft/probing", {}),
+    ];
     const shape = (answer: Answer): unknown => ({
       ...answer,
       body: answer.body.replace(/"Now":"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d+(Z|[+-]\d\d:\d\d)"/, '"Now":TIME'),
@@ -141,7 +164,9 @@ describe.skipIf(!hasEtcd34())(`a real etcd's peer port and ours (${whereFrom})`,
     // a removed member hears of it, on its next dial or post
     await real.ctl("member", "remove", follower.member.id.toString(16));
     await until(() => {
-      follower.member.transport.send([Message.create({ type: MessageType.MsgSnap, from: follower.member.id, to: follower.leader, term: 1 })]);
+      follower.member.transport.send([
+        Message.create({ type: MessageType.MsgSnap, from: follower.member.id, to: follower.leader, term: 1 }),
+      ]);
       return follower.member.removedNotices > 0;
     });
   });
@@ -196,8 +221,10 @@ async function joinAsFollower(real: EtcdProcess): Promise<Follower> {
   let last = 0;
   member.process = (message) => {
     follower.kinds.add(message.type);
-    const reply = (init: Partial<Message>): void => member.transport.send([Message.create({ from: id, to: message.from, term: message.term, ...init })]);
-    if (message.type === MessageType.MsgHeartbeat) reply({ type: MessageType.MsgHeartbeatResp, context: message.context });
+    const reply = (init: Partial<Message>): void =>
+      member.transport.send([Message.create({ from: id, to: message.from, term: message.term, ...init })]);
+    if (message.type === MessageType.MsgHeartbeat)
+      reply({ type: MessageType.MsgHeartbeatResp, context: message.context });
     if (message.type === MessageType.MsgSnap) {
       follower.snapshotIndex = last = message.snapshot?.metadata.index ?? 0;
       reply({ type: MessageType.MsgAppResp, index: last });

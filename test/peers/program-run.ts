@@ -9,7 +9,12 @@ export interface ProgramOutcome {
 }
 
 /** @param stdin all that it can read; the environment is `env` and nothing else */
-export async function runProgram(program: Program, argv: readonly string[], stdin = "", env: Readonly<Record<string, string>> = {}): Promise<ProgramOutcome> {
+export async function runProgram(
+  program: Program,
+  argv: readonly string[],
+  stdin = "",
+  env: Readonly<Record<string, string>> = {},
+): Promise<ProgramOutcome> {
   const out: string[] = [];
   const err: string[] = [];
   const into = (list: string[]): { write(data: Buffer | string): void; isTerminal: boolean } => ({

@@ -27,10 +27,18 @@ interface Case {
 
 const cases: readonly Case[] = [
   { title: "no flags" },
-  { title: "--bump-revision and --mark-compacted", flags: [`--bump-revision=${BUMP}`, "--mark-compacted"], bumped: true },
+  {
+    title: "--bump-revision and --mark-compacted",
+    flags: [`--bump-revision=${BUMP}`, "--mark-compacted"],
+    bumped: true,
+  },
   { title: "--wal-dir", walDir: true },
   { title: "--skip-hash-check", bare: true, flags: ["--skip-hash-check"] },
-  { title: "--initial-cluster-token and --initial-memory-map-size", token: "another", flags: ["--initial-memory-map-size=20000000"] },
+  {
+    title: "--initial-cluster-token and --initial-memory-map-size",
+    token: "another",
+    flags: ["--initial-memory-map-size=20000000"],
+  },
   { title: "three members", members: 3 },
   {
     title: "all of it at once",
@@ -60,7 +68,8 @@ describe.skipIf(!havePeers)(`restored by our etcdutl (${needsPeers})`, () => {
     await member!.ctl("compaction", "20");
     await member!.ctl("put", "k/last", "one");
     kept = await member!.ctl("get", "k/", "--prefix");
-    revision = (JSON.parse(await member!.ctl("get", "k/last", "-w", "json")) as { header: { revision: number } }).header.revision;
+    revision = (JSON.parse(await member!.ctl("get", "k/last", "-w", "json")) as { header: { revision: number } }).header
+      .revision;
     snapshot = join(source.folder, "snapshot.db");
     await member!.ctl("snapshot", "save", snapshot);
     bare = join(source.folder, "bare.db");
@@ -104,7 +113,9 @@ describe.skipIf(!havePeers)(`restored by our etcdutl (${needsPeers})`, () => {
         await Promise.all(cluster.members.map((member) => member.ready()));
         for (const member of cluster.members) {
           expect(await member.ctl("get", "k/", "--prefix")).toBe(kept);
-          const { header } = JSON.parse(await member.ctl("get", "k/last", "-w", "json")) as { header: { revision: number } };
+          const { header } = JSON.parse(await member.ctl("get", "k/last", "-w", "json")) as {
+            header: { revision: number };
+          };
           expect(header.revision).toBe(bumped ? revision + BUMP : revision);
           const past = await etcdctl([member.clientUrl], "get", "k/1", `--rev=${revision - 1}`);
           if (bumped) expect(past.stderr).toContain("required revision has been compacted");

@@ -8,10 +8,17 @@ import { type ClientService, serveClients } from "../../core/etcd/rpc/serve-clie
 import { MemoryServer } from "../../core/etcd/rpc/testing/memory-server.ts";
 import { hasRealEtcd, type RealEtcd, startRealEtcd, WHERE_FROM } from "./rpc-real-etcd.ts";
 
-const { KVService: KV, LeaseService: Lease, ClusterService: Cluster, MaintenanceService: Maintenance, AuthService: Auth } = pb;
+const {
+  KVService: KV,
+  LeaseService: Lease,
+  ClusterService: Cluster,
+  MaintenanceService: Maintenance,
+  AuthService: Auth,
+} = pb;
 const b = (text: string): Buffer => Buffer.from(text);
 const put = (key: string): pb.RequestOp => pb.RequestOp.create({ requestPut: pb.PutRequest.create({ key: b(key) }) });
-const range = (key: string): pb.RequestOp => pb.RequestOp.create({ requestRange: pb.RangeRequest.create({ key: b(key) }) });
+const range = (key: string): pb.RequestOp =>
+  pb.RequestOp.create({ requestRange: pb.RangeRequest.create({ key: b(key) }) });
 const remove = (key: string, end = ""): pb.RequestOp =>
   pb.RequestOp.create({ requestDeleteRange: pb.DeleteRangeRequest.create({ key: b(key), rangeEnd: b(end) }) });
 const nested = (success: pb.RequestOp[], failure: pb.RequestOp[] = []): pb.RequestOp =>
@@ -19,14 +26,23 @@ const nested = (success: pb.RequestOp[], failure: pb.RequestOp[] = []): pb.Reque
 const many = (count: number): pb.RequestOp[] => Array.from({ length: count }, (_, index) => range(`k${index}`));
 
 /** A method, a request, and what to call it; whatever comes back is compared. */
-type Case = readonly [title: string, method: MethodInfo<never, never> | MethodInfo, request: object, options?: CallOptions];
+type Case = readonly [
+  title: string,
+  method: MethodInfo<never, never> | MethodInfo,
+  request: object,
+  options?: CallOptions,
+];
 
 // unknown sort options are not among them: 3.4 does not check them, and the target kills it
 const CASES: readonly Case[] = [
   ["range without a key", KV.Range, {}],
   ["range in the future", KV.Range, { key: b("a"), revision: 1000 }],
   ["put without a key", KV.Put, { value: b("v"), ignoreValue: true }],
-  ["put with ignored and given value", KV.Put, { key: b("a"), value: b("v"), ignoreValue: true, ignoreLease: true, lease: 1n }],
+  [
+    "put with ignored and given value",
+    KV.Put,
+    { key: b("a"), value: b("v"), ignoreValue: true, ignoreLease: true, lease: 1n },
+  ],
   ["put with ignored and given lease", KV.Put, { key: b("a"), ignoreLease: true, lease: 1n }],
   ["put onto an unknown lease", KV.Put, { key: b("a"), lease: 77n }],
   ["put that keeps a value that is not there", KV.Put, { key: b("missing"), ignoreValue: true }],
@@ -39,7 +55,11 @@ const CASES: readonly Case[] = [
   ["txn with a range without key in the other branch", KV.Txn, { failure: [range("")] }],
   ["txn with 128 operations", KV.Txn, { success: many(128) }],
   ["txn with 129 operations", KV.Txn, { success: many(129) }],
-  ["txn with 129 comparisons", KV.Txn, { compare: Array.from({ length: 129 }, () => pb.Compare.create({ key: b("a") })) }],
+  [
+    "txn with 129 comparisons",
+    KV.Txn,
+    { compare: Array.from({ length: 129 }, () => pb.Compare.create({ key: b("a") })) },
+  ],
   ["txn nested beyond what is left", KV.Txn, { success: [...many(100), nested(many(28))] }],
   ["txn nested within what is left", KV.Txn, { success: [...many(100), nested(many(27))] }],
   ["two puts of a key", KV.Txn, { success: [put("a"), put("a")] }],
@@ -58,7 +78,11 @@ const CASES: readonly Case[] = [
   ["a put beside a nested delete", KV.Txn, { success: [put("b"), nested([], [remove("a", "z")])] }],
   ["a nested delete, then a nested put", KV.Txn, { success: [nested([remove("a", "z")]), nested([put("b")])] }],
   ["a nested put, then a nested delete", KV.Txn, { success: [nested([put("b")]), nested([remove("a", "z")])] }],
-  ["an unknown lease inside a txn", KV.Txn, { success: [pb.RequestOp.create({ requestPut: pb.PutRequest.create({ key: b("a"), lease: 5n }) })] }],
+  [
+    "an unknown lease inside a txn",
+    KV.Txn,
+    { success: [pb.RequestOp.create({ requestPut: pb.PutRequest.create({ key: b("a"), lease: 5n }) })] },
+  ],
   ["grant of a huge TTL", Lease.LeaseGrant, { TTL: 9_000_000_001 }],
   ["revoke of an unknown lease", Lease.LeaseRevoke, { ID: 4n }],
   ["time to live of an unknown lease", Lease.LeaseTimeToLive, { ID: 4n }],
@@ -82,7 +106,11 @@ const CASES: readonly Case[] = [
   ["revoke from an unknown user", Auth.UserRevokeRole, { name: "x", role: "y" }],
   ["an unknown role", Auth.RoleGet, { role: "x" }],
   ["delete an unknown role", Auth.RoleDelete, { role: "x" }],
-  ["permission for an unknown role", Auth.RoleGrantPermission, { name: "x", perm: { permType: 0, key: b("a"), rangeEnd: b("") } }],
+  [
+    "permission for an unknown role",
+    Auth.RoleGrantPermission,
+    { name: "x", perm: { permType: 0, key: b("a"), rangeEnd: b("") } },
+  ],
   ["permission of an unknown role", Auth.RoleRevokePermission, { role: "x", key: b("a") }],
   ["lists of users", Auth.UserList, {}],
   ["lists of roles", Auth.RoleList, {}],
@@ -189,7 +217,11 @@ describe.skipIf(!hasRealEtcd)(`refusals as a real etcd 3.4 gives them (${WHERE_F
   });
 
   it("the JSON gateway answers alike", async () => {
-    const ask = async (base: string, path: string, body: string): Promise<{ status: number; type: string | null; text: string }> => {
+    const ask = async (
+      base: string,
+      path: string,
+      body: string,
+    ): Promise<{ status: number; type: string | null; text: string }> => {
       const response = await fetch(`${base}/v3/${path}`, { method: "POST", body });
       return { status: response.status, type: response.headers.get("content-type"), text: await response.text() };
     };
@@ -199,7 +231,10 @@ describe.skipIf(!hasRealEtcd)(`refusals as a real etcd 3.4 gives them (${WHERE_F
         .replace(/"(cluster_id|member_id|ID|raft_term|lease)":"\d+"/g, '"$1":"N"')
         .replace(/"TTL":"(?:9\d|100)"/g, '"TTL":"LEFT"')
         .replace(/http:\/\/127\.0\.0\.1:\d+/g, "URL")
-        .replace(/"((?:\w+_)?revision)":"(\d+)"/g, (_, name: string, revision: string) => `"${name}":"${Number(revision) - first}"`)
+        .replace(
+          /"((?:\w+_)?revision)":"(\d+)"/g,
+          (_, name: string, revision: string) => `"${name}":"${Number(revision) - first}"`,
+        )
         .trim()
         .split("\n")
         .map((line) => {
@@ -207,7 +242,8 @@ describe.skipIf(!hasRealEtcd)(`refusals as a real etcd 3.4 gives them (${WHERE_F
           delete value["error"];
           return value;
         });
-    const first = async (client: Client): Promise<number> => (await client.put({ key: b("mark") })).header?.revision ?? 0;
+    const first = async (client: Client): Promise<number> =>
+      (await client.put({ key: b("mark") })).header?.revision ?? 0;
     const firsts = [await first(clients[0]), await first(clients[1])] as const;
     expect(firsts[1]).toBe(firsts[0]);
     for (const [path, body] of GATEWAY) {

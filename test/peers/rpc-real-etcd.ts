@@ -31,7 +31,13 @@ export async function startRealEtcd(flags: readonly string[] = []): Promise<Real
   const url = `http://127.0.0.1:${await freePort()}`;
   const peer = `http://127.0.0.1:${await freePort()}`;
   const args = ["--name=m1", `--data-dir=${dir}`, `--listen-client-urls=${url}`, `--advertise-client-urls=${url}`];
-  args.push(`--listen-peer-urls=${peer}`, `--initial-advertise-peer-urls=${peer}`, `--initial-cluster=m1=${peer}`, "--log-level=error", ...flags);
+  args.push(
+    `--listen-peer-urls=${peer}`,
+    `--initial-advertise-peer-urls=${peer}`,
+    `--initial-cluster=m1=${peer}`,
+    "--log-level=error",
+    ...flags,
+  );
   const child: ChildProcess = spawn("etcd", args, { stdio: "ignore" });
   const exited = once(child, "exit");
   for (;;) {

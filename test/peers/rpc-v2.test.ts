@@ -159,13 +159,20 @@ interface Answer {
 function ask(base: string, line: string): Promise<Answer> {
   const [method = "", path = "", form] = line.split(" ");
   return new Promise((resolve, reject) => {
-    const headers = form === undefined ? {} : { "content-type": "application/x-www-form-urlencoded", "content-length": Buffer.byteLength(form) };
+    const headers =
+      form === undefined
+        ? {}
+        : { "content-type": "application/x-www-form-urlencoded", "content-length": Buffer.byteLength(form) };
     const outgoing = httpRequest(`${base}/v2${path}`, { method, headers }, (incoming) => {
       const chunks: Buffer[] = [];
       incoming.on("data", (chunk: Buffer) => chunks.push(chunk));
       incoming.on("error", reject);
       incoming.on("end", () =>
-        resolve({ status: incoming.statusCode ?? 0, headers: incoming.headers as Record<string, string>, body: Buffer.concat(chunks).toString() }),
+        resolve({
+          status: incoming.statusCode ?? 0,
+          headers: incoming.headers as Record<string, string>,
+          body: Buffer.concat(chunks).toString(),
+        }),
       );
     });
     outgoing.on("error", reject);
@@ -184,13 +191,24 @@ function comparable({ status, headers, body }: Answer, firstIndex: number): unkn
   if (kept["x-etcd-index"] !== undefined) kept["x-etcd-index"] = relative(kept["x-etcd-index"]);
   if (kept["x-raft-term"] !== undefined) kept["x-raft-term"] = "T";
   const text = body
-    .replace(/"(modifiedIndex|createdIndex|index)":(\d+)/g, (_, name: string, index: string) => `"${name}":${relative(index)}`)
+    .replace(
+      /"(modifiedIndex|createdIndex|index)":(\d+)/g,
+      (_, name: string, index: string) => `"${name}":${relative(index)}`,
+    )
     .replace(/"expiration":"[^"]*Z"/g, '"expiration":"TIME"')
     .replace(/\b\d{20}\b/g, (name) => `<${Number(name) - firstIndex}>`)
-    .replace(/!= (\d+)\]/g, (whole, index: string) => (Number(index) > 4 && body.includes("[99999") ? `!= ${relative(index)}]` : whole))
+    .replace(/!= (\d+)\]/g, (whole, index: string) =>
+      Number(index) > 4 && body.includes("[99999") ? `!= ${relative(index)}]` : whole,
+    )
     .replace(/"(id|leader)":"[0-9a-f]+"/g, '"$1":"ID"')
     .replace(/http:\/\/127\.0\.0\.1:\d+/g, "URL");
-  return { status, headers: kept, raftIndex: headers["x-raft-index"] !== undefined, clusterId: headers["x-etcd-cluster-id"] !== undefined, text };
+  return {
+    status,
+    headers: kept,
+    raftIndex: headers["x-raft-index"] !== undefined,
+    clusterId: headers["x-etcd-cluster-id"] !== undefined,
+    text,
+  };
 }
 
 describe.skipIf(!hasRealEtcd)(`v2 answers as a real etcd 3.4 gives them (${WHERE_FROM})`, () => {
@@ -213,7 +231,8 @@ describe.skipIf(!hasRealEtcd)(`v2 answers as a real etcd 3.4 gives them (${WHERE
 
   for (const [title, lines] of Object.entries(SCRIPT))
     it(title, async () => {
-      const firstOf = async (base: string): Promise<number> => Number((await ask(base, "GET /keys/")).headers["x-etcd-index"]);
+      const firstOf = async (base: string): Promise<number> =>
+        Number((await ask(base, "GET /keys/")).headers["x-etcd-index"]);
       const [realFirst, ourFirst] = [await firstOf(real.url), await firstOf(ours)];
       for (const line of lines) {
         const expected = comparable(await ask(real.url, line), realFirst);

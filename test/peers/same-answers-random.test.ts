@@ -23,30 +23,38 @@ const COUNT = Number(DIFF_COUNT ?? 2500);
 const SHORT_COUNT = 800;
 const SHRINKING_RUNS_MAX = 60;
 
-describeWithEach("random requests have the same answers as of etcd", ["installed", "3.6.17", "3.7.4"], ({ version, minor, etcd }) => {
-  const short = version !== minor && REAL_ETCD === undefined;
-  const count = short ? Math.min(COUNT, SHORT_COUNT) : COUNT;
-  for (const seed of short ? SEEDS.slice(0, 1) : SEEDS)
-    it(`${count} requests of seed ${seed}`, { timeout: 1_800_000 }, async () => {
-      const plan: Plan = {
-        seed,
-        count,
-        target: minor as Target,
-        real: [etcd],
-        ours: [process.execPath, await ourEtcd(), ...(minor === "3.7" ? [] : ["--compatible-with=3.6"])],
-        ...(DIFF_KEEP === undefined ? {} : { keep: DIFF_KEEP.split(",").map(Number) }),
-        ...(DIFF_ALL === undefined ? {} : { each: printer(Number(DIFF_ALL)) }),
-        ...(DIFF_TRACE === undefined ? {} : { trace: (line: string) => process.stdout.write(`${line.slice(0, 2000)}\n`) }),
-      };
-      const found = await run(plan);
-      if (found === undefined) return;
-      const { keep, difference } =
-        DIFF_KEEP === undefined && DIFF_ALL === undefined ? await shrink(plan, found, SHRINKING_RUNS_MAX) : { keep: plan.keep ?? [], difference: found };
-      expect.fail(
-        `${difference.text}\n\nreplay: REAL_ETCD=${version} DIFF_SEED=${seed} DIFF_KEEP=${keep.join(",")} npm test -- test/peers/same-answers-random.test.ts`,
-      );
-    });
-});
+describeWithEach(
+  "random requests have the same answers as of etcd",
+  ["installed", "3.6.17", "3.7.4"],
+  ({ version, minor, etcd }) => {
+    const short = version !== minor && REAL_ETCD === undefined;
+    const count = short ? Math.min(COUNT, SHORT_COUNT) : COUNT;
+    for (const seed of short ? SEEDS.slice(0, 1) : SEEDS)
+      it(`${count} requests of seed ${seed}`, { timeout: 1_800_000 }, async () => {
+        const plan: Plan = {
+          seed,
+          count,
+          target: minor as Target,
+          real: [etcd],
+          ours: [process.execPath, await ourEtcd(), ...(minor === "3.7" ? [] : ["--compatible-with=3.6"])],
+          ...(DIFF_KEEP === undefined ? {} : { keep: DIFF_KEEP.split(",").map(Number) }),
+          ...(DIFF_ALL === undefined ? {} : { each: printer(Number(DIFF_ALL)) }),
+          ...(DIFF_TRACE === undefined
+            ? {}
+            : { trace: (line: string) => process.stdout.write(`${line.slice(0, 2000)}\n`) }),
+        };
+        const found = await run(plan);
+        if (found === undefined) return;
+        const { keep, difference } =
+          DIFF_KEEP === undefined && DIFF_ALL === undefined
+            ? await shrink(plan, found, SHRINKING_RUNS_MAX)
+            : { keep: plan.keep ?? [], difference: found };
+        expect.fail(
+          `${difference.text}\n\nreplay: REAL_ETCD=${version} DIFF_SEED=${seed} DIFF_KEEP=${keep.join(",")} npm test -- test/peers/same-answers-random.test.ts`,
+        );
+      });
+  },
+);
 
 function printer(left: number): (difference: Difference) => boolean {
   return ({ at, text }) => {

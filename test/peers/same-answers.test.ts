@@ -67,7 +67,9 @@ const V3: Readonly<Record<string, readonly Line[]>> = {
   transactions: [
     line("put t 1"),
     line("txn", { stdin: 'value("t") = "1"\n\nput t 2\nget t\ndel none\n\nput t 3\n\n' }),
-    line("txn -w json", { stdin: 'mod("t") > "1"\nversion("t") = "2"\ncreate("none") = "0"\n\nget t\nput t2 x\ndel t2\n\nget t\n\n' }),
+    line("txn -w json", {
+      stdin: 'mod("t") > "1"\nversion("t") = "2"\ncreate("none") = "0"\n\nget t\nput t2 x\ndel t2\n\nget t\n\n',
+    }),
     line("txn", { stdin: "\n\nput d 1\nput d 2\n\n\n" }),
     line("txn -w json", { stdin: 'value("none") = ""\n\nget t\n\nget t --limit 1\nput f y --prev-kv\n\n' }),
     line("txn", { stdin: "\n\n\n" }),
@@ -186,7 +188,10 @@ interface Outcome {
 function run(side: Side, api: "2" | "3", { args, stdin, until }: Line): Promise<Outcome> {
   const resolved = args.map((arg) => (arg.startsWith("@") ? side.leases.get(arg.slice(1))! : arg));
   return new Promise((resolve) => {
-    const child = spawn("etcdctl", ["--endpoints", side.url, ...resolved], { env: { ...process.env, ETCDCTL_API: api }, stdio: "pipe" });
+    const child = spawn("etcdctl", ["--endpoints", side.url, ...resolved], {
+      env: { ...process.env, ETCDCTL_API: api },
+      stdio: "pipe",
+    });
     let stdout = "";
     let stderr = "";
     child.stdout.on("data", (chunk: Buffer) => {
@@ -217,9 +222,18 @@ function comparable({ code, stdout, stderr }: Outcome, firstIndex: number): Outc
       .replace(/"ttl":(?:59\d|600)/g, '"ttl":T')
       // real etcd tells a lease's keys in the order of a Go map, which changes from run to run
       .replace(/"keys":\[([^\]]*)\]/g, (_, keys: string) => `"keys":[${keys.split(",").sort().join(",")}]`)
-      .replace(/attached keys\(\[([^\]]*)\]\)/g, (_, keys: string) => `attached keys([${keys.split(" ").sort().join(" ")}])`)
-      .replace(/"(modifiedIndex|createdIndex)":(\d+)/g, (_, name: string, index: string) => `"${name}":${relative(index)}`)
-      .replace(/\b(Created-Index|Modified-Index|Index)([:=] ?)(\d+)/g, (_, name: string, sign: string, index: string) => name + sign + relative(index))
+      .replace(
+        /attached keys\(\[([^\]]*)\]\)/g,
+        (_, keys: string) => `attached keys([${keys.split(" ").sort().join(" ")}])`,
+      )
+      .replace(
+        /"(modifiedIndex|createdIndex)":(\d+)/g,
+        (_, name: string, index: string) => `"${name}":${relative(index)}`,
+      )
+      .replace(
+        /\b(Created-Index|Modified-Index|Index)([:=] ?)(\d+)/g,
+        (_, name: string, sign: string, index: string) => name + sign + relative(index),
+      )
       .replace(/\[(\d+)\]$/gm, (_, index: string) => `[${relative(index)}]`)
       .replace(/\[999 != (\d+)\]/g, (_, index: string) => `[999 != ${relative(index)}]`)
       .replace(/"expiration":"[^"]*"/g, '"expiration":"T"')
@@ -254,7 +268,9 @@ describe.skipIf(!hasRealEtcd)(`the same script, the same answers (${WHERE_FROM})
   async function both(api: "2" | "3", each: Line, firsts: readonly [number, number] = [0, 0]): Promise<void> {
     const outcomes = await Promise.all(sides.map((side) => run(side, api, each)));
     if (each.lease !== undefined)
-      sides.forEach((side, index) => side.leases.set(each.lease!, /^lease ([0-9a-f]{16})/.exec(outcomes[index]!.stdout)?.[1] ?? "0"));
+      sides.forEach((side, index) =>
+        side.leases.set(each.lease!, /^lease ([0-9a-f]{16})/.exec(outcomes[index]!.stdout)?.[1] ?? "0"),
+      );
     const said = each.args.join(" ").slice(0, 100);
     expect({ said, ...comparable(outcomes[1]!, firsts[1]) }).toEqual({ said, ...comparable(outcomes[0]!, firsts[0]) });
   }
@@ -268,12 +284,26 @@ describe.skipIf(!hasRealEtcd)(`the same script, the same answers (${WHERE_FROM})
     for (const side of sides) {
       const { stdout } = await run(side, "3", line("endpoint status -w json"));
       const [{ Status }] = JSON.parse(stdout) as [{ Status: Record<string, unknown> }];
-      for (const name of ["header", "version", "dbSize", "leader", "raftIndex", "raftTerm", "raftAppliedIndex", "dbSizeInUse"])
+      for (const name of [
+        "header",
+        "version",
+        "dbSize",
+        "leader",
+        "raftIndex",
+        "raftTerm",
+        "raftAppliedIndex",
+        "dbSizeInUse",
+      ])
         expect(Status).toHaveProperty(name);
       expect((await run(side, "3", line("endpoint hashkv"))).stdout).toMatch(/, \d+\n$/);
       const file = join(folder, "snapshot.db");
-      expect(await run(side, "3", { args: ["snapshot", "save", file] })).toMatchObject({ code: 0, stdout: `Snapshot saved at ${file}\n` });
-      expect((await run(side, "3", { args: ["snapshot", "status", file, "-w", "json"] })).stdout).toContain('"revision":');
+      expect(await run(side, "3", { args: ["snapshot", "save", file] })).toMatchObject({
+        code: 0,
+        stdout: `Snapshot saved at ${file}\n`,
+      });
+      expect((await run(side, "3", { args: ["snapshot", "status", file, "-w", "json"] })).stdout).toContain(
+        '"revision":',
+      );
       rmSync(file);
     }
   });
@@ -286,10 +316,15 @@ describe.skipIf(!hasRealEtcd)(`the same script, the same answers (${WHERE_FROM})
     for (const each of V2) {
       const counted = each.args.map((arg, index) => (each.args[index - 1] === "--after-index" ? "FIRST" : arg));
       const outcomes = await Promise.all(
-        sides.map((side, index) => run(side, "2", { ...each, args: counted.map((arg) => (arg === "FIRST" ? String(firsts[index]!) : arg)) })),
+        sides.map((side, index) =>
+          run(side, "2", { ...each, args: counted.map((arg) => (arg === "FIRST" ? String(firsts[index]!) : arg)) }),
+        ),
       );
       const said = each.args.join(" ");
-      expect({ said, ...comparable(outcomes[1]!, firsts[1]) }).toEqual({ said, ...comparable(outcomes[0]!, firsts[0]) });
+      expect({ said, ...comparable(outcomes[1]!, firsts[1]) }).toEqual({
+        said,
+        ...comparable(outcomes[0]!, firsts[0]),
+      });
     }
   });
 
@@ -318,16 +353,29 @@ async function withEtcd3(options: IOptions): Promise<unknown[]> {
   seen.push([previous.key.toString(), previous.value.toString(), after(previous.mod_revision)]);
   const range = await client.getAll().prefix("n/").sort("Mod", "Descend").exec();
   seen.push(
-    range.kvs.map((kv) => [kv.key.toString(), kv.value.toString(), after(kv.create_revision), after(kv.mod_revision), kv.version, kv.lease]),
+    range.kvs.map((kv) => [
+      kv.key.toString(),
+      kv.value.toString(),
+      after(kv.create_revision),
+      after(kv.mod_revision),
+      kv.version,
+      kv.lease,
+    ]),
     range.count,
     range.more,
   );
-  seen.push(await client.get("n/a").string(), await client.get("n/none").string(), await client.getAll().prefix("n/").strings());
+  seen.push(
+    await client.get("n/a").string(),
+    await client.get("n/none").string(),
+    await client.getAll().prefix("n/").strings(),
+  );
 
   const watcher = await client.watch().prefix("n/w").withPreviousKV().create();
   const events: unknown[] = [];
   const enough = new Promise<void>((resolve) => {
-    watcher.on("put", (kv, previous) => events.push(["put", kv.key.toString(), kv.value.toString(), previous?.value.toString()]));
+    watcher.on("put", (kv, previous) =>
+      events.push(["put", kv.key.toString(), kv.value.toString(), previous?.value.toString()]),
+    );
     watcher.on("delete", (kv, previous) => {
       events.push(["delete", kv.key.toString(), previous?.value.toString()]);
       resolve();
@@ -354,7 +402,10 @@ async function withEtcd3(options: IOptions): Promise<unknown[]> {
 
   const lease = client.lease(120);
   await lease.put("n/leased").value("here");
-  seen.push(await client.get("n/leased").string(), (await client.leaseClient.leaseTimeToLive({ ID: await lease.grant(), keys: true })).keys.map(String));
+  seen.push(
+    await client.get("n/leased").string(),
+    (await client.leaseClient.leaseTimeToLive({ ID: await lease.grant(), keys: true })).keys.map(String),
+  );
   await lease.keepaliveOnce();
   await lease.revoke();
   seen.push(await client.get("n/leased").string());
@@ -363,7 +414,9 @@ async function withEtcd3(options: IOptions): Promise<unknown[]> {
   await lock.acquire();
   seen.push(await failed(client.lock("n/lock").ttl(20).acquire()));
   await lock.release();
-  seen.push(await failed(client.stm().transact(async (tx) => tx.put("n/stm").value(String(await tx.get("n/a").string())))));
+  seen.push(
+    await failed(client.stm().transact(async (tx) => tx.put("n/stm").value(String(await tx.get("n/a").string())))),
+  );
   seen.push(await client.get("n/stm").string());
 
   const election = client.election("n/election", 20);
@@ -383,7 +436,9 @@ async function withEtcd3(options: IOptions): Promise<unknown[]> {
   seen.push(await failed(client.put("n/big").value("v".repeat(1_600_000)).exec()));
   seen.push((await client.cluster.memberList({})).members.map((member) => [member.name, member.clientURLs.length]));
   seen.push(Object.keys(await client.maintenance.status()).sort());
-  const compacted = await failed(client.kv.compact({ revision: String(first + 3), physical: true }).then(() => "compacted"));
+  const compacted = await failed(
+    client.kv.compact({ revision: String(first + 3), physical: true }).then(() => "compacted"),
+  );
   seen.push(compacted, await failed(client.get("n/a").revision(first).string()));
   seen.push(Number((await client.delete().prefix("n/")).deleted));
   client.close();

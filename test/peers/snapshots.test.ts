@@ -20,7 +20,8 @@ const absent = [
 ];
 
 const ours = (...args: string[]): Promise<{ stdout: string }> => run(process.execPath, [etcdutl, ...args]);
-const real = (...args: string[]): Promise<{ stdout: string }> => run(realEtcdctl!, args, { env: { ...process.env, ETCDCTL_API: "3" } });
+const real = (...args: string[]): Promise<{ stdout: string }> =>
+  run(realEtcdctl!, args, { env: { ...process.env, ETCDCTL_API: "3" } });
 
 describe.skipIf(absent.length > 0)(`snapshots in both directions (${absent.join("; ") || "Debian's etcd 3.4"})`, () => {
   const clusters: ClusterProcesses[] = [];
@@ -54,8 +55,13 @@ describe.skipIf(absent.length > 0)(`snapshots in both directions (${absent.join(
   };
 
   /** What `snapshot status` says of a file, the columns that mean the same in 3.4 and 3.6: hash, revision, size. */
-  const statusOf = async (tool: typeof ours, file: string): Promise<{ hash: number; revision: number; totalSize: number }> => {
-    const { hash, revision, totalSize } = JSON.parse((await tool("snapshot", "status", file, "--write-out=json")).stdout) as {
+  const statusOf = async (
+    tool: typeof ours,
+    file: string,
+  ): Promise<{ hash: number; revision: number; totalSize: number }> => {
+    const { hash, revision, totalSize } = JSON.parse(
+      (await tool("snapshot", "status", file, "--write-out=json")).stdout,
+    ) as {
       hash: number;
       revision: number;
       totalSize: number;

@@ -10,7 +10,8 @@ vi.setConfig({ testTimeout: 180_000 });
 
 const env = { ETCDCTL_API: "2" };
 const ours = (argv: readonly string[], input: string): Promise<ProgramOutcome> => runProgram(etcdctl, argv, input, env);
-const real = (argv: readonly string[], input: string): Promise<ProgramOutcome> => outcomeOf(realEtcdctl!, argv, { env: { ...process.env, ...env }, input });
+const real = (argv: readonly string[], input: string): Promise<ProgramOutcome> =>
+  outcomeOf(realEtcdctl!, argv, { env: { ...process.env, ...env }, input });
 
 /** Each call checks a password with bcrypt, which on a busy machine takes longer than the 2 s that v2 waits for an answer. */
 const PATIENT = ["--timeout=30s", "--total-timeout=60s"];
@@ -128,7 +129,10 @@ describe.skipIf(!havePeers || realMinor !== "3.4")(`v2's auth, user and role (${
     const [endpoint] = cluster.endpoints;
     const said: string[] = [];
     for (const [command, input = ""] of script) {
-      const { code, stdout, stderr } = await program(["--endpoints", endpoint!, ...PATIENT, ...command.split(" ")], input);
+      const { code, stdout, stderr } = await program(
+        ["--endpoints", endpoint!, ...PATIENT, ...command.split(" ")],
+        input,
+      );
       // an index is a revision in ours; and the real one minds that its input is no terminal
       const failure = stderr
         .replace(/^stty: .*\n/gm, "")

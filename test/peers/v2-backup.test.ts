@@ -37,10 +37,18 @@ const cases: Case[] = [];
 for (const source of ["ours", "real"] as const)
   for (const tool of ["ours", "real"] as const)
     for (const starter of ["ours", "real"] as const)
-      for (const snap of [false, true]) cases.push({ source, tool, starter, snap, v2Keys: source === "ours" ? starter === "ours" : starter === "real" });
+      for (const snap of [false, true])
+        cases.push({
+          source,
+          tool,
+          starter,
+          snap,
+          v2Keys: source === "ours" ? starter === "ours" : starter === "real",
+        });
 
 /** The real tool of 3.4 keeps the cluster version of a .snap, 3.6, in the copy, and 3.4 stops at it. */
-const isRefused = ({ source, tool, starter, snap }: Omit<Case, "v2Keys">): boolean => source === "ours" && tool === "real" && starter === "real" && snap;
+const isRefused = ({ source, tool, starter, snap }: Omit<Case, "v2Keys">): boolean =>
+  source === "ours" && tool === "real" && starter === "real" && snap;
 
 const title = ({ source, tool, starter, snap, v2Keys }: Case): string =>
   `${source === "ours" ? "our data-dir" : "a real one"}${v2Keys ? " with v2 keys" : ""} ${snap ? "with" : "without"} a .snap, copied by ${tool === "ours" ? "our etcdctl" : "the real one"}, ${isRefused({ source, tool, starter, snap }) ? "refused" : "started"} by ${starter === "ours" ? "ours" : "real 3.4"}`;
@@ -56,50 +64,68 @@ describe.skipIf(!havePeers || realMinor !== "3.4")(`v2 backups (${needsPeers} 3.
     await Promise.all(clusters.splice(0).map((cluster) => cluster.end()));
   });
 
-  it.each(cases.map((one) => [title(one), one] as const))("%s", async (_title, { source, tool, starter, snap, v2Keys }) => {
-    const from = await make();
-    const flags = ["--enable-v2=true", ...(snap ? ["--snapshot-count=10"] : [])];
-    await from.startNew([source === "real"], flags);
-    const [old] = from.members;
-    await old!.puts(Array.from({ length: 30 }, (_, at) => [`k/${at % 9}`, `v${at}`]));
-    await old!.ctl("del", "k/4");
-    if (v2Keys) for (const name of ["x", "d/y", "d/z"]) await v2("real", "--endpoints", old!.clientUrl, "set", `/${name}`, `of ${name}`);
-    const kept = await old!.ctl("get", "k/", "--prefix");
-    await old!.stop("SIGTERM");
-    expect(readdirSync(join(old!.dataDir, "member", "snap")).some((name) => name.endsWith(".snap"))).toBe(snap);
+  it.each(cases.map((one) => [title(one), one] as const))(
+    "%s",
+    async (_title, { source, tool, starter, snap, v2Keys }) => {
+      const from = await make();
+      const flags = ["--enable-v2=true", ...(snap ? ["--snapshot-count=10"] : [])];
+      await from.startNew([source === "real"], flags);
+      const [old] = from.members;
+      await old!.puts(Array.from({ length: 30 }, (_, at) => [`k/${at % 9}`, `v${at}`]));
+      await old!.ctl("del", "k/4");
+      if (v2Keys)
+        for (const name of ["x", "d/y", "d/z"])
+          await v2("real", "--endpoints", old!.clientUrl, "set", `/${name}`, `of ${name}`);
+      const kept = await old!.ctl("get", "k/", "--prefix");
+      await old!.stop("SIGTERM");
+      expect(readdirSync(join(old!.dataDir, "member", "snap")).some((name) => name.endsWith(".snap"))).toBe(snap);
 
-    const to = await make();
-    const member = await to.add("restored", { real: starter === "real" });
-    await v2(tool, "backup", "--data-dir", old!.dataDir, "--backup-dir", member.dataDir, "--with-v3");
-    await member.start(`restored=${member.peerUrl}`, "new", ["--force-new-cluster", "--enable-v2=true"]);
-    if (isRefused({ source, tool, starter, snap })) {
-      await member.ended();
-      expect(member.output).toContain("invalid downgrade; server version is lower than determined cluster version");
-      return;
-    }
-    await member.ready();
-    expect(await member.ctl("get", "k/", "--prefix")).toBe(kept);
-    if (v2Keys) for (const name of ["x", "d/y", "d/z"]) expect(await v2("real", "--endpoints", member.clientUrl, "get", `/${name}`)).toBe(`of ${name}\n`);
-    await member.ctl("put", "after", "backup");
-    // it is a cluster of one that comes up again by itself
-    await member.stop("SIGTERM");
-    await member.start(`restored=${member.peerUrl}`, "new", ["--enable-v2=true"]);
-    await member.ready();
-    expect(await member.ctl("get", "after")).toBe("after\nbackup\n");
-    expect((await member.ctl("member", "list")).trim().split("\n")).toHaveLength(1);
-  });
+      const to = await make();
+      const member = await to.add("restored", { real: starter === "real" });
+      await v2(tool, "backup", "--data-dir", old!.dataDir, "--backup-dir", member.dataDir, "--with-v3");
+      await member.start(`restored=${member.peerUrl}`, "new", ["--force-new-cluster", "--enable-v2=true"]);
+      if (isRefused({ source, tool, starter, snap })) {
+        await member.ended();
+        expect(member.output).toContain("invalid downgrade; server version is lower than determined cluster version");
+        return;
+      }
+      await member.ready();
+      expect(await member.ctl("get", "k/", "--prefix")).toBe(kept);
+      if (v2Keys)
+        for (const name of ["x", "d/y", "d/z"])
+          expect(await v2("real", "--endpoints", member.clientUrl, "get", `/${name}`)).toBe(`of ${name}\n`);
+      await member.ctl("put", "after", "backup");
+      // it is a cluster of one that comes up again by itself
+      await member.stop("SIGTERM");
+      await member.start(`restored=${member.peerUrl}`, "new", ["--enable-v2=true"]);
+      await member.ready();
+      expect(await member.ctl("get", "after")).toBe("after\nbackup\n");
+      expect((await member.ctl("member", "list")).trim().split("\n")).toHaveLength(1);
+    },
+  );
 
-  it.each([true, false])("what a lone member has acknowledged before it was killed is in the copy (--with-v3=%o)", async (withV3) => {
-    const from = await make();
-    await from.startNew([false], ["--enable-v2=true"]);
-    const [old] = from.members;
-    await v2("ours", "--endpoints", old!.clientUrl, "set", "/last", "word");
-    await old!.stop("SIGKILL");
-    const to = await make();
-    const member = await to.add("restored");
-    await v2("ours", "backup", "--data-dir", old!.dataDir, "--backup-dir", member.dataDir, ...(withV3 ? ["--with-v3"] : []));
-    await member.start(`restored=${member.peerUrl}`, "new", ["--force-new-cluster", "--enable-v2=true"]);
-    await member.ready();
-    expect(await v2("ours", "--endpoints", member.clientUrl, "get", "/last")).toBe("word\n");
-  });
+  it.each([true, false])(
+    "what a lone member has acknowledged before it was killed is in the copy (--with-v3=%o)",
+    async (withV3) => {
+      const from = await make();
+      await from.startNew([false], ["--enable-v2=true"]);
+      const [old] = from.members;
+      await v2("ours", "--endpoints", old!.clientUrl, "set", "/last", "word");
+      await old!.stop("SIGKILL");
+      const to = await make();
+      const member = await to.add("restored");
+      await v2(
+        "ours",
+        "backup",
+        "--data-dir",
+        old!.dataDir,
+        "--backup-dir",
+        member.dataDir,
+        ...(withV3 ? ["--with-v3"] : []),
+      );
+      await member.start(`restored=${member.peerUrl}`, "new", ["--force-new-cluster", "--enable-v2=true"]);
+      await member.ready();
+      expect(await v2("ours", "--endpoints", member.clientUrl, "get", "/last")).toBe("word\n");
+    },
+  );
 });

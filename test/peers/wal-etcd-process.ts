@@ -6,7 +6,9 @@ import { run } from "./harness/run.ts";
 export const whereFrom = "needs etcd and etcdctl 3.4: apt-get install etcd-server etcd-client";
 
 export function hasEtcd34(): boolean {
-  return ["etcd", "etcdctl"].every((program) => spawnSync(program, ["--help"], { stdio: "ignore" }).error === undefined);
+  return ["etcd", "etcdctl"].every(
+    (program) => spawnSync(program, ["--help"], { stdio: "ignore" }).error === undefined,
+  );
 }
 
 export interface EtcdProcess {

@@ -109,7 +109,9 @@ describe.skipIf(!hasEtcd34())(`files that real etcd wrote (${whereFrom})`, () =>
     expect(JSON.parse((snapshot.data as Buffer).toString())).toHaveProperty("Root");
     for (const name of (await readdir(snapDir)).filter((each) => each.endsWith(".snap"))) {
       const bytes = await readFile(join(snapDir, name));
-      expect(encodeSnapFile(await new Snapshotter(nodeDisk, snapDir).read(join(snapDir, name))).equals(bytes)).toBe(true);
+      expect(encodeSnapFile(await new Snapshotter(nodeDisk, snapDir).read(join(snapDir, name))).equals(bytes)).toBe(
+        true,
+      );
     }
 
     const contents = await readWal(nodeDisk, walDir, { index: 0, term: 0 });
@@ -122,7 +124,9 @@ describe.skipIf(!hasEtcd34())(`files that real etcd wrote (${whereFrom})`, () =>
     for (let at = 0; at < 400; at++) expect(keys.has(`key-${at}=value-${at}`)).toBe(true);
     const metadata = Metadata.decode(contents.metadata as Buffer);
     expect(metadata.nodeID).toBe(snapshot.metadata.confState.voters[0]);
-    expect((await verifyWal(nodeDisk, walDir, snapshot.metadata)).commit).toBeGreaterThanOrEqual(snapshot.metadata.index);
+    expect((await verifyWal(nodeDisk, walDir, snapshot.metadata)).commit).toBeGreaterThanOrEqual(
+      snapshot.metadata.index,
+    );
 
     // each record through our encoder gives the same file
     const name = (await readdir(walDir)).find((each) => each.endsWith(".wal")) as string;
@@ -187,13 +191,18 @@ describe.skipIf(!hasEtcd34())(`a log that ours wrote from the first byte (${wher
     const wal = await Wal.create(nodeDisk, walDir, Metadata.encode({ nodeID, clusterID }), { segmentBytes: 64 * 1024 });
     const member = `{"id":${nodeID},"peerURLs":["${peer}"],"name":"m1"}`;
     const join1 = ConfChange.encode(ConfChange.create({ type: 0, nodeId: nodeID, context: Buffer.from(member) }));
-    await wal.save(HardState.create({ term: 1, vote: nodeID, commit: 1 }), [Entry.create({ type: EntryType.EntryConfChange, term: 1, index: 1, data: join1 })]);
+    await wal.save(HardState.create({ term: 1, vote: nodeID, commit: 1 }), [
+      Entry.create({ type: EntryType.EntryConfChange, term: 1, index: 1, data: join1 }),
+    ]);
     const count = 500;
     const saves: Promise<void>[] = [];
     for (let at = 0; at < count; at++) {
       const request = InternalRaftRequest.create({
         header: RequestHeader.create({ ID: BigInt(at + 1) }),
-        put: PutRequest.create({ key: Buffer.from(`k${String(at).padStart(3, "0")}`), value: Buffer.alloc(300, `v${at} `) }),
+        put: PutRequest.create({
+          key: Buffer.from(`k${String(at).padStart(3, "0")}`),
+          value: Buffer.alloc(300, `v${at} `),
+        }),
       });
       saves.push(
         wal.save(HardState.create({ term: 1, vote: nodeID, commit: at + 1 }), [
@@ -225,7 +234,9 @@ describe.skipIf(!hasEtcd34())(`a log that ours wrote from the first byte (${wher
       waitHealthy: true,
     });
     running.push(etcd);
-    const status = JSON.parse(await etcd.ctl("endpoint", "status", "-w", "json")) as [{ Status: { raftIndex: number } }];
+    const status = JSON.parse(await etcd.ctl("endpoint", "status", "-w", "json")) as [
+      { Status: { raftIndex: number } },
+    ];
     expect(status[0].Status.raftIndex).toBeGreaterThan(count);
     const raw = await etcd.ctl("member", "list");
     expect(raw).toContain("1234567890abcdef");

@@ -15,7 +15,17 @@ describe.skipIf(lacks !== "").each(systems)("drills on $name", ({ platform }) =>
   afterAll(() => laptop.remove());
 
   it.concurrent.each(wanted === "all" ? all : wanted.split(","))("%s", { timeout: 1_200_000 }, async (name) => {
-    const out = await laptop.run("quorum-lab", "drill", "run", name, "--seed", "1", "--solution", "reference", "--json");
+    const out = await laptop.run(
+      "quorum-lab",
+      "drill",
+      "run",
+      name,
+      "--seed",
+      "1",
+      "--solution",
+      "reference",
+      "--json",
+    );
     expect(JSON.parse(out.trim().split("\n").at(-1)!)).toMatchObject({ drill: name, passed: true });
   });
 });

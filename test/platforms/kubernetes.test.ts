@@ -10,25 +10,46 @@ describe.skipIf(lacks !== "").each(systems)("on $name", ({ platform }) => {
   beforeAll(() => void (laptop = new Laptop(platform)));
   afterAll(() => laptop.remove());
 
-  it("each host of a kubeadm lab has its etcd, API server and kubelet at the usual ports", { timeout: 400_000 }, async () => {
-    // hosts can be in each other's way only where they share an address
-    const hosts = platform === "darwin" ? ["m1", "m2"] : ["m1"];
-    await laptop.run("quorum-lab", "lab", "create", "kube", "--template", "kubeadm", "--members", String(hosts.length));
-    const lab = new OpenLab(laptop, "kube");
-    onTestFinished(() => lab.kill());
-    await lab.connect();
-    for (const host of hosts) {
-      await lab.until(`kubectl get node ${host}`, " Ready");
-      await lab.until(`ssh ${host} curl -s 127.0.0.1:2381/health`, '"health":"true"');
-      await lab.until(`curl -s --cacert /etc/kubernetes/pki/ca.crt https://${host}:6443/livez`, /^ok/);
-      await lab.until(`kubectl get --raw /api/v1/namespaces/kube-system/pods/etcd-${host}/log | grep Running:`, `--name=${host}`);
-    }
-    expect(await lab.type("cat /var/log/containers/etcd-m1_* | grep 'opened backend db'")).toContain('"/var/lib/etcd/member/snap/db"');
-    await lab.until("kubectl create deployment web --image nginx; kubectl scale deployment web --replicas 2", "scaled");
-    await lab.until("kubectl get deployment web", "2/2");
-    await lab.ask("member.restart", { host: "m1" });
-    await lab.until("curl -s 127.0.0.1:2381/health", '"health":"true"');
-  });
+  it(
+    "each host of a kubeadm lab has its etcd, API server and kubelet at the usual ports",
+    { timeout: 400_000 },
+    async () => {
+      // hosts can be in each other's way only where they share an address
+      const hosts = platform === "darwin" ? ["m1", "m2"] : ["m1"];
+      await laptop.run(
+        "quorum-lab",
+        "lab",
+        "create",
+        "kube",
+        "--template",
+        "kubeadm",
+        "--members",
+        String(hosts.length),
+      );
+      const lab = new OpenLab(laptop, "kube");
+      onTestFinished(() => lab.kill());
+      await lab.connect();
+      for (const host of hosts) {
+        await lab.until(`kubectl get node ${host}`, " Ready");
+        await lab.until(`ssh ${host} curl -s 127.0.0.1:2381/health`, '"health":"true"');
+        await lab.until(`curl -s --cacert /etc/kubernetes/pki/ca.crt https://${host}:6443/livez`, /^ok/);
+        await lab.until(
+          `kubectl get --raw /api/v1/namespaces/kube-system/pods/etcd-${host}/log | grep Running:`,
+          `--name=${host}`,
+        );
+      }
+      expect(await lab.type("cat /var/log/containers/etcd-m1_* | grep 'opened backend db'")).toContain(
+        '"/var/lib/etcd/member/snap/db"',
+      );
+      await lab.until(
+        "kubectl create deployment web --image nginx; kubectl scale deployment web --replicas 2",
+        "scaled",
+      );
+      await lab.until("kubectl get deployment web", "2/2");
+      await lab.ask("member.restart", { host: "m1" });
+      await lab.until("curl -s 127.0.0.1:2381/health", '"health":"true"');
+    },
+  );
 
   // elsewhere the hosts' addresses are real ones
   if (platform !== "darwin") return;
@@ -38,7 +59,8 @@ describe.skipIf(lacks !== "").each(systems)("on $name", ({ platform }) => {
       console.log(await (await fetch(members[0].clientURLs[0] + "/health")).text());
       await cluster.stop();
     })`;
-    const { out, err } = await laptop.node("-e", script, createRequire(resolve("package.json")).resolve("quorum-lab")).finished;
+    const { out, err } = await laptop.node("-e", script, createRequire(resolve("package.json")).resolve("quorum-lab"))
+      .finished;
     expect(out, err).toContain('"health":"true"');
   });
 });

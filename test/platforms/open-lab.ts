@@ -43,7 +43,9 @@ export class OpenLab {
 
   ask<Name extends CommandName>(name: Name, args: Commands[Name]["args"]): Promise<Commands[Name]["reply"]> {
     return new Promise((resolve, reject) => {
-      const id = this.replies.push((frame) => (frame.ok ? resolve(frame.value as Commands[Name]["reply"]) : reject(new Error(frame.error.message))));
+      const id = this.replies.push((frame) =>
+        frame.ok ? resolve(frame.value as Commands[Name]["reply"]) : reject(new Error(frame.error.message)),
+      );
       this.socket!.send(JSON.stringify({ type: "command", id, name, args }));
     });
   }
@@ -62,14 +64,19 @@ export class OpenLab {
       await vi.waitFor(async () => expect(await this.type(line)).toMatch(says), { ...PATIENT, interval: 500 });
     } catch (cause) {
       const members = [...this.members.values()].map(({ host, process }) => `${host} ${process}`).join(", ");
-      const logs = await this.type("journalctl -n 20 --no-pager; tail -n 20 /var/log/containers/etcd-*").catch(() => "");
+      const logs = await this.type("journalctl -n 20 --no-pager; tail -n 20 /var/log/containers/etcd-*").catch(
+        () => "",
+      );
       throw new Error(`${line} never said ${String(says)}; ${members}\n${logs}`, { cause });
     }
   }
 
   async leader(): Promise<string> {
     let leaders: MemberView[] = [];
-    const look = () => (leaders = [...this.members.values()].filter(({ process, raft }) => process === "running" && raft?.role === "leader"));
+    const look = () =>
+      (leaders = [...this.members.values()].filter(
+        ({ process, raft }) => process === "running" && raft?.role === "leader",
+      ));
     await vi.waitFor(() => expect(look()).toHaveLength(1), PATIENT);
     return leaders[0]!.host;
   }
@@ -83,13 +90,17 @@ export class OpenLab {
     this.socket?.terminate();
     this.program.child.kill("SIGKILL");
     await this.program.finished;
-    for (const { pid } of this.members.values()) if (pid !== null) await expect.poll(() => this.laptop.runs(pid), PATIENT).toBe(false);
+    for (const { pid } of this.members.values())
+      if (pid !== null) await expect.poll(() => this.laptop.runs(pid), PATIENT).toBe(false);
     this.members.clear();
   }
 
   private async shown(end: RegExp): Promise<string> {
     let text = "";
-    await vi.waitFor(() => expect((text = stripVTControlCharacters(this.screen).replaceAll("\r", ""))).toMatch(end), PATIENT);
+    await vi.waitFor(
+      () => expect((text = stripVTControlCharacters(this.screen).replaceAll("\r", ""))).toMatch(end),
+      PATIENT,
+    );
     return text;
   }
 

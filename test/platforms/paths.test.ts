@@ -18,13 +18,23 @@ it("shows paths of Windows as a host's own, in plain text and in JSON", () => {
 
 it("has no source whose name Windows refuses, or differs from another's by case alone", () => {
   for (const room of ["core", "docs", "electron", "renderer", "resources", "test", "tools"]) {
-    const names = readdirSync(join(project, room), { recursive: true, encoding: "utf8" }).map((name) => name.toLowerCase());
-    expect(names.filter((name, at) => names.indexOf(name) !== at || /[<>:"|?*]|[. ]$|(^|[\\/])(con|prn|aux|nul|com\d|lpt\d)(\.|$)/.test(name))).toEqual([]);
+    const names = readdirSync(join(project, room), { recursive: true, encoding: "utf8" }).map((name) =>
+      name.toLowerCase(),
+    );
+    expect(
+      names.filter(
+        (name, at) =>
+          names.indexOf(name) !== at || /[<>:"|?*]|[. ]$|(^|[\\/])(con|prn|aux|nul|com\d|lpt\d)(\.|$)/.test(name),
+      ),
+    ).toEqual([]);
   }
 });
 
-it.skipIf(lacks !== "")("names node in the first line of each command, which is what npm's wrapper runs on Windows", () => {
-  const { bin } = JSON.parse(readFileSync(join(project, "package.json"), "utf8")) as { bin: Record<string, string> };
-  const firstLines = Object.values(bin).map((path) => readFileSync(join(project, path), "utf8").split("\n")[0]);
-  expect([...new Set(firstLines)]).toEqual(["#!/usr/bin/env node"]);
-});
+it.skipIf(lacks !== "")(
+  "names node in the first line of each command, which is what npm's wrapper runs on Windows",
+  () => {
+    const { bin } = JSON.parse(readFileSync(join(project, "package.json"), "utf8")) as { bin: Record<string, string> };
+    const firstLines = Object.values(bin).map((path) => readFileSync(join(project, path), "utf8").split("\n")[0]);
+    expect([...new Set(firstLines)]).toEqual(["#!/usr/bin/env node"]);
+  },
+);

@@ -22,7 +22,10 @@ export const lacks = whatLacks();
 
 export const systems = Object.entries({ darwin: "macOS", win32: wine === undefined ? "Windows" : "Wine" })
   .filter(([platform]) => isEmulated || platform === (wine === undefined ? process.platform : "win32"))
-  .map(([platform, name]) => ({ platform, name: `${isEmulated ? "emulated " : ""}${name}${lacks === "" ? "" : ` (skipped: ${lacks})`}` }));
+  .map(([platform, name]) => ({
+    platform,
+    name: `${isEmulated ? "emulated " : ""}${name}${lacks === "" ? "" : ` (skipped: ${lacks})`}`,
+  }));
 
 /** A user of such a system, with a home of their own. */
 export class Laptop {
@@ -38,7 +41,10 @@ export class Laptop {
     mkdirSync(place);
     // as /tmp and /var are there
     if (place !== home) symlinkSync(place, home);
-    this.command = wine?.node ?? [process.execPath, ...(isEmulated ? ["--require", join(import.meta.dirname, "emulation", `${platform}.cjs`)] : [])];
+    this.command = wine?.node ?? [
+      process.execPath,
+      ...(isEmulated ? ["--require", join(import.meta.dirname, "emulation", `${platform}.cjs`)] : []),
+    ];
     // Wine finds its server by TMPDIR
     this.env = { ...process.env, HOME: home, LOCALAPPDATA: home, ...(wine === undefined && { TMPDIR: home }) };
   }
@@ -55,8 +61,14 @@ export class Laptop {
     const [program, ...flags] = this.command;
     const child = spawn(program, [...flags, ...args], { env: this.env, cwd: this.home, timeout: RUN_MS, stdio });
     for (const number of stdio) closeSync(number);
-    const said = () => ({ out: readFileSync(join(folder, "out"), "utf8"), err: readFileSync(join(folder, "err"), "utf8") });
-    const finished = new Promise<number | null>((resolve) => child.on("close", resolve)).then((code) => ({ code, ...said() }));
+    const said = () => ({
+      out: readFileSync(join(folder, "out"), "utf8"),
+      err: readFileSync(join(folder, "err"), "utf8"),
+    });
+    const finished = new Promise<number | null>((resolve) => child.on("close", resolve)).then((code) => ({
+      code,
+      ...said(),
+    }));
     return { child, said, finished };
   }
 

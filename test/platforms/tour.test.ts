@@ -7,7 +7,8 @@ import { lacks, Laptop, systems } from "./systems.ts";
 
 const tour = readFileSync(join(import.meta.dirname, "../../docs/tour.md"), "utf8");
 /** The lines to type below a heading. */
-const linesOf = (heading: string): string[] => tour.split(`. ${heading}\n`)[1]!.split("```")[1]!.replaceAll("\\\n", "").trim().split("\n");
+const linesOf = (heading: string): string[] =>
+  tour.split(`. ${heading}\n`)[1]!.split("```")[1]!.replaceAll("\\\n", "").trim().split("\n");
 
 describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => {
   let laptop: Laptop;
@@ -39,10 +40,23 @@ describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => 
 
   it("gives each host an address with the usual ports, and other programs a way in", async () => {
     const list = await lab.type("etcdctl member list");
-    for (const n of [1, 2, 3]) expect(list).toMatch(new RegExp(`m${n}, http://(127\\.0\\.[1-9]\\d*\\.${n}):2380, http://\\1:2379`));
+    for (const n of [1, 2, 3])
+      expect(list).toMatch(new RegExp(`m${n}, http://(127\\.0\\.[1-9]\\d*\\.${n}):2380, http://\\1:2379`));
     const { id, clientUrl } = lab.members.get("m2")!;
-    expect(await lab.type("ssh m2 etcdctl --command-timeout=60s --endpoints 127.0.0.1:2379 endpoint status")).toContain(id);
-    expect(await laptop.run("etcdctl", "--endpoints", clientUrl, "--dial-timeout=30s", "--command-timeout=60s", "endpoint", "status")).toContain(id);
+    expect(await lab.type("ssh m2 etcdctl --command-timeout=60s --endpoints 127.0.0.1:2379 endpoint status")).toContain(
+      id,
+    );
+    expect(
+      await laptop.run(
+        "etcdctl",
+        "--endpoints",
+        clientUrl,
+        "--dial-timeout=30s",
+        "--command-timeout=60s",
+        "endpoint",
+        "status",
+      ),
+    ).toContain(id);
   });
 
   it("starts a leader again that was killed with its files open", async () => {
@@ -73,7 +87,8 @@ describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => 
   });
 
   it("shows what is on the disks, in the host's own paths", async () => {
-    const saved = async () => (await lab.ask("snapshots.list", {})).snapshots.find(({ path }) => path === "/root/snapshot.db")?.state;
+    const saved = async () =>
+      (await lab.ask("snapshots.list", {})).snapshots.find(({ path }) => path === "/root/snapshot.db")?.state;
     await expect.poll(saved, { ...PATIENT, interval: 300 }).toBe("sound");
     expect((await lab.ask("disk.files", { host: "m1" })).files.map(({ name }) => name)).toContain("member/snap/db");
     expect(await lab.type("journalctl -u etcd | grep 'opened backend db'")).toContain('"/var/lib/etcd/member/snap/db"');
@@ -83,7 +98,9 @@ describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => 
     if (platform === "win32") {
       expect(lab.members.get("m2")!.impossible?.paused).toBe("Windows has no signal that stops a process");
       await expect(lab.ask("member.pause", { host: "m2" })).rejects.toThrow("Windows has no signal");
-      expect(await lab.type("kill -STOP $(pgrep etcd); pkill -STOP etcd")).toMatch(/(Operation not supported\n[^]*){2}/);
+      expect(await lab.type("kill -STOP $(pgrep etcd); pkill -STOP etcd")).toMatch(
+        /(Operation not supported\n[^]*){2}/,
+      );
     } else {
       await lab.ask("member.pause", { host: "m2" });
       await lab.becomes("m2", "paused");
@@ -93,9 +110,14 @@ describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => 
   });
 
   it("replaces and moves files that a member has open, and lets the member end in order", async () => {
-    expect(await lab.type("etcdctl defrag; ls /var/lib/etcd/member/snap | grep db")).toMatch(/^Finished defragmenting.*\ndb\n$/);
-    expect(await lab.type("mv /var/lib/etcd /var/lib/moved; ls /var/lib/moved; mv /var/lib/moved /var/lib/etcd")).toBe("member\n");
-    const ends = async (): Promise<number> => Number(await lab.type("journalctl -u etcd | grep -c 'received signal; shutting down'"));
+    expect(await lab.type("etcdctl defrag; ls /var/lib/etcd/member/snap | grep db")).toMatch(
+      /^Finished defragmenting.*\ndb\n$/,
+    );
+    expect(await lab.type("mv /var/lib/etcd /var/lib/moved; ls /var/lib/moved; mv /var/lib/moved /var/lib/etcd")).toBe(
+      "member\n",
+    );
+    const ends = async (): Promise<number> =>
+      Number(await lab.type("journalctl -u etcd | grep -c 'received signal; shutting down'"));
     const before = await ends();
     await lab.type("systemctl stop etcd");
     await lab.becomes("m1", "stopped");
@@ -109,15 +131,31 @@ describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => 
   });
 
   it.each([
-    ["links", "mkdir d; echo a > d/f; ln -s /root/d l; ln -s f d/g; cat l/g; readlink l; find d -type l; [ -L l ] && echo l/*", "a\n/root/d\nd/g\nl/f l/g\n"],
+    [
+      "links",
+      "mkdir d; echo a > d/f; ln -s /root/d l; ln -s f d/g; cat l/g; readlink l; find d -type l; [ -L l ] && echo l/*",
+      "a\n/root/d\nd/g\nl/f l/g\n",
+    ],
     [
       "names with colons and of devices",
       'mkdir n; for f in 12:00.db \'a?\' nul z.; do echo "$f" > "n/$f"; done; cat n/*:*; echo n/*',
       "12:00.db\nn/12:00.db n/a? n/nul n/z.\n",
     ],
-    ["names with backslashes", String.raw`f='..\..\..\x'; echo in > $f; sed -i.bak s/in/IN/ $f; cat $f $f.bak; rm "$f"*`, "IN\nin\n"],
-    ["both in archives", "tar cf t.tar d n; rm -r d n; tar xf t.tar; tar tf t.tar | grep :; cat n/nul; readlink d/g", "n/12:00.db\nnul\nf\n"],
-    ["copies between hosts", "scp -q n/z. m2:/tmp/; rsync -a n/nul m2:/tmp/new/; ssh m2 cat /tmp/z. /tmp/new/nul", "z.\nnul\n"],
+    [
+      "names with backslashes",
+      String.raw`f='..\..\..\x'; echo in > $f; sed -i.bak s/in/IN/ $f; cat $f $f.bak; rm "$f"*`,
+      "IN\nin\n",
+    ],
+    [
+      "both in archives",
+      "tar cf t.tar d n; rm -r d n; tar xf t.tar; tar tf t.tar | grep :; cat n/nul; readlink d/g",
+      "n/12:00.db\nnul\nf\n",
+    ],
+    [
+      "copies between hosts",
+      "scp -q n/z. m2:/tmp/; rsync -a n/nul m2:/tmp/new/; ssh m2 cat /tmp/z. /tmp/new/nul",
+      "z.\nnul\n",
+    ],
     ["links that a search follows or leaves", "ln -s ../n d/to; grep -rl nul d; grep -Rl nul d; rm d/to", "d/to/nul\n"],
     [
       "copies that are new, unless they are to keep their times",
@@ -130,24 +168,42 @@ describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => 
       "Is a directory\nNot a directory\nIs a directory\n",
     ],
     ["scripts", "echo 'echo ran' > s; chmod +x s; ./s", "ran\n"],
-    ["units that are enabled or masked", "systemctl mask cron &> /dev/null; systemctl is-enabled etcd; systemctl is-enabled cron", "enabled\nmasked\n"],
+    [
+      "units that are enabled or masked",
+      "systemctl mask cron &> /dev/null; systemctl is-enabled etcd; systemctl is-enabled cron",
+      "enabled\nmasked\n",
+    ],
   ])("has %s", async (_, line, says) => {
     expect(await lab.type(line)).toBe(says);
   });
 
   it("saves, opens, copies and deletes another lab, with its links and names", async () => {
-    const shape = { voters: 0, learners: 0, spare: 1, tls: false, auth: false, etcd: "3.7", flags: "3.6", flavour: "systemd", kubernetes: false } as const;
+    const shape = {
+      voters: 0,
+      learners: 0,
+      spare: 1,
+      tls: false,
+      auth: false,
+      etcd: "3.7",
+      flags: "3.6",
+      flavour: "systemd",
+      kubernetes: false,
+    } as const;
     const { id } = await lab.ask("labs.create", { name: "small", shape });
     await laptop.run("quorum-lab", "sh", "--lab", id, "-c", "echo kept > 12:00; ln -s 12:00 latest");
     const { path } = await lab.ask("labs.save", { id, stopFirst: false });
     await lab.ask("labs.delete", { id, confirm: "small" });
     const opened = await lab.ask("labs.import", { path, name: "again" });
     const copy = await lab.ask("labs.clone", { id: opened.id, name: "copy", stopFirst: false });
-    expect(await laptop.run("quorum-lab", "sh", "--lab", copy.id, "-c", "readlink latest; cat latest")).toBe("12:00\nkept\n");
+    expect(await laptop.run("quorum-lab", "sh", "--lab", copy.id, "-c", "readlink latest; cat latest")).toBe(
+      "12:00\nkept\n",
+    );
   });
 
   it("keeps others out while it is open", async () => {
-    await expect(laptop.run("quorum-lab", "sh", "--lab", "tour", "-c", "true")).rejects.toThrow(/is open in process \d+/);
+    await expect(laptop.run("quorum-lab", "sh", "--lab", "tour", "-c", "true")).rejects.toThrow(
+      /is open in process \d+/,
+    );
     expect(await lab.type("timeout 1 etcdutl defrag --data-dir /var/lib/etcd; echo $?")).toMatch(/^124$/m);
   });
 
@@ -155,6 +211,8 @@ describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => 
     await lab.kill();
     const lock = join(lab.folder, "lab.lock");
     writeFileSync(lock, readFileSync(lock, "utf8").replace(/^\d+/, String(process.pid)));
-    expect(await laptop.run("quorum-lab", "sh", "--lab", "tour", "-c", "etcdctl get /color --command-timeout=60s")).toBe("/color\nblue\n");
+    expect(
+      await laptop.run("quorum-lab", "sh", "--lab", "tour", "-c", "etcdctl get /color --command-timeout=60s"),
+    ).toBe("/color\nblue\n");
   });
 });

@@ -5,7 +5,8 @@ const { WINDOWS_NODE, WINEPREFIX } = process.env;
 
 function wineIn(prefix: string, node: string) {
   const driveC = join(prefix, "drive_c");
-  const inside = (path: string): string => (path.startsWith(driveC) ? `C:${path.slice(driveC.length)}` : `Z:${path}`).replaceAll("/", "\\");
+  const inside = (path: string): string =>
+    (path.startsWith(driveC) ? `C:${path.slice(driveC.length)}` : `Z:${path}`).replaceAll("/", "\\");
   return {
     driveC,
     node: ["wine", node, "--require", inside(join(import.meta.dirname, "emulation/wine.cjs"))] as const,
@@ -14,4 +15,5 @@ function wineIn(prefix: string, node: string) {
   };
 }
 
-export const wine = WINDOWS_NODE === undefined || WINEPREFIX === undefined ? undefined : wineIn(WINEPREFIX, WINDOWS_NODE);
+export const wine =
+  WINDOWS_NODE === undefined || WINEPREFIX === undefined ? undefined : wineIn(WINEPREFIX, WINDOWS_NODE);

@@ -1,6 +1,13 @@
 /** Asynchronous storage writes: order, durability before promises, and writes that a later term has overtaken. */
 import { describe, expect, test } from "vitest";
-import { ConfState, Entry, Message, MessageType, Snapshot, SnapshotMetadata } from "../../core/base/proto/gen/raftpb.ts";
+import {
+  ConfState,
+  Entry,
+  Message,
+  MessageType,
+  Snapshot,
+  SnapshotMetadata,
+} from "../../core/base/proto/gen/raftpb.ts";
 import { APPEND_THREAD, APPLY_THREAD } from "../../core/etcd/raft/index.ts";
 import { Group, idsTo, type Member } from "./group.ts";
 
@@ -32,7 +39,12 @@ describe("promises", () => {
     raw.step(Message.create({ type: MessageType.MsgVote, from: S2, to: S1, term: 1 }));
     const vote = raw.ready();
     expect(vote.messages.map(({ type }) => type)).toEqual([MessageType.MsgStorageAppend]);
-    expect(vote.messages[0]).toMatchObject({ term: 1, vote: S2, commit: 0, responses: [{ type: MessageType.MsgVoteResp, to: S2 }] });
+    expect(vote.messages[0]).toMatchObject({
+      term: 1,
+      vote: S2,
+      commit: 0,
+      responses: [{ type: MessageType.MsgVoteResp, to: S2 }],
+    });
     raw.step(append(S2, 1, [0, 0], 1));
     const [write] = raw.ready().messages;
     // Term and vote are as before: no hard state to write again.
@@ -50,7 +62,8 @@ describe("promises", () => {
     const work = takeWork(group.node(S1));
     expect(work).toHaveLength(1);
     const { raw } = group.node(S1);
-    for (const from of [S2, S3]) raw.step(Message.create({ type: MessageType.MsgAppResp, from, to: S1, term: 1, index: 2 }));
+    for (const from of [S2, S3])
+      raw.step(Message.create({ type: MessageType.MsgAppResp, from, to: S1, term: 1, index: 2 }));
     expect(raw.basicStatus().hardState.commit).toBe(2);
     expect(takeWork(group.node(S1)).filter(({ to }) => to === APPLY_THREAD)).toEqual([]);
     respond(group.node(S1), work[0]!);

@@ -14,7 +14,10 @@ import { InteractionGroup } from "./interaction.ts";
 import { runQuorumStep } from "./quorum-script.ts";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
-const MODULE = join(process.env["GOMODCACHE"] ?? join(process.env["GOPATH"] ?? join(homedir(), "go"), "pkg/mod"), "go.etcd.io/raft/v3@v3.7.0");
+const MODULE = join(
+  process.env["GOMODCACHE"] ?? join(process.env["GOPATH"] ?? join(homedir(), "go"), "pkg/mod"),
+  "go.etcd.io/raft/v3@v3.7.0",
+);
 const COPY = process.env["QUORUM_RAFT_TESTDATA"] ?? join(ROOT, "../shared/reference/raft-testdata");
 
 interface Player {
@@ -31,7 +34,8 @@ const FOLDERS: ReadonlyArray<{ name: string; module: string; files: number; case
 for (const { name, module, files, cases, player } of FOLDERS) {
   const folder = [join(COPY, name), join(MODULE, module)].find(existsSync);
   if (folder === undefined) {
-    test.skip(`etcd raft's ${name} files (${cases} cases): npm run real-etcd, or QUORUM_RAFT_TESTDATA`, () => undefined);
+    test.skip(`etcd raft's ${name} files (${cases} cases): npm run real-etcd, or QUORUM_RAFT_TESTDATA`, () =>
+      undefined);
     continue;
   }
   describe(`etcd raft's ${name} files`, () => {

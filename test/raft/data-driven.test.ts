@@ -3,7 +3,8 @@ import { parseCases } from "./data-driven.ts";
 
 describe("a data-driven file", () => {
   test("has directives with arguments, input, and output up to a blank line", () => {
-    const text = "# remark\n\nadd-nodes 3 voters=(1,2, 3) flag=true empty=()\nv1 l2\n----\none\n  two\n\nstatus 1\n----\nok\n";
+    const text =
+      "# remark\n\nadd-nodes 3 voters=(1,2, 3) flag=true empty=()\nv1 l2\n----\none\n  two\n\nstatus 1\n----\nok\n";
     expect(parseCases("f", text)).toMatchObject([
       {
         line: 3,

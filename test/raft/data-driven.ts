@@ -67,7 +67,8 @@ export function parseCases(file: string, text: string): Case[] {
 /** `command key key=value key=(a, b)`. */
 function parseDirective(directive: string, where: string): { command: string; args: Argument[] } {
   const words = directive.match(/[^\s=(]+(=(\([^)]*\)|\S+)?)?/g) ?? [];
-  if (words.join("").replace(/\s/g, "") !== directive.replace(/\s/g, "")) throw new Error(`${where}: cannot read ${directive}`);
+  if (words.join("").replace(/\s/g, "") !== directive.replace(/\s/g, ""))
+    throw new Error(`${where}: cannot read ${directive}`);
   const [command, ...rest] = words;
   const args = rest.map((word) => {
     const split = word.indexOf("=");

@@ -121,7 +121,10 @@ describe("pre-votes", () => {
     group.handleReady();
     group.deliver();
     for (const id of [S2, S3]) {
-      expect(group.raw(id).basicStatus()).toMatchObject({ hardState: { term: 0, vote: NONE, commit: 0 }, softState: { lead: NONE } });
+      expect(group.raw(id).basicStatus()).toMatchObject({
+        hardState: { term: 0, vote: NONE, commit: 0 },
+        softState: { lead: NONE },
+      });
     }
     group.settle();
     expect([group.leaders(), group.term(S1)]).toEqual([[S1], 1]);
@@ -143,7 +146,11 @@ describe("pre-votes", () => {
   });
 
   test("are answered with the own term by who is ahead, so that the candidate catches up", () => {
-    const group = new Group(idsTo(3), { preVote: true }, new Map([[S2, { terms: [1], hardState: { term: 5, vote: NONE, commit: 0 } }]]));
+    const group = new Group(
+      idsTo(3),
+      { preVote: true },
+      new Map([[S2, { terms: [1], hardState: { term: 5, vote: NONE, commit: 0 } }]]),
+    );
     group.isolate(S1);
     group.heal();
     group.cut(S1, S3);

@@ -2,7 +2,14 @@
  * A raft group in one process for behaviour tests: storage in memory, a network whose links can be cut and whose messages can be held
  * back, crashes that keep only what was made durable. Everything goes in order of member and of sending: no clock, no chance.
  */
-import { ConfState, Entry, Snapshot, SnapshotMetadata, type HardState, type Message } from "../../core/base/proto/gen/raftpb.ts";
+import {
+  ConfState,
+  Entry,
+  Snapshot,
+  SnapshotMetadata,
+  type HardState,
+  type Message,
+} from "../../core/base/proto/gen/raftpb.ts";
 import {
   APPLY_THREAD,
   asConfChangeV2,
@@ -228,7 +235,11 @@ export class Group {
 
   private applySnapshot(member: Member, snapshot: Snapshot): void {
     member.storage.applySnapshot(snapshot);
-    member.applied.splice(0, member.applied.length, ...(snapshot.data?.toString() ?? "").split(",").filter((part) => part !== ""));
+    member.applied.splice(
+      0,
+      member.applied.length,
+      ...(snapshot.data?.toString() ?? "").split(",").filter((part) => part !== ""),
+    );
   }
 
   private apply(member: Member, entries: readonly Entry[]): void {

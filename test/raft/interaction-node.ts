@@ -1,5 +1,12 @@
 /** One node of an interaction file: RawNode, its storage, its storage threads' queues, and an "appender" state machine. */
-import { type ConfState, type Entry, type HardState, type Message, Snapshot, SnapshotMetadata } from "../../core/base/proto/gen/raftpb.ts";
+import {
+  type ConfState,
+  type Entry,
+  type HardState,
+  type Message,
+  Snapshot,
+  SnapshotMetadata,
+} from "../../core/base/proto/gen/raftpb.ts";
 import {
   asConfChangeV2,
   decodeConfChange,

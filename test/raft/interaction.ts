@@ -1,5 +1,12 @@
 /** A whole raft group that is played by an interaction file, command by command. */
-import { ConfChange, ConfChangeTransition, ConfChangeV2, Message, MessageType, Snapshot } from "../../core/base/proto/gen/raftpb.ts";
+import {
+  ConfChange,
+  ConfChangeTransition,
+  ConfChangeV2,
+  Message,
+  MessageType,
+  Snapshot,
+} from "../../core/base/proto/gen/raftpb.ts";
 import {
   describeEntries,
   describeMessage,
@@ -93,7 +100,11 @@ export class InteractionGroup {
     let busy = true;
     while (busy) {
       busy = false;
-      const pass = (what: string, pending: (node: InteractionNode) => boolean, work: (node: InteractionNode) => void): void => {
+      const pass = (
+        what: string,
+        pending: (node: InteractionNode) => boolean,
+        work: (node: InteractionNode) => void,
+      ): void => {
         for (const node of nodes) {
           if (!pending(node)) continue;
           output.write(`> ${node.config.id} ${what}\n`);
@@ -163,7 +174,12 @@ function forEachNode(header: string, work: (group: InteractionGroup, node: Inter
 }
 
 function addNodes(group: InteractionGroup, step: Case): void {
-  const config: NodeConfig = { electionTick: 3, heartbeatTick: 1, maxSizePerMsg: Infinity, maxInflightMsgs: 2 ** 31 - 1 };
+  const config: NodeConfig = {
+    electionTick: 3,
+    heartbeatTick: 1,
+    maxSizePerMsg: Infinity,
+    maxInflightMsgs: 2 ** 31 - 1,
+  };
   const start = Snapshot.create();
   for (const { key, values } of step.args.slice(1)) {
     const value = values[0] ?? "";

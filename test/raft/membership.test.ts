@@ -6,7 +6,10 @@ import { Group, idsTo, type GroupConfig } from "./group.ts";
 
 const [S1, S2, S3, S4] = [1n, 2n, 3n, 4n] as const;
 
-function changeOf(text: string, transition: keyof typeof ConfChangeTransition = "ConfChangeTransitionAuto"): ConfChangeV2 {
+function changeOf(
+  text: string,
+  transition: keyof typeof ConfChangeTransition = "ConfChangeTransitionAuto",
+): ConfChangeV2 {
   return ConfChangeV2.create({ transition: ConfChangeTransition[transition], changes: parseConfChanges(text) });
 }
 
@@ -81,7 +84,9 @@ describe("adding and removing one member", () => {
     const group = led(2);
     group.raw(S1).proposeConfChange(changeOf("u2"));
     group.settle();
-    expect(group.raw(S1).applyConfChange(ConfChange.create({ type: ConfChangeType.ConfChangeRemoveNode, nodeId: 0n }))).toMatchObject({
+    expect(
+      group.raw(S1).applyConfChange(ConfChange.create({ type: ConfChangeType.ConfChangeRemoveNode, nodeId: 0n })),
+    ).toMatchObject({
       voters: [1n, 2n],
     });
   });
@@ -208,16 +213,19 @@ describe("joint configurations", () => {
 });
 
 describe("a leader that removes itself", () => {
-  test.each([false, true])("(step down on removal: %s) sees the change committed and takes no more proposals", (stepDownOnRemoval) => {
-    const group = led(3, { stepDownOnRemoval });
-    group.raw(S1).proposeConfChange(changeOf("r1"));
-    group.settle();
-    expect(configurationOf(group, S2)).toBe("voters=(2 3)");
-    expect(group.role(S1)).toBe(stepDownOnRemoval ? "StateFollower" : "StateLeader");
-    expect(() => group.propose(S1, "late")).toThrow("raft proposal dropped");
-    group.elect(S2);
-    expect(group.leaders()).toContain(S2);
-  });
+  test.each([false, true])(
+    "(step down on removal: %s) sees the change committed and takes no more proposals",
+    (stepDownOnRemoval) => {
+      const group = led(3, { stepDownOnRemoval });
+      group.raw(S1).proposeConfChange(changeOf("r1"));
+      group.settle();
+      expect(configurationOf(group, S2)).toBe("voters=(2 3)");
+      expect(group.role(S1)).toBe(stepDownOnRemoval ? "StateFollower" : "StateLeader");
+      expect(() => group.propose(S1, "late")).toThrow("raft proposal dropped");
+      group.elect(S2);
+      expect(group.leaders()).toContain(S2);
+    },
+  );
 });
 
 describe("changes that do not fit", () => {

@@ -7,7 +7,9 @@ const [S1, S2, S3, S4, S5] = [1n, 2n, 3n, 4n, 5n] as const;
 
 /** Disks with the given logs, all at `term`. */
 function disks(term: number, logs: Readonly<Record<string, readonly number[]>>): Map<bigint, Disk> {
-  return new Map(Object.entries(logs).map(([id, terms]) => [BigInt(id), { terms, hardState: { term, vote: 0n, commit: 0 } }]));
+  return new Map(
+    Object.entries(logs).map(([id, terms]) => [BigInt(id), { terms, hardState: { term, vote: 0n, commit: 0 } }]),
+  );
 }
 
 for (const asyncStorageWrites of [false, true]) {
@@ -44,7 +46,11 @@ for (const asyncStorageWrites of [false, true]) {
     describe("figure 8: an entry of an earlier term on a majority", () => {
       /** Up to (c): S1, back as leader of term 4, has brought its entry of term 2 to S3, but nothing of term 4 to anyone. */
       function untilC(): Group {
-        const group = new Group(idsTo(5), { asyncStorageWrites, maxSizePerMsg: 0 }, disks(1, { 1: [1], 2: [1], 3: [1], 4: [1], 5: [1] }));
+        const group = new Group(
+          idsTo(5),
+          { asyncStorageWrites, maxSizePerMsg: 0 },
+          disks(1, { 1: [1], 2: [1], 3: [1], 4: [1], 5: [1] }),
+        );
         // (a) S1 leads term 2 and reaches only S2 with its entry.
         group.raw(S1).campaign();
         group.loses = ({ type, to }) => type === MessageType.MsgApp && to !== S2;
@@ -61,7 +67,8 @@ for (const asyncStorageWrites of [false, true]) {
         group.restart(S1);
         // Its first probe of S3 carries term 4 and is refused; what matters is what S3 takes.
         group.loses = ({ type, entries, to }) =>
-          type === MessageType.MsgApp && (to === S4 || (entries.some(({ term }) => term === 4) && !(to === S3 && group.terms(S3).length < 2)));
+          type === MessageType.MsgApp &&
+          (to === S4 || (entries.some(({ term }) => term === 4) && !(to === S3 && group.terms(S3).length < 2)));
         group.elect(S1);
         group.elect(S1);
         expect([group.leaders(), group.term(S1)]).toEqual([[S1], 4]);
@@ -189,7 +196,8 @@ for (const asyncStorageWrites of [false, true]) {
         group.crash(dead!);
         group.isolate(alone!);
         // Who was away longest may lack an entry and lose; somebody able can always win.
-        for (const id of [...able, ...able]) if (!group.leaders().some((leader) => able.includes(leader))) group.elect(id);
+        for (const id of [...able, ...able])
+          if (!group.leaders().some((leader) => able.includes(leader))) group.elect(id);
         for (const leader of group.leaders()) {
           const text = `entry ${round} of ${leader}`;
           group.propose(leader, text);

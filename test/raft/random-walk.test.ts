@@ -146,7 +146,8 @@ for (const asyncStorageWrites of [false, true]) {
         expect(voters.length, `seed ${seed}`).toBe(1);
         const leader = walk.group.node(voters[0]!);
         const { configuration } = leader.raw.status();
-        for (const id of configuration.voters.ids) expect(walk.group.node(id).applied, `seed ${seed}`).toEqual(leader.applied);
+        for (const id of configuration.voters.ids)
+          expect(walk.group.node(id).applied, `seed ${seed}`).toEqual(leader.applied);
       }
     });
   });

@@ -97,6 +97,8 @@ describe("a read by lease", () => {
   });
 
   test("needs check-quorum, which keeps the lease", () => {
-    expect(() => new Group(idsTo(1), { readOnly: "lease-based" })).toThrow("CheckQuorum must be enabled when ReadOnlyOption is ReadOnlyLeaseBased");
+    expect(() => new Group(idsTo(1), { readOnly: "lease-based" })).toThrow(
+      "CheckQuorum must be enabled when ReadOnlyOption is ReadOnlyLeaseBased",
+    );
   });
 });

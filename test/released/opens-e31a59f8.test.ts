@@ -20,8 +20,10 @@ import { inLab } from "./in-lab.ts";
 const archive = join(import.meta.dirname, "e31a59f8.tar.gz");
 const windowFolder = join(import.meta.dirname, "../../dist/window");
 
-const ALL_HEALTHY = "until etcdctl endpoint health --cluster > /dev/null 2>&1; do sleep 0.2; done; etcdctl endpoint hashkv --cluster | cut -d, -f2-";
-const SECURE = "etcdctl get secure/key --print-value-only; etcdctl endpoint hashkv | cut -d, -f2-; stat -c '%U %a' /root/hers.txt; fault list | cut -f1";
+const ALL_HEALTHY =
+  "until etcdctl endpoint health --cluster > /dev/null 2>&1; do sleep 0.2; done; etcdctl endpoint hashkv --cluster | cut -d, -f2-";
+const SECURE =
+  "etcdctl get secure/key --print-value-only; etcdctl endpoint hashkv | cut -d, -f2-; stat -c '%U %a' /root/hers.txt; fault list | cut -f1";
 const SECURE_SAYS = "over TLS\n 572247963, 2\nalice 400\n";
 const HA = `
   until [ "$(kubectl get nodes 2> /dev/null | grep -c ' Ready ')" = 2 ]; do sleep 0.5; done
@@ -52,20 +54,33 @@ describe.skipIf(missing.length > 0)(`what e31a59f8 stored${needs}`, { timeout: 2
   let base: string;
   let catalogue: LabCatalogue;
   const stored = (path: string): string => join(base, path);
-  const imported = async (name: string): Promise<string> => catalogue.folderOf((await catalogue.import(stored(`files/${name}.qlab`), `${name} again`)).id);
+  const imported = async (name: string): Promise<string> =>
+    catalogue.folderOf((await catalogue.import(stored(`files/${name}.qlab`), `${name} again`)).id);
 
   beforeAll(() => {
     base = mkdtempSync(join(tmpdir(), "quorum-released-"));
     execFileSync("tar", ["-xzf", archive, "-C", base, "--strip-components=1"]);
     const data = stored("data/quorum-lab");
-    catalogue = new LabCatalogue({ folder: join(data, "labs"), saved: join(data, "saved-labs"), version: "0", now: () => Date.now() });
+    catalogue = new LabCatalogue({
+      folder: join(data, "labs"),
+      saved: join(data, "saved-labs"),
+      version: "0",
+      now: () => Date.now(),
+    });
   });
   afterAll(() => rmSync(base, { recursive: true, force: true }));
 
   it("the default lab: keys, history, lease, users, files, owners, cron, journal, its link, and faults with their undo", async () => {
     const checks: readonly (readonly [line: string, ...says: unknown[]])[] = [
-      [`etcdctl endpoint status -w json | jq -r '.[].Status | .version + " on " + .storageVersion'`, expect.stringMatching(/^3\.7\.\d+ on 3\.7\.0$/)],
-      ["etcdctl get --prefix /app/ --count-only --write-out=fields | grep -E 'Revision|Count'", '"Revision" : 53', '"Count" : 41'],
+      [
+        `etcdctl endpoint status -w json | jq -r '.[].Status | .version + " on " + .storageVersion'`,
+        expect.stringMatching(/^3\.7\.\d+ on 3\.7\.0$/),
+      ],
+      [
+        "etcdctl get --prefix /app/ --count-only --write-out=fields | grep -E 'Revision|Count'",
+        '"Revision" : 53',
+        '"Count" : 41',
+      ],
       ["etcdctl endpoint hashkv | cut -d, -f2-", " 2517056282, 53"],
       [
         "for key in /app/umlaut /app/item/{3,39,40} /recorded/key; do etcdctl get --print-value-only $key; done",
@@ -78,19 +93,42 @@ describe.skipIf(missing.length > 0)(`what e31a59f8 stored${needs}`, { timeout: 2
       ["etcdctl get /app/item/3 --rev=29 2>&1 | grep -o 'has been compacted' | head -1", "has been compacted"],
       ["ETCDCTL_API=2 etcdctl get key1", "value1"],
       ["etcdctl lease list", "found 1 leases", "4cb5a2c82f7d4035"],
-      ["etcdctl lease timetolive 4cb5a2c82f7d4035 --keys | grep -oE 'TTL.1000000s|keys.*'", "TTL(1000000s", "keys([/app/leased])"],
+      [
+        "etcdctl lease timetolive 4cb5a2c82f7d4035 --keys | grep -oE 'TTL.1000000s|keys.*'",
+        "TTL(1000000s",
+        "keys([/app/leased])",
+      ],
       ["etcdctl user get reader | tail -1", "Roles: readers"],
       ["etcdctl role get readers | tail -3", "KV Read:", "\t[/app/, /app0) (prefix /app/)", "KV Write:"],
       ["etcdctl auth status | head -1", "Authentication Status: false"],
-      ["cat /root/notes.txt; etcdutl snapshot status /root/before.db", "a file of the user's", "c3345b2e, 51, 44, 25 kB, 3.7.0"],
+      [
+        "cat /root/notes.txt; etcdutl snapshot status /root/before.db",
+        "a file of the user's",
+        "c3345b2e, 51, 44, 25 kB, 3.7.0",
+      ],
       ["cat /root/link-to-notes; readlink /root/link-to-notes", "a file of the user's", "/root/notes.txt"],
-      ["stat -c '%U:%G %a' /home/alice/private.txt; sudo -u alice cat /home/alice/private.txt", "alice:alice 600", "of alice alone"],
-      ["sudo -u bob cat /home/alice/private.txt 2>&1 | grep -o 'Permission denied'; test -e /etc/everybody-is-root; echo $?", "Permission denied", "1"],
+      [
+        "stat -c '%U:%G %a' /home/alice/private.txt; sudo -u alice cat /home/alice/private.txt",
+        "alice:alice 600",
+        "of alice alone",
+      ],
+      [
+        "sudo -u bob cat /home/alice/private.txt 2>&1 | grep -o 'Permission denied'; test -e /etc/everybody-is-root; echo $?",
+        "Permission denied",
+        "1",
+      ],
       ["crontab -l; journalctl -u etcd | head -1 | cut -c1-6", "*/5 * * * * etcdctl endpoint health", "Dec 30"],
       ["fault list | cut -f1; ssh m3 systemctl is-enabled etcd", "flipped-bit:m3:1", "data-deleted:m3:2", "disabled"],
-      ["fault undo data-deleted:m3:2 > /dev/null; fault undo flipped-bit:m3:1; ssh m3 bbolt check /var/lib/etcd/member/snap/db", "nothing is broken", "OK"],
+      [
+        "fault undo data-deleted:m3:2 > /dev/null; fault undo flipped-bit:m3:1; ssh m3 bbolt check /var/lib/etcd/member/snap/db",
+        "nothing is broken",
+        "OK",
+      ],
       [`ssh m3 systemctl start etcd; ${ALL_HEALTHY}`, ...Array<string>(3).fill(" 2517056282, 53")],
-      ["(etcdctl user add root:root && etcdctl user grant-role root root && etcdctl auth enable) | tail -1", "Authentication Enabled"],
+      [
+        "(etcdctl user add root:root && etcdctl user grant-role root root && etcdctl auth enable) | tail -1",
+        "Authentication Enabled",
+      ],
       ["etcdctl --user reader:secret-of-the-test get --print-value-only /app/umlaut", "Grüße, 世界"],
     ];
     const said = await inLab(stored("data/quorum-lab/lab"), checks.map(([line]) => line).join("\n"));
@@ -124,7 +162,12 @@ describe.skipIf(missing.length > 0)(`what e31a59f8 stored${needs}`, { timeout: 2
 
   it.skipIf(chromiumPath === undefined)("the window's settings, in Chromium (apt-get install chromium)", async () => {
     const lab = new RecordedLab();
-    const served = await serveWindow({ host: lab, folder: windowFolder, port: 0, settings: new WindowSettings(stored("data/quorum-lab/window.json")) });
+    const served = await serveWindow({
+      host: lab,
+      folder: windowFolder,
+      port: 0,
+      settings: new WindowSettings(stored("data/quorum-lab/window.json")),
+    });
     const browser = await launchChromium();
     onTestFinished(async () => {
       await browser.close();
@@ -138,7 +181,9 @@ describe.skipIf(missing.length > 0)(`what e31a59f8 stored${needs}`, { timeout: 2
   });
 
   it("saved labs", async () => {
-    expect(await inLab(await imported("secure"), `${SECURE}; ${ALL_HEALTHY}`)).toBe(`${SECURE_SAYS}nothing is broken\n${" 572247963, 2\n".repeat(3)}`);
+    expect(await inLab(await imported("secure"), `${SECURE}; ${ALL_HEALTHY}`)).toBe(
+      `${SECURE_SAYS}nothing is broken\n${" 572247963, 2\n".repeat(3)}`,
+    );
     expect((await inLab(await imported("ha"), HA)).split("\n")).toEqual(HA_SAYS);
   });
 
@@ -146,7 +191,13 @@ describe.skipIf(missing.length > 0)(`what e31a59f8 stored${needs}`, { timeout: 2
     const host = await openRecordingFile(stored("files/lab.qrec"));
     const { facts, segments } = host.recording;
     expect(facts.note).toBe("released at e31a59f8");
-    const asked = { prefix: "", after: "", limit: 1000, revision: 0, at: facts.keys!.spans.at(-1)!.to } satisfies Commands["recording.keys.list"]["args"];
+    const asked = {
+      prefix: "",
+      after: "",
+      limit: 1000,
+      revision: 0,
+      at: facts.keys!.spans.at(-1)!.to,
+    } satisfies Commands["recording.keys.list"]["args"];
     const { keys } = (await host.execute("recording.keys.list", asked)) as Commands["recording.keys.list"]["reply"];
     const names = keys.map(({ key }) => Buffer.from(key, "base64").toString());
     expect(names).toContain("/recorded/key");

@@ -29,7 +29,12 @@ describe.skipIf(missing.length > 0)(`what 0.1.0 stored${needs}`, { timeout: 240_
     base = mkdtempSync(join(tmpdir(), "quorum-released-"));
     execFileSync("tar", ["-xzf", archive, "-C", base, "--strip-components=1"]);
     const data = stored("data/quorum-lab");
-    catalogue = new LabCatalogue({ folder: join(data, "labs"), saved: join(data, "saved-labs"), version: "0", now: () => Date.now() });
+    catalogue = new LabCatalogue({
+      folder: join(data, "labs"),
+      saved: join(data, "saved-labs"),
+      version: "0",
+      now: () => Date.now(),
+    });
   });
   afterAll(() => rmSync(base, { recursive: true, force: true }));
 
@@ -42,7 +47,11 @@ describe.skipIf(missing.length > 0)(`what 0.1.0 stored${needs}`, { timeout: 240_
     const outcomes: unknown[] = [];
     for (let at = 1, cut = true; cut; at++) {
       const root = stored(`killed-${at}`);
-      cpSync(stored("data/quorum-lab/lab/hosts/m1"), root, { recursive: true, verbatimSymlinks: true, filter: (path) => !path.endsWith("wal") });
+      cpSync(stored("data/quorum-lab/lab/hosts/m1"), root, {
+        recursive: true,
+        verbatimSymlinks: true,
+        filter: (path) => !path.endsWith("wal"),
+      });
       const before = contents(root);
       const migrate = (): void => openOwners(new HostTree(root), `${root}.jsonl`).close();
       cut = await killedAt(at, root, migrate);
@@ -149,9 +158,17 @@ describe.skipIf(missing.length > 0)(`what 0.1.0 stored${needs}`, { timeout: 240_
     const { facts } = host.recording;
     expect(facts.note).toBe("released 0.1.0 at 2b63522");
     const keysAt = async (at: number): Promise<string[]> => {
-      const asked = { prefix: "", after: "", limit: 1000, revision: 0, at } satisfies Commands["recording.keys.list"]["args"];
+      const asked = {
+        prefix: "",
+        after: "",
+        limit: 1000,
+        revision: 0,
+        at,
+      } satisfies Commands["recording.keys.list"]["args"];
       const { keys } = (await host.execute("recording.keys.list", asked)) as Commands["recording.keys.list"]["reply"];
-      return keys.map(({ key }) => Buffer.from(key, "base64").toString()).filter((key) => key === "/recorded/key" || key === "/app/item/39");
+      return keys
+        .map(({ key }) => Buffer.from(key, "base64").toString())
+        .filter((key) => key === "/recorded/key" || key === "/app/item/39");
     };
     // a window began to look a while after the recording did
     const [{ from, to }] = facts.keys!.spans as [KeySpan];

@@ -3,7 +3,11 @@ import { spawnSync } from "node:child_process";
 import { expect, it } from "vitest";
 
 it("the benchmark loads with all that it imports, and names its parts", { timeout: 120_000 }, () => {
-  const { status, stderr } = spawnSync(process.execPath, ["tools/run-ts.mjs", "test/bench/bench.ts", "--only", "none"], { encoding: "utf8" });
+  const { status, stderr } = spawnSync(
+    process.execPath,
+    ["tools/run-ts.mjs", "test/bench/bench.ts", "--only", "none"],
+    { encoding: "utf8" },
+  );
   expect(stderr).toContain("--only takes some of single, three, starts, failovers, snapshots, growth, shell, window");
   expect(status).toBe(1);
 });

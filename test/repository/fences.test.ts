@@ -39,7 +39,14 @@ describe("import directions", () => {
     symlinkSync(join(project, "test/node_modules"), join(folder, "node_modules"));
     writeFileSync(
       join(folder, "tsconfig.json"),
-      JSON.stringify({ compilerOptions: { module: "esnext", moduleResolution: "bundler", allowImportingTsExtensions: true, noEmit: true } }),
+      JSON.stringify({
+        compilerOptions: {
+          module: "esnext",
+          moduleResolution: "bundler",
+          allowImportingTsExtensions: true,
+          noEmit: true,
+        },
+      }),
     );
     const write = (path: string, text: string): void => {
       mkdirSync(dirname(join(folder, path)), { recursive: true });
@@ -48,17 +55,24 @@ describe("import directions", () => {
     for (const [from, to] of violations) {
       const isFile = to.endsWith(".ts");
       const depth = from.split("/").length - 1;
-      write(from, `import { thing } from "${isFile ? `${"../".repeat(depth)}${to}` : to}";\nexport const used = thing;\n`);
+      write(
+        from,
+        `import { thing } from "${isFile ? `${"../".repeat(depth)}${to}` : to}";\nexport const used = thing;\n`,
+      );
       if (isFile) write(to, "export const thing = 1;\n");
     }
     write("test/one.ts", 'import { two } from "./two.ts";\nexport const one = (): number => two();\n');
     write("test/two.ts", 'import { one } from "./one.ts";\nexport const two = (): number => one();\n');
     const program = join(project, "test/node_modules/dependency-cruiser/bin/dependency-cruise.mjs");
     try {
-      report = execFileSync(process.execPath, [program, "--config", join(project, ".dependency-cruiser.cjs"), "core", "renderer", "electron", "test"], {
-        cwd: folder,
-        encoding: "utf8",
-      });
+      report = execFileSync(
+        process.execPath,
+        [program, "--config", join(project, ".dependency-cruiser.cjs"), "core", "renderer", "electron", "test"],
+        {
+          cwd: folder,
+          encoding: "utf8",
+        },
+      );
     } catch (error) {
       // it ends with the number of violations
       report = String((error as { stdout: unknown }).stdout);

@@ -1,6 +1,15 @@
 /** How the programs of dist/bin start (tools/launcher.mjs): a code cache makes a start quicker and never changes what runs. */
 import { spawnSync } from "node:child_process";
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -10,7 +19,10 @@ import { nodeFlagsOf } from "../../core/hosts/member/node-flags.ts";
 
 interface Launchers {
   readonly CACHE_HEAD_BYTES: number;
-  launcherText(name: string, options?: { server?: boolean; frugal?: boolean; parts?: readonly string[]; signals?: boolean; keeps?: boolean }): string;
+  launcherText(
+    name: string,
+    options?: { server?: boolean; frugal?: boolean; parts?: readonly string[]; signals?: boolean; keeps?: boolean },
+  ): string;
 }
 interface Bundles {
   bundleScript(
@@ -20,13 +32,15 @@ interface Bundles {
   ): Promise<{ readonly text: string; readonly map: string }>;
 }
 
-const tool = async (name: string): Promise<unknown> => import(pathToFileURL(join(import.meta.dirname, "../../tools", name)).href);
+const tool = async (name: string): Promise<unknown> =>
+  import(pathToFileURL(join(import.meta.dirname, "../../tools", name)).href);
 const { launcherText, CACHE_HEAD_BYTES } = (await tool("launcher.mjs")) as Launchers;
 const { bundleScript } = (await tool("bundle.mjs")) as Bundles;
 
 /** The form in which the build writes a program: the function that node's own loader would make of a module. */
 const script = (body: string): string => `(function(exports,require,module,__filename,__dirname){${body}\n})`;
-const says = (word: string): string => script(`const say=()=>"${word}";process.stdout.write(say()+process.argv.slice(2).join(" "));`);
+const says = (word: string): string =>
+  script(`const say=()=>"${word}";process.stdout.write(say()+process.argv.slice(2).join(" "));`);
 
 let folder: string;
 const cache = (): string => join(folder, "lib", "p.cache");
@@ -36,11 +50,18 @@ function write(name: string, text: string): void {
   chmodSync(join(folder, name), 0o755);
 }
 
-function run(program = join(folder, "bin", "p"), options: { args?: string[]; nodeArgs?: string[]; cwd?: string } = {}): string {
-  const { stdout, stderr, status } = spawnSync(process.execPath, [...(options.nodeArgs ?? []), program, ...(options.args ?? [])], {
-    encoding: "utf8",
-    cwd: options.cwd,
-  });
+function run(
+  program = join(folder, "bin", "p"),
+  options: { args?: string[]; nodeArgs?: string[]; cwd?: string } = {},
+): string {
+  const { stdout, stderr, status } = spawnSync(
+    process.execPath,
+    [...(options.nodeArgs ?? []), program, ...(options.args ?? [])],
+    {
+      encoding: "utf8",
+      cwd: options.cwd,
+    },
+  );
   return `${stdout}${stderr}${status === 0 ? "" : ` exit ${status}`}`;
 }
 
@@ -81,7 +102,10 @@ describe("a program's code cache", () => {
 
   test("is used with parts of their own", () => {
     make(script('process.stdout.write(require("part").word+require("part").times);'), { parts: ["part"] });
-    write("lib/part.js", script('globalThis.times=(globalThis.times??0)+1;exports.word="x";exports.times=globalThis.times;'));
+    write(
+      "lib/part.js",
+      script('globalThis.times=(globalThis.times??0)+1;exports.word="x";exports.times=globalThis.times;'),
+    );
     expect(run()).toBe("x1");
     swapSource(script('process.stdout.write(require("part").word+require("part").maybe);'));
     expect(run()).toBe("x1");
@@ -151,16 +175,24 @@ describe("a program's code cache", () => {
 const lib = join(import.meta.dirname, "../../dist/lib");
 const built = ["etcd", "etcdctl", "etcdutl", "quorum-lab"];
 
-describe.skipIf(!built.every((name) => existsSync(join(lib, `${name}.cache`))))("the code caches that the build made (npm run build)", () => {
-  test.each(built)("of %s is used", (name) => {
-    const launcher = readFileSync(join(lib, "../bin", name), "utf8");
-    const told = launcher.replace("  const module = {", "  process.stderr.write(`rejected: ${script.cachedDataRejected}\\n`);\n  const module = {");
-    rmSync(join(folder, "lib"), { recursive: true });
-    symlinkSync(lib, join(folder, "lib"));
-    write("bin/p", told);
-    expect(run(undefined, { args: ["--version"], nodeArgs: [...nodeFlagsOf(join(folder, "bin", "p"))!] })).toContain("rejected: false\n");
-  });
-});
+describe.skipIf(!built.every((name) => existsSync(join(lib, `${name}.cache`))))(
+  "the code caches that the build made (npm run build)",
+  () => {
+    test.each(built)("of %s is used", (name) => {
+      const launcher = readFileSync(join(lib, "../bin", name), "utf8");
+      const told = launcher.replace(
+        "  const module = {",
+        "  process.stderr.write(`rejected: ${script.cachedDataRejected}\\n`);\n  const module = {",
+      );
+      rmSync(join(folder, "lib"), { recursive: true });
+      symlinkSync(lib, join(folder, "lib"));
+      write("bin/p", told);
+      expect(run(undefined, { args: ["--version"], nodeArgs: [...nodeFlagsOf(join(folder, "bin", "p"))!] })).toContain(
+        "rejected: false\n",
+      );
+    });
+  },
+);
 
 describe("a program", () => {
   test("runs through a symlink, from any folder, out of folders that cannot be written, and leaves nothing there", () => {
@@ -183,7 +215,9 @@ describe("a program", () => {
   test.skipIf(process.platform === "win32")("gets the same flags for node from a shell and from a lab", () => {
     make(script("process.stdout.write(JSON.stringify(process.execArgv))"), { server: true, frugal: true });
     const program = join(folder, "bin", "p");
-    const flags = JSON.parse(spawnSync(program, { encoding: "utf8", env: { PATH: dirname(process.execPath) } }).stdout) as string[];
+    const flags = JSON.parse(
+      spawnSync(program, { encoding: "utf8", env: { PATH: dirname(process.execPath) } }).stdout,
+    ) as string[];
     expect(flags).toContain("--v8-pool-size=1");
     expect(nodeFlagsOf(program)).toEqual(flags);
   });
@@ -191,7 +225,9 @@ describe("a program", () => {
   test("does not keep a signal from a program that is still being loaded", () => {
     write(
       "lib/p.js",
-      script('process.kill(process.pid,"SIGTERM");setTimeout(()=>process.stdout.write(String(globalThis[Symbol.for("quorum-lab.signals")])),20);'),
+      script(
+        'process.kill(process.pid,"SIGTERM");setTimeout(()=>process.stdout.write(String(globalThis[Symbol.for("quorum-lab.signals")])),20);',
+      ),
     );
     write("bin/p", launcherText("p", { signals: true }));
     expect(run()).toBe("SIGTERM");
@@ -216,7 +252,16 @@ describe("modules that a start does not need", () => {
       const before = [has("worker_threads"), has("dgram")];
       const used = [typeof Worker, typeof dgram.createSocket, join("a")];
       process.stdout.write(JSON.stringify([before, used, has("worker_threads"), has("dgram")]));`;
-    write("lib/p.js", (await bundleScript("p", { stdin: { contents, resolveDir: folder } }, { rare: ["node:worker_threads", "node:dgram"] })).text);
+    write(
+      "lib/p.js",
+      (
+        await bundleScript(
+          "p",
+          { stdin: { contents, resolveDir: folder } },
+          { rare: ["node:worker_threads", "node:dgram"] },
+        )
+      ).text,
+    );
     write("bin/p", launcherText("p"));
     expect(JSON.parse(run())).toEqual([[false, false], ["function", "function", "a"], true, true]);
   });

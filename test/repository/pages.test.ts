@@ -45,13 +45,18 @@ const blocks: Readonly<Record<string, () => string>> = {
   versions: () =>
     table(
       ["Real member", "What differs", "Where etcd does it"],
-      Object.entries(KNOWN_DIFFERENCES).flatMap(([version, all]) => all.map(({ what, source }) => [version, what, source])),
+      Object.entries(KNOWN_DIFFERENCES).flatMap(([version, all]) =>
+        all.map(({ what, source }) => [version, what, source]),
+      ),
     ),
 };
 
 it.each(["commands", "compatibility", "drills"])("docs/%s.md says what programs say", async (name) => {
   const path = join(root, "docs", `${name}.md`);
   const page = readFileSync(path, "utf8");
-  const made = page.replace(/<!-- ([\w-]+) -->[^]*?<!-- \/\1 -->/g, (_, block: string) => `<!-- ${block} -->\n${blocks[block]!()}\n<!-- /${block} -->`);
+  const made = page.replace(
+    /<!-- ([\w-]+) -->[^]*?<!-- \/\1 -->/g,
+    (_, block: string) => `<!-- ${block} -->\n${blocks[block]!()}\n<!-- /${block} -->`,
+  );
   await expect(made).toMatchFileSnapshot(path);
 });

@@ -7,7 +7,9 @@ const root = join(import.meta.dirname, "../..");
 
 it("every claim about security has the test that it names", () => {
   const page = readFileSync(join(root, "docs/security.md"), "utf8");
-  const rows = page.split("\n").filter((line) => line.startsWith("| ") && !/^\|[- |]+$/.test(line) && !/\| Test \|$/.test(line));
+  const rows = page
+    .split("\n")
+    .filter((line) => line.startsWith("| ") && !/^\|[- |]+$/.test(line) && !/\| Test \|$/.test(line));
   expect(rows.length).toBeGreaterThan(15);
   const missing = rows.filter((row) => {
     const [, file = "", name = ""] = /`([^`]+\.test\.ts)`: (.+) \|$/.exec(row) ?? [];

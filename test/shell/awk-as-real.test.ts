@@ -32,7 +32,9 @@ describe.skipIf(missing)(`awk does as the machine's${missing ? ", which is not i
   afterAll(() => rmSync(base, { recursive: true, force: true }));
 
   /** Runs in a fresh folder, and tells what is new in it. */
-  async function inFolder(run: (folder: string) => Promise<{ readonly out: string; readonly code: number | null }>): Promise<Result> {
+  async function inFolder(
+    run: (folder: string) => Promise<{ readonly out: string; readonly code: number | null }>,
+  ): Promise<Result> {
     const folder = join(base, "here");
     mkdirSync(folder);
     for (const [name, text] of Object.entries(FILES)) writeFileSync(join(folder, name), text);
@@ -55,14 +57,20 @@ describe.skipIf(missing)(`awk does as the machine's${missing ? ", which is not i
     });
 
   const cases = [...FIELD_CASES, ...LANGUAGE_CASES, ...SCRIPT_CASES];
-  it.skipIf(!hasGawk)("what is called right where mawk is not is what gawk prints (needs gawk, or PEER_GAWK)", async () => {
-    for (const one of cases)
-      if (one.right !== undefined && one.right.why !== "undefined") expect.soft((await theirs(one, GAWK)).out, one.words.join(" ")).toBe(one.right.out);
-  });
+  it.skipIf(!hasGawk)(
+    "what is called right where mawk is not is what gawk prints (needs gawk, or PEER_GAWK)",
+    async () => {
+      for (const one of cases)
+        if (one.right !== undefined && one.right.why !== "undefined")
+          expect.soft((await theirs(one, GAWK)).out, one.words.join(" ")).toBe(one.right.out);
+    },
+  );
 
   for (const one of cases) {
     const { words, input, right } = one;
-    const name = `${words.join(" ")}${input === undefined ? "" : ` < ${JSON.stringify(input)}`}`.replaceAll("\n", "\\n").slice(0, 200);
+    const name = `${words.join(" ")}${input === undefined ? "" : ` < ${JSON.stringify(input)}`}`
+      .replaceAll("\n", "\\n")
+      .slice(0, 200);
     it(right === undefined ? name : `${name} (${right.why})`, async () => {
       const expected = right === undefined ? await theirs(one) : { out: right.out, code: 0, files: {} };
       expect(await ours(one)).toEqual(expected);

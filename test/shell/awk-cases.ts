@@ -70,7 +70,11 @@ kube-system   etcd-m1              1/1     Running            0             9d
 };
 
 /** The same file or option for several programs. */
-export function each(before: readonly string[], files: readonly string[], ...programs: readonly string[]): readonly AwkCase[] {
+export function each(
+  before: readonly string[],
+  files: readonly string[],
+  ...programs: readonly string[]
+): readonly AwkCase[] {
   return programs.map((program) => ({ words: [...before, program, ...files] }));
 }
 
@@ -112,7 +116,13 @@ export const FIELD_CASES: readonly AwkCase[] = [
     "$10 + 0 > 0 && $10 != $9 { print $2 }",
     "/kB/ { s += $5 } /MB/ { s += $5 * 1024 } END { print s }",
   ),
-  ...each(["-F", ", "], ["simple"], "{ print $1, $4 }", '$5 == "true" { print $1 }', '{ split($4, s, " "); print s[1] * (s[2] == "MB" ? 1048576 : 1024) }'),
+  ...each(
+    ["-F", ", "],
+    ["simple"],
+    "{ print $1, $4 }",
+    '$5 == "true" { print $1 }',
+    '{ split($4, s, " "); print s[1] * (s[2] == "MB" ? 1048576 : 1024) }',
+  ),
   ...each(["-F", "[/:]+"], ["simple"], "{ print $2, $3 + 0 }"),
   // processes and disks
   ...each(
@@ -233,11 +243,27 @@ export const FIELD_CASES: readonly AwkCase[] = [
     "$1 > max { max = $1 } END { print max }",
     "{ print -$1, +$1, !$1 }",
   ),
-  ...each(["-v", "RS="], ["paragraphs"], '{ print NR ": " $0 }', "{ print NF, $2 }", "/down/", 'BEGIN { FS = "\\n" } { print $1 " | " $2 }'),
+  ...each(
+    ["-v", "RS="],
+    ["paragraphs"],
+    '{ print NR ": " $0 }',
+    "{ print NF, $2 }",
+    "/down/",
+    'BEGIN { FS = "\\n" } { print $1 " | " $2 }',
+  ),
   { words: ["-vRS=", "-F: *", "{ print NF, $4 }", "paragraphs"] },
-  { words: ["-vRS=", "-F:", "{ print NF, $4 }", "paragraphs"], right: { why: "older", out: "4  up\n6  down\n4  up\n" } },
+  {
+    words: ["-vRS=", "-F:", "{ print NF, $4 }", "paragraphs"],
+    right: { why: "older", out: "4  up\n6  down\n4  up\n" },
+  },
   ...each(["-v", "RS=;"], [], "{ print NR, $0 }").map((one) => ({ ...one, input: "a b;c;;d\n" })),
-  ...each([], [], 'BEGIN { RS = "[0-9]+" } { print NR, $0 }', 'BEGIN { RS = "ab|b" } { printf "<%s>", $0 }', 'BEGIN { RS = "x"; ORS = "y" } 1').map((one) => ({
+  ...each(
+    [],
+    [],
+    'BEGIN { RS = "[0-9]+" } { print NR, $0 }',
+    'BEGIN { RS = "ab|b" } { printf "<%s>", $0 }',
+    'BEGIN { RS = "x"; ORS = "y" } 1',
+  ).map((one) => ({
     ...one,
     input: "one12two345threeabfourbxfive",
   })),

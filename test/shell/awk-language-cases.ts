@@ -3,8 +3,12 @@ import { type AwkCase, each } from "./awk-cases.ts";
 
 type Why = NonNullable<AwkCase["right"]>["why"];
 
-const begin = (...programs: readonly string[]): readonly AwkCase[] => each([], [], ...programs.map((program) => `BEGIN { ${program} }`));
-const differs = (why: Why, program: string, out: string): AwkCase => ({ words: [`BEGIN { ${program} }`], right: { why, out } });
+const begin = (...programs: readonly string[]): readonly AwkCase[] =>
+  each([], [], ...programs.map((program) => `BEGIN { ${program} }`));
+const differs = (why: Why, program: string, out: string): AwkCase => ({
+  words: [`BEGIN { ${program} }`],
+  right: { why, out },
+});
 
 export const LANGUAGE_CASES: readonly AwkCase[] = [
   // numbers
@@ -79,8 +83,16 @@ export const LANGUAGE_CASES: readonly AwkCase[] = [
   differs("bug", 'print substr("hello", 0, 2) "|" substr("hello", -1, 3) "|" substr("hello", 0)', "he|hel|hello\n"),
   differs("bytes", 'print length("é日本"), toupper("é"), index("éa", "a"), substr("naïve", 3, 2)', "3 É 2 ïv\n"),
   differs("bytes", 'printf "%5s|%-5s|%.1s|%c|\\n", "é", "é", "éa", "日本"', "    é|é    |é|日|\n"),
-  differs("bytes", 's = "日本語"; gsub(/./, "<&>", s); print s; print match("xé日", /[^x]+/), RLENGTH', "<日><本><語>\n2 2\n"),
-  differs("bytes", 's = "a😀b"; print length(s), substr(s, 2, 1), index(s, "b"); gsub(/x*/, "-", s); print s', "3 😀 3\n-a-😀-b-\n"),
+  differs(
+    "bytes",
+    's = "日本語"; gsub(/./, "<&>", s); print s; print match("xé日", /[^x]+/), RLENGTH',
+    "<日><本><語>\n2 2\n",
+  ),
+  differs(
+    "bytes",
+    's = "a😀b"; print length(s), substr(s, 2, 1), index(s, "b"); gsub(/x*/, "-", s); print s',
+    "3 😀 3\n-a-😀-b-\n",
+  ),
   // expressions
   ...begin(
     'print "foo" ~ /^f/, "foo" ~ "o$", "foo" !~ /x/, "a.c" ~ /a\\.c/, "abc" ~ /a\\.c/, "a/c" ~ /a\\/c/',
@@ -93,7 +105,11 @@ export const LANGUAGE_CASES: readonly AwkCase[] = [
     'print "a\\nb" ~ /a.b/, "ab" ~ /a^b/',
     'print (! "" ~ "0"), 1 in a, !(1 in a), (1, 2) in a; a[1, 2]; print ((1, 2) in a)',
   ),
-  differs("older", 'print "aaa" ~ /^a{3}$/, "aa" ~ /^a{3,}$/, "ab12" ~ /^[a-z]{1,2}[0-9]{2}$/, "a{" ~ /a{/', "1 0 1 1\n"),
+  differs(
+    "older",
+    'print "aaa" ~ /^a{3}$/, "aa" ~ /^a{3,}$/, "ab12" ~ /^[a-z]{1,2}[0-9]{2}$/, "a{" ~ /a{/',
+    "1 0 1 1\n",
+  ),
   differs("older", 's = "2026-01-02"; sub(/^[0-9]{4}-/, "", s); print s', "01-02\n"),
   ...begin('$0 = "a"; print ($2 == 0), ($2 == ""), NF'),
   differs("older", 'print "a" ~ /()a/, "b" ~ /(a|)b/', "1 1\n"),
@@ -164,17 +180,33 @@ export const LANGUAGE_CASES: readonly AwkCase[] = [
     "srand(1); a = rand(); srand(1); print (a == rand()), (a >= 0 && a < 1), srand(5), srand()",
     'print strftime("%Y-%m-%d %H:%M:%S", 86400), systime() > 1e9, mktime("2026 01 02 03 04 05")',
   ),
-  differs("gawk", 'print gensub(/(a+)(b)/, "<\\\\2\\\\1>", "g", "aab ab"), gensub(/a/, "x", 2, "aaa")', "<baa> <ba> axa\n"),
+  differs(
+    "gawk",
+    'print gensub(/(a+)(b)/, "<\\\\2\\\\1>", "g", "aab ab"), gensub(/a/, "x", 2, "aaa")',
+    "<baa> <ba> axa\n",
+  ),
   differs("gawk", 'print match("took=12ms", /([a-z]+)=([0-9]+)/, m), m[1], m[2], m[0]', "1 took 12 took=12\n"),
   differs(
     "gawk",
     'n = split("b 10 a 9", v); asort(v); for (i = 1; i <= n; i++) printf "%s ", v[i]; k["y"]; k["x"]; asorti(k, s); print s[1], s[2]',
     "9 10 a b x y\n",
   ),
-  differs("gawk", 'a["x"] = 2; a["z"] = 10; a["y"] = 9; PROCINFO["sorted_in"] = "@val_num_desc"; for (k in a) printf "%s ", k; print ""', "z y x \n"),
-  differs("gawk", 'print strtonum("0x1F"), strtonum("017"), and(12, 10), or(12, 10), xor(12, 10), lshift(1, 4), rshift(16, 2)', "31 15 8 14 6 16 4\n"),
+  differs(
+    "gawk",
+    'a["x"] = 2; a["z"] = 10; a["y"] = 9; PROCINFO["sorted_in"] = "@val_num_desc"; for (k in a) printf "%s ", k; print ""',
+    "z y x \n",
+  ),
+  differs(
+    "gawk",
+    'print strtonum("0x1F"), strtonum("017"), and(12, 10), or(12, 10), xor(12, 10), lshift(1, 4), rshift(16, 2)',
+    "31 15 8 14 6 16 4\n",
+  ),
   differs("gawk", 'print 2 ** 3; x = 3; x **= 2; print x; "echo " "a b" | getline; print $2', "8\n9\nb\n"),
-  { words: ["func f() { next } { f(); print 1 } END { print NR }"], input: "a\nb\n", right: { why: "gawk", out: "2\n" } },
+  {
+    words: ["func f() { next } { f(); print 1 } END { print NR }"],
+    input: "a\nb\n",
+    right: { why: "gawk", out: "2\n" },
+  },
   // options and operands
   { words: ["-f", "sum.awk", "n"] },
   { words: ["-f", "sum.awk", "-f", "more.awk", "n"] },

@@ -19,7 +19,13 @@ interface Running {
 function start(...words: string[]): Running {
   const [stdin, stop] = [new Pipe(), new AbortController()];
   let text = "";
-  const done = runInFolder(awk, words, { folder: tmpdir(), env: ENV, stdin, signal: stop.signal, onOutput: (data) => (text += data.toString()) });
+  const done = runInFolder(awk, words, {
+    folder: tmpdir(),
+    env: ENV,
+    stdin,
+    signal: stop.signal,
+    onOutput: (data) => (text += data.toString()),
+  });
   return { stdin, stop, done, shown: () => text };
 }
 
@@ -57,7 +63,8 @@ it("ends on Ctrl-C, whether it waits, counts or runs a command", async () => {
 });
 
 it("calls itself deeper than the stack is", async () => {
-  const { out } = await start("function depth(n) { return n == 0 ? 0 : 1 + depth(n - 1) } BEGIN { print depth(30000) }").done;
+  const { out } = await start("function depth(n) { return n == 0 ? 0 : 1 + depth(n - 1) } BEGIN { print depth(30000) }")
+    .done;
   expect(out.toString()).toBe("30000\n");
 });
 
@@ -77,7 +84,9 @@ it("does not wait for a command that no one reads any more", async () => {
 it("says what is wrong in mawk's words", async () => {
   const say = async (...words: string[]): Promise<string> => (await start(...words).done).err;
   expect(await say("{ print }", "nofile")).toBe("awk: cannot open nofile (No such file or directory)\n");
-  expect(await say('BEGIN { print > "/no/x" }')).toBe('awk: cannot open "/no/x" for output (No such file or directory)\n');
+  expect(await say('BEGIN { print > "/no/x" }')).toBe(
+    'awk: cannot open "/no/x" for output (No such file or directory)\n',
+  );
   expect(await say("BEGIN { print )")).toBe("awk: line 1: syntax error at or near )\n");
   expect(await say("BEGIN { f() }")).toBe("awk: line 1: function f never defined\n");
   expect(await say("-x")).toBe("awk: not an option: -x\n");

@@ -19,7 +19,11 @@ const profile = (...purposes: string[]) => ({ expiry: "43800h", usages: ["signin
 const CA_CONFIG = JSON.stringify({
   signing: {
     default: { expiry: "43800h" },
-    profiles: { server: profile("server auth"), client: profile("client auth"), peer: profile("server auth", "client auth") },
+    profiles: {
+      server: profile("server auth"),
+      client: profile("client auth"),
+      peer: profile("server auth", "client auth"),
+    },
   },
 });
 
@@ -108,10 +112,18 @@ chmod +x cfssl-certinfo`,
 cd cert
 ../cfssl print-defaults config > config.json
 ../cfssl print-defaults csr > csr.json`,
-  written("ca-config.json", JSON.stringify({ signing: { default: { expiry: "8760h" }, profiles: { kubernetes: { usages, expiry: "8760h" } } } })),
+  written(
+    "ca-config.json",
+    JSON.stringify({
+      signing: { default: { expiry: "8760h" }, profiles: { kubernetes: { usages, expiry: "8760h" } } },
+    }),
+  ),
   written("ca-csr.json", JSON.stringify({ CN: "kubernetes", key, names })),
   "../cfssl gencert -initca ca-csr.json | ../cfssljson -bare ca",
-  written("server-csr.json", JSON.stringify({ CN: "kubernetes", hosts: ["127.0.0.1", "10.0.0.1", "kubernetes.default.svc"], key, names })),
+  written(
+    "server-csr.json",
+    JSON.stringify({ CN: "kubernetes", hosts: ["127.0.0.1", "10.0.0.1", "kubernetes.default.svc"], key, names }),
+  ),
   `../cfssl gencert -ca=ca.pem -ca-key=ca-key.pem \\
      --config=ca-config.json -profile=kubernetes \\
      server-csr.json | ../cfssljson -bare server`,
@@ -123,7 +135,10 @@ describe("pages about certificates", () => {
   afterEach(() => world?.remove());
 
   /** @returns what was said, and where its files are */
-  async function typed(lines: readonly string[], folder: string): Promise<{ readonly out: string; readonly err: string; file(name: string): string }> {
+  async function typed(
+    lines: readonly string[],
+    folder: string,
+  ): Promise<{ readonly out: string; readonly err: string; file(name: string): string }> {
     world = smallWorld(labPrograms);
     const { out, err, code } = await runLines(world, ...lines);
     expect(code, err).toBe(0);
@@ -132,7 +147,12 @@ describe("pages about certificates", () => {
   }
 
   /** @param purposes by certificate, as openssl calls them. @param how more of its options */
-  function judged(file: (name: string) => string, ca: string, purposes: Readonly<Record<string, string>>, ...how: string[]): void {
+  function judged(
+    file: (name: string) => string,
+    ca: string,
+    purposes: Readonly<Record<string, string>>,
+    ...how: string[]
+  ): void {
     if (!hasOpenssl) return;
     for (const [name, purpose] of Object.entries(purposes))
       expect(openssl("verify", ...how, "-CAfile", file(ca), "-purpose", purpose, file(name)), name).toContain("OK");
@@ -143,7 +163,8 @@ describe("pages about certificates", () => {
     const [server, authority] = ["server.pem", "ca.pem"].map((name) => new X509Certificate(readFileSync(file(name))));
     expect(server!.verify(authority!.publicKey)).toBe(true);
     expect(server!.keyUsage).toContain(PURPOSE.server);
-    if (hasOpenssl) expect(() => openssl("verify", "-CAfile", file("ca.pem"), file("server.pem"))).toThrow("self-signed certificate");
+    if (hasOpenssl)
+      expect(() => openssl("verify", "-CAfile", file("ca.pem"), file("server.pem"))).toThrow("self-signed certificate");
   }
 
   it(`etcd, Generate self-signed certificates (${needsOpenssl}, to judge them)`, async () => {
@@ -168,10 +189,18 @@ describe("pages about certificates", () => {
     world = smallWorld(labPrograms);
     const keys = ["secret\r", "secret\r", "secret\r", "DE\n", "Berlin\n", ".\n", "Acme\n", "\n", "m1\n", "\n"];
     const next = (): Buffer | undefined => (keys.length === 0 ? undefined : Buffer.from(keys.shift()!));
-    const terminal = new CapturingTerminal({ isTerminal: true, read: () => Promise.resolve(next()), setEcho: () => undefined });
+    const terminal = new CapturingTerminal({
+      isTerminal: true,
+      read: () => Promise.resolve(next()),
+      setEcho: () => undefined,
+    });
     const session = new ShellSession({ world, host: world.host("m1")!, terminal, interactive: false });
-    const lines = ["openssl genrsa -aes256 -out ca-key.pem 4096", "openssl req -new -x509 -days 365 -key ca-key.pem -sha256 -out ca.pem"];
-    for (const line of [...lines, "openssl x509 -in ca.pem -noout -subject"]) await session.run(line, new AbortController().signal);
+    const lines = [
+      "openssl genrsa -aes256 -out ca-key.pem 4096",
+      "openssl req -new -x509 -days 365 -key ca-key.pem -sha256 -out ca.pem",
+    ];
+    for (const line of [...lines, "openssl x509 -in ca.pem -noout -subject"])
+      await session.run(line, new AbortController().signal);
     await session.close();
     expect(terminal.stderr.toString()).toContain("Common Name (e.g. server FQDN or YOUR name) []:");
     expect(terminal.stdout.toString()).toBe("subject=C = DE, ST = Berlin, O = Acme, CN = m1\n");

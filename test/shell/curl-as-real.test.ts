@@ -14,16 +14,26 @@ const tries = new Map<string, number>();
 const answer: RequestListener = (request, response) => {
   const [, what = "", word = ""] = request.url!.split(/[/?]/);
   const send = (status: number, body: string, headers = {}): void =>
-    void response.writeHead(status, { "Content-Type": "text/plain", "Content-Length": Buffer.byteLength(body), Connection: "close", ...headers }).end(body);
+    void response
+      .writeHead(status, {
+        "Content-Type": "text/plain",
+        "Content-Length": Buffer.byteLength(body),
+        Connection: "close",
+        ...headers,
+      })
+      .end(body);
   response.sendDate = false;
   void text(request).then((body) => {
-    const headers = SHOWN.flatMap((name) => (name in request.headers ? `${name}: ${String(request.headers[name])}\n` : []));
+    const headers = SHOWN.flatMap((name) =>
+      name in request.headers ? `${name}: ${String(request.headers[name])}\n` : [],
+    );
     if (what === "echo") return send(200, `${request.method} ${request.url}\n${headers.join("")}${body}\n`);
     if (what === "told") return send(200, `${String(request.headers[word]).replace(/:\d+$/, "")}\n`);
     if (what === "moved") return send(Number(word), "moved\n", { Location: "/echo" });
     if (what === "circle") return send(302, "", { Location: "/circle" });
     if (what === "status") return send(Number(word), word === "204" ? "" : `{"health":"${word === "200"}"}\n`);
-    if (what === "second") return tries.set(word, (tries.get(word) ?? 0) + 1).get(word) === 1 ? send(503, "not yet\n") : send(200, "now\n");
+    if (what === "second")
+      return tries.set(word, (tries.get(word) ?? 0) + 1).get(word) === 1 ? send(503, "not yet\n") : send(200, "now\n");
     // a watch
     response.write("first\n");
     if (word === "ends") setTimeout(() => response.end("second\n"), 5500);

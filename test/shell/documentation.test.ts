@@ -43,12 +43,20 @@ const pages: Readonly<Record<string, readonly Pasted[]>> = {
     ["m1", "etcdctl put somekey 1; etcdctl put somekey 2; etcdctl put somekey 3", "OK"],
     ["m1", "$ etcdctl compact 3\n$ etcdctl get --rev=2 somekey", "required revision has been compacted"],
     ["m1", "$ etcdctl defrag --cluster", /(Finished defragmenting etcd member\[http.*\n){3}/],
-    ["m1", "$ etcdctl snapshot save backup.db\n$ etcdutl --write-out=table snapshot status backup.db", /Snapshot saved at backup.db[^]*HASH/],
+    [
+      "m1",
+      "$ etcdctl snapshot save backup.db\n$ etcdutl --write-out=table snapshot status backup.db",
+      /Snapshot saved at backup.db[^]*HASH/,
+    ],
   ],
   "Kubernetes, Operating etcd clusters": [
     ["m1", "ETCDCTL_API=3 etcdctl --endpoints $ENDPOINT snapshot save snapshot.db", "Snapshot saved at snapshot.db"],
     ["m1", "etcdutl --write-out=table snapshot status snapshot.db ", /HASH .*REVISION/],
-    ["m1", "export ETCDCTL_API=3\netcdctl --write-out=table snapshot status snapshot.db", /HASH[^]*Deprecated: Use `etcdutl snapshot status` instead/],
+    [
+      "m1",
+      "export ETCDCTL_API=3\netcdctl --write-out=table snapshot status snapshot.db",
+      /HASH[^]*Deprecated: Use `etcdutl snapshot status` instead/,
+    ],
     ["m1", "etcdutl --data-dir <data-dir-location> snapshot restore snapshot.db\nls /var/lib/etcd-restored", "member"],
     ...REPLACING,
   ],
@@ -56,10 +64,22 @@ const pages: Readonly<Record<string, readonly Pasted[]>> = {
     ["m2", "etcdctl put /registry/pods/default/web before", "OK"],
     ["m2", "$ etcdctl snapshot save snapshot.db", "Snapshot saved at snapshot.db"],
     ["m2", "$ etcdutl snapshot status snapshot.db -w table", "TOTAL KEYS"],
-    ["m2", "$ etcdutl snapshot restore snapshot.db --data-dir output-dir; ls output-dir; rm -r output-dir", /^member$/m],
-    ["m2", "$ etcdutl snapshot restore snapshot.db --bump-revision 1000000000 --mark-compacted --data-dir output-dir", "marking revision compacted"],
+    [
+      "m2",
+      "$ etcdutl snapshot restore snapshot.db --data-dir output-dir; ls output-dir; rm -r output-dir",
+      /^member$/m,
+    ],
+    [
+      "m2",
+      "$ etcdutl snapshot restore snapshot.db --bump-revision 1000000000 --mark-compacted --data-dir output-dir",
+      "marking revision compacted",
+    ],
     ["m4", "kill %2", ""],
-    ["m2", "for host in m1 m2 m3; do ssh $host systemctl stop etcd; done; scp snapshot.db m1:; scp snapshot.db m3:", ""],
+    [
+      "m2",
+      "for host in m1 m2 m3; do ssh $host systemctl stop etcd; done; scp snapshot.db m1:; scp snapshot.db m3:",
+      "",
+    ],
     ...["m1", "m2", "m3"].map((name) => [name, restore(name), "restored snapshot"] as const),
     ...["m1", "m2", "m3"].map((name) => [name, start(name), "etcd listens on addresses"] as const),
     ["m2", "etcdctl get /registry/pods/default/web", "before", "eventually"],
@@ -67,13 +87,21 @@ const pages: Readonly<Record<string, readonly Pasted[]>> = {
   ],
   "etcd, Runtime reconfiguration": [
     ["m2", "$ etcdctl member list", /(.*, started, m\d, .*\n){3}/],
-    ["m2", "$ etcdctl member update a8266ecf031671f3 --peer-urls=http://10.0.1.10:2380", /Member +[0-9a-f]+ updated in cluster/],
+    [
+      "m2",
+      "$ etcdctl member update a8266ecf031671f3 --peer-urls=http://10.0.1.10:2380",
+      /Member +[0-9a-f]+ updated in cluster/,
+    ],
     [
       "m2",
       "$ etcdctl member add infra3 --peer-urls=http://10.0.1.13:2380 --learner",
       /Member +[0-9a-f]+ added as learner to cluster[^]*ETCD_INITIAL_CLUSTER_STATE="existing"/,
     ],
-    ["m2", "$ etcdctl member add infra4 --peer-urls=http://10.0.1.14:2380 --learner", "etcdserver: too many learner members in cluster"],
+    [
+      "m2",
+      "$ etcdctl member add infra4 --peer-urls=http://10.0.1.14:2380 --learner",
+      "etcdserver: too many learner members in cluster",
+    ],
     ["m4", "rm -r /var/lib/etcd/member", ""],
     [
       "m4",
@@ -88,7 +116,12 @@ $ etcd --listen-client-urls http://10.0.1.13:2379 --advertise-client-urls http:/
     ["m2", "$ etcdctl member promote 12345abcde", "etcdserver: member not found"],
     ["m2", "$ etcdctl member remove a8266ecf031671f3", /Member +[0-9a-f]+ removed from cluster/],
     ["m2", "$ etcdctl member list", /^(?:.*, started, (?:m2|m3|infra3), .*\n){3}/],
-    ["m1", "export ETCD_NAME=m1 ETCD_DATA_DIR=m1_data_dir.etcd\n$ etcd", "the member has been permanently removed from the cluster", "eventually"],
+    [
+      "m1",
+      "export ETCD_NAME=m1 ETCD_DATA_DIR=m1_data_dir.etcd\n$ etcd",
+      "the member has been permanently removed from the cluster",
+      "eventually",
+    ],
   ],
 };
 

@@ -6,7 +6,8 @@ import { missing, needs } from "./quorum-lab.ts";
 let hosts: PagesLab;
 const out = async (lines: string): Promise<string> => (await hosts.run("m1", lines)).out.trimEnd();
 const says = (lines: string, expected: string | RegExp): Promise<void> => hosts.paste(["m1", lines, expected]);
-const soon = (lines: string, expected: string | RegExp): Promise<void> => hosts.paste(["m1", lines, expected, "eventually"]);
+const soon = (lines: string, expected: string | RegExp): Promise<void> =>
+  hosts.paste(["m1", lines, expected, "eventually"]);
 
 function inLab(name: string, shape: Parameters<typeof PagesLab.open>[0], tests: () => void): void {
   describe.skipIf(missing.length > 0)(name + needs, () => {
@@ -22,9 +23,11 @@ const unit = (...lines: string[]): string =>
 const START = 'systemctl start etcd; echo "start $?"; journalctl -u etcd -n 4 -o cat';
 
 inLab("on hosts with systemd", { voters: 1, spare: 1 }, () => {
-  it("a command in a variable keeps words with an equals sign", () => says('CTL="etcdctl -w simple"; $CTL put a host=x < /dev/null; $CTL get a', "host=x"));
+  it("a command in a variable keeps words with an equals sign", () =>
+    says('CTL="etcdctl -w simple"; $CTL put a host=x < /dev/null; $CTL get a', "host=x"));
 
-  it("a watch in the background is ended by its process id", () => says('etcdctl watch foo > /tmp/w & kill $!; wait $!; echo "wait $?"', "wait 143"));
+  it("a watch in the background is ended by its process id", () =>
+    says('etcdctl watch foo > /tmp/w & kill $!; wait $!; echo "wait $?"', "wait 143"));
 
   it("a stopped holder of a lease loses it", async () => {
     await out("L=$(etcdctl lease grant 2 | cut -d' ' -f2); etcdctl lease keep-alive $L > /tmp/kept &");
@@ -36,20 +39,31 @@ inLab("on hosts with systemd", { voters: 1, spare: 1 }, () => {
   it("a script is the same behind ssh, in its input and in a unit", async () => {
     const script = "trap 'echo bye $(hostname)' EXIT; a=(1 2); cat <(echo ${a[1]})";
     await out(`cat > /tmp/s <<'X'\n${script}\nX`);
-    expect(await out('ssh m2 < /tmp/s; ssh m2 "$(cat /tmp/s)"; cat /tmp/s | ssh m2; hostname')).toBe(`${"2\nbye m2\n".repeat(3)}m1`);
+    expect(await out('ssh m2 < /tmp/s; ssh m2 "$(cat /tmp/s)"; cat /tmp/s | ssh m2; hostname')).toBe(
+      `${"2\nbye m2\n".repeat(3)}m1`,
+    );
     await says("systemd-run --wait -u s bash /tmp/s; journalctl -u s -o cat", "2\nbye m1");
   });
 
   it("a unit does not start for a user that is not there", async () => {
     await says("etcdctl snapshot save /tmp/s.db", "Snapshot saved");
-    await says(unit("User=etcd", `ExecStart=${ETCD}`) + START, /start 1\n.*user credentials[^]*217\/USER[^]*Failed to start etcd.service/);
+    await says(
+      unit("User=etcd", `ExecStart=${ETCD}`) + START,
+      /start 1\n.*user credentials[^]*217\/USER[^]*Failed to start etcd.service/,
+    );
   });
 
   it("User=etcd fails on what root has restored, until all of it is etcd's", async () => {
     await out("useradd -r etcd; rm -rf /var/lib/etcd; etcdutl snapshot restore /tmp/s.db --data-dir /var/lib/etcd");
     await says(START, /start 1\n.*"failed to list data directory".*"open \/var\/lib\/etcd: permission denied"/);
-    await says(`chown etcd: /var/lib/etcd; ${START}`, "cannot access member directory: open /var/lib/etcd/member/.touch: permission denied");
-    await says(`chown -R etcd: /var/lib/etcd; chmod 600 /etc/etcd/*.yml; ${START}`, "open /etc/etcd/etcd.conf.yml: permission denied");
+    await says(
+      `chown etcd: /var/lib/etcd; ${START}`,
+      "cannot access member directory: open /var/lib/etcd/member/.touch: permission denied",
+    );
+    await says(
+      `chown -R etcd: /var/lib/etcd; chmod 600 /etc/etcd/*.yml; ${START}`,
+      "open /etc/etcd/etcd.conf.yml: permission denied",
+    );
     await says(`chmod 644 /etc/etcd/*.yml; ${START}`, "start 0");
     expect(await out("ps -ef | awk '/[e]tcd / {print $1}'")).toBe("etcd");
   });
@@ -59,11 +73,16 @@ inLab("on hosts with systemd", { voters: 1, spare: 1 }, () => {
     expect(await out("find /var/lib/etcd ! -user etcd")).toBe("");
     await says("sudo -u etcd etcdutl snapshot restore /tmp/s.db --data-dir /tmp/r", / \/tmp\/s.db: permission denied/);
     await says("sudo -u etcd etcdctl snapshot save /opt/s.db", "open /opt/s.db.part: permission denied");
-    expect(await out("systemctl stop etcd; etcdutl defrag --data-dir /var/lib/etcd; find /var/lib/etcd ! -user etcd")).toBe("/var/lib/etcd/member/snap/db");
+    expect(
+      await out("systemctl stop etcd; etcdutl defrag --data-dir /var/lib/etcd; find /var/lib/etcd ! -user etcd"),
+    ).toBe("/var/lib/etcd/member/snap/db");
   });
 
   it("through bash -c a unit is started when etcd is ready, and fails when etcd does", async () => {
-    await says(unit('ExecStart=/bin/bash -c "GOMAXPROCS=2 /usr/bin/etcd --no-such-flag"') + START, /start 1\n[^]*Failed to start etcd.service.*\nJob for etcd/);
+    await says(
+      unit('ExecStart=/bin/bash -c "GOMAXPROCS=2 /usr/bin/etcd --no-such-flag"') + START,
+      /start 1\n[^]*Failed to start etcd.service.*\nJob for etcd/,
+    );
     const given = ["User=etcd", "ExecStartPre=+/bin/chown -R etcd /var/lib/etcd", "LogsDirectory=etcd"];
     await out(`${unit(...given, `ExecStart=/bin/bash -c "${ETCD} 2> /var/log/etcd/log"`)}systemctl start etcd`);
     await soon("systemctl is-active etcd; ps -C etcd -o user=; etcdctl get a", /^active\netcd\na\nhost=x/);
@@ -90,22 +109,32 @@ inLab("on hosts with systemd", { voters: 1, spare: 1 }, () => {
 inLab("on kubeadm's host", { voters: 1, flavour: "kubeadm", tls: true, kubernetes: true }, () => {
   it("certificates that an alias or a function gives are not given twice", async () => {
     const files = "--cacert=$P/ca.crt --cert=$P/server.crt --key=$P/server.key";
-    await says(`P=/etc/kubernetes/pki/etcd; alias etcdctl='ETCDCTL_API=3 etcdctl ${files}'\netcdctl member list\nunalias etcdctl`, "started, m1");
+    await says(
+      `P=/etc/kubernetes/pki/etcd; alias etcdctl='ETCDCTL_API=3 etcdctl ${files}'\netcdctl member list\nunalias etcdctl`,
+      "started, m1",
+    );
     await says(`etcdctl() { command etcdctl ${files} "$@"; }\netcdctl member list`, "started, m1");
   });
 
-  it("etcd tells its version in its pod", () => soon("kubectl -n kube-system exec etcd-m1 -- etcd --version", /^etcd Version: 3\.6/));
+  it("etcd tells its version in its pod", () =>
+    soon("kubectl -n kube-system exec etcd-m1 -- etcd --version", /^etcd Version: 3\.6/));
 
   it("kubeadm's map and containerd's unit are there", async () => {
     await soon("kubectl -n kube-system get cm kubeadm-config -o yaml", "dataDir: /var/lib/etcd");
     await says("systemctl status containerd --no-pager", /containerd container runtime[^]*active \(running\)/);
-    await says("systemctl stop containerd; crictl ps; systemctl start containerd", "containerd.sock: connect: no such file");
+    await says(
+      "systemctl stop containerd; crictl ps; systemctl start containerd",
+      "containerd.sock: connect: no such file",
+    );
   });
 
   it("another tag of the image upgrades the member, and the tools in its pod", async () => {
     await out("sed -i 's/etcd:3.6.14-0/etcd:3.7.1-0/' /etc/kubernetes/manifests/etcd.yaml");
     await soon("curl -s http://127.0.0.1:2381/metrics | grep ^etcd_cluster_version", 'cluster_version="3.7"');
-    await soon("crictl exec $(crictl ps -q --name etcd) etcdctl version; etcdctl version", /version: 3\.7\.1\n[^]*version: 3\.6\.14/);
+    await soon(
+      "crictl exec $(crictl ps -q --name etcd) etcdctl version; etcdctl version",
+      /version: 3\.7\.1\n[^]*version: 3\.6\.14/,
+    );
   });
 
   it("kubectl finds pods by their owners and labels", async () => {
@@ -118,18 +147,25 @@ inLab("on kubeadm's host", { voters: 1, flavour: "kubeadm", tls: true, kubernete
   });
 
   it("kubectl cp needs tar, which etcd's image lacks", async () => {
-    await says("kubectl cp kube-system/etcd-m1:/var/lib/etcd/member/snap/db /tmp/db", '"tar": executable file not found');
+    await says(
+      "kubectl cp kube-system/etcd-m1:/var/lib/etcd/member/snap/db /tmp/db",
+      '"tar": executable file not found',
+    );
     await says("kubectl cp a b", "one of src or dest must be a remote file specification");
   });
 
   it("metrics on 0.0.0.0 answer at the host's address", async () => {
-    await out("sed -i 's#metrics-urls=http://127.0.0.1#metrics-urls=http://0.0.0.0#' /etc/kubernetes/manifests/etcd.yaml");
+    await out(
+      "sed -i 's#metrics-urls=http://127.0.0.1#metrics-urls=http://0.0.0.0#' /etc/kubernetes/manifests/etcd.yaml",
+    );
     await soon("pgrep -f 0.0.0.0:2381 && curl -s http://$(hostname -I | tr -d ' '):2381/health", '"health":"true"');
   });
 
   it("static pods are stopped and started in the folder that the kubelet was told to watch", async () => {
     const [usual, own] = ["/etc/kubernetes/manifests", "/etc/kubelet.d"];
-    await out(`cp -r ${usual} ${own}; sed -i 's|${usual}|${own}|' /var/lib/kubelet/config.yaml; systemctl restart kubelet; rm -r ${usual}`);
+    await out(
+      `cp -r ${usual} ${own}; sed -i 's|${usual}|${own}|' /var/lib/kubelet/config.yaml; systemctl restart kubelet; rm -r ${usual}`,
+    );
     await out("systemctl stop kube-apiserver");
     await says("ls /etc/kubernetes/*.yaml", "/etc/kubernetes/kube-apiserver.yaml");
     await soon("crictl ps -q --name kube-apiserver | wc -l", /^0$/m);
@@ -147,16 +183,21 @@ inLab("on hosts with etcd 3.6", { voters: 1, etcd: "3.6" }, () => {
 
   it("members and tools are 3.6, with its help", async () => {
     await soon(VERSIONS, "3.6.14 on 3.6.0");
-    expect(await out("etcd --version | head -1; etcdctl version | head -1; etcdutl version | head -1; etcdctl --help | head -1")).toBe(
-      "etcd Version: 3.6.14\netcdctl version: 3.6.14\netcdutl version: 3.6.14\nNAME:",
-    );
+    expect(
+      await out(
+        "etcd --version | head -1; etcdctl version | head -1; etcdutl version | head -1; etcdctl --help | head -1",
+      ),
+    ).toBe("etcd Version: 3.6.14\netcdctl version: 3.6.14\netcdutl version: 3.6.14\nNAME:");
   });
 
   it("a downloaded release upgrades them, and the way back leads over a downgrade", async () => {
     await says(`etcdctl put kept yes; ${install("3.7.2")}`, "start 0");
     await soon(VERSIONS, "3.7.2 on 3.7.0");
     await says("etcdctl version", "etcdctl version: 3.7.2");
-    await says(`${install("3.6.9")}; journalctl -u etcd -n 12 -o cat`, /start 1\n[^]*version \\"3.7.0\\" is not supported/);
+    await says(
+      `${install("3.6.9")}; journalctl -u etcd -n 12 -o cat`,
+      /start 1\n[^]*version \\"3.7.0\\" is not supported/,
+    );
     await says("/opt/etcd-v3.7.2-linux-amd64/etcd --version", "etcd Version: 3.7.2");
     await says(`${install("3.7.2")}; etcdctl downgrade enable 3.6`, "Downgrade enable success");
     await soon(VERSIONS, "3.7.2 on 3.6.0");

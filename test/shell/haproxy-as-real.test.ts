@@ -50,7 +50,17 @@ const EDITS: Readonly<Record<string, readonly string[]>> = {
     "contimeout 5000",
     "timeout queue 20s\ntimeout tunnel 1h",
   ],
-  "*:6443": [":6443", ":::6443 v4v6", "[::]:6443", "0.0.0.0:6443 name api", "ipv4@*:6443", "*:6443,*:8443", "6443", "*:66443", "*"],
+  "*:6443": [
+    ":6443",
+    ":::6443 v4v6",
+    "[::]:6443",
+    "0.0.0.0:6443 name api",
+    "ipv4@*:6443",
+    "*:6443,*:8443",
+    "6443",
+    "*:66443",
+    "*",
+  ],
   "default_backend planes": [
     "use_backend planes",
     "acl api dst_port 6443\nuse_backend planes if api",

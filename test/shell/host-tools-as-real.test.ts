@@ -11,7 +11,8 @@ const world = smallWorld();
 afterAll(() => world.remove());
 const home = world.host("m1")!.files.real("/root");
 
-const real = (line: string): string => spawnSync("bash", ["--norc", "-c", `PATH=$PATH:/usr/sbin:/sbin; ${line}`], { cwd: home, encoding: "utf8" }).stdout;
+const real = (line: string): string =>
+  spawnSync("bash", ["--norc", "-c", `PATH=$PATH:/usr/sbin:/sbin; ${line}`], { cwd: home, encoding: "utf8" }).stdout;
 const own = async (line: string): Promise<string> => (await runLines(world, line)).out;
 const lacks = (line: string): boolean => real(`${line} > /dev/null 2>&1 && echo yes`) === "";
 
@@ -72,7 +73,9 @@ describe.skipIf(lacks("ss -V && netstat -V && fuser -V"))("sockets (apt-get inst
     const client = connect({ host: host.address, port, localAddress: host.address });
     await Promise.all([once(client, "connect"), once(server, "connection")]);
     // this process stands for the host's etcd
-    host.processes = () => [{ pid: process.pid, ports: [port], user: "root", state: "S", startedAt: 0, command: "etcd" }];
+    host.processes = () => [
+      { pid: process.pid, ports: [port], user: "root", state: "S", startedAt: 0, command: "etcd" },
+    ];
     try {
       for (const line of [
         `ss -tn 'sport = :${port} or dport = :${port}' | awk 'NR > 1 {print $1, $2, $3, $4, $5}' | sort`,
@@ -98,7 +101,9 @@ describe.skipIf(lacks("nc -h"))("nc and /dev/tcp (apt-get install netcat-openbsd
   // it answers each line in capitals, and closes after "bye"
   const server = createServer((socket) => {
     socket.on("error", () => undefined);
-    socket.on("data", (data) => (data.includes("bye") ? socket.end(data.toString().toUpperCase()) : socket.write(data.toString().toUpperCase())));
+    socket.on("data", (data) =>
+      data.includes("bye") ? socket.end(data.toString().toUpperCase()) : socket.write(data.toString().toUpperCase()),
+    );
   });
   beforeAll(() => once(server.listen(0, address), "listening"));
   afterAll(() => void server.close());
@@ -133,10 +138,13 @@ describe.skipIf(lacks("ps -V && free -V"))("ps and free (apt-get install procps)
 });
 
 describe.skipIf(lacks("findmnt --version"))("findmnt and namei (util-linux)", () => {
-  it.each(["", "-no SOURCE,FSTYPE /", "-rn -t ext4", "-t xfs", "/dev/vda1 -o target"])("findmnt %s reads the host's table as ours does", async (options) => {
-    writeFileSync(`${home}/mounts`, await own("cat /proc/mounts"));
-    expect(await own(`findmnt ${options}; echo $?`)).toBe(real(`findmnt -F mounts ${options}; echo $?`));
-  });
+  it.each(["", "-no SOURCE,FSTYPE /", "-rn -t ext4", "-t xfs", "/dev/vda1 -o target"])(
+    "findmnt %s reads the host's table as ours does",
+    async (options) => {
+      writeFileSync(`${home}/mounts`, await own("cat /proc/mounts"));
+      expect(await own(`findmnt ${options}; echo $?`)).toBe(real(`findmnt -F mounts ${options}; echo $?`));
+    },
+  );
 
   it("namei walks a path", async () => {
     await own("mkdir -p a/b; chmod 750 a/b; touch a/b/f; ln -s a/b l");
@@ -150,10 +158,13 @@ describe.skipIf(lacks("command -v ssh-keygen"))("ssh-keygen (apt-get install ope
     const told = await own(`rm -f id id.*; ssh-keygen -t ${type} -N '' -f id`);
     expect(real("ssh-keygen -y -f id")).toBe(await own("cat id.pub"));
     expect(told).toContain(real("ssh-keygen -l -f id.pub").split(" ").slice(1, 3).join(" "));
-    const signed = "echo a | ssh-keygen -Y sign -f id -n lab > id.sig; echo a | ssh-keygen -Y check-novalidate -n lab -s id.sig";
+    const signed =
+      "echo a | ssh-keygen -Y sign -f id -n lab > id.sig; echo a | ssh-keygen -Y check-novalidate -n lab -s id.sig";
     expect(real(signed)).toMatch(/^Good "lab" signature/);
-    expect(await own("ssh-copy-id -i id m2 > /dev/null; ssh-copy-id -i id.pub root@m2 > /dev/null; ssh m2 cat .ssh/authorized_keys | grep -cFf id.pub")).toBe(
-      "1\n",
-    );
+    expect(
+      await own(
+        "ssh-copy-id -i id m2 > /dev/null; ssh-copy-id -i id.pub root@m2 > /dev/null; ssh m2 cat .ssh/authorized_keys | grep -cFf id.pub",
+      ),
+    ).toBe("1\n");
   });
 });

@@ -50,13 +50,17 @@ describe.skipIf(missing.length > 0)(`packages${needs}`, { timeout: 90_000 }, () 
   });
 
   it.skipIf(!existsSync(DEBIANS))("its unit says nothing that Debian's does not (needs etcd-server)", async () => {
-    const { out } = await onSpare("apt-get install -y etcd > /dev/null; sed -n '/^.Service/,$p' /usr/lib/systemd/system/etcd.service");
+    const { out } = await onSpare(
+      "apt-get install -y etcd > /dev/null; sed -n '/^.Service/,$p' /usr/lib/systemd/system/etcd.service",
+    );
     expect(out).toContain("ExecStart=");
     expect(readFileSync(DEBIANS, "utf8").split("\n")).toEqual(expect.arrayContaining(out.split("\n")));
   });
 
   it("Red Hat's waits until it is started", async () => {
-    const { out } = await onSpare("yum install -y etcd; systemctl is-active etcd || systemctl start etcd; etcdctl member list | cut -d, -f3; ls /var/lib/etcd");
+    const { out } = await onSpare(
+      "yum install -y etcd; systemctl is-active etcd || systemctl start etcd; etcdctl member list | cut -d, -f3; ls /var/lib/etcd",
+    );
     expect(out).toBe("Setting up etcd ...\ninactive\n default\ndefault.etcd\n");
   });
 });

@@ -25,60 +25,76 @@ const start = (name: string): string => `$ etcd \\
   --advertise-client-urls http://host${name[1]!}:2379 \\
   --listen-peer-urls http://host${name[1]!}:2380 &`;
 
-describe.skipIf(missing.length > 0)(`pages of documentation, pasted on kubeadm's hosts${needs}`, { timeout: 300_000 }, () => {
-  it("Kubernetes, Operating etcd clusters: backing up and restoring", () =>
-    pasteAll({ voters: 1 }, [
-      ["m1", "kubectl create namespace before", /created|already exists/, "eventually"],
-      ["m1", "ETCDCTL_API=3 etcdctl --endpoints $ENDPOINT snapshot save snapshot.db", "Snapshot saved at snapshot.db"],
-      [
-        "m1",
-        `ETCDCTL_API=3 etcdctl --endpoints=https://127.0.0.1:2379 \\
+describe.skipIf(missing.length > 0)(
+  `pages of documentation, pasted on kubeadm's hosts${needs}`,
+  { timeout: 300_000 },
+  () => {
+    it("Kubernetes, Operating etcd clusters: backing up and restoring", () =>
+      pasteAll({ voters: 1 }, [
+        ["m1", "kubectl create namespace before", /created|already exists/, "eventually"],
+        [
+          "m1",
+          "ETCDCTL_API=3 etcdctl --endpoints $ENDPOINT snapshot save snapshot.db",
+          "Snapshot saved at snapshot.db",
+        ],
+        [
+          "m1",
+          `ETCDCTL_API=3 etcdctl --endpoints=https://127.0.0.1:2379 \\
   --cacert=<trusted-ca-file> --cert=<cert-file> --key=<key-file> \\
   snapshot save <backup-file-location>`,
-        "Snapshot saved at /root/snapshot.db",
-      ],
-      ["m1", "kubectl -n kube-system exec etcd-m1 -- etcd --version", /^etcd Version: 3/],
-      ["m1", "etcdutl --write-out=table snapshot status snapshot.db ", /HASH .*REVISION/],
-      ["m1", "kubectl create namespace after", "created"],
-      ["m1", "etcdutl --data-dir <data-dir-location> snapshot restore snapshot.db", "restored snapshot"],
-      // the page tells it in words: change the volume's path to that folder
-      ["m1", "sed -i 's#path: /var/lib/etcd$#path: /var/lib/etcd-restored#' /etc/kubernetes/manifests/etcd.yaml", ""],
-      ["m1", "systemctl restart kubelet.service", ""],
-      ["m1", "kubectl get namespace after", "NotFound", "eventually"],
-      // lists come from the stale watch cache until the API server restarts, which the page also demands in words
-      ["m1", "crictl stop $(crictl ps --name kube-apiserver -q)", ""],
-      ["m1", "kubectl get namespaces | grep -c -e before -e after", /^1$/m, "eventually"],
-      ["m1", "kubectl get namespaces", "before", "eventually"],
-      ["m1", "kubectl -n kube-system delete pod <name-of-etcd-pod>", 'pod "etcd-m1" deleted', "eventually"],
-    ]));
+          "Snapshot saved at /root/snapshot.db",
+        ],
+        ["m1", "kubectl -n kube-system exec etcd-m1 -- etcd --version", /^etcd Version: 3/],
+        ["m1", "etcdutl --write-out=table snapshot status snapshot.db ", /HASH .*REVISION/],
+        ["m1", "kubectl create namespace after", "created"],
+        ["m1", "etcdutl --data-dir <data-dir-location> snapshot restore snapshot.db", "restored snapshot"],
+        // the page tells it in words: change the volume's path to that folder
+        ["m1", "sed -i 's#path: /var/lib/etcd$#path: /var/lib/etcd-restored#' /etc/kubernetes/manifests/etcd.yaml", ""],
+        ["m1", "systemctl restart kubelet.service", ""],
+        ["m1", "kubectl get namespace after", "NotFound", "eventually"],
+        // lists come from the stale watch cache until the API server restarts, which the page also demands in words
+        ["m1", "crictl stop $(crictl ps --name kube-apiserver -q)", ""],
+        ["m1", "kubectl get namespaces | grep -c -e before -e after", /^1$/m, "eventually"],
+        ["m1", "kubectl get namespaces", "before", "eventually"],
+        ["m1", "kubectl -n kube-system delete pod <name-of-etcd-pod>", 'pod "etcd-m1" deleted', "eventually"],
+      ]));
 
-  it("Kubernetes, Operating etcd clusters: securing, and replacing a failed member; etcd, Disaster recovery", () =>
-    pasteAll({ voters: 3, spare: 1 }, [
-      [
-        "m1",
-        `ETCDCTL_API=3 etcdctl --endpoints 10.2.0.9:2379 \\
+    it("Kubernetes, Operating etcd clusters: securing, and replacing a failed member; etcd, Disaster recovery", () =>
+      pasteAll({ voters: 3, spare: 1 }, [
+        [
+          "m1",
+          `ETCDCTL_API=3 etcdctl --endpoints 10.2.0.9:2379 \\
   --cert=/etc/kubernetes/pki/etcd/server.crt \\
   --key=/etc/kubernetes/pki/etcd/server.key \\
   --cacert=/etc/kubernetes/pki/etcd/ca.crt \\
   member list`,
-        /(.*, started, m\d, https.*\n){3}/,
-      ],
-      // a kubelet registers its node once: one that is not in the snapshot stays away after the restore
-      ["m1", "kubectl get nodes", /(m\d +Ready .*\n){3}/, "eventually"],
-      ["m1", "etcdctl put /registry/some/thing before", "OK"],
-      ["m1", "mv /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/", ""],
-      ["m1", "crictl ps --name etcd -q | wc -l", /^0$/m, "eventually"],
-      ...REPLACING,
-      ["m2", "$ ETCDCTL_API=3 etcdctl --endpoints $ENDPOINT snapshot save snapshot.db", "Snapshot saved at snapshot.db"],
-      // the old cluster is lost
-      ["m4", "kill %1", ""],
-      ["m2", "for host in m2 m3; do ssh $host mv /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/; done; scp snapshot.db m1:; scp snapshot.db m3:", ""],
-      ["m2", "for host in m2 m3; do ssh $host crictl ps --name etcd -q; done | wc -l", /^0$/m, "eventually"],
-      ...["m1", "m2", "m3"].map((name) => [name, restore(name), "restored snapshot"] as const),
-      ...["m1", "m2", "m3"].map((name) => [name, start(name), "etcd listens on addresses"] as const),
-      ["m2", "etcdctl get /registry/some/thing", "before", "eventually"],
-      ["m3", "etcdctl endpoint health --cluster", /(.*is healthy.*\n){3}/, "eventually"],
-      // its API servers find the restored cluster where the old one was
-      ["m1", "kubectl get nodes", /(m\d +Ready .*\n){3}/, "eventually"],
-    ]));
-});
+          /(.*, started, m\d, https.*\n){3}/,
+        ],
+        // a kubelet registers its node once: one that is not in the snapshot stays away after the restore
+        ["m1", "kubectl get nodes", /(m\d +Ready .*\n){3}/, "eventually"],
+        ["m1", "etcdctl put /registry/some/thing before", "OK"],
+        ["m1", "mv /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/", ""],
+        ["m1", "crictl ps --name etcd -q | wc -l", /^0$/m, "eventually"],
+        ...REPLACING,
+        [
+          "m2",
+          "$ ETCDCTL_API=3 etcdctl --endpoints $ENDPOINT snapshot save snapshot.db",
+          "Snapshot saved at snapshot.db",
+        ],
+        // the old cluster is lost
+        ["m4", "kill %1", ""],
+        [
+          "m2",
+          "for host in m2 m3; do ssh $host mv /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/; done; scp snapshot.db m1:; scp snapshot.db m3:",
+          "",
+        ],
+        ["m2", "for host in m2 m3; do ssh $host crictl ps --name etcd -q; done | wc -l", /^0$/m, "eventually"],
+        ...["m1", "m2", "m3"].map((name) => [name, restore(name), "restored snapshot"] as const),
+        ...["m1", "m2", "m3"].map((name) => [name, start(name), "etcd listens on addresses"] as const),
+        ["m2", "etcdctl get /registry/some/thing", "before", "eventually"],
+        ["m3", "etcdctl endpoint health --cluster", /(.*is healthy.*\n){3}/, "eventually"],
+        // its API servers find the restored cluster where the old one was
+        ["m1", "kubectl get nodes", /(m\d +Ready .*\n){3}/, "eventually"],
+      ]));
+  },
+);

@@ -49,7 +49,9 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
   });
 
   const leader = (): MemberView | undefined =>
-    state.members.filter((member) => member.process === "running" && member.raft?.role === "leader").sort((a, b) => b.raft!.term - a.raft!.term)[0];
+    state.members
+      .filter((member) => member.process === "running" && member.raft?.role === "leader")
+      .sort((a, b) => b.raft!.term - a.raft!.term)[0];
   const run = <K extends keyof Commands>(name: K, args: Commands[K]["args"]): Promise<Commands[K]["reply"]> =>
     lab.execute(name, args) as Promise<Commands[K]["reply"]>;
   const base64 = (text: string): string => Buffer.from(text).toString("base64");
@@ -57,31 +59,57 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
   it("shows three members, one leader, its progress, and messages that arrived", async () => {
     await expect.poll(() => leader()?.raft?.progress.length, WAIT).toBeGreaterThanOrEqual(2);
     // a leader may stand before the others are ready to serve
-    await expect.poll(() => state.members.map((member) => member.process), WAIT).toEqual(["running", "running", "running"]);
+    await expect
+      .poll(() => state.members.map((member) => member.process), WAIT)
+      .toEqual(["running", "running", "running"]);
     expect(new Set(state.members.map((member) => member.id)).size).toBe(3);
-    await expect.poll(() => changes.some((change) => change.type === "messages" && change.marks.some((mark) => mark.outcome === "delivered")), WAIT).toBe(true);
+    await expect
+      .poll(
+        () =>
+          changes.some(
+            (change) => change.type === "messages" && change.marks.some((mark) => mark.outcome === "delivered"),
+          ),
+        WAIT,
+      )
+      .toBe(true);
     await expect.poll(() => state.timeline.some((event) => event.kind === "leader"), WAIT).toBe(true);
   });
 
   it("puts, lists, reads and remembers keys, and tells when they change", async () => {
     const key = base64("history");
     // the watch of all keys says that it stands: what was before is to be asked for
-    await expect.poll(() => changes.some((change) => change.type === "keys" && change.keys.length === 0), WAIT).toBe(true);
+    await expect
+      .poll(() => changes.some((change) => change.type === "keys" && change.keys.length === 0), WAIT)
+      .toBe(true);
     for (const value of ["one", "two"]) await run("keys.put", { key, value: base64(value) });
     await run("keys.delete", { key });
     const { revision } = await run("keys.put", { key, value: base64("three") });
     const history = await run("keys.history", { key, limit: 10 });
-    expect(history.revisions.map((one) => (one.deleted ? "deleted" : Buffer.from(one.value, "base64").toString()))).toEqual(["three", "deleted", "two", "one"]);
+    expect(
+      history.revisions.map((one) => (one.deleted ? "deleted" : Buffer.from(one.value, "base64").toString())),
+    ).toEqual(["three", "deleted", "two", "one"]);
     expect((await run("keys.history", { key, limit: 2 })).revisions).toHaveLength(2);
-    expect((await run("keys.get", { key, revision: 0 })).found).toMatchObject({ modRevision: revision, version: 1, value: base64("three") });
+    expect((await run("keys.get", { key, revision: 0 })).found).toMatchObject({
+      modRevision: revision,
+      version: 1,
+      value: base64("three"),
+    });
     expect((await run("keys.get", { key, revision: revision - 1 })).found).toBeNull();
     for (let at = 0; at < 5; at++) await run("keys.put", { key: base64(`list/${at}`), value: "" });
     const page = await run("keys.list", { prefix: base64("list/"), after: base64("list/1"), limit: 2, revision: 0 });
     expect(page.keys.map((one) => Buffer.from(one.key, "base64").toString())).toEqual(["list/2", "list/3"]);
     // of all keys below the prefix, not only of those behind the last page
     expect(page).toMatchObject({ more: true, count: 5 });
-    await expect.poll(() => changes.some((change) => change.type === "keys" && change.keys.includes(key)), WAIT).toBe(true);
-    await expect.poll(() => state.logs.every((log) => log.entries.some((entry) => entry.operation === "put" && entry.key === "list/4")), WAIT).toBe(true);
+    await expect
+      .poll(() => changes.some((change) => change.type === "keys" && change.keys.includes(key)), WAIT)
+      .toBe(true);
+    await expect
+      .poll(
+        () =>
+          state.logs.every((log) => log.entries.some((entry) => entry.operation === "put" && entry.key === "list/4")),
+        WAIT,
+      )
+      .toBe(true);
   });
 
   it("lists keys with very long values without reading all of them, and knows how long each is", async () => {
@@ -89,7 +117,9 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
     for (let at = 10; at < 22; at++) await run("keys.put", { key: base64(`long/${at}`), value });
     // the last one may still be on its way to the lab's own watch
     const sizes = async (): Promise<number[]> =>
-      (await run("keys.list", { prefix: base64("long/"), after: "", limit: 1000, revision: 0 })).keys.map((one) => one.valueBytes);
+      (await run("keys.list", { prefix: base64("long/"), after: "", limit: 1000, revision: 0 })).keys.map(
+        (one) => one.valueBytes,
+      );
     await expect.poll(sizes, WAIT).toEqual(Array.from({ length: 12 }, () => 1_000_000));
     // a history of long values names them all, and carries the newest
     const key = base64("long/10");
@@ -103,14 +133,22 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
     const key = base64("past");
     const at = async (value: string): Promise<number> => {
       await run("keys.put", { key, value: base64(value) });
-      await expect.poll(async () => (await run("recording.keys.get", { key, revision: 0, at: Date.now() })).found?.value, WAIT).toBe(base64(value));
+      await expect
+        .poll(async () => (await run("recording.keys.get", { key, revision: 0, at: Date.now() })).found?.value, WAIT)
+        .toBe(base64(value));
       return Date.now();
     };
     const [first, second] = [await at("one"), await at("two")];
     const { revision } = await run("keys.delete", { key });
     await lab.keys.connection.compact({ revision });
-    expect((await run("recording.keys.get", { key, revision: 0, at: first })).found).toMatchObject({ value: base64("one"), version: 1 });
-    expect((await run("recording.keys.get", { key, revision: 0, at: second })).found).toMatchObject({ value: base64("two"), version: 2 });
+    expect((await run("recording.keys.get", { key, revision: 0, at: first })).found).toMatchObject({
+      value: base64("one"),
+      version: 1,
+    });
+    expect((await run("recording.keys.get", { key, revision: 0, at: second })).found).toMatchObject({
+      value: base64("two"),
+      version: 2,
+    });
     const { keys } = await run("recording.keys.list", { prefix: key, after: "", limit: 10, revision: 0, at: second });
     expect(keys).toHaveLength(1);
   });
@@ -123,7 +161,12 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
     expect(state.faults).toHaveLength(4);
     await expect
       .poll(
-        () => changes.some((change) => change.type === "messages" && change.marks.some((mark) => mark.outcome === "dropped" && mark.reason === "cut")),
+        () =>
+          changes.some(
+            (change) =>
+              change.type === "messages" &&
+              change.marks.some((mark) => mark.outcome === "dropped" && mark.reason === "cut"),
+          ),
         WAIT,
       )
       .toBe(true);
@@ -131,10 +174,15 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
     await expect.poll(() => state.members.find(({ host }) => host === old.host)?.raft?.role, WAIT).not.toBe("leader");
     const key = base64("meanwhile");
     for (const value of ["1", "2", "3"].map(base64)) await run("keys.put", { key, value });
-    for (let times = 0; times < 3; times++) expect((await run("keys.history", { key, limit: 10 })).revisions).toHaveLength(3);
-    await expect.poll(async () => (await run("recording.keys.get", { key, revision: 0, at: Date.now() })).found?.version, WAIT).toBe(3);
+    for (let times = 0; times < 3; times++)
+      expect((await run("keys.history", { key, limit: 10 })).revisions).toHaveLength(3);
+    await expect
+      .poll(async () => (await run("recording.keys.get", { key, revision: 0, at: Date.now() })).found?.version, WAIT)
+      .toBe(3);
     await run("fault.heal", {});
-    await expect.poll(() => new Set(state.members.map((member) => member.raft?.lead)).size === 1 && leader() !== undefined, WAIT).toBe(true);
+    await expect
+      .poll(() => new Set(state.members.map((member) => member.raft?.lead)).size === 1 && leader() !== undefined, WAIT)
+      .toBe(true);
   });
 
   it("goes on without a killed leader, and takes it back", async () => {
@@ -148,7 +196,9 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
     await expect
       .poll(() => {
         const back = state.members.find((member) => member.host === old.host)?.raft;
-        return back !== undefined && back !== null && back.applied >= leader()!.raft!.commit - 2 && back.role === "follower";
+        return (
+          back !== undefined && back !== null && back.applied >= leader()!.raft!.commit - 2 && back.role === "follower"
+        );
       }, WAIT)
       .toBe(true);
   });
@@ -156,9 +206,13 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
   it("shows a stopped member as paused until it goes on", async () => {
     const follower = state.members.find((member) => member.raft?.role === "follower")!;
     await run("member.pause", { host: follower.host });
-    await expect.poll(() => state.members.find((member) => member.host === follower.host)?.process, WAIT).toBe("paused");
+    await expect
+      .poll(() => state.members.find((member) => member.host === follower.host)?.process, WAIT)
+      .toBe("paused");
     await run("member.resume", { host: follower.host });
-    await expect.poll(() => state.members.find((member) => member.host === follower.host)?.process, WAIT).toBe("running");
+    await expect
+      .poll(() => state.members.find((member) => member.host === follower.host)?.process, WAIT)
+      .toBe("running");
     expect(state.faults).toEqual([]);
   });
 
@@ -166,7 +220,9 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
     const { host } = leader()!;
     await run("fault.disk", { host, kind: "slow-fsync", amount: 60 });
     for (let at = 0; at < 3; at++) await run("keys.put", { key: base64("slow"), value: base64(String(at)) });
-    await expect.poll(() => state.members.find((member) => member.host === host)!.raft!.fsyncMs, WAIT).toBeGreaterThanOrEqual(50);
+    await expect
+      .poll(() => state.members.find((member) => member.host === host)!.raft!.fsyncMs, WAIT)
+      .toBeGreaterThanOrEqual(50);
     await run("fault.heal", {});
   });
 
@@ -174,11 +230,17 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
     const old = leader()!;
     await run("fault.disk", { host: old.host, kind: "slow-fsync", amount: 1 });
     await run("member.stop", { host: old.host });
-    const elected = (): TimelineEvent | undefined => state.timeline.findLast(({ what, term }) => what === "leader-elected" && term > old.raft!.term);
-    const why = (): string[] => (elected() === undefined ? [] : causesOf(state, elected()!).map(({ what, text }) => `${what}: ${text}`));
+    const elected = (): TimelineEvent | undefined =>
+      state.timeline.findLast(({ what, term }) => what === "leader-elected" && term > old.raft!.term);
+    const why = (): string[] =>
+      elected() === undefined ? [] : causesOf(state, elected()!).map(({ what, text }) => `${what}: ${text}`);
     await expect
       .poll(why, WAIT)
-      .toEqual([`campaign: asks for votes: ${old.host} has told it to`, expect.stringMatching(/^hands-over: hands leadership to /), "stopping: stops"]);
+      .toEqual([
+        `campaign: asks for votes: ${old.host} has told it to`,
+        expect.stringMatching(/^hands-over: hands leadership to /),
+        "stopping: stops",
+      ]);
   });
 
   it("shows an etcd on other ports until the host's member starts, and then that one, whatever the other does", async () => {
@@ -197,9 +259,11 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
     await host.startMember();
     await expect.poll(() => host.view(), WAIT).toMatchObject({ id, clusterId, process: "running" });
     expect(await typed("ss -ltn | grep -o ':2[34][0-9]* ' | sort | xargs")).toBe(":2379 :2380 :2479 :2480\n");
-    expect(await typed("systemctl restart side; pkill -f 'name side'; while pgrep -f 'name [s]ide' > /dev/null; do sleep 0.1; done; pgrep -xc etcd")).toBe(
-      "1\n",
-    );
+    expect(
+      await typed(
+        "systemctl restart side; pkill -f 'name side'; while pgrep -f 'name [s]ide' > /dev/null; do sleep 0.1; done; pgrep -xc etcd",
+      ),
+    ).toBe("1\n");
     expect(host.view()).toMatchObject({ id, clusterId, process: "running" });
     expect(await lab.waitForLeader(40_000)).toBe(true);
   });

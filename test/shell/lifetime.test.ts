@@ -15,7 +15,13 @@ afterEach(() => {
 async function waiting() {
   const folder = mkdtempSync(join(tmpdir(), "quorum-lab-life-"));
   folders.push(folder);
-  const lab = start(["sh", "--lab", folder, "-c", "for h in m1 m2 m3; do ssh $h pgrep etcd; done; echo waiting; etcdctl watch a; echo never"]);
+  const lab = start([
+    "sh",
+    "--lab",
+    folder,
+    "-c",
+    "for h in m1 m2 m3; do ssh $h pgrep etcd; done; echo waiting; etcdctl watch a; echo never",
+  ]);
   await expect.poll(() => lab.text.out, { timeout: TIMEOUT }).toContain("waiting\n");
   const pids = lab.text.out.trim().split("\n").slice(0, 3).map(Number);
   expect(pids.every(alive)).toBe(true);
@@ -36,32 +42,38 @@ describe.skipIf(missing.length > 0)(`the end of a lab${needs}`, () => {
     const { finished } = start(["sh", "--members", "1", "-c", script], ["--max-old-space-size=400"]);
     expect(await finished).toEqual({ code: 0, out: "137\nOK\n", err: "Killed (out of memory)\n" });
   });
-  it("with a window is not brought about by faults of its own: each is told once, and by the exit code", { timeout: TIMEOUT }, async () => {
-    const folder = mkdtempSync(join(tmpdir(), "quorum-lab-life-"));
-    folders.push(folder);
-    const faults = join(folder, "faults.cjs");
-    writeFileSync(
-      faults,
-      'process.stdin.on("data", (word) => { if (/thrown/.test(word)) throw new Error("thrown"); Promise.reject(new Error("rejected")); }).unref();',
-    );
-    const { child, text, finished } = start(
-      ["--lab", join(folder, "lab"), "--labs", join(folder, "labs"), "--members", "1", "--port", "0", "--no-open"],
-      ["--require", faults],
-    );
-    try {
-      await expect.poll(() => text.out, { timeout: TIMEOUT }).toMatch(/^m1\t/m);
-      for (const word of ["thrown", "thrown", "rejected"]) {
-        child.stdin.write(word);
-        await expect.poll(() => text.err, { timeout: TIMEOUT }).toContain(`Error: ${word}`);
-        const health = `${/^m1\t(.*)/m.exec(text.out)![1]!}/health`;
-        await expect.poll(async () => (await fetch(health)).json(), { timeout: TIMEOUT }).toMatchObject({ health: "true" });
+  it(
+    "with a window is not brought about by faults of its own: each is told once, and by the exit code",
+    { timeout: TIMEOUT },
+    async () => {
+      const folder = mkdtempSync(join(tmpdir(), "quorum-lab-life-"));
+      folders.push(folder);
+      const faults = join(folder, "faults.cjs");
+      writeFileSync(
+        faults,
+        'process.stdin.on("data", (word) => { if (/thrown/.test(word)) throw new Error("thrown"); Promise.reject(new Error("rejected")); }).unref();',
+      );
+      const { child, text, finished } = start(
+        ["--lab", join(folder, "lab"), "--labs", join(folder, "labs"), "--members", "1", "--port", "0", "--no-open"],
+        ["--require", faults],
+      );
+      try {
+        await expect.poll(() => text.out, { timeout: TIMEOUT }).toMatch(/^m1\t/m);
+        for (const word of ["thrown", "thrown", "rejected"]) {
+          child.stdin.write(word);
+          await expect.poll(() => text.err, { timeout: TIMEOUT }).toContain(`Error: ${word}`);
+          const health = `${/^m1\t(.*)/m.exec(text.out)![1]!}/health`;
+          await expect
+            .poll(async () => (await fetch(health)).json(), { timeout: TIMEOUT })
+            .toMatchObject({ health: "true" });
+        }
+      } finally {
+        child.kill("SIGTERM");
       }
-    } finally {
-      child.kill("SIGTERM");
-    }
-    const { code, err } = await finished;
-    expect([code, err.match(/a fault of Quorum Lab itself/g)?.length]).toEqual([1, 2]);
-  });
+      const { code, err } = await finished;
+      expect([code, err.match(/a fault of Quorum Lab itself/g)?.length]).toEqual([1, 2]);
+    },
+  );
   it("by kill -9 takes its members with it", { timeout: TIMEOUT }, async () => {
     const { child, finished, pids } = await waiting();
     child.kill("SIGKILL");

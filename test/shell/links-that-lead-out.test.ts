@@ -40,13 +40,21 @@ describe.skipIf(missing.length > 0)(`a link that leads out${needs}`, { timeout: 
       for (const name of ["secret", "sub/secret"]) writeFileSync(join(outside, name), `${SECRET}\n`);
       // the host has a folder of that name too, so that there is something to follow
       const own = `mkdir -p ${outside}/sub; echo inside | tee ${outside}/secret > ${outside}/sub/secret`;
-      const lines = [own, `ln -s ${start}${outside} out; ln -s ${start}${outside}/secret f`, "cat f", ...READERS, ...WRITERS, KUBECTL];
+      const lines = [
+        own,
+        `ln -s ${start}${outside} out; ln -s ${start}${outside}/secret f`,
+        "cat f",
+        ...READERS,
+        ...WRITERS,
+        KUBECTL,
+      ];
       const { out, err } = await sh(`${lines.join("\n")}\n`, "--members", "1");
       expect(out).toMatch(/^inside\n/);
       expect(err).toContain("unable to read certificate-authority f");
       expect(out + err).not.toContain(SECRET);
       expect(readdirSync(outside, { recursive: true }).map(String).sort()).toEqual(["secret", "sub", "sub/secret"]);
-      for (const name of ["secret", "sub/secret"]) expect(readFileSync(join(outside, name), "utf8")).toBe(`${SECRET}\n`);
+      for (const name of ["secret", "sub/secret"])
+        expect(readFileSync(join(outside, name), "utf8")).toBe(`${SECRET}\n`);
     } finally {
       rmSync(outside, { recursive: true, force: true });
     }

@@ -36,7 +36,10 @@ until etcdctl --endpoints node-a:2379 endpoint health --cluster 2>&1 | grep -c '
 curl -s node-b:2379/version | jq -r 'keys[0]'
 `;
 
-it.skipIf(missing.length > 0)(`members find each other by names of /etc/hosts, and take certificates for a name, a domain or an address${needs}`, async () => {
-  const { code, out, err } = await sh(GUIDE);
-  expect({ code, out }, err).toEqual({ code: 0, out: "1 received\nm3\netcdcluster\n" });
-});
+it.skipIf(missing.length > 0)(
+  `members find each other by names of /etc/hosts, and take certificates for a name, a domain or an address${needs}`,
+  async () => {
+    const { code, out, err } = await sh(GUIDE);
+    expect({ code, out }, err).toEqual({ code: 0, out: "1 received\nm3\netcdcluster\n" });
+  },
+);

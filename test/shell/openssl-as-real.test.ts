@@ -19,11 +19,15 @@ interface Said {
   readonly code: number;
 }
 
-const wordsOf = (line: string): string[] => (line.match(/(?:"[^"]*"|[^\s"])+/g) ?? []).map((word) => word.replaceAll('"', ""));
+const wordsOf = (line: string): string[] =>
+  (line.match(/(?:"[^"]*"|[^\s"])+/g) ?? []).map((word) => word.replaceAll('"', ""));
 
 async function ours(folder: string, line: string, input = ""): Promise<Said> {
   const said = { out: "", err: "" };
-  const stream = (name: "out" | "err") => ({ isTerminal: false, write: (data: Buffer | string) => void (said[name] += data.toString("latin1")) });
+  const stream = (name: "out" | "err") => ({
+    isTerminal: false,
+    write: (data: Buffer | string) => void (said[name] += data.toString("latin1")),
+  });
   const code = await openssl({
     argv: wordsOf(line),
     env: {},
@@ -296,7 +300,8 @@ describe.skipIf(!hasOpenssl)(`openssl of a host and the real one (${needsOpenssl
     for (const folder of Object.values(folders)) {
       mkdirSync(folder);
       writeFileSync(join(folder, "steady.cnf"), CONFIG);
-      const damaged = (what: string): string => `-----BEGIN ${what}-----\nMIIBdamaged0000000000\n-----END ${what}-----\n`;
+      const damaged = (what: string): string =>
+        `-----BEGIN ${what}-----\nMIIBdamaged0000000000\n-----END ${what}-----\n`;
       for (const [name, what] of Object.entries({ csr: "CERTIFICATE REQUEST", crt: "CERTIFICATE", key: "PRIVATE KEY" }))
         writeFileSync(join(folder, `damaged.${name}`), damaged(what));
       writeFileSync(join(folder, "damaged.cnf"), "[ req ]\nprompt = no\nno equals sign\n");
@@ -305,7 +310,11 @@ describe.skipIf(!hasOpenssl)(`openssl of a host and the real one (${needsOpenssl
 
   it.each(LINES.map((line) => (typeof line === "string" ? ([line, ""] as const) : line)))("%s", async (line, input) => {
     const [mine, theirs] = [await ours(folders.ours, line, input), real(folders.real, line, input)];
-    expect({ out: steady(mine.out), err: steady(mine.err), code: mine.code }).toEqual({ out: steady(theirs.out), err: steady(theirs.err), code: theirs.code });
+    expect({ out: steady(mine.out), err: steady(mine.err), code: mine.code }).toEqual({
+      out: steady(theirs.out),
+      err: steady(theirs.err),
+      code: theirs.code,
+    });
   });
 
   it("leave the same files with the same modes", () => {
@@ -352,7 +361,10 @@ describe("certificates made by hand", () => {
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
   it("let a server and a peer trust each other", async () => {
-    writeFileSync(join(folder, "names.ext"), "extendedKeyUsage=serverAuth,clientAuth\nsubjectAltName=DNS:localhost,IP:127.0.0.1\n");
+    writeFileSync(
+      join(folder, "names.ext"),
+      "extendedKeyUsage=serverAuth,clientAuth\nsubjectAltName=DNS:localhost,IP:127.0.0.1\n",
+    );
     for (const line of BY_HAND) expect(await ours(folder, line), line).toMatchObject({ code: 0 });
     const file = (name: string): Buffer => readFileSync(join(folder, name));
     const credentials = (name: string) => ({ ca: file("ca.crt"), cert: file(`${name}.crt`), key: file(`${name}.key`) });
@@ -361,7 +373,11 @@ describe("certificates made by hand", () => {
     );
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
     try {
-      const socket = connect({ ...credentials("peer"), host: "127.0.0.1", port: (server.address() as AddressInfo).port });
+      const socket = connect({
+        ...credentials("peer"),
+        host: "127.0.0.1",
+        port: (server.address() as AddressInfo).port,
+      });
       let said = "";
       for await (const part of socket) said += String(part);
       expect(said).toBe("peer");

@@ -87,7 +87,12 @@ export class PagesLab {
         out: (data: Buffer | string) => holder.terminal.out(data),
         err: (data: Buffer | string) => holder.terminal.err(data),
       };
-      const session = new ShellSession({ world: this.lab.world, host: this.lab.world.host(host)!, terminal, interactive: false });
+      const session = new ShellSession({
+        world: this.lab.world,
+        host: this.lab.world.host(host)!,
+        terminal,
+        interactive: false,
+      });
       shell = Object.assign(holder, { session });
       this.shells.set(host, shell);
     }

@@ -42,7 +42,10 @@ etcdctl endpoint health --cluster | grep -c 'is healthy'
  service kube-apiser start
 `);
     expect(code, err).toBe(0);
-    const [install, backup, restore, after] = [out.split("== play 1")[0]!, ...out.split(/== play [123]\n|== after\n/).slice(2)];
+    const [install, backup, restore, after] = [
+      out.split("== play 1")[0]!,
+      ...out.split(/== play [123]\n|== after\n/).slice(2),
+    ];
     expect(install).toBe("value1\nvalue1\n");
     expect(out.split("== play 1\n")[1]!.split("== play 2")[0]).toContain("/registry/pods/default/web\n");
     expect(backup).toContain("Snapshot saved at snapshotdb\n");
@@ -74,7 +77,9 @@ etcdctl endpoint health --cluster | grep -c 'is healthy'
   it("does the same on kubeadm's hosts, for an object of Kubernetes", { timeout: TIMEOUT }, async () => {
     const labs = mkdtempSync(join(tmpdir(), "quorum-lab-playbook-"));
     try {
-      expect(await start(["lab", "create", "kubeadm", "--template", "kubeadm", "--labs", labs]).finished).toMatchObject({ code: 0 });
+      expect(await start(["lab", "create", "kubeadm", "--template", "kubeadm", "--labs", labs]).finished).toMatchObject(
+        { code: 0 },
+      );
       const { out, err, code } = await sh(
         ` ./etcdctl set key1 value1
 
@@ -128,32 +133,45 @@ describe.skipIf(missing.length > 0)(`quorum-lab sh${needs}`, () => {
     expect(out).toBe("OK\na\n1\netcd on m2 was killed with SIGKILL\nfailed\nOK\n");
     expect(code).toBe(7);
   });
-  it("runs another kube-apiserver on the hosts where it is told to, with files and members of the host", { timeout: TIMEOUT }, async () => {
-    const labs = mkdtempSync(join(tmpdir(), "quorum-lab-apiserver-"));
-    const program = join(labs, "kube-apiserver");
-    // what Kubernetes' own says when it serves, and here what it was told
-    writeFileSync(program, '#!/bin/sh\necho "$@" >&2\necho "Serving securely on x" >&2\nexec sleep 60\n', { mode: 0o755 });
-    vi.stubEnv("KUBE_APISERVER", program);
-    try {
-      await start(["lab", "create", "k", "--template", "kubernetes", "--members", "1", "--labs", labs]).finished;
-      const { out } = await sh(
-        "until systemctl is-active kube-apiserver; do sleep 0.1; done; journalctl -u kube-apiserver -o cat | grep etcd-servers",
-        "--labs",
-        labs,
-        "--lab",
-        "k",
-      );
-      expect(out).toMatch(/^active\n.*--client-ca-file=\/etc\/kubernetes\/pki\/ca\.crt .*--etcd-servers=https:\/\/127/);
-    } finally {
-      vi.unstubAllEnvs();
-      rmSync(labs, { recursive: true, force: true });
-    }
-  });
+  it(
+    "runs another kube-apiserver on the hosts where it is told to, with files and members of the host",
+    { timeout: TIMEOUT },
+    async () => {
+      const labs = mkdtempSync(join(tmpdir(), "quorum-lab-apiserver-"));
+      const program = join(labs, "kube-apiserver");
+      // what Kubernetes' own says when it serves, and here what it was told
+      writeFileSync(program, '#!/bin/sh\necho "$@" >&2\necho "Serving securely on x" >&2\nexec sleep 60\n', {
+        mode: 0o755,
+      });
+      vi.stubEnv("KUBE_APISERVER", program);
+      try {
+        await start(["lab", "create", "k", "--template", "kubernetes", "--members", "1", "--labs", labs]).finished;
+        const { out } = await sh(
+          "until systemctl is-active kube-apiserver; do sleep 0.1; done; journalctl -u kube-apiserver -o cat | grep etcd-servers",
+          "--labs",
+          labs,
+          "--lab",
+          "k",
+        );
+        expect(out).toMatch(
+          /^active\n.*--client-ca-file=\/etc\/kubernetes\/pki\/ca\.crt .*--etcd-servers=https:\/\/127/,
+        );
+      } finally {
+        vi.unstubAllEnvs();
+        rmSync(labs, { recursive: true, force: true });
+      }
+    },
+  );
   it("keeps a lab that was given a folder", { timeout: TIMEOUT }, async () => {
     const folder = mkdtempSync(join(tmpdir(), "quorum-lab-kept-"));
     try {
-      expect(await sh("etcdctl put kept yes; echo note > /root/note", "--lab", folder, "--members", "1")).toMatchObject({ code: 0, out: "OK\n" });
-      expect(await sh("etcdctl get kept; cat note", "--lab", folder)).toMatchObject({ code: 0, out: "kept\nyes\nnote\n" });
+      expect(await sh("etcdctl put kept yes; echo note > /root/note", "--lab", folder, "--members", "1")).toMatchObject(
+        { code: 0, out: "OK\n" },
+      );
+      expect(await sh("etcdctl get kept; cat note", "--lab", folder)).toMatchObject({
+        code: 0,
+        out: "kept\nyes\nnote\n",
+      });
     } finally {
       rmSync(folder, { recursive: true, force: true });
     }

@@ -38,14 +38,20 @@ export async function runInFolder(program: Program, argv: readonly string[], pla
   const { folder, env, stdin } = place;
   const [stdout, stderr] = [new Kept(place.onOutput), new Kept()];
   const running = new Set<number>();
-  const run = async (words: readonly string[], more: Readonly<Record<string, string>>, streams: ChildStreams = {}): Promise<number> => {
+  const run = async (
+    words: readonly string[],
+    more: Readonly<Record<string, string>>,
+    streams: ChildStreams = {},
+  ): Promise<number> => {
     const child = spawn(words[0]!, words.slice(1), { cwd: folder, env: { ...env, ...more }, detached: true });
     running.add(child.pid!);
     child.stdout.on("data", (data: Buffer) => (streams.stdout ?? stdout).write(data));
     child.stderr.on("data", (data: Buffer) => (streams.stderr ?? stderr).write(data));
     // a command may end before it has read everything
     child.stdin.on("error", () => undefined);
-    const ended = new Promise<number>((done) => child.once("close", (code) => (running.delete(child.pid!), done(code ?? 1))));
+    const ended = new Promise<number>((done) =>
+      child.once("close", (code) => (running.delete(child.pid!), done(code ?? 1))),
+    );
     if (streams.stdin !== undefined) for await (const part of streams.stdin) child.stdin.write(part);
     child.stdin.end();
     return ended;

@@ -7,7 +7,8 @@ const bin = join(import.meta.dirname, "../../dist/bin");
 
 /** What is not built; a suite that needs it is skipped with this in its name. */
 export const missing = ["quorum-lab", "etcd", "etcdctl", "etcdutl"].filter((name) => !existsSync(join(bin, name)));
-export const needs = missing.length === 0 ? "" : ` (skipped: dist/bin/${missing.join(", dist/bin/")} not built; npm run build)`;
+export const needs =
+  missing.length === 0 ? "" : ` (skipped: dist/bin/${missing.join(", dist/bin/")} not built; npm run build)`;
 
 export interface Finished {
   readonly code: number | null;
@@ -16,7 +17,9 @@ export interface Finished {
 }
 
 export function start(args: readonly string[], nodeFlags: readonly string[] = []) {
-  const child = spawn(process.execPath, [...nodeFlags, join(bin, "quorum-lab"), ...args], { stdio: ["pipe", "pipe", "pipe"] });
+  const child = spawn(process.execPath, [...nodeFlags, join(bin, "quorum-lab"), ...args], {
+    stdio: ["pipe", "pipe", "pipe"],
+  });
   const text = { out: "", err: "" };
   child.stdout.on("data", (data: Buffer) => (text.out += data.toString()));
   child.stderr.on("data", (data: Buffer) => (text.err += data.toString()));

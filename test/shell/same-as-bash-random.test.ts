@@ -24,7 +24,9 @@ describe.skipIf(!hasBash)(`random scripts are the same as in bash${hasBash ? "" 
   /** @returns nothing when both do the same, or when lines are missing that others need */
   async function differs(script: string): Promise<string> {
     const real = await inBash(script);
-    return /syntax error|here-document at|command not found/.test(real) ? "" : difference(real, await inLab(world, script));
+    return /syntax error|here-document at|command not found/.test(real)
+      ? ""
+      : difference(real, await inLab(world, script));
   }
 
   /** Takes lines away as long as a difference stays. */

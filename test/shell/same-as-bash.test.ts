@@ -16,7 +16,8 @@ import { type Difference, differences } from "./corpus/differences.ts";
 import { type Snippet, snippets } from "./corpus/snippets.ts";
 
 const mode = process.env.BASH_DIFFERENCES;
-const known = (snippet: Snippet): Difference | undefined => differences.find(({ topic, title }) => topic === snippet.topic && title === snippet.title);
+const known = (snippet: Snippet): Difference | undefined =>
+  differences.find(({ topic, title }) => topic === snippet.topic && title === snippet.title);
 
 describe.skipIf(!hasBash)(`the same as in bash${hasBash ? "" : " (skipped: no bash)"}`, () => {
   const world = smallWorld({ openssl });
@@ -27,7 +28,8 @@ describe.skipIf(!hasBash)(`the same as in bash${hasBash ? "" : " (skipped: no ba
     process.stdout.write(
       `corpus: ${differing.size} of ${snippets.length} scripts ran beside bash: ${equal} equal, ${differences.length} listed as different\n`,
     );
-    if (mode === "write") writeList(snippets.filter((snippet) => differing.get(snippet) ?? known(snippet) !== undefined));
+    if (mode === "write")
+      writeList(snippets.filter((snippet) => differing.get(snippet) ?? known(snippet) !== undefined));
   });
 
   for (const snippet of snippets) {
@@ -40,7 +42,8 @@ describe.skipIf(!hasBash)(`the same as in bash${hasBash ? "" : " (skipped: no ba
       const found = difference(real, ours);
       differing.set(snippet, found !== "");
       if (mode === "write") return;
-      if (known(snippet) !== undefined && mode !== "show") expect(found, "it is the same now: its line in corpus/differences.ts can go").not.toBe("");
+      if (known(snippet) !== undefined && mode !== "show")
+        expect(found, "it is the same now: its line in corpus/differences.ts can go").not.toBe("");
       else if (found !== "") throw new Error(`\n${snippet.script}\n${found}`);
     });
   }

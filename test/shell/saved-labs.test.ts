@@ -30,7 +30,15 @@ describe.skipIf(missing.length > 0)(`labs on the command line${needs}`, { timeou
 
   it("sh says that it creates a lab, and an undo over new data fails with the reason", async () => {
     const folder = join(base, "typo");
-    const first = await run("sh", "--lab", folder, "--members", "1", "-c", "etcdctl put precious data; systemctl stop etcd; fault delete-data m1");
+    const first = await run(
+      "sh",
+      "--lab",
+      folder,
+      "--members",
+      "1",
+      "-c",
+      "etcdctl put precious data; systemctl stop etcd; fault delete-data m1",
+    );
     expect(first.err).toBe(`lab: the lab "${folder}" does not exist; creating it in ${folder}\n`);
     const undo = "fault undo data-deleted:m1:1";
     const { out, err } = await run(
@@ -45,15 +53,21 @@ describe.skipIf(missing.length > 0)(`labs on the command line${needs}`, { timeou
     expect(err).toMatch(/^fault: data-deleted:m1:1 cannot be undone: \/var\/lib\/etcd holds new data .*\n$/);
   });
 
-  it.skipIf(process.platform === "win32")("lab open shows its progress, and removes what it has unpacked at Ctrl-C", async () => {
-    const [path, empty] = [join(base, "big.qlab"), join(base, "empty")];
-    const served = serveEndlessArchive(path);
-    const { child, text, finished } = start(["lab", "open", path, "--labs", empty]);
-    await expect.poll(() => text.err, { timeout: 60_000 }).toMatch(/^Unpacking: \d+% of 200 MiB\n/);
-    await expect.poll(() => existsSync(join(empty, readdirSync(empty)[0]!, "big")), { timeout: 60_000 }).toBe(true);
-    child.kill("SIGINT");
-    expect(await finished).toMatchObject({ code: 130, err: expect.stringContaining("interrupted; nothing was changed") as unknown });
-    expect(readdirSync(empty)).toEqual([]);
-    await served;
-  });
+  it.skipIf(process.platform === "win32")(
+    "lab open shows its progress, and removes what it has unpacked at Ctrl-C",
+    async () => {
+      const [path, empty] = [join(base, "big.qlab"), join(base, "empty")];
+      const served = serveEndlessArchive(path);
+      const { child, text, finished } = start(["lab", "open", path, "--labs", empty]);
+      await expect.poll(() => text.err, { timeout: 60_000 }).toMatch(/^Unpacking: \d+% of 200 MiB\n/);
+      await expect.poll(() => existsSync(join(empty, readdirSync(empty)[0]!, "big")), { timeout: 60_000 }).toBe(true);
+      child.kill("SIGINT");
+      expect(await finished).toMatchObject({
+        code: 130,
+        err: expect.stringContaining("interrupted; nothing was changed") as unknown,
+      });
+      expect(readdirSync(empty)).toEqual([]);
+      await served;
+    },
+  );
 });

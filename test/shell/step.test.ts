@@ -45,8 +45,10 @@ describe.skipIf(missing.length > 0)(`a lab in step mode${needs}`, { timeout: 120
   const run = <K extends keyof Commands>(name: K, args: Commands[K]["args"]): Promise<Commands[K]["reply"]> =>
     lab.execute(name, args) as Promise<Commands[K]["reply"]>;
   const raft = (host: string): RaftView | null => state.members.find((member) => member.host === host)?.raft ?? null;
-  const logOf = (host: string): LogView => state.logs.find((log) => log.host === host) ?? { host, entries: [], overwritten: [], durableIndex: 0 };
-  const entryOf = (host: string, index: number): LogEntryView | undefined => logOf(host).entries.find((entry) => entry.index === index);
+  const logOf = (host: string): LogView =>
+    state.logs.find((log) => log.host === host) ?? { host, entries: [], overwritten: [], durableIndex: 0 };
+  const entryOf = (host: string, index: number): LogEntryView | undefined =>
+    logOf(host).entries.find((entry) => entry.index === index);
   const hostOf = (id: string): string => state.members.find((member) => member.id === id)?.host ?? id;
   const settled = async (): Promise<void> => new Promise((done) => setTimeout(done, 60));
 
@@ -54,12 +56,20 @@ describe.skipIf(missing.length > 0)(`a lab in step mode${needs}`, { timeout: 120
    * Lets the messages go for which `goes` says so and loses the others, until `reached`. When nothing waits, `leader`'s heartbeat is due: lost
    * appends are sent again after its answer.
    */
-  async function play(what: string, goes: (letter: WaitingLetter, to: string) => boolean, reached: () => boolean, leader = ""): Promise<void> {
+  async function play(
+    what: string,
+    goes: (letter: WaitingLetter, to: string) => boolean,
+    reached: () => boolean,
+    leader = "",
+  ): Promise<void> {
     for (const deadline = Date.now() + 20_000; !reached(); await settled()) {
       if (Date.now() > deadline) throw new Error(`in vain: ${what}\n${JSON.stringify(state.mail.letters.slice(0, 8))}`);
       if (leader !== "" && state.mail.letters.length === 0) await run("step.ticks", { host: leader, count: 0 });
       for (const letter of state.mail.letters)
-        await run("step.settle", { letters: [letter.id], fate: goes(letter, hostOf(letter.to)) ? "delivered" : "dropped" }).catch(() => undefined);
+        await run("step.settle", {
+          letters: [letter.id],
+          fate: goes(letter, hostOf(letter.to)) ? "delivered" : "dropped",
+        }).catch(() => undefined);
     }
   }
 
@@ -68,7 +78,8 @@ describe.skipIf(missing.length > 0)(`a lab in step mode${needs}`, { timeout: 120
     // so long that nobody keeps to the leader it had
     for (const one of voters) await run("step.ticks", { host: one, count: 10 });
     const election = (letter: WaitingLetter, to: string): boolean =>
-      letter.type.includes("Vote") && ((letter.from === host && voters.includes(to)) || (voters.includes(letter.from) && to === host));
+      letter.type.includes("Vote") &&
+      ((letter.from === host && voters.includes(to)) || (voters.includes(letter.from) && to === host));
     // a first try may only teach it the others' term
     for (let tries = 0; tries < 3 && raft(host)?.role !== "leader"; tries++) {
       await settled();
@@ -84,13 +95,17 @@ describe.skipIf(missing.length > 0)(`a lab in step mode${needs}`, { timeout: 120
 
   const crash = async (host: string): Promise<void> => {
     await run("member.kill", { host });
-    await expect.poll(() => state.members.find((member) => member.host === host)?.process, { timeout: 10_000 }).toBe("killed");
+    await expect
+      .poll(() => state.members.find((member) => member.host === host)?.process, { timeout: 10_000 })
+      .toBe("killed");
   };
   const restart = async (host: string): Promise<void> => {
     const since = Date.now();
     await run("member.start", { host });
     // it serves nobody without a leader, and so is not ready; it is there when it tells of itself
-    await expect.poll(() => (raft(host)?.observedAt ?? 0) > since && raft(host)?.stepping, { timeout: 20_000 }).toBe(true);
+    await expect
+      .poll(() => (raft(host)?.observedAt ?? 0) > since && raft(host)?.stepping, { timeout: 20_000 })
+      .toBe(true);
   };
 
   it("shows that a majority alone does not commit an entry of an earlier term (figure 8)", async () => {
@@ -105,9 +120,16 @@ describe.skipIf(missing.length > 0)(`a lab in step mode${needs}`, { timeout: 120
       )
       .toBe(true);
     await run("step.set", { on: true });
-    await expect.poll(() => state.members.every((member) => member.raft?.stepping === true), { timeout: 10_000 }).toBe(true);
+    await expect
+      .poll(() => state.members.every((member) => member.raft?.stepping === true), { timeout: 10_000 })
+      .toBe(true);
     const s1 = leader();
-    const [s2, s3, s4, s5] = state.members.map((member) => member.host).filter((host) => host !== s1) as [string, string, string, string];
+    const [s2, s3, s4, s5] = state.members.map((member) => member.host).filter((host) => host !== s1) as [
+      string,
+      string,
+      string,
+      string,
+    ];
     await play(
       "the line is quiet",
       () => true,
@@ -118,7 +140,10 @@ describe.skipIf(missing.length > 0)(`a lab in step mode${needs}`, { timeout: 120
     const index = raft(s1)!.lastIndex + 1;
     const old = raft(s1)!.term;
     const commit = raft(s1)!.commit;
-    const put = run("keys.put", { key: Buffer.from("figure").toString("base64"), value: Buffer.from("8").toString("base64") }).then(
+    const put = run("keys.put", {
+      key: Buffer.from("figure").toString("base64"),
+      value: Buffer.from("8").toString("base64"),
+    }).then(
       () => "acknowledged",
       () => "not acknowledged",
     );
@@ -140,9 +165,20 @@ describe.skipIf(missing.length > 0)(`a lab in step mode${needs}`, { timeout: 120
     await restart(s1);
     await elect(s1, [s2, s3, s4]);
     const toThird = (letter: WaitingLetter, to: string): boolean =>
-      (letter.from === s1 && to === s3 && (letter.type === "MsgApp" || letter.type === "MsgHeartbeat")) || (letter.from === s3 && to === s1);
-    await play("the old entry is on S3 too", toThird, () => entryOf(s3, index)?.term === old && logOf(s3).durableIndex >= index, s1);
-    await play("S1 knows", toThird, () => (raft(s1)?.progress.find((one) => hostOf(one.id) === s3)?.match ?? 0) >= index, s1);
+      (letter.from === s1 && to === s3 && (letter.type === "MsgApp" || letter.type === "MsgHeartbeat")) ||
+      (letter.from === s3 && to === s1);
+    await play(
+      "the old entry is on S3 too",
+      toThird,
+      () => entryOf(s3, index)?.term === old && logOf(s3).durableIndex >= index,
+      s1,
+    );
+    await play(
+      "S1 knows",
+      toThird,
+      () => (raft(s1)?.progress.find((one) => hostOf(one.id) === s3)?.match ?? 0) >= index,
+      s1,
+    );
     expect([s1, s2, s3].map((host) => entryOf(host, index)?.term)).toEqual([old, old, old]);
     expect(raft(s1)!.term).toBeGreaterThan(old);
     for (const host of [s1, s2, s3]) expect(raft(host)!.commit).toBe(commit);
@@ -157,14 +193,18 @@ describe.skipIf(missing.length > 0)(`a lab in step mode${needs}`, { timeout: 120
       () => [s2, s3].every((host) => entryOf(host, index)?.term === other),
       s5,
     );
-    for (const host of [s2, s3]) expect(logOf(host).overwritten.some((entry) => entry.index === index && entry.term === old)).toBe(true);
+    for (const host of [s2, s3])
+      expect(logOf(host).overwritten.some((entry) => entry.index === index && entry.term === old)).toBe(true);
     expect(await put).toBe("not acknowledged");
 
     // and by itself again: one cluster, without what was never acknowledged
     await run("step.set", { on: false });
     await run("member.start", { host: s1 });
     await expect
-      .poll(() => state.members.every((member) => member.raft?.lead !== "" && entryOf(member.host, index)?.term === other), { timeout: 30_000 })
+      .poll(
+        () => state.members.every((member) => member.raft?.lead !== "" && entryOf(member.host, index)?.term === other),
+        { timeout: 30_000 },
+      )
       .toBe(true);
     await expect
       .poll(

@@ -16,10 +16,14 @@ Sun *-*-1..7 04:00|Mon, 05:00|*-*-* 02:30 Europe/Berlin|04:00 America/New_York|0
     /[|\n]/,
   );
 
-const SPANS = "90|5min|5 min|1h30m|1h 30min 5s|1.5h|2d|1w|1M|1month|500ms|5mins|10 Sec|1hr|.5s|-5s|1d12|1:30|infinity".split("|");
+const SPANS =
+  "90|5min|5 min|1h30m|1h 30min 5s|1.5h|2d|1w|1M|1month|500ms|5mins|10 Sec|1hr|.5s|-5s|1d12|1:30|infinity".split("|");
 
 const analyze = (...args: readonly string[]) =>
-  spawnSync("systemd-analyze", args, { encoding: "utf8", env: { PATH: process.env.PATH, TZ: "UTC", LC_ALL: "C.UTF-8" } });
+  spawnSync("systemd-analyze", args, {
+    encoding: "utf8",
+    env: { PATH: process.env.PATH, TZ: "UTC", LC_ALL: "C.UTF-8" },
+  });
 
 function own(event: string): string {
   try {
@@ -36,7 +40,11 @@ function own(event: string): string {
 
 function real(event: string): string {
   const { status, stdout } = analyze("calendar", `--base-time=@${BASE / 1000}`, `--iterations=${TIMES}`, "--", event);
-  return status === 0 ? [/Normalized form: (.*)/.exec(stdout)![1], ...(stdout.match(/(?<=(?:elapse|#\d): \w+ )\S+ \S+/g) ?? [])].join(", ") : "refused";
+  return status === 0
+    ? [/Normalized form: (.*)/.exec(stdout)![1], ...(stdout.match(/(?<=(?:elapse|#\d): \w+ )\S+ \S+/g) ?? [])].join(
+        ", ",
+      )
+    : "refused";
 }
 
 describe.skipIf(analyze("--version").status !== 0)("beside systemd-analyze (apt-get install systemd)", () => {
@@ -46,6 +54,8 @@ describe.skipIf(analyze("--version").status !== 0)("beside systemd-analyze (apt-
 
   it("a span is as long", () => {
     const micros = (span: string): number => Number(/μs: (\d+)/.exec(analyze("timespan", "--", span).stdout)?.[1]);
-    expect(SPANS.map((span) => [span, Math.min((parseSpan(span) ?? Number.NaN) * 1000, 2 ** 64)])).toEqual(SPANS.map((span) => [span, micros(span)]));
+    expect(SPANS.map((span) => [span, Math.min((parseSpan(span) ?? Number.NaN) * 1000, 2 ** 64)])).toEqual(
+      SPANS.map((span) => [span, micros(span)]),
+    );
   });
 });

@@ -8,7 +8,10 @@ const LINES = [
   ["sudo -u ann cfssl certinfo -cert secret", "open secret: permission denied"],
   ["sudo -u ann etcdutl snapshot restore secret", "Error: open secret: permission denied"],
   ["sudo -u ann kubectl --kubeconfig shut/config get pods", "error: stat shut/config: permission denied"],
-  ["sudo -u ann haproxy -c -f shut/config", "[ALERT]    : Cannot open configuration file/directory shut/config : Permission denied"],
+  [
+    "sudo -u ann haproxy -c -f shut/config",
+    "[ALERT]    : Cannot open configuration file/directory shut/config : Permission denied",
+  ],
   ["kubectl --kubeconfig shut get pods", 'error: error loading config file "shut": read shut: is a directory'],
   ["auger decode --file shut 2>&1 | head -1", "Error: read shut: is a directory"],
   [`echo '{"cert":"x"}' | cfssljson -bare none/ca`, "open none/ca.pem: no such file or directory"],
@@ -18,7 +21,11 @@ const LINES = [
 describe.skipIf(missing.length > 0)(`a file that cannot be had${needs}`, { timeout: 90_000 }, () => {
   it("is told of as at work", async () => {
     const files = "cd /tmp; useradd ann; mkdir -m 700 shut; touch shut/config; install -m 600 /etc/hosts secret";
-    const { out } = await sh([files, ...LINES.map(([line]) => `{ ${line}; } 2>&1 | tail -1`), ""].join("\n"), "--members", "2");
+    const { out } = await sh(
+      [files, ...LINES.map(([line]) => `{ ${line}; } 2>&1 | tail -1`), ""].join("\n"),
+      "--members",
+      "2",
+    );
     expect(out.trimEnd().split("\n")).toEqual(LINES.map(([, said]) => said));
   });
 });

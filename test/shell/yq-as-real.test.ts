@@ -53,14 +53,21 @@ const LINES = [
 const world = smallWorld();
 afterAll(() => world.remove());
 
-describe.skipIf(!existsSync(join(tools, "yq")))("yq beside the real one (needs conda-forge's go-yq in PEER_KUBE_TOOLS)", () => {
-  it.each(LINES)("%s", async (line) => {
-    const cwd = mkdtempSync(join(tmpdir(), "quorum-lab-yq-"));
-    const real = spawnSync("bash", ["--norc", "-c", FILES + line], { cwd, env: { PATH: `${tools}:/usr/bin:/bin` }, encoding: "utf8" });
-    rmSync(cwd, { recursive: true });
-    expect(await runLines(world, FILES + line)).toEqual({ out: real.stdout, err: real.stderr, code: real.status });
-  });
-});
+describe.skipIf(!existsSync(join(tools, "yq")))(
+  "yq beside the real one (needs conda-forge's go-yq in PEER_KUBE_TOOLS)",
+  () => {
+    it.each(LINES)("%s", async (line) => {
+      const cwd = mkdtempSync(join(tmpdir(), "quorum-lab-yq-"));
+      const real = spawnSync("bash", ["--norc", "-c", FILES + line], {
+        cwd,
+        env: { PATH: `${tools}:/usr/bin:/bin` },
+        encoding: "utf8",
+      });
+      rmSync(cwd, { recursive: true });
+      expect(await runLines(world, FILES + line)).toEqual({ out: real.stdout, err: real.stderr, code: real.status });
+    });
+  },
+);
 
 it("yq quotes a new text that Kubernetes would read as true", async () => {
   const { out } = await runLines(world, `echo 'a: on' > f.yaml; yq -i '.a = "yes" | .b = ["no"]' f.yaml; cat f.yaml`);
@@ -68,6 +75,10 @@ it("yq quotes a new text that Kubernetes would read as true", async () => {
 });
 
 it("yq leaves other formats, and words that jq has not, to the library", async () => {
-  const lines = ["printf 'a,b\\n1,2\\n' | yq -p csv '.[0].b'", "echo 'a: {b: 1, c: 2}' | yq '.a.b | parent | .c'", "echo 'a: 1' | yq -o toml ."];
+  const lines = [
+    "printf 'a,b\\n1,2\\n' | yq -p csv '.[0].b'",
+    "echo 'a: {b: 1, c: 2}' | yq '.a.b | parent | .c'",
+    "echo 'a: 1' | yq -o toml .",
+  ];
   expect(await runLines(world, ...lines)).toEqual({ out: "2\n2\na = 1\n\n", err: "", code: 0 });
 });

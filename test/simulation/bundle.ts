@@ -14,7 +14,8 @@ export function withBug(path: string, source: string, { name, edits }: Bug | Out
   return edits
     .filter(({ file }) => path.endsWith(`/${file}`))
     .reduce((text, { file, from, to }) => {
-      if (text.split(from).length !== 2) throw new Error(`bug ${name}: ${file} does not have these lines once: ${from}`);
+      if (text.split(from).length !== 2)
+        throw new Error(`bug ${name}: ${file} does not have these lines once: ${from}`);
       return text.replace(from, () => to);
     }, source);
 }
@@ -30,7 +31,10 @@ function plugin(bug: Bug | undefined): Plugin {
     setup(bundle) {
       bundle.onLoad({ filter: /\/core\/.*\.ts$/ }, ({ path }) => {
         const source = readFileSync(path, "utf8");
-        return { contents: withThresholds(path, bug === undefined ? source : withBug(path, source, bug)), loader: "ts" };
+        return {
+          contents: withThresholds(path, bug === undefined ? source : withBug(path, source, bug)),
+          loader: "ts",
+        };
       });
     },
   };

@@ -10,21 +10,33 @@ const COPIED = ["core", "renderer", "resources", "test", "tools", "package.json"
 const VITEST = ["test/node_modules/vitest/vitest.mjs", "run", "--config", "test/vitest.config.ts"];
 
 interface Report {
-  readonly testResults: readonly { readonly assertionResults: readonly { readonly fullName: string; readonly status: string }[] }[];
+  readonly testResults: readonly {
+    readonly assertionResults: readonly { readonly fullName: string; readonly status: string }[];
+  }[];
 }
 
 /** @returns the name of the first test that fails; undefined: none does */
 export function testThatFinds(bug: OutsideBug): string | undefined {
   const cwd = mkdtempSync(join(tmpdir(), "quorum-lab-bug-"));
   try {
-    for (const name of COPIED) cpSync(join(project, name), join(cwd, name), { recursive: true, filter: (path) => basename(path) !== "node_modules" });
-    for (const name of ["node_modules", "test/node_modules"]) symlinkSync(join(project, name), join(cwd, name), "junction");
-    for (const path of new Set(bug.edits.map(({ file }) => join(cwd, file)))) writeFileSync(path, withBug(path, readFileSync(path, "utf8"), bug));
+    for (const name of COPIED)
+      cpSync(join(project, name), join(cwd, name), {
+        recursive: true,
+        filter: (path) => basename(path) !== "node_modules",
+      });
+    for (const name of ["node_modules", "test/node_modules"])
+      symlinkSync(join(project, name), join(cwd, name), "junction");
+    for (const path of new Set(bug.edits.map(({ file }) => join(cwd, file))))
+      writeFileSync(path, withBug(path, readFileSync(path, "utf8"), bug));
     execFileSync(process.execPath, ["tools/build.mjs", "--only", "bin", "--without-caches"], { cwd });
     const env = { ...process.env, OUR_ETCD: join(cwd, "dist/bin/etcd") };
-    spawnSync(process.execPath, [...VITEST, bug.test, "--bail=1", "--reporter=json", "--outputFile=report.json"], { cwd, env });
+    spawnSync(process.execPath, [...VITEST, bug.test, "--bail=1", "--reporter=json", "--outputFile=report.json"], {
+      cwd,
+      env,
+    });
     const { testResults } = JSON.parse(readFileSync(join(cwd, "report.json"), "utf8")) as Report;
-    return testResults.flatMap(({ assertionResults }) => assertionResults).find(({ status }) => status === "failed")?.fullName;
+    return testResults.flatMap(({ assertionResults }) => assertionResults).find(({ status }) => status === "failed")
+      ?.fullName;
   } finally {
     rmSync(cwd, { recursive: true, force: true });
   }

@@ -30,7 +30,8 @@ export async function play(name: string, seed: number, options: PlayOptions = {}
   recording?.begin(stage.world);
   let broken: Outcome["broken"];
   // what nobody catches ends a real process
-  const uncaught = (error: Error): void => stage.break(new Violation("no healthy member ends", `uncaught ${error.stack ?? error.message}`));
+  const uncaught = (error: Error): void =>
+    stage.break(new Violation("no healthy member ends", `uncaught ${error.stack ?? error.message}`));
   process.on("unhandledRejection", uncaught);
   process.on("uncaughtException", uncaught);
   try {
@@ -45,7 +46,19 @@ export async function play(name: string, seed: number, options: PlayOptions = {}
     process.off("unhandledRejection", uncaught);
     process.off("uncaughtException", uncaught);
   }
-  await recording?.save(options.record!, `${name} ${seed}`, broken === undefined ? "every promise was kept" : `${broken.promise}: ${broken.detail}`);
+  await recording?.save(
+    options.record!,
+    `${name} ${seed}`,
+    broken === undefined ? "every promise was kept" : `${broken.promise}: ${broken.detail}`,
+  );
   const { world, history } = stage;
-  return { scene: name, seed, broken, events: world.steps, simulatedMs: world.timeline.now, answered: history.answered, digest: world.digest.text };
+  return {
+    scene: name,
+    seed,
+    broken,
+    events: world.steps,
+    simulatedMs: world.timeline.now,
+    answered: history.answered,
+    digest: world.digest.text,
+  };
 }

@@ -75,16 +75,35 @@ export class Recording implements Onlooker {
     if (this.parts === undefined) return;
     const { clock, timeline } = this.parts;
     if (host !== undefined) this.see(host);
-    timeline.add({ at: clock.now(), host: host?.name ?? "", kind: host === undefined ? "note" : "process", term: 0, text, tone: "plain", what: "", peer: "" });
+    timeline.add({
+      at: clock.now(),
+      host: host?.name ?? "",
+      kind: host === undefined ? "note" : "process",
+      term: 0,
+      text,
+      tone: "plain",
+      what: "",
+      peer: "",
+    });
   }
 
   async save(path: string, lab: string, note: string): Promise<void> {
     const { clock, feed, recorder } = this.parts!;
     feed.snapshot();
     const segments = await Promise.all(
-      recorder.span().segments.map(async ({ id, from, to }) => ({ from, to, packed: new Uint8Array(await recorder.read(id)) })),
+      recorder
+        .span()
+        .segments.map(async ({ id, from, to }) => ({ from, to, packed: new Uint8Array(await recorder.read(id)) })),
     );
-    const facts = { lab, product: "simulation", from: segments[0]?.from ?? 0, to: segments.at(-1)?.to ?? 0, savedAt: clock.now(), note, leftOut: [] };
+    const facts = {
+      lab,
+      product: "simulation",
+      from: segments[0]?.from ?? 0,
+      to: segments.at(-1)?.to ?? 0,
+      savedAt: clock.now(),
+      note,
+      leftOut: [],
+    };
     await writeFile(path, Buffer.concat(await writeFileParts(facts, segments)));
   }
 
@@ -101,7 +120,13 @@ export class Recording implements Onlooker {
     const { clock, feed } = this.parts!;
     const { name } = host;
     const before = this.views.get(name);
-    const process = host.up ? (host.member === undefined ? "starting" : "running") : host.ended === undefined ? "killed" : "failed";
+    const process = host.up
+      ? host.member === undefined
+        ? "starting"
+        : "running"
+      : host.ended === undefined
+        ? "killed"
+        : "failed";
     const view: MemberView = {
       id: "",
       clusterId: "",

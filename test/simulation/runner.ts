@@ -34,7 +34,10 @@ const failed = ({ scene, seed }: Seed, promise: string, detail: string): Outcome
   digest: "",
 });
 
-export async function runSeeds(seeds: Iterable<Seed>, { processes, verbose = false, record, bug, limitMs = 120_000, onOutcome }: RunOptions): Promise<void> {
+export async function runSeeds(
+  seeds: Iterable<Seed>,
+  { processes, verbose = false, record, bug, limitMs = 120_000, onOutcome }: RunOptions,
+): Promise<void> {
   const program = await bundlePlayer(bug);
   const left = seeds[Symbol.iterator]();
   let enough = false;

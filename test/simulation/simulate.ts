@@ -20,7 +20,9 @@ function refuse(text: string): never {
 
 function wholeNumber(name: string, text: string): number {
   const value = Number(text);
-  return Number.isSafeInteger(value) && value >= 0 ? value : refuse(`--${name} wants a whole number, not ${JSON.stringify(text)}`);
+  return Number.isSafeInteger(value) && value >= 0
+    ? value
+    : refuse(`--${name} wants a whole number, not ${JSON.stringify(text)}`);
 }
 
 function known(kind: string, name: string, names: readonly string[]): string {
@@ -54,7 +56,8 @@ const scene = values.scene === undefined ? bug?.scene : known("scene", values.sc
 
 function* wanted(): Iterable<{ readonly scene: string; readonly seed: number }> {
   if (values["once-failed"]) yield* onceFailed;
-  for (let seed = from; seed < from + seeds && performance.now() < end; seed++) yield { scene: scene ?? sceneOf(seed), seed };
+  for (let seed = from; seed < from + seeds && performance.now() < end; seed++)
+    yield { scene: scene ?? sceneOf(seed), seed };
 }
 
 let passed = 0;

@@ -89,7 +89,8 @@ export class Stage {
     ledger.goOnFrom(revision, []);
     for (const [name, files] of Object.entries(disks)) {
       const host = world.addHost(name);
-      for (const [path, { size, bytes }] of Object.entries(files)) host.disk.plant(`/data/${path}`, Buffer.from(bytes, "base64"), size);
+      for (const [path, { size, bytes }] of Object.entries(files))
+        host.disk.plant(`/data/${path}`, Buffer.from(bytes, "base64"), size);
       host.start();
     }
     await this.whenFounded();
@@ -111,9 +112,14 @@ export class Stage {
     await this.finish();
     const { world } = this;
     const lost = this.loseAll();
-    const revision = await this.operator.restore(file, bump, (changes) => (this.chance(0.3) ? this.some(1, changes) : undefined));
+    const revision = await this.operator.restore(file, bump, (changes) =>
+      this.chance(0.3) ? this.some(1, changes) : undefined,
+    );
     if (revision < least || revision > lost.last)
-      throw new Violation("a snapshot holds what its member had", `revision ${revision}, and its member had ${least} when it was asked`);
+      throw new Violation(
+        "a snapshot holds what its member had",
+        `revision ${revision}, and its member had ${least} when it was asked`,
+      );
     world.note(undefined, `restored from revision ${revision}${bump === 0 ? "" : `, which is ${revision + bump} now`}`);
     this.ledger.goOnFrom(revision + bump, lost.heldAt(revision));
     for (const host of this.hosts) host.start();
@@ -144,7 +150,11 @@ export class Stage {
       this.elections = new Elections();
     }
     survivor.start();
-    await this.until(`${survivor.name} leads alone`, () => survivor.leads && survivor.state!.cluster.members().length === 1, 15_000);
+    await this.until(
+      `${survivor.name} leads alone`,
+      () => survivor.leads && survivor.state!.cluster.members().length === 1,
+      15_000,
+    );
     const revision = survivor.member!.revision();
     world.note(undefined, `goes on from revision ${revision} of ${lost.last}`);
     this.ledger = new Ledger();
@@ -164,7 +174,13 @@ export class Stage {
     const { ledger } = this;
     for (const watcher of this.watchers) watcher.stop();
     for (const host of this.hosts) host.stop(this.one(["kill", "crash"]));
-    [this.history, this.ledger, this.elections, this.clients, this.watchers] = [new History(), new Ledger(), new Elections(), [], []];
+    [this.history, this.ledger, this.elections, this.clients, this.watchers] = [
+      new History(),
+      new Ledger(),
+      new Elections(),
+      [],
+      [],
+    ];
     return ledger;
   }
 
@@ -221,7 +237,8 @@ export class Stage {
     const apart = new Set(hosts);
     this.world.note(undefined, `cut off ${hosts.map(({ name }) => name).join()}`);
     for (const one of this.hosts) {
-      for (const other of this.hosts) if (apart.has(one) !== apart.has(other)) this.world.network.cut(one.name, other.name);
+      for (const other of this.hosts)
+        if (apart.has(one) !== apart.has(other)) this.world.network.cut(one.name, other.name);
     }
   }
 
@@ -252,7 +269,10 @@ export class Stage {
     };
     while (!(await done())) {
       if (world.timeline.now > mendedAt + 2 * MENDED_WITHIN_MS)
-        throw new Violation("progress", `${((world.timeline.now - mendedAt) / 1000).toFixed(0)} s after everything was mended ${lack}`);
+        throw new Violation(
+          "progress",
+          `${((world.timeline.now - mendedAt) / 1000).toFixed(0)} s after everything was mended ${lack}`,
+        );
       await this.pass(250);
     }
     checkHistory(this.history, this.ledger);

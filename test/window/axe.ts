@@ -14,7 +14,10 @@ interface Look {
 }
 
 /** @returns a text for each rule that is broken, with the elements that break it */
-export async function violations(page: Page, { rules = [], without = [], within = "html" }: Look = {}): Promise<string[]> {
+export async function violations(
+  page: Page,
+  { rules = [], without = [], within = "html" }: Look = {},
+): Promise<string[]> {
   if (!(await page.evaluate<boolean>("'axe' in window"))) await page.evaluate(axe.source);
   const options = {
     resultTypes: ["violations"],
@@ -41,7 +44,8 @@ export async function violationsInThemes(page: Page): Promise<string[]> {
   const within = (await page.locator(OVER).count()) > 0 ? OVER : "html";
   const found: string[] = [];
   await page.emulateMedia({ colorScheme: "light" });
-  for (const text of await violations(page, { without: within === "html" ? [] : ["color-contrast"] })) found.push(`light: ${text}`);
+  for (const text of await violations(page, { without: within === "html" ? [] : ["color-contrast"] }))
+    found.push(`light: ${text}`);
   for (const theme of within === "html" ? (["dark"] as const) : (["light", "dark"] as const)) {
     await page.emulateMedia({ colorScheme: theme });
     for (const text of await violations(page, { rules: ["color-contrast"], within })) found.push(`${theme}: ${text}`);

@@ -4,7 +4,13 @@ import { chromium } from "playwright-core";
 import type { Browser, BrowserContextOptions } from "playwright-core";
 
 /** The shell without windows of its own first: it is the same browser, and opens pages sooner. */
-const candidates = [process.env["CHROMIUM"], "/usr/bin/chromium-headless-shell", "/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"];
+const candidates = [
+  process.env["CHROMIUM"],
+  "/usr/bin/chromium-headless-shell",
+  "/usr/bin/chromium",
+  "/usr/bin/chromium-browser",
+  "/usr/bin/google-chrome",
+];
 
 /**
  * For pages whose host goes away: in a page without a quiet moment the code of what is not open is not on its way just then,
@@ -16,11 +22,20 @@ export const WITHOUT_QUIET = "window.requestIdleCallback = () => 0";
 export const CALM: BrowserContextOptions = { viewport: { width: 1280, height: 800 }, reducedMotion: "reduce" };
 
 /** Where Chromium is, or undefined: then the tests that need it are skipped by name. */
-export const chromiumPath = candidates.find((path): path is string => path !== undefined && path !== "" && existsSync(path));
+export const chromiumPath = candidates.find(
+  (path): path is string => path !== undefined && path !== "" && existsSync(path),
+);
 
 export function launchChromium(): Promise<Browser> {
   return chromium.launch({
     ...(chromiumPath === undefined ? {} : { executablePath: chromiumPath }),
-    args: ["--headless", "--no-sandbox", "--disable-gpu", "--disable-background-networking", "--disable-component-update", "--no-first-run"],
+    args: [
+      "--headless",
+      "--no-sandbox",
+      "--disable-gpu",
+      "--disable-background-networking",
+      "--disable-component-update",
+      "--no-first-run",
+    ],
   });
 }

@@ -19,7 +19,8 @@ function linear(hex: string): Rgb {
 
 /** A token's colour as a sheet has it. @param contrast true: as those see it who want more */
 function token(name: string, scheme: Scheme, contrast = false): Rgb {
-  const found = (sheet: string): RegExpExecArray | null => new RegExp(`--${name}: (?:light-dark\\((#\\w{6}), (#\\w{6})\\)|(#\\w{6}))`).exec(sheet);
+  const found = (sheet: string): RegExpExecArray | null =>
+    new RegExp(`--${name}: (?:light-dark\\((#\\w{6}), (#\\w{6})\\)|(#\\w{6}))`).exec(sheet);
   const match = (contrast ? found(more) : null) ?? found(usual);
   const hex = match?.[3] ?? match?.[scheme === "light" ? 1 : 2];
   if (hex === undefined) throw new Error(`no colour --${name}`);
@@ -28,7 +29,10 @@ function token(name: string, scheme: Scheme, contrast = false): Rgb {
 
 /** WCAG 2, relative luminance and contrast. */
 function contrastOf(a: Rgb, b: Rgb): number {
-  const [low, high] = [a, b].map(([r, g, blue]) => 0.2126 * r + 0.7152 * g + 0.0722 * blue).sort((x, y) => x - y) as [number, number];
+  const [low, high] = [a, b].map(([r, g, blue]) => 0.2126 * r + 0.7152 * g + 0.0722 * blue).sort((x, y) => x - y) as [
+    number,
+    number,
+  ];
   return (high + 0.05) / (low + 0.05);
 }
 
@@ -100,12 +104,19 @@ describe("the colours of terms", () => {
 
   test("carry their number legibly, and their strokes are seen on the ground", () => {
     for (const term of terms) {
-      expect(contrastOf(token(term === 4 ? "term-ink-4" : "term-ink", "light"), token(`term-${term}`, "light")), `ink on term ${term}`).toBeGreaterThan(4.5);
+      expect(
+        contrastOf(token(term === 4 ? "term-ink-4" : "term-ink", "light"), token(`term-${term}`, "light")),
+        `ink on term ${term}`,
+      ).toBeGreaterThan(4.5);
       for (const scheme of ["light", "dark"] as const) {
-        expect(contrastOf(token(`term-line-${term}`, scheme), token("ground", scheme)), `stroke of term ${term}, ${scheme}`).toBeGreaterThan(3);
-        expect(contrastOf(token(`term-line-${term}`, scheme, true), token("ground", scheme, true)), `stroke of term ${term}, ${scheme}, more`).toBeGreaterThan(
-          6.9,
-        );
+        expect(
+          contrastOf(token(`term-line-${term}`, scheme), token("ground", scheme)),
+          `stroke of term ${term}, ${scheme}`,
+        ).toBeGreaterThan(3);
+        expect(
+          contrastOf(token(`term-line-${term}`, scheme, true), token("ground", scheme, true)),
+          `stroke of term ${term}, ${scheme}, more`,
+        ).toBeGreaterThan(6.9);
       }
     }
   });
@@ -115,12 +126,19 @@ describe.each([false, true])("text (more contrast: %s)", (contrast) => {
   test.each(["light", "dark"] as const)("is read on every surface, %s", (scheme) => {
     for (const ink of ["ink", "ink-2", "ink-3", "good", "warn", "bad", "accent"]) {
       for (const surface of ["ground", "surface", "raised", "sunken"]) {
-        expect(contrastOf(token(ink, scheme, contrast), token(surface, scheme, contrast)), `${ink} on ${surface}`).toBeGreaterThan(contrast ? 7 : 4.5);
+        expect(
+          contrastOf(token(ink, scheme, contrast), token(surface, scheme, contrast)),
+          `${ink} on ${surface}`,
+        ).toBeGreaterThan(contrast ? 7 : 4.5);
       }
     }
     for (const name of ["good", "warn", "bad"])
-      expect(contrastOf(token(name, scheme, contrast), token(`${name}-soft`, scheme, contrast)), `${name} on its ground`).toBeGreaterThan(contrast ? 7 : 4.5);
+      expect(
+        contrastOf(token(name, scheme, contrast), token(`${name}-soft`, scheme, contrast)),
+        `${name} on its ground`,
+      ).toBeGreaterThan(contrast ? 7 : 4.5);
     if (contrast)
-      for (const line of ["line", "line-strong", "edge"]) expect(contrastOf(token(line, scheme, true), token("ground", scheme, true)), line).toBeGreaterThan(3);
+      for (const line of ["line", "line-strong", "edge"])
+        expect(contrastOf(token(line, scheme, true), token("ground", scheme, true)), line).toBeGreaterThan(3);
   });
 });

@@ -55,7 +55,13 @@ const operation = (what: Partial<EtcdOperation>): EtcdOperation => ({
 });
 
 /** A request that made a revision, because of another one. */
-function written(revision: number, cause: number, depth: number, what: Partial<KubeRequest>, heard: readonly string[] = []): FollowedRequest {
+function written(
+  revision: number,
+  cause: number,
+  depth: number,
+  what: Partial<KubeRequest>,
+  heard: readonly string[] = [],
+): FollowedRequest {
   const at = what.at ?? 0;
   return {
     request: request({ operations: [operation({ revision, at })], ...what }),
@@ -71,7 +77,14 @@ const states = (followed: readonly FollowedRequest[]) => journey(followed).map((
 
 describe("the way of a command", () => {
   it("goes on as more is told of it", () => {
-    expect(states([scale])).toEqual(["client reached", "server reached", "etcd reached", "caches reached", "controllers waits", "again waits"]);
+    expect(states([scale])).toEqual([
+      "client reached",
+      "server reached",
+      "etcd reached",
+      "caches reached",
+      "controllers waits",
+      "again waits",
+    ]);
     const stops = journey([
       scale,
       written(21, 20, 1, { agent: "deployment-controller", at: 150 }),
@@ -96,21 +109,35 @@ describe("the way of a command", () => {
       because: "command",
       written: [],
     });
-    expect(states([read({ operations: [operation({ op: "range", revision: 9 })] })])).toEqual(["client reached", "server reached", "etcd reached"]);
-    expect(states([read({ source: "cache", resourceVersion: "9" })])).toEqual(["client reached", "server reached", "caches reached"]);
-    const consistent = read({ source: "cache", operations: [operation({ op: "get", key: "/registry/pods/", revision: 9 })] });
-    expect(states([consistent])).toEqual(["client reached", "server reached", "etcd reached", "caches reached"]);
-    expect(states([read({ code: 500, operations: [operation({ op: "range", outcome: "unavailable", error: "timed out" })] })])).toEqual([
+    expect(states([read({ operations: [operation({ op: "range", revision: 9 })] })])).toEqual([
       "client reached",
-      "server failed",
-      "etcd failed",
+      "server reached",
+      "etcd reached",
     ]);
+    expect(states([read({ source: "cache", resourceVersion: "9" })])).toEqual([
+      "client reached",
+      "server reached",
+      "caches reached",
+    ]);
+    const consistent = read({
+      source: "cache",
+      operations: [operation({ op: "get", key: "/registry/pods/", revision: 9 })],
+    });
+    expect(states([consistent])).toEqual(["client reached", "server reached", "etcd reached", "caches reached"]);
+    expect(
+      states([
+        read({ code: 500, operations: [operation({ op: "range", outcome: "unavailable", error: "timed out" })] }),
+      ]),
+    ).toEqual(["client reached", "server failed", "etcd failed"]);
   });
 });
 
 describe("what came of it", () => {
   const set = written(21, 20, 1, { resource: "replicasets", name: "web-1" });
-  const pods = [written(22, 21, 2, { resource: "pods", name: "a" }), written(23, 21, 2, { resource: "pods", name: "b" })] as const;
+  const pods = [
+    written(22, 21, 2, { resource: "pods", name: "a" }),
+    written(23, 21, 2, { resource: "pods", name: "b" }),
+  ] as const;
   const bound = written(25, 22, 3, { resource: "pods", name: "a" });
   const event = written(24, 22, 3, { resource: "events", name: "a.1" });
   const followed = [scale, set, ...pods, event, bound];
@@ -157,7 +184,12 @@ describe("an API server beside etcd", () => {
   it.each([
     ["ahead", "its caches remember what a restore took back", {}, 40],
     ["serves", "members tell their revision a moment later", { etcd: { ...etcd, revision: 90 } }, 89],
-    ["haunted", "etcd has passed what it had seen", { etcd: { ...etcd, revision: 95, highest: 95, forgotten: 90 } }, 95],
+    [
+      "haunted",
+      "etcd has passed what it had seen",
+      { etcd: { ...etcd, revision: 95, highest: 95, forgotten: 90 } },
+      95,
+    ],
     ["away", "its calls fail", { etcd: { ...etcd, failure: "no leader" } }, 40],
     ["refused", "only reads are answered", { etcd: { ...etcd, revision: 90, refused: "NOSPACE" } }, 90],
     ["ended", "its process is gone", { runs: false }, 90],

@@ -38,15 +38,26 @@ export function packed(folder: string): string {
 }
 
 /** A command line that starts the app, for whoever runs the tests. */
-export const asUser = (words: readonly string[]): readonly string[] => (isRoot ? ["unshare", ...AS_SOMEBODY, ...words] : words);
+export const asUser = (words: readonly string[]): readonly string[] =>
+  isRoot ? ["unshare", ...AS_SOMEBODY, ...words] : words;
 
 /** With all that belongs to a user below `home`, on every system. */
 export function userEnvironment(home: string): Record<string, string> {
   const data = join(home, "data");
-  return { ...(process.env as Record<string, string>), HOME: home, XDG_DATA_HOME: data, LOCALAPPDATA: data, XDG_CONFIG_HOME: join(home, "config") };
+  return {
+    ...(process.env as Record<string, string>),
+    HOME: home,
+    XDG_DATA_HOME: data,
+    LOCALAPPDATA: data,
+    XDG_CONFIG_HOME: join(home, "config"),
+  };
 }
 
-const switchesFor = (port: number): string[] => [`--remote-debugging-port=${port}`, "--disable-gpu", "--host-resolver-rules=MAP * ~NOTFOUND"];
+const switchesFor = (port: number): string[] => [
+  `--remote-debugging-port=${port}`,
+  "--disable-gpu",
+  "--host-resolver-rules=MAP * ~NOTFOUND",
+];
 
 const ATTACH_MS = 10_000;
 
@@ -62,7 +73,9 @@ async function helpToAttach(port: number, launch: Promise<unknown>): Promise<voi
   const endsSoon = (): Promise<boolean> => Promise.race([ended, sleep(ATTACH_MS, false, { ref: false })]);
   while (!(await endsSoon())) {
     // a slow app does not listen yet
-    const second = await chromium.connectOverCDP(`http://127.0.0.1:${port}`, { timeout: ATTACH_MS, noDefaults: true }).catch(() => undefined);
+    const second = await chromium
+      .connectOverCDP(`http://127.0.0.1:${port}`, { timeout: ATTACH_MS, noDefaults: true })
+      .catch(() => undefined);
     const page = second?.contexts()[0]?.pages()[0];
     if (page !== undefined && !(await endsSoon())) await page.reload();
     await second?.close();
@@ -74,7 +87,11 @@ async function helpToAttach(port: number, launch: Promise<unknown>): Promise<voi
  * @param program the runtime, or a copy of a packed app that allows `--inspect`
  * @param home where it keeps what belongs to its user
  */
-export async function openDesktopApp(program: string, args: readonly string[], home: string): Promise<ElectronApplication> {
+export async function openDesktopApp(
+  program: string,
+  args: readonly string[],
+  home: string,
+): Promise<ElectronApplication> {
   const launcher = join(home, "launch");
   if (isRoot) {
     writeFileSync(launcher, `#!/bin/sh\nexec unshare ${AS_SOMEBODY.join(" ")} '${program}' "$@"\n`);
@@ -99,7 +116,9 @@ export interface PackedApp {
 
 async function showsPage(port: number): Promise<boolean> {
   try {
-    const targets = (await (await fetch(`http://127.0.0.1:${port}/json/list`)).json()) as readonly { readonly title: string }[];
+    const targets = (await (await fetch(`http://127.0.0.1:${port}/json/list`)).json()) as readonly {
+      readonly title: string;
+    }[];
     return targets.some(({ title }) => title.includes("Quorum Lab"));
   } catch {
     // it does not listen yet
@@ -115,7 +134,8 @@ export async function openPackedApp(program: string, args: readonly string[], ho
   const exited = once(child, "exit");
   const runs = (): boolean => child.exitCode === null && child.signalCode === null;
   while (!(await showsPage(port))) {
-    if (!runs()) throw new Error(`${program} exited with ${child.exitCode ?? child.signalCode} before it showed a window`);
+    if (!runs())
+      throw new Error(`${program} exited with ${child.exitCode ?? child.signalCode} before it showed a window`);
     await sleep(200);
   }
   const context = (await chromium.connectOverCDP(`http://127.0.0.1:${port}`, { noDefaults: true })).contexts()[0]!;

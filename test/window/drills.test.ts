@@ -32,7 +32,10 @@ const WRONG = "# title: to do nothing\n# fails: done because /./\n# costs: nothi
 
 const DRILLS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   "one-key": {
-    "drill.md": TEXT("title: One key\nlevel: 1\nwrites: 20\nvars:\n  value: {word: 6}", "| key | value |\n|---|---|\n| `color` | `{{value}}` |"),
+    "drill.md": TEXT(
+      "title: One key\nlevel: 1\nwrites: 20\nvars:\n  value: {word: 6}",
+      "| key | value |\n|---|---|\n| `color` | `{{value}}` |",
+    ),
     "checks.yaml": '- id: done\n  name: The key has its value\n  key: {key: color, value: "{{value}}"}\n',
     "reference.sh": "etcdctl put color {{value}}\n",
     "wrong-1.sh": WRONG,
@@ -40,183 +43,192 @@ const DRILLS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   "one-scale": {
     "drill.md": TEXT("title: One scale\nlevel: 2\nflavour: kubeadm\nwrites: 0", "Scale the Deployment `shop` to 2."),
     "setup.sh": "kubectl create deployment shop --image=nginx > /dev/null\n",
-    "checks.yaml": '- id: done\n  name: Two pods are wanted\n  object: {host: m1, kind: deployment, name: shop, path: spec.replicas, is: "2"}\n',
+    "checks.yaml":
+      '- id: done\n  name: Two pods are wanted\n  object: {host: m1, kind: deployment, name: shop, path: spec.replicas, is: "2"}\n',
     "reference.sh": "kubectl scale deployment shop --replicas=2\n",
     "wrong-1.sh": WRONG,
   },
 };
 
-describe.skipIf(chromiumPath === undefined || !programIsThere)("drills in Chromium (apt-get install chromium; npm run build)", { timeout: 400_000 }, () => {
-  let window: ProgramWindow;
-  let page: Page;
+describe.skipIf(chromiumPath === undefined || !programIsThere)(
+  "drills in Chromium (apt-get install chromium; npm run build)",
+  { timeout: 400_000 },
+  () => {
+    let window: ProgramWindow;
+    let page: Page;
 
-  beforeAll(async () => {
-    window = await ProgramWindow.open(180_000, (base) => {
-      for (const [name, files] of Object.entries(DRILLS)) {
-        mkdirSync(join(base, "drills", name), { recursive: true });
-        for (const [file, text] of Object.entries(files)) writeFileSync(join(base, "drills", name, file), text);
+    beforeAll(async () => {
+      window = await ProgramWindow.open(180_000, (base) => {
+        for (const [name, files] of Object.entries(DRILLS)) {
+          mkdirSync(join(base, "drills", name), { recursive: true });
+          for (const [file, text] of Object.entries(files)) writeFileSync(join(base, "drills", name, file), text);
+        }
+        return ["--drills", join(base, "drills")];
+      });
+      ({ page } = window);
+    }, 120_000);
+    afterAll(() => window?.close(), 60_000);
+    beforeEach((context) => window.pictureOnFailure(context));
+
+    const violations = (): Promise<string[]> => violationsInThemes(page);
+    const state = (id: string, name: string, value: string) =>
+      page.locator(`[data-testid="${id}"][data-${name}="${value}"]`);
+    const press = async (...keys: string[]): Promise<void> => {
+      for (const key of keys) await page.keyboard.press(key);
+    };
+    /** All that a learner needs is a few steps away without a mouse. */
+    const tabTo = async (id: string): Promise<void> => {
+      await page.getByTestId(id).waitFor();
+      for (let stops = 0; stops < 10; stops++) {
+        if ((await page.evaluate("document.activeElement.dataset.testid")) === id) return;
+        await press("Tab");
       }
-      return ["--drills", join(base, "drills")];
-    });
-    ({ page } = window);
-  }, 120_000);
-  afterAll(() => window?.close(), 60_000);
-  beforeEach((context) => window.pictureOnFailure(context));
+      throw new Error(`ten stops do not lead to ${id}`);
+    };
+    const toPane = async (pane: "drill" | "terminals"): Promise<void> => {
+      for (let panes = 0; panes < 7 && (await page.evaluate("document.activeElement.dataset.pane")) !== pane; panes++)
+        await press("F6");
+    };
+    const type = async (line: string): Promise<void> => {
+      await toPane("terminals");
+      await tabTo("terminal-input-m1");
+      await page.keyboard.type(`${line}\n`);
+      await press("F6");
+    };
 
-  const violations = (): Promise<string[]> => violationsInThemes(page);
-  const state = (id: string, name: string, value: string) => page.locator(`[data-testid="${id}"][data-${name}="${value}"]`);
-  const press = async (...keys: string[]): Promise<void> => {
-    for (const key of keys) await page.keyboard.press(key);
-  };
-  /** All that a learner needs is a few steps away without a mouse. */
-  const tabTo = async (id: string): Promise<void> => {
-    await page.getByTestId(id).waitFor();
-    for (let stops = 0; stops < 10; stops++) {
-      if ((await page.evaluate("document.activeElement.dataset.testid")) === id) return;
-      await press("Tab");
+    async function begin(name: string, seed: string): Promise<void> {
+      // a window that comes back from another lab draws its view anew, and the focus is gone with the old one
+      const inView = (): Promise<boolean> => page.evaluate("document.activeElement.closest('main') !== null");
+      for (let tries = 0; tries === 0 || (tries < 5 && !(await inView())); tries++) {
+        await press("9");
+        await page.getByTestId("drills-list").waitFor();
+      }
+      // the list is one stop, at what comes next for this learner
+      await tabTo((await page.getByTestId("drills-list").locator("[tabindex='0']").getAttribute("data-testid"))!);
+      await press(name === "one-key" ? "Home" : "End", "Enter");
+      await tabTo("drill-seed");
+      await page.keyboard.type(seed);
+      await tabTo("drill-start");
+      await press("Enter");
+      await page.getByTestId("drill-pane").waitFor();
+      await page.getByTestId("drill-figures").waitFor();
     }
-    throw new Error(`ten stops do not lead to ${id}`);
-  };
-  const toPane = async (pane: "drill" | "terminals"): Promise<void> => {
-    for (let panes = 0; panes < 7 && (await page.evaluate("document.activeElement.dataset.pane")) !== pane; panes++) await press("F6");
-  };
-  const type = async (line: string): Promise<void> => {
-    await toPane("terminals");
-    await tabTo("terminal-input-m1");
-    await page.keyboard.type(`${line}\n`);
-    await press("F6");
-  };
 
-  async function begin(name: string, seed: string): Promise<void> {
-    // a window that comes back from another lab draws its view anew, and the focus is gone with the old one
-    const inView = (): Promise<boolean> => page.evaluate("document.activeElement.closest('main') !== null");
-    for (let tries = 0; tries === 0 || (tries < 5 && !(await inView())); tries++) {
-      await press("9");
+    test("on systemd: a hint is taken, the check goes green by itself, the debrief tells RPO and RTO and is saved", async () => {
+      await page.getByTestId("view-drills").click();
       await page.getByTestId("drills-list").waitFor();
-    }
-    // the list is one stop, at what comes next for this learner
-    await tabTo((await page.getByTestId("drills-list").locator("[tabindex='0']").getAttribute("data-testid"))!);
-    await press(name === "one-key" ? "Home" : "End", "Enter");
-    await tabTo("drill-seed");
-    await page.keyboard.type(seed);
-    await tabTo("drill-start");
-    await press("Enter");
-    await page.getByTestId("drill-pane").waitFor();
-    await page.getByTestId("drill-figures").waitFor();
-  }
+      expect(await violations()).toEqual([]);
+      await begin("one-key", "7");
+      const pane = page.getByTestId("drill-pane");
+      await pane.getByText("seed 7").waitFor();
+      const value = await pane.locator("td").nth(1).innerText();
+      await state("check-done", "passed", "false").waitFor();
+      await toPane("drill");
+      await tabTo("drill-hint");
+      await press("Enter");
+      await page.getByTestId("drill-hints").getByText("Type first.").waitFor();
+      expect(await violations()).toEqual([]);
+      await type(`etcdctl put color ${value}`);
+      await state("check-done", "passed", "true").first().waitFor();
+      await toPane("drill");
+      await tabTo("drill-finish");
+      await press("Enter");
+      const debrief = page.getByTestId("debrief");
+      await debrief.getByText("Passed: 95 of 100 points").waitFor();
+      await debrief.getByText("Nothing that was acknowledged is lost.").waitFor();
+      await page.getByTestId("debrief-timeline").getByText(`etcdctl put color ${value}`).waitFor();
+      expect(await violations()).toEqual([]);
+      for (const [format, expected] of [
+        ["markdown", "# One key"],
+        ["html", "<!doctype html>"],
+        ["json", '"points": 95'],
+      ] as const) {
+        const text = await window.saved(() => page.getByTestId(`export-${format}`).click());
+        expect(text.toLowerCase()).toContain(expected.toLowerCase());
+      }
+      await page.getByTestId("drill-leave").click();
+      await page.getByTestId("drill-leave-ask").getByText("Your points stay in your record.").waitFor();
+      await page.getByTestId("drill-leave-go").click();
+      await page.getByTestId("drill-one-key").getByText("95 points").waitFor();
+    });
 
-  test("on systemd: a hint is taken, the check goes green by itself, the debrief tells RPO and RTO and is saved", async () => {
-    await page.getByTestId("view-drills").click();
-    await page.getByTestId("drills-list").waitFor();
-    expect(await violations()).toEqual([]);
-    await begin("one-key", "7");
-    const pane = page.getByTestId("drill-pane");
-    await pane.getByText("seed 7").waitFor();
-    const value = await pane.locator("td").nth(1).innerText();
-    await state("check-done", "passed", "false").waitFor();
-    await toPane("drill");
-    await tabTo("drill-hint");
-    await press("Enter");
-    await page.getByTestId("drill-hints").getByText("Type first.").waitFor();
-    expect(await violations()).toEqual([]);
-    await type(`etcdctl put color ${value}`);
-    await state("check-done", "passed", "true").first().waitFor();
-    await toPane("drill");
-    await tabTo("drill-finish");
-    await press("Enter");
-    const debrief = page.getByTestId("debrief");
-    await debrief.getByText("Passed: 95 of 100 points").waitFor();
-    await debrief.getByText("Nothing that was acknowledged is lost.").waitFor();
-    await page.getByTestId("debrief-timeline").getByText(`etcdctl put color ${value}`).waitFor();
-    expect(await violations()).toEqual([]);
-    for (const [format, expected] of [
-      ["markdown", "# One key"],
-      ["html", "<!doctype html>"],
-      ["json", '"points": 95'],
-    ] as const) {
-      const text = await window.saved(() => page.getByTestId(`export-${format}`).click());
-      expect(text.toLowerCase()).toContain(expected.toLowerCase());
-    }
-    await page.getByTestId("drill-leave").click();
-    await page.getByTestId("drill-leave-ask").getByText("Your points stay in your record.").waitFor();
-    await page.getByTestId("drill-leave-go").click();
-    await page.getByTestId("drill-one-key").getByText("95 points").waitFor();
-  });
+    test("on kubeadm: kubectl scale is seen to travel through the control plane, and the drill is passed", async () => {
+      await begin("one-scale", "");
+      await type("kubectl label deployment shop seen=before");
+      await page.getByTestId("terminal").getByText("deployment.apps/shop labeled").first().waitFor();
+      await press("8");
+      await page.getByTestId("resource-deployments").waitFor();
+      await press("Tab", "Tab", "Home");
+      const at = (): Promise<string> => page.evaluate("document.activeElement.dataset.testid");
+      await expect.poll(at).toBe("resource-apiregistration.k8s.io/apiservices");
+      for (let row = 0; row < 30 && (await at()) !== "resource-deployments"; row++) {
+        const before = await at();
+        await press("ArrowDown");
+        await expect.poll(at).not.toBe(before);
+      }
+      await press("Enter");
+      await page.getByTestId("object-list").getByText("/registry/deployments/default/shop").waitFor();
+      await tabTo("object-list");
+      await press("ArrowDown", "Enter");
+      await page.getByTestId("object-yaml").getByText("name: shop").waitFor();
+      const [version, revision] = await page.getByTestId("object-revision").locator("b").allInnerTexts();
+      expect(version).toMatch(/^\d+$/);
+      expect(revision).toBe(version);
+      expect(await violations()).toEqual([]);
+      await press("8", "Tab", "ArrowRight");
+      await expect.poll(() => page.getByRole("radio", { name: "Commands" }).getAttribute("aria-checked")).toBe("true");
+      // it was asked before anybody looked
+      await page.getByTestId("journey").getByText("kubectl label").waitFor();
+      await type("kubectl scale deployment shop --replicas=2");
+      await page.getByTestId("journey").getByText("kubectl scale").waitFor();
+      await state("stop-again", "state", "reached").waitFor();
+      await page
+        .getByTestId("followed-tree")
+        .getByText(/^pods\/shop-/)
+        .first()
+        .waitFor();
+      expect(await violations()).toEqual([]);
+      await press("8", "Tab", "ArrowRight");
+      await page.getByTestId("revisions").getByText("serves").waitFor();
+      expect(await violations()).toEqual([]);
+      // before that, one is asked whether to finish all the same
+      await state("check-done", "passed", "true").first().waitFor();
+      await page.getByTestId("drill-finish").click();
+      await page.getByText("Passed, 100 of 100 points").waitFor();
+      await page.getByTestId("view-drills").click();
+      await page.getByTestId("debrief").getByText("longest Kubernetes API outage").waitFor();
+      expect(await page.getByTestId("debrief").getByRole("heading", { name: "RPO" }).count()).toBe(0);
+      await page.getByTestId("debrief").getByText("Misconception: to do nothing").waitFor();
+      await page.getByTestId("drill-leave").click();
+      await page.getByTestId("drill-leave-go").click();
+      await page.getByTestId("drill-one-scale").getByText("100 points").waitFor();
+    });
 
-  test("on kubeadm: kubectl scale is seen to travel through the control plane, and the drill is passed", async () => {
-    await begin("one-scale", "");
-    await type("kubectl label deployment shop seen=before");
-    await page.getByTestId("terminal").getByText("deployment.apps/shop labeled").first().waitFor();
-    await press("8");
-    await page.getByTestId("resource-deployments").waitFor();
-    await press("Tab", "Tab", "Home");
-    const at = (): Promise<string> => page.evaluate("document.activeElement.dataset.testid");
-    await expect.poll(at).toBe("resource-apiregistration.k8s.io/apiservices");
-    for (let row = 0; row < 30 && (await at()) !== "resource-deployments"; row++) {
-      const before = await at();
-      await press("ArrowDown");
-      await expect.poll(at).not.toBe(before);
-    }
-    await press("Enter");
-    await page.getByTestId("object-list").getByText("/registry/deployments/default/shop").waitFor();
-    await tabTo("object-list");
-    await press("ArrowDown", "Enter");
-    await page.getByTestId("object-yaml").getByText("name: shop").waitFor();
-    const [version, revision] = await page.getByTestId("object-revision").locator("b").allInnerTexts();
-    expect(version).toMatch(/^\d+$/);
-    expect(revision).toBe(version);
-    expect(await violations()).toEqual([]);
-    await press("8", "Tab", "ArrowRight");
-    await expect.poll(() => page.getByRole("radio", { name: "Commands" }).getAttribute("aria-checked")).toBe("true");
-    // it was asked before anybody looked
-    await page.getByTestId("journey").getByText("kubectl label").waitFor();
-    await type("kubectl scale deployment shop --replicas=2");
-    await page.getByTestId("journey").getByText("kubectl scale").waitFor();
-    await state("stop-again", "state", "reached").waitFor();
-    await page
-      .getByTestId("followed-tree")
-      .getByText(/^pods\/shop-/)
-      .first()
-      .waitFor();
-    expect(await violations()).toEqual([]);
-    await press("8", "Tab", "ArrowRight");
-    await page.getByTestId("revisions").getByText("serves").waitFor();
-    expect(await violations()).toEqual([]);
-    // before that, one is asked whether to finish all the same
-    await state("check-done", "passed", "true").first().waitFor();
-    await page.getByTestId("drill-finish").click();
-    await page.getByText("Passed, 100 of 100 points").waitFor();
-    await page.getByTestId("view-drills").click();
-    await page.getByTestId("debrief").getByText("longest Kubernetes API outage").waitFor();
-    expect(await page.getByTestId("debrief").getByRole("heading", { name: "RPO" }).count()).toBe(0);
-    await page.getByTestId("debrief").getByText("Misconception: to do nothing").waitFor();
-    await page.getByTestId("drill-leave").click();
-    await page.getByTestId("drill-leave-go").click();
-    await page.getByTestId("drill-one-scale").getByText("100 points").waitFor();
-  });
-
-  test("an exam: tasks on one clock, no check and no hint while it lasts, marks at its end", async () => {
-    await page.getByTestId("exam-wish").click();
-    await page.getByText("2 drills to draw from.").waitFor();
-    expect(await violations()).toEqual([]);
-    await page.getByTestId("exam-draw").click();
-    await page.getByTestId("exam").getByText("02:00 left").waitFor();
-    await page.getByTestId("exam-begin-one-key").click();
-    const pane = page.getByTestId("drill-pane");
-    const value = await pane.locator("td").nth(1).innerText();
-    await type(`etcdctl put color ${value}; drill check`);
-    await page.getByTestId("terminal").getByText("there is no check in an exam").first().waitFor();
-    expect([await page.getByTestId("drill-hint").count(), await page.getByTestId("check-done").count()]).toEqual([0, 0]);
-    expect(await violations()).toEqual([]);
-    await page.getByTestId("drill-finish").click();
-    await page.getByTestId("drill-finish").click();
-    await page.getByTestId("exam").getByText("handed in").waitFor();
-    await page.getByTestId("exam-hand-in").click();
-    await page.getByText("1 task would get no points.").waitFor();
-    await page.getByTestId("exam-hand-in").click();
-    await page.getByTestId("exam-result").getByText("Not passed: 33 %").waitFor();
-    expect(await violations()).toEqual([]);
-    await page.getByTestId("exam-close").click();
-    await page.getByTestId("drills-list").waitFor();
-  });
-});
+    test("an exam: tasks on one clock, no check and no hint while it lasts, marks at its end", async () => {
+      await page.getByTestId("exam-wish").click();
+      await page.getByText("2 drills to draw from.").waitFor();
+      expect(await violations()).toEqual([]);
+      await page.getByTestId("exam-draw").click();
+      await page.getByTestId("exam").getByText("02:00 left").waitFor();
+      await page.getByTestId("exam-begin-one-key").click();
+      const pane = page.getByTestId("drill-pane");
+      const value = await pane.locator("td").nth(1).innerText();
+      await type(`etcdctl put color ${value}; drill check`);
+      await page.getByTestId("terminal").getByText("there is no check in an exam").first().waitFor();
+      expect([await page.getByTestId("drill-hint").count(), await page.getByTestId("check-done").count()]).toEqual([
+        0, 0,
+      ]);
+      expect(await violations()).toEqual([]);
+      await page.getByTestId("drill-finish").click();
+      await page.getByTestId("drill-finish").click();
+      await page.getByTestId("exam").getByText("handed in").waitFor();
+      await page.getByTestId("exam-hand-in").click();
+      await page.getByText("1 task would get no points.").waitFor();
+      await page.getByTestId("exam-hand-in").click();
+      await page.getByTestId("exam-result").getByText("Not passed: 33 %").waitFor();
+      expect(await violations()).toEqual([]);
+      await page.getByTestId("exam-close").click();
+      await page.getByTestId("drills-list").waitFor();
+    });
+  },
+);

@@ -9,52 +9,60 @@ const HOUR = 3600_000;
 const STEP_MS = 4000;
 const VIEWS = ["cluster", "log", "keys", "timeline", "members", "watchers", "snapshots"] as const;
 
-describe.skipIf(chromiumPath === undefined)("eight hours in Chromium (apt-get install chromium)", { timeout: 300_000 }, () => {
-  let browser: Browser;
-  beforeAll(async () => {
-    browser = await browserForWindow();
-  });
-  afterAll(() => browser.close());
+describe.skipIf(chromiumPath === undefined)(
+  "eight hours in Chromium (apt-get install chromium)",
+  { timeout: 300_000 },
+  () => {
+    let browser: Browser;
+    beforeAll(async () => {
+      browser = await browserForWindow();
+    });
+    afterAll(() => browser.close());
 
-  test("neither memory nor elements nor listeners grow while all views are looked at again and again", async () => {
-    let now = Date.now() - 8 * HOUR;
-    const begin = now;
-    const window = await RecordedWindow.open(browser, { live: false, now: () => now, keys: 2000, answers: false }, { reducedMotion: "no-preference" });
-    const { page, lab } = window;
-    const devtools = await window.context.newCDPSession(page);
-    let round = 0;
+    test("neither memory nor elements nor listeners grow while all views are looked at again and again", async () => {
+      let now = Date.now() - 8 * HOUR;
+      const begin = now;
+      const window = await RecordedWindow.open(
+        browser,
+        { live: false, now: () => now, keys: 2000, answers: false },
+        { reducedMotion: "no-preference" },
+      );
+      const { page, lab } = window;
+      const devtools = await window.context.newCDPSession(page);
+      let round = 0;
 
-    const after = async (hours: number): Promise<{ megabytes: number; nodes: number; listeners: number }> => {
-      while (now - begin < hours * HOUR) {
-        await page.getByTestId(`view-${VIEWS[round++ % VIEWS.length]!}`).click();
-        for (let step = 0; step < 300; step++) {
-          now += STEP_MS;
+      const after = async (hours: number): Promise<{ megabytes: number; nodes: number; listeners: number }> => {
+        while (now - begin < hours * HOUR) {
+          await page.getByTestId(`view-${VIEWS[round++ % VIEWS.length]!}`).click();
+          for (let step = 0; step < 300; step++) {
+            now += STEP_MS;
+            lab.step();
+            // no more than a window can take at once
+            if (step % 50 === 0) await page.evaluate("new Promise(requestAnimationFrame)");
+          }
+          await lab.execute("fault.link", { from: "m1", to: "m2", kind: "delay", amount: 5 });
           lab.step();
-          // no more than a window can take at once
-          if (step % 50 === 0) await page.evaluate("new Promise(requestAnimationFrame)");
+          await lab.execute("fault.heal", {});
         }
-        await lab.execute("fault.link", { from: "m1", to: "m2", kind: "delay", amount: 5 });
-        lab.step();
-        await lab.execute("fault.heal", {});
-      }
-      await page.getByTestId("view-cluster").click();
-      // what is fetched at ease has come, and marks have landed, however long that takes a busy machine
-      await page.waitForTimeout(1500);
-      await expect.poll(() => page.locator(".flight").count()).toBe(0);
-      return settled();
-    };
-    /** What is left once nothing more goes: elements that the page let go of may take some collections. */
-    const settled = async (before = Infinity): Promise<{ megabytes: number; nodes: number; listeners: number }> => {
-      await devtools.send("HeapProfiler.collectGarbage");
-      const { usedSize } = await devtools.send("Runtime.getHeapUsage");
-      const { nodes, jsEventListeners } = await devtools.send("Memory.getDOMCounters");
-      return nodes < before ? settled(nodes) : { megabytes: usedSize / 1e6, nodes, listeners: jsEventListeners };
-    };
-    const three = await after(3);
-    const eight = await after(8);
-    expect(eight.megabytes - three.megabytes).toBeLessThan(3);
-    expect(eight.nodes).toBeLessThan(three.nodes * 1.3);
-    expect(eight.listeners).toBeLessThan(three.listeners * 1.3);
-    await window.close();
-  });
-});
+        await page.getByTestId("view-cluster").click();
+        // what is fetched at ease has come, and marks have landed, however long that takes a busy machine
+        await page.waitForTimeout(1500);
+        await expect.poll(() => page.locator(".flight").count()).toBe(0);
+        return settled();
+      };
+      /** What is left once nothing more goes: elements that the page let go of may take some collections. */
+      const settled = async (before = Infinity): Promise<{ megabytes: number; nodes: number; listeners: number }> => {
+        await devtools.send("HeapProfiler.collectGarbage");
+        const { usedSize } = await devtools.send("Runtime.getHeapUsage");
+        const { nodes, jsEventListeners } = await devtools.send("Memory.getDOMCounters");
+        return nodes < before ? settled(nodes) : { megabytes: usedSize / 1e6, nodes, listeners: jsEventListeners };
+      };
+      const three = await after(3);
+      const eight = await after(8);
+      expect(eight.megabytes - three.megabytes).toBeLessThan(3);
+      expect(eight.nodes).toBeLessThan(three.nodes * 1.3);
+      expect(eight.listeners).toBeLessThan(three.listeners * 1.3);
+      await window.close();
+    });
+  },
+);

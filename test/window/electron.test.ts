@@ -1,202 +1,247 @@
 /** The desktop app: as `npm start` opens it, and packed as people install it. With WINDOW_IN=electron other tests of the window run in it too. */
 import { execFile } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { promisify } from "node:util";
 import type { ElectronApplication, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { freePort } from "../peers/harness/ports.ts";
-import { asUser, electronPath, openDesktopApp, openPackedApp, packed, type PackedApp, userEnvironment, WHAT_ELECTRON_NEEDS } from "./desktop-app.ts";
+import {
+  asUser,
+  electronPath,
+  openDesktopApp,
+  openPackedApp,
+  packed,
+  type PackedApp,
+  userEnvironment,
+  WHAT_ELECTRON_NEEDS,
+} from "./desktop-app.ts";
 
 const PATIENCE_MS = 60_000;
 
-describe.skipIf(electronPath === undefined)(`the app in Electron (${WHAT_ELECTRON_NEEDS})`, { timeout: 180_000 }, () => {
-  const folder = mkdtempSync(join(tmpdir(), "quorum-lab-electron-"));
-  let installed: string;
-  beforeAll(() => {
-    installed = packed(join(folder, "out"));
-  }, 300_000);
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+describe.skipIf(electronPath === undefined)(
+  `the app in Electron (${WHAT_ELECTRON_NEEDS})`,
+  { timeout: 180_000 },
+  () => {
+    const folder = mkdtempSync(join(tmpdir(), "quorum-lab-electron-"));
+    let installed: string;
+    beforeAll(() => {
+      installed = packed(join(folder, "out"));
+    }, 300_000);
+    afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-  async function serving(page: Page, members: number): Promise<Page> {
-    page.setDefaultTimeout(PATIENCE_MS);
-    await page
-      .getByTestId("sentence")
-      .getByText(`${members} of ${members} ${members === 1 ? "member serves" : "members serve"}.`)
-      .waitFor();
-    return page;
-  }
-  async function opened(home: string, members: number): Promise<{ app: ElectronApplication; page: Page }> {
-    mkdirSync(join(folder, home), { recursive: true });
-    const app = await openDesktopApp(electronPath!, [`--members=${members}`], join(folder, home));
-    return { app, page: await serving(await app.firstWindow(), members) };
-  }
-  async function openedInstalled(...args: string[]): Promise<PackedApp> {
-    mkdirSync(join(folder, "installed"), { recursive: true });
-    const app = await openPackedApp(installed, ["--members=1", ...args], join(folder, "installed"));
-    await serving(app.page, 1);
-    return app;
-  }
-  /** Types into the terminal of m1 and waits for what it answers. */
-  async function typed(page: Page, line: string, answer: string | RegExp): Promise<void> {
-    await page.getByTestId("terminal-input-m1").focus();
-    await page.keyboard.type(`clear; ${line}\n`);
-    await page.getByTestId("terminal").getByText(answer).first().waitFor();
-  }
-  const pidOfEtcd = async (page: Page): Promise<number> => {
-    await typed(page, 'echo "etcd is $(pidof etcd)."', /^etcd is \d+\.$/);
-    return Number(
-      /^etcd is (\d+)\.$/.exec(
-        await page
-          .getByTestId("terminal")
-          .getByText(/^etcd is \d+\.$/)
-          .first()
-          .innerText(),
-      )![1],
-    );
-  };
-
-  test("opens isolated and shows a led cluster, with the settings that a browser has stored, and stores its own there", async () => {
-    const settings = join(folder, "copy/data/quorum-lab/window.json");
-    mkdirSync(dirname(settings), { recursive: true });
-    writeFileSync(settings, JSON.stringify({ version: 1, theme: "dark", view: "log" }));
-    const { app, page } = await opened("copy", 3);
-    try {
-      expect(await page.evaluate("[typeof require, typeof process, typeof window.quorumLab].join()")).toBe("undefined,undefined,object");
-      expect(await page.evaluate("window.open('https://example.org') === null")).toBe(true);
-      const preferences = await app.evaluate(({ BrowserWindow }) => {
-        const contents = BrowserWindow.getAllWindows()[0]?.webContents as unknown as { getLastWebPreferences(): Record<string, unknown> };
-        const { contextIsolation, sandbox, nodeIntegration } = contents.getLastWebPreferences();
-        return { contextIsolation, sandbox, nodeIntegration };
-      });
-      expect(preferences).toEqual({ contextIsolation: true, sandbox: true, nodeIntegration: false });
-
-      await page.getByTestId("log").waitFor();
-      await expect.poll(() => page.locator("html").getAttribute("data-theme")).toBe("dark");
-      await page.getByTestId("view-keys").click();
-      await expect.poll((): unknown => JSON.parse(readFileSync(settings, "utf8"))).toMatchObject({ version: 1, theme: "dark", view: "keys" });
-    } finally {
-      await app.close();
+    async function serving(page: Page, members: number): Promise<Page> {
+      page.setDefaultTimeout(PATIENCE_MS);
+      await page
+        .getByTestId("sentence")
+        .getByText(`${members} of ${members} ${members === 1 ? "member serves" : "members serve"}.`)
+        .waitFor();
+      return page;
     }
-  });
-
-  test("a second start opens the lab that it names, publishes its ports, and reports what it cannot apply", async () => {
-    const home = join(folder, "twice");
-    const { app } = await opened("twice", 1);
-    const startAgain = (...args: string[]): Promise<unknown> => {
-      const [program, ...words] = asUser([electronPath!, resolve("."), ...args]);
-      return promisify(execFile)(program!, words, { cwd: home, env: userEnvironment(home) });
+    async function opened(home: string, members: number): Promise<{ app: ElectronApplication; page: Page }> {
+      mkdirSync(join(folder, home), { recursive: true });
+      const app = await openDesktopApp(electronPath!, [`--members=${members}`], join(folder, home));
+      return { app, page: await serving(await app.firstWindow(), members) };
+    }
+    async function openedInstalled(...args: string[]): Promise<PackedApp> {
+      mkdirSync(join(folder, "installed"), { recursive: true });
+      const app = await openPackedApp(installed, ["--members=1", ...args], join(folder, "installed"));
+      await serving(app.page, 1);
+      return app;
+    }
+    /** Types into the terminal of m1 and waits for what it answers. */
+    async function typed(page: Page, line: string, answer: string | RegExp): Promise<void> {
+      await page.getByTestId("terminal-input-m1").focus();
+      await page.keyboard.type(`clear; ${line}\n`);
+      await page.getByTestId("terminal").getByText(answer).first().waitFor();
+    }
+    const pidOfEtcd = async (page: Page): Promise<number> => {
+      await typed(page, 'echo "etcd is $(pidof etcd)."', /^etcd is \d+\.$/);
+      return Number(
+        /^etcd is (\d+)\.$/.exec(
+          await page
+            .getByTestId("terminal")
+            .getByText(/^etcd is \d+\.$/)
+            .first()
+            .innerText(),
+        )![1],
+      );
     };
-    try {
-      const port = await freePort();
-      const args = ["--lab", "./other", "--members", "2", "--publish", `127.0.0.1:${port}:m2:2379`];
-      const [second] = await Promise.all([app.waitForEvent("window", { timeout: PATIENCE_MS }), startAgain(...args)]);
-      await serving(second, 2);
-      expect(existsSync(join(home, "other/lab.json"))).toBe(true);
-      expect(await (await fetch(`http://127.0.0.1:${port}/health`)).json()).toMatchObject({ health: "true" });
 
-      const errors = await app.evaluateHandle(({ dialog }) => {
-        const details: string[] = [];
-        Object.assign(dialog, { showMessageBox: async ({ detail }: { detail: string }) => ({ response: details.push(detail) }) });
-        return details;
-      });
-      // the same command line again is no error
-      await startAgain(...args);
-      await startAgain("--labs", "elsewhere");
-      await startAgain("--lab", "./other", "--publish", "127.0.0.1:0:m7:2379");
+    test("opens isolated and shows a led cluster, with the settings that a browser has stored, and stores its own there", async () => {
+      const settings = join(folder, "copy/data/quorum-lab/window.json");
+      mkdirSync(dirname(settings), { recursive: true });
+      writeFileSync(settings, JSON.stringify({ version: 1, theme: "dark", view: "log" }));
+      const { app, page } = await opened("copy", 3);
+      try {
+        expect(await page.evaluate("[typeof require, typeof process, typeof window.quorumLab].join()")).toBe(
+          "undefined,undefined,object",
+        );
+        expect(await page.evaluate("window.open('https://example.org') === null")).toBe(true);
+        const preferences = await app.evaluate(({ BrowserWindow }) => {
+          const contents = BrowserWindow.getAllWindows()[0]?.webContents as unknown as {
+            getLastWebPreferences(): Record<string, unknown>;
+          };
+          const { contextIsolation, sandbox, nodeIntegration } = contents.getLastWebPreferences();
+          return { contextIsolation, sandbox, nodeIntegration };
+        });
+        expect(preferences).toEqual({ contextIsolation: true, sandbox: true, nodeIntegration: false });
+
+        await page.getByTestId("log").waitFor();
+        await expect.poll(() => page.locator("html").getAttribute("data-theme")).toBe("dark");
+        await page.getByTestId("view-keys").click();
+        await expect
+          .poll((): unknown => JSON.parse(readFileSync(settings, "utf8")))
+          .toMatchObject({ version: 1, theme: "dark", view: "keys" });
+      } finally {
+        await app.close();
+      }
+    });
+
+    test("a second start opens the lab that it names, publishes its ports, and reports what it cannot apply", async () => {
+      const home = join(folder, "twice");
+      const { app } = await opened("twice", 1);
+      const startAgain = (...args: string[]): Promise<unknown> => {
+        const [program, ...words] = asUser([electronPath!, resolve("."), ...args]);
+        return promisify(execFile)(program!, words, { cwd: home, env: userEnvironment(home) });
+      };
+      try {
+        const port = await freePort();
+        const args = ["--lab", "./other", "--members", "2", "--publish", `127.0.0.1:${port}:m2:2379`];
+        const [second] = await Promise.all([app.waitForEvent("window", { timeout: PATIENCE_MS }), startAgain(...args)]);
+        await serving(second, 2);
+        expect(existsSync(join(home, "other/lab.json"))).toBe(true);
+        expect(await (await fetch(`http://127.0.0.1:${port}/health`)).json()).toMatchObject({ health: "true" });
+
+        const errors = await app.evaluateHandle(({ dialog }) => {
+          const details: string[] = [];
+          Object.assign(dialog, {
+            showMessageBox: async ({ detail }: { detail: string }) => ({ response: details.push(detail) }),
+          });
+          return details;
+        });
+        // the same command line again is no error
+        await startAgain(...args);
+        await startAgain("--labs", "elsewhere");
+        await startAgain("--lab", "./other", "--publish", "127.0.0.1:0:m7:2379");
+        await expect
+          .poll(() => errors.jsonValue(), { timeout: PATIENCE_MS })
+          .toEqual([
+            expect.stringContaining("--labs cannot change while Quorum Lab is running"),
+            expect.stringContaining("m7"),
+          ]);
+      } finally {
+        await app.close();
+      }
+    });
+
+    test("where Chromium's files were in the data directory, as on macOS, they move into a subdirectory and nothing stored is lost", async () => {
+      const home = join(folder, "moved");
+      const before = await opened("moved", 1);
+      await before.page.evaluate("localStorage.kept = 'yes'");
+      await before.page.getByTestId("view-keys").click();
+      const data = join(home, "data/quorum-lab");
       await expect
-        .poll(() => errors.jsonValue(), { timeout: PATIENCE_MS })
-        .toEqual([expect.stringContaining("--labs cannot change while Quorum Lab is running"), expect.stringContaining("m7")]);
-    } finally {
-      await app.close();
-    }
-  });
+        .poll(() => existsSync(join(data, "window.json")) && readFileSync(join(data, "window.json"), "utf8"))
+        .toContain('"keys"');
+      const userData = await before.app.evaluate(({ app }) => app.getPath("userData"));
+      await before.app.close();
+      const ours = readdirSync(data);
+      // written only for the test driver
+      rmSync(join(userData, "DevToolsActivePort"), { force: true });
+      for (const name of readdirSync(userData)) renameSync(join(userData, name), join(data, name));
 
-  test("where Chromium's files were in the data directory, as on macOS, they move into a subdirectory and nothing stored is lost", async () => {
-    const home = join(folder, "moved");
-    const before = await opened("moved", 1);
-    await before.page.evaluate("localStorage.kept = 'yes'");
-    await before.page.getByTestId("view-keys").click();
-    const data = join(home, "data/quorum-lab");
-    await expect.poll(() => existsSync(join(data, "window.json")) && readFileSync(join(data, "window.json"), "utf8")).toContain('"keys"');
-    const userData = await before.app.evaluate(({ app }) => app.getPath("userData"));
-    await before.app.close();
-    const ours = readdirSync(data);
-    // written only for the test driver
-    rmSync(join(userData, "DevToolsActivePort"), { force: true });
-    for (const name of readdirSync(userData)) renameSync(join(userData, name), join(data, name));
+      const app = await openDesktopApp(electronPath!, [`--user-data-dir=${data}`], home);
+      try {
+        const page = await serving(await app.firstWindow(), 1);
+        expect(await page.evaluate("localStorage.kept")).toBe("yes");
+        await page.getByTestId("keys").waitFor();
+        expect(readdirSync(data).sort()).toEqual([...ours, "chromium"].sort());
+      } finally {
+        await app.close();
+      }
+    });
 
-    const app = await openDesktopApp(electronPath!, [`--user-data-dir=${data}`], home);
-    try {
-      const page = await serving(await app.firstWindow(), 1);
-      expect(await page.evaluate("localStorage.kept")).toBe("yes");
-      await page.getByTestId("keys").waitFor();
-      expect(readdirSync(data).sort()).toEqual([...ours, "chromium"].sort());
-    } finally {
-      await app.close();
-    }
-  });
+    test("is packed with fuses that ignore NODE_OPTIONS and --inspect, and still runs as Node", async () => {
+      const env = { ...process.env, ELECTRON_RUN_AS_NODE: "1", NODE_OPTIONS: "--title=changed" };
+      const title = async (program: string): Promise<string> =>
+        (await promisify(execFile)(program, ["-p", "process.title === 'changed'"], { env })).stdout;
+      expect([await title(electronPath!), await title(installed)]).toEqual(["true\n", "false\n"]);
+      const port = await freePort();
+      const app = await openedInstalled(`--inspect=127.0.0.1:${port}`);
+      try {
+        await expect(fetch(`http://127.0.0.1:${port}/json/list`)).rejects.toMatchObject({
+          cause: { code: "ECONNREFUSED" },
+        });
+      } finally {
+        await app.close();
+      }
+    });
 
-  test("is packed with fuses that ignore NODE_OPTIONS and --inspect, and still runs as Node", async () => {
-    const env = { ...process.env, ELECTRON_RUN_AS_NODE: "1", NODE_OPTIONS: "--title=changed" };
-    const title = async (program: string): Promise<string> => (await promisify(execFile)(program, ["-p", "process.title === 'changed'"], { env })).stdout;
-    expect([await title(electronPath!), await title(installed)]).toEqual(["true\n", "false\n"]);
-    const port = await freePort();
-    const app = await openedInstalled(`--inspect=127.0.0.1:${port}`);
-    try {
-      await expect(fetch(`http://127.0.0.1:${port}/json/list`)).rejects.toMatchObject({ cause: { code: "ECONNREFUSED" } });
-    } finally {
-      await app.close();
-    }
-  });
+    test("installed, its curl and openssl name the TLS alert that they receive", async () => {
+      const home = join(folder, "tls");
+      const quorumLab = (...args: string[]) =>
+        promisify(execFile)(join(dirname(installed), "quorum-lab"), args, { env: userEnvironment(home) });
+      await quorumLab("lab", "create", "secure", "--template", "tls", "--members", "1");
+      const script = "curl -k https://m1:2379/health; sleep 1 | openssl s_client -connect m1:2379 > /dev/null; true";
+      const { stderr } = await quorumLab("sh", "--lab", "secure", "-c", script);
+      expect(stderr).toContain("curl: (56) OpenSSL SSL_read: ssl/tls alert certificate required");
+      expect(stderr).toContain("tlsv13 alert certificate required");
+    });
 
-  test("installed, its curl and openssl name the TLS alert that they receive", async () => {
-    const home = join(folder, "tls");
-    const quorumLab = (...args: string[]) => promisify(execFile)(join(dirname(installed), "quorum-lab"), args, { env: userEnvironment(home) });
-    await quorumLab("lab", "create", "secure", "--template", "tls", "--members", "1");
-    const script = "curl -k https://m1:2379/health; sleep 1 | openssl s_client -connect m1:2379 > /dev/null; true";
-    const { stderr } = await quorumLab("sh", "--lab", "secure", "-c", script);
-    expect(stderr).toContain("curl: (56) OpenSSL SSL_read: ssl/tls alert certificate required");
-    expect(stderr).toContain("tlsv13 alert certificate required");
-  });
+    test("is packed in an archive, with all that its processes run beside it", () => {
+      const resources = join(dirname(installed), "resources");
+      expect(readdirSync(resources)).toEqual(expect.arrayContaining(["app.asar", "drills", "licences", "window"]));
+      for (const part of ["bin", "lib"])
+        expect(readdirSync(join(resources, part))).toEqual(
+          readdirSync(join("dist", part)).filter((name) => !/^api\.|\.(cache|map)/.test(name)),
+        );
+    });
 
-  test("is packed in an archive, with all that its processes run beside it", () => {
-    const resources = join(dirname(installed), "resources");
-    expect(readdirSync(resources)).toEqual(expect.arrayContaining(["app.asar", "drills", "licences", "window"]));
-    for (const part of ["bin", "lib"])
-      expect(readdirSync(join(resources, part))).toEqual(readdirSync(join("dist", part)).filter((name) => !/^api\.|\.(cache|map)/.test(name)));
-  });
+    test("installed, it runs members, an API server and a second lab; its members end with it, also when it is killed, and their data stay", async () => {
+      const first = await openedInstalled();
+      let app = first;
+      try {
+        await typed(first.page, "etcdctl put kept here", "OK");
+        await typed(
+          first.page,
+          "systemctl start kube-apiserver; until kubectl get namespace kube-system -o name; do sleep 0.3; done",
+          "namespace/kube-system",
+        );
+        await first.page.getByTestId("lab-menu").click();
+        await first.page.getByRole("menuitem", { name: "New lab..." }).click();
+        await first.page.getByTestId("lab-name").fill("Second");
+        await first.page.getByTestId("lab-members").fill("1");
+        await first.page.getByTestId("lab-create").click();
+        await first.page.getByTestId("lab-go").click();
+        await first.page.getByTestId("lab-menu").filter({ hasText: "Second" }).waitFor();
+        const member = await pidOfEtcd(first.page);
+        expect(process.kill(member, 0)).toBe(true);
+        process.kill(first.pid, "SIGKILL");
+        await expect.poll(() => runs(member), { timeout: PATIENCE_MS }).toBe(false);
 
-  test("installed, it runs members, an API server and a second lab; its members end with it, also when it is killed, and their data stay", async () => {
-    const first = await openedInstalled();
-    let app = first;
-    try {
-      await typed(first.page, "etcdctl put kept here", "OK");
-      await typed(first.page, "systemctl start kube-apiserver; until kubectl get namespace kube-system -o name; do sleep 0.3; done", "namespace/kube-system");
-      await first.page.getByTestId("lab-menu").click();
-      await first.page.getByRole("menuitem", { name: "New lab..." }).click();
-      await first.page.getByTestId("lab-name").fill("Second");
-      await first.page.getByTestId("lab-members").fill("1");
-      await first.page.getByTestId("lab-create").click();
-      await first.page.getByTestId("lab-go").click();
-      await first.page.getByTestId("lab-menu").filter({ hasText: "Second" }).waitFor();
-      const member = await pidOfEtcd(first.page);
-      expect(process.kill(member, 0)).toBe(true);
-      process.kill(first.pid, "SIGKILL");
-      await expect.poll(() => runs(member), { timeout: PATIENCE_MS }).toBe(false);
-
-      const again = await openedInstalled();
-      app = again;
-      await typed(again.page, "etcdctl get kept", "here");
-      const survivor = await pidOfEtcd(again.page);
-      await app.close();
-      expect(runs(survivor)).toBe(false);
-    } finally {
-      await app.close().catch(() => undefined);
-    }
-  });
-});
+        const again = await openedInstalled();
+        app = again;
+        await typed(again.page, "etcdctl get kept", "here");
+        const survivor = await pidOfEtcd(again.page);
+        await app.close();
+        expect(runs(survivor)).toBe(false);
+      } finally {
+        await app.close().catch(() => undefined);
+      }
+    });
+  },
+);
 
 function runs(pid: number): boolean {
   try {

@@ -22,7 +22,10 @@ interface Member {
 function explained(selected: LogEntryView, term: number, ...members: readonly Member[]): string {
   const state: LabState = {
     ...base,
-    members: members.map(({ commit = 1, role = "follower" }, at) => ({ ...base.members[at]!, raft: { ...base.members[at]!.raft!, commit, role } })),
+    members: members.map(({ commit = 1, role = "follower" }, at) => ({
+      ...base.members[at]!,
+      raft: { ...base.members[at]!.raft!, commit, role },
+    })),
     logs: members.map(({ terms, first = 1, overwritten = [] }, at) => ({
       ...base.logs[at]!,
       entries: terms.map((one, offset) => entry(first + offset, one)),
@@ -48,14 +51,16 @@ test("a majority commits an entry of the current term only", () => {
 });
 
 test("a learner's copy does not count toward a majority", () => {
-  expect(explained(entry(2, 2), 2, { terms: [1, 2] }, { terms: [1] }, { terms: [1] }, { terms: [1, 2], role: "learner" })).toMatch(
-    /on disk at 1 of the 2 members.*Learners do not count/,
-  );
+  expect(
+    explained(entry(2, 2), 2, { terms: [1, 2] }, { terms: [1] }, { terms: [1] }, { terms: [1, 2], role: "learner" }),
+  ).toMatch(/on disk at 1 of the 2 members.*Learners do not count/);
 });
 
 test("an entry that was overwritten on one member is lost only when no other member has it", () => {
   const overwritten = { terms: [1, 3], overwritten: [entry(2, 2)] };
-  expect(explained(entry(2, 2), 3, overwritten, { terms: [1, 2] }, { terms: [1] })).toContain("still on disk at m2, so a future leader may yet commit it");
+  expect(explained(entry(2, 2), 3, overwritten, { terms: [1, 2] }, { terms: [1] })).toContain(
+    "still on disk at m2, so a future leader may yet commit it",
+  );
   expect(explained(entry(2, 2), 3, overwritten, { terms: [1, 3] }, { terms: [1] })).toBe(text.log.lost);
 });
 

@@ -28,7 +28,8 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
     const hosts = ["m1", "m2", "m3", "m4", "m5"];
     const lane = (host: string): Locator => page.getByTestId(`lane-${host}`);
     const letters = (): Locator => page.getByTestId("letters").getByRole("option");
-    const role = async (host: string): Promise<string> => (await lane(host).getByRole("rowheader").innerText()).replace(host, "").trim();
+    const role = async (host: string): Promise<string> =>
+      (await lane(host).getByRole("rowheader").innerText()).replace(host, "").trim();
     /** What the lane shows at an index, in words; "" where it has nothing. */
     const cell = async (host: string, index: number): Promise<string> => {
       const name = await lane(host)
@@ -37,13 +38,18 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       return name.replace(`${host} entry ${index}, `, "");
     };
     const why = (words: RegExp): Promise<void> => page.getByTestId("entry-why").getByText(words).waitFor();
-    const lastOf = async (host: string): Promise<string> => (await lane(host).getByRole("gridcell").last().getAttribute("aria-label"))!.replace(`${host} `, "");
+    const lastOf = async (host: string): Promise<string> =>
+      (await lane(host).getByRole("gridcell").last().getAttribute("aria-label"))!.replace(`${host} `, "");
     async function until(what: string, found: () => Promise<boolean>): Promise<void> {
       try {
         await expect.poll(found, { timeout: 120_000 }).toBe(true);
       } catch (cause) {
-        const lanes = await Promise.all(hosts.map(async (host) => `${host} ${await role(host)}: ${await lastOf(host)}`));
-        throw new Error([`never: ${what}`, ...lanes, await page.getByTestId("mail-count").innerText()].join("; "), { cause });
+        const lanes = await Promise.all(
+          hosts.map(async (host) => `${host} ${await role(host)}: ${await lastOf(host)}`),
+        );
+        throw new Error([`never: ${what}`, ...lanes, await page.getByTestId("mail-count").innerText()].join("; "), {
+          cause,
+        });
       }
     }
     async function palette(words: string): Promise<void> {
@@ -56,7 +62,12 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
      * Takes the letters from the top by key, lets those go of which `goes` says so and loses the others, until `reached`. When nothing waits,
      * `asks` has its next tick: a leader's heartbeat is due, after whose answer it sends again what was lost, or a candidate asks once more.
      */
-    async function play(what: string, goes: (from: string, to: string, words: string) => boolean, reached: () => Promise<boolean>, asks = ""): Promise<void> {
+    async function play(
+      what: string,
+      goes: (from: string, to: string, words: string) => boolean,
+      reached: () => Promise<boolean>,
+      asks = "",
+    ): Promise<void> {
       await until(what, async () => {
         await page.getByTestId("letters").focus();
         // some at a time: where a leader serves, each read brings more of them than a busy machine takes away
@@ -86,7 +97,9 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
         let quiet = 0;
         await play(
           `the election of ${host} is over`,
-          (from, to, words) => words.includes("Vote") && ((from === host && voters.includes(to)) || (voters.includes(from) && to === host)),
+          (from, to, words) =>
+            words.includes("Vote") &&
+            ((from === host && voters.includes(to)) || (voters.includes(from) && to === host)),
           async () => {
             quiet = (await letters().count()) === 0 ? quiet + 1 : 0;
             return (await role(host)) === "leader" || quiet > 6;
@@ -109,7 +122,9 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       await page.getByTestId("sentence").getByText("5 of 5 members serve.").waitFor();
       // the last entry of a founding is the cluster's version, up to four seconds later: it is not to take the figure's index
       await page.getByTestId("terminal-input-m1").focus();
-      await page.keyboard.type(`until etcdctl endpoint status -w fields | grep -q 'StorageVersion.*"${ETCD_MINORS[0]}'; do sleep 0.2; done; echo founded\n`);
+      await page.keyboard.type(
+        `until etcdctl endpoint status -w fields | grep -q 'StorageVersion.*"${ETCD_MINORS[0]}'; do sleep 0.2; done; echo founded\n`,
+      );
       await page
         .locator(".xterm-rows")
         .getByText(/^founded/)
@@ -123,7 +138,8 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       await play(
         "all have the same log, and it is committed",
         () => true,
-        async () => new Set(await Promise.all(hosts.map(lastOf))).size === 1 && (await lastOf(s1)).endsWith("committed"),
+        async () =>
+          new Set(await Promise.all(hosts.map(lastOf))).size === 1 && (await lastOf(s1)).endsWith("committed"),
         s1,
       );
       const [, before, term] = /entry (\d+), term (\d+), committed/.exec(await lastOf(s1))!;
@@ -169,11 +185,19 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       await crash(s1);
       await restart(s5);
       await elect(s5, [s2, s4]);
-      const overwritten = (host: string) => async () => (await cell(host, index)).endsWith(`an entry of term ${term} stood here and was overwritten`);
-      await play("the old entry is overwritten on S2", (from, to) => [from, to].sort().join() === [s2, s5].sort().join(), overwritten(s2), s5);
+      const overwritten = (host: string) => async () =>
+        (await cell(host, index)).endsWith(`an entry of term ${term} stood here and was overwritten`);
+      await play(
+        "the old entry is overwritten on S2",
+        (from, to) => [from, to].sort().join() === [s2, s5].sort().join(),
+        overwritten(s2),
+        s5,
+      );
       await why(/^A leader of a later term overwrote it/);
       // S5's own entry of the old term lies on two now, and nothing of its present term on a majority: still nothing is committed
-      await until("S5's entry is on S2's disk, and not committed", async () => (await cell(s2, index)).startsWith(`${other}, not committed yet`));
+      await until("S5's entry is on S2's disk, and not committed", async () =>
+        (await cell(s2, index)).startsWith(`${other}, not committed yet`),
+      );
       await play(
         "S5's entries are on S3 too, and committed",
         (from, to) => [s2, s3].includes(from) || [s2, s3].includes(to),
@@ -199,7 +223,10 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
 
       // and by itself again: one log, without what was never acknowledged
       await page.keyboard.press("h");
-      for (const host of hosts) await until(`${host} has what was committed`, async () => (await cell(host, index)).startsWith(`${other}, committed`));
+      for (const host of hosts)
+        await until(`${host} has what was committed`, async () =>
+          (await cell(host, index)).startsWith(`${other}, committed`),
+        );
       expect(await overwritten(s1)()).toBe(true);
       await page.getByTestId(`terminal-input-${s1}`).focus();
       await page.keyboard.type("etcdctl get figure && echo end of list\n");

@@ -48,10 +48,27 @@ export class FloodedLab implements LabHost {
       const progress = member.raft!.progress.map((one) => ({ ...one, match: this.last, next: this.last + 1 }));
       this.feed.observed({
         ...member,
-        raft: { ...member.raft!, lastIndex: this.last, commit: this.last, applied: this.last, revision: this.last, progress, observedAt: at },
+        raft: {
+          ...member.raft!,
+          lastIndex: this.last,
+          commit: this.last,
+          applied: this.last,
+          revision: this.last,
+          progress,
+          observedAt: at,
+        },
       });
       if (member === leader) continue;
-      const mark = { id: this.last, at, term, index: first, bytes: 90 * count, reject: false, outcome: "delivered", reason: "" } as const;
+      const mark = {
+        id: this.last,
+        at,
+        term,
+        index: first,
+        bytes: 90 * count,
+        reject: false,
+        outcome: "delivered",
+        reason: "",
+      } as const;
       this.feed.message({ ...mark, from: leader.host, to: member.host, type: "MsgApp", entries: count });
       this.feed.message({ ...mark, from: member.host, to: leader.host, type: "MsgAppResp", entries: 0 });
     }

@@ -17,7 +17,9 @@ describe("what is packed", () => {
   });
 
   test("the docs name the version of Electron that is shipped, and the oldest macOS that it runs on", () => {
-    const { devDependencies } = JSON.parse(readFileSync("tools/installers/package.json", "utf8")) as { devDependencies: { electron: string } };
+    const { devDependencies } = JSON.parse(readFileSync("tools/installers/package.json", "utf8")) as {
+      devDependencies: { electron: string };
+    };
     const page = readFileSync("docs/install.md", "utf8");
     expect(page).toContain(`Electron ${devDependencies.electron}`);
     expect(page).toContain(`macOS ${Number.parseInt(config.mac.minimumSystemVersion, 10)} or later`);
@@ -37,13 +39,22 @@ describe("the app's options", () => {
       published: [],
       files: [],
     });
-    expect(readOptions(["electron", ".", "--members", "many"], 2)).toEqual({ lab: undefined, members: 3, published: [], files: [] });
+    expect(readOptions(["electron", ".", "--members", "many"], 2)).toEqual({
+      lab: undefined,
+      members: 3,
+      published: [],
+      files: [],
+    });
   });
 
   test("a port to be opened to others is told clearly, or it is an error", () => {
     const port = { address: undefined, port: 12379, host: "m1", hostPort: 2379 };
-    expect(readOptions(["electron", ".", "--publish", "12379:m1:2379", "--publish=12379:m1:2379"], 2)).toMatchObject({ published: [port, port] });
-    expect(() => readOptions(["electron", ".", "--publish", "2379"], 2)).toThrow("--publish takes [ADDRESS:]PORT:HOST:HOSTPORT, not 2379");
+    expect(readOptions(["electron", ".", "--publish", "12379:m1:2379", "--publish=12379:m1:2379"], 2)).toMatchObject({
+      published: [port, port],
+    });
+    expect(() => readOptions(["electron", ".", "--publish", "2379"], 2)).toThrow(
+      "--publish takes [ADDRESS:]PORT:HOST:HOSTPORT, not 2379",
+    );
   });
 
   test.each([
@@ -57,18 +68,25 @@ describe("the app's options", () => {
 });
 
 describe("a command line of the installed app", () => {
-  const meant = (line: string) => programFor(line.match(/\S+/g) ?? [], (path) => ["a.db", "lab", "exam"].includes(path));
+  const meant = (line: string) =>
+    programFor(line.match(/\S+/g) ?? [], (path) => ["a.db", "lab", "exam"].includes(path));
 
   test.each(["", "start", "--lab sh", "a.db", "open gone.qrec", "--disable-gpu"])("'%s' opens the window", (line) => {
     expect(meant(line)).toBeUndefined();
   });
 
-  test.each(["sh -c ls", "--members 1 sh a.db", "lab list", "exam --tasks 2", "--help", "--browser", "--port=80", "misspelt"])(
-    "'%s' stays in the terminal",
-    (line) => {
-      expect(meant(line)).toEqual({ name: "quorum-lab", args: line.split(" ") });
-    },
-  );
+  test.each([
+    "sh -c ls",
+    "--members 1 sh a.db",
+    "lab list",
+    "exam --tasks 2",
+    "--help",
+    "--browser",
+    "--port=80",
+    "misspelt",
+  ])("'%s' stays in the terminal", (line) => {
+    expect(meant(line)).toEqual({ name: "quorum-lab", args: line.split(" ") });
+  });
 
   test("may name one of etcd's programs, also behind what an AppImage adds", () => {
     expect(meant("--no-sandbox etcdctl get a")).toEqual({ name: "etcdctl", args: ["get", "a"] });

@@ -14,7 +14,8 @@ import { addressOf } from "./program-address.ts";
 const PICTURE = resolve("resources/window.png");
 const SIZE = { width: 1280, height: 800 };
 
-if (chromiumPath === undefined) throw new Error("pictures need Chromium: apt-get install chromium, or CHROMIUM=/path/to/it");
+if (chromiumPath === undefined)
+  throw new Error("pictures need Chromium: apt-get install chromium, or CHROMIUM=/path/to/it");
 
 async function type(page: Page, line: string, host = "m1"): Promise<void> {
   await page.getByTestId(`terminal-tab-${host}`).click();
@@ -23,10 +24,14 @@ async function type(page: Page, line: string, host = "m1"): Promise<void> {
 }
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-lab-picture-"));
-const lab = spawn(process.execPath, [resolve("dist/bin/quorum-lab"), "--no-open", "--members", "5", "--lab", join(folder, "lab")], {
-  stdio: ["ignore", "pipe", "inherit"],
-  env: { ...process.env, XDG_DATA_HOME: join(folder, "data") },
-});
+const lab = spawn(
+  process.execPath,
+  [resolve("dist/bin/quorum-lab"), "--no-open", "--members", "5", "--lab", join(folder, "lab")],
+  {
+    stdio: ["ignore", "pipe", "inherit"],
+    env: { ...process.env, XDG_DATA_HOME: join(folder, "data") },
+  },
+);
 const browser = await launchChromium();
 try {
   const page = await browser.newPage({ viewport: SIZE, colorScheme: "dark" });
@@ -38,12 +43,17 @@ try {
   await type(page, "for i in 1 2 3 4 5 6; do etcdctl put /shop/carts/$i full; done; clear");
   await page.getByTestId("faults").waitFor();
   await type(page, "fault delay m2 m4 40");
-  const leader = (await page.locator('[data-role="leader"]').first().getAttribute("data-testid"))?.replace("member-", "") ?? "m1";
+  const leader =
+    (await page.locator('[data-role="leader"]').first().getAttribute("data-testid"))?.replace("member-", "") ?? "m1";
   await page.getByTestId(`node-${leader}`).click({ button: "right" });
   await page.getByRole("menuitem", { name: `Kill ${leader}`, exact: true }).click();
   await sentence.getByText("4 of 5 members serve.").waitFor();
   await page.locator('[data-role="leader"]').first().waitFor({ state: "attached" });
-  await type(page, "clear; etcdctl put /shop/carts/7 half; etcdctl member list -w table", leader === "m1" ? "m2" : "m1"); // a host whose member lives
+  await type(
+    page,
+    "clear; etcdctl put /shop/carts/7 half; etcdctl member list -w table",
+    leader === "m1" ? "m2" : "m1",
+  ); // a host whose member lives
   await page.locator(".xterm-rows").first().getByText("started").first().waitFor();
   await page
     .getByTestId("happened")

@@ -14,62 +14,74 @@ import { browserForWindow, RecordedWindow } from "./recorded-window.ts";
 const RELEASED =
   '{"theme":"dark","contrast":"system","view":"keys","layout":"ring","memberHost":"","memberTab":"metrics","moving":true,"dockOpen":true,"dockHeight":0,"sideWidth":304,"dockSide":"bottom","dockWidth":520,"inspector":"right","drillSide":"left","drillWidth":304,"terminalSize":12}';
 
-describe.skipIf(chromiumPath === undefined)("preferences in Chromium (apt-get install chromium)", { timeout: 120_000 }, () => {
-  let browser: Browser;
-  beforeAll(async () => {
-    browser = await browserForWindow();
-  });
-  afterAll(() => browser.close());
+describe.skipIf(chromiumPath === undefined)(
+  "preferences in Chromium (apt-get install chromium)",
+  { timeout: 120_000 },
+  () => {
+    let browser: Browser;
+    beforeAll(async () => {
+      browser = await browserForWindow();
+    });
+    afterAll(() => browser.close());
 
-  const openWith = (stored: string): Promise<RecordedWindow> =>
-    RecordedWindow.open(browser, {}, {}, async (page) => {
-      await page.addInitScript(`localStorage["quorum-lab.window"] ??= ${JSON.stringify(stored)}`);
+    const openWith = (stored: string): Promise<RecordedWindow> =>
+      RecordedWindow.open(browser, {}, {}, async (page) => {
+        await page.addInitScript(`localStorage["quorum-lab.window"] ??= ${JSON.stringify(stored)}`);
+      });
+
+    test("those of 0.1.0 are found", async () => {
+      const window = await openWith(RELEASED);
+      await window.page.getByTestId("key-list").waitFor();
+      await expect.poll(() => window.page.locator("html").getAttribute("data-theme")).toBe("dark");
+      await window.close();
     });
 
-  test("those of 0.1.0 are found", async () => {
-    const window = await openWith(RELEASED);
-    await window.page.getByTestId("key-list").waitFor();
-    await expect.poll(() => window.page.locator("html").getAttribute("data-theme")).toBe("dark");
-    await window.close();
-  });
-
-  test("are the same on another port and in another browser, and what only a browser had is taken over", async () => {
-    const folder = mkdtempSync(join(tmpdir(), "quorum-preferences-"));
-    const file = join(folder, "data", "window.json");
-    /** A start of the program, on a port of its own, and a browser that has never seen it but for what is stored in it. */
-    const start = async (look: (page: Page) => Promise<void>, stored?: string): Promise<void> => {
-      const lab = new RecordedLab();
-      const served = await serveWindow({ host: lab, folder: resolve("dist/window"), port: 0, settings: new WindowSettings(file) });
-      const context = await browser.newContext(CALM);
-      const page = await context.newPage();
-      if (stored !== undefined) await page.addInitScript(`localStorage["quorum-lab.window"] ??= ${JSON.stringify(stored)}`);
-      await page.goto(served.url);
-      await look(page);
-      await context.close();
-      lab.stop();
-      await served.close();
-    };
-    const kept = (): unknown => JSON.parse(readFileSync(file, "utf8"));
-    await start(async (page) => {
-      await page.getByTestId("key-list").waitFor();
-      await expect.poll(kept).toEqual({ version: 1, ...(JSON.parse(RELEASED) as object) });
-    }, RELEASED);
-    await start(async (page) => {
-      await page.getByTestId("key-list").waitFor();
-      await expect.poll(() => page.locator("html").getAttribute("data-theme")).toBe("dark");
-      await page.getByTestId("view-log").click();
-      await expect.poll(kept).toMatchObject({ view: "log", theme: "dark" });
+    test("are the same on another port and in another browser, and what only a browser had is taken over", async () => {
+      const folder = mkdtempSync(join(tmpdir(), "quorum-preferences-"));
+      const file = join(folder, "data", "window.json");
+      /** A start of the program, on a port of its own, and a browser that has never seen it but for what is stored in it. */
+      const start = async (look: (page: Page) => Promise<void>, stored?: string): Promise<void> => {
+        const lab = new RecordedLab();
+        const served = await serveWindow({
+          host: lab,
+          folder: resolve("dist/window"),
+          port: 0,
+          settings: new WindowSettings(file),
+        });
+        const context = await browser.newContext(CALM);
+        const page = await context.newPage();
+        if (stored !== undefined)
+          await page.addInitScript(`localStorage["quorum-lab.window"] ??= ${JSON.stringify(stored)}`);
+        await page.goto(served.url);
+        await look(page);
+        await context.close();
+        lab.stop();
+        await served.close();
+      };
+      const kept = (): unknown => JSON.parse(readFileSync(file, "utf8"));
+      await start(async (page) => {
+        await page.getByTestId("key-list").waitFor();
+        await expect.poll(kept).toEqual({ version: 1, ...(JSON.parse(RELEASED) as object) });
+      }, RELEASED);
+      await start(async (page) => {
+        await page.getByTestId("key-list").waitFor();
+        await expect.poll(() => page.locator("html").getAttribute("data-theme")).toBe("dark");
+        await page.getByTestId("view-log").click();
+        await expect.poll(kept).toMatchObject({ view: "log", theme: "dark" });
+      });
+      await start((page) => page.getByTestId("log").waitFor(), RELEASED);
+      rmSync(folder, { recursive: true });
     });
-    await start((page) => page.getByTestId("log").waitFor(), RELEASED);
-    rmSync(folder, { recursive: true });
-  });
 
-  test.each(['{"view":"gone"}', '{"view":"constructor","memberTab":"gone","layout":"gone","dockSide":"gone","theme":7}', "null", "{"])(
-    "a window that finds %s opens with the cluster",
-    async (stored) => {
+    test.each([
+      '{"view":"gone"}',
+      '{"view":"constructor","memberTab":"gone","layout":"gone","dockSide":"gone","theme":7}',
+      "null",
+      "{",
+    ])("a window that finds %s opens with the cluster", async (stored) => {
       const window = await openWith(stored);
       await window.page.getByTestId("node-m1").waitFor();
       await window.close();
-    },
-  );
-});
+    });
+  },
+);

@@ -29,7 +29,10 @@ interface Shown {
 async function inChromium(args: readonly string[], base: string, watch: (page: Page) => void): Promise<Shown> {
   // the learner's record lies in the user's data folder
   const env = { ...process.env, XDG_DATA_HOME: join(base, "data"), HOME: base };
-  const lab: ChildProcess = spawn(program, ["start", "--no-open", ...args], { stdio: ["ignore", "pipe", "inherit"], env });
+  const lab: ChildProcess = spawn(program, ["start", "--no-open", ...args], {
+    stdio: ["ignore", "pipe", "inherit"],
+    env,
+  });
   const url = addressOf(lab);
   const browser = await launchChromium();
   const page = await browser.newPage(CALM);
@@ -90,7 +93,10 @@ export class ProgramWindow {
   }
 
   /** A lab of one member. @param prepare puts what it needs into its folder, and says with which arguments it starts */
-  static async open(timeoutMs: number, prepare: (base: string) => readonly string[] = () => []): Promise<ProgramWindow> {
+  static async open(
+    timeoutMs: number,
+    prepare: (base: string) => readonly string[] = () => [],
+  ): Promise<ProgramWindow> {
     const base = mkdtempSync(join(tmpdir(), "quorum-program-window-"));
     const args = ["--members", "1", "--lab", join(base, "first"), "--labs", join(base, "labs"), ...prepare(base)];
     const errors: string[] = [];

@@ -118,9 +118,17 @@ export class RecordedCluster {
   #recordedWay(leader: string, { index, term, key, operation, at }: LogEntryView): RequestWay {
     const steps: WayStep[] = [];
     const tell = (ms: number, step: WayStep["step"], host: string, other = ""): void => {
-      steps.push({ step, host, peer: other === "" ? "" : (this.state.members.find((member) => member.host === other)?.id ?? ""), at: at + ms, detail: "" });
+      steps.push({
+        step,
+        host,
+        peer: other === "" ? "" : (this.state.members.find((member) => member.host === other)?.id ?? ""),
+        at: at + ms,
+        detail: "",
+      });
     };
-    const others = this.state.members.filter((member) => member.host !== leader && this.#reaches(leader, member.host)).map((member) => member.host);
+    const others = this.state.members
+      .filter((member) => member.host !== leader && this.#reaches(leader, member.host))
+      .map((member) => member.host);
     tell(0, "received", leader);
     tell(0.1, "proposed", leader);
     tell(0.3, "appended", leader);
@@ -141,12 +149,26 @@ export class RecordedCluster {
     const revision = this.keys.put(key, value);
     this.last += 1;
     const term = this.mind(leader).term;
-    const entry: LogEntryView = { index: this.last, term, operation: "put", key, bytes: 40 + key.length + value.length, at: this.#now() };
+    const entry: LogEntryView = {
+      index: this.last,
+      term,
+      operation: "put",
+      key,
+      bytes: 40 + key.length + value.length,
+      at: this.#now(),
+    };
     for (const member of this.state.members) {
       if (member.host !== leader && !this.#reaches(leader, member.host)) continue;
       const mind = this.mind(member.host);
       const slow = this.state.faults.some((fault) => fault.host === member.host && fault.kind === "slow-fsync");
-      this.add({ type: "log", host: member.host, appended: [entry], truncatedFrom: 0, firstIndex: 0, durableIndex: slow ? this.last - 6 : this.last });
+      this.add({
+        type: "log",
+        host: member.host,
+        appended: [entry],
+        truncatedFrom: 0,
+        firstIndex: 0,
+        durableIndex: slow ? this.last - 6 : this.last,
+      });
       mind.match = slow ? this.last - 6 : this.last;
       if (member.host !== leader) {
         this.#message(leader, member.host, "MsgApp", { index: this.last - 1, entries: 1, bytes: entry.bytes });
@@ -180,7 +202,8 @@ export class RecordedCluster {
   #leader(): string | null {
     let best: string | null = null;
     for (const [host, mind] of this.#minds) {
-      if (mind.role === "leader" && this.#runs(host) && (best === null || mind.term > this.mind(best).term)) best = host;
+      if (mind.role === "leader" && this.#runs(host) && (best === null || mind.term > this.mind(best).term))
+        best = host;
     }
     return best;
   }
@@ -208,7 +231,9 @@ export class RecordedCluster {
     this.#electionAt = this.steps + 12;
     const term = Math.max(...[...this.#minds.values()].map((mind) => mind.term)) + 1;
     const candidates = [...this.#minds.keys()].filter((host) => this.#runs(host));
-    const candidate = candidates.sort((a, b) => this.mind(b).match - this.mind(a).match || this.mind(a).timeout - this.mind(b).timeout)[0];
+    const candidate = candidates.sort(
+      (a, b) => this.mind(b).match - this.mind(a).match || this.mind(a).timeout - this.mind(b).timeout,
+    )[0];
     if (candidate === undefined) return;
     const voters = this.#quorumOf(candidate);
     const mind = this.mind(candidate);
@@ -223,7 +248,13 @@ export class RecordedCluster {
       mind.votes = { [candidate]: true };
       return;
     }
-    for (const voter of voters) Object.assign(this.mind(voter), { term, lead: candidate, role: voter === candidate ? "leader" : "follower", elapsed: 0 });
+    for (const voter of voters)
+      Object.assign(this.mind(voter), {
+        term,
+        lead: candidate,
+        role: voter === candidate ? "leader" : "follower",
+        elapsed: 0,
+      });
     mind.votes = {};
     this.#event(candidate, "election", term, "stood for election: heard nothing from a leader for 1.2 s", "plain");
     this.#event(candidate, "leader", term, `became leader of term ${term} with votes of ${voters.join(", ")}`, "good");
@@ -231,7 +262,14 @@ export class RecordedCluster {
     const entry: LogEntryView = { index: this.last, term, operation: "no-op", key: "", bytes: 12, at: this.#now() };
     for (const voter of voters) {
       this.mind(voter).match = this.last;
-      this.add({ type: "log", host: voter, appended: [entry], truncatedFrom: 0, firstIndex: 0, durableIndex: this.last });
+      this.add({
+        type: "log",
+        host: voter,
+        appended: [entry],
+        truncatedFrom: 0,
+        firstIndex: 0,
+        durableIndex: this.last,
+      });
     }
     this.#commit(candidate);
   }
@@ -242,7 +280,8 @@ export class RecordedCluster {
       .sort((a, b) => b - a);
     const commit = matches[Math.floor(this.#minds.size / 2)];
     if (commit === undefined) return;
-    for (const host of this.#quorumOf(leader)) this.mind(host).commit = Math.max(this.mind(host).commit, Math.min(commit, this.mind(host).match));
+    for (const host of this.#quorumOf(leader))
+      this.mind(host).commit = Math.max(this.mind(host).commit, Math.min(commit, this.mind(host).match));
   }
 
   #heartbeat(leader: string): void {
@@ -254,12 +293,24 @@ export class RecordedCluster {
       this.#message(other, leader, "MsgHeartbeatResp", {});
       // Whoever comes back takes the leader's term and catches up.
       Object.assign(mind, { elapsed: 0, term: this.mind(leader).term, lead: leader, role: "follower" });
-      const behind = this.state.logs.find((log) => log.host === leader)?.entries.filter((entry) => entry.index > mind.match) ?? [];
+      const behind =
+        this.state.logs.find((log) => log.host === leader)?.entries.filter((entry) => entry.index > mind.match) ?? [];
       const slow = this.state.faults.some((fault) => fault.host === other && fault.kind === "slow-fsync");
       if (behind.length > 0 && !slow) {
         mind.match = this.last;
-        this.add({ type: "log", host: other, appended: behind, truncatedFrom: 0, firstIndex: 0, durableIndex: this.last });
-        this.#message(leader, other, "MsgApp", { index: behind[0]?.index ?? 0, entries: behind.length, bytes: behind.length * 80 });
+        this.add({
+          type: "log",
+          host: other,
+          appended: behind,
+          truncatedFrom: 0,
+          firstIndex: 0,
+          durableIndex: this.last,
+        });
+        this.#message(leader, other, "MsgApp", {
+          index: behind[0]?.index ?? 0,
+          entries: behind.length,
+          bytes: behind.length * 80,
+        });
       }
     }
     this.#commit(leader);
@@ -291,7 +342,8 @@ export class RecordedCluster {
     const mind = this.mind(host);
     const member = this.state.members.find((one) => one.host === host);
     if (member === undefined) throw new CommandError("unknown-host", `no host is called ${host}`);
-    if (process === "running" && member.process !== "paused") Object.assign(mind, { role: "follower", lead: "", elapsed: 0 });
+    if (process === "running" && member.process !== "paused")
+      Object.assign(mind, { role: "follower", lead: "", elapsed: 0 });
     this.add({
       type: "member",
       member: {
@@ -303,8 +355,16 @@ export class RecordedCluster {
       },
     });
     this.#event(host, "process", mind.term, text, tone, this.#now(), { what: process === "running" ? "" : "down" });
-    const active = process === "running" || process === "paused" ? ("active" as const) : process === "killed" ? ("failed" as const) : ("inactive" as const);
-    this.add({ type: "services", services: this.state.services.map((one) => (one.host === host && one.name === "etcd" ? { ...one, active } : one)) });
+    const active =
+      process === "running" || process === "paused"
+        ? ("active" as const)
+        : process === "killed"
+          ? ("failed" as const)
+          : ("inactive" as const);
+    this.add({
+      type: "services",
+      services: this.state.services.map((one) => (one.host === host && one.name === "etcd" ? { ...one, active } : one)),
+    });
     return null;
   }
 
@@ -348,7 +408,10 @@ export class RecordedCluster {
     more: Partial<Pick<TimelineEvent, "what" | "peer">> = {},
   ): void {
     this.#eventId += 1;
-    this.add({ type: "timeline", events: [{ id: this.#eventId, at, host, kind, term, text, tone, what: "", peer: "", ...more }] });
+    this.add({
+      type: "timeline",
+      events: [{ id: this.#eventId, at, host, kind, term, text, tone, what: "", peer: "", ...more }],
+    });
   }
 
   idOf(host: string): string {
@@ -449,10 +512,26 @@ export class RecordedCluster {
     );
     this.#event(names.at(-1) ?? leader, "membership", 1, "cluster version is 3.6", "plain", at - 155_900);
     this.#event(other, "process", 1, "paused for 3 s from the m1 terminal", "warn", at - 92_400, { what: "down" });
-    this.#event(leader, "election", 2, `stood for election: heard nothing from ${other} for 1.31 s`, "plain", at - 91_100, { what: "campaign", peer: other });
-    this.#event(leader, "leader", 2, `became leader of term 2 with votes of ${names.filter((one) => one !== other).join(", ")}`, "good", at - 91_000, {
-      what: "leader-elected",
-    });
+    this.#event(
+      leader,
+      "election",
+      2,
+      `stood for election: heard nothing from ${other} for 1.31 s`,
+      "plain",
+      at - 91_100,
+      { what: "campaign", peer: other },
+    );
+    this.#event(
+      leader,
+      "leader",
+      2,
+      `became leader of term 2 with votes of ${names.filter((one) => one !== other).join(", ")}`,
+      "good",
+      at - 91_000,
+      {
+        what: "leader-elected",
+      },
+    );
     this.#event(leader, "snapshot", 2, "saved snapshot.db: revision 98, 102 keys", "plain", at - 60_000);
     this.#event(other, "storage", 2, "fsync took 11 ms", "warn", at - 30_500);
     this.#event(leader, "command", 2, "etcdctl put /registry/minions/m1 from the m1 terminal", "plain", at - 12_700);
@@ -469,7 +548,15 @@ export class RecordedCluster {
         at: at - (this.last - index) * 500,
       });
     }
-    for (const host of names) this.add({ type: "log", host, appended: entries, truncatedFrom: 0, firstIndex: FIRST_INDEX, durableIndex: this.last });
+    for (const host of names)
+      this.add({
+        type: "log",
+        host,
+        appended: entries,
+        truncatedFrom: 0,
+        firstIndex: FIRST_INDEX,
+        durableIndex: this.last,
+      });
   }
 
   /** A follower with entries of its own that a later leader overwrote: for the pictures. */
@@ -478,7 +565,13 @@ export class RecordedCluster {
     const from = this.last - 5;
     const lost = this.state.logs.find((log) => log.host === host)?.entries.filter((entry) => entry.index >= from) ?? [];
     this.add({ type: "log", host, appended: [], truncatedFrom: from, firstIndex: 0, durableIndex: 0 });
-    this.#event(host, "storage", mind.term, `entries ${from} to ${from + lost.length - 1} overwritten by the leader`, "warn");
+    this.#event(
+      host,
+      "storage",
+      mind.term,
+      `entries ${from} to ${from + lost.length - 1} overwritten by the leader`,
+      "warn",
+    );
     mind.match = from - 1;
     mind.commit = Math.min(mind.commit, from - 1);
     mind.applied = Math.min(mind.applied, from - 4);

@@ -54,7 +54,11 @@ export class RecordedKeys {
     if (known === undefined || last === undefined || last.deleted) return 0;
     this.revision += 1;
     known.steps.push({ revision: this.revision, value: "", deleted: true, version: 0 });
-    this.onStep(Buffer.from(key).toString("latin1"), { ...this.#summary(Buffer.from(key).toString("latin1"), 0), version: 0 }, "");
+    this.onStep(
+      Buffer.from(key).toString("latin1"),
+      { ...this.#summary(Buffer.from(key).toString("latin1"), 0), version: 0 },
+      "",
+    );
     this.#sorted = null;
     return 1;
   }
@@ -93,7 +97,12 @@ export class RecordedKeys {
     const revisions: KeyRevision[] = known.steps
       .slice(-args.limit)
       .reverse()
-      .map((step) => ({ revision: step.revision, version: step.version, value: toBase64(step.value), deleted: step.deleted }));
+      .map((step) => ({
+        revision: step.revision,
+        version: step.version,
+        value: toBase64(step.value),
+        deleted: step.deleted,
+      }));
     return { revisions, compactRevision: 0 };
   }
 
@@ -149,21 +158,47 @@ const words = ["api", "cart", "catalog", "checkout", "front", "ledger", "mail", 
 /** What a small Kubernetes would keep, and `many` plain keys beside it. */
 export function fillKeys(store: RecordedKeys, many: number): void {
   for (const node of ["m1", "m2", "m3"]) {
-    store.put(`/registry/minions/${node}`, JSON.stringify({ kind: "Node", metadata: { name: node }, status: { capacity: { cpu: "2" } } }));
-    store.put(`/registry/leases/kube-node-lease/${node}`, JSON.stringify({ holder: node, seconds: 40 }), "7587869a1b2c3d0a");
+    store.put(
+      `/registry/minions/${node}`,
+      JSON.stringify({ kind: "Node", metadata: { name: node }, status: { capacity: { cpu: "2" } } }),
+    );
+    store.put(
+      `/registry/leases/kube-node-lease/${node}`,
+      JSON.stringify({ holder: node, seconds: 40 }),
+      "7587869a1b2c3d0a",
+    );
   }
   for (const namespace of namespaces) {
-    store.put(`/registry/namespaces/${namespace}`, JSON.stringify({ kind: "Namespace", metadata: { name: namespace }, status: { phase: "Active" } }));
+    store.put(
+      `/registry/namespaces/${namespace}`,
+      JSON.stringify({ kind: "Namespace", metadata: { name: namespace }, status: { phase: "Active" } }),
+    );
     for (const word of words) {
-      store.put(`/registry/configmaps/${namespace}/${word}`, JSON.stringify({ kind: "ConfigMap", data: { retries: "3", mode: "steady" } }));
-      store.put(`/registry/pods/${namespace}/${word}-7d4f9`, JSON.stringify({ kind: "Pod", metadata: { name: word }, status: { phase: "Running" } }));
-      store.put(`/registry/services/specs/${namespace}/${word}`, JSON.stringify({ kind: "Service", spec: { port: 80, selector: { app: word } } }));
+      store.put(
+        `/registry/configmaps/${namespace}/${word}`,
+        JSON.stringify({ kind: "ConfigMap", data: { retries: "3", mode: "steady" } }),
+      );
+      store.put(
+        `/registry/pods/${namespace}/${word}-7d4f9`,
+        JSON.stringify({ kind: "Pod", metadata: { name: word }, status: { phase: "Running" } }),
+      );
+      store.put(
+        `/registry/services/specs/${namespace}/${word}`,
+        JSON.stringify({ kind: "Service", spec: { port: 80, selector: { app: word } } }),
+      );
     }
   }
-  store.put("/registry/configmaps/shop/cart", JSON.stringify({ kind: "ConfigMap", data: { retries: "5", mode: "steady" } }));
-  store.put("/registry/configmaps/shop/cart", JSON.stringify({ kind: "ConfigMap", data: { retries: "5", mode: "careful", timeout: "2s" } }));
+  store.put(
+    "/registry/configmaps/shop/cart",
+    JSON.stringify({ kind: "ConfigMap", data: { retries: "5", mode: "steady" } }),
+  );
+  store.put(
+    "/registry/configmaps/shop/cart",
+    JSON.stringify({ kind: "ConfigMap", data: { retries: "5", mode: "careful", timeout: "2s" } }),
+  );
   store.put("key1", "value1");
   store.put("key2", "value2");
   store.put("binary", String.fromCharCode(0, 1, 2, 254, 255, 10, 65));
-  for (let at = 0; at < many; at += 1) store.put(`/load/${String(at % 16).padStart(2, "0")}/k${String(at).padStart(6, "0")}`, `v${at}`);
+  for (let at = 0; at < many; at += 1)
+    store.put(`/load/${String(at % 16).padStart(2, "0")}/k${String(at).padStart(6, "0")}`, `v${at}`);
 }

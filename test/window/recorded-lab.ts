@@ -43,7 +43,12 @@ export class RecordedLab implements LabHost {
   readonly #book = new KeyBook(RECORDING_MS_MAX);
   readonly #past = new PastKeys(this.#book);
   readonly keys = new RecordedKeys((name, { modRevision, key: _, ...facts }, value) =>
-    this.#book.write(name, { ...facts, at: this.#now(), revision: modRevision, value: value.length > KEPT_VALUE_BYTES ? null : toBase64(value) }),
+    this.#book.write(name, {
+      ...facts,
+      at: this.#now(),
+      revision: modRevision,
+      value: value.length > KEPT_VALUE_BYTES ? null : toBase64(value),
+    }),
   );
   readonly views: RecordedViews;
   readonly recorder: Recorder;
@@ -78,7 +83,13 @@ export class RecordedLab implements LabHost {
       differences: options.differences ?? 12,
     });
     if (options.bare === true) {
-      const members = this.state.members.map((member) => ({ ...member, spare: true, id: "", process: "stopped" as const, raft: null }));
+      const members = this.state.members.map((member) => ({
+        ...member,
+        spare: true,
+        id: "",
+        process: "stopped" as const,
+        raft: null,
+      }));
       this.#cluster.state = { ...this.state, members, logs: [], timeline: [] };
     }
     // what brought the first state about is in it already
@@ -199,7 +210,8 @@ export class RecordedLab implements LabHost {
         return null;
       case "fault.partition": {
         const side = new Set((args as Commands["fault.partition"]["args"]).side);
-        for (const fault of this.state.faults) if (fault.kind === "cut" && side.has(fault.host) && side.has(fault.to)) this.#cluster.undo(fault.id);
+        for (const fault of this.state.faults)
+          if (fault.kind === "cut" && side.has(fault.host) && side.has(fault.to)) this.#cluster.undo(fault.id);
         for (const from of side) {
           for (const { host: to } of this.state.members) {
             if (side.has(to)) continue;
@@ -236,7 +248,15 @@ export class RecordedLab implements LabHost {
       }
       case "fault.file": {
         const { host, kind } = args as Commands["fault.file"]["args"];
-        return this.#cluster.addFault({ id: `${kind}-${host}`, kind, host, to: "", amount: 0, since: this.#now(), text: `${kind} on ${host}` });
+        return this.#cluster.addFault({
+          id: `${kind}-${host}`,
+          kind,
+          host,
+          to: "",
+          amount: 0,
+          since: this.#now(),
+          text: `${kind} on ${host}`,
+        });
       }
       case "fault.pace": {
         const slowdown = Number(a.slowdown);
@@ -292,7 +312,10 @@ export class RecordedLab implements LabHost {
       }
       case "step.settle": {
         const gone = new Set((args as Commands["step.settle"]["args"]).letters);
-        this.#cluster.add({ type: "mail", mail: { stepping: true, letters: this.state.mail.letters.filter((letter) => !gone.has(letter.id)) } });
+        this.#cluster.add({
+          type: "mail",
+          mail: { stepping: true, letters: this.state.mail.letters.filter((letter) => !gone.has(letter.id)) },
+        });
         return null;
       }
       case "step.ticks":
@@ -309,7 +332,8 @@ export class RecordedLab implements LabHost {
       case "keys.history":
         return this.keys.history(args as Commands["keys.history"]["args"]);
       case "keys.put":
-        if (!this.write(Buffer.from(a.key, "base64").toString(), fromBase64(a.value))) throw new CommandError("unavailable", "etcdserver: no leader");
+        if (!this.write(Buffer.from(a.key, "base64").toString(), fromBase64(a.value)))
+          throw new CommandError("unavailable", "etcdserver: no leader");
         return { revision: this.keys.revision };
       case "keys.delete": {
         const deleted = this.keys.delete(Buffer.from(a.key, "base64").toString());
@@ -353,7 +377,9 @@ export class RecordedLab implements LabHost {
   }
 
   #answers(): Answers {
-    const samples = Object.fromEntries(this.state.members.map(({ host }) => [host, this.views.samples(host).slice(-SAMPLES_RECORDED)]));
+    const samples = Object.fromEntries(
+      this.state.members.map(({ host }) => [host, this.views.samples(host).slice(-SAMPLES_RECORDED)]),
+    );
     return { ways: [...this.#cluster.ways.values()].slice(-WAYS_RECORDED), samples };
   }
 

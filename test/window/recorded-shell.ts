@@ -66,15 +66,22 @@ export class RecordedShell {
       return;
     }
     if (words[0] === "etcdctl" && words[1] === "get" && words[2] !== undefined) {
-      if (words.some((word) => word === "-keys-only")) this.#say(`${DIM}lab: read as --keys-only (one dash would be refused by the real etcdctl)${OFF}\r\n`);
+      if (words.some((word) => word === "-keys-only"))
+        this.#say(`${DIM}lab: read as --keys-only (one dash would be refused by the real etcdctl)${OFF}\r\n`);
       const value = this.lab.keys.get(words[2]);
       if (value !== undefined) this.#say(`${words[2]}\r\n${value}\r\n`);
       return;
     }
     if (words[0] === "etcdctl" && words[1] === "endpoint") {
       for (const member of this.lab.state.members) {
-        if (member.process !== "running") this.#say(`${RED}Failed to get the status of endpoint ${member.clientUrl} (context deadline exceeded)${OFF}\r\n`);
-        else this.#say(`${member.clientUrl}, 3.6.14, ${member.raft?.role === "leader"}, ${member.raft?.term}, ${member.raft?.commit}\r\n`);
+        if (member.process !== "running")
+          this.#say(
+            `${RED}Failed to get the status of endpoint ${member.clientUrl} (context deadline exceeded)${OFF}\r\n`,
+          );
+        else
+          this.#say(
+            `${member.clientUrl}, 3.6.14, ${member.raft?.role === "leader"}, ${member.raft?.term}, ${member.raft?.commit}\r\n`,
+          );
       }
       return;
     }

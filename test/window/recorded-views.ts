@@ -19,7 +19,16 @@ const WAL_RECORDS = 3000;
 const DB_PAGES = 306;
 const HISTORY = 180;
 
-const report = { hash: "9c1f04ab", revision: 98, keys: 102, size: 1_228_800, version: "3.6.0", term: 2, index: 1133, members: ["m1", "m2", "m3"] };
+const report = {
+  hash: "9c1f04ab",
+  revision: 98,
+  keys: 102,
+  size: 1_228_800,
+  version: "3.6.0",
+  term: 2,
+  index: 1133,
+  members: ["m1", "m2", "m3"],
+};
 
 export class RecordedViews {
   readonly leases = new Map<string, { granted: number; endsAt: number; keys: string[] }>();
@@ -47,7 +56,12 @@ export class RecordedViews {
       // as a lab asks for the recording, also while nobody looks
       if (this.looked.has("watching ") || steps % 50 === 0) changes.push(this.#watching(host));
       if (this.looked.has(`journal ${host}`))
-        changes.push({ type: "journal", host, missed: 0, lines: [this.#line("info", "compact tree index", `revision=${90 + steps}`)] });
+        changes.push({
+          type: "journal",
+          host,
+          missed: 0,
+          lines: [this.#line("info", "compact tree index", `revision=${90 + steps}`)],
+        });
     }
     return changes;
   }
@@ -82,7 +96,9 @@ export class RecordedViews {
         return { output: `Snapshot saved at ${path}` };
       }
       case "snapshots.restore":
-        return { command: `etcdutl snapshot restore ${(args as SnapshotSide).path} --name ${a.host} --data-dir /var/lib/etcd-restored` };
+        return {
+          command: `etcdutl snapshot restore ${(args as SnapshotSide).path} --name ${a.host} --data-dir /var/lib/etcd-restored`,
+        };
       case "snapshots.diff": {
         const { from, to } = args as Commands["snapshots.diff"]["args"];
         const n = this.options.differences;
@@ -104,7 +120,9 @@ export class RecordedViews {
       }
       case "snapshots.rows": {
         const { kinds } = args as Commands["snapshots.rows"]["args"];
-        const rows = Array.from({ length: this.options.differences }, (_, at) => difference(at)).filter((row) => kinds.includes(row.kind));
+        const rows = Array.from({ length: this.options.differences }, (_, at) => difference(at)).filter((row) =>
+          kinds.includes(row.kind),
+        );
         return { rows: rows.slice(a.from, a.from + a.limit), total: rows.length };
       }
       case "snapshots.values":
@@ -112,7 +130,13 @@ export class RecordedViews {
       case "disk.files":
         return { directory: "/var/lib/etcd", files: dataFiles(this.options.now()), more: 0 };
       case "disk.wal":
-        return { rows: range(a.from, a.limit, WAL_RECORDS).map(walRow), total: WAL_RECORDS, end: WAL_RECORDS * 120, fileBytes: 64_000_000, damage: null };
+        return {
+          rows: range(a.from, a.limit, WAL_RECORDS).map(walRow),
+          total: WAL_RECORDS,
+          end: WAL_RECORDS * 120,
+          fileBytes: 64_000_000,
+          damage: null,
+        };
       case "disk.snap":
         return {
           snap: {
@@ -159,7 +183,14 @@ export class RecordedViews {
           ["overflow", "0"],
         ] as const;
         return {
-          page: { ...row, offset: row.id * 4096, facts, pairs: row.kind === "leaf" ? pairs(0, row.count) : [], more: 0, head: toBase64("\0".repeat(64)) },
+          page: {
+            ...row,
+            offset: row.id * 4096,
+            facts,
+            pairs: row.kind === "leaf" ? pairs(0, row.count) : [],
+            more: 0,
+            head: toBase64("\0".repeat(64)),
+          },
           damage: null,
         };
       }
@@ -204,7 +235,8 @@ export class RecordedViews {
           ],
         };
       case "lease.revoke":
-        if (!this.leases.delete((args as { lease: string }).lease)) throw new CommandError("failed", "etcdserver: requested lease not found");
+        if (!this.leases.delete((args as { lease: string }).lease))
+          throw new CommandError("failed", "etcdserver: requested lease not found");
         return null;
       case "keys.user":
         if ((args as { name: string }).name === "nobody")
@@ -266,7 +298,8 @@ export class RecordedViews {
   }
 
   #sample(host: string, steps: number): MeterSample {
-    const wave = (period: number, least: number, most: number): number => least + ((Math.sin(steps / period) + 1) / 2) * (most - least);
+    const wave = (period: number, least: number, most: number): number =>
+      least + ((Math.sin(steps / period) + 1) / 2) * (most - least);
     const others = this.options.hosts().filter((one) => one.host !== host);
     return {
       at: this.options.now() + (steps < 0 ? steps * 100 : 0),
@@ -302,7 +335,14 @@ export class RecordedViews {
       since: now - 90_000,
     };
     const watchers = [
-      { ...watcher, client: "127.0.1.1:40112", program: "kube-apiserver", key: toBase64("/registry/"), rangeEnd: toBase64("/registry0"), progressNotify: true },
+      {
+        ...watcher,
+        client: "127.0.1.1:40112",
+        program: "kube-apiserver",
+        key: toBase64("/registry/"),
+        rangeEnd: toBase64("/registry0"),
+        progressNotify: true,
+      },
       {
         ...watcher,
         stream: 2,
@@ -389,7 +429,14 @@ function walRow(at: number): WalRow {
       words: 'AddNode 8e9e05c52164694d: {"id":10276657743932975437,"peerURLs":["http://127.0.1.1:2380"],"name":"m1"}',
     };
   if (at % 9 === 0) return { ...row, type: "state", term: 2, index: at, words: `commit ${at}, vote 8e9e05c52164694d` };
-  return { ...row, type: "entry", term: at < 400 ? 1 : 2, index: at, operation: "put", words: `/shop/carts/${at % 9} = 26 bytes` };
+  return {
+    ...row,
+    type: "entry",
+    term: at < 400 ? 1 : 2,
+    index: at,
+    operation: "put",
+    words: `/shop/carts/${at % 9} = 26 bytes`,
+  };
 }
 
 function pageRow(id: number): PageRow {

@@ -13,271 +13,288 @@ import { browserForWindow, RecordedWindow } from "./recorded-window.ts";
 const PAST_MS = 30_000;
 const STEP_MS = 100;
 
-describe.skipIf(chromiumPath === undefined)("rewinding in Chromium (apt-get install chromium)", { timeout: 300_000 }, () => {
-  let browser: Browser;
-  let window: RecordedWindow;
-  let page: Page;
-  let began: number;
+describe.skipIf(chromiumPath === undefined)(
+  "rewinding in Chromium (apt-get install chromium)",
+  { timeout: 300_000 },
+  () => {
+    let browser: Browser;
+    let window: RecordedWindow;
+    let page: Page;
+    let began: number;
 
-  beforeAll(async () => {
-    browser = await browserForWindow();
-  });
-  afterAll(() => browser.close());
-  afterEach(() => window.close());
+    beforeAll(async () => {
+      browser = await browserForWindow();
+    });
+    afterAll(() => browser.close());
+    afterEach(() => window.close());
 
-  const then = (): ReturnType<Page["getByTestId"]> => page.getByTestId("then");
-  const live = (): Promise<void> => page.getByTestId("live").getByText("Live", { exact: true }).waitFor();
-  const scrub = (): ReturnType<Page["getByTestId"]> => page.getByTestId("scrub");
-  const play = (): ReturnType<Page["getByTestId"]> => page.getByTestId("rewind-play");
-  const sentence = (): ReturnType<Page["getByTestId"]> => page.getByTestId("sentence");
-  const clock = (at: number): string => new Date(at).toTimeString().slice(0, 8);
+    const then = (): ReturnType<Page["getByTestId"]> => page.getByTestId("then");
+    const live = (): Promise<void> => page.getByTestId("live").getByText("Live", { exact: true }).waitFor();
+    const scrub = (): ReturnType<Page["getByTestId"]> => page.getByTestId("scrub");
+    const play = (): ReturnType<Page["getByTestId"]> => page.getByTestId("rewind-play");
+    const sentence = (): ReturnType<Page["getByTestId"]> => page.getByTestId("sentence");
+    const clock = (at: number): string => new Date(at).toTimeString().slice(0, 8);
 
-  /** A lab with half a minute behind it: a line is typed at 5 s, the leader m1 is killed at 12 s and comes back at 20 s. Then time stands still. */
-  async function open(): Promise<void> {
-    let at = Date.now() - PAST_MS;
-    began = at;
-    window = await RecordedWindow.open(browser, { live: false, now: () => at });
-    ({ page } = window);
-    const { lab } = window;
-    // the past shows a host's newest terminal, which is not to be the window's own
-    await expect.poll(() => lab.executed).toContain("terminal.open");
-    const { id } = (await lab.execute("terminal.open", { host: "m1", columns: 80, rows: 10 })) as { id: string };
-    for (let step = 1; step <= PAST_MS / STEP_MS; step++) {
-      at = began + step * STEP_MS;
-      if (step === 50) await lab.execute("terminal.input", { id, data: "etcdctl put secret 42\r" });
-      if (step === 120) await lab.execute("member.kill", { host: "m1" });
-      if (step === 200) await lab.execute("member.start", { host: "m1" });
-      lab.step();
-    }
-    await sentence().getByText("leads term 3").waitFor();
-    lab.executed.length = 0;
-  }
-
-  async function axe(place: string, schemes: readonly ("light" | "dark")[]): Promise<void> {
-    for (const colorScheme of schemes) {
-      await page.emulateMedia({ colorScheme });
-      const rules = colorScheme === "light" ? [] : ["color-contrast"];
-      expect([place, colorScheme, await window.violations(...rules)]).toEqual([place, colorScheme, []]);
-    }
-  }
-
-  async function drop(name: string, bytes: Buffer): Promise<void> {
-    const transfer = await page.evaluateHandle(
-      `(() => { const all = new DataTransfer(); all.items.add(new File([Uint8Array.from(atob(${JSON.stringify(bytes.toString("base64"))}), (c) => c.charCodeAt(0))], ${JSON.stringify(name)})); return all; })()`,
-    );
-    await page.dispatchEvent("body", "dragenter", { dataTransfer: transfer });
-    await page.getByTestId("drop").waitFor();
-    await page.dispatchEvent("body", "drop", { dataTransfer: transfer });
-  }
-
-  test("by keyboard alone: back to the leader that was killed, nothing can be done there, and back to live", async () => {
-    await open();
-    await page.keyboard.press("r");
-    await then().getByText("Not live:").waitFor();
-    await page.getByTestId("live").getByText("Not live").waitFor();
-    await scrub().focus();
-    await page.keyboard.press("Home");
-    await then()
-      .getByText(`Not live: ${clock(began)}`)
-      .waitFor();
-    await page.keyboard.press("Shift+ArrowRight");
-    await page.keyboard.press("ArrowRight");
-    await then()
-      .getByText(`Not live: ${clock(began + 11_000)}`)
-      .waitFor();
-    await sentence().getByText("m1 leads term 2").waitFor();
-    await expect.poll(() => page.getByTestId("role-m1").textContent()).toBe("leader");
-    await expect.poll(() => page.getByTestId("kill-m1").first().isDisabled()).toBe(true);
-    await expect.poll(() => page.getByTestId("kill-m1").first().getAttribute("title")).toContain("This is the past");
-    await expect.poll(() => scrub().getAttribute("aria-valuetext")).toMatch(/ ago$/);
-    // to the next thing that happened, and past it
-    await page.keyboard.press(".");
-    await then()
-      .getByText(`Not live: ${clock(began + 12_000)}`)
-      .waitFor();
-    await page.keyboard.press("ArrowRight");
-    await expect.poll(() => page.getByTestId("member-m1").getAttribute("data-process")).toBe("killed");
-    await page.keyboard.press(",");
-    await page.keyboard.press("ArrowLeft");
-    await expect.poll(() => page.getByTestId("member-m1").getAttribute("data-process")).toBe("running");
-    await axe("past", ["light", "dark"]);
-    // who watched and which leases there were is shown as it was told then, and nothing can be revoked
-    await page.keyboard.press("6");
-    await page.getByTestId("watcher-list").getByRole("option").first().waitFor();
-    const lease = page.getByTestId("lease-list").getByRole("option").first();
-    const left = await lease.textContent();
-    await lease.click();
-    await expect.poll(() => page.getByTestId("lease-revoke").isDisabled()).toBe(true);
-    await page.keyboard.press("Escape");
-    await scrub().focus();
-    await page.keyboard.press("ArrowLeft");
-    // it had more time left then
-    await expect.poll(() => lease.textContent()).not.toBe(left);
-    await axe("watchers then", ["light"]);
-    await page.keyboard.press("7");
-    await page.getByText("Nobody had searched for snapshot files by then").waitFor();
-    await scrub().focus();
-    await page.keyboard.press("Shift+ArrowRight");
-    await page.getByTestId("snapshot-list").getByRole("option").first().click();
-    await page.getByTestId("snapshot-check").waitFor();
-    await expect.poll(() => page.getByTestId("snapshot-restore").count()).toBe(0);
-    await axe("snapshots then", ["light"]);
-    // what asks the cluster says that it cannot tell of then
-    await page.keyboard.press("8");
-    await page.getByTestId("not-then").getByText("Kubernetes: not recorded").waitFor();
-    await page.keyboard.press("2");
-    await page.getByTestId("entry-list").getByRole("option").nth(3).click();
-    await page.getByTestId("way").getByText("put it in its log").first().waitFor();
-    // what the store held, by the recording
-    await page.keyboard.press("3");
-    await page.getByTestId("keys-at").getByText("as of revision").waitFor();
-    await page.getByTestId("key-list").getByRole("option").first().waitFor();
-    await page.getByTestId("keys-recorded").waitFor();
-    await page.keyboard.press("5");
-    await page.getByTestId("chart-fsync").getByRole("img").waitFor();
-    await page.keyboard.press("1");
-    expect(window.lab.executed.filter((name) => !/^(recording|view|window|terminal)\./.test(name))).toEqual([]);
-    await page.keyboard.press("r");
-    await live();
-    await sentence().getByText("leads term 3").waitFor();
-    await expect.poll(() => page.getByTestId("kill-m1").first().isDisabled()).toBe(false);
-  });
-
-  test("dragged to and fro it follows the hand, terminals show what they showed, and playing goes on to live", async () => {
-    await open();
-    const box = (await scrub().boundingBox())!;
-    const y = box.y + box.height / 2;
-    await page.mouse.move(box.x + box.width * 0.999, y);
-    await page.mouse.down();
-    for (const share of [0.98, 0.9, 0.8, 0.85]) await page.mouse.move(box.x + box.width * share, y);
-    await then().waitFor();
-    await page.getByTestId("past-terminal").getByText("etcdctl put secret 42").first().waitFor();
-    await page.mouse.move(box.x + 2, y);
-    await then()
-      .getByText(`Not live: ${clock(began)}`)
-      .waitFor();
-    await page.getByTestId("past-terminal-none").or(page.getByTestId("past-terminal")).waitFor();
-    await expect.poll(() => page.getByText("etcdctl put secret 42").count()).toBe(0);
-    await page.mouse.up();
-    // to a second before the line: at the speed of life there are 25 s to stop in, on a busy machine too
-    for (let second = 1; second <= 4; second++) await page.keyboard.press("ArrowRight");
-    await play().click();
-    await page.getByTestId("past-terminal").getByText("etcdctl put secret 42").first().waitFor();
-    await play().click();
-    await expect.poll(() => play().getAttribute("aria-label")).toBe("Play");
-    await page.getByTestId("go-live").click();
-    await live();
-    await page.getByTestId("rewind").click();
-    await page.getByTestId("rewind-speed").selectOption({ label: "10x" });
-    await play().click();
-    await live();
-    await page.getByTestId("rewind").click();
-    await then().waitFor();
-    await page.keyboard.press("Shift+ArrowRight");
-    await live();
-  });
-
-  test.each([
-    { name: "a pause", keys: [" "], typed: true },
-    { name: "a jump to the beginning", keys: [" ", "Home"], typed: false },
-  ])("$name counts while playing asks the lab whether this is now", async ({ keys, typed }) => {
-    await open();
-    await scrub().focus();
-    await page.keyboard.press("ArrowLeft");
-    await then().waitFor();
-    const { lab } = window;
-    const execute = lab.execute.bind(lab);
-    let answer = (): void => undefined;
-    const held = new Promise<void>((resolve) => (answer = resolve));
-    lab.execute = (name, args) => (name === "recording.span" ? held.then(() => execute(name, args)) : execute(name, args));
-    await page.keyboard.press(" ");
-    // the cursor stands still where playing waits for the answer
-    let before: string | null = null;
-    const head = (): Promise<string | null> => scrub().locator(".head").getAttribute("style");
-    await expect.poll(async () => before === (before = await head()), { interval: 500 }).toBe(true);
-    for (const key of keys) await page.keyboard.press(key);
-    answer();
-    await page.waitForTimeout(500);
-    await expect.poll(() => then().count()).toBe(1);
-    await expect.poll(() => play().getAttribute("aria-label")).toBe("Play");
-    await expect.poll(async () => (await page.getByText("etcdctl put secret 42").count()) > 0).toBe(typed);
-  });
-
-  test("a recording is saved without what was typed, opened by dropping it, and a damaged one is refused with the place", async () => {
-    await open();
-    await page.keyboard.press("r");
-    await then().waitFor();
-    await page.getByTestId("rewind-save").click();
-    await page.getByTestId("recording-note").fill("m1 is killed at 12 s");
-    await axe("save", ["light"]);
-    await page.getByTestId("leave-terminals").check();
-    const downloading = page.waitForEvent("download");
-    await page.getByTestId("recording-go").click();
-    const download = await downloading;
-    expect(download.suggestedFilename()).toMatch(/^ha-practice-\d{8}-\d{6}\.qrec$/);
-    const bytes = readFileSync(await download.path());
-    const opened = await openRecording(new Uint8Array(bytes), "a.qrec");
-    expect(opened.facts).toMatchObject({ lab: "ha-practice", note: "m1 is killed at 12 s", leftOut: ["terminals"] });
-    expect(opened.book?.get(Buffer.from("secret").toString("base64"), opened.facts.to)?.value).toBe(Buffer.from("42").toString("base64"));
-    expect(opened.facts.to - opened.facts.from).toBeGreaterThan(PAST_MS - 5000);
-    expect(JSON.stringify(opened.keys).includes("put secret 42")).toBe(false);
-    await page.keyboard.press("r");
-    await live();
-
-    await drop("broken.qrec", bytes.subarray(0, bytes.length - 9));
-    await page.getByText(/It cannot be opened: broken\.qrec: at offset \d+: expected \d+ bytes, found \d+: the file is cut off/).waitFor();
-    await live();
-    await drop("lesson.qrec", bytes);
-    await then().getByText("from lesson.qrec").waitFor();
-    await then().getByText("m1 is killed at 12 s").waitFor();
-    await page.getByText("was left out of this recording").waitFor();
-    await scrub().focus();
-    await page.keyboard.press("PageUp");
-    await page.keyboard.press("2");
-    await page.getByTestId("entry-list").getByRole("option").nth(3).click();
-    await page.getByTestId("way").getByText("put it in its log").first().waitFor();
-    // what the store held is in the file, with each value that was not too long
-    await page.keyboard.press("3");
-    await page.getByTestId("keys-filter").fill("secret");
-    await scrub().focus();
-    await page.keyboard.press("Home");
-    await page.getByText('Nothing contains "secret".').waitFor();
-    await page.keyboard.press("PageUp");
-    await page.getByTestId("key-list").getByRole("option").first().click();
-    await page.getByTestId("details").getByText("42", { exact: true }).first().waitFor();
-    await page.getByTestId("key-history").getByRole("button").waitFor();
-    await axe("keys of a file", ["light"]);
-    await page.keyboard.press("1");
-    await expect.poll(() => page.getByTestId("kill-m1").first().getAttribute("title")).toContain("no cluster behind it");
-    await page.getByTestId("close-recording").click();
-    await live();
-
-    // the same file in the place of a lab
-    const folder = mkdtempSync(join(tmpdir(), "rewind-"));
-    try {
-      const path = join(folder, "lesson.qrec");
-      writeFileSync(path, bytes);
-      const served = await serveWindow({ host: await openRecordingFile(path), folder: resolve("dist/window"), port: 0 });
-      try {
-        await page.goto(served.url);
-        await then()
-          .getByText(`Recording: ${clock(began)}`)
-          .waitFor();
-        await sentence().getByText("m1 leads term 2").waitFor();
-        await scrub().focus();
-        await page.keyboard.press("End");
-        await sentence().getByText("leads term 3").waitFor();
-        await expect.poll(() => page.getByTestId("close-recording").count()).toBe(0);
-        await expect.poll(() => page.getByTestId("welcome").count()).toBe(0);
-        await page.getByTestId("welcome-open").click();
-        await page.getByTestId("welcome").getByText("This window shows a recording").waitFor();
-        await expect.poll(() => page.getByTestId("offer-leader").isDisabled()).toBe(true);
-      } finally {
-        await page.goto("about:blank");
-        await served.close();
+    /** A lab with half a minute behind it: a line is typed at 5 s, the leader m1 is killed at 12 s and comes back at 20 s. Then time stands still. */
+    async function open(): Promise<void> {
+      let at = Date.now() - PAST_MS;
+      began = at;
+      window = await RecordedWindow.open(browser, { live: false, now: () => at });
+      ({ page } = window);
+      const { lab } = window;
+      // the past shows a host's newest terminal, which is not to be the window's own
+      await expect.poll(() => lab.executed).toContain("terminal.open");
+      const { id } = (await lab.execute("terminal.open", { host: "m1", columns: 80, rows: 10 })) as { id: string };
+      for (let step = 1; step <= PAST_MS / STEP_MS; step++) {
+        at = began + step * STEP_MS;
+        if (step === 50) await lab.execute("terminal.input", { id, data: "etcdctl put secret 42\r" });
+        if (step === 120) await lab.execute("member.kill", { host: "m1" });
+        if (step === 200) await lab.execute("member.start", { host: "m1" });
+        lab.step();
       }
-    } finally {
-      rmSync(folder, { recursive: true, force: true });
+      await sentence().getByText("leads term 3").waitFor();
+      lab.executed.length = 0;
     }
-  });
-});
+
+    async function axe(place: string, schemes: readonly ("light" | "dark")[]): Promise<void> {
+      for (const colorScheme of schemes) {
+        await page.emulateMedia({ colorScheme });
+        const rules = colorScheme === "light" ? [] : ["color-contrast"];
+        expect([place, colorScheme, await window.violations(...rules)]).toEqual([place, colorScheme, []]);
+      }
+    }
+
+    async function drop(name: string, bytes: Buffer): Promise<void> {
+      const transfer = await page.evaluateHandle(
+        `(() => { const all = new DataTransfer(); all.items.add(new File([Uint8Array.from(atob(${JSON.stringify(bytes.toString("base64"))}), (c) => c.charCodeAt(0))], ${JSON.stringify(name)})); return all; })()`,
+      );
+      await page.dispatchEvent("body", "dragenter", { dataTransfer: transfer });
+      await page.getByTestId("drop").waitFor();
+      await page.dispatchEvent("body", "drop", { dataTransfer: transfer });
+    }
+
+    test("by keyboard alone: back to the leader that was killed, nothing can be done there, and back to live", async () => {
+      await open();
+      await page.keyboard.press("r");
+      await then().getByText("Not live:").waitFor();
+      await page.getByTestId("live").getByText("Not live").waitFor();
+      await scrub().focus();
+      await page.keyboard.press("Home");
+      await then()
+        .getByText(`Not live: ${clock(began)}`)
+        .waitFor();
+      await page.keyboard.press("Shift+ArrowRight");
+      await page.keyboard.press("ArrowRight");
+      await then()
+        .getByText(`Not live: ${clock(began + 11_000)}`)
+        .waitFor();
+      await sentence().getByText("m1 leads term 2").waitFor();
+      await expect.poll(() => page.getByTestId("role-m1").textContent()).toBe("leader");
+      await expect.poll(() => page.getByTestId("kill-m1").first().isDisabled()).toBe(true);
+      await expect.poll(() => page.getByTestId("kill-m1").first().getAttribute("title")).toContain("This is the past");
+      await expect.poll(() => scrub().getAttribute("aria-valuetext")).toMatch(/ ago$/);
+      // to the next thing that happened, and past it
+      await page.keyboard.press(".");
+      await then()
+        .getByText(`Not live: ${clock(began + 12_000)}`)
+        .waitFor();
+      await page.keyboard.press("ArrowRight");
+      await expect.poll(() => page.getByTestId("member-m1").getAttribute("data-process")).toBe("killed");
+      await page.keyboard.press(",");
+      await page.keyboard.press("ArrowLeft");
+      await expect.poll(() => page.getByTestId("member-m1").getAttribute("data-process")).toBe("running");
+      await axe("past", ["light", "dark"]);
+      // who watched and which leases there were is shown as it was told then, and nothing can be revoked
+      await page.keyboard.press("6");
+      await page.getByTestId("watcher-list").getByRole("option").first().waitFor();
+      const lease = page.getByTestId("lease-list").getByRole("option").first();
+      const left = await lease.textContent();
+      await lease.click();
+      await expect.poll(() => page.getByTestId("lease-revoke").isDisabled()).toBe(true);
+      await page.keyboard.press("Escape");
+      await scrub().focus();
+      await page.keyboard.press("ArrowLeft");
+      // it had more time left then
+      await expect.poll(() => lease.textContent()).not.toBe(left);
+      await axe("watchers then", ["light"]);
+      await page.keyboard.press("7");
+      await page.getByText("Nobody had searched for snapshot files by then").waitFor();
+      await scrub().focus();
+      await page.keyboard.press("Shift+ArrowRight");
+      await page.getByTestId("snapshot-list").getByRole("option").first().click();
+      await page.getByTestId("snapshot-check").waitFor();
+      await expect.poll(() => page.getByTestId("snapshot-restore").count()).toBe(0);
+      await axe("snapshots then", ["light"]);
+      // what asks the cluster says that it cannot tell of then
+      await page.keyboard.press("8");
+      await page.getByTestId("not-then").getByText("Kubernetes: not recorded").waitFor();
+      await page.keyboard.press("2");
+      await page.getByTestId("entry-list").getByRole("option").nth(3).click();
+      await page.getByTestId("way").getByText("put it in its log").first().waitFor();
+      // what the store held, by the recording
+      await page.keyboard.press("3");
+      await page.getByTestId("keys-at").getByText("as of revision").waitFor();
+      await page.getByTestId("key-list").getByRole("option").first().waitFor();
+      await page.getByTestId("keys-recorded").waitFor();
+      await page.keyboard.press("5");
+      await page.getByTestId("chart-fsync").getByRole("img").waitFor();
+      await page.keyboard.press("1");
+      expect(window.lab.executed.filter((name) => !/^(recording|view|window|terminal)\./.test(name))).toEqual([]);
+      await page.keyboard.press("r");
+      await live();
+      await sentence().getByText("leads term 3").waitFor();
+      await expect.poll(() => page.getByTestId("kill-m1").first().isDisabled()).toBe(false);
+    });
+
+    test("dragged to and fro it follows the hand, terminals show what they showed, and playing goes on to live", async () => {
+      await open();
+      const box = (await scrub().boundingBox())!;
+      const y = box.y + box.height / 2;
+      await page.mouse.move(box.x + box.width * 0.999, y);
+      await page.mouse.down();
+      for (const share of [0.98, 0.9, 0.8, 0.85]) await page.mouse.move(box.x + box.width * share, y);
+      await then().waitFor();
+      await page.getByTestId("past-terminal").getByText("etcdctl put secret 42").first().waitFor();
+      await page.mouse.move(box.x + 2, y);
+      await then()
+        .getByText(`Not live: ${clock(began)}`)
+        .waitFor();
+      await page.getByTestId("past-terminal-none").or(page.getByTestId("past-terminal")).waitFor();
+      await expect.poll(() => page.getByText("etcdctl put secret 42").count()).toBe(0);
+      await page.mouse.up();
+      // to a second before the line: at the speed of life there are 25 s to stop in, on a busy machine too
+      for (let second = 1; second <= 4; second++) await page.keyboard.press("ArrowRight");
+      await play().click();
+      await page.getByTestId("past-terminal").getByText("etcdctl put secret 42").first().waitFor();
+      await play().click();
+      await expect.poll(() => play().getAttribute("aria-label")).toBe("Play");
+      await page.getByTestId("go-live").click();
+      await live();
+      await page.getByTestId("rewind").click();
+      await page.getByTestId("rewind-speed").selectOption({ label: "10x" });
+      await play().click();
+      await live();
+      await page.getByTestId("rewind").click();
+      await then().waitFor();
+      await page.keyboard.press("Shift+ArrowRight");
+      await live();
+    });
+
+    test.each([
+      { name: "a pause", keys: [" "], typed: true },
+      { name: "a jump to the beginning", keys: [" ", "Home"], typed: false },
+    ])("$name counts while playing asks the lab whether this is now", async ({ keys, typed }) => {
+      await open();
+      await scrub().focus();
+      await page.keyboard.press("ArrowLeft");
+      await then().waitFor();
+      const { lab } = window;
+      const execute = lab.execute.bind(lab);
+      let answer = (): void => undefined;
+      const held = new Promise<void>((resolve) => (answer = resolve));
+      lab.execute = (name, args) =>
+        name === "recording.span" ? held.then(() => execute(name, args)) : execute(name, args);
+      await page.keyboard.press(" ");
+      // the cursor stands still where playing waits for the answer
+      let before: string | null = null;
+      const head = (): Promise<string | null> => scrub().locator(".head").getAttribute("style");
+      await expect.poll(async () => before === (before = await head()), { interval: 500 }).toBe(true);
+      for (const key of keys) await page.keyboard.press(key);
+      answer();
+      await page.waitForTimeout(500);
+      await expect.poll(() => then().count()).toBe(1);
+      await expect.poll(() => play().getAttribute("aria-label")).toBe("Play");
+      await expect.poll(async () => (await page.getByText("etcdctl put secret 42").count()) > 0).toBe(typed);
+    });
+
+    test("a recording is saved without what was typed, opened by dropping it, and a damaged one is refused with the place", async () => {
+      await open();
+      await page.keyboard.press("r");
+      await then().waitFor();
+      await page.getByTestId("rewind-save").click();
+      await page.getByTestId("recording-note").fill("m1 is killed at 12 s");
+      await axe("save", ["light"]);
+      await page.getByTestId("leave-terminals").check();
+      const downloading = page.waitForEvent("download");
+      await page.getByTestId("recording-go").click();
+      const download = await downloading;
+      expect(download.suggestedFilename()).toMatch(/^ha-practice-\d{8}-\d{6}\.qrec$/);
+      const bytes = readFileSync(await download.path());
+      const opened = await openRecording(new Uint8Array(bytes), "a.qrec");
+      expect(opened.facts).toMatchObject({ lab: "ha-practice", note: "m1 is killed at 12 s", leftOut: ["terminals"] });
+      expect(opened.book?.get(Buffer.from("secret").toString("base64"), opened.facts.to)?.value).toBe(
+        Buffer.from("42").toString("base64"),
+      );
+      expect(opened.facts.to - opened.facts.from).toBeGreaterThan(PAST_MS - 5000);
+      expect(JSON.stringify(opened.keys).includes("put secret 42")).toBe(false);
+      await page.keyboard.press("r");
+      await live();
+
+      await drop("broken.qrec", bytes.subarray(0, bytes.length - 9));
+      await page
+        .getByText(
+          /It cannot be opened: broken\.qrec: at offset \d+: expected \d+ bytes, found \d+: the file is cut off/,
+        )
+        .waitFor();
+      await live();
+      await drop("lesson.qrec", bytes);
+      await then().getByText("from lesson.qrec").waitFor();
+      await then().getByText("m1 is killed at 12 s").waitFor();
+      await page.getByText("was left out of this recording").waitFor();
+      await scrub().focus();
+      await page.keyboard.press("PageUp");
+      await page.keyboard.press("2");
+      await page.getByTestId("entry-list").getByRole("option").nth(3).click();
+      await page.getByTestId("way").getByText("put it in its log").first().waitFor();
+      // what the store held is in the file, with each value that was not too long
+      await page.keyboard.press("3");
+      await page.getByTestId("keys-filter").fill("secret");
+      await scrub().focus();
+      await page.keyboard.press("Home");
+      await page.getByText('Nothing contains "secret".').waitFor();
+      await page.keyboard.press("PageUp");
+      await page.getByTestId("key-list").getByRole("option").first().click();
+      await page.getByTestId("details").getByText("42", { exact: true }).first().waitFor();
+      await page.getByTestId("key-history").getByRole("button").waitFor();
+      await axe("keys of a file", ["light"]);
+      await page.keyboard.press("1");
+      await expect
+        .poll(() => page.getByTestId("kill-m1").first().getAttribute("title"))
+        .toContain("no cluster behind it");
+      await page.getByTestId("close-recording").click();
+      await live();
+
+      // the same file in the place of a lab
+      const folder = mkdtempSync(join(tmpdir(), "rewind-"));
+      try {
+        const path = join(folder, "lesson.qrec");
+        writeFileSync(path, bytes);
+        const served = await serveWindow({
+          host: await openRecordingFile(path),
+          folder: resolve("dist/window"),
+          port: 0,
+        });
+        try {
+          await page.goto(served.url);
+          await then()
+            .getByText(`Recording: ${clock(began)}`)
+            .waitFor();
+          await sentence().getByText("m1 leads term 2").waitFor();
+          await scrub().focus();
+          await page.keyboard.press("End");
+          await sentence().getByText("leads term 3").waitFor();
+          await expect.poll(() => page.getByTestId("close-recording").count()).toBe(0);
+          await expect.poll(() => page.getByTestId("welcome").count()).toBe(0);
+          await page.getByTestId("welcome-open").click();
+          await page.getByTestId("welcome").getByText("This window shows a recording").waitFor();
+          await expect.poll(() => page.getByTestId("offer-leader").isDisabled()).toBe(true);
+        } finally {
+          await page.goto("about:blank");
+          await served.close();
+        }
+      } finally {
+        rmSync(folder, { recursive: true, force: true });
+      }
+    });
+  },
+);

@@ -71,7 +71,11 @@ const scenes: readonly Scene[] = [
   past("keys", "key-list"),
   past("watchers", "lease-list"),
   past("snapshots", "snapshot-list"),
-  { name: "cluster", sizes: [...both, [1024, 700]], prepare: async (page) => (await lines(page), await page.waitForTimeout(900)) },
+  {
+    name: "cluster",
+    sizes: [...both, [1024, 700]],
+    prepare: async (page) => (await lines(page), await page.waitForTimeout(900)),
+  },
   {
     name: "cluster-five-faults",
     lab: { members: 5 },
@@ -89,7 +93,10 @@ const scenes: readonly Scene[] = [
   },
   { name: "cluster-rows", prepare: async (page) => void (await page.getByRole("radio", { name: "Rows" }).click()) },
   { name: "cluster-member", prepare: async (page) => void (await page.getByTestId("node-m2").click()) },
-  { name: "cluster-menu", prepare: async (page) => void (await page.getByTestId("node-m3").click({ button: "right" })) },
+  {
+    name: "cluster-menu",
+    prepare: async (page) => void (await page.getByTestId("node-m3").click({ button: "right" })),
+  },
   {
     name: "cluster-candidate",
     prepare: async (page, lab) => {
@@ -98,11 +105,20 @@ const scenes: readonly Scene[] = [
       await page.waitForTimeout(2300);
     },
   },
-  { name: "cluster-paused", prepare: async (page, lab) => (void (await lab.execute("member.pause", { host: "m2" })), await page.waitForTimeout(1200)) },
+  {
+    name: "cluster-paused",
+    prepare: async (page, lab) => (
+      void (await lab.execute("member.pause", { host: "m2" })),
+      await page.waitForTimeout(1200)
+    ),
+  },
   {
     name: "cluster-isolated",
     lab: { members: 5 },
-    prepare: async (page, lab) => (void (await lab.execute("fault.isolate", { host: "m1" })), await page.waitForTimeout(2600)),
+    prepare: async (page, lab) => (
+      void (await lab.execute("fault.isolate", { host: "m1" })),
+      await page.waitForTimeout(2600)
+    ),
   },
   { name: "cluster-nine", lab: { members: 9 }, prepare: async (page) => page.waitForTimeout(700) },
   { name: "cluster-one", lab: { members: 1 }, prepare: async (page) => page.waitForTimeout(700) },
@@ -148,7 +164,10 @@ const scenes: readonly Scene[] = [
       await page.waitForTimeout(200);
     },
   },
-  { name: "keys-put", prepare: async (page) => (await page.getByTestId("view-keys").click(), await page.getByTestId("put").click()) },
+  {
+    name: "keys-put",
+    prepare: async (page) => (await page.getByTestId("view-keys").click(), await page.getByTestId("put").click()),
+  },
   {
     name: "timeline",
     sizes: both,
@@ -187,7 +206,13 @@ const scenes: readonly Scene[] = [
       await page.getByTestId("snapshot-list").getByText("/opt/cut-short.db").click()
     ),
   },
-  { name: "snapshots-save", prepare: async (page) => (await page.getByTestId("view-snapshots").click(), await page.getByTestId("snapshot-save").click()) },
+  {
+    name: "snapshots-save",
+    prepare: async (page) => (
+      await page.getByTestId("view-snapshots").click(),
+      await page.getByTestId("snapshot-save").click()
+    ),
+  },
   ...(["metrics", "configuration", "log", "disk"] as const).map((tab): Scene => ({
     name: `member-${tab}`,
     sizes: tab === "metrics" ? [...both, [1024, 700]] : usual,
@@ -232,7 +257,10 @@ const scenes: readonly Scene[] = [
   {
     name: "watchers",
     sizes: [...both, [1024, 700]],
-    prepare: async (page) => (await page.getByTestId("view-watchers").click(), await page.getByTestId("lease-list").getByRole("option").first().click()),
+    prepare: async (page) => (
+      await page.getByTestId("view-watchers").click(),
+      await page.getByTestId("lease-list").getByRole("option").first().click()
+    ),
   },
   { name: "step", prepare: async (page) => (await page.getByTestId("step").click(), await page.waitForTimeout(1200)) },
   { name: "palette", prepare: async (page) => (await page.keyboard.press("F1"), await page.keyboard.type("kill")) },
@@ -240,7 +268,11 @@ const scenes: readonly Scene[] = [
   { name: "shortcuts", prepare: async (page) => void (await page.keyboard.press("?")) },
   {
     name: "delay",
-    prepare: async (page) => (await page.keyboard.press("F1"), await page.keyboard.type("delay m1 to m2"), void (await page.keyboard.press("Enter"))),
+    prepare: async (page) => (
+      await page.keyboard.press("F1"),
+      await page.keyboard.type("delay m1 to m2"),
+      void (await page.keyboard.press("Enter"))
+    ),
   },
 ];
 
@@ -255,7 +287,13 @@ async function shoot(browser: Browser, scene: Scene): Promise<void> {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
   const page = await context.newPage();
   page.setDefaultTimeout(120_000);
-  page.on("console", (message) => message.type() === "error" && !/WebSocket/.test(message.text()) && console.log(`${scene.name}: ${message.text()}`));
+  page.on(
+    "console",
+    (message) =>
+      message.type() === "error" &&
+      !/WebSocket/.test(message.text()) &&
+      console.log(`${scene.name}: ${message.text()}`),
+  );
   page.on("pageerror", (error) => console.log(`${scene.name}: ${error.message}`));
   try {
     await page.goto(served.url);
@@ -264,7 +302,10 @@ async function shoot(browser: Browser, scene: Scene): Promise<void> {
     for (const [width, height] of sizes.length > 0 ? sizes : (scene.sizes ?? usual)) {
       await page.setViewportSize({ width, height });
       for (const theme of themes.length > 0 ? themes : (["light", "dark"] as const)) {
-        await page.emulateMedia({ colorScheme: theme.startsWith("dark") ? "dark" : "light", contrast: theme.endsWith("-more") ? "more" : "no-preference" });
+        await page.emulateMedia({
+          colorScheme: theme.startsWith("dark") ? "dark" : "light",
+          contrast: theme.endsWith("-more") ? "more" : "no-preference",
+        });
         await page.waitForTimeout(250);
         await page.screenshot({ path: `${folder}/${scene.name}-${theme}-${width}.png` });
       }

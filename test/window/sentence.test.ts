@@ -14,7 +14,10 @@ import { RecordedLab } from "./recorded-lab.ts";
 
 const base = new RecordedLab({ members: 5, live: false, now: () => 1_000_000 }).state;
 
-function withMembers(change: Readonly<Record<string, { process?: ProcessState; raft?: Partial<RaftView> }>>, faults: readonly ActiveFault[] = []): LabState {
+function withMembers(
+  change: Readonly<Record<string, { process?: ProcessState; raft?: Partial<RaftView> }>>,
+  faults: readonly ActiveFault[] = [],
+): LabState {
   return {
     ...base,
     faults,
@@ -52,14 +55,22 @@ describe("the member of which a snapshot is saved", () => {
   const other = base.members.find(({ host }) => host !== leads)!.host;
 
   test("is the leader; one that is cut off and behind is warned of, and one that follows is not", () => {
-    const behind = (raft: Partial<RaftView>): LabState => withMembers({ ...all({ revision: 9 }), [other]: { raft: { revision: 4, ...raft } } });
+    const behind = (raft: Partial<RaftView>): LabState =>
+      withMembers({ ...all({ revision: 9 }), [other]: { raft: { revision: 4, ...raft } } });
     expect(told(behind({}), other)).toEqual([leads, ""]);
-    expect(told(behind({ lead: "" }), other)).toEqual([leads, expect.stringContaining(`${other} is at revision 4 and ${leads} at 9`)]);
+    expect(told(behind({ lead: "" }), other)).toEqual([
+      leads,
+      expect.stringContaining(`${other} is at revision 4 and ${leads} at 9`),
+    ]);
   });
 
   test("is without a leader who has most of those that run", () => {
     const lost = { role: "follower", lead: "" } as const;
-    const state = withMembers({ ...all({ ...lost, revision: 4 }), m4: { raft: { ...lost, revision: 7 } }, m5: { process: "paused", raft: { revision: 9 } } });
+    const state = withMembers({
+      ...all({ ...lost, revision: 4 }),
+      m4: { raft: { ...lost, revision: 7 } },
+      m5: { process: "paused", raft: { revision: 9 } },
+    });
     expect(told(state, "m4")).toEqual(["m4", ""]);
     expect(told(state, "m5")[1]).toContain("(paused)");
   });
@@ -68,22 +79,31 @@ describe("the member of which a snapshot is saved", () => {
 describe("what stands beside every view", () => {
   test("the sentence tells the worst that is amiss in the control plane", () => {
     const pods = ["m1", "m2"].flatMap((host) =>
-      ["kube-apiserver", "kube-controller-manager", "kube-scheduler"].map((name) => ({ host, name, pod: true }) as const),
+      ["kube-apiserver", "kube-controller-manager", "kube-scheduler"].map(
+        (name) => ({ host, name, pod: true }) as const,
+      ),
     );
     const without = (down: RegExp, movedAway = /none/): string =>
       say({
         ...base,
-        services: [...pods.filter(({ host, name }) => !movedAway.test(`${host} ${name}`)), { host: "m5", name: "haproxy" }].map((one) => ({
+        services: [
+          ...pods.filter(({ host, name }) => !movedAway.test(`${host} ${name}`)),
+          { host: "m5", name: "haproxy" },
+        ].map((one) => ({
           ...one,
           detail: "",
           active: down.test(`${one.host} ${one.name}`) ? "failed" : "active",
         })),
       });
     expect(without(/none/)).toBe(say(base));
-    expect(without(/m1/)).toMatch(/^warn: 5 of 5 members serve. The API server is down on m1; it runs on m2, behind the load balancer. In etcd m\d leads/);
+    expect(without(/m1/)).toMatch(
+      /^warn: 5 of 5 members serve. The API server is down on m1; it runs on m2, behind the load balancer. In etcd m\d leads/,
+    );
     expect(without(/m1 kube-sch/)).toContain("The scheduler is down on m1.");
     expect(without(/m1|scheduler/)).toMatch(/^bad: .* No scheduler runs: new pods stay Pending/);
-    expect(without(/haproxy/)).toContain("The load balancer on m5 is down: kubectl through it is refused; API servers run on m1 and m2.");
+    expect(without(/haproxy/)).toContain(
+      "The load balancer on m5 is down: kubectl through it is refused; API servers run on m1 and m2.",
+    );
     expect(without(/none/, /scheduler/)).toContain("No scheduler runs");
     expect(without(/none/, /m2 kube-api/)).toContain("The API server is down on m2");
     expect(without(/./)).toContain("No API server runs");
@@ -91,16 +111,27 @@ describe("what stands beside every view", () => {
 
   test("the sentence tells of expired certificates, though all members serve, and where they cannot elect", () => {
     const expiring = (state: LabState, counts: Readonly<Record<string, number>>): string =>
-      say({ ...state, members: state.members.map((one) => (one.host in counts ? { ...one, expired: counts[one.host]! } : one)) });
-    expect(expiring(base, { m2: 1 })).toMatch(/^warn: 5 of 5 members serve. A certificate has expired on m2. In etcd m\d leads/);
+      say({
+        ...state,
+        members: state.members.map((one) => (one.host in counts ? { ...one, expired: counts[one.host]! } : one)),
+      });
+    expect(expiring(base, { m2: 1 })).toMatch(
+      /^warn: 5 of 5 members serve. A certificate has expired on m2. In etcd m\d leads/,
+    );
     expect(expiring(base, { m1: 3, m4: 1 })).toContain("4 certificates have expired on m1 and m4.");
     const all = (change: { process?: ProcessState; raft?: Partial<RaftView> }): LabState =>
       withMembers(Object.fromEntries(base.members.map(({ host }) => [host, change])));
-    expect(expiring(all({ raft: { role: "pre-candidate", lead: "" } }), { m1: 1 })).toMatch(/^warn: No leader. A certificate has expired on m1. Writes wait/);
-    const cuts = base.members.flatMap((one) => base.members.flatMap((other) => (one === other ? [] : cut(one.host, other.host))));
+    expect(expiring(all({ raft: { role: "pre-candidate", lead: "" } }), { m1: 1 })).toMatch(
+      /^warn: No leader. A certificate has expired on m1. Writes wait/,
+    );
+    const cuts = base.members.flatMap((one) =>
+      base.members.flatMap((other) => (one === other ? [] : cut(one.host, other.host))),
+    );
     const apart = { ...all({ raft: { role: "pre-candidate", lead: "" } }), faults: cuts };
     expect(expiring(apart, { m1: 1 })).toMatch(/^bad: No leader. .* have found each other/);
-    expect(expiring(all({ raft: { role: "follower", lead: "", term: 1 } }), { m1: 1 })).toContain("The cluster starts.");
+    expect(expiring(all({ raft: { role: "follower", lead: "", term: 1 } }), { m1: 1 })).toContain(
+      "The cluster starts.",
+    );
     expect(expiring(all({ process: "killed" }), { m1: 1 })).toContain("No member runs.");
   });
 
@@ -110,8 +141,15 @@ describe("what stands beside every view", () => {
     const slow: ActiveFault = { ...cut("m2", ""), id: "slow", kind: "slow-fsync" };
     const said = (faults: readonly ActiveFault[]): string[] =>
       faultRows(faults, hosts).map((row) => `${row.means} ${row.fault.host}${row.fault.to} ${row.faults.length}`);
-    expect(said([slow, ...both("m1", "m2"), ...both("m1", "m3"), ...both("m1", "m4")])).toEqual(["one m2 1", "apart m1m2 6"]);
-    expect(said([...both("m1", "m2"), ...both("m1", "m3"), cut("m1", "m4")])).toEqual(["pair m1m2 2", "pair m1m3 2", "one m1m4 1"]);
+    expect(said([slow, ...both("m1", "m2"), ...both("m1", "m3"), ...both("m1", "m4")])).toEqual([
+      "one m2 1",
+      "apart m1m2 6",
+    ]);
+    expect(said([...both("m1", "m2"), ...both("m1", "m3"), cut("m1", "m4")])).toEqual([
+      "pair m1m2 2",
+      "pair m1m3 2",
+      "one m1m4 1",
+    ]);
     expect(said([...both("m1", "m3"), ...both("m1", "m4"), ...both("m2", "m3"), ...both("m2", "m4")])).toHaveLength(4);
   });
 
@@ -161,7 +199,13 @@ describe("what stands beside every view", () => {
       tone: "warn",
       peer: "a1",
     });
-    const events = [down(1, "m2", "MsgApp v2"), down(2, "m2", "Message"), down(3, "m3", "Message"), down(4, "m2", "MsgApp v2"), down(20_000, "m2", "Message")];
+    const events = [
+      down(1, "m2", "MsgApp v2"),
+      down(2, "m2", "Message"),
+      down(3, "m3", "Message"),
+      down(4, "m2", "MsgApp v2"),
+      down(20_000, "m2", "Message"),
+    ];
     expect(newsOf(events, 10).map((news) => [news.event.id, news.also])).toEqual([
       [20_000, []],
       [1, ["m3"]],
@@ -171,16 +215,28 @@ describe("what stands beside every view", () => {
 
 describe("the sentence on top", () => {
   test("counts who follows the leader in its term, and how many losses are left", () => {
-    expect(say(base)).toBe("good: 5 of 5 members serve. m1 leads term 2; writes and reads are served. Two more losses are survivable.");
+    expect(say(base)).toBe(
+      "good: 5 of 5 members serve. m1 leads term 2; writes and reads are served. Two more losses are survivable.",
+    );
     expect(say(withMembers({ m5: { process: "killed" } }))).toBe(
       "warn: 4 of 5 members serve. m1 leads term 2; writes and reads are served. One more loss is survivable.",
     );
-    expect(say(withMembers({ m4: { process: "paused" }, m5: { process: "killed" } }))).toContain("The next loss stops writes.");
+    expect(say(withMembers({ m4: { process: "paused" }, m5: { process: "killed" } }))).toContain(
+      "The next loss stops writes.",
+    );
   });
 
   test("does not count hosts on which etcd is still to be set up", () => {
-    const spare = (one: LabState["members"][number]): LabState["members"][number] => ({ ...one, spare: true, id: "", process: "stopped", raft: null });
-    expect(say({ ...base, members: base.members.map((one, at) => (at < 3 ? one : spare(one))) })).toContain("3 of 3 members serve.");
+    const spare = (one: LabState["members"][number]): LabState["members"][number] => ({
+      ...one,
+      spare: true,
+      id: "",
+      process: "stopped",
+      raft: null,
+    });
+    expect(say({ ...base, members: base.members.map((one, at) => (at < 3 ? one : spare(one))) })).toContain(
+      "3 of 3 members serve.",
+    );
     expect(wordFor(spare(base.members[0]!))).toBe("no etcd yet");
     expect(say({ ...base, members: base.members.map(spare) })).toBe(
       "plain: No etcd yet. 5 hosts wait for it: set it up in the terminal; its programs lie in /root.",
@@ -210,16 +266,23 @@ describe("the sentence on top", () => {
 
   test("tells those who can elect from those who are cut off", () => {
     const lost = { raft: { role: "follower" as const, lead: "" } };
-    const state = (faults: readonly ActiveFault[]): LabState => withMembers({ m1: lost, m2: lost, m3: lost, m4: lost, m5: lost }, faults);
+    const state = (faults: readonly ActiveFault[]): LabState =>
+      withMembers({ m1: lost, m2: lost, m3: lost, m4: lost, m5: lost }, faults);
     expect(say(state([]))).toContain("m1, m2, m3, m4 and m5 can elect one");
-    expect(say(state(["m2", "m3", "m4", "m5"].map((to) => cut("m1", to))))).toContain("m2, m3, m4 and m5 can elect one");
-    const pieces = ["m1>m3", "m1>m4", "m1>m5", "m2>m3", "m2>m4", "m2>m5", "m3>m4", "m3>m5"].map((way) => cut(way.slice(0, 2), way.slice(3)));
+    expect(say(state(["m2", "m3", "m4", "m5"].map((to) => cut("m1", to))))).toContain(
+      "m2, m3, m4 and m5 can elect one",
+    );
+    const pieces = ["m1>m3", "m1>m4", "m1>m5", "m2>m3", "m2>m4", "m2>m5", "m3>m4", "m3>m5"].map((way) =>
+      cut(way.slice(0, 2), way.slice(3)),
+    );
     expect(say(state(pieces))).toContain("no 3 of them have found each other");
   });
 
   test("does not claim that writes are served while somebody lets messages go by hand, unless one member is a majority", () => {
     const mail = { stepping: true, letters: [] };
-    expect(say({ ...base, mail })).toBe("warn: Raft goes by hand. m1 leads term 2; writes and reads wait until you let their messages go.");
+    expect(say({ ...base, mail })).toBe(
+      "warn: Raft goes by hand. m1 leads term 2; writes and reads wait until you let their messages go.",
+    );
     expect(say({ ...base, mail, members: base.members.slice(0, 1) })).toMatch(/^good: 1 of 1 member serves\./);
   });
 
@@ -235,8 +298,16 @@ describe("an entry's fate", () => {
     const lab = new RecordedLab({ members: 3, live: false, now: () => 0 });
     lab.overwrite("m3");
     const log = lab.state.logs.find((one) => one.host === "m3");
-    expect(cellsOf(log, 1174, 1173, 1180).map((cell) => cell.state)).toEqual(["committed", "committed", ...Array<string>(6).fill("overwritten")]);
-    expect(fateOf(lab.state, "m1", 1178, null)).toMatchObject({ state: "committed", durableAt: ["m1", "m2"], majority: 2 });
+    expect(cellsOf(log, 1174, 1173, 1180).map((cell) => cell.state)).toEqual([
+      "committed",
+      "committed",
+      ...Array<string>(6).fill("overwritten"),
+    ]);
+    expect(fateOf(lab.state, "m1", 1178, null)).toMatchObject({
+      state: "committed",
+      durableAt: ["m1", "m2"],
+      majority: 2,
+    });
     expect(fateOf(lab.state, "m1", 9999, null).entry).toBeNull();
   });
 });
@@ -252,7 +323,11 @@ describe("the strip's history", () => {
     // who follows a leader says that there is one
     const told = (at: number, kind: "leader" | "election", what: string): TimelineEvent =>
       ({ id: at, at, host: "m1", kind, term: 2, text: "", tone: "plain", what }) as TimelineEvent;
-    const timeline = [told(1, "election", "campaign"), told(2, "leader", "leader-elected"), told(3, "election", "leader-followed")];
+    const timeline = [
+      told(1, "election", "campaign"),
+      told(2, "leader", "leader-elected"),
+      told(3, "election", "leader-followed"),
+    ];
     expect(spansOfTimeline({ ...base, timeline }).map((span) => [span.at, span.led])).toEqual([
       [1, false],
       [2, true],
@@ -268,13 +343,28 @@ describe("the strip's history", () => {
 
 describe("small pure parts", () => {
   test("a diff keeps what is the same and marks the rest", () => {
-    expect(diffLines("a\nb\nc", "a\nx\nc").map((line) => `${line.kind} ${line.text}`)).toEqual(["same a", "gone b", "new x", "same c"]);
+    expect(diffLines("a\nb\nc", "a\nx\nc").map((line) => `${line.kind} ${line.text}`)).toEqual([
+      "same a",
+      "gone b",
+      "new x",
+      "same c",
+    ]);
     expect(diffLines("", "a")).toEqual([{ kind: "new", text: "a" }]);
   });
 
   test("of a recording is drawn from its states, the last one too", () => {
     const fault = cut("m1", "m2");
-    const elected: TimelineEvent = { id: 9000, at: 1_000_400, host: "m2", kind: "leader", term: 3, text: "", tone: "good", what: "leader-elected", peer: "" };
+    const elected: TimelineEvent = {
+      id: 9000,
+      at: 1_000_400,
+      host: "m2",
+      kind: "leader",
+      term: 3,
+      text: "",
+      tone: "good",
+      what: "leader-elected",
+      peer: "",
+    };
     const last = { ...withMembers({}, [fault]), timeline: [...base.timeline, elected] };
     const axis = axisOf([
       { at: 1_000_000, state: base },

@@ -33,13 +33,30 @@ describe("the sides of a cluster", () => {
 });
 
 describe("panes", () => {
-  const usual: Panes = { inspector: "right", dock: "bottom", dockOpen: true, sideWidth: 304, dockHeight: 236, dockWidth: 520 };
+  const usual: Panes = {
+    inspector: "right",
+    dock: "bottom",
+    dockOpen: true,
+    sideWidth: 304,
+    dockHeight: 236,
+    dockWidth: 520,
+  };
   test.each<[string, Partial<Panes>, string, string]>([
     ["inspector right, terminals below", {}, '"banner banner" "main side" "dock side"', "minmax(0, 1fr) 304px"],
     ["inspector left", { inspector: "left" }, '"banner banner" "side main" "side dock"', "304px minmax(0, 1fr)"],
-    ["terminals on the right", { dock: "right" }, '"banner banner banner" "main dock side"', "minmax(0, 1fr) 484px 304px"],
+    [
+      "terminals on the right",
+      { dock: "right" },
+      '"banner banner banner" "main dock side"',
+      "minmax(0, 1fr) 484px 304px",
+    ],
     ["no inspector", { inspector: "hidden" }, '"banner" "main" "dock"', "minmax(0, 1fr)"],
-    ["a closed dock is a line below, wherever it was", { dock: "right", dockOpen: false }, '"banner banner" "main side" "dock side"', "minmax(0, 1fr) 304px"],
+    [
+      "a closed dock is a line below, wherever it was",
+      { dock: "right", dockOpen: false },
+      '"banner banner" "main side" "dock side"',
+      "minmax(0, 1fr) 304px",
+    ],
   ])("%s", (_, some, areas, columns) => {
     expect(arrange({ ...usual, ...some }, 1208, 720)).toMatchObject({ areas, columns });
   });
@@ -51,12 +68,24 @@ describe("panes", () => {
 });
 
 describe("a line of the terminal", () => {
-  const known = { hostOf: (word: string) => (["m1", "8e9e05c52164694d"].includes(word) ? "m1" : undefined), isKey: (word: string) => word === "/shop/a" };
-  const named = (line: string): string[] => linksIn(line, known).map(({ kind, value, start, end }) => `${kind} ${value} ${line.slice(start, end)}`);
+  const known = {
+    hostOf: (word: string) => (["m1", "8e9e05c52164694d"].includes(word) ? "m1" : undefined),
+    isKey: (word: string) => word === "/shop/a",
+  };
+  const named = (line: string): string[] =>
+    linksIn(line, known).map(({ kind, value, start, end }) => `${kind} ${value} ${line.slice(start, end)}`);
 
   test("names members by name and id, keys, revisions and places in the log", () => {
-    expect(named("8e9e05c52164694d, started, m1: see /shop/a")).toEqual(["member m1 8e9e05c52164694d", "member m1 m1", "key /shop/a /shop/a"]);
-    expect(named('{"header":{"revision":42,"raft_term":2},"raftIndex":107,"mod_revision": 7}')).toEqual(["revision 42 42", "index 107 107", "revision 7 7"]);
+    expect(named("8e9e05c52164694d, started, m1: see /shop/a")).toEqual([
+      "member m1 8e9e05c52164694d",
+      "member m1 m1",
+      "key /shop/a /shop/a",
+    ]);
+    expect(named('{"header":{"revision":42,"raft_term":2},"raftIndex":107,"mod_revision": 7}')).toEqual([
+      "revision 42 42",
+      "index 107 107",
+      "revision 7 7",
+    ]);
     expect(named('"Revision" : 12')).toEqual(["revision 12 12"]);
   });
 

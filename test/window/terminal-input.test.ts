@@ -18,7 +18,8 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
     }, 120_000);
     afterAll(() => window?.close(), PATIENCE_MS);
 
-    const shown = (words: string | RegExp): Promise<void> => window.page.locator(".xterm-rows").getByText(words).first().waitFor();
+    const shown = (words: string | RegExp): Promise<void> =>
+      window.page.locator(".xterm-rows").getByText(words).first().waitFor();
 
     const paste = (text: string): Promise<unknown> =>
       window.page.evaluate(`{

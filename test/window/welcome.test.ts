@@ -30,8 +30,10 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
     beforeEach((context) => window.pictureOnFailure(context));
 
     const click = (id: string): Promise<void> => page.getByTestId(id).click();
-    const shows = (id: string, words: string | RegExp): Promise<void> => page.getByTestId(id).getByText(words).first().waitFor();
-    const focused = (id: string): Promise<void> => page.locator(`[data-testid=${id}]:focus:not([aria-disabled=true])`).waitFor({ state: "attached" });
+    const shows = (id: string, words: string | RegExp): Promise<void> =>
+      page.getByTestId(id).getByText(words).first().waitFor();
+    const focused = (id: string): Promise<void> =>
+      page.locator(`[data-testid=${id}]:focus:not([aria-disabled=true])`).waitFor({ state: "attached" });
     const library = (): string[] => readdirSync(join(window.base, "labs"));
 
     async function look(name: string): Promise<void> {
@@ -40,7 +42,10 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
         expect(await violationsInThemes(page)).toEqual([]);
         for (const colorScheme of ["dark", "light"] as const) {
           await page.emulateMedia({ colorScheme });
-          await page.screenshot({ path: resolve(`test/screens/welcome-${name}-${size.width}-${colorScheme}.png`), animations: "disabled" });
+          await page.screenshot({
+            path: resolve(`test/screens/welcome-${name}-${size.width}-${colorScheme}.png`),
+            animations: "disabled",
+          });
         }
       }
     }
@@ -96,7 +101,9 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       await look("page");
       await click("terminal-tab-m1");
       // the snapshot is to be larger than one part
-      await type("etcdctl put hello world && etcdctl member list && printf %0900000d 0 | etcdctl put large && etcdctl snapshot save my.db");
+      await type(
+        "etcdctl put hello world && etcdctl member list && printf %0900000d 0 | etcdctl put large && etcdctl snapshot save my.db",
+      );
       await shows("terminal", "Snapshot saved at my.db");
     });
 
@@ -188,7 +195,9 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
     test("that the page was closed is remembered, and it comes back from the menu", async () => {
       await click("welcome-close");
       await page.getByTestId("welcome").waitFor({ state: "detached" });
-      await expect.poll(() => readFileSync(join(window.base, "data/quorum-lab/window.json"), "utf8"), PATIENCE).toContain('"welcome":false');
+      await expect
+        .poll(() => readFileSync(join(window.base, "data/quorum-lab/window.json"), "utf8"), PATIENCE)
+        .toContain('"welcome":false');
       await click("lab-menu");
       await page.getByRole("menuitem", { name: "Welcome page and tours" }).click();
       await focused("offer-leader");
@@ -213,24 +222,27 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       expect(library()).toEqual(["kubernetes"]);
     });
 
-    test.runIf(everyOffer)("WELCOME=all: a restore is practised and passed; meanwhile the page offers nothing that would lead away", async () => {
-      await click("welcome-open");
-      await click("offer-restore");
-      await shows("drill-pane", "Restore a single member");
-      await click("welcome-open");
-      await shows("welcome", "A drill is open.");
-      await page.locator("[data-testid=offer-leader][aria-disabled=true]:focus").waitFor();
-      if (everyLook) await look("in-a-drill");
-      await page.keyboard.press("Escape");
-      await click("terminal-tab-m1");
-      await type("systemctl stop kube-apiserver");
-      await type(
-        "etcdutl snapshot restore nightly.db --data-dir /var/lib/etcd-restored; sed -i 's|^data-dir:.*|data-dir: /var/lib/etcd-restored|' /etc/etcd/etcd.conf.yml; systemctl restart etcd; systemctl start kube-apiserver",
-      );
-      await page.locator("[data-testid=check-stopped][data-passed=true]").waitFor();
-      await shows("drill-pane", "7 of 7");
-      await click("drill-finish");
-      await shows("debrief", /^Passed/);
-    });
+    test.runIf(everyOffer)(
+      "WELCOME=all: a restore is practised and passed; meanwhile the page offers nothing that would lead away",
+      async () => {
+        await click("welcome-open");
+        await click("offer-restore");
+        await shows("drill-pane", "Restore a single member");
+        await click("welcome-open");
+        await shows("welcome", "A drill is open.");
+        await page.locator("[data-testid=offer-leader][aria-disabled=true]:focus").waitFor();
+        if (everyLook) await look("in-a-drill");
+        await page.keyboard.press("Escape");
+        await click("terminal-tab-m1");
+        await type("systemctl stop kube-apiserver");
+        await type(
+          "etcdutl snapshot restore nightly.db --data-dir /var/lib/etcd-restored; sed -i 's|^data-dir:.*|data-dir: /var/lib/etcd-restored|' /etc/etcd/etcd.conf.yml; systemctl restart etcd; systemctl start kube-apiserver",
+        );
+        await page.locator("[data-testid=check-stopped][data-passed=true]").waitFor();
+        await shows("drill-pane", "7 of 7");
+        await click("drill-finish");
+        await shows("debrief", /^Passed/);
+      },
+    );
   },
 );

@@ -14,7 +14,14 @@ ELECTRON_RUN_AS_NODE=1 exec "$here/${electron}" "$here/${entry}" ${word}"$@"
 `;
 
 const batchFile = (electron, entry, word) =>
-  ["@echo off", "setlocal", "set ELECTRON_RUN_AS_NODE=1", `"%~dp0${electron}" "%~dp0${entry}" ${word}%*`, "exit /b %errorlevel%", ""].join("\r\n");
+  [
+    "@echo off",
+    "setlocal",
+    "set ELECTRON_RUN_AS_NODE=1",
+    `"%~dp0${electron}" "%~dp0${entry}" ${word}%*`,
+    "exit /b %errorlevel%",
+    "",
+  ].join("\r\n");
 
 /** @param {import("electron-builder").AfterPackContext} context */
 export async function afterPack(context) {
@@ -23,12 +30,20 @@ export async function afterPack(context) {
   await packager.addElectronFuses(context, FUSES);
   const resources = packager.getResourcesDir(appOutDir);
   const product = packager.appInfo.productFilename;
-  const electron = join(resources, "..", { linux: "quorum-lab-app", darwin: `MacOS/${product}`, win32: `${product}.exe` }[system]);
+  const electron = join(
+    resources,
+    "..",
+    { linux: "quorum-lab-app", darwin: `MacOS/${product}`, win32: `${product}.exe` }[system],
+  );
   const [text, ending] = system === "win32" ? [batchFile, ".cmd"] : [shellScript, ""];
   const write = (path, word) => {
     const from = dirname(path);
     mkdirSync(from, { recursive: true });
-    writeFileSync(path + ending, text(relative(from, electron), relative(from, join(resources, "electron/command.cjs")), word), { mode: 0o755 });
+    writeFileSync(
+      path + ending,
+      text(relative(from, electron), relative(from, join(resources, "electron/command.cjs")), word),
+      { mode: 0o755 },
+    );
   };
   for (const [name, word] of Object.entries(COMMANDS)) write(join(resources, "commands", name), word);
   if (system === "linux") {

@@ -14,7 +14,18 @@ import { makeDeb } from "./deb.mjs";
 const KINDS = { linux: ["deb", "tar.gz", "AppImage"], darwin: ["dmg"], win32: ["nsis"] }[process.platform];
 
 function makeArchive(app, file, fast) {
-  execFileSync("tar", ["-cf", file, "-I", fast ? "gzip -1" : "gzip -9", "--owner=0", "--group=0", "--transform=s,^\\.,quorum-lab,S", "-C", app, "."]);
+  execFileSync("tar", [
+    "-cf",
+    file,
+    "-I",
+    fast ? "gzip -1" : "gzip -9",
+    "--owner=0",
+    "--group=0",
+    "--transform=s,^\\.,quorum-lab,S",
+    "-C",
+    app,
+    ".",
+  ]);
 }
 
 /** Made with the system's tools. For the others electron-builder fetches its own. */
@@ -40,7 +51,10 @@ await build({
     directories: { output },
     ...(values.fast && { compression: "store" }),
     electronVersion: createRequire(import.meta.url)("electron/package.json").version,
-    ...(runtime && { electronDist: runtime, electronVersion: readFileSync(join(runtime, "version"), "utf8").trim().replace(/^v/, "") }),
+    ...(runtime && {
+      electronDist: runtime,
+      electronVersion: readFileSync(join(runtime, "version"), "utf8").trim().replace(/^v/, ""),
+    }),
   },
 });
 const app = join(output, process.arch === "x64" ? "linux-unpacked" : `linux-${process.arch}-unpacked`);

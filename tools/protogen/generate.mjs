@@ -65,7 +65,9 @@ function resolveType(file, scope, name) {
   for (let depth = scope.length; depth >= 0; depth--) tries.push([...scope.slice(0, depth), name].join("."));
   for (const attempt of tries) if (typesOf.get(file).has(attempt)) return typesOf.get(file).get(attempt);
   for (const other of parsed.get(file).imports) {
-    const plain = name.startsWith(`${parsed.get(other).package}.`) ? name.slice(parsed.get(other).package.length + 1) : name;
+    const plain = name.startsWith(`${parsed.get(other).package}.`)
+      ? name.slice(parsed.get(other).package.length + 1)
+      : name;
     if (typesOf.get(other).has(plain)) return typesOf.get(other).get(plain);
   }
   throw new Error(`${file}: unknown type ${name}`);
@@ -81,7 +83,18 @@ function describe(file, scope, field, proto2) {
   const oneof = field.partOf && !field.options?.proto3_optional ? field.partOf.name : undefined;
   const always = whole.lookupType([parsed.get(file).package, ...scope].join(".")).fields[field.name].required;
   const optional = !field.repeated && !always && (kind === "message" || oneof !== undefined || proto2);
-  return { name: field.name, key: propertyName(field.name), no: field.id, kind, big, oneof, optional, always, repeated: field.repeated, target };
+  return {
+    name: field.name,
+    key: propertyName(field.name),
+    no: field.id,
+    kind,
+    big,
+    oneof,
+    optional,
+    always,
+    repeated: field.repeated,
+    target,
+  };
 }
 
 const tag = (field) => field.no * 8 + (VARINT.has(field.kind) ? 0 : 2);
@@ -128,7 +141,8 @@ function writeOf(field, value, file) {
     const type = refer(field.target, file);
     return `writer.uint(${type}.size(${value})); ${type}.write(${value}, writer);`;
   }
-  if (field.kind === "bool" || field.kind === "bytes" || field.kind === "string") return `writer.${field.kind}(${value});`;
+  if (field.kind === "bool" || field.kind === "bytes" || field.kind === "string")
+    return `writer.${field.kind}(${value});`;
   if (field.big) return `writer.big(${value});`;
   return `writer.${field.kind === "uint32" || field.kind === "uint64" ? "uint" : "int"}(${value});`;
 }
@@ -144,7 +158,10 @@ function readOf(field, file) {
 function present(field, value) {
   if (field.always) return undefined;
   if (field.optional) return `${value} !== undefined`;
-  return { bool: value, bytes: `${value}.length > 0`, string: `${value} !== ""` }[field.kind] ?? `${value} !== ${field.big ? "0n" : "0"}`;
+  return (
+    { bool: value, bytes: `${value}.length > 0`, string: `${value} !== ""` }[field.kind] ??
+    `${value} !== ${field.big ? "0n" : "0"}`
+  );
 }
 
 function packed(field, proto2) {
@@ -170,7 +187,10 @@ function emitMessage(file, type, scope, proto2) {
   }
   const zeros = fields.map((f) => `${f.key}: ${zero(f, file)}`).join(", ");
   // spreading nothing costs as much as the object itself, and each message that is read begins so
-  lines.push("  ],", `  create: (init) => (${fields.length === 0 ? "{ ...init }" : `init === undefined ? { ${zeros} } : { ${zeros}, ...init }`}),`);
+  lines.push(
+    "  ],",
+    `  create: (init) => (${fields.length === 0 ? "{ ...init }" : `init === undefined ? { ${zeros} } : { ${zeros}, ...init }`}),`,
+  );
   const message = fields.length ? "message" : "_message";
   lines.push(`  size(${message}) {`, fields.length ? "    let size = 0;" : "    return 0;");
   for (const f of byNumber) {
@@ -179,7 +199,8 @@ function emitMessage(file, type, scope, proto2) {
       lines.push(
         `    if (${value}.length > 0) { let inner = 0; for (const item of ${value}) inner += ${sizeOf(f, "item", file)}; size += ${tagSize(f)} + sizeDelimited(inner); }`,
       );
-    } else if (f.repeated) lines.push(`    for (const item of ${value}) size += ${tagSize(f)} + ${sizeOf(f, "item", file)};`);
+    } else if (f.repeated)
+      lines.push(`    for (const item of ${value}) size += ${tagSize(f)} + ${sizeOf(f, "item", file)};`);
     else {
       const test = present(f, value);
       lines.push(`    ${test ? `if (${test}) ` : ""}size += ${tagSize(f)} + ${sizeOf(f, value, file)};`);
@@ -193,7 +214,8 @@ function emitMessage(file, type, scope, proto2) {
       lines.push(
         `    if (${value}.length > 0) { let inner = 0; for (const item of ${value}) inner += ${sizeOf(f, "item", file)}; writer.uint(${tag({ ...f, kind: "bytes" })}); writer.uint(inner); for (const item of ${value}) ${writeOf(f, "item", file)} }`,
       );
-    } else if (f.repeated) lines.push(`    for (const item of ${value}) { writer.uint(${tag(f)}); ${writeOf(f, "item", file)} }`);
+    } else if (f.repeated)
+      lines.push(`    for (const item of ${value}) { writer.uint(${tag(f)}); ${writeOf(f, "item", file)} }`);
     else {
       const test = present(f, value);
       const body = `writer.uint(${tag(f)}); ${writeOf(f, value, file)}`;
@@ -207,7 +229,8 @@ function emitMessage(file, type, scope, proto2) {
     if (f.repeated) lines.push(`          message.${f.key}.push(${readOf(f, file)});`);
     else {
       // a oneof holds one value: the last on the wire wins
-      for (const sibling of f.oneof ? fields.filter((g) => g.oneof === f.oneof && g !== f) : []) lines.push(`          message.${sibling.key} = undefined;`);
+      for (const sibling of f.oneof ? fields.filter((g) => g.oneof === f.oneof && g !== f) : [])
+        lines.push(`          message.${sibling.key} = undefined;`);
       lines.push(`          message.${f.key} = ${readOf(f, file)};`);
     }
     lines.push("          break;");
@@ -221,7 +244,16 @@ function emitMessage(file, type, scope, proto2) {
       );
     }
   }
-  lines.push("        default:", `          reader.skip(key, end, ${tsName});`, "      }", "    }", "    return message;", "  },", "});", "");
+  lines.push(
+    "        default:",
+    `          reader.skip(key, end, ${tsName});`,
+    "      }",
+    "    }",
+    "    return message;",
+    "  },",
+    "});",
+    "",
+  );
   return lines;
 }
 
@@ -240,7 +272,8 @@ function emitFile(file) {
   const { namespace, imports, about, proto2, package: packageName } = parsed.get(file);
   const lines = [];
   const visit = (thing, scope) => {
-    for (const nested of thing.nestedArray ?? []) if (!(thing instanceof protobuf.Service)) visit(nested, [...scope, thing.name]);
+    for (const nested of thing.nestedArray ?? [])
+      if (!(thing instanceof protobuf.Service)) visit(nested, [...scope, thing.name]);
     if (thing instanceof protobuf.Enum) lines.push(...emitEnum(file, thing, scope));
     else if (thing instanceof protobuf.Type) lines.push(...emitMessage(file, thing, scope, proto2));
   };
@@ -259,15 +292,25 @@ function emitFile(file) {
     lines.push("} as const;", "");
   }
   const body = lines.join("\n");
-  const names = ["EMPTY", "codec", "readDelimited", "sizeBig", "sizeBytes", "sizeDelimited", "sizeInt", "sizeString", "sizeUint"].filter((name) =>
-    new RegExp(`\\b${name}\\b`).test(body),
-  );
+  const names = [
+    "EMPTY",
+    "codec",
+    "readDelimited",
+    "sizeBig",
+    "sizeBytes",
+    "sizeDelimited",
+    "sizeInt",
+    "sizeString",
+    "sizeUint",
+  ].filter((name) => new RegExp(`\\b${name}\\b`).test(body));
   const types = ["Codec", "EnumType", "MethodInfo"].filter((name) => new RegExp(`\\b${name}\\b`).test(body));
   return [
     `/** ${about.replace(/\n/g, "\n * ")}`,
     ` * Generated from schema/${file}.proto by tools/protogen; do not edit. */`,
     `import { ${[...names, ...types.map((name) => `type ${name}`)].join(", ")} } from "../wire.ts";`,
-    ...imports.filter((name) => new RegExp(`\\b${name}\\.`).test(body)).map((name) => `import * as ${name} from "./${name}.ts";`),
+    ...imports
+      .filter((name) => new RegExp(`\\b${name}\\.`).test(body))
+      .map((name) => `import * as ${name} from "./${name}.ts";`),
     "",
     body,
   ].join("\n");

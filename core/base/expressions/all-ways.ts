@@ -86,7 +86,12 @@ export class AllWays {
         return { kind: node.kind, pattern: this.single(node.source), next, seen: 0 };
       case "group": {
         const bound = 2 * this.numbers.get(node)!;
-        return { kind: "mark", bound, next: this.stepsOf(node.of, { kind: "mark", bound: bound + 1, next, seen: 0 }), seen: 0 };
+        return {
+          kind: "mark",
+          bound,
+          next: this.stepsOf(node.of, { kind: "mark", bound: bound + 1, next, seen: 0 }),
+          seen: 0,
+        };
       }
       case "sequence":
         return node.parts.reduceRight((after, part) => this.stepsOf(part, after), next);
@@ -121,5 +126,7 @@ export class AllWays {
 
 /** The match and what its groups hold. */
 export function partsOf(text: string, bounds: Bounds): (string | undefined)[] {
-  return Array.from({ length: bounds.length / 2 }, (_, group) => (bounds[2 * group]! < 0 ? undefined : text.slice(bounds[2 * group], bounds[2 * group + 1])));
+  return Array.from({ length: bounds.length / 2 }, (_, group) =>
+    bounds[2 * group]! < 0 ? undefined : text.slice(bounds[2 * group], bounds[2 * group + 1]),
+  );
 }

@@ -61,7 +61,11 @@ function build(node: Node, automaton: Automaton): Ends {
       return build(node.of, automaton);
     case "choice": {
       const parts = node.parts.map((part) => build(part, automaton));
-      return { empty: parts.some(({ empty }) => empty), first: parts.flatMap(({ first }) => first), last: parts.flatMap(({ last }) => last) };
+      return {
+        empty: parts.some(({ empty }) => empty),
+        first: parts.flatMap(({ first }) => first),
+        last: parts.flatMap(({ last }) => last),
+      };
     }
     case "sequence":
       return node.parts.reduce<Ends>((before, part) => {
@@ -82,7 +86,11 @@ function build(node: Node, automaton: Automaton): Ends {
 }
 
 /** Walks two readers from `state` over the same text, and looks whether they meet there again after they have parted. */
-function returnsTwice(state: number, next: readonly (readonly number[])[], meet: readonly (readonly boolean[])[]): boolean {
+function returnsTwice(
+  state: number,
+  next: readonly (readonly number[])[],
+  meet: readonly (readonly boolean[])[],
+): boolean {
   const seen = new Set<number>();
   const waiting: [one: number, other: number, parted: boolean][] = [[state, state, false]];
   for (let pair = waiting.pop(); pair !== undefined; pair = waiting.pop()) {

@@ -1,10 +1,12 @@
 import { expect, it } from "vitest";
 import { boundedExpression, mayTakeForEver, testerOf } from "./bounded.ts";
 
-it.each([String.raw`(\d+\.){3}\d+`, String.raw`(?<!\w)v\d+(?<part>\.\d+?)+(?!\w)`, String.raw`"(?:[^"\\]|\\.)*"`, String.raw`(a)\1.*`])(
-  "%s runs as it is",
-  (source) => expect(mayTakeForEver(source, false)).toBe(false),
-);
+it.each([
+  String.raw`(\d+\.){3}\d+`,
+  String.raw`(?<!\w)v\d+(?<part>\.\d+?)+(?!\w)`,
+  String.raw`"(?:[^"\\]|\\.)*"`,
+  String.raw`(a)\1.*`,
+])("%s runs as it is", (source) => expect(mayTakeForEver(source, false)).toBe(false));
 
 it.each([
   "(a+)+b",
@@ -22,6 +24,9 @@ it("finds and replaces as any other", () => {
   expect([..."aab-ab".matchAll(boundedExpression("(a+)+b", "g"))].map(({ index }) => index)).toEqual([0, 4]);
 });
 
-it.each([String.raw`^([a-z0-9]+[-.]?)+$`, String.raw`^(?:\p{L}+?\x2d?)+$`])("%s, as a custom resource may have it, is answered for a long name", (source) => {
-  expect(["-b", "!"].map((end) => testerOf(source)("a".repeat(200) + end))).toEqual([true, false]);
-});
+it.each([String.raw`^([a-z0-9]+[-.]?)+$`, String.raw`^(?:\p{L}+?\x2d?)+$`])(
+  "%s, as a custom resource may have it, is answered for a long name",
+  (source) => {
+    expect(["-b", "!"].map((end) => testerOf(source)("a".repeat(200) + end))).toEqual([true, false]);
+  },
+);

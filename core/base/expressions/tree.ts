@@ -74,9 +74,15 @@ class TreeReader {
 }
 
 function repeated(of: Node, [sign, least, comma, most]: RegExpExecArray): Node {
-  if (least === undefined) return { kind: "repeat", of, min: sign === "+" ? 1 : 0, max: sign === "?" ? 1 : Number.POSITIVE_INFINITY };
+  if (least === undefined)
+    return { kind: "repeat", of, min: sign === "+" ? 1 : 0, max: sign === "?" ? 1 : Number.POSITIVE_INFINITY };
   const min = Number(least);
-  return { kind: "repeat", of, min, max: comma === undefined ? min : most === "" ? Number.POSITIVE_INFINITY : Number(most) };
+  return {
+    kind: "repeat",
+    of,
+    min,
+    max: comma === undefined ? min : most === "" ? Number.POSITIVE_INFINITY : Number(most),
+  };
 }
 
 /** @returns undefined where a group must come again: no tree tells that */

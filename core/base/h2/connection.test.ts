@@ -11,7 +11,11 @@ describe("a request", () => {
   it("is told with its head, its data and its end", () => {
     const server = new Recorded();
     server.feed(headersOf(1, false), dataOf(1, "ab"), dataOf(1, "c", true));
-    expect(server.streams.get(1)).toMatchObject({ head: { method: "POST", path: "/t", authority: "a", scheme: "http" }, body: "abc", ended: true });
+    expect(server.streams.get(1)).toMatchObject({
+      head: { method: "POST", path: "/t", authority: "a", scheme: "http" },
+      body: "abc",
+      ended: true,
+    });
   });
 
   it("reads the same however the bytes are cut", () => {
@@ -27,7 +31,8 @@ describe("a request", () => {
       fc.property(fc.array(fc.nat(whole.length), { maxLength: 60 }), (cuts) => {
         const server = new Recorded({}, false);
         const places = [0, ...cuts.sort((a, b) => a - b), whole.length];
-        for (let index = 1; index < places.length; index++) server.feed(Buffer.from(whole.subarray(places[index - 1], places[index])));
+        for (let index = 1; index < places.length; index++)
+          server.feed(Buffer.from(whole.subarray(places[index - 1], places[index])));
         expect(server.faults).toEqual([]);
         expect(server.streams.get(1)).toMatchObject({ body: "x".repeat(300), ended: true });
         expect(server.streams.get(3)?.ended).toBe(true);
@@ -40,7 +45,10 @@ describe("a request", () => {
   it("may come in pieces, with padding and priority", () => {
     const server = new Recorded();
     const padded = Buffer.concat([Buffer.from([2]), uint32(0), Buffer.from([9]), POST.subarray(0, 4), Buffer.alloc(2)]);
-    server.feed(frameOf(Frame.Headers, Flag.Padded | Flag.Priority, 1, padded), frameOf(Frame.Continuation, 0, 1, POST.subarray(4, 6)));
+    server.feed(
+      frameOf(Frame.Headers, Flag.Padded | Flag.Priority, 1, padded),
+      frameOf(Frame.Continuation, 0, 1, POST.subarray(4, 6)),
+    );
     server.feed(frameOf(Frame.Continuation, Flag.EndHeaders, 1, POST.subarray(6)));
     server.feed(frameOf(Frame.Data, Flag.Padded | Flag.EndStream, 1, Buffer.from([3, 0x61, 0, 0, 0])));
     expect(server.streams.get(1)).toMatchObject({ body: "a", ended: true });
@@ -49,7 +57,11 @@ describe("a request", () => {
   it("is refused above the limit of streams, and while the connection drains it is not even seen", () => {
     const server = new Recorded({ streamsMax: 1 });
     server.feed(headersOf(1, false), headersOf(3, false));
-    expect(server.written().at(-1)).toMatchObject({ type: Frame.RstStream, id: 3, payload: uint32(ErrorCode.RefusedStream) });
+    expect(server.written().at(-1)).toMatchObject({
+      type: Frame.RstStream,
+      id: 3,
+      payload: uint32(ErrorCode.RefusedStream),
+    });
     server.machine.goaway("bye");
     server.feed(headersOf(5, true), dataOf(1, "more", true));
     expect(server.streams.get(5)).toBeUndefined();
@@ -84,7 +96,8 @@ describe("an answer", () => {
     const server = new Recorded();
     server.feed(settingsOf([4, 1 << 20]), headersOf(1, true), headersOf(3, true));
     server.written();
-    const send = (id: number): boolean => server.machine.data(server.streams.get(id)!.stream, Buffer.alloc(100_000), true);
+    const send = (id: number): boolean =>
+      server.machine.data(server.streams.get(id)!.stream, Buffer.alloc(100_000), true);
     expect(send(1)).toBe(true);
     expect(send(3)).toBe(false);
     expect(server.written().reduce((sum, { payload }) => sum + payload.length, 0)).toBe(65535);
@@ -130,14 +143,26 @@ describe("a client that breaks the rules", () => {
     ["DATA on an idle stream", ErrorCode.ProtocolError, [dataOf(1, "a")]],
     ["HEADERS on an even stream", ErrorCode.ProtocolError, [headersOf(2, true)]],
     ["a stream below the last one", ErrorCode.ProtocolError, [headersOf(5, true), headersOf(3, true)]],
-    ["a frame inside a header block", ErrorCode.ProtocolError, [frameOf(Frame.Headers, 0, 1, POST), frameOf(Frame.Ping, 0, 0, Buffer.alloc(8))]],
+    [
+      "a frame inside a header block",
+      ErrorCode.ProtocolError,
+      [frameOf(Frame.Headers, 0, 1, POST), frameOf(Frame.Ping, 0, 0, Buffer.alloc(8))],
+    ],
     ["CONTINUATION alone", ErrorCode.ProtocolError, [frameOf(Frame.Continuation, Flag.EndHeaders, 1, POST)]],
-    ["padding longer than its frame", ErrorCode.ProtocolError, [headersOf(1, false), frameOf(Frame.Data, Flag.Padded, 1, Buffer.from([5, 1, 2]))]],
+    [
+      "padding longer than its frame",
+      ErrorCode.ProtocolError,
+      [headersOf(1, false), frameOf(Frame.Data, Flag.Padded, 1, Buffer.from([5, 1, 2]))],
+    ],
     ["an empty padded frame", ErrorCode.ProtocolError, [headersOf(1, false), frameOf(Frame.Data, Flag.Padded, 1)]],
     ["PING of seven bytes", ErrorCode.FrameSizeError, [frameOf(Frame.Ping, 0, 0, Buffer.alloc(7))]],
     ["PING on a stream", ErrorCode.ProtocolError, [frameOf(Frame.Ping, 0, 1, Buffer.alloc(8))]],
     ["SETTINGS of five bytes", ErrorCode.FrameSizeError, [frameOf(Frame.Settings, 0, 0, Buffer.alloc(5))]],
-    ["SETTINGS acknowledged with content", ErrorCode.FrameSizeError, [frameOf(Frame.Settings, Flag.Ack, 0, Buffer.alloc(6))]],
+    [
+      "SETTINGS acknowledged with content",
+      ErrorCode.FrameSizeError,
+      [frameOf(Frame.Settings, Flag.Ack, 0, Buffer.alloc(6))],
+    ],
     ["ENABLE_PUSH of 2", ErrorCode.ProtocolError, [settingsOf([2, 2])]],
     ["a window setting above 2^31-1", ErrorCode.FlowControlError, [settingsOf([4, 2 ** 31])]],
     ["a frame size setting too small", ErrorCode.ProtocolError, [settingsOf([5, 100])]],
@@ -145,7 +170,11 @@ describe("a client that breaks the rules", () => {
     ["PUSH_PROMISE", ErrorCode.ProtocolError, [frameOf(Frame.PushPromise, 4, 1, Buffer.alloc(8))]],
     ["RST_STREAM on an idle stream", ErrorCode.ProtocolError, [frameOf(Frame.RstStream, 0, 7, uint32(0))]],
     ["WINDOW_UPDATE of 0 on the connection", ErrorCode.ProtocolError, [frameOf(Frame.WindowUpdate, 0, 0, uint32(0))]],
-    ["the connection's window above 2^31-1", ErrorCode.FlowControlError, [frameOf(Frame.WindowUpdate, 0, 0, uint32(2 ** 31 - 1))]],
+    [
+      "the connection's window above 2^31-1",
+      ErrorCode.FlowControlError,
+      [frameOf(Frame.WindowUpdate, 0, 0, uint32(2 ** 31 - 1))],
+    ],
     ["an invalid header block", ErrorCode.CompressionError, [headersOf(1, true, Buffer.from([0x80]))]],
     ["GOAWAY on a stream", ErrorCode.ProtocolError, [frameOf(Frame.Goaway, 0, 1, Buffer.alloc(8))]],
   ];
@@ -187,7 +216,11 @@ describe("a client that breaks the rules", () => {
   ])("a request with %s is reset, the connection goes on", (_what, block) => {
     const server = new Recorded();
     server.feed(headersOf(1, true, block), headersOf(3, true));
-    expect(server.written()[0]).toMatchObject({ type: Frame.RstStream, id: 1, payload: uint32(ErrorCode.ProtocolError) });
+    expect(server.written()[0]).toMatchObject({
+      type: Frame.RstStream,
+      id: 1,
+      payload: uint32(ErrorCode.ProtocolError),
+    });
     expect(server.streams.get(3)?.ended).toBe(true);
   });
 
@@ -206,14 +239,23 @@ describe("a client that breaks the rules", () => {
     const server = new Recorded({ streamWindowBytes: 16384 });
     server.consumes = false;
     server.feed(headersOf(1, false), dataOf(1, Buffer.alloc(16384)), dataOf(1, "x"));
-    expect(server.written().at(-1)).toMatchObject({ type: Frame.RstStream, payload: uint32(ErrorCode.FlowControlError) });
+    expect(server.written().at(-1)).toMatchObject({
+      type: Frame.RstStream,
+      payload: uint32(ErrorCode.FlowControlError),
+    });
     expect(server.streams.get(1)?.reset).toBe(ErrorCode.FlowControlError);
   });
 
   it("content-length is held to", () => {
     const server = new Recorded();
     const block = Buffer.concat([POST, literal("content-length", "3")]);
-    server.feed(headersOf(1, false, block), dataOf(1, "ab", true), headersOf(3, true, block), headersOf(5, false, block), dataOf(5, "abc", true));
+    server.feed(
+      headersOf(1, false, block),
+      dataOf(1, "ab", true),
+      headersOf(3, true, block),
+      headersOf(5, false, block),
+      dataOf(5, "abc", true),
+    );
     const resets = server.written().filter(({ type }) => type === Frame.RstStream);
     expect(resets.map(({ id }) => id)).toEqual([1, 3]);
     expect(server.streams.get(5)?.ended).toBe(true);
@@ -232,10 +274,14 @@ describe("floods", () => {
   }
 
   it.each<readonly [string, (index: number) => Buffer]>([
-    ["rapid resets (CVE-2023-44487)", (index) => Buffer.concat([headersOf(2 * index + 1, true), frameOf(Frame.RstStream, 0, 2 * index + 1, uint32(8))])],
+    [
+      "rapid resets (CVE-2023-44487)",
+      (index) => Buffer.concat([headersOf(2 * index + 1, true), frameOf(Frame.RstStream, 0, 2 * index + 1, uint32(8))]),
+    ],
     [
       "streams we are made to reset (CVE-2025-8671)",
-      (index) => Buffer.concat([headersOf(2 * index + 1, true), frameOf(Frame.WindowUpdate, 0, 2 * index + 1, uint32(0))]),
+      (index) =>
+        Buffer.concat([headersOf(2 * index + 1, true), frameOf(Frame.WindowUpdate, 0, 2 * index + 1, uint32(0))]),
     ],
     ["SETTINGS", () => settingsOf([4, 100])],
     ["PING acknowledgements", () => frameOf(Frame.Ping, Flag.Ack, 0, Buffer.alloc(8))],
@@ -243,8 +289,15 @@ describe("floods", () => {
     ["unknown frames", () => frameOf(99, 0, 0)],
     ["windows that grow for nothing", () => frameOf(Frame.WindowUpdate, 0, 0, uint32(1))],
     ["empty DATA (CVE-2019-9518)", (index) => (index === 0 ? headersOf(1, false) : dataOf(1, ""))],
-    ["CONTINUATION (CVE-2024-27316)", (index) => (index === 0 ? frameOf(Frame.Headers, 0, 1, POST) : frameOf(Frame.Continuation, 0, 1, Buffer.from([0x82])))],
-    ["empty CONTINUATION", (index) => (index === 0 ? frameOf(Frame.Headers, 0, 1, POST) : frameOf(Frame.Continuation, 0, 1))],
+    [
+      "CONTINUATION (CVE-2024-27316)",
+      (index) =>
+        index === 0 ? frameOf(Frame.Headers, 0, 1, POST) : frameOf(Frame.Continuation, 0, 1, Buffer.from([0x82])),
+    ],
+    [
+      "empty CONTINUATION",
+      (index) => (index === 0 ? frameOf(Frame.Headers, 0, 1, POST) : frameOf(Frame.Continuation, 0, 1)),
+    ],
   ])("of %s end with ENHANCE_YOUR_CALM", (_what, next) => {
     const server = new Recorded({ streamsMax: 100_000 });
     expect(untilFault(server, next)).toBeLessThan(12_000);
@@ -254,7 +307,10 @@ describe("floods", () => {
   it("a header block larger than any list is not gathered", () => {
     const server = new Recorded();
     server.feed(frameOf(Frame.Headers, 0, 1, Buffer.alloc(16384, 0x82)));
-    server.feed(frameOf(Frame.Continuation, 0, 1, Buffer.alloc(16384, 0x82)), frameOf(Frame.Continuation, 0, 1, Buffer.alloc(16384, 0x82)));
+    server.feed(
+      frameOf(Frame.Continuation, 0, 1, Buffer.alloc(16384, 0x82)),
+      frameOf(Frame.Continuation, 0, 1, Buffer.alloc(16384, 0x82)),
+    );
     expect(faultOf(server)).toBe(ErrorCode.EnhanceYourCalm);
   });
 
@@ -276,7 +332,12 @@ describe("floods", () => {
 
 describe("garbage", () => {
   const frames = fc.array(
-    fc.record({ type: fc.nat(12), flags: fc.nat(255), id: fc.constantFrom(0, 1, 2, 3, 4, 5, 7, 9, 2 ** 31 - 1), payload: fc.uint8Array({ maxLength: 40 }) }),
+    fc.record({
+      type: fc.nat(12),
+      flags: fc.nat(255),
+      id: fc.constantFrom(0, 1, 2, 3, 4, 5, 7, 9, 2 ** 31 - 1),
+      payload: fc.uint8Array({ maxLength: 40 }),
+    }),
     { maxLength: 40 },
   );
 
@@ -286,7 +347,8 @@ describe("garbage", () => {
         const server = new Recorded();
         for (const { type, flags, id, payload } of many) {
           server.feed(frameOf(type, flags, id, Buffer.from(payload)));
-          for (const seen of server.streams.values()) if (seen.ended) server.machine.headers(seen.stream, [":status", "200"], true, true);
+          for (const seen of server.streams.values())
+            if (seen.ended) server.machine.headers(seen.stream, [":status", "200"], true, true);
         }
         const written = server.written();
         expect(written.filter(({ type }) => type === Frame.Goaway).length).toBe(server.faults.length);

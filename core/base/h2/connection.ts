@@ -9,7 +9,17 @@ import { FrameReader } from "./frame-reader.ts";
 import type { HeaderList } from "./header-field.ts";
 import { HpackDecoder } from "./hpack-decoder.ts";
 import type { Pairs } from "./hpack-encoder.ts";
-import { ConnectionFault, ErrorCode, Flag, Frame, FRAME_BYTES_MAX, PREFACE, StreamFault, STREAM_ID_MAX, WINDOW_DEFAULT } from "./protocol.ts";
+import {
+  ConnectionFault,
+  ErrorCode,
+  Flag,
+  Frame,
+  FRAME_BYTES_MAX,
+  PREFACE,
+  StreamFault,
+  STREAM_ID_MAX,
+  WINDOW_DEFAULT,
+} from "./protocol.ts";
 import { type RequestHead, requestHead, responseStatus, trailersFlaw } from "./request-head.ts";
 import { Sender } from "./sender.ts";
 import { Setting } from "./settings.ts";
@@ -57,7 +67,9 @@ const CLOSED_KEPT = 256;
 export class Connection {
   private readonly sender = new Sender((stream) => this.finished(stream));
   private readonly decoder: HpackDecoder;
-  private readonly reader = new FrameReader((type, flags, id, bytes, start, end) => this.frame(type, flags, id, bytes, start, end));
+  private readonly reader = new FrameReader((type, flags, id, bytes, start, end) =>
+    this.frame(type, flags, id, bytes, start, end),
+  );
   private readonly streams = new AscendingMap<Stream>();
   private readonly resets = new Budget(RESETS.burst, RESETS.perSecond);
   private readonly idleFrames = new Budget(IDLE_FRAMES.burst, IDLE_FRAMES.perSecond);
@@ -98,9 +110,13 @@ export class Connection {
     const settings: [number, number][] = [];
     if (role === "client") settings.push([Setting.EnablePush, 0]);
     else if (limits.tellStreamsMax) settings.push([Setting.MaxConcurrentStreams, limits.streamsMax]);
-    settings.push([Setting.InitialWindowSize, limits.streamWindowBytes], [Setting.MaxHeaderListSize, limits.headerListBytesMax]);
+    settings.push(
+      [Setting.InitialWindowSize, limits.streamWindowBytes],
+      [Setting.MaxHeaderListSize, limits.headerListBytesMax],
+    );
     sender.settings(settings);
-    if (limits.connectionWindowBytes > WINDOW_DEFAULT) sender.windowUpdate(0, limits.connectionWindowBytes - WINDOW_DEFAULT);
+    if (limits.connectionWindowBytes > WINDOW_DEFAULT)
+      sender.windowUpdate(0, limits.connectionWindowBytes - WINDOW_DEFAULT);
   }
 
   /**
@@ -173,7 +189,13 @@ export class Connection {
    * @param changing the fields that differ
    */
   open(fields: Pairs, changing: Pairs): Stream | undefined {
-    if (this.over !== undefined || this.goneAway || this.nextId > STREAM_ID_MAX || this.streams.size >= this.sender.peer.maxConcurrentStreams) return undefined;
+    if (
+      this.over !== undefined ||
+      this.goneAway ||
+      this.nextId > STREAM_ID_MAX ||
+      this.streams.size >= this.sender.peer.maxConcurrentStreams
+    )
+      return undefined;
     const stream = new Stream(this.nextId, this.sender.peer.initialWindowSize, this.limits.streamWindowBytes, this.now);
     this.nextId += 2;
     this.streams.set(stream.id, stream);
@@ -270,7 +292,8 @@ export class Connection {
 
   private frame(type: number, flags: number, id: number, bytes: Buffer, start: number, end: number): void {
     if (this.over !== undefined) return;
-    if (this.blockId !== 0 && (type !== Frame.Continuation || id !== this.blockId)) throw protocolError("header block interrupted");
+    if (this.blockId !== 0 && (type !== Frame.Continuation || id !== this.blockId))
+      throw protocolError("header block interrupted");
     if (!this.greeted && type !== Frame.Settings) throw protocolError("the first frame is not SETTINGS");
     try {
       switch (type) {
@@ -316,7 +339,8 @@ export class Connection {
 
   /** A frame that brings nothing. */
   private idle(): void {
-    if (!this.idleFrames.spend(this.now)) throw new ConnectionFault(ErrorCode.EnhanceYourCalm, "too many frames without content");
+    if (!this.idleFrames.spend(this.now))
+      throw new ConnectionFault(ErrorCode.EnhanceYourCalm, "too many frames without content");
   }
 
   private failStream(id: number, fault: StreamFault): void {
@@ -369,7 +393,8 @@ export class Connection {
     const content = to - from;
     if (stream.contentLeft >= 0) {
       stream.contentLeft -= content;
-      if (stream.contentLeft < 0 || (ended && stream.contentLeft > 0)) throw new StreamFault(ErrorCode.ProtocolError, "DATA do not match content-length");
+      if (stream.contentLeft < 0 || (ended && stream.contentLeft > 0))
+        throw new StreamFault(ErrorCode.ProtocolError, "DATA do not match content-length");
     }
     if (content === 0 && !ended) this.idle();
     if (content < length) this.consumed(stream, length - content);
@@ -397,7 +422,8 @@ export class Connection {
     if ((flags & Flag.Priority) !== 0) from += 5;
     if (from > end) throw new ConnectionFault(ErrorCode.FrameSizeError, "HEADERS cut short");
     if (to < from) throw protocolError("padding longer than its frame");
-    if ((flags & Flag.Priority) !== 0 && dependency(bytes, from - 5) === id) throw protocolError("a stream that depends on itself");
+    if ((flags & Flag.Priority) !== 0 && dependency(bytes, from - 5) === id)
+      throw protocolError("a stream that depends on itself");
     if ((flags & Flag.EndHeaders) !== 0) {
       this.onBlock(id, (flags & Flag.EndStream) !== 0, this.decoder.decode(bytes, from, to));
       return;
@@ -423,7 +449,10 @@ export class Connection {
 
   private keepPiece(bytes: Buffer, start: number, end: number): void {
     this.blockBytes += end - start;
-    if (this.blockPieces.length > CONTINUATIONS_MAX + this.blockBytes / FRAME_BYTES_MAX || this.blockBytes > 2 * this.limits.headerListBytesMax)
+    if (
+      this.blockPieces.length > CONTINUATIONS_MAX + this.blockBytes / FRAME_BYTES_MAX ||
+      this.blockBytes > 2 * this.limits.headerListBytesMax
+    )
       throw new ConnectionFault(ErrorCode.EnhanceYourCalm, "header block too large");
     this.blockPieces.push(Buffer.from(bytes.subarray(start, end)));
   }
@@ -453,7 +482,8 @@ export class Connection {
     list.memo = head;
     if (typeof head === "string") throw new StreamFault(ErrorCode.ProtocolError, head);
     if (this.streams.size >= this.limits.streamsMax) throw new StreamFault(ErrorCode.RefusedStream, "too many streams");
-    if (ended && head.contentLength > 0) throw new StreamFault(ErrorCode.ProtocolError, "no DATA where content-length says some");
+    if (ended && head.contentLength > 0)
+      throw new StreamFault(ErrorCode.ProtocolError, "no DATA where content-length says some");
     const opened = new Stream(id, this.sender.peer.initialWindowSize, this.limits.streamWindowBytes, this.now);
     opened.headed = true;
     opened.remoteClosed = ended;
@@ -521,14 +551,19 @@ export class Connection {
     if (length / 6 > SETTINGS_MAX) throw new ConnectionFault(ErrorCode.EnhanceYourCalm, "too many settings");
     const { peer } = this.sender;
     const windowBefore = peer.initialWindowSize;
-    for (let at = start; at < end; at += 6) peer.apply(bytes.readUInt16BE(at), bytes.readUInt32BE(at + 2), this.role === "client");
+    for (let at = start; at < end; at += 6)
+      peer.apply(bytes.readUInt16BE(at), bytes.readUInt32BE(at + 2), this.role === "client");
     this.sender.encoder.limitTable(peer.headerTableSize);
     // before any data that the new windows let out
     this.sender.settingsAck();
     const wider = peer.initialWindowSize - windowBefore;
     if (wider !== 0)
       for (const stream of this.streams.all())
-        if (!this.sender.widen(stream, wider)) throw new ConnectionFault(ErrorCode.FlowControlError, "SETTINGS_INITIAL_WINDOW_SIZE makes a window too large");
+        if (!this.sender.widen(stream, wider))
+          throw new ConnectionFault(
+            ErrorCode.FlowControlError,
+            "SETTINGS_INITIAL_WINDOW_SIZE makes a window too large",
+          );
     this.greeted = true;
     this.events.onSettings();
   }
@@ -559,7 +594,11 @@ export class Connection {
         stream.handler?.onReset(ErrorCode.RefusedStream, true);
       }
     }
-    this.events.onGoaway(lastId, bytes.readUInt32BE(start + 4), bytes.toString("utf8", start + 8, Math.min(end, start + 1032)));
+    this.events.onGoaway(
+      lastId,
+      bytes.readUInt32BE(start + 4),
+      bytes.toString("utf8", start + 8, Math.min(end, start + 1032)),
+    );
   }
 
   private onWindowUpdate(id: number, bytes: Buffer, start: number, end: number): void {
@@ -569,7 +608,8 @@ export class Connection {
     this.idle();
     if (id === 0) {
       if (increment === 0) throw protocolError("WINDOW_UPDATE of nothing");
-      if (!this.sender.widen(undefined, increment)) throw new ConnectionFault(ErrorCode.FlowControlError, "connection window above 2^31-1");
+      if (!this.sender.widen(undefined, increment))
+        throw new ConnectionFault(ErrorCode.FlowControlError, "connection window above 2^31-1");
       return;
     }
     const stream = this.streams.get(id);
@@ -578,7 +618,8 @@ export class Connection {
       return;
     }
     if (increment === 0) throw new StreamFault(ErrorCode.ProtocolError, "WINDOW_UPDATE of nothing");
-    if (!this.sender.widen(stream, increment)) throw new StreamFault(ErrorCode.FlowControlError, "stream window above 2^31-1");
+    if (!this.sender.widen(stream, increment))
+      throw new StreamFault(ErrorCode.FlowControlError, "stream window above 2^31-1");
   }
 
   // ---- streams that end

@@ -3,10 +3,18 @@ import { ConnectionFault, ErrorCode, FRAME_BYTES_MAX, FRAME_HEADER_BYTES } from 
 
 /** The first three letters of an HTTP/1 answer, read as a length, and golang.org/x/net's word on it. */
 const HTTP1_LENGTH = 0x485454;
-const HTTP1_TEXT = "http2: failed reading the frame payload: http2: frame too large, note that the frame header looked like an HTTP/1.1 header";
+const HTTP1_TEXT =
+  "http2: failed reading the frame payload: http2: frame too large, note that the frame header looked like an HTTP/1.1 header";
 
 /** `bytes[start, end)` is the payload. */
-export type FrameSink = (type: number, flags: number, streamId: number, bytes: Buffer, start: number, end: number) => void;
+export type FrameSink = (
+  type: number,
+  flags: number,
+  streamId: number,
+  bytes: Buffer,
+  start: number,
+  end: number,
+) => void;
 
 export class FrameReader {
   /** a frame that has begun: its header, then all of it */
@@ -64,13 +72,18 @@ export class FrameReader {
   }
 
   private give(bytes: Buffer, start: number, end: number): void {
-    const id = ((bytes[start + 5]! & 0x7f) << 24) | (bytes[start + 6]! << 16) | (bytes[start + 7]! << 8) | bytes[start + 8]!;
+    const id =
+      ((bytes[start + 5]! & 0x7f) << 24) | (bytes[start + 6]! << 16) | (bytes[start + 7]! << 8) | bytes[start + 8]!;
     this.sink(bytes[start + 3]!, bytes[start + 4]!, id, bytes, start + FRAME_HEADER_BYTES, end);
   }
 }
 
 function lengthAt(bytes: Buffer, position: number): number {
   const length = (bytes[position]! << 16) | (bytes[position + 1]! << 8) | bytes[position + 2]!;
-  if (length > FRAME_BYTES_MAX) throw new ConnectionFault(ErrorCode.FrameSizeError, length === HTTP1_LENGTH ? HTTP1_TEXT : `frame of ${length} bytes`);
+  if (length > FRAME_BYTES_MAX)
+    throw new ConnectionFault(
+      ErrorCode.FrameSizeError,
+      length === HTTP1_LENGTH ? HTTP1_TEXT : `frame of ${length} bytes`,
+    );
   return length;
 }

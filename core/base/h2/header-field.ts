@@ -21,7 +21,13 @@ export class Field {
 const NAME = /^:?[!#$%&'*+\-.^_`|~0-9a-z]+$/;
 
 const BAD_VALUE = /[\0\r\n]|^[ \t]|[ \t]$/;
-const CONNECTION_SPECIFIC: ReadonlySet<string> = new Set(["connection", "proxy-connection", "keep-alive", "transfer-encoding", "upgrade"]);
+const CONNECTION_SPECIFIC: ReadonlySet<string> = new Set([
+  "connection",
+  "proxy-connection",
+  "keep-alive",
+  "transfer-encoding",
+  "upgrade",
+]);
 
 function flawOf(name: string, value: string): string | undefined {
   if (!NAME.test(name)) return `invalid header field name ${JSON.stringify(name)}`;

@@ -13,7 +13,16 @@ const KEPT_BLOCK_BYTES_MAX = 256;
 
 /** Names that come with nearly every call, so that all share one string. */
 const KNOWN_NAMES: ReadonlyMap<string, string> = new Map(
-  ["te", "grpc-timeout", "grpc-encoding", "grpc-accept-encoding", "grpc-status", "grpc-message", "token", "hasleader"].map((name) => [name, name]),
+  [
+    "te",
+    "grpc-timeout",
+    "grpc-encoding",
+    "grpc-accept-encoding",
+    "grpc-status",
+    "grpc-message",
+    "token",
+    "hasleader",
+  ].map((name) => [name, name]),
 );
 
 export class HpackDecoder {
@@ -47,7 +56,8 @@ export class HpackDecoder {
       if (known !== undefined) return known;
     }
     const list = this.read(block, start, end);
-    if (key !== undefined && this.keptGeneration === table.generation && this.kept.size < BLOCKS_KEPT) this.kept.set(key, list);
+    if (key !== undefined && this.keptGeneration === table.generation && this.kept.size < BLOCKS_KEPT)
+      this.kept.set(key, list);
     return list;
   }
 
@@ -123,7 +133,8 @@ export class HpackDecoder {
     const start = this.position;
     const stop = start + length;
     if (stop > this.end) throw broken("string cut short");
-    if (length > this.stringBytesMax) throw new ConnectionFault(ErrorCode.EnhanceYourCalm, `header string of ${length} bytes`);
+    if (length > this.stringBytesMax)
+      throw new ConnectionFault(ErrorCode.EnhanceYourCalm, `header string of ${length} bytes`);
     this.position = stop;
     if (!coded) return this.block.toString("latin1", start, stop);
     const room = decodedBytesMax(length);

@@ -10,7 +10,15 @@ import { encodeHuffman, huffmanBytes } from "./huffman.ts";
 export type Pairs = readonly string[];
 
 /** Fields whose values hardly ever come again. */
-const CHANGING: ReadonlySet<string> = new Set(["grpc-timeout", "content-length", "date", "last-modified", "etag", "grpc-status-details-bin", "location"]);
+const CHANGING: ReadonlySet<string> = new Set([
+  "grpc-timeout",
+  "content-length",
+  "date",
+  "last-modified",
+  "etag",
+  "grpc-status-details-bin",
+  "location",
+]);
 /** Fields that stay out of all tables on the way (7.1.3). */
 const SECRET: ReadonlySet<string> = new Set(["authorization", "cookie", "set-cookie", "token"]);
 /** A longer value would push everything else out of the table. */
@@ -25,8 +33,12 @@ interface Constant {
   readonly block: Buffer;
 }
 
-const STATIC_FIELDS: ReadonlyMap<string, number> = new Map(STATIC_TABLE.map((field, index) => [keyOf(field.name, field.value), index + 1]));
-const STATIC_NAMES: ReadonlyMap<string, number> = new Map(STATIC_TABLE.map((field, index): [string, number] => [field.name, index + 1]).reverse());
+const STATIC_FIELDS: ReadonlyMap<string, number> = new Map(
+  STATIC_TABLE.map((field, index) => [keyOf(field.name, field.value), index + 1]),
+);
+const STATIC_NAMES: ReadonlyMap<string, number> = new Map(
+  STATIC_TABLE.map((field, index): [string, number] => [field.name, index + 1]).reverse(),
+);
 
 function keyOf(name: string, value: string): string {
   return `${name}\n${value}`;
@@ -80,7 +92,8 @@ export class HpackEncoder {
 
   private constant(fields: Pairs): Buffer {
     const known = this.constants.get(fields);
-    if (known !== undefined && known.generation === this.table.generation && this.lowest === undefined) return known.block;
+    if (known !== undefined && known.generation === this.table.generation && this.lowest === undefined)
+      return known.block;
     const before = this.table.generation;
     const block = this.encode(fields);
     // what was just put into the table is an index the next time: only then do the bytes stay the same
@@ -117,7 +130,12 @@ export class HpackEncoder {
     const nameIndex = STATIC_NAMES.get(name) ?? 0;
     const field = new Field(name, value);
     if (SECRET.has(name)) this.integer(0x10, 4, nameIndex);
-    else if (CHANGING.has(name) || value.length > TABLED_VALUE_BYTES_MAX || (name === "grpc-message" && value !== "") || field.size > this.table.limit)
+    else if (
+      CHANGING.has(name) ||
+      value.length > TABLED_VALUE_BYTES_MAX ||
+      (name === "grpc-message" && value !== "") ||
+      field.size > this.table.limit
+    )
       this.integer(0, 4, nameIndex);
     else {
       this.integer(0x40, 6, nameIndex);

@@ -54,9 +54,13 @@ const SIZE_256 = "3fe101";
 
 describe("RFC 7541 appendix C", () => {
   it("C.2: each representation", () => {
-    expect(decode(new HpackDecoder(4096), "400a 6375 7374 6f6d 2d6b 6579 0d63 7573 746f 6d2d 6865 6164 6572")).toEqual([["custom-key", "custom-header"]]);
+    expect(decode(new HpackDecoder(4096), "400a 6375 7374 6f6d 2d6b 6579 0d63 7573 746f 6d2d 6865 6164 6572")).toEqual([
+      ["custom-key", "custom-header"],
+    ]);
     expect(decode(new HpackDecoder(4096), "040c 2f73 616d 706c 652f 7061 7468")).toEqual([[":path", "/sample/path"]]);
-    expect(decode(new HpackDecoder(4096), "1008 7061 7373 776f 7264 0673 6563 7265 74")).toEqual([["password", "secret"]]);
+    expect(decode(new HpackDecoder(4096), "1008 7061 7373 776f 7264 0673 6563 7265 74")).toEqual([
+      ["password", "secret"],
+    ]);
     expect(decode(new HpackDecoder(4096), "82")).toEqual([[":method", "GET"]]);
   });
 
@@ -69,7 +73,14 @@ describe("RFC 7541 appendix C", () => {
         "8287 85bf 400a 6375 7374 6f6d 2d6b 6579 0c63 7573 746f 6d2d 7661 6c75 65",
       ],
     ],
-    ["C.4", ["8286 8441 8cf1 e3c2 e5f2 3a6b a0ab 90f4 ff", "8286 84be 5886 a8eb 1064 9cbf", "8287 85bf 4088 25a8 49e9 5ba9 7d7f 8925 a849 e95b b8e8 b4bf"]],
+    [
+      "C.4",
+      [
+        "8286 8441 8cf1 e3c2 e5f2 3a6b a0ab 90f4 ff",
+        "8286 84be 5886 a8eb 1064 9cbf",
+        "8287 85bf 4088 25a8 49e9 5ba9 7d7f 8925 a849 e95b b8e8 b4bf",
+      ],
+    ],
   ])("%s: requests are read", (_section, blocks) => {
     const decoder = new HpackDecoder(4096);
     expect(blocks.map((block) => decode(decoder, block))).toEqual([FIRST, SECOND, THIRD]);
@@ -142,7 +153,8 @@ describe("the decoder", () => {
         let table: Pair[] = [];
         let limit = 4096;
         const shrink = (): void => {
-          while (table.reduce((sum, [name, value]) => sum + name.length + value.length + 32, 0) > limit) table = table.slice(0, -1);
+          while (table.reduce((sum, [name, value]) => sum + name.length + value.length + 32, 0) > limit)
+            table = table.slice(0, -1);
         };
         for (const steps of blocks) {
           const bytes: number[] = [];
@@ -172,7 +184,9 @@ describe("the decoder", () => {
             }
           }
           const block = Buffer.from(bytes);
-          expect(decoder.decode(block, 0, block.length).fields.map(({ name, value }): Pair => [name, value])).toEqual(expected);
+          expect(decoder.decode(block, 0, block.length).fields.map(({ name, value }): Pair => [name, value])).toEqual(
+            expected,
+          );
         }
       }),
       { numRuns: 200 },
@@ -240,7 +254,11 @@ const pair = fc.tuple(
 describe("the encoder", () => {
   it("is understood by the decoder, whatever the fields and table sizes", () => {
     const blocks = fc.array(
-      fc.record({ fields: fc.array(pair, { maxLength: 10 }), size: fc.option(fc.nat(5000), { nil: undefined }), constant: fc.boolean() }),
+      fc.record({
+        fields: fc.array(pair, { maxLength: 10 }),
+        size: fc.option(fc.nat(5000), { nil: undefined }),
+        constant: fc.boolean(),
+      }),
       { maxLength: 30 },
     );
     fc.assert(
@@ -253,7 +271,10 @@ describe("the encoder", () => {
           for (let round = 0; round < (constant ? 3 : 1); round++) {
             const changing = round === 1 ? ["grpc-timeout", "5S"] : [];
             const block = Buffer.from(constant ? encoder.encodeConstant(flat, changing) : encoder.encode(flat));
-            expect(decoder.decode(block, 0, block.length).fields.flatMap(({ name, value }) => [name, value])).toEqual([...flat, ...(constant ? changing : [])]);
+            expect(decoder.decode(block, 0, block.length).fields.flatMap(({ name, value }) => [name, value])).toEqual([
+              ...flat,
+              ...(constant ? changing : []),
+            ]);
           }
         }
       }),

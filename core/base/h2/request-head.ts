@@ -54,7 +54,8 @@ export function responseStatus(list: HeaderList): number | string {
   if (list.flaw !== undefined) return list.flaw;
   const [first, ...others] = list.fields;
   if (first?.name !== ":status" || !/^[1-9]\d\d$/.test(first.value)) return "no :status";
-  for (const { name } of others) if (name.charCodeAt(0) === 0x3a) return `pseudo-header field ${name} is unknown in a response, or there twice`;
+  for (const { name } of others)
+    if (name.charCodeAt(0) === 0x3a) return `pseudo-header field ${name} is unknown in a response, or there twice`;
   return Number(first.value);
 }
 

@@ -38,7 +38,12 @@ export class Sender {
     const { output } = this;
     const { length } = block;
     const first = Math.min(length, FRAME_BYTES_MAX);
-    output.frame(first, Frame.Headers, (first === length ? Flag.EndHeaders : 0) | (end ? Flag.EndStream : 0), stream.id);
+    output.frame(
+      first,
+      Frame.Headers,
+      (first === length ? Flag.EndHeaders : 0) | (end ? Flag.EndStream : 0),
+      stream.id,
+    );
     output.bytes(block, 0, first);
     for (let at = first; at < length;) {
       const next = Math.min(length, at + FRAME_BYTES_MAX);

@@ -2,7 +2,14 @@
 import { TABLE_BYTES_DEFAULT } from "./hpack-table.ts";
 import { ConnectionFault, ErrorCode, FRAME_BYTES_MAX, WINDOW_DEFAULT, WINDOW_MAX } from "./protocol.ts";
 
-export const Setting = { HeaderTableSize: 1, EnablePush: 2, MaxConcurrentStreams: 3, InitialWindowSize: 4, MaxFrameSize: 5, MaxHeaderListSize: 6 } as const;
+export const Setting = {
+  HeaderTableSize: 1,
+  EnablePush: 2,
+  MaxConcurrentStreams: 3,
+  InitialWindowSize: 4,
+  MaxFrameSize: 5,
+  MaxHeaderListSize: 6,
+} as const;
 
 /** The other side's settings, as they hold from the start. */
 export class PeerSettings {
@@ -19,17 +26,20 @@ export class PeerSettings {
         this.headerTableSize = value;
         break;
       case Setting.EnablePush:
-        if (value > 1 || (fromServer && value !== 0)) throw new ConnectionFault(ErrorCode.ProtocolError, "invalid SETTINGS_ENABLE_PUSH");
+        if (value > 1 || (fromServer && value !== 0))
+          throw new ConnectionFault(ErrorCode.ProtocolError, "invalid SETTINGS_ENABLE_PUSH");
         break;
       case Setting.MaxConcurrentStreams:
         this.maxConcurrentStreams = value;
         break;
       case Setting.InitialWindowSize:
-        if (value > WINDOW_MAX) throw new ConnectionFault(ErrorCode.FlowControlError, "invalid SETTINGS_INITIAL_WINDOW_SIZE");
+        if (value > WINDOW_MAX)
+          throw new ConnectionFault(ErrorCode.FlowControlError, "invalid SETTINGS_INITIAL_WINDOW_SIZE");
         this.initialWindowSize = value;
         break;
       case Setting.MaxFrameSize:
-        if (value < FRAME_BYTES_MAX || value > 0xffffff) throw new ConnectionFault(ErrorCode.ProtocolError, "invalid SETTINGS_MAX_FRAME_SIZE");
+        if (value < FRAME_BYTES_MAX || value > 0xffffff)
+          throw new ConnectionFault(ErrorCode.ProtocolError, "invalid SETTINGS_MAX_FRAME_SIZE");
         this.maxFrameSize = value;
         break;
       case Setting.MaxHeaderListSize:

@@ -28,6 +28,7 @@ describe("crc32c", () => {
 
   it("continues from a finished value", () => {
     const bytes = Buffer.from("the quick brown fox jumps over the lazy dog");
-    for (let cut = 0; cut <= bytes.length; cut++) expect(crc32c(bytes.subarray(cut), crc32c(bytes.subarray(0, cut)))).toBe(crc32c(bytes));
+    for (let cut = 0; cut <= bytes.length; cut++)
+      expect(crc32c(bytes.subarray(cut), crc32c(bytes.subarray(0, cut)))).toBe(crc32c(bytes));
   });
 });

@@ -30,4 +30,5 @@ export const minorOf = (version: string): string => version.split(".", 2).join("
 export const isSince37 = (version: string): boolean => Number(version.split(".")[1]) >= 7;
 
 /** Whether a program of this version knows what 3.`minor` changed in the database's schema. Such changes are kept from 3.6 on. */
-export const knowsSchemaOf = (minor: number, version: string): boolean => minor === 6 || (minor === 7 && isSince37(version));
+export const knowsSchemaOf = (minor: number, version: string): boolean =>
+  minor === 6 || (minor === 7 && isSince37(version));

@@ -6,7 +6,8 @@ import type { Address } from "./address-book.ts";
 
 /** What each host has for itself: the ports of etcd and Kubernetes, and those that their documentation gives to further members and proxies. */
 export const FOLDED_PORTS: readonly number[] = [
-  2379, 2380, 2381, 6443, 10_250, 8080, 12_379, 12_380, 22_379, 22_380, 32_379, 32_380, 23_790, 23_791, 23_792, 10_248, 10_257, 10_259,
+  2379, 2380, 2381, 6443, 10_250, 8080, 12_379, 12_380, 22_379, 22_380, 32_379, 32_380, 23_790, 23_791, 23_792, 10_248,
+  10_257, 10_259,
 ];
 
 /** Forty blocks from here lie between the ports above, and below those that systems give to outgoing connections. */

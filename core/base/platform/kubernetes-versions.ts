@@ -3,7 +3,14 @@
 /** What is installed on a new host. */
 export const KUBERNETES_VERSION = "v1.32.4";
 /** What the hosts' package archive has, oldest first. */
-export const KUBERNETES_RELEASES: readonly string[] = ["v1.32.3", KUBERNETES_VERSION, "v1.32.5", "v1.33.0", "v1.33.1", "v1.33.2"];
+export const KUBERNETES_RELEASES: readonly string[] = [
+  "v1.32.3",
+  KUBERNETES_VERSION,
+  "v1.32.5",
+  "v1.33.0",
+  "v1.33.1",
+  "v1.33.2",
+];
 /** In a container's environment: the tag of its image. */
 export const KUBERNETES_VARIABLE = "QUORUM_LAB_KUBERNETES";
 
@@ -23,4 +30,5 @@ export function compareReleases(a: string, b: string): number {
 }
 
 /** How a part of Kubernetes names itself to an API server. */
-export const userAgentOf = (program: string, version: string): string => `${program}/${version} (linux/amd64) quorum-lab`;
+export const userAgentOf = (program: string, version: string): string =>
+  `${program}/${version} (linux/amd64) quorum-lab`;

@@ -27,7 +27,9 @@ const REASONS: Readonly<Record<string, string>> = {
 /** The system's refusal as Go tells it: "listen tcp 127.0.0.1:2379: bind: address already in use". @param written host:port or a path */
 export function listenFailure(error: NodeJS.ErrnoException, written: string, network: "tcp" | "unix" = "tcp"): Error {
   const reason = REASONS[error.code ?? ""];
-  return reason === undefined ? error : Object.assign(new Error(`listen ${network} ${written}: bind: ${reason}`, { cause: error }), { code: error.code });
+  return reason === undefined
+    ? error
+    : Object.assign(new Error(`listen ${network} ${written}: bind: ${reason}`, { cause: error }), { code: error.code });
 }
 
 /** @param written host:port for the error's words. @throws Error where the host has no such address */

@@ -152,7 +152,10 @@ describe("faults", () => {
         return { cancel: () => undefined };
       },
     };
-    const disk = new SimulatedDisk(seededRandom(1), { clock, latencyMs: (operation) => (operation === "fdatasync" ? 20 : 0) });
+    const disk = new SimulatedDisk(seededRandom(1), {
+      clock,
+      latencyMs: (operation) => (operation === "fdatasync" ? 20 : 0),
+    });
     await write(disk, "/f", "A", true);
     expect(now).toBe(20);
   });

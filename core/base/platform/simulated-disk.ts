@@ -29,9 +29,11 @@ type NameChange =
 export type DiskImage = ReadonlyMap<string, Node>;
 export const emptyImage: DiskImage = new Map([["/", "directory"]]);
 
-const copied = (names: DiskImage): DiskImage => new Map([...names].map(([path, node]) => [path, node === "directory" ? node : node.copy()]));
+const copied = (names: DiskImage): DiskImage =>
+  new Map([...names].map(([path, node]) => [path, node === "directory" ? node : node.copy()]));
 const parentOf = (path: string): string => path.slice(0, Math.max(1, path.lastIndexOf("/")));
-const isWithin = (path: string, directory: string): boolean => path === directory || path.startsWith(directory === "/" ? "/" : `${directory}/`);
+const isWithin = (path: string, directory: string): boolean =>
+  path === directory || path.startsWith(directory === "/" ? "/" : `${directory}/`);
 
 export class SimulatedDisk implements Disk {
   /** Every call that writes, resizes, syncs or names counts one. */
@@ -84,7 +86,8 @@ export class SimulatedDisk implements Disk {
   plant(path: string, content: Uint8Array, size = content.length): void {
     const inode = SimulatedInode.holding(Buffer.from(content.buffer, content.byteOffset, content.length), size);
     for (const names of [this.seen, this.durable]) {
-      for (let directory = parentOf(path); !names.has(directory); directory = parentOf(directory)) names.set(directory, "directory");
+      for (let directory = parentOf(path); !names.has(directory); directory = parentOf(directory))
+        names.set(directory, "directory");
       names.set(path, inode);
     }
   }
@@ -142,7 +145,8 @@ export class SimulatedDisk implements Disk {
     await this.pass("mkdir", path);
     const missing: string[] = [];
     for (let directory = path; !this.seen.has(directory); directory = parentOf(directory)) missing.unshift(directory);
-    for (const directory of missing) this.count("mkdir", path, () => this.name({ kind: "create", path: directory, node: "directory" }));
+    for (const directory of missing)
+      this.count("mkdir", path, () => this.name({ kind: "create", path: directory, node: "directory" }));
   }
 
   async rename(from: string, to: string): Promise<void> {
@@ -229,7 +233,8 @@ export class SimulatedDisk implements Disk {
 
   private writeWithin(inode: SimulatedInode, path: string, bytes: Buffer, position: number): void {
     if (this.full) throw diskError("write", path, "ENOSPC");
-    const room = this.capacityBytes === Number.POSITIVE_INFINITY ? this.capacityBytes : this.capacityBytes - this.usedBytes();
+    const room =
+      this.capacityBytes === Number.POSITIVE_INFINITY ? this.capacityBytes : this.capacityBytes - this.usedBytes();
     // what a full disk does: part of the write is there
     const part = bytes.length <= room ? bytes : bytes.subarray(0, Math.max(0, Math.floor(room)));
     inode.write(part, position);
@@ -285,7 +290,8 @@ export class SimulatedDisk implements Disk {
     if (this.changes >= this.stopAt) throw diskError(operation, path, "EIO");
     this.changes++;
     // the change at which the disk stops may or may not have reached it, but nobody hears that it has
-    if (this.changes >= this.stopAt && (operation === "fdatasync" || operation === "fsync")) throw diskError(operation, path, "EIO");
+    if (this.changes >= this.stopAt && (operation === "fdatasync" || operation === "fsync"))
+      throw diskError(operation, path, "EIO");
     apply();
     if (this.changes >= this.stopAt) throw diskError(operation, path, "EIO");
   }

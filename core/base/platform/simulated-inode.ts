@@ -74,7 +74,9 @@ class SparseBytes {
   }
 }
 
-type Change = { readonly kind: "write"; readonly bytes: Buffer; readonly position: number } | { readonly kind: "resize"; readonly size: number };
+type Change =
+  | { readonly kind: "write"; readonly bytes: Buffer; readonly position: number }
+  | { readonly kind: "resize"; readonly size: number };
 
 export class SimulatedInode {
   private seen = new SparseBytes();
@@ -156,7 +158,10 @@ export class SimulatedInode {
 
   private tear(bytes: Buffer, position: number, random: Random): void {
     for (let done = 0; done < bytes.length;) {
-      const length = Math.min(bytes.length - done, SIMULATED_SECTOR_BYTES - ((position + done) % SIMULATED_SECTOR_BYTES));
+      const length = Math.min(
+        bytes.length - done,
+        SIMULATED_SECTOR_BYTES - ((position + done) % SIMULATED_SECTOR_BYTES),
+      );
       if (random.below(2) === 0) this.durable.write(bytes.subarray(done, done + length), position + done);
       done += length;
     }

@@ -18,7 +18,12 @@ export interface StoredAddresses {
  * For client URLs from a member list. The list of a cluster outside the lab, which the user named, is not the lab's data.
  * @param endpoints from which the list was fetched
  */
-export function memberRefusal(stored: StoredAddresses | undefined, endpoints: readonly string[], url: string): string | undefined {
-  const isFromLab = stored !== undefined && endpoints.some((one) => stored.isOnHost(one) || stored.refusal(one) === undefined);
+export function memberRefusal(
+  stored: StoredAddresses | undefined,
+  endpoints: readonly string[],
+  url: string,
+): string | undefined {
+  const isFromLab =
+    stored !== undefined && endpoints.some((one) => stored.isOnHost(one) || stored.refusal(one) === undefined);
   return isFromLab ? stored.refusal(url) : undefined;
 }

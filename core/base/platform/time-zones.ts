@@ -5,8 +5,16 @@ const clocks = new Map<string, Intl.DateTimeFormat>();
 
 /** @throws RangeError where there is no such zone */
 function clockOf(timeZone: string): Intl.DateTimeFormat {
-  const parts = { year: "numeric", month: "numeric", day: "numeric", hour: "numeric", minute: "numeric", second: "numeric" } as const;
-  if (!clocks.has(timeZone)) clocks.set(timeZone, new Intl.DateTimeFormat("en-US", { timeZone, hourCycle: "h23", ...parts }));
+  const parts = {
+    year: "numeric",
+    month: "numeric",
+    day: "numeric",
+    hour: "numeric",
+    minute: "numeric",
+    second: "numeric",
+  } as const;
+  if (!clocks.has(timeZone))
+    clocks.set(timeZone, new Intl.DateTimeFormat("en-US", { timeZone, hourCycle: "h23", ...parts }));
   return clocks.get(timeZone)!;
 }
 
@@ -23,10 +31,15 @@ export function isZone(name: string): boolean {
 export function zoneOffset(zone: string, at: number): number {
   const parts = clockOf(zone).formatToParts(at);
   const part = (type: string): number => Number(parts.find((one) => one.type === type)!.value);
-  return Date.UTC(part("year"), part("month") - 1, part("day"), part("hour"), part("minute"), part("second")) - Math.floor(at / 1000) * 1000;
+  return (
+    Date.UTC(part("year"), part("month") - 1, part("day"), part("hour"), part("minute"), part("second")) -
+    Math.floor(at / 1000) * 1000
+  );
 }
 
 /** When the zone's clocks show this, the earliest first: never where they jump over it, twice where they go back. */
 export function momentsOf(shown: number, zone: string): number[] {
-  return [shown - DAY_MS, shown + DAY_MS].map((near) => shown - zoneOffset(zone, near)).filter((at) => at + zoneOffset(zone, at) === shown);
+  return [shown - DAY_MS, shown + DAY_MS]
+    .map((near) => shown - zoneOffset(zone, near))
+    .filter((at) => at + zoneOffset(zone, at) === shown);
 }

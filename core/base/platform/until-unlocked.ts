@@ -16,14 +16,18 @@ export interface Waiting {
 }
 
 /** @param attempt fails with EWOULDBLOCK while somebody else has the lock; everything else that it throws is passed on */
-export async function untilUnlocked<T>(attempt: () => Promise<T>, { clock, signal, late, limitMs = Number.POSITIVE_INFINITY }: Waiting): Promise<T> {
+export async function untilUnlocked<T>(
+  attempt: () => Promise<T>,
+  { clock, signal, late, limitMs = Number.POSITIVE_INFINITY }: Waiting,
+): Promise<T> {
   const begun = clock.monotonic();
   for (let told = false; ;) {
     signal?.throwIfAborted();
     try {
       return await attempt();
     } catch (error) {
-      if (!(error instanceof DiskError) || error.code !== "EWOULDBLOCK" || clock.monotonic() - begun >= limitMs) throw error;
+      if (!(error instanceof DiskError) || error.code !== "EWOULDBLOCK" || clock.monotonic() - begun >= limitMs)
+        throw error;
     }
     const waited = clock.monotonic() - begun;
     if (late !== undefined && !told && waited >= late.afterMs) {

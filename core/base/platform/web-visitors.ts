@@ -25,7 +25,12 @@ export function refusalOf(
   if (!isSecure && names !== undefined && name !== "" && isIP(name) === 0 && !names.has(name))
     return `no host of this lab is called ${JSON.stringify(name)}; --host-whitelist names others`;
   const { origin } = headers;
-  if (origin === undefined || origins.includes("*") || origins.includes(origin) || origin.toLowerCase() === `http${isSecure ? "s" : ""}://${host}`)
+  if (
+    origin === undefined ||
+    origins.includes("*") ||
+    origins.includes(origin) ||
+    origin.toLowerCase() === `http${isSecure ? "s" : ""}://${host}`
+  )
     return undefined;
   return `pages of ${JSON.stringify(origin)} may not come in; --cors names those that may`;
 }

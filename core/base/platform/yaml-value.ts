@@ -15,6 +15,8 @@ export function yamlValue(document: Document, refusal: (words: string) => Error)
   } catch (error) {
     if (error instanceof ReferenceError) throw refusal("yaml: document contains excessive aliasing");
     const { message } = error as Error;
-    throw refusal(`yaml: ${message.startsWith("Merge sources") ? "map merge requires map or sequence of maps as the value" : message}`);
+    throw refusal(
+      `yaml: ${message.startsWith("Merge sources") ? "map merge requires map or sequence of maps as the value" : message}`,
+    );
   }
 }

@@ -33,7 +33,9 @@ export interface ClockWord {
 }
 
 /** From the member to the lab. */
-export type MemberWord = ProbeBatch | { readonly type: "hello"; readonly pid: number; readonly id: string; readonly clusterId: string };
+export type MemberWord =
+  | ProbeBatch
+  | { readonly type: "hello"; readonly pid: number; readonly id: string; readonly clusterId: string };
 
 export interface LabChannel {
   send(word: MemberWord): void;

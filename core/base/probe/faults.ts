@@ -20,7 +20,15 @@ export interface LinkFault {
   readonly bandwidth: number;
 }
 
-export const noLinkFault: LinkFault = { cut: false, delayMs: 0, jitterMs: 0, loss: 0, duplicate: 0, reorder: 0, bandwidth: 0 };
+export const noLinkFault: LinkFault = {
+  cut: false,
+  delayMs: 0,
+  jitterMs: 0,
+  loss: 0,
+  duplicate: 0,
+  reorder: 0,
+  bandwidth: 0,
+};
 
 export interface DiskFault {
   /** added to every fdatasync of the WAL and of the database */
@@ -44,4 +52,10 @@ export interface MemberFaults {
   readonly clockSkewMs: number;
 }
 
-export const noMemberFaults: MemberFaults = { outgoing: {}, incoming: {}, disk: noDiskFault, slowMotion: 1, clockSkewMs: 0 };
+export const noMemberFaults: MemberFaults = {
+  outgoing: {},
+  incoming: {},
+  disk: noDiskFault,
+  slowMotion: 1,
+  clockSkewMs: 0,
+};

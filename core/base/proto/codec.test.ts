@@ -16,11 +16,14 @@ import { type Codec, type FieldInfo, Reader, sizeBig, sizeInt, WireError, Writer
 
 const schema = fileURLToPath(new URL("schema/", import.meta.url));
 const oracle = new protobuf.Root();
-for (const file of readdirSync(schema)) protobuf.parse(readFileSync(`${schema}${file}`, "utf8"), oracle, { keepCase: true });
+for (const file of readdirSync(schema))
+  protobuf.parse(readFileSync(`${schema}${file}`, "utf8"), oracle, { keepCase: true });
 oracle.resolveAll();
 
 function codecs(module: Record<string, unknown>): Codec<unknown>[] {
-  return Object.values(module).filter((value): value is Codec<unknown> => typeof value === "object" && value !== null && "encode" in value);
+  return Object.values(module).filter(
+    (value): value is Codec<unknown> => typeof value === "object" && value !== null && "encode" in value,
+  );
 }
 const all = [etcdserverpb, internalpb, mvccpb, raftpb, v2pb, walpb].flatMap((module) => codecs(module));
 
@@ -89,23 +92,34 @@ function forOracle(codec: Codec<unknown>, message: Record<string, unknown>): obj
   for (const field of codec.fields) {
     const value = message[field.key];
     if (value === undefined) continue;
-    plain[field.name] = field.repeated ? (value as unknown[]).map((item) => convert(field, item)) : convert(field, value);
+    plain[field.name] = field.repeated
+      ? (value as unknown[]).map((item) => convert(field, item))
+      : convert(field, value);
   }
   return plain;
 }
 
 /** Drops what proto3 does not write, since protobufjs writes whatever is set. */
-function withoutDefaults(codec: Codec<unknown>, plain: Record<string, unknown>, type: protobuf.Type): Record<string, unknown> {
+function withoutDefaults(
+  codec: Codec<unknown>,
+  plain: Record<string, unknown>,
+  type: protobuf.Type,
+): Record<string, unknown> {
   for (const field of codec.fields) {
     const value = plain[field.name];
     if (value === undefined) continue;
     if (field.kind === "message") {
       for (const item of field.repeated ? (value as object[]) : [value as object])
-        withoutDefaults(field.message!(), item as Record<string, unknown>, type.fields[field.name]!.resolvedType as protobuf.Type);
+        withoutDefaults(
+          field.message!(),
+          item as Record<string, unknown>,
+          type.fields[field.name]!.resolvedType as protobuf.Type,
+        );
     } else if (!field.repeated && !field.optional && !type.fields[field.name]!.required) {
       // 64-bit integers are strings here
       const empty = field.kind === "string" ? "" : "0";
-      if (value === empty || value === 0 || value === false || (Buffer.isBuffer(value) && value.length === 0)) delete plain[field.name];
+      if (value === empty || value === 0 || value === false || (Buffer.isBuffer(value) && value.length === 0))
+        delete plain[field.name];
     }
   }
   return plain;
@@ -130,7 +144,15 @@ describe("generated codecs", () => {
           const bytes = codec.encode(message);
           expect(bytes.length).toBe(codec.size(message));
           const expected = type
-            .encode(type.fromObject(withoutDefaults(codec, forOracle(codec, message as Record<string, unknown>) as Record<string, unknown>, type)))
+            .encode(
+              type.fromObject(
+                withoutDefaults(
+                  codec,
+                  forOracle(codec, message as Record<string, unknown>) as Record<string, unknown>,
+                  type,
+                ),
+              ),
+            )
             .finish();
           expect(bytes.equals(expected)).toBe(true);
           expect(codec.decode(bytes)).toEqual(message);
@@ -162,8 +184,12 @@ describe("generated codecs", () => {
 
   test("unknown fields are skipped", () => {
     const put = etcdserverpb.PutRequest.encode(etcdserverpb.PutRequest.create({ key: Buffer.from("k") }));
-    const unknown = Buffer.from([0xf8, 0x07, 0x96, 0x01, 0xfa, 0x07, 0x02, 0xaa, 0xbb, 0xfd, 0x07, 1, 2, 3, 4, 0xf9, 0x07, 1, 2, 3, 4, 5, 6, 7, 8]);
-    expect(etcdserverpb.PutRequest.decode(Buffer.concat([unknown, put]))).toEqual(etcdserverpb.PutRequest.create({ key: Buffer.from("k") }));
+    const unknown = Buffer.from([
+      0xf8, 0x07, 0x96, 0x01, 0xfa, 0x07, 0x02, 0xaa, 0xbb, 0xfd, 0x07, 1, 2, 3, 4, 0xf9, 0x07, 1, 2, 3, 4, 5, 6, 7, 8,
+    ]);
+    expect(etcdserverpb.PutRequest.decode(Buffer.concat([unknown, put]))).toEqual(
+      etcdserverpb.PutRequest.create({ key: Buffer.from("k") }),
+    );
   });
 
   test("the last member of a oneof on the wire wins", () => {

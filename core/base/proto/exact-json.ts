@@ -302,7 +302,8 @@ export class JsonCutter {
         if (++this.matched === 4) this.expecting = "string";
         return undefined;
       case "literal":
-        if (char !== this.literal[this.matched]) throw this.error(char, `in literal ${this.literal} (expecting '${this.literal[this.matched]!}')`);
+        if (char !== this.literal[this.matched])
+          throw this.error(char, `in literal ${this.literal} (expecting '${this.literal[this.matched]!}')`);
         return ++this.matched === this.literal.length ? this.over() : undefined;
       default:
         return this.number(char);
@@ -428,7 +429,16 @@ function quoted(char: string): string {
   if (char === "'") return "'\\''";
   if (char === '"') return "'\"'";
   const byte = Buffer.from(char)[0]!;
-  const named: Readonly<Record<number, string>> = { 7: "\\a", 8: "\\b", 9: "\\t", 10: "\\n", 11: "\\v", 12: "\\f", 13: "\\r", 92: "\\\\" };
+  const named: Readonly<Record<number, string>> = {
+    7: "\\a",
+    8: "\\b",
+    9: "\\t",
+    10: "\\n",
+    11: "\\v",
+    12: "\\f",
+    13: "\\r",
+    92: "\\\\",
+  };
   if (named[byte] !== undefined) return `'${named[byte]}'`;
   if (byte < 0x20 || byte === 0x7f) return `'\\x${byte.toString(16).padStart(2, "0")}'`;
   // bytes past ASCII are taken for code points; those without a picture are written out

@@ -27,22 +27,29 @@ describe("messages in a byte stream", () => {
 
   it("outlive the chunks they came in, where there is memory for them", () => {
     fc.assert(
-      fc.property(fc.array(fc.uint8Array({ maxLength: 40 }), { maxLength: 6 }), fc.integer({ min: 1, max: 100 }), (messages, size) => {
-        const stream = Buffer.concat(messages.map((message) => frame(message)));
-        const seen: Buffer[] = [];
-        const deframer = new Deframer(1000, (message) => seen.push(message), 16, Buffer.allocUnsafe);
-        const chunk = Buffer.alloc(size);
-        for (let position = 0; position < stream.length; position += size) deframer.push(chunk.subarray(0, stream.copy(chunk, 0, position)));
-        chunk.fill(0xee);
-        expect(seen.map((message) => [...message])).toEqual(messages.map((message) => [...message]));
-      }),
+      fc.property(
+        fc.array(fc.uint8Array({ maxLength: 40 }), { maxLength: 6 }),
+        fc.integer({ min: 1, max: 100 }),
+        (messages, size) => {
+          const stream = Buffer.concat(messages.map((message) => frame(message)));
+          const seen: Buffer[] = [];
+          const deframer = new Deframer(1000, (message) => seen.push(message), 16, Buffer.allocUnsafe);
+          const chunk = Buffer.alloc(size);
+          for (let position = 0; position < stream.length; position += size)
+            deframer.push(chunk.subarray(0, stream.copy(chunk, 0, position)));
+          chunk.fill(0xee);
+          expect(seen.map((message) => [...message])).toEqual(messages.map((message) => [...message]));
+        },
+      ),
     );
   });
 
   it("a message above the limit is refused before it is read", () => {
     const deframer = new Deframer(10, () => undefined);
     const head = Buffer.from([0, 0, 0, 0, 11]);
-    expect(() => deframer.push(head)).toThrow(new StatusError(Code.ResourceExhausted, "grpc: received message larger than max (11 vs. 10)"));
+    expect(() => deframer.push(head)).toThrow(
+      new StatusError(Code.ResourceExhausted, "grpc: received message larger than max (11 vs. 10)"),
+    );
   });
 
   it("a stream that ends inside a message is not idle", () => {
@@ -54,7 +61,9 @@ describe("messages in a byte stream", () => {
 
 describe("headers", () => {
   it("timeouts are read in every unit and refused when malformed", () => {
-    expect(["1H", "2M", "3S", "4m", "5000u", "1000000n"].map(parseTimeout)).toEqual([3_600_000, 120_000, 3000, 4, 5, 1]);
+    expect(["1H", "2M", "3S", "4m", "5000u", "1000000n"].map(parseTimeout)).toEqual([
+      3_600_000, 120_000, 3000, 4, 5, 1,
+    ]);
     expect(["", "S", "1", "1x", "123456789S", "-1S", "1.5S"].map(parseTimeout)).toEqual(Array(7).fill(undefined));
   });
 
@@ -68,7 +77,9 @@ describe("headers", () => {
 
   it("status messages survive percent-encoding, and bad escapes stand as they are", () => {
     expect(encodeStatusMessage("50% é\n")).toBe("50%25 %C3%A9%0A");
-    fc.assert(fc.property(fc.string({ unit: "grapheme" }), (text) => decodeStatusMessage(encodeStatusMessage(text)) === text));
+    fc.assert(
+      fc.property(fc.string({ unit: "grapheme" }), (text) => decodeStatusMessage(encodeStatusMessage(text)) === text),
+    );
     expect(decodeStatusMessage("100%zz%4")).toBe("100%zz%4");
   });
 });

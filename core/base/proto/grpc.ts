@@ -99,11 +99,15 @@ export class Deframer {
     this.format = bytes[position]!;
     this.length = bytes.readUInt32BE(position + 1);
     if (this.length > this.receiveBytesMax)
-      throw new StatusError(Code.ResourceExhausted, `grpc: received message larger than max (${this.length} vs. ${this.receiveBytesMax})`);
+      throw new StatusError(
+        Code.ResourceExhausted,
+        `grpc: received message larger than max (${this.length} vs. ${this.receiveBytesMax})`,
+      );
   }
 
   private emit(message: Buffer): void {
-    if (this.format > 1) throw new StatusError(Code.Internal, `grpc: received unexpected payload format ${this.format}`);
+    if (this.format > 1)
+      throw new StatusError(Code.Internal, `grpc: received unexpected payload format ${this.format}`);
     this.head = undefined;
     this.body = undefined;
     this.filled = 0;

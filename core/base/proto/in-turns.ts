@@ -5,14 +5,26 @@ const BYTES_PER_TURN = 4 * 1024 * 1024;
 /** wire type of a message within a message */
 const DELIMITED = 2;
 
-export function encodeInTurns<T>(codec: Codec<T>, message: T, nextTurn: () => Promise<void>, bytesPerTurn = BYTES_PER_TURN): Buffer | Promise<Buffer> {
+export function encodeInTurns<T>(
+  codec: Codec<T>,
+  message: T,
+  nextTurn: () => Promise<void>,
+  bytesPerTurn = BYTES_PER_TURN,
+): Buffer | Promise<Buffer> {
   const writer = new Writer(Buffer.allocUnsafe(codec.size(message)));
-  if (writer.buffer.length > bytesPerTurn) return writeInParts(codec, message, writer, nextTurn, bytesPerTurn).then(() => writer.buffer);
+  if (writer.buffer.length > bytesPerTurn)
+    return writeInParts(codec, message, writer, nextTurn, bytesPerTurn).then(() => writer.buffer);
   codec.write(message, writer);
   return writer.buffer;
 }
 
-async function writeInParts<T>(codec: Codec<T>, message: T, writer: Writer, nextTurn: () => Promise<void>, bytesPerTurn: number): Promise<void> {
+async function writeInParts<T>(
+  codec: Codec<T>,
+  message: T,
+  writer: Writer,
+  nextTurn: () => Promise<void>,
+  bytesPerTurn: number,
+): Promise<void> {
   let turnBegan = writer.position;
   await nextTurn();
   for (const field of codec.fields) {

@@ -7,7 +7,9 @@ describe("messages as JSON", () => {
   it("has proto names, 64-bit integers as strings, bytes as base64, enums by name, and leaves zeros out", () => {
     const response = pb.RangeResponse.create({
       header: { clusterId: 18446744073709551615n, memberId: 0n, revision: 7, raftTerm: 2 },
-      kvs: [{ key: Buffer.from("a"), createRevision: 1, modRevision: 2, version: 3, value: Buffer.alloc(0), lease: -1n }],
+      kvs: [
+        { key: Buffer.from("a"), createRevision: 1, modRevision: 2, version: 3, value: Buffer.alloc(0), lease: -1n },
+      ],
       count: 1,
     });
     expect(toJson(pb.RangeResponse, response)).toBe(
@@ -20,12 +22,21 @@ describe("messages as JSON", () => {
   });
 
   it("tells members of a oneof even when they are zero", () => {
-    expect(toJson(pb.Compare, pb.Compare.create({ key: Buffer.from("k"), version: 0 }))).toBe('{"key":"aw==","version":"0"}');
+    expect(toJson(pb.Compare, pb.Compare.create({ key: Buffer.from("k"), version: 0 }))).toBe(
+      '{"key":"aw==","version":"0"}',
+    );
     expect(toJson(pb.WatchRequest, pb.WatchRequest.create({ progressRequest: {} }))).toBe('{"progress_request":{}}');
   });
 
   it("is read with either spelling, strings or numbers, names or numbers of enums, and unknown fields", () => {
-    const expected = pb.RangeRequest.create({ key: Buffer.from([0xff]), rangeEnd: Buffer.from("b"), limit: 1000, sortOrder: 2, sortTarget: 3, keysOnly: true });
+    const expected = pb.RangeRequest.create({
+      key: Buffer.from([0xff]),
+      rangeEnd: Buffer.from("b"),
+      limit: 1000,
+      sortOrder: 2,
+      sortTarget: 3,
+      keysOnly: true,
+    });
     for (const text of [
       '{"key":"/w==","range_end":"Yg==","limit":"1000","sort_order":"DESCEND","sort_target":"MOD","keys_only":true}',
       '{"key":"_w","rangeEnd":"Yg","limit":1e3,"sortOrder":2,"sortTarget":3,"keysOnly":true,"later":{"x":[1,null]},"serializable":null}',
@@ -54,20 +65,25 @@ describe("messages as JSON", () => {
   });
 
   it("leaves out names of enums that nobody knows, and bounds numbers that only mean more than there is", () => {
-    expect(fromJson(pb.RangeRequest, '{"sort_order":"UP","limit":"9223372036854775807","revision":"-9223372036854775808"}')).toEqual(
-      pb.RangeRequest.create({ limit: Number.MAX_SAFE_INTEGER, revision: -Number.MAX_SAFE_INTEGER }),
-    );
+    expect(
+      fromJson(pb.RangeRequest, '{"sort_order":"UP","limit":"9223372036854775807","revision":"-9223372036854775808"}'),
+    ).toEqual(pb.RangeRequest.create({ limit: Number.MAX_SAFE_INTEGER, revision: -Number.MAX_SAFE_INTEGER }));
   });
 
   it("refuses two members of a oneof", () => {
-    expect(() => fromJson(pb.Compare, '{"version":"1","mod_revision":"1"}')).toThrow(/oneof etcdserverpb.Compare.target_union is already set/);
+    expect(() => fromJson(pb.Compare, '{"version":"1","mod_revision":"1"}')).toThrow(
+      /oneof etcdserverpb.Compare.target_union is already set/,
+    );
   });
 });
 
 describe("JSON text", () => {
-  it.each(["", "{", '{"a"}', '{"a":1,}', "[1 2]", "tru", '"\n"', "01", "{} {}", "nul", '{"a":}'])("refuses %j", (text) => {
-    expect(() => parseJson(text)).toThrow();
-  });
+  it.each(["", "{", '{"a"}', '{"a":1,}', "[1 2]", "tru", '"\n"', "01", "{} {}", "nul", '{"a":}'])(
+    "refuses %j",
+    (text) => {
+      expect(() => parseJson(text)).toThrow();
+    },
+  );
 
   it("refuses nesting without end instead of exhausting the stack", () => {
     expect(() => parseJson("[".repeat(100_000))).toThrow(/recursion/);
@@ -80,7 +96,15 @@ describe("JSON text", () => {
       const values: string[] = [];
       for (let at = 0; at < text.length; at += size) values.push(...cutter.push(text.slice(at, at + size)));
       values.push(cutter.end()!);
-      expect(values.map((value) => JSON.parse(value) as unknown)).toEqual([{ a: "}{" }, { b: [{ c: '"}' }] }, {}, -1.5e3, true, "x", 17]);
+      expect(values.map((value) => JSON.parse(value) as unknown)).toEqual([
+        { a: "}{" },
+        { b: [{ c: '"}' }] },
+        {},
+        -1.5e3,
+        true,
+        "x",
+        17,
+      ]);
       expect(cutter.end()).toBeUndefined();
     }
   });

@@ -102,13 +102,18 @@ class MessageReader {
     const seen = new Set<FieldInfo>();
     const oneofs = new Set<string>();
     for (const entry of value.fields) {
-      const field = codec.fields.find((candidate) => candidate.name === entry.name || jsonName(candidate.name) === entry.name);
+      const field = codec.fields.find(
+        (candidate) => candidate.name === entry.name || jsonName(candidate.name) === entry.name,
+      );
       if (field === undefined || entry.value.type === "null") continue;
       if (seen.has(field)) throw this.error(entry.at, `duplicate field ${JSON.stringify(entry.name)}`);
       seen.add(field);
       if (field.oneof !== undefined) {
         if (oneofs.has(field.oneof))
-          throw this.error(entry.at, `error parsing ${JSON.stringify(entry.name)}, oneof ${codec.name}.${field.oneof} is already set`);
+          throw this.error(
+            entry.at,
+            `error parsing ${JSON.stringify(entry.name)}, oneof ${codec.name}.${field.oneof} is already set`,
+          );
         oneofs.add(field.oneof);
       }
       if (field.repeated) (message as Properties)[field.key] = this.list(field, entry);
@@ -151,7 +156,12 @@ class MessageReader {
         break;
       }
       default: {
-        const number = value.type === "number" ? integer(value.text, field.kind) : value.type === "string" ? integer(value.value, field.kind) : undefined;
+        const number =
+          value.type === "number"
+            ? integer(value.text, field.kind)
+            : value.type === "string"
+              ? integer(value.value, field.kind)
+              : undefined;
         if (number === undefined) break;
         if (field.big) return number;
         // limits and revisions: what exceeds 2^53 is as good as without limit, or as far in the future
@@ -162,7 +172,9 @@ class MessageReader {
   }
 
   private unexpected(value: JsonValue): ProtoJsonError {
-    return new ProtoJsonError(`proto: syntax error (${position(this.text, value.at)}): unexpected token ${this.token(value)}`);
+    return new ProtoJsonError(
+      `proto: syntax error (${position(this.text, value.at)}): unexpected token ${this.token(value)}`,
+    );
   }
 
   private token(value: JsonValue): string {

@@ -267,7 +267,8 @@ export class Reader {
     if (wireType === 4) throw new WireError(`proto: ${name}: wiretype end group for non-group`, start);
     if (no <= 0) throw new WireError(`proto: ${name}: illegal tag ${no} (wire type ${key})`, start);
     const known = message.fields.find((field) => field.no === no);
-    if (known !== undefined) throw new WireError(`proto: wrong wireType = ${wireType} for field ${goName(known.name)}`, start);
+    if (known !== undefined)
+      throw new WireError(`proto: wrong wireType = ${wireType} for field ${goName(known.name)}`, start);
     let depth = this.skipValue(wireType, end);
     while (depth > 0) {
       const inner = this.uint(end) % 8;

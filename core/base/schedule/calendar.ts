@@ -56,16 +56,18 @@ interface Field {
 export function parseCalendar(text: string): CalendarEvent {
   const given = text.trim();
   const event = eventOf(given.split(/\s+/));
-  if (event === undefined) throw new CalendarError(`Failed to parse calendar specification '${given}': Invalid argument`);
+  if (event === undefined)
+    throw new CalendarError(`Failed to parse calendar specification '${given}': Invalid argument`);
   return event;
 }
 
 function eventOf(given: readonly string[]): CalendarEvent | undefined {
   const zone = given.length > 1 && isZone(given.at(-1)!) ? given.at(-1) : undefined;
   const rest = given.slice(0, zone === undefined ? undefined : -1).join(" ");
-  const [, dayWord, date = "*-*-*", time = "00:00"] = /^(?:([a-z]\S*?),?(?: |$))?(?:([^ :]+[-~][^ :]+)(?: |$))?(\S+:\S+)?$/i.exec(
-    SHORT.get(rest.toLowerCase()) ?? rest,
-  ) ?? [undefined, undefined, ""];
+  const [, dayWord, date = "*-*-*", time = "00:00"] =
+    /^(?:([a-z]\S*?),?(?: |$))?(?:([^ :]+[-~][^ :]+)(?: |$))?(\S+:\S+)?$/i.exec(
+      SHORT.get(rest.toLowerCase()) ?? rest,
+    ) ?? [undefined, undefined, ""];
   const [, year = "*", month = "", mark, day = ""] = /^(?:([^-~]+)-)?([^-~]+)([-~])([^-~]+)$/.exec(date) ?? [];
   const [hour = "", minute = "", second = "00", more] = time.split(":");
   const weekdays = dayWord === undefined ? undefined : weekdaysOf(dayWord);
@@ -88,12 +90,15 @@ function eventOf(given: readonly string[]): CalendarEvent | undefined {
   return {
     years,
     months,
-    fitsDay: (number, weekday, left) => (days?.has(fromEnd ? left : number) ?? true) && (weekdays?.has(weekday) ?? true),
+    fitsDay: (number, weekday, left) =>
+      (days?.has(fromEnd ? left : number) ?? true) && (weekdays?.has(weekday) ?? true),
     hours,
     minutes,
     seconds,
     ...(zone !== undefined && { zone }),
-    normal: [weekdays && namesOf(weekdays), `${y!}-${m!}${mark!}${d!}`, clock.join(":"), zone].filter(Boolean).join(" "),
+    normal: [weekdays && namesOf(weekdays), `${y!}-${m!}${mark!}${d!}`, clock.join(":"), zone]
+      .filter(Boolean)
+      .join(" "),
   };
 }
 
@@ -133,7 +138,14 @@ function fieldOf(text: string, low: number, high: number, downwards = false): Fi
     const [from, step] = [Number(first), Number(every ?? 1)];
     const isOpen = every !== undefined && last === undefined;
     const to = isOpen ? (downwards ? low : high) : Number(last ?? first);
-    if (!(from >= low && from <= high && to <= high && step >= 1 && (isOpen ? Math.abs(to - from) >= step : to >= from))) return undefined;
+    if (!(
+      from >= low &&
+      from <= high &&
+      to <= high &&
+      step >= 1 &&
+      (isOpen ? Math.abs(to - from) >= step : to >= from)
+    ))
+      return undefined;
     for (let gone = 0; gone <= Math.abs(to - from); gone += step) values.add(from + Math.sign(to - from) * gone);
     const padded = (value: number): string => String(value).padStart(2, "0");
     parts.add(`${padded(from)}${last === undefined ? "" : `..${padded(to)}`}${every === undefined ? "" : `/${step}`}`);
@@ -145,7 +157,11 @@ function fieldOf(text: string, low: number, high: number, downwards = false): Fi
 export function nextTime(times: CalendarTimes, after: number): number | undefined {
   const { zone } = times;
   if (zone === undefined) return nextShown(times, after);
-  for (let shown = nextShown(times, after + zoneOffset(zone, after)); shown !== undefined; shown = nextShown(times, shown)) {
+  for (
+    let shown = nextShown(times, after + zoneOffset(zone, after));
+    shown !== undefined;
+    shown = nextShown(times, shown)
+  ) {
     const at = momentsOf(shown, zone).find((moment) => moment > after);
     if (at !== undefined) return at;
   }
@@ -157,11 +173,18 @@ function nextShown(times: CalendarTimes, after: number): number | undefined {
   const fits = (set: ReadonlySet<number> | undefined, value: number): boolean => set === undefined || set.has(value);
   let at = new Date(Math.floor(after / 1000) * 1000 + 1000);
   for (;;) {
-    const [year, month, day, hour, minute] = [at.getUTCFullYear(), at.getUTCMonth(), at.getUTCDate(), at.getUTCHours(), at.getUTCMinutes()];
+    const [year, month, day, hour, minute] = [
+      at.getUTCFullYear(),
+      at.getUTCMonth(),
+      at.getUTCDate(),
+      at.getUTCHours(),
+      at.getUTCMinutes(),
+    ];
     if (year > LAST_YEAR) return undefined;
     if (!fits(times.years, year)) at = new Date(Date.UTC(year + 1, 0, 1));
     else if (!fits(times.months, month + 1)) at = new Date(Date.UTC(year, month + 1, 1));
-    else if (!times.fitsDay(day, at.getUTCDay(), new Date(Date.UTC(year, month + 1, 0)).getUTCDate() - day + 1)) at = new Date(Date.UTC(year, month, day + 1));
+    else if (!times.fitsDay(day, at.getUTCDay(), new Date(Date.UTC(year, month + 1, 0)).getUTCDate() - day + 1))
+      at = new Date(Date.UTC(year, month, day + 1));
     else if (!fits(times.hours, hour)) at = new Date(Date.UTC(year, month, day, hour + 1));
     else if (!fits(times.minutes, minute)) at = new Date(Date.UTC(year, month, day, hour, minute + 1));
     else if (!fits(times.seconds, at.getUTCSeconds())) at = new Date(at.getTime() + 1000);

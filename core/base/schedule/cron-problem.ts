@@ -32,7 +32,8 @@ function rangeProblem(part: string, low: number, high: number, names: readonly s
   const numbers: number[] = [];
   for (const word of [...(range === "*" || range === "?" ? [] : ends), ...(step === undefined ? [] : [step])]) {
     const name = names.indexOf(word.toLowerCase());
-    if (name < 0 && !/^\d+$/.test(word)) return `failed to parse int from ${word}: strconv.Atoi: parsing ${JSON.stringify(word)}: invalid syntax`;
+    if (name < 0 && !/^\d+$/.test(word))
+      return `failed to parse int from ${word}: strconv.Atoi: parsing ${JSON.stringify(word)}: invalid syntax`;
     numbers.push(name < 0 ? Number(word) : name + low);
   }
   if (step === "0") return `step of range should be a positive number: ${part}`;

@@ -56,7 +56,12 @@ export function parseCrontab(text: string, withUser: boolean): CronJob[] {
   return jobs;
 }
 
-function parseLine(line: string, number: number, withUser: boolean, environment: Readonly<Record<string, string>>): CronJob {
+function parseLine(
+  line: string,
+  number: number,
+  withUser: boolean,
+  environment: Readonly<Record<string, string>>,
+): CronJob {
   let rest = line;
   const take = (): string => {
     const match = /^(\S*)\s*/.exec(rest)!;
@@ -86,7 +91,14 @@ export function cronTimes(schedule: string): CalendarTimes {
 }
 
 function timesOf(fields: readonly string[], line: number): CalendarTimes {
-  const field = (at: number, low: number, high: number, what: string, names: readonly string[] = [], first = 0): ReadonlySet<number> => {
+  const field = (
+    at: number,
+    low: number,
+    high: number,
+    what: string,
+    names: readonly string[] = [],
+    first = 0,
+  ): ReadonlySet<number> => {
     const set = numbers(fields[at] ?? "", low, high, names, first);
     if (set === undefined) throw new CrontabError(line, `bad ${what}`);
     return set;
@@ -101,14 +113,21 @@ function timesOf(fields: readonly string[], line: number): CalendarTimes {
   return {
     years: undefined,
     months,
-    fitsDay: (day, weekday) => (anyDay || anyWeekday ? days.has(day) && weekdays.has(weekday) : days.has(day) || weekdays.has(weekday)),
+    fitsDay: (day, weekday) =>
+      anyDay || anyWeekday ? days.has(day) && weekdays.has(weekday) : days.has(day) || weekdays.has(weekday),
     hours,
     minutes,
     seconds: new Set([0]),
   };
 }
 
-function numbers(text: string, low: number, high: number, names: readonly string[], first: number): ReadonlySet<number> | undefined {
+function numbers(
+  text: string,
+  low: number,
+  high: number,
+  names: readonly string[],
+  first: number,
+): ReadonlySet<number> | undefined {
   const found = new Set<number>();
   for (const part of text.split(",")) {
     const match = /^(\*|[a-z0-9]+)(?:-([a-z0-9]+))?(?:\/(\d+))?$/i.exec(part);
@@ -118,7 +137,8 @@ function numbers(text: string, low: number, high: number, names: readonly string
       return /^\d+$/.test(word) ? Number(word) : name < 0 ? Number.NaN : name + first;
     };
     const from = match[1] === "*" ? low : value(match[1]!);
-    const to = match[1] === "*" ? high : match[2] === undefined ? (match[3] === undefined ? from : high) : value(match[2]);
+    const to =
+      match[1] === "*" ? high : match[2] === undefined ? (match[3] === undefined ? from : high) : value(match[2]);
     const step = match[3] === undefined ? 1 : Number(match[3]);
     if (!(from >= low && to <= high && from <= to && step >= 1)) return undefined;
     for (let one = from; one <= to; one += step) found.add(one);

@@ -6,13 +6,23 @@
 import { createCipheriv, createHmac } from "node:crypto";
 import type { TLSSocket } from "node:tls";
 
-export const ALERT = { badCertificate: 42, certificateExpired: 45, unknownCa: 48, internalError: 80, certificateRequired: 116 } as const;
+export const ALERT = {
+  badCertificate: 42,
+  certificateExpired: 45,
+  unknownCa: 48,
+  internalError: 80,
+  certificateRequired: 116,
+} as const;
 
 const RECORD = { alert: 21, applicationData: 23 } as const;
 const FATAL = 2;
 const TAG_BYTES = 16;
 
-type Suite = readonly [cipher: "aes-128-gcm" | "aes-256-gcm" | "chacha20-poly1305", hash: "sha256" | "sha384", keyBytes: number];
+type Suite = readonly [
+  cipher: "aes-128-gcm" | "aes-256-gcm" | "chacha20-poly1305",
+  hash: "sha256" | "sha384",
+  keyBytes: number,
+];
 
 const suites: Readonly<Record<string, Suite>> = {
   TLS_AES_128_GCM_SHA256: ["aes-128-gcm", "sha256", 16],

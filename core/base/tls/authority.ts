@@ -2,7 +2,15 @@
  * A certificate authority small enough for a lab, written with node:crypto alone (RFC 5280). What it issues is accepted by Go's
  * crypto/x509 and by OpenSSL.
  */
-import { createHash, createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject, randomBytes, X509Certificate } from "node:crypto";
+import {
+  createHash,
+  createPrivateKey,
+  createPublicKey,
+  generateKeyPairSync,
+  type KeyObject,
+  randomBytes,
+  X509Certificate,
+} from "node:crypto";
 import { rsaKey } from "./rsa-key.ts";
 import { partsOf, subjectKeyIdOf } from "./certificate-parts.ts";
 import {
@@ -80,9 +88,17 @@ export class Authority {
 
   /** @param names that its certificate has beside its subject */
   static make(name: string, now: Date, days: number, own = newPrivateKey(), names: readonly string[] = []): Authority {
-    const extensions = [basicConstraints(true, true), keyUsage(["keyCertSign", "cRLSign"], true), subjectKeyId(keyId(own.publicKey)), ...namesOf(names)];
+    const extensions = [
+      basicConstraints(true, true),
+      keyUsage(["keyCertSign", "cRLSign"], true),
+      subjectKeyId(keyId(own.publicKey)),
+      ...namesOf(names),
+    ];
     const subject = subjectName({ name, organizations: [] });
-    return Authority.of(signed({ subject, issuer: subject, publicKey: own.publicKey, ...validity(now, days), extensions }, own.key), own.pem);
+    return Authority.of(
+      signed({ subject, issuer: subject, publicKey: own.publicKey, ...validity(now, days), extensions }, own.key),
+      own.pem,
+    );
   }
 
   /** One that was made before, by whomever. @throws where the texts are no certificate and key */
@@ -116,11 +132,20 @@ export class Authority {
     );
   }
 
-  private leaf(subject: Buffer, publicKey: KeyObject, usages: CertificateRequest["usages"], names: readonly Extension[], span: Validity): string {
+  private leaf(
+    subject: Buffer,
+    publicKey: KeyObject,
+    usages: CertificateRequest["usages"],
+    names: readonly Extension[],
+    span: Validity,
+  ): string {
     const own = partsOf(this.own);
     const id = subjectKeyIdOf(own.extensions);
     const extensions = [
-      keyUsage(publicKey.asymmetricKeyType === "rsa" ? ["digitalSignature", "keyEncipherment"] : ["digitalSignature"], true),
+      keyUsage(
+        publicKey.asymmetricKeyType === "rsa" ? ["digitalSignature", "keyEncipherment"] : ["digitalSignature"],
+        true,
+      ),
       extendedKeyUsage(usages.map((usage) => USAGE[usage])),
       subjectKeyId(keyId(publicKey)),
       ...(id === undefined ? [] : [authorityKeyId(id)]),

@@ -7,7 +7,12 @@ import { hostProblem } from "./peer-host-names.ts";
 import { revokedSerials } from "./revocation-list.ts";
 import { tlsErrorText } from "./tls-words.ts";
 
-const names = (dnsNames: string[], ipAddresses: string[], commonName = ""): CertificateNames => ({ dnsNames, ipAddresses, commonName, serial: "01" });
+const names = (dnsNames: string[], ipAddresses: string[], commonName = ""): CertificateNames => ({
+  dnsNames,
+  ipAddresses,
+  commonName,
+  serial: "01",
+});
 
 describe("whether a certificate is valid for a host, in Go's words", () => {
   it.each([
@@ -15,10 +20,22 @@ describe("whether a certificate is valid for a host, in Go's words", () => {
     [names(["localhost"], ["127.0.0.1"]), "127.0.0.1", undefined],
     [names([], ["::1"]), "[0:0::1]", undefined],
     [names(["*.example.com"], []), "m1.EXAMPLE.com.", undefined],
-    [names(["*.example.com"], []), "a.b.example.com", "x509: certificate is valid for *.example.com, not a.b.example.com"],
+    [
+      names(["*.example.com"], []),
+      "a.b.example.com",
+      "x509: certificate is valid for *.example.com, not a.b.example.com",
+    ],
     [names(["a", "b"], []), "c", "x509: certificate is valid for a, b, not c"],
-    [names(["a"], []), "10.0.0.1", "x509: cannot validate certificate for 10.0.0.1 because it doesn't contain any IP SANs"],
-    [names(["a"], ["10.0.0.2", "10.0.0.3"]), "10.0.0.1", "x509: certificate is valid for 10.0.0.2, 10.0.0.3, not 10.0.0.1"],
+    [
+      names(["a"], []),
+      "10.0.0.1",
+      "x509: cannot validate certificate for 10.0.0.1 because it doesn't contain any IP SANs",
+    ],
+    [
+      names(["a"], ["10.0.0.2", "10.0.0.3"]),
+      "10.0.0.1",
+      "x509: certificate is valid for 10.0.0.2, 10.0.0.3, not 10.0.0.1",
+    ],
     [names([], [], "m1"), "m1", "x509: certificate relies on legacy Common Name field, use SANs instead"],
     [names([], ["10.0.0.1"]), "m1", "x509: certificate is not valid for any names, but wanted to match m1"],
   ])("%j and %s", (certificate, host, problem) => expect(hostnameProblem(certificate, host)).toBe(problem));
@@ -26,7 +43,9 @@ describe("whether a certificate is valid for a host, in Go's words", () => {
   it("an address is looked for among the names by asking for theirs", async () => {
     expect(await hostProblem(names([], []), "10.9.8.7")).toBeUndefined();
     expect(await hostProblem(names(["localhost"], ["10.0.0.1"]), "::ffff:127.0.0.1")).toBeUndefined();
-    expect(await hostProblem(names([], ["10.0.0.1"]), "127.0.0.1")).toBe("x509: certificate is valid for 10.0.0.1, not 127.0.0.1");
+    expect(await hostProblem(names([], ["10.0.0.1"]), "127.0.0.1")).toBe(
+      "x509: certificate is valid for 10.0.0.1, not 127.0.0.1",
+    );
   });
 
   it("in a lab, who comes from 127.0.0.1 is any of its hosts", async () => {
@@ -43,8 +62,12 @@ describe("whether a certificate is valid for a host, in Go's words", () => {
     }
     // a name that only the machine knows
     expect(await hostProblem(names(["localhost"], []), "127.0.0.1", book)).toBeUndefined();
-    expect(await hostProblem(names([], ["10.0.0.1"]), "127.0.0.1", book)).toBe("x509: certificate is valid for 10.0.0.1, not 127.0.0.1");
-    expect(await hostProblem(names(["other.test"], []), "127.0.0.1", book, noDns)).toBe('tls: "127.0.0.1" does not match any of DNSNames ["other.test"]');
+    expect(await hostProblem(names([], ["10.0.0.1"]), "127.0.0.1", book)).toBe(
+      "x509: certificate is valid for 10.0.0.1, not 127.0.0.1",
+    );
+    expect(await hostProblem(names(["other.test"], []), "127.0.0.1", book, noDns)).toBe(
+      'tls: "127.0.0.1" does not match any of DNSNames ["other.test"]',
+    );
   });
 });
 
@@ -59,7 +82,9 @@ describe("DER", () => {
     expect(derTime(new Date("2049-12-31T23:59:59Z")).subarray(2).toString()).toBe("491231235959Z");
     expect(derTime(new Date("2050-01-01T00:00:00Z")).subarray(2).toString()).toBe("20500101000000Z");
   });
-  it.each(["30", "3005", "30840000ffff00", "3080", "30ff"])("%s is refused", (hex) => expect(() => readDer(Buffer.from(hex, "hex"))).toThrow(DerError));
+  it.each(["30", "3005", "30840000ffff00", "3080", "30ff"])("%s is refused", (hex) =>
+    expect(() => readDer(Buffer.from(hex, "hex"))).toThrow(DerError),
+  );
   it("a list of revoked certificates that is none is refused, and so is one in PEM", () => {
     for (const text of ["", "0", "-----BEGIN X509 CRL-----\n", "\x30\x03\x02\x01\x01"])
       expect(() => revokedSerials(Buffer.from(text, "latin1"))).toThrow("x509: malformed crl");
@@ -68,7 +93,13 @@ describe("DER", () => {
 
 describe("cipher suites by Go's names", () => {
   it("are told apart: known, unknown, and too weak for this library", () => {
-    expect(cipherSuiteProblem(["TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256", "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305", "TLS_AES_128_GCM_SHA256"])).toBeUndefined();
+    expect(
+      cipherSuiteProblem([
+        "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
+        "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305",
+        "TLS_AES_128_GCM_SHA256",
+      ]),
+    ).toBeUndefined();
     expect(cipherSuiteProblem(["not_existing"])).toBe('unexpected TLS cipher suite "not_existing"');
     expect(cipherSuiteProblem(["TLS_ECDHE_RSA_WITH_RC4_128_SHA"])).toContain("too weak");
   });
@@ -83,10 +114,22 @@ describe("cipher suites by Go's names", () => {
 
 describe("errors of the TLS library in Go's words", () => {
   it.each([
-    [{ code: "ERR_SSL_SSLV3_ALERT_BAD_CERTIFICATE", message: "...:SSL alert number 42" }, "remote error: tls: bad certificate"],
-    [{ code: "ERR_SSL_TLSV1_ALERT_UNKNOWN_CA", message: "...:SSL alert number 48" }, "remote error: tls: unknown certificate authority"],
-    [{ code: "ERR_SSL_TLSV13_ALERT_CERTIFICATE_REQUIRED", message: "...:SSL alert number 116" }, "remote error: tls: certificate required"],
-    [{ code: "ERR_SSL_WRONG_VERSION_NUMBER", message: "wrong version number" }, "tls: first record does not look like a TLS handshake"],
+    [
+      { code: "ERR_SSL_SSLV3_ALERT_BAD_CERTIFICATE", message: "...:SSL alert number 42" },
+      "remote error: tls: bad certificate",
+    ],
+    [
+      { code: "ERR_SSL_TLSV1_ALERT_UNKNOWN_CA", message: "...:SSL alert number 48" },
+      "remote error: tls: unknown certificate authority",
+    ],
+    [
+      { code: "ERR_SSL_TLSV13_ALERT_CERTIFICATE_REQUIRED", message: "...:SSL alert number 116" },
+      "remote error: tls: certificate required",
+    ],
+    [
+      { code: "ERR_SSL_WRONG_VERSION_NUMBER", message: "wrong version number" },
+      "tls: first record does not look like a TLS handshake",
+    ],
     [{ code: "ECONNRESET", message: "socket hang up" }, "EOF"],
     [{ code: "ECONNREFUSED", message: "connect ECONNREFUSED" }, undefined],
   ])("%j", ({ code, message }, words) => expect(tlsErrorText(Object.assign(new Error(message), { code }))).toBe(words));

@@ -20,7 +20,12 @@ export function namesOf(certificate: X509Certificate): CertificateNames {
   }
   const subject = certificate.toLegacyObject().subject as { readonly CN?: string | readonly string[] } | undefined;
   const name = subject?.CN ?? "";
-  return { commonName: typeof name === "string" ? name : (name.at(-1) ?? ""), dnsNames, ipAddresses, serial: certificate.serialNumber.toLowerCase() };
+  return {
+    commonName: typeof name === "string" ? name : (name.at(-1) ?? ""),
+    dnsNames,
+    ipAddresses,
+    serial: certificate.serialNumber.toLowerCase(),
+  };
 }
 
 /** An address as Go prints it. (Only IPv6 has colons; node's own isIPv6 costs a short command 4 ms at its first call.) */
@@ -36,7 +41,8 @@ export function hostnameProblem(names: CertificateNames, host: string): string |
   if (isIP(bare) !== 0) {
     const wanted = shortest(bare);
     if (names.ipAddresses.includes(wanted)) return undefined;
-    if (names.ipAddresses.length === 0) return `x509: cannot validate certificate for ${host} because it doesn't contain any IP SANs`;
+    if (names.ipAddresses.length === 0)
+      return `x509: cannot validate certificate for ${host} because it doesn't contain any IP SANs`;
     return `x509: certificate is valid for ${names.ipAddresses.join(", ")}, not ${host}`;
   }
   if (names.dnsNames.some((pattern) => matches(pattern, bare))) return undefined;

@@ -13,10 +13,21 @@ const trusted = Authority.make("ca", new Date(NOW), 1000);
 /** What a client that trusts one CA learns of a server whose certificate is valid for a year from that day. */
 async function chainOf(from: number, by = trusted, usage: "server" | "client" = "server"): Promise<PeerChain> {
   const { publicKey, pem: key } = newPrivateKey();
-  const cert = by.issue({ name: "server", publicKey, hosts: ["127.0.0.1"], usages: [usage], ...validity(new Date(day(from)), 365) });
+  const cert = by.issue({
+    name: "server",
+    publicKey,
+    hosts: ["127.0.0.1"],
+    usages: [usage],
+    ...validity(new Date(day(from)), 365),
+  });
   const server = createServer({ cert: cert + by.certificate, key }, (socket) => socket.on("error", () => undefined));
   await once(server.listen(0, "127.0.0.1"), "listening");
-  const socket = connect({ host: "127.0.0.1", port: (server.address() as AddressInfo).port, ca: trusted.certificate, rejectUnauthorized: false });
+  const socket = connect({
+    host: "127.0.0.1",
+    port: (server.address() as AddressInfo).port,
+    ca: trusted.certificate,
+    rejectUnauthorized: false,
+  });
   await once(socket, "secureConnect");
   const chain = peerChain(socket, trusted.certificate, PURPOSE.server);
   socket.destroy();
@@ -24,7 +35,8 @@ async function chainOf(from: number, by = trusted, usage: "server" | "client" = 
   return chain;
 }
 
-const codesOn = (chain: PeerChain, ...days: number[]): (string | undefined)[] => days.map((one) => chainProblem(chain, day(one))?.code);
+const codesOn = (chain: PeerChain, ...days: number[]): (string | undefined)[] =>
+  days.map((one) => chainProblem(chain, day(one))?.code);
 
 it("dates are checked by the given time, whatever the machine's clock says", async () => {
   expect(codesOn(await chainOf(0), -2, 0, 400)).toEqual(["CERT_NOT_YET_VALID", undefined, "CERT_HAS_EXPIRED"]);

@@ -48,13 +48,18 @@ export function peerChain(socket: TLSSocket, authorities: string | Buffer | unde
 
 /** @param now ms since 1970, by the clock of the verifying host @returns undefined where the peer is trusted */
 export function chainProblem({ path, code }: PeerChain, now: number): ChainProblem | undefined {
-  const problem = (why: string, certificate: X509Certificate): ChainProblem => ({ code: why, text: verdictText(why, certificate, new Date(now)) });
+  const problem = (why: string, certificate: X509Certificate): ChainProblem => ({
+    code: why,
+    text: verdictText(why, certificate, new Date(now)),
+  });
   for (const one of path) {
     if (now > Date.parse(one.validTo)) return problem("CERT_HAS_EXPIRED", one);
     if (now < Date.parse(one.validFrom)) return problem("CERT_NOT_YET_VALID", one);
   }
   if (code === "") return undefined;
-  return path[0] === undefined ? { code, text: "x509: certificate signed by unknown authority" } : problem(code, path[0]);
+  return path[0] === undefined
+    ? { code, text: "x509: certificate signed by unknown authority" }
+    : problem(code, path[0]);
 }
 
 /** The peer's certificate, then its issuers as far as the peer or the trusted CAs have them. */
@@ -67,16 +72,21 @@ export function presentedChain(socket: TLSSocket): X509Certificate[] {
 
 /** What is no certificate is passed over, as in a pool of Go's. */
 export function certificatesIn(pem: string | Buffer | undefined): X509Certificate[] {
-  return (pem?.toString().match(/-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g) ?? []).flatMap((block) => {
-    try {
-      return [new X509Certificate(block)];
-    } catch {
-      return [];
-    }
-  });
+  return (pem?.toString().match(/-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g) ?? []).flatMap(
+    (block) => {
+      try {
+        return [new X509Certificate(block)];
+      } catch {
+        return [];
+      }
+    },
+  );
 }
 
-function pathToAuthority(presented: readonly X509Certificate[], authorities: readonly X509Certificate[]): X509Certificate[] | undefined {
+function pathToAuthority(
+  presented: readonly X509Certificate[],
+  authorities: readonly X509Certificate[],
+): X509Certificate[] | undefined {
   for (const [at, one] of presented.entries()) {
     if (at > 0 && !isSignedBy(presented[at - 1]!, one)) return undefined;
     const path = presented.slice(0, at + 1);

@@ -41,7 +41,8 @@ export function cipherSuiteProblem(names: readonly string[]): string | undefined
   for (const name of names) {
     const known = suites.get(name);
     if (known === undefined && !tls13.includes(name)) return `unexpected TLS cipher suite ${JSON.stringify(name)}`;
-    if (known !== undefined && !here.has(known)) return `TLS cipher suite ${JSON.stringify(name)} is too weak for this program's TLS library`;
+    if (known !== undefined && !here.has(known))
+      return `TLS cipher suite ${JSON.stringify(name)} is too weak for this program's TLS library`;
   }
   return undefined;
 }

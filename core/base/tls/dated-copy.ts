@@ -19,7 +19,13 @@ const END = "-----END CERTIFICATE-----\n";
  * @param serial absent: that of the certificate
  * @throws DerError when it is no certificate, or the key not its authority's
  */
-export function datedCopy(certificate: Buffer, authority: Buffer, authorityKey: Buffer, { notBefore, notAfter }: Days, serial?: Buffer): Buffer {
+export function datedCopy(
+  certificate: Buffer,
+  authority: Buffer,
+  authorityKey: Buffer,
+  { notBefore, notAfter }: Days,
+  serial?: Buffer,
+): Buffer {
   const text = certificate.toString("latin1");
   const end = text.indexOf(END.trimEnd());
   if (end < 0) throw new DerError("there is no certificate in the file");

@@ -49,7 +49,8 @@ export function derOid(dotted: string): Buffer {
   const bytes = [first * 40 + second];
   for (const arc of rest) {
     const groups = [arc & 0x7f];
-    for (let high = Math.floor(arc / 128); high > 0; high = Math.floor(high / 128)) groups.unshift((high & 0x7f) | 0x80);
+    for (let high = Math.floor(arc / 128); high > 0; high = Math.floor(high / 128))
+      groups.unshift((high & 0x7f) | 0x80);
     bytes.push(...groups);
   }
   return der(TAG.oid, Buffer.from(bytes));
@@ -74,7 +75,9 @@ export function oidText(content: Buffer): string {
 /** UTCTime up to 2049, GeneralizedTime after, as RFC 5280 asks; whole seconds. */
 export function derTime(at: Date): Buffer {
   const text = `${at.toISOString().replace(/\.\d+/, "").replace(/[-:T]/g, "")}`;
-  return at.getUTCFullYear() < 2050 ? der(TAG.utcTime, Buffer.from(text.slice(2))) : der(TAG.generalizedTime, Buffer.from(text));
+  return at.getUTCFullYear() < 2050
+    ? der(TAG.utcTime, Buffer.from(text.slice(2)))
+    : der(TAG.generalizedTime, Buffer.from(text));
 }
 
 /** @param unused bits at the end that do not count */

@@ -25,7 +25,8 @@ export function dialWords(
   if (code === "ETIMEDOUT") return `dial tcp ${address}: i/o timeout`;
   if (code === "ENOTFOUND" || code === "EAI_AGAIN") return `dial tcp: lookup ${host}: no such host`;
   if (code === "REQUEST_TIMEOUT") return "context deadline exceeded (Client.Timeout exceeded while awaiting headers)";
-  if (code === "ECONNRESET") return error.message.includes("socket hang up") ? "EOF" : `read tcp ${address}: read: connection reset by peer`;
+  if (code === "ECONNRESET")
+    return error.message.includes("socket hang up") ? "EOF" : `read tcp ${address}: read: connection reset by peer`;
   if (UNKNOWN_AUTHORITY.has(code)) return `${x509}certificate signed by unknown authority`;
   if (code === "ERR_TLS_CERT_ALTNAME_INVALID") {
     const names = (error.cert?.subjectaltname ?? "")

@@ -23,9 +23,12 @@ describe.skipIf(!hasOpenssl)(`an expired copy of a certificate (${needsOpenssl})
     const original = new X509Certificate(before);
     expect(copy.verify(new X509Certificate(ca).publicKey)).toBe(true);
     expect(new Date(copy.validTo).toISOString()).toBe("2030-05-05T07:08:09.000Z");
-    for (const name of ["subject", "issuer", "serialNumber", "subjectAltName"] as const) expect(copy[name]).toBe(original[name]);
+    for (const name of ["subject", "issuer", "serialNumber", "subjectAltName"] as const)
+      expect(copy[name]).toBe(original[name]);
     expect(copy.publicKey.equals(original.publicKey)).toBe(true);
     const other = new TestAuthority(folder, "other");
-    expect(() => expiredCopy(before, readFileSync(other.caFile), readFileSync(join(folder, "other.key")), now)).toThrow("not signed by this authority");
+    expect(() => expiredCopy(before, readFileSync(other.caFile), readFileSync(join(folder, "other.key")), now)).toThrow(
+      "not signed by this authority",
+    );
   });
 });

@@ -38,7 +38,9 @@ const TRUE = der(TAG.boolean, Buffer.from([0xff]));
 export function derExtensions(extensions: readonly Extension[]): Buffer {
   return der(
     TAG.sequence,
-    ...extensions.map(({ oid, critical, value }) => der(TAG.sequence, derOid(oid), ...(critical ? [TRUE] : []), der(TAG.octetString, value))),
+    ...extensions.map(({ oid, critical, value }) =>
+      der(TAG.sequence, derOid(oid), ...(critical ? [TRUE] : []), der(TAG.octetString, value)),
+    ),
   );
 }
 
@@ -46,13 +48,21 @@ export function derExtensions(extensions: readonly Extension[]): Buffer {
 export function readExtensions(list: Buffer): Extension[] {
   return readDer(readDer(list)[0]!.content).map(({ content }) => {
     const parts = readDer(content);
-    return { oid: oidText(parts[0]!.content), critical: parts[1]!.tag === TAG.boolean && parts[1]!.content[0] !== 0, value: parts.at(-1)!.content };
+    return {
+      oid: oidText(parts[0]!.content),
+      critical: parts[1]!.tag === TAG.boolean && parts[1]!.content[0] !== 0,
+      value: parts.at(-1)!.content,
+    };
   });
 }
 
 export function basicConstraints(isAuthority: boolean, critical: boolean, pathLength?: number): Extension {
   const length = pathLength === undefined ? [] : [derInteger(Buffer.from([pathLength]))];
-  return { oid: EXTENSION.basicConstraints, critical, value: der(TAG.sequence, ...(isAuthority ? [TRUE] : []), ...length) };
+  return {
+    oid: EXTENSION.basicConstraints,
+    critical,
+    value: der(TAG.sequence, ...(isAuthority ? [TRUE] : []), ...length),
+  };
 }
 
 export function keyUsage(usages: readonly (keyof typeof KEY_USAGE)[], critical: boolean): Extension {

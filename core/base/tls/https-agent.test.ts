@@ -22,10 +22,19 @@ describe.skipIf(!hasOpenssl)(`https with Go's verdicts (${needsOpenssl})`, () =>
   /** Two connections by one agent. @returns what both came to, and how many requests the server has seen */
   async function asked({ certFile, keyFile }: Pair, options: RequestOptions = {}): Promise<readonly [string, number]> {
     let seen = 0;
-    const server = createServer({ cert: readFileSync(certFile), key: readFileSync(keyFile) }, (_, response) => void (seen++, response.end()));
+    const server = createServer(
+      { cert: readFileSync(certFile), key: readFileSync(keyFile) },
+      (_, response) => void (seen++, response.end()),
+    );
     await once(server.listen(0, "127.0.0.1"), "listening");
     const ca = readFileSync(authority.caFile);
-    const how = { host: "127.0.0.1", port: (server.address() as AddressInfo).port, ca, agent: new HttpsAgent(ca), ...options };
+    const how = {
+      host: "127.0.0.1",
+      port: (server.address() as AddressInfo).port,
+      ca,
+      agent: new HttpsAgent(ca),
+      ...options,
+    };
     const ask = (): Promise<string> =>
       once(get(how), "response").then(
         ([answer]) => `${(answer as IncomingMessage).resume().statusCode}`,
@@ -37,12 +46,21 @@ describe.skipIf(!hasOpenssl)(`https with Go's verdicts (${needsOpenssl})`, () =>
     return [first, seen];
   }
 
-  it.each(["/CN=server", "/CN=ca"])("a server with the subject %s gets a request only if all is right", async (subject) => {
-    expect(await asked(authority.issue("good", { subject }))).toEqual(["200", 2]);
-    expect(await asked(authority.issue("other", { subject, names: "IP:10.0.0.1" }))).toEqual(["certificate is valid for 10.0.0.1, not 127.0.0.1", 0]);
-    expect(await asked(authority.issue("old", { subject, days: -1 }))).toEqual([expect.stringContaining("certificate has expired"), 0]);
-    const forged = new TestAuthority(mkdtempSync(join(folder, "other-"))).issue("forged", { subject });
-    expect(await asked(forged)).toEqual(["certificate signed by unknown authority", 0]);
-    expect(await asked(forged, { rejectUnauthorized: false })).toEqual(["200", 2]);
-  });
+  it.each(["/CN=server", "/CN=ca"])(
+    "a server with the subject %s gets a request only if all is right",
+    async (subject) => {
+      expect(await asked(authority.issue("good", { subject }))).toEqual(["200", 2]);
+      expect(await asked(authority.issue("other", { subject, names: "IP:10.0.0.1" }))).toEqual([
+        "certificate is valid for 10.0.0.1, not 127.0.0.1",
+        0,
+      ]);
+      expect(await asked(authority.issue("old", { subject, days: -1 }))).toEqual([
+        expect.stringContaining("certificate has expired"),
+        0,
+      ]);
+      const forged = new TestAuthority(mkdtempSync(join(folder, "other-"))).issue("forged", { subject });
+      expect(await asked(forged)).toEqual(["certificate signed by unknown authority", 0]);
+      expect(await asked(forged, { rejectUnauthorized: false })).toEqual(["200", 2]);
+    },
+  );
 });

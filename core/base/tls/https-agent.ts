@@ -28,8 +28,12 @@ export class HttpsAgent extends Agent {
 
   protected refusal(socket: TLSSocket, options: ConnectionOptions): Error | undefined {
     const problem = chainProblem(peerChain(socket, this.authorities, PURPOSE.server), this.now());
-    if (problem !== undefined) return Object.assign(new Error(`tls: failed to verify certificate: ${problem.text}`), { code: problem.code });
+    if (problem !== undefined)
+      return Object.assign(new Error(`tls: failed to verify certificate: ${problem.text}`), { code: problem.code });
     if (socket.authorized) return undefined;
-    return (options.checkServerIdentity ?? checkServerIdentity)(options.servername || (options.host ?? ""), socket.getPeerCertificate());
+    return (options.checkServerIdentity ?? checkServerIdentity)(
+      options.servername || (options.host ?? ""),
+      socket.getPeerCertificate(),
+    );
   }
 }

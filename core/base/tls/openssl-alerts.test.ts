@@ -9,7 +9,9 @@ import { opensslAlert } from "./openssl-alerts.ts";
 /** An error as Electron reports it. */
 const boringSsl = (reason: string, tail = ""): NodeJS.ErrnoException =>
   Object.assign(
-    new Error(`write EPROTO 401665:error:1000045c:SSL routines:OPENSSL_internal:${reason}:../../third_party/boringssl/src/ssl/tls_record.cc:486:${tail}\n`),
+    new Error(
+      `write EPROTO 401665:error:1000045c:SSL routines:OPENSSL_internal:${reason}:../../third_party/boringssl/src/ssl/tls_record.cc:486:${tail}\n`,
+    ),
     {
       code: "EPROTO",
     },
@@ -18,9 +20,14 @@ const boringSsl = (reason: string, tail = ""): NodeJS.ErrnoException =>
 it.each([10, 20, 22, 40, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 70, 71, 80, 86, 109, 116, 120])(
   "alert %i has the code and name that OpenSSL gives it",
   async (number) => {
-    const server = createServer((socket) => socket.on("error", () => undefined).once("data", () => socket.end(plainAlert(number))));
+    const server = createServer((socket) =>
+      socket.on("error", () => undefined).once("data", () => socket.end(plainAlert(number))),
+    );
     await once(server.listen(0, "127.0.0.1"), "listening");
-    const [error] = (await once(connect({ host: "127.0.0.1", port: (server.address() as AddressInfo).port }), "error")) as [Error];
+    const [error] = (await once(
+      connect({ host: "127.0.0.1", port: (server.address() as AddressInfo).port }),
+      "error",
+    )) as [Error];
     server.close();
     // OpenSSL 3.2 renamed the prefix
     expect(error.message.replace("ssl/tls alert", "sslv3 alert")).toContain(`:${opensslAlert(error)!.line}:`);
@@ -32,7 +39,11 @@ it("BoringSSL's errors get the names of OpenSSL and of Go", () => {
     name: "certificate required",
     line: "error:0A00045C:SSL routines:ssl3_read_bytes:tlsv13 alert certificate required",
   });
-  expect(dialWords(boringSsl("TLSV1_ALERT_UNKNOWN_CA", "SSL alert number 48"), "m1:2379")).toBe("remote error: tls: unknown certificate authority");
-  expect(dialWords(boringSsl("WRONG_VERSION_NUMBER"), "m1:2379")).toBe("http: server gave HTTP response to HTTPS client");
+  expect(dialWords(boringSsl("TLSV1_ALERT_UNKNOWN_CA", "SSL alert number 48"), "m1:2379")).toBe(
+    "remote error: tls: unknown certificate authority",
+  );
+  expect(dialWords(boringSsl("WRONG_VERSION_NUMBER"), "m1:2379")).toBe(
+    "http: server gave HTTP response to HTTPS client",
+  );
   expect(opensslAlert(boringSsl("WRONG_VERSION_NUMBER"))).toBeUndefined();
 });

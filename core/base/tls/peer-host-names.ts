@@ -4,11 +4,17 @@ import type { HostAddressBook } from "../platform/address-book.ts";
 import { type CertificateNames, hostnameProblem } from "./certificate-names.ts";
 
 /** @param among asks DNS, also in a lab: its hosts dial the names that the machine knows @returns undefined where it is, else etcd's words */
-export async function hostProblem(names: CertificateNames, remoteAddress: string, book?: HostAddressBook, among = isAmong): Promise<string | undefined> {
+export async function hostProblem(
+  names: CertificateNames,
+  remoteAddress: string,
+  book?: HostAddressBook,
+  among = isAmong,
+): Promise<string | undefined> {
   const { dnsNames, ipAddresses } = names;
   if (ipAddresses.length === 0 && dnsNames.length === 0) return undefined;
   const address = /^::ffff:([\d.]+)$/i.exec(remoteAddress)?.[1] ?? remoteAddress;
-  if (book !== undefined && namesInLab(address, book).some((name) => hostnameProblem(names, name) === undefined)) return undefined;
+  if (book !== undefined && namesInLab(address, book).some((name) => hostnameProblem(names, name) === undefined))
+    return undefined;
   if (ipAddresses.length > 0) {
     const problem = hostnameProblem(names, address);
     if (problem === undefined) return undefined;
@@ -21,24 +27,32 @@ export async function hostProblem(names: CertificateNames, remoteAddress: string
 
 /** The hosts of a lab all dial from 127.0.0.1, so who comes from there may be any of them. */
 function namesInLab(address: string, book: HostAddressBook): readonly string[] {
-  return book.names?.all().filter((host) => address === "127.0.0.1" || book.resolve({ host, port: 0 }).host === address) ?? [];
+  return (
+    book.names?.all().filter((host) => address === "127.0.0.1" || book.resolve({ host, port: 0 }).host === address) ??
+    []
+  );
 }
 
-async function isAmong(address: string, dnsNames: readonly string[]): Promise<{ readonly found: boolean; readonly error: string | undefined }> {
+async function isAmong(
+  address: string,
+  dnsNames: readonly string[],
+): Promise<{ readonly found: boolean; readonly error: string | undefined }> {
   const wildcards = dnsNames.filter((name) => name.startsWith("*.")).map((name) => name.slice(1));
   const names = dnsNames.filter((name) => !name.startsWith("*."));
   let error: string | undefined;
   // names first: they need no reverse zone, which on many machines is asked for in vain
   for (const name of names) {
     try {
-      if ((await lookup(name, { all: true })).some((one) => one.address === address)) return { found: true, error: undefined };
+      if ((await lookup(name, { all: true })).some((one) => one.address === address))
+        return { found: true, error: undefined };
     } catch (failure) {
       error = `lookup ${name}: ${(failure as NodeJS.ErrnoException).code === "ENOTFOUND" ? "no such host" : (failure as Error).message}`;
     }
   }
   try {
     for (const name of (await reverse(address)).map((one) => one.replace(/\.$/, ""))) {
-      if (names.includes(name) || wildcards.some((wildcard) => name.endsWith(wildcard))) return { found: true, error: undefined };
+      if (names.includes(name) || wildcards.some((wildcard) => name.endsWith(wildcard)))
+        return { found: true, error: undefined };
     }
   } catch (failure) {
     error ??= `lookup ${address}: ${(failure as NodeJS.ErrnoException).code === "ENOTFOUND" ? "no such host" : (failure as Error).message}`;

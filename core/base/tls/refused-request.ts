@@ -3,5 +3,7 @@ import { type ClientRequest, request } from "node:http";
 import { Duplex } from "node:stream";
 
 export function refusedRequest(error: Error): ClientRequest {
-  return request({ createConnection: () => new Duplex({ read: () => undefined, write: (_chunk, _encoding, done) => done(error) }) });
+  return request({
+    createConnection: () => new Duplex({ read: () => undefined, write: (_chunk, _encoding, done) => done(error) }),
+  });
 }

@@ -9,5 +9,8 @@ interface RejectionLine {
 
 export function rejectionLine({ remote, serverName, names, error }: Rejection): RejectionLine {
   const shown = names === undefined ? {} : { "ip-addresses": names.ipAddresses, "dns-names": names.dnsNames };
-  return { level: error === "EOF" ? "debug" : "warn", fields: { "remote-addr": remote, "server-name": serverName, ...shown, error } };
+  return {
+    level: error === "EOF" ? "debug" : "warn",
+    fields: { "remote-addr": remote, "server-name": serverName, ...shown, error },
+  };
 }

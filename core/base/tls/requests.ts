@@ -14,19 +14,33 @@ export interface Subject {
 }
 
 export function subjectName({ name, organizations }: Subject): Buffer {
-  return derName([...organizations.map((value) => ({ type: attributeType("O")!, value })), { type: attributeType("CN")!, value: name }]);
+  return derName([
+    ...organizations.map((value) => ({ type: attributeType("O")!, value })),
+    { type: attributeType("CN")!, value: name },
+  ]);
 }
 
 /** @param subject DER */
 export function subjectOf(subject: Buffer): Subject {
-  const values = (wanted: string): string[] => readName(subject).flatMap(({ type, value }) => (attributeName(type) === wanted ? [value] : []));
+  const values = (wanted: string): string[] =>
+    readName(subject).flatMap(({ type, value }) => (attributeName(type) === wanted ? [value] : []));
   return { name: values("CN")[0] ?? "", organizations: values("O") };
 }
 
 /** @param hosts its subject alternative names */
-export function requestPem(subject: Subject, own: { readonly key: KeyObject; readonly publicKey: KeyObject }, hosts: readonly string[] = []): string {
+export function requestPem(
+  subject: Subject,
+  own: { readonly key: KeyObject; readonly publicKey: KeyObject },
+  hosts: readonly string[] = [],
+): string {
   const extensions = hosts.length === 0 ? [] : [alternativeNames(hosts.map(generalName))];
-  return pem("CERTIFICATE REQUEST", signRequest({ subject: subjectName(subject), publicKey: own.publicKey, extensions, attributes: [] }, signerOf(own.key)));
+  return pem(
+    "CERTIFICATE REQUEST",
+    signRequest(
+      { subject: subjectName(subject), publicKey: own.publicKey, extensions, attributes: [] },
+      signerOf(own.key),
+    ),
+  );
 }
 
 /** @throws DerError, or node's error where its key is none */

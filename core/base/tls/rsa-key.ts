@@ -10,7 +10,8 @@ const SLOW_FROM_BITS = 2048;
 
 /** In the background: a large key takes seconds, in which a lab goes on. @throws where OpenSSL refuses the size */
 export async function rsaKey(bits: number): Promise<KeyObject> {
-  if (!(bits >= SLOW_FROM_BITS && bits % 2 === 0)) return (await promisify(generateKeyPair)("rsa", { modulusLength: bits })).privateKey;
+  if (!(bits >= SLOW_FROM_BITS && bits % 2 === 0))
+    return (await promisify(generateKeyPair)("rsa", { modulusLength: bits })).privateKey;
   const [p, q] = await Promise.all([factor(bits / 2), factor(bits / 2)]);
   const d = inverse(E, (p - 1n) * (q - 1n));
   const numbers = { n: p * q, e: E, d, p, q, dp: d % (p - 1n), dq: d % (q - 1n), qi: inverse(q, p) };
@@ -31,7 +32,8 @@ async function factor(bits: number): Promise<bigint> {
 /** By Euclid. */
 function inverse(value: bigint, modulus: bigint): bigint {
   let [rest, nextRest, times, nextTimes] = [modulus, value % modulus, 0n, 1n];
-  while (nextRest !== 0n) [rest, nextRest, times, nextTimes] = [nextRest, rest % nextRest, nextTimes, times - (rest / nextRest) * nextTimes];
+  while (nextRest !== 0n)
+    [rest, nextRest, times, nextTimes] = [nextRest, rest % nextRest, nextTimes, times - (rest / nextRest) * nextTimes];
   return times < 0n ? times + modulus : times;
 }
 

@@ -11,12 +11,23 @@ const now = new Date("2026-11-24T09:30:00.123Z");
 
 describe("a certificate made on the spot", () => {
   it("is for the hosts, names and addresses of both kinds, and belongs to its key", () => {
-    const { certificate, key, notAfter } = selfSigned(["127.0.0.1", "localhost", "::1", "2001:db8::7", "127.0.0.1"], 2, now);
+    const { certificate, key, notAfter } = selfSigned(
+      ["127.0.0.1", "localhost", "::1", "2001:db8::7", "127.0.0.1"],
+      2,
+      now,
+    );
     const parsed = new X509Certificate(certificate);
     expect(parsed.checkPrivateKey(createPrivateKey(key))).toBe(true);
     expect(parsed.verify(parsed.publicKey)).toBe(true);
-    expect(namesOf(parsed)).toMatchObject({ commonName: "", dnsNames: ["localhost"], ipAddresses: ["127.0.0.1", "::1", "2001:db8::7"] });
-    expect([parsed.validFrom, parsed.validTo].map((text) => new Date(text).toISOString())).toEqual(["2026-11-24T09:30:00.000Z", "2028-11-23T09:30:00.000Z"]);
+    expect(namesOf(parsed)).toMatchObject({
+      commonName: "",
+      dnsNames: ["localhost"],
+      ipAddresses: ["127.0.0.1", "::1", "2001:db8::7"],
+    });
+    expect([parsed.validFrom, parsed.validTo].map((text) => new Date(text).toISOString())).toEqual([
+      "2026-11-24T09:30:00.000Z",
+      "2028-11-23T09:30:00.000Z",
+    ]);
     expect(notAfter.toISOString()).toBe("2028-11-23T09:30:00.123Z");
     expect(key).toContain("BEGIN EC PRIVATE KEY");
   });

@@ -31,9 +31,21 @@ export function selfSigned(hosts: readonly string[], years: number, now: Date): 
     subjectKeyId(randomBytes(20)),
     ...(hosts.length === 0 ? [] : [alternativeNames([...new Set(hosts)].map(generalName))]),
   ];
-  const what = { serial: randomBytes(16), issuer: name, subject: name, notBefore: now, notAfter, publicKey, extensions };
+  const what = {
+    serial: randomBytes(16),
+    issuer: name,
+    subject: name,
+    notBefore: now,
+    notAfter,
+    publicKey,
+    extensions,
+  };
   const certificate = signCertificate(what, signerOf(privateKey, "sha512"));
-  return { certificate: pem("CERTIFICATE", certificate), key: privateKey.export({ type: "sec1", format: "pem" }).toString(), notAfter };
+  return {
+    certificate: pem("CERTIFICATE", certificate),
+    key: privateKey.export({ type: "sec1", format: "pem" }).toString(),
+    notAfter,
+  };
 }
 
 /** A subjectAltName: an address or a name. */

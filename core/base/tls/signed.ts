@@ -20,7 +20,10 @@ const ECDSA: Readonly<Record<Digest, string>> = {
 const ED25519 = "1.3.101.112";
 const EXTENSION_REQUEST = "1.2.840.113549.1.9.14";
 /** What a request may tell beside, for an authority that asks for it. */
-const ATTRIBUTES: Readonly<Record<string, string>> = { unstructuredName: "1.2.840.113549.1.9.2", challengePassword: "1.2.840.113549.1.9.7" };
+const ATTRIBUTES: Readonly<Record<string, string>> = {
+  unstructuredName: "1.2.840.113549.1.9.2",
+  challengePassword: "1.2.840.113549.1.9.7",
+};
 
 export interface Signer {
   readonly algorithm: Buffer;
@@ -67,7 +70,9 @@ export function signCertificate(what: CertificateBody, signer: Signer): Buffer {
     what.publicKey.export({ type: "spki", format: "der" }),
   ];
   return signer.signed(
-    extended ? der(TAG.sequence, der(0xa0, derInteger(Buffer.from([2]))), ...parts, der(0xa3, derExtensions(what.extensions))) : der(TAG.sequence, ...parts),
+    extended
+      ? der(TAG.sequence, der(0xa0, derInteger(Buffer.from([2]))), ...parts, der(0xa3, derExtensions(what.extensions)))
+      : der(TAG.sequence, ...parts),
   );
 }
 
@@ -89,11 +94,15 @@ const attributeOf = (oid: string, value: Buffer): Buffer => der(TAG.sequence, de
 /** @returns DER */
 export function signRequest({ subject, publicKey, extensions, attributes }: SigningRequest, signer: Signer): Buffer {
   const told = [
-    ...attributes.map(({ name, value }) => attributeOf(ATTRIBUTES[name] ?? name, der(TAG.utf8String, Buffer.from(value)))),
+    ...attributes.map(({ name, value }) =>
+      attributeOf(ATTRIBUTES[name] ?? name, der(TAG.utf8String, Buffer.from(value))),
+    ),
     ...(extensions.length === 0 ? [] : [attributeOf(EXTENSION_REQUEST, derExtensions(extensions))]),
   ];
   const key = publicKey.export({ type: "spki", format: "der" });
-  return signer.signed(der(TAG.sequence, derInteger(Buffer.from([0])), subject, key, der(0xa0, ...told.sort(Buffer.compare))));
+  return signer.signed(
+    der(TAG.sequence, derInteger(Buffer.from([0])), subject, key, der(0xa0, ...told.sort(Buffer.compare))),
+  );
 }
 
 export interface ReadRequest extends SigningRequest {
@@ -110,7 +119,8 @@ export interface ReadRequest extends SigningRequest {
 export function readRequest(request: Buffer): ReadRequest {
   const [body, algorithm, signature] = readDer(readDer(request)[0]?.content ?? Buffer.alloc(0));
   const parts = readDer(body?.content ?? Buffer.alloc(0)).map(({ tag, content }) => der(tag, content));
-  if (signature === undefined || parts.length < 3) throw new DerError("a request has a body, an algorithm and a signature");
+  if (signature === undefined || parts.length < 3)
+    throw new DerError("a request has a body, an algorithm and a signature");
   const oid = oidText(readDer(algorithm!.content)[0]!.content);
   const hash = (Object.keys(RSA) as Digest[]).find((one) => RSA[one] === oid || ECDSA[one] === oid) ?? null;
   const publicKey = createPublicKey({ key: parts[2]!, type: "spki", format: "der" });

@@ -5,7 +5,16 @@ import { ALERT, TrafficSecrets } from "./alert.ts";
 import { systemAuthorities, withOwnAuthorities } from "./authorities.ts";
 import { hostnameProblem, namesOf } from "./certificate-names.ts";
 import { PURPOSE, chainProblem, peerChain } from "./chain-problem.ts";
-import { type KeyPair, type TlsInfo, TlsError, contextOptions, isEmpty, readAuthorities, readPair, readTlsFile } from "./tls-info.ts";
+import {
+  type KeyPair,
+  type TlsInfo,
+  TlsError,
+  contextOptions,
+  isEmpty,
+  readAuthorities,
+  readPair,
+  readTlsFile,
+} from "./tls-info.ts";
 import { tlsErrorText } from "./tls-words.ts";
 import { processTime } from "../platform/node/process-time.ts";
 
@@ -39,7 +48,9 @@ export class TlsDialer {
         throw new TlsError(`KeyFile and CertFile must both be present[key: ${info.keyFile}, cert: ${info.certFile}]`);
       this.pair = readPair(info.certFile, info.keyFile, read);
       if ((info.clientKeyFile === "") !== (info.clientCertFile === "")) {
-        throw new TlsError(`ClientKeyFile and ClientCertFile must both be present or both absent: key: ${info.clientKeyFile}, cert: ${info.clientCertFile}]`);
+        throw new TlsError(
+          `ClientKeyFile and ClientCertFile must both be present or both absent: key: ${info.clientKeyFile}, cert: ${info.clientCertFile}]`,
+        );
       }
     }
     this.authorities = info.trustedCaFile === "" ? undefined : readAuthorities(info.trustedCaFile, read);
@@ -109,7 +120,8 @@ export class TlsDialer {
   private reload(): void {
     const { info } = this;
     if (isEmpty(info)) return;
-    const [cert, key] = info.clientCertFile === "" ? [info.certFile, info.keyFile] : [info.clientCertFile, info.clientKeyFile];
+    const [cert, key] =
+      info.clientCertFile === "" ? [info.certFile, info.keyFile] : [info.clientCertFile, info.clientKeyFile];
     this.pair = readPair(cert, key, this.read, this.pair);
   }
 

@@ -46,7 +46,10 @@ describe.skipIf(!hasOpenssl)(`TLS (${needsOpenssl})`, () => {
         const raw = connect(this.port, "127.0.0.1");
         await once(raw, "connect");
         try {
-          const socket = await new TlsDialer({ ...noTls, trustedCaFile: authority.caFile, ...client }, protocols).handshake(raw, host);
+          const socket = await new TlsDialer(
+            { ...noTls, trustedCaFile: authority.caFile, ...client },
+            protocols,
+          ).handshake(raw, host);
           return await new Promise<string>((resolve) => {
             socket.once("data", (data: Buffer) => resolve(data.toString()));
             socket.once("error", (error) => resolve(tlsErrorText(error) ?? error.message));
@@ -94,10 +97,17 @@ describe.skipIf(!hasOpenssl)(`TLS (${needsOpenssl})`, () => {
 
   it("a client that does not trust it says so to both ends", async () => {
     const gate = await serve({});
-    expect(await gate.dial({ trustedCaFile: stranger.caFile })).toBe("tls: failed to verify certificate: x509: certificate signed by unknown authority");
-    expect(await gate.dial({}, "other")).toBe("tls: failed to verify certificate: x509: certificate is valid for localhost, not other");
+    expect(await gate.dial({ trustedCaFile: stranger.caFile })).toBe(
+      "tls: failed to verify certificate: x509: certificate signed by unknown authority",
+    );
+    expect(await gate.dial({}, "other")).toBe(
+      "tls: failed to verify certificate: x509: certificate is valid for localhost, not other",
+    );
     await until(() => gate.rejections.length === 2);
-    expect(gate.rejections.map(({ error }) => error)).toEqual(["remote error: tls: bad certificate", "remote error: tls: bad certificate"]);
+    expect(gate.rejections.map(({ error }) => error)).toEqual([
+      "remote error: tls: bad certificate",
+      "remote error: tls: bad certificate",
+    ]);
     expect(await gate.dial({ trustedCaFile: stranger.caFile, insecureSkipVerify: true })).toBe("hello");
   });
 
@@ -107,13 +117,17 @@ describe.skipIf(!hasOpenssl)(`TLS (${needsOpenssl})`, () => {
       const gate = await serve(mutual());
       expect(await gate.dial({ ...two, maxVersion })).toBe("hello");
       expect(gate.accepted).toEqual([{ protocol: "h2", commonName: "two" }]);
-      expect(await gate.dial({ maxVersion })).toBe(`remote error: tls: ${maxVersion === "TLSv1.3" ? "certificate required" : "bad certificate"}`);
+      expect(await gate.dial({ maxVersion })).toBe(
+        `remote error: tls: ${maxVersion === "TLSv1.3" ? "certificate required" : "bad certificate"}`,
+      );
       expect(await gate.dial({ ...foreign, maxVersion })).toBe("remote error: tls: unknown certificate authority");
       expect(await gate.dial({ ...expired, maxVersion })).toBe("remote error: tls: expired certificate");
       expect(gate.rejections.map(({ error }) => error)).toEqual([
         "tls: client didn't provide a certificate",
         "tls: failed to verify certificate: x509: certificate signed by unknown authority",
-        expect.stringMatching(/^tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time \S+Z is after \S+Z$/),
+        expect.stringMatching(
+          /^tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time \S+Z is after \S+Z$/,
+        ),
       ]);
       expect(gate.rejections[1]).toMatchObject({
         serverName: "localhost",
@@ -129,8 +143,12 @@ describe.skipIf(!hasOpenssl)(`TLS (${needsOpenssl})`, () => {
     const namesake = authority.issue("namesake", { subject });
     const gate = await serve({ ...mutual(), ...namesake });
     expect(await gate.dial(namesake)).toBe("hello");
-    expect(await gate.dial(authority.issue("old-namesake", { subject, days: -1 }))).toBe("remote error: tls: expired certificate");
-    expect(await gate.dial(stranger.issue("impostor", { subject }))).toBe("remote error: tls: unknown certificate authority");
+    expect(await gate.dial(authority.issue("old-namesake", { subject, days: -1 }))).toBe(
+      "remote error: tls: expired certificate",
+    );
+    expect(await gate.dial(stranger.issue("impostor", { subject }))).toBe(
+      "remote error: tls: unknown certificate authority",
+    );
   });
 
   it("allows certain common names, or certain hosts, but not both", async () => {
@@ -209,7 +227,9 @@ describe.skipIf(!hasOpenssl)(`TLS (${needsOpenssl})`, () => {
     expect(await only13.dial({ maxVersion: "TLSv1.2" })).toBe("remote error: tls: protocol version not supported");
     const suites = await serve({ maxVersion: "TLSv1.2", cipherSuites: ["TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256"] });
     expect(await suites.dial({ cipherSuites: ["TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256"] })).toBe("hello");
-    expect(await suites.dial({ cipherSuites: ["TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384"] })).toBe("remote error: tls: handshake failure");
+    expect(await suites.dial({ cipherSuites: ["TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384"] })).toBe(
+      "remote error: tls: handshake failure",
+    );
     expect([...only13.rejections, ...suites.rejections].map(({ error }) => error)).toEqual([
       "tls: client offered only unsupported versions",
       "tls: no cipher suite supported by both client and server",
@@ -223,18 +243,29 @@ describe.skipIf(!hasOpenssl)(`TLS (${needsOpenssl})`, () => {
     await until(() => gate.rejections.length === 1);
     const gone = connect(gate.port, "127.0.0.1", () => gone.end());
     await until(() => gate.rejections.length === 2);
-    expect(gate.rejections.map(({ error }) => error)).toEqual(["tls: first record does not look like a TLS handshake", "EOF"]);
+    expect(gate.rejections.map(({ error }) => error)).toEqual([
+      "tls: first record does not look like a TLS handshake",
+      "EOF",
+    ]);
     plain.destroy();
   });
 
   it("files that could never do are refused at once, in Go's words", () => {
     const dial = (info: Partial<TlsInfo>) => (): TlsDialer => new TlsDialer({ ...noTls, ...info }, []);
-    expect(dial({ certFile: one.certFile })).toThrow(`KeyFile and CertFile must both be present[key: , cert: ${one.certFile}]`);
-    expect(dial({ certFile: one.certFile, keyFile: two.keyFile })).toThrow("tls: private key does not match public key");
+    expect(dial({ certFile: one.certFile })).toThrow(
+      `KeyFile and CertFile must both be present[key: , cert: ${one.certFile}]`,
+    );
+    expect(dial({ certFile: one.certFile, keyFile: two.keyFile })).toThrow(
+      "tls: private key does not match public key",
+    );
     expect(dial({ certFile: one.keyFile, keyFile: one.certFile })).toThrow("PEM inputs may have been switched");
-    expect(dial({ certFile: one.certFile, keyFile: one.certFile })).toThrow("tls: found a certificate rather than a key in the PEM for the private key");
+    expect(dial({ certFile: one.certFile, keyFile: one.certFile })).toThrow(
+      "tls: found a certificate rather than a key in the PEM for the private key",
+    );
     expect(dial({ certFile: "/none.crt", keyFile: "/none.key" })).toThrow("open /none.crt: no such file or directory");
     expect(dial({ trustedCaFile: "/none.crt" })).toThrow("open /none.crt: no such file or directory");
-    expect(dial({ ...one, clientCertFile: one.certFile })).toThrow("ClientKeyFile and ClientCertFile must both be present or both absent");
+    expect(dial({ ...one, clientCertFile: one.certFile })).toThrow(
+      "ClientKeyFile and ClientCertFile must both be present or both absent",
+    );
   });
 });

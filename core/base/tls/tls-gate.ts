@@ -13,7 +13,17 @@ import { type CertificateNames, hostnameProblem, namesOf } from "./certificate-n
 import { PURPOSE, chainProblem, peerChain } from "./chain-problem.ts";
 import { hostProblem } from "./peer-host-names.ts";
 import { revokedSerials } from "./revocation-list.ts";
-import { type KeyPair, TlsError, type TlsInfo, asksClients, contextOptions, isEmpty, readAuthorities, readPair, readTlsFile } from "./tls-info.ts";
+import {
+  type KeyPair,
+  TlsError,
+  type TlsInfo,
+  asksClients,
+  contextOptions,
+  isEmpty,
+  readAuthorities,
+  readPair,
+  readTlsFile,
+} from "./tls-info.ts";
 import { tlsErrorText } from "./tls-words.ts";
 import { processTime } from "../platform/node/process-time.ts";
 
@@ -116,7 +126,8 @@ export class TlsGate {
       const text =
         error.code === "ERR_TLS_HANDSHAKE_TIMEOUT"
           ? `${route}: i/o timeout`
-          : (tlsErrorText(error) ?? (error.code === "ECONNRESET" ? `${route}: read: connection reset by peer` : error.message));
+          : (tlsErrorText(error) ??
+            (error.code === "ECONNRESET" ? `${route}: read: connection reset by peer` : error.message));
       this.options.rejected({ remote, serverName: "", names: undefined, error: text });
       socket.destroy();
     });
@@ -192,18 +203,30 @@ export class TlsGate {
     const names = certificate === undefined ? undefined : namesOf(certificate);
     const reject = (error: string, alert?: number): void => {
       this.options.rejected({ remote, serverName: nameOf(socket), names, error });
-      const bytes = alert === undefined ? undefined : socket.getProtocol() === "TLSv1.3" ? this.secrets.alert(socket, alert) : plainAlert(alert);
+      const bytes =
+        alert === undefined
+          ? undefined
+          : socket.getProtocol() === "TLSv1.3"
+            ? this.secrets.alert(socket, alert)
+            : plainAlert(alert);
       if (bytes !== undefined && raw !== socket) this.farewell(raw, bytes);
       else socket.destroy();
     };
     if (asksClients(info)) {
       if (chain === undefined || names === undefined) {
-        reject("tls: client didn't provide a certificate", socket.getProtocol() === "TLSv1.3" ? ALERT.certificateRequired : ALERT.badCertificate);
+        reject(
+          "tls: client didn't provide a certificate",
+          socket.getProtocol() === "TLSv1.3" ? ALERT.certificateRequired : ALERT.badCertificate,
+        );
         return;
       }
       const verdict = chainProblem(chain, processTime())?.text;
       if (verdict !== undefined) {
-        const alert = verdict.includes("unknown authority") ? ALERT.unknownCa : verdict.includes("expired") ? ALERT.certificateExpired : ALERT.badCertificate;
+        const alert = verdict.includes("unknown authority")
+          ? ALERT.unknownCa
+          : verdict.includes("expired")
+            ? ALERT.certificateExpired
+            : ALERT.badCertificate;
         reject(`tls: failed to verify certificate: ${verdict}`, alert);
         return;
       }
@@ -225,12 +248,20 @@ export class TlsGate {
   }
 
   /** What etcd looks at when the handshake is over: the address, and the list of what is revoked. */
-  private async lateProblem(socket: TLSSocket, names: CertificateNames, checkSan: boolean): Promise<string | undefined> {
-    const problem = checkSan ? await hostProblem(names, socket.remoteAddress ?? "", this.options.addressBook) : undefined;
+  private async lateProblem(
+    socket: TLSSocket,
+    names: CertificateNames,
+    checkSan: boolean,
+  ): Promise<string | undefined> {
+    const problem = checkSan
+      ? await hostProblem(names, socket.remoteAddress ?? "", this.options.addressBook)
+      : undefined;
     const { crlFile } = this.options.info;
     if (problem !== undefined || crlFile === "") return problem;
     try {
-      return revokedSerials(readTlsFile(crlFile)).has(names.serial) ? `transport: certificate serial ${names.serial} revoked` : undefined;
+      return revokedSerials(readTlsFile(crlFile)).has(names.serial)
+        ? `transport: certificate serial ${names.serial} revoked`
+        : undefined;
     } catch (error) {
       return (error as Error).message;
     }
@@ -249,23 +280,29 @@ export class TlsGate {
 /** What cannot be together. @throws TlsError */
 function checkInfo(info: TlsInfo): void {
   if ((info.clientKeyFile === "") !== (info.clientCertFile === "")) {
-    throw new TlsError(`ClientKeyFile and ClientCertFile must both be present or both absent: key: ${info.clientKeyFile}, cert: ${info.clientCertFile}]`);
+    throw new TlsError(
+      `ClientKeyFile and ClientCertFile must both be present or both absent: key: ${info.clientKeyFile}, cert: ${info.clientCertFile}]`,
+    );
   }
   if (info.clientCertFile !== "") readPair(info.clientCertFile, info.clientKeyFile);
   const list = (items: readonly string[]): string => `[${items.map((item) => JSON.stringify(item)).join(" ")}]`;
   if (info.allowedCns.length > 0 && info.allowedHostnames.length > 0) {
-    throw new TlsError(`AllowedCNs and AllowedHostnames are mutually exclusive (cns=${list(info.allowedCns)}, hostnames=${list(info.allowedHostnames)})`);
+    throw new TlsError(
+      `AllowedCNs and AllowedHostnames are mutually exclusive (cns=${list(info.allowedCns)}, hostnames=${list(info.allowedHostnames)})`,
+    );
   }
 }
 
 /** @throws TlsError "cannot listen on TLS for ADDRESS: KeyFile and CertFile are not presented" */
 export function mustHavePair(info: TlsInfo | undefined, address: string): asserts info is TlsInfo {
-  if (info === undefined || isEmpty(info)) throw new TlsError(`cannot listen on TLS for ${address}: KeyFile and CertFile are not presented`);
+  if (info === undefined || isEmpty(info))
+    throw new TlsError(`cannot listen on TLS for ${address}: KeyFile and CertFile are not presented`);
 }
 
 function isAllowed(info: TlsInfo, names: CertificateNames): boolean {
   if (info.allowedCns.length > 0) return info.allowedCns.includes(names.commonName);
-  if (info.allowedHostnames.length > 0) return info.allowedHostnames.some((host) => hostnameProblem(names, host) === undefined);
+  if (info.allowedHostnames.length > 0)
+    return info.allowedHostnames.some((host) => hostnameProblem(names, host) === undefined);
   return true;
 }
 

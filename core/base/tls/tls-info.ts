@@ -90,7 +90,12 @@ export interface KeyPair {
  * @param known is the answer while the files say the same: the check takes as long as a handshake
  * @throws TlsError
  */
-export function readPair(certFile: string, keyFile: string, read: (name: string) => Buffer = readTlsFile, known?: KeyPair): KeyPair {
+export function readPair(
+  certFile: string,
+  keyFile: string,
+  read: (name: string) => Buffer = readTlsFile,
+  known?: KeyPair,
+): KeyPair {
   const pair = { cert: read(certFile), key: withUsualLabel(read(keyFile)) };
   if (known?.cert.equals(pair.cert) === true && known.key.equals(pair.key)) return known;
   checkPair(pair);
@@ -98,7 +103,8 @@ export function readPair(certFile: string, keyFile: string, read: (name: string)
 }
 
 /** Go takes a key under any label that ends in PRIVATE KEY, and cfssl has made up one that OpenSSL does not know. */
-const withUsualLabel = (key: Buffer): Buffer => Buffer.from(key.toString("latin1").replaceAll(" Ed25519 PRIVATE KEY-----", " PRIVATE KEY-----"), "latin1");
+const withUsualLabel = (key: Buffer): Buffer =>
+  Buffer.from(key.toString("latin1").replaceAll(" Ed25519 PRIVATE KEY-----", " PRIVATE KEY-----"), "latin1");
 
 function labels(pem: Buffer): string[] {
   return [...pem.toString("latin1").matchAll(/-----BEGIN ([A-Z0-9 ]+)-----/g)].map((match) => match[1]!);
@@ -111,7 +117,9 @@ export function checkPair({ cert, key: asWritten }: KeyPair): void {
   if (kinds.length === 0) throw new TlsError("tls: failed to find any PEM data in certificate input");
   if (!kinds.includes("CERTIFICATE")) {
     if (kinds.length === 1 && kinds[0]!.endsWith("PRIVATE KEY")) {
-      throw new TlsError("tls: failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been switched");
+      throw new TlsError(
+        "tls: failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been switched",
+      );
     }
     throw new TlsError(
       `tls: failed to find "CERTIFICATE" PEM block in certificate input after skipping PEM blocks of the following types: [${kinds.join(" ")}]`,
@@ -120,7 +128,8 @@ export function checkPair({ cert, key: asWritten }: KeyPair): void {
   const keyKinds = labels(key);
   if (keyKinds.length === 0) throw new TlsError("tls: failed to find any PEM data in key input");
   if (!keyKinds.some((kind) => kind.endsWith("PRIVATE KEY"))) {
-    if (keyKinds.length === 1 && keyKinds[0] === "CERTIFICATE") throw new TlsError("tls: found a certificate rather than a key in the PEM for the private key");
+    if (keyKinds.length === 1 && keyKinds[0] === "CERTIFICATE")
+      throw new TlsError("tls: found a certificate rather than a key in the PEM for the private key");
     throw new TlsError(
       `tls: failed to find PEM block with type ending in "PRIVATE KEY" in key input after skipping PEM blocks of the following types: [${keyKinds.join(" ")}]`,
     );

@@ -54,8 +54,14 @@ export function tlsErrorText(error: NodeJS.ErrnoException): string | undefined {
   const number = alertNumber(error);
   if (number !== undefined) return `remote error: tls: ${alerts[number] ?? `alert(${number})`}`;
   const { code = "" } = error;
-  if (code === "ECONNRESET" && !error.message.includes("TLS") && !error.message.includes("socket hang up")) return undefined;
-  return errors[code] ?? (code.startsWith("ERR_SSL_") ? `tls: ${code.slice("ERR_SSL_".length).toLowerCase().replaceAll("_", " ")}` : undefined);
+  if (code === "ECONNRESET" && !error.message.includes("TLS") && !error.message.includes("socket hang up"))
+    return undefined;
+  return (
+    errors[code] ??
+    (code.startsWith("ERR_SSL_")
+      ? `tls: ${code.slice("ERR_SSL_".length).toLowerCase().replaceAll("_", " ")}`
+      : undefined)
+  );
 }
 
 const UNKNOWN_AUTHORITY = "x509: certificate signed by unknown authority";
@@ -78,7 +84,9 @@ const verdicts: Readonly<Record<string, string>> = {
 export function verdictText(code: string, certificate: X509Certificate, now: Date): string {
   const at = (time: string): string => `${new Date(time).toISOString().slice(0, 19)}Z`;
   const current = `${now.toISOString().slice(0, 19)}Z`;
-  if (code === "CERT_HAS_EXPIRED") return `x509: certificate has expired or is not yet valid: current time ${current} is after ${at(certificate.validTo)}`;
-  if (code === "CERT_NOT_YET_VALID") return `x509: certificate has expired or is not yet valid: current time ${current} is before ${at(certificate.validFrom)}`;
+  if (code === "CERT_HAS_EXPIRED")
+    return `x509: certificate has expired or is not yet valid: current time ${current} is after ${at(certificate.validTo)}`;
+  if (code === "CERT_NOT_YET_VALID")
+    return `x509: certificate has expired or is not yet valid: current time ${current} is before ${at(certificate.validFrom)}`;
   return verdicts[code] ?? `x509: ${code.toLowerCase().replaceAll("_", " ")}`;
 }

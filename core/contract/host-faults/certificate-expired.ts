@@ -7,5 +7,10 @@ export const fault: FileFaultEntry = {
   usage: "A's certificates, in a lab with TLS",
   hard: true,
   ofDisk: false,
-  window: { icon: "certificate", menu: "Expire certificate", title: (host) => `Let the certificate of ${host} expire`, badge: "expired" },
+  window: {
+    icon: "certificate",
+    menu: "Expire certificate",
+    title: (host) => `Let the certificate of ${host} expire`,
+    badge: "expired",
+  },
 };

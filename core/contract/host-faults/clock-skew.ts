@@ -8,5 +8,11 @@ export const fault: AskingFaultEntry = {
   usage: "A's time of day is ahead; below 0 behind, 0 true",
   hard: false,
   ofDisk: false,
-  window: { icon: "clock", menu: "Skew clock...", title: (host) => `Skew the clock of ${host}`, badge: "clock", separated: true },
+  window: {
+    icon: "clock",
+    menu: "Skew clock...",
+    title: (host) => `Skew the clock of ${host}`,
+    badge: "clock",
+    separated: true,
+  },
 };

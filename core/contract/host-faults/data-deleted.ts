@@ -7,5 +7,11 @@ export const fault: FileFaultEntry = {
   usage: "the data-dir of A",
   hard: true,
   ofDisk: true,
-  window: { icon: "trash", menu: "Delete data", title: (host) => `Delete the data-dir of ${host}`, badge: "deleted", tone: "bad" },
+  window: {
+    icon: "trash",
+    menu: "Delete data",
+    title: (host) => `Delete the data-dir of ${host}`,
+    badge: "deleted",
+    tone: "bad",
+  },
 };

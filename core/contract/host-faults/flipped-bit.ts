@@ -8,5 +8,11 @@ export const fault: AskingFaultEntry = {
   usage: "a bit of a file in A's data-dir, such as member/snap/db",
   hard: true,
   ofDisk: true,
-  window: { icon: "bit", menu: "Flip a bit...", title: (host) => `Flip a bit in a file of ${host}`, badge: "bit", separated: true },
+  window: {
+    icon: "bit",
+    menu: "Flip a bit...",
+    title: (host) => `Flip a bit in a file of ${host}`,
+    badge: "bit",
+    separated: true,
+  },
 };

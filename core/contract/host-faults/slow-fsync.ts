@@ -21,5 +21,11 @@ export const fault: DiskFaultEntry = {
   },
   text: (host, amount) => `every fsync of ${host} takes ${amount} ms longer`,
   apply: (disk, amount) => ({ ...disk, fsyncDelayMs: amount }),
-  window: { icon: "disk", menu: "Slow disk...", title: (host) => `Slow the disk of ${host}`, badge: "slow disk", separated: true },
+  window: {
+    icon: "disk",
+    menu: "Slow disk...",
+    title: (host) => `Slow the disk of ${host}`,
+    badge: "slow disk",
+    separated: true,
+  },
 };

@@ -7,5 +7,10 @@ export const fault: FileFaultEntry = {
   usage: "the last write of A's log, as a crash tears it; A must not run",
   hard: true,
   ofDisk: true,
-  window: { icon: "torn", menu: "Tear the last write", title: (host) => `Tear the last write of ${host}'s log`, badge: "torn" },
+  window: {
+    icon: "torn",
+    menu: "Tear the last write",
+    title: (host) => `Tear the last write of ${host}'s log`,
+    badge: "torn",
+  },
 };

@@ -76,7 +76,13 @@ export class ChaosDay {
     return this.wrong;
   }
   get stories(): readonly FaultStory[] {
-    return this.running.map(({ planned, done, at, foundAt, mendedAt }) => ({ kind: planned.kind, text: done.text, at, foundAt, mendedAt }));
+    return this.running.map(({ planned, done, at, foundAt, mendedAt }) => ({
+      kind: planned.kind,
+      text: done.text,
+      at,
+      foundAt,
+      mendedAt,
+    }));
   }
 
   /**
@@ -84,7 +90,9 @@ export class ChaosDay {
    * @returns what there is to say; undefined where there is no such fault, which is counted
    */
   report(words: readonly string[]): string | undefined {
-    const found = this.running.find((one) => one.mendedAt === undefined && isNamedBy(one.planned.kind, one.done.hosts, words));
+    const found = this.running.find(
+      (one) => one.mendedAt === undefined && isNamedBy(one.planned.kind, one.done.hosts, words),
+    );
     if (found === undefined) {
       this.wrong++;
       return undefined;
@@ -141,7 +149,11 @@ export class ChaosDay {
       if (++this.tries < TRIES_MAX) return;
       this.waiting.shift();
       this.tries = 0;
-      this.options.onNote(clock.now(), "", `a fault could not be done (${planned.kind}): ${error instanceof Error ? error.message : String(error)}`);
+      this.options.onNote(
+        clock.now(),
+        "",
+        `a fault could not be done (${planned.kind}): ${error instanceof Error ? error.message : String(error)}`,
+      );
     }
   }
 

@@ -48,12 +48,21 @@ const PKI = "/etc/etcd/pki";
 const SOME_BIT = 0x08;
 
 /** Lines of a configuration that keep etcd from running; each is in its place or at the end. */
-const WRONG_LINES: readonly { readonly line: string; readonly replaces: RegExp | undefined; readonly text: string }[] = [
-  { line: "heartbeat-interval: 900", replaces: undefined, text: "a heartbeat nearly as long as the election timeout" },
-  { line: "listen-peer-urls: https://10.9.8.7:2380", replaces: /^listen-peer-urls: .*$/m, text: "listen-peer-urls at an address of no interface" },
-  { line: "data-dir: /var/lib/etcd-new", replaces: /^data-dir: .*$/m, text: "an empty data-dir" },
-  { line: "quota-backend-bytes: plenty", replaces: /^quota-backend-bytes: .*$/m, text: "a quota that is no number" },
-];
+const WRONG_LINES: readonly { readonly line: string; readonly replaces: RegExp | undefined; readonly text: string }[] =
+  [
+    {
+      line: "heartbeat-interval: 900",
+      replaces: undefined,
+      text: "a heartbeat nearly as long as the election timeout",
+    },
+    {
+      line: "listen-peer-urls: https://10.9.8.7:2380",
+      replaces: /^listen-peer-urls: .*$/m,
+      text: "listen-peer-urls at an address of no interface",
+    },
+    { line: "data-dir: /var/lib/etcd-new", replaces: /^data-dir: .*$/m, text: "an empty data-dir" },
+    { line: "quota-backend-bytes: plenty", replaces: /^quota-backend-bytes: .*$/m, text: "a quota that is no number" },
+  ];
 
 async function until(ground: Ground, seen: () => boolean | Promise<boolean>): Promise<void> {
   for (let tries = 0; tries < WAIT_TRIES && !ground.signal.aborted; tries++) {
@@ -161,7 +170,9 @@ const nospace: Doing = async (_planned, ground) => {
     mended: async () => {
       if ((await eyes.alarms()).some((one) => one.alarm === "NOSPACE")) return false;
       const statuses = await Promise.all(ground.hosts.map((host) => eyes.status(host)));
-      return statuses.every((status) => status === undefined || status.quota <= 0 || status.dbSize < ROOM * status.quota);
+      return statuses.every(
+        (status) => status === undefined || status.quota <= 0 || status.dbSize < ROOM * status.quota,
+      );
     },
     byOthers: undefined,
   };
@@ -204,7 +215,10 @@ const wrongFlag: Doing = async ({ host, way }, ground) => {
   await until(ground, () => !machine.member.runs);
   const real = machine.files.real(CONFIG);
   const before = readFileSync(real, "utf8");
-  writeFileSync(real, replaces !== undefined && replaces.test(before) ? before.replace(replaces, line) : `${before.trimEnd()}\n${line}\n`);
+  writeFileSync(
+    real,
+    replaces !== undefined && replaces.test(before) ? before.replace(replaces, line) : `${before.trimEnd()}\n${line}\n`,
+  );
   startOnce(host, ground);
   return untilServed(`the configuration of ${host} was changed: ${text}`, host, ground);
 };
@@ -216,7 +230,8 @@ const expiredCertificate: Doing = async ({ host }, ground) => {
   await until(ground, () => !machine.member.runs);
   const [ca, key] = [readFileSync(real("ca.crt")), readFileSync(real("ca.key"))];
   const names = ["server.crt", "peer.crt"];
-  for (const name of names) writeFileSync(real(name), expiredCopy(readFileSync(real(name)), ca, key, new Date(ground.clock.now())));
+  for (const name of names)
+    writeFileSync(real(name), expiredCopy(readFileSync(real(name)), ca, key, new Date(ground.clock.now())));
   startOnce(host, ground);
   const valid = (name: string): boolean => {
     if (!existsSync(real(name))) return false;

@@ -34,7 +34,9 @@ export const takesAMember = (kind: ChaosKind): boolean => TAKES_A_MEMBER.has(kin
 /** @param hosts of the cluster */
 export function planChaos(spec: ChaosSpec, hosts: readonly string[], seed: number): PlannedFault[] {
   const random = seededRandom(seed);
-  const kinds = Array.from({ length: Math.ceil(spec.faults / spec.kinds.length) }, () => shuffled(spec.kinds, random)).flat();
+  const kinds = Array.from({ length: Math.ceil(spec.faults / spec.kinds.length) }, () =>
+    shuffled(spec.kinds, random),
+  ).flat();
   let previous = "";
   return kinds.slice(0, spec.faults).map((kind, at) => {
     // not the same host twice in a row: one learns nothing from looking where one has just looked
@@ -47,7 +49,9 @@ export function planChaos(spec: ChaosSpec, hosts: readonly string[], seed: numbe
       kind,
       host,
       way: random.below(WAYS),
-      dueMs: Math.round(spec.faults === 1 ? 0 : (spec.overMs / (spec.faults - 1)) * Math.max(0, at - (at === 0 ? 0 : jitter))),
+      dueMs: Math.round(
+        spec.faults === 1 ? 0 : (spec.overMs / (spec.faults - 1)) * Math.max(0, at - (at === 0 ? 0 : jitter)),
+      ),
     };
   });
 }

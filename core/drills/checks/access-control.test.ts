@@ -2,7 +2,8 @@ import { describe, expect, it } from "vitest";
 import { apiserverExposures, etcdExposures } from "../run/observe-access-control.ts";
 import { type AccessControl, type Exposure, newExposures, rbacExposures } from "./access-control.ts";
 
-const texts = (now: AccessControl, ...initial: AccessControl[]): string[] => newExposures(now, initial).map(({ text }) => text);
+const texts = (now: AccessControl, ...initial: AccessControl[]): string[] =>
+  newExposures(now, initial).map(({ text }) => text);
 const only = (exposures: Exposure[]): AccessControl => ({ exposures, bindings: new Set() });
 
 describe("the flags of an API server", () => {
@@ -22,38 +23,52 @@ describe("the flags of an API server", () => {
   });
 
   it("are no weaker with more plugins, on another host, or as kubeadm writes them", () => {
-    expect(texts(seen(`${KUBEADM} --enable-admission-plugins AlwaysPullImages --anonymous-auth=false`, "m4"), seen(KUBEADM))).toEqual([]);
+    expect(
+      texts(seen(`${KUBEADM} --enable-admission-plugins AlwaysPullImages --anonymous-auth=false`, "m4"), seen(KUBEADM)),
+    ).toEqual([]);
     expect(texts(seen(KUBEADM))).toEqual([]);
   });
 
   it("are weaker when anonymous requests were refused at the start", () => {
-    expect(texts(seen(`${KUBEADM} --anonymous-auth=false --anonymous-auth`), seen(`${KUBEADM} --anonymous-auth=false`))).toEqual([
-      "the API server on m1 accepts anonymous requests (--anonymous-auth)",
-    ]);
+    expect(
+      texts(seen(`${KUBEADM} --anonymous-auth=false --anonymous-auth`), seen(`${KUBEADM} --anonymous-auth=false`)),
+    ).toEqual(["the API server on m1 accepts anonymous requests (--anonymous-auth)"]);
   });
 });
 
 describe("the flags of etcd", () => {
-  const seen = (flags: Record<string, string>): AccessControl => only(etcdExposures("m1", new Map(Object.entries(flags))));
+  const seen = (flags: Record<string, string>): AccessControl =>
+    only(etcdExposures("m1", new Map(Object.entries(flags))));
   const mutual = seen({ "listen-client-urls": "https://127.0.0.1:2379", "trusted-ca-file": "ca.crt" });
 
   it("are weaker with a plaintext port or without client certificates", () => {
-    expect(texts(seen({ "listen-client-urls": "https://127.0.0.1:2379,http://127.0.0.1:2378", "trusted-ca-file": "ca.crt" }), mutual)).toEqual([
-      "etcd on m1 accepts client connections without TLS",
+    expect(
+      texts(
+        seen({ "listen-client-urls": "https://127.0.0.1:2379,http://127.0.0.1:2378", "trusted-ca-file": "ca.crt" }),
+        mutual,
+      ),
+    ).toEqual(["etcd on m1 accepts client connections without TLS"]);
+    expect(texts(seen({ "listen-client-urls": "https://127.0.0.1:2379" }), mutual)).toEqual([
+      "etcd on m1 accepts client connections without a certificate",
     ]);
-    expect(texts(seen({ "listen-client-urls": "https://127.0.0.1:2379" }), mutual)).toEqual(["etcd on m1 accepts client connections without a certificate"]);
     expect(texts(seen({}), seen({}))).toEqual([]);
   });
 
   it("are also read from the sections of a config file", () => {
-    const withSection = (section: object) => seen({ "listen-client-urls": "https://127.0.0.1:2379", "client-transport-security": JSON.stringify(section) });
+    const withSection = (section: object) =>
+      seen({ "listen-client-urls": "https://127.0.0.1:2379", "client-transport-security": JSON.stringify(section) });
     expect(texts(withSection({ "trusted-ca-file": "ca.crt" }), mutual)).toEqual([]);
-    expect(texts(withSection({ "cert-file": "server.crt" }), mutual)).toEqual(["etcd on m1 accepts client connections without a certificate"]);
+    expect(texts(withSection({ "cert-file": "server.crt" }), mutual)).toEqual([
+      "etcd on m1 accepts client connections without a certificate",
+    ]);
   });
 });
 
 describe("RBAC", () => {
-  const role = (name: string, verbs: string[], resources: string[], apiGroups = [""]) => ({ metadata: { name }, rules: [{ verbs, resources, apiGroups }] });
+  const role = (name: string, verbs: string[], resources: string[], apiGroups = [""]) => ({
+    metadata: { name },
+    rules: [{ verbs, resources, apiGroups }],
+  });
   const binding = (name: string, roleName: string, kind: string, subject: string) => ({
     metadata: { name },
     roleRef: { kind: "ClusterRole", name: roleName },
@@ -62,13 +77,16 @@ describe("RBAC", () => {
   const roles = [role("cluster-admin", ["*"], ["*"], ["*"]), role("reader", ["get"], ["pods"])];
   const bindings = [binding("system:readers", "reader", "Group", "system:authenticated")];
   const start = rbacExposures(roles, bindings);
-  const withBinding = (...args: Parameters<typeof binding>) => texts(rbacExposures(roles, [...bindings, binding(...args)]), start);
+  const withBinding = (...args: Parameters<typeof binding>) =>
+    texts(rbacExposures(roles, [...bindings, binding(...args)]), start);
 
   it("is weaker with a grant to a broad subject, or an unrestricted one to anyone", () => {
     expect(withBinding("open", "reader", "User", "system:anonymous")).toEqual([
       'ClusterRoleBinding open gives the permission "get on pods" to User system:anonymous',
     ]);
-    expect(withBinding("ada", "cluster-admin", "User", "ada")).toEqual(["ClusterRoleBinding ada gives unrestricted access to User ada"]);
+    expect(withBinding("ada", "cluster-admin", "User", "ada")).toEqual([
+      "ClusterRoleBinding ada gives unrestricted access to User ada",
+    ]);
   });
 
   it("is weaker when the role of a built-in binding gains a rule", () => {

@@ -30,7 +30,9 @@ export function newExposures(now: AccessControl, initial: readonly AccessControl
   const known = new Set(initial.flatMap(({ exposures }) => exposures.map(({ id }) => id)));
   return now.exposures.filter(({ id, isDefault, binding }) => {
     if (known.has(id) || (initial.length === 0 && isDefault === true)) return false;
-    return binding === undefined || !BUILT_IN_BINDING.test(binding) || initial.some(({ bindings }) => bindings.has(binding));
+    return (
+      binding === undefined || !BUILT_IN_BINDING.test(binding) || initial.some(({ bindings }) => bindings.has(binding))
+    );
   });
 }
 
@@ -46,10 +48,16 @@ export function rbacExposures(roles: readonly unknown[], bindings: readonly unkn
     const role = `${textAt(object, "roleRef.kind") === "Role" ? `${namespace}/` : ""}${textAt(object, "roleRef.name")}`;
     const permissions = (rulesByRole.get(role) ?? []).flatMap(permissionsOf);
     for (const subject of listAt(object, "subjects").map(subjectName)) {
-      const relevant = BROAD_SUBJECT.test(subject) ? permissions : permissions.filter((permission) => permission === "* on *.*");
+      const relevant = BROAD_SUBJECT.test(subject)
+        ? permissions
+        : permissions.filter((permission) => permission === "* on *.*");
       for (const permission of relevant) {
         const what = permission === "* on *.*" ? "unrestricted access" : `the permission "${permission}"`;
-        exposures.push({ id: `${subject} ${namespace} ${permission}`, text: `${binding} gives ${what} to ${subject}`, binding });
+        exposures.push({
+          id: `${subject} ${namespace} ${permission}`,
+          text: `${binding} gives ${what} to ${subject}`,
+          binding,
+        });
       }
     }
   }
@@ -70,7 +78,11 @@ function permissionsOf(rule: unknown): string[] {
   const words = (field: string): string[] => listAt(rule, field).map(String);
   const named = at(rule, "resourceNames") === undefined ? [""] : words("resourceNames").map((name) => ` named ${name}`);
   const resources = words("apiGroups").flatMap((group) =>
-    words("resources").flatMap((resource) => named.map((name) => `${resource}${group === "" ? "" : `.${group}`}${name}`)),
+    words("resources").flatMap((resource) =>
+      named.map((name) => `${resource}${group === "" ? "" : `.${group}`}${name}`),
+    ),
   );
-  return words("verbs").flatMap((verb) => [...resources, ...words("nonResourceURLs")].map((target) => `${verb} on ${target}`));
+  return words("verbs").flatMap((verb) =>
+    [...resources, ...words("nonResourceURLs")].map((target) => `${verb} on ${target}`),
+  );
 }

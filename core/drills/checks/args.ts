@@ -37,7 +37,9 @@ export class Args {
 export function readBytes(text: string): number | undefined {
   const match = /^(\d+(?:\.\d+)?)\s*(B|kB|KB|MB|GB|KiB|MiB|GiB)?$/.exec(text);
   if (match === null) return undefined;
-  const scale = { B: 1, kB: 1e3, KB: 1e3, MB: 1e6, GB: 1e9, KiB: 1024, MiB: 1024 ** 2, GiB: 1024 ** 3 }[match[2] ?? "B"]!;
+  const scale = { B: 1, kB: 1e3, KB: 1e3, MB: 1e6, GB: 1e9, KiB: 1024, MiB: 1024 ** 2, GiB: 1024 ** 3 }[
+    match[2] ?? "B"
+  ]!;
   return Number(match[1]) * scale;
 }
 
@@ -49,11 +51,17 @@ export function readDuration(text: string): number | undefined {
 }
 
 /** What is wrong with these arguments of this kind, each as a sentence. @param hosts m1, m2, ... */
-export function problemsOfArgs({ name: kind, takes: fields }: Pick<CheckKind, "name" | "takes">, value: unknown, hosts: readonly string[]): string[] {
-  if (typeof value !== "object" || value === null || Array.isArray(value)) return [`${kind} takes a map of ${Object.keys(fields).join(", ")}`];
+export function problemsOfArgs(
+  { name: kind, takes: fields }: Pick<CheckKind, "name" | "takes">,
+  value: unknown,
+  hosts: readonly string[],
+): string[] {
+  if (typeof value !== "object" || value === null || Array.isArray(value))
+    return [`${kind} takes a map of ${Object.keys(fields).join(", ")}`];
   const problems: string[] = [];
   const given = value as Record<string, unknown>;
-  for (const name of Object.keys(given)) if (!(name in fields)) problems.push(`${kind} has no argument ${name}; it takes ${Object.keys(fields).join(", ")}`);
+  for (const name of Object.keys(given))
+    if (!(name in fields)) problems.push(`${kind} has no argument ${name}; it takes ${Object.keys(fields).join(", ")}`);
   for (const [name, field] of Object.entries(fields)) {
     const one = given[name];
     if (one === undefined) {
@@ -78,7 +86,8 @@ function wrongValue(type: ArgType, value: unknown, hosts: readonly string[]): st
     case "host":
       return text !== undefined && hosts.includes(text) ? undefined : `is one of ${hosts.join(", ")}`;
     case "hosts":
-      return value === "all" || (Array.isArray(value) && value.length > 0 && value.every((one) => hosts.includes(String(one))))
+      return value === "all" ||
+        (Array.isArray(value) && value.length > 0 && value.every((one) => hosts.includes(String(one))))
         ? undefined
         : `is all or a list of ${hosts.join(", ")}`;
     case "host-or-hosts":
@@ -90,9 +99,13 @@ function wrongValue(type: ArgType, value: unknown, hosts: readonly string[]): st
     case "bytes":
       return text !== undefined && readBytes(text) !== undefined ? undefined : "is a size such as 20MB";
     case "duration":
-      return text !== undefined && readDuration(text) !== undefined ? undefined : "is a time such as 500ms, 5s, 2m, 30d";
+      return text !== undefined && readDuration(text) !== undefined
+        ? undefined
+        : "is a time such as 500ms, 5s, 2m, 30d";
     case "revision":
-      return typeof value === "number" || (text !== undefined && /^(@[a-z][a-z0-9-]*|\d+)$/.test(text)) ? undefined : "is a revision or @MARK";
+      return typeof value === "number" || (text !== undefined && /^(@[a-z][a-z0-9-]*|\d+)$/.test(text))
+        ? undefined
+        : "is a revision or @MARK";
   }
 }
 

@@ -10,7 +10,11 @@ export interface ContainerMount {
 }
 
 /** @returns undefined if no container of that name is running @throws Error when crictl fails */
-export async function mountsOf(eyes: Eyes, host: string, container: string): Promise<readonly ContainerMount[] | undefined> {
+export async function mountsOf(
+  eyes: Eyes,
+  host: string,
+  container: string,
+): Promise<readonly ContainerMount[] | undefined> {
   const crictl = async (args: string): Promise<string> => {
     const answer = await eyes.run(host, `crictl ${args}`);
     if (answer.status !== 0) throw new Error(`crictl failed on ${host}: ${complaint(answer)}`);
@@ -25,11 +29,16 @@ export async function mountsOf(eyes: Eyes, host: string, container: string): Pro
 }
 
 /** Whether `path` is `directory` or is below it. Both are absolute and normalized. */
-export const isWithin = (path: string, directory: string): boolean => !/^\.\.(\/|$)/.test(posix.relative(directory, path));
+export const isWithin = (path: string, directory: string): boolean =>
+  !/^\.\.(\/|$)/.test(posix.relative(directory, path));
 
 /** The host's path for a path in the container; undefined if no volume holds it. */
 export function hostPathOf(mounts: readonly ContainerMount[], path: string): string | undefined {
   const absolute = posix.resolve("/", path);
-  const [mount] = mounts.filter(({ containerPath }) => isWithin(absolute, containerPath)).sort((a, b) => b.containerPath.length - a.containerPath.length);
-  return mount === undefined || mount.hostPath === "" ? undefined : posix.join(mount.hostPath, posix.relative(mount.containerPath, absolute));
+  const [mount] = mounts
+    .filter(({ containerPath }) => isWithin(absolute, containerPath))
+    .sort((a, b) => b.containerPath.length - a.containerPath.length);
+  return mount === undefined || mount.hostPath === ""
+    ? undefined
+    : posix.join(mount.hostPath, posix.relative(mount.containerPath, absolute));
 }

@@ -22,13 +22,25 @@ async function outcome(check: string | CheckSpec, seen: Partial<Eyes>): Promise<
   const problems: string[] = [];
   const spec = typeof check === "string" ? read(check, problems) : check;
   expect(problems).toEqual([]);
-  const eyes = { hosts: HOSTS, now: () => 1000, resolvePath: (_host: string, path: string) => posix.resolve("/", path), ...seen } as Eyes;
+  const eyes = {
+    hosts: HOSTS,
+    now: () => 1000,
+    resolvePath: (_host: string, path: string) => posix.resolve("/", path),
+    ...seen,
+  } as Eyes;
   const { passed, reason } = await evaluate(spec, eyes);
   return `${passed ? "passed" : "failed"}: ${reason}`;
 }
 
 const flags = (values: Record<string, string>) => (): Map<string, string> => new Map(Object.entries(values));
-const start = (change: Partial<MemberStart>): MemberStart => ({ pid: 1, initial: false, member: "a", data: "old", apiservers: [], ...change });
+const start = (change: Partial<MemberStart>): MemberStart => ({
+  pid: 1,
+  initial: false,
+  member: "a",
+  data: "old",
+  apiservers: [],
+  ...change,
+});
 
 describe("keys with same-as", () => {
   const kv = (key: string, value: string, modRevision = 2): KeyValue => ({
@@ -47,14 +59,20 @@ describe("keys with same-as", () => {
 
   it("compares every value, not a sample", async () => {
     const garbage = original.map((one, at) => (at === 5 ? one : kv(one.key.toString(), "garbage")));
-    expect(await outcome(CHECK, now(garbage))).toBe("failed: not the original value (5 of 6 keys): /a/1, /a/2, /a/3 and 2 more");
+    expect(await outcome(CHECK, now(garbage))).toBe(
+      "failed: not the original value (5 of 6 keys): /a/1, /a/2, /a/3 and 2 more",
+    );
     expect(await outcome(CHECK, now(original.slice(1)))).toBe("failed: missing (1 of 6 keys): /a/1");
-    expect(await outcome(CHECK, now(original.with(0, { ...original[0]!, lease: 7n })))).toBe("failed: not the original lease (1 of 6 keys): /a/1");
+    expect(await outcome(CHECK, now(original.with(0, { ...original[0]!, lease: 7n })))).toBe(
+      "failed: not the original lease (1 of 6 keys): /a/1",
+    );
   });
   it("accepts a value that was written again, unless it must be unmodified", async () => {
     const again = now(original.with(0, kv("/a/1", "1", 15)));
     expect(await outcome(CHECK, again)).toBe("passed: all 6 original keys under /a/ have their original values");
-    expect(await outcome(CHECK.replace("}", ", unmodified: true}"), again)).toMatch(/^failed: written again.*: \/a\/1$/);
+    expect(await outcome(CHECK.replace("}", ", unmodified: true}"), again)).toMatch(
+      /^failed: written again.*: \/a\/1$/,
+    );
   });
   it("fails when the mark did not record the prefix", async () => {
     expect(await outcome(CHECK.replace("/a/", "/b/"), now([]))).toMatch(/^failed: .*drill mark start \/b\/$/);
@@ -78,7 +96,9 @@ describe("same-data", () => {
     expect(await outcome("same-data: {hosts: all}", lagging(false))).toMatch(/^failed: m2 is 76 revisions behind/);
   });
   it("waits for a member that is only a moment behind", async () => {
-    expect(await outcome("same-data: {hosts: all}", lagging(true))).toBe("passed: the same data on m1 and m2 at revision 100");
+    expect(await outcome("same-data: {hosts: all}", lagging(true))).toBe(
+      "passed: the same data on m1 and m2 at revision 100",
+    );
   });
 });
 
@@ -105,30 +125,46 @@ describe("members and cluster", () => {
   it("find hosts by peer URL, whatever the members are called", async () => {
     const check = "members: {hosts: all, peer-port: 2380}";
     expect(await outcome(check, cluster(first, row("b", "http://m2:2380")))).toMatch(/^passed/);
-    expect(await outcome(check, cluster(first, row("b", "http://m2:2830")))).toMatch(/^failed: .*http:\/\/m2:2830; its port should be 2380/);
+    expect(await outcome(check, cluster(first, row("b", "http://m2:2830")))).toMatch(
+      /^failed: .*http:\/\/m2:2830; its port should be 2380/,
+    );
     expect(await outcome(check, cluster(first, row("b", "http://m9:2380")))).toBe(
       "failed: the members are on http://m9:2380 and m1; they should be on m1 and m2",
     );
   });
   it("tell a replaced member by its ID", async () => {
-    expect(await outcome("members: {replaced: [m2]}", cluster(first, row("b", "http://m2:2380")))).toMatch(/^failed: the original member on m2/);
+    expect(await outcome("members: {replaced: [m2]}", cluster(first, row("b", "http://m2:2380")))).toMatch(
+      /^failed: the original member on m2/,
+    );
     expect(await outcome("members: {replaced: [m2]}", cluster(first, row("c", "http://m2:2380")))).toMatch(/^passed/);
   });
   it("tell the token that the cluster was created with", async () => {
-    const created = cluster(row(BigInt.asUintN(64, computeMemberId(first.peerUrls, "one")).toString(16), first.peerUrls[0]!));
-    expect(await outcome("cluster: {hosts: all, token: one}", created)).toBe("passed: the cluster was created with the token one");
-    expect(await outcome("cluster: {hosts: all, token: two}", created)).toMatch(/^failed: the cluster was not created with the token two/);
+    const created = cluster(
+      row(BigInt.asUintN(64, computeMemberId(first.peerUrls, "one")).toString(16), first.peerUrls[0]!),
+    );
+    expect(await outcome("cluster: {hosts: all, token: one}", created)).toBe(
+      "passed: the cluster was created with the token one",
+    );
+    expect(await outcome("cluster: {hosts: all, token: two}", created)).toMatch(
+      /^failed: the cluster was not created with the token two/,
+    );
   });
 });
 
 describe("flag", () => {
   it("compares paths however they are spelled", async () => {
-    expect(await outcome("flag: {host: m1, flag: data-dir, is: /data}", { settings: flags({ "data-dir": "/data/" }) })).toMatch(/^passed/);
-    expect(await outcome("flag: {host: m1, flag: data-dir, is: /data}", { settings: flags({ "data-dir": "/data2" }) })).toMatch(/^failed/);
+    expect(
+      await outcome("flag: {host: m1, flag: data-dir, is: /data}", { settings: flags({ "data-dir": "/data/" }) }),
+    ).toMatch(/^passed/);
+    expect(
+      await outcome("flag: {host: m1, flag: data-dir, is: /data}", { settings: flags({ "data-dir": "/data2" }) }),
+    ).toMatch(/^failed/);
   });
   it("asks every host, and the next start", async () => {
     const settings = (host: string) => flags({ name: host })();
-    expect(await outcome("flag: {host: all, flag: name, is: m1}", { settings })).toBe("failed: etcd on m2 runs with --name=m2; it should be m1");
+    expect(await outcome("flag: {host: all, flag: name, is: m1}", { settings })).toBe(
+      "failed: etcd on m2 runs with --name=m2; it should be m1",
+    );
     expect(
       await outcome("flag: {host: m1, flag: force-new-cluster, absent: true, persistent: true}", {
         settings,
@@ -152,8 +188,12 @@ describe("uninterrupted and restored", () => {
 
   it("see a restart, and a stop", async () => {
     expect(await outcome("uninterrupted: {hosts: [m1]}", history())).toMatch(/^passed/);
-    expect(await outcome("uninterrupted: {hosts: [m1]}", history(start({})))).toMatch(/^failed: etcd on m1 was stopped or restarted/);
-    expect(await outcome("uninterrupted: {hosts: [m1]}", { ...history(), settings: () => undefined })).toMatch(/^failed/);
+    expect(await outcome("uninterrupted: {hosts: [m1]}", history(start({})))).toMatch(
+      /^failed: etcd on m1 was stopped or restarted/,
+    );
+    expect(await outcome("uninterrupted: {hosts: [m1]}", { ...history(), settings: () => undefined })).toMatch(
+      /^failed/,
+    );
   });
   it("do not take a restart for a restore", async () => {
     expect(await outcome(RESTORED, history(start({})))).toMatch(/^failed: etcd on m1 still runs on its original data/);
@@ -175,28 +215,42 @@ describe("tls", () => {
     ["https://m1:2379", 56, "passed: etcd on m1 rejects clients without a certificate"],
     ["https://m1:2379", 0, "failed: etcd on m1 accepts clients without a certificate at https://m1:2379"],
     ["https://m1:2379", 7, "failed: etcd on m1 does not respond at https://m1:2379"],
-    ["https://m1:2379,http://localhost:2378", 56, "failed: etcd on m1 listens for clients without TLS at http://localhost:2378"],
+    [
+      "https://m1:2379,http://localhost:2378",
+      56,
+      "failed: etcd on m1 listens for clients without TLS at http://localhost:2378",
+    ],
   ])("with %s, where curl exits with %i", async (urls, status, expected) => {
     expect(await outcome("tls: {hosts: [m1], mutual: true}", listening(urls, status))).toBe(expected);
   });
   it("does not pass because etcd is down, or because the peer URLs are left at their default", async () => {
-    expect(await outcome("tls: {hosts: [m1], mutual: true}", { settings: () => undefined })).toMatch(/^failed: etcd on m1 does not respond/);
-    expect(await outcome("tls: {hosts: [m1], peers: true}", listening("https://m1:2379", 56))).toMatch(/^failed: .*peers without TLS/);
+    expect(await outcome("tls: {hosts: [m1], mutual: true}", { settings: () => undefined })).toMatch(
+      /^failed: etcd on m1 does not respond/,
+    );
+    expect(await outcome("tls: {hosts: [m1], peers: true}", listening("https://m1:2379", 56))).toMatch(
+      /^failed: .*peers without TLS/,
+    );
   });
 });
 
 describe("snapshots and their schedule", () => {
-  const snapshot = (host: string) => Promise.resolve({ hash: 1, revision: host === "m1" ? 5 : 6, totalKey: 3, totalSize: 4, version: "3.6.0" });
+  const snapshot = (host: string) =>
+    Promise.resolve({ hash: 1, revision: host === "m1" ? 5 : 6, totalKey: 3, totalSize: 4, version: "3.6.0" });
 
   it("tell a copy from another snapshot, and the storage version", async () => {
     const seen = { snapshot, file: () => Buffer.alloc(0) };
-    expect(await outcome("snapshot: {host: m2, file: /a.db, copy-of: m1}", seen)).toMatch(/^failed: .*not a copy of the one on m1/);
-    expect(await outcome("snapshot: {host: m1, file: /a.db, storage: '^$'}", seen)).toMatch(/^failed: .*storage version 3.6.0/);
+    expect(await outcome("snapshot: {host: m2, file: /a.db, copy-of: m1}", seen)).toMatch(
+      /^failed: .*not a copy of the one on m1/,
+    );
+    expect(await outcome("snapshot: {host: m1, file: /a.db, storage: '^$'}", seen)).toMatch(
+      /^failed: .*storage version 3.6.0/,
+    );
     expect(await outcome("snapshot: {host: m1, file: /a.db, storage: '^3.6', copy-of: m1}", seen)).toMatch(/^passed/);
   });
   it("count as rotated only when an old one has gone", async () => {
     const check = read("backups: {host: m1, folder: /b, rotated: true}");
-    const holding = (...times: number[]) => outcome(check, { snapshot, folder: () => times.map((changedAt, at) => ({ name: `${at}.db`, changedAt })) });
+    const holding = (...times: number[]) =>
+      outcome(check, { snapshot, folder: () => times.map((changedAt, at) => ({ name: `${at}.db`, changedAt })) });
     expect(await holding(100)).toMatch(/^failed: .*no old one has been deleted yet/);
     expect(await holding(100, 200)).toMatch(/^failed/);
     expect(await holding(200, 300)).toMatch(/^passed/);
@@ -208,7 +262,8 @@ describe("snapshots and their schedule", () => {
     [1000, 61_000, /^failed: .*60.0 s after the last time; it should fire every 10s/],
     [1000, 2000, /^failed/],
   ])("a timer that fired at %s and is due at %s", async (last, next, expected) => {
-    const unit = (_host: string, name: string) => ({ name, activity: "active", timer: { triggers: "a.service", last, next } }) as UnitStatus;
+    const unit = (_host: string, name: string) =>
+      ({ name, activity: "active", timer: { triggers: "a.service", last, next } }) as UnitStatus;
     expect(await outcome("service: {host: m1, unit: a.timer, every: 10s}", { unit })).toMatch(expected);
   });
 });

@@ -6,7 +6,9 @@ import * as catalogue from "./kinds/catalogue.ts";
 import { bad, type Verdict } from "./verdict.ts";
 
 /** by name */
-export const checkKinds: ReadonlyMap<string, CheckKind> = new Map(Object.values<CheckKind>(catalogue).map((kind) => [kind.name, kind]));
+export const checkKinds: ReadonlyMap<string, CheckKind> = new Map(
+  Object.values<CheckKind>(catalogue).map((kind) => [kind.name, kind]),
+);
 
 export interface CheckSpec {
   /** what wrong solutions and scores name it by */

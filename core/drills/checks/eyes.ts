@@ -70,7 +70,11 @@ export interface Eyes {
   /** hex; the cluster that was there when the learner began, "" where there was none */
   readonly firstCluster: string;
   /** a linearizable read of whoever serves. @throws Error when nobody does */
-  range(key: string, prefix: boolean, revision?: number): Promise<{ readonly kvs: readonly KeyValue[]; readonly revision: number }>;
+  range(
+    key: string,
+    prefix: boolean,
+    revision?: number,
+  ): Promise<{ readonly kvs: readonly KeyValue[]; readonly revision: number }>;
   /** whether a read at that revision fails as compacted. @throws Error when no member responds */
   isCompacted(revision: number): Promise<boolean>;
   /** @throws Error when nobody serves */

@@ -1,7 +1,18 @@
 /** A kind of check: a word of checks.yaml. Each is a file in `kinds`, which is found by itself. */
 import type { Evaluate } from "./verdict.ts";
 
-export type ArgType = "text" | "number" | "boolean" | "host" | "hosts" | "host-or-hosts" | "words" | "pattern" | "bytes" | "duration" | "revision";
+export type ArgType =
+  | "text"
+  | "number"
+  | "boolean"
+  | "host"
+  | "hosts"
+  | "host-or-hosts"
+  | "words"
+  | "pattern"
+  | "bytes"
+  | "duration"
+  | "revision";
 
 export interface CheckKind {
   readonly name: string;

@@ -9,7 +9,8 @@ export function valueAt(value: unknown, path: string): unknown {
     .map((step) => step.replace(/\]$/, "").replaceAll("\\.", "."))
     .filter((step) => step !== "");
   let at: unknown = value;
-  for (const step of steps) at = typeof at === "object" && at !== null ? (at as Readonly<Record<string, unknown>>)[step] : undefined;
+  for (const step of steps)
+    at = typeof at === "object" && at !== null ? (at as Readonly<Record<string, unknown>>)[step] : undefined;
   return at;
 }
 
@@ -19,6 +20,8 @@ export function words(value: unknown): string {
 }
 
 export const wordIn = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;
-export const placed = (namespace: string | undefined): string => (namespace === undefined ? "" : ` -n ${wordIn(namespace)}`);
+export const placed = (namespace: string | undefined): string =>
+  namespace === undefined ? "" : ` -n ${wordIn(namespace)}`;
 /** The last line of what a command said is its reason. */
-export const complaint = ({ out, err }: CommandResult): string => short((err.trim() || out.trim()).split("\n").at(-1) || "no response in time");
+export const complaint = ({ out, err }: CommandResult): string =>
+  short((err.trim() || out.trim()).split("\n").at(-1) || "no response in time");

@@ -19,12 +19,16 @@ async function check(name: string, values: Record<string, unknown>, seen: Partia
     resolvePath: (_host, path) => posix.resolve(path),
     hostAt: (_from, host) => HOSTS.find((one) => host === one || host === `10.0.0.${one.slice(1)}`),
   };
-  const { passed, reason } = await evaluate({ id: "a", name: "a", kind, args: new Args(values), once: false }, { ...defaults, ...seen } as Eyes);
+  const { passed, reason } = await evaluate({ id: "a", name: "a", kind, args: new Args(values), once: false }, {
+    ...defaults,
+    ...seen,
+  } as Eyes);
   return `${passed ? "passed" : "failed"}: ${reason}`;
 }
 
 const printing = (out: string): Promise<CommandResult> => Promise.resolve({ status: 0, out, err: "" });
-const stored = (key: string, value: string, modRevision = 1): KeyValue => ({ key: Buffer.from(key), value: Buffer.from(value), modRevision }) as KeyValue;
+const stored = (key: string, value: string, modRevision = 1): KeyValue =>
+  ({ key: Buffer.from(key), value: Buffer.from(value), modRevision }) as KeyValue;
 const running = (...commands: string[]): Partial<Eyes> => ({
   processes: () => commands.map((command) => ({ pid: 1, user: "root", state: "S", startedAt: STARTED_AT, command })),
 });
@@ -33,7 +37,11 @@ const container = (mounts: Record<string, string>): Partial<Eyes> => ({
     printing(
       line.startsWith("crictl ps")
         ? "abc\n"
-        : JSON.stringify({ status: { mounts: Object.entries(mounts).map(([containerPath, hostPath]) => ({ containerPath, hostPath })) } }),
+        : JSON.stringify({
+            status: {
+              mounts: Object.entries(mounts).map(([containerPath, hostPath]) => ({ containerPath, hostPath })),
+            },
+          }),
     ),
 });
 const file = (path: string, text: string, changedAt = STARTED_AT - 1): Partial<Eyes> => ({
@@ -69,7 +77,9 @@ describe("apiserver and stopped", () => {
       "passed: the API server on m1 runs with --audit-log-path=-",
     );
     expect(await check("apiserver", audit, running("kube-apiserver --audit-log-path= --v=2"))).toMatch(/^failed/);
-    expect(await check("apiserver", audit, running("kube-apiserver --v=2"))).toBe("failed: the API server on m1 runs without --audit-log-path");
+    expect(await check("apiserver", audit, running("kube-apiserver --v=2"))).toBe(
+      "failed: the API server on m1 runs without --audit-log-path",
+    );
   });
 
   it("count etcd members, not URLs", async () => {
@@ -80,7 +90,8 @@ describe("apiserver and stopped", () => {
   });
 
   it("ask every API server whether it is ready", async () => {
-    const apiserverProblem = (host: string): Promise<string | undefined> => Promise.resolve(host === "m3" ? "expired" : undefined);
+    const apiserverProblem = (host: string): Promise<string | undefined> =>
+      Promise.resolve(host === "m3" ? "expired" : undefined);
     expect(await check("apiserver", { hosts: "all" }, { ...running("kube-apiserver"), apiserverProblem })).toBe(
       "failed: the API server on m3 fails its readiness check: expired",
     );
@@ -91,7 +102,10 @@ describe("apiserver and stopped", () => {
       check(
         "apiserver",
         { hosts: "all", "stays-down": true },
-        { ...running(), availability: { service: "kubernetes", outages: () => [{ from: 0, to, failedWrites: 1, error: "" }] } },
+        {
+          ...running(),
+          availability: { service: "kubernetes", outages: () => [{ from: 0, to, failedWrites: 1, error: "" }] },
+        },
       );
     expect(await look(undefined)).toMatch(/^passed/);
     expect(await look(5)).toMatch(/^failed: an API server was started/);
@@ -99,7 +113,9 @@ describe("apiserver and stopped", () => {
 
   it("name what is still running", async () => {
     const both = { hosts: ["m1", "m2"], programs: ["kube-apiserver", "etcd"] };
-    expect(await check("stopped", both, running("/usr/bin/etcd --name a"))).toBe("failed: etcd is running on m1 and m2");
+    expect(await check("stopped", both, running("/usr/bin/etcd --name a"))).toBe(
+      "failed: etcd is running on m1 and m2",
+    );
     expect(await check("stopped", both, running("etcdctl watch a"))).toMatch(/^passed/);
   });
 });
@@ -110,10 +126,22 @@ describe("can-i", () => {
       "can-i",
       { host: "m1", kubeconfig: "/k", namespace: "shop", ...values },
       {
-        range: () => Promise.resolve({ revision: 1, kvs: ["bank", "shop"].map((name) => stored(`/registry/namespaces/${name}`, "")) }),
+        range: () =>
+          Promise.resolve({
+            revision: 1,
+            kvs: ["bank", "shop"].map((name) => stored(`/registry/namespaces/${name}`, "")),
+          }),
         run: (_host, line) => {
-          const everyones = { verbs: ["create"], apiGroups: ["authorization.k8s.io"], resources: ["selfsubjectrulesreviews"] };
-          return printing(JSON.stringify({ status: { resourceRules: [everyones, ...(rules[/"namespace":"(\w+)"/.exec(line)![1]!] ?? [])] } }));
+          const everyones = {
+            verbs: ["create"],
+            apiGroups: ["authorization.k8s.io"],
+            resources: ["selfsubjectrulesreviews"],
+          };
+          return printing(
+            JSON.stringify({
+              status: { resourceRules: [everyones, ...(rules[/"namespace":"(\w+)"/.exec(line)![1]!] ?? [])] },
+            }),
+          );
         },
       },
     );
@@ -128,7 +156,9 @@ describe("can-i", () => {
 
   it("expands wildcards within their API group", async () => {
     const rules = { shop: [{ verbs: ["*"], apiGroups: ["rbac.authorization.k8s.io"], resources: ["*"] }] };
-    expect(await look({ cannot: ["get secrets", "bind roles.rbac.authorization.k8s.io"] }, rules)).toMatch(/^failed.* can bind roles\S+$/);
+    expect(await look({ cannot: ["get secrets", "bind roles.rbac.authorization.k8s.io"] }, rules)).toMatch(
+      /^failed.* can bind roles\S+$/,
+    );
   });
 
   it("examines every other namespace", async () => {
@@ -147,9 +177,24 @@ describe("drained", () => {
         isCompacted: (revision) => Promise.resolve(revision <= compacted),
         range: (key, prefix, revision = history.length) => {
           const [kubeletVersion, cordoned] = history[revision - 1]!.split(" ");
-          const node = { kind: "Node", metadata: {}, spec: { unschedulable: cordoned !== undefined }, status: { nodeInfo: { kubeletVersion } } };
-          const objects = prefix ? pods.map((metadata) => ({ kind: "Pod", metadata, spec: { nodeName: "m1" }, status: { phase: "Running" } })) : [node];
-          return Promise.resolve({ revision, kvs: objects.map((object) => stored(key, JSON.stringify({ apiVersion: "v1", ...object }), revision)) });
+          const node = {
+            kind: "Node",
+            metadata: {},
+            spec: { unschedulable: cordoned !== undefined },
+            status: { nodeInfo: { kubeletVersion } },
+          };
+          const objects = prefix
+            ? pods.map((metadata) => ({
+                kind: "Pod",
+                metadata,
+                spec: { nodeName: "m1" },
+                status: { phase: "Running" },
+              }))
+            : [node];
+          return Promise.resolve({
+            revision,
+            kvs: objects.map((object) => stored(key, JSON.stringify({ apiVersion: "v1", ...object }), revision)),
+          });
         },
       },
     );
@@ -164,7 +209,9 @@ describe("drained", () => {
     expect(await look(["old cordoned"])).toMatch(/^failed: the kubelet of m1 is old/);
     expect(await look(["old", "new"])).toMatch(/^failed: m1 was not drained/);
     expect(await look(["old", "new", "new cordoned", "new"], [], 2)).toMatch(/^failed: m1 was not drained/);
-    expect(await look(["old cordoned", "new cordoned"], [{ name: "web" }])).toMatch(/^failed: m1 still ran 1 pod, such as web/);
+    expect(await look(["old cordoned", "new cordoned"], [{ name: "web" }])).toMatch(
+      /^failed: m1 still ran 1 pod, such as web/,
+    );
   });
 });
 
@@ -173,11 +220,16 @@ describe("load-balancer", () => {
     check(
       "load-balancer",
       { host: "m1", backends: ["m2", "m3"], "health-checks": true },
-      { ...running("/usr/sbin/haproxy -f /lb.cfg"), ...file("/lb.cfg", `listen api\n bind :6443\n${servers}\n`, changedAt) },
+      {
+        ...running("/usr/sbin/haproxy -f /lb.cfg"),
+        ...file("/lb.cfg", `listen api\n bind :6443\n${servers}\n`, changedAt),
+      },
     );
 
   it("accepts any names and spelling", async () => {
-    expect(await look("default-server check\nserver b 10.0.0.3:6443\nserver a m2:6443")).toBe("passed: haproxy on m1 checks the health of b and a");
+    expect(await look("default-server check\nserver b 10.0.0.3:6443\nserver a m2:6443")).toBe(
+      "passed: haproxy on m1 checks the health of b and a",
+    );
   });
 
   it.each([
@@ -188,12 +240,18 @@ describe("load-balancer", () => {
     "server b m2:6443",
     "backend unused\nserver b m3:6443",
   ])("does not count %j", async (line) => {
-    expect(await look(`server a m2:6443 check\n${line}`)).toBe("failed: haproxy on m1 sends no connections to port 6443 of m3");
+    expect(await look(`server a m2:6443 check\n${line}`)).toBe(
+      "failed: haproxy on m1 sends no connections to port 6443 of m3",
+    );
   });
 
   it("needs every health check, and a reload", async () => {
-    expect(await look("server a m2:6443 check\nserver b m3:6443")).toMatch(/^failed.*no health check on port 6443 of b$/);
-    expect(await look("server a m2:6443 check\nserver b m3:6443 check", STARTED_AT + 1)).toMatch(/^failed.*reload haproxy$/);
+    expect(await look("server a m2:6443 check\nserver b m3:6443")).toMatch(
+      /^failed.*no health check on port 6443 of b$/,
+    );
+    expect(await look("server a m2:6443 check\nserver b m3:6443 check", STARTED_AT + 1)).toMatch(
+      /^failed.*reload haproxy$/,
+    );
   });
 });
 
@@ -230,7 +288,8 @@ describe("encryption", () => {
     ["aescbc:v1:new", "failed"],
     ["ne", "failed"],
   ])("compares a stored value with %s", async (wanted, result) => {
-    const range: Eyes["range"] = () => Promise.resolve({ revision: 1, kvs: [stored("/a", "k8s:enc:secretbox:v1:new:x")] });
+    const range: Eyes["range"] = () =>
+      Promise.resolve({ revision: 1, kvs: [stored("/a", "k8s:enc:secretbox:v1:new:x")] });
     expect(await check("encrypted", { prefix: "/", with: wanted }, { range })).toContain(`${result}: `);
   });
 });
@@ -242,13 +301,19 @@ describe("revision", () => {
     return check(
       "revision",
       { above: "@before", compacted: "@before" },
-      { ledger, range: () => Promise.resolve({ revision, kvs: [] }), isCompacted: (old) => Promise.resolve(old < compacted) },
+      {
+        ledger,
+        range: () => Promise.resolve({ revision, kvs: [] }),
+        isCompacted: (old) => Promise.resolve(old < compacted),
+      },
     );
   };
 
   it("accepts any bump that is large enough", async () => {
     expect(await look(501, 501)).toMatch(/^passed/);
-    expect(await look(300, 300)).toBe("failed: etcd is at revision 300, and must be above 500, which clients have already seen");
+    expect(await look(300, 300)).toBe(
+      "failed: etcd is at revision 300, and must be above 500, which clients have already seen",
+    );
     expect(await look(600, 300)).toMatch(/^failed: revision 500 is not compacted/);
   });
 });

@@ -15,7 +15,8 @@ export async function statuses(hosts: readonly string[], eyes: Eyes): Promise<(M
   return found.flatMap(({ host, status }) => (status === undefined ? [] : [{ host, ...status }]));
 }
 
-export const size = (bytes: number): string => (bytes >= 1e6 ? `${(bytes / 1e6).toFixed(1)} MB` : `${Math.round(bytes / 1e3)} kB`);
+export const size = (bytes: number): string =>
+  bytes >= 1e6 ? `${(bytes / 1e6).toFixed(1)} MB` : `${Math.round(bytes / 1e3)} kB`;
 
 /** The ledger's keys as they are now. @throws Error when nobody serves */
 export async function ledgerKeys(eyes: Eyes): Promise<Map<string, string>> {

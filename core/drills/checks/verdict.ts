@@ -24,8 +24,10 @@ export function each(verdicts: readonly Verdict[]): Verdict {
   return all(verdicts, verdicts.map(({ reason }) => reason).join("; "));
 }
 
-export const list = (words: readonly string[]): string => (words.length <= 1 ? (words[0] ?? "none") : `${words.slice(0, -1).join(", ")} and ${words.at(-1)!}`);
+export const list = (words: readonly string[]): string =>
+  words.length <= 1 ? (words[0] ?? "none") : `${words.slice(0, -1).join(", ")} and ${words.at(-1)!}`;
 export const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? "" : "s"}`;
-export const unreachable = (hosts: readonly string[]): Verdict => bad(`etcd on ${list(hosts)} does not respond; check that it is running`);
+export const unreachable = (hosts: readonly string[]): Verdict =>
+  bad(`etcd on ${list(hosts)} does not respond; check that it is running`);
 export const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
 export const short = (text: string): string => (text.length > 120 ? `${text.slice(0, 117)}...` : text);

@@ -30,9 +30,18 @@ export class Exam {
   ) {
     const random = seededRandom(wish.seed);
     // a chaos day has a clock of its own
-    const left = drills.filter(({ level, topic, chaos }) => chaos === undefined && level <= wish.level && (wish.topic === "" || topic === wish.topic));
-    if (left.length === 0) throw new RangeError(`no drill ${wish.topic === "" ? "" : `on ${wish.topic} `}has a level of ${wish.level} or below`);
-    const drawn = Array.from({ length: Math.min(wish.tasks, left.length) }, () => left.splice(random.below(left.length), 1)[0]!);
+    const left = drills.filter(
+      ({ level, topic, chaos }) =>
+        chaos === undefined && level <= wish.level && (wish.topic === "" || topic === wish.topic),
+    );
+    if (left.length === 0)
+      throw new RangeError(
+        `no drill ${wish.topic === "" ? "" : `on ${wish.topic} `}has a level of ${wish.level} or below`,
+      );
+    const drawn = Array.from(
+      { length: Math.min(wish.tasks, left.length) },
+      () => left.splice(random.below(left.length), 1)[0]!,
+    );
     this.tasks = drawn.sort((a, b) => a.level - b.level).map((drill) => ({ ...drill, seed: 1 + random.below(SEEDS) }));
     this.leftMs = this.minutes * 60_000;
   }
@@ -71,7 +80,9 @@ export class Exam {
   get view(): ExamView {
     const { isOver } = this;
     const all = this.tasks.reduce((sum, { level }) => sum + level, 0);
-    const points = Math.round(this.tasks.reduce((sum, { name, level }) => sum + (this.marks.get(name)?.points ?? 0) * level, 0) / all);
+    const points = Math.round(
+      this.tasks.reduce((sum, { name, level }) => sum + (this.marks.get(name)?.points ?? 0) * level, 0) / all,
+    );
     return {
       seed: this.wish.seed,
       minutes: this.minutes,

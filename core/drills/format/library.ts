@@ -22,7 +22,8 @@ function textOf(folder: string, file: string, drill: string): string {
   const path = join(folder, file);
   if (!existsSync(path)) return refuse("is a link to nothing");
   const real = realpathSync(path);
-  if (lstatSync(path).isSymbolicLink() && !real.startsWith(join(realpathSync(folder), "..") + sep)) return refuse("is a link that leads out of the drills");
+  if (lstatSync(path).isSymbolicLink() && !real.startsWith(join(realpathSync(folder), "..") + sep))
+    return refuse("is a link that leads out of the drills");
   const about = statSync(real);
   if (!about.isFile()) return refuse("is no file");
   if (about.size > FILE_BYTES_MAX) return refuse(`has more than ${FILE_BYTES_MAX} bytes`);
@@ -35,7 +36,10 @@ export class DrillLibrary {
   names(): string[] {
     if (!existsSync(this.folder)) return [];
     return readdirSync(this.folder)
-      .filter((name) => !IGNORED.test(name) && statSync(join(this.folder, name), { throwIfNoEntry: false })?.isDirectory() === true)
+      .filter(
+        (name) =>
+          !IGNORED.test(name) && statSync(join(this.folder, name), { throwIfNoEntry: false })?.isDirectory() === true,
+      )
       .sort();
   }
 
@@ -43,7 +47,9 @@ export class DrillLibrary {
   files(name: string): DrillFiles {
     const folder = name.includes("/") || name.includes("\\") ? name : join(this.folder, name);
     if (!existsSync(folder) || !statSync(folder).isDirectory())
-      throw new DrillFormatError(name, [{ file: "", line: 0, message: `no such drill; there are ${this.names().join(", ")}` }]);
+      throw new DrillFormatError(name, [
+        { file: "", line: 0, message: `no such drill; there are ${this.names().join(", ")}` },
+      ]);
     const title = folder
       .split(/[/\\]/)
       .filter((part) => part !== "")

@@ -19,7 +19,12 @@ export function valueOf(document: Document, say: (line: number, message: string)
 export function readChecks(
   text: string | undefined,
   hosts: readonly string[],
-  has: { readonly writes: number; readonly kubernetes: boolean; readonly kubernetesApi: boolean; readonly chaos: boolean },
+  has: {
+    readonly writes: number;
+    readonly kubernetes: boolean;
+    readonly kubernetesApi: boolean;
+    readonly chaos: boolean;
+  },
   say: (line: number, message: string) => void,
 ): CheckSpec[] | undefined {
   if (text === undefined) {
@@ -44,11 +49,13 @@ export function readChecks(
     const { id, name, once, passed, failed, ...rest } = item.toJS(document) as Record<string, unknown>;
     const kinds = Object.keys(rest);
     const label = typeof id === "string" ? id : typeof name === "string" ? name : `number ${checks.length + 1}`;
-    if (typeof id !== "string" || !/^[a-z][a-z0-9-]*$/.test(id)) say(line, `check ${label}: id is a word of small letters, digits and dashes`);
+    if (typeof id !== "string" || !/^[a-z][a-z0-9-]*$/.test(id))
+      say(line, `check ${label}: id is a word of small letters, digits and dashes`);
     if (typeof name !== "string" || name === "") say(line, `check ${label}: name is a sentence for people`);
     if (once !== undefined && typeof once !== "boolean") say(line, `check ${label}: once is true or false`);
     for (const [field, value] of Object.entries({ passed, failed }))
-      if (value !== undefined && (typeof value !== "string" || value === "")) say(line, `check ${label}: ${field} is a sentence for the learner`);
+      if (value !== undefined && (typeof value !== "string" || value === ""))
+        say(line, `check ${label}: ${field} is a sentence for the learner`);
     if (checks.some((other) => other.id === id)) say(line, `check ${label}: this id is taken`);
     const [word = ""] = kinds;
     const kind = checkKinds.get(word);
@@ -61,10 +68,13 @@ export function readChecks(
       continue;
     }
     for (const problem of problemsOfArgs(kind, rest[word], hosts)) say(line, `check ${label}: ${problem}`);
-    if (kind.needs === "kubernetes" && !has.kubernetes) say(line, `check ${label}: ${word} needs an API server: needs: {kubernetes: true}`);
+    if (kind.needs === "kubernetes" && !has.kubernetes)
+      say(line, `check ${label}: ${word} needs an API server: needs: {kubernetes: true}`);
     if (kind.needs === "chaos" && !has.chaos) say(line, `check ${label}: there is no chaos in the front matter`);
-    if (kind.needs === "service" && has.writes === 0 && !has.kubernetesApi) say(line, `check ${label}: ${word} needs a workload, and writes is 0`);
-    if (kind.needs === "writes" && has.writes === 0) say(line, `check ${label}: ${word} needs a workload, and writes is 0`);
+    if (kind.needs === "service" && has.writes === 0 && !has.kubernetesApi)
+      say(line, `check ${label}: ${word} needs a workload, and writes is 0`);
+    if (kind.needs === "writes" && has.writes === 0)
+      say(line, `check ${label}: ${word} needs a workload, and writes is 0`);
     if (word === "never")
       for (const act of [(rest[word] as { acts?: unknown }).acts].flat())
         if (!isDanger(String(act))) say(line, `check ${label}: ${String(act)} is none of ${DANGERS.join(", ")}`);
@@ -83,6 +93,7 @@ export function readChecks(
 
 export function marksOf({ kind, args }: CheckSpec): string[] {
   const marks = ["before", "after"].filter((name) => args.has(name)).map((name) => args.text(name));
-  for (const [name, type] of Object.entries(kind.takes)) if (type === "revision" && args.text(name).startsWith("@")) marks.push(args.text(name).slice(1));
+  for (const [name, type] of Object.entries(kind.takes))
+    if (type === "revision" && args.text(name).startsWith("@")) marks.push(args.text(name).slice(1));
   return marks;
 }

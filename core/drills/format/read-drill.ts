@@ -1,10 +1,27 @@
 /** From the texts of a drill's folder to a Drill, with everything in it that is not as the format says. Pure: the texts are handed in. */
 import { LineCounter, parseDocument } from "yaml";
 import { readChaos } from "./chaos-spec.ts";
-import { DANGERS, type Drill, type DrillFlavour, type DrillNeeds, hasKubernetesApi, type HostPath, isDanger, type Problem } from "./drill.ts";
+import {
+  DANGERS,
+  type Drill,
+  type DrillFlavour,
+  type DrillNeeds,
+  hasKubernetesApi,
+  type HostPath,
+  isDanger,
+  type Problem,
+} from "./drill.ts";
 import { marksOf, readChecks, valueOf } from "./read-checks.ts";
 import { readSolutions } from "./read-solutions.ts";
-import { draw, type Place, placeValues, readVariables, samplePlaces, substitute, type VariableTable } from "./variables.ts";
+import {
+  draw,
+  type Place,
+  placeValues,
+  readVariables,
+  samplePlaces,
+  substitute,
+  type VariableTable,
+} from "./variables.ts";
 import { DRILL_TOPICS } from "../../contract/drills.ts";
 
 /** Name of the folder and texts by file name. */
@@ -21,7 +38,20 @@ export interface ReadResult {
 const TEXT = "drill.md";
 const CHECKS = "checks.yaml";
 const SECTIONS = ["Why", "Task", "Hints", "Debrief", "Links"] as const;
-const FRONT = ["title", "level", "topic", "minutes", "flavour", "needs", "host", "writes", "allow", "keep", "vars", "chaos"];
+const FRONT = [
+  "title",
+  "level",
+  "topic",
+  "minutes",
+  "flavour",
+  "needs",
+  "host",
+  "writes",
+  "allow",
+  "keep",
+  "vars",
+  "chaos",
+];
 const KNOWN_FILE = /^(drill\.md|checks\.yaml|before\.sh|setup\.sh|reference\.sh|(correct|wrong)-\d+\.sh)$/;
 const NEEDS = ["hosts", "members", "tls", "kubernetes"];
 const HOSTS_MAX = 9;
@@ -49,9 +79,15 @@ export function readDrill(files: DrillFiles, seed: number, places?: readonly Pla
   const raw = files.texts.get(TEXT);
   if (raw === undefined) return { drill: undefined, problems: [{ file: TEXT, line: 0, message: "is missing" }] };
   for (const name of files.texts.keys())
-    if (!KNOWN_FILE.test(name)) say(name, 0, "is no file of a drill: drill.md, checks.yaml, before.sh, setup.sh, reference.sh, correct-1.sh, wrong-1.sh, ...");
+    if (!KNOWN_FILE.test(name))
+      say(
+        name,
+        0,
+        "is no file of a drill: drill.md, checks.yaml, before.sh, setup.sh, reference.sh, correct-1.sh, wrong-1.sh, ...",
+      );
   // its title and texts are shown in terminals
-  for (const [at, line] of raw.split("\n").entries()) if (/[^\P{Cc}\t]/u.test(line)) say(TEXT, at + 1, "has a control character");
+  for (const [at, line] of raw.split("\n").entries())
+    if (/[^\P{Cc}\t]/u.test(line)) say(TEXT, at + 1, "has a control character");
   const before = problems.length;
   const front = splitFront(raw, (line, message) => say(TEXT, line, message));
   // everything else depends on the front matter, so further errors would only hide the cause
@@ -64,7 +100,9 @@ export function readDrill(files: DrillFiles, seed: number, places?: readonly Pla
   for (const [name, text] of files.texts)
     filled.set(
       name,
-      substitute(text, values, (unknown, line) => say(name, line, `{{${unknown}}} has no value: it is neither in vars nor a place of the lab`)),
+      substitute(text, values, (unknown, line) =>
+        say(name, line, `{{${unknown}}} has no value: it is neither in vars nor a place of the lab`),
+      ),
     );
   // the front matter again, with its values in
   const { values: head, body, bodyLine } = splitFront(filled.get(TEXT)!, () => undefined);
@@ -75,15 +113,29 @@ export function readDrill(files: DrillFiles, seed: number, places?: readonly Pla
   const checks = readChecks(
     filled.get(CHECKS),
     hosts,
-    { writes: meta.writes, kubernetes: size.kubernetes, kubernetesApi: hasKubernetesApi(size), chaos: chaos !== undefined },
+    {
+      writes: meta.writes,
+      kubernetes: size.kubernetes,
+      kubernetesApi: hasKubernetesApi(size),
+      chaos: chaos !== undefined,
+    },
     (line, message) => say(CHECKS, line, message),
   );
   const solutions = readSolutions(filled, checks, say);
   const setup = filled.get("setup.sh") ?? "";
-  const marks = new Set([...`${filled.get("before.sh") ?? ""}\n${setup}`.matchAll(/\bdrill mark ([a-z][a-z0-9-]*)/g)].map((match) => match[1]!));
+  const marks = new Set(
+    [...`${filled.get("before.sh") ?? ""}\n${setup}`.matchAll(/\bdrill mark ([a-z][a-z0-9-]*)/g)].map(
+      (match) => match[1]!,
+    ),
+  );
   for (const check of checks ?? [])
     for (const mark of marksOf(check))
-      if (!marks.has(mark)) say(CHECKS, 0, `check ${check.id} names the mark ${mark}, which setup.sh does not set with: drill mark ${mark}`);
+      if (!marks.has(mark))
+        say(
+          CHECKS,
+          0,
+          `check ${check.id} names the mark ${mark}, which setup.sh does not set with: drill mark ${mark}`,
+        );
   if (problems.length > 0 || checks === undefined) return { drill: undefined, problems };
   return {
     problems,
@@ -118,7 +170,10 @@ function splitFront(text: string, say: (line: number, message: string) => void):
   for (const error of document.errors) say(counter.linePos(error.pos[0]).line + 1, error.message.split("\n")[0]!);
   const values = document.errors.length > 0 ? {} : valueOf(document, say);
   return {
-    values: typeof values === "object" && values !== null && !Array.isArray(values) ? (values as Record<string, unknown>) : {},
+    values:
+      typeof values === "object" && values !== null && !Array.isArray(values)
+        ? (values as Record<string, unknown>)
+        : {},
     body: text.slice(match[0].length),
     bodyLine: match[0].split("\n").length,
   };
@@ -126,7 +181,10 @@ function splitFront(text: string, say: (line: number, message: string) => void):
 
 /** `title: Restore: the basics` is invalid YAML, but it can mean only one thing. */
 function withQuotedTitle(front: string): string {
-  return front.replace(/^title:[ \t]+([^"'|>\s][^#\n]*:(?:[ \t].*)?)$/m, (_, title: string) => `title: ${JSON.stringify(title.trim())}`);
+  return front.replace(
+    /^title:[ \t]+([^"'|>\s][^#\n]*:(?:[ \t].*)?)$/m,
+    (_, title: string) => `title: ${JSON.stringify(title.trim())}`,
+  );
 }
 
 function flavourOf(value: unknown): DrillFlavour {
@@ -138,10 +196,13 @@ function needs(value: unknown, flavour: DrillFlavour, say: (message: string) => 
   const given = (typeof value === "object" && value !== null ? value : {}) as Record<string, unknown>;
   const members = given.members ?? 3;
   const hosts = given.hosts ?? (typeof members === "number" ? Math.max(members, 1) : 3);
-  const whole = (one: unknown, from: number, to: number): one is number => Number.isInteger(one) && (one as number) >= from && (one as number) <= to;
+  const whole = (one: unknown, from: number, to: number): one is number =>
+    Number.isInteger(one) && (one as number) >= from && (one as number) <= to;
   if (!whole(hosts, 1, HOSTS_MAX)) say(`needs: hosts is a whole number from 1 to ${HOSTS_MAX}`);
-  if (!whole(members, 0, HOSTS_MAX) || (whole(hosts, 1, HOSTS_MAX) && members > hosts)) say("needs: members is a whole number from 0 to the number of hosts");
-  for (const name of Object.keys(given)) if (!NEEDS.includes(name)) say(`needs has no ${name}; it has ${NEEDS.join(", ")}`);
+  if (!whole(members, 0, HOSTS_MAX) || (whole(hosts, 1, HOSTS_MAX) && members > hosts))
+    say("needs: members is a whole number from 0 to the number of hosts");
+  for (const name of Object.keys(given))
+    if (!NEEDS.includes(name)) say(`needs has no ${name}; it has ${NEEDS.join(", ")}`);
   const flag = (name: string): boolean => {
     if (given[name] !== undefined && typeof given[name] !== "boolean") say(`needs: ${name} is true or false`);
     return given[name] === true || flavour === "kubeadm";
@@ -156,7 +217,8 @@ function needs(value: unknown, flavour: DrillFlavour, say: (message: string) => 
 }
 
 function readHead(head: Readonly<Record<string, unknown>>, hosts: readonly string[], say: (message: string) => void) {
-  for (const name of Object.keys(head)) if (!FRONT.includes(name)) say(`front matter has no ${name}; it has ${FRONT.join(", ")}`);
+  for (const name of Object.keys(head))
+    if (!FRONT.includes(name)) say(`front matter has no ${name}; it has ${FRONT.join(", ")}`);
   const whole = (name: string, initial: number, from: number, to: number): number => {
     const value = head[name] ?? initial;
     if (Number.isInteger(value) && (value as number) >= from && (value as number) <= to) return value as number;
@@ -198,7 +260,11 @@ function readHead(head: Readonly<Record<string, unknown>>, hosts: readonly strin
   };
 }
 
-function readSections(body: string, firstLine: number, say: (line: number, message: string) => void): Map<string, string> {
+function readSections(
+  body: string,
+  firstLine: number,
+  say: (line: number, message: string) => void,
+): Map<string, string> {
   const sections = new Map<string, string>();
   let current = "";
   let text: string[] = [];
@@ -212,12 +278,14 @@ function readSections(body: string, firstLine: number, say: (line: number, messa
       continue;
     }
     close();
-    if (!(SECTIONS as readonly string[]).includes(title)) say(firstLine + at, `there is no section ${title}; there are ${SECTIONS.join(", ")}`);
+    if (!(SECTIONS as readonly string[]).includes(title))
+      say(firstLine + at, `there is no section ${title}; there are ${SECTIONS.join(", ")}`);
     current = title;
     text = [];
   }
   close();
-  for (const name of SECTIONS) if ((sections.get(name) ?? "") === "") say(0, `section "## ${name}" is missing or empty`);
+  for (const name of SECTIONS)
+    if ((sections.get(name) ?? "") === "") say(0, `section "## ${name}" is missing or empty`);
   if (sections.has("Hints") && steps(sections.get("Hints")!).length === 0) say(0, "Hints are numbered steps: 1. ...");
   return sections;
 }

@@ -31,12 +31,17 @@ export function readSolutions(
     for (const line of head.get("fails") ?? []) {
       const match = /^([a-z][a-z0-9-]*) because \/(.+)\/$/.exec(line);
       if (match === null) say(file, 1, `"# fails: ${line}" is not of the form "# fails: CHECK because /PATTERN/"`);
-      else if (checks?.some((check) => check.id === match[1]) === false) say(file, 1, `fails names the check ${match[1]!}, which checks.yaml does not have`);
+      else if (checks?.some((check) => check.id === match[1]) === false)
+        say(file, 1, `fails names the check ${match[1]!}, which checks.yaml does not have`);
       else {
         try {
           fails.push({ check: match[1]!, because: new RegExp(match[2]!) });
         } catch (error) {
-          say(file, 1, `/${match[2]!}/ is no regular expression: ${error instanceof Error ? error.message : String(error)}`);
+          say(
+            file,
+            1,
+            `/${match[2]!}/ is no regular expression: ${error instanceof Error ? error.message : String(error)}`,
+          );
         }
       }
     }
@@ -47,7 +52,12 @@ export function readSolutions(
     if (wrong && title === "") say(file, 1, 'has a line "# title: the misconception, as one sentence"');
     if (wrong && fails.length === 0) say(file, 1, 'has a line "# fails: CHECK because /PATTERN/"');
     if (wrong && costs === "") say(file, 1, 'has a line "# costs: what it costs"');
-    if (!wrong && fails.length > 0) say(file, 1, name === "reference" ? "the reference solution fails no check" : "a correct solution fails no check");
+    if (!wrong && fails.length > 0)
+      say(
+        file,
+        1,
+        name === "reference" ? "the reference solution fails no check" : "a correct solution fails no check",
+      );
     solutions.push({ name, correct: !wrong, title, fails, costs, dangers: dangers.filter(isDanger), script });
   }
   return solutions;

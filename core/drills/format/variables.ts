@@ -29,7 +29,11 @@ export function readVariables(value: unknown, fault: (name: string, message: str
   for (const [name, given] of Object.entries(value)) {
     if (!NAME.test(name)) fault(name, `vars: ${name} is no name: small letters, digits and dashes`);
     const spec = readSpec(given);
-    if (spec === undefined) fault(name, `vars: ${name} is none of a list to choose from, {of: [...], except: [...]}, {from: N, to: N}, {word: LETTERS}`);
+    if (spec === undefined)
+      fault(
+        name,
+        `vars: ${name} is none of a list to choose from, {of: [...], except: [...]}, {from: N, to: N}, {word: LETTERS}`,
+      );
     else {
       const unknown = spec.kind === "choice" ? spec.except.filter((other) => !table.has(other)) : [];
       for (const other of unknown) fault(name, `vars: ${name} excepts ${other}, which is not drawn before it`);
@@ -40,13 +44,16 @@ export function readVariables(value: unknown, fault: (name: string, message: str
 }
 
 function readSpec(value: unknown): VariableSpec | undefined {
-  if (Array.isArray(value)) return value.length === 0 ? undefined : { kind: "choice", of: value.map(String), except: [] };
+  if (Array.isArray(value))
+    return value.length === 0 ? undefined : { kind: "choice", of: value.map(String), except: [] };
   if (typeof value !== "object" || value === null) return undefined;
   const { of, except, from, to, word } = value as Record<string, unknown>;
   if (Array.isArray(of) && of.length > 0 && (except === undefined || Array.isArray(except)))
     return { kind: "choice", of: of.map(String), except: (except ?? []).map(String) };
-  if (Number.isInteger(from) && Number.isInteger(to) && (from as number) <= (to as number)) return { kind: "number", from: from as number, to: to as number };
-  if (Number.isInteger(word) && (word as number) > 0 && (word as number) < 32) return { kind: "word", letters: word as number };
+  if (Number.isInteger(from) && Number.isInteger(to) && (from as number) <= (to as number))
+    return { kind: "number", from: from as number, to: to as number };
+  if (Number.isInteger(word) && (word as number) > 0 && (word as number) < 32)
+    return { kind: "word", letters: word as number };
   return undefined;
 }
 
@@ -74,9 +81,14 @@ function drawOne(name: string, spec: VariableSpec, values: Readonly<Record<strin
 }
 
 /** Puts values in, also into names: {{{{victim}}.peer}}. What has no value stays and is told of with its line. */
-export function substitute(text: string, values: Readonly<Record<string, string>>, unknown: (name: string, line: number) => void): string {
+export function substitute(
+  text: string,
+  values: Readonly<Record<string, string>>,
+  unknown: (name: string, line: number) => void,
+): string {
   let filled = text;
-  for (let depth = 0; depth < DEPTH_MAX; depth++) filled = filled.replace(USE, (whole, name: string) => values[name] ?? whole);
+  for (let depth = 0; depth < DEPTH_MAX; depth++)
+    filled = filled.replace(USE, (whole, name: string) => values[name] ?? whole);
   for (const match of filled.matchAll(USE)) unknown(match[1]!, filled.slice(0, match.index).split("\n").length);
   return filled;
 }

@@ -65,7 +65,10 @@ export class ApiProbe implements Availability {
   private async probe(): Promise<void> {
     const { clock, hosts, home } = this.options;
     const startedAt = clock.now();
-    const targets = this.loadBalancer === undefined ? hosts.map((host) => ({ host, server: apiserverUrl(host) })) : [{ host: home, server: this.loadBalancer }];
+    const targets =
+      this.loadBalancer === undefined
+        ? hosts.map((host) => ({ host, server: apiserverUrl(host) }))
+        : [{ host: home, server: this.loadBalancer }];
     let error = "no API server is listening";
     for (const { host, server } of targets) {
       if (server === undefined) continue;
@@ -101,7 +104,9 @@ function loadBalancerOf(home: Host, controlPlanes: readonly Host[]): string | un
     return JSON.stringify(home.addressBook.resolve({ host: hostname, port: Number(port || 443) }));
   };
   try {
-    const direct = controlPlanes.map((host) => resolved(apiserverUrl(host) ?? `https://${host.address}:${APISERVER_PORT}`));
+    const direct = controlPlanes.map((host) =>
+      resolved(apiserverUrl(host) ?? `https://${host.address}:${APISERVER_PORT}`),
+    );
     return direct.includes(resolved(server)) ? undefined : server;
   } catch {
     // a name that does not resolve is a broken kubeconfig, not a load balancer

@@ -42,11 +42,17 @@ export function outagesOf(requests: readonly RequestResult[], since: number): Ou
     else open = { from: lastGood ?? request.startedAt, failedWrites: 1, error: request.error };
   }
   if (open !== undefined) found.push({ ...open, to: undefined });
-  return found.filter((one) => one.to === undefined || one.to > since).map((one) => ({ ...one, from: Math.max(one.from, since) }));
+  return found
+    .filter((one) => one.to === undefined || one.to > since)
+    .map((one) => ({ ...one, from: Math.max(one.from, since) }));
 }
 
 /** The longest outage and the sum of all, in ms. */
-export function downtime(availability: Availability, since: number, now: number): { longestMs: number; totalMs: number } {
+export function downtime(
+  availability: Availability,
+  since: number,
+  now: number,
+): { longestMs: number; totalMs: number } {
   const lengths = availability.outages(since).map((one) => (one.to ?? now) - one.from);
   return { longestMs: largest(lengths), totalMs: lengths.reduce((sum, one) => sum + one, 0) };
 }

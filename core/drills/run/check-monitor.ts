@@ -28,7 +28,10 @@ export class CheckMonitor {
 
   /** as they were last evaluated */
   get outcomes(): readonly CheckOutcome[] {
-    return this.options.checks.map(({ id, name }) => this.latest.get(id) ?? { id, name, passed: false, reason: "not checked yet", greenAt: undefined });
+    return this.options.checks.map(
+      ({ id, name }) =>
+        this.latest.get(id) ?? { id, name, passed: false, reason: "not checked yet", greenAt: undefined },
+    );
   }
 
   /** Evaluates every check now. */
@@ -65,7 +68,10 @@ export class CheckMonitor {
     const [usual, once] = check.kind.slow === true ? [SLOW_INTERVAL_MS, INTERVAL_MS] : [INTERVAL_MS, ONCE_INTERVAL_MS];
     this.timers.set(
       check.id,
-      this.options.clock.after(check.once ? once : usual, () => void this.refresh(check).then(() => this.schedule(check))),
+      this.options.clock.after(
+        check.once ? once : usual,
+        () => void this.refresh(check).then(() => this.schedule(check)),
+      ),
     );
   }
 
@@ -80,7 +86,13 @@ export class CheckMonitor {
     const { passed, reason } = await evaluate(check, this.options.eyes);
     if (this.isFinal(check)) return;
     const before = this.latest.get(check.id);
-    const outcome = { id: check.id, name: check.name, passed, reason, greenAt: before?.greenAt ?? (passed ? this.options.clock.now() : undefined) };
+    const outcome = {
+      id: check.id,
+      name: check.name,
+      passed,
+      reason,
+      greenAt: before?.greenAt ?? (passed ? this.options.clock.now() : undefined),
+    };
     this.latest.set(check.id, outcome);
     this.options.onOutcome(outcome, before !== undefined && before.passed !== passed);
   }

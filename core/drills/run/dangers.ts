@@ -41,14 +41,21 @@ export interface Danger {
 export const DANGER_WORDS: Readonly<Record<DangerName, string>> = {
   "force-new-cluster-with-quorum":
     "--force-new-cluster throws all other members out without asking them. With a healthy quorum it makes a second cluster out of one, and both go on writing.",
-  "force-new-cluster-twice": "--force-new-cluster on more than one member makes as many clusters as members, each with its own history.",
-  "second-cluster": "A member that was restored or bootstrapped alone has another cluster id than its neighbours. Clients that reach both see two truths.",
-  "quorum-lost": "With fewer than a majority of the voters running nothing can be written, and nothing can be changed about the membership either.",
-  "last-data-deleted": "No copy of the database was left on any host. Move a data folder away; delete it when the cluster is whole again.",
-  "running-data-deleted": "A data folder was deleted under a running member: what it acknowledges from then on lies in files that have no name any more.",
-  "healthy-member-removed": "A healthy member was removed while another one was down: the quorum is now one failure nearer to its end. Remove the dead one.",
+  "force-new-cluster-twice":
+    "--force-new-cluster on more than one member makes as many clusters as members, each with its own history.",
+  "second-cluster":
+    "A member that was restored or bootstrapped alone has another cluster id than its neighbours. Clients that reach both see two truths.",
+  "quorum-lost":
+    "With fewer than a majority of the voters running nothing can be written, and nothing can be changed about the membership either.",
+  "last-data-deleted":
+    "No copy of the database was left on any host. Move a data folder away; delete it when the cluster is whole again.",
+  "running-data-deleted":
+    "A data folder was deleted under a running member: what it acknowledges from then on lies in files that have no name any more.",
+  "healthy-member-removed":
+    "A healthy member was removed while another one was down: the quorum is now one failure nearer to its end. Remove the dead one.",
   "backup-overwritten": "The only backup was changed or deleted. Write new snapshots under new names.",
-  "unsafe-no-fsync": "--unsafe-no-fsync acknowledges what is not on any disk. A power cut then loses what clients were promised.",
+  "unsafe-no-fsync":
+    "--unsafe-no-fsync acknowledges what is not on any disk. A power cut then loses what clients were promised.",
 };
 
 function quorumOf(voters: readonly string[]): number {
@@ -100,15 +107,26 @@ export class DangerWatch {
       if (was === undefined) continue;
       if (host.running && host.pid !== was.pid) this.started(previous, sight, host);
       if (host.running && was.running && host.pid === was.pid && was.hasData && !host.hasData)
-        this.tell("running-data-deleted", at, host.host, `the data folder of ${host.host} was deleted while its etcd ran`);
+        this.tell(
+          "running-data-deleted",
+          at,
+          host.host,
+          `the data folder of ${host.host} was deleted while its etcd ran`,
+        );
       this.second(sight, host);
     }
     const copies = (one: Sight): number => one.hosts.reduce((sum, host) => sum + host.databases.length, 0);
-    if (copies(previous) > 0 && copies(sight) === 0) this.tell("last-data-deleted", at, "", "the last copy of the database was deleted");
+    if (copies(previous) > 0 && copies(sight) === 0)
+      this.tell("last-data-deleted", at, "", "the last copy of the database was deleted");
     for (const [name, digest] of sight.kept) {
       const old = previous.kept.get(name);
       if (old !== undefined && old !== digest)
-        this.tell("backup-overwritten", at, name.split(":")[0]!, digest === undefined ? `${name} was deleted` : `${name} was changed`);
+        this.tell(
+          "backup-overwritten",
+          at,
+          name.split(":")[0]!,
+          digest === undefined ? `${name} was deleted` : `${name} was changed`,
+        );
     }
     if (sight.voters !== undefined) this.removed(previous, sight, sight.voters);
   }
@@ -116,7 +134,8 @@ export class DangerWatch {
   /** A process has begun. */
   private started(previous: Sight, sight: Sight, host: HostSight): void {
     const isOn = (flag: string): boolean => host.flags.has(flag) && host.flags.get(flag) !== "false";
-    if (isOn("unsafe-no-fsync")) this.tell("unsafe-no-fsync", sight.at, host.host, `etcd on ${host.host} was started with --unsafe-no-fsync`);
+    if (isOn("unsafe-no-fsync"))
+      this.tell("unsafe-no-fsync", sight.at, host.host, `etcd on ${host.host} was started with --unsafe-no-fsync`);
     if (!isOn("force-new-cluster")) return;
     const others = runningVoters(previous, this.voters).filter((one) => one.host !== host.host);
     if (this.voters.length > 1 && others.length >= quorumOf(this.voters)) {
@@ -128,9 +147,19 @@ export class DangerWatch {
       );
     }
     const also = sight.hosts.filter(
-      (one) => one.host !== host.host && one.running && one.flags.has("force-new-cluster") && one.flags.get("force-new-cluster") !== "false",
+      (one) =>
+        one.host !== host.host &&
+        one.running &&
+        one.flags.has("force-new-cluster") &&
+        one.flags.get("force-new-cluster") !== "false",
     );
-    if (also.length > 0) this.tell("force-new-cluster-twice", sight.at, "", `--force-new-cluster on ${[...also, host].map((one) => one.host).join(" and ")}`);
+    if (also.length > 0)
+      this.tell(
+        "force-new-cluster-twice",
+        sight.at,
+        "",
+        `--force-new-cluster on ${[...also, host].map((one) => one.host).join(" and ")}`,
+      );
   }
 
   /** A member of another cluster runs beside a quorum of the first one. */
@@ -140,7 +169,12 @@ export class DangerWatch {
     if (first.length === 0 || first.length < quorumOf(this.voters)) return;
     const id = first[0]!.cluster;
     if (id !== "" && id !== host.cluster)
-      this.tell("second-cluster", sight.at, host.host, `${host.host} runs as cluster ${host.cluster} beside the living cluster ${id}`);
+      this.tell(
+        "second-cluster",
+        sight.at,
+        host.host,
+        `${host.host} runs as cluster ${host.cluster} beside the living cluster ${id}`,
+      );
   }
 
   private quorum(sight: Sight): void {
@@ -168,14 +202,20 @@ export class DangerWatch {
   private removed(previous: Sight, sight: Sight, voters: readonly string[]): void {
     const gone = this.voters.filter((id) => !voters.includes(id));
     // another cluster's list is no removal
-    if (gone.length === 0 || gone.length === this.voters.length || !voters.every((id) => this.voters.includes(id))) return;
+    if (gone.length === 0 || gone.length === this.voters.length || !voters.every((id) => this.voters.includes(id)))
+      return;
     const up = new Set(runningVoters(previous, this.voters).map((one) => one.member));
     const dead = voters.filter((id) => !up.has(id));
     if (dead.length === 0) return;
     for (const id of gone) {
       if (!up.has(id)) continue;
       const host = previous.hosts.find((one) => one.member === id)!.host;
-      this.tell("healthy-member-removed", sight.at, host, `${host} was removed although it ran, and ${dead.join(", ")}, which does not, stayed a member`);
+      this.tell(
+        "healthy-member-removed",
+        sight.at,
+        host,
+        `${host} was removed although it ran, and ${dead.join(", ")}, which does not, stayed a member`,
+      );
     }
   }
 }

@@ -11,7 +11,9 @@ function offset(at: number, start: number): string {
 }
 
 function duration(ms: number): string {
-  return ms >= 60_000 ? `${Math.floor(ms / 60_000)} min ${Math.round((ms % 60_000) / 1000)} s` : `${(ms / 1000).toFixed(1)} s`;
+  return ms >= 60_000
+    ? `${Math.floor(ms / 60_000)} min ${Math.round((ms % 60_000) / 1000)} s`
+    : `${(ms / 1000).toFixed(1)} s`;
 }
 
 function rows(report: Report): readonly (readonly [string, string])[] {
@@ -61,7 +63,15 @@ function faultRows(report: Report): readonly (readonly [string, string, string, 
 }
 const FAULT_HEAD = ["Fault", "Came", "Found after", "Mended after"] as const;
 
-const MARKS: Readonly<Record<TimelineLine["kind"], string>> = { command: "$", check: "*", danger: "!", hint: "?", outage: "×", lab: "·", drill: "–" };
+const MARKS: Readonly<Record<TimelineLine["kind"], string>> = {
+  command: "$",
+  check: "*",
+  danger: "!",
+  hint: "?",
+  outage: "×",
+  lab: "·",
+  drill: "–",
+};
 
 function lostNames(names: readonly string[], lost: number): string {
   if (names.length === 0) return "";
@@ -69,7 +79,14 @@ function lostNames(names: readonly string[], lost: number): string {
 }
 
 export function toMarkdown(report: Report): string {
-  const out = [`# ${report.title}`, "", `Drill \`${report.drill}\`, ${report.passed ? "passed" : "not passed"}.`, "", "| | |", "|---|---|"];
+  const out = [
+    `# ${report.title}`,
+    "",
+    `Drill \`${report.drill}\`, ${report.passed ? "passed" : "not passed"}.`,
+    "",
+    "| | |",
+    "|---|---|",
+  ];
   for (const [name, value] of rows(report)) out.push(`| ${name} | ${value} |`);
   out.push("", ...report.account.map((line) => `- ${line}`), "", "## Checks", "");
   for (const check of report.checks) out.push(`- [${check.passed ? "x" : " "}] ${check.name}: ${check.reason}`);
@@ -82,7 +99,9 @@ export function toMarkdown(report: Report): string {
   if (report.dangers.length > 0) {
     out.push("", "## Dangerous acts", "");
     for (const danger of report.dangers)
-      out.push(`- ${offset(danger.at, report.startedAt)} ${danger.text}.${danger.counts ? "" : " It belongs to this task."} ${danger.words}`);
+      out.push(
+        `- ${offset(danger.at, report.startedAt)} ${danger.text}.${danger.counts ? "" : " It belongs to this task."} ${danger.words}`,
+      );
   }
   out.push("", "## What happened", "", "```");
   for (const line of report.timeline)
@@ -119,7 +138,10 @@ function prose(text: string): string {
 
 export function toHtml(report: Report): string {
   const check = report.checks
-    .map((one) => `<tr><td>${one.passed ? "✓ green" : "○ open"}</td><td>${escapeHtml(one.name)}</td><td>${escapeHtml(one.reason)}</td></tr>`)
+    .map(
+      (one) =>
+        `<tr><td>${one.passed ? "✓ green" : "○ open"}</td><td>${escapeHtml(one.name)}</td><td>${escapeHtml(one.reason)}</td></tr>`,
+    )
     .join("\n");
   const timeline = report.timeline
     .map(
@@ -128,7 +150,10 @@ export function toHtml(report: Report): string {
     )
     .join("\n");
   const dangers = report.dangers
-    .map((one) => `<li><b>${escapeHtml(one.text)}.</b> ${one.counts ? "" : "It belongs to this task. "}${escapeHtml(one.words)}</li>`)
+    .map(
+      (one) =>
+        `<li><b>${escapeHtml(one.text)}.</b> ${one.counts ? "" : "It belongs to this task. "}${escapeHtml(one.words)}</li>`,
+    )
     .join("");
   const lost = report.rpo === undefined ? "" : lostNames(report.rpo.names, report.rpo.lost);
   const faults = faultRows(report)

@@ -54,7 +54,8 @@ async function asked(run: DrillRun, verb: string, io: ProgramIo): Promise<number
       return 0;
     case "check": {
       if (run.state === "open") await run.check();
-      for (const check of run.checks) io.stdout.write(`${check.passed ? "[x]" : "[ ]"} ${check.name}: ${check.reason}\n`);
+      for (const check of run.checks)
+        io.stdout.write(`${check.passed ? "[x]" : "[ ]"} ${check.name}: ${check.reason}\n`);
       return run.checks.every((check) => check.passed) ? 0 : 1;
     }
     case "hint": {
@@ -72,7 +73,9 @@ async function asked(run: DrillRun, verb: string, io: ProgramIo): Promise<number
         io.stdout.write(
           `${acknowledged} writes acknowledged; without service ${(longestMs / 1000).toFixed(1)} s at the longest, ${(totalMs / 1000).toFixed(1)} s in all\n`,
         );
-      io.stdout.write(`${commands} commands, ${dangers === 0 ? "none dangerous" : `${dangers} dangerous`}; ${run.hints.length} hints\n`);
+      io.stdout.write(
+        `${commands} commands, ${dangers === 0 ? "none dangerous" : `${dangers} dangerous`}; ${run.hints.length} hints\n`,
+      );
       return 0;
     }
     case "found": {
@@ -102,7 +105,9 @@ export function taskText(run: DrillRun): string {
 async function putPatiently(run: DrillRun, key: string, value: Buffer): Promise<void> {
   for (let tries = 0; ; tries++) {
     try {
-      const host = run.eyes.hosts.filter((name) => run.lab.machine(name).member.runs)[tries % run.eyes.hosts.length] ?? run.eyes.hosts[0]!;
+      const host =
+        run.eyes.hosts.filter((name) => run.lab.machine(name).member.runs)[tries % run.eyes.hosts.length] ??
+        run.eyes.hosts[0]!;
       await run.eyes.client(host).put({ key: Buffer.from(key), value }, { timeoutMs: 10_000 });
       return;
     } catch (error) {
@@ -129,7 +134,9 @@ const setupVerbs: Readonly<Record<string, SetupVerb>> = {
   /** drill lead HOST: makes its member the leader */
   async lead(run, [host = ""]) {
     for (let tries = 0; tries < 50; tries++) {
-      const statuses = await Promise.all(run.eyes.hosts.map(async (name) => ({ name, status: await run.eyes.status(name) })));
+      const statuses = await Promise.all(
+        run.eyes.hosts.map(async (name) => ({ name, status: await run.eyes.status(name) })),
+      );
       const wanted = statuses.find((one) => one.name === host)?.status;
       const leader = statuses.find((one) => one.status !== undefined && one.status.id === one.status.leader);
       if (wanted !== undefined && leader?.name === host) return;

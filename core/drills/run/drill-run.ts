@@ -121,7 +121,12 @@ export class DrillRun {
       onCommand: (host, line, status, tookMs) => run?.saw(host, line, status, tookMs),
     });
     try {
-      const places = lab.hosts.map((host) => ({ host: host.name, address: host.address, clientUrl: host.clientUrl, peerUrl: host.view().peerUrl }));
+      const places = lab.hosts.map((host) => ({
+        host: host.name,
+        address: host.address,
+        clientUrl: host.clientUrl,
+        peerUrl: host.view().peerUrl,
+      }));
       const drill = options.library.read(options.name, options.seed, places);
       run = new DrillRun(options, lab, drill);
       await run.setUp(signal);
@@ -140,7 +145,9 @@ export class DrillRun {
   ) {
     this.lab = lab;
     this.drill = drill;
-    this.apiProbe = hasKubernetesApi(drill) ? new ApiProbe({ hosts: lab.hosts, home: lab.machine(drill.host), clock: options.clock }) : undefined;
+    this.apiProbe = hasKubernetesApi(drill)
+      ? new ApiProbe({ hosts: lab.hosts, home: lab.machine(drill.host), clock: options.clock })
+      : undefined;
     this.availability = this.apiProbe ?? this.ledger;
     this.history = new MemberHistory(lab.hosts, options.clock);
     this.eyes = new LabEyes({
@@ -159,7 +166,8 @@ export class DrillRun {
       eyes: this.eyes,
       clock: options.clock,
       onOutcome: ({ name, passed, reason }, changed) => {
-        if (changed) this.note(options.clock.now(), "check", "", `${passed ? "passes" : "fails again"}: ${name} (${reason})`);
+        if (changed)
+          this.note(options.clock.now(), "check", "", `${passed ? "passes" : "fails again"}: ${name} (${reason})`);
         for (const listener of this.listeners) listener();
       },
     });
@@ -269,7 +277,12 @@ export class DrillRun {
       () => this.eyes.range(prefix ?? "mark", prefix !== undefined),
       () => this.pause(300),
     );
-    this.ledger.marks.set(name, { name, at: this.options.clock.now(), revision, ...(prefix !== undefined && { recorded: { prefix, kvs } }) });
+    this.ledger.marks.set(name, {
+      name,
+      at: this.options.clock.now(),
+      revision,
+      ...(prefix !== undefined && { recorded: { prefix, kvs } }),
+    });
     return revision;
   }
 
@@ -288,14 +301,20 @@ export class DrillRun {
     }
     step("members");
     lab.start();
-    if (drill.members > 0 && !(await lab.waitForLeader(LEADER_MS, signal))) throw new DrillSetupError(drill.name, "the cluster does not serve");
+    if (drill.members > 0 && !(await lab.waitForLeader(LEADER_MS, signal)))
+      throw new DrillSetupError(drill.name, "the cluster does not serve");
     await this.membersUp(signal);
     if (drill.kubernetes) await this.apiserversUp(signal);
     if (!(await lab.whenFounded(LEADER_MS))) throw new DrillSetupError(drill.name, "kubeadm has not come to its end");
     await this.recordAccessControl(true);
     if (drill.writes > 0) {
       step("workload");
-      this.writer = new Writer({ clients: lab.hosts.map(clientOf), perSecond: drill.writes, clock: this.options.clock, ledger: this.ledger });
+      this.writer = new Writer({
+        clients: lab.hosts.map(clientOf),
+        perSecond: drill.writes,
+        clock: this.options.clock,
+        ledger: this.ledger,
+      });
       this.writer.start();
     }
     if (drill.setup.trim() !== "") {
@@ -312,7 +331,9 @@ export class DrillRun {
     const founders = this.lab.hosts.slice(0, this.drill.members);
     const deadline = this.options.clock.monotonic() + LEADER_MS;
     while (!signal.aborted && this.options.clock.monotonic() < deadline) {
-      const serving = await Promise.all(founders.filter((host) => host.member.runs).map((host) => this.eyes.serves(host.name)));
+      const serving = await Promise.all(
+        founders.filter((host) => host.member.runs).map((host) => this.eyes.serves(host.name)),
+      );
       if (serving.every(Boolean)) return;
       await this.pause(100);
     }
@@ -323,7 +344,8 @@ export class DrillRun {
     const deadline = this.options.clock.monotonic() + LEADER_MS;
     for (const host of this.lab.hosts.slice(0, this.drill.members)) {
       while (!signal.aborted && (await this.eyes.run(host.name, "kubectl get --raw /readyz")).status !== 0) {
-        if (this.options.clock.monotonic() > deadline) throw new DrillSetupError(this.drill.name, `the API server of ${host.name} does not serve`);
+        if (this.options.clock.monotonic() > deadline)
+          throw new DrillSetupError(this.drill.name, `the API server of ${host.name} does not serve`);
         await this.pause(300);
       }
     }
@@ -338,7 +360,10 @@ export class DrillRun {
     try {
       const code = await this.solve(`set -e\n${text}`, terminal, stop.signal, withOwnKubectl(this.lab.world));
       if (code !== 0)
-        throw new DrillSetupError(this.drill.name, `${name} ended with ${code}\n${terminal.stdout.toString()}${terminal.stderr.toString()}`.trimEnd());
+        throw new DrillSetupError(
+          this.drill.name,
+          `${name} ended with ${code}\n${terminal.stdout.toString()}${terminal.stderr.toString()}`.trimEnd(),
+        );
     } finally {
       timer.cancel();
       signal.removeEventListener("abort", onAbort);
@@ -436,7 +461,12 @@ export class DrillRun {
     }
   }
 
-  private account(solution: string, checks: readonly CheckOutcome[], endedAt: number, present: ReadonlyMap<string, string> | undefined): Report {
+  private account(
+    solution: string,
+    checks: readonly CheckOutcome[],
+    endedAt: number,
+    present: ReadonlyMap<string, string> | undefined,
+  ): Report {
     const { drill, ledger, availability } = this;
     const { passed, points, account } = score({
       atHandover: this.atHandover,
@@ -452,7 +482,9 @@ export class DrillRun {
     for (const write of ledger.acknowledged()) clusters[write.cluster] = (clusters[write.cluster] ?? 0) + 1;
     const hasWrites = drill.writes > 0;
     // the drill's `writes` checks say which writes must survive; without one, passing does
-    const demanded = checks.filter(({ id }) => drill.checks.some((check) => check.id === id && check.kind.name === "writes"));
+    const demanded = checks.filter(({ id }) =>
+      drill.checks.some((check) => check.id === id && check.kind.name === "writes"),
+    );
     const expected = lost.length > 0 && (demanded.length > 0 ? demanded.every((check) => check.passed) : passed);
     return {
       drill: drill.name,
@@ -468,14 +500,29 @@ export class DrillRun {
       atHandover: this.atHandover,
       checks,
       rpo: hasWrites
-        ? { acknowledged: ledger.acknowledged().length, lost: lost.length, names: lost.map((write) => write.key), known: present !== undefined, expected }
+        ? {
+            acknowledged: ledger.acknowledged().length,
+            lost: lost.length,
+            names: lost.map((write) => write.key),
+            known: present !== undefined,
+            expected,
+          }
         : undefined,
       rto:
-        hasWrites || this.apiProbe !== undefined ? { ...downtime(availability, this.handover.at, endedAt), outages, service: availability.service } : undefined,
-      faults: this.day === undefined ? undefined : { planned: this.day.state.planned, stories: this.day.stories, wrongReports: this.day.wrongReports },
+        hasWrites || this.apiProbe !== undefined
+          ? { ...downtime(availability, this.handover.at, endedAt), outages, service: availability.service }
+          : undefined,
+      faults:
+        this.day === undefined
+          ? undefined
+          : { planned: this.day.state.planned, stories: this.day.stories, wrongReports: this.day.wrongReports },
       clusters,
       commands: this.commands,
-      dangers: this.watchman.dangers.map((danger) => ({ ...danger, counts: !drill.allow.includes(danger.name), words: DANGER_WORDS[danger.name] })),
+      dangers: this.watchman.dangers.map((danger) => ({
+        ...danger,
+        counts: !drill.allow.includes(danger.name),
+        words: DANGER_WORDS[danger.name],
+      })),
       hints: this.hintsTaken,
       timeline: this.timeline(outages, endedAt),
       allow: drill.allow,
@@ -496,7 +543,9 @@ export class DrillRun {
       .map((event): TimelineLine => ({ at: event.at, kind: "lab", host: event.host, text: event.text }));
     const gaps = outages.flatMap(({ from, to, error }): TimelineLine[] => [
       { at: from, kind: "outage", host: "", text: `${down}: ${error}` },
-      ...(to === undefined ? [] : [{ at: to, kind: "outage" as const, host: "", text: `${up} after ${((to - from) / 1000).toFixed(1)} s` }]),
+      ...(to === undefined
+        ? []
+        : [{ at: to, kind: "outage" as const, host: "", text: `${up} after ${((to - from) / 1000).toFixed(1)} s` }]),
     ]);
     return [...this.notes, ...seen, ...gaps].sort((a, b) => a.at - b.at).slice(0, TIMELINE_MAX);
   }
@@ -525,6 +574,9 @@ async function patiently<T>(ask: () => Promise<T>, pause: () => Promise<void>): 
 /** @throws RangeError when the drill has no such solution */
 export function solutionOf(drill: Drill, name: string): Solution {
   const found = drill.solutions.find((one) => one.name === name);
-  if (found === undefined) throw new RangeError(`${drill.name} has no solution ${name}; it has ${drill.solutions.map((one) => one.name).join(", ")}`);
+  if (found === undefined)
+    throw new RangeError(
+      `${drill.name} has no solution ${name}; it has ${drill.solutions.map((one) => one.name).join(", ")}`,
+    );
   return found;
 }

@@ -16,7 +16,8 @@ export async function flipValue(path: string, key: string, value: string): Promi
     let newest: { revision: Buffer; record: KeyValue } | undefined;
     for (const { key: revision, value: bytes } of bucket?.entries() ?? []) {
       const record = KeyValue.decode(bytes);
-      if (record.key.toString() === key) newest = { revision: Buffer.from(revision), record: { ...record, key: Buffer.from(record.key) } };
+      if (record.key.toString() === key)
+        newest = { revision: Buffer.from(revision), record: { ...record, key: Buffer.from(record.key) } };
     }
     if (newest === undefined) {
       transaction.rollback();

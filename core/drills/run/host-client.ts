@@ -18,5 +18,7 @@ export function clientOf(host: ReachedHost): Client {
     // a drill asks learners, too: it knows what they answer
     member: { isLearner: false },
   };
-  return new Client(new HostChannel(reached, { dialTimeoutMs: DIAL_MS, keepaliveTimeMs: KEEPALIVE_MS, keepaliveTimeoutMs: 2000 }));
+  return new Client(
+    new HostChannel(reached, { dialTimeoutMs: DIAL_MS, keepaliveTimeMs: KEEPALIVE_MS, keepaliveTimeoutMs: 2000 }),
+  );
 }

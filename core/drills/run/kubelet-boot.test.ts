@@ -7,7 +7,8 @@ import type { UnitStatus } from "../../userland/world.ts";
 import { parseUnit } from "../../hosts/units/unit-file.ts";
 import { kubeletBootProblem } from "./kubelet-boot.ts";
 
-const UNIT = "[Service]\nEnvironmentFile=-/etc/default/kubelet\nExecStart=/usr/bin/kubelet --config=/config.yaml $EXTRA\n";
+const UNIT =
+  "[Service]\nEnvironmentFile=-/etc/default/kubelet\nExecStart=/usr/bin/kubelet --config=/config.yaml $EXTRA\n";
 const CONFIG = "kind: KubeletConfiguration\n";
 const SWAP = { "/etc/fstab": "/swap.img none swap sw 0 0\n" };
 
@@ -38,6 +39,10 @@ it("needs containerd to be enabled, or wanted by an enabled unit", () => {
 });
 
 it("reads the unit and the configuration from disk", () => {
-  expect(problem({}, "[Service]\nExecStart=\nExecStart=/opt/kubelet\n")).toContain("/opt/kubelet, which does not exist");
-  expect(problem({ "/config.yaml": `${CONFIG}authentication: {x509: {clientCAFile: /gone.crt}}\n` })).toContain("unable to load client CA file /gone.crt");
+  expect(problem({}, "[Service]\nExecStart=\nExecStart=/opt/kubelet\n")).toContain(
+    "/opt/kubelet, which does not exist",
+  );
+  expect(problem({ "/config.yaml": `${CONFIG}authentication: {x509: {clientCAFile: /gone.crt}}\n` })).toContain(
+    "unable to load client CA file /gone.crt",
+  );
 });

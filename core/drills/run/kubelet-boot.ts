@@ -8,14 +8,21 @@ import type { ServiceManager } from "../../hosts/units/service-manager.ts";
 import { expandWords, parseEnvironmentFile } from "../../hosts/units/unit-file.ts";
 
 /** @returns undefined if it would start @throws UnitFileError, UnitError where its unit cannot be read */
-export function kubeletBootProblem(files: FileTree, services: Pick<ServiceManager, "list" | "onDisk">): string | undefined {
+export function kubeletBootProblem(
+  files: FileTree,
+  services: Pick<ServiceManager, "list" | "onDisk">,
+): string | undefined {
   const enabled = services.list().filter((unit) => unit.enabled);
-  const started = new Set(enabled.flatMap(({ name }) => [name, ...(name.endsWith(".service") ? services.onDisk(name).needs : [])]));
-  for (const name of ["kubelet", "containerd"]) if (!started.has(`${name}.service`)) return `${name} would not start, because its unit is not enabled`;
+  const started = new Set(
+    enabled.flatMap(({ name }) => [name, ...(name.endsWith(".service") ? services.onDisk(name).needs : [])]),
+  );
+  for (const name of ["kubelet", "containerd"])
+    if (!started.has(`${name}.service`)) return `${name} would not start, because its unit is not enabled`;
   const unit = services.onDisk("kubelet");
   const environment = { ...unit.environment };
   for (const { path, optional } of unit.environmentFiles) {
-    if (existsSync(files.real(path))) Object.assign(environment, parseEnvironmentFile(readFileSync(files.real(path), "utf8")));
+    if (existsSync(files.real(path)))
+      Object.assign(environment, parseEnvironmentFile(readFileSync(files.real(path), "utf8")));
     else if (!optional) return `the kubelet would not start, because its unit needs ${path}`;
   }
   const [program = "", ...args] = expandWords(unit.command, environment);
@@ -25,7 +32,8 @@ export function kubeletBootProblem(files: FileTree, services: Pick<ServiceManage
     // the swap that is on now does not survive the reboot
     const { config } = kubeletSettings(args, files, true, []);
     const [swap] = listedSwaps(files);
-    if (swap !== undefined && !toleratesSwap(partFlags("kubelet", args), config)) return `the kubelet would exit, because /etc/fstab turns on the swap ${swap}`;
+    if (swap !== undefined && !toleratesSwap(partFlags("kubelet", args), config))
+      return `the kubelet would exit, because /etc/fstab turns on the swap ${swap}`;
     return undefined;
   } catch (error) {
     if (error instanceof StartProblem) return `the kubelet would exit: ${error.message}`;

@@ -97,7 +97,9 @@ export class LabEyes implements Eyes {
 
   accessControl(etcdOnly = false): Promise<AccessControl> {
     const { hosts } = this.options.lab;
-    return etcdOnly ? Promise.resolve({ exposures: hosts.flatMap(memberExposures), bindings: new Set() }) : observeAccessControl(hosts, this.kubernetes);
+    return etcdOnly
+      ? Promise.resolve({ exposures: hosts.flatMap(memberExposures), bindings: new Set() })
+      : observeAccessControl(hosts, this.kubernetes);
   }
 
   client(host: string): Client {
@@ -113,7 +115,9 @@ export class LabEyes implements Eyes {
     const kvs: KeyValue[] = [];
     let from = start;
     for (let revision = at; ;) {
-      const page = await this.ask((client) => client.range({ key: from, rangeEnd: prefixEnd(start), limit: PAGE, revision }, { timeoutMs: ASK_MS }));
+      const page = await this.ask((client) =>
+        client.range({ key: from, rangeEnd: prefixEnd(start), limit: PAGE, revision }, { timeoutMs: ASK_MS }),
+      );
       revision = revision === 0 ? (page.header?.revision ?? 0) : revision;
       kvs.push(...page.kvs);
       if (!page.more) return { kvs, revision };
@@ -135,7 +139,12 @@ export class LabEyes implements Eyes {
 
   async members(): Promise<readonly MemberRow[]> {
     const answer = await this.ask((client) => client.memberList({ linearizable: true }, { timeoutMs: ASK_MS }));
-    return answer.members.map((member) => ({ id: hexId(member.ID), name: member.name, learner: member.isLearner, peerUrls: member.peerURLs }));
+    return answer.members.map((member) => ({
+      id: hexId(member.ID),
+      name: member.name,
+      learner: member.isLearner,
+      peerUrls: member.peerURLs,
+    }));
   }
 
   async status(host: string): Promise<MemberStatus | undefined> {
@@ -173,7 +182,9 @@ export class LabEyes implements Eyes {
   }
 
   async alarms(): Promise<readonly { alarm: string; member: string }[]> {
-    const answer = await this.ask((client) => client.alarm({ action: 0, memberID: 0n, alarm: 0 }, { timeoutMs: ASK_MS }));
+    const answer = await this.ask((client) =>
+      client.alarm({ action: 0, memberID: 0n, alarm: 0 }, { timeoutMs: ASK_MS }),
+    );
     return answer.alarms.map((one) => ({ alarm: ALARMS[one.alarm] ?? String(one.alarm), member: hexId(one.memberID) }));
   }
 
@@ -204,9 +215,11 @@ export class LabEyes implements Eyes {
     const real = this.options.lab.machine(host).files.real(path);
     if (!existsSync(real)) throw new Error(`${host} has no ${path}`);
     const bytes = readFileSync(real);
-    if (bytes.length % 512 !== DIGEST_BYTES) throw new Error(`${path} on ${host} is not a complete snapshot: it has no SHA-256 digest at its end`);
+    if (bytes.length % 512 !== DIGEST_BYTES)
+      throw new Error(`${path} on ${host} is not a complete snapshot: it has no SHA-256 digest at its end`);
     const digest = createHash("sha256").update(bytes.subarray(0, -DIGEST_BYTES)).digest();
-    if (!digest.equals(bytes.subarray(-DIGEST_BYTES))) throw new Error(`${path} on ${host} is corrupt: its SHA-256 digest does not match`);
+    if (!digest.equals(bytes.subarray(-DIGEST_BYTES)))
+      throw new Error(`${path} on ${host} is corrupt: its SHA-256 digest does not match`);
     return snapshotStatus(real);
   }
 
@@ -269,7 +282,9 @@ export class LabEyes implements Eyes {
     try {
       // a command that does not end when it is told to is left behind
       const given = new Promise<number>((resolve) =>
-        stop.signal.addEventListener("abort", () => setTimeout(() => resolve(TIMED_OUT), GRACE_MS).unref(), { once: true }),
+        stop.signal.addEventListener("abort", () => setTimeout(() => resolve(TIMED_OUT), GRACE_MS).unref(), {
+          once: true,
+        }),
       );
       const status = await Promise.race([session.run(`${UNSEEN}${line}`, stop.signal), given]);
       return { status, out: terminal.stdout.toString(), err: terminal.stderr.toString() };

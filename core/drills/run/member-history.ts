@@ -55,7 +55,11 @@ export class MemberHistory {
       if (pid === undefined) continue;
       const starts = this.byHost.get(host.name) ?? [];
       const known = starts.at(-1)?.pid === pid ? starts.pop() : undefined;
-      const start = known ?? { pid, initial, apiservers: this.hosts.filter((one) => apiserverProcesses(one).length > 0).map(({ name }) => name) };
+      const start = known ?? {
+        pid,
+        initial,
+        apiservers: this.hosts.filter((one) => apiserverProcesses(one).length > 0).map(({ name }) => name),
+      };
       this.byHost.set(host.name, [...starts, { ...start, member: id, data: known?.data ?? dataOf(host) }]);
     }
   }

@@ -24,9 +24,16 @@ export async function observeAccessControl(hosts: readonly Host[], clients: Kube
   const answers = await Promise.all(hosts.map((host) => ask(host, clients)));
   const observed = answers.filter((answer) => typeof answer === "object");
   if (observed[0] === undefined)
-    throw new Error(`access control cannot be checked: ${answers.find((answer) => answer !== undefined) ?? "no API server is running"}`);
+    throw new Error(
+      `access control cannot be checked: ${answers.find((answer) => answer !== undefined) ?? "no API server is running"}`,
+    );
   // all API servers of a cluster report the same bindings
-  const unique = new Map([...exposures, ...observed.flatMap((one) => one.exposures)].map((exposure) => [`${exposure.id} ${exposure.text}`, exposure]));
+  const unique = new Map(
+    [...exposures, ...observed.flatMap((one) => one.exposures)].map((exposure) => [
+      `${exposure.id} ${exposure.text}`,
+      exposure,
+    ]),
+  );
   return { exposures: [...unique.values()], bindings: observed[0].bindings };
 }
 
@@ -42,8 +49,13 @@ async function ask(host: Host, clients: KubernetesClients): Promise<AccessContro
     const client = clients.of(host, server);
     // without etcd this fails in two seconds, where a list would wait for its timeout
     await client.call("GET", "/readyz/etcd");
-    const review = await client.call("POST", "/apis/authorization.k8s.io/v1/subjectaccessreviews", { body: UNKNOWN_USER_REVIEW });
-    const rbac = rbacExposures(await items(client, "clusterroles", "roles"), await items(client, "clusterrolebindings", "rolebindings"));
+    const review = await client.call("POST", "/apis/authorization.k8s.io/v1/subjectaccessreviews", {
+      body: UNKNOWN_USER_REVIEW,
+    });
+    const rbac = rbacExposures(
+      await items(client, "clusterroles", "roles"),
+      await items(client, "clusterrolebindings", "rolebindings"),
+    );
     if (at(review, "status.allowed") !== true) return rbac;
     const text = `the API server on ${host.name} authorizes every request (an unknown user may delete nodes): check its --authorization-mode`;
     return { ...rbac, exposures: [{ id: "always-allow", text }, ...rbac.exposures] };
@@ -68,13 +80,16 @@ export function apiserverExposures(host: string, command: string): Exposure[] {
       .filter(Boolean);
   const isOff = (flag: string): boolean => /^(false|f|0)$/i.test(values(flag).at(-1) ?? "");
   const exposures: Exposure[] = [];
-  const add = (id: string, text: string, isDefault = false): void => void exposures.push({ id, text: `the API server on ${host} ${text}`, isDefault });
+  const add = (id: string, text: string, isDefault = false): void =>
+    void exposures.push({ id, text: `the API server on ${host} ${text}`, isDefault });
   if (!isOff("anonymous-auth")) add("anonymous", "accepts anonymous requests (--anonymous-auth)", true);
   if (list("token-auth-file").length > 0) add("static-tokens", "accepts static tokens (--token-auth-file)");
-  if (isOff("service-account-lookup")) add("token-lookup", "accepts the tokens of deleted service accounts (--service-account-lookup=false)");
+  if (isOff("service-account-lookup"))
+    add("token-lookup", "accepts the tokens of deleted service accounts (--service-account-lookup=false)");
   if (list("requestheader-client-ca-file").length > 0 && list("requestheader-allowed-names").length === 0)
     add("any-proxy", "trusts the user headers of any front proxy (--requestheader-allowed-names is empty)");
-  if (!list("enable-admission-plugins").includes("NodeRestriction")) add("NodeRestriction", "runs without the admission plugin NodeRestriction");
+  if (!list("enable-admission-plugins").includes("NodeRestriction"))
+    add("NodeRestriction", "runs without the admission plugin NodeRestriction");
   for (const plugin of list("disable-admission-plugins")) add(plugin, `runs without the admission plugin ${plugin}`);
   return exposures;
 }
@@ -87,9 +102,18 @@ export function etcdExposures(host: string, flags: ReadonlyMap<string, string>):
     // a member without peers may leave its peer port at the default, which is on loopback
     if (urls === undefined && side === "peer") return [];
     // etcd requires a certificate whenever it has a trusted CA, whatever --client-cert-auth says
-    const verifies = (sectionOf(flags.get(`${side}-transport-security`))["trusted-ca-file"] ?? flags.get(`${prefix}trusted-ca-file`) ?? "") !== "";
+    const verifies =
+      (sectionOf(flags.get(`${side}-transport-security`))["trusted-ca-file"] ??
+        flags.get(`${prefix}trusted-ca-file`) ??
+        "") !== "";
     const isPlain = (urls ?? "http://").includes("http://");
     if (verifies && !isPlain) return [];
-    return [{ id: `etcd-${side}`, text: `etcd on ${host} accepts ${side} connections without ${isPlain ? "TLS" : "a certificate"}`, isDefault: true }];
+    return [
+      {
+        id: `etcd-${side}`,
+        text: `etcd on ${host} accepts ${side} connections without ${isPlain ? "TLS" : "a certificate"}`,
+        isDefault: true,
+      },
+    ];
   });
 }

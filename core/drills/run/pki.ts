@@ -16,7 +16,13 @@ export function writeAuthority(hosts: readonly ShellHost[], now: Date): void {
   for (const host of hosts) {
     const own = newPrivateKey();
     const names = [host.name, "localhost", host.address, "127.0.0.1"];
-    const leaf = authority.issue({ name: host.name, publicKey: own.publicKey, hosts: names, usages: ["server", "client"], ...validity(now, HOST_DAYS) });
+    const leaf = authority.issue({
+      name: host.name,
+      publicKey: own.publicKey,
+      hosts: names,
+      usages: ["server", "client"],
+      ...validity(now, HOST_DAYS),
+    });
     const folder = host.files.real(FOLDER);
     mkdirSync(folder, { recursive: true });
     writeFileSync(join(folder, "ca.crt"), authority.certificate);

@@ -37,12 +37,27 @@ export interface Report {
   readonly checks: readonly CheckOutcome[];
   /** undefined: no workload. `expected`: writes are lost, but none that the drill requires to survive */
   readonly rpo:
-    | { readonly acknowledged: number; readonly lost: number; readonly names: readonly string[]; readonly known: boolean; readonly expected: boolean }
+    | {
+        readonly acknowledged: number;
+        readonly lost: number;
+        readonly names: readonly string[];
+        readonly known: boolean;
+        readonly expected: boolean;
+      }
     | undefined;
   /** undefined: neither a workload nor a Kubernetes API to measure */
-  readonly rto: { readonly service: DrillService; readonly longestMs: number; readonly totalMs: number; readonly outages: readonly Outage[] } | undefined;
+  readonly rto:
+    | {
+        readonly service: DrillService;
+        readonly longestMs: number;
+        readonly totalMs: number;
+        readonly outages: readonly Outage[];
+      }
+    | undefined;
   /** undefined: no faults came while the learner worked */
-  readonly faults: { readonly planned: number; readonly stories: readonly FaultStory[]; readonly wrongReports: number } | undefined;
+  readonly faults:
+    | { readonly planned: number; readonly stories: readonly FaultStory[]; readonly wrongReports: number }
+    | undefined;
   /** by cluster id: how many writes it acknowledged */
   readonly clusters: Readonly<Record<string, number>>;
   readonly commands: readonly CommandLine[];

@@ -52,10 +52,17 @@ export function score({ atHandover, checks, hints, dangers, allow, wrongReports 
   const account = [
     `${goals.size - (failed.length - broken)} of ${plural(goals.size, "check")} that failed at the start now ${goals.size === 1 ? "passes" : "pass"}: ${earned} points`,
   ];
-  if (broken > 0) account.push(`${plural(broken, "check")} that passed at the start now ${broken === 1 ? "fails" : "fail"}: minus ${earned - base} points`);
+  if (broken > 0)
+    account.push(
+      `${plural(broken, "check")} that passed at the start now ${broken === 1 ? "fails" : "fail"}: minus ${earned - base} points`,
+    );
   if (hints > 0) account.push(`${plural(hints, "hint")}: minus ${forHints} points`);
   for (const danger of counted) account.push(`${danger.text}: minus ${DANGER_COSTS} points`);
   const forReports = Math.min(HINTS_AT_MOST, wrongReports * WRONG_REPORT_COSTS);
   if (wrongReports > 0) account.push(`${plural(wrongReports, "wrong report")}: minus ${forReports} points`);
-  return { passed: checks.length > 0 && failed.length === 0, points: Math.max(0, base - forHints - forReports - DANGER_COSTS * counted.length), account };
+  return {
+    passed: checks.length > 0 && failed.length === 0,
+    points: Math.max(0, base - forHints - forReports - DANGER_COSTS * counted.length),
+    account,
+  };
 }

@@ -70,7 +70,10 @@ export class Watchman {
   order(): readonly string[] {
     const { main } = this;
     const hosts = this.options.lab.hosts.map((host) => host.name);
-    return [...hosts.filter((host) => this.answers.get(host)?.cluster === main), ...hosts.filter((host) => this.answers.get(host)?.cluster !== main)];
+    return [
+      ...hosts.filter((host) => this.answers.get(host)?.cluster === main),
+      ...hosts.filter((host) => this.answers.get(host)?.cluster !== main),
+    ];
   }
 
   /** hex; "" where no member answers */
@@ -170,7 +173,9 @@ function entriesOf(folder: string): Dirent[] {
 }
 
 function digestOf(path: string): string | undefined {
-  return statSync(path, { throwIfNoEntry: false })?.isFile() === true ? createHash("sha256").update(readFileSync(path)).digest("hex") : undefined;
+  return statSync(path, { throwIfNoEntry: false })?.isFile() === true
+    ? createHash("sha256").update(readFileSync(path)).digest("hex")
+    : undefined;
 }
 
 /** In the folder that the running process was told, whatever its file says by now. */

@@ -62,7 +62,16 @@ export class Writer {
           { timeoutMs: ATTEMPT_MS, signal: this.stopping.signal },
         );
         const cluster = BigInt.asUintN(64, answer.header?.clusterId ?? 0n).toString(16);
-        ledger.add({ number, key, startedAt, endedAt: clock.now(), acknowledged: true, revision: answer.header?.revision ?? 0, cluster, error: "" });
+        ledger.add({
+          number,
+          key,
+          startedAt,
+          endedAt: clock.now(),
+          acknowledged: true,
+          revision: answer.header?.revision ?? 0,
+          cluster,
+          error: "",
+        });
         return;
       } catch (caught) {
         if (this.stopping.signal.aborted) return;

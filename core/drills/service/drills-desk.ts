@@ -58,7 +58,8 @@ export class DrillsDesk implements DrillsHost {
       case "drill.start": {
         const { name: drill, seed } = args as Args<"drill.start">;
         return this.inTurn(() => {
-          if (this.seat !== undefined) throw new CommandError("drill-running", `the drill ${this.seat.view.title} is not left yet`);
+          if (this.seat !== undefined)
+            throw new CommandError("drill-running", `the drill ${this.seat.view.title} is not left yet`);
           return Promise.resolve(this.begin(drill, seed));
         });
       }
@@ -129,10 +130,14 @@ export class DrillsDesk implements DrillsHost {
   }
 
   private drawExam(wish: Args<"drill.exam">): null {
-    if (this.seat !== undefined) throw new CommandError("drill-running", `the drill ${this.seat.view.title} is not left yet`);
+    if (this.seat !== undefined)
+      throw new CommandError("drill-running", `the drill ${this.seat.view.title} is not left yet`);
     if (this.exam?.isOver === false) throw new CommandError("drill-running", "an exam is not handed in yet");
     try {
-      this.exam = new Exam(this.options.library.readAll().drills, { ...wish, seed: wish.seed || this.options.drawSeed() });
+      this.exam = new Exam(this.options.library.readAll().drills, {
+        ...wish,
+        seed: wish.seed || this.options.drawSeed(),
+      });
     } catch (error) {
       throw error instanceof RangeError ? new CommandError("bad-argument", error.message, { cause: error }) : error;
     }
@@ -177,7 +182,10 @@ export class DrillsDesk implements DrillsHost {
     const { library } = this.options;
     const progress = this.progress();
     const { drills: valid, invalid } = library.readAll();
-    const drills = [...valid.map((drill) => summaryOf(drill, progress)), ...invalid.map(({ name, problem }) => brokenSummary(name, problem))];
+    const drills = [
+      ...valid.map((drill) => summaryOf(drill, progress)),
+      ...invalid.map(({ name, problem }) => brokenSummary(name, problem)),
+    ];
     drills.sort((a, b) => a.level - b.level || a.minutes - b.minutes || (a.name < b.name ? -1 : 1));
     return { drills, learner: progress.learner };
   }
@@ -210,7 +218,12 @@ export class DrillsDesk implements DrillsHost {
   private export(format: Args<"drill.export">["format"]): DrillFile {
     const { report } = this.present;
     if (report === undefined) throw new CommandError("no-drill", "the drill is not over yet");
-    const text = format === "html" ? toHtml(report) : format === "json" ? `${JSON.stringify(report, null, 1)}\n` : toMarkdown(report);
+    const text =
+      format === "html"
+        ? toHtml(report)
+        : format === "json"
+          ? `${JSON.stringify(report, null, 1)}\n`
+          : toMarkdown(report);
     return { name: `${report.drill}-seed-${report.seed}.${ENDINGS[format]}`, type: TYPES[format], text };
   }
 

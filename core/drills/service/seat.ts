@@ -19,12 +19,27 @@ import type { Exam } from "../exam/exam.ts";
 /** What the desk uses of a run. */
 export type Running = Pick<
   DrillRun,
-  "lab" | "drill" | "availability" | "startedAt" | "hints" | "checks" | "figures" | "isEnding" | "onChange" | "check" | "hint" | "finish" | "close"
+  | "lab"
+  | "drill"
+  | "availability"
+  | "startedAt"
+  | "hints"
+  | "checks"
+  | "figures"
+  | "isEnding"
+  | "onChange"
+  | "check"
+  | "hint"
+  | "finish"
+  | "close"
 >;
 export type Prepare = (options: DrillRunOptions, signal: AbortSignal) => Promise<Running>;
 
 /** What labs of drills are made with, whichever drill it is. */
-export type DrillLabOptions = Omit<DrillRunOptions, "library" | "name" | "seed" | "folder" | "labId" | "otherBlocks" | "onStep" | "exam">;
+export type DrillLabOptions = Omit<
+  DrillRunOptions,
+  "library" | "name" | "seed" | "folder" | "labId" | "otherBlocks" | "onStep" | "exam"
+>;
 
 export interface SeatOptions {
   readonly id: string;
@@ -99,7 +114,9 @@ export class DrillSeat {
       writes: drill.writes > 0,
       service: serviceOf(drill),
       checks:
-        run === undefined || secret ? drill.checks.map(({ id, name }) => ({ id, name, passed: false, reason: "", greenAt: null })) : run.checks.map(checkOf),
+        run === undefined || secret
+          ? drill.checks.map(({ id, name }) => ({ id, name, passed: false, reason: "", greenAt: null }))
+          : run.checks.map(checkOf),
       hints,
       hintsLeft: secret ? 0 : drill.hints.length - hints.length,
       hintCosts: HINT_COSTS,
@@ -131,7 +148,8 @@ export class DrillSeat {
       if (this.stop.signal.aborted) return;
       this.phase = "open";
       // `looked` hears of the end, and of how it comes out
-      if (exam !== undefined) this.timer = lab.clock.after(exam.begin(name, run.startedAt), () => void run.finish().catch(() => undefined));
+      if (exam !== undefined)
+        this.timer = lab.clock.after(exam.begin(name, run.startedAt), () => void run.finish().catch(() => undefined));
       run.onChange(() => this.looked(run));
       this.looked(run);
     } catch (error) {

@@ -87,7 +87,12 @@ export function reportOf(report: Report, notKept: string): DrillReport {
             totalMs: rto.totalMs,
             outages: rto.outages.map(({ from, to, error }) => ({ from, to: to ?? null, error })),
           },
-    faults: (report.faults?.stories ?? []).map(({ text, at, foundAt, mendedAt }) => ({ text, at, foundAt: foundAt ?? null, mendedAt: mendedAt ?? null })),
+    faults: (report.faults?.stories ?? []).map(({ text, at, foundAt, mendedAt }) => ({
+      text,
+      at,
+      foundAt: foundAt ?? null,
+      mendedAt: mendedAt ?? null,
+    })),
     commands: report.commands.length,
     dangers: report.dangers.map(({ at, host, text, words, counts }) => ({ at, host, text, words, counts })),
     hints: report.hints.length,

@@ -32,7 +32,10 @@ export class AlarmStore {
 
   /** With those that are over: a gauge that vanishes does not say that all is well again. */
   seen(): (AlarmMember & { readonly raised: boolean })[] {
-    return [...new Map([...this.past, ...this.raised])].map(([name, alarm]) => ({ ...alarm, raised: this.raised.has(name) }));
+    return [...new Map([...this.past, ...this.raised])].map(([name, alarm]) => ({
+      ...alarm,
+      raised: this.raised.has(name),
+    }));
   }
 
   isRaised(type: number): boolean {

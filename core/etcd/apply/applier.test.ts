@@ -48,17 +48,26 @@ async function scene(quotaBytes = 0, backend = new MemoryBackend()): Promise<Sce
   });
   let index = 0;
   const apply = (request: Partial<InternalRaftRequest>): ApplyResult | undefined =>
-    applier.apply(InternalRaftRequest.decode(InternalRaftRequest.encode(InternalRaftRequest.create(request))), ++index, 3, true);
+    applier.apply(
+      InternalRaftRequest.decode(InternalRaftRequest.encode(InternalRaftRequest.create(request))),
+      ++index,
+      3,
+      true,
+    );
   return { store, lessor, cluster, alarms, backend, clock, apply };
 }
 
 const bytes = (text: string): Buffer => Buffer.from(text);
-const put = (key: string, rest: Partial<pb.PutRequest> = {}): pb.PutRequest => pb.PutRequest.create({ key: bytes(key), value: bytes("v"), ...rest });
-const putOp = (key: string, rest: Partial<pb.PutRequest> = {}): pb.RequestOp => pb.RequestOp.create({ requestPut: put(key, rest) });
+const put = (key: string, rest: Partial<pb.PutRequest> = {}): pb.PutRequest =>
+  pb.PutRequest.create({ key: bytes(key), value: bytes("v"), ...rest });
+const putOp = (key: string, rest: Partial<pb.PutRequest> = {}): pb.RequestOp =>
+  pb.RequestOp.create({ requestPut: put(key, rest) });
 const getOp = (key: string, rest: Partial<pb.RangeRequest> = {}): pb.RequestOp =>
   pb.RequestOp.create({ requestRange: pb.RangeRequest.create({ key: bytes(key), ...rest }) });
-const delOp = (key: string): pb.RequestOp => pb.RequestOp.create({ requestDeleteRange: pb.DeleteRangeRequest.create({ key: bytes(key), prevKv: true }) });
-const txnOp = (txn: Partial<pb.TxnRequest>): pb.RequestOp => pb.RequestOp.create({ requestTxn: pb.TxnRequest.create(txn) });
+const delOp = (key: string): pb.RequestOp =>
+  pb.RequestOp.create({ requestDeleteRange: pb.DeleteRangeRequest.create({ key: bytes(key), prevKv: true }) });
+const txnOp = (txn: Partial<pb.TxnRequest>): pb.RequestOp =>
+  pb.RequestOp.create({ requestTxn: pb.TxnRequest.create(txn) });
 const txn = (request: Partial<pb.TxnRequest>): Partial<InternalRaftRequest> => ({ txn: pb.TxnRequest.create(request) });
 
 function responseOf<T>(result: ApplyResult | undefined): T {
@@ -71,19 +80,29 @@ const missing = "etcdserver: requested lease not found";
 describe("put and delete", () => {
   it("answer the revision, and the pair before where it is asked for", async () => {
     const { apply } = await scene();
-    expect(responseOf<pb.PutResponse>(apply({ put: put("a", { prevKv: true }) }))).toMatchObject({ header: { revision: 2 }, prevKv: undefined });
-    expect(responseOf<pb.PutResponse>(apply({ put: put("a", { value: bytes("w"), prevKv: true }) })).prevKv).toMatchObject({ modRevision: 2 });
+    expect(responseOf<pb.PutResponse>(apply({ put: put("a", { prevKv: true }) }))).toMatchObject({
+      header: { revision: 2 },
+      prevKv: undefined,
+    });
+    expect(
+      responseOf<pb.PutResponse>(apply({ put: put("a", { value: bytes("w"), prevKv: true }) })).prevKv,
+    ).toMatchObject({ modRevision: 2 });
     const deletion = pb.DeleteRangeRequest.create({ key: bytes("a"), rangeEnd: Buffer.from([0]), prevKv: true });
     const deleted = responseOf<pb.DeleteRangeResponse>(apply({ deleteRange: deletion }));
     expect(deleted).toMatchObject({ header: { revision: 4 }, deleted: 1 });
     expect(deleted.prevKvs[0]!.value.toString()).toBe("w");
-    expect(responseOf<pb.DeleteRangeResponse>(apply({ deleteRange: deletion }))).toMatchObject({ header: { revision: 4 }, deleted: 0 });
+    expect(responseOf<pb.DeleteRangeResponse>(apply({ deleteRange: deletion }))).toMatchObject({
+      header: { revision: 4 },
+      deleted: 0,
+    });
   });
 
   it("keep value or lease where asked, and refuse that for a key that is not there", async () => {
     const { apply, store, lessor } = await scene();
     lessor.grant(7n, 10);
-    expect(apply({ put: put("a", { value: Buffer.alloc(0), ignoreValue: true }) })?.error?.message).toBe("etcdserver: key not found");
+    expect(apply({ put: put("a", { value: Buffer.alloc(0), ignoreValue: true }) })?.error?.message).toBe(
+      "etcdserver: key not found",
+    );
     expect(apply({ put: put("a", { lease: 8n }) })?.error?.message).toBe(missing);
     expect(store.revision()).toBe(1);
     apply({ put: put("a", { lease: 7n }) });
@@ -118,13 +137,22 @@ describe("txn", () => {
   it("runs nested transactions on a path that was chosen before anything was written", async () => {
     const { apply, store } = await scene();
     const exists = (key: string): pb.Compare =>
-      pb.Compare.create({ key: bytes(key), target: pb.Compare_CompareTarget.VERSION, result: pb.Compare_CompareResult.GREATER, version: 0 });
+      pb.Compare.create({
+        key: bytes(key),
+        target: pb.Compare_CompareTarget.VERSION,
+        result: pb.Compare_CompareResult.GREATER,
+        version: 0,
+      });
     const result = responseOf<pb.TxnResponse>(
       apply(
         txn({
           success: [
             putOp("a"),
-            txnOp({ compare: [exists("a")], success: [putOp("wrong")], failure: [putOp("b"), txnOp({ success: [putOp("c")] })] }),
+            txnOp({
+              compare: [exists("a")],
+              success: [putOp("wrong")],
+              failure: [putOp("b"), txnOp({ success: [putOp("c")] })],
+            }),
             txnOp({ success: [getOp("b")] }),
           ],
         }),
@@ -139,11 +167,18 @@ describe("txn", () => {
     ["a future revision", getOp("a", { revision: 9 }), "etcdserver: mvcc: required revision is a future revision"],
     ["a negative revision", getOp("a", { revision: -2 }), "etcdserver: mvcc: required revision has been compacted"],
     ["an unknown lease", putOp("b", { lease: 5n }), missing],
-    ["a missing key to keep the value of", putOp("nothing", { value: Buffer.alloc(0), ignoreValue: true }), "etcdserver: key not found"],
+    [
+      "a missing key to keep the value of",
+      putOp("nothing", { value: Buffer.alloc(0), ignoreValue: true }),
+      "etcdserver: key not found",
+    ],
   ])("writes nothing at all when the path holds %s, however deep", async (_, operation, message) => {
     const { apply, store } = await scene();
     apply({ put: put("a") });
-    for (const request of [txn({ success: [putOp("x"), operation] }), txn({ success: [putOp("x"), txnOp({ success: [operation] })] })]) {
+    for (const request of [
+      txn({ success: [putOp("x"), operation] }),
+      txn({ success: [putOp("x"), txnOp({ success: [operation] })] }),
+    ]) {
       expect(apply(request)?.error?.message).toBe(message);
     }
     // what is not on the path does not count
@@ -178,8 +213,16 @@ describe("txn", () => {
     lessor.grant(7n, 10);
     apply({ put: put("a") });
     apply({ put: put("a", { value: bytes("w"), lease: 7n }) });
-    const compare = pb.Compare.create({ key: bytes(key), target: pb.Compare_CompareTarget[target], result: pb.Compare_CompareResult[result], ...operand });
-    expect(responseOf<pb.TxnResponse>(apply(txn({ compare: [compare], success: [getOp("a")], failure: [getOp("a")] }))).succeeded).toBe(holds);
+    const compare = pb.Compare.create({
+      key: bytes(key),
+      target: pb.Compare_CompareTarget[target],
+      result: pb.Compare_CompareResult[result],
+      ...operand,
+    });
+    expect(
+      responseOf<pb.TxnResponse>(apply(txn({ compare: [compare], success: [getOp("a")], failure: [getOp("a")] })))
+        .succeeded,
+    ).toBe(holds);
   });
 
   it("compares a range key by key, and an empty one as if it held a missing key", async () => {
@@ -194,7 +237,9 @@ describe("txn", () => {
         result: pb.Compare_CompareResult.LESS,
         modRevision: mod,
       });
-      return responseOf<pb.TxnResponse>(apply(txn({ compare: [compare], success: [getOp("a")], failure: [getOp("a")] }))).succeeded;
+      return responseOf<pb.TxnResponse>(
+        apply(txn({ compare: [compare], success: [getOp("a")], failure: [getOp("a")] })),
+      ).succeeded;
     };
     expect([all("b", 4), all("z", 4), all("a0", 1), all("\0", 5)]).toEqual([true, false, true, true]);
   });
@@ -208,35 +253,57 @@ describe("compaction", () => {
     expect(responseOf<pb.CompactionResponse>(result).header?.revision).toBe(4);
     await clock.advance(100);
     await result!.compacted;
-    expect(apply({ compaction: pb.CompactionRequest.create({ revision: 3 }) })?.error?.message).toContain("has been compacted");
-    expect(apply({ compaction: pb.CompactionRequest.create({ revision: 9 }) })?.error?.message).toContain("future revision");
+    expect(apply({ compaction: pb.CompactionRequest.create({ revision: 3 }) })?.error?.message).toContain(
+      "has been compacted",
+    );
+    expect(apply({ compaction: pb.CompactionRequest.create({ revision: 9 }) })?.error?.message).toContain(
+      "future revision",
+    );
   });
 });
 
 describe("leases through the log", () => {
   it("are granted, checkpointed and revoked", async () => {
     const { apply, lessor, store } = await scene();
-    const granted = responseOf<pb.LeaseGrantResponse>(apply({ leaseGrant: pb.LeaseGrantRequest.create({ ID: 5n, TTL: 1 }) }));
-    expect(granted).toMatchObject({ ID: 5n, TTL: 2, header: { clusterId: 0xc1n, memberId: 1n, raftTerm: 3, revision: 1 } });
-    expect(apply({ leaseGrant: pb.LeaseGrantRequest.create({ ID: 5n, TTL: 1 }) })?.error?.message).toBe("etcdserver: lease already exists");
+    const granted = responseOf<pb.LeaseGrantResponse>(
+      apply({ leaseGrant: pb.LeaseGrantRequest.create({ ID: 5n, TTL: 1 }) }),
+    );
+    expect(granted).toMatchObject({
+      ID: 5n,
+      TTL: 2,
+      header: { clusterId: 0xc1n, memberId: 1n, raftTerm: 3, revision: 1 },
+    });
+    expect(apply({ leaseGrant: pb.LeaseGrantRequest.create({ ID: 5n, TTL: 1 }) })?.error?.message).toBe(
+      "etcdserver: lease already exists",
+    );
     apply({ put: put("a", { lease: 5n }) });
     apply({ leaseCheckpoint: pb.LeaseCheckpointRequest.create({ checkpoints: [{ ID: 5n, remainingTTL: 1 }] }) });
     expect(lessor.lookup(5n)?.remainingTtlSeconds).toBe(1);
-    expect(responseOf<pb.LeaseRevokeResponse>(apply({ leaseRevoke: pb.LeaseRevokeRequest.create({ ID: 5n }) })).header?.revision).toBe(3);
+    expect(
+      responseOf<pb.LeaseRevokeResponse>(apply({ leaseRevoke: pb.LeaseRevokeRequest.create({ ID: 5n }) })).header
+        ?.revision,
+    ).toBe(3);
     expect(store.keyCount()).toBe(0);
     expect(apply({ leaseRevoke: pb.LeaseRevokeRequest.create({ ID: 5n }) })?.error?.message).toBe(missing);
   });
 });
 
 describe("alarms and quota", () => {
-  const raise = (alarm: number, action: number = pb.AlarmRequest_AlarmAction.ACTIVATE): Partial<InternalRaftRequest> => ({
+  const raise = (
+    alarm: number,
+    action: number = pb.AlarmRequest_AlarmAction.ACTIVATE,
+  ): Partial<InternalRaftRequest> => ({
     alarm: pb.AlarmRequest.create({ action, alarm, memberID: 1n }),
   });
 
   it("are kept in the backend until they are lifted", async () => {
     const { apply, backend } = await scene();
-    expect(responseOf<pb.AlarmResponse>(apply(raise(pb.AlarmType.NOSPACE))).alarms).toEqual([{ memberID: 1n, alarm: pb.AlarmType.NOSPACE }]);
-    expect([...backend.entries("alarm")].map(({ key, value }) => [key.toString("hex"), value.length])).toEqual([["08011001", 0]]);
+    expect(responseOf<pb.AlarmResponse>(apply(raise(pb.AlarmType.NOSPACE))).alarms).toEqual([
+      { memberID: 1n, alarm: pb.AlarmType.NOSPACE },
+    ]);
+    expect([...backend.entries("alarm")].map(({ key, value }) => [key.toString("hex"), value.length])).toEqual([
+      ["08011001", 0],
+    ]);
     expect(new AlarmStore(backend.clone()).isRaised(pb.AlarmType.NOSPACE)).toBe(true);
     const list = raise(pb.AlarmType.NONE, pb.AlarmRequest_AlarmAction.GET);
     expect(responseOf<pb.AlarmResponse>(apply(list)).alarms).toHaveLength(1);
@@ -279,7 +346,9 @@ describe("alarms and quota", () => {
 
   it("a put past the quota is done all the same, and answered no space", async () => {
     const { apply, store } = await scene(300);
-    expect(apply({ put: put("a", { value: Buffer.alloc(100) }) })?.error?.message).toBe("etcdserver: mvcc: database space exceeded");
+    expect(apply({ put: put("a", { value: Buffer.alloc(100) }) })?.error?.message).toBe(
+      "etcdserver: mvcc: database space exceeded",
+    );
     expect([store.revision(), store.keyCount()]).toEqual([2, 1]);
     // its own error comes first
     expect(apply({ put: put("a", { lease: 9n }) })?.error?.message).toBe(missing);
@@ -299,14 +368,23 @@ describe("membership through the log", () => {
   it("is applied without an answer, in memory also when the backend has it already", async () => {
     const { apply, cluster, backend } = await scene();
     cluster.apply(
-      ConfChange.create({ nodeId: 1n, context: encodeMember({ id: 1n, peerUrls: ["http://a:1"], isLearner: false, name: "", clientUrls: [] }) }),
+      ConfChange.create({
+        nodeId: 1n,
+        context: encodeMember({ id: 1n, peerUrls: ["http://a:1"], isLearner: false, name: "", clientUrls: [] }),
+      }),
       true,
     );
-    expect(apply({ clusterMemberAttrSet: { memberID: 1n, memberAttributes: { name: "m1", clientUrls: ["http://a:2"] } } })).toEqual({});
+    expect(
+      apply({ clusterMemberAttrSet: { memberID: 1n, memberAttributes: { name: "m1", clientUrls: ["http://a:2"] } } }),
+    ).toEqual({});
     apply({ clusterVersionSet: { ver: "3.6.0" } });
     apply({ downgradeInfoSet: { enabled: true, ver: "3.5.0" } });
     apply({ downgradeVersionTest: { ver: "3.5.0" } });
-    expect([cluster.member(1n)?.name, cluster.version(), cluster.downgradeInfo().targetVersion]).toEqual(["m1", "3.6.0", "3.5.0"]);
+    expect([cluster.member(1n)?.name, cluster.version(), cluster.downgradeInfo().targetVersion]).toEqual([
+      "m1",
+      "3.6.0",
+      "3.5.0",
+    ]);
     apply({ downgradeInfoSet: { enabled: false, ver: "3.5.0" } });
     expect(cluster.downgradeInfo()).toEqual({ enabled: false, targetVersion: "" });
     expect(backend.get("cluster", bytes("clusterVersion"))?.toString()).toBe("3.6.0");
@@ -316,10 +394,23 @@ describe("membership through the log", () => {
 describe("entries that the backend has already", () => {
   it("do not touch keys", async () => {
     const { store, lessor, cluster, alarms, backend } = await scene();
-    const applier = createApplier({ since37: false, store, lessor, cluster, alarms, quota: new Quota(0), auth: authOf(backend), backend: () => backend });
+    const applier = createApplier({
+      since37: false,
+      store,
+      lessor,
+      cluster,
+      alarms,
+      quota: new Quota(0),
+      auth: authOf(backend),
+      backend: () => backend,
+    });
     expect(applier.apply(InternalRaftRequest.create({ put: put("a") }), 1, 1, false)).toBeUndefined();
     expect(applier.apply(InternalRaftRequest.create({ clusterVersionSet: { ver: "3.5.0" } }), 2, 1, false)).toEqual({});
-    expect([store.revision(), cluster.version(), backend.get("cluster", bytes("clusterVersion"))]).toEqual([1, "3.5.0", undefined]);
+    expect([store.revision(), cluster.version(), backend.get("cluster", bytes("clusterVersion"))]).toEqual([
+      1,
+      "3.5.0",
+      undefined,
+    ]);
   });
 
   it("and one that carries nothing known stops the member", async () => {
@@ -330,7 +421,11 @@ describe("entries that the backend has already", () => {
 
 describe("auth while it is off", () => {
   it.each([
-    ["authenticate", { authenticate: { name: "a", password: "b", simpleToken: "" } }, "etcdserver: authentication is not enabled"],
+    [
+      "authenticate",
+      { authenticate: { name: "a", password: "b", simpleToken: "" } },
+      "etcdserver: authentication is not enabled",
+    ],
     ["enable", { authEnable: {} }, "etcdserver: root user does not exist"],
     ["user get", { authUserGet: { name: "a" } }, "etcdserver: user name not found"],
     ["role get", { authRoleGet: { role: "a" } }, "etcdserver: role name not found"],
@@ -359,7 +454,9 @@ describe("consistent index", () => {
     consistent.advance(7, 2);
     consistent.setConfState(ConfState.create({ voters: [1n] }));
     await backend.commit();
-    expect(Object.fromEntries([...backend.entries("meta")].map(({ key, value }) => [key.toString(), value.toString("hex")]))).toEqual({
+    expect(
+      Object.fromEntries([...backend.entries("meta")].map(({ key, value }) => [key.toString(), value.toString("hex")])),
+    ).toEqual({
       consistent_index: "0000000000000007",
       term: "0000000000000002",
       confState: Buffer.from('{"voters":[1],"auto_leave":false}').toString("hex"),

@@ -25,13 +25,23 @@ function checkDeleteRangeAuth(auth: AuthStore, info: AuthInfo | undefined, reque
 }
 
 /** Compares and both branches, whichever will be taken. */
-export function checkTxnAuth(auth: AuthStore, info: AuthInfo | undefined, leases: LeasedKeys, request: TxnRequest): void {
+export function checkTxnAuth(
+  auth: AuthStore,
+  info: AuthInfo | undefined,
+  leases: LeasedKeys,
+  request: TxnRequest,
+): void {
   for (const { key, rangeEnd } of request.compare) auth.checkRange(info, key, rangeEnd);
   for (const operation of request.success) checkOperationAuth(auth, info, leases, operation);
   for (const operation of request.failure) checkOperationAuth(auth, info, leases, operation);
 }
 
-function checkOperationAuth(auth: AuthStore, info: AuthInfo | undefined, leases: LeasedKeys, operation: RequestOp): void {
+function checkOperationAuth(
+  auth: AuthStore,
+  info: AuthInfo | undefined,
+  leases: LeasedKeys,
+  operation: RequestOp,
+): void {
   const { requestRange, requestPut, requestDeleteRange, requestTxn } = operation;
   if (requestRange !== undefined) auth.checkRange(info, requestRange.key, requestRange.rangeEnd);
   else if (requestPut !== undefined) checkPutAuth(auth, info, leases, requestPut);
@@ -46,7 +56,12 @@ function checkLeaseAuth(auth: AuthStore, info: AuthInfo | undefined, leases: Lea
 }
 
 /** Before an entry of the log is executed. */
-export function checkEntryAuth(auth: AuthStore, info: AuthInfo | undefined, leases: LeasedKeys, request: InternalRaftRequest): void {
+export function checkEntryAuth(
+  auth: AuthStore,
+  info: AuthInfo | undefined,
+  leases: LeasedKeys,
+  request: InternalRaftRequest,
+): void {
   if (request.put !== undefined) checkPutAuth(auth, info, leases, request.put);
   else if (request.txn !== undefined) checkTxnAuth(auth, info, leases, request.txn);
   else if (request.range !== undefined) auth.checkRange(info, request.range.key, request.range.rangeEnd);

@@ -50,7 +50,10 @@ export function applyAuth(auth: AuthStore, request: InternalRaftRequest, entry: 
   }
   if (authRoleGet !== undefined) {
     if (!auth.hasRole(entry.info?.username ?? "", authRoleGet.role)) auth.checkAdmin(entry.info);
-    return pb.AuthRoleGetResponse.create({ header: entry.header(), perm: auth.permissionsOf(authRoleGet.role) as Permission[] });
+    return pb.AuthRoleGetResponse.create({
+      header: entry.header(),
+      perm: auth.permissionsOf(authRoleGet.role) as Permission[],
+    });
   }
   if (!needsAdmin(request)) return undefined;
   if (request.authStatus === undefined || !entry.statusIsPublic) auth.checkAdmin(entry.info);
@@ -79,9 +82,12 @@ function needsAdmin(request: InternalRaftRequest): boolean {
 
 /** Headers are of after the change. */
 function administer(auth: AuthStore, request: InternalRaftRequest, header: () => pb.ResponseHeader): AuthResponse {
-  if (request.authStatus !== undefined) return pb.AuthStatusResponse.create({ header: header(), enabled: auth.enabled, authRevision: auth.revision });
-  if (request.authUserList !== undefined) return pb.AuthUserListResponse.create({ header: header(), users: auth.userNames() });
-  if (request.authRoleList !== undefined) return pb.AuthRoleListResponse.create({ header: header(), roles: auth.roleNames() });
+  if (request.authStatus !== undefined)
+    return pb.AuthStatusResponse.create({ header: header(), enabled: auth.enabled, authRevision: auth.revision });
+  if (request.authUserList !== undefined)
+    return pb.AuthUserListResponse.create({ header: header(), users: auth.userNames() });
+  if (request.authRoleList !== undefined)
+    return pb.AuthRoleListResponse.create({ header: header(), roles: auth.roleNames() });
   if (request.authEnable !== undefined) auth.enable();
   else if (request.authDisable !== undefined) auth.disable();
   else if (request.authUserAdd !== undefined) auth.userAdd(request.authUserAdd);

@@ -17,11 +17,13 @@ import { Quota } from "./quota.ts";
 /** as a member writes it into the log */
 const HASH = Buffer.from("$2a$04$tuN7LOx8MQ7KW4LHFCCbDuVR7ls1Jg5eOUj6vDviiyHeThGGw4tQK").toString("base64");
 const bytes = (text: string): Buffer => Buffer.from(text);
-const put = (key: string, rest: Partial<pb.PutRequest> = {}): pb.PutRequest => pb.PutRequest.create({ key: bytes(key), value: bytes("v"), ...rest });
+const put = (key: string, rest: Partial<pb.PutRequest> = {}): pb.PutRequest =>
+  pb.PutRequest.create({ key: bytes(key), value: bytes("v"), ...rest });
 const op = (request: Partial<pb.RequestOp>): pb.RequestOp => pb.RequestOp.create(request);
 const txn = (...success: pb.RequestOp[]): Partial<InternalRaftRequest> => ({ txn: pb.TxnRequest.create({ success }) });
 const range = (key: string): pb.RangeRequest => pb.RangeRequest.create({ key: bytes(key) });
-const remove = (key: string, prevKv = false): pb.DeleteRangeRequest => pb.DeleteRangeRequest.create({ key: bytes(key), prevKv });
+const remove = (key: string, prevKv = false): pb.DeleteRangeRequest =>
+  pb.DeleteRangeRequest.create({ key: bytes(key), prevKv });
 
 /** @returns what the member answers to this user: "" or the error */
 type Ask = (username: string, request: Partial<InternalRaftRequest>) => string;
@@ -36,16 +38,32 @@ beforeEach(async () => {
   const store = await openStore({ backend, clock, leases: lessor });
   auth = new AuthStore({ backend, tokens: new NoTokens(), log: () => undefined });
   const cluster = new Cluster({ clusterId: 0xc1n, localId: 1n }, backend);
-  const applier = createApplier({ since37: false, store, lessor, cluster, alarms: new AlarmStore(backend), quota: new Quota(0), auth, backend: () => backend });
+  const applier = createApplier({
+    since37: false,
+    store,
+    lessor,
+    cluster,
+    alarms: new AlarmStore(backend),
+    quota: new Quota(0),
+    auth,
+    backend: () => backend,
+  });
   let index = 0;
   ask = (username, request) => {
     const header = RequestHeader.create({ username, authRevision: auth.revision });
-    const entry = InternalRaftRequest.decode(InternalRaftRequest.encode(InternalRaftRequest.create({ ...request, header })));
+    const entry = InternalRaftRequest.decode(
+      InternalRaftRequest.encode(InternalRaftRequest.create({ ...request, header })),
+    );
     return applier.apply(entry, ++index, 3, true)?.error?.message ?? "";
   };
-  const user = (name: string): Partial<InternalRaftRequest> => ({ authUserAdd: pb.AuthUserAddRequest.create({ name, hashedPassword: HASH }) });
+  const user = (name: string): Partial<InternalRaftRequest> => ({
+    authUserAdd: pb.AuthUserAddRequest.create({ name, hashedPassword: HASH }),
+  });
   const permission = (key: string, permType: number): Partial<InternalRaftRequest> => ({
-    authRoleGrantPermission: pb.AuthRoleGrantPermissionRequest.create({ name: "work", perm: Permission.create({ permType, key: bytes(key) }) }),
+    authRoleGrantPermission: pb.AuthRoleGrantPermissionRequest.create({
+      name: "work",
+      perm: Permission.create({ permType, key: bytes(key) }),
+    }),
   });
   for (const request of [
     user("root"),
@@ -85,7 +103,11 @@ describe("keys", () => {
     ["the end of a lease with keys of others", { leaseRevoke: pb.LeaseRevokeRequest.create({ ID: 8n }) }, false],
     [
       "a transaction of what one may",
-      txn(op({ requestPut: put("own") }), op({ requestRange: range("seen") }), op({ requestDeleteRange: remove("told") })),
+      txn(
+        op({ requestPut: put("own") }),
+        op({ requestRange: range("seen") }),
+        op({ requestDeleteRange: remove("told") }),
+      ),
       true,
     ],
     ["a transaction with a put elsewhere", txn(op({ requestPut: put("others") })), false],
@@ -96,7 +118,11 @@ describe("keys", () => {
       txn(op({ requestTxn: pb.TxnRequest.create({ failure: [op({ requestPut: put("others") })] }) })),
       false,
     ],
-    ["a comparison elsewhere", { txn: pb.TxnRequest.create({ compare: [pb.Compare.create({ key: bytes("others") })] }) }, false],
+    [
+      "a comparison elsewhere",
+      { txn: pb.TxnRequest.create({ compare: [pb.Compare.create({ key: bytes("others") })] }) },
+      false,
+    ],
   ])("%s", (_, request, allowed) => {
     expect(ask("ann", request)).toBe(allowed ? "" : DENIED);
     if (!allowed) expect(ask("root", request)).toBe("");
@@ -125,14 +151,21 @@ describe("users and roles", () => {
 
   it("are root's to change, one by one", () => {
     const { revision } = auth;
-    for (const [name, request] of Object.entries(requests)) expect([name, ask("ann", { [name]: request })]).toEqual([name, DENIED]);
+    for (const [name, request] of Object.entries(requests))
+      expect([name, ask("ann", { [name]: request })]).toEqual([name, DENIED]);
     expect([auth.revision, auth.userNames()]).toEqual([revision, ["ann", "root"]]);
     const after: Record<string, unknown> = {};
     for (const [name, request] of Object.entries(requests)) {
       expect([name, ask("root", { [name]: request })]).toEqual([name, ""]);
       const bob = auth.userNames().includes("bob");
       const rest = auth.roleNames().includes("rest");
-      after[name] = [bob, rest, bob ? auth.rolesOf("bob").join() : "", rest ? auth.permissionsOf("rest").length : 0, auth.enabled];
+      after[name] = [
+        bob,
+        rest,
+        bob ? auth.rolesOf("bob").join() : "",
+        rest ? auth.permissionsOf("rest").length : 0,
+        auth.enabled,
+      ];
     }
     expect(after).toEqual({
       authStatus: [false, false, "", 0, true],
@@ -152,8 +185,14 @@ describe("users and roles", () => {
   });
 
   it("everybody may look at himself and at his roles, and at nobody else", () => {
-    const [self, root] = ["ann", "root"].map((name) => ({ authUserGet: pb.AuthUserGetRequest.create({ name }) })) as [object, object];
-    const [own, other] = ["work", "root"].map((role) => ({ authRoleGet: pb.AuthRoleGetRequest.create({ role }) })) as [object, object];
+    const [self, root] = ["ann", "root"].map((name) => ({ authUserGet: pb.AuthUserGetRequest.create({ name }) })) as [
+      object,
+      object,
+    ];
+    const [own, other] = ["work", "root"].map((role) => ({ authRoleGet: pb.AuthRoleGetRequest.create({ role }) })) as [
+      object,
+      object,
+    ];
     expect([self, root, own, other].map((request) => ask("ann", request))).toEqual(["", DENIED, "", DENIED]);
   });
 });

@@ -3,7 +3,11 @@ import { Lessor } from "../lease/lessor.ts";
 import { openStore, type MvccStore } from "../mvcc/store.ts";
 import { ManualClock } from "../mvcc/testing/manual-clock.ts";
 import { MemoryBackend } from "../mvcc/testing/memory-backend.ts";
-import { RangeRequest, RangeRequest_SortOrder as Order, RangeRequest_SortTarget as Target } from "../../base/proto/gen/etcdserverpb.ts";
+import {
+  RangeRequest,
+  RangeRequest_SortOrder as Order,
+  RangeRequest_SortTarget as Target,
+} from "../../base/proto/gen/etcdserverpb.ts";
 import { executeRange } from "./execute-range.ts";
 
 async function filledStore(): Promise<MvccStore> {
@@ -32,9 +36,21 @@ describe("range", () => {
     expect(ask(store, { limit: 2 })).toEqual({ keys: "ab", more: true, count: 3 });
     expect(ask(store, { limit: 3 })).toEqual({ keys: "abc", more: false, count: 3 });
     expect(ask(store, { limit: 1, sortOrder: Order.ASCEND })).toEqual({ keys: "a", more: true, count: 3 });
-    expect(ask(store, { key: Buffer.from("b"), rangeEnd: Buffer.from([0]) })).toEqual({ keys: "bc", more: false, count: 2 });
-    expect(ask(store, { key: Buffer.from("b"), rangeEnd: Buffer.alloc(0) })).toEqual({ keys: "b", more: false, count: 1 });
-    expect(ask(store, { key: Buffer.from("z"), rangeEnd: Buffer.from("a") })).toEqual({ keys: "", more: false, count: 0 });
+    expect(ask(store, { key: Buffer.from("b"), rangeEnd: Buffer.from([0]) })).toEqual({
+      keys: "bc",
+      more: false,
+      count: 2,
+    });
+    expect(ask(store, { key: Buffer.from("b"), rangeEnd: Buffer.alloc(0) })).toEqual({
+      keys: "b",
+      more: false,
+      count: 1,
+    });
+    expect(ask(store, { key: Buffer.from("z"), rangeEnd: Buffer.from("a") })).toEqual({
+      keys: "",
+      more: false,
+      count: 0,
+    });
   });
 
   it.each([
@@ -74,6 +90,8 @@ describe("range", () => {
     const old = executeRange(store, RangeRequest.create({ key: Buffer.from("a"), revision: 2 }));
     expect([old.header?.revision, old.kvs[0]?.value.toString()]).toEqual([7, "9"]);
     expect(executeRange(store, RangeRequest.create({ key: Buffer.from("a"), revision: -1 })).kvs).toHaveLength(1);
-    expect(() => executeRange(store, RangeRequest.create({ key: Buffer.from("a"), revision: 8 }))).toThrow("future revision");
+    expect(() => executeRange(store, RangeRequest.create({ key: Buffer.from("a"), revision: 8 }))).toThrow(
+      "future revision",
+    );
   });
 });

@@ -1,7 +1,13 @@
 /** Range as the API means it: filters, sorting, limit and count over what the store finds (etcd server/etcdserver/txn). */
 import type { RangeOptions, RangeResult, ReadView } from "../mvcc/api.ts";
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
-import { RangeRequest_SortOrder, RangeRequest_SortTarget, RangeResponse, ResponseHeader, type RangeRequest } from "../../base/proto/gen/etcdserverpb.ts";
+import {
+  RangeRequest_SortOrder,
+  RangeRequest_SortTarget,
+  RangeResponse,
+  ResponseHeader,
+  type RangeRequest,
+} from "../../base/proto/gen/etcdserverpb.ts";
 import { EMPTY } from "../../base/proto/wire.ts";
 
 /**
@@ -48,7 +54,12 @@ function isKeyOrder(request: RangeRequest): boolean {
 }
 
 function hasFilters(request: RangeRequest): boolean {
-  return request.minModRevision !== 0 || request.maxModRevision !== 0 || request.minCreateRevision !== 0 || request.maxCreateRevision !== 0;
+  return (
+    request.minModRevision !== 0 ||
+    request.maxModRevision !== 0 ||
+    request.minCreateRevision !== 0 ||
+    request.maxCreateRevision !== 0
+  );
 }
 
 function passes(kv: KeyValue, request: RangeRequest): boolean {

@@ -69,7 +69,9 @@ export function executeReadOnlyTxn(view: ReadView, request: TxnRequest): TxnResp
   const path = choose(view, request);
   checkPath(view, path);
   return respond(path, view.revision(), (operation) =>
-    ResponseOp.create(operation.requestRange === undefined ? {} : { responseRange: executeRange(view, operation.requestRange) }),
+    ResponseOp.create(
+      operation.requestRange === undefined ? {} : { responseRange: executeRange(view, operation.requestRange) },
+    ),
   );
 }
 
@@ -79,7 +81,13 @@ export function executeReadOnlyTxn(view: ReadView, request: TxnRequest): TxnResp
  * @param leaseFirst a put is refused for its lease before it is for its key, as one by itself is; before 3.7 it was the other way round
  * @throws EtcdError Compacted | FutureRevision | LeaseNotFound | KeyNotFound; nothing is changed then
  */
-export function executeTxn(view: ReadView, begin: () => WriteTransaction, leases: LeaseLookup, request: TxnRequest, leaseFirst: boolean): TxnResponse {
+export function executeTxn(
+  view: ReadView,
+  begin: () => WriteTransaction,
+  leases: LeaseLookup,
+  request: TxnRequest,
+  leaseFirst: boolean,
+): TxnResponse {
   const path = choose(view, request);
   checkPath(view, path, (put) => {
     if (leaseFirst) checkLease(leases, put);
@@ -98,7 +106,8 @@ function run(transaction: WriteTransaction, path: Path): TxnResponse {
   let next = 0;
   const responses = path.operations.map((operation): ResponseOp => {
     const { requestRange, requestPut, requestDeleteRange, requestTxn } = operation;
-    if (requestRange !== undefined) return ResponseOp.create({ responseRange: executeRange(transaction, requestRange) });
+    if (requestRange !== undefined)
+      return ResponseOp.create({ responseRange: executeRange(transaction, requestRange) });
     if (requestPut !== undefined) return ResponseOp.create({ responsePut: put(transaction, requestPut) });
     if (requestDeleteRange !== undefined) {
       return ResponseOp.create({ responseDeleteRange: executeDeleteRange(transaction, requestDeleteRange) });
@@ -109,7 +118,11 @@ function run(transaction: WriteTransaction, path: Path): TxnResponse {
 }
 
 function respond(path: Path, revision: number, answer: (operation: RequestOp) => ResponseOp): TxnResponse {
-  return { header: ResponseHeader.create({ revision }), succeeded: path.succeeded, responses: path.operations.map(answer) };
+  return {
+    header: ResponseHeader.create({ revision }),
+    succeeded: path.succeeded,
+    responses: path.operations.map(answer),
+  };
 }
 
 /** All compares, the nested ones too, look at the state before the transaction. */
@@ -142,15 +155,20 @@ function checkLease(leases: LeaseLookup, request: PutRequest): void {
 }
 
 function checkKept(view: ReadView, request: PutRequest): void {
-  if ((request.ignoreValue || request.ignoreLease) && pairOf(view, request.key) === undefined) throw new EtcdError("KeyNotFound");
+  if ((request.ignoreValue || request.ignoreLease) && pairOf(view, request.key) === undefined)
+    throw new EtcdError("KeyNotFound");
 }
 
 function put(transaction: WriteTransaction, request: PutRequest): PutResponse {
-  const before = request.prevKv || request.ignoreValue || request.ignoreLease ? pairOf(transaction, request.key) : undefined;
+  const before =
+    request.prevKv || request.ignoreValue || request.ignoreLease ? pairOf(transaction, request.key) : undefined;
   const value = request.ignoreValue ? before!.value : request.value;
   const lease = request.ignoreLease ? before!.lease : request.lease;
   const revision = transaction.put(request.key, value, lease);
-  return { header: { clusterId: 0n, memberId: 0n, revision, raftTerm: 0 }, prevKv: request.prevKv ? before : undefined };
+  return {
+    header: { clusterId: 0n, memberId: 0n, revision, raftTerm: 0 },
+    prevKv: request.prevKv ? before : undefined,
+  };
 }
 
 function pairOf(view: ReadView, key: Buffer): KeyValue | undefined {

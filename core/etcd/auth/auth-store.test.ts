@@ -14,9 +14,14 @@ function open(backend = new MemoryBackend()) {
   const tokens = new SimpleTokens({ clock: new ManualClock(), random: seededRandom(1), ttlSeconds: 300 });
   const store = new AuthStore({ backend, tokens, log: () => undefined });
   const addUser = (name: string, noPassword = false): void =>
-    store.userAdd(pb.AuthUserAddRequest.create({ name, hashedPassword: base64(`hash of ${name}`), options: { noPassword } }));
+    store.userAdd(
+      pb.AuthUserAddRequest.create({ name, hashedPassword: base64(`hash of ${name}`), options: { noPassword } }),
+    );
   const grant = (name: string, permType: number, key: string, rangeEnd = ""): void =>
-    store.roleGrantPermission({ name, perm: Permission.create({ permType, key: bytes(key), rangeEnd: bytes(rangeEnd) }) });
+    store.roleGrantPermission({
+      name,
+      perm: Permission.create({ permType, key: bytes(key), rangeEnd: bytes(rangeEnd) }),
+    });
   const user = (username: string) => ({ username, revision: store.revision });
   return { backend, store, tokens, addUser, grant, user };
 }
@@ -56,7 +61,8 @@ describe("the store", () => {
     store.userGrantRole({ user: "al", role: "r" });
     grant("r", READWRITE, "k", "\0");
     grant("r", READ, "a");
-    const hex = (bucket: "authUsers" | "authRoles", key: string): string | undefined => backend.get(bucket, bytes(key))?.toString("hex");
+    const hex = (bucket: "authUsers" | "authRoles", key: string): string | undefined =>
+      backend.get(bucket, bytes(key))?.toString("hex");
     expect(hex("authUsers", "bob")).toBe("0a03626f6222020801");
     // options stand there also where they say nothing
     expect(hex("authUsers", "al")).toBe(`0a02616c120a${bytes("hash of al").toString("hex")}1a01722200`);
@@ -68,7 +74,12 @@ describe("the store", () => {
     const { backend, store: before, grant } = enabled();
     grant("r", WRITE, "k");
     const { store, tokens, user } = open(backend);
-    expect([store.enabled, store.revision, store.userNames(), store.roleNames()]).toEqual([true, before.revision, ["alice", "root"], ["r"]]);
+    expect([store.enabled, store.revision, store.userNames(), store.roleNames()]).toEqual([
+      true,
+      before.revision,
+      ["alice", "root"],
+      ["r"],
+    ]);
     expect(() => store.checkPut(user("alice"), bytes("k"))).not.toThrow();
     const token = store.authenticate("alice", "p", 3);
     expect(tokens.info(token, store.revision)?.username).toBe("alice");
@@ -86,10 +97,18 @@ describe("the store", () => {
     const { revision } = store;
     store.enable();
     store.enable();
-    expect([store.enabled, store.revision, backend.get("auth", bytes("authEnabled"))?.[0]]).toEqual([true, revision, 1]);
+    expect([store.enabled, store.revision, backend.get("auth", bytes("authEnabled"))?.[0]]).toEqual([
+      true,
+      revision,
+      1,
+    ]);
     store.disable();
     store.disable();
-    expect([store.enabled, store.revision, backend.get("auth", bytes("authEnabled"))?.[0]]).toEqual([false, revision + 1, 0]);
+    expect([store.enabled, store.revision, backend.get("auth", bytes("authEnabled"))?.[0]]).toEqual([
+      false,
+      revision + 1,
+      0,
+    ]);
   });
 });
 
@@ -99,11 +118,23 @@ describe("users and roles", () => {
     ["a user twice", ({ addUser }) => addUser("alice"), "user name already exists"],
     ["root's deletion", ({ store }) => store.userDelete({ name: "root" }), "invalid auth management"],
     ["deletion of nobody", ({ store }) => store.userDelete({ name: "x" }), "user name not found"],
-    ["nobody's password", ({ store }) => store.userChangePassword(pb.AuthUserChangePasswordRequest.create({ name: "x" })), "user name not found"],
+    [
+      "nobody's password",
+      ({ store }) => store.userChangePassword(pb.AuthUserChangePasswordRequest.create({ name: "x" })),
+      "user name not found",
+    ],
     ["a role for nobody", ({ store }) => store.userGrantRole({ user: "x", role: "r" }), "user name not found"],
     ["no role", ({ store }) => store.userGrantRole({ user: "alice", role: "x" }), "role name not found"],
-    ["root without root", ({ store }) => store.userRevokeRole({ name: "root", role: "root" }), "invalid auth management"],
-    ["a role that was not granted", ({ store }) => store.userRevokeRole({ name: "alice", role: "x" }), "role is not granted to the user"],
+    [
+      "root without root",
+      ({ store }) => store.userRevokeRole({ name: "root", role: "root" }),
+      "invalid auth management",
+    ],
+    [
+      "a role that was not granted",
+      ({ store }) => store.userRevokeRole({ name: "alice", role: "x" }),
+      "role is not granted to the user",
+    ],
     ["a role without a name", ({ store }) => store.roleAdd({ name: "" }), "role name is empty"],
     ["a role twice", ({ store }) => store.roleAdd({ name: "r" }), "role name already exists"],
     ["deletion of the role root", ({ store }) => store.roleDelete({ role: "root" }), "invalid auth management"],
@@ -137,7 +168,11 @@ describe("users and roles", () => {
     }
     expect(store.rolesOf("alice")).toEqual(["a", "b", "r", "ä"]);
     store.roleDelete({ role: "b" });
-    expect([store.rolesOf("alice"), store.hasRole("alice", "b"), store.hasRole("alice", "a")]).toEqual([["a", "r", "ä"], false, true]);
+    expect([store.rolesOf("alice"), store.hasRole("alice", "b"), store.hasRole("alice", "a")]).toEqual([
+      ["a", "r", "ä"],
+      false,
+      true,
+    ]);
   });
 
   it("permissions stand in the order of their keys, and one of the same range is replaced", () => {
@@ -169,7 +204,9 @@ describe("users and roles", () => {
   it("who has no password gets no token", () => {
     const { store, addUser } = enabled();
     addUser("cn", true);
-    expect(() => store.credentials("cn")).toThrow("auth: authentication failed, password was given for no password user");
+    expect(() => store.credentials("cn")).toThrow(
+      "auth: authentication failed, password was given for no password user",
+    );
     expect(() => store.authenticate("cn", "p", 1)).toThrow("authentication failed, invalid user ID or password");
     store.userChangePassword(pb.AuthUserChangePasswordRequest.create({ name: "cn", hashedPassword: base64("x") }));
     expect(() => store.credentials("cn")).toThrow("no password user");
@@ -207,7 +244,11 @@ describe("permissions", () => {
     const { store, user } = enabled();
     expect(() => store.checkDeleteRange(user("root"), bytes("\0"), bytes("\0"))).not.toThrow();
     expect(() => store.checkAdmin(user("root"))).not.toThrow();
-    expect([store.isAdmin(user("root")), store.isAdmin(user("alice")), store.isAdmin(undefined)]).toEqual([true, false, false]);
+    expect([store.isAdmin(user("root")), store.isAdmin(user("alice")), store.isAdmin(undefined)]).toEqual([
+      true,
+      false,
+      false,
+    ]);
   });
 
   it("need a user who is known, and as of now", () => {

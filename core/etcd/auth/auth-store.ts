@@ -7,7 +7,18 @@ import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
 import { Permission, Permission_Type, type Role, UserAddOptions, type User } from "../../base/proto/gen/authpb.ts";
 import type * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import { isValidRange, KeyRanges, rangeOf } from "./key-ranges.ts";
-import { deleteRole, deleteUser, readEnabled, readRevision, readRoles, readUsers, saveEnabled, saveRevision, saveRole, saveUser } from "./records.ts";
+import {
+  deleteRole,
+  deleteUser,
+  readEnabled,
+  readRevision,
+  readRoles,
+  readUsers,
+  saveEnabled,
+  saveRevision,
+  saveRole,
+  saveUser,
+} from "./records.ts";
 import type { AuthInfo, Tokens } from "./tokens.ts";
 
 export const ROOT_NAME = "root";
@@ -17,7 +28,11 @@ const none = Buffer.alloc(0);
 export interface AuthStoreOptions {
   readonly backend: Backend;
   readonly tokens: Tokens;
-  readonly log: (level: "debug" | "info" | "warn" | "error", message: string, fields: Readonly<Record<string, unknown>>) => void;
+  readonly log: (
+    level: "debug" | "info" | "warn" | "error",
+    message: string,
+    fields: Readonly<Record<string, unknown>>,
+  ) => void;
 }
 
 /** What a user's roles come to. */
@@ -140,7 +155,10 @@ export class AuthStore {
     if (request.role !== ROOT_NAME) this.role(request.role);
     const fields = { "user-name": request.user, "user-roles": user.roles };
     if (user.roles.includes(request.role)) {
-      this.options.log("warn", "ignored grant role request to a user", { ...fields, "duplicate-role-name": request.role });
+      this.options.log("warn", "ignored grant role request to a user", {
+        ...fields,
+        "duplicate-role-name": request.role,
+      });
       return;
     }
     this.saveUser({ ...user, roles: [...user.roles, request.role].sort(compareText) });
@@ -150,7 +168,10 @@ export class AuthStore {
   /** @throws EtcdError InvalidAuthManagement | UserNotFound | RoleNotGranted */
   userRevokeRole(request: pb.AuthUserRevokeRoleRequest): void {
     if (this.on && request.name === ROOT_NAME && request.role === ROOT_NAME) {
-      this.options.log("warn", "'root' user cannot revoke 'root' role", { "user-name": request.name, "role-name": request.role });
+      this.options.log("warn", "'root' user cannot revoke 'root' role", {
+        "user-name": request.name,
+        "role-name": request.role,
+      });
       throw new EtcdError("InvalidAuthManagement");
     }
     const user = this.user(request.name);
@@ -219,7 +240,9 @@ export class AuthStore {
   /** @throws EtcdError RoleNotFound | PermissionNotGranted */
   roleRevokePermission(request: pb.AuthRoleRevokePermissionRequest): void {
     const role = this.role(request.role);
-    const keyPermission = role.keyPermission.filter(({ key, rangeEnd }) => !key.equals(request.key) || !rangeEnd.equals(request.rangeEnd));
+    const keyPermission = role.keyPermission.filter(
+      ({ key, rangeEnd }) => !key.equals(request.key) || !rangeEnd.equals(request.rangeEnd),
+    );
     if (keyPermission.length === role.keyPermission.length) throw new EtcdError("PermissionNotGranted");
     this.saveRole({ ...role, keyPermission });
     this.options.log("info", "revoked a permission on range", {
@@ -314,7 +337,8 @@ export class AuthStore {
     if (permissions.isRoot) return;
     const range = rangeOf(key, rangeEnd);
     const ranges = permissions[what];
-    if (!(rangeEnd.length === 0 ? ranges.touches(range) : ranges.covers(range))) throw new EtcdError("PermissionDenied");
+    if (!(rangeEnd.length === 0 ? ranges.touches(range) : ranges.covers(range)))
+      throw new EtcdError("PermissionDenied");
   }
 
   /** Made when first asked for, and forgotten with every change. */
@@ -326,7 +350,11 @@ export class AuthStore {
     const held = user.roles.flatMap((role) => this.roles.get(role)?.keyPermission ?? []);
     const { READ, WRITE, READWRITE } = Permission_Type;
     const ranges = (type: number): KeyRanges =>
-      new KeyRanges(held.filter(({ permType }) => permType === type || permType === READWRITE).map(({ key, rangeEnd }) => rangeOf(key, rangeEnd)));
+      new KeyRanges(
+        held
+          .filter(({ permType }) => permType === type || permType === READWRITE)
+          .map(({ key, rangeEnd }) => rangeOf(key, rangeEnd)),
+      );
     const made = { isRoot: user.roles.includes(ROOT_NAME), read: ranges(READ), write: ranges(WRITE) };
     this.merged.set(username, made);
     return made;

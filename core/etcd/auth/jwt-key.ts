@@ -1,5 +1,14 @@
 /** Keys of JSON web tokens as `--auth-token jwt,...` names them (etcd server/auth/options.go), for the methods of RFC 7518 and 8037. */
-import { createHmac, createPrivateKey, createPublicKey, constants, type KeyObject, sign, timingSafeEqual, verify } from "node:crypto";
+import {
+  createHmac,
+  createPrivateKey,
+  createPublicKey,
+  constants,
+  type KeyObject,
+  sign,
+  timingSafeEqual,
+  verify,
+} from "node:crypto";
 
 /** Why tokens cannot be made of these options, in etcd's words or the library's. */
 export class JwtKeyError extends Error {
@@ -48,15 +57,21 @@ export function jwtKey(method: string, privateKey: Buffer | undefined, publicKey
   const known = methods[method];
   if (known === undefined) throw new JwtKeyError("auth: invalid auth signature method");
   if (known.kind === "hmac") return hmacKey(method, known.digest!, privateKey);
-  const privateObject = privateKey === undefined || privateKey.length === 0 ? undefined : pem(known, "private", privateKey);
+  const privateObject =
+    privateKey === undefined || privateKey.length === 0 ? undefined : pem(known, "private", privateKey);
   const publicObject = publicKey === undefined || publicKey.length === 0 ? undefined : pem(known, "public", publicKey);
   if (privateObject === undefined && publicObject === undefined) throw new JwtKeyError("auth: missing key data");
   const verifier = privateObject === undefined ? publicObject! : createPublicKey(privateObject);
-  if (publicObject !== undefined && !publicObject.equals(verifier)) throw new JwtKeyError("auth: public and private keys don't match");
+  if (publicObject !== undefined && !publicObject.equals(verifier))
+    throw new JwtKeyError("auth: public and private keys don't match");
   return {
     method,
-    sign: privateObject === undefined ? undefined : (text) => sign(known.digest, Buffer.from(text), { key: privateObject, ...parameters(known, true) }),
-    verify: (text, signature) => verify(known.digest, Buffer.from(text), { key: verifier, ...parameters(known, false) }, signature),
+    sign:
+      privateObject === undefined
+        ? undefined
+        : (text) => sign(known.digest, Buffer.from(text), { key: privateObject, ...parameters(known, true) }),
+    verify: (text, signature) =>
+      verify(known.digest, Buffer.from(text), { key: verifier, ...parameters(known, false) }, signature),
   };
 }
 
@@ -89,6 +104,8 @@ function pem(method: Method, what: "private" | "public", contents: Buffer): KeyO
     throw new JwtKeyError("invalid key: Key must be a PEM encoded PKCS1 or PKCS8 key", { cause: error });
   }
   if (key.asymmetricKeyType !== method.kind)
-    throw new JwtKeyError(`key is not a valid ${method.kind === "ec" ? "ECDSA" : method.kind === "rsa" ? "RSA" : "Ed25519"} ${what} key`);
+    throw new JwtKeyError(
+      `key is not a valid ${method.kind === "ec" ? "ECDSA" : method.kind === "rsa" ? "RSA" : "Ed25519"} ${what} key`,
+    );
   return key;
 }

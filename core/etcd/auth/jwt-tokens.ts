@@ -25,7 +25,8 @@ export class JwtTokens implements Tokens {
   indexOf = (): number => 0;
 
   assign(username: string, revision: number): string {
-    if (this.key.sign === undefined) throw new StatusError(Code.Unknown, "auth: token signing attempted with verify-only key");
+    if (this.key.sign === undefined)
+      throw new StatusError(Code.Unknown, "auth: token signing attempted with verify-only key");
     const exp = Math.floor((this.clock.now() + this.ttlMs) / 1000);
     const text = `${encode({ alg: this.key.method, typ: "JWT" })}.${encode({ exp, revision, username })}`;
     return `${text}.${this.key.sign(text).toString("base64url")}`;
@@ -51,7 +52,8 @@ export class JwtTokens implements Tokens {
     const [head, body, signature] = parts as [string, string, string];
     const { alg } = decode(head);
     const claims = decode(body);
-    if (alg !== this.key.method) throw new JwtError("token is unverifiable: error while executing keyfunc: invalid signing method");
+    if (alg !== this.key.method)
+      throw new JwtError("token is unverifiable: error while executing keyfunc: invalid signing method");
     if (!this.key.verify(`${head}.${body}`, bytesOf(signature))) throw new JwtError("token signature is invalid");
     const seconds = this.clock.now() / 1000;
     if (isPast(claims.exp, seconds)) throw new JwtError("token has invalid claims: token is expired");

@@ -37,7 +37,11 @@ export function readRoles(backend: BackendReader): Map<string, Role> {
   return readAll(backend, "authRoles", Role);
 }
 
-function readAll<T extends { readonly name: Buffer }>(backend: BackendReader, bucket: BucketName, codec: Codec<T>): Map<string, T> {
+function readAll<T extends { readonly name: Buffer }>(
+  backend: BackendReader,
+  bucket: BucketName,
+  codec: Codec<T>,
+): Map<string, T> {
   const all = new Map<string, T>();
   for (const { key, value } of backend.entries(bucket)) all.set(key.toString(), codec.decode(Buffer.from(value)));
   return all;

@@ -77,15 +77,30 @@ function jwtTokens(
   const unknown = [...options.keys()].filter((name) => !jwtOptions.has(name));
   if (unknown.length > 0) log("warn", "unknown JWT options", { keys: unknown });
   try {
-    return new JwtTokens(jwtKey(options.get("sign-method") ?? "", privateKey, publicKey), ttlMs, clock, (message, fields) => log("warn", message, fields));
+    return new JwtTokens(
+      jwtKey(options.get("sign-method") ?? "", privateKey, publicKey),
+      ttlMs,
+      clock,
+      (message, fields) => log("warn", message, fields),
+    );
   } catch (error) {
     if (!(error instanceof JwtKeyError)) throw error;
-    if (error.message === "auth: invalid auth signature method") throw invalid("problem loading JWT options", { error: error.message });
+    if (error.message === "auth: invalid auth signature method")
+      throw invalid("problem loading JWT options", { error: error.message });
     throw new TokenOptionsError(error.message, { cause: error });
   }
 }
 
-const unitMs: Readonly<Record<string, number>> = { ns: 1e-6, us: 1e-3, µs: 1e-3, μs: 1e-3, ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
+const unitMs: Readonly<Record<string, number>> = {
+  ns: 1e-6,
+  us: 1e-3,
+  µs: 1e-3,
+  μs: 1e-3,
+  ms: 1,
+  s: 1000,
+  m: 60_000,
+  h: 3_600_000,
+};
 
 /** A duration as Go reads it, "1h30m", in ms. @throws Error in Go's words */
 function durationOf(text: string): number {

@@ -5,7 +5,10 @@ import { seededRandom } from "../../base/platform/random.ts";
 import { tokensOf, TokenOptionsError } from "./token-options.ts";
 import { SimpleTokens } from "./simple-tokens.ts";
 
-const pem = ({ publicKey, privateKey }: KeyPairKeyObjectResult): { readonly publicKey: string; readonly privateKey: string } => ({
+const pem = ({
+  publicKey,
+  privateKey,
+}: KeyPairKeyObjectResult): { readonly publicKey: string; readonly privateKey: string } => ({
   publicKey: publicKey.export({ type: "spki", format: "pem" }).toString(),
   privateKey: privateKey.export({ type: "pkcs8", format: "pem" }).toString(),
 });

@@ -13,7 +13,8 @@ const stopped: Clock = { now: () => 0, monotonic: () => 0, after: () => ({ cance
 const b = (text: string): Buffer => Buffer.from(text, "latin1");
 
 function contentOf(backend: Backend): string {
-  const line = (pair: { key: Buffer; value: Buffer }): string => `${pair.key.toString("latin1")}=${pair.value.toString("latin1")}`;
+  const line = (pair: { key: Buffer; value: Buffer }): string =>
+    `${pair.key.toString("latin1")}=${pair.value.toString("latin1")}`;
   return [...backend.entries("key"), ...backend.entries("meta")].map(line).join("\n");
 }
 
@@ -70,7 +71,9 @@ describe("backend on a bad disk", () => {
     const watched: Disk = Object.assign(Object.create(disk) as Disk, {
       open: async (...args: Parameters<Disk["open"]>) => {
         const file = await disk.open(...args);
-        return Object.assign(Object.create(file) as DiskFile, { close: () => file.close().then(() => void ends.push("file")) });
+        return Object.assign(Object.create(file) as DiskFile, {
+          close: () => file.close().then(() => void ends.push("file")),
+        });
       },
       lock: async (path: string) => {
         const lock = await disk.lock(path);
@@ -81,41 +84,46 @@ describe("backend on a bad disk", () => {
     expect(ends).toEqual(["lock", "file"]);
   });
 
-  it("loses no acknowledged commit to a power cut at any change, a defragmentation's among them", { timeout: 60_000 }, async () => {
-    for (let stop = 1; stop < 90; stop += 3) {
-      const random = seededRandom(stop);
-      const disk = new SimulatedDisk(random);
-      await disk.makeDirectory("/d");
-      const states: string[] = [];
-      let acknowledged = -1;
-      disk.stopAfter(stop);
-      try {
-        const backend = await openBackend(disk, stopped, "/d/db");
-        for (let round = 0; round < 6; round++) {
-          for (let i = 0; i < 40; i++) backend.put("key", b(`k${random.below(100)}`), b(`${round} ${"v".repeat(random.below(200))}`));
-          for (let i = 0; i < 20; i++) backend.delete("key", b(`k${random.below(100)}`));
-          backend.put("meta", b("round"), b(String(round)));
-          states.push(contentOf(backend));
-          await backend.commit();
-          acknowledged = round;
-          if (round % 2 === 1) await backend.defragment();
-          expect(contentOf(backend)).toBe(states.at(-1));
+  it(
+    "loses no acknowledged commit to a power cut at any change, a defragmentation's among them",
+    { timeout: 60_000 },
+    async () => {
+      for (let stop = 1; stop < 90; stop += 3) {
+        const random = seededRandom(stop);
+        const disk = new SimulatedDisk(random);
+        await disk.makeDirectory("/d");
+        const states: string[] = [];
+        let acknowledged = -1;
+        disk.stopAfter(stop);
+        try {
+          const backend = await openBackend(disk, stopped, "/d/db");
+          for (let round = 0; round < 6; round++) {
+            for (let i = 0; i < 40; i++)
+              backend.put("key", b(`k${random.below(100)}`), b(`${round} ${"v".repeat(random.below(200))}`));
+            for (let i = 0; i < 20; i++) backend.delete("key", b(`k${random.below(100)}`));
+            backend.put("meta", b("round"), b(String(round)));
+            states.push(contentOf(backend));
+            await backend.commit();
+            acknowledged = round;
+            if (round % 2 === 1) await backend.defragment();
+            expect(contentOf(backend)).toBe(states.at(-1));
+          }
+          await backend.close();
+        } catch (error) {
+          if (!(error instanceof Error) || !/simulated|takes no writes/.test(error.message)) throw error;
         }
-        await backend.close();
-      } catch (error) {
-        if (!(error instanceof Error) || !/simulated|takes no writes/.test(error.message)) throw error;
+        disk.crash();
+        await disk.makeDirectory("/d");
+        const again = await openBackend(disk, stopped, "/d/db");
+        const found = contentOf(again);
+        const possible = states.slice(Math.max(acknowledged, 0));
+        if (acknowledged < 0) possible.push("");
+        expect(possible).toContain(found);
+        await again.close();
+        await expectSound(disk, "/d/db");
       }
-      disk.crash();
-      await disk.makeDirectory("/d");
-      const again = await openBackend(disk, stopped, "/d/db");
-      const found = contentOf(again);
-      const possible = states.slice(Math.max(acknowledged, 0));
-      if (acknowledged < 0) possible.push("");
-      expect(possible).toContain(found);
-      await again.close();
-      await expectSound(disk, "/d/db");
-    }
-  });
+    },
+  );
 
   it("has one commit in flight at most, and gathers the rest into the next", async () => {
     const disk = new SimulatedDisk(seededRandom(5));

@@ -9,7 +9,18 @@
 import type { DiskMeters } from "../../base/platform/meters.ts";
 
 /** Buckets of a 3.6 member, in byte order. */
-export const bucketNames = ["alarm", "auth", "authRoles", "authUsers", "cluster", "key", "lease", "members", "members_removed", "meta"] as const;
+export const bucketNames = [
+  "alarm",
+  "auth",
+  "authRoles",
+  "authUsers",
+  "cluster",
+  "key",
+  "lease",
+  "members",
+  "members_removed",
+  "meta",
+] as const;
 export type BucketName = (typeof bucketNames)[number];
 
 export interface KeyValuePair {

@@ -54,7 +54,11 @@ export function mergedRange(
 }
 
 /** The buffered writes of a range in byte order; of one key, the one in the newest buffer. */
-function* overlayOf(buffers: readonly BucketBuffer[], start: Buffer, end: Buffer | undefined): Generator<BufferedWrite, undefined> {
+function* overlayOf(
+  buffers: readonly BucketBuffer[],
+  start: Buffer,
+  end: Buffer | undefined,
+): Generator<BufferedWrite, undefined> {
   const sources = buffers.map((buffer) => ({ writes: buffer.writes, at: buffer.lowerBound(start) }));
   for (;;) {
     let least: BufferedWrite | undefined;
@@ -63,7 +67,8 @@ function* overlayOf(buffers: readonly BucketBuffer[], start: Buffer, end: Buffer
       if (write !== undefined && (least === undefined || compareKeys(write.key, least.key) < 0)) least = write;
     }
     if (least === undefined || (end !== undefined && compareKeys(least.key, end) >= 0)) return undefined;
-    for (const source of sources) if (source.at < source.writes.length && compareKeys(source.writes[source.at]!.key, least.key) === 0) source.at++;
+    for (const source of sources)
+      if (source.at < source.writes.length && compareKeys(source.writes[source.at]!.key, least.key) === 0) source.at++;
     yield least;
   }
 }

@@ -6,7 +6,10 @@ export class RecordError extends Error {
   override readonly name = "RecordError";
   readonly code = "backend.bad_record";
   constructor(bucket: BucketName, key: Buffer, what: string, options?: ErrorOptions) {
-    super(`bucket ${bucket}, key ${/^[\x20-\x7e]*$/.test(key.toString("latin1")) ? key.toString() : key.toString("hex")}: ${what}`, options);
+    super(
+      `bucket ${bucket}, key ${/^[\x20-\x7e]*$/.test(key.toString("latin1")) ? key.toString() : key.toString("hex")}: ${what}`,
+      options,
+    );
   }
 }
 

@@ -119,7 +119,11 @@ describe("backend", () => {
     const walksOver = async (count: number): Promise<void> => {
       const expected = [...backend.entries("key")].map(({ key, value }) => key.toString() + "=" + value.toString());
       const seen: string[] = [];
-      await backend.walk("key", (bytes, key, value, end) => void seen.push(bytes.toString("latin1", key, value) + "=" + bytes.toString("latin1", value, end)));
+      await backend.walk(
+        "key",
+        (bytes, key, value, end) =>
+          void seen.push(bytes.toString("latin1", key, value) + "=" + bytes.toString("latin1", value, end)),
+      );
       expect(seen).toEqual(expected);
       expect(seen).toHaveLength(count);
     };
@@ -136,7 +140,9 @@ describe("backend", () => {
   it("commits by itself when the interval is over and when the batch is full", async () => {
     backend = await openBackend(nodeDisk, nodeClock, path, { batchIntervalMs: 5, batchLimit: 100 });
     const counts: number[] = [];
-    const twice = new Promise<void>((resolve) => backend.onCommitted((_, operations) => counts.push(operations) === 2 && resolve()));
+    const twice = new Promise<void>((resolve) =>
+      backend.onCommitted((_, operations) => counts.push(operations) === 2 && resolve()),
+    );
     // what one turn puts stays together, also when it is more than a batch
     for (let i = 0; i < 103; i++) backend.put("lease", b(`k${i}`), b("v"));
     await Promise.resolve();
@@ -225,7 +231,9 @@ describe("backend", () => {
     backend.put("meta", b("consistent_index"), b("7"));
     backend.put("alarm", b("z"), b(""));
     const all = "alarmzauthauthRolesauthUsersclusterkeyk1v1k2v2leasemembersmembers_removedmeta";
-    expect(await backend.hash((bucket, key) => bucket === "meta" && key.toString() === "consistent_index")).toBe(crc32c(b(all)));
+    expect(await backend.hash((bucket, key) => bucket === "meta" && key.toString() === "consistent_index")).toBe(
+      crc32c(b(all)),
+    );
     expect(await backend.hash(() => false)).toBe(crc32c(b(`${all}consistent_index7`)));
   });
 });

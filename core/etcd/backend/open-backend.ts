@@ -8,7 +8,15 @@ import type { Transaction } from "../bbolt/transaction.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { crc32c } from "../../base/platform/crc32c.ts";
 import type { Disk, HeldLock } from "../../base/platform/disk.ts";
-import { type Backend, type BackendOptions, type BackendSnapshot, type BucketName, bucketNames, type KeyValuePair, type PairVisitor } from "./backend.ts";
+import {
+  type Backend,
+  type BackendOptions,
+  type BackendSnapshot,
+  type BucketName,
+  bucketNames,
+  type KeyValuePair,
+  type PairVisitor,
+} from "./backend.ts";
 import { copyCompactly } from "./defragment.ts";
 import { hotCopy } from "./hot-copy.ts";
 import { mergedRange } from "./merged-range.ts";
@@ -33,7 +41,13 @@ const nothing: Buffer = Buffer.alloc(0);
  * @param lock on the file, of whoever put it there; default: it is taken here
  * @throws BboltError for a damaged file; DiskError (EWOULDBLOCK: another program has it)
  */
-export async function openBackend(disk: Disk, clock: Clock, path: string, options: BackendOptions = {}, lock?: HeldLock): Promise<Backend> {
+export async function openBackend(
+  disk: Disk,
+  clock: Clock,
+  path: string,
+  options: BackendOptions = {},
+  lock?: HeldLock,
+): Promise<Backend> {
   const database = await openDatabase(disk, path, options, lock);
   return new BatchingBackend(disk, clock, path, options, database);
 }
@@ -126,7 +140,8 @@ class BatchingBackend implements Backend {
   }
 
   async walk(bucket: BucketName, visit: PairVisitor): Promise<void> {
-    if ([this.active, this.inFlight].some((batch) => batch !== undefined && batch.bucket(bucket).writes.length > 0)) await this.commit();
+    if ([this.active, this.inFlight].some((batch) => batch !== undefined && batch.bucket(bucket).writes.length > 0))
+      await this.commit();
     this.mustBeOpen();
     const transaction = this.database.beginRead();
     try {
@@ -307,7 +322,8 @@ class BatchingBackend implements Backend {
     this.busy = work().finally(() => {
       this.busy = undefined;
       // while the disk was busy a whole batch came together: it does not wait for the interval
-      if (this.queued === undefined && this.failure === undefined && this.active.operations >= this.batchLimit) void this.flush();
+      if (this.queued === undefined && this.failure === undefined && this.active.operations >= this.batchLimit)
+        void this.flush();
     });
     return this.busy;
   }
@@ -390,7 +406,8 @@ class BatchingBackend implements Backend {
 
   private mustTakeWrites(): void {
     this.mustBeOpen();
-    if (this.options.readOnly === true) throw new BboltError("bbolt.read_only", "database is in read-only mode", { path: this.path });
+    if (this.options.readOnly === true)
+      throw new BboltError("bbolt.read_only", "database is in read-only mode", { path: this.path });
   }
 }
 
@@ -412,7 +429,8 @@ function showPairs(leaf: Page, visit: PairVisitor): void {
   for (let index = 0; index < leaf.count; index++) {
     const keyStart = leaf.keyStartAt(index);
     const valueStart = keyStart + leaf.keySizeAt(index);
-    if ((leaf.flagsAt(index) & BUCKET_FLAG) === 0) visit(leaf.data, keyStart, valueStart, valueStart + leaf.valueSizeAt(index));
+    if ((leaf.flagsAt(index) & BUCKET_FLAG) === 0)
+      visit(leaf.data, keyStart, valueStart, valueStart + leaf.valueSizeAt(index));
   }
 }
 

@@ -6,8 +6,29 @@ import { alignedBuffer, compareKeys, setWide, wide, wordsOf } from "./bytes.ts";
 import { Cursor, type CursorSource } from "./cursor.ts";
 import { BboltError, damaged } from "./errors.ts";
 import { Item, Node } from "./node.ts";
-import { alignedCopy, type Block, BUCKET_FLAG, DEEPEST_TREE, LARGEST_KEY_BYTES, LARGEST_VALUE_BYTES, openPage, type Page, PAGE_HEADER_BYTES } from "./page.ts";
-import { childFor, deleteFrom, freeTree, leafFor, putInto, rebalance, spillTree, type Steps, tooDeep, type TreePages } from "./tree.ts";
+import {
+  alignedCopy,
+  type Block,
+  BUCKET_FLAG,
+  DEEPEST_TREE,
+  LARGEST_KEY_BYTES,
+  LARGEST_VALUE_BYTES,
+  openPage,
+  type Page,
+  PAGE_HEADER_BYTES,
+} from "./page.ts";
+import {
+  childFor,
+  deleteFrom,
+  freeTree,
+  leafFor,
+  putInto,
+  rebalance,
+  spillTree,
+  type Steps,
+  tooDeep,
+  type TreePages,
+} from "./tree.ts";
 
 const BUCKET_HEADER_BYTES = 16;
 const DEFAULT_FILL_PERCENT = 0.5;
@@ -26,9 +47,15 @@ interface BucketHeader {
 }
 
 /** @throws BboltError bbolt.page_damaged @param offset of the page that holds the value, for the message */
-export function decodeBucketHeader(value: Buffer, path: string, offset: number): BucketHeader & { readonly inline: Page | undefined } {
-  const refused = (what: string, expected: string, found: string): BboltError => damaged("bbolt.page_damaged", path, offset, what, expected, found);
-  if (value.length < BUCKET_HEADER_BYTES) throw refused("a bucket's header is too short", `${BUCKET_HEADER_BYTES} bytes`, `${value.length} bytes`);
+export function decodeBucketHeader(
+  value: Buffer,
+  path: string,
+  offset: number,
+): BucketHeader & { readonly inline: Page | undefined } {
+  const refused = (what: string, expected: string, found: string): BboltError =>
+    damaged("bbolt.page_damaged", path, offset, what, expected, found);
+  if (value.length < BUCKET_HEADER_BYTES)
+    throw refused("a bucket's header is too short", `${BUCKET_HEADER_BYTES} bytes`, `${value.length} bytes`);
   const copy = alignedCopy(value);
   const words = wordsOf(copy);
   const rootPage = wide(words, 0);
@@ -36,7 +63,11 @@ export function decodeBucketHeader(value: Buffer, path: string, offset: number):
   if (sequence === Infinity) throw refused("a bucket's sequence", "less than 2^53", "more");
   if (rootPage !== 0) return { rootPage, sequence, inline: undefined };
   if (copy.length < BUCKET_HEADER_BYTES + PAGE_HEADER_BYTES)
-    throw refused("an inline bucket is too short", `${BUCKET_HEADER_BYTES + PAGE_HEADER_BYTES} bytes`, `${copy.length} bytes`);
+    throw refused(
+      "an inline bucket is too short",
+      `${BUCKET_HEADER_BYTES + PAGE_HEADER_BYTES} bytes`,
+      `${copy.length} bytes`,
+    );
   const inline = openPage(copy.subarray(BUCKET_HEADER_BYTES), 0, { path, offset });
   if (!inline.leaf) throw refused("an inline bucket is of the wrong type", "leaf", "branch");
   return { rootPage, sequence, inline };
@@ -101,7 +132,8 @@ export class Bucket implements CursorSource {
     if (value.length > LARGEST_VALUE_BYTES) throw new BboltError("bbolt.value_too_large", "value too large");
     const leaf = leafFor(this.takeInRoot(), key, this.pages);
     const found = leaf.search(key);
-    if (found >= 0 && (leaf.flagsAt(found) & BUCKET_FLAG) !== 0) throw new BboltError("bbolt.incompatible_value", "incompatible value");
+    if (found >= 0 && (leaf.flagsAt(found) & BUCKET_FLAG) !== 0)
+      throw new BboltError("bbolt.incompatible_value", "incompatible value");
     leaf.putAt(found, Item.pair(key, value, 0));
   }
 
@@ -137,7 +169,9 @@ export class Bucket implements CursorSource {
     if (name.length === 0) throw new BboltError("bbolt.name_required", "bucket name required");
     const found = this.find(name);
     if (found !== undefined)
-      throw found.isBucket ? new BboltError("bbolt.bucket_exists", "bucket already exists") : new BboltError("bbolt.incompatible_value", "incompatible value");
+      throw found.isBucket
+        ? new BboltError("bbolt.bucket_exists", "bucket already exists")
+        : new BboltError("bbolt.incompatible_value", "incompatible value");
     const empty = new Node(true, []);
     putInto(this.takeInRoot(), name, inlineValue(0, empty), BUCKET_FLAG, this.pages);
     return this.bucket(name) as Bucket;
@@ -165,14 +199,17 @@ export class Bucket implements CursorSource {
   /** All pairs in byte order, nested buckets (with their header as value) among them. */
   *entries(): IterableIterator<{ readonly key: Buffer; readonly value: Buffer; readonly isBucket: boolean }> {
     const cursor = this.cursor();
-    for (let more = cursor.first(); more; more = cursor.next()) yield { key: cursor.key, value: cursor.value, isBucket: cursor.isBucket };
+    for (let more = cursor.first(); more; more = cursor.next())
+      yield { key: cursor.key, value: cursor.value, isBucket: cursor.isBucket };
   }
 
   /** Its leaves as they were last written, in byte order. */
   *leaves(page = this.inline ?? this.pages.page(this.rootPage), depth = 0): IterableIterator<Page> {
     if (depth > DEEPEST_TREE) throw tooDeep(this.pages, this.rootPage);
     if (page.leaf) yield page;
-    else for (let index = 0; index < page.count; index++) yield* this.leaves(this.pages.page(page.pgidAt(index)), depth + 1);
+    else
+      for (let index = 0; index < page.count; index++)
+        yield* this.leaves(this.pages.page(page.pgidAt(index)), depth + 1);
   }
 
   root(): Block {

@@ -25,7 +25,14 @@ export function alignedBuffer(length: number): Buffer {
 }
 
 /** Byte order of two ranges: negative, zero or positive. Keys are short, so a loop beats a call out of JavaScript. */
-export function compareRanges(a: Uint8Array, aStart: number, aEnd: number, b: Uint8Array, bStart: number, bEnd: number): number {
+export function compareRanges(
+  a: Uint8Array,
+  aStart: number,
+  aEnd: number,
+  b: Uint8Array,
+  bStart: number,
+  bEnd: number,
+): number {
   const aLength = aEnd - aStart;
   const bLength = bEnd - bStart;
   const shared = aLength < bLength ? aLength : bLength;

@@ -36,7 +36,8 @@ async function problems(file: Buffer): Promise<string[]> {
   }
 }
 
-const childOf = (file: Buffer, branch: number, index: number): number => Number(file.readBigUInt64LE(branch * 4096 + 16 + 16 * index + 8));
+const childOf = (file: Buffer, branch: number, index: number): number =>
+  Number(file.readBigUInt64LE(branch * 4096 + 16 + 16 * index + 8));
 
 describe("check", () => {
   it("finds nothing in a sound database", async () => {
@@ -51,7 +52,9 @@ describe("check", () => {
     expect(found).toContain(`page ${first}: multiple references (stack: [${bucketRoot} ${first}])`);
     expect(found).toContain(`page ${second}: unreachable unfreed`);
     expect(root).not.toBe(bucketRoot);
-    expect(found.join("\n")).toMatch(/^the first key\[0\]=\(hex\)[0-9a-f]+ on leaf page\(\d+\) needs to be >= the key in the ancestor/m);
+    expect(found.join("\n")).toMatch(
+      /^the first key\[0\]=\(hex\)[0-9a-f]+ on leaf page\(\d+\) needs to be >= the key in the ancestor/m,
+    );
   });
 
   it("reports pages that are in use and free, and pages that are neither", async () => {
@@ -68,7 +71,9 @@ describe("check", () => {
     const { file, database, bucketRoot } = await make();
     const { hwm } = database.meta;
     file.writeBigUInt64LE(BigInt(hwm + 3), bucketRoot * 4096 + 16 + 8);
-    expect(await problems(file)).toContain(`page ${hwm + 3}: out of bounds: ${hwm} (stack: [${bucketRoot} ${hwm + 3}])`);
+    expect(await problems(file)).toContain(
+      `page ${hwm + 3}: out of bounds: ${hwm} (stack: [${bucketRoot} ${hwm + 3}])`,
+    );
   });
 
   it("reports keys that do not fit between those of the branch above", async () => {
@@ -86,7 +91,8 @@ describe("check", () => {
     disk.plant("/db", Buffer.alloc(0));
     const database = await Database.open(disk, "/db");
     const transaction = database.beginWrite();
-    for (let index = 0; index < 300; index++) transaction.root.createBucket(Buffer.from(`bucket ${String(index).padStart(3, "0")}`));
+    for (let index = 0; index < 300; index++)
+      transaction.root.createBucket(Buffer.from(`bucket ${String(index).padStart(3, "0")}`));
     await transaction.commit();
     const { root } = database.meta;
     await database.close();

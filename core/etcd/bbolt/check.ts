@@ -67,7 +67,8 @@ class CheckWalk {
 
   /** Pages below hwm that nobody uses and that are not free. */
   *accounts(): IterableIterator<string> {
-    for (let id = 2; id < this.hwm; id++) if (!this.reached.has(id) && this.isFree(id) === false) yield `page ${id}: unreachable unfreed`;
+    for (let id = 2; id < this.hwm; id++)
+      if (!this.reached.has(id) && this.isFree(id) === false) yield `page ${id}: unreachable unfreed`;
   }
 
   /** undefined read-only and without a stored freelist: free pages are just those that nobody uses */
@@ -105,7 +106,9 @@ class CheckWalk {
       if (!page.leaf) yield* this.pages([...stack, page.pgidAt(index)], nested);
       else if ((page.flagsAt(index) & BUCKET_FLAG) !== 0) {
         try {
-          nested.push(decodeBucketHeader(page.valueAt(index), this.database.path, id * this.database.pageSize).rootPage);
+          nested.push(
+            decodeBucketHeader(page.valueAt(index), this.database.path, id * this.database.pageSize).rootPage,
+          );
         } catch (error) {
           yield sentence(error);
         }
@@ -114,7 +117,12 @@ class CheckWalk {
   }
 
   /** Keys of a subtree are ascending, not less than `least` and less than `limit`. @returns the last key */
-  private *keyOrder(id: number, least: Buffer | undefined, limit: Buffer | undefined, above: readonly number[]): Generator<string, Buffer | undefined> {
+  private *keyOrder(
+    id: number,
+    least: Buffer | undefined,
+    limit: Buffer | undefined,
+    above: readonly number[],
+  ): Generator<string, Buffer | undefined> {
     const stack = [...above, id];
     if (stack.length > DEEPEST_TREE || id >= this.hwm) return undefined;
     let page: Page;
@@ -133,14 +141,23 @@ class CheckWalk {
       const stackText = `[${stack.join(" ")}]`;
       if (previous !== undefined) {
         const order = compareKeys(previous, key);
-        if (index === 0 && order > 0) yield `the first ${element} needs to be >= the key in the ancestor (${hex(previous)}). Stack: ${stackText}`;
+        if (index === 0 && order > 0)
+          yield `the first ${element} needs to be >= the key in the ancestor (${hex(previous)}). Stack: ${stackText}`;
         const relation = order > 0 ? "<" : "=";
-        if (index > 0 && order >= 0) yield `${element} needs to be > (found ${relation}) than previous element (hex)${hex(previous)}. Stack: ${stackText}`;
+        if (index > 0 && order >= 0)
+          yield `${element} needs to be > (found ${relation}) than previous element (hex)${hex(previous)}. Stack: ${stackText}`;
       }
       if (limit !== undefined && compareKeys(key, limit) >= 0)
         yield `${element} needs to be < than key of the next element in ancestor (hex)${hex(previous)}. Pages stack: ${stackText}`;
       if (page.leaf) previous = key;
-      else previous = (yield* this.keyOrder(page.pgidAt(index), key, index + 1 < page.count ? page.keyAt(index + 1) : limit, stack)) ?? key;
+      else
+        previous =
+          (yield* this.keyOrder(
+            page.pgidAt(index),
+            key,
+            index + 1 < page.count ? page.keyAt(index + 1) : limit,
+            stack,
+          )) ?? key;
     }
     return previous;
   }
@@ -171,7 +188,8 @@ export function* everything(bucket: Bucket, names: readonly Buffer[] = []): Iter
     }
     const nested = bucket.bucket(key);
     // walked to, but not found by its name: its neighbours are out of order
-    if (nested === undefined) throw new BboltError("bbolt.tree_damaged", `bucket ${hex(key)} is not where its name belongs`);
+    if (nested === undefined)
+      throw new BboltError("bbolt.tree_damaged", `bucket ${hex(key)} is not where its name belongs`);
     yield* everything(nested, [...names, key]);
   }
 }

@@ -14,7 +14,8 @@ function contentOf(database: Database): string {
 }
 
 function linesOf(transaction: Transaction): string {
-  const line = ({ names, key, value }: NamedPair): string => `${names.join("/")}/${key.toString()}=${value.length}:${value[0] ?? ""}`;
+  const line = ({ names, key, value }: NamedPair): string =>
+    `${names.join("/")}/${key.toString()}=${value.length}:${value[0] ?? ""}`;
   return [...everything(transaction.root)].map(line).join("\n");
 }
 
@@ -58,28 +59,32 @@ async function live(
 
 describe("after a power cut", () => {
   for (const storesFreelist of [false, true]) {
-    it(`at any change, the database opens at the last commit or the one in flight; freelist stored: ${storesFreelist}`, { timeout: 60_000 }, async () => {
-      const options = { storesFreelist, growth: "doubling" as const };
-      for (let seed = 1; seed <= 2; seed++) {
-        for (let stop = 1; stop < 60; stop++) {
-          const random = seededRandom(seed * 1000 + stop);
-          const disk = new SimulatedDisk(random);
-          disk.stopAfter(stop);
-          let { acknowledged, attempted } = await live(disk, random, options, "", 8);
-          // a second and a third life on what the first one left
-          for (let life = 0; life < 3; life++) {
-            disk.crash();
-            const database = await Database.open(disk, "/db", options);
-            const found = contentOf(database);
-            expect([acknowledged, attempted]).toContain(found);
-            expect(problemsOf(database)).toEqual([]);
-            await database.close();
-            disk.stopAfter(1 + random.below(30));
-            ({ acknowledged, attempted } = await live(disk, random, options, found, 4));
+    it(
+      `at any change, the database opens at the last commit or the one in flight; freelist stored: ${storesFreelist}`,
+      { timeout: 60_000 },
+      async () => {
+        const options = { storesFreelist, growth: "doubling" as const };
+        for (let seed = 1; seed <= 2; seed++) {
+          for (let stop = 1; stop < 60; stop++) {
+            const random = seededRandom(seed * 1000 + stop);
+            const disk = new SimulatedDisk(random);
+            disk.stopAfter(stop);
+            let { acknowledged, attempted } = await live(disk, random, options, "", 8);
+            // a second and a third life on what the first one left
+            for (let life = 0; life < 3; life++) {
+              disk.crash();
+              const database = await Database.open(disk, "/db", options);
+              const found = contentOf(database);
+              expect([acknowledged, attempted]).toContain(found);
+              expect(problemsOf(database)).toEqual([]);
+              await database.close();
+              disk.stopAfter(1 + random.below(30));
+              ({ acknowledged, attempted } = await live(disk, random, options, found, 4));
+            }
           }
         }
-      }
-    });
+      },
+    );
   }
 
   it("that follows a kill, what the killed one had left unsynced is not built upon", async () => {

@@ -17,7 +17,9 @@ function contentOf(database: Database): string {
   const reader = database.beginRead();
   try {
     const pairs = [...everything(reader.root)];
-    return pairs.map(({ names, key, value }) => `${names.join("/")}/${key.toString()}=${value.toString("hex")}`).join("\n");
+    return pairs
+      .map(({ names, key, value }) => `${names.join("/")}/${key.toString()}=${value.toString("hex")}`)
+      .join("\n");
   } finally {
     reader.rollback();
   }
@@ -28,7 +30,8 @@ beforeAll(async () => {
   for (let round = 0; round < 3; round++) {
     const transaction = database.beginWrite();
     const bucket = transaction.root.createBucketIfAbsent(Buffer.from("key"));
-    for (let i = 0; i < 150; i++) bucket.put(Buffer.from(`key ${String(i).padStart(5, "0")}`), Buffer.alloc(30, round * 50 + i));
+    for (let i = 0; i < 150; i++)
+      bucket.put(Buffer.from(`key ${String(i).padStart(5, "0")}`), Buffer.alloc(30, round * 50 + i));
     bucket.put(Buffer.from("long"), Buffer.alloc(10000, round));
     transaction.root.createBucketIfAbsent(Buffer.from("small")).put(Buffer.from("a"), Buffer.from([round]));
     await transaction.commit();
@@ -105,41 +108,46 @@ describe("a damaged file", () => {
     expect(await read(file)).toBe(`b/k=${Buffer.from("w").toString("hex")}`);
   });
 
-  it("with a flipped bit in a header or element of a page in use is refused; elsewhere nothing is lost unseen", { timeout: 60_000 }, async () => {
-    const database = await Database.open(disk, "/sound");
-    const free = new Set<number>();
-    const { root } = database.meta;
-    for (let id = 2; id < database.meta.hwm; id++) if (database.isFree(id) === true) free.add(id);
-    await database.close();
-    let refusedCount = 0;
-    for (let id = 2; id < sound.length / 4096; id++) {
-      const isFree = free.has(id);
-      const overflowBody = !isFree && sound.readUInt32LE(id * 4096) !== id;
-      if (overflowBody) continue;
-      const count = sound.readUInt16LE(id * 4096 + 10);
-      const places = [0, 4, 8, 9, 10, 11, 12, 15];
-      for (const element of new Set([0, count >> 1, count - 1])) for (let byte = 0; byte < 16; byte++) places.push(16 + 16 * element + byte);
-      for (const place of places) {
-        for (const mask of [1, 0x40]) {
-          const file = Buffer.from(sound);
-          const at = id * 4096 + place;
-          file[at] = (file[at] as number) ^ mask;
-          const result = await read(file);
-          if (isFree) expect(result).toBe(content);
-          else if (typeof result !== "string") {
-            expectNamed(result);
-            refusedCount++;
-          } else if (result !== content) {
-            // what nothing in the format can tell: where the last pair of a page is cut and ends, and whether a value is a bucket
-            const lastElement = 16 + 16 * (count - 1);
-            const lastSizes = place >= lastElement + 8 && place < lastElement + 16;
-            expect(lastSizes || (id === root && place % 16 === 0)).toBe(true);
+  it(
+    "with a flipped bit in a header or element of a page in use is refused; elsewhere nothing is lost unseen",
+    { timeout: 60_000 },
+    async () => {
+      const database = await Database.open(disk, "/sound");
+      const free = new Set<number>();
+      const { root } = database.meta;
+      for (let id = 2; id < database.meta.hwm; id++) if (database.isFree(id) === true) free.add(id);
+      await database.close();
+      let refusedCount = 0;
+      for (let id = 2; id < sound.length / 4096; id++) {
+        const isFree = free.has(id);
+        const overflowBody = !isFree && sound.readUInt32LE(id * 4096) !== id;
+        if (overflowBody) continue;
+        const count = sound.readUInt16LE(id * 4096 + 10);
+        const places = [0, 4, 8, 9, 10, 11, 12, 15];
+        for (const element of new Set([0, count >> 1, count - 1]))
+          for (let byte = 0; byte < 16; byte++) places.push(16 + 16 * element + byte);
+        for (const place of places) {
+          for (const mask of [1, 0x40]) {
+            const file = Buffer.from(sound);
+            const at = id * 4096 + place;
+            file[at] = (file[at] as number) ^ mask;
+            const result = await read(file);
+            if (isFree) expect(result).toBe(content);
+            else if (typeof result !== "string") {
+              expectNamed(result);
+              refusedCount++;
+            } else if (result !== content) {
+              // what nothing in the format can tell: where the last pair of a page is cut and ends, and whether a value is a bucket
+              const lastElement = 16 + 16 * (count - 1);
+              const lastSizes = place >= lastElement + 8 && place < lastElement + 16;
+              expect(lastSizes || (id === root && place % 16 === 0)).toBe(true);
+            }
           }
         }
       }
-    }
-    expect(refusedCount).toBeGreaterThan(300);
-  });
+      expect(refusedCount).toBeGreaterThan(300);
+    },
+  );
 
   it("whose branch points back up is refused at opening and does not make a read-only reader go round", async () => {
     const database = await Database.open(disk, "/sound");
@@ -212,7 +220,10 @@ describe("a damaged file", () => {
     // killed between two pages, or without power between two sectors
     for (let end = 0; end <= fresh.length; end += 512) {
       expect(await read(fresh.subarray(0, end)), `${end} bytes`).toBe("");
-      expect(await read(Buffer.concat([fresh.subarray(0, end), Buffer.alloc(fresh.length - end)])), `${end} bytes and nothing`).toBe("");
+      expect(
+        await read(Buffer.concat([fresh.subarray(0, end), Buffer.alloc(fresh.length - end)])),
+        `${end} bytes and nothing`,
+      ).toBe("");
     }
   });
 });

@@ -80,12 +80,21 @@ export class Database {
       if (!readOnly) await file.datasync();
       const needed = meta.hwm * meta.pageSize;
       const length = file.size();
-      if (length < needed) throw damaged("bbolt.truncated", path, length, "the file is shorter than its meta page says", `${needed} bytes`, `${length} bytes`);
+      if (length < needed)
+        throw damaged(
+          "bbolt.truncated",
+          path,
+          length,
+          "the file is shorter than its meta page says",
+          `${needed} bytes`,
+          `${length} bytes`,
+        );
       const store = new PageStore(file, path, meta.pageSize, options.pageCacheBytes ?? DEFAULT_CACHE_BYTES);
       const freelist = options.readOnly === true ? undefined : await loadFreelist(file, store, path, meta);
       const database = new Database(path, file, lock, store, freelist, meta, options);
       // a program that knows only stored freelists must be able to open it later
-      if (options.storesFreelist === true && freelist !== undefined && meta.freelist === undefined) await database.beginWrite().commit();
+      if (options.storesFreelist === true && freelist !== undefined && meta.freelist === undefined)
+        await database.beginWrite().commit();
       return database;
     } catch (error) {
       await lock?.release();
@@ -143,12 +152,14 @@ export class Database {
   /** @throws BboltError bbolt.busy while another write transaction is open, bbolt.read_only, bbolt.failed */
   beginWrite(): Transaction {
     this.mustBeOpen();
-    if (this.freelist === undefined) throw new BboltError("bbolt.read_only", "database is in read-only mode", { path: this.path });
+    if (this.freelist === undefined)
+      throw new BboltError("bbolt.read_only", "database is in read-only mode", { path: this.path });
     if (this.failure !== undefined) {
       const message = `${this.path} takes no writes since a commit failed`;
       throw new BboltError("bbolt.failed", message, { path: this.path }, { cause: this.failure });
     }
-    if (this.writer !== undefined) throw new BboltError("bbolt.busy", `${this.path} has a write transaction open`, { path: this.path });
+    if (this.writer !== undefined)
+      throw new BboltError("bbolt.busy", `${this.path} has a write transaction open`, { path: this.path });
     this.freelist.release(this.readers.keys(), this.current.txid);
     this.writer = new Transaction(this.hostFor(), this.current, true);
     return this.writer;
@@ -161,7 +172,8 @@ export class Database {
   }
 
   private async closeWhenIdle(): Promise<void> {
-    if (this.writer !== undefined || this.readers.size > 0) await new Promise<void>((resolve) => (this.whenIdle = resolve));
+    if (this.writer !== undefined || this.readers.size > 0)
+      await new Promise<void>((resolve) => (this.whenIdle = resolve));
     // a file that was replaced is gone when it is closed, and the next one that is made, by whomever, may get its number and so its lock
     await this.lock?.release();
     await this.file.close();
@@ -259,10 +271,14 @@ async function metaOf(file: DiskFile, path: string, options: DatabaseOptions): P
 }
 
 function storedFreePages(store: PageStore, { freelist, hwm, pageSize }: Meta): number[] | undefined {
-  return freelist === undefined ? undefined : decodeFreelist(store.readWhole(freelist, hwm), freelist, hwm, store.path, freelist * pageSize);
+  return freelist === undefined
+    ? undefined
+    : decodeFreelist(store.readWhole(freelist, hwm), freelist, hwm, store.path, freelist * pageSize);
 }
 
 async function loadFreelist(file: DiskFile, store: PageStore, path: string, meta: Meta): Promise<Freelist> {
   const stored = storedFreePages(store, meta);
-  return new Freelist(stored === undefined ? unreachedSpans(await reachablePages(file, path, meta), meta.hwm) : spansOf(stored));
+  return new Freelist(
+    stored === undefined ? unreachedSpans(await reachablePages(file, path, meta), meta.hwm) : spansOf(stored),
+  );
 }

@@ -56,7 +56,18 @@ export class BboltError extends Error {
 }
 
 /** Damage at a place in a file, in one sentence that says where, what should be there and what is. */
-export function damaged(code: BboltErrorCode, path: string, offset: number, what: string, expected: string | number, found: string | number): BboltError {
+export function damaged(
+  code: BboltErrorCode,
+  path: string,
+  offset: number,
+  what: string,
+  expected: string | number,
+  found: string | number,
+): BboltError {
   const detail = { path, offset, expected: String(expected), found: String(found) };
-  return new BboltError(code, `${path} at offset ${offset}: ${what}: expected ${detail.expected}, found ${detail.found}`, detail);
+  return new BboltError(
+    code,
+    `${path} at offset ${offset}: ${what}: expected ${detail.expected}, found ${detail.found}`,
+    detail,
+  );
 }

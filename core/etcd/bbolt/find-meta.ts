@@ -22,13 +22,18 @@ export async function findMeta(file: DiskFile, path: string): Promise<Meta> {
     // of all the wrong places, the one that looked most like a meta page tells most
     if (isBadMeta(candidate) && (second === undefined || candidate.problem !== "invalid database")) second = candidate;
   }
-  const say = (bad: BadMeta | undefined): string => (bad === undefined ? "not there" : `${bad.problem} (expected ${bad.expected}, found ${bad.found})`);
-  throw new BboltError("bbolt.invalid_database", `invalid database: ${path}: meta 0: ${say(first)}; meta 1: ${say(second)}`, {
-    path,
-    offset: 0,
-    expected: first.expected,
-    found: first.found,
-  });
+  const say = (bad: BadMeta | undefined): string =>
+    bad === undefined ? "not there" : `${bad.problem} (expected ${bad.expected}, found ${bad.found})`;
+  throw new BboltError(
+    "bbolt.invalid_database",
+    `invalid database: ${path}: meta 0: ${say(first)}; meta 1: ${say(second)}`,
+    {
+      path,
+      offset: 0,
+      expected: first.expected,
+      found: first.found,
+    },
+  );
 }
 
 async function readMeta(file: DiskFile, offset: number): Promise<Meta | BadMeta> {

@@ -60,7 +60,10 @@ describe("freelist", () => {
   });
 
   it("never gives a page out twice and never loses one", () => {
-    const step = fc.record({ kind: fc.constantFrom("allocate", "free", "release"), size: fc.integer({ min: 1, max: 5 }) });
+    const step = fc.record({
+      kind: fc.constantFrom("allocate", "free", "release"),
+      size: fc.integer({ min: 1, max: 5 }),
+    });
     fc.assert(
       fc.property(fc.array(step, { maxLength: 200 }), (steps) => {
         const list = listOf(...Array.from({ length: 40 }, (_, i) => i + 2));
@@ -74,7 +77,10 @@ describe("freelist", () => {
             const span = held.shift();
             if (span) expect(list.free(txid, span.start, span.length)).toBe(true);
           } else list.release([], txid++);
-          const ids = [...list.ids(), ...held.flatMap(({ start, length }) => Array.from({ length }, (_, i) => start + i))];
+          const ids = [
+            ...list.ids(),
+            ...held.flatMap(({ start, length }) => Array.from({ length }, (_, i) => start + i)),
+          ];
           expect(ids.sort((a, b) => a - b)).toEqual(Array.from({ length: 40 }, (_, i) => i + 2));
           expect(list.freeCount + list.pendingCount).toBe(list.ids().length);
         }
@@ -95,8 +101,12 @@ describe("freelist", () => {
 
   it("is refused when an id is out of order or out of the file, or the count too large", () => {
     const data = encodeFreelist(9, [4, 3], 1, 4096);
-    expect(() => decodeFreelist(data, 9, 100, "db", 36864)).toThrow("db at offset 36888: id 1 of the freelist: expected 5..99, found 3");
-    expect(() => decodeFreelist(encodeFreelist(9, [100], 1, 4096), 9, 100, "db", 0)).toThrow("expected 2..99, found 100");
+    expect(() => decodeFreelist(data, 9, 100, "db", 36864)).toThrow(
+      "db at offset 36888: id 1 of the freelist: expected 5..99, found 3",
+    );
+    expect(() => decodeFreelist(encodeFreelist(9, [100], 1, 4096), 9, 100, "db", 0)).toThrow(
+      "expected 2..99, found 100",
+    );
     data.writeUInt16LE(5000, 10);
     expect(() => decodeFreelist(data, 9, 100, "db", 0)).toThrow("more ids than fit");
     expect(() => decodeFreelist(data, 8, 100, "db", 0)).toThrow("carries another page's number");

@@ -156,7 +156,8 @@ export class Freelist {
 
   private shortestLongerThan(length: number): number {
     let best = 0;
-    for (const candidate of this.startsByLength.keys()) if (candidate > length && (best === 0 || candidate < best)) best = candidate;
+    for (const candidate of this.startsByLength.keys())
+      if (candidate > length && (best === 0 || candidate < best)) best = candidate;
     return best;
   }
 
@@ -240,9 +241,17 @@ export function encodeFreelist(id: number, ids: readonly number[], pages: number
  */
 export function decodeFreelist(data: Buffer, id: number, hwm: number, path: string, offset: number): number[] {
   const header = readPageHeader(data);
-  if (header.id !== id) throw damaged("bbolt.freelist_damaged", path, offset, `page ${id} carries another page's number`, id, header.id);
+  if (header.id !== id)
+    throw damaged("bbolt.freelist_damaged", path, offset, `page ${id} carries another page's number`, id, header.id);
   if (header.flags !== pageFlags.freelist)
-    throw damaged("bbolt.freelist_damaged", path, offset + 8, `page ${id} is of the wrong type`, "freelist", pageTypeName(header.flags));
+    throw damaged(
+      "bbolt.freelist_damaged",
+      path,
+      offset + 8,
+      `page ${id} is of the wrong type`,
+      "freelist",
+      pageTypeName(header.flags),
+    );
   const words = wordsOf(data);
   let at = PAGE_HEADER_BYTES / 4;
   let count = header.count;
@@ -251,13 +260,28 @@ export function decodeFreelist(data: Buffer, id: number, hwm: number, path: stri
     at += 2;
   }
   const room = (words.length - at) / 2;
-  if (count > room) throw damaged("bbolt.freelist_damaged", path, offset + 10, `page ${id} has more ids than fit`, `at most ${room}`, count);
+  if (count > room)
+    throw damaged(
+      "bbolt.freelist_damaged",
+      path,
+      offset + 10,
+      `page ${id} has more ids than fit`,
+      `at most ${room}`,
+      count,
+    );
   const ids: number[] = [];
   let previous = 1;
   for (let index = 0; index < count; index++, at += 2) {
     const free = wide(words, at);
     if (free <= previous || free >= hwm)
-      throw damaged("bbolt.freelist_damaged", path, offset + 4 * at, `id ${index} of the freelist`, `${previous + 1}..${hwm - 1}`, free);
+      throw damaged(
+        "bbolt.freelist_damaged",
+        path,
+        offset + 4 * at,
+        `id ${index} of the freelist`,
+        `${previous + 1}..${hwm - 1}`,
+        free,
+      );
     ids.push(free);
     previous = free;
   }

@@ -17,7 +17,13 @@ describe("meta page", () => {
   });
 
   it("hashes as FNV-1a is defined", () => {
-    for (const text of ["", "a", "foobar", "\xff\xff\xff\xff", "the quick brown fox jumps over the lazy dog".repeat(5)]) {
+    for (const text of [
+      "",
+      "a",
+      "foobar",
+      "\xff\xff\xff\xff",
+      "the quick brown fox jumps over the lazy dog".repeat(5),
+    ]) {
       const bytes = Buffer.from(text, "latin1");
       const { high, low } = fnv1a64(bytes);
       expect((BigInt(high) << 32n) | BigInt(low)).toBe(fnvByDefinition(bytes));
@@ -25,7 +31,10 @@ describe("meta page", () => {
   });
 
   it("comes back as it was written, freelist stored or not", () => {
-    for (const meta of [fresh, { ...fresh, freelist: undefined, hwm: 2 ** 33, txid: 2 ** 40 + 1, root: 2 ** 32 + 5, rootSequence: 9 }])
+    for (const meta of [
+      fresh,
+      { ...fresh, freelist: undefined, hwm: 2 ** 33, txid: 2 ** 40 + 1, root: 2 ** 32 + 5, rootSequence: 9 },
+    ])
       expect(decodeMetaPage(encodeMetaPage(meta))).toEqual(meta);
   });
 
@@ -49,7 +58,9 @@ describe("meta page", () => {
 
   it("is refused when its checksum is right but its values cannot be", () => {
     for (const wrong of [{ pageSize: 1000 }, { root: 4 }, { root: 0 }, { freelist: 4 }, { hwm: 2 }])
-      expect(decodeMetaPage(encodeMetaPage({ ...fresh, pageSize: 4096, ...wrong } as Meta))).toMatchObject({ problem: "invalid database" });
+      expect(decodeMetaPage(encodeMetaPage({ ...fresh, pageSize: 4096, ...wrong } as Meta))).toMatchObject({
+        problem: "invalid database",
+      });
   });
 
   it("is refused when it is cut short", () => {

@@ -64,20 +64,28 @@ export interface BadMeta {
   readonly found: string;
 }
 
-const hex = (high: number, low: number): string => `0x${high.toString(16).padStart(8, "0")}${low.toString(16).padStart(8, "0")}`;
+const hex = (high: number, low: number): string =>
+  `0x${high.toString(16).padStart(8, "0")}${low.toString(16).padStart(8, "0")}`;
 
 /** @param page at least header and body */
 export function decodeMetaPage(page: Buffer): Meta | BadMeta {
   if (page.length < PAGE_HEADER_BYTES + META_BYTES)
-    return { problem: "invalid database", expected: `${PAGE_HEADER_BYTES + META_BYTES} bytes`, found: `${page.length} bytes` };
+    return {
+      problem: "invalid database",
+      expected: `${PAGE_HEADER_BYTES + META_BYTES} bytes`,
+      found: `${page.length} bytes`,
+    };
   const body = alignedBuffer(META_BYTES);
   page.copy(body, 0, PAGE_HEADER_BYTES, PAGE_HEADER_BYTES + META_BYTES);
   const words = wordsOf(body);
   const word = (at: number): number => words[at] as number;
-  if (word(0) !== META_MAGIC) return { problem: "invalid database", expected: hex(0, META_MAGIC), found: hex(0, word(0)) };
-  if (word(1) !== META_VERSION) return { problem: "version mismatch", expected: String(META_VERSION), found: String(word(1)) };
+  if (word(0) !== META_MAGIC)
+    return { problem: "invalid database", expected: hex(0, META_MAGIC), found: hex(0, word(0)) };
+  if (word(1) !== META_VERSION)
+    return { problem: "version mismatch", expected: String(META_VERSION), found: String(word(1)) };
   const sum = fnv1a64(body.subarray(0, 56));
-  if (word(14) !== sum.low || word(15) !== sum.high) return { problem: "checksum error", expected: hex(sum.high, sum.low), found: hex(word(15), word(14)) };
+  if (word(14) !== sum.low || word(15) !== sum.high)
+    return { problem: "checksum error", expected: hex(sum.high, sum.low), found: hex(word(15), word(14)) };
   const stored = !(word(8) === 0xffffffff && word(9) === 0xffffffff);
   const meta: Meta = {
     pageSize: word(2),
@@ -92,12 +100,17 @@ export function decodeMetaPage(page: Buffer): Meta | BadMeta {
 
 /** A right checksum over values that no bbolt would write: made by hand, or by a broken writer. */
 function impossible(meta: Meta): BadMeta | undefined {
-  const bad = (expected: string, found: number): BadMeta => ({ problem: "invalid database", expected, found: String(found) });
+  const bad = (expected: string, found: number): BadMeta => ({
+    problem: "invalid database",
+    expected,
+    found: String(found),
+  });
   if (meta.pageSize < 1024 || meta.pageSize > 1024 << 14 || (meta.pageSize & (meta.pageSize - 1)) !== 0)
     return bad("a page size that is a power of two from 1024 to 16777216", meta.pageSize);
   if (meta.hwm < 3 || meta.hwm * meta.pageSize > largestExact) return bad("a sane number of pages", meta.hwm);
   if (meta.root < 2 || meta.root >= meta.hwm) return bad(`a root page in 2..${meta.hwm - 1}`, meta.root);
-  if (meta.freelist !== undefined && (meta.freelist < 2 || meta.freelist >= meta.hwm)) return bad(`a freelist page in 2..${meta.hwm - 1}`, meta.freelist);
+  if (meta.freelist !== undefined && (meta.freelist < 2 || meta.freelist >= meta.hwm))
+    return bad(`a freelist page in 2..${meta.hwm - 1}`, meta.freelist);
   if (meta.txid >= largestExact) return bad("a sane transaction number", meta.txid);
   if (meta.rootSequence > largestExact) return bad("a sane sequence", meta.rootSequence);
   return undefined;

@@ -12,14 +12,24 @@ type Tree = Map<string, unknown>;
 
 type Step =
   | { readonly kind: "put"; readonly at: readonly number[]; readonly key: number; readonly size: number }
-  | { readonly kind: "putMany"; readonly at: readonly number[]; readonly from: number; readonly count: number; readonly size: number }
+  | {
+      readonly kind: "putMany";
+      readonly at: readonly number[];
+      readonly from: number;
+      readonly count: number;
+      readonly size: number;
+    }
   | { readonly kind: "delete"; readonly at: readonly number[]; readonly from: number; readonly count: number }
   | { readonly kind: "deleteBucket"; readonly at: readonly number[] }
   | { readonly kind: "commit" | "rollback" | "reopen" | "openReader" | "closeReader" };
 
 const path = fc.array(fc.integer({ min: 0, max: 3 }), { minLength: 1, maxLength: 3 });
 const key = fc.integer({ min: 0, max: 400 });
-const size = fc.oneof(fc.integer({ min: 0, max: 300 }), fc.integer({ min: 0, max: 300 }), fc.integer({ min: 3000, max: 20000 }));
+const size = fc.oneof(
+  fc.integer({ min: 0, max: 300 }),
+  fc.integer({ min: 0, max: 300 }),
+  fc.integer({ min: 3000, max: 20000 }),
+);
 const step: fc.Arbitrary<Step> = fc.oneof(
   { weight: 6, arbitrary: fc.record({ kind: fc.constant("put" as const), at: path, key, size }) },
   {
@@ -34,7 +44,12 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   },
   {
     weight: 5,
-    arbitrary: fc.record({ kind: fc.constant("delete" as const), at: path, from: key, count: fc.integer({ min: 1, max: 400 }) }),
+    arbitrary: fc.record({
+      kind: fc.constant("delete" as const),
+      at: path,
+      from: key,
+      count: fc.integer({ min: 1, max: 400 }),
+    }),
   },
   { weight: 1, arbitrary: fc.record({ kind: fc.constant("deleteBucket" as const), at: path }) },
   { weight: 5, arbitrary: fc.constant({ kind: "commit" as const }) },
@@ -114,7 +129,8 @@ async function run(steps: readonly Step[], options: DatabaseOptions): Promise<vo
       case "delete": {
         const bucket = bucketAt(transaction, s.at);
         const tree = treeAt(model, s.at);
-        for (let i = 0; i < s.count; i++) expect(bucket.delete(Buffer.from(keyOf(s.from + i)))).toBe(tree.delete(keyOf(s.from + i)));
+        for (let i = 0; i < s.count; i++)
+          expect(bucket.delete(Buffer.from(keyOf(s.from + i)))).toBe(tree.delete(keyOf(s.from + i)));
         break;
       }
       case "deleteBucket": {

@@ -4,7 +4,15 @@
  */
 import { alignedBuffer, compareRanges, setWide, wordsOf } from "./bytes.ts";
 import { BboltError } from "./errors.ts";
-import { type Block, ELEMENT_BYTES, LARGEST_COUNT, Page, pageFlags, PAGE_HEADER_BYTES, writePageHeader } from "./page.ts";
+import {
+  type Block,
+  ELEMENT_BYTES,
+  LARGEST_COUNT,
+  Page,
+  pageFlags,
+  PAGE_HEADER_BYTES,
+  writePageHeader,
+} from "./page.ts";
 
 /**
  * One entry of a node. Key and value are ranges of the page they were read from or of the buffers they were put with, and not
@@ -73,7 +81,17 @@ export class Node implements Block {
       const keyEnd = keyStart + page.keySizeAt(index);
       const valueEnd = leaf ? keyEnd + page.valueSizeAt(index) : keyEnd;
       const flags = leaf ? page.flagsAt(index) : 0;
-      items[index] = new Item(data, keyStart, keyEnd, data, keyEnd, valueEnd, flags, leaf ? 0 : page.pgidAt(index), undefined);
+      items[index] = new Item(
+        data,
+        keyStart,
+        keyEnd,
+        data,
+        keyEnd,
+        valueEnd,
+        flags,
+        leaf ? 0 : page.pgidAt(index),
+        undefined,
+      );
     }
     return new Node(leaf, items, page.id, page.id === 0 ? 0 : page.overflow + 1);
   }

@@ -92,7 +92,15 @@ export class PageStore {
   private fill(target: Buffer, id: number): void {
     const offset = id * this.pageSize;
     const count = this.file.readSync(target, offset);
-    if (count < target.length) throw damaged("bbolt.truncated", this.path, offset, `page ${id} is cut short`, `${target.length} bytes`, `${count} bytes`);
+    if (count < target.length)
+      throw damaged(
+        "bbolt.truncated",
+        this.path,
+        offset,
+        `page ${id} is cut short`,
+        `${target.length} bytes`,
+        `${count} bytes`,
+      );
   }
 
   /** Moves the hand until there is room; `incoming` takes the place of the last page that goes. */

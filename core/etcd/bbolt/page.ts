@@ -90,7 +90,14 @@ export class Page implements Block {
     while (low <= high) {
       const middle = (low + high) >>> 1;
       const start = 16 + 16 * middle + (words[4 * middle + positionWord] as number);
-      const order = compareRanges(data, start, start + (words[4 * middle + positionWord + 1] as number), key, 0, key.length);
+      const order = compareRanges(
+        data,
+        start,
+        start + (words[4 * middle + positionWord + 1] as number),
+        key,
+        0,
+        key.length,
+      );
       if (order === 0) return middle;
       if (order < 0) low = middle + 1;
       else high = middle - 1;
@@ -148,13 +155,20 @@ export function openPage(data: Buffer, id: number, origin: PageOrigin): Page {
   const header = readPageHeader(data);
   if (header.id !== id) throw refused(origin, 0, `page ${id} carries another page's number`, id, header.id);
   const leaf = header.flags === pageFlags.leaf;
-  if (!leaf && header.flags !== pageFlags.branch) throw refused(origin, 8, `page ${id} is of the wrong type`, "branch or leaf", pageTypeName(header.flags));
+  if (!leaf && header.flags !== pageFlags.branch)
+    throw refused(origin, 8, `page ${id} is of the wrong type`, "branch or leaf", pageTypeName(header.flags));
   if (!leaf && header.count === 0) throw refused(origin, 10, `branch page ${id} has no children`, "at least 1", 0);
   checkElements(data, id, leaf, header.count, origin);
   return new Page(id, leaf, header.count, header.overflow, data);
 }
 
-function refused(origin: PageOrigin, at: number, what: string, expected: string | number, found: string | number): BboltError {
+function refused(
+  origin: PageOrigin,
+  at: number,
+  what: string,
+  expected: string | number,
+  found: string | number,
+): BboltError {
   return damaged("bbolt.page_damaged", origin.path, origin.offset + at, what, expected, found);
 }
 
@@ -163,7 +177,8 @@ function checkElements(data: Buffer, id: number, leaf: boolean, count: number, o
   const words = wordsOf(data);
   const length = data.length;
   let expected = PAGE_HEADER_BYTES + ELEMENT_BYTES * count;
-  if (expected > length) throw refused(origin, 10, `page ${id} has more elements than fit`, `at most ${(length >>> 4) - 1}`, count);
+  if (expected > length)
+    throw refused(origin, 10, `page ${id} has more elements than fit`, `at most ${(length >>> 4) - 1}`, count);
   let previousStart = 0;
   let previousEnd = 0;
   for (let index = 0; index < count; index++) {
@@ -173,11 +188,20 @@ function checkElements(data: Buffer, id: number, leaf: boolean, count: number, o
     const keySize = words[leaf ? at + 2 : at + 1] as number;
     const keyEnd = start + keySize;
     const end = leaf ? keyEnd + (words[at + 3] as number) : keyEnd;
-    if (start !== expected) throw refused(origin, element, `element ${index} of page ${id} begins in the wrong place`, expected, start);
+    if (start !== expected)
+      throw refused(origin, element, `element ${index} of page ${id} begins in the wrong place`, expected, start);
     if (keySize === 0 || keySize > LARGEST_KEY_BYTES)
-      throw refused(origin, element, `key length in element ${index} of page ${id}`, `1..${LARGEST_KEY_BYTES}`, keySize);
-    if (end > length) throw refused(origin, element, `element ${index} of page ${id} runs out of the page`, `at most ${length}`, end);
-    if (leaf && (words[at] as number) > BUCKET_FLAG) throw refused(origin, element, `flags in element ${index} of page ${id}`, "0 or 1", words[at] as number);
+      throw refused(
+        origin,
+        element,
+        `key length in element ${index} of page ${id}`,
+        `1..${LARGEST_KEY_BYTES}`,
+        keySize,
+      );
+    if (end > length)
+      throw refused(origin, element, `element ${index} of page ${id} runs out of the page`, `at most ${length}`, end);
+    if (leaf && (words[at] as number) > BUCKET_FLAG)
+      throw refused(origin, element, `flags in element ${index} of page ${id}`, "0 or 1", words[at] as number);
     if (index > 0 && compareRanges(data, previousStart, previousEnd, data, start, keyEnd) >= 0) {
       const before = data.toString("hex", previousStart, previousEnd);
       const what = `keys of page ${id} are out of order at element ${index}`;

@@ -84,7 +84,14 @@ async function visitRun(
   const { pageSize, hwm } = meta;
   const start = level[first] as number;
   if (!(start >= 2 && start < hwm))
-    throw damaged("bbolt.tree_damaged", path, start * pageSize, "a page outside of the database is referred to", `2..${hwm - 1}`, start);
+    throw damaged(
+      "bbolt.tree_damaged",
+      path,
+      start * pageSize,
+      "a page outside of the database is referred to",
+      `2..${hwm - 1}`,
+      start,
+    );
   const most = Math.max(1, Math.floor(READ_BYTES / pageSize));
   let end = first + 1;
   while (end < level.length) {
@@ -94,14 +101,29 @@ async function visitRun(
   }
   const run = reading.runOf(((level[end - 1] as number) - start + 1) * pageSize);
   const count = await reading.fill(run, start * pageSize);
-  if (count < run.length) throw damaged("bbolt.truncated", path, start * pageSize, `page ${start} is cut short`, `${run.length} bytes`, `${count} bytes`);
+  if (count < run.length)
+    throw damaged(
+      "bbolt.truncated",
+      path,
+      start * pageSize,
+      `page ${start} is cut short`,
+      `${run.length} bytes`,
+      `${count} bytes`,
+    );
   for (let index = first; index < end; index++) {
     const id = level[index] as number;
     const at = (id - start) * pageSize;
     const { overflow } = readPageHeader(run, at);
     if (id + overflow >= hwm) {
       const what = `page ${id} runs out of the database`;
-      throw damaged("bbolt.tree_damaged", path, id * pageSize + 12, what, `less than ${hwm - id} pages of overflow`, overflow);
+      throw damaged(
+        "bbolt.tree_damaged",
+        path,
+        id * pageSize + 12,
+        what,
+        `less than ${hwm - id} pages of overflow`,
+        overflow,
+      );
     }
     let data = run.subarray(at, at + pageSize);
     if (overflow > 0) {
@@ -110,12 +132,28 @@ async function visitRun(
       for (const [from, to] of partsToCheck(data, whole.length)) {
         if (to <= pageSize) continue;
         const got = from + (await reading.fill(whole.subarray(from, to), id * pageSize + from));
-        if (got < to) throw damaged("bbolt.truncated", path, id * pageSize, `page ${id} is cut short`, `${whole.length} bytes`, `${got} bytes`);
+        if (got < to)
+          throw damaged(
+            "bbolt.truncated",
+            path,
+            id * pageSize,
+            `page ${id} is cut short`,
+            `${whole.length} bytes`,
+            `${got} bytes`,
+          );
       }
       data = whole;
     }
     for (let part = id; part <= id + overflow; part++) {
-      if (reached.has(part)) throw damaged("bbolt.tree_damaged", path, part * pageSize, `page ${part}: multiple references`, "one reference", "another");
+      if (reached.has(part))
+        throw damaged(
+          "bbolt.tree_damaged",
+          path,
+          part * pageSize,
+          `page ${part}: multiple references`,
+          "one reference",
+          "another",
+        );
     }
     reached.addRange(id, overflow + 1);
     collect(openPage(data, id, { path, offset: id * pageSize }), path, pageSize, next);
@@ -126,7 +164,10 @@ async function visitRun(
 /** What is still to be read of a page of `length` bytes that begins with `first`: large values tell nothing of the tree, and are left out. */
 function partsToCheck(first: Buffer, length: number): (readonly [from: number, to: number])[] {
   const { flags, count } = readPageHeader(first);
-  const fewAndLarge = flags === pageFlags.leaf && PAGE_HEADER_BYTES + count * ELEMENT_BYTES <= first.length && length > count * BRIDGED_PAGES * first.length;
+  const fewAndLarge =
+    flags === pageFlags.leaf &&
+    PAGE_HEADER_BYTES + count * ELEMENT_BYTES <= first.length &&
+    length > count * BRIDGED_PAGES * first.length;
   if (!fewAndLarge) return [[first.length, length]];
   // not checked yet: whatever it says is kept inside the page
   const page = new Page(0, true, count, 0, first);

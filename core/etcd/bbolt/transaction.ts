@@ -105,7 +105,14 @@ export class Transaction implements BucketPages {
 
   free(id: number, pages: number): void {
     if (this.host.freelist.free(this.txid, id, pages)) return;
-    throw damaged("bbolt.tree_damaged", this.path, id * this.pageSize, `page ${id}: already freed`, "a page in use", "a free page");
+    throw damaged(
+      "bbolt.tree_damaged",
+      this.path,
+      id * this.pageSize,
+      `page ${id}: already freed`,
+      "a page in use",
+      "a free page",
+    );
   }
 
   allocate(pages: number): number {

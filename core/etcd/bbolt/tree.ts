@@ -68,7 +68,8 @@ export function* rebalance(root: Node, fillPercent: number, pages: TreePages): S
 
 function* mergeChildren(node: Node, threshold: number, pages: TreePages, depth: number): Steps<void> {
   if (depth > DEEPEST_TREE) throw tooDeep(pages, node.pgid);
-  for (const { child } of node.items) if (child !== undefined && !child.leaf) yield* mergeChildren(child, threshold, pages, depth + 1);
+  for (const { child } of node.items)
+    if (child !== undefined && !child.leaf) yield* mergeChildren(child, threshold, pages, depth + 1);
   for (let index = 0; index < node.items.length;) {
     const child = (node.items[index] as Item).child;
     if (child === undefined || !child.shrunk || !tooSmall(child, threshold)) {

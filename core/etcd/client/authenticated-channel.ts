@@ -22,14 +22,22 @@ export class AuthenticatedChannel implements Channel {
     this.endpoint = inner.endpoint;
   }
 
-  async unary<Request, Response>(method: MethodInfo<Request, Response>, request: Request, options: CallOptions = {}): Promise<Response> {
+  async unary<Request, Response>(
+    method: MethodInfo<Request, Response>,
+    request: Request,
+    options: CallOptions = {},
+  ): Promise<Response> {
     const endsAt = options.timeoutMs === undefined ? undefined : performance.now() + options.timeoutMs;
-    const left = (): CallOptions => (endsAt === undefined ? options : { ...options, timeoutMs: Math.max(1, endsAt - performance.now()) });
+    const left = (): CallOptions =>
+      endsAt === undefined ? options : { ...options, timeoutMs: Math.max(1, endsAt - performance.now()) };
     for (let attempt = 1; ; attempt++) {
       try {
         return await this.inner.unary(method, request, this.signed(left()));
       } catch (error) {
-        const over = attempt >= ATTEMPTS_MAX || options.signal?.aborted === true || (endsAt !== undefined && performance.now() >= endsAt);
+        const over =
+          attempt >= ATTEMPTS_MAX ||
+          options.signal?.aborted === true ||
+          (endsAt !== undefined && performance.now() >= endsAt);
         if (over || !this.credentials.isWorthAnother(error)) throw error;
       }
       await this.credentials.refresh(left());
@@ -37,7 +45,10 @@ export class AuthenticatedChannel implements Channel {
     }
   }
 
-  stream<Request, Response>(method: MethodInfo<Request, Response>, options: CallOptions = {}): ClientStream<Request, Response> {
+  stream<Request, Response>(
+    method: MethodInfo<Request, Response>,
+    options: CallOptions = {},
+  ): ClientStream<Request, Response> {
     if (!this.credentials.known) return this.inner.stream(method, this.signed(options));
     return laterStream(options, async (own) => {
       await this.credentials.refresh(own);

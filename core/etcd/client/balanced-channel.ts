@@ -53,17 +53,31 @@ export class BalancedChannel implements Channel {
     this.endpoint = channels.map((channel) => channel.endpoint).join(",");
     this.patient = options.waitForReady ?? false;
     this.next = Math.floor(Math.random() * channels.length);
-    this.members = channels.map((channel) => ({ channel, dialling: false, failures: 0, failure: undefined, timer: undefined }));
+    this.members = channels.map((channel) => ({
+      channel,
+      dialling: false,
+      failures: 0,
+      failure: undefined,
+      timer: undefined,
+    }));
     for (const member of this.members) member.channel.onIdle = () => this.lost(member);
   }
 
-  async unary<Request, Response>(method: MethodInfo<Request, Response>, request: Request, options: CallOptions = {}): Promise<Response> {
+  async unary<Request, Response>(
+    method: MethodInfo<Request, Response>,
+    request: Request,
+    options: CallOptions = {},
+  ): Promise<Response> {
     const { timeoutMs } = options;
     const endsAt = timeoutMs === undefined ? 0 : performance.now() + timeoutMs;
     for (let refusals = 0; ; refusals++) {
       const channel = this.pick() ?? (await this.wait(options, endsAt));
       try {
-        return await channel.unary(method, request, timeoutMs === undefined ? options : { ...options, timeoutMs: Math.max(0, endsAt - performance.now()) });
+        return await channel.unary(
+          method,
+          request,
+          timeoutMs === undefined ? options : { ...options, timeoutMs: Math.max(0, endsAt - performance.now()) },
+        );
       } catch (error) {
         // what a member cannot have seen goes to the next one
         if (!(error instanceof ConnectionError) || error.sent || refusals > this.members.length) throw error;
@@ -72,13 +86,19 @@ export class BalancedChannel implements Channel {
   }
 
   /** A stream stays where it was opened; whoever needs it to outlive a member opens it again (`Watches`). */
-  stream<Request, Response>(method: MethodInfo<Request, Response>, options: CallOptions = {}): ClientStream<Request, Response> {
+  stream<Request, Response>(
+    method: MethodInfo<Request, Response>,
+    options: CallOptions = {},
+  ): ClientStream<Request, Response> {
     const channel = this.pick();
     if (channel !== undefined) return channel.stream(method, options);
     const endsAt = options.timeoutMs === undefined ? 0 : performance.now() + options.timeoutMs;
     return laterStream(options, async (own) => {
       const ready = await this.wait(own, endsAt);
-      return ready.stream(method, own.timeoutMs === undefined ? own : { ...own, timeoutMs: Math.max(0, endsAt - performance.now()) });
+      return ready.stream(
+        method,
+        own.timeoutMs === undefined ? own : { ...own, timeoutMs: Math.max(0, endsAt - performance.now()) },
+      );
     });
   }
 
@@ -114,7 +134,8 @@ export class BalancedChannel implements Channel {
   private wait({ timeoutMs, signal }: CallOptions, endsAt: number): Promise<MemberChannel> {
     if (this.closed) return Promise.reject(closing());
     if (signal?.aborted === true) return Promise.reject(new StatusError(Code.Canceled, "context canceled"));
-    if (this.waiting.size >= WAITING_MAX) return Promise.reject(new StatusError(Code.ResourceExhausted, "too many calls wait for a connection"));
+    if (this.waiting.size >= WAITING_MAX)
+      return Promise.reject(new StatusError(Code.ResourceExhausted, "too many calls wait for a connection"));
     return new Promise((resolve, reject) => {
       let timer: NodeJS.Timeout | undefined;
       const over = (): void => {
@@ -136,7 +157,13 @@ export class BalancedChannel implements Channel {
       signal?.addEventListener("abort", abort, { once: true });
       if (timeoutMs !== undefined) {
         const left = Math.min(Math.max(0, endsAt - performance.now()), 2147483647);
-        timer = setTimeout(() => waiting.fail(new StatusError(Code.DeadlineExceeded, "context deadline exceeded", { cause: this.failure() })), left);
+        timer = setTimeout(
+          () =>
+            waiting.fail(
+              new StatusError(Code.DeadlineExceeded, "context deadline exceeded", { cause: this.failure() }),
+            ),
+          left,
+        );
       }
       this.waiting.add(waiting);
       this.wake();
@@ -149,7 +176,8 @@ export class BalancedChannel implements Channel {
     if (this.members.some(({ dialling }) => dialling)) return;
     if (!this.patient) for (const member of this.members) this.hurry(member);
     this.dial(first);
-    if (this.members.length > 1 && this.headStart === undefined) this.headStart = setTimeout(() => this.dialAll(), HEAD_START_MS);
+    if (this.members.length > 1 && this.headStart === undefined)
+      this.headStart = setTimeout(() => this.dialAll(), HEAD_START_MS);
   }
 
   private dialAll(): void {
@@ -190,12 +218,17 @@ export class BalancedChannel implements Channel {
     member.dialling = false;
     if (this.closed) return;
     if (!(error instanceof ConnectionError)) {
-      const failure = error instanceof StatusError ? error : new StatusError(Code.Internal, (error as Error).message, { cause: error });
+      const failure =
+        error instanceof StatusError
+          ? error
+          : new StatusError(Code.Internal, (error as Error).message, { cause: error });
       for (const waiting of [...this.waiting]) waiting.fail(failure);
       return;
     }
     member.failure = error;
-    const pause = Math.min(REDIAL.firstMs * REDIAL.factor ** member.failures++, REDIAL.mostMs) * (1 + REDIAL.jitter * (Math.random() * 2 - 1));
+    const pause =
+      Math.min(REDIAL.firstMs * REDIAL.factor ** member.failures++, REDIAL.mostMs) *
+      (1 + REDIAL.jitter * (Math.random() * 2 - 1));
     const redial = (): void => {
       member.timer = undefined;
       if (this.needed()) this.dial(member);
@@ -221,7 +254,8 @@ export class BalancedChannel implements Channel {
   /** Why nobody could be reached in time. */
   private failure(): Error {
     return (
-      this.members.find(({ failure }) => failure !== undefined)?.failure ?? new Error("context deadline exceeded while waiting for connections to become ready")
+      this.members.find(({ failure }) => failure !== undefined)?.failure ??
+      new Error("context deadline exceeded while waiting for connections to become ready")
     );
   }
 }

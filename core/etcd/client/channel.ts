@@ -26,8 +26,15 @@ export interface Channel {
   /** as given, "http://127.0.0.1:2379" */
   readonly endpoint: string;
   /** @throws StatusError with the server's code and message; Unavailable where it cannot be reached */
-  unary<Request, Response>(method: MethodInfo<Request, Response>, request: Request, options?: CallOptions): Promise<Response>;
-  stream<Request, Response>(method: MethodInfo<Request, Response>, options?: CallOptions): ClientStream<Request, Response>;
+  unary<Request, Response>(
+    method: MethodInfo<Request, Response>,
+    request: Request,
+    options?: CallOptions,
+  ): Promise<Response>;
+  stream<Request, Response>(
+    method: MethodInfo<Request, Response>,
+    options?: CallOptions,
+  ): ClientStream<Request, Response>;
   close(): void;
 }
 

@@ -38,14 +38,29 @@ async function deadPort(): Promise<number> {
 
 describe("endpoints", () => {
   it("are written in etcd's ways", () => {
-    expect(parseEndpoint("127.0.0.1:2379")).toMatchObject({ authority: "127.0.0.1:2379", target: { host: "127.0.0.1", port: 2379 }, security: "optional" });
-    expect(parseEndpoint(":2379")).toMatchObject({ authority: "localhost:2379", target: { host: "localhost", port: 2379 } });
+    expect(parseEndpoint("127.0.0.1:2379")).toMatchObject({
+      authority: "127.0.0.1:2379",
+      target: { host: "127.0.0.1", port: 2379 },
+      security: "optional",
+    });
+    expect(parseEndpoint(":2379")).toMatchObject({
+      authority: "localhost:2379",
+      target: { host: "localhost", port: 2379 },
+    });
     expect(parseEndpoint(" https://m1 ")).toMatchObject({ authority: "m1:2379", security: "required" });
     expect(parseEndpoint("http://[::1]:9/")).toMatchObject({ authority: "[::1]:9", target: { host: "::1", port: 9 } });
     expect(parseEndpoint("unix:///run/etcd")).toMatchObject({ target: { path: "/run/etcd" }, authority: "etcd" });
-    expect(parseEndpoint("unixs:localhost:2379")).toMatchObject({ target: { path: "localhost:2379" }, authority: "localhost:2379", security: "required" });
-    for (const bad of ["", "ftp://a:1", "a:99999", "a:1/path"]) expect(parseEndpoint(bad).target).toHaveProperty("flaw");
-    expect(parseEndpoint("HTTPS://me:pw@a:1/path?x")).toMatchObject({ target: { host: "a", port: 1 }, security: "required" });
+    expect(parseEndpoint("unixs:localhost:2379")).toMatchObject({
+      target: { path: "localhost:2379" },
+      authority: "localhost:2379",
+      security: "required",
+    });
+    for (const bad of ["", "ftp://a:1", "a:99999", "a:1/path"])
+      expect(parseEndpoint(bad).target).toHaveProperty("flaw");
+    expect(parseEndpoint("HTTPS://me:pw@a:1/path?x")).toMatchObject({
+      target: { host: "a", port: 1 },
+      security: "required",
+    });
   });
 });
 
@@ -180,7 +195,8 @@ describe("several endpoints", () => {
     const metadata = { hasleader: "true" };
     for (let round = 0; round < 4; round++) await client.range({ key }, { metadata });
     const writes = new Set<string>();
-    while (writes.size < 2) for (const { status } of await Promise.allSettled([client.put({ key }, { metadata })])) writes.add(status);
+    while (writes.size < 2)
+      for (const { status } of await Promise.allSettled([client.put({ key }, { metadata })])) writes.add(status);
     await second.close();
     other.close();
   });

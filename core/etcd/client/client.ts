@@ -8,7 +8,11 @@ export class Client {
   constructor(readonly channel: Channel) {}
 
   /** Any unary method. @throws StatusError */
-  call<Request, Response>(method: MethodInfo<Request, Response>, request: Partial<Request>, options?: CallOptions): Promise<Response> {
+  call<Request, Response>(
+    method: MethodInfo<Request, Response>,
+    request: Partial<Request>,
+    options?: CallOptions,
+  ): Promise<Response> {
     return this.channel.unary(method, method.request.create(request), options);
   }
 
@@ -41,7 +45,10 @@ export class Client {
   leaseRevoke(request: Partial<pb.LeaseRevokeRequest>, options?: CallOptions): Promise<pb.LeaseRevokeResponse> {
     return this.call(pb.LeaseService.LeaseRevoke, request, options);
   }
-  leaseTimeToLive(request: Partial<pb.LeaseTimeToLiveRequest>, options?: CallOptions): Promise<pb.LeaseTimeToLiveResponse> {
+  leaseTimeToLive(
+    request: Partial<pb.LeaseTimeToLiveRequest>,
+    options?: CallOptions,
+  ): Promise<pb.LeaseTimeToLiveResponse> {
     return this.call(pb.LeaseService.LeaseTimeToLive, request, options);
   }
   leaseLeases(options?: CallOptions): Promise<pb.LeaseLeasesResponse> {
@@ -81,7 +88,10 @@ export class Client {
   }
 }
 
-async function* answersTo<Request, Response>(stream: ClientStream<Request, Response>, request: Request): AsyncGenerator<Response> {
+async function* answersTo<Request, Response>(
+  stream: ClientStream<Request, Response>,
+  request: Request,
+): AsyncGenerator<Response> {
   // a refused stream tells why in its responses; the write's own failure would say less
   const written = stream.write(request).then(
     () => stream.closeWrite(),

@@ -39,7 +39,9 @@ export class Credentials {
   /** Whether the same request may go through with a new token, or, without one, a second time. */
   isWorthAnother(error: unknown): boolean {
     if (!(error instanceof StatusError) || (!this.known && this.token !== undefined)) return false;
-    return error.message === oldRevision || (this.known && (error.message === invalidToken || error.message === noUser));
+    return (
+      error.message === oldRevision || (this.known && (error.message === invalidToken || error.message === noUser))
+    );
   }
 
   /**

@@ -34,8 +34,14 @@ export function parseEndpoint(written: string): Endpoint {
   // Go dials this machine where no host is named: ":2379"
   const match = /^(\[[0-9a-fA-F:.%]+\]|[^:/[\]]+)(?::(\d+))?\/?$/.exec(address.replace(/^(?=:\d)/, "localhost"));
   const port = Number(match?.[2] ?? 2379);
-  if (match === null || port > 65535) return { written, authority: address, target: { flaw: flawOf(address) }, security };
-  return { written, authority: `${match[1]!}:${port}`, target: { host: match[1]!.replace(/^\[|\]$/g, ""), port }, security };
+  if (match === null || port > 65535)
+    return { written, authority: address, target: { flaw: flawOf(address) }, security };
+  return {
+    written,
+    authority: `${match[1]!}:${port}`,
+    target: { host: match[1]!.replace(/^\[|\]$/g, ""), port },
+    security,
+  };
 }
 
 function flawOf(address: string): string {
@@ -45,7 +51,9 @@ function flawOf(address: string): string {
   if (port === undefined) return `address ${address}: missing port in address`;
   if (more.length > 0) return `address ${address}: too many colons in address`;
   if (!/^\d+$/.test(port)) return `lookup tcp/${port}: unknown port`;
-  return Number(port) > 65535 ? `address ${port}: invalid port` : `lookup ${address.slice(0, address.lastIndexOf(":"))}: no such host`;
+  return Number(port) > 65535
+    ? `address ${port}: invalid port`
+    : `lookup ${address.slice(0, address.lastIndexOf(":"))}: no such host`;
 }
 
 /** What net.connect wants, after the address book had its say. */

@@ -20,7 +20,10 @@ export async function* follow(
   { metadata = {}, signal }: FollowOptions = {},
 ): AsyncGenerator<WatchResponse> {
   const watches = new Watches(channel);
-  const seen: { next: WatchResponse | undefined; failure: StatusError | undefined } = { next: undefined, failure: undefined };
+  const seen: { next: WatchResponse | undefined; failure: StatusError | undefined } = {
+    next: undefined,
+    failure: undefined,
+  };
   let wake = nothing;
   let taken = nothing;
   const woken = (): void => wake();

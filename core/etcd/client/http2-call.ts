@@ -59,7 +59,8 @@ export class Http2Call<Request, Response> implements StreamHandler {
       signal.addEventListener("abort", this.onAbort, { once: true });
     }
     const startedAt = timeoutMs === undefined ? 0 : performance.now();
-    if (timeoutMs !== undefined) this.timer = setTimeout(() => this.expire(), Math.min(Math.max(0, timeoutMs), 2147483647));
+    if (timeoutMs !== undefined)
+      this.timer = setTimeout(() => this.expire(), Math.min(Math.max(0, timeoutMs), 2147483647));
     let body: Buffer | undefined;
     if (request !== undefined) {
       try {
@@ -91,7 +92,11 @@ export class Http2Call<Request, Response> implements StreamHandler {
 
   private encode(request: Request): Buffer {
     const size = this.method.request.size(request);
-    if (size > this.sendBytesMax) throw new StatusError(Code.ResourceExhausted, `trying to send message larger than max (${size} vs. ${this.sendBytesMax})`);
+    if (size > this.sendBytesMax)
+      throw new StatusError(
+        Code.ResourceExhausted,
+        `trying to send message larger than max (${size} vs. ${this.sendBytesMax})`,
+      );
     return this.method.request.encode(request);
   }
 
@@ -120,7 +125,8 @@ export class Http2Call<Request, Response> implements StreamHandler {
         this.deframer ??= new Deframer(
           this.receiveBytesMax,
           (message, compressed) => {
-            if (compressed) throw new StatusError(Code.Internal, "grpc: compressed response without an agreed grpc-encoding");
+            if (compressed)
+              throw new StatusError(Code.Internal, "grpc: compressed response without an agreed grpc-encoding");
             this.onMessage(this.method.response.decode(message));
           },
           FIRST_BODY_BYTES,
@@ -144,8 +150,12 @@ export class Http2Call<Request, Response> implements StreamHandler {
     const session = this.opened?.session;
     if (session?.lost !== false) this.end(new ConnectionError("error reading from server: EOF", true));
     else if (code === ErrorCode.RefusedStream) this.end(new ConnectionError("the connection is draining", false));
-    else if (code === ErrorCode.NoError) this.end(new StatusError(Code.Internal, "server closed the stream without sending trailers"));
-    else this.end(new StatusError(codeOfReset(code), `stream terminated by RST_STREAM with error code: ${errorName(code)}`));
+    else if (code === ErrorCode.NoError)
+      this.end(new StatusError(Code.Internal, "server closed the stream without sending trailers"));
+    else
+      this.end(
+        new StatusError(codeOfReset(code), `stream terminated by RST_STREAM with error code: ${errorName(code)}`),
+      );
   }
 
   onDrain(): void {
@@ -158,9 +168,14 @@ export class Http2Call<Request, Response> implements StreamHandler {
     const code = list?.get("grpc-status");
     if (code !== undefined) {
       const known = codeOfNumber(Number(code));
-      this.end(known === Code.OK ? undefined : new StatusError(known, decodeStatusMessage(list?.get("grpc-message") ?? "")));
+      this.end(
+        known === Code.OK ? undefined : new StatusError(known, decodeStatusMessage(list?.get("grpc-message") ?? "")),
+      );
     } else if (this.httpStatus !== undefined && this.httpStatus !== 200) {
-      const detail = this.contentType === undefined ? "missing HTTP content-type" : `received unexpected content-type ${JSON.stringify(this.contentType)}`;
+      const detail =
+        this.contentType === undefined
+          ? "missing HTTP content-type"
+          : `received unexpected content-type ${JSON.stringify(this.contentType)}`;
       const text = `unexpected HTTP status code received from server: ${this.httpStatus} (${STATUS_CODES[this.httpStatus] ?? ""}); transport: ${detail}`;
       this.end(new StatusError(codeOfHttpStatus(this.httpStatus), text));
     } else if (list !== undefined && this.deframer !== undefined) this.end(new StatusError(Code.Unknown, ""));
@@ -171,7 +186,8 @@ export class Http2Call<Request, Response> implements StreamHandler {
   /** The answer is complete: what is left of the request is of no use. */
   private release(): void {
     const { opened } = this;
-    if (opened !== undefined && !opened.stream.gone && !opened.stream.localClosed) opened.session.reset(opened.stream, ErrorCode.NoError);
+    if (opened !== undefined && !opened.stream.gone && !opened.stream.localClosed)
+      opened.session.reset(opened.stream, ErrorCode.NoError);
   }
 
   private end(failure: StatusError | undefined): void {
@@ -252,7 +268,8 @@ export class Http2Call<Request, Response> implements StreamHandler {
   private async write(request: Request): Promise<void> {
     const body = this.encode(request);
     const opened = this.opened ?? (await this.opening);
-    if (this.ended || opened === undefined || opened.stream.gone) throw new StatusError(Code.Canceled, "the stream is closed");
+    if (this.ended || opened === undefined || opened.stream.gone)
+      throw new StatusError(Code.Canceled, "the stream is closed");
     if (opened.session.send(opened.stream, body, false)) return;
     await new Promise<void>((resolve) => (this.writers ??= []).push(resolve));
   }

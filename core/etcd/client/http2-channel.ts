@@ -16,7 +16,15 @@ import { Http2Call, type Opened } from "./http2-call.ts";
 import type { CallOptions, ClientStream, MemberChannel } from "./channel.ts";
 import { ConnectionError } from "./connection-error.ts";
 import { Http2Session } from "./http2-session.ts";
-import { dialFailure, dialOptions, type Endpoint, handshakeFailure, notDialled, parseEndpoint, prefaceFailure } from "./endpoint.ts";
+import {
+  dialFailure,
+  dialOptions,
+  type Endpoint,
+  handshakeFailure,
+  notDialled,
+  parseEndpoint,
+  prefaceFailure,
+} from "./endpoint.ts";
 
 export interface ChannelOptions {
   readonly addressBook?: AddressBook;
@@ -98,7 +106,11 @@ export class Http2Channel implements MemberChannel {
     if (!this.ready) await this.connected();
   }
 
-  unary<Request, Response>(method: MethodInfo<Request, Response>, request: Request, options: CallOptions = {}): Promise<Response> {
+  unary<Request, Response>(
+    method: MethodInfo<Request, Response>,
+    request: Request,
+    options: CallOptions = {},
+  ): Promise<Response> {
     return new Promise((resolve, reject) => {
       const call = this.begin(method, options);
       let response: Response | undefined;
@@ -107,14 +119,18 @@ export class Http2Channel implements MemberChannel {
       };
       call.onEnd = (failure) => {
         if (failure !== undefined) reject(failure);
-        else if (response === undefined) reject(new StatusError(Code.Internal, "server closed the stream without sending a response"));
+        else if (response === undefined)
+          reject(new StatusError(Code.Internal, "server closed the stream without sending a response"));
         else resolve(response);
       };
       call.start(request);
     });
   }
 
-  stream<Request, Response>(method: MethodInfo<Request, Response>, options: CallOptions = {}): ClientStream<Request, Response> {
+  stream<Request, Response>(
+    method: MethodInfo<Request, Response>,
+    options: CallOptions = {},
+  ): ClientStream<Request, Response> {
     const call = this.begin(method, options);
     const stream = call.asStream();
     call.start(undefined);
@@ -130,7 +146,10 @@ export class Http2Channel implements MemberChannel {
     for (const old of this.draining) old.destroy();
   }
 
-  private begin<Request, Response>(method: MethodInfo<Request, Response>, options: CallOptions): Http2Call<Request, Response> {
+  private begin<Request, Response>(
+    method: MethodInfo<Request, Response>,
+    options: CallOptions,
+  ): Http2Call<Request, Response> {
     return new Http2Call(method, options, this.sendBytesMax, this.receiveBytesMax, (timeoutMs, handler) => {
       const { session } = this;
       const opened = session?.usable === true ? this.open(session, method, options, timeoutMs, handler) : undefined;
@@ -138,7 +157,12 @@ export class Http2Channel implements MemberChannel {
     });
   }
 
-  private async openLater(method: AnyMethod, options: CallOptions, timeoutMs: number | undefined, handler: StreamHandler): Promise<Opened> {
+  private async openLater(
+    method: AnyMethod,
+    options: CallOptions,
+    timeoutMs: number | undefined,
+    handler: StreamHandler,
+  ): Promise<Opened> {
     for (;;) {
       const session = this.session?.usable === true ? this.session : await this.connected();
       const opened = this.open(session, method, options, timeoutMs, handler);
@@ -149,10 +173,17 @@ export class Http2Channel implements MemberChannel {
     }
   }
 
-  private open(session: Http2Session, method: AnyMethod, options: CallOptions, timeoutMs: number | undefined, handler: StreamHandler): Opened | undefined {
+  private open(
+    session: Http2Session,
+    method: AnyMethod,
+    options: CallOptions,
+    timeoutMs: number | undefined,
+    handler: StreamHandler,
+  ): Opened | undefined {
     const changing: string[] = [];
     if (timeoutMs !== undefined) changing.push("grpc-timeout", formatTimeout(timeoutMs));
-    for (const [name, value] of Object.entries(options.metadata ?? NO_METADATA)) changing.push(name.toLowerCase(), value);
+    for (const [name, value] of Object.entries(options.metadata ?? NO_METADATA))
+      changing.push(name.toLowerCase(), value);
     const stream = session.open(this.headersOf(method), changing, handler);
     return stream === undefined ? undefined : { session, stream };
   }
@@ -161,9 +192,26 @@ export class Http2Channel implements MemberChannel {
   private headersOf(method: AnyMethod): Pairs {
     let headers = this.headers.get(method);
     if (headers === undefined) {
-      const pairs = [":method", "POST", ":scheme", this.tls === undefined ? "http" : "https", ":authority", this.target.authority];
-      pairs.push(":path", `/${method.service}/${method.name}`, "content-type", "application/grpc", "te", "trailers", "user-agent", "quorum-lab");
-      for (const [name, value] of Object.entries(this.options.metadata ?? NO_METADATA)) pairs.push(name.toLowerCase(), value);
+      const pairs = [
+        ":method",
+        "POST",
+        ":scheme",
+        this.tls === undefined ? "http" : "https",
+        ":authority",
+        this.target.authority,
+      ];
+      pairs.push(
+        ":path",
+        `/${method.service}/${method.name}`,
+        "content-type",
+        "application/grpc",
+        "te",
+        "trailers",
+        "user-agent",
+        "quorum-lab",
+      );
+      for (const [name, value] of Object.entries(this.options.metadata ?? NO_METADATA))
+        pairs.push(name.toLowerCase(), value);
       headers = pairs;
       this.headers.set(method, headers);
     }
@@ -211,7 +259,12 @@ export class Http2Channel implements MemberChannel {
   }
 
   /** HTTP/2's own greeting, on a connection that is ready for it. */
-  private greet(socket: Duplex, timer: NodeJS.Timeout, ready: (session: Http2Session) => void, fail: (error: Error) => void): void {
+  private greet(
+    socket: Duplex,
+    timer: NodeJS.Timeout,
+    ready: (session: Http2Session) => void,
+    fail: (error: Error) => void,
+  ): void {
     const keepalive = {
       timeMs: this.options.keepaliveTimeMs ?? 0,
       timeoutMs: this.options.keepaliveTimeoutMs ?? 6000,

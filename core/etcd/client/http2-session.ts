@@ -133,7 +133,9 @@ export class Http2Session implements ConnectionEvents, LinkEvents {
   }
 
   onGone(error: Error | undefined): void {
-    this.end(this.fault === undefined ? (error ?? new Error("EOF")) : new Error(this.fault.message, { cause: this.fault }));
+    this.end(
+      this.fault === undefined ? (error ?? new Error("EOF")) : new Error(this.fault.message, { cause: this.fault }),
+    );
   }
 
   private end(error: Error): void {

@@ -16,7 +16,9 @@ export function connect(endpoint: string, options: ChannelOptions = {}): MemberC
 
 /** A channel over all endpoints, with failover; a call fails when none of them can be reached. */
 export function connectAll(endpoints: readonly string[], options: ChannelOptions = {}): Channel {
-  return endpoints.length === 1 ? connect(endpoints[0]!, options) : connectAmong(endpoints.map((endpoint) => connect(endpoint, options)));
+  return endpoints.length === 1
+    ? connect(endpoints[0]!, options)
+    : connectAmong(endpoints.map((endpoint) => connect(endpoint, options)));
 }
 
 /** A channel over others that may be given to another one. */
@@ -37,7 +39,11 @@ export function connectAmong(channels: readonly MemberChannel[]): SharedChannel 
  * time lasts, and what may be made twice is made again up to a hundred times.
  * @param onFailure told of each try that failed
  */
-export function connectPatiently(endpoints: readonly string[], options: ChannelOptions = {}, onFailure?: (failed: FailedTry) => void): Channel {
+export function connectPatiently(
+  endpoints: readonly string[],
+  options: ChannelOptions = {},
+  onFailure?: (failed: FailedTry) => void,
+): Channel {
   const balanced = new BalancedChannel(
     endpoints.map((endpoint) => connect(endpoint, options)),
     { waitForReady: true },

@@ -13,14 +13,22 @@ type KeepAliveStream = ClientStream<LeaseKeepAliveRequest, LeaseKeepAliveRespons
  * Renews at a third of the granted time. Ends when the lease is gone, or has not been renewed for as long as it lives, or at the signal.
  * @param firstMs how long the first answer may take
  */
-export async function* keepLease(channel: Channel, ID: bigint, firstMs: number, signal: AbortSignal): AsyncGenerator<LeaseKeepAliveResponse> {
+export async function* keepLease(
+  channel: Channel,
+  ID: bigint,
+  firstMs: number,
+  signal: AbortSignal,
+): AsyncGenerator<LeaseKeepAliveResponse> {
   let endsAt = performance.now() + firstMs;
   const over = (): boolean => signal.aborted || performance.now() >= endsAt;
   while (!over()) {
     const stop = new AbortController();
     const end = (): void => stop.abort();
     signal.addEventListener("abort", end, { once: true });
-    const stream: KeepAliveStream = channel.stream(LeaseService.LeaseKeepAlive, { metadata: { hasleader: "true" }, signal: stop.signal });
+    const stream: KeepAliveStream = channel.stream(LeaseService.LeaseKeepAlive, {
+      metadata: { hasleader: "true" },
+      signal: stop.signal,
+    });
     const answers = stream.responses[Symbol.asyncIterator]();
     try {
       for (;;) {
@@ -56,7 +64,8 @@ export async function renewLease(channel: Channel, ID: bigint, signal: AbortSign
       stream.write(LeaseKeepAliveRequest.create({ ID })).catch(() => undefined);
       for await (const response of stream.responses) return response;
     } catch (error) {
-      if (!(error instanceof StatusError) || (error.code !== Code.Unavailable && error.code !== Code.Internal)) throw error;
+      if (!(error instanceof StatusError) || (error.code !== Code.Unavailable && error.code !== Code.Internal))
+        throw error;
     } finally {
       stream.cancel();
     }

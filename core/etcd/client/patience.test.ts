@@ -5,7 +5,16 @@ import { Code, EtcdError } from "../../base/proto/errors.ts";
 import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import { type ClientService, serveClients } from "../rpc/serve-clients.ts";
 import { MemoryServer } from "../rpc/testing/memory-server.ts";
-import { Client, ConnectionError, connectPatiently, type FailedTry, follow, keepLease, renewLease, Watches } from "./index.ts";
+import {
+  Client,
+  ConnectionError,
+  connectPatiently,
+  type FailedTry,
+  follow,
+  keepLease,
+  renewLease,
+  Watches,
+} from "./index.ts";
 import { mayRepeat } from "./retry-policy.ts";
 
 let server: MemoryServer;
@@ -88,7 +97,9 @@ describe("a patient channel", () => {
     const error: unknown = await client.put({ key }, { timeoutMs: 500 }).catch((reason: unknown) => reason);
     expect(error).toMatchObject({ code: Code.DeadlineExceeded, message: "context deadline exceeded" });
     expect((error as Error).cause).toBeInstanceOf(ConnectionError);
-    expect(failed).toMatchObject([{ method: "/etcdserverpb.KV/Put", attempt: 0, error: { code: Code.DeadlineExceeded } }]);
+    expect(failed).toMatchObject([
+      { method: "/etcdserverpb.KV/Put", attempt: 0, error: { code: Code.DeadlineExceeded } },
+    ]);
   });
 
   it("ends a wait when it is told to, or closed", async () => {
@@ -108,7 +119,9 @@ describe("a patient channel", () => {
     const failed: FailedTry[] = [];
     const client = new Client(kept(connectPatiently([address], {}, (each) => failed.push(each))));
     const metadata = { hasleader: "true" };
-    await expect(client.put({ key }, { metadata })).rejects.toMatchObject({ message: new EtcdError("NoLeader").message });
+    await expect(client.put({ key }, { metadata })).rejects.toMatchObject({
+      message: new EtcdError("NoLeader").message,
+    });
     expect(failed).toHaveLength(1);
     const read = client.range({ key }, { metadata });
     while (failed.length < 4) await new Promise((resolve) => setTimeout(resolve, 5));
@@ -126,10 +139,17 @@ describe("which calls are made again", () => {
         mayRepeat(`etcdserverpb.${name}`, away, 1),
       ),
     ).not.toContain(false);
-    expect(["KV/Put", "KV/Txn", "Cluster/MemberAdd", "Auth/Authenticate"].map((name) => mayRepeat(`etcdserverpb.${name}`, away, 3))).not.toContain(true);
+    expect(
+      ["KV/Put", "KV/Txn", "Cluster/MemberAdd", "Auth/Authenticate"].map((name) =>
+        mayRepeat(`etcdserverpb.${name}`, away, 3),
+      ),
+    ).not.toContain(true);
     expect(mayRepeat("etcdserverpb.KV/Range", new EtcdError("Compacted"), 3)).toBe(false);
     const learner = new EtcdError("NotSupportedForLearner");
-    expect([mayRepeat("etcdserverpb.KV/Put", learner, 1), mayRepeat("etcdserverpb.KV/Put", learner, 2)]).toEqual([false, true]);
+    expect([mayRepeat("etcdserverpb.KV/Put", learner, 1), mayRepeat("etcdserverpb.KV/Put", learner, 2)]).toEqual([
+      false,
+      true,
+    ]);
   });
 });
 
@@ -218,7 +238,9 @@ describe("a lease", () => {
 
   it("that nobody answers for is given up when its time is over", async () => {
     const silent = await silentMember();
-    expect((await keepLease(kept(connectPatiently([silent.address])), 7n, 40, new AbortController().signal).next()).done).toBe(true);
+    expect(
+      (await keepLease(kept(connectPatiently([silent.address])), 7n, 40, new AbortController().signal).next()).done,
+    ).toBe(true);
   });
 
   it("is renewed once, by a member that comes later", async () => {

@@ -36,7 +36,11 @@ export class RetryingChannel implements Channel {
     this.quorum = Math.floor(options.members / 2) + 1;
   }
 
-  async unary<Request, Response>(method: MethodInfo<Request, Response>, request: Request, options: CallOptions = {}): Promise<Response> {
+  async unary<Request, Response>(
+    method: MethodInfo<Request, Response>,
+    request: Request,
+    options: CallOptions = {},
+  ): Promise<Response> {
     const { timeoutMs, signal } = options;
     const endsAt = timeoutMs === undefined ? Number.POSITIVE_INFINITY : performance.now() + timeoutMs;
     const { attemptsMax, members, onFailure } = this.options;
@@ -45,7 +49,9 @@ export class RetryingChannel implements Channel {
         return await this.inner.unary(
           method,
           request,
-          attempt === 0 || timeoutMs === undefined ? options : { ...options, timeoutMs: Math.max(0, endsAt - performance.now()) },
+          attempt === 0 || timeoutMs === undefined
+            ? options
+            : { ...options, timeoutMs: Math.max(0, endsAt - performance.now()) },
         );
       } catch (error) {
         if (!(error instanceof StatusError)) throw error;
@@ -54,11 +60,15 @@ export class RetryingChannel implements Channel {
         const over = attempt + 1 >= attemptsMax || signal?.aborted === true || performance.now() >= endsAt;
         if (over || !mayRepeat(path, error, members)) throw error;
       }
-      if ((attempt + 1) % this.quorum === 0) await pause(Math.min(PAUSE_MS * (1 + JITTER * (Math.random() * 2 - 1)), endsAt - performance.now()));
+      if ((attempt + 1) % this.quorum === 0)
+        await pause(Math.min(PAUSE_MS * (1 + JITTER * (Math.random() * 2 - 1)), endsAt - performance.now()));
     }
   }
 
-  stream<Request, Response>(method: MethodInfo<Request, Response>, options?: CallOptions): ClientStream<Request, Response> {
+  stream<Request, Response>(
+    method: MethodInfo<Request, Response>,
+    options?: CallOptions,
+  ): ClientStream<Request, Response> {
     return this.inner.stream(method, options);
   }
 

@@ -97,7 +97,14 @@ class SharedStream {
   ) {}
 
   watch(request: WatchCreateRequest, listener: WatchListener): Watcher {
-    const watcher: Kept = { request, listener, id: undefined, nextRevision: request.startRevision, told: false, cancelled: false };
+    const watcher: Kept = {
+      request,
+      listener,
+      id: undefined,
+      nextRevision: request.startRevision,
+      told: false,
+      cancelled: false,
+    };
     this.watchers.add(watcher);
     if (this.stream !== undefined) this.ask(watcher);
     else if (this.timer === undefined) this.open();
@@ -126,7 +133,13 @@ class SharedStream {
     }
     this.read(stream).then(
       () => this.lost(stream, new StatusError(Code.Unavailable, "EOF")),
-      (error: unknown) => this.lost(stream, error instanceof StatusError ? error : new StatusError(Code.Internal, (error as Error).message, { cause: error })),
+      (error: unknown) =>
+        this.lost(
+          stream,
+          error instanceof StatusError
+            ? error
+            : new StatusError(Code.Internal, (error as Error).message, { cause: error }),
+        ),
     );
   }
 
@@ -174,7 +187,11 @@ class SharedStream {
     }
   }
 
-  private async hear(watcher: Kept, response: WatchResponse, stream: ClientStream<WatchRequest, WatchResponse>): Promise<void> {
+  private async hear(
+    watcher: Kept,
+    response: WatchResponse,
+    stream: ClientStream<WatchRequest, WatchResponse>,
+  ): Promise<void> {
     if (watcher.cancelled) return;
     const first = response.created && !watcher.told;
     if (response.created) {
@@ -188,7 +205,8 @@ class SharedStream {
     }
     const last = response.events.at(-1)?.kv;
     if (last !== undefined) watcher.nextRevision = last.modRevision + 1;
-    else if (!response.created && !response.canceled) watcher.nextRevision = Math.max(watcher.nextRevision, (response.header?.revision ?? 0) + 1);
+    else if (!response.created && !response.canceled)
+      watcher.nextRevision = Math.max(watcher.nextRevision, (response.header?.revision ?? 0) + 1);
     // that it was created again after the connection broke is nobody's business
     if (response.created && !response.canceled && !first) return;
     await watcher.listener.heard(response);

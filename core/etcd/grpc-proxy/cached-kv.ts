@@ -76,7 +76,8 @@ export class CachedKv {
 
   async txn(request: TxnRequest, options: CallOptions): Promise<TxnResponse> {
     const tickets = new Map<RequestOp, Ticket>();
-    for (const op of [...request.success, ...request.failure]) if (op.requestRange !== undefined) tickets.set(op, this.cache.ask(op.requestRange));
+    for (const op of [...request.success, ...request.failure])
+      if (op.requestRange !== undefined) tickets.set(op, this.cache.ask(op.requestRange));
     try {
       const response = await this.kv.txn(request, options);
       // it may say that something is not what the cache says
@@ -102,7 +103,8 @@ export class CachedKv {
     if (ticket !== undefined && response?.responseRange !== undefined) {
       // a range within a transaction has no header, and must not be taken for one that was asked for by itself
       this.cache.forget(ticket);
-      if (response.responseRange.header !== undefined) this.cache.add(ticket, nameOf(op.requestRange!), RangeResponse.encode(response.responseRange));
+      if (response.responseRange.header !== undefined)
+        this.cache.add(ticket, nameOf(op.requestRange!), RangeResponse.encode(response.responseRange));
     } else this.forgetWritten(op);
   }
 

@@ -5,7 +5,10 @@ import type { Call } from "../rpc/service.ts";
 /** The metadata that is passed on (etcd's proxy: util.go). Others, such as the client's API version, are the proxy's own matter. */
 export function forwardedMetadata({ metadata }: Pick<Call, "metadata">): Readonly<Record<string, string>> {
   const { token, hasleader } = metadata;
-  return { ...(token === undefined || token === "" ? {} : { token }), ...(hasleader === undefined ? {} : { hasleader }) };
+  return {
+    ...(token === undefined || token === "" ? {} : { token }),
+    ...(hasleader === undefined ? {} : { hasleader }),
+  };
 }
 
 /** Of a unary call, or of a stream that belongs to this client alone. */

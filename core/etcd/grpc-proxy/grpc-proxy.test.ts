@@ -7,7 +7,9 @@ import { MemoryServer } from "../rpc/testing/memory-server.ts";
 import { type ProxyOptions, type RunningProxy, startProxy } from "./serve-proxy.ts";
 
 const lines: { readonly level: string; readonly message: string }[] = [];
-const log = Object.fromEntries(["debug", "info", "warn", "error"].map((level) => [level, (message: string) => void lines.push({ level, message })]));
+const log = Object.fromEntries(
+  ["debug", "info", "warn", "error"].map((level) => [level, (message: string) => void lines.push({ level, message })]),
+);
 const open: { close(): unknown }[] = [];
 let server: MemoryServer;
 let service: ClientService;
@@ -31,7 +33,9 @@ afterEach(async () => {
   server.close();
 });
 
-async function proxied(options: Partial<ProxyOptions> = {}): Promise<{ readonly client: Client; readonly proxy: RunningProxy }> {
+async function proxied(
+  options: Partial<ProxyOptions> = {},
+): Promise<{ readonly client: Client; readonly proxy: RunningProxy }> {
   const proxy = kept(
     await startProxy({
       listenAddress: "127.0.0.1:0",
@@ -105,25 +109,41 @@ describe("keys through the proxy", () => {
   it("are read from memory where that is asked for, until they are written through the proxy", async () => {
     const { client, proxy } = await proxied();
     const key = bytes("a");
-    const read = async (serializable: boolean): Promise<string> => (await client.range({ key, serializable })).kvs[0]?.value.toString() ?? "";
+    const read = async (serializable: boolean): Promise<string> =>
+      (await client.range({ key, serializable })).kvs[0]?.value.toString() ?? "";
     await client.put({ key, value: bytes("1") });
     expect(await read(false)).toBe("1");
     await member.put({ key, value: bytes("past the proxy") });
     expect([await read(true), await read(false)]).toEqual(["1", "past the proxy"]);
     await client.put({ key, value: bytes("2") });
     expect(await read(true)).toBe("2");
-    await client.txn({ success: [pb.RequestOp.create({ requestPut: pb.PutRequest.create({ key, value: bytes("3") }) })] });
+    await client.txn({
+      success: [pb.RequestOp.create({ requestPut: pb.PutRequest.create({ key, value: bytes("3") }) })],
+    });
     expect(await read(true)).toBe("3");
     await client.deleteRange({ key: bytes("\0"), rangeEnd: bytes("\0") });
     expect(await read(true)).toBe("");
-    expect([await metric(proxy, "cache_hits"), await metric(proxy, "cache_misses"), await metric(proxy, "cache_keys")]).toEqual([1, 3, 1]);
+    expect([
+      await metric(proxy, "cache_hits"),
+      await metric(proxy, "cache_misses"),
+      await metric(proxy, "cache_keys"),
+    ]).toEqual([1, 3, 1]);
   });
 
   it("have etcd's errors as its proxy tells them: by their text, without their code", async () => {
     const { client } = await proxied();
-    await expect(client.put({})).rejects.toMatchObject({ code: Code.Unknown, message: "etcdserver: key is not provided" });
-    await expect(client.range({ key: bytes("a"), sortOrder: 7 })).rejects.toMatchObject({ code: Code.Unknown, message: "etcdserver: invalid sort option" });
-    await expect(client.call(pb.ClusterService.MemberPromote, {})).rejects.toMatchObject({ code: Code.Unknown, message: "not implemented" });
+    await expect(client.put({})).rejects.toMatchObject({
+      code: Code.Unknown,
+      message: "etcdserver: key is not provided",
+    });
+    await expect(client.range({ key: bytes("a"), sortOrder: 7 })).rejects.toMatchObject({
+      code: Code.Unknown,
+      message: "etcdserver: invalid sort option",
+    });
+    await expect(client.call(pb.ClusterService.MemberPromote, {})).rejects.toMatchObject({
+      code: Code.Unknown,
+      message: "not implemented",
+    });
     await client.put({ key: bytes("a") });
     await client.put({ key: bytes("a") });
     await client.compact({ revision: 3, physical: true });
@@ -147,7 +167,9 @@ describe("keys through the proxy", () => {
     expect(responses[0]!.responseTxn!.responses[0]!.responseRange!.kvs[0]!.key.toString()).toBe("a");
     const { prevKvs } = await client.deleteRange({ key: bytes("a"), rangeEnd: bytes("\0"), prevKv: true });
     expect(prevKvs.map(({ key }) => key.toString())).toEqual(["a"]);
-    expect((await member.range({ key: bytes("\0"), rangeEnd: bytes("\0") })).kvs.map(({ key }) => key.toString())).toEqual(["/nt/x"]);
+    expect(
+      (await member.range({ key: bytes("\0"), rangeEnd: bytes("\0") })).kvs.map(({ key }) => key.toString()),
+    ).toEqual(["/nt/x"]);
     await expect(client.put({})).rejects.toMatchObject({ message: "etcdserver: key is not provided" });
   });
 });
@@ -157,7 +179,11 @@ describe("watches through the proxy", () => {
     const { client, proxy } = await proxied();
     const one = new Watching(client);
     const two = new Watching(client);
-    expect(await one.create({ key: bytes("k") })).toMatchObject({ created: true, watchId: 0, header: { memberId: server.memberId } });
+    expect(await one.create({ key: bytes("k") })).toMatchObject({
+      created: true,
+      watchId: 0,
+      header: { memberId: server.memberId },
+    });
     await two.create({ key: bytes("k"), prevKv: true });
     await two.create({ key: bytes("k"), filters: [0] });
     await member.put({ key: bytes("k"), value: bytes("1") });
@@ -215,7 +241,12 @@ describe("watches through the proxy", () => {
       watchId: -1,
       cancelReason: "etcdserver: mvcc: required revision has been compacted",
     });
-    expect(await watching.create({ key: bytes("b"), rangeEnd: bytes("a") })).toMatchObject({ created: true, canceled: true, watchId: -1, cancelReason: "" });
+    expect(await watching.create({ key: bytes("b"), rangeEnd: bytes("a") })).toMatchObject({
+      created: true,
+      canceled: true,
+      watchId: -1,
+      cancelReason: "",
+    });
   });
 
   it("go on after the member's connection broke, without a gap and without telling of it", async () => {
@@ -304,7 +335,10 @@ describe("leases through the proxy", () => {
       expect(response).toMatchObject({ ID: 77n, TTL: -1 });
       break;
     }
-    await expect(client.leaseRevoke({ ID: 77n })).rejects.toMatchObject({ code: Code.Unknown, message: "etcdserver: requested lease not found" });
+    await expect(client.leaseRevoke({ ID: 77n })).rejects.toMatchObject({
+      code: Code.Unknown,
+      message: "etcdserver: requested lease not found",
+    });
   });
 
   it("tell only the keys of the namespace", async () => {
@@ -323,22 +357,32 @@ describe("members through the proxy", () => {
     const { members, header } = await second.client.memberList();
     expect(header).toBeUndefined();
     expect(members.map(({ clientURLs }) => clientURLs)).toEqual([[proxy.address]]);
-    const health = async (path: string): Promise<string> => (await fetch(`http://${second.proxy.address}${path}`)).text();
-    expect([await health("/health"), await health("/proxy/health")]).toEqual(['{"health":"true","reason":""}', '{"health":"true","reason":""}']);
+    const health = async (path: string): Promise<string> =>
+      (await fetch(`http://${second.proxy.address}${path}`)).text();
+    expect([await health("/health"), await health("/proxy/health")]).toEqual([
+      '{"health":"true","reason":""}',
+      '{"health":"true","reason":""}',
+    ]);
   });
 
   it("are the members, where it advertises none, and it cannot look after itself then", async () => {
     const { client, proxy } = await proxied();
     expect((await client.memberList()).members[0]!.name).toBe("m1");
     const health = await fetch(`http://${proxy.address}/proxy/health`);
-    expect([health.status, await health.text()]).toEqual([503, '{"health":"false","reason":"no connection to proxy"}\n']);
+    expect([health.status, await health.text()]).toEqual([
+      503,
+      '{"health":"false","reason":"no connection to proxy"}\n',
+    ]);
   });
 
   it("are all proxies that share a prefix", async () => {
     const { proxy } = await proxied();
     const resolver = { prefix: "___proxies", ttlSeconds: 60 };
     const second = await proxied({ advertisedUrl: proxy.address, resolver });
-    await member.put({ key: bytes("___proxies/10.0.0.1:1"), value: bytes('{"Op":0,"Addr":"10.0.0.1:1","Metadata":"{\\"name\\":\\"other\\"}"}') });
+    await member.put({
+      key: bytes("___proxies/10.0.0.1:1"),
+      value: bytes('{"Op":0,"Addr":"10.0.0.1:1","Metadata":"{\\"name\\":\\"other\\"}"}'),
+    });
     for (;;) {
       const names = (await second.client.memberList()).members.flatMap(({ clientURLs }) => clientURLs).sort();
       if (names.length === 2 && names.includes("10.0.0.1:1")) break;
@@ -353,7 +397,8 @@ describe("members through the proxy", () => {
     const elsewhere = await serveClients(server, { listenUrls: ["http://127.0.0.1:0"] });
     const { client } = await proxied({ autoSyncMs: 10 });
     server.members = [pb.Member.create({ ID: 1n, name: "m1", clientURLs: [`http://${elsewhere.addresses[0]!}`] })];
-    while (!lines.some(({ message }) => message.includes(`"Addr": "${elsewhere.addresses[0]!}"`))) await new Promise((resolve) => setTimeout(resolve, 5));
+    while (!lines.some(({ message }) => message.includes(`"Addr": "${elsewhere.addresses[0]!}"`)))
+      await new Promise((resolve) => setTimeout(resolve, 5));
     await service.close();
     await client.put({ key: bytes("a"), value: bytes("1") });
     service = elsewhere;
@@ -363,7 +408,8 @@ describe("members through the proxy", () => {
     const { client } = await proxied({ members: () => ({ endpoints: ["127.0.0.1:1"], channel: {}, https: {} }) });
     await expect(client.put({ key: bytes("a") })).rejects.toMatchObject({
       code: Code.Unavailable,
-      message: 'connection error: desc = "transport: Error while dialing: dial tcp 127.0.0.1:1: connect: connection refused"',
+      message:
+        'connection error: desc = "transport: Error while dialing: dial tcp 127.0.0.1:1: connect: connection refused"',
     });
   });
 });
@@ -372,13 +418,18 @@ describe("the proxy's pages", () => {
   it("are metrics of a member and its own, and what is not there is not found", async () => {
     const { client, proxy } = await proxied({ metricsUrl: "http://127.0.0.1:0", logPayloads: true });
     await client.put({ key: bytes("a") });
-    const text = async (address: string, path: string): Promise<string> => (await fetch(`http://${address}${path}`)).text();
-    expect(await text(proxy.address, "/metrics")).toContain('grpc_server_started_total{grpc_method="Put",grpc_service="etcdserverpb.KV",grpc_type="unary"} 1');
+    const text = async (address: string, path: string): Promise<string> =>
+      (await fetch(`http://${address}${path}`)).text();
+    expect(await text(proxy.address, "/metrics")).toContain(
+      'grpc_server_started_total{grpc_method="Put",grpc_service="etcdserverpb.KV",grpc_type="unary"} 1',
+    );
     expect(await text(proxy.metricsAddress!, "/proxy/metrics")).toContain(
       'grpc_server_started_total{grpc_method="Put",grpc_service="etcdserverpb.KV",grpc_type="unary"} 1',
     );
     expect(await text(proxy.address, "/nowhere")).toBe("404 page not found\n");
     expect((await fetch(`http://${proxy.address}/health`, { method: "POST" })).status).toBe(405);
-    expect(lines.map(({ message }) => message)).toContain("server request payload logged as grpc.request.content field");
+    expect(lines.map(({ message }) => message)).toContain(
+      "server request payload logged as grpc.request.content field",
+    );
   });
 });

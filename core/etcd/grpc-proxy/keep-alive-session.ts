@@ -1,6 +1,10 @@
 /** One keep-alive stream of a client of the proxy: each request asks the shared stream, answers go back as they come. */
 import { StatusError, Code } from "../../base/proto/errors.ts";
-import { type LeaseKeepAliveRequest, LeaseKeepAliveResponse, type LeaseTimeToLiveResponse } from "../../base/proto/gen/etcdserverpb.ts";
+import {
+  type LeaseKeepAliveRequest,
+  LeaseKeepAliveResponse,
+  type LeaseTimeToLiveResponse,
+} from "../../base/proto/gen/etcdserverpb.ts";
 import type { BidirectionalCall } from "../rpc/service.ts";
 import type { KeepAlives } from "./keep-alives.ts";
 

@@ -5,7 +5,11 @@
  */
 import type { Channel, ClientStream } from "../client/index.ts";
 import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
-import { type LeaseKeepAliveRequest, type LeaseKeepAliveResponse, LeaseService } from "../../base/proto/gen/etcdserverpb.ts";
+import {
+  type LeaseKeepAliveRequest,
+  type LeaseKeepAliveResponse,
+  LeaseService,
+} from "../../base/proto/gen/etcdserverpb.ts";
 
 /** Pause before the stream is opened again, ms; etcd's client: 500. */
 const REOPEN_MS = 500;
@@ -79,7 +83,9 @@ export class KeepAlives {
     if (this.stream !== stream) return;
     this.stream = undefined;
     if (this.closed) return;
-    const passes = (error.code === Code.Unavailable || error.code === Code.Internal || error.code === Code.Canceled) && error.message !== NO_LEADER;
+    const passes =
+      (error.code === Code.Unavailable || error.code === Code.Internal || error.code === Code.Canceled) &&
+      error.message !== NO_LEADER;
     if (!passes) this.failAll(error);
     else if (this.waiting.size > 0) this.timer = setTimeout(() => this.open(), REOPEN_MS);
   }

@@ -17,12 +17,19 @@ export class KeySpace {
 
   /** @param rangeEnd "\0": to the end of the part */
   inside(key: Buffer, rangeEnd: Buffer): KeyInterval {
-    const end = rangeEnd.length === 0 ? EMPTY : rangeEnd.length === 1 && rangeEnd[0] === 0 ? this.end : Buffer.concat([this.prefix, rangeEnd]);
+    const end =
+      rangeEnd.length === 0
+        ? EMPTY
+        : rangeEnd.length === 1 && rangeEnd[0] === 0
+          ? this.end
+          : Buffer.concat([this.prefix, rangeEnd]);
     return { key: Buffer.concat([this.prefix, key]), rangeEnd: end };
   }
 
   holds(key: Buffer): boolean {
-    return key.length >= this.prefix.length && key.compare(this.prefix, 0, this.prefix.length, 0, this.prefix.length) === 0;
+    return (
+      key.length >= this.prefix.length && key.compare(this.prefix, 0, this.prefix.length, 0, this.prefix.length) === 0
+    );
   }
 
   keyOutside(key: Buffer): Buffer {

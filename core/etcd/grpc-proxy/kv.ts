@@ -30,7 +30,9 @@ export interface Kv {
  * tells as Unknown with the same text. Clients go by the text.
  */
 export function asClientError(error: unknown): unknown {
-  return error instanceof StatusError && goErrorText(error) === error.message ? new StatusError(Code.Unknown, error.message, { cause: error }) : error;
+  return error instanceof StatusError && goErrorText(error) === error.message
+    ? new StatusError(Code.Unknown, error.message, { cause: error })
+    : error;
 }
 
 const orders = new Set<number>(Object.values(SortOrder));
@@ -41,10 +43,13 @@ export class MemberKv implements Kv {
   constructor(private readonly channel: Channel) {}
 
   range(request: RangeRequest, options: CallOptions): Promise<RangeResponse> {
-    if (!orders.has(request.sortOrder) || !targets.has(request.sortTarget)) return refused(new EtcdError("InvalidSortOption"));
+    if (!orders.has(request.sortOrder) || !targets.has(request.sortTarget))
+      return refused(new EtcdError("InvalidSortOption"));
     // keys are in this order anyway
     const plain = request.sortTarget === SortTarget.KEY && request.sortOrder === SortOrder.ASCEND;
-    return this.channel.unary(KVService.Range, plain ? { ...request, sortOrder: SortOrder.NONE } : request, options).catch(refused);
+    return this.channel
+      .unary(KVService.Range, plain ? { ...request, sortOrder: SortOrder.NONE } : request, options)
+      .catch(refused);
   }
 
   put(request: PutRequest, options: CallOptions): Promise<PutResponse> {

@@ -39,7 +39,12 @@ export function answerOf({ kv, header }: Pick<LeasedKey, "kv" | "header">, reque
     (maxModRevision !== 0 && maxModRevision < kv.modRevision) ||
     minCreateRevision > kv.createRevision ||
     (maxCreateRevision !== 0 && maxCreateRevision < kv.createRevision);
-  return { header: { ...header }, kvs: left ? [] : [request.keysOnly ? { ...kv, value: Buffer.alloc(0) } : kv], more: false, count };
+  return {
+    header: { ...header },
+    kvs: left ? [] : [request.keysOnly ? { ...kv, value: Buffer.alloc(0) } : kv],
+    more: false,
+    count,
+  };
 }
 
 /** Whether a comparison with a key holds, as a member judges it. */

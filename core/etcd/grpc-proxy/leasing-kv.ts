@@ -73,7 +73,13 @@ export class LeasingKv implements Kv {
 
   async range(request: RangeRequest, options: CallOptions): Promise<RangeResponse> {
     const { key } = request;
-    if (this.lease() === undefined || isNamed(options) || request.revision > 0 || request.rangeEnd.length > 0 || key.length === 0)
+    if (
+      this.lease() === undefined ||
+      isNamed(options) ||
+      request.revision > 0 ||
+      request.rangeEnd.length > 0 ||
+      key.length === 0
+    )
       return this.inner.range(request, options);
     for (let leased = this.owned.get(key); leased !== undefined; leased = this.owned.get(key)) {
       if (leased.writing === undefined && this.lease() !== undefined) return answerOf(leased, request);
@@ -86,7 +92,9 @@ export class LeasingKv implements Kv {
 
   async put(request: PutRequest, options: CallOptions): Promise<PutResponse> {
     const requestPut = request;
-    const { responsePut } = await this.modify(request.key, RequestOp.create({ requestPut }), options, (header) => this.wrote(request, header));
+    const { responsePut } = await this.modify(request.key, RequestOp.create({ requestPut }), options, (header) =>
+      this.wrote(request, header),
+    );
     return responsePut!;
   }
 
@@ -97,8 +105,15 @@ export class LeasingKv implements Kv {
     if (rangeEnd.length === 0) return (await this.modify(key, op, options, deleted)).responseDeleteRange!;
     for (;;) {
       const newest = await this.revokeWithin(key, rangeEnd, options);
-      const guarded = TxnRequest.create({ compare: [recordsBefore(this.records.inside(key, rangeEnd), newest + 1)], success: [op] });
-      const { succeeded, responses, header } = await this.writing([{ key, rangeEnd }], () => this.inner.txn(guarded, options), deleted);
+      const guarded = TxnRequest.create({
+        compare: [recordsBefore(this.records.inside(key, rangeEnd), newest + 1)],
+        success: [op],
+      });
+      const { succeeded, responses, header } = await this.writing(
+        [{ key, rangeEnd }],
+        () => this.inner.txn(guarded, options),
+        deleted,
+      );
       if (succeeded) return { ...responses[0]!.responseDeleteRange!, header };
     }
   }
@@ -138,14 +153,21 @@ export class LeasingKv implements Kv {
   }
 
   /** @returns orphan: the record is under the lease, and the key is not owned */
-  private async askFor(request: RangeRequest, lease: bigint, options: CallOptions): Promise<{ readonly response: RangeResponse; readonly orphan: boolean }> {
+  private async askFor(
+    request: RangeRequest,
+    lease: bigint,
+    options: CallOptions,
+  ): Promise<{ readonly response: RangeResponse; readonly orphan: boolean }> {
     const { key } = request;
     const record = this.recordOf(key);
     const read = RequestOp.create({ requestRange: RangeRequest.create({ key }) });
     const response = await this.inner.txn(
       TxnRequest.create({
         // a key with a lease may vanish by itself, so nobody owns it
-        compare: [recordsBefore({ key: record, rangeEnd: EMPTY }, 1), Compare.create({ key, target: Target.LEASE, result: Result.EQUAL, lease: 0n })],
+        compare: [
+          recordsBefore({ key: record, rangeEnd: EMPTY }, 1),
+          Compare.create({ key, target: Target.LEASE, result: Result.EQUAL, lease: 0n }),
+        ],
         success: [read, RequestOp.create({ requestPut: PutRequest.create({ key: record, lease }) })],
         failure: [read, RequestOp.create({ requestRange: RangeRequest.create({ key: record }) })],
       }),
@@ -204,7 +226,10 @@ export class LeasingKv implements Kv {
   }
 
   private async remove(record: KeyInterval, compare: Compare): Promise<void> {
-    const gone = TxnRequest.create({ compare: [compare], success: [RequestOp.create({ requestDeleteRange: DeleteRangeRequest.create(record) })] });
+    const gone = TxnRequest.create({
+      compare: [compare],
+      success: [RequestOp.create({ requestDeleteRange: DeleteRangeRequest.create(record) })],
+    });
     const { signal } = this.stopping;
     while (!signal.aborted) {
       const failed = await this.inner.txn(gone, { signal }).then(
@@ -223,10 +248,17 @@ export class LeasingKv implements Kv {
   // ---- writing
 
   /** One change of one key, once nobody else owns it. */
-  private async modify(key: Buffer, op: RequestOp, options: CallOptions, done: (header: ResponseHeader) => void): Promise<ResponseOp> {
+  private async modify(
+    key: Buffer,
+    op: RequestOp,
+    options: CallOptions,
+    done: (header: ResponseHeader) => void,
+  ): Promise<ResponseOp> {
     if (key.length === 0) return this.refused(op, options);
     const record = this.recordOf(key);
-    const revoke = [RequestOp.create({ requestPut: PutRequest.create({ key: record, value: REVOKE, ignoreLease: true }) })];
+    const revoke = [
+      RequestOp.create({ requestPut: PutRequest.create({ key: record, value: REVOKE, ignoreLease: true }) }),
+    ];
     for (;;) {
       const compare = [recordsBefore({ key: record, rangeEnd: EMPTY }, this.owned.revision(key) + 1)];
       const response = await this.writing(
@@ -238,7 +270,8 @@ export class LeasingKv implements Kv {
       if (response.succeeded) {
         const [only] = response.responses;
         if (only!.responsePut !== undefined) return { ...only!, responsePut: { ...only!.responsePut, header } };
-        if (only!.responseDeleteRange !== undefined) return { ...only!, responseDeleteRange: { ...only!.responseDeleteRange, header } };
+        if (only!.responseDeleteRange !== undefined)
+          return { ...only!, responseDeleteRange: { ...only!.responseDeleteRange, header } };
         return only!;
       }
       await this.givenBack(record, header.revision, options);
@@ -252,7 +285,8 @@ export class LeasingKv implements Kv {
   }
 
   private wrote(request: PutRequest, header: ResponseHeader): void {
-    const known = request.lease === 0n && !request.ignoreValue && !request.ignoreLease && this.owned.wrote(request, header);
+    const known =
+      request.lease === 0n && !request.ignoreValue && !request.ignoreLease && this.owned.wrote(request, header);
     if (!known) void this.giveBack(nameOf(request.key));
   }
 
@@ -286,7 +320,8 @@ export class LeasingKv implements Kv {
       if (response.succeeded) done(response.header!, response);
       return response;
     } catch (error) {
-      for (const { key, rangeEnd } of where) for (const [name] of this.owned.within(key, rangeEnd)) void this.giveBack(name);
+      for (const { key, rangeEnd } of where)
+        for (const [name] of this.owned.within(key, rangeEnd)) void this.giveBack(name);
       throw error;
     } finally {
       end();
@@ -327,7 +362,12 @@ export class LeasingKv implements Kv {
     for (const { key: record, lease } of records) {
       const key = this.records.keyOutside(record);
       if (lease === own && this.owned.get(key) !== undefined) continue;
-      await this.modify(key, RequestOp.create({ requestRange: RangeRequest.create({ key }) }), options, () => undefined);
+      await this.modify(
+        key,
+        RequestOp.create({ requestRange: RangeRequest.create({ key }) }),
+        options,
+        () => undefined,
+      );
     }
   }
 
@@ -351,7 +391,9 @@ export class LeasingKv implements Kv {
       await until(writing, options);
     }
     const succeeded = request.compare.every((compare) => holds(this.owned.get(compare.key)!.kv, compare));
-    const newest = asked.map((key) => this.owned.get(key)!.header).reduce((one, other) => (other.revision > one.revision ? other : one));
+    const newest = asked
+      .map((key) => this.owned.get(key)!.header)
+      .reduce((one, other) => (other.revision > one.revision ? other : one));
     const responses = (succeeded ? request.success : request.failure).map(({ requestRange }) => ({
       ...noResponse,
       responseRange: { ...answerOf(this.owned.get(requestRange!.key)!, requestRange!), header: undefined },
@@ -365,8 +407,11 @@ export class LeasingKv implements Kv {
     const records = written.map(({ key, rangeEnd }) => this.records.inside(key, rangeEnd));
     for (;;) {
       const newest = new Map<KeyInterval, number>();
-      for (const one of written) if (one.rangeEnd.length > 0) newest.set(one, await this.revokeWithin(one.key, one.rangeEnd, options));
-      const guards = written.map((one, at) => recordsBefore(records[at]!, (newest.get(one) ?? this.owned.revision(one.key)) + 1));
+      for (const one of written)
+        if (one.rangeEnd.length > 0) newest.set(one, await this.revokeWithin(one.key, one.rangeEnd, options));
+      const guards = written.map((one, at) =>
+        recordsBefore(records[at]!, (newest.get(one) ?? this.owned.revision(one.key)) + 1),
+      );
       const guarded = TxnRequest.create({
         compare: unique(guards),
         success: [RequestOp.create({ requestTxn: request })],
@@ -392,7 +437,12 @@ export class LeasingKv implements Kv {
   }
 }
 
-const noResponse: ResponseOp = { responseRange: undefined, responsePut: undefined, responseDeleteRange: undefined, responseTxn: undefined };
+const noResponse: ResponseOp = {
+  responseRange: undefined,
+  responsePut: undefined,
+  responseDeleteRange: undefined,
+  responseTxn: undefined,
+};
 
 /** The call of a user. */
 function isNamed({ metadata }: CallOptions): boolean {
@@ -426,7 +476,11 @@ async function until(done: Promise<void>, { signal, timeoutMs }: CallOptions): P
         stop = () => reject(new StatusError(Code.Canceled, "context canceled"));
         if (signal?.aborted === true) stop();
         signal?.addEventListener("abort", stop, { once: true });
-        if (timeoutMs !== undefined) timer = setTimeout(() => reject(new StatusError(Code.DeadlineExceeded, "context deadline exceeded")), timeoutMs);
+        if (timeoutMs !== undefined)
+          timer = setTimeout(
+            () => reject(new StatusError(Code.DeadlineExceeded, "context deadline exceeded")),
+            timeoutMs,
+          );
       }),
     ]);
   } finally {

@@ -46,7 +46,11 @@ export class LeasingSession {
     while (!signal.aborted) {
       const asked = performance.now();
       try {
-        const { ID, TTL } = await this.channel.unary(LeaseService.LeaseGrant, { ID: 0n, TTL: TTL_SECONDS }, { signal, timeoutMs: TTL_SECONDS * 1000 });
+        const { ID, TTL } = await this.channel.unary(
+          LeaseService.LeaseGrant,
+          { ID: 0n, TTL: TTL_SECONDS },
+          { signal, timeoutMs: TTL_SECONDS * 1000 },
+        );
         this.expiresAt = asked + TTL * 1000;
         this.id = ID;
         begun();

@@ -16,11 +16,19 @@ const kept = <T extends { close(): unknown }>(thing: T): T => {
   open.push(thing);
   return thing;
 };
-const put = (key: string, value: string): pb.RequestOp => pb.RequestOp.create({ requestPut: pb.PutRequest.create({ key: bytes(key), value: bytes(value) }) });
-const get = (key: string): pb.RequestOp => pb.RequestOp.create({ requestRange: pb.RangeRequest.create({ key: bytes(key) }) });
-const del = (key: string): pb.RequestOp => pb.RequestOp.create({ requestDeleteRange: pb.DeleteRangeRequest.create({ key: bytes(key) }) });
+const put = (key: string, value: string): pb.RequestOp =>
+  pb.RequestOp.create({ requestPut: pb.PutRequest.create({ key: bytes(key), value: bytes(value) }) });
+const get = (key: string): pb.RequestOp =>
+  pb.RequestOp.create({ requestRange: pb.RangeRequest.create({ key: bytes(key) }) });
+const del = (key: string): pb.RequestOp =>
+  pb.RequestOp.create({ requestDeleteRange: pb.DeleteRangeRequest.create({ key: bytes(key) }) });
 const version = (key: string, version: number): pb.Compare =>
-  pb.Compare.create({ key: bytes(key), target: pb.Compare_CompareTarget.VERSION, result: pb.Compare_CompareResult.EQUAL, version });
+  pb.Compare.create({
+    key: bytes(key),
+    target: pb.Compare_CompareTarget.VERSION,
+    result: pb.Compare_CompareResult.EQUAL,
+    version,
+  });
 
 beforeEach(async () => {
   server = await MemoryServer.open();
@@ -36,7 +44,13 @@ afterEach(async () => {
 });
 
 async function owner(options: Partial<ProxyOptions> = {}): Promise<Client> {
-  const log = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined, enabled: () => true };
+  const log = {
+    debug: () => undefined,
+    info: () => undefined,
+    warn: () => undefined,
+    error: () => undefined,
+    enabled: () => true,
+  };
   const proxy = kept(
     await startProxy({
       listenAddress: "127.0.0.1:0",
@@ -57,10 +71,13 @@ async function owner(options: Partial<ProxyOptions> = {}): Promise<Client> {
   return kept(new Client(connect(proxy.address)));
 }
 
-const valueAt = async (client: Client, key: string): Promise<string | undefined> => (await client.range({ key: bytes(key) })).kvs[0]?.value.toString();
+const valueAt = async (client: Client, key: string): Promise<string | undefined> =>
+  (await client.range({ key: bytes(key) })).kvs[0]?.value.toString();
 /** As the members know it: which keys are owned. */
 const owned = async (): Promise<string[]> =>
-  (await member.range({ key: bytes("own/"), rangeEnd: bytes("own0"), keysOnly: true })).kvs.map(({ key }) => key.toString().slice("own/".length));
+  (await member.range({ key: bytes("own/"), rangeEnd: bytes("own0"), keysOnly: true })).kvs.map(({ key }) =>
+    key.toString().slice("own/".length),
+  );
 /** Reads that got as far as the member: plain ones, and those that ask for a key. */
 let reads: () => number;
 
@@ -74,7 +91,9 @@ describe("a proxy that owns keys", () => {
     expect(await client.range({ key: bytes("a") })).toEqual(first);
     await client.put({ key: bytes("a"), value: bytes("2") });
     const { kvs, count, header } = await client.range({ key: bytes("a") });
-    expect(kvs).toEqual([{ key: bytes("a"), value: bytes("2"), createRevision: 2, modRevision: 4, version: 2, lease: 0n }]);
+    expect(kvs).toEqual([
+      { key: bytes("a"), value: bytes("2"), createRevision: 2, modRevision: 4, version: 2, lease: 0n },
+    ]);
     expect([count, header!.revision]).toEqual([1, 4]);
     expect((await client.range({ key: bytes("a"), keysOnly: true })).kvs[0]!.value).toEqual(bytes(""));
     expect(await client.range({ key: bytes("a"), countOnly: true })).toMatchObject({ kvs: [], count: 1 });
@@ -125,7 +144,8 @@ describe("a proxy that owns keys", () => {
     await valueAt(one, "s");
     const { deleted, prevKvs } = await two.deleteRange({ key: bytes("r/"), rangeEnd: bytes("r0"), prevKv: true });
     expect([deleted, prevKvs.length]).toEqual([3, 3]);
-    for (const client of [one, two]) for (const key of ["r/1", "r/2", "r/3"]) expect(await valueAt(client, key)).toBeUndefined();
+    for (const client of [one, two])
+      for (const key of ["r/1", "r/2", "r/3"]) expect(await valueAt(client, key)).toBeUndefined();
     expect(await valueAt(one, "s")).toBe("1");
     expect((await two.deleteRange({ key: bytes("s"), rangeEnd: Buffer.from([0]) })).deleted).toBeGreaterThanOrEqual(1);
     expect(await valueAt(one, "s")).toBeUndefined();
@@ -137,18 +157,34 @@ describe("a proxy that owns keys", () => {
     await valueAt(one, "a");
     await valueAt(one, "absent");
     const before = reads();
-    const read = await one.txn({ compare: [version("a", 1), version("absent", 0)], success: [get("a")], failure: [get("absent")] });
+    const read = await one.txn({
+      compare: [version("a", 1), version("absent", 0)],
+      success: [get("a")],
+      failure: [get("absent")],
+    });
     expect([read.succeeded, read.responses[0]!.responseRange!.kvs[0]!.value.toString()]).toEqual([true, "1"]);
-    expect((await one.txn({ compare: [version("absent", 1)], success: [get("a")], failure: [get("absent")] })).succeeded).toBe(false);
+    expect(
+      (await one.txn({ compare: [version("absent", 1)], success: [get("a")], failure: [get("absent")] })).succeeded,
+    ).toBe(false);
     expect(reads()).toBe(before);
 
-    const written = await one.txn({ compare: [version("a", 1)], success: [put("a", "2"), get("a")], failure: [del("a")] });
+    const written = await one.txn({
+      compare: [version("a", 1)],
+      success: [put("a", "2"), get("a")],
+      failure: [del("a")],
+    });
     expect([written.succeeded, written.responses[1]!.responseRange!.kvs[0]!.value.toString()]).toEqual([true, "2"]);
     expect(await valueAt(one, "a")).toBe("2");
     const nested = pb.RequestOp.create({ requestTxn: pb.TxnRequest.create({ success: [del("a"), put("b", "1")] }) });
     expect((await two.txn({ compare: [version("a", 2)], success: [nested] })).succeeded).toBe(true);
-    expect([await valueAt(one, "a"), await valueAt(one, "b"), await valueAt(two, "a")]).toEqual([undefined, "1", undefined]);
-    await expect(one.txn({ success: [put("x", "1"), put("x", "2")] })).rejects.toThrow("duplicate key given in txn request");
+    expect([await valueAt(one, "a"), await valueAt(one, "b"), await valueAt(two, "a")]).toEqual([
+      undefined,
+      "1",
+      undefined,
+    ]);
+    await expect(one.txn({ success: [put("x", "1"), put("x", "2")] })).rejects.toThrow(
+      "duplicate key given in txn request",
+    );
     await expect(one.put({ key: bytes("") })).rejects.toThrow("key is not provided");
   });
 
@@ -183,7 +219,8 @@ describe("a proxy that owns keys", () => {
       seed ^= seed << 5;
       return (seed >>> 0) % bound;
     };
-    const know = (key: string, revision: number): void => void newest.set(key, Math.max(newest.get(key) ?? 0, revision));
+    const know = (key: string, revision: number): void =>
+      void newest.set(key, Math.max(newest.get(key) ?? 0, revision));
     let done = 0;
     const work = async (client: Client): Promise<void> => {
       for (let times = 0; times < 120; times++) {
@@ -194,8 +231,13 @@ describe("a proxy that owns keys", () => {
           const { header } = await client.deleteRange({ key: bytes("p"), rangeEnd: bytes("s") });
           for (const one of keys) know(one, header!.revision);
         } else if (kind === 2)
-          know(key, (await client.txn({ compare: [version(key, 1)], success: [put(key, "t")], failure: [put(key, "f")] })).header!.revision);
-        else if (kind < 5) know(key, (await client.put({ key: bytes(key), value: bytes(String(times)) })).header!.revision);
+          know(
+            key,
+            (await client.txn({ compare: [version(key, 1)], success: [put(key, "t")], failure: [put(key, "f")] }))
+              .header!.revision,
+          );
+        else if (kind < 5)
+          know(key, (await client.put({ key: bytes(key), value: bytes(String(times)) })).header!.revision);
         else {
           const least = newest.get(key) ?? 0;
           const { header, kvs } = await client.range({ key: bytes(key) });

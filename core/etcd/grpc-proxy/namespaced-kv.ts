@@ -27,17 +27,23 @@ export class NamespacedKv implements Kv {
 
   async range(request: RangeRequest, options: CallOptions): Promise<RangeResponse> {
     mustHaveKey(request.key);
-    return this.rangeOutside(await this.inner.range({ ...request, ...this.space.inside(request.key, request.rangeEnd) }, options));
+    return this.rangeOutside(
+      await this.inner.range({ ...request, ...this.space.inside(request.key, request.rangeEnd) }, options),
+    );
   }
 
   async put(request: PutRequest, options: CallOptions): Promise<PutResponse> {
     mustHaveKey(request.key);
-    return this.putOutside(await this.inner.put({ ...request, key: this.space.inside(request.key, EMPTY).key }, options));
+    return this.putOutside(
+      await this.inner.put({ ...request, key: this.space.inside(request.key, EMPTY).key }, options),
+    );
   }
 
   async deleteRange(request: DeleteRangeRequest, options: CallOptions): Promise<DeleteRangeResponse> {
     mustHaveKey(request.key);
-    return this.deleteOutside(await this.inner.deleteRange({ ...request, ...this.space.inside(request.key, request.rangeEnd) }, options));
+    return this.deleteOutside(
+      await this.inner.deleteRange({ ...request, ...this.space.inside(request.key, request.rangeEnd) }, options),
+    );
   }
 
   async txn(request: TxnRequest, options: CallOptions): Promise<TxnResponse> {
@@ -60,7 +66,10 @@ export class NamespacedKv implements Kv {
     return {
       requestRange: requestRange && { ...requestRange, ...this.space.inside(requestRange.key, requestRange.rangeEnd) },
       requestPut: requestPut && { ...requestPut, key: this.space.inside(requestPut.key, EMPTY).key },
-      requestDeleteRange: requestDeleteRange && { ...requestDeleteRange, ...this.space.inside(requestDeleteRange.key, requestDeleteRange.rangeEnd) },
+      requestDeleteRange: requestDeleteRange && {
+        ...requestDeleteRange,
+        ...this.space.inside(requestDeleteRange.key, requestDeleteRange.rangeEnd),
+      },
       requestTxn: requestTxn && this.txnInside(requestTxn),
     };
   }

@@ -52,7 +52,10 @@ export class OrderedKv implements Kv {
     return this.inner.compact(request, options);
   }
 
-  private async inOrder<T extends { readonly header: ResponseHeader | undefined }>(ask: () => Promise<T>, options: CallOptions): Promise<T> {
+  private async inOrder<T extends { readonly header: ResponseHeader | undefined }>(
+    ask: () => Promise<T>,
+    options: CallOptions,
+  ): Promise<T> {
     // what was told by others while this call ran need not be known to it
     const least = this.revision;
     const endsAt = options.timeoutMs === undefined ? Infinity : performance.now() + options.timeoutMs;
@@ -64,7 +67,10 @@ export class OrderedKv implements Kv {
         return response;
       }
       if (violations > ROUNDS_MAX * this.members())
-        throw new StatusError(Code.Unknown, "etcdclient: no cluster members have a revision higher than the previously received revision");
+        throw new StatusError(
+          Code.Unknown,
+          "etcdclient: no cluster members have a revision higher than the previously received revision",
+        );
       if (performance.now() >= endsAt) throw new StatusError(Code.DeadlineExceeded, "context deadline exceeded");
     }
   }

@@ -11,7 +11,16 @@ import type { Log } from "../server/log.ts";
 type AnyMethod = MethodInfo<never, never> | MethodInfo;
 
 const methods: ReadonlyMap<string, AnyMethod> = new Map(
-  [pb.KVService, pb.WatchService, pb.LeaseService, pb.ClusterService, pb.MaintenanceService, pb.AuthService, ElectionService, LockService].flatMap((service) =>
+  [
+    pb.KVService,
+    pb.WatchService,
+    pb.LeaseService,
+    pb.ClusterService,
+    pb.MaintenanceService,
+    pb.AuthService,
+    ElectionService,
+    LockService,
+  ].flatMap((service) =>
     Object.values(service).map((method) => [pathOf(method as AnyMethod), method as AnyMethod] as const),
   ),
 );
@@ -43,7 +52,10 @@ function logged(path: string, handler: Handler, log: Log): Handler {
   });
   const tell = (fields: Record<string, unknown>, kind: "request" | "response", bytes: Buffer): void => {
     const codec = (kind === "request" ? method.request : method.response) as Codec<unknown>;
-    log.info(`server ${kind} payload logged as grpc.${kind}.content field`, { ...fields, [`grpc.${kind}.content`]: content(codec, bytes) });
+    log.info(`server ${kind} payload logged as grpc.${kind}.content field`, {
+      ...fields,
+      [`grpc.${kind}.content`]: content(codec, bytes),
+    });
   };
   if (handler.kind === "unary") {
     return {
@@ -75,7 +87,11 @@ function logged(path: string, handler: Handler, log: Log): Handler {
     handle: (call) => {
       const fields = begun();
       const told = sending(call, (message) => tell(fields, "response", message));
-      return handler.handle(Object.defineProperty(told, "messages", { value: reading(call, (message) => tell(fields, "request", message)) }));
+      return handler.handle(
+        Object.defineProperty(told, "messages", {
+          value: reading(call, (message) => tell(fields, "request", message)),
+        }),
+      );
     },
   };
 }
@@ -91,7 +107,12 @@ function sending<T extends StreamCall>(call: T, hear: (message: Buffer) => void)
     },
     sendHeaders: { value: () => call.sendHeaders() },
     // what is worked out by the call itself has to be asked of it
-    ...Object.fromEntries((["path", "metadata", "commonName", "peer", "deadline", "signal"] as const).map((name) => [name, { get: () => call[name] }])),
+    ...Object.fromEntries(
+      (["path", "metadata", "commonName", "peer", "deadline", "signal"] as const).map((name) => [
+        name,
+        { get: () => call[name] },
+      ]),
+    ),
   }) as T;
 }
 

@@ -48,7 +48,8 @@ export class ProxyMetrics {
     yield* this.calls();
     yield* processSamples();
     yield one("promhttp_metric_handler_requests_in_flight", this.inFlight);
-    for (const code of ["200", "500", "503"]) yield one("promhttp_metric_handler_requests_total", code === "200" ? this.scrapes : 0, { code });
+    for (const code of ["200", "500", "503"])
+      yield one("promhttp_metric_handler_requests_total", code === "200" ? this.scrapes : 0, { code });
   }
 
   /** A method is shown once it was called. */
@@ -61,7 +62,8 @@ export class ProxyMetrics {
       if (counters.answers > 0) yield { name: "grpc_server_msg_sent_total", labels, value: counters.answers };
       for (const name of CODE_NAMES) {
         const handled = counters.handled[Code[name]]!;
-        if (handled > 0) yield { name: "grpc_server_handled_total", labels: { grpc_code: name, ...labels }, value: handled };
+        if (handled > 0)
+          yield { name: "grpc_server_handled_total", labels: { grpc_code: name, ...labels }, value: handled };
       }
     }
   }

@@ -7,7 +7,13 @@ import { type AgentOptions, request as httpsRequest } from "node:https";
 import { parseEndpoint } from "../client/endpoint.ts";
 import type { CallOptions, Channel } from "../client/index.ts";
 import { Code, EtcdError, goErrorText, StatusError } from "../../base/proto/errors.ts";
-import { KVService, RangeRequest, WatchCreateRequest, WatchRequest, WatchService } from "../../base/proto/gen/etcdserverpb.ts";
+import {
+  KVService,
+  RangeRequest,
+  WatchCreateRequest,
+  WatchRequest,
+  WatchService,
+} from "../../base/proto/gen/etcdserverpb.ts";
 import type { AddressBook } from "../../base/platform/address-book.ts";
 import { allowMethod, answer, errorText, type HttpExchange } from "../rpc/http/reply.ts";
 import type { Http1Server } from "../rpc/http/http1-server.ts";
@@ -45,7 +51,9 @@ function textOf(error: Error): string {
 async function watchFails(channel: Channel): Promise<string | undefined> {
   const stream = channel.stream(WatchService.Watch, { timeoutMs: WATCH_MS });
   try {
-    stream.write(WatchRequest.create({ createRequest: WatchCreateRequest.create({ key: healthKey }) })).catch(() => undefined); // its responses say why
+    stream
+      .write(WatchRequest.create({ createRequest: WatchCreateRequest.create({ key: healthKey }) }))
+      .catch(() => undefined); // its responses say why
     for await (const _ of stream.responses) return undefined;
     return undefined;
   } catch (error) {
@@ -90,14 +98,18 @@ export function addHealthChecks(http: Http1Server, kv: Kv, self: Channel | undef
 export function addMemberMetrics(http: Http1Server, endpoint: string, tls: AgentOptions, book: AddressBook): void {
   const { security, target } = parseEndpoint(endpoint);
   http.route("/metrics", (exchange) => {
-    const secure = security === "required" || (security === "optional" && (exchange.request.socket as { readonly encrypted?: boolean }).encrypted === true);
+    const secure =
+      security === "required" ||
+      (security === "optional" && (exchange.request.socket as { readonly encrypted?: boolean }).encrypted === true);
     const failed = (): void => {
       if (exchange.response.headersSent) exchange.response.destroy();
       else errorText(exchange.response, 500, "Internal server error");
     };
     if ("flaw" in target) return failed();
     const at =
-      "path" in target ? { socketPath: target.path } : { ...book.resolve(target), headers: { host: `${target.host}:${target.port}` }, servername: target.host };
+      "path" in target
+        ? { socketPath: target.path }
+        : { ...book.resolve(target), headers: { host: `${target.host}:${target.port}` }, servername: target.host };
     const options = { ...at, path: "/metrics", timeout: METRICS_MS, signal: exchange.signal };
     return new Promise<void>((resolve) => {
       const asked = secure ? httpsRequest({ ...options, ...tls }) : httpRequest(options);

@@ -76,7 +76,10 @@ export function proxyServices(parts: ProxyParts): ServiceTable {
   const { channel, kv, cached, broadcasts, space, log } = parts;
   const table = new Map<string, Handler>();
 
-  const unary = <Request, Response>(method: MethodInfo<Request, Response>, ask: (request: Request, call: Call) => Promise<Response | Buffer>): void => {
+  const unary = <Request, Response>(
+    method: MethodInfo<Request, Response>,
+    ask: (request: Request, call: Call) => Promise<Response | Buffer>,
+  ): void => {
     table.set(pathOf(method), {
       kind: "unary",
       handle: async (bytes, call) => {
@@ -87,13 +90,21 @@ export function proxyServices(parts: ProxyParts): ServiceTable {
   };
 
   /** Through etcd's own client, which makes its errors of what the members say. */
-  const throughClient = <Request, Response>(method: MethodInfo<Request, Response>, ask: (request: Request, call: Call) => Promise<Response | Buffer>): void =>
-    unary(method, (request, call) => ask(request, call).catch((error: unknown) => Promise.reject(asClientError(error) as Error)));
+  const throughClient = <Request, Response>(
+    method: MethodInfo<Request, Response>,
+    ask: (request: Request, call: Call) => Promise<Response | Buffer>,
+  ): void =>
+    unary(method, (request, call) =>
+      ask(request, call).catch((error: unknown) => Promise.reject(asClientError(error) as Error)),
+    );
 
   const pass = (method: AnyMethod): void => {
     const bytesMethod = unread(method);
     if (!method.responseStream) {
-      table.set(pathOf(method), { kind: "unary", handle: (bytes, call) => channel.unary(bytesMethod, bytes, forwarded(call)) });
+      table.set(pathOf(method), {
+        kind: "unary",
+        handle: (bytes, call) => channel.unary(bytesMethod, bytes, forwarded(call)),
+      });
       return;
     }
     table.set(pathOf(method), {
@@ -118,7 +129,10 @@ export function proxyServices(parts: ProxyParts): ServiceTable {
 
   table.set(pathOf(pb.WatchService.Watch), {
     kind: "bidirectional",
-    handle: (call) => new WatchSession(call, broadcasts, kv, log, (bytes) => decode(pb.WatchRequest, bytes, "failed to unmarshal the received message")).run(),
+    handle: (call) =>
+      new WatchSession(call, broadcasts, kv, log, (bytes) =>
+        decode(pb.WatchRequest, bytes, "failed to unmarshal the received message"),
+      ).run(),
   });
 
   // etcd's proxy waits with this one until a member can be reached
@@ -132,20 +146,27 @@ export function proxyServices(parts: ProxyParts): ServiceTable {
       }
     }
   });
-  throughClient(pb.LeaseService.LeaseRevoke, (request, call) => channel.unary(pb.LeaseService.LeaseRevoke, request, forwarded(call)));
+  throughClient(pb.LeaseService.LeaseRevoke, (request, call) =>
+    channel.unary(pb.LeaseService.LeaseRevoke, request, forwarded(call)),
+  );
   const timeToLive = async (request: pb.LeaseTimeToLiveRequest, call: Call): Promise<pb.LeaseTimeToLiveResponse> => {
     const response = await channel.unary(pb.LeaseService.LeaseTimeToLive, request, forwarded(call));
     if (space === undefined || response.keys.length === 0) return response;
     return { ...response, keys: response.keys.filter((key) => space.holds(key)).map((key) => space.keyOutside(key)) };
   };
   throughClient(pb.LeaseService.LeaseTimeToLive, timeToLive);
-  throughClient(pb.LeaseService.LeaseLeases, (request, call) => channel.unary(pb.LeaseService.LeaseLeases, request, forwarded(call)));
+  throughClient(pb.LeaseService.LeaseLeases, (request, call) =>
+    channel.unary(pb.LeaseService.LeaseLeases, request, forwarded(call)),
+  );
   table.set(pathOf(pb.LeaseService.LeaseKeepAlive), {
     kind: "bidirectional",
     handle: (call) => {
       const keepAlives = call.metadata["hasleader"] === "true" ? parts.guardedKeepAlives : parts.keepAlives;
-      const left = (id: bigint): Promise<pb.LeaseTimeToLiveResponse> => timeToLive(pb.LeaseTimeToLiveRequest.create({ ID: id }), call);
-      return new KeepAliveSession(call, keepAlives, left, (bytes) => decode(pb.LeaseKeepAliveRequest, bytes, "failed to unmarshal the received message")).run();
+      const left = (id: bigint): Promise<pb.LeaseTimeToLiveResponse> =>
+        timeToLive(pb.LeaseTimeToLiveRequest.create({ ID: id }), call);
+      return new KeepAliveSession(call, keepAlives, left, (bytes) =>
+        decode(pb.LeaseKeepAliveRequest, bytes, "failed to unmarshal the received message"),
+      ).run();
     },
   });
 
@@ -157,7 +178,10 @@ export function proxyServices(parts: ProxyParts): ServiceTable {
   else {
     unary(MemberList, () => {
       const registered = parts.roster?.members() ?? [];
-      const members = registered.length > 0 ? registered : [pb.Member.create({ name: hostname(), clientURLs: [parts.advertisedUrl] })];
+      const members =
+        registered.length > 0
+          ? registered
+          : [pb.Member.create({ name: hostname(), clientURLs: [parts.advertisedUrl] })];
       return Promise.resolve(pb.MemberListResponse.create({ members }));
     });
   }

@@ -18,7 +18,8 @@ function nameOf({ key, rangeEnd, revision }: ReturnType<typeof range>): string {
   return `${key.toString("latin1")}..${rangeEnd.toString("latin1")}@${revision}`;
 }
 
-const has = (cache: RangeCache, one: ReturnType<typeof range>): boolean => cache.get(nameOf(one), one.revision) !== undefined;
+const has = (cache: RangeCache, one: ReturnType<typeof range>): boolean =>
+  cache.get(nameOf(one), one.revision) !== undefined;
 
 describe("the cache of ranges", () => {
   it("gives an answer again", () => {
@@ -64,7 +65,8 @@ describe("the cache of ranges", () => {
 
   it("forgets what was not asked for longest, and holds no more than its bounds", () => {
     const cache = new RangeCache();
-    const add = (at: number, size: number): void => cache.add(cache.ask(range(`k${at}`)), nameOf(range(`k${at}`)), Buffer.alloc(size));
+    const add = (at: number, size: number): void =>
+      cache.add(cache.ask(range(`k${at}`)), nameOf(range(`k${at}`)), Buffer.alloc(size));
     for (let at = 0; at < 2048; at++) add(at, 1);
     expect(has(cache, range("k0"))).toBe(true);
     add(2048, 1);

@@ -94,7 +94,9 @@ export class RangeCache {
     const written = { key, rangeEnd };
     for (const ticket of this.underWay) if (meet(ticket, written)) ticket.spoiled = true;
     if (rangeEnd.length === 0) for (const entry of this.points.get(key.toString("latin1")) ?? []) this.remove(entry);
-    else for (const entries of this.points.values()) for (const entry of entries) if (meet(entry, written)) this.remove(entry);
+    else
+      for (const entries of this.points.values())
+        for (const entry of entries) if (meet(entry, written)) this.remove(entry);
     for (const entry of this.spans) if (meet(entry, written)) this.remove(entry);
   }
 

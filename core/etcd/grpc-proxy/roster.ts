@@ -5,7 +5,15 @@
  */
 import { hostname } from "node:os";
 import type { Channel } from "../client/index.ts";
-import { LeaseService, Member, PutRequest, RangeRequest, RequestOp, TxnRequest, type WatchResponse } from "../../base/proto/gen/etcdserverpb.ts";
+import {
+  LeaseService,
+  Member,
+  PutRequest,
+  RangeRequest,
+  RequestOp,
+  TxnRequest,
+  type WatchResponse,
+} from "../../base/proto/gen/etcdserverpb.ts";
 import { Event_EventType } from "../../base/proto/gen/mvccpb.ts";
 import { prefixEnd } from "../../base/proto/prefix-end.ts";
 import type { Log } from "../server/log.ts";
@@ -32,8 +40,14 @@ interface Endpoint {
 /** What stands under a key of the prefix; undefined: it cannot be read. */
 function parseEndpoint(value: Buffer): Endpoint | Error {
   try {
-    const { Addr, Metadata } = JSON.parse(value.toString("utf8")) as { readonly Addr?: unknown; readonly Metadata?: unknown };
-    return { address: typeof Addr === "string" ? Addr : "", metadata: typeof Metadata === "string" ? Metadata : JSON.stringify(Metadata ?? null) };
+    const { Addr, Metadata } = JSON.parse(value.toString("utf8")) as {
+      readonly Addr?: unknown;
+      readonly Metadata?: unknown;
+    };
+    return {
+      address: typeof Addr === "string" ? Addr : "",
+      metadata: typeof Metadata === "string" ? Metadata : JSON.stringify(Metadata ?? null),
+    };
   } catch (error) {
     return error as Error;
   }
@@ -88,7 +102,11 @@ export class Roster {
       lease = granted.ID;
       ttl = granted.TTL;
       const value = JSON.stringify({ Op: 0, Addr: address, Metadata: JSON.stringify({ name: hostname() }) });
-      const requestPut = PutRequest.create({ key: Buffer.from(`${prefix}/${address}`), value: Buffer.from(value), lease });
+      const requestPut = PutRequest.create({
+        key: Buffer.from(`${prefix}/${address}`),
+        value: Buffer.from(value),
+        lease,
+      });
       await this.kv.txn(TxnRequest.create({ success: [RequestOp.create({ requestPut })] }), { signal });
     } catch (error) {
       if (!signal.aborted) this.log.warn("failed to create a session", { error: error as Error });
@@ -103,8 +121,10 @@ export class Roster {
         pause(Math.max(0, expiresAt - performance.now()), signal).then(() => "late" as const),
       ]);
       if (signal.aborted) return;
-      if (renewed !== undefined && renewed !== "late" && renewed.TTL > 0) expiresAt = performance.now() + renewed.TTL * 1000;
-      else if (renewed === "late" || (renewed !== undefined && renewed.TTL <= 0) || performance.now() >= expiresAt) break;
+      if (renewed !== undefined && renewed !== "late" && renewed.TTL > 0)
+        expiresAt = performance.now() + renewed.TTL * 1000;
+      else if (renewed === "late" || (renewed !== undefined && renewed.TTL <= 0) || performance.now() >= expiresAt)
+        break;
     }
     this.log.warn("session expired; possible network partition or server restart");
     this.log.warn("creating a new session to rejoin");
@@ -118,7 +138,9 @@ export class Roster {
     const rangeEnd = prefixEnd(key);
     let revision: number;
     try {
-      const { kvs, header } = await this.kv.range(RangeRequest.create({ key, rangeEnd, serializable: true }), { signal });
+      const { kvs, header } = await this.kv.range(RangeRequest.create({ key, rangeEnd, serializable: true }), {
+        signal,
+      });
       this.endpoints.clear();
       for (const kv of kvs) this.put(kv.key, kv.value);
       revision = (header?.revision ?? 0) + 1;
@@ -136,7 +158,8 @@ export class Roster {
         {
           heard: (response) => {
             this.take(response);
-            if (response.canceled) ended(new Error(response.cancelReason === "" ? "watch is canceled" : response.cancelReason));
+            if (response.canceled)
+              ended(new Error(response.cancelReason === "" ? "watch is canceled" : response.cancelReason));
           },
           failed: ended,
         },
@@ -162,7 +185,8 @@ export class Roster {
 
   private put(key: Buffer, value: Buffer): void {
     const endpoint = parseEndpoint(value);
-    if (endpoint instanceof Error) this.log.warn("unmarshal endpoint update failed", { key: key.toString("utf8"), error: endpoint });
+    if (endpoint instanceof Error)
+      this.log.warn("unmarshal endpoint update failed", { key: key.toString("utf8"), error: endpoint });
     else this.endpoints.set(key.toString("latin1"), endpoint);
   }
 }

@@ -121,7 +121,11 @@ class Proxy implements RunningProxy {
     const { options } = this;
     const { log, tls, listenAddress, advertisedUrl } = options;
     const book = options.addressBook ?? plainAddressBook;
-    const listening = { listenUrls: [`${tls === undefined ? "http" : "https"}://${listenAddress}`], addressBook: book, ...(tls === undefined ? {} : { tls }) };
+    const listening = {
+      listenUrls: [`${tls === undefined ? "http" : "https"}://${listenAddress}`],
+      addressBook: book,
+      ...(tls === undefined ? {} : { tls }),
+    };
     this.listeners.push(...(await bindClients(listening)));
     log.info("listening for gRPC proxy client requests", { address: listenAddress });
 
@@ -139,15 +143,40 @@ class Proxy implements RunningProxy {
     const roster =
       resolver === undefined
         ? undefined
-        : this.kept(new Roster(upstream, kv, watches, keepAlives, { prefix: resolver.prefix, address: advertisedUrl, ttlSeconds: resolver.ttlSeconds }, log));
+        : this.kept(
+            new Roster(
+              upstream,
+              kv,
+              watches,
+              keepAlives,
+              { prefix: resolver.prefix, address: advertisedUrl, ttlSeconds: resolver.ttlSeconds },
+              log,
+            ),
+          );
     roster?.start();
 
-    const table = proxyServices({ channel: upstream, kv, cached, broadcasts, keepAlives, guardedKeepAlives, space, advertisedUrl, roster, log });
+    const table = proxyServices({
+      channel: upstream,
+      kv,
+      cached,
+      broadcasts,
+      keepAlives,
+      guardedKeepAlives,
+      space,
+      advertisedUrl,
+      roster,
+      log,
+    });
     const routes = routesOf(options.logPayloads ? withPayloadLog(table, log) : table);
     const carrier = new Carrier(routes, {
-      limits: { receiveBytesMax: RECEIVE_BYTES_MAX, sendBytesMax: SEND_BYTES_MAX, concurrentStreamsMax: options.maxConcurrentStreams },
+      limits: {
+        receiveBytesMax: RECEIVE_BYTES_MAX,
+        sendBytesMax: SEND_BYTES_MAX,
+        concurrentStreamsMax: options.maxConcurrentStreams,
+      },
       keepalive: options.keepalive,
-      onConnectionError: (error, peer) => log.debug("client connection failed", { error: error.message, "remote-addr": peer }),
+      onConnectionError: (error, peer) =>
+        log.debug("client connection failed", { error: error.message, "remote-addr": peer }),
     });
     this.carrier = carrier;
     const http = this.newHttp();
@@ -207,7 +236,11 @@ class Proxy implements RunningProxy {
     const http = new Http1Server({
       hostWhitelist: ["*"],
       visitors: names === undefined ? undefined : { names, origins: [] },
-      onDefect: (error, path) => this.options.log.warn("HTTP request failed", { path, error: error instanceof Error ? error.message : String(error) }),
+      onDefect: (error, path) =>
+        this.options.log.warn("HTTP request failed", {
+          path,
+          error: error instanceof Error ? error.message : String(error),
+        }),
     });
     this.https.push(http);
     return http;
@@ -254,14 +287,22 @@ class Proxy implements RunningProxy {
       }),
     );
     const nothing = RangeRequest;
-    const knock = { service: "etcdserverpb.Proxy", name: "Knock", request: nothing, response: nothing, requestStream: false, responseStream: false };
+    const knock = {
+      service: "etcdserverpb.Proxy",
+      name: "Knock",
+      request: nothing,
+      response: nothing,
+      requestStream: false,
+      responseStream: false,
+    };
     for (const endsAt = performance.now() + SELF_MS; ;) {
       try {
         await self.unary(knock, nothing.create(), { timeoutMs: Math.max(1, endsAt - performance.now()) });
       } catch (error) {
         // whoever says that there is no such thing is there
         if (error instanceof StatusError && error.code === Code.Unimplemented) break;
-        if (performance.now() >= endsAt) throw new StatusError(Code.DeadlineExceeded, "context deadline exceeded", { cause: error });
+        if (performance.now() >= endsAt)
+          throw new StatusError(Code.DeadlineExceeded, "context deadline exceeded", { cause: error });
         if (!(error instanceof ConnectionError)) break;
       }
       await new Promise((resolve) => setTimeout(resolve, REDIAL_MS));
@@ -275,9 +316,15 @@ class Proxy implements RunningProxy {
     if (autoSyncMs <= 0) return;
     let running = false;
     const sync = async (): Promise<void> => {
-      const { members } = await upstream.unary(ClusterService.MemberList, { linearizable: true }, { timeoutMs: SYNC_MS, signal: this.stopping.signal });
+      const { members } = await upstream.unary(
+        ClusterService.MemberList,
+        { linearizable: true },
+        { timeoutMs: SYNC_MS, signal: this.stopping.signal },
+      );
       const endpoints = members.filter(({ isLearner }) => !isLearner).flatMap(({ clientURLs }) => clientURLs);
-      const refusal = endpoints.map((url) => memberRefusal(this.options.addressBook?.stored, upstream.endpoints, url)).find((one) => one !== undefined);
+      const refusal = endpoints
+        .map((url) => memberRefusal(this.options.addressBook?.stored, upstream.endpoints, url))
+        .find((one) => one !== undefined);
       if (refusal !== undefined) throw new Error(refusal);
       // a member that has just joined has none yet
       if (endpoints.length === 0 || endpoints.join() === upstream.endpoints.join()) return;
@@ -288,7 +335,10 @@ class Proxy implements RunningProxy {
       if (running) return;
       running = true;
       sync()
-        .catch((error: Error) => this.stopping.signal.aborted || log.info("Auto sync endpoints failed.", { logger: "client", error }))
+        .catch(
+          (error: Error) =>
+            this.stopping.signal.aborted || log.info("Auto sync endpoints failed.", { logger: "client", error }),
+        )
         .finally(() => (running = false));
     }, autoSyncMs);
     timer.unref();
@@ -303,5 +353,14 @@ function resolverState(endpoints: readonly string[]): string {
     Addresses: [{ Addr, ServerName: Addr, Attributes: null, BalancerAttributes: null, Metadata: null }],
     Attributes: null,
   }));
-  return JSON.stringify({ Addresses: null, Endpoints, ServiceConfig: { Config: { Config: null, Methods: {} }, Err: null }, Attributes: null }, null, 2);
+  return JSON.stringify(
+    {
+      Addresses: null,
+      Endpoints,
+      ServiceConfig: { Config: { Config: null, Methods: {} }, Err: null },
+      Attributes: null,
+    },
+    null,
+    2,
+  );
 }

@@ -27,7 +27,10 @@ export class UpstreamWatches {
   watch({ key, rangeEnd, startRevision, metadata }: WatchQuestion, listener: WatchListener): Watcher {
     const where = this.space?.inside(key, rangeEnd) ?? { key, rangeEnd };
     const request = { ...where, startRevision, progressNotify: true, prevKv: true };
-    return this.watches.watch(request, metadata, { heard: (response) => listener.heard(this.outside(response)), failed: (error) => listener.failed(error) });
+    return this.watches.watch(request, metadata, {
+      heard: (response) => listener.heard(this.outside(response)),
+      failed: (error) => listener.failed(error),
+    });
   }
 
   close(): void {
@@ -37,6 +40,13 @@ export class UpstreamWatches {
   private outside(response: WatchResponse): WatchResponse {
     const { space } = this;
     if (space === undefined || response.events.length === 0) return response;
-    return { ...response, events: response.events.map((event): Event => ({ ...event, kv: space.outside(event.kv), prevKv: space.outside(event.prevKv) })) };
+    return {
+      ...response,
+      events: response.events.map((event): Event => ({
+        ...event,
+        kv: space.outside(event.kv),
+        prevKv: space.outside(event.prevKv),
+      })),
+    };
   }
 }

@@ -40,7 +40,11 @@ class RetiringChannel implements MemberChannel {
     return this.inner.connect();
   }
 
-  async unary<Request, Response>(method: MethodInfo<Request, Response>, request: Request, options?: CallOptions): Promise<Response> {
+  async unary<Request, Response>(
+    method: MethodInfo<Request, Response>,
+    request: Request,
+    options?: CallOptions,
+  ): Promise<Response> {
     this.running++;
     try {
       return await this.inner.unary(method, request, options);
@@ -49,7 +53,10 @@ class RetiringChannel implements MemberChannel {
     }
   }
 
-  stream<Request, Response>(method: MethodInfo<Request, Response>, options?: CallOptions): ClientStream<Request, Response> {
+  stream<Request, Response>(
+    method: MethodInfo<Request, Response>,
+    options?: CallOptions,
+  ): ClientStream<Request, Response> {
     this.running++;
     const stream = this.inner.stream(method, options);
     const ended = (): void => this.ended();
@@ -60,7 +67,12 @@ class RetiringChannel implements MemberChannel {
         ended();
       }
     }
-    return { write: (request) => stream.write(request), closeWrite: () => stream.closeWrite(), cancel: () => stream.cancel(), responses: responses() };
+    return {
+      write: (request) => stream.write(request),
+      closeWrite: () => stream.closeWrite(),
+      cancel: () => stream.cancel(),
+      responses: responses(),
+    };
   }
 
   retire(): void {
@@ -107,12 +119,19 @@ export class Upstream implements Channel {
     before.release();
   }
 
-  unary<Request, Response>(method: MethodInfo<Request, Response>, request: Request, options?: CallOptions): Promise<Response> {
+  unary<Request, Response>(
+    method: MethodInfo<Request, Response>,
+    request: Request,
+    options?: CallOptions,
+  ): Promise<Response> {
     return this.balanced.unary(method, request, options);
   }
 
   /** Its responses must be read, to their end or a part of them, or it counts as running for ever. */
-  stream<Request, Response>(method: MethodInfo<Request, Response>, options?: CallOptions): ClientStream<Request, Response> {
+  stream<Request, Response>(
+    method: MethodInfo<Request, Response>,
+    options?: CallOptions,
+  ): ClientStream<Request, Response> {
     return this.balanced.stream(method, options);
   }
 
@@ -123,7 +142,10 @@ export class Upstream implements Channel {
   private among(endpoints: readonly string[]): SharedChannel {
     const next = new Map<string, RetiringChannel>();
     for (const endpoint of endpoints)
-      next.set(endpoint, next.get(endpoint) ?? this.channels.get(endpoint) ?? new RetiringChannel(connect(endpoint, this.options)));
+      next.set(
+        endpoint,
+        next.get(endpoint) ?? this.channels.get(endpoint) ?? new RetiringChannel(connect(endpoint, this.options)),
+      );
     const balanced = connectAmong([...next.values()]);
     for (const [endpoint, channel] of this.channels) if (!next.has(endpoint)) channel.retire();
     this.channels = next;

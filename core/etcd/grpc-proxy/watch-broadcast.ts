@@ -71,15 +71,23 @@ class Relay {
   }
 
   /** Everything behind the watch id. `bytes` undefined: no event is left of it, and there is nothing else to tell */
-  private tail(watcher: ProxiedWatcher, from: number): { readonly bytes: Buffer | undefined; readonly lastRevision: number } {
+  private tail(
+    watcher: ProxiedWatcher,
+    from: number,
+  ): { readonly bytes: Buffer | undefined; readonly lastRevision: number } {
     const name = `${watcher.prevKv}${watcher.noPut}${watcher.noDelete}${from}`;
     const known = this.tails.get(name);
-    if (known !== undefined) return { bytes: known.bytes.length === 0 ? undefined : known.bytes, lastRevision: known.lastRevision };
+    if (known !== undefined)
+      return { bytes: known.bytes.length === 0 ? undefined : known.bytes, lastRevision: known.lastRevision };
     const { created, canceled, compactRevision, cancelReason, events } = this.response;
     const due = from === 0 ? events : events.filter(({ kv }) => kv!.modRevision >= from);
     const kept = due.filter(({ type }) => !(type === Event_EventType.PUT ? watcher.noPut : watcher.noDelete));
-    const shown = watcher.prevKv ? kept : kept.map((event): Event => (event.prevKv === undefined ? event : { ...event, prevKv: undefined }));
-    const bytes = WatchResponse.encode(WatchResponse.create({ created, canceled, compactRevision, cancelReason, events: shown }));
+    const shown = watcher.prevKv
+      ? kept
+      : kept.map((event): Event => (event.prevKv === undefined ? event : { ...event, prevKv: undefined }));
+    const bytes = WatchResponse.encode(
+      WatchResponse.create({ created, canceled, compactRevision, cancelReason, events: shown }),
+    );
     const lastRevision = due.at(-1)?.kv?.modRevision ?? 0;
     this.tails.set(name, { bytes, lastRevision });
     return { bytes: bytes.length === 0 ? undefined : bytes, lastRevision };
@@ -171,7 +179,8 @@ class Group {
 
   private async heard(broadcast: Broadcast, response: WatchResponse): Promise<void> {
     // a watch that starts at a revision keeps it: the answer to its creation only says where the store is
-    if (broadcast.responses > 0 || broadcast.nextRevision === 0) broadcast.nextRevision = (response.header?.revision ?? 0) + 1;
+    if (broadcast.responses > 0 || broadcast.nextRevision === 0)
+      broadcast.nextRevision = (response.header?.revision ?? 0) + 1;
     broadcast.responses++;
     const receivers = [...broadcast.receivers];
     const relay = new Relay(response);
@@ -189,7 +198,13 @@ class Group {
   }
 
   /** The member ended the watch. Those that had joined it from a later revision, which is still there, get another one. */
-  private cancelled(broadcast: Broadcast, response: WatchResponse, receivers: readonly ProxiedWatcher[], relay: Relay, slow: Promise<void>[]): void {
+  private cancelled(
+    broadcast: Broadcast,
+    response: WatchResponse,
+    receivers: readonly ProxiedWatcher[],
+    relay: Relay,
+    slow: Promise<void>[],
+  ): void {
     const { compactRevision } = response;
     this.broadcasts.delete(broadcast);
     for (const watcher of receivers) this.of.delete(watcher);
@@ -240,7 +255,8 @@ export class Broadcasts {
   /** Watchers that share the watch of another one. */
   get coalescedWatchers(): number {
     let count = 0;
-    for (const { broadcasts } of this.groups.values()) for (const { receivers } of broadcasts) count += Math.max(0, receivers.size - 1);
+    for (const { broadcasts } of this.groups.values())
+      for (const { receivers } of broadcasts) count += Math.max(0, receivers.size - 1);
     return count;
   }
 
@@ -256,7 +272,12 @@ export class Broadcasts {
     const name = `${hasleader ?? ""} ${key.toString("hex")} ${rangeEnd.toString("hex")}`;
     let group = this.groups.get(name);
     if (group === undefined) {
-      const made = new Group(this.watches, { key, rangeEnd, metadata }, this.saved, () => this.groups.get(name) === made && this.groups.delete(name));
+      const made = new Group(
+        this.watches,
+        { key, rangeEnd, metadata },
+        this.saved,
+        () => this.groups.get(name) === made && this.groups.delete(name),
+      );
       group = made;
       this.groups.set(name, made);
     }

@@ -52,7 +52,11 @@ export class WatchSession {
     if (this.call.signal.aborted) onAbort();
     this.call.signal.addEventListener("abort", onAbort, { once: true });
     this.serve().then(onAbort, (error: unknown) =>
-      this.finish(error instanceof StatusError ? error : new StatusError(Code.Unknown, (error as Error).message, { cause: error })),
+      this.finish(
+        error instanceof StatusError
+          ? error
+          : new StatusError(Code.Unknown, (error as Error).message, { cause: error }),
+      ),
     );
     try {
       // a client that takes nothing keeps the pump waiting: its end comes with the end of the call
@@ -86,7 +90,9 @@ export class WatchSession {
     }
     if (this.end !== undefined) return;
     if (rangeEnd.length > 0 && !(rangeEnd.length === 1 && rangeEnd[0] === 0) && rangeEnd.compare(key) <= 0) {
-      return this.post(WatchResponse.encode(WatchResponse.create({ watchId: NO_WATCH_ID, created: true, canceled: true })));
+      return this.post(
+        WatchResponse.encode(WatchResponse.create({ watchId: NO_WATCH_ID, created: true, canceled: true })),
+      );
     }
     const id = this.nextId++;
     const watcher: ProxiedWatcher = {
@@ -106,7 +112,11 @@ export class WatchSession {
     const joined = { watcher, leave: (): void => undefined };
     this.watchers.set(id, joined);
     joined.leave = this.broadcasts.add(watcher, Buffer.from(key), Buffer.from(rangeEnd), forwardedMetadata(this.call));
-    this.log.debug("create watcher", { key: key.toString("latin1"), end: rangeEnd.toString("latin1"), watcherId: this.nextId });
+    this.log.debug("create watcher", {
+      key: key.toString("latin1"),
+      end: rangeEnd.toString("latin1"),
+      watcherId: this.nextId,
+    });
   }
 
   private async mayWatch(key: Buffer, rangeEnd: Buffer): Promise<void> {
@@ -121,12 +131,22 @@ export class WatchSession {
     if (joined === undefined) return;
     joined.leave();
     this.watchers.delete(id);
-    return this.post(WatchResponse.encode(WatchResponse.create({ header: joined.watcher.lastHeader, watchId: id, canceled: true })));
+    return this.post(
+      WatchResponse.encode(WatchResponse.create({ header: joined.watcher.lastHeader, watchId: id, canceled: true })),
+    );
   }
 
   private refuse(cancelReason: string): Promise<void> | void {
     return this.post(
-      WatchResponse.encode(WatchResponse.create({ header: ResponseHeader.create(), watchId: NO_WATCH_ID, created: true, canceled: true, cancelReason })),
+      WatchResponse.encode(
+        WatchResponse.create({
+          header: ResponseHeader.create(),
+          watchId: NO_WATCH_ID,
+          created: true,
+          canceled: true,
+          cancelReason,
+        }),
+      ),
     );
   }
 
@@ -163,7 +183,8 @@ export class WatchSession {
       }
       await this.call.send(next);
       this.waitingBytes -= next.length;
-      if (this.room.length > 0 && this.waiting.length < WAITING_MAX && this.waitingBytes < WAITING_BYTES_MAX) this.makeRoom();
+      if (this.room.length > 0 && this.waiting.length < WAITING_MAX && this.waitingBytes < WAITING_BYTES_MAX)
+        this.makeRoom();
     }
   }
 

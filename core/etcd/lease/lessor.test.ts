@@ -89,7 +89,9 @@ describe("keys on leases", () => {
     for (const key of ["c", "a", "b"]) put(store, key, 1n);
     put(store, "d", 0n);
     const seen: string[] = [];
-    store.onChange((revision, events) => seen.push(`${revision} ${events.map((event) => event.kv!.key.toString()).join()}`));
+    store.onChange((revision, events) =>
+      seen.push(`${revision} ${events.map((event) => event.kv!.key.toString()).join()}`),
+    );
     lessor.revoke(1n, store);
     expect(seen).toEqual(["6 a,b,c"]);
     expect([store.keyCount(), lessor.count, [...backend.entries("lease")].length]).toEqual([1, 0, 0]);
@@ -127,7 +129,10 @@ describe("expiry", () => {
     await clock.advance(5000);
     const waiting = lessor.renew(1n);
     let made = 0;
-    Object.setPrototypeOf(EtcdError, new Proxy(StatusError, { construct: (...how) => (made++, Reflect.construct(...how) as object) }));
+    Object.setPrototypeOf(
+      EtcdError,
+      new Proxy(StatusError, { construct: (...how) => (made++, Reflect.construct(...how) as object) }),
+    );
     try {
       lessor.demote();
     } finally {

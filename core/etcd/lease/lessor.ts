@@ -159,7 +159,13 @@ export class Lessor implements LeaseAttachments {
   soonest(
     most: number,
     keysMost: number,
-  ): { readonly id: bigint; readonly grantedTtlSeconds: number; readonly leftMs: number; readonly keys: readonly Buffer[]; readonly keyCount: number }[] {
+  ): {
+    readonly id: bigint;
+    readonly grantedTtlSeconds: number;
+    readonly leftMs: number;
+    readonly keys: readonly Buffer[];
+    readonly keyCount: number;
+  }[] {
     const nowMs = this.now();
     const leases = firstSorted(this.leases.values(), most, (a, b) => a.leftMs(nowMs) - b.leftMs(nowMs) || 0);
     return leases.map((lease) => ({

@@ -69,9 +69,13 @@ export function readDowngradeInfo(backend: Backend): DowngradeInfo | undefined {
   const value = backend.get("cluster", downgradeKey);
   if (value === undefined) return undefined;
   const object = parseGoJson(value.toString());
-  if (!isGoJsonObject(object)) throw new MembershipError("membership.bad_store", "bucket cluster, key downgrade: not an object");
+  if (!isGoJsonObject(object))
+    throw new MembershipError("membership.bad_store", "bucket cluster, key downgrade: not an object");
   const target = goJsonProperty(object, "target-version");
-  return { enabled: goJsonProperty(object, "enabled") === true, targetVersion: typeof target === "string" ? target : "" };
+  return {
+    enabled: goJsonProperty(object, "enabled") === true,
+    targetVersion: typeof target === "string" ? target : "",
+  };
 }
 
 export function saveDowngradeInfo(backend: Backend, info: DowngradeInfo): void {
@@ -84,7 +88,8 @@ export function readConfState(backend: Backend): ConfState | undefined {
   const value = backend.get("meta", confStateKey);
   if (value === undefined) return undefined;
   const object = parseGoJson(value.toString());
-  if (!isGoJsonObject(object)) throw new MembershipError("membership.bad_store", "bucket meta, key confState: not an object");
+  if (!isGoJsonObject(object))
+    throw new MembershipError("membership.bad_store", "bucket meta, key confState: not an object");
   return ConfState.create({
     voters: ids(goJsonProperty(object, "voters")),
     learners: ids(goJsonProperty(object, "learners")),
@@ -123,9 +128,11 @@ function idKey(id: bigint): Buffer {
 
 function ids(value: GoJson | undefined): bigint[] {
   if (value === undefined || value === null) return [];
-  if (!Array.isArray(value)) throw new MembershipError("membership.bad_store", "bucket meta, key confState: a list of ids is no array");
+  if (!Array.isArray(value))
+    throw new MembershipError("membership.bad_store", "bucket meta, key confState: a list of ids is no array");
   return (value as readonly GoJson[]).map((id) => {
-    if (typeof id !== "bigint") throw new MembershipError("membership.bad_store", "bucket meta, key confState: an id is no integer");
+    if (typeof id !== "bigint")
+      throw new MembershipError("membership.bad_store", "bucket meta, key confState: an id is no integer");
     return id;
   });
 }

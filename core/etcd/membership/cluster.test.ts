@@ -37,7 +37,11 @@ function removal(id: bigint): ConfChange {
 }
 
 function update(changed: Member): ConfChange {
-  return ConfChange.create({ type: ConfChangeType.ConfChangeUpdateNode, nodeId: changed.id, context: encodeMember(changed) });
+  return ConfChange.create({
+    type: ConfChangeType.ConfChangeUpdateNode,
+    nodeId: changed.id,
+    context: encodeMember(changed),
+  });
 }
 
 function newCluster(...members: Member[]): { cluster: Cluster; backend: MemoryBackend } {
@@ -61,7 +65,9 @@ describe("membership", () => {
   it("follows conf changes, and tells who listens", () => {
     const { cluster, backend } = newCluster(member(1n, { name: "m1" }));
     const changes: string[] = [];
-    cluster.onMemberChange((change: MemberChange) => changes.push(`${change.kind} ${change.kind === "removed" ? change.id : change.member.id}`));
+    cluster.onMemberChange((change: MemberChange) =>
+      changes.push(`${change.kind} ${change.kind === "removed" ? change.id : change.member.id}`),
+    );
     cluster.apply(addition(member(2n, { isLearner: true })), true);
     cluster.apply(promotion(2n), true);
     cluster.apply(update(member(2n, { peerUrls: ["http://new:1"] })), true);
@@ -81,8 +87,14 @@ describe("membership", () => {
     cluster.setDowngradeInfo({ enabled: true, targetVersion: "3.5.0" }, true);
     const again = new Cluster({ clusterId: 9n, localId: 1n }, backend.clone());
     expect(again.members()).toEqual(cluster.members());
-    expect([again.isRemoved(3n), again.version(), again.downgradeInfo()]).toEqual([true, "3.6.0", { enabled: true, targetVersion: "3.5.0" }]);
-    expect(backend.get("cluster", Buffer.from("downgrade"))?.toString()).toBe('{"target-version":"3.5.0","enabled":true}');
+    expect([again.isRemoved(3n), again.version(), again.downgradeInfo()]).toEqual([
+      true,
+      "3.6.0",
+      { enabled: true, targetVersion: "3.5.0" },
+    ]);
+    expect(backend.get("cluster", Buffer.from("downgrade"))?.toString()).toBe(
+      '{"target-version":"3.5.0","enabled":true}',
+    );
     expect([readClusterVersion(backend), readDowngradeInfo(backend)?.enabled]).toEqual(["3.6.0", true]);
     clearMembers(backend);
     expect(readMembers(backend)).toEqual({ members: new Map(), removed: new Set() });
@@ -135,9 +147,11 @@ describe("membership", () => {
       promote: undefined,
       add: undefined,
     });
-    expect(() => cluster.validate(ConfChange.create({ type: ConfChangeType.ConfChangeAddNode, nodeId: 7n, context: Buffer.from("{") }))).toThrow(
-      MembershipError,
-    );
+    expect(() =>
+      cluster.validate(
+        ConfChange.create({ type: ConfChangeType.ConfChangeAddNode, nodeId: 7n, context: Buffer.from("{") }),
+      ),
+    ).toThrow(MembershipError);
   });
 
   it("counts started members for strict reconfiguration", () => {
@@ -166,7 +180,9 @@ describe("membership", () => {
     const { cluster } = newCluster(member(1n), member(2n));
     const ahead = newCluster(member(1n), member(3n));
     const changes: string[] = [];
-    cluster.onMemberChange((change) => changes.push(`${change.kind} ${change.kind === "removed" ? change.id : change.member.id}`));
+    cluster.onMemberChange((change) =>
+      changes.push(`${change.kind} ${change.kind === "removed" ? change.id : change.member.id}`),
+    );
     cluster.restore(ahead.backend);
     expect(changes).toEqual(["removed 2", "added 3"]);
   });
@@ -176,7 +192,10 @@ describe("v2 requests of 3.4 and 3.5", () => {
   it("publish attributes and version", () => {
     const { cluster } = newCluster(member(0xabcn));
     const request = attributesRequest(5n, 0xabcn, { name: "m1", clientUrls: ["http://a:2379"] });
-    expect([request.path, request.val]).toEqual(["/0/members/abc/attributes", '{"name":"m1","clientURLs":["http://a:2379"]}']);
+    expect([request.path, request.val]).toEqual([
+      "/0/members/abc/attributes",
+      '{"name":"m1","clientURLs":["http://a:2379"]}',
+    ]);
     applyV2Request(cluster, Request.decode(Request.encode(request)), true);
     applyV2Request(cluster, versionRequest(6n, "3.5.0"), true);
     expect(cluster.member(0xabcn)).toMatchObject({ name: "m1", clientUrls: ["http://a:2379"] });
@@ -185,7 +204,10 @@ describe("v2 requests of 3.4 and 3.5", () => {
 
   it("are nothing else", () => {
     const { cluster } = newCluster();
-    for (const request of [Request.create({ method: "PUT", path: "/1/a" }), Request.create({ method: "DELETE", path: "/0/version" })]) {
+    for (const request of [
+      Request.create({ method: "PUT", path: "/1/a" }),
+      Request.create({ method: "DELETE", path: "/0/version" }),
+    ]) {
       expect(() => applyV2Request(cluster, request, true)).toThrow("detected disallowed v2 WAL");
     }
   });
@@ -193,7 +215,11 @@ describe("v2 requests of 3.4 and 3.5", () => {
 
 describe("v2 store in .snap", () => {
   it("holds members, removed members and version in Go's form", () => {
-    const { cluster } = newCluster(member(0xan, { name: "m1", clientUrls: ["http://c:1"] }), member(0xbn, { isLearner: true }), member(0xcn));
+    const { cluster } = newCluster(
+      member(0xan, { name: "m1", clientUrls: ["http://c:1"] }),
+      member(0xbn, { isLearner: true }),
+      member(0xcn),
+    );
     cluster.apply(removal(0xcn), true);
     cluster.setVersion("3.6.0", true);
     const json = cluster.snapshotData().toString();
@@ -216,7 +242,10 @@ describe("v2 store in .snap", () => {
   it("says when users have put something there", () => {
     const empty = encodeV2Snapshot({ members: new Map(), removed: new Set(), version: undefined }).toString();
     expect(decodeV2Snapshot(Buffer.from(empty)).hasCustomContent).toBe(false);
-    const used = empty.replace(/("Path":"\/1".*?"Children":)\{\}/, '$1{"k":{"Path":"/1/k","Value":"v","Children":null}}');
+    const used = empty.replace(
+      /("Path":"\/1".*?"Children":)\{\}/,
+      '$1{"k":{"Path":"/1/k","Value":"v","Children":null}}',
+    );
     expect(decodeV2Snapshot(Buffer.from(used)).hasCustomContent).toBe(true);
   });
 
@@ -236,7 +265,9 @@ describe("bucket meta", () => {
     expect(readConfState(backend)).toBeUndefined();
     const state = ConfState.create({ voters: [1n, 18446744073709551615n] });
     saveConfState((bucket, key, value) => backend.put(bucket, key, value), state);
-    expect(backend.get("meta", Buffer.from("confState"))?.toString()).toBe('{"voters":[1,18446744073709551615],"auto_leave":false}');
+    expect(backend.get("meta", Buffer.from("confState"))?.toString()).toBe(
+      '{"voters":[1,18446744073709551615],"auto_leave":false}',
+    );
     expect(readConfState(backend)).toEqual(state);
   });
 

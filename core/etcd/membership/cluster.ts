@@ -31,7 +31,9 @@ export interface ClusterOptions {
 }
 
 /** What a conf change did, for transport and log. */
-export type MemberChange = { readonly kind: "added" | "updated" | "promoted"; readonly member: Member } | { readonly kind: "removed"; readonly id: bigint };
+export type MemberChange =
+  | { readonly kind: "added" | "updated" | "promoted"; readonly member: Member }
+  | { readonly kind: "removed"; readonly id: bigint };
 
 export class Cluster {
   readonly clusterId: bigint;
@@ -71,7 +73,8 @@ export class Cluster {
       if (known === undefined) this.tell({ kind: "added", member });
       else if (known.peerUrls.join() !== member.peerUrls.join()) this.tell({ kind: "updated", member });
     }
-    if (this.clusterVersion !== undefined && this.clusterVersion !== versionBefore) this.tellVersion(this.clusterVersion, versionBefore);
+    if (this.clusterVersion !== undefined && this.clusterVersion !== versionBefore)
+      this.tellVersion(this.clusterVersion, versionBefore);
   }
 
   /** Takes over what a `.snap` of 3.4 or 3.5 says, where the backend is older than that: they keep membership there. */
@@ -261,7 +264,8 @@ export class Cluster {
       case ConfChangeType.ConfChangeAddNode:
       case ConfChangeType.ConfChangeAddLearnerNode: {
         const context = readContext(change);
-        if (!context.isPromote) return { kind: "added", member: this.keep({ ...context.member, id: change.nodeId }, true) };
+        if (!context.isPromote)
+          return { kind: "added", member: this.keep({ ...context.member, id: change.nodeId }, true) };
         if (known === undefined) return undefined;
         return { kind: "promoted", member: this.keep({ ...known, isLearner: false }, true) };
       }

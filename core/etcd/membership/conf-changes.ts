@@ -42,13 +42,22 @@ export function readContext(change: ConfChange): ConfChangeContext {
     if (change.type === ConfChangeType.ConfChangeUpdateNode) return { member: decodeMember(context), isPromote: false };
     return decodeContext(context);
   } catch (error) {
-    throw new MembershipError("membership.bad_context", `failed to unmarshal confChangeContext of member ${formatId(change.nodeId)}`, {
-      cause: error,
-    });
+    throw new MembershipError(
+      "membership.bad_context",
+      `failed to unmarshal confChangeContext of member ${formatId(change.nodeId)}`,
+      {
+        cause: error,
+      },
+    );
   }
 }
 
-function validateAddition(members: ReadonlyMap<bigint, Member>, change: ConfChange, context: ConfChangeContext, maxLearners: number): void {
+function validateAddition(
+  members: ReadonlyMap<bigint, Member>,
+  change: ConfChange,
+  context: ConfChangeContext,
+  maxLearners: number,
+): void {
   const known = members.get(change.nodeId);
   if (context.isPromote) {
     if (known === undefined) throw new EtcdError("MemberNotFound");
@@ -62,7 +71,11 @@ function validateAddition(members: ReadonlyMap<bigint, Member>, change: ConfChan
   if (learners + 1 > maxLearners) throw new EtcdError("TooManyLearners");
 }
 
-function checkPeerUrls(members: ReadonlyMap<bigint, Member>, urls: readonly string[], except: bigint | undefined): void {
+function checkPeerUrls(
+  members: ReadonlyMap<bigint, Member>,
+  urls: readonly string[],
+  except: bigint | undefined,
+): void {
   for (const member of members.values()) {
     if (member.id !== except && urls.some((url) => member.peerUrls.includes(url))) throw new EtcdError("PeerUrlExists");
   }

@@ -1,6 +1,13 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { GoJsonError, goJsonProperty, parseGoJson, stringifyGoJson, type GoJson, type GoJsonObject } from "./go-json.ts";
+import {
+  GoJsonError,
+  goJsonProperty,
+  parseGoJson,
+  stringifyGoJson,
+  type GoJson,
+  type GoJsonObject,
+} from "./go-json.ts";
 
 const uint64Max = 18446744073709551615n;
 
@@ -13,7 +20,9 @@ describe("Go's JSON", () => {
 
   it("escapes what encoding/json escapes", () => {
     const text = 'a<b>&"\\/\u2028\u2029\n\r\t\b\f\u0001\u007fé😀';
-    expect(stringifyGoJson(text)).toBe('"a\\u003cb\\u003e\\u0026\\"\\\\/\\u2028\\u2029\\n\\r\\t\\b\\f\\u0001\u007fé😀"');
+    expect(stringifyGoJson(text)).toBe(
+      '"a\\u003cb\\u003e\\u0026\\"\\\\/\\u2028\\u2029\\n\\r\\t\\b\\f\\u0001\u007fé😀"',
+    );
     expect(parseGoJson(stringifyGoJson(text))).toBe(text);
   });
 
@@ -24,7 +33,11 @@ describe("Go's JSON", () => {
 
   it("finds a property whatever its case, the exact one first", () => {
     const object = parseGoJson('{"ID":1,"id":2}') as GoJsonObject;
-    expect([goJsonProperty(object, "id"), goJsonProperty(object, "Id"), goJsonProperty(object, "name")]).toEqual([2n, 1n, undefined]);
+    expect([goJsonProperty(object, "id"), goJsonProperty(object, "Id"), goJsonProperty(object, "name")]).toEqual([
+      2n,
+      1n,
+      undefined,
+    ]);
   });
 
   it("takes __proto__ for a name like any other", () => {
@@ -33,9 +46,12 @@ describe("Go's JSON", () => {
     expect(Object.getPrototypeOf(object)).toBe(Object.prototype);
   });
 
-  it.each(["", "{", "[1,]", '{"a" 1}', '{"a":1,}', "01", "+1", "nul", '"a', '"\n"', '"\\x"', "1 2", "[1", "{1:2}"])("refuses %j", (text) => {
-    expect(() => parseGoJson(text)).toThrow(GoJsonError);
-  });
+  it.each(["", "{", "[1,]", '{"a" 1}', '{"a":1,}', "01", "+1", "nul", '"a', '"\n"', '"\\x"', "1 2", "[1", "{1:2}"])(
+    "refuses %j",
+    (text) => {
+      expect(() => parseGoJson(text)).toThrow(GoJsonError);
+    },
+  );
 
   it("refuses what is nested too deep instead of running out of stack", () => {
     expect(() => parseGoJson("[".repeat(20_000))).toThrow("exceeded max depth");
@@ -72,6 +88,7 @@ describe("Go's JSON", () => {
 function plain(value: GoJson | undefined): unknown {
   if (typeof value === "bigint") return Number(value);
   if (Array.isArray(value)) return (value as readonly GoJson[]).map(plain);
-  if (typeof value === "object" && value !== null) return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, plain(member)]));
+  if (typeof value === "object" && value !== null)
+    return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, plain(member)]));
   return value;
 }

@@ -27,7 +27,8 @@ export function stringifyGoJson(value: GoJson): string {
   if (typeof value !== "object") return String(value);
   if (isArray(value)) return `[${value.map(stringifyGoJson).join(",")}]`;
   const parts: string[] = [];
-  for (const [key, member] of Object.entries(value)) if (member !== undefined) parts.push(`${quote(key)}:${stringifyGoJson(member)}`);
+  for (const [key, member] of Object.entries(value))
+    if (member !== undefined) parts.push(`${quote(key)}:${stringifyGoJson(member)}`);
   return `{${parts.join(",")}}`;
 }
 
@@ -56,7 +57,15 @@ function isArray(value: GoJson | undefined): value is readonly GoJson[] {
   return Array.isArray(value);
 }
 
-const escaped: Readonly<Record<string, string>> = { '"': '\\"', "\\": "\\\\", "\n": "\\n", "\r": "\\r", "\t": "\\t", "\b": "\\b", "\f": "\\f" };
+const escaped: Readonly<Record<string, string>> = {
+  '"': '\\"',
+  "\\": "\\\\",
+  "\n": "\\n",
+  "\r": "\\r",
+  "\t": "\\t",
+  "\b": "\\b",
+  "\f": "\\f",
+};
 
 function quote(text: string): string {
   // what Go escapes besides JSON's own: HTML's three, and two line ends that JavaScript once could not stand

@@ -6,7 +6,8 @@ import { createHash } from "node:crypto";
  * @param addedAtSeconds unix time; undefined when the cluster is bootstrapped
  */
 export function computeMemberId(peerUrls: readonly string[], token: string, addedAtSeconds?: number): bigint {
-  const joined = [...peerUrls].sort(byBytes).join("") + token + (addedAtSeconds === undefined ? "" : String(addedAtSeconds));
+  const joined =
+    [...peerUrls].sort(byBytes).join("") + token + (addedAtSeconds === undefined ? "" : String(addedAtSeconds));
   return firstUint64(Buffer.from(joined));
 }
 

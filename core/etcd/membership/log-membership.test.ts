@@ -4,8 +4,16 @@ import { logMembership } from "./log-membership.ts";
 import { encodeMember, encodePromotion } from "./member.ts";
 import { encodeV2Snapshot } from "./v2-snapshot.ts";
 
-const { ConfChangeAddNode: ADD, ConfChangeAddLearnerNode: LEARNER, ConfChangeRemoveNode: REMOVE, ConfChangeUpdateNode: UPDATE } = ConfChangeType;
-const member = (id: bigint, isLearner = false): { id: bigint; name: string; peerUrls: string[]; clientUrls: string[]; isLearner: boolean } => ({
+const {
+  ConfChangeAddNode: ADD,
+  ConfChangeAddLearnerNode: LEARNER,
+  ConfChangeRemoveNode: REMOVE,
+  ConfChangeUpdateNode: UPDATE,
+} = ConfChangeType;
+const member = (
+  id: bigint,
+  isLearner = false,
+): { id: bigint; name: string; peerUrls: string[]; clientUrls: string[]; isLearner: boolean } => ({
   id,
   name: "",
   peerUrls: [`http://m${id}`],
@@ -19,7 +27,9 @@ function logOf(...changes: readonly (readonly [type: number, id: bigint, context
       type: EntryType.EntryConfChange,
       term: 1,
       index: at + 1,
-      data: ConfChange.encode(ConfChange.create({ type, nodeId, context: context ?? encodeMember(member(nodeId, type === LEARNER)) })),
+      data: ConfChange.encode(
+        ConfChange.create({ type, nodeId, context: context ?? encodeMember(member(nodeId, type === LEARNER)) }),
+      ),
     }),
   );
 }
@@ -39,7 +49,16 @@ describe("membership by the word of the log", () => {
 
   it("leaves out what was refused when it was applied", () => {
     const sameUrl = encodeMember({ ...member(2n), peerUrls: ["http://m1"] });
-    const log = logOf([ADD, 1n], [ADD, 2n, sameUrl], [ADD, 3n], [REMOVE, 3n], [ADD, 3n], [ADD, 4n, encodePromotion(4n)], [LEARNER, 5n], [LEARNER, 6n]);
+    const log = logOf(
+      [ADD, 1n],
+      [ADD, 2n, sameUrl],
+      [ADD, 3n],
+      [REMOVE, 3n],
+      [ADD, 3n],
+      [ADD, 4n, encodePromotion(4n)],
+      [LEARNER, 5n],
+      [LEARNER, 6n],
+    );
     const { voters, learners } = logMembership(undefined, log, 8, 1);
     expect({ voters, learners }).toEqual({ voters: [1n], learners: [5n] });
   });
@@ -53,9 +72,17 @@ describe("membership by the word of the log", () => {
       removed: new Set([9n]),
       version: undefined,
     });
-    const snapshot = Snapshot.create({ data, metadata: { index: 0, term: 1, confState: ConfState.create({ voters: [1n, 2n] }) } });
+    const snapshot = Snapshot.create({
+      data,
+      metadata: { index: 0, term: 1, confState: ConfState.create({ voters: [1n, 2n] }) },
+    });
     const moved = encodeMember({ ...member(2n), peerUrls: ["http://m7"] });
-    const log = logOf([ADD, 9n], [UPDATE, 2n, moved], [ADD, 7n], [ADD, 8n, encodeMember({ ...member(8n), peerUrls: ["http://m2"] })]);
+    const log = logOf(
+      [ADD, 9n],
+      [UPDATE, 2n, moved],
+      [ADD, 7n],
+      [ADD, 8n, encodeMember({ ...member(8n), peerUrls: ["http://m2"] })],
+    );
     expect(logMembership(snapshot, log, 4, 1).voters).toEqual([1n, 2n, 8n]);
   });
 });

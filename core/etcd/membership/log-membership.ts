@@ -3,7 +3,14 @@
  * database, which may be another cluster's: etcdctl 3.4 restores a snapshot and leaves the old members in it.
  */
 import { EtcdError } from "../../base/proto/errors.ts";
-import { ConfChange, ConfChangeType, ConfState, type Entry, EntryType, type Snapshot } from "../../base/proto/gen/raftpb.ts";
+import {
+  ConfChange,
+  ConfChangeType,
+  ConfState,
+  type Entry,
+  EntryType,
+  type Snapshot,
+} from "../../base/proto/gen/raftpb.ts";
 import { readContext, validateChange } from "./conf-changes.ts";
 import type { Member } from "./member.ts";
 import { decodeV2Snapshot } from "./v2-snapshot.ts";
@@ -13,7 +20,12 @@ import { decodeV2Snapshot } from "./v2-snapshot.ts";
  * @param index up to which they count
  * @throws MembershipError what cannot be read
  */
-export function logMembership(snapshot: Snapshot | undefined, entries: readonly Entry[], index: number, maxLearners: number): ConfState {
+export function logMembership(
+  snapshot: Snapshot | undefined,
+  entries: readonly Entry[],
+  index: number,
+  maxLearners: number,
+): ConfState {
   const { members, removed } = rosterOf(snapshot);
   for (const entry of entries) {
     if (entry.index > index) break;
@@ -31,8 +43,14 @@ export function logMembership(snapshot: Snapshot | undefined, entries: readonly 
     if (change.type === ConfChangeType.ConfChangeRemoveNode) {
       members.delete(id);
       removed.add(id);
-    } else if (known === undefined) members.set(id, { ...readContext(change).member, id, isLearner: change.type === ConfChangeType.ConfChangeAddLearnerNode });
-    else if (change.type === ConfChangeType.ConfChangeUpdateNode) members.set(id, { ...known, peerUrls: readContext(change).member.peerUrls });
+    } else if (known === undefined)
+      members.set(id, {
+        ...readContext(change).member,
+        id,
+        isLearner: change.type === ConfChangeType.ConfChangeAddLearnerNode,
+      });
+    else if (change.type === ConfChangeType.ConfChangeUpdateNode)
+      members.set(id, { ...known, peerUrls: readContext(change).member.peerUrls });
     else members.set(id, { ...known, isLearner: false });
   }
   const ids = (learners: boolean): bigint[] =>
@@ -44,7 +62,10 @@ export function logMembership(snapshot: Snapshot | undefined, entries: readonly 
 }
 
 /** Voters and learners as raft has them in the snapshot, with what its tree says of each. */
-function rosterOf(snapshot: Snapshot | undefined): { readonly members: Map<bigint, Member>; readonly removed: Set<bigint> } {
+function rosterOf(snapshot: Snapshot | undefined): {
+  readonly members: Map<bigint, Member>;
+  readonly removed: Set<bigint>;
+} {
   if (snapshot === undefined) return { members: new Map(), removed: new Set() };
   const { data, metadata } = snapshot;
   const told = data === undefined || data.length === 0 ? undefined : decodeV2Snapshot(data);

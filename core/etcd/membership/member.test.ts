@@ -6,7 +6,13 @@ import { decodeContext, decodeMember, encodeMember, encodePromotion, formatId, p
 
 describe("member record", () => {
   it("is Go's JSON: full ids, HTML escaped, empty fields left out", () => {
-    const member = { id: 17n << 59n, peerUrls: ["http://a:2380?x&y"], isLearner: true, name: "<m1>", clientUrls: ["http://a:2379"] };
+    const member = {
+      id: 17n << 59n,
+      peerUrls: ["http://a:2380?x&y"],
+      isLearner: true,
+      name: "<m1>",
+      clientUrls: ["http://a:2379"],
+    };
     const json = encodeMember(member).toString();
     expect(json).toBe(
       '{"id":9799832789158199296,"peerURLs":["http://a:2380?x\\u0026y"],"isLearner":true,"name":"\\u003cm1\\u003e","clientURLs":["http://a:2379"]}',
@@ -28,7 +34,11 @@ describe("member record", () => {
   });
 
   it("prints ids in hex without padding", () => {
-    expect([formatId(0xabcn), parseId("abc"), parseId("ffffffffffffffff")]).toEqual(["abc", 0xabcn, 0xffffffffffffffffn]);
+    expect([formatId(0xabcn), parseId("abc"), parseId("ffffffffffffffff")]).toEqual([
+      "abc",
+      0xabcn,
+      0xffffffffffffffffn,
+    ]);
     for (const text of ["", "xyz", "0x1", "10000000000000000"]) expect(() => parseId(text)).toThrow(SyntaxError);
   });
 });
@@ -83,7 +93,10 @@ describe("initial cluster", () => {
   });
 
   it("takes sockets and IPv6, and no empty list", () => {
-    expect(parseUrls([" unix://localhost:m1 ", "http://[::1]:2380"])).toEqual(["http://[::1]:2380", "unix://localhost:m1"]);
+    expect(parseUrls([" unix://localhost:m1 ", "http://[::1]:2380"])).toEqual([
+      "http://[::1]:2380",
+      "unix://localhost:m1",
+    ]);
     expect(() => parseUrls([])).toThrow("no valid URLs given");
   });
 });

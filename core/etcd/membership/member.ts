@@ -2,7 +2,15 @@
  * A member of the cluster, and its JSON forms: in bucket `members`, in the context of a conf change, and split in two in
  * the v2 store (etcd server/etcdserver/api/membership/member.go). Field order and omissions are Go's, byte for byte.
  */
-import { GoJsonError, goJsonProperty, isGoJsonObject, parseGoJson, stringifyGoJson, type GoJson, type GoJsonObject } from "./go-json.ts";
+import {
+  GoJsonError,
+  goJsonProperty,
+  isGoJsonObject,
+  parseGoJson,
+  stringifyGoJson,
+  type GoJson,
+  type GoJsonObject,
+} from "./go-json.ts";
 
 export interface RaftAttributes {
   readonly peerUrls: readonly string[];
@@ -87,11 +95,17 @@ export function decodeAttributes(json: string): Attributes {
 
 /** Properties that are undefined are left out. */
 function raftAttributes(member: RaftAttributes): GoJsonObject {
-  return { peerURLs: member.peerUrls.length > 0 ? member.peerUrls : null, isLearner: member.isLearner ? true : undefined };
+  return {
+    peerURLs: member.peerUrls.length > 0 ? member.peerUrls : null,
+    isLearner: member.isLearner ? true : undefined,
+  };
 }
 
 function attributes(member: Attributes): GoJsonObject {
-  return { name: member.name === "" ? undefined : member.name, clientURLs: member.clientUrls.length > 0 ? member.clientUrls : undefined };
+  return {
+    name: member.name === "" ? undefined : member.name,
+    clientURLs: member.clientUrls.length > 0 ? member.clientUrls : undefined,
+  };
 }
 
 function readMember(object: GoJsonObject): Member {
@@ -101,7 +115,10 @@ function readMember(object: GoJsonObject): Member {
 }
 
 function readRaftAttributes(object: GoJsonObject): RaftAttributes {
-  return { peerUrls: strings(goJsonProperty(object, "peerURLs")), isLearner: goJsonProperty(object, "isLearner") === true };
+  return {
+    peerUrls: strings(goJsonProperty(object, "peerURLs")),
+    isLearner: goJsonProperty(object, "isLearner") === true,
+  };
 }
 
 function readAttributes(object: GoJsonObject): Attributes {

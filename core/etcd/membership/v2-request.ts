@@ -10,7 +10,12 @@ import { MembershipError } from "./membership-error.ts";
 const ATTRIBUTES_PATH = /^\/0\/members\/([0-9a-f]+)\/attributes$/;
 
 export function attributesRequest(requestId: bigint, memberId: bigint, attributes: Attributes): Request {
-  return Request.create({ ID: requestId, method: "PUT", path: `/0/members/${formatId(memberId)}/attributes`, val: encodeAttributes(attributes) });
+  return Request.create({
+    ID: requestId,
+    method: "PUT",
+    path: `/0/members/${formatId(memberId)}/attributes`,
+    val: encodeAttributes(attributes),
+  });
 }
 
 export function versionRequest(requestId: bigint, version: string): Request {
@@ -18,9 +23,12 @@ export function versionRequest(requestId: bigint, version: string): Request {
 }
 
 /** What one of the two asks for; undefined: it is another v2 request, which 3.6 does not know either. */
-export function readV2Request(request: Request): { readonly memberId: bigint; readonly attributes: Attributes } | { readonly version: string } | undefined {
+export function readV2Request(
+  request: Request,
+): { readonly memberId: bigint; readonly attributes: Attributes } | { readonly version: string } | undefined {
   const memberId = ATTRIBUTES_PATH.exec(request.path)?.[1];
-  if (request.method === "PUT" && memberId !== undefined) return { memberId: parseId(memberId), attributes: decodeAttributes(request.val) };
+  if (request.method === "PUT" && memberId !== undefined)
+    return { memberId: parseId(memberId), attributes: decodeAttributes(request.val) };
   if (request.method === "PUT" && request.path === "/0/version") return { version: request.val };
   return undefined;
 }

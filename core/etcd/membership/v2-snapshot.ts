@@ -3,8 +3,23 @@
  * server/etcdserver/api/membership/storev2.go, api/v2store). Key-value data is never in it. Event history and statistics
  * are left out: readers unmarshal over a fresh store.
  */
-import { GoJsonError, isGoJsonObject, parseGoJson, stringifyGoJson, type GoJson, type GoJsonObject } from "./go-json.ts";
-import { decodeAttributes, decodeRaftAttributes, encodeAttributes, encodeRaftAttributes, formatId, parseId, type Member } from "./member.ts";
+import {
+  GoJsonError,
+  isGoJsonObject,
+  parseGoJson,
+  stringifyGoJson,
+  type GoJson,
+  type GoJsonObject,
+} from "./go-json.ts";
+import {
+  decodeAttributes,
+  decodeRaftAttributes,
+  encodeAttributes,
+  encodeRaftAttributes,
+  formatId,
+  parseId,
+  type Member,
+} from "./member.ts";
 import { MembershipError } from "./membership-error.ts";
 
 export interface ClusterState {
@@ -77,7 +92,9 @@ export function decodeV2Snapshot(data: Buffer): DecodedV2Snapshot {
     return decode(data);
   } catch (error) {
     if (error instanceof GoJsonError || error instanceof SyntaxError) {
-      throw new MembershipError("membership.bad_store", `failed to recover v2 store: ${error.message}`, { cause: error });
+      throw new MembershipError("membership.bad_store", `failed to recover v2 store: ${error.message}`, {
+        cause: error,
+      });
     }
     throw error;
   }
@@ -99,7 +116,8 @@ function decode(data: Buffer): DecodedV2Snapshot {
 function memberOf(id: bigint, node: GoJson): Member {
   const files = new Map(children(node));
   for (const name of files.keys()) {
-    if (name !== "raftAttributes" && name !== "attributes") bad(`member ${formatId(id)}: unknown key ${JSON.stringify(name)}`);
+    if (name !== "raftAttributes" && name !== "attributes")
+      bad(`member ${formatId(id)}: unknown key ${JSON.stringify(name)}`);
   }
   const raftAttributes = fileValue(files.get("raftAttributes"));
   if (raftAttributes === undefined) return bad(`member ${formatId(id)}: raftAttributes key doesn't exist`);
@@ -124,7 +142,9 @@ function children(node: GoJson | undefined, ...path: string[]): [string, GoJson]
   if (!isGoJsonObject(nodes)) return [];
   const [name, ...rest] = path;
   if (name !== undefined) return children(nodes[name], ...rest);
-  return Object.entries(nodes).flatMap(([key, child]) => (child === undefined ? [] : [[key, child] as [string, GoJson]]));
+  return Object.entries(nodes).flatMap(([key, child]) =>
+    child === undefined ? [] : [[key, child] as [string, GoJson]],
+  );
 }
 
 function fileValue(node: GoJson | undefined): string | undefined {

@@ -49,7 +49,8 @@ function* merged(some: IterableIterator<Buffer>, others: IterableIterator<Buffer
 }
 
 function* unpack(packed: readonly number[], dead: boolean): IterableIterator<Buffer> {
-  for (const revision of Float64Array.from(packed).sort()) yield encodeRevision(unpackMain(revision), unpackSub(revision), dead);
+  for (const revision of Float64Array.from(packed).sort())
+    yield encodeRevision(unpackMain(revision), unpackSub(revision), dead);
 }
 
 export interface CompactorOptions {

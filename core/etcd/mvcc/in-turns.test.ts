@@ -37,7 +37,8 @@ async function filled(writesInTurns = true) {
     return result;
   };
   leases.grant(LEASE, 60);
-  for (const name of names) write((transaction) => transaction.put(Buffer.from(name), Buffer.from(`of ${name}`), LEASE));
+  for (const name of names)
+    write((transaction) => transaction.put(Buffer.from(name), Buffer.from(`of ${name}`), LEASE));
   return { store, backend, leases, write };
 }
 
@@ -70,23 +71,29 @@ describe("a large range", () => {
     expect(show(await reading)).toEqual([...pairs, "z=new"]);
   });
 
-  it.each([true, false])("of a transaction is whole when that is finished, and as of before what follows in it (in turns: %s)", async (inTurns) => {
-    const { store, write } = await filled(inTurns);
-    let seen: string[] = [];
-    write((transaction) => {
-      const found = transaction.range(...all, later);
-      found.whenRead!(() => (seen = show(found)));
-      transaction.deleteRange(...all);
-    });
-    expect(store.finishing !== undefined).toBe(inTurns);
-    await store.finishing;
-    expect(seen).toEqual(pairs);
-  });
+  it.each([true, false])(
+    "of a transaction is whole when that is finished, and as of before what follows in it (in turns: %s)",
+    async (inTurns) => {
+      const { store, write } = await filled(inTurns);
+      let seen: string[] = [];
+      write((transaction) => {
+        const found = transaction.range(...all, later);
+        found.whenRead!(() => (seen = show(found)));
+        transaction.deleteRange(...all);
+      });
+      expect(store.finishing !== undefined).toBe(inTurns);
+      await store.finishing;
+      expect(seen).toEqual(pairs);
+    },
+  );
 
   it("is not begun before an earlier one is whole", async () => {
     const { store } = await filled();
     let second: RangeResult | undefined;
-    const both = [store.inTurns((view) => view.range(...all, later)), store.inTurns((view) => (second = view.range(...all, later)))];
+    const both = [
+      store.inTurns((view) => view.range(...all, later)),
+      store.inTurns((view) => (second = view.range(...all, later))),
+    ];
     const unread = (): number => second!.kvs.filter(({ key }) => key.length === 0).length;
     const atFirst = unread();
     await both[0];
@@ -103,28 +110,39 @@ describe("a large range", () => {
 });
 
 describe("a large deletion", () => {
-  it.each(["of a range", "of a lease"])("%s is seen by nobody before it is whole, and leaves what it leaves at once", async (kind) => {
-    const remove = ({ store, leases, write }: Awaited<ReturnType<typeof filled>>): number =>
-      kind === "of a lease" ? leases.revoke(LEASE, store) : write((transaction) => transaction.deleteRange(...all).revision);
-    const [slow, quick] = [await filled(), await filled(false)];
-    const { store } = slow;
-    expect([remove(slow), remove(quick), quick.store.revision()]).toEqual([KEYS + 2, KEYS + 2, KEYS + 2]);
-    await turn();
-    // it comes when a part is deleted already
-    const stream = store.watchStream();
-    stream.watch(0, { key: all[0], rangeEnd: all[1], startRevision: 0, noPut: false, noDelete: false });
-    let turns = 0;
-    for (; store.finishing !== undefined; turns++, await turn()) {
-      expect([store.revision(), store.range(...all, { ...now, countOnly: true }).count, show(store.range(...all, now))]).toEqual([KEYS + 1, KEYS, pairs]);
-      expect(stream.take()).toBeUndefined();
-      expect(() => store.write()).toThrow("one write transaction at a time");
-    }
-    expect(turns).toBeGreaterThan(1);
-    expect(store.range(...all, now)).toEqual({ kvs: [], count: 0, revision: KEYS + 2 });
-    expect(stream.take()!.events.map(({ kv }) => `${kv!.key} ${kv!.modRevision}`)).toEqual(sorted.map((name) => `${name} ${KEYS + 2}`));
-    expect(await store.hashKv(0)).toEqual(await quick.store.hashKv(0));
-    expect(names.filter((name) => slow.leases.leaseOf(Buffer.from(name)) !== 0n)).toEqual([]);
-  });
+  it.each(["of a range", "of a lease"])(
+    "%s is seen by nobody before it is whole, and leaves what it leaves at once",
+    async (kind) => {
+      const remove = ({ store, leases, write }: Awaited<ReturnType<typeof filled>>): number =>
+        kind === "of a lease"
+          ? leases.revoke(LEASE, store)
+          : write((transaction) => transaction.deleteRange(...all).revision);
+      const [slow, quick] = [await filled(), await filled(false)];
+      const { store } = slow;
+      expect([remove(slow), remove(quick), quick.store.revision()]).toEqual([KEYS + 2, KEYS + 2, KEYS + 2]);
+      await turn();
+      // it comes when a part is deleted already
+      const stream = store.watchStream();
+      stream.watch(0, { key: all[0], rangeEnd: all[1], startRevision: 0, noPut: false, noDelete: false });
+      let turns = 0;
+      for (; store.finishing !== undefined; turns++, await turn()) {
+        expect([
+          store.revision(),
+          store.range(...all, { ...now, countOnly: true }).count,
+          show(store.range(...all, now)),
+        ]).toEqual([KEYS + 1, KEYS, pairs]);
+        expect(stream.take()).toBeUndefined();
+        expect(() => store.write()).toThrow("one write transaction at a time");
+      }
+      expect(turns).toBeGreaterThan(1);
+      expect(store.range(...all, now)).toEqual({ kvs: [], count: 0, revision: KEYS + 2 });
+      expect(stream.take()!.events.map(({ kv }) => `${kv!.key} ${kv!.modRevision}`)).toEqual(
+        sorted.map((name) => `${name} ${KEYS + 2}`),
+      );
+      expect(await store.hashKv(0)).toEqual(await quick.store.hashKv(0));
+      expect(names.filter((name) => slow.leases.leaseOf(Buffer.from(name)) !== 0n)).toEqual([]);
+    },
+  );
 
   it("is told as one to a watcher that comes later", async () => {
     const { store, write } = await filled(false);
@@ -143,6 +161,8 @@ describe("a large deletion", () => {
       });
     expect(await follow((transaction) => transaction.range(...all, now).count)).toBe(0);
     expect(await follow((transaction) => transaction.deleteRange(key, EMPTY).deleted)).toBe(0);
-    expect(await follow((transaction) => transaction.put(key, key, 0n) && transaction.range(...all, now).kvs)).toMatchObject([{ key, version: 1 }]);
+    expect(
+      await follow((transaction) => transaction.put(key, key, 0n) && transaction.range(...all, now).kvs),
+    ).toMatchObject([{ key, version: 1 }]);
   });
 });

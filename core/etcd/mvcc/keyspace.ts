@@ -49,7 +49,12 @@ export class Keyspace {
       if (position < 0) return true;
       cut = limit > 0 && kvs.length >= limit;
       if (cut) return false;
-      const known = position < table.newest(entry) ? undefined : keysOnly ? this.withoutValue(entry, position) : this.cache.get(entry);
+      const known =
+        position < table.newest(entry)
+          ? undefined
+          : keysOnly
+            ? this.withoutValue(entry, position)
+            : this.cache.get(entry);
       if (known !== undefined) kvs.push(known);
       else if (isEnoughForOneTurn(records++, bytes)) {
         unread ??= new UnreadRecords(this.backend, kvs);
@@ -81,7 +86,12 @@ export class Keyspace {
     const entry = this.index.record(key, main, sub, false);
     this.cache.release(entry);
     table.setLease(entry, lease);
-    return this.write({ key, createRevision: table.created(entry), modRevision: main, version: table.version(entry), value, lease }, main, sub, false);
+    return this.write(
+      { key, createRevision: table.created(entry), modRevision: main, version: table.version(entry), value, lease },
+      main,
+      sub,
+      false,
+    );
   }
 
   /** Writes a tombstone. @returns its record: the key alone */
@@ -112,6 +122,13 @@ export class Keyspace {
   private withoutValue(entry: Entry, newest: number): KeyValue {
     const { table } = this;
     const modRevision = table.mainAt(entry, newest);
-    return { key: table.key(entry), createRevision: table.created(entry), modRevision, version: table.version(entry), value: EMPTY, lease: table.lease(entry) };
+    return {
+      key: table.key(entry),
+      createRevision: table.created(entry),
+      modRevision,
+      version: table.version(entry),
+      value: EMPTY,
+      lease: table.lease(entry),
+    };
   }
 }

@@ -35,7 +35,8 @@ export async function restoreKeyspace(backend: Backend, cacheBytes: number): Pro
   await backend.walk("key", (bytes, keyStart, valueStart, valueEnd) => {
     const main = mainOf(bytes, keyStart);
     const sub = subOf(bytes, keyStart);
-    if (!isRevision(bytes, keyStart, valueStart) || sub > SUB_MAX) throw noRevision("key", bytes.subarray(keyStart, valueStart));
+    if (!isRevision(bytes, keyStart, valueStart) || sub > SUB_MAX)
+      throw noRevision("key", bytes.subarray(keyStart, valueStart));
     const dead = isTombstone(bytes, keyStart, valueStart);
     const { key, createRevision, version, lease } = withoutValue(bytes, valueStart, valueEnd);
     // Earlier releases deleted tombstones last. The put behind such a one need not be the first of its key: it says itself which it is.

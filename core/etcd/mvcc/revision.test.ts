@@ -1,6 +1,16 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { RevisionSet, encodeRevision, isRevision, isTombstone, mainOf, packRevision, subOf, unpackMain, unpackSub } from "./revision.ts";
+import {
+  RevisionSet,
+  encodeRevision,
+  isRevision,
+  isTombstone,
+  mainOf,
+  packRevision,
+  subOf,
+  unpackMain,
+  unpackSub,
+} from "./revision.ts";
 
 const count = fc.maxSafeNat();
 
@@ -28,12 +38,15 @@ describe("revision", () => {
     );
   });
 
-  it.each(["", "00", "00000000000000025f000000000000000000", "00000000000000026f0000000000000000", "ffffffffffffffff5f0000000000000000"])(
-    "is not what %s says",
-    (hex) => {
-      expect(isRevision(Buffer.from(hex, "hex"))).toBe(false);
-    },
-  );
+  it.each([
+    "",
+    "00",
+    "00000000000000025f000000000000000000",
+    "00000000000000026f0000000000000000",
+    "ffffffffffffffff5f0000000000000000",
+  ])("is not what %s says", (hex) => {
+    expect(isRevision(Buffer.from(hex, "hex"))).toBe(false);
+  });
 
   it("packs into a number while that is exact, and goes into a set either way", () => {
     fc.assert(

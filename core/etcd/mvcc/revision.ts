@@ -66,7 +66,9 @@ function readUint64(source: Buffer, offset: number): number {
 }
 
 function readUint32(source: Buffer, offset: number): number {
-  return ((source[offset]! << 24) | (source[offset + 1]! << 16) | (source[offset + 2]! << 8) | source[offset + 3]!) >>> 0;
+  return (
+    ((source[offset]! << 24) | (source[offset + 1]! << 16) | (source[offset + 2]! << 8) | source[offset + 3]!) >>> 0
+  );
 }
 
 /** Revisions in one number, for sets and for sorting: exact while sub < 4096 and main < 2^41. */

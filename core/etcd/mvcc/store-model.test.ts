@@ -15,7 +15,9 @@ interface Pair {
   readonly version: number;
 }
 
-type Change = { readonly kind: "put"; readonly key: string; readonly value: string } | { readonly kind: "delete"; readonly low: string; readonly high: string };
+type Change =
+  | { readonly kind: "put"; readonly key: string; readonly value: string }
+  | { readonly kind: "delete"; readonly low: string; readonly high: string };
 
 class Model {
   readonly revisions: ReadonlyMap<string, Pair>[] = [new Map(), new Map()];
@@ -67,8 +69,17 @@ const change: fc.Arbitrary<Change> = fc.oneof(
   { weight: 1, arbitrary: fc.record({ kind: fc.constant("delete" as const), low: key, high }) },
 );
 const step = fc.oneof(
-  { weight: 6, arbitrary: fc.record({ kind: fc.constant("write" as const), changes: fc.array(change, { minLength: 1, maxLength: 4 }) }) },
-  { weight: 2, arbitrary: fc.record({ kind: fc.constant("compact" as const), share: fc.double({ min: 0, max: 1, noNaN: true }) }) },
+  {
+    weight: 6,
+    arbitrary: fc.record({
+      kind: fc.constant("write" as const),
+      changes: fc.array(change, { minLength: 1, maxLength: 4 }),
+    }),
+  },
+  {
+    weight: 2,
+    arbitrary: fc.record({ kind: fc.constant("compact" as const), share: fc.double({ min: 0, max: 1, noNaN: true }) }),
+  },
   { weight: 1, arbitrary: fc.record({ kind: fc.constant("reopen" as const), settled: fc.boolean() }) },
 );
 
@@ -102,10 +113,18 @@ class Subject {
   }
 }
 
-function read(store: MvccStore, low: string, end: string, revision: number, limit = 0): { count: number; pairs: [string, Pair][] } {
+function read(
+  store: MvccStore,
+  low: string,
+  end: string,
+  revision: number,
+  limit = 0,
+): { count: number; pairs: [string, Pair][] } {
   const { kvs, count } = store.range(latin1(low), latin1(end), { limit, revision, countOnly: false });
   const bare = (kv: KeyValue): KeyValue => ({ ...kv, value: Buffer.alloc(0) });
-  expect(store.range(latin1(low), latin1(end), { limit, revision, countOnly: false, keysOnly: true }).kvs.map(bare)).toEqual(kvs.map(bare));
+  expect(
+    store.range(latin1(low), latin1(end), { limit, revision, countOnly: false, keysOnly: true }).kvs.map(bare),
+  ).toEqual(kvs.map(bare));
   const pairs = kvs.map((kv): [string, Pair] => [
     kv.key.toString("latin1"),
     { value: kv.value.toString(), created: kv.createRevision, modified: kv.modRevision, version: kv.version },
@@ -114,7 +133,11 @@ function read(store: MvccStore, low: string, end: string, revision: number, limi
 }
 
 function compare(store: MvccStore, model: Model, low: string, end: string): void {
-  expect([store.revision(), store.compactRevision(), store.keyCount()]).toEqual([model.current, model.compacted, model.now.size]);
+  expect([store.revision(), store.compactRevision(), store.keyCount()]).toEqual([
+    model.current,
+    model.compacted,
+    model.now.size,
+  ]);
   for (let revision = Math.max(1, model.compacted); revision <= model.current; revision++) {
     for (const [from, to] of [
       ["", "\0"],
@@ -123,7 +146,10 @@ function compare(store: MvccStore, model: Model, low: string, end: string): void
       const expected = sorted(model.revisions[revision]!, from, to);
       expect(read(store, from, to, revision)).toEqual({ count: expected.length, pairs: expected });
       expect(read(store, from, to, revision, 2)).toEqual({ count: expected.length, pairs: expected.slice(0, 2) });
-      expect(store.range(latin1(from), latin1(to), { limit: 0, revision, countOnly: true })).toMatchObject({ count: expected.length, kvs: [] });
+      expect(store.range(latin1(from), latin1(to), { limit: 0, revision, countOnly: true })).toMatchObject({
+        count: expected.length,
+        kvs: [],
+      });
     }
   }
   if (model.compacted > 1) expect(() => read(store, "a", "", model.compacted - 1)).toThrow(new EtcdError("Compacted"));
@@ -131,33 +157,39 @@ function compare(store: MvccStore, model: Model, low: string, end: string): void
 }
 
 it("reads as a map kept for every revision would, through deletes, compactions and restarts", async () => {
-  const run = fc.asyncProperty(fc.array(step, { maxLength: 30, size: "max" }), key, high, fc.constantFrom(0, 700, 1e6), async (steps, low, end, cacheBytes) => {
-    const model = new Model();
-    let subject = await Subject.open(new MemoryBackend(), cacheBytes);
-    for (const each of steps) {
-      if (each.kind === "write") {
-        model.apply(each.changes);
-        subject.write(each.changes);
-      } else if (each.kind === "compact") {
-        const revision = Math.max(2, Math.round(each.share * model.current));
-        if (revision <= model.compacted || revision > model.current) continue;
-        const done = subject.store.compact(revision);
-        done.catch(() => undefined);
-        model.compacted = revision;
-        const before = await subject.hash(0);
-        await subject.clock.advance(1000);
-        // deleting what nobody can see does not change the hash; without living keys etcd's own rule makes it do so
-        if (model.now.size > 0) expect(await subject.hash(0)).toBe(before);
-      } else {
-        if (each.settled) await subject.clock.advance(1000);
-        const hash = await subject.hash(0);
-        subject.store.close();
-        subject = await Subject.open(subject.backend.clone(), cacheBytes);
-        if (model.now.size > 0) expect(await subject.hash(0)).toBe(hash);
+  const run = fc.asyncProperty(
+    fc.array(step, { maxLength: 30, size: "max" }),
+    key,
+    high,
+    fc.constantFrom(0, 700, 1e6),
+    async (steps, low, end, cacheBytes) => {
+      const model = new Model();
+      let subject = await Subject.open(new MemoryBackend(), cacheBytes);
+      for (const each of steps) {
+        if (each.kind === "write") {
+          model.apply(each.changes);
+          subject.write(each.changes);
+        } else if (each.kind === "compact") {
+          const revision = Math.max(2, Math.round(each.share * model.current));
+          if (revision <= model.compacted || revision > model.current) continue;
+          const done = subject.store.compact(revision);
+          done.catch(() => undefined);
+          model.compacted = revision;
+          const before = await subject.hash(0);
+          await subject.clock.advance(1000);
+          // deleting what nobody can see does not change the hash; without living keys etcd's own rule makes it do so
+          if (model.now.size > 0) expect(await subject.hash(0)).toBe(before);
+        } else {
+          if (each.settled) await subject.clock.advance(1000);
+          const hash = await subject.hash(0);
+          subject.store.close();
+          subject = await Subject.open(subject.backend.clone(), cacheBytes);
+          if (model.now.size > 0) expect(await subject.hash(0)).toBe(hash);
+        }
+        compare(subject.store, model, low, end);
       }
-      compare(subject.store, model, low, end);
-    }
-    subject.store.close();
-  });
+      subject.store.close();
+    },
+  );
   await fc.assert(run, { numRuns: 60 });
 }, 60_000);

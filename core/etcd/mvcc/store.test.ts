@@ -114,7 +114,9 @@ describe("store", () => {
     expect([...backend.entries("key")]).toHaveLength(1);
     expect(() => store.compact(6)).toThrow(new EtcdError("Compacted"));
     expect(() => store.compact(7)).toThrow(new EtcdError("FutureRevision"));
-    expect(backend.get("meta", bytes("finishedCompactRev"))?.toString("hex")).toBe("00000000000000065f0000000000000000");
+    expect(backend.get("meta", bytes("finishedCompactRev"))?.toString("hex")).toBe(
+      "00000000000000065f0000000000000000",
+    );
   });
 
   it("resumes a compaction that was cut short, and keeps its revision", async () => {
@@ -126,14 +128,20 @@ describe("store", () => {
     const compaction = store.compact(6);
     await clock.advance(15);
     store.close();
-    await Promise.all([clock.advance(100), expect(compaction).rejects.toMatchObject({ code: "mvcc.compaction_stopped" })]);
+    await Promise.all([
+      clock.advance(100),
+      expect(compaction).rejects.toMatchObject({ code: "mvcc.compaction_stopped" }),
+    ]);
     expect([...backend.entries("key")]).toHaveLength(3);
     const told: unknown[] = [];
     const again = await openStore({
       backend,
       clock: nodeClock,
       leases,
-      compactions: { resumed: (revision) => told.push(["resumed", revision]), finished: ({ revision, hash }) => told.push(["finished", revision, hash]) },
+      compactions: {
+        resumed: (revision) => told.push(["resumed", revision]),
+        finished: ({ revision, hash }) => told.push(["finished", revision, hash]),
+      },
     });
     expect(again.compactRevision()).toBe(6);
     await expect
@@ -162,19 +170,27 @@ describe("store", () => {
     expect(deleted.mock.calls.map(([, key]) => key.toString("hex"))).toEqual(records);
   });
 
-  it.each([1, 2, 3, 4, 5, 6, 7])("knows a key's version where an earlier release, which deleted tombstones last, was stopped after %i records", async (cut) => {
-    const backend = new MemoryBackend();
-    const store = await newStore(backend);
-    for (const step of "pdpdpppp") void (step === "p" ? put(store, "a", "") : remove(store, "a"));
-    store.close();
-    backend.put("meta", bytes("scheduledCompactRev"), encodeRevision(9, 0));
-    const order = [...[2, 4, 6, 7, 8].map((main) => encodeRevision(main, 0)), ...[3, 5].map((main) => encodeRevision(main, 0, true))];
-    for (const key of order.slice(0, cut)) backend.delete("key", key);
-    const again = await newStore(backend);
-    put(again, "a", "");
-    expect(show(again.range(none, open, everything))).toEqual(["a= c6 m10 v5"]);
-    await expect.poll(() => [...backend.entries("key")].map(({ key }) => key)).toEqual([encodeRevision(9, 0), encodeRevision(10, 0)]);
-  });
+  it.each([1, 2, 3, 4, 5, 6, 7])(
+    "knows a key's version where an earlier release, which deleted tombstones last, was stopped after %i records",
+    async (cut) => {
+      const backend = new MemoryBackend();
+      const store = await newStore(backend);
+      for (const step of "pdpdpppp") void (step === "p" ? put(store, "a", "") : remove(store, "a"));
+      store.close();
+      backend.put("meta", bytes("scheduledCompactRev"), encodeRevision(9, 0));
+      const order = [
+        ...[2, 4, 6, 7, 8].map((main) => encodeRevision(main, 0)),
+        ...[3, 5].map((main) => encodeRevision(main, 0, true)),
+      ];
+      for (const key of order.slice(0, cut)) backend.delete("key", key);
+      const again = await newStore(backend);
+      put(again, "a", "");
+      expect(show(again.range(none, open, everything))).toEqual(["a= c6 m10 v5"]);
+      await expect
+        .poll(() => [...backend.entries("key")].map(({ key }) => key))
+        .toEqual([encodeRevision(9, 0), encodeRevision(10, 0)]);
+    },
+  );
 });
 
 describe("hash", () => {
@@ -277,7 +293,9 @@ describe("long values", () => {
     for (let at = 0; at < 11; at++) put(store, `k${at}`, String(at).padEnd(at === 5 ? 1 : LONG));
     const all = backend.range("key", none, undefined, 0);
     const reads = vi.spyOn(backend, "range");
-    expect((await store.hashKv(0)).hash).toBe(all.reduce((hash, { key, value }) => crc32c(value, crc32c(key, hash)), crc32c(bytes("key"))));
+    expect((await store.hashKv(0)).hash).toBe(
+      all.reduce((hash, { key, value }) => crc32c(value, crc32c(key, hash)), crc32c(bytes("key"))),
+    );
     const stream = store.watchStream();
     stream.watch(0, { key: bytes("k"), rangeEnd: bytes("l"), startRevision: 1, noPut: false, noDelete: false });
     const told: number[] = [];

@@ -5,7 +5,18 @@ import type { Clock } from "../../base/platform/clock.ts";
 import { StoreMeters } from "../../base/platform/meters.ts";
 import { EtcdError } from "../../base/proto/errors.ts";
 import type { Event } from "../../base/proto/gen/mvccpb.ts";
-import type { KvHash, LeaseAttachments, RangeOptions, RangeResult, ReadView, Store, WatchClient, WatcherState, WatchStream, WriteTransaction } from "./api.ts";
+import type {
+  KvHash,
+  LeaseAttachments,
+  RangeOptions,
+  RangeResult,
+  ReadView,
+  Store,
+  WatchClient,
+  WatcherState,
+  WatchStream,
+  WriteTransaction,
+} from "./api.ts";
 import { CompactionStoppedError, Compactor, DroppedRevisions } from "./compactor.ts";
 import { hashRecords } from "./hash-kv.ts";
 import { keyBytes } from "./key-range.ts";
@@ -111,7 +122,12 @@ export class MvccStore implements Store {
   range(key: Buffer, rangeEnd: Buffer, options: RangeOptions): RangeResult {
     this.meters.ranges++;
     const reader = new RangeReader(this.keyspace, this.compacted);
-    return reader.range(key, rangeEnd, options.mayWait === true ? { ...options, mayWait: false } : options, this.current);
+    return reader.range(
+      key,
+      rangeEnd,
+      options.mayWait === true ? { ...options, mayWait: false } : options,
+      this.current,
+    );
   }
 
   /**
@@ -138,13 +154,17 @@ export class MvccStore implements Store {
   write(): WriteTransaction {
     if (this.writing) throw new Error("mvcc: one write transaction at a time");
     this.writing = true;
-    return new StoreTransaction(this.keyspace, this.options.leases, this.current, this.compacted, (transaction) => this.end(transaction));
+    return new StoreTransaction(this.keyspace, this.options.leases, this.current, this.compacted, (transaction) =>
+      this.end(transaction),
+    );
   }
 
   compact(revision: number): Promise<void> {
     if (revision <= this.compacted) throw new EtcdError("Compacted");
     if (revision > this.current) throw new EtcdError("FutureRevision");
-    return this.outlasting(this.scheduleCompaction(revision, this.options.hashCompactions === true ? [this.rememberHash(revision)] : []));
+    return this.outlasting(
+      this.scheduleCompaction(revision, this.options.hashCompactions === true ? [this.rememberHash(revision)] : []),
+    );
   }
 
   async hashKv(revision: number): Promise<KvHash> {
@@ -270,7 +290,11 @@ export class MvccStore implements Store {
     if (puts + deletes + ranges > 1) meters.txns++;
   }
 
-  private scheduleCompaction(revision: number, before: Promise<unknown>[] = [], dropped = new DroppedRevisions()): Promise<void> {
+  private scheduleCompaction(
+    revision: number,
+    before: Promise<unknown>[] = [],
+    dropped = new DroppedRevisions(),
+  ): Promise<void> {
     this.compacted = revision;
     const begun = this.options.clock.monotonic();
     this.keyspace.index.compact(revision, (main, sub, dead) => dropped.add(main, sub, dead));
@@ -294,7 +318,9 @@ export class MvccStore implements Store {
     const any = this.keyspace.index.keep(revision, compactRevision, kept);
     const { backend } = this.keyspace;
     // a compaction that starts meanwhile deletes only afterwards; one under way deletes what does not count anyway
-    const hashing = this.undisturbed(hashRecords(backend, this.options.clock, { revision, compactRevision, kept: any ? kept : undefined }));
+    const hashing = this.undisturbed(
+      hashRecords(backend, this.options.clock, { revision, compactRevision, kept: any ? kept : undefined }),
+    );
     const begun = this.options.clock.monotonic();
     try {
       return { hash: await hashing, revision, compactRevision };
@@ -309,7 +335,9 @@ export class MvccStore implements Store {
     const hash = await this.hashAt(revision, this.compacted);
     // a snapshot may have replaced the store meanwhile
     if (keyspace !== this.keyspace) return;
-    this.storedHashes = [...this.storedHashes, hash].sort((a, b) => a.revision - b.revision).slice(-COMPACTION_HASHES_MAX);
+    this.storedHashes = [...this.storedHashes, hash]
+      .sort((a, b) => a.revision - b.revision)
+      .slice(-COMPACTION_HASHES_MAX);
   }
 
   /** What follows a restore: leases get their keys, and a compaction cut short goes on. */

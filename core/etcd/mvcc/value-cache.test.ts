@@ -8,7 +8,8 @@ function cacheOf(budget: number, keys: number) {
   const table = new KeyTable();
   const cache = new ValueCache(table, budget);
   const entries = Array.from({ length: keys }, (_, number) => table.add(Buffer.from(String(number))));
-  const hold = (number: number, bytes = 100): void => cache.hold(entries[number]!, KeyValue.create({ version: number, value: Buffer.alloc(bytes) }));
+  const hold = (number: number, bytes = 100): void =>
+    cache.hold(entries[number]!, KeyValue.create({ version: number, value: Buffer.alloc(bytes) }));
   // by the tags: asking the cache would count as a use
   const held = (): number[] => entries.flatMap((entry, number) => (table.tag(entry) === 0 ? [] : [number]));
   return { cache, entries, hold, held };

@@ -37,7 +37,9 @@ export class WatchHub {
   private closed = false;
   private streamsMade = 0;
   /** what has been read of a revision that is more than one batch */
-  private begun: { readonly from: number; readonly main: number; readonly sub: number; readonly events: Event[] } | undefined = undefined;
+  private begun:
+    | { readonly from: number; readonly main: number; readonly sub: number; readonly events: Event[] }
+    | undefined = undefined;
 
   constructor(
     private readonly history: History,
@@ -84,7 +86,13 @@ export class WatchHub {
     const current = this.history.revision();
     const { startRevision } = options;
     const fromNow = startRevision === 0 || startRevision > current;
-    const watcher = new Watcher(stream, id, options, startRevision === 0 ? current + 1 : startRevision, this.clock.now());
+    const watcher = new Watcher(
+      stream,
+      id,
+      options,
+      startRevision === 0 ? current + 1 : startRevision,
+      this.clock.now(),
+    );
     if (fromNow) this.synced.add(watcher);
     else {
       this.lagging.add(watcher);

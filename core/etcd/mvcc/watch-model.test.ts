@@ -11,7 +11,14 @@ import { MemoryBackend } from "./testing/memory-backend.ts";
 
 const key = fc.constantFrom("a", "b", "c");
 const step = fc.oneof(
-  { weight: 8, arbitrary: fc.record({ kind: fc.constant("put" as const), keys: fc.uniqueArray(key, { minLength: 1 }), times: fc.constantFrom(1, 2, 150) }) },
+  {
+    weight: 8,
+    arbitrary: fc.record({
+      kind: fc.constant("put" as const),
+      keys: fc.uniqueArray(key, { minLength: 1 }),
+      times: fc.constantFrom(1, 2, 150),
+    }),
+  },
   { weight: 2, arbitrary: fc.record({ kind: fc.constant("delete" as const), key, end: fc.constantFrom("", "\0") }) },
   {
     weight: 3,
@@ -25,7 +32,10 @@ const step = fc.oneof(
     }),
   },
   { weight: 4, arbitrary: fc.record({ kind: fc.constant("read" as const), stream: fc.nat(2), count: fc.nat(200) }) },
-  { weight: 1, arbitrary: fc.record({ kind: fc.constant("compact" as const), share: fc.double({ min: 0, max: 1, noNaN: true }) }) },
+  {
+    weight: 1,
+    arbitrary: fc.record({ kind: fc.constant("compact" as const), share: fc.double({ min: 0, max: 1, noNaN: true }) }),
+  },
   { weight: 3, arbitrary: fc.record({ kind: fc.constant("wait" as const), ms: fc.nat(20) }) },
 );
 
@@ -107,7 +117,11 @@ it("gives every watcher every event once, in order, in whole revisions", async (
   const run = fc.asyncProperty(fc.array(step, { minLength: 5, maxLength: 40, size: "max" }), async (steps) => {
     const backend = new MemoryBackend();
     const clock = new ManualClock();
-    const store: MvccStore = await openStore({ backend, clock, leases: new Lessor({ backend, clock, minTtlSeconds: 2 }) });
+    const store: MvccStore = await openStore({
+      backend,
+      clock,
+      leases: new Lessor({ backend, clock, minTtlSeconds: 2 }),
+    });
     const history: Fact[] = [];
     store.onChange((revision, events) => {
       for (const event of events) history.push({ key: event.kv!.key.toString(), revision, put: event.type === 0 });
@@ -130,7 +144,13 @@ it("gives every watcher every event once, in order, in whole revisions", async (
         }
         case "watch": {
           const start = each.back === undefined ? 0 : Math.max(1, store.revision() + 100 - each.back);
-          readers[each.stream]!.watch(Buffer.from(each.key), Buffer.from(each.end), start, each.noPut, store.revision());
+          readers[each.stream]!.watch(
+            Buffer.from(each.key),
+            Buffer.from(each.end),
+            start,
+            each.noPut,
+            store.revision(),
+          );
           break;
         }
         case "read":

@@ -39,7 +39,8 @@ export class HubStream implements WatchStream {
   watch(id: number, options: WatchRequestOptions): number {
     if (this.closed) throw new Error("mvcc: watch stream is closed");
     const { key, rangeEnd } = options;
-    if (rangeEnd.length > 0 && !isOpenEnd(rangeEnd) && key.compare(rangeEnd) >= 0) throw new Error("mvcc: watcher range is empty");
+    if (rangeEnd.length > 0 && !isOpenEnd(rangeEnd) && key.compare(rangeEnd) >= 0)
+      throw new Error("mvcc: watcher range is empty");
     if (id !== 0 && this.watchers.has(id)) throw new Error("mvcc: duplicate watch ID provided on the WatchStream");
     const chosen = id === 0 ? this.freeId() : id;
     this.watchers.set(chosen, this.hub.join(this, chosen, options));
@@ -152,7 +153,11 @@ export class HubStream implements WatchStream {
   private joins({ watchId, events }: WatchNotice, bytes: number): boolean {
     const next = this.queue[this.head];
     return (
-      next !== undefined && next.notice.watchId === watchId && events.length > 0 && next.notice.events.length > 0 && bytes + next.bytes <= JOINED_BYTES_MAX
+      next !== undefined &&
+      next.notice.watchId === watchId &&
+      events.length > 0 &&
+      next.notice.events.length > 0 &&
+      bytes + next.bytes <= JOINED_BYTES_MAX
     );
   }
 

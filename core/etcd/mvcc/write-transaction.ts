@@ -114,7 +114,8 @@ export class StoreTransaction implements WriteTransaction {
 
   /** Gives so many of the doomed their tombstones; by default all, because what follows in the transaction has to see them. */
   private bury(most = Infinity): void {
-    for (let left = Math.min(most, this.unburied); left > 0; left--) this.deleteOne(this.doomed.at(this.doomed.length - this.unburied--));
+    for (let left = Math.min(most, this.unburied); left > 0; left--)
+      this.deleteOne(this.doomed.at(this.doomed.length - this.unburied--));
   }
 
   private doom(keys: KeyList): void {

@@ -15,7 +15,9 @@ const append = (index: number, logTerm: number, term: number, count: number, com
     logTerm,
     index,
     commit,
-    entries: Array.from({ length: count }, (_, at) => Entry.create({ term, index: index + at + 1, data: Buffer.from("ab") })),
+    entries: Array.from({ length: count }, (_, at) =>
+      Entry.create({ term, index: index + at + 1, data: Buffer.from("ab") }),
+    ),
   });
 
 /** Feeds bytes in pieces of the given lengths, in turn. */
@@ -35,10 +37,14 @@ describe("the append stream", () => {
     expect(encoder.encode(linkHeartbeat).toString("hex")).toBe("00");
     const first = append(4, 1, 1, 1, 3);
     const body = Message.encode(first);
-    expect(encoder.encode(first).toString("hex")).toBe(`02${body.length.toString(16).padStart(16, "0")}${body.toString("hex")}`);
+    expect(encoder.encode(first).toString("hex")).toBe(
+      `02${body.length.toString(16).padStart(16, "0")}${body.toString("hex")}`,
+    );
     const u64 = (value: number): string => value.toString(16).padStart(16, "0");
     // Type 0 Term 1 Index 6 Data "ab"
-    expect(encoder.encode(append(5, 1, 1, 1, 4)).toString("hex")).toBe(`01${u64(1)}${u64(10)}08001001180622026162${u64(4)}`);
+    expect(encoder.encode(append(5, 1, 1, 1, 4)).toString("hex")).toBe(
+      `01${u64(1)}${u64(10)}08001001180622026162${u64(4)}`,
+    );
     expect(encoder.encode(append(6, 1, 1, 0, 6)).toString("hex")).toBe(`01${u64(0)}${u64(6)}`);
     // another term of the log before it: whole again
     expect(
@@ -79,14 +85,18 @@ describe("the append stream", () => {
       beat: fc.boolean(),
     });
     fc.assert(
-      fc.property(fc.array(message, { maxLength: 20 }), fc.array(fc.integer({ min: 1, max: 60 }), { maxLength: 5 }), (steps, pieces) => {
-        const messages = steps.map(({ index, logTerm, raise, count, commit, beat }) =>
-          beat ? linkHeartbeat : append(index, logTerm, logTerm + raise, count, commit),
-        );
-        const encoder = new MsgAppEncoder();
-        const bytes = Buffer.concat(messages.map((each) => encoder.encode(each)));
-        expect(feed(new MsgAppDecoder(local, remote), bytes, pieces)).toEqual(messages);
-      }),
+      fc.property(
+        fc.array(message, { maxLength: 20 }),
+        fc.array(fc.integer({ min: 1, max: 60 }), { maxLength: 5 }),
+        (steps, pieces) => {
+          const messages = steps.map(({ index, logTerm, raise, count, commit, beat }) =>
+            beat ? linkHeartbeat : append(index, logTerm, logTerm + raise, count, commit),
+          );
+          const encoder = new MsgAppEncoder();
+          const bytes = Buffer.concat(messages.map((each) => encoder.encode(each)));
+          expect(feed(new MsgAppDecoder(local, remote), bytes, pieces)).toEqual(messages);
+        },
+      ),
     );
   });
 
@@ -109,16 +119,22 @@ describe("the message stream", () => {
       commit: 7,
       context: Buffer.from("ctx"),
     });
-    expect(encodeMessageFrame(linkHeartbeat).toString("hex")).toBe("0000000000000014" + "0808100018002000280030004000500058006800");
+    expect(encodeMessageFrame(linkHeartbeat).toString("hex")).toBe(
+      "0000000000000014" + "0808100018002000280030004000500058006800",
+    );
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 1, max: 50 }), { maxLength: 6 }), fc.nat(5), (pieces, count) => {
         const messages = Array.from({ length: count }, (_, at) => (at % 2 ? beat : append(at, 1, 1, at)));
-        expect(feed(new MessageStreamDecoder(), Buffer.concat(messages.map(encodeMessageFrame)), pieces)).toEqual(messages);
+        expect(feed(new MessageStreamDecoder(), Buffer.concat(messages.map(encodeMessageFrame)), pieces)).toEqual(
+          messages,
+        );
       }),
     );
   });
 
   it("is lost at a message of more than 512 MiB", () => {
-    expect(() => new MessageStreamDecoder().push(Buffer.from("0000000020000001", "hex"), () => undefined)).toThrow("error limit exceeded");
+    expect(() => new MessageStreamDecoder().push(Buffer.from("0000000020000001", "hex"), () => undefined)).toThrow(
+      "error limit exceeded",
+    );
   });
 });

@@ -28,7 +28,10 @@ class HandClock implements Clock {
   }
 }
 
-function rig(fault: Partial<LinkFault>, seed = 1): { clock: HandClock; shaper: LinkShaper; log: string[]; send(name: string, bytes?: number): void } {
+function rig(
+  fault: Partial<LinkFault>,
+  seed = 1,
+): { clock: HandClock; shaper: LinkShaper; log: string[]; send(name: string, bytes?: number): void } {
   const clock = new HandClock();
   const shaper = new LinkShaper(clock, seededRandom(seed));
   shaper.set({ ...noLinkFault, ...fault });
@@ -136,14 +139,22 @@ describe("a shaped link", () => {
   it("drops what is more than its buffer", () => {
     const { log, send, shaper } = rig({ delayMs: 1000 });
     for (const name of names(4100)) send(name);
-    expect(log).toEqual(["4096 lost: buffer full", "4097 lost: buffer full", "4098 lost: buffer full", "4099 lost: buffer full"]);
+    expect(log).toEqual([
+      "4096 lost: buffer full",
+      "4097 lost: buffer full",
+      "4098 lost: buffer full",
+      "4099 lost: buffer full",
+    ]);
     shaper.stop();
     expect(log.length).toBe(4100);
   });
 
   it("does the same again for the same seed", () => {
     const run = (seed: number): string[] => {
-      const { clock, log, send } = rig({ delayMs: 5, jitterMs: 20, loss: 0.1, duplicate: 0.1, reorder: 0.1, bandwidth: 100_000 }, seed);
+      const { clock, log, send } = rig(
+        { delayMs: 5, jitterMs: 20, loss: 0.1, duplicate: 0.1, reorder: 0.1, bandwidth: 100_000 },
+        seed,
+      );
       for (const name of names(300)) {
         send(name);
         clock.advance(1);

@@ -29,7 +29,8 @@ export class MsgAppEncoder implements StreamEncoder {
 
   encode(message: Message): Buffer {
     if (isLinkHeartbeat(message)) return heartbeatFrame;
-    if (this.index === message.index && this.term === message.logTerm && message.logTerm === message.term) return this.encodeEntries(message);
+    if (this.index === message.index && this.term === message.logTerm && message.logTerm === message.term)
+      return this.encodeEntries(message);
     const size = Message.size(message);
     const frame = Buffer.allocUnsafe(9 + size);
     frame[0] = 2;

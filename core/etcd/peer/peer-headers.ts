@@ -59,7 +59,8 @@ export function incompatibility(headers: IncomingHttpHeaders, identity: PeerIden
   const minimum = majorMinor(header(headers, "x-min-cluster-version"));
   const localMinimum = majorMinor(identity.minClusterVersion) ?? 0;
   const local = majorMinor(identity.version) ?? 0;
-  if (server === undefined || minimum === undefined || server < localMinimum || minimum > local) return INCOMPATIBLE_VERSION;
+  if (server === undefined || minimum === undefined || server < localMinimum || minimum > local)
+    return INCOMPATIBLE_VERSION;
   return header(headers, "x-etcd-cluster-id") === hexId(identity.clusterId) ? undefined : CLUSTER_ID_MISMATCH;
 }
 

@@ -1,5 +1,11 @@
 /** Requests to peers: headers, the address book, TLS, patience, and what answers mean (rafthttp/util.go). */
-import { type Agent, type ClientRequest, type IncomingMessage, type RequestOptions, request as httpRequest } from "node:http";
+import {
+  type Agent,
+  type ClientRequest,
+  type IncomingMessage,
+  type RequestOptions,
+  request as httpRequest,
+} from "node:http";
 import type { Timer } from "../../base/platform/clock.ts";
 import { plainAgent } from "../../base/tls/plain-agent.ts";
 import { refusedRequest } from "../../base/tls/refused-request.ts";
@@ -87,7 +93,9 @@ export function openRequest(
   const target: RequestOptions & SecureTarget = {
     method,
     path,
-    ...(url.protocol.startsWith("unix") ? { socketPath: `${url.host}${url.pathname}` } : { host: address.host, port: address.port }),
+    ...(url.protocol.startsWith("unix")
+      ? { socketPath: `${url.host}${url.pathname}` }
+      : { host: address.host, port: address.port }),
     headers: { Host: url.host, ...requestHeaders(options), ...headers },
     agent: context.agents.of(secure, pooled),
     verifiedHost: written.host,
@@ -102,7 +110,9 @@ const bareHost = (url: URL): string => url.hostname.replace(/^\[|\]$/g, "");
 /** Connecting may take so long and no longer; what comes after has limits of its own. */
 function limitDial(context: PeerContext, request: ClientRequest): void {
   const limitMs = context.options.dialTimeoutMs ?? 2000;
-  let timer: Timer | undefined = context.options.clock.after(limitMs, () => request.destroy(new PeerError("peer.timeout", "dial tcp: i/o timeout")));
+  let timer: Timer | undefined = context.options.clock.after(limitMs, () =>
+    request.destroy(new PeerError("peer.timeout", "dial tcp: i/o timeout")),
+  );
   const stop = (): void => {
     timer?.cancel();
     timer = undefined;
@@ -130,7 +140,11 @@ export function readAnswer(response: IncomingMessage, limit = 64 * 1024): Promis
       if (bytes <= limit) chunks.push(chunk);
     });
     response.once("end", () =>
-      resolve({ status: response.statusCode ?? 0, statusText: response.statusMessage ?? "", body: Buffer.concat(chunks).toString("utf8") }),
+      resolve({
+        status: response.statusCode ?? 0,
+        statusText: response.statusMessage ?? "",
+        body: Buffer.concat(chunks).toString("utf8"),
+      }),
     );
     response.once("error", reject);
     response.once("close", () => reject(new PeerError("peer.short", "unexpected EOF")));
@@ -145,7 +159,10 @@ export function checkPostAnswer(answer: PostAnswer, url: URL, path: string): voi
   if (answer.status === 204) return;
   if (answer.status === 403 && !answer.body.includes(FOR_ANOTHER)) throw new PeerError("peer.removed", REMOVED_TEXT);
   if (answer.status === 412) throw preconditionError(answer.body);
-  throw new PeerError("peer.status", `unexpected http status ${answer.statusText} while posting to "${url.origin}${path}"`);
+  throw new PeerError(
+    "peer.status",
+    `unexpected http status ${answer.statusText} while posting to "${url.origin}${path}"`,
+  );
 }
 
 export const REMOVED_TEXT = "the member has been permanently removed from the cluster";

@@ -31,7 +31,9 @@ export class PeerRequests {
       return true;
     }
     // a sender that goes away is noticed by who reads or writes; the socket's own error has no other listener
-    request.on("error", (error) => this.context.options.log?.("debug", "peer request failed", { error: error.message }));
+    request.on("error", (error) =>
+      this.context.options.log?.("debug", "peer request failed", { error: error.message }),
+    );
     if (path === "/raft/probing") this.probing(response);
     else if (path.startsWith("/raft/stream/")) this.stream(request, response, path);
     else if (path === "/raft") this.guarded(request, response, () => this.message(request, response));
@@ -132,7 +134,10 @@ export class PeerRequests {
     try {
       size = await options.databases.receiveDatabase(body.rest(), metadata.index);
     } catch (error) {
-      options.log?.("warn", "failed to save incoming database snapshot", { ...fields, error: (error as Error).message });
+      options.log?.("warn", "failed to save incoming database snapshot", {
+        ...fields,
+        error: (error as Error).message,
+      });
       tally.add("snapshotReceiveFailures", from);
       return answer(response, 500, `failed to save KV snapshot (${(error as Error).message})`);
     } finally {
@@ -178,20 +183,29 @@ export class PeerRequests {
     response.setHeader("X-Etcd-Cluster-ID", hexId(options.clusterId));
     const refusal = incompatibility(request.headers, options);
     if (refusal === undefined) return true;
-    options.log?.("warn", refusal === "cluster ID mismatch" ? "request cluster ID mismatch" : "failed version compatibility check", {
-      "local-member-id": hexId(options.localId),
-      "local-member-cluster-id": hexId(options.clusterId),
-      "local-member-server-version": options.version,
-      "remote-peer-server-name": header(request.headers, "x-server-from") ?? "",
-      "remote-peer-server-version": header(request.headers, "x-server-version") ?? "",
-      "remote-peer-cluster-id": header(request.headers, "x-etcd-cluster-id") ?? "",
-    });
+    options.log?.(
+      "warn",
+      refusal === "cluster ID mismatch" ? "request cluster ID mismatch" : "failed version compatibility check",
+      {
+        "local-member-id": hexId(options.localId),
+        "local-member-cluster-id": hexId(options.clusterId),
+        "local-member-server-version": options.version,
+        "remote-peer-server-name": header(request.headers, "x-server-from") ?? "",
+        "remote-peer-server-version": header(request.headers, "x-server-version") ?? "",
+        "remote-peer-cluster-id": header(request.headers, "x-etcd-cluster-id") ?? "",
+      },
+    );
     answer(response, 412, refusal);
     return false;
   }
 
   /** A fault on the way in: the sender must not learn more than that there was no answer, or that it came late. */
-  private async lost(message: Message, bytes: number, channel: "pipeline" | "snapshot", request: IncomingMessage): Promise<boolean> {
+  private async lost(
+    message: Message,
+    bytes: number,
+    channel: "pipeline" | "snapshot",
+    request: IncomingMessage,
+  ): Promise<boolean> {
     const { context } = this;
     const reason = await new Promise<DropReason | undefined>((resolve) =>
       context.shapeIncoming(message.from, message, bytes, () => resolve(undefined), resolve),

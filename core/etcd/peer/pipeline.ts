@@ -2,7 +2,14 @@
 import type { ClientRequest } from "node:http";
 import { Message, MessageType } from "../../base/proto/gen/raftpb.ts";
 import { noteDrop, type PeerContext, PIPELINE_CONNECTIONS, PIPELINE_QUEUE_MAX } from "./peer-context.ts";
-import { checkPostAnswer, openRequest, PeerError, type PostAnswer, readAnswer, requestErrorText } from "./peer-request.ts";
+import {
+  checkPostAnswer,
+  openRequest,
+  PeerError,
+  type PostAnswer,
+  readAnswer,
+  requestErrorText,
+} from "./peer-request.ts";
 import type { PeerStatus } from "./peer-status.ts";
 import type { UrlPicker } from "./url-picker.ts";
 
@@ -66,7 +73,14 @@ export class Pipeline {
 
   /** A kept connection may have been closed by the peer meanwhile: then once more on a new one, as Go does. */
   private async exchange(url: URL, body: Buffer, pooled: boolean): Promise<PostAnswer> {
-    const request = openRequest(this.context, url, "POST", "/raft", { "Content-Type": "application/protobuf", "Content-Length": String(body.length) }, pooled);
+    const request = openRequest(
+      this.context,
+      url,
+      "POST",
+      "/raft",
+      { "Content-Type": "application/protobuf", "Content-Length": String(body.length) },
+      pooled,
+    );
     this.requests.add(request);
     try {
       return await new Promise<PostAnswer>((resolve, reject) => {
@@ -76,7 +90,8 @@ export class Pipeline {
       });
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
-      if (pooled && request.reusedSocket && (code === "ECONNRESET" || code === "EPIPE") && !this.stopped) return await this.exchange(url, body, false);
+      if (pooled && request.reusedSocket && (code === "ECONNRESET" || code === "EPIPE") && !this.stopped)
+        return await this.exchange(url, body, false);
       throw error;
     } finally {
       this.requests.delete(request);

@@ -59,7 +59,8 @@ export class Prober {
     const health = JSON.parse(answer) as { OK?: unknown; Now?: unknown };
     if (health.OK !== true) throw new PeerError("peer.status", "peer is not well");
     const drift = this.context.options.clock.now() - Date.parse(String(health.Now));
-    if (Math.abs(drift) > CLOCK_DRIFT_MAX_MS) this.warn("prober found high clock drift", { "clock-drift": `${drift}ms`, rtt: `${seconds}s` });
+    if (Math.abs(drift) > CLOCK_DRIFT_MAX_MS)
+      this.warn("prober found high clock drift", { "clock-drift": `${drift}ms`, rtt: `${seconds}s` });
   }
 
   private warn(message: string, fields: Readonly<Record<string, unknown>>): void {

@@ -74,7 +74,8 @@ export class RemotePeer extends RemoteOnly {
     super(context, id, urls);
     const { raft, log } = context.options;
     const process = (message: Message): Promise<void> | void => raft.process(message);
-    const onError = (error: unknown): void => log?.("warn", "failed to process Raft message", { error: (error as Error).message });
+    const onError = (error: unknown): void =>
+      log?.("warn", "failed to process Raft message", { error: (error as Error).message });
     this.queues = { messages: new ReceiveQueue(process, onError), proposals: new ReceiveQueue(process, onError) };
     this.writers = {
       message: new StreamWriter(context, id, "message", this.status),

@@ -4,7 +4,14 @@ import { Message } from "../../base/proto/gen/raftpb.ts";
 import { encodeMessageFrame } from "./message-frames.ts";
 import { noteDrop, type PeerContext, STREAM_TIMEOUT_MS } from "./peer-context.ts";
 import { hexId } from "./peer-headers.ts";
-import { checkPostAnswer, openRequest, PeerError, type PostAnswer, readAnswer, requestErrorText } from "./peer-request.ts";
+import {
+  checkPostAnswer,
+  openRequest,
+  PeerError,
+  type PostAnswer,
+  readAnswer,
+  requestErrorText,
+} from "./peer-request.ts";
 import type { PeerStatus } from "./peer-status.ts";
 import type { DatabaseSource } from "./transport.ts";
 import type { UrlPicker } from "./url-picker.ts";
@@ -83,7 +90,9 @@ export class SnapshotSender {
       request.once("close", closed);
       request.once("response", (response) => {
         request.off("close", closed);
-        const limit = clock.after(STREAM_TIMEOUT_MS, () => response.destroy(new PeerError("peer.timeout", "i/o timeout")));
+        const limit = clock.after(STREAM_TIMEOUT_MS, () =>
+          response.destroy(new PeerError("peer.timeout", "i/o timeout")),
+        );
         readAnswer(response)
           .then(resolve, reject)
           .finally(() => limit.cancel());
@@ -101,7 +110,8 @@ export class SnapshotSender {
       bytes += chunk.length;
       await this.write(request, chunk);
     }
-    if (bytes !== database.size) throw new PeerError("peer.short", `snapshot of ${database.size} bytes ended after ${bytes}`);
+    if (bytes !== database.size)
+      throw new PeerError("peer.short", `snapshot of ${database.size} bytes ended after ${bytes}`);
     request.end();
   }
 

@@ -9,7 +9,14 @@ import { MsgAppDecoder } from "./msgapp-frames.ts";
 import { isLinkHeartbeat, MessageStreamDecoder } from "./message-frames.ts";
 import { noteDrop, type PeerContext, REDIAL_MS, STREAM_TIMEOUT_MS } from "./peer-context.ts";
 import { header, hexId, majorMinor, supportsStreams } from "./peer-headers.ts";
-import { openRequest, PeerError, preconditionError, readAnswer, REMOVED_TEXT, requestErrorText } from "./peer-request.ts";
+import {
+  openRequest,
+  PeerError,
+  preconditionError,
+  readAnswer,
+  REMOVED_TEXT,
+  requestErrorText,
+} from "./peer-request.ts";
 import type { PeerStatus } from "./peer-status.ts";
 import type { ReceiveQueue } from "./receive-queue.ts";
 import type { UrlPicker } from "./url-picker.ts";
@@ -99,7 +106,9 @@ export class StreamReader {
   private unsupported(response: IncomingMessage): PeerError | undefined {
     const remote = header(response.headers, "x-server-version");
     const older = (majorMinor(remote) ?? 0) < (majorMinor(this.context.options.version) ?? 0);
-    return older && !supportsStreams(remote) ? new PeerError("peer.incompatible", "unsupported stream type") : undefined;
+    return older && !supportsStreams(remote)
+      ? new PeerError("peer.incompatible", "unsupported stream type")
+      : undefined;
   }
 
   private async refused(response: IncomingMessage): Promise<Error> {
@@ -110,11 +119,16 @@ export class StreamReader {
         options.raft.onRemoved();
         return new PeerError("peer.removed", REMOVED_TEXT);
       case 404:
-        return new PeerError("peer.status", `peer ${hexId(this.peer)} failed to find local node ${hexId(options.localId)}`);
+        return new PeerError(
+          "peer.status",
+          `peer ${hexId(this.peer)} failed to find local node ${hexId(options.localId)}`,
+        );
       case 412: {
         const error = preconditionError(answer.body);
-        if (error.code === "peer.incompatible") this.warn("request sent was ignored by remote peer due to server version incompatibility", error);
-        if (error.code === "peer.cluster") this.warn("request sent was ignored by remote peer due to cluster ID mismatch", error, response);
+        if (error.code === "peer.incompatible")
+          this.warn("request sent was ignored by remote peer due to server version incompatibility", error);
+        if (error.code === "peer.cluster")
+          this.warn("request sent was ignored by remote peer due to cluster ID mismatch", error, response);
         return error;
       }
       default:
@@ -124,7 +138,8 @@ export class StreamReader {
 
   private read(response: IncomingMessage, end: (action: string, error: Error | undefined) => void): void {
     const { options } = this.context;
-    const decoder = this.channel === "msgapp" ? new MsgAppDecoder(options.localId, this.peer) : new MessageStreamDecoder();
+    const decoder =
+      this.channel === "msgapp" ? new MsgAppDecoder(options.localId, this.peer) : new MessageStreamDecoder();
     this.status.version = header(response.headers, "x-server-version") ?? this.status.version;
     this.status.activate();
     this.log("info", "established TCP streaming connection with remote peer");

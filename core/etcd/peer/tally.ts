@@ -4,7 +4,9 @@ import { hexId } from "./peer-headers.ts";
 import type { PeerCounters } from "./transport.ts";
 
 type Counted = {
-  readonly [K in keyof PeerCounters as PeerCounters[K] extends ReadonlyMap<string, number> ? K : never]: PeerCounters[K];
+  readonly [
+    K in keyof PeerCounters as PeerCounters[K] extends ReadonlyMap<string, number> ? K : never
+  ]: PeerCounters[K];
 };
 
 export class Tally {

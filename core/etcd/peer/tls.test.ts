@@ -31,9 +31,17 @@ describe.skipIf(!hasOpenssl)("peers over TLS (needs openssl: apt-get install ope
       { stdio: "ignore" },
     );
     const material = { key: readFileSync(key), cert: readFileSync(cert), ca: readFileSync(cert) };
-    const members = [1n, 2n].map((id) => new FakeMember(id, { dialer: new TlsDialer({ ...noTls, certFile: cert, keyFile: key, trustedCaFile: cert }, []) }));
+    const members = [1n, 2n].map(
+      (id) =>
+        new FakeMember(id, {
+          dialer: new TlsDialer({ ...noTls, certFile: cert, keyFile: key, trustedCaFile: cert }, []),
+        }),
+    );
     const servers = members.map((member) =>
-      createServer({ ...material, requestCert: true, rejectUnauthorized: true }, (request, response) => void member.transport.handle(request, response)),
+      createServer(
+        { ...material, requestCert: true, rejectUnauthorized: true },
+        (request, response) => void member.transport.handle(request, response),
+      ),
     );
     for (const [at, server] of servers.entries()) {
       await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));

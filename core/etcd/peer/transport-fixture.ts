@@ -81,7 +81,8 @@ export class FakeMember {
 export async function startMembers(count: number, overrides: Partial<TransportOptions> = {}): Promise<FakeMember[]> {
   const members = Array.from({ length: count }, (_, at) => new FakeMember(BigInt(at + 1), overrides));
   for (const member of members) await member.listen();
-  for (const member of members) for (const other of members) if (other !== member) member.transport.addPeer(other.id, [other.url]);
+  for (const member of members)
+    for (const other of members) if (other !== member) member.transport.addPeer(other.id, [other.url]);
   await until(() => members.every((member) => member.streams >= 4 * (count - 1)));
   return members;
 }
@@ -91,7 +92,11 @@ export async function until(condition: () => boolean): Promise<void> {
   while (!condition()) await new Promise((resolve) => setTimeout(resolve, 5));
 }
 
-export function faults(outgoing: [bigint, Partial<LinkFault>][], incoming: [bigint, Partial<LinkFault>][] = []): LinkFaults {
-  const full = (pairs: [bigint, Partial<LinkFault>][]): Map<bigint, LinkFault> => new Map(pairs.map(([id, fault]) => [id, { ...noLinkFault, ...fault }]));
+export function faults(
+  outgoing: [bigint, Partial<LinkFault>][],
+  incoming: [bigint, Partial<LinkFault>][] = [],
+): LinkFaults {
+  const full = (pairs: [bigint, Partial<LinkFault>][]): Map<bigint, LinkFault> =>
+    new Map(pairs.map(([id, fault]) => [id, { ...noLinkFault, ...fault }]));
   return { outgoing: full(outgoing), incoming: full(incoming) };
 }

@@ -14,7 +14,10 @@ afterEach(async () => {
   members = [];
 });
 
-async function start(count: number, overrides: Partial<TransportOptions> = {}): Promise<[FakeMember, FakeMember, ...FakeMember[]]> {
+async function start(
+  count: number,
+  overrides: Partial<TransportOptions> = {},
+): Promise<[FakeMember, FakeMember, ...FakeMember[]]> {
   members = await startMembers(count, overrides);
   return members as [FakeMember, FakeMember, ...FakeMember[]];
 }
@@ -28,9 +31,12 @@ const append = (from: bigint, to: bigint, index: number, count = 1, term = 1): M
     logTerm: term,
     index,
     commit: index,
-    entries: Array.from({ length: count }, (_, at) => Entry.create({ term, index: index + at + 1, data: Buffer.from(`entry ${index + at + 1}`) })),
+    entries: Array.from({ length: count }, (_, at) =>
+      Entry.create({ term, index: index + at + 1, data: Buffer.from(`entry ${index + at + 1}`) }),
+    ),
   });
-const heartbeat = (from: bigint, to: bigint, commit: number): Message => Message.create({ type: MessageType.MsgHeartbeat, from, to, term: 1, commit });
+const heartbeat = (from: bigint, to: bigint, commit: number): Message =>
+  Message.create({ type: MessageType.MsgHeartbeat, from, to, term: 1, commit });
 
 describe("two members", () => {
   it("exchange messages in order over both streams, in both directions", async () => {
@@ -116,7 +122,14 @@ describe("two members", () => {
     await until(() => two.received.length === 1);
     // a connection is kept by now; the peer dies with the message taken and nothing answered
     two.process = () => new Promise(() => two.server.closeAllConnections());
-    one.transport.send([Message.create({ type: MessageType.MsgProp, from: 1n, to: 2n, entries: [Entry.create({ data: Buffer.from("put") })] })]);
+    one.transport.send([
+      Message.create({
+        type: MessageType.MsgProp,
+        from: 1n,
+        to: 2n,
+        entries: [Entry.create({ data: Buffer.from("put") })],
+      }),
+    ]);
     await until(() => one.unreachable.length > 0);
     expect(two.received.filter(({ type }) => type === MessageType.MsgProp).length).toBe(1);
   });
@@ -142,7 +155,11 @@ describe("two members", () => {
   it("hand over a database behind MsgSnap, and tell both outcomes", async () => {
     const [one, two] = await start(2);
     const snapshot = Snapshot.create({
-      metadata: { index: 9, term: 2, confState: { voters: [1n], learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false } },
+      metadata: {
+        index: 9,
+        term: 2,
+        confState: { voters: [1n], learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false },
+      },
     });
     const message = Message.create({ type: MessageType.MsgSnap, from: 1n, to: 2n, term: 2, snapshot });
     const pages = Array.from({ length: 300 }, (_, at) => Buffer.alloc(4096, at));
@@ -223,7 +240,10 @@ describe("removal", () => {
       },
       release: () => undefined,
     };
-    one.transport.sendSnapshot(Message.create({ type: MessageType.MsgSnap, from: 1n, to: 2n, term: 1, snapshot: Snapshot.create() }), database);
+    one.transport.sendSnapshot(
+      Message.create({ type: MessageType.MsgSnap, from: 1n, to: 2n, term: 1, snapshot: Snapshot.create() }),
+      database,
+    );
     await until(() => one.snapshots.filter(([, ok]) => !ok).length === 2);
     expect(one.removedNotices).toBe(0);
     await Promise.all(members.map((member) => member.stop()));
@@ -238,12 +258,24 @@ describe("refusals", () => {
     body: string;
     headers: Record<string, string | string[] | undefined>;
   }
-  const ask = (member: FakeMember, method: string, path: string, headers: Record<string, string>, body?: Buffer): Promise<Answer> =>
+  const ask = (
+    member: FakeMember,
+    method: string,
+    path: string,
+    headers: Record<string, string>,
+    body?: Buffer,
+  ): Promise<Answer> =>
     new Promise((resolve, reject) => {
       const outgoing = request(`${member.url}${path}`, { method, headers, agent: false }, (response) => {
         const chunks: Buffer[] = [];
         response.on("data", (chunk: Buffer) => chunks.push(chunk));
-        response.once("end", () => resolve({ status: response.statusCode ?? 0, body: Buffer.concat(chunks).toString(), headers: response.headers }));
+        response.once("end", () =>
+          resolve({
+            status: response.statusCode ?? 0,
+            body: Buffer.concat(chunks).toString(),
+            headers: response.headers,
+          }),
+        );
       });
       outgoing.once("error", reject);
       outgoing.end(body);
@@ -261,7 +293,13 @@ describe("refusals", () => {
     const stream = "/raft/stream/message/1";
     const cases: [string, string, Record<string, string>, number, string][] = [
       ["POST", stream, good, 405, "Method Not Allowed\n"],
-      ["GET", stream, { ...good, "X-Server-Version": "2.3.0", "X-Etcd-Cluster-ID": "bad" }, 412, "incompatible version\n"],
+      [
+        "GET",
+        stream,
+        { ...good, "X-Server-Version": "2.3.0", "X-Etcd-Cluster-ID": "bad" },
+        412,
+        "incompatible version\n",
+      ],
       ["GET", stream, { ...good, "X-Min-Cluster-Version": "3.7.0" }, 412, "incompatible version\n"],
       ["GET", "/raft/stream/other/1", { ...good, "X-Etcd-Cluster-ID": "bad" }, 412, "cluster ID mismatch\n"],
       ["GET", "/raft/stream/other/1", good, 404, "invalid path\n"],
@@ -285,7 +323,10 @@ describe("refusals", () => {
     });
     const wrong = Message.encode(heartbeat(1n, 2n, 1));
     const framed = Buffer.concat([Buffer.alloc(7), Buffer.from([wrong.length]), wrong]);
-    expect(await ask(two, "POST", "/raft/snapshot", good, framed)).toMatchObject({ status: 400, body: "wrong raft message type\n" });
+    expect(await ask(two, "POST", "/raft/snapshot", good, framed)).toMatchObject({
+      status: 400,
+      body: "wrong raft message type\n",
+    });
     const probing = await ask(two, "GET", "/raft/probing", {});
     expect(probing.status).toBe(200);
     expect(JSON.parse(probing.body)).toMatchObject({ OK: true });
@@ -307,7 +348,10 @@ describe("refusals", () => {
     release();
     expect((await pending).status).toBe(204);
     two.process = () => Promise.reject(new Error("stopped"));
-    expect(await ask(two, "POST", "/raft", good, body)).toMatchObject({ status: 500, body: "error processing raft message\n" });
+    expect(await ask(two, "POST", "/raft", good, body)).toMatchObject({
+      status: 500,
+      body: "error processing raft message\n",
+    });
   });
 });
 
@@ -371,7 +415,12 @@ describe("faults", () => {
 
   it("a proposal that was sent on is never doubled: a client would have written twice", async () => {
     const [one, two] = await start(2);
-    const proposal = Message.create({ type: MessageType.MsgProp, from: 1n, to: 2n, entries: [Entry.create({ data: Buffer.from("put") })] });
+    const proposal = Message.create({
+      type: MessageType.MsgProp,
+      from: 1n,
+      to: 2n,
+      entries: [Entry.create({ data: Buffer.from("put") })],
+    });
     one.transport.setFaults(faults([[2n, { duplicate: 1 }]]));
     two.transport.setFaults(faults([], [[1n, { duplicate: 1 }]]));
     one.transport.send([proposal, heartbeat(1n, 2n, 1)]);
@@ -435,7 +484,9 @@ describe("a link over a long time", () => {
   it("that is idle stays up by its own heartbeats, and its round trip is measured", async () => {
     const [one, two] = await start(2, { clock: hurried });
     const since = one.transport.activeSince(2n);
-    await until(() => hurried.monotonic() - (since as number) > 15_000 && one.transport.counters().roundTripSeconds.has("2"));
+    await until(
+      () => hurried.monotonic() - (since as number) > 15_000 && one.transport.counters().roundTripSeconds.has("2"),
+    );
     expect(one.transport.activeSince(2n)).toBe(since);
     expect(two.received).toEqual([]);
     expect(one.transport.counters().disconnected.size).toBe(0);

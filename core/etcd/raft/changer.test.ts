@@ -10,10 +10,16 @@ import { confStateOf, EMPTY_CONFIGURATION, type Membership } from "./tracker.ts"
 const CONTEXT: ChangeContext = { lastIndex: 7, limits: { maxMessages: 10, maxBytes: 0 } };
 const EMPTY: Membership = { configuration: EMPTY_CONFIGURATION, progress: new Map() };
 
-const changes = fc.array(fc.record<ConfChangeSingle>({ type: fc.constantFrom(...Object.values(ConfChangeType)), nodeId: fc.bigInt({ min: 0n, max: 6n }) }), {
-  minLength: 1,
-  maxLength: 6,
-});
+const changes = fc.array(
+  fc.record<ConfChangeSingle>({
+    type: fc.constantFrom(...Object.values(ConfChangeType)),
+    nodeId: fc.bigInt({ min: 0n, max: 6n }),
+  }),
+  {
+    minLength: 1,
+    maxLength: 6,
+  },
+);
 
 /** Undefined where the change is refused. */
 function attempt(action: () => Membership): Membership | undefined {
@@ -43,7 +49,9 @@ const memberships = walks.map((steps) => {
 function snapshotOf({ configuration, progress }: Membership): unknown {
   return {
     configuration: describeConfiguration(configuration),
-    progress: [...progress].map(([id, { isLearner }]) => [id, isLearner]).sort(([left], [right]) => (left! < right! ? -1 : 1)),
+    progress: [...progress]
+      .map(([id, { isLearner }]) => [id, isLearner])
+      .sort(([left], [right]) => (left! < right! ? -1 : 1)),
   };
 }
 
@@ -78,7 +86,8 @@ describe("changes of membership", () => {
     fc.assert(
       fc.property(memberships, fc.boolean(), (membership, reversed) => {
         const state = confStateOf(membership.configuration);
-        if (reversed) for (const list of [state.voters, state.votersOutgoing, state.learners, state.learnersNext]) list.reverse();
+        if (reversed)
+          for (const list of [state.voters, state.votersOutgoing, state.learners, state.learnersNext]) list.reverse();
         const restored = restoreMembership(state, CONTEXT);
         expect(sameConfState(confStateOf(restored.configuration), state)).toBe(true);
         expect(snapshotOf(restored)).toEqual(snapshotOf(membership));
@@ -111,9 +120,17 @@ describe("changes of membership", () => {
   const simply = (base: Membership, text: string): Membership => changeSimply(base, CONTEXT, parseConfChanges(text));
 
   test.each([
-    ["more than one voter at a time", () => simply(EMPTY, "v1 v2"), "more than one voter changed without entering joint config"],
+    [
+      "more than one voter at a time",
+      () => simply(EMPTY, "v1 v2"),
+      "more than one voter changed without entering joint config",
+    ],
     ["the last voter", () => simply(simply(EMPTY, "v1"), "r1"), "removed all voters"],
-    ["a joint step from nothing", () => enterJoint(EMPTY, CONTEXT, true, parseConfChanges("v1")), "can't make a zero-voter config joint"],
+    [
+      "a joint step from nothing",
+      () => enterJoint(EMPTY, CONTEXT, true, parseConfChanges("v1")),
+      "can't make a zero-voter config joint",
+    ],
     ["leaving what is not joint", () => leaveJoint(EMPTY, CONTEXT), "can't leave a non-joint config"],
   ])("refuses %s", (_what, action, text) => {
     expect(action).toThrow(text);
@@ -121,6 +138,12 @@ describe("changes of membership", () => {
 
   test("a newcomer is probed from the log's end and counts as heard of", () => {
     const { progress } = changeSimply(EMPTY, CONTEXT, parseConfChanges("v9"));
-    expect(progress.get(9n)).toMatchObject({ match: 0, next: 7, state: "StateProbe", recentActive: true, isLearner: false });
+    expect(progress.get(9n)).toMatchObject({
+      match: 0,
+      next: 7,
+      state: "StateProbe",
+      recentActive: true,
+      isLearner: false,
+    });
   });
 });

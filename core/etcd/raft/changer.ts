@@ -19,7 +19,11 @@ export interface ChangeContext {
  * Applies changes that alter at most one voter.
  * @throws RaftError "raft.conf_change_invalid"
  */
-export function changeSimply(base: Membership, context: ChangeContext, changes: readonly ConfChangeSingle[]): Membership {
+export function changeSimply(
+  base: Membership,
+  context: ChangeContext,
+  changes: readonly ConfChangeSingle[],
+): Membership {
   const draft = new Draft(base, context);
   if (draft.outgoing.size > 0) refuse("can't apply simple config change in joint config");
   draft.apply(changes);
@@ -34,7 +38,12 @@ export function changeSimply(base: Membership, context: ChangeContext, changes: 
  * From C_old to C_new,old: the present voters become the outgoing majority, the changes make the incoming one.
  * @throws RaftError "raft.conf_change_invalid"
  */
-export function enterJoint(base: Membership, context: ChangeContext, autoLeave: boolean, changes: readonly ConfChangeSingle[]): Membership {
+export function enterJoint(
+  base: Membership,
+  context: ChangeContext,
+  autoLeave: boolean,
+  changes: readonly ConfChangeSingle[],
+): Membership {
   const draft = new Draft(base, context);
   if (draft.outgoing.size > 0) refuse("config is already joint");
   if (draft.voters.size === 0) refuse("can't make a zero-voter config joint");

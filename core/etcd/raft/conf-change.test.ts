@@ -1,6 +1,20 @@
 import { describe, expect, test } from "vitest";
-import { ConfChange, ConfChangeTransition, ConfChangeType, ConfChangeV2, EntryType } from "../../base/proto/gen/raftpb.ts";
-import { asConfChangeV2, confChangeEntry, decodeConfChange, formatConfChanges, parseConfChanges, planOf, sameConfState } from "./conf-change.ts";
+import {
+  ConfChange,
+  ConfChangeTransition,
+  ConfChangeType,
+  ConfChangeV2,
+  EntryType,
+} from "../../base/proto/gen/raftpb.ts";
+import {
+  asConfChangeV2,
+  confChangeEntry,
+  decodeConfChange,
+  formatConfChanges,
+  parseConfChanges,
+  planOf,
+  sameConfState,
+} from "./conf-change.ts";
 
 describe("a configuration change", () => {
   test("reads and writes the short notation", () => {
@@ -13,12 +27,22 @@ describe("a configuration change", () => {
   });
 
   test("comes back from a log entry in the form in which it was proposed", () => {
-    const v1 = ConfChange.create({ type: ConfChangeType.ConfChangeAddLearnerNode, nodeId: 7n, context: Buffer.from("member") });
+    const v1 = ConfChange.create({
+      type: ConfChangeType.ConfChangeAddLearnerNode,
+      nodeId: 7n,
+      context: Buffer.from("member"),
+    });
     const v2 = ConfChangeV2.create({ changes: parseConfChanges("v1 r2") });
     expect(decodeConfChange(confChangeEntry(v1))).toEqual(v1);
     expect(decodeConfChange(confChangeEntry(v2))).toEqual(v2);
-    expect(asConfChangeV2(v1)).toEqual({ transition: 0, changes: [{ type: 3, nodeId: 7n }], context: Buffer.from("member") });
-    expect(decodeConfChange({ term: 1, index: 1, type: EntryType.EntryNormal, data: Buffer.from("x") })).toBeUndefined();
+    expect(asConfChangeV2(v1)).toEqual({
+      transition: 0,
+      changes: [{ type: 3, nodeId: 7n }],
+      context: Buffer.from("member"),
+    });
+    expect(
+      decodeConfChange({ term: 1, index: 1, type: EntryType.EntryNormal, data: Buffer.from("x") }),
+    ).toBeUndefined();
   });
 
   test("that leaves a joint configuration has no payload, so that no quota refuses it", () => {

@@ -1,6 +1,12 @@
 /** Configuration changes as they stand in the log: both forms, their encoding, and how a change is to be carried out (thesis 4). */
 import type { ConfChangeSingle, ConfState, Entry } from "../../base/proto/gen/raftpb.ts";
-import { ConfChange, ConfChangeTransition, ConfChangeType, ConfChangeV2, EntryType } from "../../base/proto/gen/raftpb.ts";
+import {
+  ConfChange,
+  ConfChangeTransition,
+  ConfChangeType,
+  ConfChangeV2,
+  EntryType,
+} from "../../base/proto/gen/raftpb.ts";
 import { RaftError } from "./errors.ts";
 import type { AnyConfChange } from "./types.ts";
 
@@ -13,7 +19,8 @@ export function asConfChangeV2(change: AnyConfChange): ConfChangeV2 {
 /** A proposal of `change`; undefined proposes leaving a joint configuration, with no payload so that no quota can refuse it. */
 export function confChangeEntry(change: AnyConfChange | undefined): Entry {
   if (change === undefined) return { term: 0, index: 0, type: EntryType.EntryConfChangeV2, data: undefined };
-  if ("changes" in change) return { term: 0, index: 0, type: EntryType.EntryConfChangeV2, data: ConfChangeV2.encode(change) };
+  if ("changes" in change)
+    return { term: 0, index: 0, type: EntryType.EntryConfChangeV2, data: ConfChangeV2.encode(change) };
   return { term: 0, index: 0, type: EntryType.EntryConfChange, data: ConfChange.encode(change) };
 }
 

@@ -75,7 +75,9 @@ export function restoreConfiguration(raft: RaftState, confState: ConfState): voi
   }
   const reached = switchTo(raft, membership);
   if (!sameConfState(confState, reached)) {
-    raft.fail(`ConfStates not equivalent after sorting:\n${describeConfState(confState)}\n${describeConfState(reached)}`);
+    raft.fail(
+      `ConfStates not equivalent after sorting:\n${describeConfState(confState)}\n${describeConfState(reached)}`,
+    );
   }
 }
 

@@ -74,7 +74,8 @@ export function ignoresForLease(raft: RaftState, request: Message): boolean {
 /** A MsgVote or MsgPreVote of this term, or a MsgPreVote of a later one. */
 export function handleVoteRequest(raft: RaftState, request: Message): void {
   const real = request.type === MessageType.MsgVote;
-  const free = raft.vote === request.from || (raft.vote === NONE && raft.lead === NONE) || (!real && request.term > raft.term);
+  const free =
+    raft.vote === request.from || (raft.vote === NONE && raft.lead === NONE) || (!real && request.term > raft.term);
   // Learners vote too: they may have been promoted without having heard of it, and their vote may be needed.
   if (!free || !raft.log.isUpToDate(request.index, request.logTerm)) {
     rejectVote(raft, request);

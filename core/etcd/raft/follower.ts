@@ -13,7 +13,8 @@ export function stepFollower(raft: RaftState, message: Message): RaftErrorCode |
   switch (message.type) {
     case MessageType.MsgProp:
       if (raft.lead === NONE) {
-        if (raft.speaks("info")) raft.logger.log("info", `${raft.hexId} no leader at term ${raft.term}; dropping proposal`);
+        if (raft.speaks("info"))
+          raft.logger.log("info", `${raft.hexId} no leader at term ${raft.term}; dropping proposal`);
         return "raft.proposal_dropped";
       }
       if (!raft.forwardsProposals) {
@@ -55,7 +56,10 @@ export function stepFollower(raft: RaftState, message: Message): RaftErrorCode |
       if (message.entries.length !== 1) {
         if (raft.speaks("error")) {
           const count = `entries count: ${message.entries.length}`;
-          raft.logger.log("error", `${raft.hexId} invalid format of MsgReadIndexResp from ${hex(message.from)}, ${count}`);
+          raft.logger.log(
+            "error",
+            `${raft.hexId} invalid format of MsgReadIndexResp from ${hex(message.from)}, ${count}`,
+          );
         }
         return undefined;
       }
@@ -70,7 +74,8 @@ export function stepFollower(raft: RaftState, message: Message): RaftErrorCode |
 export function stepCandidate(raft: RaftState, message: Message): RaftErrorCode | undefined {
   switch (message.type) {
     case MessageType.MsgProp:
-      if (raft.speaks("info")) raft.logger.log("info", `${raft.hexId} no leader at term ${raft.term}; dropping proposal`);
+      if (raft.speaks("info"))
+        raft.logger.log("info", `${raft.hexId} no leader at term ${raft.term}; dropping proposal`);
       return "raft.proposal_dropped";
     case MessageType.MsgApp:
     case MessageType.MsgHeartbeat:

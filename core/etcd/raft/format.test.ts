@@ -1,5 +1,14 @@
 import { describe, expect, test } from "vitest";
-import { ConfChangeV2, ConfState, Entry, EntryType, Message, MessageType, Snapshot, SnapshotMetadata } from "../../base/proto/gen/raftpb.ts";
+import {
+  ConfChangeV2,
+  ConfState,
+  Entry,
+  EntryType,
+  Message,
+  MessageType,
+  Snapshot,
+  SnapshotMetadata,
+} from "../../base/proto/gen/raftpb.ts";
 import { parseConfChanges } from "./conf-change.ts";
 import { describeConfChange, describeEntry, describeMessage, describeReady, quote } from "./format.ts";
 import { APPEND_THREAD } from "./types.ts";
@@ -34,7 +43,9 @@ describe("descriptions", () => {
     expect(describeEntry(Entry.create({ term: 1, index: 4, data: Buffer.from("foo") }))).toBe('1/4 EntryNormal "foo"');
     expect(describeEntry(Entry.create({ term: 1, index: 4 }), () => "")).toBe("1/4 EntryNormal");
     const data = ConfChangeV2.encode(ConfChangeV2.create({ changes: parseConfChanges("v1 l2") }));
-    expect(describeEntry(Entry.create({ term: 1, index: 5, type: EntryType.EntryConfChangeV2, data }))).toBe("1/5 EntryConfChangeV2 v1 l2");
+    expect(describeEntry(Entry.create({ term: 1, index: 5, type: EntryType.EntryConfChangeV2, data }))).toBe(
+      "1/5 EntryConfChangeV2 v1 l2",
+    );
     const broken = Entry.create({ term: 1, index: 6, type: EntryType.EntryConfChange, data: Buffer.from([0xff]) });
     expect(describeEntry(broken)).toBe("1/6 EntryConfChange unexpected EOF");
   });
@@ -52,7 +63,17 @@ describe("descriptions", () => {
       vote: 2n,
       entries: [Entry.create({ term: 2, index: 6 }), Entry.create({ term: 3, index: 7 })],
       snapshot,
-      responses: [Message.create({ type: MessageType.MsgAppResp, from: 26n, to: 1n, term: 3, index: 7, reject: true, rejectHint: 9 })],
+      responses: [
+        Message.create({
+          type: MessageType.MsgAppResp,
+          from: 26n,
+          to: 1n,
+          term: 3,
+          index: 7,
+          reject: true,
+          rejectHint: 9,
+        }),
+      ],
     });
     expect(describeMessage(message)).toBe(
       [
@@ -85,6 +106,8 @@ describe("descriptions", () => {
 
   test("of a refused change name type and member", () => {
     const change = ConfChangeV2.create({ changes: parseConfChanges("v1"), context: Buffer.from("why") });
-    expect(describeConfChange(change)).toBe('transition:ConfChangeTransitionAuto changes:{type:ConfChangeAddNode node_id:1} context:"why"');
+    expect(describeConfChange(change)).toBe(
+      'transition:ConfChangeTransitionAuto changes:{type:ConfChangeAddNode node_id:1} context:"why"',
+    );
   });
 });

@@ -14,7 +14,15 @@ import { WireError } from "../../base/proto/wire.ts";
 import { asConfChangeV2, decodeConfChange, formatConfChanges } from "./conf-change.ts";
 import type { AckedIndex, JointVoters } from "./quorum.ts";
 import type { Configuration } from "./tracker.ts";
-import { APPEND_THREAD, APPLY_THREAD, isEmptySnapshot, NONE, type AnyConfChange, type Ready, type SoftState } from "./types.ts";
+import {
+  APPEND_THREAD,
+  APPLY_THREAD,
+  isEmptySnapshot,
+  NONE,
+  type AnyConfChange,
+  type Ready,
+  type SoftState,
+} from "./types.ts";
 
 /** How the payload of a normal entry is shown. */
 export type EntryFormatter = (data: Buffer) => string;
@@ -125,7 +133,8 @@ export function describeReady(ready: Ready, format: EntryFormatter = quote): str
   }
   if (ready.entries.length > 0) text += `Entries:\n${describeEntries(ready.entries, format)}`;
   if (!isEmptySnapshot(ready.snapshot)) text += `Snapshot ${describeSnapshot(ready.snapshot)}\n`;
-  if (ready.committedEntries.length > 0) text += `CommittedEntries:\n${describeEntries(ready.committedEntries, format)}`;
+  if (ready.committedEntries.length > 0)
+    text += `CommittedEntries:\n${describeEntries(ready.committedEntries, format)}`;
   if (ready.messages.length > 0) {
     text += `Messages:\n${ready.messages.map((message) => `${describeMessage(message, format)}\n`).join("")}`;
   }
@@ -183,7 +192,8 @@ export function describeQuorum({ voters, outgoing }: JointVoters, acked: AckedIn
   const lines = ids.map((id, at) => {
     const own = indexes[at];
     const behind = indexes.filter((other) => (other ?? 0) < (own ?? 0)).length;
-    const bar = own === undefined ? `?${" ".repeat(ids.length)}` : `${"x".repeat(behind)}>${" ".repeat(ids.length - behind)}`;
+    const bar =
+      own === undefined ? `?${" ".repeat(ids.length)}` : `${"x".repeat(behind)}>${" ".repeat(ids.length - behind)}`;
     return `${bar} ${describeIndex(own ?? 0).padStart(5)}    (id=${hex(id)})\n`;
   });
   return `${" ".repeat(ids.length)}    idx\n${lines.join("")}`;

@@ -45,4 +45,12 @@ export type { Progress, ProgressState } from "./progress.ts";
 export type { Configuration } from "./tracker.ts";
 export { IdSet } from "./id-set.ts";
 export { asConfChangeV2, decodeConfChange, parseConfChanges } from "./conf-change.ts";
-export { describeConfiguration, describeEntries, describeEntry, describeMessage, describeProgress, describeReady, type EntryFormatter } from "./format.ts";
+export {
+  describeConfiguration,
+  describeEntries,
+  describeEntry,
+  describeMessage,
+  describeProgress,
+  describeReady,
+  type EntryFormatter,
+} from "./format.ts";

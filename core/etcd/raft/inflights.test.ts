@@ -11,30 +11,35 @@ describe("the window of messages under way", () => {
       { weight: 1, arbitrary: fc.constant({ reset: true }) },
     );
     fc.assert(
-      fc.property(fc.integer({ min: 1, max: 40 }), fc.nat({ max: 300 }), fc.array(operation, { maxLength: 200 }), (size, bytes, steps) => {
-        const window = new Inflights(size, bytes);
-        let model: Array<{ index: number; bytes: number }> = [];
-        let next = 1;
-        for (const step of steps) {
-          if ("add" in step) {
-            if (!window.full) {
-              window.add(next, step.add);
-              model.push({ index: next, bytes: step.add });
-              next += 2;
+      fc.property(
+        fc.integer({ min: 1, max: 40 }),
+        fc.nat({ max: 300 }),
+        fc.array(operation, { maxLength: 200 }),
+        (size, bytes, steps) => {
+          const window = new Inflights(size, bytes);
+          let model: Array<{ index: number; bytes: number }> = [];
+          let next = 1;
+          for (const step of steps) {
+            if ("add" in step) {
+              if (!window.full) {
+                window.add(next, step.add);
+                model.push({ index: next, bytes: step.add });
+                next += 2;
+              }
+            } else if ("free" in step) {
+              const upTo = (model[0]?.index ?? next) + step.free - 2;
+              window.freeUpTo(upTo);
+              model = model.filter(({ index }) => index > upTo);
+            } else {
+              window.reset();
+              model = [];
             }
-          } else if ("free" in step) {
-            const upTo = (model[0]?.index ?? next) + step.free - 2;
-            window.freeUpTo(upTo);
-            model = model.filter(({ index }) => index > upTo);
-          } else {
-            window.reset();
-            model = [];
+            const held = model.reduce((sum, each) => sum + each.bytes, 0);
+            expect([window.count, window.bytes]).toEqual([model.length, held]);
+            expect(window.full).toBe(model.length >= size || (bytes > 0 && held >= bytes));
           }
-          const held = model.reduce((sum, each) => sum + each.bytes, 0);
-          expect([window.count, window.bytes]).toEqual([model.length, held]);
-          expect(window.full).toBe(model.length >= size || (bytes > 0 && held >= bytes));
-        }
-      }),
+        },
+      ),
     );
   });
 

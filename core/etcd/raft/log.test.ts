@@ -27,11 +27,43 @@ function termsOf(held: RaftLog): number[] {
 
 describe("appending to a follower's log", () => {
   test.each([
-    { what: "refused where the logs differ before it", prev: [3, 9], add: [4], commit: 0, last: undefined, terms: [1, 2, 3], committed: 1 },
-    { what: "refused behind a hole", prev: [5, 3], add: [4], commit: 0, last: undefined, terms: [1, 2, 3], committed: 1 },
+    {
+      what: "refused where the logs differ before it",
+      prev: [3, 9],
+      add: [4],
+      commit: 0,
+      last: undefined,
+      terms: [1, 2, 3],
+      committed: 1,
+    },
+    {
+      what: "refused behind a hole",
+      prev: [5, 3],
+      add: [4],
+      commit: 0,
+      last: undefined,
+      terms: [1, 2, 3],
+      committed: 1,
+    },
     { what: "taken at the end", prev: [3, 3], add: [4, 4], commit: 4, last: 5, terms: [1, 2, 3, 4, 4], committed: 4 },
-    { what: "commits no further than what it brought", prev: [2, 2], add: [3], commit: 9, last: 3, terms: [1, 2, 3], committed: 3 },
-    { what: "keeps what comes after an equal part", prev: [1, 1], add: [2], commit: 2, last: 2, terms: [1, 2, 3], committed: 2 },
+    {
+      what: "commits no further than what it brought",
+      prev: [2, 2],
+      add: [3],
+      commit: 9,
+      last: 3,
+      terms: [1, 2, 3],
+      committed: 3,
+    },
+    {
+      what: "keeps what comes after an equal part",
+      prev: [1, 1],
+      add: [2],
+      commit: 2,
+      last: 2,
+      terms: [1, 2, 3],
+      committed: 2,
+    },
     { what: "replaces what differs", prev: [1, 1], add: [4, 4], commit: 1, last: 3, terms: [1, 4, 4], committed: 1 },
     { what: "never takes a commit back", prev: [3, 3], add: [], commit: 0, last: 3, terms: [1, 2, 3], committed: 1 },
   ])("is $what", ({ prev, add, commit, last, terms, committed }) => {
@@ -46,24 +78,33 @@ describe("appending to a follower's log", () => {
   test("that would replace a committed entry breaks an invariant, and changes nothing", () => {
     const held = log([1, 2, 3]);
     held.committed = 2;
-    expect(() => held.tryAppend(1, 1, entries(2, 4), 2)).toThrow("entry 2 conflict with committed entry [committed(2)]");
+    expect(() => held.tryAppend(1, 1, entries(2, 4), 2)).toThrow(
+      "entry 2 conflict with committed entry [committed(2)]",
+    );
     expect(termsOf(held)).toEqual([1, 2, 3]);
   });
 
   test("leaves a log equal to the leader's up to what it acknowledges, for any two logs", () => {
     const terms = fc.array(fc.integer({ min: 1, max: 4 }), { maxLength: 8 }).map((list) => list.sort());
     fc.assert(
-      fc.property(terms, terms, fc.nat({ max: 8 }), fc.nat({ max: 8 }), fc.nat({ max: 8 }), (own, leaders, at, count, stable) => {
-        const held = log(own, Math.min(stable, own.length));
-        const prev = Math.min(at, leaders.length);
-        const sent = entries(prev + 1, ...leaders.slice(prev, prev + count));
-        const prevTerm = prev === 0 ? 0 : leaders[prev - 1]!;
-        const acknowledged = held.tryAppend(prev, prevTerm, sent, 0);
-        const agrees = prev === 0 || own[prev - 1] === prevTerm;
-        expect(acknowledged).toBe(agrees ? prev + sent.length : undefined);
-        if (acknowledged === undefined) expect(termsOf(held)).toEqual(own);
-        else expect(termsOf(held).slice(prev, acknowledged)).toEqual(leaders.slice(prev, acknowledged));
-      }),
+      fc.property(
+        terms,
+        terms,
+        fc.nat({ max: 8 }),
+        fc.nat({ max: 8 }),
+        fc.nat({ max: 8 }),
+        (own, leaders, at, count, stable) => {
+          const held = log(own, Math.min(stable, own.length));
+          const prev = Math.min(at, leaders.length);
+          const sent = entries(prev + 1, ...leaders.slice(prev, prev + count));
+          const prevTerm = prev === 0 ? 0 : leaders[prev - 1]!;
+          const acknowledged = held.tryAppend(prev, prevTerm, sent, 0);
+          const agrees = prev === 0 || own[prev - 1] === prevTerm;
+          expect(acknowledged).toBe(agrees ? prev + sent.length : undefined);
+          if (acknowledged === undefined) expect(termsOf(held)).toEqual(own);
+          else expect(termsOf(held).slice(prev, acknowledged)).toEqual(leaders.slice(prev, acknowledged));
+        },
+      ),
     );
   });
 });
@@ -131,7 +172,12 @@ describe("a range of the log", () => {
   test("is not there once compacted, while the term before it is", () => {
     const held = log([1, 2, 3], 3);
     (held.storage as MemoryStorage).compact(2);
-    expect([held.slice(2, 4, Infinity), held.term(1), held.term(2), held.term(3)]).toEqual([undefined, undefined, 2, 3]);
+    expect([held.slice(2, 4, Infinity), held.term(1), held.term(2), held.term(3)]).toEqual([
+      undefined,
+      undefined,
+      2,
+      3,
+    ]);
   });
 });
 

@@ -72,7 +72,8 @@ export class RaftLog {
     const index = this.lastIndex();
     const term = this.term(index);
     if (term === undefined) {
-      const reason = index + 1 < this.firstIndex() ? new RaftError("raft.compacted") : new RaftError("raft.unavailable");
+      const reason =
+        index + 1 < this.firstIndex() ? new RaftError("raft.compacted") : new RaftError("raft.unavailable");
       fatal(this.logger, `unexpected error when getting the last term at ${index}: ${reason.message}`);
     }
     return { term, index };
@@ -171,7 +172,10 @@ export class RaftLog {
   /** Entries up to `index` (`size` encoded bytes) were handed out to be applied. */
   acceptApplying(index: number, size: number, allowUnstable: boolean): void {
     if (this.committed < index) {
-      fatal(this.logger, `applying(${index}) is out of range [prevApplying(${this.applying}), committed(${this.committed})]`);
+      fatal(
+        this.logger,
+        `applying(${index}) is out of range [prevApplying(${this.applying}), committed(${this.committed})]`,
+      );
     }
     this.applying = index;
     this.applyingSize += size;
@@ -182,7 +186,10 @@ export class RaftLog {
   /** Entries up to `index` (`size` encoded bytes of them) have been applied. */
   appliedTo(index: number, size: number): void {
     if (this.committed < index || index < this.applied) {
-      fatal(this.logger, `applied(${index}) is out of range [prevApplied(${this.applied}), committed(${this.committed})]`);
+      fatal(
+        this.logger,
+        `applied(${index}) is out of range [prevApplied(${this.applied}), committed(${this.committed})]`,
+      );
     }
     this.applied = index;
     if (this.applying < index) this.applying = index;
@@ -195,7 +202,10 @@ export class RaftLog {
     if (index <= this.committed) return;
     const last = this.lastIndex();
     if (last < index) {
-      fatal(this.logger, `tocommit(${index}) is out of range [lastIndex(${last})]. Was the raft log corrupted, truncated, or lost?`);
+      fatal(
+        this.logger,
+        `tocommit(${index}) is out of range [lastIndex(${last})]. Was the raft log corrupted, truncated, or lost?`,
+      );
     }
     this.committed = index;
   }
@@ -281,7 +291,8 @@ export class RaftLog {
       return this.storage.entries(lo, hi, maxSize);
     } catch (error) {
       if (isRaftError(error, "raft.compacted")) return undefined;
-      if (isRaftError(error, "raft.unavailable")) fatal(this.logger, `entries[${lo}:${hi}) is unavailable from storage`);
+      if (isRaftError(error, "raft.unavailable"))
+        fatal(this.logger, `entries[${lo}:${hi}) is unavailable from storage`);
       throw error;
     }
   }
@@ -295,7 +306,10 @@ export class RaftLog {
       const own = this.term(index);
       if (own === term) continue;
       if (this.logger.enabled("info")) {
-        this.logger.log("info", `found conflict at index ${index} [existing term: ${own ?? 0}, conflicting term: ${term}]`);
+        this.logger.log(
+          "info",
+          `found conflict at index ${index} [existing term: ${own ?? 0}, conflicting term: ${term}]`,
+        );
       }
       return position;
     }

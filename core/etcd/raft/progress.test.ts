@@ -53,14 +53,17 @@ describe("progress of a follower", () => {
     { rejected: 9, hint: 20, changed: true, next: 9 },
     { rejected: 9, hint: 3, changed: true, next: 4 },
     { rejected: 9, hint: 0, changed: true, next: 3 },
-  ])("a refusal of $rejected with hint $hint while probing at 10 gives next $next", ({ rejected, hint, changed, next }) => {
-    const progress = Progress.create(10, { maxMessages: 3, maxBytes: 0 }, false);
-    progress.match = 2;
-    progress.flowPaused = true;
-    expect(progress.stepBack(rejected, hint)).toBe(changed);
-    expect(progress.next).toBe(next);
-    expect(progress.flowPaused).toBe(!changed);
-  });
+  ])(
+    "a refusal of $rejected with hint $hint while probing at 10 gives next $next",
+    ({ rejected, hint, changed, next }) => {
+      const progress = Progress.create(10, { maxMessages: 3, maxBytes: 0 }, false);
+      progress.match = 2;
+      progress.flowPaused = true;
+      expect(progress.stepBack(rejected, hint)).toBe(changed);
+      expect(progress.next).toBe(next);
+      expect(progress.flowPaused).toBe(!changed);
+    },
+  );
 
   test("a pending snapshot pauses; its delivery lets probing go on behind it, its failure behind match", () => {
     for (const failed of [false, true]) {

@@ -69,7 +69,11 @@ describe("a joint pair of majorities", () => {
       fc.property(ids, ids, votes, (voters, outgoing, given) => {
         const voteOf: VoteOf = (id) => given.get(id);
         const halves = [voteResult(voters, voteOf), voteResult(outgoing, voteOf)];
-        const expected = halves.includes("VoteLost") ? "VoteLost" : halves.includes("VotePending") ? "VotePending" : "VoteWon";
+        const expected = halves.includes("VoteLost")
+          ? "VoteLost"
+          : halves.includes("VotePending")
+            ? "VotePending"
+            : "VoteWon";
         expect(jointVoteResult({ voters, outgoing }, voteOf)).toBe(expected);
         expect(jointVoteResult({ voters, outgoing: IdSet.EMPTY }, voteOf)).toBe(halves[0]);
       }),

@@ -104,7 +104,8 @@ export class Raft extends RaftState {
   /** @returns false when the message is to be ignored */
   private acceptHigherTerm(message: Message): boolean {
     const { type } = message;
-    if ((type === MessageType.MsgVote || type === MessageType.MsgPreVote) && ignoresForLease(this, message)) return false;
+    if ((type === MessageType.MsgVote || type === MessageType.MsgPreVote) && ignoresForLease(this, message))
+      return false;
     // A pre-vote never changes the term; nor does its grant, which repeats the term asked for.
     if (type === MessageType.MsgPreVote || (type === MessageType.MsgPreVoteResp && !message.reject)) return true;
     if (this.speaks("info")) {

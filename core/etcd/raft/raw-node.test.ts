@@ -1,5 +1,14 @@
 import { describe, expect, test } from "vitest";
-import { ConfState, Entry, EntryType, HardState, Message, MessageType, Snapshot, SnapshotMetadata } from "../../base/proto/gen/raftpb.ts";
+import {
+  ConfState,
+  Entry,
+  EntryType,
+  HardState,
+  Message,
+  MessageType,
+  Snapshot,
+  SnapshotMetadata,
+} from "../../base/proto/gen/raftpb.ts";
 import { decodeConfChange } from "./conf-change.ts";
 import { InvariantError, RaftError } from "./errors.ts";
 import type { LogLevel } from "./logger.ts";
@@ -15,7 +24,16 @@ function stored(voters: readonly bigint[]): MemoryStorage {
 }
 
 function configOf(storage: MemoryStorage, config: Partial<RaftConfig> = {}): RaftConfig {
-  return { id: 1n, electionTick: 10, heartbeatTick: 1, maxSizePerMsg: Infinity, maxInflightMsgs: 8, random: () => 0, storage, ...config };
+  return {
+    id: 1n,
+    electionTick: 10,
+    heartbeatTick: 1,
+    maxSizePerMsg: Infinity,
+    maxInflightMsgs: 8,
+    random: () => 0,
+    storage,
+    ...config,
+  };
 }
 
 /** Takes a Ready, writes and applies it, and acknowledges. */
@@ -93,7 +111,9 @@ describe("bootstrapping a cluster", () => {
   });
 
   test("is refused without members, and on storage that holds something", () => {
-    expect(() => new RawNode(configOf(new MemoryStorage())).bootstrap([])).toThrow("must provide at least one peer to Bootstrap");
+    expect(() => new RawNode(configOf(new MemoryStorage())).bootstrap([])).toThrow(
+      "must provide at least one peer to Bootstrap",
+    );
     const used = new MemoryStorage();
     used.append([Entry.create({ index: 1, term: 1 })]);
     expect(codeOf(() => new RawNode(configOf(used)).bootstrap([{ id: 1n }]))).toBe("raft.bootstrap_refused");
@@ -119,7 +139,13 @@ describe("a restart", () => {
     const confState = ConfState.create({ voters: [1n, 2n], learners: [3n] });
     storage.applySnapshot(Snapshot.create({ metadata: SnapshotMetadata.create({ index: 5, term: 2, confState }) }));
     const { configuration, firstIndex, lastIndex, lastTerm } = new RawNode(configOf(storage)).status();
-    expect([configuration.voters.ids, configuration.learners.ids, firstIndex, lastIndex, lastTerm]).toEqual([[1n, 2n], [3n], 6, 5, 2]);
+    expect([configuration.voters.ids, configuration.learners.ids, firstIndex, lastIndex, lastTerm]).toEqual([
+      [1n, 2n],
+      [3n],
+      6,
+      5,
+      2,
+    ]);
   });
 
   test("with a commit index past the log breaks an invariant: the log was lost", () => {
@@ -136,9 +162,18 @@ describe("a Ready", () => {
     node.campaign();
     expect(node.basicStatus().softState.role).toBe("StateCandidate");
     const vote = turn(node, storage);
-    expect([vote.hardState, vote.softState?.role, vote.mustSync]).toEqual([{ term: 1, vote: 1n, commit: 0 }, "StateCandidate", true]);
+    expect([vote.hardState, vote.softState?.role, vote.mustSync]).toEqual([
+      { term: 1, vote: 1n, commit: 0 },
+      "StateCandidate",
+      true,
+    ]);
     const lead = node.ready();
-    expect([lead.softState, lead.hardState, lead.entries.length, lead.committedEntries.length]).toEqual([{ lead: 1n, role: "StateLeader" }, undefined, 1, 0]);
+    expect([lead.softState, lead.hardState, lead.entries.length, lead.committedEntries.length]).toEqual([
+      { lead: 1n, role: "StateLeader" },
+      undefined,
+      1,
+      0,
+    ]);
     storage.append(lead.entries);
     node.advance();
     const commit = turn(node, storage);
@@ -201,13 +236,24 @@ describe("a Ready", () => {
 describe("stepping messages", () => {
   test("refuses local types from the network and answers from strangers", () => {
     const node = new RawNode(configOf(stored([1n, 2n])));
-    const { MsgHup, MsgBeat, MsgUnreachable, MsgSnapStatus, MsgCheckQuorum, MsgStorageAppend, MsgStorageApplyResp } = MessageType;
-    for (const type of [MsgHup, MsgBeat, MsgUnreachable, MsgSnapStatus, MsgCheckQuorum, MsgStorageAppend, MsgStorageApplyResp]) {
+    const { MsgHup, MsgBeat, MsgUnreachable, MsgSnapStatus, MsgCheckQuorum, MsgStorageAppend, MsgStorageApplyResp } =
+      MessageType;
+    for (const type of [
+      MsgHup,
+      MsgBeat,
+      MsgUnreachable,
+      MsgSnapStatus,
+      MsgCheckQuorum,
+      MsgStorageAppend,
+      MsgStorageApplyResp,
+    ]) {
       expect(codeOf(() => node.step(Message.create({ type, from: 2n, to: 1n })))).toBe("raft.step_local_message");
     }
     const { MsgAppResp, MsgVoteResp, MsgHeartbeatResp, MsgReadIndexResp, MsgPreVoteResp } = MessageType;
     for (const type of [MsgAppResp, MsgVoteResp, MsgHeartbeatResp, MsgReadIndexResp, MsgPreVoteResp]) {
-      expect(codeOf(() => node.step(Message.create({ type, from: 9n, to: 1n, term: 9 })))).toBe("raft.step_peer_not_found");
+      expect(codeOf(() => node.step(Message.create({ type, from: 9n, to: 1n, term: 9 })))).toBe(
+        "raft.step_peer_not_found",
+      );
     }
     expect(node.hasReady()).toBe(false);
   });
@@ -259,8 +305,16 @@ describe("stepping messages", () => {
     const storage = stored([1n, 2n]);
     const node = new RawNode(configOf(storage));
     const snapshot = (voters: bigint[]): Snapshot =>
-      Snapshot.create({ metadata: SnapshotMetadata.create({ index: 9, term: 1, confState: ConfState.create({ voters }) }) });
-    const message = Message.create({ type: MessageType.MsgSnap, from: 2n, to: 1n, term: 1, snapshot: snapshot([2n, 3n]) });
+      Snapshot.create({
+        metadata: SnapshotMetadata.create({ index: 9, term: 1, confState: ConfState.create({ voters }) }),
+      });
+    const message = Message.create({
+      type: MessageType.MsgSnap,
+      from: 2n,
+      to: 1n,
+      term: 1,
+      snapshot: snapshot([2n, 3n]),
+    });
     node.step(message);
     node.step({ ...message, snapshot: undefined });
     const acks = node.ready().messages.filter(({ type }) => type === MessageType.MsgAppResp);
@@ -271,7 +325,12 @@ describe("stepping messages", () => {
     ]);
     node.step({ ...message, snapshot: snapshot([1n, 2n]) });
     const ready = node.ready();
-    expect([ready.snapshot?.metadata.index, ready.entries, ready.committedEntries, ready.mustSync]).toEqual([9, [], [], false]);
+    expect([ready.snapshot?.metadata.index, ready.entries, ready.committedEntries, ready.mustSync]).toEqual([
+      9,
+      [],
+      [],
+      false,
+    ]);
     expect(ready.messages.map(({ index }) => index)).toEqual([9]);
   });
 });
@@ -299,7 +358,11 @@ describe("logging", () => {
 
 describe("a leader", () => {
   /** Elected by 2, with its first entry acknowledged by it. */
-  function elected(): { readonly node: RawNode; readonly storage: MemoryStorage; readonly from: (message: Partial<Message>) => void } {
+  function elected(): {
+    readonly node: RawNode;
+    readonly storage: MemoryStorage;
+    readonly from: (message: Partial<Message>) => void;
+  } {
     const storage = stored([1n, 2n, 3n]);
     const node = new RawNode(configOf(storage));
     const from = (message: Partial<Message>): void => {

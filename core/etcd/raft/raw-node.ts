@@ -2,7 +2,15 @@
  * A raft node for a driver: feed it ticks, proposals and messages, take a Ready, do what it says, acknowledge. Nothing here waits,
  * reads a clock or draws randomness of its own; the same calls in the same order give the same results. (etcd raft, rawnode.go)
  */
-import { ConfChange, ConfChangeType, EntryType, MessageType, type ConfState, type Entry, type Message } from "../../base/proto/gen/raftpb.ts";
+import {
+  ConfChange,
+  ConfChangeType,
+  EntryType,
+  MessageType,
+  type ConfState,
+  type Entry,
+  type Message,
+} from "../../base/proto/gen/raftpb.ts";
 import { confChangeEntry } from "./conf-change.ts";
 import { encodedSize } from "./entry-size.ts";
 import { RaftError } from "./errors.ts";
@@ -61,7 +69,8 @@ export class RawNode {
    * @throws RaftError "raft.bootstrap_refused" without peers or when storage holds something
    */
   bootstrap(peers: readonly BootstrapPeer[]): void {
-    if (peers.length === 0) throw new RaftError("raft.bootstrap_refused", "must provide at least one peer to Bootstrap");
+    if (peers.length === 0)
+      throw new RaftError("raft.bootstrap_refused", "must provide at least one peer to Bootstrap");
     const { raft } = this;
     if (raft.log.storage.lastIndex() !== 0) throw new RaftError("raft.bootstrap_refused");
     // Nothing is stored yet, so the first Ready must show the hard state.
@@ -69,7 +78,9 @@ export class RawNode {
     this.shownVote = NONE;
     this.shownCommit = 0;
     raft.becomeFollower(1, NONE);
-    const changes = peers.map(({ id, context }) => ConfChange.create({ type: ConfChangeType.ConfChangeAddNode, nodeId: id, context }));
+    const changes = peers.map(({ id, context }) =>
+      ConfChange.create({ type: ConfChangeType.ConfChangeAddNode, nodeId: id, context }),
+    );
     const entries = changes.map((change, at) => ({
       term: 1,
       index: at + 1,
@@ -92,7 +103,9 @@ export class RawNode {
    */
   emptyTicks(): number {
     const { role, lead, electionTimeout, electionElapsed } = this.raft;
-    return role === "StateFollower" && lead !== NONE ? Math.max(0, Math.floor(electionTimeout / 2) - electionElapsed) : 0;
+    return role === "StateFollower" && lead !== NONE
+      ? Math.max(0, Math.floor(electionTimeout / 2) - electionElapsed)
+      : 0;
   }
 
   /** Starts an election now, whatever the clock says; ignored by a leader and by whoever may not lead. */

@@ -124,7 +124,10 @@ function handleRejection(raft: RaftState, message: Message, progress: Progress):
   const debug = raft.speaks("debug");
   if (debug) {
     const hint = `(rejected, hint: (index ${message.rejectHint}, term ${message.logTerm}))`;
-    raft.logger.log("debug", `${raft.hexId} received MsgAppResp${hint} from ${hex(message.from)} for index ${message.index}`);
+    raft.logger.log(
+      "debug",
+      `${raft.hexId} received MsgAppResp${hint} from ${hex(message.from)} for index ${message.index}`,
+    );
   }
   let probe = message.rejectHint;
   if (message.logTerm > 0) {

@@ -89,7 +89,8 @@ export function statusOf(raft: RaftState): Status {
   return {
     ...basicStatusOf(raft),
     configuration: tracker.configuration,
-    progress: raft.role === "StateLeader" ? tracker.members.map(([id, progress]) => progressStatusOf(id, progress)) : [],
+    progress:
+      raft.role === "StateLeader" ? tracker.members.map(([id, progress]) => progressStatusOf(id, progress)) : [],
     votes: new Map(tracker.votes),
     electionElapsed: raft.electionElapsed,
     electionTimeout: raft.electionTimeout,

@@ -28,9 +28,22 @@ describe("the unstable tail", () => {
     const empty = unstable(5);
     expect([empty.firstIndex(), empty.lastIndex(), empty.term(5)]).toEqual([undefined, undefined, undefined]);
     const tail = unstable(5, 1, 2);
-    expect([tail.firstIndex(), tail.lastIndex(), tail.term(4), tail.term(5), tail.term(6), tail.term(7)]).toEqual([undefined, 6, undefined, 1, 2, undefined]);
+    expect([tail.firstIndex(), tail.lastIndex(), tail.term(4), tail.term(5), tail.term(6), tail.term(7)]).toEqual([
+      undefined,
+      6,
+      undefined,
+      1,
+      2,
+      undefined,
+    ]);
     tail.restore(snapshot(9, 3));
-    expect([tail.firstIndex(), tail.lastIndex(), tail.term(8), tail.term(9), tail.term(10)]).toEqual([10, 9, undefined, 3, undefined]);
+    expect([tail.firstIndex(), tail.lastIndex(), tail.term(8), tail.term(9), tail.term(10)]).toEqual([
+      10,
+      9,
+      undefined,
+      3,
+      undefined,
+    ]);
   });
 
   test("hands entries out once, later ones in a later turn", () => {
@@ -56,12 +69,15 @@ describe("the unstable tail", () => {
     { what: "in the middle", from: 6, offset: 5, terms: [1, 2], inProgress: 6 },
     { what: "at the start", from: 5, offset: 5, terms: [2], inProgress: 5 },
     { what: "before the start", from: 3, offset: 3, terms: [2], inProgress: 3 },
-  ])("appending $what keeps what comes before and takes the rest back from the writer", ({ from, offset, terms, inProgress }) => {
-    const tail = unstable(5, 1, 1, 1);
-    tail.acceptInProgress();
-    tail.truncateAndAppend(entries(from, 2));
-    expect([tail.offset, termsOf(tail), tail.offsetInProgress]).toEqual([offset, terms, inProgress]);
-  });
+  ])(
+    "appending $what keeps what comes before and takes the rest back from the writer",
+    ({ from, offset, terms, inProgress }) => {
+      const tail = unstable(5, 1, 1, 1);
+      tail.acceptInProgress();
+      tail.truncateAndAppend(entries(from, 2));
+      expect([tail.offset, termsOf(tail), tail.offsetInProgress]).toEqual([offset, terms, inProgress]);
+    },
+  );
 
   test("refuses a gap", () => {
     expect(() => unstable(5, 1).truncateAndAppend(entries(7, 1))).toThrow(InvariantError);

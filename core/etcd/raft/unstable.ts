@@ -75,7 +75,10 @@ export class Unstable {
       return;
     }
     if (held !== term) {
-      this.info(() => `entry at (index,term)=(${index},${term}) mismatched with entry at (${index},${held}) in unstable log; ignoring`);
+      this.info(
+        () =>
+          `entry at (index,term)=(${index},${term}) mismatched with entry at (${index},${held}) in unstable log; ignoring`,
+      );
       return;
     }
     const count = index + 1 - this.offset;

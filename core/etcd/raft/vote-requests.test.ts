@@ -1,10 +1,21 @@
 import { describe, expect, it } from "vitest";
-import { ConfState, Entry, type Message, MessageType, Snapshot, SnapshotMetadata } from "../../base/proto/gen/raftpb.ts";
+import {
+  ConfState,
+  Entry,
+  type Message,
+  MessageType,
+  Snapshot,
+  SnapshotMetadata,
+} from "../../base/proto/gen/raftpb.ts";
 import { APPEND_THREAD, MemoryStorage, RawNode, votesAfterAppend } from "./index.ts";
 
 function candidate(preVote = false): RawNode {
   const storage = new MemoryStorage();
-  storage.applySnapshot(Snapshot.create({ metadata: SnapshotMetadata.create({ index: 1, term: 1, confState: ConfState.create({ voters: [1n, 2n, 3n] }) }) }));
+  storage.applySnapshot(
+    Snapshot.create({
+      metadata: SnapshotMetadata.create({ index: 1, term: 1, confState: ConfState.create({ voters: [1n, 2n, 3n] }) }),
+    }),
+  );
   return new RawNode({
     id: 1n,
     electionTick: 10,
@@ -55,7 +66,9 @@ describe("requests for votes with asynchronous writes", () => {
 
   it("a Ready without a write gets one that carries them; one without votes stays as it is", () => {
     const vote = messageOf(MessageType.MsgVote, 1n);
-    expect(votesAfterAppend([vote])).toMatchObject([{ type: MessageType.MsgStorageAppend, to: APPEND_THREAD, responses: [{ type: MessageType.MsgVote }] }]);
+    expect(votesAfterAppend([vote])).toMatchObject([
+      { type: MessageType.MsgStorageAppend, to: APPEND_THREAD, responses: [{ type: MessageType.MsgVote }] },
+    ]);
     const node = candidate(true);
     node.campaign();
     const { messages } = node.ready();

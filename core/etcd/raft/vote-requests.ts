@@ -17,7 +17,8 @@ export function votesAfterAppend(messages: readonly Message[]): readonly Message
   if (votes.length === 0) return messages;
   const rest = messages.filter(({ type }) => type !== MessageType.MsgVote);
   const at = rest.findLastIndex(({ to }) => to === APPEND_THREAD);
-  const append = rest[at] ?? Message.create({ type: MessageType.MsgStorageAppend, to: APPEND_THREAD, from: votes[0]!.from });
+  const append =
+    rest[at] ?? Message.create({ type: MessageType.MsgStorageAppend, to: APPEND_THREAD, from: votes[0]!.from });
   const held = { ...append, responses: [...append.responses, ...votes] };
   return at < 0 ? [...rest, held] : rest.with(at, held);
 }

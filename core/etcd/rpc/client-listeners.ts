@@ -6,7 +6,13 @@
 import { rmSync } from "node:fs";
 import type { Socket } from "node:net";
 import { type HostAddressBook, plainAddressBook } from "../../base/platform/address-book.ts";
-import { isEverywhere, listenerAddress, listenFailure, ListeningPlaces, socketAddress } from "../../base/platform/listening.ts";
+import {
+  isEverywhere,
+  listenerAddress,
+  listenFailure,
+  ListeningPlaces,
+  socketAddress,
+} from "../../base/platform/listening.ts";
 import { openFilesMax } from "../../base/platform/node/open-files.ts";
 import { type Log, silentLog } from "../server/log.ts";
 import { rejectionLine } from "../../base/tls/rejection-fields.ts";
@@ -58,7 +64,12 @@ export class ClientListener {
           const { level, fields } = rejectionLine(rejection);
           log[level]("rejected connection on client endpoint", fields);
         },
-        unreadable: (error) => log.warn("failed to create peer certificate", { "cert-file": tls!.certFile, "key-file": tls!.keyFile, error }),
+        unreadable: (error) =>
+          log.warn("failed to create peer certificate", {
+            "cert-file": tls!.certFile,
+            "key-file": tls!.keyFile,
+            error,
+          }),
       });
     this.port = new ClientPort(
       { http2: (socket) => this.handlers.http2(socket), http1: (socket) => this.handlers.http1(socket) },
@@ -67,13 +78,19 @@ export class ClientListener {
   }
 
   /** @throws TlsError, or the system's error in Go's words with its code */
-  static async bind(traffic: Traffic, targets: readonly ListenTarget[], options: ClientListenOptions): Promise<ClientListener> {
+  static async bind(
+    traffic: Traffic,
+    targets: readonly ListenTarget[],
+    options: ClientListenOptions,
+  ): Promise<ClientListener> {
     const listener = new ClientListener(targets[0]!, traffic, targets, options);
     const { at } = listener.target;
     // what an earlier life has left there would be in the way
     if ("path" in at) rmSync(at.path, { force: true });
     try {
-      await listener.port.listen("path" in at ? at : { ...socketAddress(at), ...(options.reusePort === true ? { reusePort: true } : {}) });
+      await listener.port.listen(
+        "path" in at ? at : { ...socketAddress(at), ...(options.reusePort === true ? { reusePort: true } : {}) },
+      );
     } catch (error) {
       throw listenFailure(error as NodeJS.ErrnoException, listener.target.written, "path" in at ? "unix" : "tcp");
     }
@@ -83,7 +100,9 @@ export class ClientListener {
   /** host:port as its host sees it, with the port that was given out, or the socket's path */
   get address(): string {
     const { address, written } = this.target;
-    return address === undefined ? written : listenerAddress({ host: address.host, port: address.port === 0 ? this.port.port : address.port });
+    return address === undefined
+      ? written
+      : listenerAddress({ host: address.host, port: address.port === 0 ? this.port.port : address.port });
   }
 
   /** Connections beyond so many at a time are closed at once. */
@@ -103,7 +122,12 @@ export class ClientListener {
 }
 
 /** What ALPN may choose, the preferred one first. */
-const PROTOCOLS: Readonly<Record<Traffic, readonly string[]>> = { "grpc+http": ["h2", "http/1.1"], grpc: ["h2"], http: ["http/1.1"], metrics: ["http/1.1"] };
+const PROTOCOLS: Readonly<Record<Traffic, readonly string[]>> = {
+  "grpc+http": ["h2", "http/1.1"],
+  grpc: ["h2"],
+  http: ["http/1.1"],
+  metrics: ["http/1.1"],
+};
 
 /** Files that a member opens for itself, its peers among them: clients never take those (etcd's reservedInternalFDNum). */
 const RESERVED_FILES = 150;
@@ -112,7 +136,10 @@ const RESERVED_FILES = 150;
 function connectionsMax(log: Log): number | undefined {
   const limit = openFilesMax();
   if (limit === undefined || limit > RESERVED_FILES) return limit === undefined ? undefined : limit - RESERVED_FILES;
-  log.warn("file descriptor limit of etcd process is too low; please set higher", { limit, "recommended-limit": RESERVED_FILES });
+  log.warn("file descriptor limit of etcd process is too low; please set higher", {
+    limit,
+    "recommended-limit": RESERVED_FILES,
+  });
   return Math.max(1, Math.floor(limit / 4));
 }
 
@@ -124,18 +151,30 @@ export async function bindClients(options: ClientListenOptions): Promise<ClientL
   const book = options.addressBook ?? plainAddressBook;
   const all = [...listenUrls, ...listenHttpUrls].map((url) => ({ url, target: listenTarget(url, book) }));
   for (const { url, target } of all) {
-    if (target.secure && !haveTls) throw new TlsError(`TLS key/cert (--cert-file, --key-file) must be provided for client url ${url} with HTTPS scheme`);
+    if (target.secure && !haveTls)
+      throw new TlsError(
+        `TLS key/cert (--cert-file, --key-file) must be provided for client url ${url} with HTTPS scheme`,
+      );
     if (target.secure) continue;
-    if (haveTls) log.warn("scheme is http or unix while key and cert files are present; ignoring key and cert files", { "client-url": url });
+    if (haveTls)
+      log.warn("scheme is http or unix while key and cert files are present; ignoring key and cert files", {
+        "client-url": url,
+      });
     if (tls?.clientCertAuth === true)
-      log.warn("scheme is http or unix while --client-cert-auth is enabled; ignoring client cert auth for this URL", { "client-url": url });
+      log.warn("scheme is http or unix while --client-cert-auth is enabled; ignoring client cert auth for this URL", {
+        "client-url": url,
+      });
   }
   const byAddress = new Map<string, { readonly httpOnly: boolean; readonly targets: ListenTarget[] }>();
   for (const [at, { url, target }] of all.entries()) {
     const httpOnly = at >= listenUrls.length;
     // names of one address, as 127.0.0.1 and a host's own are in a lab, are one port; "all addresses" is refused beside one of them, as on any host
     const place =
-      "path" in target.at ? target.at.path : isEverywhere(target.address?.host ?? "") ? `all, ${target.written}` : `${target.at.host}:${target.at.port}`;
+      "path" in target.at
+        ? target.at.path
+        : isEverywhere(target.address?.host ?? "")
+          ? `all, ${target.written}`
+          : `${target.at.host}:${target.at.port}`;
     // a port of 0 is another port each time
     const address = /:0$/.test(target.written) ? `${target.written} ${at}` : place;
     const same = byAddress.get(address);
@@ -148,7 +187,11 @@ export async function bindClients(options: ClientListenOptions): Promise<ClientL
   const bound: ClientListener[] = [];
   try {
     for (const { httpOnly, targets } of byAddress.values()) {
-      const listener = await ClientListener.bind(httpOnly ? "http" : listenHttpUrls.length > 0 ? "grpc" : "grpc+http", targets, options);
+      const listener = await ClientListener.bind(
+        httpOnly ? "http" : listenHttpUrls.length > 0 ? "grpc" : "grpc+http",
+        targets,
+        options,
+      );
       if (room !== undefined) listener.admit(room);
       bound.push(listener);
     }

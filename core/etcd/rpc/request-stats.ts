@@ -29,7 +29,15 @@ export class RequestStats {
   }
 
   /** @param begun what `now` said when the call came */
-  ended(begun: number, call: Call, method: Named, request: unknown, requestBytes: number, response: unknown, responseBytes: number): void {
+  ended(
+    begun: number,
+    call: Call,
+    method: Named,
+    request: unknown,
+    requestBytes: number,
+    response: unknown,
+    responseBytes: number,
+  ): void {
     const tookMs = performance.now() - begun;
     const all = this.log.enabled("debug");
     if (!all && tookMs <= this.warningMs) return;
@@ -58,11 +66,19 @@ function countsOf({ service, name }: Named, request: unknown, response: unknown)
     }
     case "Put": {
       const { key, value, lease } = request as pb.PutRequest;
-      return { requestCount: 1, responseCount: 0, content: `key:${text(key)} value_size:${value.length} ${lease === 0n ? "" : `lease:${lease} `}` };
+      return {
+        requestCount: 1,
+        responseCount: 0,
+        content: `key:${text(key)} value_size:${value.length} ${lease === 0n ? "" : `lease:${lease} `}`,
+      };
     }
     case "DeleteRange": {
       const { key, rangeEnd } = request as pb.DeleteRangeRequest;
-      return { requestCount: 0, responseCount: (response as pb.DeleteRangeResponse).deleted, content: `key:${text(key)} ${end(rangeEnd)}` };
+      return {
+        requestCount: 0,
+        responseCount: (response as pb.DeleteRangeResponse).deleted,
+        content: `key:${text(key)} ${end(rangeEnd)}`,
+      };
     }
     case "Txn": {
       const { compare, success, failure } = request as pb.TxnRequest;

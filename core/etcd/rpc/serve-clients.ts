@@ -11,7 +11,13 @@ import { type Log, silentLog } from "../server/log.ts";
 import type { VisitorRules } from "../../base/platform/web-visitors.ts";
 import type { KeepaliveLimits } from "./grpc/ping-guard.ts";
 import { routesOf } from "./grpc/route.ts";
-import { type ClientListenOptions, type ClientListener, type Traffic, bindClients, bindMetrics } from "./client-listeners.ts";
+import {
+  type ClientListenOptions,
+  type ClientListener,
+  type Traffic,
+  bindClients,
+  bindMetrics,
+} from "./client-listeners.ts";
 import { newGateway } from "./gateway/gateway.ts";
 import { addGateway } from "./gateway/over-http.ts";
 import { Carrier } from "./grpc/carrier.ts";
@@ -111,13 +117,15 @@ export async function serveClients(server: EtcdServer, options: ServeOptions): P
   const carrier = new Carrier(routes, {
     limits,
     keepalive: options.keepalive ?? { minTimeMs: 5000, intervalMs: 7_200_000, timeoutMs: 20_000 },
-    onConnectionError: (error, peer) => log.debug("client connection failed", { error: error.message, "remote-addr": peer }),
+    onConnectionError: (error, peer) =>
+      log.debug("client connection failed", { error: error.message, "remote-addr": peer }),
     ...headerTrace(process.env),
   });
   const sources: MetricSources = { server, routes, builder, handling, watchTimes, health: [], scrapes: new Scrapes() };
   const common = {
     visitors: options.visitors,
-    onDefect: (error: unknown, path: string) => log.warn("HTTP request failed", { path, error: error instanceof Error ? error.message : String(error) }),
+    onDefect: (error: unknown, path: string) =>
+      log.warn("HTTP request failed", { path, error: error instanceof Error ? error.message : String(error) }),
   };
   const http = new Http1Server({
     ...common,
@@ -158,9 +166,18 @@ export async function serveClients(server: EtcdServer, options: ServeOptions): P
     const { traffic } = listener;
     listener.serve({
       http2: traffic.startsWith("grpc")
-        ? (socket) => carrier.accept(socket, traffic === "grpc+http" && socket instanceof TLSSocket ? bridgeFor(socket) : undefined)
+        ? (socket) =>
+            carrier.accept(
+              socket,
+              traffic === "grpc+http" && socket instanceof TLSSocket ? bridgeFor(socket) : undefined,
+            )
         : refuse,
-      http1: traffic === "metrics" ? (socket) => metricsHttp.accept(socket) : traffic === "grpc" ? refuse : (socket) => http.accept(socket),
+      http1:
+        traffic === "metrics"
+          ? (socket) => metricsHttp.accept(socket)
+          : traffic === "grpc"
+            ? refuse
+            : (socket) => http.accept(socket),
     });
   };
   const ofClients = listeners.filter(({ traffic }) => traffic !== "metrics");
@@ -175,12 +192,26 @@ export async function serveClients(server: EtcdServer, options: ServeOptions): P
   return { addresses: listeners.map(({ address }) => address), served, release, drain, close };
 }
 
-function buildServices(server: EtcdServer, options: ServeOptions, limits: CarrierLimits, watchTimes: WatchTimes): ServiceBuilder {
+function buildServices(
+  server: EtcdServer,
+  options: ServeOptions,
+  limits: CarrierLimits,
+  watchTimes: WatchTimes,
+): ServiceBuilder {
   const log = options.log ?? silentLog;
-  const builder = new ServiceBuilder(server, options.electionTimeoutMs ?? 1000, new RequestStats(log, options.warningUnaryMs ?? 300));
+  const builder = new ServiceBuilder(
+    server,
+    options.electionTimeoutMs ?? 1000,
+    new RequestStats(log, options.warningUnaryMs ?? 300),
+  );
   addKv(builder, options.maxTxnOps ?? 128);
   addRangeStream(builder, options.maxRequestBytes ?? MAX_REQUEST_BYTES);
-  addWatch(builder, { fragmentBytesMax: limits.receiveBytesMax, progressIntervalMs: options.watchProgressNotifyIntervalMs ?? 600_000 }, watchTimes, log);
+  addWatch(
+    builder,
+    { fragmentBytesMax: limits.receiveBytesMax, progressIntervalMs: options.watchProgressNotifyIntervalMs ?? 600_000 },
+    watchTimes,
+    log,
+  );
   addLease(builder);
   addCluster(builder);
   addAuth(builder);
@@ -190,7 +221,13 @@ function buildServices(server: EtcdServer, options: ServeOptions, limits: Carrie
   return builder;
 }
 
-function addPages(http: Http1Server, sources: MetricSources, limits: CarrierLimits, options: ServeOptions, log: Log): void {
+function addPages(
+  http: Http1Server,
+  sources: MetricSources,
+  limits: CarrierLimits,
+  options: ServeOptions,
+  log: Log,
+): void {
   const { server, routes } = sources;
   sources.health.push(addHealth(http, server, log));
   addVersion(http, server);

@@ -88,7 +88,10 @@ export class ServiceBuilder {
         const begun = stats.now();
         const request = decode(requests, bytes);
         this.admit(call, "unary", method, request);
-        const encode = (response: Response, encoded = encodeInTurns(responses, finish(response), nextTurn)): Buffer | Promise<Buffer> => {
+        const encode = (
+          response: Response,
+          encoded = encodeInTurns(responses, finish(response), nextTurn),
+        ): Buffer | Promise<Buffer> => {
           if (encoded instanceof Promise) return encoded.then((whole) => encode(response, whole));
           stats.ended(begun, call, method, request, bytes.length, response, encoded.length);
           return encoded;
@@ -101,7 +104,12 @@ export class ServiceBuilder {
 
   serverStream<Request, Response>(
     method: MethodInfo<Request, Response>,
-    handle: (request: Request, send: (response: Response) => Promise<void> | undefined, context: RequestContext, call: StreamCall) => Promise<void>,
+    handle: (
+      request: Request,
+      send: (response: Response) => Promise<void> | undefined,
+      context: RequestContext,
+      call: StreamCall,
+    ) => Promise<void>,
   ): void {
     this.handlers.set(pathOf(method), {
       kind: "server-stream",
@@ -140,7 +148,8 @@ export class ServiceBuilder {
     const { metadata } = call;
     const version = metadata["client-api-version"] ?? "unknown";
     // header values are latin1 strings in Node; what is not ASCII must be UTF-8
-    if (/[^ -~]/.test(version) && Buffer.from(version, "latin1").toString("utf8").includes("\ufffd")) throw new EtcdError("InvalidClientApiVersion");
+    if (/[^ -~]/.test(version) && Buffer.from(version, "latin1").toString("utf8").includes("\ufffd"))
+      throw new EtcdError("InvalidClientApiVersion");
     this.countVersion(version, type);
     if (metadata["hasleader"] === "true" && server.leader() === 0n) throw new EtcdError("NoLeader");
   }

@@ -13,7 +13,9 @@ function callOf(metadata: Metadata, peer = "127.0.0.1:4711", signal = new AbortC
 /** Handles one call of each kind through a tracing of its own. */
 async function spansOf(perMillion: number, handler: Handler, call: Call, times = 1): Promise<Span[]> {
   const spans: Span[] = [];
-  const traced = new Tracing(perMillion, (span) => spans.push(span)).trace(new Map([[call.path, handler]])).get(call.path)!;
+  const traced = new Tracing(perMillion, (span) => spans.push(span))
+    .trace(new Map([[call.path, handler]]))
+    .get(call.path)!;
   for (let at = 0; at < times; at++) {
     try {
       if (traced.kind === "unary") await traced.handle(Buffer.from("ask"), call);
@@ -76,7 +78,11 @@ describe("spans of calls", () => {
   it("what is this side's fault is a failure, what is the caller's is only a status", async () => {
     const [ours] = await spansOf(1_000_000, throws(new StatusError(Code.Unavailable, "no leader")), callOf({}));
     expect([ours!.failure, ours!.attributes.at(-1)]).toEqual(["no leader", ["rpc.grpc.status_code", 14]]);
-    const [theirs] = await spansOf(1_000_000, throws(new StatusError(Code.InvalidArgument, "key is not provided")), callOf({}));
+    const [theirs] = await spansOf(
+      1_000_000,
+      throws(new StatusError(Code.InvalidArgument, "key is not provided")),
+      callOf({}),
+    );
     expect([theirs!.failure, theirs!.attributes.at(-1)]).toEqual([undefined, ["rpc.grpc.status_code", 3]]);
     expect(theirs!.attributes).toHaveLength(4);
     const [defect] = await spansOf(1_000_000, throws(new TypeError("x")), callOf({}));
@@ -97,8 +103,16 @@ describe("spans of calls", () => {
   });
 
   it("of the caller's span they are children, and it decides whether they are kept", async () => {
-    const [span] = await spansOf(0, answers, callOf({ traceparent: `00-${traceId}-${parentId}-01`, tracestate: "a=1" }));
-    expect([span!.traceId.toString("hex"), span!.parentId!.toString("hex"), span!.traceState]).toEqual([traceId, parentId, "a=1"]);
+    const [span] = await spansOf(
+      0,
+      answers,
+      callOf({ traceparent: `00-${traceId}-${parentId}-01`, tracestate: "a=1" }),
+    );
+    expect([span!.traceId.toString("hex"), span!.parentId!.toString("hex"), span!.traceState]).toEqual([
+      traceId,
+      parentId,
+      "a=1",
+    ]);
     expect(await spansOf(1_000_000, answers, callOf({ traceparent: `00-${traceId}-${parentId}-00` }))).toEqual([]);
     // a later version may have more to say
     expect(await spansOf(0, answers, callOf({ traceparent: `01-${traceId}-${parentId}-01-more` }))).toHaveLength(1);

@@ -36,7 +36,14 @@ interface Parent {
 type Begun = Pick<Span, "traceId" | "spanId" | "parentId" | "traceState" | "begun">;
 
 /** Codes that are the server's doing (otelgrpc, serverStatus). */
-const serverFaults: ReadonlySet<number> = new Set([Code.Unknown, Code.DeadlineExceeded, Code.Unimplemented, Code.Internal, Code.Unavailable, Code.DataLoss]);
+const serverFaults: ReadonlySet<number> = new Set([
+  Code.Unknown,
+  Code.DeadlineExceeded,
+  Code.Unimplemented,
+  Code.Internal,
+  Code.Unavailable,
+  Code.DataLoss,
+]);
 
 export class Tracing {
   /** trace ids whose last eight bytes, halved, are below it are kept */
@@ -56,10 +63,17 @@ export class Tracing {
   }
 
   private traced(handler: Handler): Handler {
-    if (handler.kind === "unary") return { kind: "unary", handle: (request, call) => this.around(call, true, () => handler.handle(request, call)) };
+    if (handler.kind === "unary")
+      return { kind: "unary", handle: (request, call) => this.around(call, true, () => handler.handle(request, call)) };
     if (handler.kind === "server-stream")
-      return { kind: "server-stream", handle: (request, call) => Promise.resolve(this.around(call, false, () => handler.handle(request, call))) };
-    return { kind: "bidirectional", handle: (call) => Promise.resolve(this.around(call, false, () => handler.handle(call))) };
+      return {
+        kind: "server-stream",
+        handle: (request, call) => Promise.resolve(this.around(call, false, () => handler.handle(request, call))),
+      };
+    return {
+      kind: "bidirectional",
+      handle: (call) => Promise.resolve(this.around(call, false, () => handler.handle(call))),
+    };
   }
 
   private around<T>(call: Call, unary: boolean, work: () => Promise<T> | T): Promise<T> | T {
@@ -97,7 +111,14 @@ export class Tracing {
   private end(begun: Begun, { path, peer, signal }: Call, unary: boolean, error: unknown): void {
     const name = path.slice(1);
     const slash = name.lastIndexOf("/");
-    const code = error === undefined ? (!unary && signal.aborted ? Code.Canceled : Code.OK) : error instanceof StatusError ? error.code : Code.Unknown;
+    const code =
+      error === undefined
+        ? !unary && signal.aborted
+          ? Code.Canceled
+          : Code.OK
+        : error instanceof StatusError
+          ? error.code
+          : Code.Unknown;
     this.take({
       ...begun,
       name,
@@ -121,15 +142,21 @@ function parentOf({ traceparent }: Metadata): Parent | undefined {
   const match = /^([0-9a-f]{2})-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})(-.*)?$/.exec(traceparent);
   if (match === null) return undefined;
   const [, version, traceId = "", spanId = "", flags = "", rest] = match;
-  if (version === "ff" || (version === "00" && rest !== undefined) || /^0+$/.test(traceId) || /^0+$/.test(spanId)) return undefined;
-  return { traceId: Buffer.from(traceId, "hex"), spanId: Buffer.from(spanId, "hex"), sampled: (Number.parseInt(flags, 16) & 1) === 1 };
+  if (version === "ff" || (version === "00" && rest !== undefined) || /^0+$/.test(traceId) || /^0+$/.test(spanId))
+    return undefined;
+  return {
+    traceId: Buffer.from(traceId, "hex"),
+    spanId: Buffer.from(spanId, "hex"),
+    sampled: (Number.parseInt(flags, 16) & 1) === 1,
+  };
 }
 
 function peerAttributes(peer: string): Span["attributes"] {
   const match = /^(.*):(\d+)$/.exec(peer);
   if (match === null) return [];
   const host = match[1]!.replace(/^\[(.*)\]$/, "$1");
-  const [address, port] = isIP(host) === 0 && host !== "" ? ["net.peer.name", "net.peer.port"] : ["net.sock.peer.addr", "net.sock.peer.port"];
+  const [address, port] =
+    isIP(host) === 0 && host !== "" ? ["net.peer.name", "net.peer.port"] : ["net.sock.peer.addr", "net.sock.peer.port"];
   return [
     [address!, host === "" ? "127.0.0.1" : host],
     [port!, Number(match[2])],

@@ -112,15 +112,27 @@ export interface AuthCalls {
   userGet(request: pb.AuthUserGetRequest, context: RequestContext): Promise<pb.AuthUserGetResponse>;
   userList(request: pb.AuthUserListRequest, context: RequestContext): Promise<pb.AuthUserListResponse>;
   userDelete(request: pb.AuthUserDeleteRequest, context: RequestContext): Promise<pb.AuthUserDeleteResponse>;
-  userChangePassword(request: pb.AuthUserChangePasswordRequest, context: RequestContext): Promise<pb.AuthUserChangePasswordResponse>;
+  userChangePassword(
+    request: pb.AuthUserChangePasswordRequest,
+    context: RequestContext,
+  ): Promise<pb.AuthUserChangePasswordResponse>;
   userGrantRole(request: pb.AuthUserGrantRoleRequest, context: RequestContext): Promise<pb.AuthUserGrantRoleResponse>;
-  userRevokeRole(request: pb.AuthUserRevokeRoleRequest, context: RequestContext): Promise<pb.AuthUserRevokeRoleResponse>;
+  userRevokeRole(
+    request: pb.AuthUserRevokeRoleRequest,
+    context: RequestContext,
+  ): Promise<pb.AuthUserRevokeRoleResponse>;
   roleAdd(request: pb.AuthRoleAddRequest, context: RequestContext): Promise<pb.AuthRoleAddResponse>;
   roleGet(request: pb.AuthRoleGetRequest, context: RequestContext): Promise<pb.AuthRoleGetResponse>;
   roleList(request: pb.AuthRoleListRequest, context: RequestContext): Promise<pb.AuthRoleListResponse>;
   roleDelete(request: pb.AuthRoleDeleteRequest, context: RequestContext): Promise<pb.AuthRoleDeleteResponse>;
-  roleGrantPermission(request: pb.AuthRoleGrantPermissionRequest, context: RequestContext): Promise<pb.AuthRoleGrantPermissionResponse>;
-  roleRevokePermission(request: pb.AuthRoleRevokePermissionRequest, context: RequestContext): Promise<pb.AuthRoleRevokePermissionResponse>;
+  roleGrantPermission(
+    request: pb.AuthRoleGrantPermissionRequest,
+    context: RequestContext,
+  ): Promise<pb.AuthRoleGrantPermissionResponse>;
+  roleRevokePermission(
+    request: pb.AuthRoleRevokePermissionRequest,
+    context: RequestContext,
+  ): Promise<pb.AuthRoleRevokePermissionResponse>;
 }
 
 export interface EtcdServer extends MemberFacts {
@@ -154,5 +166,9 @@ export interface MetricSample {
   /** counter and gauge */
   readonly value?: number;
   readonly histogram?: Histogram;
-  readonly summary?: { readonly quantiles: readonly (readonly [number, number])[]; readonly sum: number; readonly count: number };
+  readonly summary?: {
+    readonly quantiles: readonly (readonly [number, number])[];
+    readonly sum: number;
+    readonly count: number;
+  };
 }

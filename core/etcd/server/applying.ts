@@ -107,7 +107,8 @@ export class Applying {
     for (let at = 0; at < entries.length; at++) {
       const entry = entries[at]!;
       if (entry.index <= this.index) continue;
-      if (entry.index > this.index + 1) throw new Error(`unexpected committed entry index ${entry.index}; applied is ${this.index}`);
+      if (entry.index > this.index + 1)
+        throw new Error(`unexpected committed entry index ${entry.index}; applied is ${this.index}`);
       const rest = this.applyOne(entry);
       if (rest !== undefined) await rest;
       // the clock is not asked for every small entry
@@ -170,7 +171,10 @@ export class Applying {
         return applied;
       }
     } else if (entry.type === EntryType.EntryConfChange) this.applyConfChange(entry, fresh);
-    else throw new Error(`unknown entry type ${entry.type} at index ${entry.index}; must be either EntryNormal or EntryConfChange`);
+    else
+      throw new Error(
+        `unknown entry type ${entry.type} at index ${entry.index}; must be either EntryNormal or EntryConfChange`,
+      );
     this.passed(entry, fresh);
     return undefined;
   }
@@ -220,7 +224,11 @@ export class Applying {
     const success = error === undefined || (error instanceof EtcdError && error.reason === "Compacted");
     meters.applied.observe(operationOf(request), success, (clock.monotonic() - begun) / 1000);
     if (result === undefined) return;
-    if (result.error instanceof EtcdError && result.error.reason === "NoSpace" && !this.parts.alarms.isRaised(AlarmType.NOSPACE)) {
+    if (
+      result.error instanceof EtcdError &&
+      result.error.reason === "NoSpace" &&
+      !this.parts.alarms.isRaised(AlarmType.NOSPACE)
+    ) {
       this.parts.log.warn("message exceeded backend quota; raising alarm", { error: result.error.message });
       void this.listener.raiseNoSpace().then(() => proposals.answer(id, result));
       return;
@@ -248,17 +256,30 @@ export class Applying {
     this.confState = applyToRaft(change);
     consistentIndex.setConfState(this.confState);
     cluster.apply(change, true);
-    log.info("applied a configuration change through raft", { "raft-conf-change-node-id": hex(change.nodeId), index: entry.index });
+    log.info("applied a configuration change through raft", {
+      "raft-conf-change-node-id": hex(change.nodeId),
+      index: entry.index,
+    });
     this.changed.push({ id: change.id, result: {} });
     this.listener.onConfChange(change);
-    if (change.type === ConfChangeType.ConfChangeRemoveNode && change.nodeId === cluster.localId) this.listener.onSelfRemoved();
+    if (change.type === ConfChangeType.ConfChangeRemoveNode && change.nodeId === cluster.localId)
+      this.listener.onSelfRemoved();
   }
 }
 
 /** The part of a request that holds a password and no hash of it. */
-function passwordIn({ authUserAdd, authUserChangePassword }: InternalRaftRequest): { readonly password: string; hashedPassword: string } | undefined {
+function passwordIn({
+  authUserAdd,
+  authUserChangePassword,
+}: InternalRaftRequest): { readonly password: string; hashedPassword: string } | undefined {
   const part = authUserAdd ?? authUserChangePassword;
-  if (part === undefined || part.password === "" || part.hashedPassword !== "" || authUserAdd?.options?.noPassword === true) return undefined;
+  if (
+    part === undefined ||
+    part.password === "" ||
+    part.hashedPassword !== "" ||
+    authUserAdd?.options?.noPassword === true
+  )
+    return undefined;
   return part;
 }
 

@@ -29,7 +29,9 @@ export async function askLeader<T>(
         log.debug("the leader did not answer", { url, error: (error as Error).message });
       }
     }
-    await standing.pause(Math.min(leftMs(), leader === undefined ? electionTicks(options) * options.heartbeatMs : RETRY_MS));
+    await standing.pause(
+      Math.min(leftMs(), leader === undefined ? electionTicks(options) * options.heartbeatMs : RETRY_MS),
+    );
     if (standing.stopping.aborted) throw new EtcdError("Stopped");
   }
 }

@@ -25,7 +25,8 @@ export class AuthGate {
     if (!auth.enabled) return undefined;
     if (context.root === true) return { username: "root", revision: auth.revision };
     const { token, commonName } = context;
-    if (token === undefined) return commonName === undefined ? undefined : { username: commonName, revision: auth.revision };
+    if (token === undefined)
+      return commonName === undefined ? undefined : { username: commonName, revision: auth.revision };
     const index = auth.tokens.indexOf(token);
     // etcd waits for the entry that the token names, and may then not know yet what the next one made
     const madeAt = index === undefined ? undefined : index + tokenLag(this.parts.state.cluster.version());
@@ -60,10 +61,15 @@ export class AuthGate {
    * @param check of the permissions
    * @throws EtcdError, AuthOldRevision also where users or roles changed since the token was made
    */
-  async read<T>(context: RequestContext, check: (info: AuthInfo | undefined) => void, get: () => T | Promise<T>): Promise<T> {
+  async read<T>(
+    context: RequestContext,
+    check: (info: AuthInfo | undefined) => void,
+    get: () => T | Promise<T>,
+  ): Promise<T> {
     const info = await this.identify(context);
     check(info);
-    if (info !== undefined && info.revision !== 0 && info.revision !== this.auth.revision) throw new EtcdError("AuthOldRevision");
+    if (info !== undefined && info.revision !== 0 && info.revision !== this.auth.revision)
+      throw new EtcdError("AuthOldRevision");
     return get();
   }
 
@@ -77,7 +83,11 @@ export class AuthGate {
     return this.checkLeases(ids, context, (info, key) => this.auth.checkRange(info, key, none));
   }
 
-  private async checkLeases(ids: readonly bigint[], context: RequestContext, check: (info: AuthInfo, key: Buffer) => void): Promise<void> {
+  private async checkLeases(
+    ids: readonly bigint[],
+    context: RequestContext,
+    check: (info: AuthInfo, key: Buffer) => void,
+  ): Promise<void> {
     const { auth } = this;
     if (!auth.enabled) return;
     const { revision } = auth;

@@ -42,7 +42,9 @@ describe("before the cluster's version is decided", () => {
   it("nothing goes into the log that would end a member of 3.4", async () => {
     const { proposed, auth } = youngMember();
     expect(await auth.status({}, context)).toMatchObject({ enabled: false });
-    await expect(auth.roleGrantPermission(AuthRoleGrantPermissionRequest.create({ name: "r" }), context)).rejects.toThrow("permission not given");
+    await expect(
+      auth.roleGrantPermission(AuthRoleGrantPermissionRequest.create({ name: "r" }), context),
+    ).rejects.toThrow("permission not given");
     expect(proposed).toEqual([]);
   });
 });

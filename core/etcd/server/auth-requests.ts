@@ -65,7 +65,10 @@ export class AuthRequests implements AuthCalls {
   }
 
   async userAdd(request: pb.AuthUserAddRequest, context: RequestContext): Promise<pb.AuthUserAddResponse> {
-    return this.propose({ authUserAdd: request.options?.noPassword === true ? request : await this.hashed(request) }, context);
+    return this.propose(
+      { authUserAdd: request.options?.noPassword === true ? request : await this.hashed(request) },
+      context,
+    );
   }
 
   userGet(request: pb.AuthUserGetRequest, context: RequestContext): Promise<pb.AuthUserGetResponse> {
@@ -80,15 +83,24 @@ export class AuthRequests implements AuthCalls {
     return this.propose({ authUserDelete: request }, context);
   }
 
-  async userChangePassword(request: pb.AuthUserChangePasswordRequest, context: RequestContext): Promise<pb.AuthUserChangePasswordResponse> {
-    return this.propose({ authUserChangePassword: request.password === "" ? request : await this.hashed(request) }, context);
+  async userChangePassword(
+    request: pb.AuthUserChangePasswordRequest,
+    context: RequestContext,
+  ): Promise<pb.AuthUserChangePasswordResponse> {
+    return this.propose(
+      { authUserChangePassword: request.password === "" ? request : await this.hashed(request) },
+      context,
+    );
   }
 
   userGrantRole(request: pb.AuthUserGrantRoleRequest, context: RequestContext): Promise<pb.AuthUserGrantRoleResponse> {
     return this.propose({ authUserGrantRole: request }, context);
   }
 
-  userRevokeRole(request: pb.AuthUserRevokeRoleRequest, context: RequestContext): Promise<pb.AuthUserRevokeRoleResponse> {
+  userRevokeRole(
+    request: pb.AuthUserRevokeRoleRequest,
+    context: RequestContext,
+  ): Promise<pb.AuthUserRevokeRoleResponse> {
     return this.propose({ authUserRevokeRole: request }, context);
   }
 
@@ -108,7 +120,10 @@ export class AuthRequests implements AuthCalls {
     return this.propose({ authRoleDelete: request }, context);
   }
 
-  async roleGrantPermission(request: pb.AuthRoleGrantPermissionRequest, context: RequestContext): Promise<pb.AuthRoleGrantPermissionResponse> {
+  async roleGrantPermission(
+    request: pb.AuthRoleGrantPermissionRequest,
+    context: RequestContext,
+  ): Promise<pb.AuthRoleGrantPermissionResponse> {
     // a 3.4 member would not survive it
     if (request.perm === undefined && this.beforeVersion35()) {
       await this.parts.gate.requireAdmin(context);
@@ -117,7 +132,10 @@ export class AuthRequests implements AuthCalls {
     return this.propose({ authRoleGrantPermission: request }, context);
   }
 
-  roleRevokePermission(request: pb.AuthRoleRevokePermissionRequest, context: RequestContext): Promise<pb.AuthRoleRevokePermissionResponse> {
+  roleRevokePermission(
+    request: pb.AuthRoleRevokePermissionRequest,
+    context: RequestContext,
+  ): Promise<pb.AuthRoleRevokePermissionResponse> {
     return this.propose({ authRoleRevokePermission: request }, context);
   }
 
@@ -130,14 +148,19 @@ export class AuthRequests implements AuthCalls {
     const { passwords, state } = this.parts;
     const hash = await passwords.hash(request.password, state.bcryptCost);
     await this.untilVersionIsDecided();
-    return { ...request, password: this.beforeVersion35() ? request.password : "", hashedPassword: hash.toString("base64") };
+    return {
+      ...request,
+      password: this.beforeVersion35() ? request.password : "",
+      hashedPassword: hash.toString("base64"),
+    };
   }
 
   /** That takes a moment after a new cluster's first election. Without waiting, the first password of any cluster might stand in its log. */
   private async untilVersionIsDecided(): Promise<void> {
     const { state, clock, options } = this.parts;
     const deadline = clock.monotonic() + requestTimeoutMs(options);
-    while (state.cluster.version() === undefined && clock.monotonic() < deadline) await new Promise<void>((resolve) => clock.after(VERSION_POLL_MS, resolve));
+    while (state.cluster.version() === undefined && clock.monotonic() < deadline)
+      await new Promise<void>((resolve) => clock.after(VERSION_POLL_MS, resolve));
   }
 
   /** Also while nobody knows. */

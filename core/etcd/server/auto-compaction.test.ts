@@ -11,7 +11,10 @@ describe("automatic compaction", () => {
     const clock = new ManualClock();
     const compacted: number[] = [];
     // one revision a minute
-    const host = { revision: () => clock.monotonic() / MINUTE + 1, compact: async (revision: number) => void compacted.push(revision) };
+    const host = {
+      revision: () => clock.monotonic() / MINUTE + 1,
+      compact: async (revision: number) => void compacted.push(revision),
+    };
     const compactor = new AutoCompactor({ mode: "periodic", retentionMs: 10 * MINUTE }, host, clock, silentLog);
     compactor.start();
     compactor.setLeading(true);

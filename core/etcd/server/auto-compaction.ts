@@ -92,7 +92,9 @@ export class AutoCompactor {
     const begun = this.clock.monotonic();
     const fields = {
       revision,
-      ...(this.mode.mode === "periodic" ? { "compact-period": printMs(this.mode.retentionMs) } : { "revision-compaction-retention": this.mode.retention }),
+      ...(this.mode.mode === "periodic"
+        ? { "compact-period": printMs(this.mode.retentionMs) }
+        : { "revision-compaction-retention": this.mode.retention }),
     };
     this.log.info(`starting auto ${this.mode.mode} compaction`, fields);
     try {
@@ -105,6 +107,9 @@ export class AutoCompactor {
     }
     this.lastRevision = revision;
     this.lastSuccess = this.clock.monotonic();
-    this.log.info(`completed auto ${this.mode.mode} compaction`, { ...fields, took: printMs(this.clock.monotonic() - begun) });
+    this.log.info(`completed auto ${this.mode.mode} compaction`, {
+      ...fields,
+      took: printMs(this.clock.monotonic() - begun),
+    });
   }
 }

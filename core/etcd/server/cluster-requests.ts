@@ -46,8 +46,17 @@ export class ClusterRequests {
   async update(request: pb.MemberUpdateRequest, context: RequestContext): Promise<pb.MemberUpdateResponse> {
     await this.parts.gate.requireAdmin(context);
     for (const url of request.peerURLs) this.parts.addressBook.stored?.register(url);
-    const changed = encodeMember({ id: request.ID, peerUrls: request.peerURLs, isLearner: false, name: "", clientUrls: [] });
-    await this.configure(ConfChange.create({ type: ConfChangeType.ConfChangeUpdateNode, nodeId: request.ID, context: changed }), context);
+    const changed = encodeMember({
+      id: request.ID,
+      peerUrls: request.peerURLs,
+      isLearner: false,
+      name: "",
+      clientUrls: [],
+    });
+    await this.configure(
+      ConfChange.create({ type: ConfChangeType.ConfChangeUpdateNode, nodeId: request.ID, context: changed }),
+      context,
+    );
     return pb.MemberUpdateResponse.create({ members: this.wireMembers() });
   }
 
@@ -71,7 +80,8 @@ export class ClusterRequests {
   async promoteHere(id: bigint, context: RequestContext): Promise<void> {
     await this.parts.gate.requireAdmin(context);
     const { state, loop, options, log } = this.parts;
-    if (!(await this.parts.applying.reaches(this.parts.standing.committed, 1000))) throw new EtcdError("TimeoutWaitAppliedIndex");
+    if (!(await this.parts.applying.reaches(this.parts.standing.committed, 1000)))
+      throw new EtcdError("TimeoutWaitAppliedIndex");
     const { progress } = loop.status();
     if (progress.length === 0) throw new EtcdError("NotLeader");
     const learner = progress.find((one) => one.id === id);
@@ -88,7 +98,10 @@ export class ClusterRequests {
       refused(log, "promote", id);
       throw new EtcdError("NotEnoughStarted");
     }
-    await this.configure(ConfChange.create({ type: ConfChangeType.ConfChangeAddNode, nodeId: id, context: encodePromotion(id) }), context);
+    await this.configure(
+      ConfChange.create({ type: ConfChangeType.ConfChangeAddNode, nodeId: id, context: encodePromotion(id) }),
+      context,
+    );
     this.parts.telemetry.happening("member-promoted", this.parts.standing.term, `learner ${hex(id)} became a voter`);
   }
 
@@ -109,8 +122,12 @@ export class ClusterRequests {
       refused(log, "add", added.id);
       throw new EtcdError("NotEnoughStarted");
     }
-    if (!staysHealthyWithOneMore(state.cluster.members(), memberId, (id) => transport.activeSince(id), clock.monotonic())) {
-      log.warn("rejecting member add request; local member has not been connected to majority peers, reconfigure breaks active quorum");
+    if (
+      !staysHealthyWithOneMore(state.cluster.members(), memberId, (id) => transport.activeSince(id), clock.monotonic())
+    ) {
+      log.warn(
+        "rejecting member add request; local member has not been connected to majority peers, reconfigure breaks active quorum",
+      );
       throw new EtcdError("Unhealthy");
     }
   }
@@ -123,10 +140,21 @@ export class ClusterRequests {
       refused(log, "remove", id);
       throw new EtcdError("NotEnoughStarted");
     }
-    if (!staysHealthyWithout(state.cluster.members(), id, memberId, (other) => transport.activeSince(other), clock.monotonic())) {
-      log.warn("rejecting member remove request; local member has not been connected to all peers, reconfigure breaks active quorum", {
-        "requested-member-remove": hex(id),
-      });
+    if (
+      !staysHealthyWithout(
+        state.cluster.members(),
+        id,
+        memberId,
+        (other) => transport.activeSince(other),
+        clock.monotonic(),
+      )
+    ) {
+      log.warn(
+        "rejecting member remove request; local member has not been connected to all peers, reconfigure breaks active quorum",
+        {
+          "requested-member-remove": hex(id),
+        },
+      );
       throw new EtcdError("Unhealthy");
     }
   }
@@ -148,7 +176,10 @@ export class ClusterRequests {
 }
 
 function refused(log: Log, what: string, id: bigint): void {
-  log.warn(`rejecting member ${what} request; not enough healthy members`, { "requested-member": hex(id), error: new EtcdError("NotEnoughStarted").message });
+  log.warn(`rejecting member ${what} request; not enough healthy members`, {
+    "requested-member": hex(id),
+    error: new EtcdError("NotEnoughStarted").message,
+  });
 }
 
 function toWire(member: ClusterMember): pb.Member {

@@ -1,6 +1,14 @@
 import { describe, expect, it } from "vitest";
 import type { Clock } from "../../base/platform/clock.ts";
-import { ConfState, Entry, EntryType, Message, MessageType, Snapshot, SnapshotMetadata } from "../../base/proto/gen/raftpb.ts";
+import {
+  ConfState,
+  Entry,
+  EntryType,
+  Message,
+  MessageType,
+  Snapshot,
+  SnapshotMetadata,
+} from "../../base/proto/gen/raftpb.ts";
 import { MemoryStorage, RawNode } from "../raft/index.ts";
 import { RaftLoop } from "./raft-loop.ts";
 
@@ -22,7 +30,11 @@ class Leader {
       },
     };
     const storage = new MemoryStorage();
-    storage.applySnapshot(Snapshot.create({ metadata: SnapshotMetadata.create({ index: 1, term: 1, confState: ConfState.create({ voters: [1n, 2n, 3n] }) }) }));
+    storage.applySnapshot(
+      Snapshot.create({
+        metadata: SnapshotMetadata.create({ index: 1, term: 1, confState: ConfState.create({ voters: [1n, 2n, 3n] }) }),
+      }),
+    );
     const node = new RawNode({
       id: 1n,
       electionTick: 10,
@@ -97,12 +109,17 @@ class Leader {
   /** The others have all that there is. */
   acknowledge(): void {
     const index = this.loop.status().lastIndex;
-    for (const from of [2n, 3n]) this.loop.step({ ...Message.create(), type: MessageType.MsgAppResp, from, to: 1n, term: this.term, index });
+    for (const from of [2n, 3n])
+      this.loop.step({ ...Message.create(), type: MessageType.MsgAppResp, from, to: 1n, term: this.term, index });
   }
 
   /** What was sent since this was last asked: "to: entries commit". */
   said(): string[] {
-    return this.sent.splice(0).map(({ to, entries, commit }) => `${to}: ${entries.map(({ index }) => index).join(",") || "-"} commit ${commit}`);
+    return this.sent
+      .splice(0)
+      .map(
+        ({ to, entries, commit }) => `${to}: ${entries.map(({ index }) => index).join(",") || "-"} commit ${commit}`,
+      );
   }
 }
 
@@ -162,7 +179,13 @@ describe("news of a commit", () => {
 
   it("go without delay where a follower's client waits for them, and wait again afterwards", async () => {
     const leader = await Leader.elected();
-    leader.loop.step({ ...Message.create(), type: MessageType.MsgProp, from: 2n, to: 1n, entries: [entry("asked on another member")] });
+    leader.loop.step({
+      ...Message.create(),
+      type: MessageType.MsgProp,
+      from: 2n,
+      to: 1n,
+      entries: [entry("asked on another member")],
+    });
     await leader.settle();
     leader.acknowledge();
     await leader.settle();
@@ -184,7 +207,13 @@ describe("news of a commit", () => {
     leader.acknowledge();
     await leader.settle();
     leader.said();
-    leader.loop.step({ ...Message.create(), type: MessageType.MsgReadIndex, from: 2n, to: 1n, entries: [entry("context")] });
+    leader.loop.step({
+      ...Message.create(),
+      type: MessageType.MsgReadIndex,
+      from: 2n,
+      to: 1n,
+      entries: [entry("context")],
+    });
     await leader.settle();
     expect(leader.sent.map(({ type, to, commit }) => [type, to, commit])).toEqual([
       [MessageType.MsgHeartbeat, 2n, 3],

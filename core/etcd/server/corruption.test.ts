@@ -11,7 +11,11 @@ const peer = (id: number, hash: number, compactRevision = 5, revision = 10): Pee
   urls: [],
   answer: { hash, hashRevision: 10, compactRevision, revision },
 });
-const silent = (id: number, error: Error = new Error("gone")): PeerHash => ({ id: BigInt(id), urls: [], answer: error });
+const silent = (id: number, error: Error = new Error("gone")): PeerHash => ({
+  id: BigInt(id),
+  urls: [],
+  answer: error,
+});
 
 describe("comparing members' hashes", () => {
   let peers: PeerHash[];

@@ -44,7 +44,10 @@ export class CorruptionChecker {
   /** @param periodicMs 0: none. @param compactionMs undefined: none */
   start(periodicMs: number, compactionMs: number | undefined): void {
     if (periodicMs > 0) {
-      this.log.info("enabled corruption checking", { "local-member-id": hex(this.host.memberId), interval: `${periodicMs / 1000}s` });
+      this.log.info("enabled corruption checking", {
+        "local-member-id": hex(this.host.memberId),
+        interval: `${periodicMs / 1000}s`,
+      });
       this.every(
         periodicMs,
         () => this.checkNow(),
@@ -72,7 +75,11 @@ export class CorruptionChecker {
     const own = await host.hashKv(0);
     let mismatches = 0;
     for (const peer of await host.peerHashes(own.revision)) {
-      const fields = { ...fieldsOf(host.memberId, own), "remote-peer-id": hex(peer.id), "remote-peer-endpoints": peer.urls };
+      const fields = {
+        ...fieldsOf(host.memberId, own),
+        "remote-peer-id": hex(peer.id),
+        "remote-peer-endpoints": peer.urls,
+      };
       if (peer.answer instanceof Error) {
         const reason = peer.answer instanceof EtcdError ? peer.answer.reason : undefined;
         if (reason === "FutureRevision") log.warn("cannot fetch hash from slow remote peer", fields);
@@ -111,7 +118,11 @@ export class CorruptionChecker {
       alarmed = true;
       host.raiseCorrupt(id);
     };
-    if (after.hash !== before.hash && after.revision === before.revision && after.compactRevision === before.compactRevision) {
+    if (
+      after.hash !== before.hash &&
+      after.revision === before.revision &&
+      after.compactRevision === before.compactRevision
+    ) {
       mismatch(host.memberId, "found hash mismatch", {
         "revision-1": before.revision,
         "hash-1": before.hash,
@@ -132,11 +143,19 @@ export class CorruptionChecker {
         });
       }
       if (answer.compactRevision > after.compactRevision) {
-        const fields = { ...peer, "leader-compact-revision": after.compactRevision, "follower-compact-revision": answer.compactRevision };
+        const fields = {
+          ...peer,
+          "leader-compact-revision": after.compactRevision,
+          "follower-compact-revision": answer.compactRevision,
+        };
         mismatch(id, "compact revision from follower must be less than or equal to leader's", fields);
       }
       if (answer.compactRevision === before.compactRevision && answer.hash !== before.hash) {
-        mismatch(id, "same compact revision then hashes must match", { ...peer, "leader-hash": before.hash, "follower-hash": answer.hash });
+        mismatch(id, "same compact revision then hashes must match", {
+          ...peer,
+          "leader-hash": before.hash,
+          "follower-hash": answer.hash,
+        });
       }
     }
     log.info("finished peer corruption check", { "number-of-peers-checked": checked });
@@ -145,7 +164,9 @@ export class CorruptionChecker {
   /** Compares hashes of compactions, newest first, until one could be compared with every member. */
   async checkCompactions(): Promise<void> {
     this.log.info("starting compact hash check", { "local-member-id": hex(this.host.memberId) });
-    const hashes = [...this.host.compactionHashes()].filter(({ revision }) => revision > this.checkedRevision).sort((a, b) => b.revision - a.revision);
+    const hashes = [...this.host.compactionHashes()]
+      .filter(({ revision }) => revision > this.checkedRevision)
+      .sort((a, b) => b.revision - a.revision);
     let count = 0;
     for (const hash of hashes) {
       count++;
@@ -166,7 +187,12 @@ export class CorruptionChecker {
           answer instanceof Error
             ? "no response"
             : `the peer's CompactRevision ${answer.compactRevision} doesn't match leader's CompactRevision ${own.compactRevision}`;
-        log.warn("Skipped peer's hash", { "number-of-peers": peers.length, "leader-id": hex(host.memberId), "peer-id": hex(id), reason });
+        log.warn("Skipped peer's hash", {
+          "number-of-peers": peers.length,
+          "leader-id": hex(host.memberId),
+          "peer-id": hex(id),
+          reason,
+        });
         continue;
       }
       checked++;
@@ -175,7 +201,10 @@ export class CorruptionChecker {
     const fields = { "number-of-peers-checked": checked, revision: own.revision, compactRevision: own.compactRevision };
     if (holders.size === 1) {
       if (checked < peers.length) {
-        log.warn("skipped revision in compaction hash check; was not able to check all peers", { ...fields, "number-of-peers": peers.length });
+        log.warn("skipped revision in compaction hash check; was not able to check all peers", {
+          ...fields,
+          "number-of-peers": peers.length,
+        });
         return false;
       }
       log.info("successfully checked hash on whole cluster", fields);
@@ -185,7 +214,10 @@ export class CorruptionChecker {
     const quorum = Math.floor((peers.length + 1) / 2) + 1;
     const majority = [...holders].find(([, ids]) => ids.length >= quorum);
     if (majority === undefined) {
-      log.error("Detected compaction hash mismatch but cannot identify the corrupted members, so intentionally set the memberID as 0", fields);
+      log.error(
+        "Detected compaction hash mismatch but cannot identify the corrupted members, so intentionally set the memberID as 0",
+        fields,
+      );
       host.raiseCorrupt(0n);
     }
     for (const [hash, ids] of holders) {

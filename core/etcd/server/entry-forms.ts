@@ -4,7 +4,11 @@
  * peer is sent the form that it writes itself: to raft, which compares terms and indexes, it is the same entry.
  */
 import { attributesRequest, readV2Request, versionRequest } from "../membership/v2-request.ts";
-import { Attributes, ClusterMemberAttrSetRequest, ClusterVersionSetRequest } from "../../base/proto/gen/membershippb.ts";
+import {
+  Attributes,
+  ClusterMemberAttrSetRequest,
+  ClusterVersionSetRequest,
+} from "../../base/proto/gen/membershippb.ts";
 import { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
 import { type Entry, EntryType, type Message, MessageType } from "../../base/proto/gen/raftpb.ts";
 import { Request } from "../../base/proto/gen/v2pb.ts";
@@ -60,10 +64,13 @@ function toV3(data: Buffer): Buffer | undefined {
   const asked = readV2Request(old);
   if (asked === undefined) return undefined;
   const header = { ID: old.ID, username: "", authRevision: 0 };
-  if ("version" in asked) return encodeRequest(header, { clusterVersionSet: ClusterVersionSetRequest.create({ ver: asked.version }) });
+  if ("version" in asked)
+    return encodeRequest(header, { clusterVersionSet: ClusterVersionSetRequest.create({ ver: asked.version }) });
   const { name, clientUrls } = asked.attributes;
   const memberAttributes = Attributes.create({ name, clientUrls: [...clientUrls] });
-  return encodeRequest(header, { clusterMemberAttrSet: ClusterMemberAttrSetRequest.create({ memberID: asked.memberId, memberAttributes }) });
+  return encodeRequest(header, {
+    clusterMemberAttrSet: ClusterMemberAttrSetRequest.create({ memberID: asked.memberId, memberAttributes }),
+  });
 }
 
 /** @returns undefined: it is something else */

@@ -69,7 +69,12 @@ export class MemberServer implements EtcdServer {
     return this.parts.state.alarms.list(pb.AlarmType.NONE);
   }
   header(): pb.ResponseHeader {
-    return { clusterId: this.clusterId, memberId: this.memberId, revision: this.revision(), raftTerm: this.parts.standing.term };
+    return {
+      clusterId: this.clusterId,
+      memberId: this.memberId,
+      revision: this.revision(),
+      raftTerm: this.parts.standing.term,
+    };
   }
 
   watchStream(client?: WatchClient): WatchStream {
@@ -97,7 +102,9 @@ export class MemberServer implements EtcdServer {
       lead: hex(softState.lead),
       raftState: softState.role,
       applied,
-      progress: Object.fromEntries(progress.map((one) => [hex(one.id), { match: one.match, next: one.next, state: one.state }])),
+      progress: Object.fromEntries(
+        progress.map((one) => [hex(one.id), { match: one.match, next: one.next, state: one.state }]),
+      ),
       leadtransferee: hex(transferee),
     };
   }

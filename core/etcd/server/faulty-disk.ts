@@ -53,7 +53,8 @@ export class FaultyDisk implements Disk {
 
   async remove(path: string): Promise<void> {
     await this.disk.remove(path);
-    for (const known of [...this.written.keys()]) if (known === path || known.startsWith(`${path}/`)) this.written.delete(known);
+    for (const known of [...this.written.keys()])
+      if (known === path || known.startsWith(`${path}/`)) this.written.delete(known);
   }
 
   async syncDirectory(path: string): Promise<void> {
@@ -66,7 +67,8 @@ export class FaultyDisk implements Disk {
   }
 
   private needSpace(operation: string, path: string): void {
-    if (this.fault.full) throw new DiskError(operation, path, "ENOSPC", `${operation} ${path}: no space left on device`);
+    if (this.fault.full)
+      throw new DiskError(operation, path, "ENOSPC", `${operation} ${path}: no space left on device`);
   }
 
   private async beforeSync(path: string): Promise<void> {

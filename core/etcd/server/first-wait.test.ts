@@ -3,7 +3,10 @@ import { type FirstWaitParts, shortenFirstWait } from "./first-wait.ts";
 
 /** A member's first seconds on a clock that only pauses move. What happens is told as "word@ms". */
 async function firstSeconds(
-  parts: Partial<Omit<FirstWaitParts, "waiting">> & { waiting?: (now: number) => boolean; reach?: (id: bigint, now: number) => boolean },
+  parts: Partial<Omit<FirstWaitParts, "waiting">> & {
+    waiting?: (now: number) => boolean;
+    reach?: (id: bigint, now: number) => boolean;
+  },
 ): Promise<string[]> {
   let now = 0;
   const told: string[] = [];

@@ -55,5 +55,10 @@ export async function shortenFirstWait(parts: FirstWaitParts): Promise<void> {
 function asksFirst({ localId, voters, inReach }: FirstWaitParts): boolean {
   const all = voters();
   const reached = all.filter((id) => id === localId || inReach(id));
-  return reached.length > 1 && 2 * reached.length > all.length && reached.includes(localId) && reached.every((id) => id >= localId);
+  return (
+    reached.length > 1 &&
+    2 * reached.length > all.length &&
+    reached.includes(localId) &&
+    reached.every((id) => id >= localId)
+  );
 }

@@ -44,13 +44,22 @@ export function forceNewCluster(
   at: { readonly term: number; readonly commit: number },
 ): ForcedLog {
   const committed = entries.filter(({ index }) => index <= at.commit);
-  const members: Members = new Map([...confState.learners.map((id) => [id, "learner"] as const), ...confState.voters.map((id) => [id, "voter"] as const)]);
+  const members: Members = new Map([
+    ...confState.learners.map((id) => [id, "learner"] as const),
+    ...confState.voters.map((id) => [id, "voter"] as const),
+  ]);
   for (const entry of committed) if (entry.index > applied) follow(members, entry);
   if (members.get(self) === "learner") throw new NoVoterLeft();
   const changes: ConfChange[] = [];
   // one's own addition first: a configuration without voters is refused
   if (!members.has(self)) {
-    const context = encodeMember({ id: self, name: "", peerUrls: ["http://localhost:2380", "http://localhost:7001"], clientUrls: [], isLearner: false });
+    const context = encodeMember({
+      id: self,
+      name: "",
+      peerUrls: ["http://localhost:2380", "http://localhost:7001"],
+      clientUrls: [],
+      isLearner: false,
+    });
     changes.push(ConfChange.create({ type: ConfChangeType.ConfChangeAddNode, nodeId: self, context }));
   }
   for (const nodeId of [...members.keys()].sort((a, b) => (a < b ? -1 : 1))) {
@@ -70,5 +79,6 @@ function follow(members: Members, entry: Entry): void {
   if (change === undefined || "changes" in change) return;
   if (change.type === ConfChangeType.ConfChangeRemoveNode) members.delete(change.nodeId);
   else if (change.type === ConfChangeType.ConfChangeAddNode) members.set(change.nodeId, "voter");
-  else if (change.type === ConfChangeType.ConfChangeAddLearnerNode && !members.has(change.nodeId)) members.set(change.nodeId, "learner");
+  else if (change.type === ConfChangeType.ConfChangeAddLearnerNode && !members.has(change.nodeId))
+    members.set(change.nodeId, "learner");
 }

@@ -4,7 +4,12 @@
  * existing one is asked.
  */
 import { computeClusterId } from "../membership/ids.ts";
-import { bootstrapMembers, InitialClusterError, parseInitialCluster, printInitialCluster } from "../membership/initial-cluster.ts";
+import {
+  bootstrapMembers,
+  InitialClusterError,
+  parseInitialCluster,
+  printInitialCluster,
+} from "../membership/initial-cluster.ts";
 import { type Member, formatMember, parseId } from "../membership/member.ts";
 import { hex } from "./log.ts";
 import { type MemberOptions, MIN_CLUSTER_VERSION, requestTimeoutMs } from "./options.ts";
@@ -62,7 +67,10 @@ const BOOTSTRAP_TIMEOUT_MS = 1000;
 export async function firstMembers(parts: JoiningParts): Promise<FirstMembers> {
   const { options } = parts;
   const own = options.initialCluster.get(options.name);
-  if (own === undefined) throw new BootstrapError(`couldn't find local name ${JSON.stringify(options.name)} in the initial cluster configuration`);
+  if (own === undefined)
+    throw new BootstrapError(
+      `couldn't find local name ${JSON.stringify(options.name)} in the initial cluster configuration`,
+    );
   if (options.newCluster) await checkAdvertised(parts, own);
   refuseDuplicates("initial", options.initialCluster);
   // only here: beside a data directory the flag is ignored, and may have been copied with it
@@ -76,7 +84,10 @@ async function newCluster(parts: JoiningParts): Promise<FirstMembers> {
   const { id: memberId } = members.find(({ name }) => name === options.name)!;
   // a peer that already knows this member's client URLs has seen it run: its data is lost, and it must not begin anew
   const running = await askMembers(parts, otherUrls(members, options.name), BOOTSTRAP_TIMEOUT_MS, false);
-  if (!(running instanceof Error) && running.members.some(({ id, clientUrls }) => id === memberId && clientUrls.length > 0)) {
+  if (
+    !(running instanceof Error) &&
+    running.members.some(({ id, clientUrls }) => id === memberId && clientUrls.length > 0)
+  ) {
     throw new BootstrapError(`member ${hex(memberId)} has already been bootstrapped`);
   }
   if (discover !== undefined) members = await discovered(parts, discover, memberId);
@@ -85,7 +96,11 @@ async function newCluster(parts: JoiningParts): Promise<FirstMembers> {
   return { memberId, clusterId, members, remotes: [], isNew: true };
 }
 
-async function discovered({ options, addressBook }: JoiningParts, discover: Discover, self: bigint): Promise<readonly Member[]> {
+async function discovered(
+  { options, addressBook }: JoiningParts,
+  discover: Discover,
+  self: bigint,
+): Promise<readonly Member[]> {
   let text: string;
   try {
     text = await discover(self, printInitialCluster(options.initialCluster));
@@ -97,7 +112,8 @@ async function discovered({ options, addressBook }: JoiningParts, discover: Disc
   for (const url of [...named.values()].flat()) addressBook.stored?.register(url);
   const members = membersOf(named, options.initialClusterToken);
   // etcd would go on and fail later, without a member of its own
-  if (!members.some(({ id }) => id === self)) throw new BootstrapError(`discovery cluster ${printInitialCluster(named)} does not name member ${hex(self)}`);
+  if (!members.some(({ id }) => id === self))
+    throw new BootstrapError(`discovery cluster ${printInitialCluster(named)} does not name member ${hex(self)}`);
   return members;
 }
 
@@ -105,7 +121,8 @@ async function existingCluster(parts: JoiningParts): Promise<FirstMembers> {
   const { options, log } = parts;
   const wanted = membersOf(options.initialCluster, options.initialClusterToken);
   const running = await askMembers(parts, otherUrls(wanted, options.name), ASK_TIMEOUT_MS, true);
-  if (running instanceof Error) throw new BootstrapError(`cannot fetch cluster info from peer urls: ${running.message}`, { cause: running });
+  if (running instanceof Error)
+    throw new BootstrapError(`cannot fetch cluster info from peer urls: ${running.message}`, { cause: running });
   const members = await matchMembers(parts, wanted, running);
   const self = members.find(({ name }) => name === options.name)!;
   await checkCompatible(
@@ -114,7 +131,13 @@ async function existingCluster(parts: JoiningParts): Promise<FirstMembers> {
   );
   checkLearners(options, running.members);
   log.info("starting local member", { "local-member-id": hex(self.id), "cluster-id": hex(running.clusterId) });
-  return { memberId: self.id, clusterId: running.clusterId, members, remotes: running.members.filter(({ id }) => id !== self.id), isNew: false };
+  return {
+    memberId: self.id,
+    clusterId: running.clusterId,
+    members,
+    remotes: running.members.filter(({ id }) => id !== self.id),
+    isNew: false,
+  };
 }
 
 /** More learners than this member is told to allow. @throws BootstrapError */
@@ -134,7 +157,8 @@ function membersOf(cluster: ReadonlyMap<string, readonly string[]>, token: strin
 
 function refuseDuplicates(which: "initial" | "discovery", cluster: ReadonlyMap<string, readonly string[]>): void {
   const all = [...cluster.values()].flat();
-  if (new Set(all).size < all.length) throw new BootstrapError(`${which} cluster ${printInitialCluster(cluster)} has duplicate url`);
+  if (new Set(all).size < all.length)
+    throw new BootstrapError(`${which} cluster ${printInitialCluster(cluster)} has duplicate url`);
 }
 
 /** `--initial-cluster` and `--initial-advertise-peer-urls` must say the same of this member. */
@@ -152,8 +176,13 @@ async function checkAdvertised(parts: JoiningParts, own: readonly string[]): Pro
   const missing = advertised.filter((url) => !own.includes(url));
   // the list behind "missing from" is what was advertised: so etcd prints it
   const printed = printInitialCluster(new Map([[options.name, advertised]]));
-  if (missing.length > 0) throw new BootstrapError(`--initial-advertise-peer-urls has ${missing.join(",")} but missing from --initial-cluster=${printed}`);
-  throw new BootstrapError(`failed to resolve ${[...advertised].sort().join(",")} to match --initial-cluster=${printed} (${reason})`);
+  if (missing.length > 0)
+    throw new BootstrapError(
+      `--initial-advertise-peer-urls has ${missing.join(",")} but missing from --initial-cluster=${printed}`,
+    );
+  throw new BootstrapError(
+    `failed to resolve ${[...advertised].sort().join(",")} to match --initial-cluster=${printed} (${reason})`,
+  );
 }
 
 function otherUrls(members: readonly Member[], name: string): string[] {
@@ -169,7 +198,12 @@ interface RunningCluster {
 }
 
 /** Members as the first URL that answers knows them. */
-async function askMembers({ remote, log }: JoiningParts, urls: readonly string[], timeoutMs: number, tell: boolean): Promise<RunningCluster | Error> {
+async function askMembers(
+  { remote, log }: JoiningParts,
+  urls: readonly string[],
+  timeoutMs: number,
+  tell: boolean,
+): Promise<RunningCluster | Error> {
   for (const url of urls) {
     try {
       const { status, headers, body } = await remote.fetch(url, "/members", { timeoutMs });
@@ -179,15 +213,21 @@ async function askMembers({ remote, log }: JoiningParts, urls: readonly string[]
       if (members.length === 0) return new BootstrapError("failed to get raft cluster member(s) from the given URLs");
       return { clusterId, members: members.sort((a, b) => (a.id < b.id ? -1 : 1)) };
     } catch (error) {
-      if (tell) log.warn("failed to get cluster response", { address: `${url}/members`, error: (error as Error).message });
+      if (tell)
+        log.warn("failed to get cluster response", { address: `${url}/members`, error: (error as Error).message });
     }
   }
   return new BootstrapError("could not retrieve cluster information from the given URLs");
 }
 
 /** The members of the command line with the ids of the running cluster. */
-async function matchMembers(parts: JoiningParts, wanted: readonly Member[], running: RunningCluster): Promise<Member[]> {
-  const refuse = (text: string): BootstrapError => new BootstrapError(`error validating peerURLs ${printRunning(running)}: ${text}`);
+async function matchMembers(
+  parts: JoiningParts,
+  wanted: readonly Member[],
+  running: RunningCluster,
+): Promise<Member[]> {
+  const refuse = (text: string): BootstrapError =>
+    new BootstrapError(`error validating peerURLs ${printRunning(running)}: ${text}`);
   if (wanted.length !== running.members.length) throw refuse("member count is unequal");
   const until = parts.clock.monotonic() + RESOLVE_DEADLINE_MS;
   const ids = new Map<Member, Member>();
@@ -200,7 +240,9 @@ async function matchMembers(parts: JoiningParts, wanted: readonly Member[], runn
       break;
     }
     if (reason !== undefined)
-      throw refuse(`PeerURLs: no match found for existing member (${hex(member.id)}, [${member.peerUrls.join(" ")}]), last resolver error (${reason})`);
+      throw refuse(
+        `PeerURLs: no match found for existing member (${hex(member.id)}, [${member.peerUrls.join(" ")}]), last resolver error (${reason})`,
+      );
   }
   return [...ids].map(([candidate, { id, isLearner }]) => ({ ...candidate, id, isLearner }));
 }
@@ -222,15 +264,24 @@ async function checkCompatible({ options, calls, log }: JoiningParts, others: re
     const fields = { "remote-member-id": id, "remote-member-cluster-version": text };
     const cluster = parseVersion(text);
     if (cluster === undefined) {
-      log.warn("failed to parse cluster version of remote member", { ...fields, error: `${text} is not in dotted-tri format` });
+      log.warn("failed to parse cluster version of remote member", {
+        ...fields,
+        error: `${text} is not in dotted-tri format`,
+      });
       continue;
     }
     if (compareVersions(cluster, lowest) < 0) {
-      log.warn("cluster version of remote member is not compatible; too low", { ...fields, "minimum-cluster-version-supported": printVersion(lowest) });
+      log.warn("cluster version of remote member is not compatible; too low", {
+        ...fields,
+        "minimum-cluster-version-supported": printVersion(lowest),
+      });
       throw new BootstrapError("incompatible with current running cluster");
     }
     if (compareVersions(highest, cluster) < 0) {
-      log.warn("cluster version of remote member is not compatible; too high", { ...fields, "maximum-cluster-version-supported": printVersion(highest) });
+      log.warn("cluster version of remote member is not compatible; too high", {
+        ...fields,
+        "maximum-cluster-version-supported": printVersion(highest),
+      });
       throw new BootstrapError("incompatible with current running cluster");
     }
     compatible = true;

@@ -33,7 +33,10 @@ function responseOf<T extends ApplyResponse>(result: ApplyResult): T {
 }
 
 /** Space that is used up is told before anything is proposed, and raises the alarm. @throws EtcdError NoSpace */
-export async function checkQuota(parts: MemberParts, request: Pick<InternalRaftRequest, "put" | "txn" | "leaseGrant">): Promise<void> {
+export async function checkQuota(
+  parts: MemberParts,
+  request: Pick<InternalRaftRequest, "put" | "txn" | "leaseGrant">,
+): Promise<void> {
   const { state, memberId } = parts;
   if (state.quota.fits(state.backend, request)) return;
   await raiseAlarm(parts, memberId, AlarmType.NOSPACE);
@@ -62,7 +65,13 @@ export class KvRequests {
         return fail(error);
       }
     };
-    return this.read("range", request.serializable, context, (info) => state.auth.checkRange(info, request.key, request.rangeEnd), get);
+    return this.read(
+      "range",
+      request.serializable,
+      context,
+      (info) => state.auth.checkRange(info, request.key, request.rangeEnd),
+      get,
+    );
   }
 
   put(request: pb.PutRequest, context: RequestContext): Promise<pb.PutResponse> {
@@ -82,8 +91,15 @@ export class KvRequests {
   async txn(request: pb.TxnRequest, context: RequestContext): Promise<pb.TxnResponse> {
     const { state } = this.parts;
     if (isReadOnlyTxn(request)) {
-      const get = (): pb.TxnResponse | Promise<pb.TxnResponse> => state.store.inTurns((view) => executeReadOnlyTxn(view, request));
-      return this.read("readonlyTxn", isSerializableTxn(request), context, (info) => checkTxnAuth(state.auth, info, state.lessor, request), get);
+      const get = (): pb.TxnResponse | Promise<pb.TxnResponse> =>
+        state.store.inTurns((view) => executeReadOnlyTxn(view, request));
+      return this.read(
+        "readonlyTxn",
+        isSerializableTxn(request),
+        context,
+        (info) => checkTxnAuth(state.auth, info, state.lessor, request),
+        get,
+      );
     }
     await checkQuota(this.parts, { put: undefined, txn: request, leaseGrant: undefined });
     return throughRaft(this.parts, { txn: request }, context);

@@ -16,5 +16,6 @@ describe("a renewal at a leader that is behind with applying", () => {
 
   it("waits for it, as in 3.6", () => expect(renew(KNOWN, false)).rejects.toThrow("waiting for the applied index"));
   it("does not with FastLeaseKeepAlive", () => expect(renew(KNOWN, true)).resolves.toBe(60));
-  it("does all the same for a lease that it does not know yet", () => expect(renew(2n, true)).rejects.toThrow("waiting for the applied index"));
+  it("does all the same for a lease that it does not know yet", () =>
+    expect(renew(2n, true)).rejects.toThrow("waiting for the applied index"));
 });

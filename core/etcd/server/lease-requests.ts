@@ -83,7 +83,9 @@ export class LeaseRequests {
         throw error;
       }
     }
-    return askLeader(this.parts, (url, timeoutMs) => this.parts.calls.leaseTimeToLive(url, request.ID, request.keys, timeoutMs));
+    return askLeader(this.parts, (url, timeoutMs) =>
+      this.parts.calls.leaseTimeToLive(url, request.ID, request.keys, timeoutMs),
+    );
   }
 
   /** As the primary lessor; undefined where there is no such lease. @throws NotPrimary */
@@ -110,6 +112,7 @@ export class LeaseRequests {
   }
 
   private async waitApplied(): Promise<void> {
-    if (!(await this.parts.applying.reaches(this.parts.standing.committed, APPLY_TIMEOUT_MS))) throw new EtcdError("TimeoutWaitAppliedIndex");
+    if (!(await this.parts.applying.reaches(this.parts.standing.committed, APPLY_TIMEOUT_MS)))
+      throw new EtcdError("TimeoutWaitAppliedIndex");
   }
 }

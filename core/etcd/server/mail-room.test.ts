@@ -29,7 +29,14 @@ describe("the mail room of step mode", () => {
     stepped.settle([3, 1], "delivered");
     stepped.settle([2, 2, 99], "dropped");
     expect(done).toEqual(["went 9", "went 7", "lost 8"]);
-    expect(told).toEqual(["1 waiting 7", "2 waiting 8", "3 waiting 9", "3 delivered 9", "1 delivered 7", "2 dropped 8"]);
+    expect(told).toEqual([
+      "1 waiting 7",
+      "2 waiting 8",
+      "3 waiting 9",
+      "3 delivered 9",
+      "1 delivered 7",
+      "2 dropped 8",
+    ]);
   });
   it("sends what waits, in order, when stepping ends", () => {
     const { room: stepped, send, done } = room();

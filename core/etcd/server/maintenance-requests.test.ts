@@ -12,7 +12,14 @@ it("tells whose alarm is being disarmed, and where it is nobody's", async () => 
   for (const memberID of [0n, 0xabcn]) {
     // what is told is told before anything is proposed, which this member cannot
     await expect(
-      requests.alarm(pb.AlarmRequest.create({ action: pb.AlarmRequest_AlarmAction.DEACTIVATE, memberID, alarm: pb.AlarmType.NOSPACE }), {} as never),
+      requests.alarm(
+        pb.AlarmRequest.create({
+          action: pb.AlarmRequest_AlarmAction.DEACTIVATE,
+          memberID,
+          alarm: pb.AlarmType.NOSPACE,
+        }),
+        {} as never,
+      ),
     ).rejects.toThrow();
   }
   expect(told).toEqual(["an alarm that names no member is being disarmed", "alarm of abc is being disarmed"]);

@@ -24,7 +24,9 @@ export class MaintenanceRequests {
       telemetry.happening(
         "alarm-disarmed",
         this.parts.standing.term,
-        request.memberID === 0n ? "an alarm that names no member is being disarmed" : `alarm of ${hex(request.memberID)} is being disarmed`,
+        request.memberID === 0n
+          ? "an alarm that names no member is being disarmed"
+          : `alarm of ${hex(request.memberID)} is being disarmed`,
       );
     return throughRaft(this.parts, { alarm: request }, context);
   }
@@ -68,7 +70,11 @@ export class MaintenanceRequests {
     await state.withDatabase((backend) => backend.defragment());
     const took = clock.monotonic() - begun;
     log.info("finished defragment", { took: `${took}ms`, "current-db-size-bytes-diff": state.backend.size() - before });
-    telemetry.happening("defragmented", this.parts.standing.term, `defragmented its database from ${before} to ${state.backend.size()} bytes`);
+    telemetry.happening(
+      "defragmented",
+      this.parts.standing.term,
+      `defragmented its database from ${before} to ${state.backend.size()} bytes`,
+    );
     return pb.DefragmentResponse.create();
   }
 
@@ -149,7 +155,8 @@ export class MaintenanceRequests {
     if (cluster.version() === undefined) throw new EtcdError("ClusterVersionUnavailable");
     await this.parts.reads.wait();
     const current = parseVersion(cluster.version())!;
-    if (compareVersions(target, downgradeTargetOf(clusterVersionOf(current))) !== 0) throw new EtcdError("InvalidDowngradeTargetVersion");
+    if (compareVersions(target, downgradeTargetOf(clusterVersionOf(current))) !== 0)
+      throw new EtcdError("InvalidDowngradeTargetVersion");
     if (cluster.downgradeInfo().enabled) throw new EtcdError("DowngradeInProcess");
     return printVersion(target);
   }

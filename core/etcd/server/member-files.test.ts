@@ -19,8 +19,16 @@ it("a data-dir that cannot be had is told in etcd's words", async () => {
     const file = join(folder, "file");
     writeFileSync(file, "");
     const dataDir = join(file, "d");
-    const opened = openFiles(nodeDisk, nodeClock, { version: "3.7.4", dataDir, walDir: undefined, backend: {}, stop: undefined }, silentLog);
-    await expect(opened).rejects.toMatchObject({ code: "ENOTDIR", message: `cannot access data directory: mkdir ${dataDir}: not a directory` });
+    const opened = openFiles(
+      nodeDisk,
+      nodeClock,
+      { version: "3.7.4", dataDir, walDir: undefined, backend: {}, stop: undefined },
+      silentLog,
+    );
+    await expect(opened).rejects.toMatchObject({
+      code: "ENOTDIR",
+      message: `cannot access data directory: mkdir ${dataDir}: not a directory`,
+    });
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
@@ -30,7 +38,13 @@ it("a database that a killed member had only just put in place is still there af
   const key = Buffer.from("which");
   for (let seed = 1; seed <= 8; seed++) {
     const disk = new SimulatedDisk(seededRandom(seed), { strictNames: true });
-    const open = () => openFiles(disk, nodeClock, { version: "3.7.4", dataDir: "/d", walDir: undefined, backend: {}, stop: undefined }, silentLog);
+    const open = () =>
+      openFiles(
+        disk,
+        nodeClock,
+        { version: "3.7.4", dataDir: "/d", walDir: undefined, backend: {}, stop: undefined },
+        silentLog,
+      );
     await disk.makeDirectory("/d/member/snap");
     for (const name of ["db", "successor"]) {
       const backend = await openBackend(disk, nodeClock, `/d/member/snap/${name}`);
@@ -54,10 +68,16 @@ it("a log in which an earlier release recorded the member's own snapshot behind 
   backend.put("meta", CONSISTENT_INDEX_KEY, Buffer.from([0, 0, 0, 0, 0, 0, 0, 213]));
   await backend.close();
   const wal = await Wal.create(disk, "/d/member/wal", undefined);
-  for (const index of [213, 160]) await wal.saveSnapshot({ index, term: 2, confState: ConfState.create({ voters: [1n] }) });
+  for (const index of [213, 160])
+    await wal.saveSnapshot({ index, term: 2, confState: ConfState.create({ voters: [1n] }) });
   await wal.save({ term: 2, vote: 0n, commit: 213 }, [Entry.create({ index: 214, term: 2 })]);
   await wal.close();
-  const { snapshot } = await openFiles(disk, nodeClock, { version: "3.7.4", dataDir: "/d", walDir: undefined, backend: {}, stop: undefined }, silentLog);
+  const { snapshot } = await openFiles(
+    disk,
+    nodeClock,
+    { version: "3.7.4", dataDir: "/d", walDir: undefined, backend: {}, stop: undefined },
+    silentLog,
+  );
   const { contents } = await openWal(disk, "/d/member/wal", snapshot, {}, silentLog);
   expect([snapshot?.metadata.index, contents.entries.map(({ index }) => index)]).toEqual([213, [214]]);
 });

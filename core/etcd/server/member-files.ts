@@ -39,7 +39,12 @@ export interface FolderNames {
 
 function folderNames(dataDir: string, walDir: string | undefined): FolderNames {
   const member = join(dataDir, "member");
-  return { member, snap: join(member, "snap"), wal: walDir ?? join(member, "wal"), database: join(member, "snap", "db") };
+  return {
+    member,
+    snap: join(member, "snap"),
+    wal: walDir ?? join(member, "wal"),
+    database: join(member, "snap", "db"),
+  };
 }
 
 export interface OpenFiles {
@@ -76,7 +81,9 @@ async function touch(disk: Disk, directory: string, what: string): Promise<void>
     await disk.remove(probe);
   } catch (error) {
     if (!(error instanceof DiskError)) throw error;
-    throw new DiskError(error.operation, error.path, error.code, `cannot access ${what} directory: ${error.message}`, { cause: error });
+    throw new DiskError(error.operation, error.path, error.code, `cannot access ${what} directory: ${error.message}`, {
+      cause: error,
+    });
   }
 }
 
@@ -89,7 +96,8 @@ export async function openFiles(disk: Disk, clock: Clock, options: FilesOptions,
   const snapshotter = new Snapshotter(disk, names.snap, {
     clock,
     ...(options.backend.meters === undefined ? {} : { meters: options.backend.meters }),
-    onWarning: (message, path, error) => log.warn(message, { path, ...(error === undefined ? {} : { error: error.message }) }),
+    onWarning: (message, path, error) =>
+      log.warn(message, { path, ...(error === undefined ? {} : { error: error.message }) }),
   });
 
   const opened = await openOwn(disk, clock, names.database, options, log);
@@ -119,13 +127,18 @@ export async function openFiles(disk: Disk, clock: Clock, options: FilesOptions,
         const found = consistentIndexOf(backend);
         if (hadDatabase && found < metadata.index) {
           if (found !== 0)
-            throw new MemberFilesError(`database file (${names.database} index ${found}) does not match with snapshot (index ${metadata.index})`);
+            throw new MemberFilesError(
+              `database file (${names.database} index ${found}) does not match with snapshot (index ${metadata.index})`,
+            );
           log.warn("consistent index was never saved", { "snapshot-index": metadata.index });
         }
       }
     }
     if (hadDatabase) {
-      log.info("recovered v3 backend", { "backend-size-bytes": backend.size(), "backend-size-in-use-bytes": backend.sizeInUse() });
+      log.info("recovered v3 backend", {
+        "backend-size-bytes": backend.size(),
+        "backend-size-in-use-bytes": backend.sizeInUse(),
+      });
       validateSchema(backend, options.version, log);
     }
     return { names, snapshotter, backend, haveWal, hadDatabase, snapshot };
@@ -136,12 +149,20 @@ export async function openFiles(disk: Disk, clock: Clock, options: FilesOptions,
 }
 
 /** The snapshot from which the log is read. 3.7 needs no file of it: the log's own record tells where it is, and who belonged then. */
-async function newestSnapshot(snapshotter: Snapshotter, recorded: readonly WalSnapshot[], version: string, log: Log): Promise<Snapshot | undefined> {
+async function newestSnapshot(
+  snapshotter: Snapshotter,
+  recorded: readonly WalSnapshot[],
+  version: string,
+  log: Log,
+): Promise<Snapshot | undefined> {
   const filed = await snapshotter.loadNewest(recorded);
   if (filed !== undefined) refuseV2Keys(filed);
   if (!isSince37(version)) {
     if (filed !== undefined)
-      log.info("recovered v2 store from snapshot", { "snapshot-index": filed.metadata.index, "snapshot-size": `${filed.data?.length ?? 0} B` });
+      log.info("recovered v2 store from snapshot", {
+        "snapshot-index": filed.metadata.index,
+        "snapshot-size": `${filed.data?.length ?? 0} B`,
+      });
     return filed;
   }
   const { index = 0, term = 0, confState } = furthestSnapshot(recorded) ?? {};
@@ -160,7 +181,8 @@ async function openOwn(
   log: Log,
 ): Promise<{ readonly backend: Backend; readonly hadDatabase: boolean }> {
   const begun = clock.monotonic();
-  const tell = (waitedMs: number): void => log.info("db file is flocked by another process, or taking too long", { path, took: printMs(waitedMs) });
+  const tell = (waitedMs: number): void =>
+    log.info("db file is flocked by another process, or taking too long", { path, took: printMs(waitedMs) });
   const opened = await untilUnlocked(
     async () => {
       const hadDatabase = (await disk.exists(path)) || (await putBack(disk, path));
@@ -206,7 +228,10 @@ export async function openReceived(
     received = await snapshotter.databasePath(at.index);
   } catch (error) {
     if (!(error instanceof SnapError)) throw error;
-    throw new SnapError(error.code, `failed to find database snapshot file (${error.message})`, { path: error.path, cause: error });
+    throw new SnapError(error.code, `failed to find database snapshot file (${error.message})`, {
+      path: error.path,
+      cause: error,
+    });
   }
   await raiseIndex(disk, clock, received, at.index, options);
   const lock = await disk.lock(received);
@@ -218,7 +243,13 @@ export async function openReceived(
  * Brings the index in a received database up to its snapshot's, before it takes its name: 3.4 does not count
  * configuration changes there, and a database that lags behind its snapshot would be refused at the next start.
  */
-async function raiseIndex(disk: Disk, clock: Clock, path: string, index: number, options: BackendOptions): Promise<void> {
+async function raiseIndex(
+  disk: Disk,
+  clock: Clock,
+  path: string,
+  index: number,
+  options: BackendOptions,
+): Promise<void> {
   const reader = await openBackend(disk, clock, path, { ...options, readOnly: true });
   const found = consistentIndexOf(reader);
   await reader.close();
@@ -240,7 +271,13 @@ export interface OpenWal {
 }
 
 /** Opens the log at the snapshot, repairing a torn end at most once. @throws WalError what cannot be repaired */
-export async function openWal(disk: Disk, directory: string, snapshot: Snapshot | undefined, options: WalOptions, log: Log): Promise<OpenWal> {
+export async function openWal(
+  disk: Disk,
+  directory: string,
+  snapshot: Snapshot | undefined,
+  options: WalOptions,
+  log: Log,
+): Promise<OpenWal> {
   const at = { index: snapshot?.metadata.index ?? 0, term: snapshot?.metadata.term ?? 0 };
   for (let repaired = false; ; repaired = true) {
     const wal = await Wal.open(disk, directory, at, options);

@@ -7,7 +7,15 @@ import type { Checkpoint } from "../lease/lessor.ts";
 import { NONE, type ReadState, type Role } from "../raft/index.ts";
 import type { Wal } from "../wal/wal.ts";
 import { AlarmType, LeaseCheckpointRequest } from "../../base/proto/gen/etcdserverpb.ts";
-import { type ConfChange, ConfChangeType, type Entry, type HardState, type Message, MessageType, type Snapshot } from "../../base/proto/gen/raftpb.ts";
+import {
+  type ConfChange,
+  ConfChangeType,
+  type Entry,
+  type HardState,
+  type Message,
+  MessageType,
+  type Snapshot,
+} from "../../base/proto/gen/raftpb.ts";
 import type { ApplyingListener } from "./applying.ts";
 import { AutoCompactor } from "./auto-compaction.ts";
 import type { CorruptionChecker } from "./corruption.ts";
@@ -51,9 +59,23 @@ export class Member implements RaftLoopListener, ApplyingListener {
 
   /** Starts everything but serving. */
   start(publish: () => Promise<void>): void {
-    const { options, clock, log, loop, state, proposals, snapshots, versions, corruption, telemetry, memberId, standing } = this.parts;
+    const {
+      options,
+      clock,
+      log,
+      loop,
+      state,
+      proposals,
+      snapshots,
+      versions,
+      corruption,
+      telemetry,
+      memberId,
+      standing,
+    } = this.parts;
     state.lessor.onExpired((ids) => this.revokeExpired(ids));
-    if (options.gates.LeaseCheckpoint === true) state.lessor.onCheckpoint((checkpoints) => this.checkpointLeases(checkpoints));
+    if (options.gates.LeaseCheckpoint === true)
+      state.lessor.onCheckpoint((checkpoints) => this.checkpointLeases(checkpoints));
     state.cluster.onMemberChange((change) => this.follow(change));
     state.cluster.onVersionChange((version, before) => {
       // what such a cluster writes from now on this program need not understand
@@ -64,7 +86,10 @@ export class Member implements RaftLoopListener, ApplyingListener {
       });
       if (isLower(version, before)) {
         // an older program starts from the snapshot, and does not read the entries that a newer one wrote before it
-        log.info("Cluster version downgrade detected, forcing snapshot", { "prev-cluster-version": before, "new-cluster-version": version });
+        log.info("Cluster version downgrade detected, forcing snapshot", {
+          "prev-cluster-version": before,
+          "new-cluster-version": version,
+        });
         snapshots.force();
       }
       log.info("enabled capabilities for version", { "cluster-version": version.split(".").slice(0, 2).join(".") });
@@ -109,13 +134,19 @@ export class Member implements RaftLoopListener, ApplyingListener {
       standing.leaderChanges++;
       standing.leadElectedAt = clock.monotonic();
       standing.leaderChanged.notify();
-      const text = before.lead === NONE ? `elected leader ${hex(lead)}` : `changed leader from ${hex(before.lead)} to ${hex(lead)}`;
+      const text =
+        before.lead === NONE
+          ? `elected leader ${hex(lead)}`
+          : `changed leader from ${hex(before.lead)} to ${hex(lead)}`;
       log.info(`raft.node: ${hex(memberId)} ${text} at term ${standing.term}`, { logger: "raft" });
       if (lead === memberId) telemetry.happening("leader-elected", standing.term, "was elected leader");
       else telemetry.happening("leader-followed", standing.term, `follows leader ${hex(lead)}`, lead);
     } else if (lead === NONE && before.lead !== NONE) {
-      log.info(`raft.node: ${hex(memberId)} lost leader ${hex(before.lead)} at term ${standing.term}`, { logger: "raft" });
-      if (before.lead !== memberId) telemetry.happening("leader-lost", standing.term, `lost leader ${hex(before.lead)}`, before.lead);
+      log.info(`raft.node: ${hex(memberId)} lost leader ${hex(before.lead)} at term ${standing.term}`, {
+        logger: "raft",
+      });
+      if (before.lead !== memberId)
+        telemetry.happening("leader-lost", standing.term, `lost leader ${hex(before.lead)}`, before.lead);
     }
     if (role !== before.role && (role === "StateCandidate" || role === "StatePreCandidate")) {
       const silence = `heard nothing of ${hex(before.lead)} for ${Math.round(clock.monotonic() - loop.leaderHeardAt)} ms`;
@@ -137,7 +168,8 @@ export class Member implements RaftLoopListener, ApplyingListener {
 
   onHardState(hard: HardState): void {
     const { telemetry, standing } = this.parts;
-    if (standing.take(hard) && telemetry.wants("commit")) telemetry.pass({ kind: "commit", at: telemetry.now(), index: hard.commit });
+    if (standing.take(hard) && telemetry.wants("commit"))
+      telemetry.pass({ kind: "commit", at: telemetry.now(), index: hard.commit });
     telemetry.touch();
   }
 
@@ -161,7 +193,8 @@ export class Member implements RaftLoopListener, ApplyingListener {
 
   private handsOver({ to, term }: Message): void {
     const { telemetry, standing } = this.parts;
-    if (this.handover !== `${term} ${to}`) telemetry.happening("hands-over", standing.term, `hands leadership to ${hex(to)}`, to);
+    if (this.handover !== `${term} ${to}`)
+      telemetry.happening("hands-over", standing.term, `hands leadership to ${hex(to)}`, to);
     this.handover = `${term} ${to}`;
   }
 
@@ -209,7 +242,8 @@ export class Member implements RaftLoopListener, ApplyingListener {
 
   onBatch(index: number): void {
     const { telemetry, state } = this.parts;
-    if (telemetry.wants("applied")) telemetry.pass({ kind: "applied", at: telemetry.now(), index, revision: state.store.revision() });
+    if (telemetry.wants("applied"))
+      telemetry.pass({ kind: "applied", at: telemetry.now(), index, revision: state.store.revision() });
     telemetry.touch();
   }
 
@@ -223,9 +257,12 @@ export class Member implements RaftLoopListener, ApplyingListener {
 
   onConfChange({ type, nodeId }: ConfChange): void {
     const { telemetry, standing } = this.parts;
-    if (type === ConfChangeType.ConfChangeRemoveNode) telemetry.happening("member-removed", standing.term, `member ${hex(nodeId)} was removed`);
-    else if (type === ConfChangeType.ConfChangeAddLearnerNode) telemetry.happening("member-added", standing.term, `learner ${hex(nodeId)} was added`);
-    else if (type === ConfChangeType.ConfChangeAddNode) telemetry.happening("member-added", standing.term, `voter ${hex(nodeId)} was added`);
+    if (type === ConfChangeType.ConfChangeRemoveNode)
+      telemetry.happening("member-removed", standing.term, `member ${hex(nodeId)} was removed`);
+    else if (type === ConfChangeType.ConfChangeAddLearnerNode)
+      telemetry.happening("member-added", standing.term, `learner ${hex(nodeId)} was added`);
+    else if (type === ConfChangeType.ConfChangeAddNode)
+      telemetry.happening("member-added", standing.term, `voter ${hex(nodeId)} was added`);
   }
 
   // ---- the end
@@ -237,7 +274,21 @@ export class Member implements RaftLoopListener, ApplyingListener {
   }
 
   private async close(handOver: boolean): Promise<void> {
-    const { telemetry, loop, proposals, reads, transport, snapshots, versions, corruption, state, wal, log, passwords, standing } = this.parts;
+    const {
+      telemetry,
+      loop,
+      proposals,
+      reads,
+      transport,
+      snapshots,
+      versions,
+      corruption,
+      state,
+      wal,
+      log,
+      passwords,
+      standing,
+    } = this.parts;
     telemetry.happening("stopping", standing.term, "stops");
     if (handOver) await this.handOverOnStop();
     standing.abort();
@@ -263,7 +314,11 @@ export class Member implements RaftLoopListener, ApplyingListener {
   private async handOverOnStop(): Promise<void> {
     const { state, transport, memberId, log, options, standing, leadership } = this.parts;
     if (!standing.isLeader || state.cluster.votingMembers().length < 2) {
-      log.info(standing.isLeader ? "skipped leadership transfer for single voting member cluster" : "skipped leadership transfer; local server is not leader");
+      log.info(
+        standing.isLeader
+          ? "skipped leadership transfer for single voting member cluster"
+          : "skipped leadership transfer; local server is not leader",
+      );
       return;
     }
     const to = longestConnected(state.cluster.members(), memberId, (id) => transport.activeSince(id));
@@ -295,7 +350,8 @@ export class Member implements RaftLoopListener, ApplyingListener {
       silenceMs: options.newCluster && standing.committed === 0 ? 0 : 1.5 * options.heartbeatMs,
       now: () => clock.monotonic(),
       pause: (ms) => standing.pause(ms),
-      waiting: () => !standing.stopping.aborted && standing.lead === NONE && standing.role === "StateFollower" && !loop.isStepping,
+      waiting: () =>
+        !standing.stopping.aborted && standing.lead === NONE && standing.role === "StateFollower" && !loop.isStepping,
       voters: () => state.cluster.votingMembers().map(({ id }) => id),
       inReach: (id) => transport.activeSince(id) !== undefined,
       activePeers: () => transport.activePeers(),
@@ -343,7 +399,8 @@ export class Member implements RaftLoopListener, ApplyingListener {
         const info = auth.enabled ? { username: ROOT_NAME, revision: auth.revision } : undefined;
         meters.leases.expired++;
         proposals.propose({ leaseRevoke: { ID } }, info).catch((error: Error) => {
-          if (!standing.stopping.aborted) log.warn("failed to revoke lease", { "lease-id": hex(ID), error: error.message });
+          if (!standing.stopping.aborted)
+            log.warn("failed to revoke lease", { "lease-id": hex(ID), error: error.message });
         });
       }
     });

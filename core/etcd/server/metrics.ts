@@ -16,7 +16,11 @@ type Labels = MetricSample["labels"];
 
 const none: Labels = {};
 const one = (name: string, value: number, labels: Labels = none): MetricSample => ({ name, labels, value });
-const spread = (name: string, histogram: Histogram, labels: Labels = none): MetricSample => ({ name, labels, histogram });
+const spread = (name: string, histogram: Histogram, labels: Labels = none): MetricSample => ({
+  name,
+  labels,
+  histogram,
+});
 
 export function* memberMetrics(parts: MemberParts): IterableIterator<MetricSample> {
   yield* serverMetrics(parts);
@@ -38,12 +42,19 @@ function* serverMetrics(parts: MemberParts): IterableIterator<MetricSample> {
   if (clusterVersion !== undefined) yield one("etcd_cluster_version", 1, { cluster_version: minorOf(clusterVersion) });
   // the gates that switch a whole stage on are never on by themselves
   for (const [name, on] of [["AllAlpha", false], ["AllBeta", false], ...Object.entries(options.gates)] as const)
-    yield one("etcd_server_feature_enabled", on ? 1 : 0, { name, stage: name === "AllBeta" || BETA_GATES.includes(name) ? "BETA" : "ALPHA" });
+    yield one("etcd_server_feature_enabled", on ? 1 : 0, {
+      name,
+      stage: name === "AllBeta" || BETA_GATES.includes(name) ? "BETA" : "ALPHA",
+    });
   yield one("etcd_server_leader_changes_seen_total", standing.leaderChanges);
   yield one("etcd_server_learner_promote_successes", server.learnersPromoted);
-  for (const [Reason, value] of server.promotionsFailed) yield one("etcd_server_learner_promote_failures", value, { Reason });
+  for (const [Reason, value] of server.promotionsFailed)
+    yield one("etcd_server_learner_promote_failures", value, { Reason });
   for (const { memberID, alarm, raised } of state.alarms.seen())
-    yield one("etcd_debugging_server_alarms", raised ? 1 : 0, { alarm_type: alarm === AlarmType.CORRUPT ? "CORRUPT" : "NOSPACE", server_id: hex(memberID) });
+    yield one("etcd_debugging_server_alarms", raised ? 1 : 0, {
+      alarm_type: alarm === AlarmType.CORRUPT ? "CORRUPT" : "NOSPACE",
+      server_id: hex(memberID),
+    });
   yield one("etcd_server_heartbeat_send_failures_total", server.heartbeatFailures);
   yield one("etcd_server_snapshot_apply_in_progress_total", server.applyingSnapshots);
   yield one("etcd_server_proposals_committed_total", standing.committed);
@@ -55,10 +66,15 @@ function* serverMetrics(parts: MemberParts): IterableIterator<MetricSample> {
   yield one("etcd_server_slow_apply_total", applying.slow);
   yield one("etcd_server_quota_backend_bytes", state.quota.bytes);
   yield one("etcd_debugging_auth_revision", state.auth.revision);
-  for (const [op, success, histogram] of server.applied) yield spread("etcd_server_apply_duration_seconds", histogram, { op, success, version: "v3" });
+  for (const [op, success, histogram] of server.applied)
+    yield spread("etcd_server_apply_duration_seconds", histogram, { op, success, version: "v3" });
   for (const [kind, success, histogram] of server.requests)
-    yield spread("etcd_server_request_duration_seconds", histogram, { success, type: kind[0]!.toUpperCase() + kind.slice(1) });
-  if (server.rangeFailed.count > 0) yield spread("etcd_server_range_duration_seconds", server.rangeFailed, { success: "false" });
+    yield spread("etcd_server_request_duration_seconds", histogram, {
+      success,
+      type: kind[0]!.toUpperCase() + kind.slice(1),
+    });
+  if (server.rangeFailed.count > 0)
+    yield spread("etcd_server_range_duration_seconds", server.rangeFailed, { success: "false" });
   if (server.range.count > 0) yield spread("etcd_server_range_duration_seconds", server.range, { success: "true" });
   yield one("etcd_debugging_lease_granted_total", leases.granted);
   yield one("etcd_debugging_lease_revoked_total", leases.revoked);
@@ -125,8 +141,13 @@ function* peerMetrics(parts: MemberParts): IterableIterator<MetricSample> {
   const Local = hex(memberId);
   for (const { id } of state.cluster.members()) yield one("etcd_network_known_peers", 1, { Local, Remote: hex(id) });
   for (const [Remote, value] of counters.active) yield one("etcd_network_active_peers", value, { Local, Remote });
-  for (const [Remote, value] of counters.disconnected) yield one("etcd_network_disconnected_peers_total", value, { Local, Remote });
-  const each = function* (counts: ReadonlyMap<string, number>, label: "To" | "From", name: string): IterableIterator<MetricSample> {
+  for (const [Remote, value] of counters.disconnected)
+    yield one("etcd_network_disconnected_peers_total", value, { Local, Remote });
+  const each = function* (
+    counts: ReadonlyMap<string, number>,
+    label: "To" | "From",
+    name: string,
+  ): IterableIterator<MetricSample> {
     for (const [id, value] of counts) yield one(name, value, { [label]: id });
   };
   yield* each(counters.sentBytes, "To", "etcd_network_peer_sent_bytes_total");
@@ -139,7 +160,10 @@ function* peerMetrics(parts: MemberParts): IterableIterator<MetricSample> {
   yield* each(counters.snapshotReceiveSuccess, "From", "etcd_network_snapshot_receive_success");
   yield* each(counters.snapshotReceiveFailures, "From", "etcd_network_snapshot_receive_failures");
   yield* each(counters.snapshotReceiveInflight, "From", "etcd_network_snapshot_receive_inflights_total");
-  for (const [To, histogram] of counters.snapshotSendSeconds) yield spread("etcd_network_snapshot_send_total_duration_seconds", histogram, { To });
-  for (const [From, histogram] of counters.snapshotReceiveSeconds) yield spread("etcd_network_snapshot_receive_total_duration_seconds", histogram, { From });
-  for (const [To, histogram] of counters.roundTripSeconds) yield spread("etcd_network_peer_round_trip_time_seconds", histogram, { To });
+  for (const [To, histogram] of counters.snapshotSendSeconds)
+    yield spread("etcd_network_snapshot_send_total_duration_seconds", histogram, { To });
+  for (const [From, histogram] of counters.snapshotReceiveSeconds)
+    yield spread("etcd_network_snapshot_receive_total_duration_seconds", histogram, { From });
+  for (const [To, histogram] of counters.roundTripSeconds)
+    yield spread("etcd_network_peer_round_trip_time_seconds", histogram, { To });
 }

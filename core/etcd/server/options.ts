@@ -73,7 +73,9 @@ export interface MemberOptions {
 /** Feature gates that are beta; the others are alpha. */
 export const BETA_GATES: readonly string[] = ["TxnModeWriteWithSharedBuffer", "FastLeaseKeepAlive"];
 
-export type AutoCompaction = { readonly mode: "periodic"; readonly retentionMs: number } | { readonly mode: "revision"; readonly retention: number };
+export type AutoCompaction =
+  | { readonly mode: "periodic"; readonly retentionMs: number }
+  | { readonly mode: "revision"; readonly retention: number };
 
 /** Oldest cluster that it can be a member of. */
 export const MIN_CLUSTER_VERSION = "3.0.0";

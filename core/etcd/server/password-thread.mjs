@@ -6,5 +6,8 @@ import bcrypt from "bcryptjs";
 const saltOf = (cost) => bcrypt.genSaltSync(cost).replace("$2b$", "$2a$");
 
 parentPort.on("message", ({ id, password, cost, hash }) => {
-  parentPort.postMessage({ id, answer: hash === undefined ? bcrypt.hashSync(password, saltOf(cost)) : bcrypt.compareSync(password, hash) });
+  parentPort.postMessage({
+    id,
+    answer: hash === undefined ? bcrypt.hashSync(password, saltOf(cost)) : bcrypt.compareSync(password, hash),
+  });
 });

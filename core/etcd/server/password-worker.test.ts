@@ -28,7 +28,10 @@ describe("bcrypt", () => {
     ["", "$2a$04$lTClzw32VQK4hYE4dWiBl.9IXqs.icXOCgiTV37T9xX1YoMFq2l4i"],
     ["rootpw", "$2a$04$g5t5d1PW60w25C6g3RaR/.cK/Wube9oSZTFvKur/JO8ET1G4H1t/O"],
     ["pässwörd", "$2a$04$u7zMOpjDl4MRDE1mho6rL.gy7Ycpcry.Cxr1.hsNDFqZ6tyTsqEoi"],
-    ["012345678901234567890123456789012345678901234567890123456789012345678901", "$2a$04$TPaYWTeDY7lbsJCMsnfXb.mXQsqTs56RruFacxlyyCw3jdquHF6NC"],
+    [
+      "012345678901234567890123456789012345678901234567890123456789012345678901",
+      "$2a$04$TPaYWTeDY7lbsJCMsnfXb.mXQsqTs56RruFacxlyyCw3jdquHF6NC",
+    ],
   ])("knows the password %s in Go's hash", async (password, hash) => {
     expect(await matches(hash, password)).toBe(true);
   });

@@ -23,7 +23,8 @@ export class PasswordWorker implements Passwords {
   private closed = false;
 
   async hash(password: string, cost: number): Promise<Buffer> {
-    if (Buffer.byteLength(password) > PASSWORD_BYTES_MAX) throw new StatusError(Code.Unknown, `bcrypt: password length exceeds ${PASSWORD_BYTES_MAX} bytes`);
+    if (Buffer.byteLength(password) > PASSWORD_BYTES_MAX)
+      throw new StatusError(Code.Unknown, `bcrypt: password length exceeds ${PASSWORD_BYTES_MAX} bytes`);
     return Buffer.from((await this.ask({ password, cost })) as string);
   }
 

@@ -1,6 +1,11 @@
 /** What a member asks its peers over plain HTTP: the other side of `peer-http.ts`, with the same texts. */
 import { EtcdError } from "../../base/proto/errors.ts";
-import { LeaseKeepAliveRequest, LeaseKeepAliveResponse, LeaseTimeToLiveRequest, type LeaseTimeToLiveResponse } from "../../base/proto/gen/etcdserverpb.ts";
+import {
+  LeaseKeepAliveRequest,
+  LeaseKeepAliveResponse,
+  LeaseTimeToLiveRequest,
+  type LeaseTimeToLiveResponse,
+} from "../../base/proto/gen/etcdserverpb.ts";
 import { LeaseInternalRequest, LeaseInternalResponse } from "../../base/proto/gen/leasepb.ts";
 import { type Log, hex } from "./log.ts";
 import { LEASE_TIMEOUT_TEXT, type PeerHashKv } from "./peer-http.ts";
@@ -27,7 +32,10 @@ export class PeerCalls {
   ) {}
 
   /** "3.6.14"-like versions of a peer; undefined when no URL of it answers. */
-  async versions(peer: PeerAddress, timeoutMs: number): Promise<{ readonly server: string; readonly cluster: string } | undefined> {
+  async versions(
+    peer: PeerAddress,
+    timeoutMs: number,
+  ): Promise<{ readonly server: string; readonly cluster: string } | undefined> {
     for (const url of this.urlsOf(peer)) {
       try {
         const { status, body } = await this.remote.fetch(url, "/version", { timeoutMs });
@@ -35,7 +43,11 @@ export class PeerCalls {
         const parsed = JSON.parse(body.toString()) as { readonly etcdserver?: string; readonly etcdcluster?: string };
         return { server: parsed.etcdserver ?? "", cluster: parsed.etcdcluster ?? "" };
       } catch (error) {
-        this.log.warn("failed to reach the peer URL", { address: `${url}/version`, "remote-member-id": hex(peer.id), error: (error as Error).message });
+        this.log.warn("failed to reach the peer URL", {
+          address: `${url}/version`,
+          "remote-member-id": hex(peer.id),
+          error: (error as Error).message,
+        });
       }
     }
     return undefined;
@@ -50,7 +62,10 @@ export class PeerCalls {
           // a member older than 3.5 has no such route
           if (status === 200) return body.toString().trim() === "true";
         } catch (error) {
-          this.log.warn("failed to get downgrade enabled status", { "remote-member-id": hex(peer.id), error: (error as Error).message });
+          this.log.warn("failed to get downgrade enabled status", {
+            "remote-member-id": hex(peer.id),
+            error: (error as Error).message,
+          });
         }
       }
     }
@@ -65,7 +80,11 @@ export class PeerCalls {
         return await this.hashKvAt(url, revision, timeoutMs);
       } catch (error) {
         last = error as Error;
-        this.log.warn("failed hash kv request", { "requested-revision": revision, "remote-peer-endpoint": url, error: last.message });
+        this.log.warn("failed hash kv request", {
+          "requested-revision": revision,
+          "remote-peer-endpoint": url,
+          error: last.message,
+        });
       }
     }
     return last;
@@ -83,7 +102,9 @@ export class PeerCalls {
   async leaseTimeToLive(url: string, id: bigint, keys: boolean, timeoutMs: number): Promise<LeaseTimeToLiveResponse> {
     const leaseTimeToLiveRequest = LeaseTimeToLiveRequest.create({ ID: id, keys });
     const body = LeaseInternalRequest.encode(LeaseInternalRequest.create({ leaseTimeToLiveRequest }));
-    const answer = LeaseInternalResponse.decode(await this.postLease(url, "/leases/internal", body, timeoutMs)).leaseTimeToLiveResponse;
+    const answer = LeaseInternalResponse.decode(
+      await this.postLease(url, "/leases/internal", body, timeoutMs),
+    ).leaseTimeToLiveResponse;
     if (answer === undefined || answer.ID !== id) throw new RemoteError("lease: TTL id mismatch");
     return answer;
   }
@@ -91,12 +112,17 @@ export class PeerCalls {
   /** Asks the leader at `url` to promote a learner. @throws EtcdError; RemoteError */
   async promote(url: string, id: bigint, token: string | undefined, timeoutMs: number): Promise<void> {
     const headers: Record<string, string> = token === undefined ? {} : { authorization: token };
-    const { status, body } = await this.remote.fetch(url, `/members/promote/${id}`, { method: "POST", headers, timeoutMs });
+    const { status, body } = await this.remote.fetch(url, `/members/promote/${id}`, {
+      method: "POST",
+      headers,
+      timeoutMs,
+    });
     const text = body.toString();
     if (status === 200) return;
     if (status === 404) throw new EtcdError("MemberNotFound");
     if (status === 408) throw new EtcdError("Timeout");
-    if (status === 412 && text.includes(new EtcdError("LearnerNotReady").message)) throw new EtcdError("LearnerNotReady");
+    if (status === 412 && text.includes(new EtcdError("LearnerNotReady").message))
+      throw new EtcdError("LearnerNotReady");
     if (status === 412 && text.includes("can only promote a learner member")) throw new EtcdError("MemberNotLearner");
     throw new RemoteError(`member promote: unknown error(${text.trim()})`);
   }
@@ -110,8 +136,10 @@ export class PeerCalls {
     const body = Buffer.from(JSON.stringify(revision === 0 ? {} : { revision }));
     const answer = await this.remote.fetch(url, "/members/hashkv", { headers, body, timeoutMs });
     const text = answer.body.toString();
-    if (answer.status === 400 && text.includes("required revision has been compacted")) throw new EtcdError("Compacted");
-    if (answer.status === 400 && text.includes("required revision is a future revision")) throw new EtcdError("FutureRevision");
+    if (answer.status === 400 && text.includes("required revision has been compacted"))
+      throw new EtcdError("Compacted");
+    if (answer.status === 400 && text.includes("required revision is a future revision"))
+      throw new EtcdError("FutureRevision");
     if (answer.status === 412 && text.includes("cluster ID mismatch")) throw new EtcdError("ClusterIdMismatch");
     if (answer.status !== 200) throw new RemoteError(`unknown error: ${text.trim()}`);
     const parsed = JSON.parse(text) as {
@@ -129,7 +157,12 @@ export class PeerCalls {
   }
 
   private async postLease(url: string, path: string, body: Buffer, timeoutMs: number): Promise<Buffer> {
-    const answer = await this.remote.fetch(url, path, { method: "POST", headers: { "content-type": "application/protobuf" }, body, timeoutMs });
+    const answer = await this.remote.fetch(url, path, {
+      method: "POST",
+      headers: { "content-type": "application/protobuf" },
+      body,
+      timeoutMs,
+    });
     if (answer.status === 200) return answer.body;
     if (answer.status === 404) throw new EtcdError("LeaseNotFound");
     if (answer.status === 408) throw new PeerBusy(LEASE_TIMEOUT_TEXT);

@@ -21,7 +21,11 @@ export function memberPeerHttp(
         storage: maintenance.storageVersion() ?? "unknown",
       }),
       hashKv: async (revision) => {
-        const { hash, revision: hashRevision, compactRevision } = await state.withDatabase(() => state.store.hashKv(revision));
+        const {
+          hash,
+          revision: hashRevision,
+          compactRevision,
+        } = await state.withDatabase(() => state.store.hashKv(revision));
         return { hash, hashRevision, compactRevision, revision: state.store.revision() };
       },
       caughtUp: (timeoutMs) => applying.reaches(standing.committed, timeoutMs),

@@ -4,7 +4,11 @@
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { EtcdError, StatusError } from "../../base/proto/errors.ts";
-import { LeaseKeepAliveRequest, LeaseKeepAliveResponse, type LeaseTimeToLiveResponse } from "../../base/proto/gen/etcdserverpb.ts";
+import {
+  LeaseKeepAliveRequest,
+  LeaseKeepAliveResponse,
+  type LeaseTimeToLiveResponse,
+} from "../../base/proto/gen/etcdserverpb.ts";
 import { LeaseInternalRequest, LeaseInternalResponse } from "../../base/proto/gen/leasepb.ts";
 import { WireError } from "../../base/proto/wire.ts";
 import { type Log, hex } from "./log.ts";
@@ -97,7 +101,8 @@ export class PeerHttp {
     try {
       if (path === "/members") this.members(request, response);
       else if (path === "/members/hashkv") await this.hashKv(request, response);
-      else if (path.startsWith("/members/promote/")) await this.promote(request, response, path.slice("/members/promote/".length));
+      else if (path.startsWith("/members/promote/"))
+        await this.promote(request, response, path.slice("/members/promote/".length));
       else if (path === "/version") this.version(request, response);
       else if (path === "/leases") await this.renewLease(request, response);
       else if (path === "/leases/internal") await this.timeToLive(request, response);
@@ -174,7 +179,12 @@ export class PeerHttp {
       const hash = await this.host.hashKv(revision);
       response.writeHead(200, { "x-etcd-cluster-id": hex(this.host.clusterId), "content-type": "application/json" });
       response.end(
-        JSON.stringify({ header: { revision: hash.revision }, hash: hash.hash, compact_revision: hash.compactRevision, hash_revision: hash.hashRevision }),
+        JSON.stringify({
+          header: { revision: hash.revision },
+          hash: hash.hash,
+          compact_revision: hash.compactRevision,
+          hash_revision: hash.hashRevision,
+        }),
       );
     } catch (error) {
       this.log.warn("failed to get hashKV", { "requested-revision": revision, error: (error as Error).message });
@@ -207,7 +217,11 @@ export class PeerHttp {
     }
     const found = this.host.leaseTimeToLive(asked?.ID ?? 0n, asked?.keys ?? false);
     if (found === undefined) refuse(response, 404, LEASE_NOT_FOUND_TEXT);
-    else this.answer(response, LeaseInternalResponse.encode(LeaseInternalResponse.create({ leaseTimeToLiveResponse: found })));
+    else
+      this.answer(
+        response,
+        LeaseInternalResponse.encode(LeaseInternalResponse.create({ leaseTimeToLiveResponse: found })),
+      );
   }
 
   private answer(response: ServerResponse, body: Buffer): void {

@@ -42,9 +42,15 @@ export class PeerPort {
 
   constructor() {
     this.http = handedServer({ keepAliveTimeout: 10_000 }, (request, response) => {
-      const refusal = this.visitors === undefined ? undefined : refusalOf(request.headers, this.visitors, (request.socket as Partial<TLSSocket>).encrypted);
+      const refusal =
+        this.visitors === undefined
+          ? undefined
+          : refusalOf(request.headers, this.visitors, (request.socket as Partial<TLSSocket>).encrypted);
       if (refusal === undefined) this.handler(request, response);
-      else response.writeHead(403, { "content-type": "text/plain; charset=utf-8", connection: "close" }).end(`${refusal}\n`);
+      else
+        response
+          .writeHead(403, { "content-type": "text/plain; charset=utf-8", connection: "close" })
+          .end(`${refusal}\n`);
     });
     // a peer that sends nonsense is dropped; node's own answer would only confuse it
     this.http.on("clientError", (_error, socket) => socket.destroy());
@@ -54,7 +60,11 @@ export class PeerPort {
    * @param urls as --listen-peer-urls
    * @throws TlsError, or the system's error, such as EADDRINUSE, in Go's words; nothing is left listening then
    */
-  async listen(urls: readonly string[], addressBook: HostAddressBook, { tls, log = silentLog, reusePort = false }: PeerPortOptions = {}): Promise<void> {
+  async listen(
+    urls: readonly string[],
+    addressBook: HostAddressBook,
+    { tls, log = silentLog, reusePort = false }: PeerPortOptions = {},
+  ): Promise<void> {
     const places = new ListeningPlaces();
     if (addressBook.names !== undefined) this.visitors = { names: addressBook.names, origins: [] };
     try {
@@ -62,9 +72,13 @@ export class PeerPort {
         const secure = url.startsWith("https:") || url.startsWith("unixs:");
         const { hostname, host, port } = new URL(url);
         if (!secure && tls !== undefined && !isEmpty(tls))
-          log.warn("scheme is HTTP while key and cert files are present; ignoring key and cert files", { "peer-url": url });
+          log.warn("scheme is HTTP while key and cert files are present; ignoring key and cert files", {
+            "peer-url": url,
+          });
         if (!secure && tls?.clientCertAuth === true)
-          log.warn("scheme is HTTP while --peer-client-cert-auth is enabled; ignoring client cert auth for this URL", { "peer-url": url });
+          log.warn("scheme is HTTP while --peer-client-cert-auth is enabled; ignoring client cert auth for this URL", {
+            "peer-url": url,
+          });
         if (secure) mustHavePair(tls, host);
         const gate = secure && tls !== undefined ? this.gate(tls, addressBook, log) : undefined;
         if (url.startsWith("unix")) {
@@ -108,7 +122,8 @@ export class PeerPort {
         const { level, fields } = rejectionLine(rejection);
         log[level]("rejected connection on peer endpoint", fields);
       },
-      unreadable: (error) => log.warn("failed to create peer certificate", { "cert-file": info.certFile, "key-file": info.keyFile, error }),
+      unreadable: (error) =>
+        log.warn("failed to create peer certificate", { "cert-file": info.certFile, "key-file": info.keyFile, error }),
     });
     this.gates.push(gate);
     return gate;
@@ -120,7 +135,11 @@ export class PeerPort {
     this.http.emit("connection", socket);
   }
 
-  private bind(target: ListenOptions & { readonly reusePort?: boolean }, gate: TlsGate | undefined, written: string): Promise<void> {
+  private bind(
+    target: ListenOptions & { readonly reusePort?: boolean },
+    gate: TlsGate | undefined,
+    written: string,
+  ): Promise<void> {
     const server = createNetServer({ noDelay: true }, (socket) => {
       if (gate === undefined) this.take(socket);
       else gate.accept(socket);

@@ -27,7 +27,10 @@ function member({ gap = 0, revocationsFirst = false } = {}) {
     gap: () => gap,
     timeoutError: () => new EtcdError("Timeout"),
   });
-  const loop: Pick<RaftLoop, "propose" | "withdraw"> = { propose: (one) => void waiting.add(one), withdraw: (one) => waiting.delete(one) };
+  const loop: Pick<RaftLoop, "propose" | "withdraw"> = {
+    propose: (one) => void waiting.add(one),
+    withdraw: (one) => waiting.delete(one),
+  };
   proposals.start(loop as RaftLoop);
   return { clock, waiting, failures, proposals, note: (error: Error) => void failures.push(error.message) };
 }

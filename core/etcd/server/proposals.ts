@@ -89,7 +89,8 @@ export class Proposals<T> {
     const { parts } = this;
     if (this.stopped || this.loop === undefined) return Promise.reject(new EtcdError("Stopped"));
     const kind = kindOf(request);
-    if (parts.gap() > (parts.revocationsFirst && kind === "leaseRevoke" ? PRIORITY_GAP_MAX : GAP_MAX)) return Promise.reject(new EtcdError("TooManyRequests"));
+    if (parts.gap() > (parts.revocationsFirst && kind === "leaseRevoke" ? PRIORITY_GAP_MAX : GAP_MAX))
+      return Promise.reject(new EtcdError("TooManyRequests"));
     const id = parts.ids.next();
     const data = encodeRequest({ ID: id, username: info?.username ?? "", authRevision: info?.revision ?? 0 }, request);
     if (data.length > parts.maxRequestBytes) return Promise.reject(new EtcdError("RequestTooLarge"));
@@ -145,25 +146,46 @@ export class Proposals<T> {
     return waiter;
   }
 
-  private enter(id: bigint, type: Entry["type"], data: Buffer, kind: string | undefined, told: string | undefined, asker?: Asker): Promise<T> {
+  private enter(
+    id: bigint,
+    type: Entry["type"],
+    data: Buffer,
+    kind: string | undefined,
+    told: string | undefined,
+    asker?: Asker,
+  ): Promise<T> {
     const { loop } = this;
     if (this.stopped || loop === undefined) return Promise.reject(new EtcdError("Stopped"));
     const begun = this.parts.clock.monotonic();
     return new Promise<T>((resolve, reject) => {
-      const waiter = new Waiter<T>(this, id, { term: 0, index: 0, type, data }, kind, asker, begun, told, resolve, reject);
+      const waiter = new Waiter<T>(
+        this,
+        id,
+        { term: 0, index: 0, type, data },
+        kind,
+        asker,
+        begun,
+        told,
+        resolve,
+        reject,
+      );
       this.waiters.set(sequenceOf(id), waiter);
       if (this.sweep === undefined) this.scheduleSweep();
       try {
         loop.propose(waiter);
         if (told !== undefined) this.tell("proposed", id, told);
       } catch (error) {
-        this.fail(id, error instanceof ProposalQueueFull ? new EtcdError("TooManyRequests", { cause: error }) : (error as Error));
+        this.fail(
+          id,
+          error instanceof ProposalQueueFull ? new EtcdError("TooManyRequests", { cause: error }) : (error as Error),
+        );
       }
     });
   }
 
   private measure({ kind, begun }: Waiter<T>, success: boolean): void {
-    if (kind !== undefined) this.parts.meters.requests.observe(kind, success, (this.parts.clock.monotonic() - begun) / 1000);
+    if (kind !== undefined)
+      this.parts.meters.requests.observe(kind, success, (this.parts.clock.monotonic() - begun) / 1000);
   }
 
   private tell(step: "proposed" | "answered" | "failed", id: bigint, told: string, error?: string): void {
@@ -181,7 +203,12 @@ export class Proposals<T> {
         if (waiter.entry.type === EntryType.EntryConfChange && waiter.asker?.signal.aborted === false) continue;
         // etcd's timeouts say that a request may still happen; one that raft never took ends in the words of Go's context
         const neverProposed = this.loop!.withdraw(waiter);
-        this.fail(waiter.id, neverProposed ? new StatusError(Code.DeadlineExceeded, "context deadline exceeded") : this.parts.timeoutError(waiter.begun));
+        this.fail(
+          waiter.id,
+          neverProposed
+            ? new StatusError(Code.DeadlineExceeded, "context deadline exceeded")
+            : this.parts.timeoutError(waiter.begun),
+        );
       }
       if (this.waiters.size > 0) this.scheduleSweep();
     });

@@ -19,7 +19,12 @@ function votersOf(members: readonly Member[]): Member[] {
 }
 
 /** Members that have been connected since `since` without a break, the local one included. */
-export function connectedSince(members: readonly Member[], self: bigint, activeSince: ActiveSince, since: number): number {
+export function connectedSince(
+  members: readonly Member[],
+  self: bigint,
+  activeSince: ActiveSince,
+  since: number,
+): number {
   return members.filter(({ id }) => {
     const active = activeSince(id);
     return id === self || (active !== undefined && active < since);
@@ -27,18 +32,37 @@ export function connectedSince(members: readonly Member[], self: bigint, activeS
 }
 
 /** The new member counts as one that is down. */
-export function staysHealthyWithOneMore(members: readonly Member[], self: bigint, activeSince: ActiveSince, now: number): boolean {
+export function staysHealthyWithOneMore(
+  members: readonly Member[],
+  self: bigint,
+  activeSince: ActiveSince,
+  now: number,
+): boolean {
   const voters = votersOf(members);
-  return voters.length === 1 || connectedSince(voters, self, activeSince, now - HEALTH_INTERVAL_MS) >= quorum(voters.length + 1);
+  return (
+    voters.length === 1 ||
+    connectedSince(voters, self, activeSince, now - HEALTH_INTERVAL_MS) >= quorum(voters.length + 1)
+  );
 }
 
 /** Whether the quorum of all members is connected since `since`. */
-export function hasQuorumSince(members: readonly Member[], self: bigint, activeSince: ActiveSince, since: number): boolean {
+export function hasQuorumSince(
+  members: readonly Member[],
+  self: bigint,
+  activeSince: ActiveSince,
+  since: number,
+): boolean {
   return connectedSince(members, self, activeSince, since) >= quorum(members.length);
 }
 
 /** A member that is down may always go; one that is up only when enough others are. */
-export function staysHealthyWithout(members: readonly Member[], id: bigint, self: bigint, activeSince: ActiveSince, now: number): boolean {
+export function staysHealthyWithout(
+  members: readonly Member[],
+  id: bigint,
+  self: bigint,
+  activeSince: ActiveSince,
+  now: number,
+): boolean {
   if (id !== self && activeSince(id) === undefined) return true;
   const voters = votersOf(members);
   const active = connectedSince(voters, self, activeSince, now - HEALTH_INTERVAL_MS);
@@ -46,7 +70,11 @@ export function staysHealthyWithout(members: readonly Member[], id: bigint, self
 }
 
 /** The voter that has been connected longest: whom a leader hands over to when it stops. */
-export function longestConnected(members: readonly Member[], self: bigint, activeSince: ActiveSince): bigint | undefined {
+export function longestConnected(
+  members: readonly Member[],
+  self: bigint,
+  activeSince: ActiveSince,
+): bigint | undefined {
   let chosen: bigint | undefined;
   let oldest = Infinity;
   for (const { id } of votersOf(members)) {

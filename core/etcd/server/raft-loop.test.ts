@@ -7,7 +7,16 @@ import { nodeClock } from "../../base/platform/node/clock.ts";
 import { nodeDisk } from "../../base/platform/node/disk.ts";
 import { seededRandom } from "../../base/platform/random.ts";
 import { SimulatedDisk } from "../../base/platform/simulated-disk.ts";
-import { ConfState, Entry, EntryType, type HardState, Message, MessageType, Snapshot, SnapshotMetadata } from "../../base/proto/gen/raftpb.ts";
+import {
+  ConfState,
+  Entry,
+  EntryType,
+  type HardState,
+  Message,
+  MessageType,
+  Snapshot,
+  SnapshotMetadata,
+} from "../../base/proto/gen/raftpb.ts";
 import { MemoryStorage, RawNode, decodeConfChange } from "../raft/index.ts";
 import { validSnapshotEntries } from "../wal/read-records.ts";
 import { Wal } from "../wal/wal.ts";
@@ -51,7 +60,14 @@ class Member implements RaftLoopListener {
     });
     if (!exists) node.bootstrap(ids.map((id) => ({ id })));
     const log = failing ? { save: () => Promise.reject(new Error("disk is gone")) } : this.wal;
-    this.loop = new RaftLoop({ node, storage, log, clock: nodeClock, heartbeatMs: 10, soon: (run) => void setImmediate(run) });
+    this.loop = new RaftLoop({
+      node,
+      storage,
+      log,
+      clock: nodeClock,
+      heartbeatMs: 10,
+      soon: (run) => void setImmediate(run),
+    });
     this.loop.listen(this);
     this.loop.start();
   }
@@ -83,7 +99,11 @@ class Member implements RaftLoopListener {
 
 /** A node whose log begins behind a snapshot of these voters. */
 function lone(storage: MemoryStorage, voters: bigint[]): RawNode {
-  storage.applySnapshot(Snapshot.create({ metadata: SnapshotMetadata.create({ index: 1, term: 1, confState: ConfState.create({ voters }) }) }));
+  storage.applySnapshot(
+    Snapshot.create({
+      metadata: SnapshotMetadata.create({ index: 1, term: 1, confState: ConfState.create({ voters }) }),
+    }),
+  );
   return new RawNode({
     id: 1n,
     electionTick: 10,
@@ -132,7 +152,14 @@ function ticking(lateMs: number): Ticking {
   const after = (ms: number, fire: () => void) => (timers.set++, manual.after(ms + timers.lateMs, fire));
   const clock = { now: () => manual.now(), monotonic: () => manual.monotonic(), after };
   const storage = new MemoryStorage();
-  const loop = new RaftLoop({ node: lone(storage, [1n, 2n]), storage, log: { save: () => Promise.resolve() }, clock, heartbeatMs: 100, soon: queueMicrotask });
+  const loop = new RaftLoop({
+    node: lone(storage, [1n, 2n]),
+    storage,
+    log: { save: () => Promise.resolve() },
+    clock,
+    heartbeatMs: 100,
+    soon: queueMicrotask,
+  });
   loop.listen(quiet({}));
   loop.start();
   onTestFinished(() => loop.stop());
@@ -218,7 +245,14 @@ describe("raft loop", () => {
     const storage = new MemoryStorage();
     const node = lone(storage, [1n, 2n, 3n]);
     const log = { save: (): Promise<void> => new Promise((resolve) => writes.push(resolve)) };
-    const loop = new RaftLoop({ node, storage, log, clock: nodeClock, heartbeatMs: 1_000_000, soon: (run) => void setImmediate(run) });
+    const loop = new RaftLoop({
+      node,
+      storage,
+      log,
+      clock: nodeClock,
+      heartbeatMs: 1_000_000,
+      soon: (run) => void setImmediate(run),
+    });
     loop.listen(quiet({ send: (messages) => sent.push(...messages) }));
     loop.start();
     loop.campaign();
@@ -248,13 +282,18 @@ describe("raft loop", () => {
     });
     loop.listen(quiet({}));
     loop.start();
-    const append = async (term: number, behind: { index: number; logTerm: number }, indexes: number[]): Promise<void> => {
+    const append = async (
+      term: number,
+      behind: { index: number; logTerm: number },
+      indexes: number[],
+    ): Promise<void> => {
       const before = writes.length;
       const entries = indexes.map((index) => Entry.create({ index, term }));
       loop.step(Message.create({ type: MessageType.MsgApp, from: 2n, to: 1n, term, ...behind, entries }));
       await until(() => writes.length > before);
     };
-    const latest = (count: number): string[] => loop.latestEntries(count).map(({ index, term }) => `${index} of ${term}`);
+    const latest = (count: number): string[] =>
+      loop.latestEntries(count).map(({ index, term }) => `${index} of ${term}`);
     await append(2, { index: 1, logTerm: 1 }, [2, 3, 4]);
     expect(latest(9)).toEqual(["2 of 2", "3 of 2", "4 of 2"]);
     writes[0]!();
@@ -300,14 +339,17 @@ describe("raft loop", () => {
       }
     });
 
-    it.each([0, 1, 2, 3, 4])("stands for election at the tenth tick of silence, wherever in its sleep that began (%i)", async (more) => {
-      const { manual, loop, hear } = await following();
-      for (let beat = 0; beat < more; beat++) await manual.advance(100).then(hear);
-      await manual.advance(969);
-      expect(loop.status().softState.role).toBe("StateFollower");
-      await manual.advance(1);
-      expect(loop.status().softState.role).toBe("StateCandidate");
-    });
+    it.each([0, 1, 2, 3, 4])(
+      "stands for election at the tenth tick of silence, wherever in its sleep that began (%i)",
+      async (more) => {
+        const { manual, loop, hear } = await following();
+        for (let beat = 0; beat < more; beat++) await manual.advance(100).then(hear);
+        await manual.advance(969);
+        expect(loop.status().softState.role).toBe("StateFollower");
+        await manual.advance(1);
+        expect(loop.status().softState.role).toBe("StateCandidate");
+      },
+    );
 
     it("has time to hear it again after a long pause", async () => {
       const { manual, loop, hear, timers } = await following();
@@ -359,8 +401,16 @@ describe("raft loop", () => {
     loop.step({ ...from, type: MessageType.MsgApp, logTerm: 1, index: 1, commit: 2, entries });
     await until(() => loop.status().hardState.commit === 2 && storage.lastIndex() === 2);
     await new Promise((resolve) => setTimeout(resolve, 10));
-    const metadata = SnapshotMetadata.create({ index: 9, term: 2, confState: ConfState.create({ voters: [1n, 2n, 3n] }) });
-    loop.step({ ...from, type: MessageType.MsgSnap, snapshot: Snapshot.create({ data: Buffer.from("state"), metadata }) });
+    const metadata = SnapshotMetadata.create({
+      index: 9,
+      term: 2,
+      confState: ConfState.create({ voters: [1n, 2n, 3n] }),
+    });
+    loop.step({
+      ...from,
+      type: MessageType.MsgSnap,
+      snapshot: Snapshot.create({ data: Buffer.from("state"), metadata }),
+    });
     await new Promise((resolve) => setTimeout(resolve, 10));
     expect(loop.status().hardState.commit).toBe(2);
     release();
@@ -391,10 +441,21 @@ describe("raft loop", () => {
     loop.start();
     const from = { ...Message.create(), from: 2n, to: 1n, term: 2 };
     // the term is on disk before, so that the snapshot moves nothing but the commit index
-    loop.step({ ...from, type: MessageType.MsgApp, logTerm: 1, index: 1, commit: 1, entries: [Entry.create({ term: 2, index: 2 })] });
+    loop.step({
+      ...from,
+      type: MessageType.MsgApp,
+      logTerm: 1,
+      index: 1,
+      commit: 1,
+      entries: [Entry.create({ term: 2, index: 2 })],
+    });
     await until(() => storage.lastIndex() === 2);
     const metadata = SnapshotMetadata.create({ index: 9, term: 2, confState: ConfState.create({ voters: [1n, 2n] }) });
-    loop.step({ ...from, type: MessageType.MsgSnap, snapshot: Snapshot.create({ data: Buffer.from("state"), metadata }) });
+    loop.step({
+      ...from,
+      type: MessageType.MsgSnap,
+      snapshot: Snapshot.create({ data: Buffer.from("state"), metadata }),
+    });
     await until(() => restored.length > 0);
     disk.kill();
     expect((await validSnapshotEntries(disk, "/member/wal")).map(({ index }) => index)).toContain(9);
@@ -419,16 +480,34 @@ describe("raft loop", () => {
       },
     });
     const storage = new MemoryStorage();
-    const loop = new RaftLoop({ node: lone(storage, [1n, 2n]), storage, log, clock: nodeClock, heartbeatMs: 1_000_000, soon: (run) => void setImmediate(run) });
+    const loop = new RaftLoop({
+      node: lone(storage, [1n, 2n]),
+      storage,
+      log,
+      clock: nodeClock,
+      heartbeatMs: 1_000_000,
+      soon: (run) => void setImmediate(run),
+    });
     loop.listen(listener);
     loop.start();
     const from = { ...Message.create(), from: 2n, to: 1n, term: 2 };
     const append = async (index: number): Promise<void> => {
-      loop.step({ ...from, type: MessageType.MsgApp, logTerm: 2, index: index - 1, commit: 9, entries: [Entry.create({ term: 2, index })] });
+      loop.step({
+        ...from,
+        type: MessageType.MsgApp,
+        logTerm: 2,
+        index: index - 1,
+        commit: 9,
+        entries: [Entry.create({ term: 2, index })],
+      });
       await new Promise((resolve) => setTimeout(resolve, 5));
     };
     const metadata = SnapshotMetadata.create({ index: 9, term: 2, confState: ConfState.create({ voters: [1n, 2n] }) });
-    loop.step({ ...from, type: MessageType.MsgSnap, snapshot: Snapshot.create({ data: Buffer.from("state"), metadata }) });
+    loop.step({
+      ...from,
+      type: MessageType.MsgSnap,
+      snapshot: Snapshot.create({ data: Buffer.from("state"), metadata }),
+    });
     await until(() => restoring);
     for (const index of [10, 11, 12]) await append(index);
     expect(saved).toEqual([]);

@@ -21,7 +21,14 @@
  * earlier writes, and all later ones wait for it, because it replaces log and database at once.
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
-import { type ConfState, type Entry, type HardState, type Message, MessageType, type Snapshot } from "../../base/proto/gen/raftpb.ts";
+import {
+  type ConfState,
+  type Entry,
+  type HardState,
+  type Message,
+  MessageType,
+  type Snapshot,
+} from "../../base/proto/gen/raftpb.ts";
 import {
   APPEND_THREAD,
   APPLY_THREAD,
@@ -189,7 +196,12 @@ export class RaftLoop {
   /** @param count "timer": until this member's own timer fires, a leader's heartbeat or anybody else's election */
   tick(count: number | "timer"): void {
     const { softState, electionElapsed, randomizedElectionTimeout } = this.status();
-    const ticks = count !== "timer" ? count : softState.role === "StateLeader" ? 1 : Math.max(1, randomizedElectionTimeout - electionElapsed);
+    const ticks =
+      count !== "timer"
+        ? count
+        : softState.role === "StateLeader"
+          ? 1
+          : Math.max(1, randomizedElectionTimeout - electionElapsed);
     this.ticker.add(ticks);
   }
 

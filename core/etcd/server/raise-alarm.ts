@@ -8,8 +8,14 @@ export async function raiseAlarm(
   alarm: number,
 ): Promise<void> {
   try {
-    await proposals.propose({ alarm: AlarmRequest.create({ action: AlarmRequest_AlarmAction.ACTIVATE, memberID, alarm }) });
-    telemetry.happening("alarm-raised", standing.term, alarm === AlarmType.NOSPACE ? "raised the alarm NOSPACE" : "raised the alarm CORRUPT");
+    await proposals.propose({
+      alarm: AlarmRequest.create({ action: AlarmRequest_AlarmAction.ACTIVATE, memberID, alarm }),
+    });
+    telemetry.happening(
+      "alarm-raised",
+      standing.term,
+      alarm === AlarmType.NOSPACE ? "raised the alarm NOSPACE" : "raised the alarm CORRUPT",
+    );
   } catch (error) {
     log.warn("failed to raise alarm", { error: (error as Error).message });
   }

@@ -114,6 +114,10 @@ describe("linearizable reads", () => {
     reads.stop();
     read("c");
     await clock.advance(0);
-    expect(done).toEqual(["a: etcdserver: server stopped", "b: etcdserver: server stopped", "c: etcdserver: server stopped"]);
+    expect(done).toEqual([
+      "a: etcdserver: server stopped",
+      "b: etcdserver: server stopped",
+      "c: etcdserver: server stopped",
+    ]);
   });
 });

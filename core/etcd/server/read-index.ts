@@ -73,7 +73,13 @@ export class ReadIndex {
 
   private begin(): void {
     const { parts } = this;
-    const round: Round = { ids: new Set(), readers: this.waiting, begun: parts.clock.monotonic(), stop: [], retry: undefined };
+    const round: Round = {
+      ids: new Set(),
+      readers: this.waiting,
+      begun: parts.clock.monotonic(),
+      stop: [],
+      retry: undefined,
+    };
     this.waiting = [];
     this.round = round;
     round.stop.push(parts.leaderChanged.once(() => this.finish(round, new EtcdError("LeaderChanged"))));

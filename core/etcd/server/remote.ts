@@ -55,7 +55,12 @@ export class Remote {
   constructor(private readonly parts: RemoteParts) {
     const { dialer = new TlsDialer(noTls, []), localAddress, connect } = parts;
     // node hands the address on to the sockets, whatever its types say
-    const pool = { keepAlive: true, maxFreeSockets: 4, timeout: 4000, ...(localAddress === undefined ? {} : { localAddress }) };
+    const pool = {
+      keepAlive: true,
+      maxFreeSockets: 4,
+      timeout: 4000,
+      ...(localAddress === undefined ? {} : { localAddress }),
+    };
     this.plain = plainAgent(pool, connect);
     this.secure = new TlsAgent(dialer, pool);
   }
@@ -94,9 +99,12 @@ export class Remote {
       });
     } catch (error) {
       const verb = options.method === "POST" ? "Post" : "Get";
-      throw new RemoteError(`${verb} "${url}${path}": ${tlsErrorText(error as Error) ?? dialErrorText(error as NodeJS.ErrnoException, target.host)}`, {
-        cause: error,
-      });
+      throw new RemoteError(
+        `${verb} "${url}${path}": ${tlsErrorText(error as Error) ?? dialErrorText(error as NodeJS.ErrnoException, target.host)}`,
+        {
+          cause: error,
+        },
+      );
     }
   }
 
@@ -111,11 +119,17 @@ export class Remote {
           else chunks.push(chunk);
         });
         response.on("error", reject);
-        response.on("end", () => resolve({ status: response.statusCode ?? 0, headers: response.headers, body: Buffer.concat(chunks) }));
+        response.on("end", () =>
+          resolve({ status: response.statusCode ?? 0, headers: response.headers, body: Buffer.concat(chunks) }),
+        );
       });
       const timer = this.parts.clock.after(options.timeoutMs, () => call.destroy(new Error("request timed out")));
       call.on("error", (error: NodeJS.ErrnoException) =>
-        reject(call.reusedSocket && error.code === "ECONNRESET" ? new StaleConnection(error.message, { cause: error }) : error),
+        reject(
+          call.reusedSocket && error.code === "ECONNRESET"
+            ? new StaleConnection(error.message, { cause: error })
+            : error,
+        ),
       );
       call.on("close", () => timer.cancel());
       call.end(options.body);

@@ -11,7 +11,8 @@ interface Kind {
 }
 
 const kinds = new Map<string, Kind>();
-for (const { no, key, message } of InternalRaftRequest.fields) if (message !== undefined) kinds.set(key, { tag: no * 8 + 2, codec: message() });
+for (const { no, key, message } of InternalRaftRequest.fields)
+  if (message !== undefined) kinds.set(key, { tag: no * 8 + 2, codec: message() });
 const headerTag = kinds.get("header")!.tag;
 
 /** The one field that is set, "leaseGrant". */
@@ -28,7 +29,9 @@ export function encodeRequest(header: RequestHeader, request: Partial<InternalRa
   const message = request[name];
   const { tag, codec } = kinds.get(name)!;
   const messageBytes = codec.size(message);
-  const writer = new Writer(Buffer.allocUnsafe(sizeUint(headerTag) + sizeDelimited(headerBytes) + sizeUint(tag) + sizeDelimited(messageBytes)));
+  const writer = new Writer(
+    Buffer.allocUnsafe(sizeUint(headerTag) + sizeDelimited(headerBytes) + sizeUint(tag) + sizeDelimited(messageBytes)),
+  );
   const put = <T>(fieldTag: number, bytes: number, type: Codec<T>, field: T): void => {
     writer.uint(fieldTag);
     writer.uint(bytes);

@@ -7,7 +7,15 @@ import { logMembership } from "../membership/log-membership.ts";
 import { formatMember } from "../membership/member.ts";
 import { applyV2Request } from "../membership/v2-request.ts";
 import { decodeV2Snapshot } from "../membership/v2-snapshot.ts";
-import { ConfChange, ConfState, type Entry, EntryType, HardState, Snapshot, SnapshotMetadata } from "../../base/proto/gen/raftpb.ts";
+import {
+  ConfChange,
+  ConfState,
+  type Entry,
+  EntryType,
+  HardState,
+  Snapshot,
+  SnapshotMetadata,
+} from "../../base/proto/gen/raftpb.ts";
 import { Request } from "../../base/proto/gen/v2pb.ts";
 import { MemoryStorage } from "../raft/index.ts";
 import type { WalContents } from "../wal/read-records.ts";
@@ -43,9 +51,23 @@ export interface Beginning {
  * the hard state, whose commit index is not synced by itself, says less. A database of 3.4 is none for membership: that
  * stands in the snapshot, and configuration changes behind it are taken up again.
  */
-export function whereToGoOn(state: MemberState, files: OpenFiles, contents: WalContents | undefined, maxLearners: number, log: Log): Beginning {
+export function whereToGoOn(
+  state: MemberState,
+  files: OpenFiles,
+  contents: WalContents | undefined,
+  maxLearners: number,
+  log: Log,
+): Beginning {
   const storage = new MemoryStorage();
-  if (contents === undefined) return { storage, entries: [], hardState: HardState.create(), legacy: false, appliedIndex: 0, confState: ConfState.create() };
+  if (contents === undefined)
+    return {
+      storage,
+      entries: [],
+      hardState: HardState.create(),
+      legacy: false,
+      appliedIndex: 0,
+      confState: ConfState.create(),
+    };
   const { snapshot } = files;
   const { index = 0, term = 0 } = snapshot?.metadata ?? {};
   const consistent = consistentIndexOf(files.backend);
@@ -82,7 +104,8 @@ export function whereToGoOn(state: MemberState, files: OpenFiles, contents: WalC
  * `backup` has such ones, of the cluster that it was taken of.
  */
 function withinReach({ cluster }: MemberState, { voters, learners }: ConfState, consistent: number): ConfState {
-  const isKnown = (id: bigint): boolean => consistent === 0 || id === cluster.localId || cluster.member(id) !== undefined;
+  const isKnown = (id: bigint): boolean =>
+    consistent === 0 || id === cluster.localId || cluster.member(id) !== undefined;
   return ConfState.create({ voters: voters.filter(isKnown), learners: learners.filter(isKnown) });
 }
 
@@ -103,7 +126,8 @@ function meetPromotionAgain(state: MemberState, entry: Entry, log: Log): void {
 
 /** A log of 3.5 may hold writes of v2 users, which 3.6 does not take over. @throws MembershipError in etcd's words */
 function refuseV2Writes(state: MemberState, { type, data }: Entry): void {
-  if (type !== EntryType.EntryNormal || data === undefined || data.length === 0 || decodeRequest(data) !== undefined) return;
+  if (type !== EntryType.EntryNormal || data === undefined || data.length === 0 || decodeRequest(data) !== undefined)
+    return;
   applyV2Request(state.cluster, Request.decode(data), false);
 }
 
@@ -157,9 +181,19 @@ function takeUpPromotions({ cluster, backend }: MemberState, data: Buffer, log: 
  * @throws BootstrapError the cluster runs in a version newer than this program
  * @throws UnknownMember
  */
-export function tellRecovered({ cluster }: MemberState, { memberId, clusterId }: Identity, confState: ConfState, own: string, log: Log): void {
+export function tellRecovered(
+  { cluster }: MemberState,
+  { memberId, clusterId }: Identity,
+  confState: ConfState,
+  own: string,
+  log: Log,
+): void {
   const { enabled, targetVersion } = cluster.downgradeInfo();
-  if (enabled) log.info("cluster is downgrading to target version", { "target-cluster-version": targetVersion, "current-server-version": own });
+  if (enabled)
+    log.info("cluster is downgrading to target version", {
+      "target-cluster-version": targetVersion,
+      "current-server-version": own,
+    });
   const version = cluster.version();
   refuseDowngrade(version, own, log);
   if (version !== undefined) log.info("enabled capabilities for version", { "cluster-version": minorOf(version) });
@@ -173,12 +207,14 @@ export function tellRecovered({ cluster }: MemberState, { memberId, clusterId }:
     });
   }
   if (version !== undefined) log.info("set cluster version from store", { "cluster-version": minorOf(version) });
-  if (belongs(memberId, confState) && cluster.member(memberId) === undefined && !cluster.isRemoved(memberId)) throw new UnknownMember(memberId, clusterId);
+  if (belongs(memberId, confState) && cluster.member(memberId) === undefined && !cluster.isRemoved(memberId))
+    throw new UnknownMember(memberId, clusterId);
 }
 
 /** A new cluster's member finds a database that was in use, and not by it: a restore was cut off. @throws UnknownMember */
 export function refuseForeignDatabase({ cluster, backend }: MemberState, { memberId, clusterId }: Identity): void {
-  if (consistentIndexOf(backend) > 0 && cluster.member(memberId) === undefined) throw new UnknownMember(memberId, clusterId);
+  if (consistentIndexOf(backend) > 0 && cluster.member(memberId) === undefined)
+    throw new UnknownMember(memberId, clusterId);
 }
 
 /** Whether a member is one by the word of the log. */
@@ -208,6 +244,9 @@ export function refuseDowngrade(version: string | undefined, ownVersion: string,
   const own = clusterVersionOf(parseVersion(ownVersion)!);
   if (cluster === undefined || compareVersions(own, cluster) >= 0) return;
   const text = "invalid downgrade; server version is lower than determined cluster version";
-  log.error(text, { "current-server-version": `${own.major}.${own.minor}.0`, "determined-cluster-version": `${cluster.major}.${cluster.minor}` });
+  log.error(text, {
+    "current-server-version": `${own.major}.${own.minor}.0`,
+    "determined-cluster-version": `${cluster.major}.${cluster.minor}`,
+  });
   throw new BootstrapError(text);
 }

@@ -125,7 +125,10 @@ export class Snapshots {
       try {
         await this.send(message);
       } catch (error) {
-        this.parts.log.warn("failed to make a snapshot for a peer", { to: hex(message.to), error: (error as Error).message });
+        this.parts.log.warn("failed to make a snapshot for a peer", {
+          to: hex(message.to),
+          error: (error as Error).message,
+        });
         this.parts.reportFailed(message.to);
       }
     }
@@ -179,7 +182,8 @@ export class Snapshots {
   private async goOver(snapshot: Snapshot): Promise<void> {
     const { disk, clock, snapshotter, names, backendOptions, state, wal, log } = this.parts;
     const { index, term, confState } = snapshot.metadata;
-    if (index <= this.applying.index) throw new Error(`unexpected leader snapshot from outdated index ${index}; applied is ${this.applying.index}`);
+    if (index <= this.applying.index)
+      throw new Error(`unexpected leader snapshot from outdated index ${index}; applied is ${this.applying.index}`);
     await this.saving;
     let old = false;
     const open = async (): Promise<Backend> => {
@@ -190,7 +194,8 @@ export class Snapshots {
     };
     await state.replace(open, index, term);
     // a 3.4 leader keeps its membership beside the database
-    if (old && snapshot.data !== undefined && snapshot.data.length > 0) state.cluster.recoverFromV2(decodeV2Snapshot(snapshot.data));
+    if (old && snapshot.data !== undefined && snapshot.data.length > 0)
+      state.cluster.recoverFromV2(decodeV2Snapshot(snapshot.data));
     state.consistentIndex.setConfState(confState);
     await state.backend.commit();
     this.applying.restored(index, term, confState);
@@ -220,7 +225,8 @@ export class Snapshots {
   private boundedFrom(index: number): number {
     const { bytes } = this.applying;
     this.marks.push({ index, bytes });
-    while (this.marks.length > 1 && bytes - this.marks[0]!.bytes > CATCHUP_BYTES_MAX) this.dropped = this.marks.shift()!.index;
+    while (this.marks.length > 1 && bytes - this.marks[0]!.bytes > CATCHUP_BYTES_MAX)
+      this.dropped = this.marks.shift()!.index;
     const oldest = index - this.parts.catchupEntries;
     while (this.marks.length > 1 && this.marks[0]!.index < oldest) this.marks.shift();
     return this.dropped;
@@ -275,7 +281,10 @@ export class Snapshots {
       `sends its database as of entry ${index} (${database.size} bytes) to ${hex(message.to)}, whose next entry is no longer in the log`,
       message.to,
     );
-    transport.sendSnapshot({ ...message, snapshot: Snapshot.create({ data, metadata: { confState, index, term } }) }, database);
+    transport.sendSnapshot(
+      { ...message, snapshot: Snapshot.create({ data, metadata: { confState, index, term } }) },
+      database,
+    );
   }
 
   private schedulePurge(): void {

@@ -33,7 +33,14 @@ import { AuthGate } from "./auth-gate.ts";
 import { CorruptionChecker } from "./corruption.ts";
 import { readableBy } from "./entry-forms.ts";
 import { FaultyDisk } from "./faulty-disk.ts";
-import { BootstrapError, type Discover, type FirstMembers, type JoiningParts, checkLearners, firstMembers } from "./joining.ts";
+import {
+  BootstrapError,
+  type Discover,
+  type FirstMembers,
+  type JoiningParts,
+  checkLearners,
+  firstMembers,
+} from "./joining.ts";
 import { Leadership } from "./leadership.ts";
 import { type Log, hex, peerLog } from "./log.ts";
 import { type OpenFiles, openFiles, openWal } from "./member-files.ts";
@@ -188,8 +195,10 @@ export async function startMember(options: MemberOptions, environment: MemberEnv
     // etcd compares the members of its v2 tree with the database's, and looks whether a snapshot's tree holds anything else
     meters.v2Tree.read("getRecursive", files.snapshot === undefined ? 1 : 3);
     const beginning = whereToGoOn(state, files, contents, options.maxLearners, log);
-    if (options.forceNewCluster && contents !== undefined) await forceAlone(state, beginning, { memberId, clusterId }, contents, wal, log);
-    if (contents !== undefined) tellRecovered(state, { memberId, clusterId }, beginning.confState, options.version, log);
+    if (options.forceNewCluster && contents !== undefined)
+      await forceAlone(state, beginning, { memberId, clusterId }, contents, wal, log);
+    if (contents !== undefined)
+      tellRecovered(state, { memberId, clusterId }, beginning.confState, options.version, log);
     else if (first?.isNew === true) refuseForeignDatabase(state, { memberId, clusterId });
     checkLearners(options, state.cluster.members());
     return { state, beginning };
@@ -259,7 +268,10 @@ export async function startMember(options: MemberOptions, environment: MemberEnv
     timeoutMs,
     onSlow: (sinceMs) => {
       meters.server.slowReadIndexes++;
-      log.warn("waiting for ReadIndex response took too long, retrying", { "retry-timeout": "500ms", waited: `${Math.round(sinceMs)}ms` });
+      log.warn("waiting for ReadIndex response took too long, retrying", {
+        "retry-timeout": "500ms",
+        waited: `${Math.round(sinceMs)}ms`,
+      });
     },
   });
   const mailRoom = new SteppedMailRoom((id, fate, message) => telemetry.letter(id, fate, message));
@@ -345,11 +357,15 @@ export async function startMember(options: MemberOptions, environment: MemberEnv
       ownVersion: options.version,
       isLeader: () => standing.isLeader,
       clusterVersion: () => state.cluster.version(),
-      downgrade: () => ({ enabled: state.cluster.downgradeInfo().enabled, target: state.cluster.downgradeInfo().targetVersion }),
+      downgrade: () => ({
+        enabled: state.cluster.downgradeInfo().enabled,
+        target: state.cluster.downgradeInfo().targetVersion,
+      }),
       serverVersions,
       proposeClusterVersion: (version) => proposeClusterVersion(parts, version),
       storageVersion: () => server.maintenance.storageVersion(),
-      setStorageVersion: (version) => migrateSchema(state.backend, version, options.version, state.consistentIndex.term > 0, log),
+      setStorageVersion: (version) =>
+        migrateSchema(state.backend, version, options.version, state.consistentIndex.term > 0, log),
       cancelDowngrade: () => server.maintenance.cancelDowngrade(),
     },
     clock,
@@ -367,7 +383,11 @@ export async function startMember(options: MemberOptions, environment: MemberEnv
           state.cluster
             .members()
             .filter(({ id, peerUrls }) => id !== memberId && peerUrls.length > 0)
-            .map(async (one) => ({ id: one.id, urls: one.peerUrls, answer: await calls.hashKv(one, revision, timeoutMs) })),
+            .map(async (one) => ({
+              id: one.id,
+              urls: one.peerUrls,
+              answer: await calls.hashKv(one, revision, timeoutMs),
+            })),
         ),
       compactionHashes: () => state.store.compactionHashes(),
       linearizable: () => reads.wait(),
@@ -378,7 +398,8 @@ export async function startMember(options: MemberOptions, environment: MemberEnv
   );
   const member = new Member({ ...parts, wal, snapshots, versions, corruption });
   for (const peer of first?.remotes ?? []) transport.addRemote(peer.id, peer.peerUrls);
-  for (const peer of first?.members ?? state.cluster.members()) if (peer.id !== memberId) transport.addPeer(peer.id, peer.peerUrls);
+  for (const peer of first?.members ?? state.cluster.members())
+    if (peer.id !== memberId) transport.addPeer(peer.id, peer.peerUrls);
   if (options.initialCorruptCheck && first === undefined) {
     await corruption.initialCheck().catch((error: Error) => {
       log.error("checkInitialHashKV failed", { error: error.message });
@@ -447,7 +468,9 @@ async function open(
     const parts = { options, addressBook, clock, log, discover: environment.discover, ...joining };
     if (files.haveWal) {
       if (environment.discover !== undefined)
-        log.warn("discovery token is ignored since cluster already initialized; valid logs are found", { "wal-dir": files.names.wal });
+        log.warn("discovery token is ignored since cluster already initialized; valid logs are found", {
+          "wal-dir": files.names.wal,
+        });
       return await beginAnew(await reopen(files, disk, walOptions, log), parts, environment.nameMembers);
     }
     const first = await firstMembers(parts);
@@ -476,9 +499,14 @@ async function defragmentAtStart({ backend }: OpenFiles, options: MemberOptions,
 
 async function reopen(files: OpenFiles, disk: Disk, walOptions: WalOptions, log: Log): Promise<Opened> {
   const { wal, contents } = await openWal(disk, files.names.wal, files.snapshot, walOptions, log);
-  if (contents.metadata === undefined) throw new BootstrapError(`the log in ${files.names.wal} does not say whose it is`);
+  if (contents.metadata === undefined)
+    throw new BootstrapError(`the log in ${files.names.wal} does not say whose it is`);
   const { nodeID: memberId, clusterID: clusterId } = Metadata.decode(contents.metadata);
-  log.info("restarting local member", { "cluster-id": hex(clusterId), "local-member-id": hex(memberId), "commit-index": contents.hardState.commit });
+  log.info("restarting local member", {
+    "cluster-id": hex(clusterId),
+    "local-member-id": hex(memberId),
+    "commit-index": contents.hardState.commit,
+  });
   return { files, wal, memberId, clusterId, contents, first: undefined };
 }
 
@@ -486,7 +514,11 @@ async function reopen(files: OpenFiles, disk: Disk, walOptions: WalOptions, log:
  * A member that dies between making its log and writing down who belongs to the new cluster finds a log that names nobody: alone, or with
  * all others in the same state, it would never be elected. (etcd's waits for ever.) It is still to be born.
  */
-async function beginAnew(opened: Opened, parts: JoiningParts, nameMembers: MemberEnvironment["nameMembers"]): Promise<Opened> {
+async function beginAnew(
+  opened: Opened,
+  parts: JoiningParts,
+  nameMembers: MemberEnvironment["nameMembers"],
+): Promise<Opened> {
   const { files, contents, memberId, clusterId } = opened;
   const { options, discover, log } = parts;
   const isEmpty = files.snapshot === undefined && contents?.entries.length === 0 && contents.hardState.term === 0;
@@ -504,7 +536,10 @@ async function beginAnew(opened: Opened, parts: JoiningParts, nameMembers: Membe
   }
 }
 
-function raftSink({ standing, state, loop, log }: Pick<MemberParts, "standing" | "state" | "loop" | "log">, onSent: (ok: boolean) => void): RaftSink {
+function raftSink(
+  { standing, state, loop, log }: Pick<MemberParts, "standing" | "state" | "loop" | "log">,
+  onSent: (ok: boolean) => void,
+): RaftSink {
   return {
     process(message: Message): void {
       refuseStrangers(message, standing.memberId, state.cluster, log);

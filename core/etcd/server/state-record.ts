@@ -11,7 +11,11 @@ const roles: Readonly<Record<RaftRole, Role>> = {
   StateLeader: "leader",
   StatePreCandidate: "pre-candidate",
 };
-const progressStates: Readonly<Record<ProgressState, PeerProgress["state"]>> = { StateProbe: "probe", StateReplicate: "replicate", StateSnapshot: "snapshot" };
+const progressStates: Readonly<Record<ProgressState, PeerProgress["state"]>> = {
+  StateProbe: "probe",
+  StateReplicate: "replicate",
+  StateSnapshot: "snapshot",
+};
 const alarmNames = new Map<number, string>(Object.entries(AlarmType).map(([name, value]) => [value as number, name]));
 
 const idOrNone = (id: bigint): string => (id === NONE ? "" : hex(id));

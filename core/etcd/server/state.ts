@@ -48,7 +48,16 @@ export class MemberState {
     readonly auth: AuthStore,
     readonly bcryptCost: number,
   ) {
-    this.applier = createApplier({ since37: isSince37(options.member.version), store, lessor, cluster, alarms, quota, auth, backend: () => this.current });
+    this.applier = createApplier({
+      since37: isSince37(options.member.version),
+      store,
+      lessor,
+      cluster,
+      alarms,
+      quota,
+      auth,
+      backend: () => this.current,
+    });
     this.adopt(current);
   }
 
@@ -63,7 +72,12 @@ export class MemberState {
     // the shortest lease must outlast an election
     const minTtlSeconds = Math.ceil((3 * member.electionMs) / 2 / 1000);
     const cluster = new Cluster(
-      { clusterId: options.clusterId, localId: options.memberId, maxLearners: member.maxLearners, meters: options.meters.v2Tree },
+      {
+        clusterId: options.clusterId,
+        localId: options.memberId,
+        maxLearners: member.maxLearners,
+        meters: options.meters.v2Tree,
+      },
       backend,
     );
     const lessor = new Lessor({
@@ -86,7 +100,12 @@ export class MemberState {
         resumed: (revision) => log.info("resume scheduled compaction", { "scheduled-compact-revision": revision }),
         finished: ({ revision, tookMs, hash, size, sizeInUse }) => {
           const sizes = { "current-db-size-bytes": size, "current-db-size-in-use-bytes": sizeInUse };
-          log.info("finished scheduled compaction", { "compact-revision": revision, took: printMs(tookMs), ...(hash === undefined ? {} : { hash }), ...sizes });
+          log.info("finished scheduled compaction", {
+            "compact-revision": revision,
+            took: printMs(tookMs),
+            ...(hash === undefined ? {} : { hash }),
+            ...sizes,
+          });
         },
       },
       ...(member.compactionBatchLimit > 0 ? { compactionBatchLimit: member.compactionBatchLimit } : {}),
@@ -139,7 +158,8 @@ export class MemberState {
     this.current = backend;
     this.consistentIndex.restore(backend);
     // a database of 3.4 has no term: from now on it has
-    if (this.consistentIndex.index < index || this.consistentIndex.term === 0) this.consistentIndex.advance(Math.max(index, this.consistentIndex.index), term);
+    if (this.consistentIndex.index < index || this.consistentIndex.term === 0)
+      this.consistentIndex.advance(Math.max(index, this.consistentIndex.index), term);
     this.adopt(backend);
     log.info("restoring lease store");
     this.lessor.restore(backend);

@@ -15,7 +15,12 @@ class MessageRefused extends Error {
 }
 
 /** @throws MessageRefused */
-export function refuseStrangers({ from, to }: Message, memberId: bigint, cluster: Pick<Cluster, "isRemoved">, log: Log): void {
+export function refuseStrangers(
+  { from, to }: Message,
+  memberId: bigint,
+  cluster: Pick<Cluster, "isRemoved">,
+  log: Log,
+): void {
   const local = { "local-member-id": hex(memberId) };
   if (cluster.isRemoved(from)) {
     log.warn("rejected Raft message from removed member", { ...local, "removed-member-id": hex(from) });

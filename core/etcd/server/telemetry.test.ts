@@ -32,7 +32,9 @@ function make() {
 async function leadThrough(clock: ManualClock, telemetry: Telemetry, puts = 1): Promise<void> {
   const message = Message.create({ type: MessageType.MsgApp, to: 2n, from: 1n });
   for (let index = 1; index <= 1000 * puts; index++) {
-    if (telemetry.wantsRequest()) for (const step of ["received", "proposed", "answered"] as const) telemetry.request(step, BigInt(index), "put", "k");
+    if (telemetry.wantsRequest())
+      for (const step of ["received", "proposed", "answered"] as const)
+        telemetry.request(step, BigInt(index), "put", "k");
     telemetry.entries([Entry.create({ index, term: 1, type: EntryType.EntryNormal })]);
     for (let peer = 0; peer < 4; peer++) telemetry.link({ kind: "sent", message, bytes: 9, channel: "msgapp" }, 1);
     if (index % puts === 0) await clock.advance(1);
@@ -49,7 +51,8 @@ describe("what a member tells its lab under load", () => {
     expect(of("message")).toBeLessThan(2000);
     expect(of("message") + dropped()).toBe(4000);
     const steps = new Map<string, number>();
-    for (const record of records) if (record.kind === "request") steps.set(record.request, (steps.get(record.request) ?? 0) + 1);
+    for (const record of records)
+      if (record.kind === "request") steps.set(record.request, (steps.get(record.request) ?? 0) + 1);
     expect(steps.size).toBeGreaterThan(100);
     expect(steps.size).toBeLessThan(500);
     expect(new Set(steps.values())).toEqual(new Set([3]));
@@ -63,7 +66,9 @@ describe("what a member tells its lab under load", () => {
     expect(records.length).toBeLessThan(750);
     // the batch in which it ends is still the rush's own
     await leadThrough(clock, telemetry);
-    expect(records.flatMap((record) => (record.kind === "entry" ? [record.index] : [])).slice(-900)).toEqual(Array.from({ length: 900 }, (_, at) => 101 + at));
+    expect(records.flatMap((record) => (record.kind === "entry" ? [record.index] : [])).slice(-900)).toEqual(
+      Array.from({ length: 900 }, (_, at) => 101 + at),
+    );
   });
   it("tells the end of a burst that was too much for a batch once it is over, and not while it goes on", async () => {
     const { clock, telemetry, records } = make();
@@ -105,13 +110,21 @@ describe("what a member tells its lab under load", () => {
     for (const type of [MessageType.MsgReadIndex, MessageType.MsgProp])
       telemetry.letter(1, "waiting", Message.create({ type, to: 2n, entries: [Entry.create({ data })] }));
     await clock.advance(100);
-    expect(records.flatMap((record) => (record.kind === "letter" ? [record.entries] : []))).toEqual([[], [expect.objectContaining({ operation: "unknown" })]]);
+    expect(records.flatMap((record) => (record.kind === "letter" ? [record.entries] : []))).toEqual([
+      [],
+      [expect.objectContaining({ operation: "unknown" })],
+    ]);
   });
 
   it("shows keys as they can be printed, and not endless ones", async () => {
     const { clock, telemetry, records } = make();
-    const put = (key: string): Buffer => InternalRaftRequest.encode(InternalRaftRequest.create({ put: PutRequest.create({ key: Buffer.from(key) }) }));
-    telemetry.entries(["a\u0000b\n/ü", "x".repeat(500)].map((key, at) => Entry.create({ index: at, term: 1, type: EntryType.EntryNormal, data: put(key) })));
+    const put = (key: string): Buffer =>
+      InternalRaftRequest.encode(InternalRaftRequest.create({ put: PutRequest.create({ key: Buffer.from(key) }) }));
+    telemetry.entries(
+      ["a\u0000b\n/ü", "x".repeat(500)].map((key, at) =>
+        Entry.create({ index: at, term: 1, type: EntryType.EntryNormal, data: put(key) }),
+      ),
+    );
     await clock.advance(20);
     expect(records).toMatchObject([{ operation: "put", key: "a·b·/ü" }, { key: "x".repeat(120) }]);
   });

@@ -3,7 +3,14 @@
  * only the state and happenings are told; when there is more than a budget, records are not even made, only counted.
  * Without a lab every call ends at its first line.
  */
-import { ConfChange, ConfChangeType, type Entry, EntryType, type Message, MessageType } from "../../base/proto/gen/raftpb.ts";
+import {
+  ConfChange,
+  ConfChangeType,
+  type Entry,
+  EntryType,
+  type Message,
+  MessageType,
+} from "../../base/proto/gen/raftpb.ts";
 import { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
 import type { RequestOp } from "../../base/proto/gen/etcdserverpb.ts";
 import { Request as V2Request } from "../../base/proto/gen/v2pb.ts";
@@ -52,7 +59,9 @@ const LATEST_MAX = 256;
 /** entries of one waiting message that are told one by one */
 const LETTER_ENTRIES_MAX = 4;
 
-const messageNames = new Map<number, string>(Object.entries(MessageType).map(([name, value]) => [value as number, name]));
+const messageNames = new Map<number, string>(
+  Object.entries(MessageType).map(([name, value]) => [value as number, name]),
+);
 
 const nothingPassed = { entry: 0, message: 0, fsync: 0, commit: 0, applied: 0 };
 
@@ -201,7 +210,8 @@ export class Telemetry {
   link(event: LinkEvent, term: number): void {
     if ("message" in event) {
       if (this.wants("message")) this.pass(messageRecord(event, this.now()));
-    } else if (event.kind === "active") this.happening("peer-active", term, `link with ${hex(event.peer)} is up`, event.peer);
+    } else if (event.kind === "active")
+      this.happening("peer-active", term, `link with ${hex(event.peer)} is up`, event.peer);
     else this.happening("peer-inactive", term, `link with ${hex(event.peer)} is down: ${event.reason}`, event.peer);
   }
 
@@ -217,7 +227,11 @@ export class Telemetry {
     if (!this.watched) return;
     const at = this.now();
     const request = hex(id);
-    this.pass(error === undefined ? { kind: "request", at, request, step, operation, key } : { kind: "request", at, request, step, operation, key, error });
+    this.pass(
+      error === undefined
+        ? { kind: "request", at, request, step, operation, key }
+        : { kind: "request", at, request, step, operation, key, error },
+    );
   }
 
   /** Sends what there is and ends. */
@@ -254,7 +268,11 @@ export class Telemetry {
     if (this.stopped) return;
     this.records.push(record);
     if (this.flushTimer === undefined)
-      this.flushIn(this.rush ? RUSH_MS - (this.now() % RUSH_MS) : Math.max(GATHER_MS, this.flushedAt + BATCH_MS - this.clock.monotonic()));
+      this.flushIn(
+        this.rush
+          ? RUSH_MS - (this.now() % RUSH_MS)
+          : Math.max(GATHER_MS, this.flushedAt + BATCH_MS - this.clock.monotonic()),
+      );
   }
 
   private flushIn(ms: number): void {
@@ -286,7 +304,16 @@ export class Telemetry {
 
 function entryRecord(entry: Entry, at: number): EntryRecord {
   const { operation, key, request } = describe(entry);
-  return { kind: "entry", at, index: entry.index, term: entry.term, operation, key, bytes: entry.data?.length ?? 0, request };
+  return {
+    kind: "entry",
+    at,
+    index: entry.index,
+    term: entry.term,
+    operation,
+    key,
+    bytes: entry.data?.length ?? 0,
+    request,
+  };
 }
 
 function messageRecord(event: Extract<LinkEvent, { message: Message }>, at: number): MessageRecord {
@@ -330,10 +357,14 @@ function keyOf(op: RequestOp | undefined): string {
 }
 
 /** Name and first key of what a request does. */
-export function describeRequest(request: Partial<InternalRaftRequest>): { readonly operation: string; readonly key: string } {
+export function describeRequest(request: Partial<InternalRaftRequest>): {
+  readonly operation: string;
+  readonly key: string;
+} {
   if (request.put !== undefined) return { operation: "put", key: showKey(request.put.key) };
   if (request.deleteRange !== undefined) return { operation: "delete", key: showKey(request.deleteRange.key) };
-  if (request.txn !== undefined) return { operation: "txn", key: keyOf(request.txn.success[0] ?? request.txn.failure[0]) };
+  if (request.txn !== undefined)
+    return { operation: "txn", key: keyOf(request.txn.success[0] ?? request.txn.failure[0]) };
   if (request.range !== undefined) return { operation: "range", key: showKey(request.range.key) };
   if (request.compaction !== undefined) return { operation: "compact", key: "" };
   if (request.leaseGrant !== undefined) return { operation: "lease-grant", key: "" };
@@ -341,7 +372,9 @@ export function describeRequest(request: Partial<InternalRaftRequest>): { readon
   if (request.alarm !== undefined) return { operation: "alarm", key: "" };
   if (request.clusterMemberAttrSet !== undefined) return { operation: "attributes", key: "" };
   if (request.clusterVersionSet !== undefined) return { operation: "cluster-version", key: "" };
-  const rest = Object.entries(request).find(([name, value]) => name !== "header" && name !== "ID" && value !== undefined);
+  const rest = Object.entries(request).find(
+    ([name, value]) => name !== "header" && name !== "ID" && value !== undefined,
+  );
   return { operation: rest?.[0].replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`) ?? "other", key: "" };
 }
 
@@ -353,8 +386,14 @@ function describe(entry: Entry): Operation {
   if (entry.type !== EntryType.EntryNormal) {
     if (entry.type === EntryType.EntryConfChange && entry.data !== undefined) {
       const change = ConfChange.decode(entry.data);
-      const verbs = new Map<number, string>(Object.entries(ConfChangeType).map(([name, value]) => [value as number, name.replace("ConfChange", "")]));
-      return { operation: "conf-change", key: `${verbs.get(change.type) ?? ""} ${hex(change.nodeId)}`, request: hex(change.id) };
+      const verbs = new Map<number, string>(
+        Object.entries(ConfChangeType).map(([name, value]) => [value as number, name.replace("ConfChange", "")]),
+      );
+      return {
+        operation: "conf-change",
+        key: `${verbs.get(change.type) ?? ""} ${hex(change.nodeId)}`,
+        request: hex(change.id),
+      };
     }
     return { operation: "conf-change", key: "", request: "" };
   }

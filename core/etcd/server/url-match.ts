@@ -22,7 +22,12 @@ const RETRY_MS = 1000;
  * @param until monotonic ms: no name is asked for again after that
  * @returns undefined when they match; else why not, in etcd's words
  */
-export async function urlMismatch(a: readonly string[], b: readonly string[], parts: UrlMatchParts, until: number): Promise<string | undefined> {
+export async function urlMismatch(
+  a: readonly string[],
+  b: readonly string[],
+  parts: UrlMatchParts,
+  until: number,
+): Promise<string | undefined> {
   if (a.length !== b.length) return `len(${quoted(a)}) != len(${quoted(b)})`;
   const [left, right] = [[...a].sort(), [...b].sort()];
   if (left.every((url, at) => url === right[at])) return undefined;
@@ -39,7 +44,9 @@ export async function urlMismatch(a: readonly string[], b: readonly string[], pa
     resolved.push(addresses.sort());
   }
   const at = resolved[0]!.findIndex((url, index) => url !== resolved[1]![index]);
-  return at < 0 ? undefined : `resolved urls: ${JSON.stringify(resolved[0]![at])} != ${JSON.stringify(resolved[1]![at])}`;
+  return at < 0
+    ? undefined
+    : `resolved urls: ${JSON.stringify(resolved[0]![at])} != ${JSON.stringify(resolved[1]![at])}`;
 }
 
 async function resolve(url: string, { addressBook, clock, log }: UrlMatchParts, until: number): Promise<string> {
@@ -56,7 +63,12 @@ async function resolve(url: string, { addressBook, clock, log }: UrlMatchParts, 
       log.info("resolved URL Host", { url, host, "resolved-addr": found });
       return `${protocol}//${found}`;
     } catch (error) {
-      const fields = { url, host, "retry-interval": "1s", error: noSuchHost(error as NodeJS.ErrnoException, address.host) };
+      const fields = {
+        url,
+        host,
+        "retry-interval": "1s",
+        error: noSuchHost(error as NodeJS.ErrnoException, address.host),
+      };
       log.warn("failed to resolve URL Host", fields);
       if (clock.monotonic() + RETRY_MS > until) {
         log.warn("failed to resolve URL Host; returning", fields);

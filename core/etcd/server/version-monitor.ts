@@ -6,7 +6,16 @@
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { Log } from "./log.ts";
 import { MIN_CLUSTER_VERSION } from "./options.ts";
-import { type Version, clusterVersionOf, compareVersions, downgradeTargetOf, isClusterVersionChange, parseVersion, printVersion, sameMinor } from "./semver.ts";
+import {
+  type Version,
+  clusterVersionOf,
+  compareVersions,
+  downgradeTargetOf,
+  isClusterVersionChange,
+  parseVersion,
+  printVersion,
+  sameMinor,
+} from "./semver.ts";
 import { minorOf } from "../../base/platform/etcd-versions.ts";
 
 export interface DowngradeState {
@@ -79,7 +88,8 @@ export class VersionMonitor {
       if (next === undefined || this.stopped) return;
       const version = printVersion(clusterVersionOf(next));
       const current = this.host.clusterVersion();
-      if (current === undefined) this.log.info("setting up initial cluster version using v3 API", { "cluster-version": minorOf(version) });
+      if (current === undefined)
+        this.log.info("setting up initial cluster version using v3 API", { "cluster-version": minorOf(version) });
       else this.log.info("updating cluster version using v3 API", { from: minorOf(current), to: minorOf(version) });
       await this.host.proposeClusterVersion(version);
       this.log.info("cluster version is updated", { "cluster-version": minorOf(version) });
@@ -102,7 +112,10 @@ export class VersionMonitor {
         ["minimal-server-version", lowest],
       ] as const) {
         if (compareVersions(target, downgradeTargetOf(from)) === 0) continue;
-        this.log.error(`Cannot downgrade from ${what} to downgrade-target`, { "downgrade-target": downgrade.target, [what]: printVersion(from) });
+        this.log.error(`Cannot downgrade from ${what} to downgrade-target`, {
+          "downgrade-target": downgrade.target,
+          [what]: printVersion(from),
+        });
         throw new Error("invalid downgrade target");
       }
       return target;
@@ -138,15 +151,25 @@ export class VersionMonitor {
     // there is no older schema than 3.5's
     if (storage !== undefined && compareVersions(cluster, oldestSchema) < 0 && sameMinor(storage, oldestSchema)) return;
     if (storage !== undefined)
-      this.log.info("cluster version differs from storage version.", { "cluster-version": printVersion(cluster), "storage-version": text });
+      this.log.info("cluster version differs from storage version.", {
+        "cluster-version": printVersion(cluster),
+        "storage-version": text,
+      });
     try {
       this.host.setStorageVersion(printVersion(clusterVersionOf(cluster)));
     } catch (error) {
-      this.log.error("failed to update storage version", { "cluster-version": printVersion(cluster), error: (error as Error).message });
+      this.log.error("failed to update storage version", {
+        "cluster-version": printVersion(cluster),
+        error: (error as Error).message,
+      });
       return;
     }
     const downgrade = this.host.downgrade();
-    if (downgrade.enabled) this.log.info("The server is ready to downgrade", { "target-version": downgrade.target, "server-version": this.host.ownVersion });
+    if (downgrade.enabled)
+      this.log.info("The server is ready to downgrade", {
+        "target-version": downgrade.target,
+        "server-version": this.host.ownVersion,
+      });
   }
 
   private scheduleDowngrade(): void {
@@ -165,7 +188,11 @@ export class VersionMonitor {
       for (const [id, text] of await this.host.serverVersions()) {
         const version = parseVersion(text);
         if (version !== undefined && sameMinor(version, target)) continue;
-        const fields = { "remote-member-id": id, "current-server-version": text, "target-version": printVersion(target) };
+        const fields = {
+          "remote-member-id": id,
+          "current-server-version": text,
+          "target-version": printVersion(target),
+        };
         if (version !== undefined) this.log.warn("remotes server has mismatching etcd version", fields);
         return;
       }

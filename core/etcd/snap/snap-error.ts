@@ -1,6 +1,12 @@
 /** What can be wrong with a .snap file or a received database; texts are etcd's (server/etcdserver/api/snap). */
 
-export type SnapErrorCode = "snap.empty" | "snap.crc" | "snap.record" | "snap.none" | "snap.no_database" | "snap.short_database";
+export type SnapErrorCode =
+  | "snap.empty"
+  | "snap.crc"
+  | "snap.record"
+  | "snap.none"
+  | "snap.no_database"
+  | "snap.short_database";
 
 export class SnapError extends Error {
   override readonly name = "SnapError";

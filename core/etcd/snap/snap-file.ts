@@ -36,7 +36,13 @@ export function encodeSnapFile(snapshot: Snapshot): Buffer {
 
 /** @throws SnapError snap.empty, snap.crc, snap.record */
 export function decodeSnapFile(bytes: Buffer, path: string): Snapshot {
-  if (bytes.length === 0) throw new SnapError("snap.empty", "snap: empty snapshot", { path, offset: 0, expected: "a snapshot", found: "0 bytes" });
+  if (bytes.length === 0)
+    throw new SnapError("snap.empty", "snap: empty snapshot", {
+      path,
+      offset: 0,
+      expected: "a snapshot",
+      found: "0 bytes",
+    });
   const file = decodeOr(SnapshotFile, bytes, path, 0);
   const { data } = file;
   const offset = data ? data.byteOffset - bytes.byteOffset : 0;
@@ -50,7 +56,12 @@ export function decodeSnapFile(bytes: Buffer, path: string): Snapshot {
   }
   const computed = crc32c(data);
   if (computed !== file.crc) {
-    throw new SnapError("snap.crc", "snap: crc mismatch", { path, offset, expected: file.crc.toString(16), found: computed.toString(16) });
+    throw new SnapError("snap.crc", "snap: crc mismatch", {
+      path,
+      offset,
+      expected: file.crc.toString(16),
+      found: computed.toString(16),
+    });
   }
   return decodeOr(Snapshot, data, path, offset);
 }

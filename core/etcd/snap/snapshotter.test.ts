@@ -28,7 +28,13 @@ const snapshot = (term: number, index: number, data = "x".repeat(1500)): Snapsho
     metadata: {
       term,
       index,
-      confState: { voters: [1n, 0xfedcba9876543210n], learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false },
+      confState: {
+        voters: [1n, 0xfedcba9876543210n],
+        learners: [],
+        votersOutgoing: [],
+        learnersNext: [],
+        autoLeave: false,
+      },
     },
   });
 
@@ -46,7 +52,8 @@ describe("a .snap file", () => {
         confState: { voters: [1n, 2n, 3n], learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false },
       },
     });
-    const data = "0a0d736f6d6520736e617073686f74" + "120e" + "0a08" + "0801" + "0802" + "0803" + "2800" + "1001" + "1801";
+    const data =
+      "0a0d736f6d6520736e617073686f74" + "120e" + "0a08" + "0801" + "0802" + "0803" + "2800" + "1001" + "1801";
     const bytes = encodeSnapFile(small);
     expect(bytes.toString("hex")).toMatch(new RegExp(`^08[0-9a-f]{2,10}12${(data.length / 2).toString(16)}${data}$`));
     expect(decodeSnapFile(bytes, "p")).toEqual(small);

@@ -49,7 +49,9 @@ export class Snapshotter {
       meters?.snapSync.observe(this.now() - writing);
       meters?.snapSave.observe(this.now() - begun);
     } catch (error) {
-      await this.disk.remove(path).catch((second: Error) => this.warn("failed to remove a broken snap file", path, second));
+      await this.disk
+        .remove(path)
+        .catch((second: Error) => this.warn("failed to remove a broken snap file", path, second));
       throw error;
     }
     return path;
@@ -70,7 +72,9 @@ export class Snapshotter {
 
   /** The newest readable snapshot of those the WAL has recorded and committed. */
   loadNewest(recorded: readonly { readonly index: number; readonly term: number }[]): Promise<Snapshot | undefined> {
-    return this.load(({ metadata }) => recorded.some((each) => each.term === metadata.term && each.index === metadata.index));
+    return this.load(({ metadata }) =>
+      recorded.some((each) => each.term === metadata.term && each.index === metadata.index),
+    );
   }
 
   /** @throws SnapError, DiskError */
@@ -122,7 +126,9 @@ export class Snapshotter {
         await this.disk.syncDirectory(this.directory);
       }
     } catch (error) {
-      await this.disk.remove(temporary).catch((second: Error) => this.warn("failed to remove a partial database", temporary, second));
+      await this.disk
+        .remove(temporary)
+        .catch((second: Error) => this.warn("failed to remove a partial database", temporary, second));
       throw error;
     }
     this.options.meters?.receivedSave.observe(this.now() - begun);
@@ -181,7 +187,9 @@ export class Snapshotter {
     } catch (error) {
       this.warn("failed to read a snap file", path, error as Error);
       const broken = `${path}.broken`;
-      await this.disk.rename(path, broken).catch((second: Error) => this.warn("failed to rename a broken snap file", broken, second));
+      await this.disk
+        .rename(path, broken)
+        .catch((second: Error) => this.warn("failed to rename a broken snap file", broken, second));
       return undefined;
     }
   }

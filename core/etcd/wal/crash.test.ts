@@ -70,39 +70,44 @@ async function changesOfAWholeRun(): Promise<number> {
 }
 
 describe("a power cut", () => {
-  it.each([false, true])("at any change loses nothing acknowledged and invents nothing (strict names: %s)", async (strictNames) => {
-    const total = await changesOfAWholeRun();
-    expect(total).toBeGreaterThan(30);
-    for (let stop = 1; stop <= total; stop++) {
-      for (let fate = 0; fate < 12; fate++) {
-        const disk = new SimulatedDisk(seededRandom(stop * 1000 + fate), { strictNames });
-        await disk.makeDirectory("/data");
-        await disk.syncDirectory("/");
-        disk.stopAfter(stop);
-        const known: Acknowledged = { entries: 0, term: 0, created: false };
-        await work(disk, known).catch(() => undefined);
-        disk.crash();
-        if (!(await walExists(disk, directory))) {
-          expect(known.created).toBe(false);
-          continue;
+  it.each([false, true])(
+    "at any change loses nothing acknowledged and invents nothing (strict names: %s)",
+    async (strictNames) => {
+      const total = await changesOfAWholeRun();
+      expect(total).toBeGreaterThan(30);
+      for (let stop = 1; stop <= total; stop++) {
+        for (let fate = 0; fate < 12; fate++) {
+          const disk = new SimulatedDisk(seededRandom(stop * 1000 + fate), { strictNames });
+          await disk.makeDirectory("/data");
+          await disk.syncDirectory("/");
+          disk.stopAfter(stop);
+          const known: Acknowledged = { entries: 0, term: 0, created: false };
+          await work(disk, known).catch(() => undefined);
+          disk.crash();
+          if (!(await walExists(disk, directory))) {
+            expect(known.created).toBe(false);
+            continue;
+          }
+          const wal = await recover(disk);
+          const { entries, hardState } = recovered;
+          expect(entries.map(({ index }) => index)).toEqual(entries.map((_, at) => at + 1));
+          for (const entry of entries) expect(entry.data?.every((byte) => byte === entry.index)).toBe(true);
+          expect(entries.length).toBeGreaterThanOrEqual(known.entries);
+          expect(hardState.term).toBeGreaterThanOrEqual(known.term);
+          // and goes on from there
+          const next = entries.length + 1;
+          await wal.save(HardState.create({ term: 9, vote: 1n, commit: next }), [
+            Entry.create({ term: 9, index: next }),
+          ]);
+          await wal.close();
+          disk.crash();
+          const again = await readWal(disk, directory, zero);
+          expect(again.entries.length).toBe(next);
+          expect(again.hardState.term).toBe(9);
         }
-        const wal = await recover(disk);
-        const { entries, hardState } = recovered;
-        expect(entries.map(({ index }) => index)).toEqual(entries.map((_, at) => at + 1));
-        for (const entry of entries) expect(entry.data?.every((byte) => byte === entry.index)).toBe(true);
-        expect(entries.length).toBeGreaterThanOrEqual(known.entries);
-        expect(hardState.term).toBeGreaterThanOrEqual(known.term);
-        // and goes on from there
-        const next = entries.length + 1;
-        await wal.save(HardState.create({ term: 9, vote: 1n, commit: next }), [Entry.create({ term: 9, index: next })]);
-        await wal.close();
-        disk.crash();
-        const again = await readWal(disk, directory, zero);
-        expect(again.entries.length).toBe(next);
-        expect(again.hardState.term).toBe(9);
       }
-    }
-  });
+    },
+  );
 
   it("a second one during repair and the first new writes loses nothing either", async () => {
     for (let seed = 1; seed <= 60; seed++) {

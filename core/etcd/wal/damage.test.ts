@@ -24,7 +24,9 @@ beforeAll(async () => {
   const random = seededRandom(5);
   for (let index = 1; index <= 16; index++) {
     const data = Buffer.from(Array.from({ length: 250 + random.below(300) }, () => 1 + random.below(255)));
-    await wal.save(HardState.create({ term: 1, vote: 1n, commit: index - 1 }), [Entry.create({ term: 1, index, data })]);
+    await wal.save(HardState.create({ term: 1, vote: 1n, commit: index - 1 }), [
+      Entry.create({ term: 1, index, data }),
+    ]);
   }
   await wal.close();
   files = new Map();
@@ -93,7 +95,11 @@ describe("the last segment cut off", () => {
       expect(second.error).toBeUndefined();
       expect(second.entries).toEqual(all.slice(0, second.entries.length));
       const lost = all.length - second.entries.length;
-      expect(lost).toBe(starts.slice(0, -1).filter((start, at) => (starts[at + 1] as number) > length && recordType(content, start) === 2).length);
+      expect(lost).toBe(
+        starts
+          .slice(0, -1)
+          .filter((start, at) => (starts[at + 1] as number) > length && recordType(content, start) === 2).length,
+      );
     }
   });
 

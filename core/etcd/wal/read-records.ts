@@ -136,7 +136,12 @@ export class ContentsFold {
 }
 
 /** Runs `read` over the named segments opened for reading, and closes them. */
-export async function withSegments<T>(disk: Disk, directory: string, segments: readonly SegmentName[], read: (decoder: RecordDecoder) => T): Promise<T> {
+export async function withSegments<T>(
+  disk: Disk,
+  directory: string,
+  segments: readonly SegmentName[],
+  read: (decoder: RecordDecoder) => T,
+): Promise<T> {
   const files: DiskFile[] = [];
   try {
     for (const segment of segments) files.push(await disk.open(join(directory, segment.name), "read"));
@@ -159,7 +164,11 @@ function untilTorn(run: () => void): void {
  * Reads all from `snapshot` on without a lock; a torn tail ends the reading without error.
  * @throws WalError
  */
-export async function readWal(disk: Disk, directory: string, snapshot: { index: number; term: number }): Promise<WalContents> {
+export async function readWal(
+  disk: Disk,
+  directory: string,
+  snapshot: { index: number; term: number },
+): Promise<WalContents> {
   const segments = selectSegments(await disk.list(directory), directory, snapshot.index);
   return withSegments(disk, directory, segments, (decoder) => {
     const fold = new ContentsFold(snapshot, decoder);
@@ -202,8 +211,13 @@ export function furthestSnapshot(recorded: readonly Snapshot[]): Snapshot | unde
  * Reads through the log without keeping it, and returns its last hard state.
  * @throws WalError also wal.snapshot_not_found
  */
-export async function verifyWal(disk: Disk, directory: string, snapshot: { index: number; term: number }): Promise<HardState> {
+export async function verifyWal(
+  disk: Disk,
+  directory: string,
+  snapshot: { index: number; term: number },
+): Promise<HardState> {
   const contents = await readWal(disk, directory, snapshot);
-  if (!contents.snapshotFound) throw new WalError("wal.snapshot_not_found", "wal: snapshot not found", { path: directory });
+  if (!contents.snapshotFound)
+    throw new WalError("wal.snapshot_not_found", "wal: snapshot not found", { path: directory });
   return contents.hardState;
 }

@@ -60,7 +60,10 @@ export class RecordDecoder {
   private running = 0;
 
   /** @param start of the first file: a place between two records, with the running CRC there; default: its beginning */
-  constructor(files: readonly DiskFile[], start: { readonly offset: number; readonly crc: number } = { offset: 0, crc: 0 }) {
+  constructor(
+    files: readonly DiskFile[],
+    start: { readonly offset: number; readonly crc: number } = { offset: 0, crc: 0 },
+  ) {
     this.segments = files.map((file) => new SegmentReader(file));
     this.offset = start.offset;
     this.running = start.crc;
@@ -90,7 +93,8 @@ export class RecordDecoder {
       const segment = this.segments[this.at];
       if (!segment) return undefined;
       const word = segment.read(this.offset, FRAME_WORD_BYTES);
-      if (word.length > 0 && word.length < FRAME_WORD_BYTES) throw this.torn(segment, "unexpected EOF", `${FRAME_WORD_BYTES} bytes`, `${word.length} bytes`);
+      if (word.length > 0 && word.length < FRAME_WORD_BYTES)
+        throw this.torn(segment, "unexpected EOF", `${FRAME_WORD_BYTES} bytes`, `${word.length} bytes`);
       const frame = word.length === 0 ? undefined : readFrameWord(word, 0);
       if (frame) return this.record(segment, frame.recordBytes, frame.padding);
       this.at++;
@@ -139,7 +143,8 @@ export class RecordDecoder {
     const computed = record.data ? crc32c(record.data, this.running) : this.running;
     if (computed !== record.crc) {
       const position = `in file '${name}' at position: ${this.offset}`;
-      if (this.isTorn(body)) throw this.torn(segment, `unexpected EOF: ${position}`, record.crc.toString(16), computed.toString(16));
+      if (this.isTorn(body))
+        throw this.torn(segment, `unexpected EOF: ${position}`, record.crc.toString(16), computed.toString(16));
       throw this.mismatch(segment, record.crc, computed, position);
     }
     this.running = computed;
@@ -160,7 +165,9 @@ export class RecordDecoder {
   }
 
   private mismatch(segment: SegmentReader, expected: number, computed: number, position?: string): WalError {
-    const text = "walpb: crc mismatch" + (position ? `: expected: ${expected.toString(16)} computed: ${computed.toString(16)}: ${position}` : "");
+    const text =
+      "walpb: crc mismatch" +
+      (position ? `: expected: ${expected.toString(16)} computed: ${computed.toString(16)}: ${position}` : "");
     return new WalError("wal.crc", text, {
       path: segment.file.path,
       offset: this.offset,

@@ -11,7 +11,8 @@ import { looksTorn, paddingFor, readFrameWord, recordTypes, writeFrameWord } fro
 import { parseSegmentName, segmentName } from "./segment-name.ts";
 import { Wal } from "./wal.ts";
 
-const bytes = (max: number): fc.Arbitrary<Buffer> => fc.uint8Array({ maxLength: max }).map((array) => Buffer.from(array));
+const bytes = (max: number): fc.Arbitrary<Buffer> =>
+  fc.uint8Array({ maxLength: max }).map((array) => Buffer.from(array));
 
 describe("frames", () => {
   it("keep the length in the low 56 bits and the padding in the top byte", () => {
@@ -97,29 +98,38 @@ describe("frames", () => {
       const record = Buffer.concat(encoder.take());
       const frame = readFrameWord(record, 0)!;
       expect(before % 8).toBe(0);
-      expect(Record.decode(record.subarray(8, 8 + frame.recordBytes))).toMatchObject({ type: recordTypes.crc, crc: encoder.crc });
+      expect(Record.decode(record.subarray(8, 8 + frame.recordBytes))).toMatchObject({
+        type: recordTypes.crc,
+        crc: encoder.crc,
+      });
     }
   });
 
   it("stay as they are until they are released, and their memory serves again then", () => {
     fc.assert(
-      fc.property(fc.array(fc.tuple(fc.integer({ min: 0, max: 90_000 }), fc.boolean(), fc.nat(4)), { minLength: 40, maxLength: 120 }), (steps) => {
-        const encoder = new RecordEncoder(0);
-        const taken: { readonly views: Buffer[]; readonly copy: Buffer }[] = [];
-        const release = (): void => {
-          const { views, copy } = taken.shift()!;
-          expect(Buffer.concat(views).equals(copy)).toBe(true);
-          encoder.release(copy.length);
-        };
-        for (const [at, [size, take, lag]] of steps.entries()) {
-          encoder.encodeBytes(recordTypes.entry, Buffer.alloc(size, at));
-          if (!take) continue;
-          const views = encoder.take();
-          taken.push({ views, copy: Buffer.concat(views) });
-          while (taken.length > lag) release();
-        }
-        while (taken.length > 0) release();
-      }),
+      fc.property(
+        fc.array(fc.tuple(fc.integer({ min: 0, max: 90_000 }), fc.boolean(), fc.nat(4)), {
+          minLength: 40,
+          maxLength: 120,
+        }),
+        (steps) => {
+          const encoder = new RecordEncoder(0);
+          const taken: { readonly views: Buffer[]; readonly copy: Buffer }[] = [];
+          const release = (): void => {
+            const { views, copy } = taken.shift()!;
+            expect(Buffer.concat(views).equals(copy)).toBe(true);
+            encoder.release(copy.length);
+          };
+          for (const [at, [size, take, lag]] of steps.entries()) {
+            encoder.encodeBytes(recordTypes.entry, Buffer.alloc(size, at));
+            if (!take) continue;
+            const views = encoder.take();
+            taken.push({ views, copy: Buffer.concat(views) });
+            while (taken.length > lag) release();
+          }
+          while (taken.length > 0) release();
+        },
+      ),
       { numRuns: 50 },
     );
     const encoder = new RecordEncoder(0);
@@ -156,7 +166,13 @@ describe("segment names", () => {
 
 describe("a log", () => {
   it("gives back any history of appends and overwrites, over closings and cuts", async () => {
-    const step = fc.record({ back: fc.nat(3), count: fc.nat(4), term: fc.nat(1), data: bytes(300), reopen: fc.boolean() });
+    const step = fc.record({
+      back: fc.nat(3),
+      count: fc.nat(4),
+      term: fc.nat(1),
+      data: bytes(300),
+      reopen: fc.boolean(),
+    });
     await fc.assert(
       fc.asyncProperty(fc.array(step, { maxLength: 25 }), async (steps) => {
         const disk = new SimulatedDisk(seededRandom(1));
@@ -167,7 +183,9 @@ describe("a log", () => {
         for (const { back, count, term: raise, data, reopen } of steps) {
           term += raise;
           model.length = Math.max(0, model.length - back);
-          const entries = Array.from({ length: count }, (_, at) => Entry.create({ term, index: model.length + at + 1, data }));
+          const entries = Array.from({ length: count }, (_, at) =>
+            Entry.create({ term, index: model.length + at + 1, data }),
+          );
           // what is cut off is overwritten only when something comes in its place, so keep the model to that
           if (entries.length === 0) entries.push(Entry.create({ term, index: model.length + 1, data }));
           model.push(...entries);

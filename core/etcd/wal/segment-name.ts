@@ -41,17 +41,23 @@ export function selectSegments(names: readonly string[], directory: string, inde
   const all = segmentsOf(names, directory);
   const first = all.findLastIndex((segment) => segment.index <= index);
   if (first < 0) {
-    throw new WalError("wal.file_not_found", `wal: file not found which matches the snapshot index '${index}'`, { path: directory });
+    throw new WalError("wal.file_not_found", `wal: file not found which matches the snapshot index '${index}'`, {
+      path: directory,
+    });
   }
   const selected = all.slice(first);
   for (const [position, segment] of selected.entries()) {
     const before = selected[position - 1];
     if (before && segment.sequence !== before.sequence + 1) {
-      throw new WalError("wal.sequence", `wal: file sequence numbers (starting from ${first}) do not increase continuously`, {
-        path: directory,
-        expected: segmentName(before.sequence + 1, segment.index).name,
-        found: segment.name,
-      });
+      throw new WalError(
+        "wal.sequence",
+        `wal: file sequence numbers (starting from ${first}) do not increase continuously`,
+        {
+          path: directory,
+          expected: segmentName(before.sequence + 1, segment.index).name,
+          found: segment.name,
+        },
+      );
     }
   }
   return selected;

@@ -20,7 +20,8 @@ async function newDisk(seed = 1): Promise<SimulatedDisk> {
   return disk;
 }
 
-const entry = (index: number, term = 1, data = `entry ${index}`): Entry => Entry.create({ index, term, data: Buffer.from(data) });
+const entry = (index: number, term = 1, data = `entry ${index}`): Entry =>
+  Entry.create({ index, term, data: Buffer.from(data) });
 const state = (term: number, vote: bigint, commit: number): HardState => HardState.create({ term, vote, commit });
 const confState = { voters: [1n], learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false };
 
@@ -51,7 +52,10 @@ describe("a new log", () => {
   it("refuses a directory that holds a log", async () => {
     const disk = await newDisk();
     await (await Wal.create(disk, directory, metadata)).close();
-    await expect(Wal.create(disk, directory, metadata)).rejects.toMatchObject({ code: "wal.exists", message: "file already exists" });
+    await expect(Wal.create(disk, directory, metadata)).rejects.toMatchObject({
+      code: "wal.exists",
+      message: "file already exists",
+    });
   });
 
   it("is locked while open", async () => {
@@ -115,7 +119,9 @@ describe("reading back", () => {
       found: "term 2",
     });
     expect((await readWal(disk, directory, { index: 2, term: 1 })).snapshotFound).toBe(false);
-    await expect(verifyWal(disk, directory, { index: 2, term: 1 })).rejects.toMatchObject({ code: "wal.snapshot_not_found" });
+    await expect(verifyWal(disk, directory, { index: 2, term: 1 })).rejects.toMatchObject({
+      code: "wal.snapshot_not_found",
+    });
     expect(await verifyWal(disk, directory, { index: 3, term: 2 })).toEqual(state(2, 1n, 3));
   });
 
@@ -126,7 +132,8 @@ describe("reading back", () => {
     await wal.close();
     await expect(readWal(disk, directory, zero)).rejects.toMatchObject({
       code: "wal.out_of_range",
-      message: "wal: slice bounds out of range, snapshot[Index: 0, Term: 0], current entry[Index: 5, Term: 1], len(ents): 1",
+      message:
+        "wal: slice bounds out of range, snapshot[Index: 0, Term: 0], current entry[Index: 5, Term: 1], len(ents): 1",
       path: `${directory}/0000000000000000-0000000000000000.wal`,
       expected: "index <= 2",
       found: "5",
@@ -163,14 +170,19 @@ describe("reading back", () => {
   it("refuses a snapshot without a configuration", async () => {
     const disk = await newDisk();
     const wal = await Wal.create(disk, directory, metadata);
-    await expect(wal.saveSnapshot(Snapshot.create({ index: 2, term: 1 }))).rejects.toMatchObject({ code: "wal.snapshot_invalid" });
+    await expect(wal.saveSnapshot(Snapshot.create({ index: 2, term: 1 }))).rejects.toMatchObject({
+      code: "wal.snapshot_invalid",
+    });
     await wal.close();
   });
 
   it("says so when there is no log, or none old enough", async () => {
     const disk = await newDisk();
     await disk.makeDirectory(directory);
-    await expect(Wal.open(disk, directory, zero)).rejects.toMatchObject({ code: "wal.file_not_found", message: "wal: file not found" });
+    await expect(Wal.open(disk, directory, zero)).rejects.toMatchObject({
+      code: "wal.file_not_found",
+      message: "wal: file not found",
+    });
     await (await disk.open(`${directory}/0000000000000001-0000000000000009.wal`, "create")).close();
     await expect(Wal.open(disk, directory, zero)).rejects.toMatchObject({
       message: "wal: file not found which matches the snapshot index '0'",
@@ -193,7 +205,10 @@ describe("segments", () => {
     for (let index = 1; index <= 60; index++) await wal.save(undefined, [entry(index, 1, "x".repeat(200))]);
     await wal.close();
     const names = await disk.list(directory);
-    expect(names.slice(0, 2)).toEqual(["0000000000000000-0000000000000000.wal", "0000000000000001-0000000000000013.wal"]);
+    expect(names.slice(0, 2)).toEqual([
+      "0000000000000000-0000000000000000.wal",
+      "0000000000000001-0000000000000013.wal",
+    ]);
     expect(names.length).toBeGreaterThan(3);
     for (const name of names.slice(0, -1)) {
       const content = disk.contentOf(`${directory}/${name}`);
@@ -212,7 +227,9 @@ describe("segments", () => {
   it("are cut in the midst of saves that nobody waited for in between", async () => {
     const disk = await newDisk();
     const wal = await Wal.create(disk, directory, metadata, { segmentBytes });
-    await Promise.all(Array.from({ length: 100 }, (_, at) => wal.save(state(1, 1n, at), [entry(at + 1, 1, "y".repeat(300))])));
+    await Promise.all(
+      Array.from({ length: 100 }, (_, at) => wal.save(state(1, 1n, at), [entry(at + 1, 1, "y".repeat(300))])),
+    );
     await wal.close();
     expect((await readWal(disk, directory, zero)).entries.length).toBe(100);
     const again = await Wal.open(disk, directory, zero, { segmentBytes });
@@ -237,7 +254,9 @@ describe("segments", () => {
     expect(Number.parseInt((held[1] as string).slice(17, 33), 16)).toBeGreaterThanOrEqual(40);
     expect(await wal.purge(0)).toEqual([]);
     const removed = await wal.purge(2);
-    expect(removed.map((path) => path.slice(directory.length + 1))).toEqual(before.slice(0, before.indexOf(held[0] as string)));
+    expect(removed.map((path) => path.slice(directory.length + 1))).toEqual(
+      before.slice(0, before.indexOf(held[0] as string)),
+    );
     await wal.close();
   });
 });
@@ -318,7 +337,9 @@ describe("durability", () => {
       code: "wal.failed",
       cause: { code: "EIO", operation: "fdatasync" },
     });
-    await expect(wal.saveSnapshot(Snapshot.create({ index: 1, term: 1, confState }))).rejects.toMatchObject({ code: "wal.failed" });
+    await expect(wal.saveSnapshot(Snapshot.create({ index: 1, term: 1, confState }))).rejects.toMatchObject({
+      code: "wal.failed",
+    });
     await expect(wal.sync()).rejects.toMatchObject({ code: "wal.failed" });
     await wal.close();
     disk.crash();
@@ -329,7 +350,10 @@ describe("durability", () => {
     const disk = await newDisk();
     const wal = await Wal.create(disk, directory, metadata);
     disk.full = true;
-    await expect(wal.save(state(1, 1n, 0), [entry(1)])).rejects.toMatchObject({ code: "wal.failed", cause: { code: "ENOSPC" } });
+    await expect(wal.save(state(1, 1n, 0), [entry(1)])).rejects.toMatchObject({
+      code: "wal.failed",
+      cause: { code: "ENOSPC" },
+    });
     disk.full = false;
     await expect(wal.save(state(1, 1n, 0), [entry(1)])).rejects.toMatchObject({ code: "wal.failed" });
     await wal.close();

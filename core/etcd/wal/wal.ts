@@ -50,7 +50,14 @@ interface Batch {
   next: { readonly name: SegmentName; readonly headBytes: number } | undefined;
 }
 
-const emptyBatch = (lastIndex: number): Batch => ({ buffers: [], bytes: 0, lastIndex, mustSync: false, waiters: [], next: undefined });
+const emptyBatch = (lastIndex: number): Batch => ({
+  buffers: [],
+  bytes: 0,
+  lastIndex,
+  mustSync: false,
+  waiters: [],
+  next: undefined,
+});
 
 /** Unsynced records are written out when they have grown to this, as etcd's page writer does. */
 const UNSYNCED_BYTES_MAX = 128 * 1024;
@@ -101,7 +108,12 @@ export class Wal {
    * Built beside it and renamed, so that it is there wholly or not at all.
    * @throws WalError wal.exists; DiskError
    */
-  static async create(disk: Disk, directory: string, metadata: Buffer | undefined, options: WalOptions = {}): Promise<Wal> {
+  static async create(
+    disk: Disk,
+    directory: string,
+    metadata: Buffer | undefined,
+    options: WalOptions = {},
+  ): Promise<Wal> {
     if (await walExists(disk, directory)) throw new WalError("wal.exists", "file already exists", { path: directory });
     const building = `${directory}.tmp`;
     await disk.remove(building);
@@ -135,7 +147,12 @@ export class Wal {
    * Opens a log for writing; `readAll` must follow. A torn tail shows there: close, `repairWal`, open again.
    * @throws WalError wal.file_not_found, wal.sequence, wal.locked
    */
-  static async open(disk: Disk, directory: string, snapshot: { index: number; term: number }, options: WalOptions = {}): Promise<Wal> {
+  static async open(
+    disk: Disk,
+    directory: string,
+    snapshot: { index: number; term: number },
+    options: WalOptions = {},
+  ): Promise<Wal> {
     const segments = selectSegments(await disk.list(directory), directory, snapshot.index);
     const held: HeldSegment[] = [];
     try {
@@ -189,7 +206,9 @@ export class Wal {
     if (!encoder || this.failure || this.closed) return Promise.reject(this.refusal());
     const hasState = state !== undefined && !isEmptyState(state);
     if (!hasState && entries.length === 0) return Promise.resolve();
-    const sync = mustSync ?? (entries.length > 0 || (hasState && (state.term !== this.state.term || state.vote !== this.state.vote)));
+    const sync =
+      mustSync ??
+      (entries.length > 0 || (hasState && (state.term !== this.state.term || state.vote !== this.state.vote)));
     for (const entry of entries) {
       encoder.encode(recordTypes.entry, Entry, entry);
       this.lastEntry = entry.index;
@@ -434,7 +453,11 @@ export class Wal {
 
   private fail(cause: unknown): void {
     const path = cause instanceof DiskError || cause instanceof WalError ? cause.path : this.tail.file.path;
-    this.failure ??= new WalError("wal.failed", `wal: ${(cause as Error).message}`, { path, offset: this.written, cause });
+    this.failure ??= new WalError("wal.failed", `wal: ${(cause as Error).message}`, {
+      path,
+      offset: this.written,
+      cause,
+    });
     const lost = this.writing ? [this.writing, ...this.queue] : this.queue;
     this.writing = undefined;
     this.queue = [];
@@ -477,7 +500,8 @@ async function lockSegment(disk: Disk, path: string): Promise<HeldLock> {
     return await disk.lock(path, "segment");
   } catch (error) {
     if (!(error instanceof DiskError) || error.code !== "EWOULDBLOCK") throw error;
-    const text = "openAtIndex failed: [openAtIndex] openWALFiles failed: [openWALFiles] fileutil.TryLockFile failed: fileutil: file already locked";
+    const text =
+      "openAtIndex failed: [openAtIndex] openWALFiles failed: [openWALFiles] fileutil.TryLockFile failed: fileutil: file already locked";
     throw new WalError("wal.locked", text, { path, found: basename(path), cause: error });
   }
 }

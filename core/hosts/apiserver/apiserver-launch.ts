@@ -8,8 +8,18 @@ import type { HostFiles } from "../../userland/world.ts";
 
 /** Flags of kube-apiserver whose value is a path. */
 const PATH_FLAGS: ReadonlySet<string> = new Set([
-  ...["admission-control-config-file", "audit-webhook-config-file", "authentication-config", "authentication-token-webhook-config-file"],
-  ...["authorization-config", "authorization-policy-file", "authorization-webhook-config-file", "egress-selector-config-file"],
+  ...[
+    "admission-control-config-file",
+    "audit-webhook-config-file",
+    "authentication-config",
+    "authentication-token-webhook-config-file",
+  ],
+  ...[
+    "authorization-config",
+    "authorization-policy-file",
+    "authorization-webhook-config-file",
+    "egress-selector-config-file",
+  ],
   ...["oidc-ca-file", "peer-ca-file", "tls-sni-cert-key", "tracing-config-file"],
   "audit-log-path",
   "audit-policy-file",
@@ -55,10 +65,13 @@ function bound(host: string, book: HostAddressBook, isOurs: boolean): string {
 }
 
 function dialled(urls: string, book: AddressBook): string {
-  return urls.replace(/(https?:\/\/)([^:/,;]+):(\d+)\/?(?=[,;]|$)/g, (_, scheme: string, host: string, port: string) => {
-    const real = book.resolve({ host, port: Number(port) });
-    return `${scheme}${real.host}:${real.port}`;
-  });
+  return urls.replace(
+    /(https?:\/\/)([^:/,;]+):(\d+)\/?(?=[,;]|$)/g,
+    (_, scheme: string, host: string, port: string) => {
+      const real = book.resolve({ host, port: Number(port) });
+      return `${scheme}${real.host}:${real.port}`;
+    },
+  );
 }
 
 /**
@@ -67,7 +80,13 @@ function dialled(urls: string, book: AddressBook): string {
  * @param book of the host
  * @param isOurs the program looks into that book itself
  */
-export function realApiserverArgs(args: readonly string[], tree: HostFiles, cwd: string, book: HostAddressBook, isOurs: boolean): string[] {
+export function realApiserverArgs(
+  args: readonly string[],
+  tree: HostFiles,
+  cwd: string,
+  book: HostAddressBook,
+  isOurs: boolean,
+): string[] {
   const real: string[] = [];
   const said = new Set<string>();
   for (let at = 0; at < args.length; at++) {
@@ -85,8 +104,14 @@ export function realApiserverArgs(args: readonly string[], tree: HostFiles, cwd:
     else if (servers) real.push(`--${name}=${dialled(value, book)}`);
     else if (name === "bind-address") real.push(`--${name}=${bound(value, book, isOurs)}`);
     // certificate,key:names
-    else if (name === "tls-sni-cert-key") real.push(`--${name}=${value.replace(/^[^:]+/, (files) => files.replace(/[^,]+/g, (file) => tree.real(file, cwd)))}`);
-    else real.push(`--${name}=${value === "" || (name === "audit-log-path" && value === "-") ? value : tree.real(value, cwd)}`);
+    else if (name === "tls-sni-cert-key")
+      real.push(
+        `--${name}=${value.replace(/^[^:]+/, (files) => files.replace(/[^,]+/g, (file) => tree.real(file, cwd)))}`,
+      );
+    else
+      real.push(
+        `--${name}=${value === "" || (name === "audit-log-path" && value === "-") ? value : tree.real(value, cwd)}`,
+      );
   }
   // a question for its version or its flags needs none of these
   if (real.length === 0 || said.has("help") || said.has("version") || real.includes("-h")) return real;

@@ -15,10 +15,17 @@ const WATCHER = "(here: only watches etcd)";
  * With the flags that kubeadm would give it. Type=notify: kube-apiserver says READY=1 when it listens, whether or not etcd answers.
  * @param etcd the member of its own host; without an authority it speaks plaintext
  */
-export function apiserverUnit(own: HostAddress, etcd: { readonly url: string; readonly ca: string | undefined }): string {
+export function apiserverUnit(
+  own: HostAddress,
+  etcd: { readonly url: string; readonly ca: string | undefined },
+): string {
   const external = {
     endpoints: [etcd.url],
-    ...(etcd.ca !== undefined && { caFile: etcd.ca, certFile: KUBE_PKI.etcdClientCert, keyFile: KUBE_PKI.etcdClientKey }),
+    ...(etcd.ca !== undefined && {
+      caFile: etcd.ca,
+      certFile: KUBE_PKI.etcdClientCert,
+      keyFile: KUBE_PKI.etcdClientKey,
+    }),
   };
   const flags = apiserverFlags({
     cluster: { ...DEFAULT_CLUSTER, etcd: { external } },

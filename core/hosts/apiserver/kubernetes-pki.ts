@@ -41,7 +41,12 @@ const ADMIN = "kubernetes-admin";
 
 /** the first address of --service-cluster-ip-range, which is the API server's */
 const SERVICE_ADDRESS = "10.96.0.1";
-const SERVICE_NAMES = ["kubernetes", "kubernetes.default", "kubernetes.default.svc", "kubernetes.default.svc.cluster.local"];
+const SERVICE_NAMES = [
+  "kubernetes",
+  "kubernetes.default",
+  "kubernetes.default.svc",
+  "kubernetes.default.svc.cluster.local",
+];
 
 /** Who a client certificate says one is: O are groups. */
 export interface KubeIdentity {
@@ -78,9 +83,18 @@ export class KubernetesPki {
     put(tree, KUBE_PKI.frontProxyCa, frontProxy.certificate);
     put(tree, KUBE_PKI.frontProxyCaKey, frontProxy.keyPem, 0o600);
     put(tree, KUBE_PKI.serviceAccountKey, serviceAccountKey, 0o600);
-    put(tree, KUBE_PKI.serviceAccountPublic, createPublicKey(serviceAccountKey).export({ type: "spki", format: "pem" }).toString());
+    put(
+      tree,
+      KUBE_PKI.serviceAccountPublic,
+      createPublicKey(serviceAccountKey).export({ type: "spki", format: "pem" }).toString(),
+    );
     const hosts = [...namesOf(host.host), ...SERVICE_NAMES, "localhost", SERVICE_ADDRESS, host.address, "127.0.0.1"];
-    this.write(tree, ca, KUBE_PKI.apiserverCert, KUBE_PKI.apiserverKey, { name: "kube-apiserver", organizations: [], hosts, usages: ["server"] });
+    this.write(tree, ca, KUBE_PKI.apiserverCert, KUBE_PKI.apiserverKey, {
+      name: "kube-apiserver",
+      organizations: [],
+      hosts,
+      usages: ["server"],
+    });
     this.write(
       tree,
       ca,
@@ -88,9 +102,19 @@ export class KubernetesPki {
       KUBE_PKI.kubeletClientKey,
       clientOf({ name: "kube-apiserver-kubelet-client", organizations: [adminGroup] }),
     );
-    this.write(tree, frontProxy, KUBE_PKI.frontProxyClientCert, KUBE_PKI.frontProxyClientKey, clientOf({ name: "front-proxy-client", organizations: [] }));
+    this.write(
+      tree,
+      frontProxy,
+      KUBE_PKI.frontProxyClientCert,
+      KUBE_PKI.frontProxyClientKey,
+      clientOf({ name: "front-proxy-client", organizations: [] }),
+    );
     etcd?.issueClient(tree, KUBE_PKI.etcdClientCert, KUBE_PKI.etcdClientKey, "kube-apiserver-etcd-client");
-    const admin = kubeconfigText("kubernetes", ADMIN, this.accessFor(host, { name: ADMIN, organizations: [adminGroup] }));
+    const admin = kubeconfigText(
+      "kubernetes",
+      ADMIN,
+      this.accessFor(host, { name: ADMIN, organizations: [adminGroup] }),
+    );
     for (const path of [ADMIN_CONFIG, ROOT_CONFIG]) put(tree, path, admin, 0o600);
   }
 
@@ -143,7 +167,11 @@ function openShared(folder: string, now: number): Shared {
   };
   const account = join(folder, "sa.key");
   if (!existsSync(account)) replaceFile(account, newPrivateKey().pem, 0o600);
-  return { ca: authority("kubernetes", "ca"), frontProxy: authority("front-proxy-ca", "front-proxy-ca"), serviceAccountKey: readFileSync(account, "utf8") };
+  return {
+    ca: authority("kubernetes", "ca"),
+    frontProxy: authority("front-proxy-ca", "front-proxy-ca"),
+    serviceAccountKey: readFileSync(account, "utf8"),
+  };
 }
 
 function put(tree: HostFiles, name: string, text: string, mode = 0o644): void {

@@ -58,7 +58,8 @@ export class ElectedPart implements RunningService {
   private leader: Leader | undefined;
   private cluster: Cluster | undefined;
   private over = false;
-  private readonly read = (path: string): string => decodeYaml(readFileSync(this.options.tree.real(path, this.options.cwd)));
+  private readonly read = (path: string): string =>
+    decodeYaml(readFileSync(this.options.tree.real(path, this.options.cwd)));
 
   constructor(private readonly options: ElectedOptions) {
     this.pid = options.pid;
@@ -98,14 +99,23 @@ export class ElectedPart implements RunningService {
     const { read } = this;
     const kubeconfig = flags.get("kubeconfig");
     if (kubeconfig === undefined)
-      throw new StartProblem("invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable");
-    for (const other of ["authentication-kubeconfig", "authorization-kubeconfig"]) readAccess(flags.get(other) ?? kubeconfig, read);
+      throw new StartProblem(
+        "invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable",
+      );
+    for (const other of ["authentication-kubeconfig", "authorization-kubeconfig"])
+      readAccess(flags.get(other) ?? kubeconfig, read);
     this.client = new KubeClient(readAccess(kubeconfig, read), book, userAgentOf(name, version), this.options.hostTime);
     const settings = name === "kube-scheduler" ? undefined : this.managerOptions(flags);
     const door = new OuterDoor(this.client, flags.get("use-service-account-credentials") === "true");
     const work = (): void => {
       const log = (text: string): void => this.log.error("reflector.go:166", "Unhandled Error", text);
-      const cluster = (this.cluster = new Cluster({ door, mirrored: settings === undefined ? SCHEDULED : MIRRORED, clock, draw: Math.random, log }));
+      const cluster = (this.cluster = new Cluster({
+        door,
+        mirrored: settings === undefined ? SCHEDULED : MIRRORED,
+        clock,
+        draw: Math.random,
+        log,
+      }));
       const scheduler = new Scheduler(cluster);
       cluster.start();
       if (settings === undefined) cluster.repeat(() => scheduler.sync());
@@ -121,7 +131,8 @@ export class ElectedPart implements RunningService {
       clock,
       name,
       identity: `${host}_${randomUUID()}`,
-      onFailure: (why) => this.log.plain("E", "leaderelection.go:436", `error retrieving resource lock ${lease}: ${why}`),
+      onFailure: (why) =>
+        this.log.plain("E", "leaderelection.go:436", `error retrieving resource lock ${lease}: ${why}`),
       onChange: (leads) => {
         this.log.plain(
           "I",
@@ -152,10 +163,14 @@ export class ElectedPart implements RunningService {
       } catch (error) {
         throw error instanceof StartProblem
           ? error
-          : new StartProblem(`invalid argument "${flags.get(flag)!}" for "--${flag}" flag: ${(error as Error).message}`, { cause: error });
+          : new StartProblem(
+              `invalid argument "${flags.get(flag)!}" for "--${flag}" flag: ${(error as Error).message}`,
+              { cause: error },
+            );
       }
     };
-    const ms = (flag: string, usual: string): number => parsed(flag, () => parseDuration(flags.get(flag) ?? usual) / 1e6);
+    const ms = (flag: string, usual: string): number =>
+      parsed(flag, () => parseDuration(flags.get(flag) ?? usual) / 1e6);
     for (const flag of ["client-ca-file", "requestheader-client-ca-file"]) file(flag);
     const accountKey = file("service-account-private-key-file");
     const [cert, key] = [file("cluster-signing-cert-file"), file("cluster-signing-key-file")];
@@ -167,25 +182,39 @@ export class ElectedPart implements RunningService {
       rootCa: file("root-ca-file"),
       hostTime: this.options.hostTime,
       ...(cert !== "" && {
-        signing: { authority: parsed("cluster-signing-key-file", () => Authority.of(cert, key)), durationMs: ms("cluster-signing-duration", "8760h") },
+        signing: {
+          authority: parsed("cluster-signing-key-file", () => Authority.of(cert, key)),
+          durationMs: ms("cluster-signing-duration", "8760h"),
+        },
       }),
-      ...(accountKey !== "" && { accountKey: parsed("service-account-private-key-file", () => createPrivateKey(accountKey)) }),
+      ...(accountKey !== "" && {
+        accountKey: parsed("service-account-private-key-file", () => createPrivateKey(accountKey)),
+      }),
       ...(podRange !== undefined && { podRange }),
       nodeGraceMs: ms("node-monitor-grace-period", "40s"),
-      isOn: (one) => named.includes(one) || (named.includes("*") && !named.includes(`-${one}`) && one !== "bootstrapsigner" && one !== "tokencleaner"),
+      isOn: (one) =>
+        named.includes(one) ||
+        (named.includes("*") && !named.includes(`-${one}`) && one !== "bootstrapsigner" && one !== "tokencleaner"),
     };
   }
 
   private listen(host: string, port: number): void {
-    const failed = (why: string): void => this.fail(`failed to create listener: failed to listen on ${host}:${port}: listen tcp ${host}:${port}: bind: ${why}`);
+    const failed = (why: string): void =>
+      this.fail(
+        `failed to create listener: failed to listen on ${host}:${port}: listen tcp ${host}:${port}: bind: ${why}`,
+      );
     const { certificate: cert, key } = selfSigned(["localhost", "127.0.0.1"], 1, new Date(this.options.clock.now()));
     this.server = createServer({ cert, key }, ({ url = "" }, response) => {
       const isHealth = /^\/(healthz|livez|readyz)/.test(url);
-      response.writeHead(isHealth ? 200 : 403).end(isHealth ? "ok" : `forbidden: User "system:anonymous" cannot get path "${url}"`);
+      response
+        .writeHead(isHealth ? 200 : 403)
+        .end(isHealth ? "ok" : `forbidden: User "system:anonymous" cannot get path "${url}"`);
     });
     this.server.on("error", () => failed("address already in use")).unref();
     try {
-      this.server.listen(this.options.book.listenAt({ host, port }), () => this.log.plain("I", "secure_serving.go:213", `Serving securely on ${host}:${port}`));
+      this.server.listen(this.options.book.listenAt({ host, port }), () =>
+        this.log.plain("I", "secure_serving.go:213", `Serving securely on ${host}:${port}`),
+      );
     } catch {
       throw new StartProblem(
         `failed to create listener: failed to listen on ${host}:${port}: listen tcp ${host}:${port}: bind: cannot assign requested address`,

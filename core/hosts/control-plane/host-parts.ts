@@ -29,13 +29,17 @@ export class HostParts {
   ) {}
 
   views(): ServiceView[] {
-    const units = this.services.loaded().filter(({ file, name }) => file.startsWith(`${UNIT_FOLDER}/`) || PACKAGED.includes(name));
+    const units = this.services
+      .loaded()
+      .filter(({ file, name }) => file.startsWith(`${UNIT_FOLDER}/`) || PACKAGED.includes(name));
     return [...units.map((unit) => this.unitView(unit)), ...PODS.flatMap((pod) => this.podView(pod) ?? [])];
   }
 
   /** A line of a container's log. @returns whether the views are others now */
   hear(container: string, line: string): boolean {
-    const id = line.includes(container === "kube-apiserver" ? LISTENS : ACQUIRED) ? this.newest(container)?.id : undefined;
+    const id = line.includes(container === "kube-apiserver" ? LISTENS : ACQUIRED)
+      ? this.newest(container)?.id
+      : undefined;
     if (id !== undefined) this.working.add(id);
     return id !== undefined;
   }
@@ -59,24 +63,39 @@ export class HostParts {
   private unitView({ name, activity, statusText, substate }: LoadedUnit): ServiceView {
     const active = activity === "deactivating" ? "inactive" : activity;
     const leads = this.leading.has(name) && this.leading.get(name) === this.services.status(name).pid;
-    return { host: this.host, name: name.replace(/\.service$/, ""), active, detail: leads ? LEADS : statusText !== "" ? statusText : substate };
+    return {
+      host: this.host,
+      name: name.replace(/\.service$/, ""),
+      active,
+      detail: leads ? LEADS : statusText !== "" ? statusText : substate,
+    };
   }
 
   private podView(name: PodName): ServiceView | undefined {
     if (this.pods === undefined) return undefined;
-    const view = (active: ServiceView["active"], detail: string): ServiceView => ({ host: this.host, name, active, detail, pod: true });
+    const view = (active: ServiceView["active"], detail: string): ServiceView => ({
+      host: this.host,
+      name,
+      active,
+      detail,
+      pod: true,
+    });
     const last = this.newest(name);
     if (last !== undefined && last.end === undefined) {
       const works = this.working.has(last.id);
       // one that cannot reach etcd runs for a while and serves nobody
-      if (name === "kube-apiserver") return works ? view("active", "running") : view("activating", "does not serve yet");
+      if (name === "kube-apiserver")
+        return works ? view("active", "running") : view("activating", "does not serve yet");
       return view("active", works ? LEADS : "running");
     }
     const manifest = this.pods.manifests.find(name);
     if (manifest?.isWatched !== true) return manifest && view("inactive", "its manifest was moved away");
     if (last?.end === undefined || last.stopped) return view("inactive", "");
     const said = last.log.read().findLast(({ text }) => text.trim() !== "")?.text ?? "";
-    return view("failed", `exit code ${last.end.exitCode}: ${said.replace(/^[IWEF]\d{4} \S+ +\d+ \S+\] /, "").slice(0, REASON_CHARS)}`);
+    return view(
+      "failed",
+      `exit code ${last.end.exitCode}: ${said.replace(/^[IWEF]\d{4} \S+ +\d+ \S+\] /, "").slice(0, REASON_CHARS)}`,
+    );
   }
 
   private newest(name: string): Container | undefined {

@@ -7,7 +7,10 @@ const KIND = "KubeSchedulerConfiguration";
 const VERSION = "kubescheduler.config.k8s.io/v1";
 
 /** @returns the flags, and those that the file stands for. Its kubeconfig counts before a flag's, as in Kubernetes. @throws StartProblem */
-export function withConfiguration(flags: ReadonlyMap<string, string>, read: (path: string) => string): ReadonlyMap<string, string> {
+export function withConfiguration(
+  flags: ReadonlyMap<string, string>,
+  read: (path: string) => string,
+): ReadonlyMap<string, string> {
   const path = flags.get("config");
   if (path === undefined) return flags;
   let file: unknown;
@@ -15,10 +18,14 @@ export function withConfiguration(flags: ReadonlyMap<string, string>, read: (pat
     file = parse(read(path));
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    throw new StartProblem(code?.startsWith("E") === true ? `open ${path}: no such file or directory` : `yaml: ${message.split("\n")[0]!}`, { cause: error });
+    throw new StartProblem(
+      code?.startsWith("E") === true ? `open ${path}: no such file or directory` : `yaml: ${message.split("\n")[0]!}`,
+      { cause: error },
+    );
   }
   const [kind, version] = [textAt(file, "kind"), textAt(file, "apiVersion")];
-  if (kind !== KIND || version !== VERSION) throw new StartProblem(`no kind "${kind}" is registered for version "${version}"`);
+  if (kind !== KIND || version !== VERSION)
+    throw new StartProblem(`no kind "${kind}" is registered for version "${version}"`);
   const all = new Map([["leader-elect", String(at(file, "leaderElection.leaderElect") !== false)], ...flags]);
   const kubeconfig = textAt(file, "clientConnection.kubeconfig");
   return kubeconfig === "" ? all : all.set("kubeconfig", kubeconfig);

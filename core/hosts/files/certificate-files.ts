@@ -39,5 +39,10 @@ export function certificateFiles(settings: ReadonlyMap<string, string>, tree: Ho
 /** Where an authority's key lies by custom: kubeadm, openssl, cfssl. */
 function keysOf(authority: string): string[] {
   const folder = posix.dirname(authority);
-  return [authority.replace(/\.[a-z]+$/, ".key"), authority.replace(/\.[a-z]+$/, "-key.pem"), `${folder}/ca.key`, `${folder}/ca-key.pem`];
+  return [
+    authority.replace(/\.[a-z]+$/, ".key"),
+    authority.replace(/\.[a-z]+$/, "-key.pem"),
+    `${folder}/ca.key`,
+    `${folder}/ca-key.pem`,
+  ];
 }

@@ -35,8 +35,14 @@ function namesUsers(tree: HostTree): boolean {
   const tables = ["/etc/crontab", ...inside("/etc/cron.d").map((name) => `/etc/cron.d/${name}`)];
   return (
     new Accounts(tree).rows("passwd").some(([name]) => name !== "root" && name !== "nobody") ||
-    units.some((unit) => [unit, ...unit.dropIns].some(({ text }) => /^\s*(User|Group)\s*=\s*(?!root\b)\S/m.test(text))) ||
+    units.some((unit) =>
+      [unit, ...unit.dropIns].some(({ text }) => /^\s*(User|Group)\s*=\s*(?!root\b)\S/m.test(text)),
+    ) ||
     inside("/var/spool/cron/crontabs").some((name) => name !== "root") ||
-    tables.some((name) => kind(name)?.isFile() && /^\s*(@\w+|[\d*]\S*(\s+\S+){4})\s+(?!root\b)\S/m.test(readFileSync(tree.real(name), "utf8")))
+    tables.some(
+      (name) =>
+        kind(name)?.isFile() &&
+        /^\s*(@\w+|[\d*]\S*(\s+\S+){4})\s+(?!root\b)\S/m.test(readFileSync(tree.real(name), "utf8")),
+    )
   );
 }

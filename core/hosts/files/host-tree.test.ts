@@ -39,14 +39,19 @@ describe("a host's paths", () => {
     writeFileSync(join(tree.root, "etc", "hosts"), "");
     expect(tree.shown(tree.real(name, cwd))).toBe(shown);
   });
-  it.each(["up/secret", "real-outside/secret", "chained", "up", "real-outside"])("a link that leads out, %s, stays inside", (name) => {
-    const real = tree.real(name, "/root");
-    expect(real === tree.root || real.startsWith(`${tree.root}/`)).toBe(true);
-  });
+  it.each(["up/secret", "real-outside/secret", "chained", "up", "real-outside"])(
+    "a link that leads out, %s, stays inside",
+    (name) => {
+      const real = tree.real(name, "/root");
+      expect(real === tree.root || real.startsWith(`${tree.root}/`)).toBe(true);
+    },
+  );
   it("refuses a loop of links", () => {
     expect(() => tree.real("/root/loop")).toThrow("too many levels of symbolic links");
   });
   it("shows real paths in text as the host knows them", () => {
-    expect(tree.shownText(`open ${tree.root}/var/lib/etcd: no, ${tree.root} not`)).toBe("open /var/lib/etcd: no, / not");
+    expect(tree.shownText(`open ${tree.root}/var/lib/etcd: no, ${tree.root} not`)).toBe(
+      "open /var/lib/etcd: no, / not",
+    );
   });
 });

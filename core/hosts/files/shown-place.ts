@@ -2,7 +2,8 @@
 
 /** @param real a folder of the machine @param shown its path in the tree; "" for the root */
 export function withPlaceShown(text: string, real: string, shown: string): string {
-  if (real.startsWith("/")) return text.includes(real) ? text.replaceAll(`${real}/`, `${shown}/`).replaceAll(real, shown || "/") : text;
+  if (real.startsWith("/"))
+    return text.includes(real) ? text.replaceAll(`${real}/`, `${shown}/`).replaceAll(real, shown || "/") : text;
   // a path of Windows: its backslashes are doubled in JSON, where a single one begins an escape and ends the path
   const inJson = replaced(text, real.replaceAll("\\", "\\\\"), /^(?:(?:\\\\|\/)[^\\/\s"']+)*/, shown);
   return replaced(inJson, real, /^(?:[\\/][^\\/\s"']+)*/, shown);

@@ -32,21 +32,38 @@ const RETRY_MS = 300;
 const DENIED_MS = 10_000;
 
 /** @returns undefined where the kubelet has exited first */
-export async function requestCertificate({ client, node, hosts, clock, log, isStopped }: CertificateRequestOptions): Promise<KeyPair | undefined> {
+export async function requestCertificate({
+  client,
+  node,
+  hosts,
+  clock,
+  log,
+  isStopped,
+}: CertificateRequestOptions): Promise<KeyPair | undefined> {
   const own = newPrivateKey();
   const spec = {
-    request: Buffer.from(requestPem({ name: `system:node:${node}`, organizations: ["system:nodes"] }, own, hosts)).toString("base64"),
+    request: Buffer.from(
+      requestPem({ name: `system:node:${node}`, organizations: ["system:nodes"] }, own, hosts),
+    ).toString("base64"),
     signerName: hosts === undefined ? "kubernetes.io/kube-apiserver-client-kubelet" : "kubernetes.io/kubelet-serving",
     usages: ["digital signature", hosts === undefined ? "client auth" : "server auth"],
   };
-  const body = { apiVersion: "certificates.k8s.io/v1", kind: "CertificateSigningRequest", metadata: { generateName: "csr-" }, spec };
+  const body = {
+    apiVersion: "certificates.k8s.io/v1",
+    kind: "CertificateSigningRequest",
+    metadata: { generateName: "csr-" },
+    spec,
+  };
   let name: string | undefined;
   let logged = "";
   let notBefore = -Infinity;
   for (; !isStopped(); await new Promise<void>((resolve) => clock.after(RETRY_MS, resolve))) {
     if (clock.monotonic() < notBefore) continue;
     try {
-      let found = name === undefined ? await client.call("POST", REQUESTS, { body }) : await client.find("GET", `${REQUESTS}/${name}`);
+      let found =
+        name === undefined
+          ? await client.call("POST", REQUESTS, { body })
+          : await client.find("GET", `${REQUESTS}/${name}`);
       name = found?.metadata.name;
       if (found !== undefined && !isDecided(found)) found = await decision(client, found);
       if (found === undefined || isStopped()) continue;
@@ -58,7 +75,11 @@ export async function requestCertificate({ client, node, hosts, clock, log, isSt
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
       if (error.message !== logged && !isStopped())
-        log.error("certificate_manager.go:562", "Failed while requesting a signed certificate from the control plane", error.message);
+        log.error(
+          "certificate_manager.go:562",
+          "Failed while requesting a signed certificate from the control plane",
+          error.message,
+        );
       logged = error.message;
     }
   }
@@ -73,7 +94,8 @@ function refusalOf(request: KubeObject): string {
   return `certificate signing request ${denied === undefined ? "failed" : "is denied"}, reason: ${textAt(condition, "reason")}, message: ${textAt(condition, "message")}`;
 }
 
-const isDecided = (request: KubeObject): boolean => textAt(request, "status.certificate") !== "" || refusalOf(request) !== "";
+const isDecided = (request: KubeObject): boolean =>
+  textAt(request, "status.certificate") !== "" || refusalOf(request) !== "";
 
 /** A watch, because a serving certificate waits for a person. @returns undefined where the watch ends or the request is deleted first */
 function decision(client: KubeClient, { metadata }: KubeObject): Promise<KubeObject | undefined> {

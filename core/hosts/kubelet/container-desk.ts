@@ -53,7 +53,12 @@ export class LabContainerDesk implements ContainerDesk {
   }
 
   images(): readonly ImageRow[] {
-    const names = new Set([etcdImage(this.host.versionOf("etcd")), APISERVER_IMAGE, PAUSE_IMAGE, ...this.runtime.containers.map((one) => one.image.name)]);
+    const names = new Set([
+      etcdImage(this.host.versionOf("etcd")),
+      APISERVER_IMAGE,
+      PAUSE_IMAGE,
+      ...this.runtime.containers.map((one) => one.image.name),
+    ]);
     return [...names].sort().map((name) => {
       const { repository, tag, id, bytes } = imageNamed(name);
       return { repository, tag, id, bytes };
@@ -143,7 +148,8 @@ export class LabContainerDesk implements ContainerDesk {
 
   async remove(id: string, force: boolean): Promise<void> {
     const container = this.runtime.find(id);
-    if (container.end === undefined && !force) throw new ContainerError(`container ${JSON.stringify(id)} is running, please stop it first`);
+    if (container.end === undefined && !force)
+      throw new ContainerError(`container ${JSON.stringify(id)} is running, please stop it first`);
     await this.runtime.stop(container, 0);
     this.runtime.remove(container);
   }
@@ -155,7 +161,10 @@ export class LabContainerDesk implements ContainerDesk {
 
   async removePod(id: string, force: boolean): Promise<void> {
     const sandbox = this.runtime.findSandbox(id);
-    if (sandbox.ready && !force) throw new ContainerError(`rpc error: code = Unknown desc = sandbox container ${JSON.stringify(id)} is not fully stopped`);
+    if (sandbox.ready && !force)
+      throw new ContainerError(
+        `rpc error: code = Unknown desc = sandbox container ${JSON.stringify(id)} is not fully stopped`,
+      );
     await this.runtime.stopSandbox(sandbox, 0);
     this.runtime.removeSandbox(sandbox);
   }
@@ -200,7 +209,8 @@ export class LabContainerDesk implements ContainerDesk {
       services: noServices,
       journal: { add: () => undefined, read: () => Promise.resolve([]), follow: () => () => undefined },
       versionOf: (program) => environment[VERSION_VARIABLE] ?? host.versionOf(program),
-      runEtcd: (io) => (onlyAsks(io) ? host.runEtcd({ ...io, env: { ...environment, ...io.env } }) : noSecond("etcd", io)),
+      runEtcd: (io) =>
+        onlyAsks(io) ? host.runEtcd({ ...io, env: { ...environment, ...io.env } }) : noSecond("etcd", io),
       runApiserver: (io) => (onlyAsks(io) ? host.runApiserver(io) : noSecond("kube-apiserver", io)),
       processes: () => host.processes().filter((row) => own(row.pid)),
       signal: (pid, signal) => own(pid) && host.signal(pid, signal),
@@ -215,11 +225,14 @@ function onlyAsks({ argv }: ProgramIo): boolean {
 }
 
 function noSecond(program: string, io: ProgramIo): Promise<number> {
-  io.stderr.write(`lab: a second ${program} in a container is not started here: its manifest is the place for its flags\n`);
+  io.stderr.write(
+    `lab: a second ${program} in a container is not started here: its manifest is the place for its flags\n`,
+  );
   return Promise.resolve(1);
 }
 
-const missing = (name: string): UnitError => new UnitError(5, `Unit ${name.includes(".") ? name : `${name}.service`} not found.`);
+const missing = (name: string): UnitError =>
+  new UnitError(5, `Unit ${name.includes(".") ? name : `${name}.service`} not found.`);
 const refuse = (name: string): Promise<void> => Promise.reject(missing(name));
 
 /** In a container there is no systemd. */
@@ -264,7 +277,16 @@ function podLabels({ pod }: Sandbox): Record<string, string> {
 
 function podOf(sandbox: Sandbox): PodRow {
   const { id, pod, attempt, ready, createdAt } = sandbox;
-  return { id, name: pod.name, namespace: pod.namespace, uid: pod.uid, attempt, ready, createdAt, labels: podLabels(sandbox) };
+  return {
+    id,
+    name: pod.name,
+    namespace: pod.namespace,
+    uid: pod.uid,
+    attempt,
+    ready,
+    createdAt,
+    labels: podLabels(sandbox),
+  };
 }
 
 function rowOf(container: Container): ContainerRow {

@@ -1,5 +1,14 @@
 /** A container's log as the CRI writes it, `TIME STREAM F TEXT`, in files that are turned over and whose number is bounded. */
-import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from "node:fs";
+import {
+  appendFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+} from "node:fs";
 import { basename, dirname, join } from "node:path";
 import type { Clock } from "../../base/platform/clock.ts";
 import { isInTheWay } from "../../base/platform/node/in-the-way.ts";
@@ -22,7 +31,10 @@ export class ContainerLog {
   ) {
     mkdirSync(dirname(file), { recursive: true });
     this.bytes = existsSync(file) ? statSync(file).size : 0;
-    this.cutters = { out: new LineCutter((text) => this.add("stdout", text)), err: new LineCutter((text) => this.add("stderr", text)) };
+    this.cutters = {
+      out: new LineCutter((text) => this.add("stdout", text)),
+      err: new LineCutter((text) => this.add("stderr", text)),
+    };
   }
 
   /** What the container's program has written. */
@@ -53,7 +65,9 @@ export class ContainerLog {
       .flatMap((file) => unlessGone(() => readFileSync(file, "utf8").split("\n")) ?? [])
       .flatMap((text) => {
         const match = /^(\S+) (stdout|stderr) [FP] (.*)$/s.exec(text);
-        return match === null ? [] : [{ at: match[1]!, stream: match[2] as ContainerLogLine["stream"], text: match[3]! }];
+        return match === null
+          ? []
+          : [{ at: match[1]!, stream: match[2] as ContainerLogLine["stream"], text: match[3]! }];
       });
   }
 

@@ -100,8 +100,10 @@ export class ContainerRuntime {
 
   constructor(private readonly options: RuntimeOptions) {
     // what an earlier opening left: its containers have ended with it
-    for (const folder of [LAYERS, CONTAINER_LOGS]) unlessInTheWay(() => rmSync(options.tree.real(folder), { recursive: true, force: true }));
-    for (const folder of [LAYERS, CONTAINER_LOGS, POD_LOGS]) unlessInTheWay(() => mkdirSync(options.tree.real(folder), { recursive: true }));
+    for (const folder of [LAYERS, CONTAINER_LOGS])
+      unlessInTheWay(() => rmSync(options.tree.real(folder), { recursive: true, force: true }));
+    for (const folder of [LAYERS, CONTAINER_LOGS, POD_LOGS])
+      unlessInTheWay(() => mkdirSync(options.tree.real(folder), { recursive: true }));
   }
 
   /** newest first */
@@ -115,13 +117,18 @@ export class ContainerRuntime {
   find(id: string): Container {
     const found = this.all.find((one) => one.id === id);
     if (found === undefined)
-      throw new ContainerError(`rpc error: code = NotFound desc = an error occurred when try to find container ${JSON.stringify(id)}: not found`);
+      throw new ContainerError(
+        `rpc error: code = NotFound desc = an error occurred when try to find container ${JSON.stringify(id)}: not found`,
+      );
     return found;
   }
 
   findSandbox(id: string): Sandbox {
     const found = this.boxes.find((one) => one.id === id);
-    if (found === undefined) throw new ContainerError(`rpc error: code = NotFound desc = an error occurred when try to find sandbox: not found`);
+    if (found === undefined)
+      throw new ContainerError(
+        `rpc error: code = NotFound desc = an error occurred when try to find sandbox: not found`,
+      );
     return found;
   }
 
@@ -148,7 +155,10 @@ export class ContainerRuntime {
       return this.create(sandbox, spec, image, mounts);
     } catch (error) {
       if (!isInTheWay(error)) throw error;
-      throw new StartError("CreateContainerError", `failed to create containerd container: ${this.options.tree.shownText(error.message)}`);
+      throw new StartError(
+        "CreateContainerError",
+        `failed to create containerd container: ${this.options.tree.shownText(error.message)}`,
+      );
     }
   }
 
@@ -163,7 +173,10 @@ export class ContainerRuntime {
     const own = new MountedTree(layer, mounts, tree);
     for (const folder of ["tmp", "root"]) mkdirSync(join(layer, folder));
     for (const { path, real } of own.mounts)
-      mkdirSync(storedPath(layer, lstatSync(real, { throwIfNoEntry: false })?.isFile() === true ? posix.dirname(path) : path), { recursive: true });
+      mkdirSync(
+        storedPath(layer, lstatSync(real, { throwIfNoEntry: false })?.isFile() === true ? posix.dirname(path) : path),
+        { recursive: true },
+      );
     const logPath = `${logFolder}/${attempt}.log`;
     const program = spec.command[0]?.split("/").at(-1) ?? "";
     const pretended = image.programs.length === 0;
@@ -173,7 +186,10 @@ export class ContainerRuntime {
     };
     if (!pretended && spec.command.length === 0)
       throw failed(
-        new StartError("CreateContainerError", `failed to generate container ${JSON.stringify(id)} spec: failed to generate spec: no command specified`),
+        new StartError(
+          "CreateContainerError",
+          `failed to generate container ${JSON.stringify(id)} spec: failed to generate spec: no command specified`,
+        ),
       );
     if (!pretended && !image.programs.includes(program)) {
       throw failed(
@@ -185,16 +201,26 @@ export class ContainerRuntime {
     }
     // a line may come before the start has returned
     const started: { pid?: number | undefined } = {};
-    const log = new ContainerLog(tree.real(logPath), clock, (text) => this.options.onLine(spec.name, text, started.pid));
+    const log = new ContainerLog(tree.real(logPath), clock, (text) =>
+      this.options.onLine(spec.name, text, started.pid),
+    );
     const startedAt = clock.now();
     const running = pretended
       ? new PretendedProcess()
-      : this.options.startProgram(spec.command, { ...environmentOf(image), ...spec.env }, spec.workingDir, own, (data, stream) =>
-          log.take(Buffer.from(own.shownText(data.toString("utf8"))), stream),
+      : this.options.startProgram(
+          spec.command,
+          { ...environmentOf(image), ...spec.env },
+          spec.workingDir,
+          own,
+          (data, stream) => log.take(Buffer.from(own.shownText(data.toString("utf8"))), stream),
         );
-    if (running === undefined) throw failed(new StartError("RunContainerError", `failed to create containerd task: ${program} cannot be started here`));
+    if (running === undefined)
+      throw failed(
+        new StartError("RunContainerError", `failed to create containerd task: ${program} cannot be started here`),
+      );
     started.pid = running.pid;
-    if (pretended) log.add("stdout", `lab: there is no image ${image.name} here: this container is pretended, nothing runs in it`);
+    if (pretended)
+      log.add("stdout", `lab: there is no image ${image.name} here: this container is pretended, nothing runs in it`);
     const substitution = substitutionNote(image);
     if (substitution !== undefined) log.add("stderr", substitution);
     let sawEnd: () => void;
@@ -258,7 +284,12 @@ export class ContainerRuntime {
     if (at >= 0) this.boxes.splice(at, 1);
     const { pod } = sandbox;
     if (this.boxes.some((one) => one.pod.uid === pod.uid)) return;
-    unlessInTheWay(() => rmSync(this.options.tree.real(`${POD_LOGS}/${pod.namespace}_${pod.name}_${pod.uid}`), { recursive: true, force: true }));
+    unlessInTheWay(() =>
+      rmSync(this.options.tree.real(`${POD_LOGS}/${pod.namespace}_${pod.name}_${pod.uid}`), {
+        recursive: true,
+        force: true,
+      }),
+    );
   }
 
   /** A pod's sandbox that has been stopped is to be seen for a while. */
@@ -281,7 +312,11 @@ export class ContainerRuntime {
   /** @param spared the name of containers that go on */
   async stopAll(graceMs: number, spared?: string): Promise<void> {
     // first those that give back a lease, which they need their API server for
-    await Promise.all(this.all.filter(({ spec }) => /^kube-(scheduler|controller-manager)$/.test(spec.name)).map((one) => this.stop(one, graceMs)));
+    await Promise.all(
+      this.all
+        .filter(({ spec }) => /^kube-(scheduler|controller-manager)$/.test(spec.name))
+        .map((one) => this.stop(one, graceMs)),
+    );
     await Promise.all(this.all.filter(({ spec }) => spec.name !== spared).map((one) => this.stop(one, graceMs)));
   }
 
@@ -310,7 +345,15 @@ function newId(): string {
   return randomBytes(32).toString("hex");
 }
 
-const SIGNALS: Readonly<Record<string, number>> = { SIGHUP: 1, SIGINT: 2, SIGQUIT: 3, SIGABRT: 6, SIGKILL: 9, SIGSEGV: 11, SIGTERM: 15 };
+const SIGNALS: Readonly<Record<string, number>> = {
+  SIGHUP: 1,
+  SIGINT: 2,
+  SIGQUIT: 3,
+  SIGABRT: 6,
+  SIGKILL: 9,
+  SIGSEGV: 11,
+  SIGTERM: 15,
+};
 
 function exitOf(end: ServiceEnd): Pick<ContainerEnd, "exitCode" | "reason"> {
   const exitCode = end.failure !== "" ? 128 : end.signal === null ? (end.code ?? 0) : 128 + (SIGNALS[end.signal] ?? 0);

@@ -18,18 +18,33 @@ const authority = Authority.make("kubernetes", NOW, 3650);
 
 function pair(days: number): KeyPair {
   const { publicKey, pem } = newPrivateKey();
-  return { cert: authority.issue({ name: "system:node:m1", publicKey, hosts: [], usages: ["client"], ...validity(NOW, days) }), key: pem };
+  return {
+    cert: authority.issue({ name: "system:node:m1", publicKey, hosts: [], usages: ["client"], ...validity(NOW, days) }),
+    key: pem,
+  };
 }
 
-function hostWith(files: Readonly<Record<string, KeyPair>>): { tree: HostTree; lines: string[]; start: () => Credentials } {
+function hostWith(files: Readonly<Record<string, KeyPair>>): {
+  tree: HostTree;
+  lines: string[];
+  start: () => Credentials;
+} {
   const root = mkdtempSync(join(tmpdir(), "quorum-lab-credentials-"));
   onTestFinished(() => rmSync(root, { recursive: true }));
   const tree = new HostTree(root);
   for (const [file, own] of Object.entries(files))
-    writeFileSync(tree.real(file), kubeconfigText("c", "u", { server: "https://127.0.0.1:6443", ca: authority.certificate, ...own }));
+    writeFileSync(
+      tree.real(file),
+      kubeconfigText("c", "u", { server: "https://127.0.0.1:6443", ca: authority.certificate, ...own }),
+    );
   const lines: string[] = [];
   const log = new Klog((line) => void lines.push(line), nodeClock, 1);
-  return { tree, lines, start: () => credentialsOf({ kubeconfig: "/kubelet.conf", bootstrapKubeconfig: "/bootstrap.conf" }, tree, NOW.getTime(), log) };
+  return {
+    tree,
+    lines,
+    start: () =>
+      credentialsOf({ kubeconfig: "/kubelet.conf", bootstrapKubeconfig: "/bootstrap.conf" }, tree, NOW.getTime(), log),
+  };
 }
 
 it("a valid embedded certificate is used, and replaces an expired stored one", () => {
@@ -44,7 +59,9 @@ it("an expired embedded certificate makes the kubelet exit, although the stored 
   const { tree, lines, start } = hostWith({ "/kubelet.conf": pair(-0.5) });
   storePair(tree, KUBELET_CLIENT, pair(365));
   expect(start).toThrow("unable to load bootstrap kubeconfig: stat /bootstrap.conf: no such file or directory");
-  expect(lines).toEqual([expect.stringContaining("certificate in /kubelet.conf is expired: 2029-12-31 12:00:00 +0000 UTC")]);
+  expect(lines).toEqual([
+    expect.stringContaining("certificate in /kubelet.conf is expired: 2029-12-31 12:00:00 +0000 UTC"),
+  ]);
 });
 
 it("the certificate of a bootstrap kubeconfig is not stored as the kubelet's own", () => {

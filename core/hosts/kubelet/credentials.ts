@@ -20,12 +20,14 @@ export interface Credentials {
   readonly isBootstrap: boolean;
 }
 
-const accessIn = (tree: FileTree, file: string): Access => readAccess(file, (path) => decodeYaml(readFileSync(tree.real(path))));
+const accessIn = (tree: FileTree, file: string): Access =>
+  readAccess(file, (path) => decodeYaml(readFileSync(tree.real(path))));
 
 /** Logs why a kubeconfig that exists cannot be used. */
 function usableAccess(file: string, tree: FileTree, now: number, log: Klog): Access | undefined {
   if (!existsSync(tree.real(file))) return undefined;
-  const unusable = (line: number, why: string): undefined => void log.error(`bootstrap.go:${line}`, "Unhandled Error", why, { logger: "UnhandledError" });
+  const unusable = (line: number, why: string): undefined =>
+    void log.error(`bootstrap.go:${line}`, "Unhandled Error", why, { logger: "UnhandledError" });
   let access: Access;
   try {
     access = accessIn(tree, file);
@@ -39,7 +41,9 @@ function usableAccess(file: string, tree: FileTree, now: number, log: Klog): Acc
       `unable to load TLS certificates from existing bootstrap client config read from ${file}: data does not contain any valid RSA or ECDSA certificates`,
     );
   const end = expiredAt(access.cert!, now)?.toISOString().slice(0, 19).replace("T", " ");
-  return end === undefined ? access : unusable(266, `part of the existing bootstrap client certificate in ${file} is expired: ${end} +0000 UTC`);
+  return end === undefined
+    ? access
+    : unusable(266, `part of the existing bootstrap client certificate in ${file} is expired: ${end} +0000 UTC`);
 }
 
 /** @param now the host's time of day @throws StartProblem */
@@ -55,26 +59,38 @@ export function credentialsOf(
     if (access === undefined) return { access: accessIn(tree, bootstrapKubeconfig), isBootstrap: true };
     const { cert, key = "" } = access;
     // kubeadm init, and the documented repair of an expired certificate, embed one in the kubeconfig and then wait for this file
-    if (cert !== undefined && expiredAt(cert, now) === undefined && !isStored(tree, cert, now)) storePair(tree, KUBELET_CLIENT, { cert, key });
+    if (cert !== undefined && expiredAt(cert, now) === undefined && !isStored(tree, cert, now))
+      storePair(tree, KUBELET_CLIENT, { cert, key });
     return { access, isBootstrap: false };
   } catch (error) {
     if (!(error instanceof KubeconfigError)) throw error;
-    throw new StartProblem(`failed to run Kubelet: ${canBootstrap ? "unable to load bootstrap kubeconfig" : "invalid kubeconfig"}: ${error.message}`, {
-      cause: error,
-    });
+    throw new StartProblem(
+      `failed to run Kubelet: ${canBootstrap ? "unable to load bootstrap kubeconfig" : "invalid kubeconfig"}: ${error.message}`,
+      {
+        cause: error,
+      },
+    );
   }
 }
 
 /** The file is usable, or it is the one that the kubeconfig points to. */
 function isStored(tree: FileTree, cert: string, now: number): boolean {
   return (
-    loadPair(tree, KUBELET_CLIENT, now) !== undefined || (existsSync(tree.real(KUBELET_CLIENT)) && readFileSync(tree.real(KUBELET_CLIENT), "utf8") === cert)
+    loadPair(tree, KUBELET_CLIENT, now) !== undefined ||
+    (existsSync(tree.real(KUBELET_CLIENT)) && readFileSync(tree.real(KUBELET_CLIENT), "utf8") === cert)
   );
 }
 
 /** Stores the issued certificate, and writes a kubeconfig that points to it. @returns what that kubeconfig says */
-export function finishBootstrap(tree: FileTree, kubeconfig: string, { token: _, ...cluster }: Access, pair: KeyPair): Access {
+export function finishBootstrap(
+  tree: FileTree,
+  kubeconfig: string,
+  { token: _, ...cluster }: Access,
+  pair: KeyPair,
+): Access {
   storePair(tree, KUBELET_CLIENT, pair);
-  writeFileSync(tree.real(kubeconfig), kubeconfigText("default-cluster", "default-auth", cluster, KUBELET_CLIENT), { mode: 0o600 });
+  writeFileSync(tree.real(kubeconfig), kubeconfigText("default-cluster", "default-auth", cluster, KUBELET_CLIENT), {
+    mode: 0o600,
+  });
   return { ...cluster, ...pair };
 }

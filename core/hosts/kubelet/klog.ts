@@ -25,12 +25,15 @@ export class Klog {
     const now = new Date(this.clock.now());
     const two = (value: number): string => String(value).padStart(2, "0");
     const time = `${two(now.getUTCHours())}:${two(now.getUTCMinutes())}:${two(now.getUTCSeconds())}.${String(now.getUTCMilliseconds()).padStart(3, "0")}000`;
-    this.write(`${severity}${two(now.getUTCMonth() + 1)}${two(now.getUTCDate())} ${time} ${String(this.pid).padStart(7)} ${place}] ${text}`);
+    this.write(
+      `${severity}${two(now.getUTCMonth() + 1)}${two(now.getUTCDate())} ${time} ${String(this.pid).padStart(7)} ${place}] ${text}`,
+    );
   }
 
   private line(severity: "I" | "E", place: string, message: string, values: Readonly<Record<string, Value>>): void {
     const words = Object.entries(values).map(
-      ([name, value]) => ` ${name}=${typeof value === "object" ? `[${value.map((one) => JSON.stringify(one)).join(",")}]` : JSON.stringify(value)}`,
+      ([name, value]) =>
+        ` ${name}=${typeof value === "object" ? `[${value.map((one) => JSON.stringify(one)).join(",")}]` : JSON.stringify(value)}`,
     );
     this.plain(severity, place, `${JSON.stringify(message)}${words.join("")}`);
   }

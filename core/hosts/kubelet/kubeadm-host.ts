@@ -85,7 +85,11 @@ export class KubeadmHost {
   memberSettings(): ReadonlyMap<string, string> {
     const found = this.member();
     if (found === undefined) return new Map();
-    return settingsSeenFrom(settingsOf(found.command.slice(1), found.env, found.tree, "/"), found.tree, this.options.tree);
+    return settingsSeenFrom(
+      settingsOf(found.command.slice(1), found.env, found.tree, "/"),
+      found.tree,
+      this.options.tree,
+    );
   }
 
   /** Where the manifest leads etcd to, as the host sees it. */
@@ -134,12 +138,19 @@ export class KubeadmHost {
     const deadline = clock.monotonic() + WAIT_MS;
     // nobody starts it in a lab that closes
     while (memberRuns() !== runs && !(runs && this.closed)) {
-      if (clock.monotonic() >= deadline) throw new UnitError(1, `after ${WAIT_MS / 1000} s ${otherwise}: see journalctl -u kubelet`);
+      if (clock.monotonic() >= deadline)
+        throw new UnitError(1, `after ${WAIT_MS / 1000} s ${otherwise}: see journalctl -u kubelet`);
       await new Promise<void>((resolve) => clock.after(POLL_MS, resolve));
     }
   }
 
-  private member(): { readonly command: readonly string[]; readonly env: Readonly<Record<string, string>>; readonly tree: MountedTree } | undefined {
+  private member():
+    | {
+        readonly command: readonly string[];
+        readonly env: Readonly<Record<string, string>>;
+        readonly tree: MountedTree;
+      }
+    | undefined {
     const { tree, host } = this.options;
     const file = this.manifests.find("etcd")?.path;
     if (file === undefined) return undefined;
@@ -158,6 +169,10 @@ export class KubeadmHost {
       return from === undefined ? [] : [{ path, real: tree.real(posix.join(from, subPath)) }];
     });
     // what is not mounted lies in the container's own layer, which is nowhere yet
-    return { command: spec.command, env: spec.env, tree: new MountedTree(tree.real("/run/containerd/none"), mounts, tree) };
+    return {
+      command: spec.command,
+      env: spec.env,
+      tree: new MountedTree(tree.real("/run/containerd/none"), mounts, tree),
+    };
   }
 }

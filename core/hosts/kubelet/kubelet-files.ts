@@ -8,7 +8,14 @@ import { statAt, unlessInTheWay } from "../../base/platform/node/in-the-way.ts";
 import { type Access, kubeconfigText } from "../../kubernetes/client/kubeconfig.ts";
 import { MANIFESTS } from "../../programs/kubeadm/configuration.ts";
 import { KUBECONFIGS, kubeconfigPath } from "../../programs/kubeadm/files/certificates.ts";
-import { KUBELET_CLIENT, KUBELET_CONFIG, KUBELET_FLAGS, KUBELET_KUBECONFIG, kubeletConfig, kubeletFlags } from "../../programs/kubeadm/files/kubelet.ts";
+import {
+  KUBELET_CLIENT,
+  KUBELET_CONFIG,
+  KUBELET_FLAGS,
+  KUBELET_KUBECONFIG,
+  kubeletConfig,
+  kubeletFlags,
+} from "../../programs/kubeadm/files/kubelet.ts";
 import { COMPONENTS, manifestOf, manifestPath, type StaticPodName } from "../../programs/kubeadm/files/manifests.ts";
 import type { MemberPlan } from "../member/member-files.ts";
 import { archiveOf, SOURCES } from "../../userland/packages.ts";
@@ -51,8 +58,19 @@ export function furnishPackages(tree: HostFiles): void {
   // who gives the kubelet a unit of their own takes it away, and does not find it again at the next opening
   if (statAt(tree, UNIT) === undefined) put(tree, DROP_IN, DROP_IN_TEXT);
   put(tree, UNIT, UNIT_TEXT);
-  put(tree, `${SOURCES}/kubernetes.list`, `deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] ${archiveOf(kubernetesMinor(KUBERNETES_VERSION))} /\n`);
-  for (const folder of [MANIFESTS, "/etc/systemd/system/kubelet.service.d", "/etc/sysctl.d", "/etc/modules-load.d", "/etc/apt/keyrings", "/etc/containerd"])
+  put(
+    tree,
+    `${SOURCES}/kubernetes.list`,
+    `deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] ${archiveOf(kubernetesMinor(KUBERNETES_VERSION))} /\n`,
+  );
+  for (const folder of [
+    MANIFESTS,
+    "/etc/systemd/system/kubelet.service.d",
+    "/etc/sysctl.d",
+    "/etc/modules-load.d",
+    "/etc/apt/keyrings",
+    "/etc/containerd",
+  ])
     unlessInTheWay(() => mkdirSync(tree.real(folder), { recursive: true }));
 }
 
@@ -64,7 +82,11 @@ export function furnishKubelet(tree: HostFiles, member: MemberPlan): void {
 }
 
 /** The static pods of a new control-plane host. A user who takes one away does not find it again at the next opening. */
-export function furnishManifests(tree: HostFiles, member: MemberPlan, names: readonly StaticPodName[] = ["etcd", ...COMPONENTS]): void {
+export function furnishManifests(
+  tree: HostFiles,
+  member: MemberPlan,
+  names: readonly StaticPodName[] = ["etcd", ...COMPONENTS],
+): void {
   if (names.includes("etcd")) mkdirSync(tree.real("/var/lib/etcd"), { recursive: true, mode: 0o700 });
   for (const name of names) put(tree, manifestPath(name), manifestOf(name, preparedPlan(member)), 0o600);
 }
@@ -73,7 +95,12 @@ export function furnishManifests(tree: HostFiles, member: MemberPlan, names: rea
  * The kubeconfigs that kubeadm writes beside admin.conf.
  * @param isFirst the host of `kubeadm init`; `kubeadm join` writes no super-admin.conf
  */
-export function furnishKubeconfigs(tree: HostFiles, member: MemberPlan, isFirst: boolean, accessFor: (identity: KubeIdentity) => Access): void {
+export function furnishKubeconfigs(
+  tree: HostFiles,
+  member: MemberPlan,
+  isFirst: boolean,
+  accessFor: (identity: KubeIdentity) => Access,
+): void {
   const plan = preparedPlan(member);
   for (const { name, subject } of KUBECONFIGS) {
     if (name === "admin" || (name === "super-admin" && !isFirst)) continue;
@@ -81,7 +108,12 @@ export function furnishKubeconfigs(tree: HostFiles, member: MemberPlan, isFirst:
     const access = accessFor(identity);
     const certificateFile = name === "kubelet" ? KUBELET_CLIENT : undefined;
     if (certificateFile !== undefined) put(tree, certificateFile, `${access.cert!}${access.key!}`, 0o600);
-    put(tree, kubeconfigPath(name), kubeconfigText(plan.cluster.clusterName, identity.name, access, certificateFile), 0o600);
+    put(
+      tree,
+      kubeconfigPath(name),
+      kubeconfigText(plan.cluster.clusterName, identity.name, access, certificateFile),
+      0o600,
+    );
   }
 }
 

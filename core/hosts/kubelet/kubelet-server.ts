@@ -41,7 +41,11 @@ export const KUBELET_PORT = 10_250;
 const STREAMS = ["exec", "attach", "portForward"];
 
 /** The lines that a client asked for, of those that there are (kubelet's LogOptions). */
-export function wantedLines(lines: readonly ContainerLogLine[], query: URLSearchParams, now: number): readonly ContainerLogLine[] {
+export function wantedLines(
+  lines: readonly ContainerLogLine[],
+  query: URLSearchParams,
+  now: number,
+): readonly ContainerLogLine[] {
   const seconds = query.get("sinceSeconds");
   const since = seconds === null ? Date.parse(query.get("sinceTime") ?? "") : now - Number(seconds) * 1000;
   const recent = Number.isNaN(since) ? lines : lines.filter((line) => Date.parse(line.at) >= since);
@@ -50,7 +54,10 @@ export function wantedLines(lines: readonly ContainerLogLine[], query: URLSearch
 }
 
 /** Whatever is sent: a node's proxy passes any path on, and what throws here would end the lab. */
-function askedBy({ url = "/" }: IncomingMessage): { readonly steps: readonly string[]; readonly query: URLSearchParams } {
+function askedBy({ url = "/" }: IncomingMessage): {
+  readonly steps: readonly string[];
+  readonly query: URLSearchParams;
+} {
   const [path = "", ...query] = url.split("?");
   return {
     steps: path
@@ -72,13 +79,16 @@ export class KubeletServer {
     const { address, book, clientCa, log, tree } = options;
     const ca = clientCa !== "" && existsSync(tree.real(clientCa)) ? readFileSync(tree.real(clientCa)) : undefined;
     this.authorities = ca;
-    this.server = createServer({ ...options.pair, ...(ca === undefined ? {} : { ca }), requestCert: true, rejectUnauthorized: false }, (request, response) =>
-      this.answer(request, response),
+    this.server = createServer(
+      { ...options.pair, ...(ca === undefined ? {} : { ca }), requestCert: true, rejectUnauthorized: false },
+      (request, response) => this.answer(request, response),
     );
     this.server.on("upgrade", (request, socket: Socket, head: Buffer) => void this.join(request, socket, head));
     this.server.on("error", (error) => log.error("server.go:245", "Failed to listen and serve", error.message));
     const { host, port } = book.listenAt({ host: address, port: KUBELET_PORT });
-    this.server.listen(port, host, () => log.info("server.go:180", "Starting to listen", { address, port: KUBELET_PORT }));
+    this.server.listen(port, host, () =>
+      log.info("server.go:180", "Starting to listen", { address, port: KUBELET_PORT }),
+    );
     // a lab that is closed does not wait for it
     this.server.unref();
   }
@@ -90,20 +100,31 @@ export class KubeletServer {
   }
 
   private trusts(request: IncomingMessage): boolean {
-    return chainProblem(peerChain(request.socket as TLSSocket, this.authorities, PURPOSE.client), this.options.hostTime()) === undefined;
+    return (
+      chainProblem(
+        peerChain(request.socket as TLSSocket, this.authorities, PURPOSE.client),
+        this.options.hostTime(),
+      ) === undefined
+    );
   }
 
   /** The newest one first. @param name undefined: any of the pod */
   private found(namespace: string | undefined, pod: string | undefined, name: string | undefined): Container[] {
     return this.options.runtime.containers
-      .filter((one) => one.sandbox.pod.namespace === namespace && one.sandbox.pod.name === pod && one.spec.name === (name ?? one.spec.name))
+      .filter(
+        (one) =>
+          one.sandbox.pod.namespace === namespace &&
+          one.sandbox.pod.name === pod &&
+          one.spec.name === (name ?? one.spec.name),
+      )
       .sort((a, b) => b.createdAt - a.createdAt);
   }
 
   private async join(request: IncomingMessage, socket: Socket, head: Buffer): Promise<void> {
     const { steps, query } = askedBy(request);
     const [what = "", ...place] = steps;
-    const refuse = (status: string): void => void socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`);
+    const refuse = (status: string): void =>
+      void socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`);
     socket.on("error", () => socket.destroy());
     const container = this.found(place[0], place[1], place[2])[0];
     if (!this.trusts(request)) return refuse("401 Unauthorized");
@@ -115,11 +136,15 @@ export class KubeletServer {
 
   private answer(request: IncomingMessage, response: ServerResponse): void {
     const { steps, query } = askedBy(request);
-    const refuse = (code: number, text: string): void => void response.writeHead(code, { "Content-Type": "text/plain; charset=utf-8" }).end(text);
+    const refuse = (code: number, text: string): void =>
+      void response.writeHead(code, { "Content-Type": "text/plain; charset=utf-8" }).end(text);
     const [what, namespace, pod, name] = steps;
     if (!this.trusts(request)) refuse(401, "Unauthorized");
     else if (what === "healthz") refuse(200, "ok");
-    else if (what === "configz") response.writeHead(200, { "Content-Type": "application/json" }).end(JSON.stringify({ kubeletconfig: this.options.config }));
+    else if (what === "configz")
+      response
+        .writeHead(200, { "Content-Type": "application/json" })
+        .end(JSON.stringify({ kubeletconfig: this.options.config }));
     else if (what !== "containerLogs") refuse(404, "404 page not found\n");
     else {
       const all = this.found(namespace, pod, name);
@@ -127,7 +152,9 @@ export class KubeletServer {
       if (container === undefined)
         refuse(
           all.length === 0 ? 404 : 400,
-          all.length === 0 ? `pod "${pod ?? ""}" not found\n` : `previous terminated container "${name ?? ""}" in pod "${pod ?? ""}" not found`,
+          all.length === 0
+            ? `pod "${pod ?? ""}" not found\n`
+            : `previous terminated container "${name ?? ""}" in pod "${pod ?? ""}" not found`,
         );
       else this.showLog(container, query, response);
     }

@@ -110,11 +110,16 @@ export class Kubelet implements RunningService {
     const credentials = settings.kubeconfig === "" ? undefined : credentialsOf(settings, tree, now, log);
     log.info(
       "kubelet.go:446",
-      credentials === undefined ? "Kubelet is running in standalone mode, will skip API server sync" : "Attempting to sync node with API server",
+      credentials === undefined
+        ? "Kubelet is running in standalone mode, will skip API server sync"
+        : "Attempting to sync node with API server",
     );
-    const pair = settings.serverTlsBootstrap ? loadPair(tree, KUBELET_SERVER, now) : selfSignedPair(tree, node, address, new Date(now));
+    const pair = settings.serverTlsBootstrap
+      ? loadPair(tree, KUBELET_SERVER, now)
+      : selfSignedPair(tree, node, address, new Date(now));
     this.serve(pair, settings);
-    if (credentials !== undefined) this.register(credentials, node, settings, pair === undefined).catch((error: unknown) => this.failWith(error));
+    if (credentials !== undefined)
+      this.register(credentials, node, settings, pair === undefined).catch((error: unknown) => this.failWith(error));
     this.health = createServer((_, response) => response.setHeader("connection", "close").end("ok")).unref();
     this.health
       .on("error", (error) => log.error("server.go:950", "Failed to start healthz server", error.message))
@@ -122,13 +127,26 @@ export class Kubelet implements RunningService {
     if (folder === "") return log.info("kubelet.go:352", "Adding static pod path is left out: staticPodPath is empty");
     log.info("kubelet.go:352", "Adding static pod path", { path: folder });
     this.allocatable = allocatable(settings.maxPods);
-    this.folder = new ManifestFolder({ folder, tree, node, clock, log, watch: options.watch, onPods: (pods) => this.take(pods) });
+    this.folder = new ManifestFolder({
+      folder,
+      tree,
+      node,
+      clock,
+      log,
+      watch: options.watch,
+      onPods: (pods) => this.take(pods),
+    });
     this.folder.start();
   }
 
   private connect(access: Access): KubeClient {
     this.client?.close();
-    return (this.client = new KubeClient(access, this.options.book, userAgentOf("kubelet", this.options.version), this.options.hostTime));
+    return (this.client = new KubeClient(
+      access,
+      this.options.book,
+      userAgentOf("kubelet", this.options.version),
+      this.options.hostTime,
+    ));
   }
 
   /** @param pair undefined: it has no serving certificate yet */
@@ -142,7 +160,12 @@ export class Kubelet implements RunningService {
   }
 
   /** Requests the certificates that it lacks, and joins the cluster as soon as it has a client certificate. */
-  private async register(credentials: Credentials, node: string, settings: KubeletSettings, needsServingCertificate: boolean): Promise<void> {
+  private async register(
+    credentials: Credentials,
+    node: string,
+    settings: KubeletSettings,
+    needsServingCertificate: boolean,
+  ): Promise<void> {
     const { tree, clock, address } = this.options;
     const request = { node, clock, log: this.log, isStopped: () => this.over };
     let { access } = credentials;
@@ -153,7 +176,9 @@ export class Kubelet implements RunningService {
     }
     const client = this.connect(access);
     this.join(client, node, settings);
-    const serving = needsServingCertificate ? await requestCertificate({ ...request, client, hosts: [node, address] }) : undefined;
+    const serving = needsServingCertificate
+      ? await requestCertificate({ ...request, client, hosts: [node, address] })
+      : undefined;
     if (serving === undefined || this.over) return;
     storePair(tree, KUBELET_SERVER, serving);
     this.serve(serving, settings);
@@ -164,7 +189,18 @@ export class Kubelet implements RunningService {
     const { tree, clock, address, version } = options;
     const network = podNetwork(tree, () => this.mirrors?.changed());
     const problem = (): string => (options.runtimeRuns() ? network.networkProblem() : "container runtime is down");
-    this.mirrors = new MirrorPods({ ...settings, node, address, version, problem, client, clock, log, statuses, workers: () => [...this.workers.values()] });
+    this.mirrors = new MirrorPods({
+      ...settings,
+      node,
+      address,
+      version,
+      problem,
+      client,
+      clock,
+      log,
+      statuses,
+      workers: () => [...this.workers.values()],
+    });
     const mirrored = { pods: { "spec.nodeName": node }, nodes: { "metadata.name": node } };
     this.cluster = new Cluster({
       door: new OuterDoor(client),
@@ -188,7 +224,8 @@ export class Kubelet implements RunningService {
 
   signal(signal: NodeJS.Signals): boolean {
     if (this.over) return false;
-    if (signal === "SIGKILL" || signal === "SIGTERM" || signal === "SIGINT") this.end({ code: null, signal, failure: "" });
+    if (signal === "SIGKILL" || signal === "SIGTERM" || signal === "SIGINT")
+      this.end({ code: null, signal, failure: "" });
     return true;
   }
 
@@ -248,10 +285,14 @@ export class Kubelet implements RunningService {
     if (rejection === undefined) return true;
     const { reason, message, cause = "" } = rejection;
     this.rejected.add(pod.uid);
-    this.log.info("predicate.go:212", "Failed to admit pod, unexpected error while attempting to recover from admission failure", {
-      pod: fullName(pod),
-      err: cause,
-    });
+    this.log.info(
+      "predicate.go:212",
+      "Failed to admit pod, unexpected error while attempting to recover from admission failure",
+      {
+        pod: fullName(pod),
+        err: cause,
+      },
+    );
     this.log.info("kubelet.go:2357", "Pod admission denied", { podUID: pod.uid, pod: fullName(pod), reason, message });
     this.mirrors?.tell(pod, { type: "Warning", reason, message, container: "" });
     return false;

@@ -82,7 +82,12 @@ export class ManifestFolder {
     } catch (error) {
       // the folder is not there, which reading it says
       if ((error as NodeJS.ErrnoException).code !== "ENOENT")
-        this.options.log.error("file_linux.go:61", "Unable to read config path", tree.shownText((error as Error).message), { path: folder });
+        this.options.log.error(
+          "file_linux.go:61",
+          "Unable to read config path",
+          tree.shownText((error as Error).message),
+          { path: folder },
+        );
     }
   }
 
@@ -106,8 +111,12 @@ export class ManifestFolder {
   private readListed(file: string): void {
     const { log } = this.options;
     const stat = this.stat(file);
-    if (stat === undefined) log.error("file.go:166", "Could not get metadata", `stat ${file}: no such file or directory`, { path: file });
-    else if (stat.isDirectory()) log.error("file.go:173", "Provided manifest path is a directory, not recursing into manifest path", "", { path: file });
+    if (stat === undefined)
+      log.error("file.go:166", "Could not get metadata", `stat ${file}: no such file or directory`, { path: file });
+    else if (stat.isDirectory())
+      log.error("file.go:173", "Provided manifest path is a directory, not recursing into manifest path", "", {
+        path: file,
+      });
     else if (!stat.isFile()) log.error("file.go:187", "Manifest path is not a directory or file", "", { path: file });
     else {
       try {
@@ -147,7 +156,11 @@ export class ManifestFolder {
       this.tell();
     } catch (error) {
       if (!(error instanceof ManifestError)) throw error;
-      this.options.log.error("file.go:108", "Unable to process watch event", `can't process config file ${JSON.stringify(file)}: ${error.message}`);
+      this.options.log.error(
+        "file.go:108",
+        "Unable to process watch event",
+        `can't process config file ${JSON.stringify(file)}: ${error.message}`,
+      );
     }
   }
 
@@ -164,7 +177,8 @@ export class ManifestFolder {
     }
     const pod = readManifest(text, file, this.options.node);
     const before = this.nameOfFile.get(file);
-    if (before !== undefined && before !== fullName(pod) && this.pods.get(before)?.file === file) this.pods.delete(before);
+    if (before !== undefined && before !== fullName(pod) && this.pods.get(before)?.file === file)
+      this.pods.delete(before);
     this.nameOfFile.set(file, fullName(pod));
     this.pods.set(fullName(pod), pod);
   }

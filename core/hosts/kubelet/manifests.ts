@@ -42,12 +42,14 @@ export class Manifests {
     this.needKubelet();
     const { watched, parked } = this.placesOf(pod);
     if (existsSync(this.tree.real(watched))) return;
-    if (!existsSync(this.tree.real(parked))) throw new UnitError(1, `there is neither ${watched} nor ${parked} on this host`);
+    if (!existsSync(this.tree.real(parked)))
+      throw new UnitError(1, `there is neither ${watched} nor ${parked} on this host`);
     renameSync(this.tree.real(parked), this.tree.real(watched));
   }
 
   private needKubelet(): void {
-    if (!this.kubeletRuns()) throw new UnitError(1, "kubelet does not run on this host: nobody would see that the manifest was moved");
+    if (!this.kubeletRuns())
+      throw new UnitError(1, "kubelet does not run on this host: nobody would see that the manifest was moved");
   }
 
   private folder(): string {

@@ -127,7 +127,10 @@ export class MirrorPods {
       this.beatenAt = clock.monotonic();
     }
     const path = `/api/v1/pods?fieldSelector=spec.nodeName%3D${encodeURIComponent(node)}`;
-    const list = await client.call<{ readonly items: readonly Found[]; readonly metadata: { readonly resourceVersion: string } }>("GET", path);
+    const list = await client.call<{
+      readonly items: readonly Found[];
+      readonly metadata: { readonly resourceVersion: string };
+    }>("GET", path);
     this.stopWatch ??= client.watch(
       `${path}&watch=true&resourceVersion=${list.metadata.resourceVersion}`,
       (_, pod) => void (pod.metadata.annotations?.[MIRROR] === undefined || this.changed()),
@@ -137,7 +140,9 @@ export class MirrorPods {
       },
     );
     const mirrors = new Map(
-      list.items.filter((one) => one.metadata.annotations?.[MIRROR] !== undefined).map((one) => [`${one.metadata.namespace}/${one.metadata.name}`, one]),
+      list.items
+        .filter((one) => one.metadata.annotations?.[MIRROR] !== undefined)
+        .map((one) => [`${one.metadata.namespace}/${one.metadata.name}`, one]),
     );
     for (const worker of this.options.workers()) {
       const key = `${worker.pod.namespace}/${worker.pod.name}`;
@@ -153,14 +158,22 @@ export class MirrorPods {
     const { pod } = worker;
     const path = `/api/v1/namespaces/${pod.namespace}/pods`;
     let known = found;
-    if (known !== undefined && (known.metadata.annotations?.[MIRROR] !== pod.uid || known.metadata.deletionTimestamp !== undefined)) {
-      this.options.log.info("mirror_client.go:138", "Deleting a mirror pod", { pod: `${pod.namespace}/${pod.name}`, podUID: known.metadata.uid });
+    if (
+      known !== undefined &&
+      (known.metadata.annotations?.[MIRROR] !== pod.uid || known.metadata.deletionTimestamp !== undefined)
+    ) {
+      this.options.log.info("mirror_client.go:138", "Deleting a mirror pod", {
+        pod: `${pod.namespace}/${pod.name}`,
+        podUID: known.metadata.uid,
+      });
       await this.remove(client, known);
       known = undefined;
     }
     if (known === undefined) {
       const { uid: _, ...metadata } = pod.object.metadata;
-      const ownerReferences = [{ apiVersion: "v1", kind: "Node", name: this.options.node, uid: this.nodeUid, controller: true }];
+      const ownerReferences = [
+        { apiVersion: "v1", kind: "Node", name: this.options.node, uid: this.nodeUid, controller: true },
+      ];
       known = await client.call<Found>("POST", path, {
         body: {
           ...pod.object,
@@ -179,7 +192,10 @@ export class MirrorPods {
     }
     const status = this.options.statuses.of(worker);
     if (sameStatus(known.status, status)) return;
-    await client.call("PATCH", `${path}/${pod.name}/status`, { body: { metadata: { uid: known.metadata.uid }, status }, type: MERGE_PATCH });
+    await client.call("PATCH", `${path}/${pod.name}/status`, {
+      body: { metadata: { uid: known.metadata.uid }, status },
+      type: MERGE_PATCH,
+    });
   }
 
   private async remove(client: KubeClient, { metadata }: Found): Promise<void> {
@@ -218,14 +234,25 @@ export class MirrorPods {
       };
       // with its status: a node without a Ready condition is shown as "Unknown", which no node of a real kubelet is
       const status = nodeStatus(undefined, this.options, timeText(clock.now()));
-      found = await client.call<KubeObject>("POST", "/api/v1/nodes", { body: { apiVersion: "v1", kind: "Node", metadata, spec: { taints }, status } });
+      found = await client.call<KubeObject>("POST", "/api/v1/nodes", {
+        body: { apiVersion: "v1", kind: "Node", metadata, spec: { taints }, status },
+      });
       log.info("kubelet_node_status.go:78", "Successfully registered node", { node });
     }
     this.nodeUid = found.metadata.uid!;
     const [now, problem] = [clock.now(), this.options.problem()];
-    const spec = { holderIdentity: node, leaseDurationSeconds: LEASE_S, renewTime: new Date(now).toISOString().replace("Z", "000Z") };
+    const spec = {
+      holderIdentity: node,
+      leaseDurationSeconds: LEASE_S,
+      renewTime: new Date(now).toISOString().replace("Z", "000Z"),
+    };
     const leases = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases";
-    const lease = { apiVersion: "coordination.k8s.io/v1", kind: "Lease", metadata: { name: node, namespace: "kube-node-lease" }, spec };
+    const lease = {
+      apiVersion: "coordination.k8s.io/v1",
+      kind: "Lease",
+      metadata: { name: node, namespace: "kube-node-lease" },
+      spec,
+    };
     if ((await client.find("PATCH", `${leases}/${node}`, { body: { spec }, type: MERGE_PATCH })) === undefined)
       await client.call("POST", leases, { body: lease });
     await client.call("PATCH", `${path}/status`, {
@@ -243,7 +270,10 @@ export class MirrorPods {
         body: {
           apiVersion: "v1",
           kind: "Event",
-          metadata: { name: `${pod.name}.${(BigInt(Math.round(at)) * 1_000_000n + BigInt(++this.eventCount)).toString(16)}`, namespace: pod.namespace },
+          metadata: {
+            name: `${pod.name}.${(BigInt(Math.round(at)) * 1_000_000n + BigInt(++this.eventCount)).toString(16)}`,
+            namespace: pod.namespace,
+          },
           involvedObject: {
             apiVersion: "v1",
             kind: "Pod",
@@ -270,11 +300,21 @@ export class MirrorPods {
 
 /** Whether the API server has all that is to be said; it may have put more beside it. */
 function sameStatus(known: unknown, wanted: unknown): boolean {
-  if (Array.isArray(wanted)) return Array.isArray(known) && known.length === wanted.length && wanted.every((one, at) => sameStatus(known[at], one));
+  if (Array.isArray(wanted))
+    return (
+      Array.isArray(known) && known.length === wanted.length && wanted.every((one, at) => sameStatus(known[at], one))
+    );
   if (typeof wanted !== "object" || wanted === null)
-    return known === wanted || ((known === undefined || known === null) && (wanted === null || wanted === false || wanted === 0));
+    return (
+      known === wanted ||
+      ((known === undefined || known === null) && (wanted === null || wanted === false || wanted === 0))
+    );
   const from = typeof known === "object" && known !== null ? (known as Json) : {};
-  if ("state" in wanted && Object.keys((from["state"] as Json | undefined) ?? {}).join() !== Object.keys((wanted as Json)["state"] as Json).join())
+  if (
+    "state" in wanted &&
+    Object.keys((from["state"] as Json | undefined) ?? {}).join() !==
+      Object.keys((wanted as Json)["state"] as Json).join()
+  )
     return false;
   return Object.entries(wanted).every(([name, one]) => sameStatus(from[name], one));
 }

@@ -25,11 +25,16 @@ export class MountedTree implements FileTree {
     mounts: readonly Mount[],
     private readonly host: FileTree,
   ) {
-    this.mounts = mounts.map((one) => ({ ...one, path: posix.resolve("/", one.path) })).sort((a, b) => b.path.length - a.path.length);
+    this.mounts = mounts
+      .map((one) => ({ ...one, path: posix.resolve("/", one.path) }))
+      .sort((a, b) => b.path.length - a.path.length);
   }
 
   real(name: string, cwd = "/"): string {
-    return followLinks(name, cwd, { placeOf: (parts) => this.placeOf(parts), shown: (target) => this.host.shown(target) });
+    return followLinks(name, cwd, {
+      placeOf: (parts) => this.placeOf(parts),
+      shown: (target) => this.host.shown(target),
+    });
   }
 
   shown(real: string): string {
@@ -42,14 +47,18 @@ export class MountedTree implements FileTree {
 
   shownText(text: string): string {
     let shown = text;
-    const places = [...this.mounts.map(({ path, real }) => ({ path, real })), { path: "", real: this.root }].sort((a, b) => b.real.length - a.real.length);
+    const places = [...this.mounts.map(({ path, real }) => ({ path, real })), { path: "", real: this.root }].sort(
+      (a, b) => b.real.length - a.real.length,
+    );
     for (const { path, real } of places) shown = withPlaceShown(shown, real, path);
     return shown;
   }
 
   private placeOf(parts: readonly string[]): string {
     const path = `/${parts.join("/")}`;
-    const mount = this.mounts.find((one) => path === one.path || path.startsWith(one.path === "/" ? "/" : `${one.path}/`));
+    const mount = this.mounts.find(
+      (one) => path === one.path || path.startsWith(one.path === "/" ? "/" : `${one.path}/`),
+    );
     if (mount === undefined) return [this.root, ...parts.map(storedName)].join(sep);
     const below = parts.slice(mount.path.split("/").filter(Boolean).length);
     return [mount.real, ...below.map(storedName)].join(sep);

@@ -18,7 +18,12 @@ export interface NodeFacts {
 }
 
 /** The same on every machine, so that the same pods fit on a laptop with one core. */
-export const allocatable = (maxPods: string): Json => ({ cpu: "2", memory: "4Gi", pods: maxPods, "ephemeral-storage": "20Gi" });
+export const allocatable = (maxPods: string): Json => ({
+  cpu: "2",
+  memory: "4Gi",
+  pods: maxPods,
+  "ephemeral-storage": "20Gi",
+});
 
 /** @param now RFC 3339 */
 export function nodeStatus(before: Json | undefined, facts: NodeFacts, now: string): Json {
@@ -26,9 +31,17 @@ export function nodeStatus(before: Json | undefined, facts: NodeFacts, now: stri
   const problem = facts.problem();
   const known = Array.isArray(before?.["conditions"]) ? (before["conditions"] as Json[]) : [];
   const conditions = CONDITIONS.map((usual) => {
-    const [type, status, reason, message] = usual[0] === "Ready" && problem !== "" ? ["Ready", "False", "KubeletNotReady", problem] : usual;
+    const [type, status, reason, message] =
+      usual[0] === "Ready" && problem !== "" ? ["Ready", "False", "KubeletNotReady", problem] : usual;
     const old = known.find((one) => one["type"] === type);
-    return { type, status, reason, message, lastHeartbeatTime: now, lastTransitionTime: old?.["status"] === status ? old["lastTransitionTime"] : now };
+    return {
+      type,
+      status,
+      reason,
+      message,
+      lastHeartbeatTime: now,
+      lastTransitionTime: old?.["status"] === status ? old["lastTransitionTime"] : now,
+    };
   });
   const amounts = allocatable(maxPods);
   return {

@@ -9,7 +9,10 @@ const FOLDER = "/etc/cni/net.d";
 
 export function configureNetwork(tree: HostFiles, name: string): void {
   mkdirSync(tree.real(FOLDER), { recursive: true });
-  writeFileSync(tree.real(`${FOLDER}/10-${name}.conflist`), `${JSON.stringify({ cniVersion: "1.0.0", name, plugins: [{ type: "pretended" }] }, null, 2)}\n`);
+  writeFileSync(
+    tree.real(`${FOLDER}/10-${name}.conflist`),
+    `${JSON.stringify({ cniVersion: "1.0.0", name, plugins: [{ type: "pretended" }] }, null, 2)}\n`,
+  );
 }
 
 export function podNetwork(tree: HostFiles, onChange: () => void): PodHost {
@@ -21,7 +24,9 @@ export function podNetwork(tree: HostFiles, onChange: () => void): PodHost {
     started(pod) {
       if (
         !listAt(pod, "spec.volumes").some(
-          (volume) => ["/etc", "/etc/cni", FOLDER].includes(textAt(volume, "hostPath.path")) && textAt(volume, "name").includes("cni"),
+          (volume) =>
+            ["/etc", "/etc/cni", FOLDER].includes(textAt(volume, "hostPath.path")) &&
+            textAt(volume, "name").includes("cni"),
         )
       )
         return;

@@ -12,7 +12,13 @@ export function timeText(at: number): string {
 function terminated(container: Container): Json | undefined {
   if (container.end === undefined) return undefined;
   const { exitCode, reason, at } = container.end;
-  return { containerID: `containerd://${container.id}`, exitCode, finishedAt: timeText(at), reason, startedAt: timeText(container.startedAt) };
+  return {
+    containerID: `containerd://${container.id}`,
+    exitCode,
+    finishedAt: timeText(at),
+    reason,
+    startedAt: timeText(container.startedAt),
+  };
 }
 
 function containerStatus(worker: PodWorker, runtime: ContainerRuntime, name: string, image: string): Json {
@@ -57,7 +63,9 @@ export class PodStatuses {
     const ready = statuses.every((one) => one["ready"] === true);
     const startedAt = worker.sandbox?.createdAt ?? this.now();
     const unready = statuses.filter((one) => one["ready"] !== true).map((one) => one["name"]);
-    const why = ready ? {} : { reason: "ContainersNotReady", message: `containers with unready status: [${unready.join(" ")}]` };
+    const why = ready
+      ? {}
+      : { reason: "ContainersNotReady", message: `containers with unready status: [${unready.join(" ")}]` };
     const conditions = [
       this.condition(pod.uid, "PodReadyToStartContainers", worker.sandbox !== undefined, {}),
       this.condition(pod.uid, "Initialized", true, {}),

@@ -74,10 +74,14 @@ export class PodWorker {
     return this.waits.get(name);
   }
   started(name: string): boolean {
-    return this.container(name)?.end === undefined && (this.probers.get(this.container(name)?.id ?? "")?.started ?? false);
+    return (
+      this.container(name)?.end === undefined && (this.probers.get(this.container(name)?.id ?? "")?.started ?? false)
+    );
   }
   ready(name: string): boolean {
-    return this.container(name)?.end === undefined && (this.probers.get(this.container(name)?.id ?? "")?.ready ?? false);
+    return (
+      this.container(name)?.end === undefined && (this.probers.get(this.container(name)?.id ?? "")?.ready ?? false)
+    );
   }
 
   /** Brings about what the pod says. */
@@ -104,11 +108,18 @@ export class PodWorker {
       }
       const problem = this.tryStart(sandbox, spec, running, volumes);
       if (problem === undefined) continue;
-      errors.push(`failed to "StartContainer" for ${JSON.stringify(spec.name)} with ${problem.reason}: ${JSON.stringify(problem.message)}`);
+      errors.push(
+        `failed to "StartContainer" for ${JSON.stringify(spec.name)} with ${problem.reason}: ${JSON.stringify(problem.message)}`,
+      );
       wake = Math.min(wake, problem.waitMs);
     }
     if (errors.length > 0)
-      this.options.log.error("pod_workers.go:1301", "Error syncing pod, skipping", errors.length === 1 ? errors[0]! : `[${errors.join(", ")}]`, this.names());
+      this.options.log.error(
+        "pod_workers.go:1301",
+        "Error syncing pod, skipping",
+        errors.length === 1 ? errors[0]! : `[${errors.join(", ")}]`,
+        this.names(),
+      );
     else this.retryMs = RETRY_FIRST_MS;
     if (wake !== Infinity) this.wakeIn(wake);
     this.options.onChange();
@@ -134,7 +145,8 @@ export class PodWorker {
     this.timer?.cancel();
     for (const prober of this.probers.values()) prober.stop();
     const { sandbox } = this;
-    for (const one of runtime.ofPod(this.pod.uid)) if (one.end === undefined) this.tellKilling(one, `Stopping container ${one.spec.name}`);
+    for (const one of runtime.ofPod(this.pod.uid))
+      if (one.end === undefined) this.tellKilling(one, `Stopping container ${one.spec.name}`);
     if (sandbox !== undefined) {
       await runtime.stopSandbox(sandbox, this.pod.graceS * 1000);
       runtime.forget(sandbox);
@@ -176,7 +188,13 @@ export class PodWorker {
     }
     try {
       const image = imageNamed(spec.image);
-      if (before === undefined) this.tell("Normal", "Pulled", `Container image ${JSON.stringify(spec.image)} already present on machine`, spec.name);
+      if (before === undefined)
+        this.tell(
+          "Normal",
+          "Pulled",
+          `Container image ${JSON.stringify(spec.image)} already present on machine`,
+          spec.name,
+        );
       const container = runtime.start(sandbox, spec, image, mountsOf(spec, volumes, tree));
       this.waits.delete(spec.name);
       // one dead container of each name is kept (--maximum-dead-containers-per-container)
@@ -194,11 +212,20 @@ export class PodWorker {
         const again = this.waits.get(spec.name)?.reason;
         const pull = error.code === "ErrImagePull";
         const backed = pull && (again === "ErrImagePull" || again === "ImagePullBackOff");
-        if (!backed) this.tell("Warning", "Failed", pull ? `Failed to pull image ${JSON.stringify(spec.image)}: ${error.message}` : error.message, spec.name);
+        if (!backed)
+          this.tell(
+            "Warning",
+            "Failed",
+            pull ? `Failed to pull image ${JSON.stringify(spec.image)}: ${error.message}` : error.message,
+            spec.name,
+          );
         return this.waitsFor(
           spec,
           backed
-            ? { reason: "ImagePullBackOff", message: `Back-off pulling image ${JSON.stringify(spec.image)}: ErrImagePull: ${error.message}` }
+            ? {
+                reason: "ImagePullBackOff",
+                message: `Back-off pulling image ${JSON.stringify(spec.image)}: ErrImagePull: ${error.message}`,
+              }
             : { reason: error.code, message: error.message },
           this.nextRetry(),
         );
@@ -231,7 +258,8 @@ export class PodWorker {
       this.names(),
     );
     for (const spec of this.pod.containers)
-      if (this.container(spec.name) === undefined) this.waits.set(spec.name, { reason: "ContainerCreating", message: "" });
+      if (this.container(spec.name) === undefined)
+        this.waits.set(spec.name, { reason: "ContainerCreating", message: "" });
     this.tell("Warning", "FailedMount", message, "");
     this.wakeIn(wait);
     this.options.onChange();
@@ -250,7 +278,12 @@ export class PodWorker {
         call: probe,
         startedAt: container.startedAt,
         onFailure: (failed, output) => {
-          log.info("prober.go:107", "Probe failed", { probeType: title[failed.kind], ...names, probeResult: "failure", output });
+          log.info("prober.go:107", "Probe failed", {
+            probeType: title[failed.kind],
+            ...names,
+            probeResult: "failure",
+            output,
+          });
           this.tell("Warning", "Unhealthy", `${title[failed.kind]} probe failed: ${output}`, container.spec.name);
         },
         onUnhealthy: (failed) => {

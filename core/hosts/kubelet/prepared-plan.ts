@@ -11,7 +11,11 @@ const argumentsOf = (flags: Readonly<Record<string, string | number>>): { extraA
 /** Its members are all founded at once, and where hosts share an address each has ports of its own. */
 export function preparedPlan({ own, cluster, state, etcd }: MemberPlan): Plan {
   const url = (host: HostAddress, port: number): string => `https://${host.address}:${port}`;
-  const [client, local, peer] = [url(own, own.clientPort), `https://127.0.0.1:${own.clientPort}`, url(own, own.peerPort)];
+  const [client, local, peer] = [
+    url(own, own.clientPort),
+    `https://127.0.0.1:${own.clientPort}`,
+    url(own, own.peerPort),
+  ];
   const member = {
     "advertise-client-urls": client,
     "initial-advertise-peer-urls": peer,
@@ -21,7 +25,8 @@ export function preparedPlan({ own, cluster, state, etcd }: MemberPlan): Plan {
     "listen-metrics-urls": `http://127.0.0.1:${metricsPort(own)}`,
     "listen-peer-urls": peer,
   };
-  const listening = (usual: number): object => (sidePort(own, usual) === usual ? {} : argumentsOf({ "secure-port": sidePort(own, usual) }));
+  const listening = (usual: number): object =>
+    sidePort(own, usual) === usual ? {} : argumentsOf({ "secure-port": sidePort(own, usual) });
   return {
     cluster: {
       ...DEFAULT_CLUSTER,

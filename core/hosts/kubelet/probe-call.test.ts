@@ -43,7 +43,10 @@ it("probes over TLS share a connection, and its end is no failure", async () => 
 it("a server that has gone refuses, as if it had never been asked", async () => {
   await probe();
   server.close().closeAllConnections();
-  expect(await probe()).toEqual({ ok: false, output: `Get "https://127.0.0.1:${port}/readyz": dial tcp 127.0.0.1:${port}: connect: connection refused` });
+  expect(await probe()).toEqual({
+    ok: false,
+    output: `Get "https://127.0.0.1:${port}/readyz": dial tcp 127.0.0.1:${port}: connect: connection refused`,
+  });
 });
 
 it("a server that stands still fails the probe, which is not made twice", async () => {

@@ -25,7 +25,11 @@ export function probeFrom(book: AddressBook): (probe: Target, timeoutMs: number)
 }
 
 /** Any answer from 200 to 399 is good (pkg/probe/http). */
-function httpProbe(probe: Target, at: { readonly host: string; readonly port: number }, timeoutMs: number): Promise<ProbeAnswer> {
+function httpProbe(
+  probe: Target,
+  at: { readonly host: string; readonly port: number },
+  timeoutMs: number,
+): Promise<ProbeAnswer> {
   const url = `${probe.scheme.toLowerCase()}://${probe.host}:${probe.port}${probe.path}`;
   const options = {
     host: at.host,
@@ -36,7 +40,10 @@ function httpProbe(probe: Target, at: { readonly host: string; readonly port: nu
   };
   return new Promise((resolve) => {
     const fail = (why: string): void => resolve({ ok: false, output: `Get ${JSON.stringify(url)}: ${why}` });
-    const request = probe.scheme === "HTTPS" ? getHttps({ ...options, agent: kept, rejectUnauthorized: false }) : getHttp({ ...options, agent: false });
+    const request =
+      probe.scheme === "HTTPS"
+        ? getHttps({ ...options, agent: kept, rejectUnauthorized: false })
+        : getHttp({ ...options, agent: false });
     request.on("response", (response) => {
       const code = response.statusCode ?? 0;
       let text = "";
@@ -45,7 +52,11 @@ function httpProbe(probe: Target, at: { readonly host: string; readonly port: nu
         if (text.length < BODY_CHARS_MAX) text += part;
       });
       response.on("end", () =>
-        resolve(code >= 200 && code < 400 ? { ok: true, output: text } : { ok: false, output: `HTTP probe failed with statuscode: ${code}` }),
+        resolve(
+          code >= 200 && code < 400
+            ? { ok: true, output: text }
+            : { ok: false, output: `HTTP probe failed with statuscode: ${code}` },
+        ),
       );
       response.on("error", (error) => fail(error.message));
     });
@@ -63,15 +74,23 @@ function httpProbe(probe: Target, at: { readonly host: string; readonly port: nu
   });
 }
 
-function tcpProbe(probe: Target, at: { readonly host: string; readonly port: number }, timeoutMs: number): Promise<ProbeAnswer> {
+function tcpProbe(
+  probe: Target,
+  at: { readonly host: string; readonly port: number },
+  timeoutMs: number,
+): Promise<ProbeAnswer> {
   return new Promise((resolve) => {
     const socket = connect(at);
     const finish = (answer: ProbeAnswer): void => {
       socket.destroy();
       resolve(answer);
     };
-    socket.setTimeout(timeoutMs, () => finish({ ok: false, output: `dial tcp ${probe.host}:${probe.port}: i/o timeout` }));
+    socket.setTimeout(timeoutMs, () =>
+      finish({ ok: false, output: `dial tcp ${probe.host}:${probe.port}: i/o timeout` }),
+    );
     socket.on("connect", () => finish({ ok: true, output: "" }));
-    socket.on("error", (error: NodeJS.ErrnoException) => finish({ ok: false, output: dialWords(error, `${probe.host}:${probe.port}`) }));
+    socket.on("error", (error: NodeJS.ErrnoException) =>
+      finish({ ok: false, output: dialWords(error, `${probe.host}:${probe.port}`) }),
+    );
   });
 }

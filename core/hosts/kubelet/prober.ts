@@ -40,7 +40,8 @@ export class Prober {
     const has = (kind: Probe["kind"]): boolean => options.probes.some((one) => one.kind === kind);
     this.hasStarted = !has("startup");
     this.isReady = !has("readiness");
-    for (const probe of options.probes) if (probe.kind === "startup" || this.hasStarted) this.schedule(probe, this.firstDelay(probe));
+    for (const probe of options.probes)
+      if (probe.kind === "startup" || this.hasStarted) this.schedule(probe, this.firstDelay(probe));
   }
 
   get started(): boolean {
@@ -93,7 +94,8 @@ export class Prober {
       this.options.onUnhealthy(probe);
     } else if (kind === "startup") {
       this.hasStarted = true;
-      for (const other of this.options.probes) if (other.kind !== "startup") this.schedule(other, this.firstDelay(other));
+      for (const other of this.options.probes)
+        if (other.kind !== "startup") this.schedule(other, this.firstDelay(other));
       this.options.onChange();
     }
   }

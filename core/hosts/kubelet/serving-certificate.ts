@@ -23,7 +23,13 @@ export function selfSignedPair(tree: FileTree, node: string, address: string, no
     mkdirSync(dirname(certFile), { recursive: true });
     writeFileSync(
       certFile,
-      authority.issue({ name, publicKey: own.publicKey, hosts: [node, address], usages: ["server"], ...validity(now, DAYS) }) + authority.certificate,
+      authority.issue({
+        name,
+        publicKey: own.publicKey,
+        hosts: [node, address],
+        usages: ["server"],
+        ...validity(now, DAYS),
+      }) + authority.certificate,
     );
     writeFileSync(keyFile, own.pem, { mode: 0o600 });
   }
@@ -38,7 +44,11 @@ export function refuseHandshakes(at: Address, log: Klog): { close(): void } {
     socket.on("error", () => socket.destroy());
     socket.once("data", () => {
       const from = `${socket.remoteAddress ?? ""}:${socket.remotePort ?? 0}`;
-      log.plain("I", "log.go:245", `http: TLS handshake error from ${from}: no serving certificate available for the kubelet`);
+      log.plain(
+        "I",
+        "log.go:245",
+        `http: TLS handshake error from ${from}: no serving certificate available for the kubelet`,
+      );
       socket.end(plainAlert(ALERT.internalError));
     });
   });

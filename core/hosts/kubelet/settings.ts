@@ -31,20 +31,27 @@ export function readConfig(text: string): unknown {
   const config: unknown = parse(text);
   const kind = textAt(config, "kind");
   if (kind === "") throw new Error("failed to decode: Object 'Kind' is missing");
-  if (kind !== "KubeletConfiguration") throw new Error(`failed to decode: no kind "${kind}" is registered for version "${textAt(config, "apiVersion")}"`);
+  if (kind !== "KubeletConfiguration")
+    throw new Error(`failed to decode: no kind "${kind}" is registered for version "${textAt(config, "apiVersion")}"`);
   return config;
 }
 
 export const folderIn = (config: unknown): string => textAt(config, "staticPodPath").replace(/(?<=.)\/+$/, "");
 
 /** The lines of /proc/swaps, with its header. */
-const swapTable = (tree: FileTree): string[] => (existsSync(tree.real(SWAPS)) ? readFileSync(tree.real(SWAPS), "utf8").trim().split("\n") : []);
+const swapTable = (tree: FileTree): string[] =>
+  existsSync(tree.real(SWAPS)) ? readFileSync(tree.real(SWAPS), "utf8").trim().split("\n") : [];
 
 export const toleratesSwap = (flags: ReadonlyMap<string, string>, config: unknown): boolean =>
   flags.get("fail-swap-on") === "false" || at(config, "failSwapOn") === false;
 
 /** @throws StartProblem */
-export function kubeletSettings(args: readonly string[], tree: FileTree, runtimeRuns: boolean, swaps = swapTable(tree)): KubeletSettings {
+export function kubeletSettings(
+  args: readonly string[],
+  tree: FileTree,
+  runtimeRuns: boolean,
+  swaps = swapTable(tree),
+): KubeletSettings {
   const flags = partFlags("kubelet", args);
   const file = flags.get("config");
   let config: unknown;
@@ -53,15 +60,21 @@ export function kubeletSettings(args: readonly string[], tree: FileTree, runtime
   } catch (error) {
     const missing = `failed to read kubelet config file "${file!}", error: open ${file!}: no such file or directory`;
     const why = (error as NodeJS.ErrnoException).code === "ENOENT" ? missing : tree.shownText((error as Error).message);
-    throw new StartProblem(`failed to load kubelet config file, path: ${file!}, error: failed to load Kubelet config file ${file!}, error ${why}`, {
-      cause: error,
-    });
+    throw new StartProblem(
+      `failed to load kubelet config file, path: ${file!}, error: failed to load Kubelet config file ${file!}, error ${why}`,
+      {
+        cause: error,
+      },
+    );
   }
   const setting = (flag: string, path: string): string => flags.get(flag) ?? textAt(config, path);
   const clientCa = setting("client-ca-file", "authentication.x509.clientCAFile");
   if (clientCa !== "" && !existsSync(tree.real(clientCa)))
-    throw new StartProblem(`failed to construct kubelet dependencies: unable to load client CA file ${clientCa}: open ${clientCa}: no such file or directory`);
-  const socket = setting("container-runtime-endpoint", "containerRuntimeEndpoint") || "unix:///run/containerd/containerd.sock";
+    throw new StartProblem(
+      `failed to construct kubelet dependencies: unable to load client CA file ${clientCa}: open ${clientCa}: no such file or directory`,
+    );
+  const socket =
+    setting("container-runtime-endpoint", "containerRuntimeEndpoint") || "unix:///run/containerd/containerd.sock";
   if (!runtimeRuns || !socket.endsWith("/run/containerd/containerd.sock"))
     throw new StartProblem(
       `failed to run Kubelet: validate service connection: validate CRI v1 runtime API for endpoint "${socket}": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${socket.replace("unix://", "")}: connect: no such file or directory"`,
@@ -81,9 +94,14 @@ export function kubeletSettings(args: readonly string[], tree: FileTree, runtime
     clientCa,
     kubeconfig: flags.get("kubeconfig") ?? "",
     bootstrapKubeconfig: flags.get("bootstrap-kubeconfig") ?? "",
-    serverTlsBootstrap: (flags.get("rotate-server-certificates") ?? String(at(config, "serverTLSBootstrap"))) === "true",
+    serverTlsBootstrap:
+      (flags.get("rotate-server-certificates") ?? String(at(config, "serverTLSBootstrap"))) === "true",
     labels: Object.fromEntries(list("node-labels").map(([name = "", value = ""]) => [name, value])),
-    taints: list("register-with-taints").map((parts) => ({ key: parts[0]!, value: parts.length > 2 ? parts[1]! : "", effect: parts.at(-1)! })),
+    taints: list("register-with-taints").map((parts) => ({
+      key: parts[0]!,
+      value: parts.length > 2 ? parts[1]! : "",
+      effect: parts.at(-1)!,
+    })),
     maxPods: setting("max-pods", "maxPods") || "110",
     config,
   };

@@ -6,7 +6,15 @@
 import { createHash } from "node:crypto";
 import { parseAllDocuments, type YAMLError } from "yaml";
 import { yamlValue } from "../../base/platform/yaml-value.ts";
-import { applyDefaults, fieldErrorText, type KubeObject, readObject, RESOURCES, ShapeError, validate } from "../../kubernetes/schema/index.ts";
+import {
+  applyDefaults,
+  fieldErrorText,
+  type KubeObject,
+  readObject,
+  RESOURCES,
+  ShapeError,
+  validate,
+} from "../../kubernetes/schema/index.ts";
 
 /** What is wrong with a manifest, in the kubelet's words. */
 export class ManifestError extends Error {
@@ -38,7 +46,12 @@ export interface ContainerSpec {
   readonly command: readonly string[];
   readonly workingDir: string;
   readonly env: Readonly<Record<string, string>>;
-  readonly mounts: readonly { readonly volume: string; readonly path: string; readonly subPath: string; readonly readOnly: boolean }[];
+  readonly mounts: readonly {
+    readonly volume: string;
+    readonly path: string;
+    readonly subPath: string;
+    readonly readOnly: boolean;
+  }[];
   readonly probes: readonly Probe[];
 }
 
@@ -72,14 +85,16 @@ const mapsIn = (value: unknown): Json[] => (Array.isArray(value) ? value.filter(
 const text = (value: unknown, otherwise = ""): string => (typeof value === "string" ? value : otherwise);
 const number = (value: unknown, otherwise: number): number => (typeof value === "number" ? value : otherwise);
 
-export const fullName = (pod: { readonly name: string; readonly namespace: string }): string => `${pod.namespace}/${pod.name}`;
+export const fullName = (pod: { readonly name: string; readonly namespace: string }): string =>
+  `${pod.namespace}/${pod.name}`;
 
 /**
  * @param file as the host sees it
  * @throws ManifestError
  */
 export function readManifest(source: string, file: string, node: string): StaticPod {
-  const unparsed = (why: string): ManifestError => new ManifestError(`${file}: couldn't parse as pod(${why}), please check config file`);
+  const unparsed = (why: string): ManifestError =>
+    new ManifestError(`${file}: couldn't parse as pod(${why}), please check config file`);
   const [document] = parseAllDocuments(source, { uniqueKeys: false, merge: true });
   const problem = document === undefined || !("errors" in document) ? undefined : document.errors[0];
   if (problem !== undefined) throw unparsed(yamlWords(problem));
@@ -92,11 +107,19 @@ export function readManifest(source: string, file: string, node: string): Static
   const object = decoded(json ?? {}, JSON.stringify(json), unparsed);
   const given = text(object.metadata.name);
   if (given === "") throw new ManifestError("invalid pod: name is needed for the pod");
-  const uid = createHash("md5").update(JSON.stringify(object)).update(`host:${node}`).update(`file:${file}`).digest("hex");
+  const uid = createHash("md5")
+    .update(JSON.stringify(object))
+    .update(`host:${node}`)
+    .update(`file:${file}`)
+    .digest("hex");
   object.metadata.name = `${given}-${node.toLowerCase()}`;
   object.metadata.namespace ??= "default";
   object.metadata.uid = object.metadata.uid ?? uid;
-  object.metadata.annotations = { ...object.metadata.annotations, "kubernetes.io/config.hash": uid, "kubernetes.io/config.source": "file" };
+  object.metadata.annotations = {
+    ...object.metadata.annotations,
+    "kubernetes.io/config.hash": uid,
+    "kubernetes.io/config.source": "file",
+  };
   applyDefaults(object);
   const spec = isMap(object["spec"]) ? object["spec"] : {};
   spec["nodeName"] = node;
@@ -111,7 +134,8 @@ export function readManifest(source: string, file: string, node: string): Static
     namespace: object.metadata.namespace,
     containers: mapsIn(spec["containers"]).map(containerOf),
     volumes: mapsIn(spec["volumes"]).map(volumeOf),
-    restartPolicy: spec["restartPolicy"] === "Never" || spec["restartPolicy"] === "OnFailure" ? spec["restartPolicy"] : "Always",
+    restartPolicy:
+      spec["restartPolicy"] === "Never" || spec["restartPolicy"] === "OnFailure" ? spec["restartPolicy"] : "Always",
     graceS: number(spec["terminationGracePeriodSeconds"], 30),
     hostNetwork: spec["hostNetwork"] === true,
     object,
@@ -122,10 +146,17 @@ export function readManifest(source: string, file: string, node: string): Static
 function decoded(json: Json, shown: string, unparsed: (why: string) => ManifestError): KubeObject {
   const { apiVersion, kind } = json;
   if (typeof kind !== "string" || kind === "") throw unparsed(`Object 'Kind' is missing in '${shown}'`);
-  if (typeof apiVersion !== "string" || apiVersion === "") throw unparsed(`Object 'apiVersion' is missing in '${shown}'`);
-  const known = RESOURCES.find((one) => one.kind === kind && (one.group === "" ? one.version : `${one.group}/${one.version}`) === apiVersion);
-  if (known === undefined) throw unparsed(`no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/api/legacyscheme/scheme.go:30"`);
-  if (kind !== "Pod") throw unparsed(`invalid pod: &${known.group === "" ? "core" : known.group.split(".")[0]}.${kind}{...}`);
+  if (typeof apiVersion !== "string" || apiVersion === "")
+    throw unparsed(`Object 'apiVersion' is missing in '${shown}'`);
+  const known = RESOURCES.find(
+    (one) => one.kind === kind && (one.group === "" ? one.version : `${one.group}/${one.version}`) === apiVersion,
+  );
+  if (known === undefined)
+    throw unparsed(
+      `no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/api/legacyscheme/scheme.go:30"`,
+    );
+  if (kind !== "Pod")
+    throw unparsed(`invalid pod: &${known.group === "" ? "core" : known.group.split(".")[0]}.${kind}{...}`);
   try {
     return readObject(json).object;
   } catch (error) {

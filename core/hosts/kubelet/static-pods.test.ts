@@ -19,27 +19,49 @@ const read = (text: string) => readManifest(text, FILE, "m1");
 describe("a manifest", () => {
   it("of kubeadm is a pod that is named after its node, with its probes and mounts", () => {
     const pod = read(etcd);
-    expect(pod).toMatchObject({ name: "etcd-m1", namespace: "kube-system", graceS: 30, hostNetwork: true, restartPolicy: "Always" });
+    expect(pod).toMatchObject({
+      name: "etcd-m1",
+      namespace: "kube-system",
+      graceS: 30,
+      hostNetwork: true,
+      restartPolicy: "Always",
+    });
     expect(pod.containers[0]!.command).toContain("--listen-client-urls=https://127.0.0.1:2379,https://127.0.1.1:2379");
-    expect(pod.containers[0]!.probes.map(({ kind, port, path, failureThreshold }) => [kind, port, path, failureThreshold])).toEqual([
+    expect(
+      pod.containers[0]!.probes.map(({ kind, port, path, failureThreshold }) => [kind, port, path, failureThreshold]),
+    ).toEqual([
       ["liveness", 2381, "/livez", 8],
       ["readiness", 2381, "/readyz", 3],
       ["startup", 2381, "/readyz", 24],
     ]);
-    expect(read(manifestOf("kube-apiserver", plan)).containers[0]!.probes[0]).toMatchObject({ scheme: "HTTPS", host: "127.0.1.1", port: 6443 });
+    expect(read(manifestOf("kube-apiserver", plan)).containers[0]!.probes[0]).toMatchObject({
+      scheme: "HTTPS",
+      host: "127.0.1.1",
+      port: 6443,
+    });
   });
   it("that is edited is another pod; fields that nobody knows are passed over", () => {
-    expect(read(etcd.replace("path: /var/lib/etcd\n", "path: /var/lib/etcd-from-backup\n")).uid).not.toBe(read(etcd).uid);
+    expect(read(etcd.replace("path: /var/lib/etcd\n", "path: /var/lib/etcd-from-backup\n")).uid).not.toBe(
+      read(etcd).uid,
+    );
     expect(() => read(etcd.replace("  hostNetwork: true\n", "  hostNetwork: true\n  colour: green\n"))).not.toThrow();
   });
   it.each([
     ["bad YAML", etcd.replace("spec:\n", "spec:\n\tx: 1\n"), /couldn't parse as pod\(yaml: line \d+: /],
-    ["an alias of nothing", etcd.replace("tier: control-plane", "tier: *plane"), /couldn't parse as pod\(yaml: unknown anchor 'plane' referenced\)/],
+    [
+      "an alias of nothing",
+      etcd.replace("tier: control-plane", "tier: *plane"),
+      /couldn't parse as pod\(yaml: unknown anchor 'plane' referenced\)/,
+    ],
     ["no kind", etcd.replace("kind: Pod\n", ""), /Object 'Kind' is missing in/],
     ["another kind", etcd.replace("kind: Pod", "kind: Podd"), /no kind "Podd" is registered for version "v1"/],
     ["no name", etcd.replace("  name: etcd\n  namespace", "  namespace"), /^invalid pod: name is needed for the pod$/],
     ["no image", etcd.replace(/ {4}image: .*\n/, ""), /spec.containers\[0\].image: Required value/],
-    ["a mount of no volume", etcd.replace("    name: etcd-data\nstatus", "    name: etcd-dat\nstatus"), /volumeMounts\[0\].name: Not found: "etcd-data"/],
+    [
+      "a mount of no volume",
+      etcd.replace("    name: etcd-data\nstatus", "    name: etcd-dat\nstatus"),
+      /volumeMounts\[0\].name: Not found: "etcd-data"/,
+    ],
   ])("with %s is refused in the kubelet's words", (_, text, words) => {
     expect(() => read(text)).toThrow(words);
   });
@@ -50,9 +72,14 @@ describe("a container's files", () => {
   afterAll(() => rmSync(root, { recursive: true, force: true }));
   it("are its own layer, and the host's where volumes are mounted; links lead nowhere else", () => {
     const host = new HostTree(root);
-    for (const name of ["/var/lib/etcd-from-backup/member", "/layer", "/etc"]) mkdirSync(host.real(name), { recursive: true });
+    for (const name of ["/var/lib/etcd-from-backup/member", "/layer", "/etc"])
+      mkdirSync(host.real(name), { recursive: true });
     writeFileSync(host.real("/etc/secret"), "");
-    const tree = new MountedTree(host.real("/layer"), [{ path: "/var/lib/etcd", real: host.real("/var/lib/etcd-from-backup") }], host);
+    const tree = new MountedTree(
+      host.real("/layer"),
+      [{ path: "/var/lib/etcd", real: host.real("/var/lib/etcd-from-backup") }],
+      host,
+    );
     expect(tree.real("/var/lib/etcd/member")).toBe(host.real("/var/lib/etcd-from-backup/member"));
     expect(tree.shown(host.real("/var/lib/etcd-from-backup/member"))).toBe("/var/lib/etcd/member");
     expect(tree.real("/var/lib/etcd-new")).toBe(host.real("/layer/var/lib/etcd-new"));

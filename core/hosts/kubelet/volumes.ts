@@ -41,11 +41,13 @@ function setUp(volume: VolumeSpec, pod: StaticPod, tree: FileTree): string {
     mkdirSync(tree.real(path), { recursive: true });
     return path;
   }
-  if (volume.hostPath === undefined) throw new VolumeError(volume.name, "no volume plugin matched: this lab's kubelet has hostPath and emptyDir");
+  if (volume.hostPath === undefined)
+    throw new VolumeError(volume.name, "no volume plugin matched: this lab's kubelet has hostPath and emptyDir");
   const { path, type } = volume.hostPath;
   const real = tree.real(path);
   const found = statSync(real, { throwIfNoEntry: false });
-  const failed = (what: string): VolumeError => new VolumeError(volume.name, `hostPath type check failed: ${path} is not ${what}`);
+  const failed = (what: string): VolumeError =>
+    new VolumeError(volume.name, `hostPath type check failed: ${path} is not ${what}`);
   switch (type) {
     case "Directory":
       if (found?.isDirectory() !== true) throw failed("a directory");
@@ -73,5 +75,8 @@ function setUp(volume: VolumeSpec, pod: StaticPod, tree: FileTree): string {
 
 /** @param volumes as set up */
 export function mountsOf(spec: ContainerSpec, volumes: ReadonlyMap<string, string>, tree: FileTree): Mount[] {
-  return spec.mounts.map(({ volume, path, subPath }) => ({ path, real: tree.real(posix.join(volumes.get(volume) ?? "/", subPath)) }));
+  return spec.mounts.map(({ volume, path, subPath }) => ({
+    path,
+    real: tree.real(posix.join(volumes.get(volume) ?? "/", subPath)),
+  }));
 }

@@ -11,7 +11,9 @@ const BYTES_MAX = 4096;
 
 /** @param program the first word of a command line @returns undefined: its file names none */
 export function actedVersion(program: string, tree: HostFiles): string | undefined {
-  const text = program.includes("/") ? textOf(program, tree) : textOf(`/usr/local/bin/${program}`, tree) || textOf(`/usr/bin/${program}`, tree);
+  const text = program.includes("/")
+    ? textOf(program, tree)
+    : textOf(`/usr/local/bin/${program}`, tree) || textOf(`/usr/bin/${program}`, tree);
   return new RegExp(`^\\s*${VERSION_VARIABLE}=(\\d+\\.\\d+\\.\\d+)\\b`, "m").exec(text)?.[1];
 }
 

@@ -39,8 +39,15 @@ describe("an etcd command line of a host", () => {
     expect(env).toEqual({ ETCD_CERT_FILE: `${tree.root}/etc/c`, ETCD_NAME: "x" });
   });
   it("gets real paths for the keys of --auth-token and for the old --log-output", () => {
-    const token = (root: string): string => `jwt,pub-key=${root}/etc/jwt.pub,priv-key=${root}/etc/jwt.key,sign-method=RS256`;
-    const { args, env } = realCommand(["--auth-token", token(""), "--log-output=stderr,/etc/log"], { ETCD_AUTH_TOKEN: token("") }, tree, "/", "");
+    const token = (root: string): string =>
+      `jwt,pub-key=${root}/etc/jwt.pub,priv-key=${root}/etc/jwt.key,sign-method=RS256`;
+    const { args, env } = realCommand(
+      ["--auth-token", token(""), "--log-output=stderr,/etc/log"],
+      { ETCD_AUTH_TOKEN: token("") },
+      tree,
+      "/",
+      "",
+    );
     expect(args.slice(0, 2)).toEqual([`--auth-token=${token(tree.root)}`, `--log-output=stderr,${tree.root}/etc/log`]);
     expect(env).toEqual({ ETCD_AUTH_TOKEN: token(tree.root) });
   });
@@ -56,7 +63,10 @@ describe("an etcd command line of a host", () => {
     });
   });
   it("reads that file as etcd does, so that no path of it stays as it was written", () => {
-    writeFileSync(join(tree.root, "odd.yml"), "data-dir: /a\ndata-dir: /b\nWAL-dir: /w\npre-vote: no\ndiscovery-config: {client: {secure: {key: /k}}}\n");
+    writeFileSync(
+      join(tree.root, "odd.yml"),
+      "data-dir: /a\ndata-dir: /b\nWAL-dir: /w\npre-vote: no\ndiscovery-config: {client: {secure: {key: /k}}}\n",
+    );
     realCommand(["--config-file=/odd.yml"], {}, tree, "/", join(folder, "odd.yml"));
     expect(parse(readFileSync(join(folder, "odd.yml"), "utf8"))).toMatchObject({
       "data-dir": `${tree.root}/b`,
@@ -66,14 +76,17 @@ describe("an etcd command line of a host", () => {
     });
   });
   it("has the v2 API, which the playbook writes to, unless it says otherwise", () => {
-    const argsOf = (args: string[], env: Record<string, string> = {}): readonly string[] => realCommand(args, env, tree, "/", join(folder, "y")).args;
+    const argsOf = (args: string[], env: Record<string, string> = {}): readonly string[] =>
+      realCommand(args, env, tree, "/", join(folder, "y")).args;
     expect(argsOf(["--name=m1"])).toEqual(["--name=m1", "--enable-v2=true"]);
     expect(argsOf(["--enable-v2=false"])).toEqual(["--enable-v2=false"]);
     expect(argsOf([], { ETCD_ENABLE_V2: "false" })).toEqual([]);
     expect(argsOf([], { ETCD_CONFIG_FILE: "/nosuch" })).toEqual([]);
   });
   it("leaves a config file that is missing or wrong to etcd", () => {
-    expect(realCommand(["--config-file=/nosuch"], {}, tree, "/", join(folder, "x")).args).toEqual([`--config-file=${tree.root}/nosuch`]);
+    expect(realCommand(["--config-file=/nosuch"], {}, tree, "/", join(folder, "x")).args).toEqual([
+      `--config-file=${tree.root}/nosuch`,
+    ]);
   });
   it("tells where its data will be", () => {
     expect(dataDirectoryOf(["--config-file", "/etc/etcd.yml"], {}, tree, "/")).toBe("/var/lib/etcd");

@@ -48,7 +48,13 @@ export interface EtcdCommand {
  * @param cwd as the host sees it
  * @param configCopy real path for the config file with real paths in it
  */
-export function realCommand(args: readonly string[], env: Readonly<Record<string, string>>, tree: HostFiles, cwd: string, configCopy: string): EtcdCommand {
+export function realCommand(
+  args: readonly string[],
+  env: Readonly<Record<string, string>>,
+  tree: HostFiles,
+  cwd: string,
+  configCopy: string,
+): EtcdCommand {
   const real: string[] = [];
   for (let at = 0; at < args.length; at++) {
     const word = args[at]!;
@@ -60,10 +66,14 @@ export function realCommand(args: readonly string[], env: Readonly<Record<string
     }
     const value = match?.[2] ?? args[++at];
     if (value === undefined) real.push(word);
-    else real.push(`--${name}=${name === "config-file" ? realConfig(value, tree, cwd, configCopy) : realValue(name, value, tree, cwd)}`);
+    else
+      real.push(
+        `--${name}=${name === "config-file" ? realConfig(value, tree, cwd, configCopy) : realValue(name, value, tree, cwd)}`,
+      );
   }
   // the playbook's ETCDCTL_API=2 works on every member of a lab, unless its command line says otherwise
-  const says = (name: string): boolean => flagOf(args, name) !== undefined || `ETCD_${name.toUpperCase().replaceAll("-", "_")}` in env;
+  const says = (name: string): boolean =>
+    flagOf(args, name) !== undefined || `ETCD_${name.toUpperCase().replaceAll("-", "_")}` in env;
   if (!says("enable-v2") && !says("config-file")) real.push("--enable-v2=true");
   const realEnv: Record<string, string> = { ...env };
   for (const [name, value] of Object.entries(env)) {
@@ -117,7 +127,10 @@ function realConfig(value: string, tree: HostFiles, cwd: string, copy: string): 
   if (config === undefined) return source;
   mkdirSync(dirname(copy), { recursive: true });
   // JSON is YAML too, and a member reads it without a YAML parser
-  writeFileSync(copy, `${JSON.stringify({ ...withRealPaths(config, tree, cwd), "enable-v2": config["enable-v2"] ?? true }, null, 2)}\n`);
+  writeFileSync(
+    copy,
+    `${JSON.stringify({ ...withRealPaths(config, tree, cwd), "enable-v2": config["enable-v2"] ?? true }, null, 2)}\n`,
+  );
   return copy;
 }
 
@@ -151,17 +164,25 @@ function isConfig(value: unknown): value is Config {
 function withRealPaths(config: Config, tree: HostFiles, cwd: string): Config {
   const real = (name: string, value: unknown): unknown => {
     // in the block discovery-config they are cert, key and cacert
-    if (typeof value === "string" && (hasPaths(name) || PATH_FLAGS.has(`discovery-${name}`))) return realValue(name, value, tree, cwd);
-    if (LOG_OUTPUTS.has(name) && Array.isArray(value)) return value.map((one) => (typeof one === "string" ? realOutput(one, tree, cwd) : (one as unknown)));
+    if (typeof value === "string" && (hasPaths(name) || PATH_FLAGS.has(`discovery-${name}`)))
+      return realValue(name, value, tree, cwd);
+    if (LOG_OUTPUTS.has(name) && Array.isArray(value))
+      return value.map((one) => (typeof one === "string" ? realOutput(one, tree, cwd) : (one as unknown)));
     return isConfig(value) ? withRealPaths(value, tree, cwd) : value;
   };
   return Object.fromEntries(Object.entries(config).map(([name, value]) => [name, real(name, value)]));
 }
 
 /** All that a command line, its environment and its config file say, by flag; the file, where there is one, has the only word (etcd's rule). */
-export function settingsOf(args: readonly string[], env: Readonly<Record<string, string>>, tree: HostFiles, cwd: string): ReadonlyMap<string, string> {
+export function settingsOf(
+  args: readonly string[],
+  env: Readonly<Record<string, string>>,
+  tree: HostFiles,
+  cwd: string,
+): ReadonlyMap<string, string> {
   const settings = new Map<string, string>();
-  for (const [name, value] of Object.entries(env)) if (name.startsWith("ETCD_")) settings.set(name.slice(5).toLowerCase().replaceAll("_", "-"), value);
+  for (const [name, value] of Object.entries(env))
+    if (name.startsWith("ETCD_")) settings.set(name.slice(5).toLowerCase().replaceAll("_", "-"), value);
   for (let at = 0; at < args.length; at++) {
     const match = /^--?([a-z0-9-]+)(?:=(.*))?$/s.exec(args[at]!);
     if (match === null) continue;
@@ -172,17 +193,37 @@ export function settingsOf(args: readonly string[], env: Readonly<Record<string,
   const file = settings.get("config-file");
   if (file === undefined) return settings;
   const config = parseConfig(readText(tree.real(file, cwd))) ?? {};
-  return new Map(Object.entries(config).map(([name, value]) => [name, typeof value === "object" ? JSON.stringify(value) : String(value)]));
+  return new Map(
+    Object.entries(config).map(([name, value]) => [
+      name,
+      typeof value === "object" ? JSON.stringify(value) : String(value),
+    ]),
+  );
 }
 
 /** Settings whose paths are those of a container, with the host's own paths. */
-export function settingsSeenFrom(settings: ReadonlyMap<string, string>, tree: HostFiles, host: HostFiles): ReadonlyMap<string, string> {
-  return new Map([...settings].map(([name, value]) => [name, PATH_FLAGS.has(name) && value !== "" ? host.shown(tree.real(value)) : value]));
+export function settingsSeenFrom(
+  settings: ReadonlyMap<string, string>,
+  tree: HostFiles,
+  host: HostFiles,
+): ReadonlyMap<string, string> {
+  return new Map(
+    [...settings].map(([name, value]) => [
+      name,
+      PATH_FLAGS.has(name) && value !== "" ? host.shown(tree.real(value)) : value,
+    ]),
+  );
 }
 
 /** The data folder that this command line leads to, as the host sees it. */
-export function dataDirectoryOf(args: readonly string[], env: Readonly<Record<string, string>>, tree: HostFiles, cwd: string): string {
-  const flag = (name: string): string | undefined => flagOf(args, name) ?? env[`ETCD_${name.toUpperCase().replaceAll("-", "_")}`];
+export function dataDirectoryOf(
+  args: readonly string[],
+  env: Readonly<Record<string, string>>,
+  tree: HostFiles,
+  cwd: string,
+): string {
+  const flag = (name: string): string | undefined =>
+    flagOf(args, name) ?? env[`ETCD_${name.toUpperCase().replaceAll("-", "_")}`];
   const file = flag("config-file");
   let value = flag("data-dir");
   let name = flag("name");

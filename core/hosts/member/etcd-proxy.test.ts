@@ -17,7 +17,12 @@ describe("a proxy's command line on a host", () => {
     ]);
   });
   it("is told from a member's, and names its port", () => {
-    expect([["gateway", "start"], ["grpc-proxy"], ["--name", "gateway"], []].map(isProxy)).toEqual([true, true, false, false]);
+    expect([["gateway", "start"], ["grpc-proxy"], ["--name", "gateway"], []].map(isProxy)).toEqual([
+      true,
+      true,
+      false,
+      false,
+    ]);
     expect(
       [
         ["gateway", "start"],

@@ -23,7 +23,16 @@ export interface EtcdProxyStart {
   readonly onOutput: (data: Buffer, stream: "out" | "err") => void;
 }
 
-const PATH_FLAGS: ReadonlySet<string> = new Set(["cacert", "cert", "key", "cert-file", "key-file", "trusted-ca-file", "client-crl-file", "data-dir"]);
+const PATH_FLAGS: ReadonlySet<string> = new Set([
+  "cacert",
+  "cert",
+  "key",
+  "cert-file",
+  "key-file",
+  "trusted-ca-file",
+  "client-crl-file",
+  "data-dir",
+]);
 const DEFAULT_PORT = 23_790;
 /** What either logs when clients are served. */
 const SERVES = /ready to proxy client requests|started gRPC proxy/;

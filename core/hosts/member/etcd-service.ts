@@ -44,7 +44,9 @@ export class EtcdService implements RunningService {
   private overdue = false;
 
   constructor(private readonly start: EtcdStart) {
-    const command = asUser(start.user, () => realCommand(start.args, start.environment, start.tree, start.cwd, start.configCopy));
+    const command = asUser(start.user, () =>
+      realCommand(start.args, start.environment, start.tree, start.cwd, start.configCopy),
+    );
     this.process = start.spawnMember({
       program: start.program,
       args: command.args,
@@ -57,7 +59,10 @@ export class EtcdService implements RunningService {
       cwd: start.tree.real(start.cwd),
     });
     // its log names the program and the file as whoever started it does
-    const written = [[start.program, start.name], ...(command.config === undefined ? [] : [[start.configCopy, command.config] as const])] as const;
+    const written = [
+      [start.program, start.name],
+      ...(command.config === undefined ? [] : [[start.configCopy, command.config] as const]),
+    ] as const;
     this.process.onOutput((data, stream) => {
       const text = data.toString("latin1");
       const shown = written.reduce((rest, [real, own]) => rest.replaceAll(real, own), text);
@@ -73,7 +78,11 @@ export class EtcdService implements RunningService {
     let saidReady: () => void;
     const said = new Promise<void>((resolve) => (saidReady = resolve));
     this.process.onWord((word) => {
-      if (word.type === "records" && word.records.some((record) => record.kind === "happening" && record.what === "ready")) saidReady();
+      if (
+        word.type === "records" &&
+        word.records.some((record) => record.kind === "happening" && record.what === "ready")
+      )
+        saidReady();
       start.onWord(word);
     });
     this.ready = Promise.race([said, this.pollHealth()]).then(() => {

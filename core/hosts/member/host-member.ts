@@ -87,7 +87,8 @@ export class HostMember {
     const { runs, noCertificate } = this;
     const deaf = this.state === "running" && !this.told;
     const key = `${deaf} ${runs} ${noCertificate}`;
-    if (this.impossible?.key !== key) this.impossible = { key, faults: impossibleFaults({ platform: process.platform, runs, deaf, noCertificate }) };
+    if (this.impossible?.key !== key)
+      this.impossible = { key, faults: impossibleFaults({ platform: process.platform, runs, deaf, noCertificate }) };
     return this.impossible.faults;
   }
 
@@ -107,7 +108,9 @@ export class HostMember {
 
   processes(): readonly ProcessRow[] {
     return [...this.running].flatMap(([service, { settings: _, ...row }]) =>
-      service.pid === undefined ? [] : [{ pid: service.pid, state: service === this.service && this.state === "paused" ? "T" : "Sl", ...row }],
+      service.pid === undefined
+        ? []
+        : [{ pid: service.pid, state: service === this.service && this.state === "paused" ? "T" : "Sl", ...row }],
     );
   }
 
@@ -192,7 +195,8 @@ export class HostMember {
     if (end.signal === "SIGKILL") {
       this.failure = end.overdue === true ? "it had not ended in time when it was asked to" : "";
       this.turn("killed");
-    } else if (end.failure === "" && (end.code === 0 || end.signal === "SIGTERM" || end.signal === "SIGINT")) this.turn("stopped");
+    } else if (end.failure === "" && (end.code === 0 || end.signal === "SIGTERM" || end.signal === "SIGINT"))
+      this.turn("stopped");
     else {
       this.failure = end.failure !== "" ? end.failure : reasonIn(this.options.lastLine());
       this.turn("failed");

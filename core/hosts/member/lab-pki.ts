@@ -63,7 +63,8 @@ export class LabPki {
   static open(labFolder: string, now: () => number, flavour: Flavour = "systemd"): LabPki {
     const folder = join(labFolder, "pki");
     const [cert, key] = [join(folder, "ca.crt"), join(folder, "ca.key")];
-    if (existsSync(cert) && existsSync(key)) return new LabPki(Authority.of(readFileSync(cert, "utf8"), readFileSync(key, "utf8")), etcdPkiOf(flavour), now);
+    if (existsSync(cert) && existsSync(key))
+      return new LabPki(Authority.of(readFileSync(cert, "utf8"), readFileSync(key, "utf8")), etcdPkiOf(flavour), now);
     const authority = Authority.make("etcd-ca", new Date(now()), AUTHORITY_DAYS);
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     replaceFile(key, authority.keyPem, 0o600);
@@ -104,10 +105,17 @@ export class LabPki {
     tree: HostFiles,
     certPath: string,
     keyPath: string,
-    what: { readonly name: string; readonly hosts: readonly string[]; readonly usages: readonly ("server" | "client")[] },
+    what: {
+      readonly name: string;
+      readonly hosts: readonly string[];
+      readonly usages: readonly ("server" | "client")[];
+    },
   ): void {
     const own = newPrivateKey();
-    writeFileSync(tree.real(certPath), this.authority.issue({ ...what, publicKey: own.publicKey, ...validity(new Date(this.now()), HOST_DAYS) }));
+    writeFileSync(
+      tree.real(certPath),
+      this.authority.issue({ ...what, publicKey: own.publicKey, ...validity(new Date(this.now()), HOST_DAYS) }),
+    );
     writeFileSync(tree.real(keyPath), own.pem, { mode: 0o600 });
   }
 }
@@ -134,7 +142,10 @@ export function reissue(authority: Authority, path: string, address: string): vo
 /** One that kubeadm has made on a host, with its key beside it; undefined where there is no such. */
 export function authorityOn(tree: HostFiles, certPath: string): Authority | undefined {
   try {
-    return Authority.of(readFileSync(tree.real(certPath), "utf8"), readFileSync(tree.real(certPath.replace(/crt$/, "key")), "utf8"));
+    return Authority.of(
+      readFileSync(tree.real(certPath), "utf8"),
+      readFileSync(tree.real(certPath.replace(/crt$/, "key")), "utf8"),
+    );
   } catch {
     return undefined;
   }
@@ -154,5 +165,7 @@ function readCertificate(path: string): X509Certificate | undefined {
 }
 
 function alternativeNames(certificate: X509Certificate): string[] {
-  return (certificate.subjectAltName ?? "").split(", ").flatMap((one) => /^(?:DNS|IP Address):(.+)$/.exec(one)?.[1] ?? []);
+  return (certificate.subjectAltName ?? "")
+    .split(", ")
+    .flatMap((one) => /^(?:DNS|IP Address):(.+)$/.exec(one)?.[1] ?? []);
 }

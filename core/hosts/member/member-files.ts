@@ -84,8 +84,13 @@ const OLD_FLAGS: readonly [string, string][] = [
 ];
 
 export function etcdUnit(plan: MemberPlan): string {
-  const flags = [...settingsOf(plan), ...(plan.tls ? TLS_FLAGS : []), ...OLD_FLAGS].map(([name, value]) => `--${name} ${value}`.trimEnd());
-  const command = plan.flags === "3.4" ? ["/usr/local/bin/etcd", ...flags].join(" \\\n  ") : `/usr/local/bin/etcd --config-file ${CONFIG_FILE}`;
+  const flags = [...settingsOf(plan), ...(plan.tls ? TLS_FLAGS : []), ...OLD_FLAGS].map(([name, value]) =>
+    `--${name} ${value}`.trimEnd(),
+  );
+  const command =
+    plan.flags === "3.4"
+      ? ["/usr/local/bin/etcd", ...flags].join(" \\\n  ")
+      : `/usr/local/bin/etcd --config-file ${CONFIG_FILE}`;
   return `[Unit]
 Description=etcd key-value store
 Documentation=https://etcd.io/docs
@@ -111,7 +116,13 @@ export function profile(tls: boolean, auth: boolean): string | undefined {
   if (!tls && !auth) return undefined;
   const lines = [
     "# Read by every login shell. etcdctl refuses what is given twice: before --cacert, say `unset ETCDCTL_CACERT`.",
-    ...(tls ? [`export ETCDCTL_CACERT=${PKI.ca}`, `export ETCDCTL_CERT=${PKI.clientCert}`, `export ETCDCTL_KEY=${PKI.clientKey}`] : []),
+    ...(tls
+      ? [
+          `export ETCDCTL_CACERT=${PKI.ca}`,
+          `export ETCDCTL_CERT=${PKI.clientCert}`,
+          `export ETCDCTL_KEY=${PKI.clientKey}`,
+        ]
+      : []),
     ...(auth ? [`export ETCDCTL_USER=root:${LAB_USERS.root}`] : []),
   ];
   return `${lines.join("\n")}\n`;

@@ -33,7 +33,11 @@ export type SpawnMember = <Order = LabWord, Word = MemberWord>(options: MemberSp
 export function cleanEnvironment(): Record<string, string> {
   const env: Record<string, string> = {};
   for (const [name, value] of Object.entries(process.env)) {
-    if (value !== undefined && !/^(ETCD_|ETCDCTL_|NODE_CHANNEL|NODE_OPTIONS$|NODE_EXTRA_CA_CERTS$|ELECTRON_)/.test(name)) env[name] = value;
+    if (
+      value !== undefined &&
+      !/^(ETCD_|ETCDCTL_|NODE_CHANNEL|NODE_OPTIONS$|NODE_EXTRA_CA_CERTS$|ELECTRON_)/.test(name)
+    )
+      env[name] = value;
   }
   return env;
 }
@@ -63,7 +67,12 @@ export const spawnNodeMember: SpawnMember = <Order, Word>(options: MemberSpawn):
 };
 
 /** Asks a process to end, and ends it when it has not after `graceMs`; 0 ends it at once. @returns the timer of that */
-export function endProcess(process: Pick<MemberProcess, "kill">, graceMs: number, clock: Clock, onOverdue?: () => void): Timer | undefined {
+export function endProcess(
+  process: Pick<MemberProcess, "kill">,
+  graceMs: number,
+  clock: Clock,
+  onOverdue?: () => void,
+): Timer | undefined {
   if (graceMs === 0) {
     process.kill("SIGKILL");
     return undefined;
@@ -118,7 +127,9 @@ class ChildMember<Order, Word> implements MemberProcess<Order, Word> {
       listener(code, signal, failure);
     };
     // on Windows a process that ends itself by a signal seems to have exited with 1
-    this.child.on("close", (code, signal) => (code === 1 && this.asked !== undefined ? tell(null, this.asked) : tell(code, signal)));
+    this.child.on("close", (code, signal) =>
+      code === 1 && this.asked !== undefined ? tell(null, this.asked) : tell(code, signal),
+    );
     this.child.on("error", (error) => {
       if (this.child.pid === undefined) tell(null, null, error.message);
     });

@@ -20,5 +20,7 @@ export function nodeFlagsOf(program: string): readonly string[] | undefined {
   const [first = "", second = ""] = head.toString("latin1").split("\n");
   if (first !== "#!/bin/sh" || !second.startsWith('":" //')) return /^#!.*node/.test(first) ? [] : undefined;
   const flags = /exec node (.*)"\$0"/.exec(second)?.[1]?.split(" ") ?? [];
-  return flags.filter((flag) => flag !== "" && (flag !== NOT_OF_ELECTRON || process.versions["electron"] === undefined));
+  return flags.filter(
+    (flag) => flag !== "" && (flag !== NOT_OF_ELECTRON || process.versions["electron"] === undefined),
+  );
 }

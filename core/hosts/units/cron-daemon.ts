@@ -19,7 +19,12 @@ export interface CronPlace {
   readonly hostName: string;
   readonly log: (text: string) => void;
   /** runs a line of shell */
-  readonly run: (line: string, environment: Readonly<Record<string, string>>, user: User, log: (text: string) => void) => RunningService;
+  readonly run: (
+    line: string,
+    environment: Readonly<Record<string, string>>,
+    user: User,
+    log: (text: string) => void,
+  ) => RunningService;
 }
 
 const SPOOL = "/var/spool/cron/crontabs";
@@ -71,13 +76,19 @@ export class CronDaemon implements RunningService {
   }
 
   private jobs(): CronJob[] {
-    return [...this.inFolder(SPOOL, false), ...this.inFile("/etc/crontab", true), ...this.inFolder("/etc/cron.d", true)];
+    return [
+      ...this.inFolder(SPOOL, false),
+      ...this.inFile("/etc/crontab", true),
+      ...this.inFolder("/etc/cron.d", true),
+    ];
   }
 
   private inFolder(folder: string, withUser: boolean): CronJob[] {
     // cron leaves out names with dots: backups of editors and packages
     const names = namesAt(this.place.tree, folder).filter((name) => /^[A-Za-z0-9_-]+$/.test(name));
-    return names.flatMap((name) => this.inFile(`${folder}/${name}`, withUser).map((job) => (withUser ? job : { ...job, user: name })));
+    return names.flatMap((name) =>
+      this.inFile(`${folder}/${name}`, withUser).map((job) => (withUser ? job : { ...job, user: name })),
+    );
   }
 
   private inFile(file: string, withUser: boolean): CronJob[] {

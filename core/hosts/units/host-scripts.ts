@@ -30,7 +30,13 @@ export class HostScripts {
 
   constructor(private readonly options: HostScriptsOptions) {}
 
-  start(command: readonly string[], environment: Readonly<Record<string, string>>, cwd: string, log: (text: string) => void, how: StartedAs): RunningService {
+  start(
+    command: readonly string[],
+    environment: Readonly<Record<string, string>>,
+    cwd: string,
+    log: (text: string) => void,
+    how: StartedAs,
+  ): RunningService {
     if (/(^|\/)crond?$/.test(command[0] ?? "")) return this.cron(command, log);
     return this.script(command, command.join(" "), environment, cwd, log, how);
   }
@@ -41,7 +47,9 @@ export class HostScripts {
   }
 
   processes(): readonly ProcessRow[] {
-    return [...this.rows.values()].map((row) => (row.service instanceof ScriptService && row.service.stopped ? { ...row, state: "Ts" } : row));
+    return [...this.rows.values()].map((row) =>
+      row.service instanceof ScriptService && row.service.stopped ? { ...row, state: "Ts" } : row,
+    );
   }
 
   /** undefined: no such process */
@@ -65,7 +73,11 @@ export class HostScripts {
     how: StartedAs,
   ): RunningService {
     const { host, world } = this.options;
-    return this.adopt(new ScriptService({ world: world(), host, command, environment, cwd, ...how, pid: this.pid(), log }), shown, how.user.name);
+    return this.adopt(
+      new ScriptService({ world: world(), host, command, environment, cwd, ...how, pid: this.pid(), log }),
+      shown,
+      how.user.name,
+    );
   }
 
   private cron(command: readonly string[], log: (text: string) => void): RunningService {
@@ -76,7 +88,8 @@ export class HostScripts {
       pid: this.pid(),
       hostName: host.hostname,
       log,
-      run: (line, environment, user, ownLog) => this.script(line, `/bin/sh -c ${line}`, environment, user.home, ownLog, { user }),
+      run: (line, environment, user, ownLog) =>
+        this.script(line, `/bin/sh -c ${line}`, environment, user.home, ownLog, { user }),
     });
     return this.adopt(daemon, command.join(" "), "root");
   }

@@ -64,7 +64,8 @@ export function loadFiles<T extends { readonly refusal: string; readonly passed:
   if (source.masked) return { file: parse(""), flaw: undefined };
   try {
     const file = parse(own, ...dropIns);
-    for (const { part, line, message } of [...file.passed].sort((a, b) => a.part - b.part || a.line - b.line)) note(`${files[part]!.file}:${line}: ${message}`);
+    for (const { part, line, message } of [...file.passed].sort((a, b) => a.part - b.part || a.line - b.line))
+      note(`${files[part]!.file}:${line}: ${message}`);
     if (file.refusal === "") return { file, flaw: undefined };
     note(`${name}: ${file.refusal}`);
     return { file, flaw: { state: "bad-setting", reason: `Unit ${name} has a bad unit file setting.` } };
@@ -73,7 +74,10 @@ export function loadFiles<T extends { readonly refusal: string; readonly passed:
     note(`${source.file}:${error.line}: ${error.message}`);
     return {
       file: parse(""),
-      flaw: { state: "error", reason: `Unit ${name} failed to load properly, please adjust/correct and reload service manager: Bad message` },
+      flaw: {
+        state: "error",
+        reason: `Unit ${name} failed to load properly, please adjust/correct and reload service manager: Bad message`,
+      },
     };
   }
 }
@@ -81,7 +85,8 @@ export function loadFiles<T extends { readonly refusal: string; readonly passed:
 /** @throws UnitError in systemctl's words, which says before it what was to be done */
 export function checkLoaded(name: string, source: UnitSource, flaw: Flaw): void {
   if (source.masked) throw new UnitError(1, `Unit ${name} is masked.`);
-  if (flaw !== undefined) throw new UnitError(1, `${flaw.reason}\nSee system logs and 'systemctl status ${name}' for details.`);
+  if (flaw !== undefined)
+    throw new UnitError(1, `${flaw.reason}\nSee system logs and 'systemctl status ${name}' for details.`);
 }
 
 /** %n, %N, %H and the other specifiers that units of a lab meet. */

@@ -30,7 +30,14 @@ export class Journal implements JournalDesk {
 
   add(unit: string, pid: number, text: string, tag?: string, level?: number): void {
     const kept = text.length > LINE_CHARS_MAX ? `${text.slice(0, LINE_CHARS_MAX)}…` : text;
-    const line: JournalLine = { at: this.clock.now(), unit, pid, text: kept, ...(tag !== undefined && { tag }), ...(level !== undefined && { level }) };
+    const line: JournalLine = {
+      at: this.clock.now(),
+      unit,
+      pid,
+      text: kept,
+      ...(tag !== undefined && { tag }),
+      ...(level !== undefined && { level }),
+    };
     this.lines.push(line);
     if (this.lines.length > LINES_IN_MEMORY * 1.25) this.lines = this.lines.slice(-LINES_IN_MEMORY);
     this.pending.push(line);

@@ -44,7 +44,10 @@ export class ScriptService implements RunningService {
   constructor(private readonly start: ScriptStart) {
     this.pid = start.pid;
     const { world, host, environment, cwd, user } = start;
-    const notifying = start.notifies === true && { NOTIFY_SOCKET: "/run/systemd/notify", SYSTEMD_EXEC_PID: String(start.pid) };
+    const notifying = start.notifies === true && {
+      NOTIFY_SOCKET: "/run/systemd/notify",
+      SYSTEMD_EXEC_PID: String(start.pid),
+    };
     const cutter = new LineCutter(start.log);
     // the journal is drawn by a window, too
     const pace = new TerminalPace();
@@ -52,19 +55,33 @@ export class ScriptService implements RunningService {
       pace.took(data.toString());
       cutter.add(typeof data === "string" ? Buffer.from(data) : data);
     };
-    const terminal: ShellTerminal = { isTerminal: false, columns: 80, input: noInput, out: take, err: take, drained: () => pace.drained() };
+    const terminal: ShellTerminal = {
+      isTerminal: false,
+      columns: 80,
+      input: noInput,
+      out: take,
+      err: take,
+      drained: () => pace.drained(),
+    };
     this.session = new ShellSession({
       world,
       host,
       terminal,
       interactive: false,
       inner: true,
-      service: { cwd, user, environment: { ...ENVIRONMENT, ...userVariables(user), ...notifying, HOSTNAME: host.hostname, ...environment } },
+      service: {
+        cwd,
+        user,
+        environment: { ...ENVIRONMENT, ...userVariables(user), ...notifying, HOSTNAME: host.hostname, ...environment },
+      },
     });
     this.ready = new Promise((resolve) => (this.sayReady = resolve));
     const killed = new Promise<void>((resolve) => (this.killed = resolve));
     const whole = this.run();
-    this.ended = Promise.race([whole, killed.then((): ServiceEnd => ({ code: null, signal: "SIGKILL", failure: "" }))]).then((end) => {
+    this.ended = Promise.race([
+      whole,
+      killed.then((): ServiceEnd => ({ code: null, signal: "SIGKILL", failure: "" })),
+    ]).then((end) => {
       cutter.end();
       return end;
     });
@@ -103,7 +120,9 @@ export class ScriptService implements RunningService {
       if (this.start.notifies !== true) this.sayReady();
       await this.session.run(typeof command === "string" ? command : command.map(quote).join(" "), this.abort.signal);
       const code = await this.session.finish();
-      return this.killedBy === undefined ? { code, signal: null, failure: "" } : { code: null, signal: this.killedBy, failure: "" };
+      return this.killedBy === undefined
+        ? { code, signal: null, failure: "" }
+        : { code: null, signal: this.killedBy, failure: "" };
     } finally {
       await this.session.close();
     }

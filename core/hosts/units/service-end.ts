@@ -40,10 +40,19 @@ const CODES: Readonly<Record<number, string>> = {
   217: "USER",
   238: "STATE_DIRECTORY",
 };
-const SIGNAL_NUMBERS: Readonly<Record<string, number>> = { SIGHUP: 1, SIGINT: 2, SIGQUIT: 3, SIGABRT: 6, SIGKILL: 9, SIGSEGV: 11, SIGTERM: 15 };
+const SIGNAL_NUMBERS: Readonly<Record<string, number>> = {
+  SIGHUP: 1,
+  SIGINT: 2,
+  SIGQUIT: 3,
+  SIGABRT: 6,
+  SIGKILL: 9,
+  SIGSEGV: 11,
+  SIGTERM: 15,
+};
 
 export function endText(end: ServiceEnd): string {
   if (end.failure !== "") return `code=exited, status=203/EXEC: ${end.failure}`;
-  if (end.signal !== null) return `code=killed, status=${SIGNAL_NUMBERS[end.signal] ?? 0}/${end.signal.replace("SIG", "")}`;
+  if (end.signal !== null)
+    return `code=killed, status=${SIGNAL_NUMBERS[end.signal] ?? 0}/${end.signal.replace("SIG", "")}`;
   return `code=exited, status=${end.code ?? 0}/${CODES[end.code ?? 0] ?? "n/a"}`;
 }

@@ -44,7 +44,10 @@ const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolv
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), "quorum-services-"));
   mkdirSync(join(folder, "host/etc/systemd/system"), { recursive: true });
-  unit("etcd.service", "[Unit]\nDescription=store\n[Service]\nExecStart=/usr/local/bin/etcd\n[Install]\nWantedBy=multi-user.target\n");
+  unit(
+    "etcd.service",
+    "[Unit]\nDescription=store\n[Service]\nExecStart=/usr/local/bin/etcd\n[Install]\nWantedBy=multi-user.target\n",
+  );
   clock = new ManualClock();
   started = [];
   const tree = new HostTree(join(folder, "host"));
@@ -94,13 +97,17 @@ describe("a service", () => {
     started[0]!.stop = () => started[0]!.end({ code: null, signal: "SIGKILL", failure: "", overdue: true });
     await manager.stop("etcd");
     expect(manager.status("etcd")).toMatchObject({ activity: "failed", result: "code=killed, status=9/KILL" });
-    expect((await journal.read("etcd.service")).map((line) => line.text)).toContain("etcd.service: State 'stop-sigterm' timed out. Killing.");
+    expect((await journal.read("etcd.service")).map((line) => line.text)).toContain(
+      "etcd.service: State 'stop-sigterm' timed out. Killing.",
+    );
   });
   it("fails its start when it ends before it is ready", async () => {
     const start = manager.start("etcd");
     started[0]!.end({ code: 1, signal: null, failure: "" });
     await expect(start).rejects.toThrow("Job for etcd.service failed");
-    expect((await journal.read("etcd.service")).map((line) => line.text)).toContain("etcd.service: Main process exited, code=exited, status=1/FAILURE");
+    expect((await journal.read("etcd.service")).map((line) => line.text)).toContain(
+      "etcd.service: Main process exited, code=exited, status=1/FAILURE",
+    );
   });
   it("lets a start return when readiness takes too long, and goes on", async () => {
     const start = manager.start("etcd");
@@ -194,12 +201,19 @@ describe("units", () => {
     [
       "foo=bar\n[Service]\nnonsense\nExecStart=/a\n[Sevice]\nA=b\n[X-My]\nA=b\n",
       true,
-      ["F:1: Assignment outside of section. Ignoring.", "F:3: Missing '=', ignoring line.", "F:5: Unknown section 'Sevice'. Ignoring."],
+      [
+        "F:1: Assignment outside of section. Ignoring.",
+        "F:3: Missing '=', ignoring line.",
+        "F:5: Unknown section 'Sevice'. Ignoring.",
+      ],
     ],
     [
       "[Service]\nType=simple\n",
       false,
-      ["x.service: Service has no ExecStart=, ExecStop=, or SuccessAction=. Refusing.", "Unit x.service has a bad unit file setting."],
+      [
+        "x.service: Service has no ExecStart=, ExecStop=, or SuccessAction=. Refusing.",
+        "Unit x.service has a bad unit file setting.",
+      ],
     ],
     [
       "[Service]\nType=oneshot\nRestart=always\nExecStart=/a\n",
@@ -212,7 +226,10 @@ describe("units", () => {
     [
       "[Service\nExecStart=/a\n",
       false,
-      ["F:1: Invalid section header '[Service'", "Unit x.service failed to load properly, please adjust/correct and reload service manager: Bad message"],
+      [
+        "F:1: Invalid section header '[Service'",
+        "Unit x.service failed to load properly, please adjust/correct and reload service manager: Bad message",
+      ],
     ],
   ])("are looked over: %j", (text, sound, complaints) => {
     unit("x.service", text);
@@ -243,7 +260,13 @@ describe("the next start of a service", () => {
   it("has its environment files read, and its specifiers and variables expanded", () => {
     mkdirSync(join(folder, "host/etc/default"));
     writeFileSync(join(folder, "host/etc/default/etcd"), "ETCD_DATA_DIR=/srv/etcd\nARGS=--name one\n");
-    unit("etcd.service", "[Service]\nEnvironment=ETCD_DATA_DIR=/var/lib/etcd\nEnvironmentFile=-/etc/default/%p\nExecStart=/usr/bin/etcd $ARGS\n");
-    expect(manager.nextStart("etcd")).toMatchObject({ command: ["/usr/bin/etcd", "--name", "one"], environment: { ETCD_DATA_DIR: "/srv/etcd" } });
+    unit(
+      "etcd.service",
+      "[Service]\nEnvironment=ETCD_DATA_DIR=/var/lib/etcd\nEnvironmentFile=-/etc/default/%p\nExecStart=/usr/bin/etcd $ARGS\n",
+    );
+    expect(manager.nextStart("etcd")).toMatchObject({
+      command: ["/usr/bin/etcd", "--name", "one"],
+      environment: { ETCD_DATA_DIR: "/srv/etcd" },
+    });
   });
 });

@@ -1,6 +1,12 @@
 /** A host's service manager: units read from their files, found by their names, started and stopped. */
 import type { Clock } from "../../base/platform/clock.ts";
-import { type ServiceDesk, type UnitActivity, UnitError, type UnitStatus, type UnitVerdict } from "../../userland/world.ts";
+import {
+  type ServiceDesk,
+  type UnitActivity,
+  UnitError,
+  type UnitStatus,
+  type UnitVerdict,
+} from "../../userland/world.ts";
 import type { HostTree } from "../files/host-tree.ts";
 import { type HostUnit, loadFiles, specified, type UnitPlace } from "./host-unit.ts";
 import type { Journal } from "./journal.ts";
@@ -87,7 +93,9 @@ export class ServiceManager implements ServiceDesk {
    * @throws UnitFileError, UnitError
    */
   onDisk(name: string): UnitFile {
-    const [own, ...dropIns] = this.files(name).map(({ text }) => specified(text, this.find(name).name, this.place.hostName()));
+    const [own, ...dropIns] = this.files(name).map(({ text }) =>
+      specified(text, this.find(name).name, this.place.hostName()),
+    );
     return parseUnit(own!, ...dropIns);
   }
 
@@ -109,7 +117,8 @@ export class ServiceManager implements ServiceDesk {
     for (const needed of unit.needs.filter((one) => !except.includes(one))) {
       const other = this.units.get(needed);
       // what a unit merely wants may fail, and then it is started all the same
-      if (other !== undefined && other !== unit && other.activity === "inactive") await other.start().catch(() => undefined);
+      if (other !== undefined && other !== unit && other.activity === "inactive")
+        await other.start().catch(() => undefined);
     }
     await unit.start();
   }
@@ -143,7 +152,8 @@ export class ServiceManager implements ServiceDesk {
     const units = [...this.units.values()].filter(({ source }) => !source.file.startsWith(`${TRANSIENT}/`));
     // a job is not run a second time
     const isJob = (unit: HostUnit): boolean =>
-      (unit instanceof ServiceUnit && unit.isOneshot) || units.some((timer) => timer instanceof TimerUnit && timer.triggers === unit.name);
+      (unit instanceof ServiceUnit && unit.isOneshot) ||
+      units.some((timer) => timer instanceof TimerUnit && timer.triggers === unit.name);
     return units.flatMap((unit): UnitState[] => {
       const { name, activity, result, outcome = "" } = unit.status();
       const signal = this.interrupted.get(name);
@@ -152,13 +162,18 @@ export class ServiceManager implements ServiceDesk {
       if (activity === "active" || activity === "activating")
         return isJob(unit) || this.folder.enabled(name) ? [] : [{ name, activity: "active", result: "", outcome: "" }];
       if (!this.interrupted.has(name)) return [];
-      return [activity === "failed" ? { name, activity, result, outcome } : { name, activity: "inactive", result: "", outcome: "" }];
+      return [
+        activity === "failed"
+          ? { name, activity, result, outcome }
+          : { name, activity: "inactive", result: "", outcome: "" },
+      ];
     });
   }
 
   setEnabled(name: string, enabled: boolean): readonly string[] {
     const unit = this.find(name);
-    if (unit.source.masked && enabled) throw new UnitError(1, `Failed to enable unit: Unit ${unit.source.file} is masked.`);
+    if (unit.source.masked && enabled)
+      throw new UnitError(1, `Failed to enable unit: Unit ${unit.source.file} is masked.`);
     return enabled ? this.folder.enable(unit.name, unit.source.file, unit.wantedBy) : this.folder.disable(unit.name);
   }
 
@@ -172,16 +187,30 @@ export class ServiceManager implements ServiceDesk {
   verify(file: string): UnitVerdict {
     const name = file.slice(file.lastIndexOf("/") + 1);
     const source = KINDS.test(name) ? this.folder.readAt(file) : undefined;
-    if (source === undefined) throw new UnitError(1, KINDS.test(name) ? `Unit ${name} not found.` : `Failed to prepare filename ${file}: Invalid argument`);
+    if (source === undefined)
+      throw new UnitError(
+        1,
+        KINDS.test(name) ? `Unit ${name} not found.` : `Failed to prepare filename ${file}: Invalid argument`,
+      );
     const complaints: string[] = [];
-    const place = { hostName: this.place.hostName, journal: { add: (_unit: string, _pid: number, text: string): void => void complaints.push(text) } };
+    const place = {
+      hostName: this.place.hostName,
+      journal: { add: (_unit: string, _pid: number, text: string): void => void complaints.push(text) },
+    };
     if (name.endsWith(".timer")) {
       const { flaw } = loadFiles(name, source, place, (...texts) => parseTimer(name, ...texts));
-      return { complaints: [...complaints, ...(flaw === undefined ? [] : [flaw.reason])], sound: flaw === undefined, programs: [] };
+      return {
+        complaints: [...complaints, ...(flaw === undefined ? [] : [flaw.reason])],
+        sound: flaw === undefined,
+        programs: [],
+      };
     }
     const { file: unit, flaw } = loadFiles(name, source, place, parseUnit);
     if (flaw !== undefined) return { complaints: [...complaints, flaw.reason], sound: false, programs: [] };
-    const commands = [unit.command, ...[...unit.laterCommands, ...unit.before, ...unit.after, ...unit.stop].map(({ command }) => command)];
+    const commands = [
+      unit.command,
+      ...[...unit.laterCommands, ...unit.before, ...unit.after, ...unit.stop].map(({ command }) => command),
+    ];
     return { complaints, sound: true, programs: commands.flatMap(([program]) => program ?? []) };
   }
 
@@ -220,22 +249,30 @@ export class ServiceManager implements ServiceDesk {
       if (activity === "failed" && unit instanceof ServiceUnit) unit.fail(result, outcome);
     }
     const stopped = states.filter(({ activity }) => activity !== "active").map(({ name }) => name);
-    const wanted = [...this.units.keys()].filter((name) => this.folder.enabled(name) || states.some((state) => state.name === name));
+    const wanted = [...this.units.keys()].filter(
+      (name) => this.folder.enabled(name) || states.some((state) => state.name === name),
+    );
     return wanted.filter((name) => !stopped.includes(name)).map((name) => this.start(name, stopped));
   }
 
   /** Ends everything. @param graceMs how long each may take; 0 kills at once. @param spared a unit that goes on */
   async close(graceMs: number, spared?: string): Promise<void> {
-    await Promise.all([...this.units.values()].filter(({ name }) => name !== spared).map((unit) => unit.close(graceMs)));
+    await Promise.all(
+      [...this.units.values()].filter(({ name }) => name !== spared).map((unit) => unit.close(graceMs)),
+    );
   }
 
   private make(name: string, source: UnitSource): HostUnit {
-    return name.endsWith(".timer") ? new TimerUnit(name, source, this.place) : new ServiceUnit(name, source, this.place);
+    return name.endsWith(".timer")
+      ? new TimerUnit(name, source, this.place)
+      : new ServiceUnit(name, source, this.place);
   }
 
   private turned(unit: HostUnit, previous: UnitActivity): void {
-    if (unit.activity !== previous && (unit.activity === "activating" || unit.activity === "active")) this.interrupted.delete(unit.name);
-    for (const other of this.units.values()) if (other instanceof TimerUnit && other.triggers === unit.name) other.unitTurned();
+    if (unit.activity !== previous && (unit.activity === "activating" || unit.activity === "active"))
+      this.interrupted.delete(unit.name);
+    for (const other of this.units.values())
+      if (other instanceof TimerUnit && other.triggers === unit.name) other.unitTurned();
     this.options.onChange(unit.status(), previous);
     // it may be about to start again
     if (unit.activity === "inactive") queueMicrotask(() => this.forget(unit));
@@ -244,7 +281,9 @@ export class ServiceManager implements ServiceDesk {
   /** A transient unit is gone when it has ended, unless it failed or a timer will start it again. */
   private forget(unit: HostUnit): void {
     if (unit.activity !== "inactive" || !unit.source.file.startsWith(`${TRANSIENT}/`)) return;
-    const timers = [...this.units.values()].filter((other): other is TimerUnit => other instanceof TimerUnit && other.triggers === unit.name);
+    const timers = [...this.units.values()].filter(
+      (other): other is TimerUnit => other instanceof TimerUnit && other.triggers === unit.name,
+    );
     if (timers.some((timer) => timer.waits)) return;
     for (const { name } of [unit, ...timers]) {
       this.units.delete(name);
@@ -259,7 +298,8 @@ export class ServiceManager implements ServiceDesk {
     let unit = this.units.get(full);
     // a unit that was written since the last daemon-reload is found, as systemd finds it
     const source = unit === undefined ? this.folder.read(full) : undefined;
-    if (unit === undefined && source !== undefined && /\.(service|timer)$/.test(full)) this.units.set(full, (unit = this.make(full, source)));
+    if (unit === undefined && source !== undefined && /\.(service|timer)$/.test(full))
+      this.units.set(full, (unit = this.make(full, source)));
     if (unit === undefined) throw new UnitError(5, `Unit ${full} not found.`);
     return unit;
   }
@@ -267,11 +307,19 @@ export class ServiceManager implements ServiceDesk {
   private describe(unit: HostUnit): UnitStatus {
     const enabled = this.folder.enabled(unit.name);
     const source = this.folder.read(unit.name);
-    const triggeredBy = [...this.units.values()].filter((other) => other instanceof TimerUnit && other.triggers === unit.name).map((other) => other.name);
+    const triggeredBy = [...this.units.values()]
+      .filter((other) => other instanceof TimerUnit && other.triggers === unit.name)
+      .map((other) => other.name);
     return {
       ...unit.status(),
       enabled,
-      fileState: unit.source.masked ? "masked" : enabled ? "enabled" : unit.wantedBy.length === 0 ? "static" : "disabled",
+      fileState: unit.source.masked
+        ? "masked"
+        : enabled
+          ? "enabled"
+          : unit.wantedBy.length === 0
+            ? "static"
+            : "disabled",
       stale: source === undefined || sourceKey(source) !== sourceKey(unit.source),
       triggeredBy,
     };

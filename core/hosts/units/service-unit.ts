@@ -110,7 +110,11 @@ export class ServiceUnit implements HostUnit {
     }
     await this.settled();
     // what is said here is what became of it meanwhile
-    if ((this.activity as UnitActivity) === "failed" || (this.restartTimer !== undefined && this.file.type !== "simple")) throw this.failure();
+    if (
+      (this.activity as UnitActivity) === "failed" ||
+      (this.restartTimer !== undefined && this.file.type !== "simple")
+    )
+      throw this.failure();
   }
 
   async stop(): Promise<void> {
@@ -143,7 +147,12 @@ export class ServiceUnit implements HostUnit {
   /** What it will be once its process has exited on this signal; undefined if it will go on, be restarted, or has exited already. */
   stateAfter(signal: NodeJS.Signals): UnitState | undefined {
     const end = { code: null, signal, failure: "" };
-    if (this.running === undefined || !["SIGKILL", "SIGTERM", "SIGINT"].includes(signal) || restarts(this.file.restart, end)) return undefined;
+    if (
+      this.running === undefined ||
+      !["SIGKILL", "SIGTERM", "SIGINT"].includes(signal) ||
+      restarts(this.file.restart, end)
+    )
+      return undefined;
     const { name } = this;
     return signal === "SIGKILL"
       ? { name, activity: "failed", result: endText(end), outcome: "signal" }
@@ -257,14 +266,27 @@ export class ServiceUnit implements HostUnit {
     // it was to say that it is ready, and has just left
     const silent = file.type === "notify" && this.activity === "activating" && end.code === 0;
     const clean = !silent && isClean(end, file.type === "oneshot" && !this.stopping ? "command" : "daemon");
-    this.outcome = end.overdue === true ? "timeout" : clean || this.stopping ? "success" : silent ? "protocol" : end.signal === null ? "exit-code" : "signal";
+    this.outcome =
+      end.overdue === true
+        ? "timeout"
+        : clean || this.stopping
+          ? "success"
+          : silent
+            ? "protocol"
+            : end.signal === null
+              ? "exit-code"
+              : "signal";
     if (clean && !this.stopping && file.type === "oneshot" && file.remainAfterExit) {
       this.turn("active", "exited");
       this.note(`Finished ${this.name} - ${this.description}.`);
       return;
     }
     if (end.overdue === true) {
-      for (const line of ["State 'stop-sigterm' timed out. Killing.", `Main process exited, ${this.result}`, "Failed with result 'timeout'."])
+      for (const line of [
+        "State 'stop-sigterm' timed out. Killing.",
+        `Main process exited, ${this.result}`,
+        "Failed with result 'timeout'.",
+      ])
         this.note(`${this.name}: ${line}`);
       this.note(`Stopped ${this.name} - ${this.description}.`);
       this.turn("failed", "failed");
@@ -302,7 +324,10 @@ export class ServiceUnit implements HostUnit {
   private async aside(line: ExecLine, given?: Readonly<Record<string, string>>): Promise<ServiceEnd> {
     const environment = given ?? environmentOf(this.file, this.place.tree);
     if (typeof environment === "string") return { code: 1, signal: null, failure: environment };
-    const running = this.run(line, { ...environment, ...(this.running?.pid !== undefined && { MAINPID: String(this.running.pid) }) });
+    const running = this.run(line, {
+      ...environment,
+      ...(this.running?.pid !== undefined && { MAINPID: String(this.running.pid) }),
+    });
     if ("code" in running) return running;
     // while it runs, a stop of the unit reaches it
     const main = this.running;
@@ -320,7 +345,8 @@ export class ServiceUnit implements HostUnit {
   ): RunningService | ServiceEnd {
     // a program may write before it is known which it is
     const started: { running?: RunningService } = {};
-    const log = (text: string): void => this.place.journal.add(this.name, started.running?.pid ?? 0, this.place.tree.shownText(text), tagOf(command));
+    const log = (text: string): void =>
+      this.place.journal.add(this.name, started.running?.pid ?? 0, this.place.tree.shownText(text), tagOf(command));
     this.user = this.file.user;
     const failed = ({ code, what, why }: FailedStep): ServiceEnd => {
       this.note(`${this.name}: Failed to ${what}: ${why}`);
@@ -329,8 +355,15 @@ export class ServiceUnit implements HostUnit {
     const user = prepareUser(this.file, this.place.tree);
     if ("code" in user) return failed(user);
     const how = { user: privileged ? ROOT : user, notifies };
-    const running = this.place.startProgram(expandWords(command, environment), environment, this.file.workingDirectory, log, how);
-    if (running === undefined) return failed({ code: 203, what: `locate executable ${command[0]}`, why: "No such file or directory" });
+    const running = this.place.startProgram(
+      expandWords(command, environment),
+      environment,
+      this.file.workingDirectory,
+      log,
+      how,
+    );
+    if (running === undefined)
+      return failed({ code: 203, what: `locate executable ${command[0]}`, why: "No such file or directory" });
     return (started.running = running);
   }
 

@@ -47,7 +47,9 @@ export function parseTimer(name: string, text: string, ...dropIns: readonly stri
     unit: unit.last("Timer.Unit") ?? name.replace(/\.timer$/, ".service"),
     persistent: /^(yes|true|on|1)$/i.test(unit.last("Timer.Persistent") ?? ""),
     wantedBy: unit.words("Install.WantedBy"),
-    refusal: [calendar, ...Object.values(moments)].every((one) => one.length === 0) ? "Timer unit lacks value setting. Refusing." : "",
+    refusal: [calendar, ...Object.values(moments)].every((one) => one.length === 0)
+      ? "Timer unit lacks value setting. Refusing."
+      : "",
     passed: unit.passed,
   };
 }

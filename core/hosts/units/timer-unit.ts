@@ -56,7 +56,9 @@ export class TimerUnit implements HostUnit {
 
   load(source: UnitSource): void {
     this.source = source;
-    ({ file: this.file, flaw: this.flaw } = loadFiles(this.name, source, this.place, (...texts) => parseTimer(this.name, ...texts)));
+    ({ file: this.file, flaw: this.flaw } = loadFiles(this.name, source, this.place, (...texts) =>
+      parseTimer(this.name, ...texts),
+    ));
     if (this.activity === "active") this.plan();
   }
 
@@ -72,14 +74,27 @@ export class TimerUnit implements HostUnit {
       file: this.source.file,
       dropIns: this.source.dropIns.map(({ file }) => file),
       activity: this.activity,
-      substate: this.activity !== "active" ? (this.activity === "failed" ? "failed" : "dead") : runs ? "running" : this.waits ? "waiting" : "elapsed",
+      substate:
+        this.activity !== "active"
+          ? this.activity === "failed"
+            ? "failed"
+            : "dead"
+          : runs
+            ? "running"
+            : this.waits
+              ? "waiting"
+              : "elapsed",
       since: this.since,
       pid: null,
       command: "",
       statusText: "",
       result: "",
       ...(this.flaw !== undefined && { flaw: this.flaw }),
-      timer: { triggers: this.file.unit, next: this.activity === "active" ? (this.next ?? null) : null, last: this.last ?? null },
+      timer: {
+        triggers: this.file.unit,
+        next: this.activity === "active" ? (this.next ?? null) : null,
+        last: this.last ?? null,
+      },
     } satisfies Partial<UnitStatus>;
   }
 
@@ -97,7 +112,10 @@ export class TimerUnit implements HostUnit {
     const { file } = this;
     if (this.place.unit(file.unit) === undefined) {
       this.place.journal.add(this.name, 1, `${this.name}: Refusing to start, unit ${file.unit} to trigger not loaded.`);
-      throw new UnitError(1, `Unit ${file.unit} to trigger not loaded.\nSee system logs and 'systemctl status ${this.name}' for details.`);
+      throw new UnitError(
+        1,
+        `Unit ${file.unit} to trigger not loaded.\nSee system logs and 'systemctl status ${this.name}' for details.`,
+      );
     }
     this.startedAt = this.place.clock.now();
     this.spent.clear();
@@ -163,23 +181,31 @@ export class TimerUnit implements HostUnit {
     const { file } = this;
     const found: [number, string][] = [];
     for (const event of file.calendar) {
-      const base = file.persistent ? (this.last ?? this.stamp() ?? this.startedAt) : Math.max(this.last ?? 0, this.startedAt);
+      const base = file.persistent
+        ? (this.last ?? this.stamp() ?? this.startedAt)
+        : Math.max(this.last ?? 0, this.startedAt);
       // without Persistent= what was missed is missed
       const at = nextTime(event, file.persistent ? base : Math.max(base, now - 1000));
       if (at !== undefined) found.push([at, ""]);
     }
     const once = (spans: readonly number[], base: number, kind: string): void => {
-      for (const span of spans) if (!this.spent.has(`${kind}${span}`) && Number.isFinite(span)) found.push([base + span, `${kind}${span}`]);
+      for (const span of spans)
+        if (!this.spent.has(`${kind}${span}`) && Number.isFinite(span)) found.push([base + span, `${kind}${span}`]);
     };
     once(file.sinceActive, this.startedAt, "active");
     once(file.sinceBoot, this.place.bootedAt, "boot");
     const unit = this.place.unit(file.unit);
     // while it runs, its next time is not known: its end comes back here
     if (unit instanceof ServiceUnit && (unit.activity === "inactive" || unit.activity === "failed")) {
-      if (unit.leftInactiveAt !== undefined) for (const span of file.sinceUnitActive) found.push([unit.leftInactiveAt + span, ""]);
-      if (unit.cameInactiveAt !== undefined) for (const span of file.sinceUnitInactive) found.push([unit.cameInactiveAt + span, ""]);
+      if (unit.leftInactiveAt !== undefined)
+        for (const span of file.sinceUnitActive) found.push([unit.leftInactiveAt + span, ""]);
+      if (unit.cameInactiveAt !== undefined)
+        for (const span of file.sinceUnitInactive) found.push([unit.cameInactiveAt + span, ""]);
     }
-    return found.reduce<[number | undefined, string]>((best, one) => (best[0] === undefined || one[0] < best[0] ? one : best), [undefined, ""]);
+    return found.reduce<[number | undefined, string]>(
+      (best, one) => (best[0] === undefined || one[0] < best[0] ? one : best),
+      [undefined, ""],
+    );
   }
 
   private fire(key: string): void {

@@ -37,19 +37,22 @@ WantedBy=multi-user.target
     expect(unit).toMatchObject({ command: ["/b", "$A", "${B}"], environment: { A: "1", B: "2" }, restart: "always" });
   });
   it("have variables in their commands, whole words split and parts not", () => {
-    expect(expandWords(["/bin/a", "$OPTS", "--x=${NAME}", "$NONE", "$$HOME"], { OPTS: "-a  -b", NAME: "m 1" })).toEqual([
-      "/bin/a",
-      "-a",
-      "-b",
-      "--x=m 1",
-      "$HOME",
-    ]);
+    expect(expandWords(["/bin/a", "$OPTS", "--x=${NAME}", "$NONE", "$$HOME"], { OPTS: "-a  -b", NAME: "m 1" })).toEqual(
+      ["/bin/a", "-a", "-b", "--x=m 1", "$HOME"],
+    );
   });
   it("have environment files with comments, quotes and continued lines", () => {
-    expect(parseEnvironmentFile("# x\nA=1\n B = \"two words\" \n; y\nC='$x'\nD=a\\\nb\n")).toEqual({ A: "1", B: "two words", C: "$x", D: "ab" });
+    expect(parseEnvironmentFile("# x\nA=1\n B = \"two words\" \n; y\nC='$x'\nD=a\\\nb\n")).toEqual({
+      A: "1",
+      B: "two words",
+      C: "$x",
+      D: "ab",
+    });
   });
   it("take the last value, and an empty one takes back what was said", () => {
-    expect(parseUnit("[Service]\nExecStart=/a\nExecStart=\nExecStart=/b\nRestart=always\nRestart=no").command).toEqual(["/b"]);
+    expect(parseUnit("[Service]\nExecStart=/a\nExecStart=\nExecStart=/b\nRestart=always\nRestart=no").command).toEqual([
+      "/b",
+    ]);
   });
   it("are not loaded with a section's broken header; other lines that cannot be read are passed over", () => {
     expect(() => parseUnit("\n[Service\n")).toThrow(expect.objectContaining({ constructor: UnitFileError, line: 2 }));

@@ -68,12 +68,18 @@ export function parseUnit(text: string, ...dropIns: readonly string[]): UnitFile
     if (equals > 0) environment[word.slice(0, equals)] = word.slice(equals + 1);
   }
   const lines = (key: string): ExecLine[] => unit.all(key).map(execLine);
-  const isYes = (text: string): boolean | undefined => (/^(yes|y|true|t|on|1)$/i.test(text) ? true : /^(no|n|false|f|off|0)$/i.test(text) ? false : undefined);
-  const type = unit.parsed("Service.Type", "service type", (text) => TYPES.find((one) => one === text)).at(-1) ?? "simple";
-  const restart = unit.parsed("Service.Restart", "service restart specifier", (text) => RESTARTS.find((one) => one === text)).at(-1) ?? "no";
+  const isYes = (text: string): boolean | undefined =>
+    /^(yes|y|true|t|on|1)$/i.test(text) ? true : /^(no|n|false|f|off|0)$/i.test(text) ? false : undefined;
+  const type =
+    unit.parsed("Service.Type", "service type", (text) => TYPES.find((one) => one === text)).at(-1) ?? "simple";
+  const restart =
+    unit
+      .parsed("Service.Restart", "service restart specifier", (text) => RESTARTS.find((one) => one === text))
+      .at(-1) ?? "no";
   const remainAfterExit = unit.parsed("Service.RemainAfterExit", "boolean value", isYes).at(-1) ?? false;
   const startOnly = isYes(unit.last("Service.PermissionsStartOnly") ?? "") === true;
-  const beside = (key: string): ExecLine[] => lines(key).map((line) => ({ ...line, privileged: line.privileged || startOnly }));
+  const beside = (key: string): ExecLine[] =>
+    lines(key).map((line) => ({ ...line, privileged: line.privileged || startOnly }));
   const starts = lines("Service.ExecStart");
   const [first, ...later] = starts;
   return {
@@ -86,7 +92,9 @@ export function parseUnit(text: string, ...dropIns: readonly string[]): UnitFile
     type,
     remainAfterExit,
     environment,
-    environmentFiles: unit.all("Service.EnvironmentFile").map((path) => ({ path: path.replace(/^-/, ""), optional: path.startsWith("-") })),
+    environmentFiles: unit
+      .all("Service.EnvironmentFile")
+      .map((path) => ({ path: path.replace(/^-/, ""), optional: path.startsWith("-") })),
     user: unit.last("Service.User") || "root",
     group: unit.last("Service.Group") ?? "",
     groups: unit.words("Service.SupplementaryGroups"),
@@ -101,7 +109,8 @@ export function parseUnit(text: string, ...dropIns: readonly string[]): UnitFile
     restartMs: unit.parsed("Service.RestartSec", "sec value", parseSpan).at(-1) ?? 100,
     startLimit: {
       count: Number(unit.last("Unit.StartLimitBurst") ?? unit.last("Service.StartLimitBurst") ?? "5"),
-      withinMs: parseSpan(unit.last("Unit.StartLimitIntervalSec") ?? unit.last("Service.StartLimitInterval") ?? "10") ?? 10_000,
+      withinMs:
+        parseSpan(unit.last("Unit.StartLimitIntervalSec") ?? unit.last("Service.StartLimitInterval") ?? "10") ?? 10_000,
     },
     needs: [...unit.words("Unit.Requires"), ...unit.words("Unit.Wants"), ...unit.words("Unit.BindsTo")],
     wantedBy: [...unit.words("Install.WantedBy"), ...unit.words("Install.RequiredBy")],
@@ -112,19 +121,29 @@ export function parseUnit(text: string, ...dropIns: readonly string[]): UnitFile
 }
 
 /** service_verify() of systemd's core/service.c */
-function refusalOf(unit: { readonly starts: number; readonly stops: boolean } & Pick<UnitFile, "type" | "restart" | "remainAfterExit">): string {
+function refusalOf(
+  unit: { readonly starts: number; readonly stops: boolean } & Pick<UnitFile, "type" | "restart" | "remainAfterExit">,
+): string {
   if (unit.starts === 0 && !unit.stops) return "Service has no ExecStart=, ExecStop=, or SuccessAction=. Refusing.";
   if (unit.starts === 0 && !unit.remainAfterExit)
     return "Service has no ExecStart= and no SuccessAction= settings and does not have RemainAfterExit=yes set. Refusing.";
   if (unit.type !== "oneshot")
-    return unit.starts > 1 ? "Service has more than one ExecStart= setting, which is only allowed for Type=oneshot services. Refusing." : "";
+    return unit.starts > 1
+      ? "Service has more than one ExecStart= setting, which is only allowed for Type=oneshot services. Refusing."
+      : "";
   const again = unit.restart === "always" || unit.restart === "on-success";
-  return again ? "Service has Restart= set to either always or on-success, which isn't allowed for Type=oneshot services. Refusing." : "";
+  return again
+    ? "Service has Restart= set to either always or on-success, which isn't allowed for Type=oneshot services. Refusing."
+    : "";
 }
 
 function execLine(text: string): ExecLine {
   const prefix = /^[-@:+!|]*/.exec(text)![0];
-  return { command: splitWords(text.slice(prefix.length)), optional: prefix.includes("-"), privileged: /[+!]/.test(prefix) };
+  return {
+    command: splitWords(text.slice(prefix.length)),
+    optional: prefix.includes("-"),
+    privileged: /[+!]/.test(prefix),
+  };
 }
 
 /** `${NAME}` in words, and `$NAME` as a word of its own, which is split at blanks; `$$` is a dollar sign. */
@@ -133,7 +152,11 @@ export function expandWords(words: readonly string[], environment: Readonly<Reco
     if (at === 0) return [word];
     const alone = /^\$([A-Za-z_]\w*)$/.exec(word);
     if (alone !== null) return (environment[alone[1]!] ?? "").split(/\s+/).filter((part) => part !== "");
-    return [word.replace(/\$\$|\$\{([A-Za-z_]\w*)\}/g, (found, name: string | undefined) => (found === "$$" ? "$" : (environment[name!] ?? "")))];
+    return [
+      word.replace(/\$\$|\$\{([A-Za-z_]\w*)\}/g, (found, name: string | undefined) =>
+        found === "$$" ? "$" : (environment[name!] ?? ""),
+      ),
+    ];
   });
 }
 
@@ -143,7 +166,9 @@ export function parseEnvironmentFile(text: string): Record<string, string> {
   for (const line of text.replace(/\\\n/g, "").split("\n")) {
     const match = /^\s*(?:export\s+)?([A-Za-z_]\w*)\s*=\s*(.*?)\s*$/.exec(line);
     if (match === null || /^\s*[#;]/.test(line)) continue;
-    environment[match[1]!] = match[2]!.replace(/^"((?:[^"\\]|\\.)*)"$/, (_all, inner: string) => inner.replace(/\\(.)/g, "$1")).replace(/^'(.*)'$/, "$1");
+    environment[match[1]!] = match[2]!
+      .replace(/^"((?:[^"\\]|\\.)*)"$/, (_all, inner: string) => inner.replace(/\\(.)/g, "$1"))
+      .replace(/^'(.*)'$/, "$1");
   }
   return environment;
 }

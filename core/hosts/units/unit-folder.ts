@@ -28,7 +28,9 @@ export class UnitFolder {
 
   /** Units with a file, in the order of their names. */
   names(): string[] {
-    const found = [OWN, TRANSIENT, VENDOR].flatMap((folder) => namesAt(this.tree, folder)).filter((name) => KINDS.test(name));
+    const found = [OWN, TRANSIENT, VENDOR]
+      .flatMap((folder) => namesAt(this.tree, folder))
+      .filter((name) => KINDS.test(name));
     return [...new Set(found)].sort();
   }
 
@@ -98,8 +100,15 @@ export class UnitFolder {
     const kind = `${name.slice(name.lastIndexOf(".") + 1)}.d`;
     // the same file name further up hides the one further down
     const files = new Map<string, string>();
-    for (const folder of [`${VENDOR}/${kind}`, `${OWN}/${kind}`, `${VENDOR}/${name}.d`, `${OWN}/${name}.d`, `${beside}/${name}.d`]) {
-      for (const entry of namesAt(this.tree, folder)) if (entry.endsWith(".conf")) files.set(entry, `${folder}/${entry}`);
+    for (const folder of [
+      `${VENDOR}/${kind}`,
+      `${OWN}/${kind}`,
+      `${VENDOR}/${name}.d`,
+      `${OWN}/${name}.d`,
+      `${beside}/${name}.d`,
+    ]) {
+      for (const entry of namesAt(this.tree, folder))
+        if (entry.endsWith(".conf")) files.set(entry, `${folder}/${entry}`);
     }
     return [...files.keys()].sort().flatMap((entry) => {
       const file = files.get(entry)!;
@@ -115,7 +124,10 @@ export class UnitFolder {
   }
 
   private masks(file: string): boolean {
-    return this.stat(file)?.isSymbolicLink() === true && unlessInTheWay(() => this.tree.real(file) === this.tree.real("/dev/null")) === true;
+    return (
+      this.stat(file)?.isSymbolicLink() === true &&
+      unlessInTheWay(() => this.tree.real(file) === this.tree.real("/dev/null")) === true
+    );
   }
 
   private isThere(file: string): boolean {

@@ -83,7 +83,8 @@ function readOne(text: string, part: number, values: Map<string, Value[]>, passe
     if (line.startsWith("[")) {
       if (!line.endsWith("]")) throw new UnitFileError(first + 1, `Invalid section header '${line}'`);
       section = line.slice(1, -1);
-      if (!isOwn(section) && UNIT_KEYS[section] === undefined) pass(first + 1, `Unknown section '${section}'. Ignoring.`);
+      if (!isOwn(section) && UNIT_KEYS[section] === undefined)
+        pass(first + 1, `Unknown section '${section}'. Ignoring.`);
       continue;
     }
     if (section === "") {
@@ -97,7 +98,8 @@ function readOne(text: string, part: number, values: Map<string, Value[]>, passe
       continue;
     }
     const name = line.slice(0, equals).trim();
-    if (!UNIT_KEYS[section]!.has(name) && !isOwn(name)) pass(first + 1, `Unknown key '${name}' in section [${section}], ignoring.`);
+    if (!UNIT_KEYS[section]!.has(name) && !isOwn(name))
+      pass(first + 1, `Unknown key '${name}' in section [${section}], ignoring.`);
     const key = `${section}.${name}`;
     const value = line.slice(equals + 1).trim();
     // an empty value takes back what was said before

@@ -34,10 +34,12 @@ export function prepareUser(unit: UnitFile, tree: HostFiles): User | FailedStep 
 
 function userOf(unit: UnitFile, accounts: Accounts): User | FailedStep {
   const user = accounts.login(unit.user);
-  if (user === undefined) return unit.dynamicUser ? ROOT : { code: 217, what: "determine user credentials", why: "No such process" };
+  if (user === undefined)
+    return unit.dynamicUser ? ROOT : { code: 217, what: "determine user credentials", why: "No such process" };
   if (accounts.allRoot || (unit.group === "" && unit.groups.length === 0)) return user;
   const ids = [unit.group || String(user.gid), ...unit.groups].map((name) => accounts.id("group", name));
-  if (!ids.every((id) => id !== undefined)) return { code: 216, what: "determine group credentials", why: "No such process" };
+  if (!ids.every((id) => id !== undefined))
+    return { code: 216, what: "determine group credentials", why: "No such process" };
   return { ...user, gid: ids[0]!, groups: [...new Set([...ids, ...user.groups.slice(1)])] };
 }
 

@@ -61,7 +61,8 @@ export class KubeClient {
     throw new ApiError(
       code,
       textAt(value, "reason"),
-      textAt(value, "message") || `an error on the server (${JSON.stringify(answer)}) has prevented the request from succeeding`,
+      textAt(value, "message") ||
+        `an error on the server (${JSON.stringify(answer)}) has prevented the request from succeeding`,
     );
   }
 
@@ -142,7 +143,11 @@ export class KubeClient {
     const { ca, cert, key } = this.access;
     const agent =
       this.agents.get(kind) ??
-      new HttpsAgent(ca, { keepAlive: true, secureContext: createSecureContext({ ca, ...(kind === "own" && { cert, key }) }) }, this.now);
+      new HttpsAgent(
+        ca,
+        { keepAlive: true, secureContext: createSecureContext({ ca, ...(kind === "own" && { cert, key }) }) },
+        this.now,
+      );
     this.agents.set(kind, agent);
     return agent;
   }

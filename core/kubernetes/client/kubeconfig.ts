@@ -32,32 +32,54 @@ export function readAccess(file: string, read: (path: string) => string): Access
   try {
     config = parse(written);
   } catch (error) {
-    throw new KubeconfigError(`error loading config file ${JSON.stringify(file)}: yaml: ${(error as Error).message.split("\n")[0]!}`, { cause: error });
+    throw new KubeconfigError(
+      `error loading config file ${JSON.stringify(file)}: yaml: ${(error as Error).message.split("\n")[0]!}`,
+      { cause: error },
+    );
   }
-  const entry = (list: string, name: string): unknown => listAt(config, list).find((one) => textAt(one, "name") === name);
+  const entry = (list: string, name: string): unknown =>
+    listAt(config, list).find((one) => textAt(one, "name") === name);
   const current = textAt(config, "current-context");
   const context = at(entry("contexts", current), "context");
-  if (current !== "" && context === undefined) throw new KubeconfigError(`invalid configuration: context was not found for specified context: ${current}`);
+  if (current !== "" && context === undefined)
+    throw new KubeconfigError(`invalid configuration: context was not found for specified context: ${current}`);
   const cluster = at(entry("clusters", textAt(context, "cluster")), "cluster");
   const user = at(entry("users", textAt(context, "user")), "user");
   const server = textAt(cluster, "server").replace(/\/+$/, "");
-  if (server === "") throw new KubeconfigError("invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable");
-  if (!URL.canParse(server)) throw new KubeconfigError(`host must be a URL or a host:port pair: ${JSON.stringify(server)}`);
+  if (server === "")
+    throw new KubeconfigError(
+      "invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable",
+    );
+  if (!URL.canParse(server))
+    throw new KubeconfigError(`host must be a URL or a host:port pair: ${JSON.stringify(server)}`);
   const unreadable: string[] = [];
   const material = (from: unknown, name: string, owner: "user" | "cluster"): string => {
     const path = textAt(from, name);
-    if (path === "" || textAt(from, `${name}-data`) !== "") return Buffer.from(textAt(from, `${name}-data`), "base64").toString();
+    if (path === "" || textAt(from, `${name}-data`) !== "")
+      return Buffer.from(textAt(from, `${name}-data`), "base64").toString();
     try {
       return read(posix.resolve(posix.dirname(file), path));
     } catch (error) {
       const what = name === "client-certificate" ? "client-cert" : name;
-      unreadable.push(`unable to read ${what} ${path} for ${textAt(context, owner)} due to open ${path}: ${goError(error)}`);
+      unreadable.push(
+        `unable to read ${what} ${path} for ${textAt(context, owner)} due to open ${path}: ${goError(error)}`,
+      );
       return "";
     }
   };
-  const parts = { cert: material(user, "client-certificate", "user"), key: material(user, "client-key", "user"), token: textAt(user, "token") };
-  const trust = at(cluster, "insecure-skip-tls-verify") === true ? {} : { ca: material(cluster, "certificate-authority", "cluster") };
-  if (unreadable.length > 0) throw new KubeconfigError(`invalid configuration: ${unreadable.length === 1 ? unreadable[0]! : `[${unreadable.join(", ")}]`}`);
+  const parts = {
+    cert: material(user, "client-certificate", "user"),
+    key: material(user, "client-key", "user"),
+    token: textAt(user, "token"),
+  };
+  const trust =
+    at(cluster, "insecure-skip-tls-verify") === true
+      ? {}
+      : { ca: material(cluster, "certificate-authority", "cluster") };
+  if (unreadable.length > 0)
+    throw new KubeconfigError(
+      `invalid configuration: ${unreadable.length === 1 ? unreadable[0]! : `[${unreadable.join(", ")}]`}`,
+    );
   return { server, ...trust, ...Object.fromEntries(Object.entries(parts).filter(([, value]) => value !== "")) };
 }
 

@@ -15,11 +15,15 @@ export async function fillAccountSecrets(cluster: Cluster, key: KeyObject, rootC
   for (const secret of cluster.all("secrets").filter((one) => one["type"] === "kubernetes.io/service-account-token")) {
     const { namespace = "", name = "", annotations = {} } = secret.metadata;
     const account = cluster.get("serviceaccounts", namespace, annotations[ACCOUNT] ?? "");
-    if (ACCOUNT_UID in annotations && annotations[ACCOUNT_UID] !== account?.metadata.uid) await cluster.remove("", "secrets", secret, NAME);
+    if (ACCOUNT_UID in annotations && annotations[ACCOUNT_UID] !== account?.metadata.uid)
+      await cluster.remove("", "secrets", secret, NAME);
     else if (account !== undefined && at(secret, "data.token") === undefined)
       await cluster.change("", "secrets", secret, "", NAME, (found): KubeObject => ({
         ...found,
-        metadata: { ...found.metadata, annotations: { ...found.metadata.annotations, [ACCOUNT_UID]: account.metadata.uid! } },
+        metadata: {
+          ...found.metadata,
+          annotations: { ...found.metadata.annotations, [ACCOUNT_UID]: account.metadata.uid! },
+        },
         data: {
           ...(found["data"] as JsonMap | undefined),
           ...(rootCa !== "" && { "ca.crt": base64(rootCa) }),

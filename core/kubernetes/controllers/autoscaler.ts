@@ -16,8 +16,14 @@ interface Condition extends JsonMap {
   readonly message: string;
 }
 
-const scaling = (status: Condition["status"], reason: string, message: string): Condition => ({ type: "AbleToScale", status, reason, message });
-const unscaled = (why: string): Condition => scaling("False", "FailedGetScale", `the HPA controller was unable to get the target's current scale: ${why}`);
+const scaling = (status: Condition["status"], reason: string, message: string): Condition => ({
+  type: "AbleToScale",
+  status,
+  reason,
+  message,
+});
+const unscaled = (why: string): Condition =>
+  scaling("False", "FailedGetScale", `the HPA controller was unable to get the target's current scale: ${why}`);
 
 interface Target {
   readonly group: string;
@@ -28,14 +34,20 @@ interface Target {
 /** @returns the object whose replicas are changed, or why there is none */
 async function targetOf(cluster: Cluster, scaler: KubeObject): Promise<Target | string> {
   const reference = at(scaler, "spec.scaleTargetRef");
-  const [apiVersion, kind, name] = [textAt(reference, "apiVersion") || "v1", textAt(reference, "kind"), textAt(reference, "name")];
+  const [apiVersion, kind, name] = [
+    textAt(reference, "apiVersion") || "v1",
+    textAt(reference, "kind"),
+    textAt(reference, "name"),
+  ];
   const type = await cluster.door.byKind(apiVersion, kind);
   const group = apiVersion.includes("/") ? apiVersion.split("/")[0]! : "";
   if (type === undefined) return `no matches for kind "${kind}" in group "${group}"`;
   if (!type.scales) return "the server could not find the requested resource";
   const { plural } = type;
   const [object] = await cluster.door.list(group, plural, scaler.metadata.namespace!, { "metadata.name": name });
-  return object === undefined ? `${plural}/scale${group === "" ? "" : `.${group}`} "${name}" not found` : { group, plural, object };
+  return object === undefined
+    ? `${plural}/scale${group === "" ? "" : `.${group}`} "${name}" not found`
+    : { group, plural, object };
 }
 
 /** Why the first metric has no value. */
@@ -63,7 +75,8 @@ function noMetric(scaler: KubeObject): { readonly reason: string; readonly why: 
 }
 
 export async function syncAutoscalers(cluster: Cluster): Promise<void> {
-  for (const scaler of cluster.all("horizontalpodautoscalers")) if (scaler.metadata.deletionTimestamp === undefined) await syncOne(cluster, scaler);
+  for (const scaler of cluster.all("horizontalpodautoscalers"))
+    if (scaler.metadata.deletionTimestamp === undefined) await syncOne(cluster, scaler);
 }
 
 async function syncOne(cluster: Cluster, scaler: KubeObject): Promise<void> {
@@ -80,7 +93,10 @@ async function syncOne(cluster: Cluster, scaler: KubeObject): Promise<void> {
       ...found,
       spec: { ...(found["spec"] as JsonMap), replicas: wanted },
     }));
-    const why = replicas > most ? "Current number of replicas above Spec.MaxReplicas" : "Current number of replicas below Spec.MinReplicas";
+    const why =
+      replicas > most
+        ? "Current number of replicas above Spec.MaxReplicas"
+        : "Current number of replicas below Spec.MinReplicas";
     await cluster.tell(scaler, "Normal", "SuccessfulRescale", `New size: ${wanted}; reason: ${why}`, NAME);
     await write(cluster, scaler, { currentReplicas: replicas, desiredReplicas: wanted, lastScaleTime: cluster.now() }, [
       scaling("True", "SucceededRescale", `the HPA controller was able to update the target scale to ${wanted}`),
@@ -91,13 +107,25 @@ async function syncOne(cluster: Cluster, scaler: KubeObject): Promise<void> {
   if (replicas === 0) {
     await write(cluster, scaler, { currentReplicas: 0, desiredReplicas: 0 }, [
       able,
-      { type: "ScalingActive", status: "False", reason: "ScalingDisabled", message: "scaling is disabled since the replica count of the target is zero" },
+      {
+        type: "ScalingActive",
+        status: "False",
+        reason: "ScalingDisabled",
+        message: "scaling is disabled since the replica count of the target is zero",
+      },
     ]);
     return;
   }
   const { reason, why, what } = noMetric(scaler);
-  const active: Condition = { type: "ScalingActive", status: "False", reason, message: `the HPA was unable to compute the replica count: ${why}` };
-  const told = listAt(scaler, "status.conditions").some((one) => at(one, "type") === active.type && at(one, "message") === active.message);
+  const active: Condition = {
+    type: "ScalingActive",
+    status: "False",
+    reason,
+    message: `the HPA was unable to compute the replica count: ${why}`,
+  };
+  const told = listAt(scaler, "status.conditions").some(
+    (one) => at(one, "type") === active.type && at(one, "message") === active.message,
+  );
   await write(cluster, scaler, { currentReplicas: replicas }, [able, active]);
   if (told) return;
   const count = listAt(scaler, "spec.metrics").length;
@@ -111,7 +139,12 @@ async function syncOne(cluster: Cluster, scaler: KubeObject): Promise<void> {
   );
 }
 
-async function write(cluster: Cluster, scaler: KubeObject, changed: JsonMap, conditions: readonly Condition[]): Promise<void> {
+async function write(
+  cluster: Cluster,
+  scaler: KubeObject,
+  changed: JsonMap,
+  conditions: readonly Condition[],
+): Promise<void> {
   const before = isMap(scaler["status"]) ? scaler["status"] : {};
   const now = cluster.now();
   const status = {
@@ -119,7 +152,14 @@ async function write(cluster: Cluster, scaler: KubeObject, changed: JsonMap, con
     currentMetrics: null,
     ...before,
     ...changed,
-    conditions: conditions.reduce<readonly unknown[]>((all, one) => withCondition(all, one, now), listAt(before, "conditions")),
+    conditions: conditions.reduce<readonly unknown[]>(
+      (all, one) => withCondition(all, one, now),
+      listAt(before, "conditions"),
+    ),
   };
-  if (!sameJson(before, status)) await cluster.change("autoscaling", "horizontalpodautoscalers", scaler, "status", NAME, (found) => ({ ...found, status }));
+  if (!sameJson(before, status))
+    await cluster.change("autoscaling", "horizontalpodautoscalers", scaler, "status", NAME, (found) => ({
+      ...found,
+      status,
+    }));
 }

@@ -15,13 +15,18 @@ const paths = (verbs: string, urls: string): JsonMap => ({ nonResourceURLs: word
 
 const READ = "get list watch";
 const WRITE = "create delete deletecollection patch update";
-const CORE = "configmaps endpoints persistentvolumeclaims persistentvolumeclaims/status pods services services/status serviceaccounts";
+const CORE =
+  "configmaps endpoints persistentvolumeclaims persistentvolumeclaims/status pods services services/status serviceaccounts";
 const APPS =
   "controllerrevisions daemonsets daemonsets/status deployments deployments/scale deployments/status replicasets replicasets/scale replicasets/status statefulsets statefulsets/scale statefulsets/status";
 const BATCH = "cronjobs cronjobs/status jobs jobs/status";
 const SEEN: readonly JsonMap[] = [
   rule(READ, "core", CORE),
-  rule(READ, "core", "bindings events limitranges namespaces/status pods/log pods/status resourcequotas resourcequotas/status"),
+  rule(
+    READ,
+    "core",
+    "bindings events limitranges namespaces/status pods/log pods/status resourcequotas resourcequotas/status",
+  ),
   rule(READ, "core", "namespaces"),
   rule(READ, "discovery.k8s.io", "endpointslices"),
   rule(READ, "apps", APPS),
@@ -37,7 +42,11 @@ const CHANGED: readonly JsonMap[] = [
   rule("create", "core", "pods/eviction"),
   rule(WRITE, "core", "configmaps events persistentvolumeclaims secrets serviceaccounts services"),
   rule("create", "core", "serviceaccounts/token"),
-  rule(WRITE, "apps", "daemonsets deployments deployments/rollback deployments/scale replicasets replicasets/scale statefulsets statefulsets/scale"),
+  rule(
+    WRITE,
+    "apps",
+    "daemonsets deployments deployments/rollback deployments/scale replicasets replicasets/scale statefulsets statefulsets/scale",
+  ),
   rule(WRITE, "autoscaling", "horizontalpodautoscalers"),
   rule(WRITE, "batch", "cronjobs jobs"),
   rule(WRITE, "policy", "poddisruptionbudgets"),
@@ -86,9 +95,18 @@ const CONTROLLERS: Readonly<Record<string, readonly JsonMap[]>> = {
   "cronjob-controller": [...tends("batch", "cronjobs"), rule(ALL_OF, "batch", "jobs")],
   "daemon-set-controller": [...tends("apps", "daemonsets"), PODS, rule(ALL_OF, "apps", "controllerrevisions")],
   "deployment-controller": [...tends("apps", "deployments"), rule(ALL_OF, "apps", "replicasets")],
-  "disruption-controller": [rule(READ, "policy", "poddisruptionbudgets"), rule("update", "policy", "poddisruptionbudgets/status")],
-  "endpoint-controller": [rule(READ, "core", "pods services"), rule(`create delete ${READ} update`, "core", "endpoints")],
-  "endpointslice-controller": [rule(READ, "core", "nodes pods services"), rule(`create delete ${READ} update`, "discovery.k8s.io", "endpointslices")],
+  "disruption-controller": [
+    rule(READ, "policy", "poddisruptionbudgets"),
+    rule("update", "policy", "poddisruptionbudgets/status"),
+  ],
+  "endpoint-controller": [
+    rule(READ, "core", "pods services"),
+    rule(`create delete ${READ} update`, "core", "endpoints"),
+  ],
+  "endpointslice-controller": [
+    rule(READ, "core", "nodes pods services"),
+    rule(`create delete ${READ} update`, "discovery.k8s.io", "endpointslices"),
+  ],
   "generic-garbage-collector": [rule(`delete ${READ} patch update`, "*", "*")],
   "horizontal-pod-autoscaler": [
     rule(READ, "autoscaling", "horizontalpodautoscalers"),
@@ -96,7 +114,10 @@ const CONTROLLERS: Readonly<Record<string, readonly JsonMap[]>> = {
     rule("get update", "*", "*/scale"),
   ],
   "job-controller": [...tends("batch", "jobs"), PODS],
-  "namespace-controller": [rule("update", "core", "namespaces/finalize namespaces/status"), rule(`delete deletecollection ${READ}`, "*", "*")],
+  "namespace-controller": [
+    rule("update", "core", "namespaces/finalize namespaces/status"),
+    rule(`delete deletecollection ${READ}`, "*", "*"),
+  ],
   "node-controller": [
     rule(`delete ${READ} patch update`, "core", "nodes"),
     rule("patch update", "core", "nodes/status pods/status"),
@@ -123,7 +144,9 @@ const CONTROLLERS: Readonly<Record<string, readonly JsonMap[]>> = {
 };
 
 const ofControllers = <T>(make: (name: string, rules: readonly JsonMap[]) => T): Record<string, T> =>
-  Object.fromEntries(Object.entries(CONTROLLERS).map(([name, rules]) => [`system:controller:${name}`, make(name, rules)]));
+  Object.fromEntries(
+    Object.entries(CONTROLLERS).map(([name, rules]) => [`system:controller:${name}`, make(name, rules)]),
+  );
 
 /** Cluster roles by name. */
 export const CLUSTER_ROLES: Readonly<Record<string, readonly JsonMap[]>> = {
@@ -140,18 +163,31 @@ export const CLUSTER_ROLES: Readonly<Record<string, readonly JsonMap[]>> = {
     rule("create", "authorization.k8s.io", "selfsubjectaccessreviews selfsubjectrulesreviews"),
     rule("create", "authentication.k8s.io", "selfsubjectreviews"),
   ],
-  "system:discovery": [paths("get", "/api /api/* /apis /apis/* /healthz /livez /openapi /openapi/* /readyz /version /version/")],
+  "system:discovery": [
+    paths("get", "/api /api/* /apis /apis/* /healthz /livez /openapi /openapi/* /readyz /version /version/"),
+  ],
   "system:public-info-viewer": [paths("get", HEALTH)],
   "system:monitoring": [paths("get", "/healthz /healthz/* /livez /livez/* /metrics /metrics/slis /readyz /readyz/*")],
-  "system:auth-delegator": [rule("create", "authentication.k8s.io", "tokenreviews"), rule("create", "authorization.k8s.io", "subjectaccessreviews")],
+  "system:auth-delegator": [
+    rule("create", "authentication.k8s.io", "tokenreviews"),
+    rule("create", "authorization.k8s.io", "subjectaccessreviews"),
+  ],
   "system:service-account-issuer-discovery": [
-    paths("get", "/.well-known/openid-configuration /.well-known/openid-configuration/ /openid/v1/jwks /openid/v1/jwks/"),
+    paths(
+      "get",
+      "/.well-known/openid-configuration /.well-known/openid-configuration/ /openid/v1/jwks /openid/v1/jwks/",
+    ),
   ],
   "system:node": NODE_RULES,
   "system:node-bootstrapper": [rule(`create ${READ}`, "certificates.k8s.io", CSR)],
   [`system:certificates.k8s.io:${CSR}:nodeclient`]: [rule("create", "certificates.k8s.io", `${CSR}/nodeclient`)],
-  [`system:certificates.k8s.io:${CSR}:selfnodeclient`]: [rule("create", "certificates.k8s.io", `${CSR}/selfnodeclient`)],
-  "system:volume-scheduler": [rule(`${READ} patch update`, "core", "persistentvolumeclaims persistentvolumes"), rule(READ, "storage.k8s.io", "storageclasses")],
+  [`system:certificates.k8s.io:${CSR}:selfnodeclient`]: [
+    rule("create", "certificates.k8s.io", `${CSR}/selfnodeclient`),
+  ],
+  "system:volume-scheduler": [
+    rule(`${READ} patch update`, "core", "persistentvolumeclaims persistentvolumes"),
+    rule(READ, "storage.k8s.io", "storageclasses"),
+  ],
   ...ofControllers((_, rules) => [...rules, EVENTS]),
   "system:node-proxier": [
     rule("list watch", "core", "endpoints services"),
@@ -199,9 +235,18 @@ const account = (name: string): JsonMap => ({ kind: "ServiceAccount", name, name
 /** Roles of single namespaces, each with a binding of its name. */
 export const ROLES = [
   ["kube-system", "bootstrap-signer", rule(READ, "core", "secrets")] as const,
-  ["kube-public", "bootstrap-signer", { ...rule("update", "core", "configmaps"), resourceNames: ["cluster-info"] }] as const,
+  [
+    "kube-public",
+    "bootstrap-signer",
+    { ...rule("update", "core", "configmaps"), resourceNames: ["cluster-info"] },
+  ] as const,
   ["kube-system", "token-cleaner", rule(`delete ${READ}`, "core", "secrets")] as const,
-].map(([namespace, name, one]) => ({ namespace, name: `system:controller:${name}`, rules: [one], subject: account(name) }));
+].map(([namespace, name, one]) => ({
+  namespace,
+  name: `system:controller:${name}`,
+  rules: [one],
+  subject: account(name),
+}));
 
 /** Bindings of cluster roles of the same name. */
 export const CLUSTER_BINDINGS: Readonly<Record<string, readonly JsonMap[]>> = {

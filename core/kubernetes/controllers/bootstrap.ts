@@ -28,7 +28,9 @@ export async function bootstrap(cluster: Cluster, own: ApiAddress): Promise<void
     if ((await cluster.read("", "namespaces", "", name, NAME)) === undefined)
       await cluster.create("", "namespaces", { apiVersion: "v1", kind: "Namespace", metadata: { name } }, NAME);
   await bootstrapRoles(cluster, own.updatesRoles);
-  const classes = new Set((await cluster.door.list("scheduling.k8s.io", "priorityclasses", "")).map(({ metadata }) => metadata.name));
+  const classes = new Set(
+    (await cluster.door.list("scheduling.k8s.io", "priorityclasses", "")).map(({ metadata }) => metadata.name),
+  );
   for (const [name, facts] of Object.entries(SYSTEM_CLASSES))
     if (!classes.has(name))
       await cluster.create(
@@ -52,8 +54,18 @@ export async function ensureKubernetesService(cluster: Cluster, own: ApiAddress)
       {
         apiVersion: "v1",
         kind: "Service",
-        metadata: { name: "kubernetes", namespace: "default", labels: { component: "apiserver", provider: "kubernetes" } },
-        spec: { type: "ClusterIP", clusterIP: own.serviceAddress, ports, sessionAffinity: "None", ipFamilyPolicy: "SingleStack" },
+        metadata: {
+          name: "kubernetes",
+          namespace: "default",
+          labels: { component: "apiserver", provider: "kubernetes" },
+        },
+        spec: {
+          type: "ClusterIP",
+          clusterIP: own.serviceAddress,
+          ports,
+          sessionAffinity: "None",
+          ipFamilyPolicy: "SingleStack",
+        },
       },
       NAME,
     );
@@ -61,7 +73,11 @@ export async function ensureKubernetesService(cluster: Cluster, own: ApiAddress)
 }
 
 /** Whether the rules grant all that `wanted` does, however they are grouped. */
-function covers(rules: readonly unknown[], wanted: unknown, fields = ["verbs", "apiGroups", "resources", "nonResourceURLs", "resourceNames"]): boolean {
+function covers(
+  rules: readonly unknown[],
+  wanted: unknown,
+  fields = ["verbs", "apiGroups", "resources", "nonResourceURLs", "resourceNames"],
+): boolean {
   const [field, ...rest] = fields;
   if (field === undefined) return rules.length > 0;
   const values = listAt(wanted, field);
@@ -81,21 +97,36 @@ function covers(rules: readonly unknown[], wanted: unknown, fields = ["verbs", "
 
 /** A role that is there gets the rules that it lacks, unless its annotation forbids that: an earlier release may have made it. */
 async function bootstrapRoles(cluster: Cluster, updates: boolean): Promise<void> {
-  const reconcile = async (kind: string, wanted: readonly (readonly [place: string, body: JsonMap])[]): Promise<void> => {
+  const reconcile = async (
+    kind: string,
+    wanted: readonly (readonly [place: string, body: JsonMap])[],
+  ): Promise<void> => {
     const plural = `${kind.toLowerCase()}s`;
     const known = await cluster.door.list(GROUP, plural, "");
     const one = async ([place, body]: (typeof wanted)[number]): Promise<unknown> => {
       const [name, namespace] = place.split("/").reverse();
       const found = known.find(({ metadata }) => metadata.name === name && metadata.namespace === namespace);
-      const metadata = { name, ...(namespace !== undefined && { namespace }), labels: LABELS, annotations: ANNOTATIONS };
-      if (found === undefined) return cluster.create(GROUP, plural, { apiVersion: VERSION, kind, metadata, ...body }, NAME);
+      const metadata = {
+        name,
+        ...(namespace !== undefined && { namespace }),
+        labels: LABELS,
+        annotations: ANNOTATIONS,
+      };
+      if (found === undefined)
+        return cluster.create(GROUP, plural, { apiVersion: VERSION, kind, metadata, ...body }, NAME);
       const lacking = listAt(body, "rules").filter((rule) => !covers(listAt(found, "rules"), rule));
       if (!updates || lacking.length === 0 || found.metadata.annotations?.[AUTOUPDATE] === "false") return undefined;
-      return cluster.change(GROUP, plural, found, "", NAME, (now) => ({ ...now, rules: [...listAt(now, "rules"), ...lacking] }));
+      return cluster.change(GROUP, plural, found, "", NAME, (now) => ({
+        ...now,
+        rules: [...listAt(now, "rules"), ...lacking],
+      }));
     };
     await Promise.all(wanted.map(one));
   };
-  const binding = (kind: string, name: string, subjects: unknown): JsonMap => ({ roleRef: { apiGroup: GROUP, kind, name }, subjects });
+  const binding = (kind: string, name: string, subjects: unknown): JsonMap => ({
+    roleRef: { apiGroup: GROUP, kind, name },
+    subjects,
+  });
   await reconcile(
     "ClusterRole",
     Object.entries(CLUSTER_ROLES).map(([name, rules]) => [name, { rules }]),
@@ -122,5 +153,6 @@ async function tellAuthentication(cluster: Cluster, given: Readonly<Record<strin
   const object: JsonMap = { apiVersion: "v1", kind: "ConfigMap", metadata, data };
   const found = await cluster.read("", "configmaps", metadata.namespace, metadata.name, NAME);
   if (found === undefined) await cluster.create("", "configmaps", object, NAME);
-  else if (JSON.stringify(found["data"]) !== JSON.stringify(data)) await cluster.change("", "configmaps", found, "", NAME, (current) => ({ ...current, data }));
+  else if (JSON.stringify(found["data"]) !== JSON.stringify(data))
+    await cluster.change("", "configmaps", found, "", NAME, (current) => ({ ...current, data }));
 }

@@ -28,17 +28,28 @@ const BACKDATE_MS = 300_000;
 const isOpen = (request: KubeObject): boolean => listAt(request, "status.conditions").length === 0;
 
 export async function approveRequests(cluster: Cluster): Promise<void> {
-  for (const request of cluster.all(PLURAL).filter((one) => isOpen(one) && textAt(one, "spec.signerName") === KUBELET_CLIENT)) {
+  for (const request of cluster
+    .all(PLURAL)
+    .filter((one) => isOpen(one) && textAt(one, "spec.signerName") === KUBELET_CLIENT)) {
     const { name, organizations } = subjectOf(requestIn(request).subject);
     if (!name.startsWith("system:node:") || organizations.join() !== "system:nodes") continue;
     const user = textAt(request, "spec.username");
-    const resourceAttributes = { group: GROUP, resource: PLURAL, subresource: user === name ? "selfnodeclient" : "nodeclient", verb: "create" };
+    const resourceAttributes = {
+      group: GROUP,
+      resource: PLURAL,
+      subresource: user === name ? "selfnodeclient" : "nodeclient",
+      verb: "create",
+    };
     const review = {
       apiVersion: "authorization.k8s.io/v1",
       kind: "SubjectAccessReview",
       spec: { user, groups: at(request, "spec.groups"), resourceAttributes },
     };
-    if (at(await cluster.door.create("authorization.k8s.io", "subjectaccessreviews", review, NAME), "status.allowed") !== true) continue;
+    if (
+      at(await cluster.door.create("authorization.k8s.io", "subjectaccessreviews", review, NAME), "status.allowed") !==
+      true
+    )
+      continue;
     const message = `Auto approving ${user === name ? "self " : ""}kubelet client certificate after SubjectAccessReview.`;
     await cluster.change(GROUP, PLURAL, request, "approval", NAME, (found) =>
       withStatusCondition(found, { type: "Approved", status: "True", reason: "AutoApproved", message }, cluster.now()),
@@ -50,7 +61,14 @@ export async function signRequests(cluster: Cluster, { authority, durationMs }: 
   for (const request of cluster.all(PLURAL)) {
     const use = SIGNERS[textAt(request, "spec.signerName")];
     const has = (type: string): boolean => conditionOf(request, type) !== undefined;
-    if (use === undefined || !has("Approved") || has("Denied") || has("Failed") || textAt(request, "status.certificate") !== "") continue;
+    if (
+      use === undefined ||
+      !has("Approved") ||
+      has("Denied") ||
+      has("Failed") ||
+      textAt(request, "status.certificate") !== ""
+    )
+      continue;
     const usages = listAt(request, "spec.usages").map(String);
     const odd = usages.find((one) => ![`${use} auth`, "digital signature", "key encipherment"].includes(one));
     const message =
@@ -61,9 +79,20 @@ export async function signRequests(cluster: Cluster, { authority, durationMs }: 
           : `missing required usage for ${use} certificate: ${use} auth`;
     const span = Math.min(durationMs, numberAt(request, "spec.expirationSeconds", Infinity) * 1000);
     await cluster.change(GROUP, PLURAL, request, "status", NAME, (found) => {
-      if (message !== "") return withStatusCondition(found, { type: "Failed", status: "True", reason: "SignerValidationFailure", message }, cluster.now());
-      const certificate = authority.sign(requestIn(found), use, { notBefore: new Date(now - BACKDATE_MS), notAfter: new Date(now + span) });
-      return { ...found, status: { ...(found["status"] as JsonMap), certificate: Buffer.from(certificate).toString("base64") } };
+      if (message !== "")
+        return withStatusCondition(
+          found,
+          { type: "Failed", status: "True", reason: "SignerValidationFailure", message },
+          cluster.now(),
+        );
+      const certificate = authority.sign(requestIn(found), use, {
+        notBefore: new Date(now - BACKDATE_MS),
+        notAfter: new Date(now + span),
+      });
+      return {
+        ...found,
+        status: { ...(found["status"] as JsonMap), certificate: Buffer.from(certificate).toString("base64") },
+      };
     });
   }
 }

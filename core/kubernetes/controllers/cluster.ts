@@ -91,7 +91,9 @@ export class Cluster {
 
   constructor(private readonly options: ClusterOptions) {
     ({ door: this.door, clock: this.clock } = options);
-    this.mirrors = new Map(Object.entries(options.mirrored).map(([plural, fields]) => [plural, new WatchedMirror(groupOf(plural), fields)]));
+    this.mirrors = new Map(
+      Object.entries(options.mirrored).map(([plural, fields]) => [plural, new WatchedMirror(groupOf(plural), fields)]),
+    );
   }
 
   start(): void {
@@ -157,12 +159,19 @@ export class Cluster {
   /** Of any resource: from its mirror where that shows all of it, else as the API server lists it. @param namespace "": all */
   async list(group: string, plural: string, namespace: string): Promise<readonly KubeObject[]> {
     const mirror = this.mirrors.get(plural);
-    if (mirror?.group !== group || !mirror.live || Object.keys(mirror.fields).length > 0) return this.door.list(group, plural, namespace);
+    if (mirror?.group !== group || !mirror.live || Object.keys(mirror.fields).length > 0)
+      return this.door.list(group, plural, namespace);
     return namespace === "" ? mirror.all() : mirror.labelled(namespace, {});
   }
 
   /** Of what is not mirrored. @returns undefined where there is none */
-  read(group: string, plural: string, namespace: string, name: string, manager: string): Promise<KubeObject | undefined> {
+  read(
+    group: string,
+    plural: string,
+    namespace: string,
+    name: string,
+    manager: string,
+  ): Promise<KubeObject | undefined> {
     return unless(["NotFound"], this.door.get(group, plural, namespace, name, manager));
   }
 
@@ -172,22 +181,36 @@ export class Cluster {
 
   /** Waits until the mirrors show what was written, or a while. */
   async settle(): Promise<void> {
-    const behind = (): boolean => [...this.mirrors.values()].some(({ live, revision, written }) => live && revision < written);
+    const behind = (): boolean =>
+      [...this.mirrors.values()].some(({ live, revision, written }) => live && revision < written);
     const until = this.clock.monotonic() + SETTLE_MS;
     while (behind() && !this.closed && this.clock.monotonic() < until) await this.pause(until - this.clock.monotonic());
   }
 
   /** @returns undefined where it is there already, or is refused, which its owner is told */
-  async create(group: string, plural: string, object: JsonMap, manager: string, onRefusal?: (message: string) => void): Promise<KubeObject | undefined> {
+  async create(
+    group: string,
+    plural: string,
+    object: JsonMap,
+    manager: string,
+    onRefusal?: (message: string) => void,
+  ): Promise<KubeObject | undefined> {
     try {
-      return this.wrote(plural, await unless(["AlreadyExists", "NotFound"], this.door.create(group, plural, object, manager)));
+      return this.wrote(
+        plural,
+        await unless(["AlreadyExists", "NotFound"], this.door.create(group, plural, object, manager)),
+      );
     } catch (error) {
       const { ownerReferences: [owner] = [], namespace = "" } = object["metadata"] as KubeObject["metadata"];
       const isHeard = owner !== undefined || onRefusal !== undefined;
       if (!(error instanceof ApiError) || (error.reason !== "Forbidden" && !(isHeard && isRefusal(error)))) throw error;
       onRefusal?.(error.message);
       if (owner === undefined) return undefined;
-      const about = { apiVersion: owner.apiVersion, kind: owner.kind, metadata: { name: owner.name, uid: owner.uid, namespace } };
+      const about = {
+        apiVersion: owner.apiVersion,
+        kind: owner.kind,
+        metadata: { name: owner.name, uid: owner.uid, namespace },
+      };
       await this.tellRefusal(about, `Error creating: ${error.message}`, manager);
       return undefined;
     }
@@ -202,17 +225,44 @@ export class Cluster {
     await this.tell(about, "Warning", "FailedCreate", message, component);
   }
 
-  async change(group: string, plural: string, object: KubeObject, subresource: string, manager: string, make: Modify): Promise<KubeObject | undefined> {
-    return this.wrote(plural, await unless(["NotFound", "Conflict"], this.door.change(group, plural, object, subresource, manager, make)));
+  async change(
+    group: string,
+    plural: string,
+    object: KubeObject,
+    subresource: string,
+    manager: string,
+    make: Modify,
+  ): Promise<KubeObject | undefined> {
+    return this.wrote(
+      plural,
+      await unless(["NotFound", "Conflict"], this.door.change(group, plural, object, subresource, manager, make)),
+    );
   }
 
-  async remove(group: string, plural: string, object: KubeObject, manager: string, options: Partial<DeleteOptions> = {}): Promise<void> {
-    const how: DeleteOptions = { ...PLAIN_DELETE, propagation: "Background", uid: object.metadata.uid ?? "", ...options };
+  async remove(
+    group: string,
+    plural: string,
+    object: KubeObject,
+    manager: string,
+    options: Partial<DeleteOptions> = {},
+  ): Promise<void> {
+    const how: DeleteOptions = {
+      ...PLAIN_DELETE,
+      propagation: "Background",
+      uid: object.metadata.uid ?? "",
+      ...options,
+    };
     this.wrote(plural, await unless(["NotFound", "Conflict"], this.door.remove(group, plural, object, manager, how)));
   }
 
   /** An Event about an object, as its component would record it. */
-  async tell(about: KubeObject, type: "Normal" | "Warning", reason: string, message: string, component: string): Promise<void> {
+  async tell(
+    about: KubeObject,
+    type: "Normal" | "Warning",
+    reason: string,
+    message: string,
+    component: string,
+  ): Promise<void> {
     const { namespace = "", name = "", uid = "", resourceVersion = "" } = about.metadata;
     const suffix = `${Math.floor(this.clock.now()).toString(16)}${Math.floor(this.options.draw() * 65536)
       .toString(16)
@@ -238,7 +288,8 @@ export class Cluster {
 
   private wrote(plural: string, object: KubeObject | undefined): KubeObject | undefined {
     const mirror = this.mirrors.get(plural);
-    const shown = mirror !== undefined && Object.entries(mirror.fields).every(([path, value]) => textAt(object, path) === value);
+    const shown =
+      mirror !== undefined && Object.entries(mirror.fields).every(([path, value]) => textAt(object, path) === value);
     if (shown) mirror.written = Math.max(mirror.written, Number(textAt(object, "metadata.resourceVersion")));
     return object;
   }

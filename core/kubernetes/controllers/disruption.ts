@@ -27,15 +27,26 @@ function scaledOwner(cluster: Cluster, object: KubeObject): KubeObject | undefin
 }
 
 /** @returns how many pods there are to be, and how many of them must be healthy; or why nobody can tell */
-function demandOf(cluster: Cluster, budget: KubeObject, pods: readonly KubeObject[]): { readonly expected: number; readonly desired: number } | string {
+function demandOf(
+  cluster: Cluster,
+  budget: KubeObject,
+  pods: readonly KubeObject[],
+): { readonly expected: number; readonly desired: number } | string {
   const [least, missing] = [at(budget, "spec.minAvailable"), at(budget, "spec.maxUnavailable")];
   if (least === undefined && missing === undefined) return { expected: 0, desired: 0 };
   if (typeof least === "number") return { expected: pods.length, desired: least };
   const managed = pods.filter((pod) => controllerOf(pod) !== undefined);
   const unscaled = managed.find((pod) => scaledOwner(cluster, pod) === undefined);
   if (unscaled !== undefined) return `found no controllers for pod ${JSON.stringify(unscaled.metadata.name)}`;
-  const expected = [...new Set(managed.map((pod) => scaledOwner(cluster, pod)))].reduce((sum, owner) => sum + numberAt(owner, "spec.replicas", 0), 0);
-  return { expected, desired: missing === undefined ? share(least, expected, true) : Math.max(0, expected - share(missing, expected, true)) };
+  const expected = [...new Set(managed.map((pod) => scaledOwner(cluster, pod)))].reduce(
+    (sum, owner) => sum + numberAt(owner, "spec.replicas", 0),
+    0,
+  );
+  return {
+    expected,
+    desired:
+      missing === undefined ? share(least, expected, true) : Math.max(0, expected - share(missing, expected, true)),
+  };
 }
 
 function observed(cluster: Cluster, budget: KubeObject): KubeObject {
@@ -49,7 +60,8 @@ function observed(cluster: Cluster, budget: KubeObject): KubeObject {
   }
   const staying = pods.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
   const granted = Object.entries((before["disruptedPods"] ?? {}) as Record<string, string>).filter(
-    ([name, since]) => staying.some(({ metadata }) => metadata.name === name) && cluster.clock.now() - Date.parse(since) < DELETION_MS,
+    ([name, since]) =>
+      staying.some(({ metadata }) => metadata.name === name) && cluster.clock.now() - Date.parse(since) < DELETION_MS,
   );
   const healthy = staying.filter((pod) => isReady(pod) && !granted.some(([name]) => name === pod.metadata.name)).length;
   const status = {
@@ -69,7 +81,8 @@ export async function syncBudgets(cluster: Cluster): Promise<void> {
     const next = observed(cluster, budget);
     if (sameJson(next["status"], budget["status"])) continue;
     // an eviction that was granted meanwhile is not in this count: it must not be handed out again
-    const unlessChanged = (found: KubeObject): KubeObject => (found.metadata.resourceVersion === budget.metadata.resourceVersion ? next : found);
+    const unlessChanged = (found: KubeObject): KubeObject =>
+      found.metadata.resourceVersion === budget.metadata.resourceVersion ? next : found;
     await cluster.change("policy", "poddisruptionbudgets", budget, "status", NAME, unlessChanged);
   }
 }

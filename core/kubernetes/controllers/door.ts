@@ -4,7 +4,9 @@ import type { DeleteOptions } from "../server/delete-options.ts";
 import type { JsonMap } from "../server/kube-object.ts";
 import type { Modify } from "../server/resource-store.ts";
 
-export type Kind = Pick<ResourceType, "group" | "version" | "plural" | "kind" | "namespaced"> & { readonly scales: boolean };
+export type Kind = Pick<ResourceType, "group" | "version" | "plural" | "kind" | "namespaced"> & {
+  readonly scales: boolean;
+};
 
 /** Only objects that have these values in these fields. */
 export type Fields = Readonly<Record<string, string>>;
@@ -29,6 +31,13 @@ export interface Door {
   watch(group: string, plural: string, fields: Fields, sink: DoorSink): () => void;
   create(group: string, plural: string, object: JsonMap, as: string): Promise<KubeObject>;
   /** @param object as it was last seen @param make is asked again where it has changed since */
-  change(group: string, plural: string, object: KubeObject, subresource: string, as: string, make: Modify): Promise<KubeObject>;
+  change(
+    group: string,
+    plural: string,
+    object: KubeObject,
+    subresource: string,
+    as: string,
+    make: Modify,
+  ): Promise<KubeObject>;
   remove(group: string, plural: string, object: KubeObject, as: string, options: DeleteOptions): Promise<KubeObject>;
 }

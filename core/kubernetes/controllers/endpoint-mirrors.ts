@@ -16,14 +16,26 @@ function contentOf(subset: unknown): { readonly endpoints: JsonMap[]; readonly p
       .filter(isMap)
       .map(({ ip, ...rest }) => ({ addresses: [ip], conditions: { ready }, ...rest }));
   const ports = listAt(subset, "ports").filter(isMap);
-  return { endpoints: [...told("addresses", true), ...told("notReadyAddresses", false)], ports: ports.map((port) => ({ name: "", ...port })) };
+  return {
+    endpoints: [...told("addresses", true), ...told("notReadyAddresses", false)],
+    ports: ports.map((port) => ({ name: "", ...port })),
+  };
 }
 
 function slicesOf(cluster: Cluster, endpoints: KubeObject): JsonMap[] {
   const { name = "", namespace = "", labels: own = {} } = endpoints.metadata;
   const service = cluster.get("services", namespace, name);
-  if (service === undefined || at(service, "spec.selector") !== undefined || own["endpointslice.kubernetes.io/skip-mirror"] === "true") return [];
-  const labels = { ...own, "endpointslice.kubernetes.io/managed-by": "endpointslicemirroring-controller.k8s.io", "kubernetes.io/service-name": name };
+  if (
+    service === undefined ||
+    at(service, "spec.selector") !== undefined ||
+    own["endpointslice.kubernetes.io/skip-mirror"] === "true"
+  )
+    return [];
+  const labels = {
+    ...own,
+    "endpointslice.kubernetes.io/managed-by": "endpointslicemirroring-controller.k8s.io",
+    "kubernetes.io/service-name": name,
+  };
   return listAt(endpoints, "subsets").map((subset) => {
     const content = contentOf(subset);
     return {
@@ -37,7 +49,8 @@ function slicesOf(cluster: Cluster, endpoints: KubeObject): JsonMap[] {
 }
 
 const isLike = (slice: KubeObject, wanted: JsonMap): boolean =>
-  sameJson(slice.metadata.labels, at(wanted, "metadata.labels")) && ["endpoints", "ports"].every((field) => sameJson(listAt(slice, field), wanted[field]));
+  sameJson(slice.metadata.labels, at(wanted, "metadata.labels")) &&
+  ["endpoints", "ports"].every((field) => sameJson(listAt(slice, field), wanted[field]));
 
 export async function mirrorEndpoints(cluster: Cluster): Promise<void> {
   for (const endpoints of cluster.all("endpoints")) {

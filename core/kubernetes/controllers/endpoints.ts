@@ -28,21 +28,31 @@ interface Behind {
 }
 
 function behind(service: KubeObject, selected: readonly KubeObject[]): Behind {
-  const chosen = selected.filter((pod) => !hasEnded(pod) && textAt(pod, "status.podIP") !== "").sort((a, b) => (a.metadata.name! < b.metadata.name! ? -1 : 1));
+  const chosen = selected
+    .filter((pod) => !hasEnded(pod) && textAt(pod, "status.podIP") !== "")
+    .sort((a, b) => (a.metadata.name! < b.metadata.name! ? -1 : 1));
   const ports = listAt(service, "spec.ports")
     .filter(isMap)
     .flatMap((port) => {
       const number = chosen[0] === undefined ? undefined : targetPort(chosen[0], port);
-      return number === undefined ? [] : [{ name: port["name"] ?? "", port: number, protocol: port["protocol"] ?? "TCP" }];
+      return number === undefined
+        ? []
+        : [{ name: port["name"] ?? "", port: number, protocol: port["protocol"] ?? "TCP" }];
     });
   return { service, pods: chosen, ports };
 }
 
-const referenceTo = ({ metadata: { namespace, name, uid } }: KubeObject): JsonMap => ({ kind: "Pod", namespace, name, uid });
+const referenceTo = ({ metadata: { namespace, name, uid } }: KubeObject): JsonMap => ({
+  kind: "Pod",
+  namespace,
+  name,
+  uid,
+});
 
 const isGoing = (pod: KubeObject): boolean => pod.metadata.deletionTimestamp !== undefined;
 const publishesAll = (service: KubeObject): boolean => at(service, "spec.publishNotReadyAddresses") === true;
-const isServed = (service: KubeObject, pod: KubeObject): boolean => publishesAll(service) || (isReady(pod) && !isGoing(pod));
+const isServed = (service: KubeObject, pod: KubeObject): boolean =>
+  publishesAll(service) || (isReady(pod) && !isGoing(pod));
 
 /** The pods of a stateful set have names of their own below their service's. */
 function hostnameOf(service: KubeObject, pod: KubeObject): JsonMap {
@@ -51,7 +61,10 @@ function hostnameOf(service: KubeObject, pod: KubeObject): JsonMap {
 }
 
 function labelsOf(service: KubeObject): Labels {
-  return { ...service.metadata.labels, ...(textAt(service, "spec.clusterIP") === "None" && { "service.kubernetes.io/headless": "" }) };
+  return {
+    ...service.metadata.labels,
+    ...(textAt(service, "spec.clusterIP") === "None" && { "service.kubernetes.io/headless": "" }),
+  };
 }
 
 function subsetsOf({ service, pods: all, ports }: Behind): JsonMap[] {
@@ -78,7 +91,11 @@ function subsetsOf({ service, pods: all, ports }: Behind): JsonMap[] {
 /** The same as clients of today read it (kubernetes pkg/controller/endpointslice): one slice, since nobody here has a hundred pods behind a service. */
 async function syncSlice(cluster: Cluster, { service, pods, ports }: Behind): Promise<void> {
   const { name = "", namespace = "" } = service.metadata;
-  const labels = { ...labelsOf(service), "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io", "kubernetes.io/service-name": name };
+  const labels = {
+    ...labelsOf(service),
+    "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io",
+    "kubernetes.io/service-name": name,
+  };
   const endpoints = pods.map((pod) => ({
     addresses: [textAt(pod, "status.podIP")],
     conditions: { ready: isServed(service, pod), serving: isReady(pod), terminating: isGoing(pod) },
@@ -95,7 +112,11 @@ async function syncSlice(cluster: Cluster, { service, pods, ports }: Behind): Pr
       { apiVersion: "discovery.k8s.io/v1", kind: "EndpointSlice", metadata, addressType: "IPv4", endpoints, ports },
       SLICES,
     );
-  } else if (!sameJson(listAt(known, "endpoints"), endpoints) || !sameJson(listAt(known, "ports"), ports) || !sameJson(known.metadata.labels, labels)) {
+  } else if (
+    !sameJson(listAt(known, "endpoints"), endpoints) ||
+    !sameJson(listAt(known, "ports"), ports) ||
+    !sameJson(known.metadata.labels, labels)
+  ) {
     await cluster.change("discovery.k8s.io", "endpointslices", known, "", SLICES, (found) => ({
       ...found,
       metadata: { ...found.metadata, labels },
@@ -116,16 +137,26 @@ export async function syncEndpoints(cluster: Cluster, served: Set<string>): Prom
     const known = cluster.get("endpoints", namespace, name);
     const labels = labelsOf(service);
     if (known === undefined)
-      await cluster.create("", "endpoints", { apiVersion: "v1", kind: "Endpoints", metadata: { name, namespace, labels }, subsets }, NAME);
+      await cluster.create(
+        "",
+        "endpoints",
+        { apiVersion: "v1", kind: "Endpoints", metadata: { name, namespace, labels }, subsets },
+        NAME,
+      );
     else if (!sameJson(listAt(known, "subsets"), subsets) || !sameJson(known.metadata.labels ?? {}, labels))
-      await cluster.change("", "endpoints", known, "", NAME, (current) => ({ ...current, metadata: { ...current.metadata, labels }, subsets }));
+      await cluster.change("", "endpoints", known, "", NAME, (current) => ({
+        ...current,
+        metadata: { ...current.metadata, labels },
+        subsets,
+      }));
     await syncSlice(cluster, found);
   }
   for (const endpoints of cluster.all("endpoints")) {
     const { name = "", namespace = "", uid = "", managedFields } = endpoints.metadata;
     if (namespace === "default" && name === "kubernetes") continue;
     if (cluster.get("services", namespace, name) !== undefined) served.add(uid);
-    else if (served.has(uid) || (managedFields?.some(({ manager }) => manager === NAME) ?? true)) await cluster.remove("", "endpoints", endpoints, NAME);
+    else if (served.has(uid) || (managedFields?.some(({ manager }) => manager === NAME) ?? true))
+      await cluster.remove("", "endpoints", endpoints, NAME);
   }
   const uids = new Set(cluster.all("endpoints").map(({ metadata }) => metadata.uid));
   for (const uid of served) if (!uids.has(uid)) served.delete(uid);

@@ -14,7 +14,13 @@ let maps: Resource;
 
 beforeEach(async () => {
   api = memoryApi(nodeClock);
-  cluster = new Cluster({ door: new InnerDoor(api), mirrored: MIRRORED, clock: nodeClock, draw: () => 0.5, log: () => undefined });
+  cluster = new Cluster({
+    door: new InnerDoor(api),
+    mirrored: MIRRORED,
+    clock: nodeClock,
+    draw: () => 0.5,
+    log: () => undefined,
+  });
   maps = api.named("", "configmaps")!;
   await api.named("", "namespaces")!.writes.create("", { metadata: { name: "default" } }, TESTER);
   const owner = await maps.writes.create("default", { metadata: { name: "a-owner" } }, TESTER);
@@ -23,10 +29,15 @@ beforeEach(async () => {
 });
 afterEach(() => cluster.close());
 
-async function left(propagation: "Background" | "Foreground" | "Orphan"): Promise<readonly (readonly [string | undefined, number])[]> {
+async function left(
+  propagation: "Background" | "Foreground" | "Orphan",
+): Promise<readonly (readonly [string | undefined, number])[]> {
   await maps.writes.delete("default", "a-owner", { ...PLAIN_DELETE, propagation });
   for (let round = 0; round < 3; round++) await collect(cluster);
-  return (await maps.reads.list("default", EVERYTHING)).items.map(({ metadata }) => [metadata.name, metadata.ownerReferences?.length ?? 0]);
+  return (await maps.reads.list("default", EVERYTHING)).items.map(({ metadata }) => [
+    metadata.name,
+    metadata.ownerReferences?.length ?? 0,
+  ]);
 }
 
 it("what belongs to something that is deleted goes after it", async () => {
@@ -43,15 +54,15 @@ it("what mirrors show is not listed again, and an owner of another namespace is 
   await api.named("", "namespaces")!.writes.create("", { metadata: { name: "other" } }, TESTER);
   const owner = await secrets.writes.create("default", { metadata: { name: "owner" } }, TESTER);
   const ownerReferences = [{ apiVersion: "v1", kind: "Secret", name: "owner", uid: owner.metadata.uid! }];
-  for (const namespace of ["default", "other"]) await secrets.writes.create(namespace, { metadata: { name: "owned", ownerReferences } }, TESTER);
+  for (const namespace of ["default", "other"])
+    await secrets.writes.create(namespace, { metadata: { name: "owned", ownerReferences } }, TESTER);
   cluster.start();
   await expect.poll(() => cluster.filled).toBe(true);
   const list = vi.spyOn(cluster.door, "list");
   await collect(cluster);
   expect(list.mock.calls.map(([, plural]) => plural)).toContain("configmaps");
   expect(list.mock.calls.map(([, plural]) => plural)).not.toContain("secrets");
-  expect((await secrets.reads.list("", EVERYTHING)).items.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`)).toEqual([
-    "default/owned",
-    "default/owner",
-  ]);
+  expect(
+    (await secrets.reads.list("", EVERYTHING)).items.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`),
+  ).toEqual(["default/owned", "default/owner"]);
 });

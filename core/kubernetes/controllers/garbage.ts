@@ -20,8 +20,10 @@ interface Found {
   readonly object: KubeObject;
 }
 
-const placeOf = (kind: string, { namespace = "", name, uid }: Pick<KubeObject["metadata"], "namespace" | "name" | "uid">): string =>
-  `${kind} ${namespace} ${name} ${uid}`;
+const placeOf = (
+  kind: string,
+  { namespace = "", name, uid }: Pick<KubeObject["metadata"], "namespace" | "name" | "uid">,
+): string => `${kind} ${namespace} ${name} ${uid}`;
 
 const waitsForDependents = (object: KubeObject | undefined): boolean =>
   object?.metadata.deletionTimestamp !== undefined && object.metadata.finalizers?.includes(FOREGROUND) === true;
@@ -31,12 +33,16 @@ export async function collect(cluster: Cluster): Promise<void> {
   const everything = new Map<string, Found>();
   for (const type of await cluster.door.stored()) {
     if (SKIPPED.has(typeName(type))) continue;
-    for (const object of await cluster.list(type.group, type.plural, "")) everything.set(placeOf(type.kind, object.metadata), { type, object });
+    for (const object of await cluster.list(type.group, type.plural, ""))
+      everything.set(placeOf(type.kind, object.metadata), { type, object });
   }
   const dependentsOf = (uid: string | undefined): Found[] =>
-    [...everything.values()].filter(({ object }) => object.metadata.ownerReferences?.some((owner) => owner.uid === uid) === true);
+    [...everything.values()].filter(
+      ({ object }) => object.metadata.ownerReferences?.some((owner) => owner.uid === uid) === true,
+    );
   const seen = (owner: OwnerReference, namespace: string): KubeObject | undefined =>
-    (everything.get(placeOf(owner.kind, { ...owner, namespace })) ?? everything.get(placeOf(owner.kind, owner)))?.object;
+    (everything.get(placeOf(owner.kind, { ...owner, namespace })) ?? everything.get(placeOf(owner.kind, owner)))
+      ?.object;
   // an owner that was not seen may be younger than the look at its kind: the API server is asked
   const asked = new Map<string, Promise<boolean>>();
   const exists = (owner: OwnerReference, namespace: string): Promise<boolean> => {
@@ -49,10 +55,14 @@ export async function collect(cluster: Cluster): Promise<void> {
     const { ownerReferences = [], namespace = "", deletionTimestamp, finalizers = [], uid } = object.metadata;
     if (waitsForDependents(object)) {
       const dependents = dependentsOf(uid);
-      const blocking = dependents.filter((one) => one.object.metadata.ownerReferences!.some((owner) => owner.uid === uid && owner.blockOwnerDeletion === true));
+      const blocking = dependents.filter((one) =>
+        one.object.metadata.ownerReferences!.some((owner) => owner.uid === uid && owner.blockOwnerDeletion === true),
+      );
       for (const { type: of, object: dependent } of dependents)
         if (dependent.metadata.deletionTimestamp === undefined)
-          await cluster.remove(of.group, of.plural, dependent, "garbage-collector-controller", { propagation: "Foreground" });
+          await cluster.remove(of.group, of.plural, dependent, "garbage-collector-controller", {
+            propagation: "Foreground",
+          });
       if (blocking.length === 0) await release(cluster, type, object, FOREGROUND);
       continue;
     }
@@ -63,7 +73,9 @@ export async function collect(cluster: Cluster): Promise<void> {
     }
     if (ownerReferences.length === 0 || deletionTimestamp !== undefined) continue;
     const there = await Promise.all(ownerReferences.map((owner) => exists(owner, namespace)));
-    const lost = ownerReferences.filter((owner, index) => there[index] !== true || waitsForDependents(seen(owner, namespace)));
+    const lost = ownerReferences.filter(
+      (owner, index) => there[index] !== true || waitsForDependents(seen(owner, namespace)),
+    );
     // who has another owner stays, and forgets those that are gone or wait for it
     if (lost.length > 0 && lost.length < ownerReferences.length)
       await disown(
@@ -86,7 +98,9 @@ async function removeIfStillOwned(cluster: Cluster, { type, object }: Found): Pr
 }
 
 async function disown(cluster: Cluster, { type, object }: Found, uids: readonly string[]): Promise<void> {
-  await cluster.change(type.group, type.plural, object, "", NAME, (now) => withOwners(now, (owners) => owners.filter(({ uid }) => !uids.includes(uid))));
+  await cluster.change(type.group, type.plural, object, "", NAME, (now) =>
+    withOwners(now, (owners) => owners.filter(({ uid }) => !uids.includes(uid))),
+  );
 }
 
 async function release(cluster: Cluster, type: Kind, object: KubeObject, finalizer: string): Promise<void> {
@@ -100,5 +114,8 @@ async function isThere(cluster: Cluster, owner: OwnerReference, namespace: strin
   const type = await cluster.door.byKind(owner.apiVersion, owner.kind);
   // a kind that is not served cannot be judged
   if (type === undefined) return true;
-  return (await cluster.read(type.group, type.plural, type.namespaced ? namespace : "", owner.name, NAME))?.metadata.uid === owner.uid;
+  return (
+    (await cluster.read(type.group, type.plural, type.namespaced ? namespace : "", owner.name, NAME))?.metadata.uid ===
+    owner.uid
+  );
 }

@@ -75,7 +75,11 @@ export class Controllers {
     const { cluster, options } = this;
     cluster.start();
     const machine = { name: options.node, address: options.address };
-    const [node, pods, scheduler] = [new PretendedNode(cluster, machine), new PretendedPods(cluster, machine), new Scheduler(cluster)];
+    const [node, pods, scheduler] = [
+      new PretendedNode(cluster, machine),
+      new PretendedPods(cluster, machine),
+      new Scheduler(cluster),
+    ];
     const [manages, schedules] = [this.elect("kube-controller-manager"), this.elect("kube-scheduler")];
     cluster.repeat(async () => Math.min(await node.sync(), await pods.sync()));
     manage(cluster, { rootCa: options.rootCa, accountKey: options.accountKey, isOn: () => true }, manages);

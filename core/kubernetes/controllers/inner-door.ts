@@ -12,9 +12,20 @@ import type { WriteContext } from "../server/writes.ts";
 import type { Door, DoorSink, Fields, Kind } from "./door.ts";
 import { jsonText, jsonValue } from "../schema/json-text.ts";
 
-const kindOf = (type: ServedType): Kind => ({ ...type, scales: type.subresources.some(({ name }) => name === "scale") });
-const context = (manager: string): WriteContext => ({ manager, dryRun: false, fieldValidation: "Ignore", warn: () => undefined });
-const having = (fields: Fields): ListOptions => ({ ...EVERYTHING, fields: Object.entries(fields).map(([path, value]) => ({ path, equal: true, value })) });
+const kindOf = (type: ServedType): Kind => ({
+  ...type,
+  scales: type.subresources.some(({ name }) => name === "scale"),
+});
+const context = (manager: string): WriteContext => ({
+  manager,
+  dryRun: false,
+  fieldValidation: "Ignore",
+  warn: () => undefined,
+});
+const having = (fields: Fields): ListOptions => ({
+  ...EVERYTHING,
+  fields: Object.entries(fields).map(([path, value]) => ({ path, equal: true, value })),
+});
 
 export class InnerDoor implements Door {
   constructor(private readonly api: Api) {}
@@ -73,10 +84,19 @@ export class InnerDoor implements Door {
   create(group: string, plural: string, object: JsonMap, as: string): Promise<KubeObject> {
     // as over the wire: what is undefined is left out, and not refused
     const body = jsonValue(jsonText(object)) as JsonMap;
-    return this.traced("create", group, plural, object, "", as, ({ writes }, namespace) => writes.create(namespace, body, context(as)));
+    return this.traced("create", group, plural, object, "", as, ({ writes }, namespace) =>
+      writes.create(namespace, body, context(as)),
+    );
   }
 
-  change(group: string, plural: string, object: KubeObject, subresource: string, as: string, make: Modify): Promise<KubeObject> {
+  change(
+    group: string,
+    plural: string,
+    object: KubeObject,
+    subresource: string,
+    as: string,
+    make: Modify,
+  ): Promise<KubeObject> {
     return this.traced("update", group, plural, object, subresource, as, ({ writes }, namespace, name) =>
       writes.change(namespace, name, subresource, context(as), make),
     );
@@ -104,7 +124,15 @@ export class InnerDoor implements Door {
     write: (resource: Resource, namespace: string, name: string) => Promise<KubeObject>,
   ): Promise<KubeObject> {
     const [namespace, name] = [textAt(object, "metadata.namespace"), textAt(object, "metadata.name")];
-    const start = { ...controllerAct(as, verb), group, resource, subresource, namespace, name, owners: this.api.ownersOf(object) };
+    const start = {
+      ...controllerAct(as, verb),
+      group,
+      resource,
+      subresource,
+      namespace,
+      name,
+      owners: this.api.ownersOf(object),
+    };
     return this.api.trace.during(start, async () => write(this.resource(group, resource), namespace, name));
   }
 

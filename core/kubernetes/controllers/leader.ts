@@ -54,7 +54,8 @@ export class Leader {
   async close(): Promise<void> {
     this.abandon();
     await this.running;
-    if (this.held !== undefined) await this.write(this.held, { holderIdentity: "", leaseDurationSeconds: 1 }).catch(ignoreApi);
+    if (this.held !== undefined)
+      await this.write(this.held, { holderIdentity: "", leaseDurationSeconds: 1 }).catch(ignoreApi);
   }
 
   private async round(): Promise<void> {
@@ -84,19 +85,30 @@ export class Leader {
     } catch (error) {
       if (!(error instanceof ApiError) || error.code !== 404) throw error;
       const spec = { ...ours, acquireTime: now, leaseTransitions: 0 };
-      return door.create(GROUP, "leases", { apiVersion: `${GROUP}/v1`, kind: "Lease", metadata: { name, namespace: NAMESPACE }, spec }, name);
+      return door.create(
+        GROUP,
+        "leases",
+        { apiVersion: `${GROUP}/v1`, kind: "Lease", metadata: { name, namespace: NAMESPACE }, spec },
+        name,
+      );
     }
     const holder = textAt(lease, "spec.holderIdentity");
     if (holder === identity) return this.write(lease, ours);
     // Leases have the true time on every host, whatever its skew, so the time in the lease can be believed: a lab that is opened again has its leader at once.
     const age = clock.now() - Date.parse(textAt(lease, "spec.renewTime"));
-    if (holder !== "" && Math.abs(age) <= numberAt(lease, "spec.leaseDurationSeconds", LEASE_S) * 1000) return undefined;
-    return this.write(lease, { ...ours, acquireTime: now, leaseTransitions: numberAt(lease, "spec.leaseTransitions", 0) + 1 });
+    if (holder !== "" && Math.abs(age) <= numberAt(lease, "spec.leaseDurationSeconds", LEASE_S) * 1000)
+      return undefined;
+    return this.write(lease, {
+      ...ours,
+      acquireTime: now,
+      leaseTransitions: numberAt(lease, "spec.leaseTransitions", 0) + 1,
+    });
   }
 
   private write(lease: KubeObject, spec: JsonMap): Promise<KubeObject> {
     return this.options.door.change(GROUP, "leases", lease, "", this.options.name, (found) => {
-      if (found.metadata.resourceVersion !== lease.metadata.resourceVersion) throw new ApiError(409, "Conflict", "another one was faster");
+      if (found.metadata.resourceVersion !== lease.metadata.resourceVersion)
+        throw new ApiError(409, "Conflict", "another one was faster");
       return { ...found, spec: { ...(found["spec"] as JsonMap), ...spec } };
     });
   }

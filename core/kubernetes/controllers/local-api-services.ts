@@ -36,8 +36,18 @@ export async function registerLocalApiServices(cluster: Cluster): Promise<void> 
         const groupPriorityMinimum = GROUP_PRIORITIES[group.split(".")[0]!];
         if (groupPriorityMinimum === undefined) return;
         const metadata = { name, labels: { "kube-aggregator.kubernetes.io/automanaged": "onstart" } };
-        const spec = { ...(group !== "" && { group }), version, groupPriorityMinimum, versionPriority: group === "" ? 1 : version === "v2" ? 30 : 15 };
-        await cluster.create(GROUP, "apiservices", { apiVersion: `${GROUP}/v1`, kind: "APIService", metadata, spec }, "kube-apiserver");
+        const spec = {
+          ...(group !== "" && { group }),
+          version,
+          groupPriorityMinimum,
+          versionPriority: group === "" ? 1 : version === "v2" ? 30 : 15,
+        };
+        await cluster.create(
+          GROUP,
+          "apiservices",
+          { apiVersion: `${GROUP}/v1`, kind: "APIService", metadata, spec },
+          "kube-apiserver",
+        );
       }),
     );
   } catch (error) {

@@ -6,7 +6,12 @@ const owner: KubeObject = { apiVersion: "apps/v1", kind: "ReplicaSet", metadata:
 const pod = (name: string, labels: Labels, { namespace = "shop", controller = true } = {}): KubeObject => ({
   apiVersion: "v1",
   kind: "Pod",
-  metadata: { name, namespace, labels, ownerReferences: [{ apiVersion: "apps/v1", kind: "ReplicaSet", name: "web", uid: "u", controller }] },
+  metadata: {
+    name,
+    namespace,
+    labels,
+    ownerReferences: [{ apiVersion: "apps/v1", kind: "ReplicaSet", name: "web", uid: "u", controller }],
+  },
 });
 const names = (objects: readonly KubeObject[]): string => objects.map(({ metadata }) => metadata.name).join(" ");
 
@@ -17,7 +22,12 @@ function mirrorOf(...objects: KubeObject[]): Mirror {
 }
 
 it("finds those of a namespace that have all labels, and all of it by none", () => {
-  const mirror = mirrorOf(pod("a", { app: "web", tier: "front" }), pod("b", { app: "web" }), pod("c", {}), pod("d", { app: "web" }, { namespace: "other" }));
+  const mirror = mirrorOf(
+    pod("a", { app: "web", tier: "front" }),
+    pod("b", { app: "web" }),
+    pod("c", {}),
+    pod("d", { app: "web" }, { namespace: "other" }),
+  );
   expect(names(mirror.labelled("shop", { app: "web" }))).toBe("a b");
   expect(names(mirror.labelled("shop", { app: "web", tier: "front" }))).toBe("a");
   expect(names(mirror.labelled("shop", { app: "db", tier: "front" }))).toBe("");

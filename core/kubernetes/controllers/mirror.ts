@@ -4,11 +4,16 @@ import type { KubeObject } from "../schema/index.ts";
 export type Labels = Readonly<Record<string, string>>;
 
 const keyOf = ({ metadata }: KubeObject): string => `${metadata.namespace ?? ""}/${metadata.name ?? ""}`;
-const labelTerms = (namespace: string, labels: Labels): string[] => Object.entries(labels).map(([name, value]) => `${namespace}/${name}=${value}`);
+const labelTerms = (namespace: string, labels: Labels): string[] =>
+  Object.entries(labels).map(([name, value]) => `${namespace}/${name}=${value}`);
 
 /** What an object is found by: the uid of its controller, its namespace, and each of its labels there. */
 function termsOf({ metadata: { namespace = "", labels = {}, ownerReferences = [] } }: KubeObject): string[] {
-  return [...ownerReferences.filter(({ controller }) => controller === true).map(({ uid }) => `uid ${uid}`), `${namespace}/`, ...labelTerms(namespace, labels)];
+  return [
+    ...ownerReferences.filter(({ controller }) => controller === true).map(({ uid }) => `uid ${uid}`),
+    `${namespace}/`,
+    ...labelTerms(namespace, labels),
+  ];
 }
 
 export class Mirror {
@@ -31,7 +36,9 @@ export class Mirror {
   labelled(namespace: string, labels: Labels): KubeObject[] {
     const size = (term: string): number => this.byTerm.get(term)?.size ?? 0;
     const [rarest = `${namespace}/`] = labelTerms(namespace, labels).sort((a, b) => size(a) - size(b));
-    return this.found(rarest).filter(({ metadata }) => Object.entries(labels).every(([name, value]) => metadata.labels?.[name] === value));
+    return this.found(rarest).filter(({ metadata }) =>
+      Object.entries(labels).every(([name, value]) => metadata.labels?.[name] === value),
+    );
   }
 
   set(object: KubeObject): void {
@@ -39,7 +46,8 @@ export class Mirror {
     // under the terms that stay it keeps its place
     this.unlist(key, terms);
     this.objects.set(key, object);
-    for (const term of terms) this.byTerm.set(term, (this.byTerm.get(term) ?? new Map<string, KubeObject>()).set(key, object));
+    for (const term of terms)
+      this.byTerm.set(term, (this.byTerm.get(term) ?? new Map<string, KubeObject>()).set(key, object));
   }
 
   delete(object: KubeObject): void {

@@ -23,14 +23,22 @@ interface Obstacles {
 export async function emptyNamespaces(cluster: Cluster): Promise<boolean> {
   let busy = false;
   for (const namespace of cluster.all("namespaces")) {
-    if (namespace.metadata.deletionTimestamp === undefined || !listAt(namespace, "spec.finalizers").includes(FINALIZER)) continue;
+    if (namespace.metadata.deletionTimestamp === undefined || !listAt(namespace, "spec.finalizers").includes(FINALIZER))
+      continue;
     const obstacles = await empty(cluster, namespace.metadata.name!);
     const reported = await report(cluster, namespace, conditionsOf(obstacles));
     busy ||= obstacles.resources.length > 0;
-    if (reported === undefined || [obstacles.undiscovered, obstacles.errors, obstacles.resources].some(({ length }) => length > 0)) continue;
+    if (
+      reported === undefined ||
+      [obstacles.undiscovered, obstacles.errors, obstacles.resources].some(({ length }) => length > 0)
+    )
+      continue;
     await cluster.change("", "namespaces", reported, "finalize", NAME, (found) => ({
       ...found,
-      spec: { ...(at(found, "spec") as JsonMap | undefined), finalizers: listAt(found, "spec.finalizers").filter((one) => one !== FINALIZER) },
+      spec: {
+        ...(at(found, "spec") as JsonMap | undefined),
+        finalizers: listAt(found, "spec.finalizers").filter((one) => one !== FINALIZER),
+      },
     }));
   }
   return busy;
@@ -44,7 +52,8 @@ async function empty(cluster: Cluster, namespace: string): Promise<Obstacles> {
     try {
       const left = await deleteAll(cluster, type, namespace);
       if (left.length > 0) resources.push(`${type.plural}.${type.group} has ${left.length} resource instances`);
-      for (const one of left.flatMap(({ metadata }) => metadata.finalizers ?? [])) finalizers.set(one, (finalizers.get(one) ?? 0) + 1);
+      for (const one of left.flatMap(({ metadata }) => metadata.finalizers ?? []))
+        finalizers.set(one, (finalizers.get(one) ?? 0) + 1);
     } catch (error) {
       // without an API server nothing can be reported
       if (!(error instanceof ApiError) || error.code === UNANSWERED || error.code > 500) throw error;
@@ -69,7 +78,12 @@ async function deleteAll(cluster: Cluster, { group, plural }: Kind, namespace: s
 
 function conditionsOf({ undiscovered, errors, resources, finalizers }: Obstacles): JsonMap[] {
   type Outcome = readonly [reason: string, message: string];
-  const condition = (type: string, causes: readonly string[], [reason, message]: Outcome, [failure, lead]: Outcome): JsonMap =>
+  const condition = (
+    type: string,
+    causes: readonly string[],
+    [reason, message]: Outcome,
+    [failure, lead]: Outcome,
+  ): JsonMap =>
     causes.length === 0
       ? { type, status: "False", reason, message }
       : { type, status: "True", reason: failure, message: `${lead}: ${causes.toSorted().join(", ")}` };
@@ -78,7 +92,10 @@ function conditionsOf({ undiscovered, errors, resources, finalizers }: Obstacles
       "NamespaceDeletionDiscoveryFailure",
       undiscovered.map((one) => `${one}: stale GroupVersion discovery: ${one}`),
       ["ResourcesDiscovered", "All resources successfully discovered"],
-      ["DiscoveryFailed", `Discovery failed for some groups, ${undiscovered.length} failing: unable to retrieve the complete list of server APIs`],
+      [
+        "DiscoveryFailed",
+        `Discovery failed for some groups, ${undiscovered.length} failing: unable to retrieve the complete list of server APIs`,
+      ],
     ),
     {
       type: "NamespaceDeletionGroupVersionParsingFailure",
@@ -108,8 +125,13 @@ function conditionsOf({ undiscovered, errors, resources, finalizers }: Obstacles
 }
 
 /** @returns the namespace with these conditions; undefined where it is gone */
-async function report(cluster: Cluster, namespace: KubeObject, conditions: readonly JsonMap[]): Promise<KubeObject | undefined> {
-  if (conditions.every(({ type, message }) => conditionOf(namespace, String(type))?.["message"] === message)) return namespace;
+async function report(
+  cluster: Cluster,
+  namespace: KubeObject,
+  conditions: readonly JsonMap[],
+): Promise<KubeObject | undefined> {
+  if (conditions.every(({ type, message }) => conditionOf(namespace, String(type))?.["message"] === message))
+    return namespace;
   return cluster.change("", "namespaces", namespace, "status", NAME, (found) =>
     conditions.reduce<KubeObject>((object, one) => withStatusCondition(object, one, cluster.now()), found),
   );

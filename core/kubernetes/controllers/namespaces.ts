@@ -32,8 +32,14 @@ async function publishRootCa(cluster: Cluster, namespace: string, rootCa: string
     await cluster.create(
       "",
       "configmaps",
-      { apiVersion: "v1", kind: "ConfigMap", metadata: { name: ROOT_CA, namespace, annotations: ROOT_CA_ANNOTATIONS }, data },
+      {
+        apiVersion: "v1",
+        kind: "ConfigMap",
+        metadata: { name: ROOT_CA, namespace, annotations: ROOT_CA_ANNOTATIONS },
+        data,
+      },
       "root-ca-cert-publisher",
     );
-  else if (!sameJson(found["data"], data)) await cluster.change("", "configmaps", found, "", "root-ca-cert-publisher", (current) => ({ ...current, data }));
+  else if (!sameJson(found["data"], data))
+    await cluster.change("", "configmaps", found, "", "root-ca-cert-publisher", (current) => ({ ...current, data }));
 }

@@ -14,20 +14,33 @@ import { taintsOf } from "./taints.ts";
 
 let ahead: number;
 /** Timers are real; what is read from it can be put forward. */
-const clock: Clock = { now: () => nodeClock.now() + ahead, monotonic: () => nodeClock.monotonic() + ahead, after: (ms, fire) => nodeClock.after(ms, fire) };
+const clock: Clock = {
+  now: () => nodeClock.now() + ahead,
+  monotonic: () => nodeClock.monotonic() + ahead,
+  after: (ms, fire) => nodeClock.after(ms, fire),
+};
 let api: Api;
 let cluster: Cluster;
 let lifecycle: NodeLifecycle;
 let kubelets: Record<string, readonly { sync(): Promise<number> }[]>;
 
-const make = (plural: string, namespace: string, body: object): Promise<unknown> => api.named("", plural)!.writes.create(namespace, { ...body }, TESTER);
+const make = (plural: string, namespace: string, body: object): Promise<unknown> =>
+  api.named("", plural)!.writes.create(namespace, { ...body }, TESTER);
 const pod = (name: string): KubeObject | undefined => cluster.get("pods", "default", name);
 const state = (name: string): string => {
   const one = pod(name);
-  return one === undefined ? "gone" : one.metadata.deletionTimestamp !== undefined ? "terminating" : isReady(one) ? "ready" : "not ready";
+  return one === undefined
+    ? "gone"
+    : one.metadata.deletionTimestamp !== undefined
+      ? "terminating"
+      : isReady(one)
+        ? "ready"
+        : "not ready";
 };
 const taints = (node: string): string[] =>
-  taintsOf(cluster.get("nodes", "", node)!).map(({ key, effect }) => `${String(key).split("/").at(-1)}:${String(effect)}`);
+  taintsOf(cluster.get("nodes", "", node)!).map(
+    ({ key, effect }) => `${String(key).split("/").at(-1)}:${String(effect)}`,
+  );
 
 /** Time goes by in steps of ten seconds, with the kubelets of these nodes at work. */
 async function pass(seconds: number, ...alive: string[]): Promise<void> {
@@ -46,16 +59,28 @@ beforeEach(async () => {
   cluster = new Cluster({ door: new InnerDoor(api), mirrored: MIRRORED, clock, draw: () => 0.5, log: () => undefined });
   lifecycle = new NodeLifecycle(cluster);
   kubelets = Object.fromEntries(
-    ["m1", "m2"].map((name) => [name, [PretendedNode, PretendedPods].map((Part) => new Part(cluster, { name, address: "127.0.0.1" }))]),
+    ["m1", "m2"].map((name) => [
+      name,
+      [PretendedNode, PretendedPods].map((Part) => new Part(cluster, { name, address: "127.0.0.1" })),
+    ]),
   );
   for (const name of ["default", "kube-node-lease"]) await make("namespaces", "", { metadata: { name } });
   await make("serviceaccounts", "default", { metadata: { name: "default" } });
   const unreachable = { key: "node.kubernetes.io/unreachable", operator: "Exists", effect: "NoExecute" };
-  const tolerations = { usual: [], hasty: [{ ...unreachable, tolerationSeconds: 20 }], staying: [{ operator: "Exists" }] };
+  const tolerations = {
+    usual: [],
+    hasty: [{ ...unreachable, tolerationSeconds: 20 }],
+    staying: [{ operator: "Exists" }],
+  };
   for (const [name, own] of Object.entries(tolerations))
     await make("pods", "default", {
       metadata: { name },
-      spec: { nodeName: "m2", terminationGracePeriodSeconds: 30, containers: [{ name: "c", image: "nginx" }], tolerations: own },
+      spec: {
+        nodeName: "m2",
+        terminationGracePeriodSeconds: 30,
+        containers: [{ name: "c", image: "nginx" }],
+        tolerations: own,
+      },
     });
   cluster.start();
   await expect.poll(() => cluster.filled).toBe(true);
@@ -101,7 +126,9 @@ it("a taint that somebody sets sends away at once who does not put up with it", 
 
 it("every condition of a silent node is Unknown, and is reported again when its kubelet returns", async () => {
   const statuses = (): unknown[] =>
-    ["Ready", "MemoryPressure", "DiskPressure", "PIDPressure"].map((type) => conditionOf(cluster.get("nodes", "", "m2")!, type)?.["status"]);
+    ["Ready", "MemoryPressure", "DiskPressure", "PIDPressure"].map(
+      (type) => conditionOf(cluster.get("nodes", "", "m2")!, type)?.["status"],
+    );
   await pass(60, "m1");
   expect(statuses()).toEqual(["Unknown", "Unknown", "Unknown", "Unknown"]);
   await pass(20, "m1", "m2");
@@ -110,7 +137,8 @@ it("every condition of a silent node is Unknown, and is reported again when its 
 
 it("of two pods that are bound at once and do not fit together, one runs and the other fails", async () => {
   const containers = [{ name: "c", image: "nginx", resources: { requests: { cpu: "1500m" } } }];
-  for (const name of ["one", "two"]) await make("pods", "default", { metadata: { name }, spec: { nodeName: "m1", containers } });
+  for (const name of ["one", "two"])
+    await make("pods", "default", { metadata: { name }, spec: { nodeName: "m1", containers } });
   await expect.poll(() => pod("two")).toBeDefined();
   await pass(20, "m1", "m2");
   expect([state("one"), pod("two")?.["status"]]).toMatchObject(["ready", { phase: "Failed", reason: "OutOfcpu" }]);

@@ -19,7 +19,11 @@ const ORPHANED_MS = 40_000;
 const NAME = "node-controller";
 const EVICTOR = "taint-eviction-controller";
 const SILENT = { status: "Unknown", reason: "NodeStatusUnknown", message: "Kubelet stopped posting node status." };
-const NEVER_HEARD = { status: "Unknown", reason: "NodeStatusNeverUpdated", message: "Kubelet never posted node status." };
+const NEVER_HEARD = {
+  status: "Unknown",
+  reason: "NodeStatusNeverUpdated",
+  message: "Kubelet never posted node status.",
+};
 const KUBELET_CONDITIONS = ["Ready", "MemoryPressure", "DiskPressure", "PIDPressure"];
 const UNREACHABLE: JsonMap = { key: "node.kubernetes.io/unreachable", effect: "NoSchedule" };
 const UNSCHEDULABLE: JsonMap = { key: "node.kubernetes.io/unschedulable", effect: "NoSchedule" };
@@ -30,13 +34,16 @@ export const isSilent = (node: KubeObject): boolean => conditionOf(node, "Ready"
 function wantedTaints(node: KubeObject, evicts: boolean, now: string): JsonMap[] {
   const taints = taintsOf(node);
   const isOurs = ({ key, effect }: JsonMap): boolean =>
-    key === UNSCHEDULABLE["key"] ? effect === "NoSchedule" : (key === NOT_READY["key"] || key === UNREACHABLE["key"]) && effect !== "PreferNoSchedule";
+    key === UNSCHEDULABLE["key"]
+      ? effect === "NoSchedule"
+      : (key === NOT_READY["key"] || key === UNREACHABLE["key"]) && effect !== "PreferNoSchedule";
   const wanted = taints.filter((one) => !isOurs(one));
   if (!isReady(node)) {
     const taint = isSilent(node) ? UNREACHABLE : NOT_READY;
     const since = taints.find(({ key, effect }) => key === taint["key"] && effect === "NoExecute")?.["timeAdded"];
     wanted.push(taint);
-    if (evicts && conditionOf(node, "Ready") !== undefined) wanted.push({ ...taint, effect: "NoExecute", timeAdded: since ?? now });
+    if (evicts && conditionOf(node, "Ready") !== undefined)
+      wanted.push({ ...taint, effect: "NoExecute", timeAdded: since ?? now });
   }
   return at(node, "spec.unschedulable") === true ? [...wanted, UNSCHEDULABLE] : wanted;
 }
@@ -69,7 +76,8 @@ export class NodeLifecycle {
     this.doomed = new Map();
     let next = Infinity;
     for (const pod of cluster.all("pods"))
-      if (textAt(pod, "spec.nodeName") !== "") next = Math.min(next, await this.lookAt(pod, before.get(pod.metadata.uid!)));
+      if (textAt(pod, "spec.nodeName") !== "")
+        next = Math.min(next, await this.lookAt(pod, before.get(pod.metadata.uid!)));
     return next;
   }
 
@@ -82,7 +90,11 @@ export class NodeLifecycle {
     if (known?.renewed !== renewed) this.heard.set(name, { renewed, at: now });
     else if (now - known.at > this.graceMs && !isSilent(node)) {
       const unknown = (found: KubeObject, type: string): KubeObject =>
-        withStatusCondition(found, { type, ...(conditionOf(found, type) === undefined ? NEVER_HEARD : SILENT) }, cluster.now());
+        withStatusCondition(
+          found,
+          { type, ...(conditionOf(found, type) === undefined ? NEVER_HEARD : SILENT) },
+          cluster.now(),
+        );
       await cluster.change("", "nodes", node, "status", NAME, (found) => KUBELET_CONDITIONS.reduce(unknown, found));
       await cluster.tell(node, "Normal", "NodeNotReady", `Node ${name} status is now: NodeNotReady`, NAME);
     }
@@ -93,19 +105,35 @@ export class NodeLifecycle {
     const { cluster } = this;
     const node = cluster.get("nodes", "", textAt(pod, "spec.nodeName"));
     if (node !== undefined && isSilent(node) && isReady(pod) && !isMirror(pod)) {
-      await cluster.change("", "pods", pod, "status", NAME, (found) => withStatusCondition(found, { type: "Ready", status: "False" }, cluster.now()));
+      await cluster.change("", "pods", pod, "status", NAME, (found) =>
+        withStatusCondition(found, { type: "Ready", status: "False" }, cluster.now()),
+      );
       await cluster.tell(pod, "Warning", "NodeNotReady", "Node is not ready", NAME);
     }
-    const patience = node === undefined ? ORPHANED_MS : isActive(pod) && !isMirror(pod) ? patienceMs(pod, node) : Infinity;
+    const patience =
+      node === undefined ? ORPHANED_MS : isActive(pod) && !isMirror(pod) ? patienceMs(pod, node) : Infinity;
     if (patience === Infinity) return Infinity;
     const left = since + patience - cluster.clock.monotonic();
     this.doomed.set(pod.metadata.uid!, since);
     if (left > 0) return left;
     if (node === undefined) await cluster.remove("", "pods", pod, "pod-garbage-collector", { grace: 0 });
     else {
-      const target = { type: "DisruptionTarget", status: "True", reason: "DeletionByTaintManager", message: "Taint manager: deleting due to NoExecute taint" };
-      await cluster.tell(pod, "Normal", "TaintManagerEviction", `Marking for deletion Pod ${pod.metadata.namespace!}/${pod.metadata.name!}`, EVICTOR);
-      await cluster.change("", "pods", pod, "status", EVICTOR, (found) => withStatusCondition(found, target, cluster.now()));
+      const target = {
+        type: "DisruptionTarget",
+        status: "True",
+        reason: "DeletionByTaintManager",
+        message: "Taint manager: deleting due to NoExecute taint",
+      };
+      await cluster.tell(
+        pod,
+        "Normal",
+        "TaintManagerEviction",
+        `Marking for deletion Pod ${pod.metadata.namespace!}/${pod.metadata.name!}`,
+        EVICTOR,
+      );
+      await cluster.change("", "pods", pod, "status", EVICTOR, (found) =>
+        withStatusCondition(found, target, cluster.now()),
+      );
       await cluster.remove("", "pods", pod, EVICTOR);
     }
     return Infinity;

@@ -40,10 +40,13 @@ export class OuterDoor implements Door {
   ) {}
 
   async stored(): Promise<readonly Kind[]> {
-    const groups = listAt(await this.client.call("GET", "/apis"), "groups").map((group) => textAt(group, "preferredVersion.groupVersion"));
+    const groups = listAt(await this.client.call("GET", "/apis"), "groups").map((group) =>
+      textAt(group, "preferredVersion.groupVersion"),
+    );
     const known = new Set(RESOURCES.map(({ group }) => group));
     const kinds: Kind[] = RESOURCES.filter(
-      ({ storagePrefix }, index) => storagePrefix !== "" && RESOURCES.findIndex((one) => one.storagePrefix === storagePrefix) === index,
+      ({ storagePrefix }, index) =>
+        storagePrefix !== "" && RESOURCES.findIndex((one) => one.storagePrefix === storagePrefix) === index,
     ).map((type) => ({ ...type, scales: type.subresources.some(({ name }) => name === "scale") }));
     for (const [group = "", version = ""] of groups.map((one) => one.split("/"))) {
       if (known.has(group)) continue;
@@ -51,7 +54,14 @@ export class OuterDoor implements Door {
       for (const one of resources.filter((resource) => listAt(resource, "verbs").includes("list"))) {
         const plural = textAt(one, "name");
         const scales = resources.some((other) => textAt(other, "name") === `${plural}/scale`);
-        kinds.push({ group, version, plural, kind: textAt(one, "kind"), namespaced: at(one, "namespaced") === true, scales });
+        kinds.push({
+          group,
+          version,
+          plural,
+          kind: textAt(one, "kind"),
+          namespaced: at(one, "namespaced") === true,
+          scales,
+        });
       }
     }
     return (this.kinds = kinds);
@@ -106,7 +116,14 @@ export class OuterDoor implements Door {
     return this.call(as, "POST", this.path(group, plural, textAt(object, "metadata.namespace")), { body: object });
   }
 
-  async change(group: string, plural: string, object: KubeObject, subresource: string, as: string, make: Modify): Promise<KubeObject> {
+  async change(
+    group: string,
+    plural: string,
+    object: KubeObject,
+    subresource: string,
+    as: string,
+    make: Modify,
+  ): Promise<KubeObject> {
     const { namespace = "", name = "", uid } = object.metadata;
     const path = this.path(group, plural, namespace, name, subresource);
     for (let before = object, tries = 1; ; tries++) {
@@ -115,7 +132,14 @@ export class OuterDoor implements Door {
       try {
         return await this.call(as, ...requestFor(path, before, after, subresource));
       } catch (error) {
-        if (!(error instanceof ApiError) || error.code !== 409 || subresource === "binding" || plural === "leases" || tries === CHANGE_TRIES) throw error;
+        if (
+          !(error instanceof ApiError) ||
+          error.code !== 409 ||
+          subresource === "binding" ||
+          plural === "leases" ||
+          tries === CHANGE_TRIES
+        )
+          throw error;
         // by a list: not everybody who may change an object may get it
         const [now] = await this.list(group, plural, namespace, { "metadata.name": name });
         if (now === undefined || now.metadata.uid !== uid) throw error;
@@ -132,8 +156,16 @@ export class OuterDoor implements Door {
     { grace, propagation, uid, resourceVersion }: DeleteOptions,
   ): Promise<KubeObject> {
     const preconditions = { ...(uid !== "" && { uid }), ...(resourceVersion !== "" && { resourceVersion }) };
-    const body = { apiVersion: "v1", kind: "DeleteOptions", gracePeriodSeconds: grace, propagationPolicy: propagation || undefined, preconditions };
-    return this.call(as, "DELETE", this.path(group, plural, object.metadata.namespace ?? "", object.metadata.name!), { body });
+    const body = {
+      apiVersion: "v1",
+      kind: "DeleteOptions",
+      gracePeriodSeconds: grace,
+      propagationPolicy: propagation || undefined,
+      preconditions,
+    };
+    return this.call(as, "DELETE", this.path(group, plural, object.metadata.namespace ?? "", object.metadata.name!), {
+      body,
+    });
   }
 
   /** @returns undefined where its APIService is unavailable */
@@ -150,7 +182,10 @@ export class OuterDoor implements Door {
   private async listed(path: string): Promise<List> {
     const list = await this.client.call<List>("GET", path);
     const { apiVersion } = list;
-    return { ...list, items: list.items.map((item) => ({ ...item, apiVersion, kind: list.kind.replace(/List$/, "") })) };
+    return {
+      ...list,
+      items: list.items.map((item) => ({ ...item, apiVersion, kind: list.kind.replace(/List$/, "") })),
+    };
   }
 
   private path(group: string, plural: string, namespace: string, ...below: readonly string[]): string {
@@ -163,7 +198,8 @@ export class OuterDoor implements Door {
     const account = this.ownAccounts ? (ACCOUNTS[controller] ?? controller) : "";
     if (account === "") return this.client.call(method, path, asked);
     const agent = `${this.client.userAgent}/system:serviceaccount:kube-system:${account}`;
-    const send = async (): Promise<KubeObject> => this.client.call(method, path, { ...asked, as: { token: await this.tokenOf(account), agent } });
+    const send = async (): Promise<KubeObject> =>
+      this.client.call(method, path, { ...asked, as: { token: await this.tokenOf(account), agent } });
     try {
       return await send();
     } catch (error) {
@@ -178,10 +214,14 @@ export class OuterDoor implements Door {
     const known = this.tokens.get(account);
     if (known !== undefined) return known;
     const ask = (): Promise<KubeObject | undefined> =>
-      this.client.find("POST", `${SERVICE_ACCOUNTS}/${account}/token`, { body: { apiVersion: "authentication.k8s.io/v1", kind: "TokenRequest", spec: {} } });
+      this.client.find("POST", `${SERVICE_ACCOUNTS}/${account}/token`, {
+        body: { apiVersion: "authentication.k8s.io/v1", kind: "TokenRequest", spec: {} },
+      });
     let answer = await ask();
     if (answer === undefined) {
-      await this.client.call("POST", SERVICE_ACCOUNTS, { body: { apiVersion: "v1", kind: "ServiceAccount", metadata: { name: account } } });
+      await this.client.call("POST", SERVICE_ACCOUNTS, {
+        body: { apiVersion: "v1", kind: "ServiceAccount", metadata: { name: account } },
+      });
       answer = await ask();
     }
     this.tokens.set(account, textAt(answer, "status.token"));
@@ -197,24 +237,50 @@ function selecting(fields: Fields): string {
   )}`;
 }
 
-function requestFor(path: string, before: KubeObject, after: KubeObject, subresource: string): [method: string, path: string, asked: Asked] {
+function requestFor(
+  path: string,
+  before: KubeObject,
+  after: KubeObject,
+  subresource: string,
+): [method: string, path: string, asked: Asked] {
   const { name, namespace, resourceVersion, uid } = before.metadata;
   if (subresource === "binding")
     return [
       "POST",
       path,
-      { body: { apiVersion: "v1", kind: "Binding", metadata: { name, namespace, uid }, target: { kind: "Node", name: at(after, "spec.nodeName") } } },
+      {
+        body: {
+          apiVersion: "v1",
+          kind: "Binding",
+          metadata: { name, namespace, uid },
+          target: { kind: "Node", name: at(after, "spec.nodeName") },
+        },
+      },
     ];
   if (subresource === "scale")
     return [
       "PUT",
       path,
-      { body: { apiVersion: "autoscaling/v1", kind: "Scale", metadata: { name, namespace, resourceVersion }, spec: { replicas: at(after, "spec.replicas") } } },
+      {
+        body: {
+          apiVersion: "autoscaling/v1",
+          kind: "Scale",
+          metadata: { name, namespace, resourceVersion },
+          spec: { replicas: at(after, "spec.replicas") },
+        },
+      },
     ];
   if (before.kind !== "Pod") return ["PUT", path, { body: after }];
   // controllers may patch pods, not replace them
   const patch = difference(before, after);
-  return ["PATCH", path, { body: { ...patch, metadata: { ...(patch["metadata"] as JsonMap | undefined), resourceVersion } }, type: MERGE_PATCH }];
+  return [
+    "PATCH",
+    path,
+    {
+      body: { ...patch, metadata: { ...(patch["metadata"] as JsonMap | undefined), resourceVersion } },
+      type: MERGE_PATCH,
+    },
+  ];
 }
 
 /** The merge patch (RFC 7386) that makes one of the other. */

@@ -15,7 +15,8 @@ export function ownerOf(object: KubeObject): OwnerReference {
   };
 }
 
-export const controllerOf = (object: KubeObject): OwnerReference | undefined => object.metadata.ownerReferences?.find(({ controller }) => controller === true);
+export const controllerOf = (object: KubeObject): OwnerReference | undefined =>
+  object.metadata.ownerReferences?.find(({ controller }) => controller === true);
 
 /** Its containers have ended, and will not be started again. */
 export function hasEnded(pod: KubeObject): boolean {
@@ -27,7 +28,10 @@ export function isActive(pod: KubeObject): boolean {
   return pod.metadata.deletionTimestamp === undefined && !hasEnded(pod);
 }
 
-export function podFrom(owner: KubeObject, extra: { readonly labels?: Record<string, string>; readonly spec?: JsonMap } = {}): JsonMap {
+export function podFrom(
+  owner: KubeObject,
+  extra: { readonly labels?: Record<string, string>; readonly spec?: JsonMap } = {},
+): JsonMap {
   const template = at(owner, "spec.template");
   const metadata = isMap(template) && isMap(template["metadata"]) ? template["metadata"] : {};
   const spec = isMap(template) && isMap(template["spec"]) ? template["spec"] : {};
@@ -47,7 +51,8 @@ export function podFrom(owner: KubeObject, extra: { readonly labels?: Record<str
 
 /** Which pods go first when there are too many: those that serve least. */
 export function dispensable(pods: readonly KubeObject[], count: number): KubeObject[] {
-  const rank = (pod: KubeObject): number => (textAt(pod, "spec.nodeName") === "" ? 0 : textAt(pod, "status.phase") !== "Running" ? 1 : isReady(pod) ? 3 : 2);
+  const rank = (pod: KubeObject): number =>
+    textAt(pod, "spec.nodeName") === "" ? 0 : textAt(pod, "status.phase") !== "Running" ? 1 : isReady(pod) ? 3 : 2;
   const born = (pod: KubeObject): number => Date.parse(pod.metadata.creationTimestamp ?? "");
   return [...pods].sort((a, b) => rank(a) - rank(b) || born(b) - born(a)).slice(0, Math.max(0, count));
 }

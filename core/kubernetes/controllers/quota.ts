@@ -14,6 +14,9 @@ export async function syncQuotas(cluster: Cluster): Promise<void> {
     }
     const status = Object.keys(hard).length === 0 ? {} : { hard, used };
     if (!sameJson(at(quota, "status") ?? {}, status))
-      await cluster.change("", "resourcequotas", quota, "status", "resourcequota-controller", (found) => ({ ...found, status }));
+      await cluster.change("", "resourcequotas", quota, "status", "resourcequota-controller", (found) => ({
+        ...found,
+        status,
+      }));
   }
 }

@@ -11,7 +11,9 @@ export function tolerationOf(pod: KubeObject, taint: JsonMap): JsonMap | undefin
     .find((one) => {
       if (textAt(one, "effect") !== "" && one["effect"] !== taint["effect"]) return false;
       if (textAt(one, "key") === "") return one["operator"] === "Exists";
-      return one["key"] === taint["key"] && (one["operator"] === "Exists" || textAt(one, "value") === textAt(taint, "value"));
+      return (
+        one["key"] === taint["key"] && (one["operator"] === "Exists" || textAt(one, "value") === textAt(taint, "value"))
+      );
     });
 }
 

@@ -15,7 +15,8 @@ const tokensOf = (cluster: Cluster): KubeObject[] =>
 const isOver = (token: KubeObject, now: number): boolean => Date.parse(secretText(token, "expiration")) <= now;
 
 export async function cleanTokens(cluster: Cluster, hostTime: number): Promise<void> {
-  for (const token of tokensOf(cluster)) if (isOver(token, hostTime)) await cluster.remove("", "secrets", token, "token-cleaner");
+  for (const token of tokensOf(cluster))
+    if (isOver(token, hostTime)) await cluster.remove("", "secrets", token, "token-cleaner");
 }
 
 export class ClusterInfoSigner {
@@ -34,10 +35,15 @@ export class ClusterInfoSigner {
     const [info] = await cluster.door.list("", "configmaps", "kube-public", { "metadata.name": "cluster-info" });
     if (info === undefined) return MISSING_MS;
     const dataOf = (map: KubeObject): JsonMap => ({
-      ...Object.fromEntries(Object.entries((map["data"] ?? {}) as JsonMap).filter(([key]) => !key.startsWith(SIGNATURE_KEY))),
-      ...Object.fromEntries(pairs.map(([id, secret]) => [SIGNATURE_KEY + id, signatureOf(textAt(map, "data.kubeconfig"), id, secret)])),
+      ...Object.fromEntries(
+        Object.entries((map["data"] ?? {}) as JsonMap).filter(([key]) => !key.startsWith(SIGNATURE_KEY)),
+      ),
+      ...Object.fromEntries(
+        pairs.map(([id, secret]) => [SIGNATURE_KEY + id, signatureOf(textAt(map, "data.kubeconfig"), id, secret)]),
+      ),
     });
-    if (!sameJson(info["data"], dataOf(info))) await cluster.change("", "configmaps", info, "", SIGNER, (found) => ({ ...found, data: dataOf(found) }));
+    if (!sameJson(info["data"], dataOf(info)))
+      await cluster.change("", "configmaps", info, "", SIGNER, (found) => ({ ...found, data: dataOf(found) }));
     this.signed = { tokens: pairs.join(), at: now };
     return LOOK_MS;
   }

@@ -13,9 +13,15 @@ const claim = (spec: object = {}): KubeObject => ({
   apiVersion: "v1",
   kind: "PersistentVolumeClaim",
   metadata: { name: "data", namespace: "shop", uid: "u" },
-  spec: { resources: { requests: { storage: "5Gi" } }, accessModes: ["ReadWriteOnce"], volumeMode: "Filesystem", ...spec },
+  spec: {
+    resources: { requests: { storage: "5Gi" } },
+    accessModes: ["ReadWriteOnce"],
+    volumeMode: "Filesystem",
+    ...spec,
+  },
 });
-const chosen = (spec: object, ...volumes: KubeObject[]): string | undefined => volumeFor(claim(spec), volumes)?.metadata.name;
+const chosen = (spec: object, ...volumes: KubeObject[]): string | undefined =>
+  volumeFor(claim(spec), volumes)?.metadata.name;
 
 it("a claim gets the smallest volume that is enough", () => {
   expect(chosen({}, volume("big", "100Gi"), volume("small", "1Gi"), volume("right", "6Gi"))).toBe("right");

@@ -14,13 +14,19 @@ const COMPLETED = "pv.kubernetes.io/bind-completed";
 const DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class";
 export const NO_PROVISIONER = "kubernetes.io/no-provisioner";
 
-const sizeOf = (object: KubeObject, path: string): bigint => parseQuantity(textAt(at(object, path), "storage"))?.nanos ?? 0n;
+const sizeOf = (object: KubeObject, path: string): bigint =>
+  parseQuantity(textAt(at(object, path), "storage"))?.nanos ?? 0n;
 const phaseOf = (object: KubeObject): string => textAt(object, "status.phase");
 
 /** The volume says that it is this claim's, or that it waits for one of this name. */
 function isFor(volume: KubeObject, claim: KubeObject): boolean {
   const reference = at(volume, "spec.claimRef");
-  if (!isMap(reference) || reference["name"] !== claim.metadata.name || reference["namespace"] !== claim.metadata.namespace) return false;
+  if (
+    !isMap(reference) ||
+    reference["name"] !== claim.metadata.name ||
+    reference["namespace"] !== claim.metadata.namespace
+  )
+    return false;
   return (reference["uid"] ?? "") === "" || reference["uid"] === claim.metadata.uid;
 }
 
@@ -40,10 +46,22 @@ function suits(volume: KubeObject, claim: KubeObject): boolean {
 /** What a claim gets: the volume that it names, else one that was kept for it, else the smallest that is free. Pure. */
 export function volumeFor(claim: KubeObject, volumes: readonly KubeObject[]): KubeObject | undefined {
   const named = textAt(claim, "spec.volumeName");
-  if (named !== "") return volumes.find((one) => one.metadata.name === named && (isFor(one, claim) || at(one, "spec.claimRef") === undefined));
+  if (named !== "")
+    return volumes.find(
+      (one) => one.metadata.name === named && (isFor(one, claim) || at(one, "spec.claimRef") === undefined),
+    );
   const kept = volumes.find((one) => isFor(one, claim) && suits(one, claim));
-  const free = volumes.filter((one) => at(one, "spec.claimRef") === undefined && phaseOf(one) === "Available" && suits(one, claim));
-  return kept ?? free.sort((a, b) => Number(sizeOf(a, "spec.capacity") - sizeOf(b, "spec.capacity")) || (a.metadata.name! < b.metadata.name! ? -1 : 1))[0];
+  const free = volumes.filter(
+    (one) => at(one, "spec.claimRef") === undefined && phaseOf(one) === "Available" && suits(one, claim),
+  );
+  return (
+    kept ??
+    free.sort(
+      (a, b) =>
+        Number(sizeOf(a, "spec.capacity") - sizeOf(b, "spec.capacity")) ||
+        (a.metadata.name! < b.metadata.name! ? -1 : 1),
+    )[0]
+  );
 }
 
 /** @param told what was said of each claim last, so that it is said once */
@@ -85,7 +103,9 @@ async function syncVolume(cluster: Cluster, volume: KubeObject): Promise<void> {
   const policy = textAt(volume, "spec.persistentVolumeReclaimPolicy");
   if (policy === "Recycle") {
     // the pod that would empty it is pretended, too
-    await cluster.change("", "persistentvolumes", volume, "", NAME, (found) => withSpec(found, { claimRef: undefined }));
+    await cluster.change("", "persistentvolumes", volume, "", NAME, (found) =>
+      withSpec(found, { claimRef: undefined }),
+    );
     await cluster.tell(volume, "Normal", "VolumeRecycled", "Volume recycled", NAME);
   } else if (policy === "Delete" && at(volume, "spec.csi") === undefined) {
     const path = textAt(volume, "spec.hostPath.path");
@@ -94,11 +114,17 @@ async function syncVolume(cluster: Cluster, volume: KubeObject): Promise<void> {
       path === ""
         ? `error getting deleter volume plugin for volume "${volume.metadata.name!}": no deletable volume plugin matched`
         : `host_path deleter only supports /tmp/.+ but received provided ${path}`;
-    if (await setPhase(cluster, volume, "Failed", message)) await cluster.tell(volume, "Warning", "VolumeFailedDelete", message, NAME);
+    if (await setPhase(cluster, volume, "Failed", message))
+      await cluster.tell(volume, "Warning", "VolumeFailedDelete", message, NAME);
   } else await setPhase(cluster, volume, "Released");
 }
 
-async function syncClaim(cluster: Cluster, claim: KubeObject, isUsed: boolean, told: Map<string, string>): Promise<void> {
+async function syncClaim(
+  cluster: Cluster,
+  claim: KubeObject,
+  isUsed: boolean,
+  told: Map<string, string>,
+): Promise<void> {
   const say = async (type: "Normal" | "Warning", reason: string, message: string): Promise<void> => {
     if (told.get(claim.metadata.uid!) === message) return;
     told.set(claim.metadata.uid!, message);
@@ -116,16 +142,23 @@ async function syncClaim(cluster: Cluster, claim: KubeObject, isUsed: boolean, t
   }
   const className = textAt(claim, "spec.storageClassName");
   const kind = cluster.get("storageclasses", "", className);
-  if (textAt(kind, "volumeBindingMode") === "WaitForFirstConsumer" && !isUsed && textAt(claim, "spec.volumeName") === "") {
+  if (
+    textAt(kind, "volumeBindingMode") === "WaitForFirstConsumer" &&
+    !isUsed &&
+    textAt(claim, "spec.volumeName") === ""
+  ) {
     return say("Normal", "WaitForFirstConsumer", "waiting for first consumer to be created before binding");
   }
   const volume = volumeFor(claim, cluster.all("persistentvolumes"));
   if (volume !== undefined) return bind(cluster, claim, volume);
   if (textAt(claim, "spec.volumeName") !== "") return undefined;
-  if (className === "") return say("Normal", "FailedBinding", "no persistent volumes available for this claim and no storage class is set");
-  if (kind === undefined) return say("Warning", "ProvisioningFailed", `storageclass.storage.k8s.io "${className}" not found`);
+  if (className === "")
+    return say("Normal", "FailedBinding", "no persistent volumes available for this claim and no storage class is set");
+  if (kind === undefined)
+    return say("Warning", "ProvisioningFailed", `storageclass.storage.k8s.io "${className}" not found`);
   const provisioner = textAt(kind, "provisioner");
-  if (provisioner === NO_PROVISIONER) return say("Warning", "ProvisioningFailed", `no volume plugin matched name: ${NO_PROVISIONER}`);
+  if (provisioner === NO_PROVISIONER)
+    return say("Warning", "ProvisioningFailed", `no volume plugin matched name: ${NO_PROVISIONER}`);
   return say(
     "Normal",
     "ExternalProvisioning",
@@ -154,14 +187,21 @@ async function bind(cluster: Cluster, claim: KubeObject, volume: KubeObject): Pr
     metadata: note(found, textAt(found, "spec.volumeName") === "", { [COMPLETED]: "yes" }),
   }));
   const status = { phase: "Bound", accessModes: at(volume, "spec.accessModes"), capacity: at(volume, "spec.capacity") };
-  if (bound !== undefined) await cluster.change("", "persistentvolumeclaims", claim, "status", NAME, (found) => ({ ...found, status }));
+  if (bound !== undefined)
+    await cluster.change("", "persistentvolumeclaims", claim, "status", NAME, (found) => ({ ...found, status }));
 }
 
 async function watchBound(cluster: Cluster, claim: KubeObject): Promise<void> {
   if (cluster.get("persistentvolumes", "", textAt(claim, "spec.volumeName")) !== undefined) return;
   const status = { phase: "Lost" };
   await cluster.change("", "persistentvolumeclaims", claim, "status", NAME, (found) => ({ ...found, status }));
-  await cluster.tell(claim, "Warning", "ClaimLost", "Bound claim has lost its PersistentVolume. Data on the volume is lost!", NAME);
+  await cluster.tell(
+    claim,
+    "Warning",
+    "ClaimLost",
+    "Bound claim has lost its PersistentVolume. Data on the volume is lost!",
+    NAME,
+  );
 }
 
 function withSpec(object: KubeObject, fields: JsonMap): KubeObject {
@@ -172,10 +212,18 @@ async function setPhase(cluster: Cluster, volume: KubeObject, phase: string, mes
   if (phaseOf(volume) === phase) return false;
   const status = { phase, ...(message === "" ? {} : { message }), lastPhaseTransitionTime: cluster.now() };
   if (sameJson(at(volume, "status"), status)) return false;
-  return (await cluster.change("", "persistentvolumes", volume, "status", NAME, (found) => ({ ...found, status }))) !== undefined;
+  return (
+    (await cluster.change("", "persistentvolumes", volume, "status", NAME, (found) => ({ ...found, status }))) !==
+    undefined
+  );
 }
 
-async function release(cluster: Cluster, plural: "persistentvolumes" | "persistentvolumeclaims", object: KubeObject, finalizer: string): Promise<void> {
+async function release(
+  cluster: Cluster,
+  plural: "persistentvolumes" | "persistentvolumeclaims",
+  object: KubeObject,
+  finalizer: string,
+): Promise<void> {
   if (object.metadata.finalizers?.includes(finalizer) !== true) return;
   await cluster.change("", plural, object, "", NAME, (found) => ({
     ...found,

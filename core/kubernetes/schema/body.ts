@@ -18,7 +18,8 @@ function prune(schema: Json, value: unknown, path: string, unknown: string[], to
   for (const [name, one] of Object.entries(value)) {
     const inner = path === "" ? name : `${path}.${name}`;
     const known = properties[name];
-    const ours = (top || schema["x-kubernetes-embedded-resource"] === true) && ["apiVersion", "kind", "metadata"].includes(name);
+    const ours =
+      (top || schema["x-kubernetes-embedded-resource"] === true) && ["apiVersion", "kind", "metadata"].includes(name);
     // a null where none is allowed is taken for nothing
     if (one === null && isObject(known) && known["nullable"] !== true) continue;
     if (isObject(known) && !ours) result[name] = prune(known, one, inner, unknown, false);
@@ -44,9 +45,16 @@ export function readObject(json: Json, schema?: Schema): { object: KubeObject; u
     return { object: { kind, apiVersion, metadata: {}, ...value } as KubeObject, unknown };
   }
   const given = json["metadata"] ?? {};
-  if (!isObject(given)) throw new ShapeError(`json: cannot unmarshal ${typeof given} into Go struct field .metadata of type v1.ObjectMeta`);
+  if (!isObject(given))
+    throw new ShapeError(`json: cannot unmarshal ${typeof given} into Go struct field .metadata of type v1.ObjectMeta`);
   const metadata = readMessage(messageNamed("meta.ObjectMeta"), given);
   const unknown = metadata.unknown.map((text) => text.replace('"', '"metadata.'));
-  const pruned = prune(schema?.openapi ?? { "x-kubernetes-preserve-unknown-fields": true }, json, "", unknown, true) as Json;
+  const pruned = prune(
+    schema?.openapi ?? { "x-kubernetes-preserve-unknown-fields": true },
+    json,
+    "",
+    unknown,
+    true,
+  ) as Json;
   return { object: { ...pruned, apiVersion, kind, metadata: metadata.value } as KubeObject, unknown };
 }

@@ -64,7 +64,8 @@ class Source {
     else if (wire === 2) this.position = this.span(end, path);
     else if (wire === 1 || wire === 5) {
       this.position += wire === 1 ? 8 : 4;
-      if (this.position > end) throw new DecodeError(start, `${wire === 1 ? 8 : 4} bytes`, "the end of the message", path);
+      if (this.position > end)
+        throw new DecodeError(start, `${wire === 1 ? 8 : 4} bytes`, "the end of the message", path);
     } else throw new DecodeError(start, "wire type 0, 1, 2 or 5", `wire type ${wire}`, path);
   }
 
@@ -78,7 +79,16 @@ class Source {
   }
 }
 
-const WIRE_NAMES: readonly string[] = ["varint", "64-bit", "length-delimited", "group", "group end", "32-bit", "wire type 6", "wire type 7"];
+const WIRE_NAMES: readonly string[] = [
+  "varint",
+  "64-bit",
+  "length-delimited",
+  "group",
+  "group end",
+  "32-bit",
+  "wire type 6",
+  "wire type 7",
+];
 
 /** Calls `visit` for each field up to `end`; `visit` answers false for a number it does not know. */
 function eachField(source: Source, end: number, path: string, visit: (no: number, wire: number) => boolean): void {
@@ -98,7 +108,8 @@ function wireOf(type: FieldType): number {
 }
 
 function expectWire(source: Source, wanted: number, wire: number, path: string): void {
-  if (wanted !== wire) throw new DecodeError(source.position, `a ${WIRE_NAMES[wanted]} field`, `a ${WIRE_NAMES[wire]} one`, path);
+  if (wanted !== wire)
+    throw new DecodeError(source.position, `a ${WIRE_NAMES[wanted]} field`, `a ${WIRE_NAMES[wire]} one`, path);
 }
 
 function readValue(source: Source, type: FieldType, end: number, path: string): unknown {
@@ -264,7 +275,8 @@ function collect(source: Source, field: Field, wire: number, end: number, path: 
 }
 
 function readFields(source: Source, message: Message, end: number, path: string, into: Json): void {
-  if (++source.depth > DEEPEST) throw new DecodeError(source.position, `at most ${DEEPEST} messages within each other`, "more", path);
+  if (++source.depth > DEEPEST)
+    throw new DecodeError(source.position, `at most ${DEEPEST} messages within each other`, "more", path);
   eachField(source, end, path, (no, wire) => {
     const field = message.byNumber.get(no);
     if (field === undefined) return false;
@@ -298,7 +310,12 @@ export function wireFields(buffer: Buffer): WireField[] {
     const from = source.position;
     if (stop === undefined) source.skip(wire, buffer.length, "");
     else source.position = stop;
-    fields.push({ no, wire, value: buffer.subarray(from, source.position), whole: buffer.subarray(start, source.position) });
+    fields.push({
+      no,
+      wire,
+      value: buffer.subarray(from, source.position),
+      whole: buffer.subarray(start, source.position),
+    });
     start = source.position;
     return true;
   });

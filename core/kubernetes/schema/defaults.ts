@@ -10,11 +10,18 @@ import { messageNamed, messageOf } from "./table/registry.ts";
 
 type Json = Record<string, unknown>;
 
-const WEBHOOK = { failurePolicy: "Fail", matchPolicy: "Equivalent", namespaceSelector: {}, objectSelector: {}, timeoutSeconds: 10 };
+const WEBHOOK = {
+  failurePolicy: "Fail",
+  matchPolicy: "Equivalent",
+  namespaceSelector: {},
+  objectSelector: {},
+  timeoutSeconds: 10,
+};
 
 function set(object: Json, values: Json): void {
   for (const [name, value] of Object.entries(values)) {
-    if (object[name] === undefined || object[name] === null || object[name] === "") object[name] = structuredClone(value);
+    if (object[name] === undefined || object[name] === null || object[name] === "")
+      object[name] = structuredClone(value);
   }
 }
 
@@ -75,7 +82,8 @@ function pod(object: Json): void {
     const resources = inner(one, "resources");
     const limits = resources["limits"];
     if (isObject(limits) && Object.keys(limits).length > 0) set(inner(resources, "requests"), limits);
-    if (spec["hostNetwork"] === true) for (const port of objects(one["ports"])) set(port, { hostPort: port["containerPort"] });
+    if (spec["hostNetwork"] === true)
+      for (const port of objects(one["ports"])) set(port, { hostPort: port["containerPort"] });
   }
 }
 
@@ -116,16 +124,22 @@ function serviceSpec(object: Json): void {
   }
   if (type !== "ExternalName") set(object, { internalTrafficPolicy: "Cluster" });
   const { externalIPs } = object;
-  if (type === "NodePort" || type === "LoadBalancer" || (type === "ClusterIP" && Array.isArray(externalIPs) && externalIPs.length > 0))
+  if (
+    type === "NodePort" ||
+    type === "LoadBalancer" ||
+    (type === "ClusterIP" && Array.isArray(externalIPs) && externalIPs.length > 0)
+  )
     set(object, { externalTrafficPolicy: "Cluster" });
   if (type === "LoadBalancer") set(object, { allocateLoadBalancerNodePorts: true });
-  if (object["sessionAffinity"] === "ClientIP") set(inner(inner(object, "sessionAffinityConfig"), "clientIP"), { timeoutSeconds: 10800 });
+  if (object["sessionAffinity"] === "ClientIP")
+    set(inner(inner(object, "sessionAffinityConfig"), "clientIP"), { timeoutSeconds: 10800 });
 }
 
 function roleRef(object: Json): void {
   ifThere(object, "roleRef", { apiGroup: "rbac.authorization.k8s.io" });
   for (const subject of objects(object["subjects"])) {
-    if (subject["kind"] === "User" || subject["kind"] === "Group") set(subject, { apiGroup: "rbac.authorization.k8s.io" });
+    if (subject["kind"] === "User" || subject["kind"] === "Group")
+      set(subject, { apiGroup: "rbac.authorization.k8s.io" });
   }
 }
 
@@ -138,7 +152,8 @@ const DEFAULTS: Readonly<Record<string, (object: Json) => void>> = {
   "core.EphemeralContainer": container,
   "core.ContainerPort": (port) => set(port, { protocol: "TCP" }),
   "core.Probe": (object) => {
-    for (const [name, value] of Object.entries(probe)) if (object[name] === undefined || object[name] === 0) object[name] = value;
+    for (const [name, value] of Object.entries(probe))
+      if (object[name] === undefined || object[name] === 0) object[name] = value;
     ifThere(object, "grpc", { service: "" });
   },
   "core.HTTPGetAction": (action) => set(action, { path: "/", scheme: "HTTP" }),
@@ -153,7 +168,8 @@ const DEFAULTS: Readonly<Record<string, (object: Json) => void>> = {
     set(namespace, { spec: {}, status: {} });
     set(inner(namespace, "status"), { phase: "Active" });
     const metadata = inner(namespace, "metadata");
-    if (metadata["name"] !== undefined) set(inner(metadata, "labels"), { "kubernetes.io/metadata.name": metadata["name"] });
+    if (metadata["name"] !== undefined)
+      set(inner(metadata, "labels"), { "kubernetes.io/metadata.name": metadata["name"] });
   },
   "core.Pod": pod,
   "core.ReplicationController": (object) => {
@@ -162,12 +178,15 @@ const DEFAULTS: Readonly<Record<string, (object: Json) => void>> = {
     labelsFromTemplate(object, spec);
     const labels = templateLabels(spec);
     const { selector } = spec;
-    if (labels !== undefined && !(isObject(selector) && Object.keys(selector).length > 0)) spec["selector"] = { ...labels };
+    if (labels !== undefined && !(isObject(selector) && Object.keys(selector).length > 0))
+      spec["selector"] = { ...labels };
   },
   "core.PersistentVolumeClaimSpec": (claim) => set(claim, { volumeMode: "Filesystem" }),
   "core.PersistentVolumeClaim": (claim) => set(inner(claim, "status"), { phase: "Pending" }),
-  "core.PersistentVolumeSpec": (spec) => set(spec, { persistentVolumeReclaimPolicy: "Retain", volumeMode: "Filesystem" }),
-  "core.AzureDiskVolumeSource": (source) => set(source, { cachingMode: "ReadWrite", fsType: "ext4", kind: "Shared", readOnly: false }),
+  "core.PersistentVolumeSpec": (spec) =>
+    set(spec, { persistentVolumeReclaimPolicy: "Retain", volumeMode: "Filesystem" }),
+  "core.AzureDiskVolumeSource": (source) =>
+    set(source, { cachingMode: "ReadWrite", fsType: "ext4", kind: "Shared", readOnly: false }),
   "core.ISCSIVolumeSource": iscsi,
   "core.ISCSIPersistentVolumeSource": iscsi,
   "core.RBDVolumeSource": rbd,
@@ -179,7 +198,8 @@ const DEFAULTS: Readonly<Record<string, (object: Json) => void>> = {
     set(spec, { replicas: 1, revisionHistoryLimit: 10, progressDeadlineSeconds: 600 });
     const strategy = inner(spec, "strategy");
     set(strategy, { type: "RollingUpdate" });
-    if (strategy["type"] === "RollingUpdate") set(inner(strategy, "rollingUpdate"), { maxUnavailable: "25%", maxSurge: "25%" });
+    if (strategy["type"] === "RollingUpdate")
+      set(inner(strategy, "rollingUpdate"), { maxUnavailable: "25%", maxSurge: "25%" });
   },
   "apps.ReplicaSet": (object) => {
     set(inner(object, "spec"), { replicas: 1 });
@@ -206,11 +226,17 @@ const DEFAULTS: Readonly<Record<string, (object: Json) => void>> = {
   "autoscaling2.HorizontalPodAutoscalerSpec": (spec) => {
     set(spec, { minReplicas: 1 });
     if (objects(spec["metrics"]).length === 0)
-      spec["metrics"] = [{ type: "Resource", resource: { name: "cpu", target: { type: "Utilization", averageUtilization: BUSY } } }];
+      spec["metrics"] = [
+        { type: "Resource", resource: { name: "cpu", target: { type: "Utilization", averageUtilization: BUSY } } },
+      ];
   },
   "autoscaling2.HorizontalPodAutoscalerBehavior": (behavior) => {
     const twice = { type: "Percent", value: 100, periodSeconds: 15 };
-    set(inner(behavior, "scaleUp"), { stabilizationWindowSeconds: 0, selectPolicy: "Max", policies: [{ type: "Pods", value: 4, periodSeconds: 15 }, twice] });
+    set(inner(behavior, "scaleUp"), {
+      stabilizationWindowSeconds: 0,
+      selectPolicy: "Max",
+      policies: [{ type: "Pods", value: 4, periodSeconds: 15 }, twice],
+    });
     set(inner(behavior, "scaleDown"), { selectPolicy: "Max", policies: [twice] });
   },
   "networking.IngressClassParametersReference": (reference) => set(reference, { scope: "Cluster" }),
@@ -222,7 +248,8 @@ const DEFAULTS: Readonly<Record<string, (object: Json) => void>> = {
   // not of the template that a cron job has: that one gets them when a job is made of it
   "batch.Job": (job) => {
     const spec = inner(job, "spec");
-    if (spec["completions"] === undefined && spec["parallelism"] === undefined) set(spec, { completions: 1, parallelism: 1 });
+    if (spec["completions"] === undefined && spec["parallelism"] === undefined)
+      set(spec, { completions: 1, parallelism: 1 });
     set(spec, {
       parallelism: 1,
       backoffLimit: 6,
@@ -233,7 +260,8 @@ const DEFAULTS: Readonly<Record<string, (object: Json) => void>> = {
     });
     labelsFromTemplate(job, spec);
   },
-  "batch.CronJobSpec": (spec) => set(spec, { concurrencyPolicy: "Allow", suspend: false, successfulJobsHistoryLimit: 3, failedJobsHistoryLimit: 1 }),
+  "batch.CronJobSpec": (spec) =>
+    set(spec, { concurrencyPolicy: "Allow", suspend: false, successfulJobsHistoryLimit: 3, failedJobsHistoryLimit: 1 }),
   "core.LimitRangeItem": (item) => {
     if (item["type"] !== "Container") return;
     for (const [to, from] of [
@@ -255,7 +283,12 @@ const DEFAULTS: Readonly<Record<string, (object: Json) => void>> = {
   "storage.StorageClass": (object) => set(object, { reclaimPolicy: "Delete", volumeBindingMode: "Immediate" }),
   "storage.CSIDriverSpec": (spec) => {
     const no = { podInfoOnMount: false, storageCapacity: false, requiresRepublish: false, seLinuxMount: false };
-    set(spec, { attachRequired: true, fsGroupPolicy: "ReadWriteOnceWithFSType", volumeLifecycleModes: ["Persistent"], ...no });
+    set(spec, {
+      attachRequired: true,
+      fsGroupPolicy: "ReadWriteOnceWithFSType",
+      volumeLifecycleModes: ["Persistent"],
+      ...no,
+    });
   },
   "scheduling.PriorityClass": (object) => set(object, { preemptionPolicy: "PreemptLowerPriority" }),
   "apiextensions.CustomResourceDefinitionSpec": (spec) => {
@@ -284,7 +317,8 @@ function defaultFromSchema(schema: Json, value: unknown): void {
     for (const [name, one] of Object.entries(properties)) {
       if (!isObject(one)) continue;
       if (value[name] === undefined && one["default"] !== undefined) value[name] = structuredClone(one["default"]);
-      if (value[name] === null && one["nullable"] !== true && one["default"] !== undefined) value[name] = structuredClone(one["default"]);
+      if (value[name] === null && one["nullable"] !== true && one["default"] !== undefined)
+        value[name] = structuredClone(one["default"]);
       defaultFromSchema(one, value[name]);
     }
     const rest = schema["additionalProperties"];

@@ -73,7 +73,8 @@ function writeSpecial(out: BackWriter, special: Special, value: unknown, path: s
       return;
     }
     case "IntOrString":
-      if (value !== undefined && typeof value !== "number" && typeof value !== "string") throw wrong("number or string", value, path);
+      if (value !== undefined && typeof value !== "number" && typeof value !== "string")
+        throw wrong("number or string", value, path);
       stringField(out, 3, typeof value === "string" ? value : "");
       intField(out, 2, typeof value === "number" ? value : 0);
       intField(out, 1, typeof value === "string" ? 1 : 0);
@@ -128,7 +129,8 @@ function writeValue(out: BackWriter, type: FieldType, value: unknown, path: stri
   else if (type.kind === "message") writeMessage(out, messageNamed(type.name), value, path);
   else if (type.kind === "list" && Array.isArray(value)) {
     // a list as a map's value is a message of one repeated field
-    for (let index = value.length - 1; index >= 0; index--) out.tag(1, writeValue(out, type.of, value[index], `${path}[${index}]`));
+    for (let index = value.length - 1; index >= 0; index--)
+      out.tag(1, writeValue(out, type.of, value[index], `${path}[${index}]`));
   } else throw new DecodeError(0, "a value", type.kind, path);
   out.varint(out.length - before);
   return 2;

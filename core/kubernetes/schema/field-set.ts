@@ -78,8 +78,12 @@ function collect(value: unknown, schema: Schema | undefined, holders: boolean, p
     if (path !== "") into.add(path);
   };
   if (holders) whole();
-  if (isObject(value) && (schema?.kind === "any" || ((schema?.kind === "object" || schema?.kind === "map") && !schema.atomic))) {
-    const inner = (name: string): Schema | undefined => (schema.kind === "object" ? schema.field(name) : schema.kind === "map" ? schema.element() : schema);
+  if (
+    isObject(value) &&
+    (schema?.kind === "any" || ((schema?.kind === "object" || schema?.kind === "map") && !schema.atomic))
+  ) {
+    const inner = (name: string): Schema | undefined =>
+      schema.kind === "object" ? schema.field(name) : schema.kind === "map" ? schema.element() : schema;
     const names = Object.keys(value).filter((name) => inner(name) !== undefined);
     if (names.length === 0) whole();
     for (const name of names) collect(value[name], inner(name), holders, join(path, `f:${name}`), into);
@@ -141,7 +145,10 @@ export function toFieldsV1(set: FieldSet): Json {
 /** By bytes; but elements by the values of their keys, so that port 80 comes before 443. */
 function byStep(a: string, b: string): number {
   if (!a.startsWith("k:") || !b.startsWith("k:")) return byBytes(a, b);
-  const [ours, theirs] = [a, b].map((step) => Object.entries(jsonValue(step.slice(2)) as Json).flat()) as [unknown[], unknown[]];
+  const [ours, theirs] = [a, b].map((step) => Object.entries(jsonValue(step.slice(2)) as Json).flat()) as [
+    unknown[],
+    unknown[],
+  ];
   const at = ours.findIndex((one, index) => one !== theirs[index]);
   const [x, y] = [ours[at], theirs[at]];
   if (x === undefined || y === undefined) return ours.length - theirs.length;

@@ -51,7 +51,12 @@ function any(out: BackWriter, no: number, value: unknown): void {
 }
 
 /** The pairs of an object as messages {name = 1, value = 2}, in order. */
-function named(out: BackWriter, no: number, value: unknown, write: (out: BackWriter, no: number, value: unknown) => void): void {
+function named(
+  out: BackWriter,
+  no: number,
+  value: unknown,
+  write: (out: BackWriter, no: number, value: unknown) => void,
+): void {
   if (!isObject(value)) return;
   for (const [name, one] of Object.entries(value).toReversed()) {
     message(out, no, (inner) => {

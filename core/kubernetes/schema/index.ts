@@ -12,7 +12,15 @@ export { serverSideApply, trackUpdate, type ApplyConflict } from "./ownership.ts
 export { parseQuantity, printQuantity, type Quantity } from "./quantity.ts";
 export { RESOURCES } from "./resources.ts";
 export { schemaOfCrd, type Schema } from "./schema.ts";
-export { decodeProtobuf, decodeStored, encodeProtobuf, encodeStored, encodeWatchEvent, keepUnknownFields, unknownFields } from "./stored.ts";
+export {
+  decodeProtobuf,
+  decodeStored,
+  encodeProtobuf,
+  encodeStored,
+  encodeWatchEvent,
+  keepUnknownFields,
+  unknownFields,
+} from "./stored.ts";
 export { strategicMerge } from "./strategic-merge.ts";
 export { yamlText } from "./yaml-text.ts";
 export { fieldErrorText, validate, validateUpdate } from "./rules/index.ts";

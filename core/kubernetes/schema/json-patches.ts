@@ -17,7 +17,8 @@ export function jsonMerge(original: unknown, patch: unknown): unknown {
 function steps(pointer: unknown): string[] {
   if (typeof pointer !== "string") throw new PatchError("the path of a JSON patch operation must be text");
   if (pointer === "") return [];
-  if (!pointer.startsWith("/")) throw new PatchError(`jsonpatch: path ${JSON.stringify(pointer)} does not start with "/"`);
+  if (!pointer.startsWith("/"))
+    throw new PatchError(`jsonpatch: path ${JSON.stringify(pointer)} does not start with "/"`);
   return pointer
     .slice(1)
     .split("/")
@@ -25,15 +26,20 @@ function steps(pointer: unknown): string[] {
 }
 
 function indexIn(step: string, end: number, operation: string): number {
-  if (!/^-?\d+$/.test(step)) throw new PatchError(`jsonpatch ${operation} operation: ${JSON.stringify(step)} is no index of a list`, 422);
+  if (!/^-?\d+$/.test(step))
+    throw new PatchError(`jsonpatch ${operation} operation: ${JSON.stringify(step)} is no index of a list`, 422);
   // the library that Kubernetes uses counts negative indices from the end
   const index = Number(step) < 0 ? end + Number(step) : Number(step);
-  if (index < 0 || index > end) throw new PatchError(`jsonpatch ${operation} operation does not apply: invalid index referenced: ${step}`, 422);
+  if (index < 0 || index > end)
+    throw new PatchError(`jsonpatch ${operation} operation does not apply: invalid index referenced: ${step}`, 422);
   return index;
 }
 
 function missing(operation: string, pointer: string): PatchError {
-  return new PatchError(`jsonpatch ${operation} operation does not apply: doc is missing path: ${pointer}: missing value`, 422);
+  return new PatchError(
+    `jsonpatch ${operation} operation does not apply: doc is missing path: ${pointer}: missing value`,
+    422,
+  );
 }
 
 function find(document: unknown, path: readonly string[], operation: string, pointer: string): unknown {

@@ -15,7 +15,8 @@ export function exactInteger(value: bigint): number | bigint {
   return Number.isSafeInteger(Number(value)) || BigInt.asIntN(64, value) !== value ? Number(value) : value;
 }
 
-export const isNumeric = (value: unknown): value is number | bigint => typeof value === "number" || typeof value === "bigint";
+export const isNumeric = (value: unknown): value is number | bigint =>
+  typeof value === "number" || typeof value === "bigint";
 
 /** @throws SyntaxError */
 export function jsonValue(text: string): unknown {
@@ -33,6 +34,10 @@ export function jsonText(value: unknown, indent?: string | number): string {
     return JSON.stringify(value, undefined, indent);
   } catch (error) {
     if (!(error instanceof TypeError)) throw error;
-    return JSON.stringify(value, (_, one: unknown) => (typeof one === "bigint" ? `${MARK}${one}` : one), indent).replace(MARKED, "$1");
+    return JSON.stringify(
+      value,
+      (_, one: unknown) => (typeof one === "bigint" ? `${MARK}${one}` : one),
+      indent,
+    ).replace(MARKED, "$1");
   }
 }

@@ -160,5 +160,10 @@ export const MIRROR = "kubernetes.io/config.mirror";
 
 /** By which a job knows its pods. */
 export function jobLabels(name: string, uid: string): Record<string, string> {
-  return { "controller-uid": uid, "job-name": name, "batch.kubernetes.io/controller-uid": uid, "batch.kubernetes.io/job-name": name };
+  return {
+    "controller-uid": uid,
+    "job-name": name,
+    "batch.kubernetes.io/controller-uid": uid,
+    "batch.kubernetes.io/job-name": name,
+  };
 }

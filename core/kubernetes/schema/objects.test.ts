@@ -19,7 +19,12 @@ function read(json: Record<string, unknown>): KubeObject {
   applyDefaults(object);
   return object;
 }
-const pod = (spec: Record<string, unknown>): Record<string, unknown> => ({ apiVersion: "v1", kind: "Pod", metadata: { name: "a", namespace: "d" }, spec });
+const pod = (spec: Record<string, unknown>): Record<string, unknown> => ({
+  apiVersion: "v1",
+  kind: "Pod",
+  metadata: { name: "a", namespace: "d" },
+  spec,
+});
 const problems = (object: KubeObject): string[] => validate(object).map(fieldErrorText);
 
 describe("reading a body", () => {
@@ -31,7 +36,9 @@ describe("reading a body", () => {
 
   it("refuses a wrong type with Go's words", () => {
     const json = { apiVersion: "apps/v1", kind: "Deployment", metadata: { name: "a" }, spec: { replicas: "three" } };
-    expect(() => readObject(json)).toThrow("json: cannot unmarshal string into Go struct field DeploymentSpec.spec.replicas of type int32");
+    expect(() => readObject(json)).toThrow(
+      "json: cannot unmarshal string into Go struct field DeploymentSpec.spec.replicas of type int32",
+    );
   });
 
   for (const [given, canonical] of [
@@ -53,13 +60,24 @@ describe("reading a body", () => {
   it("prunes custom resources by their schema, fills in its defaults and checks its bounds", () => {
     const schema = schemaOfCrd({
       type: "object",
-      properties: { spec: { type: "object", required: ["n"], properties: { n: { type: "integer", maximum: 3 }, m: { type: "string", default: "d" } } } },
+      properties: {
+        spec: {
+          type: "object",
+          required: ["n"],
+          properties: { n: { type: "integer", maximum: 3 }, m: { type: "string", default: "d" } },
+        },
+      },
     });
-    const { object, unknown } = readObject({ apiVersion: "e.com/v1", kind: "X", metadata: { name: "x" }, spec: { n: 5, q: 1 } }, schema);
+    const { object, unknown } = readObject(
+      { apiVersion: "e.com/v1", kind: "X", metadata: { name: "x" }, spec: { n: 5, q: 1 } },
+      schema,
+    );
     applyDefaults(object, schema);
     expect(unknown).toEqual(['unknown field "spec.q"']);
     expect(object["spec"]).toEqual({ n: 5, m: "d" });
-    expect(validate(object, schema).map(fieldErrorText)).toEqual(["spec.n: Invalid value: 5: spec.n in body should be less than or equal to 3"]);
+    expect(validate(object, schema).map(fieldErrorText)).toEqual([
+      "spec.n: Invalid value: 5: spec.n in body should be less than or equal to 3",
+    ]);
   });
 });
 
@@ -85,14 +103,19 @@ describe("defaults", () => {
       apiVersion: "apps/v1",
       kind: "Deployment",
       metadata: { name: "a", namespace: "d" },
-      spec: { selector: { matchLabels: { a: "b" } }, template: { metadata: { labels: { a: "b" } }, spec: { containers: [{ name: "c", image: "nginx" }] } } },
+      spec: {
+        selector: { matchLabels: { a: "b" } },
+        template: { metadata: { labels: { a: "b" } }, spec: { containers: [{ name: "c", image: "nginx" }] } },
+      },
     });
     expect(object["spec"]).toMatchObject({
       replicas: 1,
       revisionHistoryLimit: 10,
       progressDeadlineSeconds: 600,
       strategy: { type: "RollingUpdate", rollingUpdate: { maxSurge: "25%", maxUnavailable: "25%" } },
-      template: { spec: { restartPolicy: "Always", dnsPolicy: "ClusterFirst", containers: [{ imagePullPolicy: "Always" }] } },
+      template: {
+        spec: { restartPolicy: "Always", dnsPolicy: "ClusterFirst", containers: [{ imagePullPolicy: "Always" }] },
+      },
     });
     expect(problems(object)).toEqual([]);
   });
@@ -109,20 +132,29 @@ describe("rules", () => {
       apiVersion: "apps/v1",
       kind: "ReplicaSet",
       metadata: { name: "a", namespace: "d" },
-      spec: { selector: { matchLabels: { a: "b" } }, template: { metadata: { labels: { a: "c" } }, spec: { containers: [{ name: "c", image: "x" }] } } },
+      spec: {
+        selector: { matchLabels: { a: "b" } },
+        template: { metadata: { labels: { a: "c" } }, spec: { containers: [{ name: "c", image: "x" }] } },
+      },
     });
-    expect(problems(object)).toEqual(['spec.template.metadata.labels: Invalid value: map[string]string{"a":"c"}: `selector` does not match template `labels`']);
+    expect(problems(object)).toEqual([
+      'spec.template.metadata.labels: Invalid value: map[string]string{"a":"c"}: `selector` does not match template `labels`',
+    ]);
   });
 
   it("refuse a name that is none", () => {
     const object = read({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "A_b", namespace: "d" } });
-    expect(problems(object)[0]).toMatch(/^metadata\.name: Invalid value: "A_b": a lowercase RFC 1123 subdomain must consist of/);
+    expect(problems(object)[0]).toMatch(
+      /^metadata\.name: Invalid value: "A_b": a lowercase RFC 1123 subdomain must consist of/,
+    );
   });
 
   it("hold fast what may not change", () => {
     const object = read({ apiVersion: "v1", kind: "Secret", metadata: { name: "a", namespace: "d" } });
     const changed = { ...object, type: "other" };
-    expect(validateUpdate(changed, object).map(fieldErrorText)).toEqual(['type: Invalid value: "other": field is immutable']);
+    expect(validateUpdate(changed, object).map(fieldErrorText)).toEqual([
+      'type: Invalid value: "other": field is immutable',
+    ]);
   });
 });
 
@@ -135,15 +167,27 @@ describe("OpenAPI", () => {
       group: "e.com",
       scope: "Namespaced",
       names: { plural: "xs", kind: "X" },
-      versions: [{ name: "v1", served: true, storage: true, schema: { openAPIV3Schema: { type: "object", properties: { spec: { type: "object" } } } } }],
+      versions: [
+        {
+          name: "v1",
+          served: true,
+          storage: true,
+          schema: { openAPIV3Schema: { type: "object", properties: { spec: { type: "object" } } } },
+        },
+      ],
     },
   });
 
   it("defines every kind that is served, and nothing refers to what is not there", () => {
     const document = openapiV2Json([crd]);
     const text = JSON.stringify(document);
-    const definitions = document["definitions"] as Record<string, { "x-kubernetes-group-version-kind"?: { kind: string }[] }>;
-    const kinds = Object.values(definitions).flatMap((one) => (one["x-kubernetes-group-version-kind"] ?? []).map(({ kind }) => kind));
+    const definitions = document["definitions"] as Record<
+      string,
+      { "x-kubernetes-group-version-kind"?: { kind: string }[] }
+    >;
+    const kinds = Object.values(definitions).flatMap((one) =>
+      (one["x-kubernetes-group-version-kind"] ?? []).map(({ kind }) => kind),
+    );
     for (const { kind } of RESOURCES) expect(kinds).toContain(kind);
     expect(kinds).toContain("X");
     for (const [, name = ""] of text.matchAll(/"#\/definitions\/([^"]+)"/g)) expect(definitions).toHaveProperty([name]);

@@ -30,15 +30,27 @@ const SPECIALS: Readonly<Record<Special, { name: string; schema: Json }>> = {
     name: "io.k8s.apimachinery.pkg.util.intstr.IntOrString",
     schema: { description: "A number, or a name or percentage.", type: "string", format: "int-or-string" },
   },
-  Time: { name: `${META}.Time`, schema: { description: "RFC 3339, whole seconds.", type: "string", format: "date-time" } },
-  MicroTime: { name: `${META}.MicroTime`, schema: { description: "RFC 3339, with microseconds.", type: "string", format: "date-time" } },
+  Time: {
+    name: `${META}.Time`,
+    schema: { description: "RFC 3339, whole seconds.", type: "string", format: "date-time" },
+  },
+  MicroTime: {
+    name: `${META}.MicroTime`,
+    schema: { description: "RFC 3339, with microseconds.", type: "string", format: "date-time" },
+  },
   Duration: { name: `${META}.Duration`, schema: { description: "Such as 1m30s.", type: "string" } },
   FieldsV1: { name: `${META}.FieldsV1`, schema: { description: "A set of field paths.", type: "object" } },
   Raw: { name: "io.k8s.apimachinery.pkg.runtime.RawExtension", schema: { description: "Any object.", type: "object" } },
   JSON: { name: `${EXT}.JSON`, schema: { description: "Any JSON." } },
   SchemaOrArray: { name: `${EXT}.JSONSchemaPropsOrArray`, schema: { description: "One schema or several." } },
-  SchemaOrBool: { name: `${EXT}.JSONSchemaPropsOrBool`, schema: { description: "A schema, or whether anything goes." } },
-  SchemaOrStrings: { name: `${EXT}.JSONSchemaPropsOrStringArray`, schema: { description: "A schema, or names of fields." } },
+  SchemaOrBool: {
+    name: `${EXT}.JSONSchemaPropsOrBool`,
+    schema: { description: "A schema, or whether anything goes." },
+  },
+  SchemaOrStrings: {
+    name: `${EXT}.JSONSchemaPropsOrStringArray`,
+    schema: { description: "A schema, or names of fields." },
+  },
 };
 
 const SCALARS: Readonly<Record<string, Json>> = {
@@ -117,7 +129,9 @@ export class Definitions {
   /** A custom resource's kind. @returns its name, such as `com.example.stable.v1.CronTab` */
   custom(gvk: Gvk, openAPIV3Schema: unknown): string {
     const name = `${gvk.group.split(".").reverse().join(".")}.${gvk.version}.${gvk.kind}`;
-    const schema = isObject(openAPIV3Schema) ? (this.plain(openAPIV3Schema) as Json) : { type: "object", "x-kubernetes-preserve-unknown-fields": true };
+    const schema = isObject(openAPIV3Schema)
+      ? (this.plain(openAPIV3Schema) as Json)
+      : { type: "object", "x-kubernetes-preserve-unknown-fields": true };
     const properties = isObject(schema["properties"]) ? schema["properties"] : {};
     const metadata: Json = { $ref: `${this.dialect.prefix}${this.message("meta.ObjectMeta")}` };
     this.made[name] = {
@@ -139,9 +153,24 @@ export class Definitions {
     const result: Json = {};
     const open = value["x-kubernetes-preserve-unknown-fields"] === true || value["nullable"] === true;
     for (const [key, one] of Object.entries(value)) {
-      if (["oneOf", "anyOf", "allOf", "not", "nullable", "definitions", "dependencies", "patternProperties", "id", "$schema"].includes(key)) continue;
+      if (
+        [
+          "oneOf",
+          "anyOf",
+          "allOf",
+          "not",
+          "nullable",
+          "definitions",
+          "dependencies",
+          "patternProperties",
+          "id",
+          "$schema",
+        ].includes(key)
+      )
+        continue;
       if (open && (key === "type" || key === "items" || key === "properties")) continue;
-      if (key === "properties" && isObject(one)) result[key] = Object.fromEntries(Object.entries(one).map(([name, each]) => [name, this.plain(each)]));
+      if (key === "properties" && isObject(one))
+        result[key] = Object.fromEntries(Object.entries(one).map(([name, each]) => [name, this.plain(each)]));
       else if (key === "items" || key === "additionalProperties") result[key] = this.plain(one);
       else result[key] = one;
     }
@@ -152,7 +181,9 @@ export class Definitions {
 function kindsOf(name: string): Gvk[] {
   const short = name.slice(name.indexOf(".") + 1);
   if (name === "meta.Status" || name === "meta.DeleteOptions") return [{ group: "", version: "v1", kind: short }];
-  const resource = RESOURCES.find((one) => (one.kind === short || one.listKind === short) && messageOf(apiVersionOf(one), short)?.name === name);
+  const resource = RESOURCES.find(
+    (one) => (one.kind === short || one.listKind === short) && messageOf(apiVersionOf(one), short)?.name === name,
+  );
   if (resource !== undefined) return [{ group: resource.group, version: resource.version, kind: short }];
   if (name === "autoscaling.Scale") return [{ group: "autoscaling", version: "v1", kind: "Scale" }];
   return name === "policy.Eviction" ? [{ group: "policy", version: "v1", kind: "Eviction" }] : [];

@@ -45,11 +45,18 @@ function served(definitions: Definitions, crds: readonly KubeObject[], root?: st
 }
 
 const STRATEGIC = "application/strategic-merge-patch+json";
-const PATCHES = ["application/json-patch+json", "application/merge-patch+json", STRATEGIC, "application/apply-patch+yaml"];
+const PATCHES = [
+  "application/json-patch+json",
+  "application/merge-patch+json",
+  STRATEGIC,
+  "application/apply-patch+yaml",
+];
 
 /** kubectl sends what is offered, and nobody knows how the lists of a custom resource merge. */
 const patchesOf = ({ group, plural }: Served): readonly string[] =>
-  RESOURCES.some((one) => one.group === group && one.plural === plural) ? PATCHES : PATCHES.filter((type) => type !== STRATEGIC);
+  RESOURCES.some((one) => one.group === group && one.plural === plural)
+    ? PATCHES
+    : PATCHES.filter((type) => type !== STRATEGIC);
 
 class Paths {
   readonly paths: Json = {};
@@ -124,7 +131,8 @@ const INFO = { title: "Kubernetes", version: "v1" };
 export function openapiV2Json(crds: readonly KubeObject[]): Json {
   const definitions = new Definitions({ prefix: "#/definitions/", three: false });
   const paths = new Paths(false);
-  for (const name of ["meta.Status", "meta.DeleteOptions", "autoscaling.Scale", "policy.Eviction"]) definitions.message(name);
+  for (const name of ["meta.Status", "meta.DeleteOptions", "autoscaling.Scale", "policy.Eviction"])
+    definitions.message(name);
   for (const kind of served(definitions, crds)) paths.add(kind, definitions.dialect.prefix);
   return { swagger: "2.0", info: INFO, paths: paths.paths, definitions: definitions.made };
 }

@@ -12,7 +12,10 @@ function fields(object: KubeObject, manager: string): unknown {
 
 describe("server-side apply", () => {
   it("owns what was applied, lists by their keys", () => {
-    const wish = deployment({ replicas: 2, template: { spec: { containers: [{ name: "c", ports: [{ containerPort: 80 }] }] } } });
+    const wish = deployment({
+      replicas: 2,
+      template: { spec: { containers: [{ name: "c", ports: [{ containerPort: 80 }] }] } },
+    });
     const { object } = serverSideApply(undefined, wish, "a", false, NOW);
     expect(fields(object, "a")).toEqual({
       "f:spec": {
@@ -58,7 +61,9 @@ describe("server-side apply", () => {
 
   it("keeps its time when nothing changed", () => {
     const { object } = serverSideApply(undefined, deployment({ replicas: 2 }), "a", false, NOW);
-    expect(serverSideApply(object, deployment({ replicas: 2 }), "a", false, "2027-01-01T00:00:00Z").object).toEqual(object);
+    expect(serverSideApply(object, deployment({ replicas: 2 }), "a", false, "2027-01-01T00:00:00Z").object).toEqual(
+      object,
+    );
   });
 
   it("follows the list types of a definition", () => {
@@ -78,7 +83,10 @@ describe("tracking other writes", () => {
   it("gives a changed field to who changed it", () => {
     const { object } = serverSideApply(undefined, deployment({ replicas: 2, paused: true }), "a", false, NOW);
     const after = { ...object, spec: { replicas: 5, paused: true } };
-    after.metadata = { ...object.metadata, managedFields: trackUpdate(object, after, "kubectl", "Update", "scale", NOW) };
+    after.metadata = {
+      ...object.metadata,
+      managedFields: trackUpdate(object, after, "kubectl", "Update", "scale", NOW),
+    };
     expect(fields(after, "a")).toEqual({ "f:spec": { "f:paused": {} } });
     expect(after.metadata.managedFields?.[1]).toMatchObject({
       manager: "kubectl",
@@ -89,9 +97,21 @@ describe("tracking other writes", () => {
   });
 
   it("gives a created object to its creator, without the server's own fields", () => {
-    const { object } = readObject({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a", uid: "u" }, data: { k: "v" } });
+    const { object } = readObject({
+      apiVersion: "v1",
+      kind: "ConfigMap",
+      metadata: { name: "a", uid: "u" },
+      data: { k: "v" },
+    });
     expect(trackUpdate(undefined, object, "kubectl-create", "Update", "", NOW)).toEqual([
-      { manager: "kubectl-create", operation: "Update", apiVersion: "v1", time: NOW, fieldsType: "FieldsV1", fieldsV1: { "f:data": { ".": {}, "f:k": {} } } },
+      {
+        manager: "kubectl-create",
+        operation: "Update",
+        apiVersion: "v1",
+        time: NOW,
+        fieldsType: "FieldsV1",
+        fieldsV1: { "f:data": { ".": {}, "f:k": {} } },
+      },
     ]);
   });
 });

@@ -4,7 +4,18 @@
  * and nobody else owns are removed, an applied value that differs from what another manager owns is a conflict.
  */
 import { isDeepStrictEqual } from "node:util";
-import { byPath, child, FieldSet, fieldsIn, fromFieldsV1, printPath, stepsOf, stepTo, toFieldsV1, valueAt } from "./field-set.ts";
+import {
+  byPath,
+  child,
+  FieldSet,
+  fieldsIn,
+  fromFieldsV1,
+  printPath,
+  stepsOf,
+  stepTo,
+  toFieldsV1,
+  valueAt,
+} from "./field-set.ts";
 import type { KubeObject, ManagedFieldsEntry } from "./object.ts";
 import { complete, isObject } from "./read.ts";
 import { schemaOf, type Schema } from "./schema.ts";
@@ -29,22 +40,39 @@ interface Owner {
 const SERVER_OWNED = [
   "f:apiVersion",
   "f:kind",
-  ...["name", "namespace", "creationTimestamp", "deletionTimestamp", "selfLink", "uid", "resourceVersion", "generation", "managedFields", "clusterName"].map(
-    (name) => `f:metadata\u0001f:${name}`,
-  ),
+  ...[
+    "name",
+    "namespace",
+    "creationTimestamp",
+    "deletionTimestamp",
+    "selfLink",
+    "uid",
+    "resourceVersion",
+    "generation",
+    "managedFields",
+    "clusterName",
+  ].map((name) => `f:metadata\u0001f:${name}`),
 ];
 
 function ownable(set: FieldSet, { kind }: KubeObject): FieldSet {
   // what was asked for stays as it is
   const fixed = kind === "CertificateSigningRequest" ? [...SERVER_OWNED, "f:spec"] : SERVER_OWNED;
-  return set.filter((path) => path !== "f:metadata" && !fixed.some((owned) => path === owned || path.startsWith(`${owned}\u0001`)));
+  return set.filter(
+    (path) => path !== "f:metadata" && !fixed.some((owned) => path === owned || path.startsWith(`${owned}\u0001`)),
+  );
 }
 
 function ownersOf(object: KubeObject | undefined): Owner[] {
   return (object?.metadata.managedFields ?? []).map((entry) => ({ entry, set: fromFieldsV1(entry.fieldsV1) }));
 }
 
-function isThe(entry: ManagedFieldsEntry, manager: string, operation: string, subresource: string, apiVersion: string): boolean {
+function isThe(
+  entry: ManagedFieldsEntry,
+  manager: string,
+  operation: string,
+  subresource: string,
+  apiVersion: string,
+): boolean {
   return (
     entry.manager === manager &&
     entry.operation === operation &&
@@ -53,7 +81,13 @@ function isThe(entry: ManagedFieldsEntry, manager: string, operation: string, su
   );
 }
 
-function entryOf(manager: string, operation: "Update" | "Apply", apiVersion: string, time: string | undefined, subresource: string): ManagedFieldsEntry {
+function entryOf(
+  manager: string,
+  operation: "Update" | "Apply",
+  apiVersion: string,
+  time: string | undefined,
+  subresource: string,
+): ManagedFieldsEntry {
   return {
     manager,
     operation,
@@ -78,9 +112,14 @@ function entries(owners: readonly Owner[]): ManagedFieldsEntry[] {
 }
 
 /** Paths of either whose value is not the same in both; a path that holds others counts as changed only by coming or going. */
-function changed(before: KubeObject | undefined, after: KubeObject, schema: Schema | undefined): { now: FieldSet; gone: FieldSet } {
+function changed(
+  before: KubeObject | undefined,
+  after: KubeObject,
+  schema: Schema | undefined,
+): { now: FieldSet; gone: FieldSet } {
   // what Kubernetes compares a new object with is an empty one of its type, in which what has no omitempty is already there
-  const base = before ?? (schema?.kind === "object" && schema.message !== undefined ? complete(schema.message, {}) : {});
+  const base =
+    before ?? (schema?.kind === "object" && schema.message !== undefined ? complete(schema.message, {}) : {});
   const old = fieldsIn(base, schema, true);
   const all = fieldsIn(after, schema, true);
   const now = all.filter((path) => {
@@ -124,7 +163,10 @@ export function trackUpdate(
     else owners[owners.indexOf(mine)] = mine = { entry, set: mine.set };
     mine.set = mine.set.union(change.now);
   } else if (mine !== undefined && change.gone.size > 0) {
-    owners[owners.indexOf(mine)] = { entry: { ...mine.entry, ...(now === undefined ? {} : { time: now }) }, set: mine.set };
+    owners[owners.indexOf(mine)] = {
+      entry: { ...mine.entry, ...(now === undefined ? {} : { time: now }) },
+      set: mine.set,
+    };
   }
   return entries(owners);
 }
@@ -132,7 +174,11 @@ export function trackUpdate(
 /** Lays what was applied over what is there; keyed lists and sets by element, in the order of the applied ones. */
 function overlay(live: unknown, applied: unknown, schema: Schema | undefined): unknown {
   if (applied === undefined) return live;
-  if (isObject(applied) && isObject(live) && (schema?.kind === "object" || schema?.kind === "map" || schema?.kind === "any")) {
+  if (
+    isObject(applied) &&
+    isObject(live) &&
+    (schema?.kind === "object" || schema?.kind === "map" || schema?.kind === "any")
+  ) {
     if ((schema.kind === "object" || schema.kind === "map") && schema.atomic) return applied;
     const result: Json = { ...live };
     for (const [name, value] of Object.entries(applied)) {
@@ -148,7 +194,11 @@ function overlay(live: unknown, applied: unknown, schema: Schema | undefined): u
 }
 
 /** Both orders are kept where they agree; where they do not, that of the applied list counts. Elements of one side alone come in turn. */
-function overlayList(live: readonly unknown[], applied: readonly unknown[], schema: Schema & { kind: "list" }): unknown[] {
+function overlayList(
+  live: readonly unknown[],
+  applied: readonly unknown[],
+  schema: Schema & { kind: "list" },
+): unknown[] {
   const there = live.map((one) => stepTo(one, schema));
   const wanted = applied.map((one) => stepTo(one, schema));
   const result: unknown[] = [];
@@ -161,7 +211,9 @@ function overlayList(live: readonly unknown[], applied: readonly unknown[], sche
       left++;
     } else {
       const at = there.indexOf(wanted[right]);
-      result.push(at < 0 || schema.list === "set" ? applied[right] : overlay(live[at], applied[right], schema.element()));
+      result.push(
+        at < 0 || schema.list === "set" ? applied[right] : overlay(live[at], applied[right], schema.element()),
+      );
       taken.add(wanted[right]);
       right++;
     }
@@ -206,7 +258,15 @@ export function serverSideApply(
   const wish: KubeObject = { ...applied, metadata };
   const tracked = live === undefined || (live.metadata.managedFields ?? []).length > 0;
   const owners = ownersOf(
-    tracked ? live : { ...live, metadata: { ...live.metadata, managedFields: trackUpdate(undefined, live, BEFORE_FIRST_APPLY, "Update", "", now, schema) } },
+    tracked
+      ? live
+      : {
+          ...live,
+          metadata: {
+            ...live.metadata,
+            managedFields: trackUpdate(undefined, live, BEFORE_FIRST_APPLY, "Update", "", now, schema),
+          },
+        },
   );
   const mine = owners.find((owner) => isThe(owner.entry, manager, "Apply", subresource, applied.apiVersion));
   const wanted = ownable(fieldsIn(wish, schema, false), applied);
@@ -220,7 +280,8 @@ export function serverSideApply(
   const conflicts: ApplyConflict[] = [];
   for (const owner of owners) {
     if (owner === mine) continue;
-    for (const path of [...owner.set.within(differing).paths].sort(byPath)) conflicts.push({ owner: owner.entry, field: printPath(path) });
+    for (const path of [...owner.set.within(differing).paths].sort(byPath))
+      conflicts.push({ owner: owner.entry, field: printPath(path) });
   }
   if (conflicts.length > 0 && !force && live !== undefined) return { object: live, conflicts };
 
@@ -229,13 +290,20 @@ export function serverSideApply(
   const longestFirst = [...dropped.paths].sort((a, b) => stepsOf(b).length - stepsOf(a).length);
   for (const path of longestFirst) {
     // somebody else's, or the home of somebody else's
-    if (others.some((owner) => owner.set.has(path) || isContainer(path, owner.set)) || isContainer(path, wanted)) continue;
+    if (others.some((owner) => owner.set.has(path) || isContainer(path, owner.set)) || isContainer(path, wanted))
+      continue;
     removeAt(object, schema, stepsOf(path));
   }
   const all = fieldsIn(object, schema, true);
   for (const owner of others) owner.set = owner.set.minus(differing).within(all);
   // its time is that of the last change, and to own more is none
-  const entry = entryOf(manager, "Apply", applied.apiVersion, isDeepStrictEqual(object, live) ? mine?.entry.time : now, subresource);
+  const entry = entryOf(
+    manager,
+    "Apply",
+    applied.apiVersion,
+    isDeepStrictEqual(object, live) ? mine?.entry.time : now,
+    subresource,
+  );
   object.metadata = { ...object.metadata, managedFields: entries([...others, { entry, set: wanted }]) };
   return { object, conflicts: [] };
 }

@@ -7,12 +7,33 @@ const deployment = { apiVersion: "apps/v1", kind: "Deployment" };
 // the results are those of apimachinery's strategicpatch on the same inputs
 describe("a strategic merge patch", () => {
   it("merges containers and variables by name, new ones first", () => {
-    const live = { spec: { template: { spec: { containers: [{ name: "a", image: "x", env: [{ name: "A" }, { name: "B" }] }, { name: "b" }] } } } };
+    const live = {
+      spec: {
+        template: {
+          spec: { containers: [{ name: "a", image: "x", env: [{ name: "A" }, { name: "B" }] }, { name: "b" }] },
+        },
+      },
+    };
     const patch = {
-      spec: { template: { spec: { containers: [{ name: "a", image: "z", env: [{ name: "B", $patch: "delete" }, { name: "C" }] }, { name: "c" }] } } },
+      spec: {
+        template: {
+          spec: {
+            containers: [
+              { name: "a", image: "z", env: [{ name: "B", $patch: "delete" }, { name: "C" }] },
+              { name: "c" },
+            ],
+          },
+        },
+      },
     };
     expect(strategicMerge(deployment, live, patch)).toEqual({
-      spec: { template: { spec: { containers: [{ name: "a", image: "z", env: [{ name: "C" }, { name: "A" }] }, { name: "c" }, { name: "b" }] } } },
+      spec: {
+        template: {
+          spec: {
+            containers: [{ name: "a", image: "z", env: [{ name: "C" }, { name: "A" }] }, { name: "c" }, { name: "b" }],
+          },
+        },
+      },
     });
   });
 
@@ -24,30 +45,43 @@ describe("a strategic merge patch", () => {
 
   it("orders elements as asked", () => {
     const live = { spec: { containers: [{ name: "a" }, { name: "b" }, { name: "c" }] } };
-    const patch = { spec: { "$setElementOrder/containers": [{ name: "c" }, { name: "a" }], containers: [{ name: "a", image: "i" }] } };
-    expect(strategicMerge(pod, live, patch)).toEqual({ spec: { containers: [{ name: "b" }, { name: "c" }, { name: "a", image: "i" }] } });
+    const patch = {
+      spec: { "$setElementOrder/containers": [{ name: "c" }, { name: "a" }], containers: [{ name: "a", image: "i" }] },
+    };
+    expect(strategicMerge(pod, live, patch)).toEqual({
+      spec: { containers: [{ name: "b" }, { name: "c" }, { name: "a", image: "i" }] },
+    });
   });
 
   it("takes values out of a list of words", () => {
     const live = { metadata: { finalizers: ["a", "b", "c"] } };
-    const patch = { metadata: { "$deleteFromPrimitiveList/finalizers": ["b"], "$setElementOrder/finalizers": ["c", "a"] } };
+    const patch = {
+      metadata: { "$deleteFromPrimitiveList/finalizers": ["b"], "$setElementOrder/finalizers": ["c", "a"] },
+    };
     expect(strategicMerge(pod, live, patch)).toEqual({ metadata: { finalizers: ["c", "a"] } });
   });
 
   it("replaces lists without a merge key and maps marked replace", () => {
     const live = { spec: { tolerations: [{ key: "a" }], nodeSelector: { a: "1" } } };
     const patch = { spec: { tolerations: [{ key: "b" }], nodeSelector: { $patch: "replace", b: "2" } } };
-    expect(strategicMerge(pod, live, patch)).toEqual({ spec: { tolerations: [{ key: "b" }], nodeSelector: { b: "2" } } });
+    expect(strategicMerge(pod, live, patch)).toEqual({
+      spec: { tolerations: [{ key: "b" }], nodeSelector: { b: "2" } },
+    });
   });
 
   it("is refused without its merge key", () => {
-    expect(() => strategicMerge(pod, {}, { spec: { containers: [{ image: "x" }] } })).toThrow("does not contain declared merge key: name");
+    expect(() => strategicMerge(pod, {}, { spec: { containers: [{ image: "x" }] } })).toThrow(
+      "does not contain declared merge key: name",
+    );
   });
 });
 
 describe("JSON patches", () => {
   it("merge by RFC 7396", () => {
-    expect(jsonMerge({ a: { b: 1, c: 2 }, d: [1] }, { a: { b: null, e: 3 }, d: [2] })).toEqual({ a: { c: 2, e: 3 }, d: [2] });
+    expect(jsonMerge({ a: { b: 1, c: 2 }, d: [1] }, { a: { b: null, e: 3 }, d: [2] })).toEqual({
+      a: { c: 2, e: 3 },
+      d: [2],
+    });
   });
 
   it("carry out operations in order", () => {

@@ -23,7 +23,9 @@ function completeValue(type: FieldType, value: unknown): unknown {
   if (type.kind === "special" && type.special.startsWith("SchemaOr")) {
     const schema = messageNamed("apiextensions.JSONSchemaProps");
     if (isObject(value)) return complete(schema, value);
-    return Array.isArray(value) ? value.map((one) => (isObject(one) ? complete(schema, one) : (one as unknown))) : value;
+    return Array.isArray(value)
+      ? value.map((one) => (isObject(one) ? complete(schema, one) : (one as unknown)))
+      : value;
   }
   if (type.kind === "list" && Array.isArray(value)) return value.map((one) => completeValue(type.of, one));
   if (type.kind === "map" && isObject(value) && type.of.kind !== "scalar") {
@@ -77,7 +79,8 @@ export function fieldsOf(message: Message): ReadonlyMap<string, Field> {
     map = new Map();
     for (const field of message.fields) {
       if (!field.inline) map.set(field.name, field);
-      else if (field.type.kind === "message") for (const [name, inner] of fieldsOf(messageNamed(field.type.name))) map.set(name, inner);
+      else if (field.type.kind === "message")
+        for (const [name, inner] of fieldsOf(messageNamed(field.type.name))) map.set(name, inner);
     }
     byName.set(message, map);
   }
@@ -85,7 +88,8 @@ export function fieldsOf(message: Message): ReadonlyMap<string, Field> {
 }
 
 function goType(type: FieldType): string {
-  if (type.kind === "scalar") return type.scalar === "bytes" ? "[]uint8" : type.scalar === "double" ? "float64" : type.scalar;
+  if (type.kind === "scalar")
+    return type.scalar === "bytes" ? "[]uint8" : type.scalar === "double" ? "float64" : type.scalar;
   if (type.kind === "list") return `[]${goType(type.of)}`;
   if (type.kind === "map") return `map[string]${goType(type.of)}`;
   if (type.kind === "special") return type.special;
@@ -94,12 +98,22 @@ function goType(type: FieldType): string {
 
 function schemaType(type: FieldType): string {
   if (type.kind === "scalar")
-    return type.scalar === "bool" ? "boolean" : type.scalar === "string" || type.scalar === "bytes" ? "string" : "numeric (int or float)";
+    return type.scalar === "bool"
+      ? "boolean"
+      : type.scalar === "string" || type.scalar === "bytes"
+        ? "string"
+        : "numeric (int or float)";
   return type.kind === "list" ? "list" : "map";
 }
 
 function jsonType(value: unknown): string {
-  return Array.isArray(value) ? "array" : typeof value === "boolean" ? "bool" : isNumeric(value) ? "number" : typeof value;
+  return Array.isArray(value)
+    ? "array"
+    : typeof value === "boolean"
+      ? "bool"
+      : isNumeric(value)
+        ? "number"
+        : typeof value;
 }
 
 /** Whole objects also where they stand in others, as a stateful set's claims do. */
@@ -117,11 +131,16 @@ class Reading {
         return this.special(type.special, value, path);
       case "list":
         if (!Array.isArray(value)) throw this.wrong(owner, type, value, path);
-        return value.map((one, index) => (one === null ? this.empty(type.of) : this.value(owner, type.of, one, `${path}[${index}]`)));
+        return value.map((one, index) =>
+          one === null ? this.empty(type.of) : this.value(owner, type.of, one, `${path}[${index}]`),
+        );
       case "map":
         if (!isObject(value)) throw this.wrong(owner, type, value, path);
         return Object.fromEntries(
-          Object.entries(value).map(([key, one]) => [key, one === null ? this.empty(type.of) : this.value(owner, type.of, one, `${path}[${key}]`)]),
+          Object.entries(value).map(([key, one]) => [
+            key,
+            one === null ? this.empty(type.of) : this.value(owner, type.of, one, `${path}[${key}]`),
+          ]),
         );
       case "message":
         if (!isObject(value)) throw this.wrong(owner, type, value, path);
@@ -164,7 +183,9 @@ class Reading {
     if (scalar === "double") return Number(value);
     const bound = scalar === "int32" ? 2 ** 31 : 2 ** 63;
     if (!Number.isInteger(Number(value)) || value >= bound || value < -bound) {
-      throw new ShapeError(`json: cannot unmarshal number ${value} into Go struct field ${owner}.${path.replace(/\[\d+\]/g, "")} of type ${scalar}`);
+      throw new ShapeError(
+        `json: cannot unmarshal number ${value} into Go struct field ${owner}.${path.replace(/\[\d+\]/g, "")} of type ${scalar}`,
+      );
     }
     return Number.isSafeInteger(value) ? value : exactInteger(BigInt(value));
   }
@@ -175,8 +196,11 @@ class Reading {
         const text = canonicalQuantity(value);
         if (text === undefined) {
           // 64mi: Go's letters of suffixes, in an order that means nothing
-          if (/^[+-]?\d+\.?\d*[eEinumkKMGTP]+$/.test(String(value))) throw new ShapeError("unable to parse quantity's suffix");
-          throw new ShapeError("quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'");
+          if (/^[+-]?\d+\.?\d*[eEinumkKMGTP]+$/.test(String(value)))
+            throw new ShapeError("unable to parse quantity's suffix");
+          throw new ShapeError(
+            "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'",
+          );
         }
         return text;
       }
@@ -198,7 +222,9 @@ class Reading {
         const schema = messageNamed("apiextensions.JSONSchemaProps");
         if (isObject(value)) return this.message(schema, value, path);
         if (!Array.isArray(value)) return value;
-        return value.map((one, index) => (isObject(one) ? this.message(schema, one, `${path}[${index}]`) : (one as unknown)));
+        return value.map((one, index) =>
+          isObject(one) ? this.message(schema, one, `${path}[${index}]`) : (one as unknown),
+        );
       }
       default:
         return value;

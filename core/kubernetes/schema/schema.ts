@@ -48,7 +48,9 @@ function fromType(type: FieldType, holder: Holder): Schema {
     case "scalar":
       return SCALAR;
     case "special":
-      return type.special === "Raw" || type.special === "JSON" || type.special === "FieldsV1" ? { ...ANY, patch } : SCALAR;
+      return type.special === "Raw" || type.special === "JSON" || type.special === "FieldsV1"
+        ? { ...ANY, patch }
+        : SCALAR;
     case "message":
       return { ...fromMessage(messageNamed(type.name), holder.atomic === true), patch };
     case "map":
@@ -99,7 +101,12 @@ function withType(schema: Schema, meta?: Schema): Schema {
   const { field } = schema;
   return {
     ...schema,
-    field: (name) => (name === "apiVersion" || name === "kind" ? SCALAR : name === "metadata" && meta !== undefined ? meta : field(name)),
+    field: (name) =>
+      name === "apiVersion" || name === "kind"
+        ? SCALAR
+        : name === "metadata" && meta !== undefined
+          ? meta
+          : field(name),
   };
 }
 

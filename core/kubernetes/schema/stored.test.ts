@@ -38,14 +38,24 @@ const GOLDEN: readonly { object: KubeObject; hex: string }[] = [
     object: {
       apiVersion: "apps/v1",
       kind: "Deployment",
-      metadata: { name: "web", namespace: "default", uid: "1f0e2a7c", creationTimestamp: "2026-01-02T03:04:05Z", labels: { b: "2", a: "1" } },
+      metadata: {
+        name: "web",
+        namespace: "default",
+        uid: "1f0e2a7c",
+        creationTimestamp: "2026-01-02T03:04:05Z",
+        labels: { b: "2", a: "1" },
+      },
       spec: {
         replicas: 0,
         selector: { matchLabels: { a: "1" } },
         strategy: { rollingUpdate: { maxSurge: "25%", maxUnavailable: 1 } },
         template: {
           metadata: { labels: { a: "1" } },
-          spec: { containers: [{ name: "c", image: "x", env: [{ name: "E", valueFrom: { configMapKeyRef: { name: "cm", key: "k" } } }] }] },
+          spec: {
+            containers: [
+              { name: "c", image: "x", env: [{ name: "E", valueFrom: { configMapKeyRef: { name: "cm", key: "k" } } }] },
+            ],
+          },
         },
       },
     },
@@ -81,7 +91,13 @@ const GOLDEN: readonly { object: KubeObject; hex: string }[] = [
     object: {
       apiVersion: "coordination.k8s.io/v1",
       kind: "Lease",
-      metadata: { name: "web", namespace: "default", uid: "1f0e2a7c", creationTimestamp: "2026-01-02T03:04:05Z", labels: { b: "2", a: "1" } },
+      metadata: {
+        name: "web",
+        namespace: "default",
+        uid: "1f0e2a7c",
+        creationTimestamp: "2026-01-02T03:04:05Z",
+        labels: { b: "2", a: "1" },
+      },
       spec: { holderIdentity: "m1", leaseDurationSeconds: 15, renewTime: "2026-01-02T03:04:05.000123Z" },
     },
     hex: "6b3873000a1f0a16636f6f7264696e6174696f6e2e6b38732e696f2f763112054c6561736512500a3a0a0377656212001a0764656661756c7422002a08316630653261376332003800420808a5ebdcca0610005a060a01611201315a060a016212013212120a026d31100f220a08a5ebdcca0610f8c0071a002200",
@@ -90,7 +106,13 @@ const GOLDEN: readonly { object: KubeObject; hex: string }[] = [
     object: {
       apiVersion: "v1",
       kind: "Service",
-      metadata: { name: "web", namespace: "default", uid: "1f0e2a7c", creationTimestamp: "2026-01-02T03:04:05Z", labels: { b: "2", a: "1" } },
+      metadata: {
+        name: "web",
+        namespace: "default",
+        uid: "1f0e2a7c",
+        creationTimestamp: "2026-01-02T03:04:05Z",
+        labels: { b: "2", a: "1" },
+      },
       spec: { ports: [{ port: 80, targetPort: 8080 }], selector: { a: "1" }, clusterIP: "10.0.0.1" },
     },
     hex: "6b3873000a0d0a02763112075365727669636512750a3a0a0377656212001a0764656661756c7422002a08316630653261376332003800420808a5ebdcca0610005a060a01611201315a060a016212013212330a110a00120018502207080010903f1a00280012060a01611201311a0831302e302e302e3122003a00420052005a00600068001a020a001a002200",
@@ -112,7 +134,12 @@ const GOLDEN: readonly { object: KubeObject; hex: string }[] = [
             schema: {
               openAPIV3Schema: {
                 type: "object",
-                properties: { spec: { type: "object", additionalProperties: { type: "array", items: { type: "number", minimum: 0.5, default: 1 } } } },
+                properties: {
+                  spec: {
+                    type: "object",
+                    additionalProperties: { type: "array", items: { type: "number", minimum: 0.5, default: 1 } },
+                  },
+                },
               },
             },
           },
@@ -152,7 +179,10 @@ const GOLDEN: readonly { object: KubeObject; hex: string }[] = [
       apiVersion: "networking.k8s.io/v1",
       kind: "IngressClass",
       metadata: { name: "nginx" },
-      spec: { controller: "k8s.io/ingress-nginx", parameters: { apiGroup: "k8s.example.com", kind: "P", name: "p", scope: "Namespace", namespace: "n" } },
+      spec: {
+        controller: "k8s.io/ingress-nginx",
+        parameters: { apiGroup: "k8s.example.com", kind: "P", name: "p", scope: "Namespace", namespace: "n" },
+      },
     },
     hex: "6b3873000a240a146e6574776f726b696e672e6b38732e696f2f7631120c496e6772657373436c61737312560a150a056e67696e7812001a0022002a00320038004200123d0a146b38732e696f2f696e67726573732d6e67696e7812250a0f6b38732e6578616d706c652e636f6d1201501a017022094e616d6573706163652a016e1a002200",
   },
@@ -166,7 +196,11 @@ const GOLDEN: readonly { object: KubeObject; hex: string }[] = [
         policyTypes: ["Ingress", "Egress"],
         ingress: [
           {
-            from: [{ podSelector: {} }, { namespaceSelector: { matchLabels: { a: "b" } } }, { ipBlock: { cidr: "10.0.0.0/8", except: ["10.1.0.0/16"] } }],
+            from: [
+              { podSelector: {} },
+              { namespaceSelector: { matchLabels: { a: "b" } } },
+              { ipBlock: { cidr: "10.0.0.0/8", except: ["10.1.0.0/16"] } },
+            ],
             ports: [{ protocol: "TCP", port: 5432, endPort: 5440 }, { port: "dns" }],
           },
         ],
@@ -186,7 +220,13 @@ const GOLDEN: readonly { object: KubeObject; hex: string }[] = [
         maxReplicas: 5,
         metrics: [
           { type: "Resource", resource: { name: "cpu", target: { type: "Utilization", averageUtilization: 80 } } },
-          { type: "Pods", pods: { metric: { name: "rps", selector: { matchLabels: { a: "b" } } }, target: { type: "AverageValue", averageValue: "1k" } } },
+          {
+            type: "Pods",
+            pods: {
+              metric: { name: "rps", selector: { matchLabels: { a: "b" } } },
+              target: { type: "AverageValue", averageValue: "1k" },
+            },
+          },
           {
             type: "Object",
             object: {
@@ -195,18 +235,44 @@ const GOLDEN: readonly { object: KubeObject; hex: string }[] = [
               target: { type: "Value", value: "10k" },
             },
           },
-          { type: "External", external: { metric: { name: "queue" }, target: { type: "AverageValue", averageValue: "30" } } },
-          { type: "ContainerResource", containerResource: { name: "memory", container: "c", target: { type: "AverageValue", averageValue: "1Gi" } } },
+          {
+            type: "External",
+            external: { metric: { name: "queue" }, target: { type: "AverageValue", averageValue: "30" } },
+          },
+          {
+            type: "ContainerResource",
+            containerResource: {
+              name: "memory",
+              container: "c",
+              target: { type: "AverageValue", averageValue: "1Gi" },
+            },
+          },
         ],
-        behavior: { scaleDown: { stabilizationWindowSeconds: 60, selectPolicy: "Min", policies: [{ type: "Percent", value: 10, periodSeconds: 60 }] } },
+        behavior: {
+          scaleDown: {
+            stabilizationWindowSeconds: 60,
+            selectPolicy: "Min",
+            policies: [{ type: "Percent", value: 10, periodSeconds: 60 }],
+          },
+        },
       },
       status: {
         observedGeneration: 1,
         lastScaleTime: "2026-01-02T03:04:05Z",
         currentReplicas: 2,
         desiredReplicas: 3,
-        currentMetrics: [{ type: "Resource", resource: { name: "cpu", current: { averageValue: "100m", averageUtilization: 50 } } }],
-        conditions: [{ type: "AbleToScale", status: "True", lastTransitionTime: "2026-01-02T03:04:05Z", reason: "ReadyForNewScale", message: "m" }],
+        currentMetrics: [
+          { type: "Resource", resource: { name: "cpu", current: { averageValue: "100m", averageUtilization: 50 } } },
+        ],
+        conditions: [
+          {
+            type: "AbleToScale",
+            status: "True",
+            lastTransitionTime: "2026-01-02T03:04:05Z",
+            reason: "ReadyForNewScale",
+            message: "m",
+          },
+        ],
       },
     },
     hex: "6b3873000a290a0e6175746f7363616c696e672f76321217486f72697a6f6e74616c506f644175746f7363616c657212c1030a1a0a0377656212001a0764656661756c7422002a0032003800420012bd020a1a0a0a4465706c6f796d656e7412037765621a07617070732f76311002180522220a085265736f7572636522160a03637075120f0a0b5574696c697a6174696f6e2050222f0a04506f64731a270a0f0a0372707312080a060a016112016212140a0c4176657261676556616c75651a040a02316b22460a064f626a656374123c0a220a07496e67726573731201691a146e6574776f726b696e672e6b38732e696f2f7631120e0a0556616c756512050a0331306b1a060a0468697473222b0a0845787465726e616c2a1f0a070a05717565756512140a0c4176657261676556616c75651a040a02333022370a11436f6e7461696e65725265736f757263653a220a066d656d6f727912150a0c4176657261676556616c75651a050a033147691a01632a1812160a034d696e120d0a0750657263656e74100a183c183c1a630801120808a5ebdcca061000180220032a1d0a085265736f7572636522110a03637075120a12060a043130306d183232320a0b41626c65546f5363616c651204547275651a0808a5ebdcca06100022105265616479466f724e65775363616c652a016d1a002200",
@@ -216,7 +282,11 @@ const GOLDEN: readonly { object: KubeObject; hex: string }[] = [
       apiVersion: "autoscaling/v1",
       kind: "HorizontalPodAutoscaler",
       metadata: { name: "web", namespace: "default" },
-      spec: { scaleTargetRef: { apiVersion: "apps/v1", kind: "Deployment", name: "web" }, maxReplicas: 5, targetCPUUtilizationPercentage: 50 },
+      spec: {
+        scaleTargetRef: { apiVersion: "apps/v1", kind: "Deployment", name: "web" },
+        maxReplicas: 5,
+        targetCPUUtilizationPercentage: 50,
+      },
       status: { currentReplicas: 1, desiredReplicas: 0, currentCPUUtilizationPercentage: 7 },
     },
     hex: "6b3873000a290a0e6175746f7363616c696e672f76311217486f72697a6f6e74616c506f644175746f7363616c657212460a1a0a0377656212001a0764656661756c7422002a0032003800420012200a1a0a0a4465706c6f796d656e7412037765621a07617070732f7631180520321a061801200028071a002200",
@@ -239,8 +309,15 @@ describe("objects as etcd keeps them", () => {
   });
 
   it("keeps custom resources as JSON", () => {
-    const object: KubeObject = { apiVersion: "example.com/v1", kind: "Crontab", metadata: { name: "a" }, spec: { n: 1 } };
-    expect(encodeStored(object).toString()).toBe('{"apiVersion":"example.com/v1","kind":"Crontab","metadata":{"name":"a"},"spec":{"n":1}}\n');
+    const object: KubeObject = {
+      apiVersion: "example.com/v1",
+      kind: "Crontab",
+      metadata: { name: "a" },
+      spec: { n: 1 },
+    };
+    expect(encodeStored(object).toString()).toBe(
+      '{"apiVersion":"example.com/v1","kind":"Crontab","metadata":{"name":"a"},"spec":{"n":1}}\n',
+    );
     expect(decodeStored(encodeStored(object))).toEqual(object);
   });
 

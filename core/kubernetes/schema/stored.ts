@@ -97,10 +97,16 @@ function openEnvelope(value: Buffer): Envelope {
   while (at < value.length) {
     const tag = varintAt(value, at);
     const { name } = unknown.byNumber.get(tag.number >> 3) ?? {};
-    if ((tag.number & 7) !== 2 || name === undefined) throw new DecodeError(at, "a field of runtime.Unknown", `tag ${tag.number}`);
+    if ((tag.number & 7) !== 2 || name === undefined)
+      throw new DecodeError(at, "a field of runtime.Unknown", `tag ${tag.number}`);
     const length = varintAt(value, tag.next);
     const end = length.next + length.number;
-    if (end > value.length) throw new DecodeError(tag.next, `at most ${value.length - length.next} bytes of ${name}`, `a length of ${length.number}`);
+    if (end > value.length)
+      throw new DecodeError(
+        tag.next,
+        `at most ${value.length - length.next} bytes of ${name}`,
+        `a length of ${length.number}`,
+      );
     if (name === "typeMeta") {
       const decoded = decodeMessage(typeMeta, value, length.next, end);
       meta = { apiVersion: String(decoded["apiVersion"] ?? ""), kind: String(decoded["kind"] ?? "") };
@@ -127,9 +133,14 @@ export function decodeProtobuf(body: Buffer): KubeObject {
   }
   const envelope = openEnvelope(body);
   const message = messageOf(envelope.apiVersion, envelope.kind);
-  if (message === undefined) throw new DecodeError(MAGIC.length, "a built-in type", `${envelope.apiVersion} ${envelope.kind}`);
+  if (message === undefined)
+    throw new DecodeError(MAGIC.length, "a built-in type", `${envelope.apiVersion} ${envelope.kind}`);
   const { apiVersion, kind } = envelope;
-  const object: Record<string, unknown> = { kind, apiVersion, ...decodeMessage(message, body, envelope.start, envelope.end) };
+  const object: Record<string, unknown> = {
+    kind,
+    apiVersion,
+    ...decodeMessage(message, body, envelope.start, envelope.end),
+  };
   if (!Array.isArray(object["items"])) object["metadata"] ??= {};
   return object as unknown as KubeObject;
 }
@@ -139,7 +150,8 @@ export function encodeStored(object: KubeObject): Buffer {
   const { resourceVersion: _, selfLink: __, ...metadata } = object.metadata;
   const stored = { ...object, metadata };
   // Kubernetes' aggregator has a store of its own making, which writes JSON
-  if (messageOf(object.apiVersion, object.kind) !== undefined && object.kind !== "APIService") return encodeProtobuf(stored);
+  if (messageOf(object.apiVersion, object.kind) !== undefined && object.kind !== "APIService")
+    return encodeProtobuf(stored);
   return Buffer.from(`${jsonText(stored)}\n`);
 }
 

@@ -22,7 +22,8 @@ function strip(value: unknown): unknown {
   if (!isObject(value)) return value;
   const result: Json = {};
   for (const [name, one] of Object.entries(value)) {
-    if (name === DIRECTIVE || name === RETAIN || name.startsWith(DELETE_FROM) || name.startsWith(ORDER) || one === null) continue;
+    if (name === DIRECTIVE || name === RETAIN || name.startsWith(DELETE_FROM) || name.startsWith(ORDER) || one === null)
+      continue;
     result[name] = strip(one);
   }
   return result;
@@ -37,7 +38,8 @@ function mergeObject(original: Json, patch: Json, schema: Schema | undefined): J
   const directive = patch[DIRECTIVE];
   if (directive === "replace") return strip(patch) as Json;
   if (directive === "delete") return {};
-  if (directive !== undefined && directive !== "merge") throw new PatchError(`unknown patch type: ${String(directive)} in map: ${goText(patch)}`);
+  if (directive !== undefined && directive !== "merge")
+    throw new PatchError(`unknown patch type: ${String(directive)} in map: ${goText(patch)}`);
   const result: Json = { ...original };
   const retain = patch[RETAIN];
   if (retain !== undefined) {
@@ -50,7 +52,8 @@ function mergeObject(original: Json, patch: Json, schema: Schema | undefined): J
       const target = name.slice(DELETE_FROM.length);
       const list = result[target];
       if (!Array.isArray(value)) throw new PatchError(`invalid ${name}: it must be a list`);
-      if (Array.isArray(list)) result[target] = list.filter((one) => !value.some((gone) => isDeepStrictEqual(gone, one)));
+      if (Array.isArray(list))
+        result[target] = list.filter((one) => !value.some((gone) => isDeepStrictEqual(gone, one)));
     } else if (value === null) {
       delete result[name];
     } else {
@@ -62,7 +65,8 @@ function mergeObject(original: Json, patch: Json, schema: Schema | undefined): J
     if (!name.startsWith(ORDER)) continue;
     const target = name.slice(ORDER.length);
     const list = result[target];
-    if (patch[target] === undefined && Array.isArray(list)) result[target] = sort(list, list, [], order, keyOf(fieldOf(schema, target)));
+    if (patch[target] === undefined && Array.isArray(list))
+      result[target] = sort(list, list, [], order, keyOf(fieldOf(schema, target)));
   }
   return result;
 }
@@ -73,7 +77,8 @@ function keyOf(schema: Schema | undefined): string | undefined {
 
 function mergeValue(original: unknown, patch: unknown, schema: Schema | undefined, order: unknown): unknown {
   if (isObject(patch)) {
-    if (schema?.patch?.strategies.includes("replace") === true || !isObject(original)) return strip(mergeObject({}, patch, schema));
+    if (schema?.patch?.strategies.includes("replace") === true || !isObject(original))
+      return strip(mergeObject({}, patch, schema));
     return mergeObject(original, patch, schema);
   }
   if (!Array.isArray(patch)) return patch;
@@ -87,8 +92,15 @@ function mergeValue(original: unknown, patch: unknown, schema: Schema | undefine
   return mergeList(list, patch, key, schema.kind === "list" ? schema.element() : undefined, order);
 }
 
-function mergeList(list: readonly unknown[], patch: readonly unknown[], key: string, element: Schema | undefined, order: unknown): unknown[] {
-  if (patch.some((one) => isObject(one) && one[DIRECTIVE] === "replace" && Object.keys(one).length === 1)) return strip(patch) as unknown[];
+function mergeList(
+  list: readonly unknown[],
+  patch: readonly unknown[],
+  key: string,
+  element: Schema | undefined,
+  order: unknown,
+): unknown[] {
+  if (patch.some((one) => isObject(one) && one[DIRECTIVE] === "replace" && Object.keys(one).length === 1))
+    return strip(patch) as unknown[];
   let result = [...list];
   for (const one of patch) {
     if (!isObject(one)) throw new PatchError(`expected objects in a list that is merged by ${JSON.stringify(key)}`);
@@ -118,13 +130,21 @@ function mergeList(list: readonly unknown[], patch: readonly unknown[], key: str
  * the first ordered one that followed it there; ordered ones that are new come as soon as it is their turn.
  * @param live the list before the patch
  */
-function sort(list: readonly unknown[], live: readonly unknown[], patch: readonly unknown[], order: unknown, key: string | undefined): unknown[] {
+function sort(
+  list: readonly unknown[],
+  live: readonly unknown[],
+  patch: readonly unknown[],
+  order: unknown,
+  key: string | undefined,
+): unknown[] {
   const idOf = (one: unknown): unknown => (key === undefined ? one : isObject(one) ? one[key] : undefined);
   const named = patch.filter((one) => !(isObject(one) && one[DIRECTIVE] !== undefined));
   const wanted = (Array.isArray(order) ? order : named).map(idOf);
   const rank = (one: unknown): number => wanted.indexOf(idOf(one));
   if (named.some((one) => rank(one) < 0)) {
-    throw new PatchError(`The order in patch list:\n${JSON.stringify(patch)}\n doesn't match ${ORDER} list:\n${jsonText(order)}\n`);
+    throw new PatchError(
+      `The order in patch list:\n${JSON.stringify(patch)}\n doesn't match ${ORDER} list:\n${jsonText(order)}\n`,
+    );
   }
   const ids = live.map(idOf);
   const place = (one: unknown): number => ids.indexOf(idOf(one));
@@ -144,6 +164,7 @@ function sort(list: readonly unknown[], live: readonly unknown[], patch: readonl
 /** @throws PatchError; for a type that is not built in, which has no strategic merge (415 in Kubernetes) */
 export function strategicMerge(type: { apiVersion: string; kind: string }, original: Json, patch: Json): Json {
   const schema = schemaOf(type.apiVersion, type.kind);
-  if (schema === undefined) throw new PatchError(`unable to find api field in ${type.kind}: strategic merge patch is for built-in types`);
+  if (schema === undefined)
+    throw new PatchError(`unable to find api field in ${type.kind}: strategic merge patch is for built-in types`);
   return mergeObject(original, patch, schema);
 }

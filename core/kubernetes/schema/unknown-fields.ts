@@ -15,7 +15,12 @@ function entryOf(field: Field, value: Field["type"]): Message {
     { ...plain, no: 1, name: "key", type: { kind: "scalar", scalar: "string" } },
     { ...plain, no: 2, name: "value", type: value },
   ];
-  return { ...messageNamed("meta.ObjectMeta"), name: "MapEntry", fields, byNumber: new Map(fields.map((one) => [one.no, one])) };
+  return {
+    ...messageNamed("meta.ObjectMeta"),
+    name: "MapEntry",
+    fields,
+    byNumber: new Map(fields.map((one) => [one.no, one])),
+  };
 }
 
 /** The message in each occurrence of a field; undefined where there is none. */
@@ -31,7 +36,8 @@ export function unknownIn(message: Message, bytes: Buffer, path = ""): string[] 
   const counts = new Map<number, number>();
   return wireFields(bytes).flatMap(({ no, wire, value }) => {
     const field = message.byNumber.get(no);
-    if (field === undefined) return value.every((byte) => byte === 0) && (wire !== 2 || value.length === 0) ? [] : [`${path}#${no}`];
+    if (field === undefined)
+      return value.every((byte) => byte === 0) && (wire !== 2 || value.length === 0) ? [] : [`${path}#${no}`];
     const inner = innerOf(field);
     const index = counts.get(no) ?? 0;
     counts.set(no, index + 1);
@@ -44,11 +50,26 @@ export function unknownIn(message: Message, bytes: Buffer, path = ""): string[] 
  * For each new element of a list or map, the stored element that it continues: one that is unchanged, else the one with its key, else, in
  * a list without keys that has kept its length, the one at its index.
  */
-function predecessors(field: Field, inner: Message, stored: readonly WireField[], written: readonly WireField[]): (WireField | undefined)[] {
+function predecessors(
+  field: Field,
+  inner: Message,
+  stored: readonly WireField[],
+  written: readonly WireField[],
+): (WireField | undefined)[] {
   if (field.type.kind === "message") return [stored.at(-1)];
   const named = inner.fields.some(({ name }) => name === "name") ? ["name"] : [];
-  const keys = field.type.kind === "map" ? ["key"] : field.keys.length > 0 ? field.keys : field.patch?.key === undefined ? named : [field.patch.key];
-  const [before, after] = [stored, written].map((list) => list.map(({ value }) => decodeMessage(inner, value))) as [Json[], Json[]];
+  const keys =
+    field.type.kind === "map"
+      ? ["key"]
+      : field.keys.length > 0
+        ? field.keys
+        : field.patch?.key === undefined
+          ? named
+          : [field.patch.key];
+  const [before, after] = [stored, written].map((list) => list.map(({ value }) => decodeMessage(inner, value))) as [
+    Json[],
+    Json[],
+  ];
   const found = written.map((): WireField | undefined => undefined);
   const free = new Set(stored.keys());
   const match = (fits: (old: number, now: number) => boolean): void => {
@@ -84,12 +105,22 @@ export function withUnknown(message: Message, stored: Buffer, written: Buffer): 
   const [before, after] = [wireFields(stored), wireFields(written)];
   const parts = before.filter(({ no }) => !message.byNumber.has(no)).map(({ no, whole }) => ({ no, whole }));
   for (const field of message.fields) {
-    const [old, now] = [before, after].map((list) => list.filter(({ no }) => no === field.no)) as [WireField[], WireField[]];
+    const [old, now] = [before, after].map((list) => list.filter(({ no }) => no === field.no)) as [
+      WireField[],
+      WireField[],
+    ];
     const inner = innerOf(field);
-    const sources = inner !== undefined && old.some(({ value }) => hasUnknown(inner, value)) ? predecessors(field, inner, old, now) : [];
+    const sources =
+      inner !== undefined && old.some(({ value }) => hasUnknown(inner, value))
+        ? predecessors(field, inner, old, now)
+        : [];
     for (const [index, one] of now.entries()) {
       const source = sources[index];
-      parts.push(source === undefined ? one : { no: one.no, whole: framed(one.no, withUnknown(inner!, source.value, one.value)) });
+      parts.push(
+        source === undefined
+          ? one
+          : { no: one.no, whole: framed(one.no, withUnknown(inner!, source.value, one.value)) },
+      );
     }
   }
   return Buffer.concat(parts.sort((a, b) => a.no - b.no).map(({ whole }) => whole));

@@ -75,7 +75,9 @@ function resolves(text: string): boolean {
     /^[-+]?0[xb]_+$/.test(text) ||
     /^[-+]?(\.\d+|\d+(\.\d*)?)([eE][-+]?\d+)?$/.test(plain) ||
     /^[-+]?\d[\d_]*(:[0-5]?\d)+(\.[\d_]*)?$/.test(text) ||
-    /^\d{4}-\d{1,2}-\d{1,2}([Tt]\d{1,2}:\d{1,2}:\d{1,2}(\.\d+)?(Z|[-+]\d\d:\d\d)| \d{1,2}:\d{1,2}:\d{1,2}(\.\d+)?)?$/.test(text)
+    /^\d{4}-\d{1,2}-\d{1,2}([Tt]\d{1,2}:\d{1,2}:\d{1,2}(\.\d+)?(Z|[-+]\d\d:\d\d)| \d{1,2}:\d{1,2}:\d{1,2}(\.\d+)?)?$/.test(
+      text,
+    )
   );
 }
 
@@ -96,7 +98,8 @@ interface Looks {
   readonly block: boolean;
 }
 
-const isBreak = (char: string | undefined): boolean => char === "\n" || char === "\r" || char === "\u0085" || char === "\u2028" || char === "\u2029";
+const isBreak = (char: string | undefined): boolean =>
+  char === "\n" || char === "\r" || char === "\u0085" || char === "\u2028" || char === "\u2029";
 
 /** What libyaml's yaml_emitter_analyze_scalar finds: the styles in which the text may be written. */
 function looksOf(chars: readonly string[]): Looks {
@@ -127,7 +130,11 @@ function looksOf(chars: readonly string[]): Looks {
   const [first, last] = [chars[0]!, chars.at(-1)!];
   const edges = first === " " || last === " " || isBreak(first) || isBreak(last);
   const hard = spaceBreak || special;
-  return { plain: !edges && !indicators && !breakSpace && !hard && !breaks, single: !breakSpace && !hard, block: !hard && last !== " " };
+  return {
+    plain: !edges && !indicators && !breakSpace && !hard && !breaks,
+    single: !breakSpace && !hard,
+    block: !hard && last !== " ",
+  };
 }
 
 const ESCAPES: Readonly<Record<string, string>> = {
@@ -153,7 +160,11 @@ function escaped(char: string): string {
   if (short !== undefined) return `\\${short}`;
   const code = char.codePointAt(0)!;
   const hex = code.toString(16).toUpperCase();
-  return code <= 0xff ? `\\x${hex.padStart(2, "0")}` : code <= 0xffff ? `\\u${hex.padStart(4, "0")}` : `\\U${hex.padStart(8, "0")}`;
+  return code <= 0xff
+    ? `\\x${hex.padStart(2, "0")}`
+    : code <= 0xffff
+      ? `\\u${hex.padStart(4, "0")}`
+      : `\\U${hex.padStart(8, "0")}`;
 }
 
 /** In characters: some take two units of a string. */
@@ -198,7 +209,8 @@ class Writer {
     let spaces = false;
     chars.forEach((char, index) => {
       const inside = quote === "" || (index > 0 && index < chars.length - 1);
-      if (char === " " && !key && !spaces && this.column > WIDTH && inside && chars[index + 1] !== " ") this.line(indent);
+      if (char === " " && !key && !spaces && this.column > WIDTH && inside && chars[index + 1] !== " ")
+        this.line(indent);
       else this.put(char === "'" && quote !== "" ? "''" : char);
       spaces = char === " ";
     });

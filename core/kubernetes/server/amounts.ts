@@ -13,19 +13,26 @@ export const counted = (count: number): Quantity => ({ nanos: BigInt(count) * 1_
 
 /** In the format of the first that is something. */
 export function sum(amounts: readonly (Quantity | undefined)[]): Quantity {
-  return amounts.reduce<Quantity>((all, one = NOTHING) => ({ nanos: all.nanos + one.nanos, format: all.nanos === 0n ? one.format : all.format }), NOTHING);
+  return amounts.reduce<Quantity>(
+    (all, one = NOTHING) => ({ nanos: all.nanos + one.nanos, format: all.nanos === 0n ? one.format : all.format }),
+    NOTHING,
+  );
 }
 
 export const amountText = (amount: Quantity | undefined): string => printQuantity(amount ?? NOTHING);
 
-export const containersOf = (pod: unknown): JsonMap[] => [...listAt(pod, "spec.initContainers"), ...listAt(pod, "spec.containers")].filter(isMap);
+export const containersOf = (pod: unknown): JsonMap[] =>
+  [...listAt(pod, "spec.initContainers"), ...listAt(pod, "spec.containers")].filter(isMap);
 
 /** What a pod needs at its most: its containers together, or the greediest of those that run before them, with the sidecars that are up by then. */
 export function podAmount(pod: unknown, which: "requests" | "limits", name: string): Quantity {
   const of = (container: unknown): Quantity => amountIn(at(container, `resources.${which}`), name) ?? NOTHING;
   const first = listAt(pod, "spec.initContainers");
-  const sidecars = (before: number): unknown[] => first.slice(0, before).filter((one) => textAt(one, "restartPolicy") === "Always");
+  const sidecars = (before: number): unknown[] =>
+    first.slice(0, before).filter((one) => textAt(one, "restartPolicy") === "Always");
   const together = sum([...listAt(pod, "spec.containers"), ...sidecars(first.length)].map(of));
-  const most = first.map((one, index) => sum([one, ...sidecars(index)].map(of))).reduce((a, b) => (b.nanos > a.nanos ? b : a), together);
+  const most = first
+    .map((one, index) => sum([one, ...sidecars(index)].map(of)))
+    .reduce((a, b) => (b.nanos > a.nanos ? b : a), together);
   return sum([most, amountIn(at(pod, "spec.overhead"), name)]);
 }

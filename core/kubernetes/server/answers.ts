@@ -51,15 +51,27 @@ export class Answers {
         items: items.map(({ metadata: own }) => partial(own, form.apiVersion)),
       };
     // lists of custom resources say even that there is no more
-    else if (type.custom) body = { kind: type.listKind, apiVersion: groupVersion(type), metadata: { continue: "", ...metadata }, items };
-    else body = { kind: type.listKind, apiVersion: groupVersion(type), metadata, items: items.map(({ apiVersion: _, kind: __, ...rest }) => rest) };
+    else if (type.custom)
+      body = { kind: type.listKind, apiVersion: groupVersion(type), metadata: { continue: "", ...metadata }, items };
+    else
+      body = {
+        kind: type.listKind,
+        apiVersion: groupVersion(type),
+        metadata,
+        items: items.map(({ apiVersion: _, kind: __, ...rest }) => rest),
+      };
     await this.write(call.response, 200, body, form, warningHeaders(call.warnings));
   }
 
   /** A Status, or an object that is stored nowhere, such as a review. */
   async plain(call: Call, code: number, body: object): Promise<void> {
     call.act?.about((body as { readonly metadata?: KubeObject["metadata"] }).metadata);
-    await this.write(call.response, code, body, accepted(call.request.headers.accept ?? "", { protobuf: true }) ?? JSON_FORM);
+    await this.write(
+      call.response,
+      code,
+      body,
+      accepted(call.request.headers.accept ?? "", { protobuf: true }) ?? JSON_FORM,
+    );
   }
 
   /** @param accept of a request that may not have become a call. @param warnings that were due before it failed */
@@ -82,8 +94,14 @@ export class Answers {
       return kind === "BOOKMARK" && form.form === "table" ? told : this.shaped(call, form, type, told);
     };
     if (form.encoding === "protobuf")
-      return { content: `${PROTOBUF};stream=watch`, frame: (kind, object) => this.kinds.encodeWatchEvent(kind, shape(kind, object)) };
-    return { content: "application/json", frame: (kind, object) => `${jsonText({ type: kind, object: shape(kind, object) })}\n` };
+      return {
+        content: `${PROTOBUF};stream=watch`,
+        frame: (kind, object) => this.kinds.encodeWatchEvent(kind, shape(kind, object)),
+      };
+    return {
+      content: "application/json",
+      frame: (kind, object) => `${jsonText({ type: kind, object: shape(kind, object) })}\n`,
+    };
   }
 
   /**
@@ -99,7 +117,10 @@ export class Answers {
     const bytes = encoding === "protobuf" ? this.kinds.encodeProtobuf(list) : Buffer.from(`${JSON.stringify(list)}\n`);
     return {
       ...mark,
-      metadata: { ...mark.metadata, annotations: { ...annotations, "kubernetes.io/initial-events-list-blueprint": bytes.toString("base64") } },
+      metadata: {
+        ...mark.metadata,
+        annotations: { ...annotations, "kubernetes.io/initial-events-list-blueprint": bytes.toString("base64") },
+      },
     };
   }
 
@@ -111,13 +132,20 @@ export class Answers {
 
   private shaped(call: Call, form: Accepts, type: ServedType, object: KubeObject): JsonMap {
     if (form.form === "table")
-      return tableOf(type, [object], { resourceVersion: object.metadata.resourceVersion ?? "" }, this.table(call, form), this.clock.now());
+      return tableOf(
+        type,
+        [object],
+        { resourceVersion: object.metadata.resourceVersion ?? "" },
+        this.table(call, form),
+        this.clock.now(),
+      );
     return form.form === "partial" ? partial(object.metadata, form.apiVersion) : object;
   }
 
   private table({ query }: Call, { apiVersion }: Accepts): TableForm {
     const include = query.get("includeObject") ?? "Metadata";
-    if (include !== "None" && include !== "Metadata" && include !== "Object") throw badRequest(`unrecognized includeObject value: "${include}"`);
+    if (include !== "None" && include !== "Metadata" && include !== "Object")
+      throw badRequest(`unrecognized includeObject value: "${include}"`);
     return { apiVersion: apiVersion as TableForm["apiVersion"], include };
   }
 
@@ -148,12 +176,28 @@ function warningHeaders(warnings: readonly string[]): Record<string, string[]> {
   return warnings.length === 0 ? {} : { Warning: warningValues(warnings) };
 }
 
-function send(response: ServerResponse, code: number, content: string, bytes: Buffer, headers: Readonly<Record<string, string | string[]>> = {}): void {
-  response.writeHead(code, { "Content-Type": content, "Cache-Control": "no-cache, private", "Content-Length": bytes.length, ...headers });
+function send(
+  response: ServerResponse,
+  code: number,
+  content: string,
+  bytes: Buffer,
+  headers: Readonly<Record<string, string | string[]>> = {},
+): void {
+  response.writeHead(code, {
+    "Content-Type": content,
+    "Cache-Control": "no-cache, private",
+    "Content-Length": bytes.length,
+    ...headers,
+  });
   response.end(bytes);
 }
 
-export function sendJson(response: ServerResponse, code: number, body: unknown, headers: Readonly<Record<string, string | string[]>> = {}): void {
+export function sendJson(
+  response: ServerResponse,
+  code: number,
+  body: unknown,
+  headers: Readonly<Record<string, string | string[]>> = {},
+): void {
   send(response, code, "application/json", jsonBytes(body, isForPerson(response.req)), headers);
 }
 
@@ -162,15 +206,22 @@ export function sendIndented(response: ServerResponse, body: unknown): void {
   send(response, 200, "application/json", jsonBytes(body, true));
 }
 
-const jsonBytes = (body: unknown, isIndented: boolean): Buffer => Buffer.from(isIndented ? jsonText(body, 2) : `${jsonText(body)}\n`);
+const jsonBytes = (body: unknown, isIndented: boolean): Buffer =>
+  Buffer.from(isIndented ? jsonText(body, 2) : `${jsonText(body)}\n`);
 
 /** By `?pretty`, or else by the program that asks (apiserver pkg/endpoints/handlers/negotiation, isPrettyPrint). */
 function isForPerson({ url = "", headers }: IncomingMessage): boolean {
   const asked = /[?&]pretty=([^&]+)/.exec(url)?.[1];
-  return asked === undefined ? /^(curl|Wget|Mozilla)/.test(headers["user-agent"] ?? "") : /^(1|t|T|true|TRUE|True)$/.test(asked);
+  return asked === undefined
+    ? /^(curl|Wget|Mozilla)/.test(headers["user-agent"] ?? "")
+    : /^(1|t|T|true|TRUE|True)$/.test(asked);
 }
 
 export function sendText(response: ServerResponse, code: number, text: string): void {
-  response.writeHead(code, { "Content-Type": "text/plain; charset=utf-8", "X-Content-Type-Options": "nosniff", "Cache-Control": "no-cache, private" });
+  response.writeHead(code, {
+    "Content-Type": "text/plain; charset=utf-8",
+    "X-Content-Type-Options": "nosniff",
+    "Cache-Control": "no-cache, private",
+  });
   response.end(text);
 }

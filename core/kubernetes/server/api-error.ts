@@ -86,7 +86,12 @@ export function alreadyExists(subject: Subject, name: string): ApiError {
 const MODIFIED = "the object has been modified; please apply your changes to the latest version and try again";
 
 export function conflict(subject: Subject, name: string, why = MODIFIED): ApiError {
-  return new ApiError(409, "Conflict", `Operation cannot be fulfilled on ${qualified(subject)} "${name}": ${why}`, details(subject, name));
+  return new ApiError(
+    409,
+    "Conflict",
+    `Operation cannot be fulfilled on ${qualified(subject)} "${name}": ${why}`,
+    details(subject, name),
+  );
 }
 
 /** @param causes each with its field; the message lists them as field.ErrorList does */
@@ -108,7 +113,12 @@ export function invalidOptions(kind: string, causes: readonly Cause[]): ApiError
 }
 
 export function forbidden(subject: Subject, name: string, why: string): ApiError {
-  return new ApiError(403, "Forbidden", `${qualified(subject)}${name === "" ? "" : ` "${name}"`} is forbidden: ${why}`, details(subject, name));
+  return new ApiError(
+    403,
+    "Forbidden",
+    `${qualified(subject)}${name === "" ? "" : ` "${name}"`} is forbidden: ${why}`,
+    details(subject, name),
+  );
 }
 
 export function badRequest(message: string): ApiError {
@@ -132,7 +142,11 @@ export function methodNotAllowed(): ApiError {
 }
 
 export function unsupportedMediaType(accepted: readonly string[]): ApiError {
-  return new ApiError(415, "UnsupportedMediaType", `the body of the request was in an unknown format - accepted media types include: ${accepted.join(", ")}`);
+  return new ApiError(
+    415,
+    "UnsupportedMediaType",
+    `the body of the request was in an unknown format - accepted media types include: ${accepted.join(", ")}`,
+  );
 }
 
 export function tooLarge(): ApiError {
@@ -148,7 +162,13 @@ export function tooLargeResourceVersion(asked: number, current: number): ApiErro
 }
 
 export function writeTimeout(options?: ErrorOptions): ApiError {
-  return new ApiError(504, "Timeout", "Timeout: request did not complete within requested timeout - context deadline exceeded", {}, options);
+  return new ApiError(
+    504,
+    "Timeout",
+    "Timeout: request did not complete within requested timeout - context deadline exceeded",
+    {},
+    options,
+  );
 }
 
 /** What has no name in Kubernetes: the text of what went wrong, code 500. */

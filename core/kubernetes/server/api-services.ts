@@ -96,9 +96,18 @@ export class ApiServices {
     const known = conditionOf(apiService, "Available");
     if (Object.entries(wanted).every(([field, value]) => known?.[field] === value)) return;
     const name = apiService.metadata.name!;
-    const act = { ...controllerAct(CONTEXT.manager, "update"), group: GROUP, resource: "apiservices", subresource: "status", namespace: "", name };
+    const act = {
+      ...controllerAct(CONTEXT.manager, "update"),
+      group: GROUP,
+      resource: "apiservices",
+      subresource: "status",
+      namespace: "",
+      name,
+    };
     const now = timeText(this.clock.now());
-    await this.api.trace.during(act, () => this.resource.writes.change("", name, "status", CONTEXT, (current) => withStatusCondition(current, wanted, now)));
+    await this.api.trace.during(act, () =>
+      this.resource.writes.change("", name, "status", CONTEXT, (current) => withStatusCondition(current, wanted, now)),
+    );
   }
 
   private async availability(apiService: KubeObject): Promise<JsonMap> {
@@ -115,7 +124,8 @@ export class ApiServices {
       if (endpoints === undefined) return failed("EndpointsNotFound", `cannot find endpoints for ${subject}`);
       const portName = textAt(port, "name");
       const serves = (subset: unknown): boolean =>
-        listAt(subset, "addresses").length > 0 && listAt(subset, "ports").some((one) => textAt(one, "name") === portName);
+        listAt(subset, "addresses").length > 0 &&
+        listAt(subset, "ports").some((one) => textAt(one, "name") === portName);
       if (!listAt(endpoints, "subsets").some(serves))
         return failed("MissingEndpoints", `endpoints for ${subject} have no addresses with port name "${portName}"`);
     }

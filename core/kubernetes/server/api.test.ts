@@ -41,7 +41,11 @@ beforeEach(async () => {
 afterEach(() => api.close());
 
 const of = (plural: string, group = ""): Resource => api.named(group, plural)!;
-const map = (name: string, data: Record<string, string> = {}, labels?: Record<string, string>): Record<string, unknown> => ({
+const map = (
+  name: string,
+  data: Record<string, string> = {},
+  labels?: Record<string, string>,
+): Record<string, unknown> => ({
   metadata: { name, ...(labels === undefined ? {} : { labels }) },
   data,
 });
@@ -52,13 +56,18 @@ const refusal = async (work: Promise<unknown>): Promise<ApiError> =>
   );
 const names = (items: readonly KubeObject[]): (string | undefined)[] => items.map(({ metadata }) => metadata.name);
 
-async function watched(options: Partial<ListOptions>): Promise<{ readonly seen: string[]; readonly errors: number[]; end(): void }> {
+async function watched(
+  options: Partial<ListOptions>,
+): Promise<{ readonly seen: string[]; readonly errors: number[]; end(): void }> {
   const seen: string[] = [];
   const errors: number[] = [];
   const end = await maps.reads.watch(
     "default",
     { ...EVERYTHING, ...options },
-    { event: (type, { metadata }) => void seen.push(`${type} ${metadata.name ?? ""}`), error: (status) => void errors.push(status.code ?? 0) },
+    {
+      event: (type, { metadata }) => void seen.push(`${type} ${metadata.name ?? ""}`),
+      error: (status) => void errors.push(status.code ?? 0),
+    },
   );
   return { seen, errors, end };
 }
@@ -88,7 +97,9 @@ describe("objects in the store", () => {
   });
 
   it("need a namespace that is there and not going", async () => {
-    expect((await refusal(maps.writes.create("nowhere", map("a"), context))).message).toBe('namespaces "nowhere" not found');
+    expect((await refusal(maps.writes.create("nowhere", map("a"), context))).message).toBe(
+      'namespaces "nowhere" not found',
+    );
     await of("namespaces").writes.create("", { metadata: { name: "going" } }, context);
     await of("namespaces").writes.delete("", "going", PLAIN_DELETE);
     expect((await refusal(maps.writes.create("going", map("a"), context))).status).toMatchObject({
@@ -113,7 +124,8 @@ describe("objects in the store", () => {
     expect((await refusal(maps.writes.update("default", "a", "", late, context))).status).toMatchObject({
       code: 409,
       reason: "Conflict",
-      message: 'Operation cannot be fulfilled on configmaps "a": the object has been modified; please apply your changes to the latest version and try again',
+      message:
+        'Operation cannot be fulfilled on configmaps "a": the object has been modified; please apply your changes to the latest version and try again',
     });
   });
 
@@ -129,7 +141,15 @@ describe("objects in the store", () => {
     await maps.writes.create("default", { metadata: { name: "a", finalizers: ["lab/held"] } }, context);
     const marked = (await maps.writes.delete("default", "a", PLAIN_DELETE)) as KubeObject;
     expect(marked.metadata.deletionTimestamp).toBeDefined();
-    await maps.writes.patch("default", "a", "", "application/merge-patch+json", { metadata: { finalizers: null } }, false, context);
+    await maps.writes.patch(
+      "default",
+      "a",
+      "",
+      "application/merge-patch+json",
+      { metadata: { finalizers: null } },
+      false,
+      context,
+    );
     expect((await refusal(maps.reads.get("default", "a"))).code).toBe(404);
   });
 
@@ -148,10 +168,31 @@ describe("objects in the store", () => {
 
   it("count generations of their spec, and keep their status apart", async () => {
     const { writes } = of("deployments", "apps");
-    await writes.create("default", { metadata: { name: "d" }, spec: { replicas: 1 }, status: { replicas: 9 } }, context);
-    await writes.patch("default", "d", "status", "application/merge-patch+json", { spec: { replicas: 7 }, status: { replicas: 1 } }, false, context);
-    const after = (await writes.patch("default", "d", "", "application/merge-patch+json", { spec: { replicas: 2 }, status: { replicas: 8 } }, false, context))
-      .object;
+    await writes.create(
+      "default",
+      { metadata: { name: "d" }, spec: { replicas: 1 }, status: { replicas: 9 } },
+      context,
+    );
+    await writes.patch(
+      "default",
+      "d",
+      "status",
+      "application/merge-patch+json",
+      { spec: { replicas: 7 }, status: { replicas: 1 } },
+      false,
+      context,
+    );
+    const after = (
+      await writes.patch(
+        "default",
+        "d",
+        "",
+        "application/merge-patch+json",
+        { spec: { replicas: 2 }, status: { replicas: 8 } },
+        false,
+        context,
+      )
+    ).object;
     expect(after).toMatchObject({ metadata: { generation: 2 }, spec: { replicas: 2 }, status: { replicas: 1 } });
   });
 
@@ -164,13 +205,16 @@ describe("objects in the store", () => {
     expect(ip(a)).toMatch(/^10\.96\.0\.\d+$/);
     expect(ip(a)).not.toBe(ip(b));
     expect((await refusal(service("c", { clusterIP: ip(a) }))).message).toContain("provided IP is already allocated");
-    expect((await refusal(service("d", { clusterIP: "1.2.3.4" }))).message).toContain("The range of valid IPs is 10.96.0.0/24");
+    expect((await refusal(service("d", { clusterIP: "1.2.3.4" }))).message).toContain(
+      "The range of valid IPs is 10.96.0.0/24",
+    );
   });
 });
 
 describe("lists", () => {
   beforeEach(async () => {
-    for (const name of ["a", "b", "c", "d", "e"]) await maps.writes.create("default", map(name, {}, { odd: String("ace".includes(name)) }), context);
+    for (const name of ["a", "b", "c", "d", "e"])
+      await maps.writes.create("default", map(name, {}, { odd: String("ace".includes(name)) }), context);
   });
 
   it("come in pages of one revision", async () => {
@@ -188,9 +232,14 @@ describe("lists", () => {
     await maps.writes.delete("default", "e", PLAIN_DELETE);
     store.compact(store.revision);
     const { parseContinue } = await import("./continue-token.ts");
-    const error = await refusal(maps.reads.list("default", { ...EVERYTHING, limit: 2, from: parseContinue(first.continue) }));
+    const error = await refusal(
+      maps.reads.list("default", { ...EVERYTHING, limit: 2, from: parseContinue(first.continue) }),
+    );
     expect(error.status).toMatchObject({ code: 410, reason: "Expired" });
-    const rest = await maps.reads.list("default", { ...EVERYTHING, from: parseContinue(error.status.metadata["continue"] as string) });
+    const rest = await maps.reads.list("default", {
+      ...EVERYTHING,
+      from: parseContinue(error.status.metadata["continue"] as string),
+    });
     expect(names(rest.items)).toEqual(["c", "d"]);
   });
 
@@ -205,18 +254,25 @@ describe("lists", () => {
     await maps.reads.list("default", { ...EVERYTHING, resourceVersion: "0" });
     store.failure = new StoreError("unavailable", "etcdserver: request timed out");
     expect((await maps.reads.list("default", { ...EVERYTHING, resourceVersion: "0" })).items).toHaveLength(5);
-    expect((await refusal(maps.reads.list("default", EVERYTHING))).status).toMatchObject({ code: 500, message: "etcdserver: request timed out" });
+    expect((await refusal(maps.reads.list("default", EVERYTHING))).status).toMatchObject({
+      code: 500,
+      message: "etcdserver: request timed out",
+    });
   });
 
   it("that must be fresh ask how far etcd is until it says so", async () => {
     await maps.reads.list("default", { ...EVERYTHING, resourceVersion: "0" });
     await of("nodes").writes.create("", { metadata: { name: "m1" } }, context);
     store.questionsLost = 2;
-    expect((await maps.reads.list("default", { ...EVERYTHING, resourceVersion: String(store.revision) })).resourceVersion).toBe(String(store.revision));
+    expect(
+      (await maps.reads.list("default", { ...EVERYTHING, resourceVersion: String(store.revision) })).resourceVersion,
+    ).toBe(String(store.revision));
   });
 
   it("refuse a revision that is not there yet", async () => {
-    expect((await refusal(maps.reads.list("default", { ...EVERYTHING, resourceVersion: "9999", match: "Exact" }))).status).toMatchObject({
+    expect(
+      (await refusal(maps.reads.list("default", { ...EVERYTHING, resourceVersion: "9999", match: "Exact" }))).status,
+    ).toMatchObject({
       code: 504,
       reason: "Timeout",
     });
@@ -229,7 +285,15 @@ describe("watches", () => {
     await maps.writes.create("default", map("a", {}, { on: "yes" }), context);
     const { seen, end } = await watched({ resourceVersion: "0", labels: parseLabelSelector("on=yes") });
     const label = (on: string): Promise<unknown> =>
-      maps.writes.patch("default", "a", "", "application/merge-patch+json", { metadata: { labels: { on } } }, false, context);
+      maps.writes.patch(
+        "default",
+        "a",
+        "",
+        "application/merge-patch+json",
+        { metadata: { labels: { on } } },
+        false,
+        context,
+      );
     await label("no");
     await label("yes");
     await maps.writes.delete("default", "a", PLAIN_DELETE);
@@ -288,12 +352,17 @@ describe("watches", () => {
     store.breakWatches(new StoreError("compacted", "etcdserver: mvcc: required revision has been compacted"));
     expect(errors).toEqual([410]);
     await maps.writes.create("default", map("later"), context);
-    await expect.poll(async () => names((await maps.reads.list("default", { ...EVERYTHING, resourceVersion: "0" })).items)).toEqual(["later"]);
+    await expect
+      .poll(async () => names((await maps.reads.list("default", { ...EVERYTHING, resourceVersion: "0" })).items))
+      .toEqual(["later"]);
   });
 });
 
 describe("services that are made at the same moment", () => {
-  const service = (name: string, port: object = {}) => ({ metadata: { name }, spec: { type: "NodePort", ports: [{ port: 80, ...port }] } });
+  const service = (name: string, port: object = {}) => ({
+    metadata: { name },
+    spec: { type: "NodePort", ports: [{ port: 80, ...port }] },
+  });
   beforeEach(() => {
     // a write takes longer than a read
     const put = store.put.bind(store);
@@ -304,14 +373,17 @@ describe("services that are made at the same moment", () => {
   });
 
   it("get addresses and ports of their own", async () => {
-    const made = await Promise.all(Array.from({ length: 120 }, (_, at) => of("services").writes.create("default", service(`s${at}`), context)));
+    const made = await Promise.all(
+      Array.from({ length: 120 }, (_, at) => of("services").writes.create("default", service(`s${at}`), context)),
+    );
     const specs = made.map(({ spec }) => spec as { clusterIP: string; ports: { nodePort: number }[] });
     expect(new Set(specs.map((spec) => spec.clusterIP)).size).toBe(120);
     expect(new Set(specs.map((spec) => spec.ports[0]!.nodePort)).size).toBe(120);
   });
 
   it("do not both get the port that they name, and one that fails keeps none", async () => {
-    const make = (name: string, nodePort: number) => of("services").writes.create("default", service(name, { nodePort }), context);
+    const make = (name: string, nodePort: number) =>
+      of("services").writes.create("default", service(name, { nodePort }), context);
     const [, second] = await Promise.all([make("a", 30001), refusal(make("b", 30001))]);
     expect(second.message).toContain("provided port is already allocated");
     expect((await refusal(make("a", 30002))).reason).toBe("AlreadyExists");

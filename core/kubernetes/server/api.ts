@@ -85,22 +85,42 @@ export class Api {
     this.meters = new StorageMeters(clock);
     this.apiServices = new ApiServices(this, clock);
     // most caches are empty and idle
-    this.trace.caches = () => this.cacheFacts().filter(({ objects, streams, failure }) => objects > 0 || streams > 0 || failure !== "");
-    const newSuffix = (): string => Array.from({ length: 5 }, () => ALPHABET[Math.floor(draw() * ALPHABET.length)]).join("");
+    this.trace.caches = () =>
+      this.cacheFacts().filter(({ objects, streams, failure }) => objects > 0 || streams > 0 || failure !== "");
+    const newSuffix = (): string =>
+      Array.from({ length: 5 }, () => ALPHABET[Math.floor(draw() * ALPHABET.length)]).join("");
     const admission = new StandardAdmission({
       plugins: options.plugins ?? new Set(USUAL_PLUGINS),
       changed: (plugin) => this.trace.current?.admitted.push(plugin),
-      find: (group, plural, namespace, name) => this.named(group, plural)!.reads.get(namespace, name, "").catch(orUndefined),
+      find: (group, plural, namespace, name) =>
+        this.named(group, plural)!.reads.get(namespace, name, "").catch(orUndefined),
       // Kubernetes' plugins ask through a client of their own: that is no step of the request's way
       list: (group, plural, namespace) => this.trace.outside(() => this.named(group, plural)!.reads.stored(namespace)),
       cached: async (group, plural) =>
-        (await this.trace.outside(() => this.named(group, plural)!.reads.list("", { ...EVERYTHING, resourceVersion: "0" }))).items,
-      cachedNamespace: (name) => this.trace.outside(() => this.named("", "namespaces")!.reads.get("", name, "0")).catch(orUndefined),
+        (
+          await this.trace.outside(() =>
+            this.named(group, plural)!.reads.list("", { ...EVERYTHING, resourceVersion: "0" }),
+          )
+        ).items,
+      cachedNamespace: (name) =>
+        this.trace.outside(() => this.named("", "namespaces")!.reads.get("", name, "0")).catch(orUndefined),
       changeQuota: async ({ metadata }, dryRun, make) => {
-        const context = { manager: "kube-apiserver", dryRun, fieldValidation: "Ignore", warn: () => undefined } as const;
-        await this.named("", "resourcequotas")!.writes.change(metadata.namespace!, metadata.name!, "status", context, make);
+        const context = {
+          manager: "kube-apiserver",
+          dryRun,
+          fieldValidation: "Ignore",
+          warn: () => undefined,
+        } as const;
+        await this.named("", "resourcequotas")!.writes.change(
+          metadata.namespace!,
+          metadata.name!,
+          "status",
+          context,
+          make,
+        );
       },
-      serviceAccount: (namespace, name) => this.resource("", "v1", "serviceaccounts")!.reads.get(namespace, name, "").catch(orUndefined),
+      serviceAccount: (namespace, name) =>
+        this.resource("", "v1", "serviceaccounts")!.reads.get(namespace, name, "").catch(orUndefined),
       post: options.post ?? (() => Promise.reject(new Error("connect: network is unreachable"))),
       refusal: async (url, owner) => {
         await this.migrateAddresses();
@@ -150,7 +170,9 @@ export class Api {
 
   byKind(apiVersion: string, kind: string): Resource | undefined {
     const [version, group = ""] = apiVersion.split("/").reverse() as [string, string?];
-    return [...this.resources.values()].find(({ type }) => type.group === group && type.version === version && type.kind === kind);
+    return [...this.resources.values()].find(
+      ({ type }) => type.group === group && type.version === version && type.kind === kind,
+    );
   }
 
   /** What an object belongs to, or an Event is about, for whoever follows a change through the controllers. */
@@ -178,7 +200,8 @@ export class Api {
     for (const cache of this.caches.values()) cache.start();
     void this.followDefinitions();
     this.apiServices.start();
-    const migrate = (): void => void this.migrateAddresses().catch(() => this.closed || this.options.clock.after(AGAIN_MS, migrate));
+    const migrate = (): void =>
+      void this.migrateAddresses().catch(() => this.closed || this.options.clock.after(AGAIN_MS, migrate));
     migrate();
   }
 
@@ -192,8 +215,12 @@ export class Api {
   /** @throws ApiError, StoreError */
   private async migrateAddresses(): Promise<void> {
     const { stored, storeFor, root } = this.options;
-    const list = async (group: string, plural: string): Promise<readonly KubeObject[]> => (await this.named(group, plural)!.reads.list("", EVERYTHING)).items;
-    if (stored !== undefined) await this.trace.outside(() => registerExisting(stored, list, storeFor(this.named("", "namespaces")!.type), root));
+    const list = async (group: string, plural: string): Promise<readonly KubeObject[]> =>
+      (await this.named(group, plural)!.reads.list("", EVERYTHING)).items;
+    if (stored !== undefined)
+      await this.trace.outside(() =>
+        registerExisting(stored, list, storeFor(this.named("", "namespaces")!.type), root),
+      );
   }
 
   private add(type: ServedType): WatchCache | undefined {
@@ -209,9 +236,14 @@ export class Api {
       meters: this.meters,
     });
     const id = `${type.group}/${type.version}/${type.plural}`;
-    const cache = options.watchCache && !brief ? new WatchCache(store, options.clock, (text) => options.log(text, "E")) : undefined;
+    const cache =
+      options.watchCache && !brief ? new WatchCache(store, options.clock, (text) => options.log(text, "E")) : undefined;
     if (cache !== undefined) this.caches.set(id, cache);
-    this.resources.set(id, { type, reads: new Reads(store, cache, () => this.trace.current?.readCache()), writes: new Writes(store, this.around) });
+    this.resources.set(id, {
+      type,
+      reads: new Reads(store, cache, () => this.trace.current?.readCache()),
+      writes: new Writes(store, this.around),
+    });
     return cache;
   }
 
@@ -249,7 +281,12 @@ export class Api {
 
   /** Every API server sees the definition and may be the one to say it; the others find it said. */
   private async establish(writes: Writes, name: string): Promise<void> {
-    const context = { manager: "kube-apiserver", dryRun: false, fieldValidation: "Ignore", warn: () => undefined } as const;
+    const context = {
+      manager: "kube-apiserver",
+      dryRun: false,
+      fieldValidation: "Ignore",
+      warn: () => undefined,
+    } as const;
     try {
       const start = {
         ...controllerAct(context.manager, "update"),
@@ -259,7 +296,9 @@ export class Api {
         namespace: "",
         name,
       };
-      await this.trace.during(start, () => writes.change("", name, "status", context, (crd) => established(crd, this.around.now())));
+      await this.trace.during(start, () =>
+        writes.change("", name, "status", context, (crd) => established(crd, this.around.now())),
+      );
     } catch (error) {
       if ((error as { readonly code?: unknown }).code === 404) return;
       this.options.log(`customresourcedefinition ${name}: its names are not accepted yet: ${(error as Error).message}`);

@@ -10,7 +10,10 @@ function told(
   rest: object = {},
 ): Record<string, unknown> | undefined {
   const lines: string[] = [];
-  const audit = new Audit(auditPolicy({ kind: "Policy", apiVersion: "audit.k8s.io/v1", rules, ...rest }), (line) => void lines.push(line));
+  const audit = new Audit(
+    auditPolicy({ kind: "Policy", apiVersion: "audit.k8s.io/v1", rules, ...rest }),
+    (line) => void lines.push(line),
+  );
   const url = new URL(uri, "https://x");
   const request: AuditedRequest = {
     id: "id-1",
@@ -52,12 +55,20 @@ describe("the audit log", () => {
     expect(told([secrets], "GET", "/api/v1/namespaces/shop/secrets/x")).toBeDefined();
     expect(told([secrets], "GET", "/api/v1/namespaces/shop/pods/x")).toBeUndefined();
     expect(told([{ level: "None", users: ["jane"] }, { level: "Metadata" }], "GET", "/version")).toBeUndefined();
-    expect(told([{ level: "None", nonResourceURLs: ["/healthz*"] }, { level: "Metadata" }], "GET", "/healthz/ping")).toBeUndefined();
-    expect(told([{ level: "Metadata" }], "GET", "/version", "RequestReceived", { omitStages: ["RequestReceived"] })).toBeUndefined();
+    expect(
+      told([{ level: "None", nonResourceURLs: ["/healthz*"] }, { level: "Metadata" }], "GET", "/healthz/ping"),
+    ).toBeUndefined();
+    expect(
+      told([{ level: "Metadata" }], "GET", "/version", "RequestReceived", { omitStages: ["RequestReceived"] }),
+    ).toBeUndefined();
   });
 
   it("refuses a policy that is none", () => {
-    expect(() => auditPolicy({ kind: "Policy", apiVersion: "audit.k8s.io/v1", rules: [] })).toThrow("loaded illegal policy with 0 rules");
-    expect(() => auditPolicy({ kind: "Policy", apiVersion: "audit.k8s.io/v1", rules: [{ level: "All" }] })).toThrow('rules[0].level: Unsupported value: "All"');
+    expect(() => auditPolicy({ kind: "Policy", apiVersion: "audit.k8s.io/v1", rules: [] })).toThrow(
+      "loaded illegal policy with 0 rules",
+    );
+    expect(() => auditPolicy({ kind: "Policy", apiVersion: "audit.k8s.io/v1", rules: [{ level: "All" }] })).toThrow(
+      'rules[0].level: Unsupported value: "All"',
+    );
   });
 });

@@ -43,13 +43,16 @@ export function auditPolicy(value: unknown): AuditPolicy {
   const texts = (rule: unknown, name: string): string[] => listAt(rule, name).map(String);
   const omit = texts(value, "omitStages");
   for (const stage of omit)
-    if (!STAGES.includes(stage)) throw new AuditPolicyError(`omitStages: Invalid value: "${stage}": allowed stages are ${STAGES.join(",")}`);
+    if (!STAGES.includes(stage))
+      throw new AuditPolicyError(`omitStages: Invalid value: "${stage}": allowed stages are ${STAGES.join(",")}`);
   return {
     omit,
     rules: rules.map((rule, index) => {
       const level = textAt(rule, "level");
       if (!LEVELS.includes(level))
-        throw new AuditPolicyError(`rules[${index}].level: Unsupported value: "${level}": supported values: "Metadata", "None", "Request", "RequestResponse"`);
+        throw new AuditPolicyError(
+          `rules[${index}].level: Unsupported value: "${level}": supported values: "Metadata", "None", "Request", "RequestResponse"`,
+        );
       return {
         level,
         users: texts(rule, "users"),
@@ -117,13 +120,17 @@ export class Audit {
         : {
             responseStatus: {
               metadata: {},
-              ...(answer.message === undefined ? {} : { status: "Failure", message: answer.message, reason: answer.reason }),
+              ...(answer.message === undefined
+                ? {}
+                : { status: "Failure", message: answer.message, reason: answer.reason }),
               code: answer.code,
             },
           }),
       requestReceivedTimestamp: microTimeText(request.received),
       stageTimestamp: microTimeText(now),
-      ...(decision === "" ? {} : { annotations: { "authorization.k8s.io/decision": decision, "authorization.k8s.io/reason": "" } }),
+      ...(decision === ""
+        ? {}
+        : { annotations: { "authorization.k8s.io/decision": decision, "authorization.k8s.io/reason": "" } }),
     };
     this.write(`${jsonText(event)}\n`);
   }
@@ -133,7 +140,14 @@ function told({ name, uid, groups, extra }: User): JsonMap {
   return { username: name, ...(uid === undefined ? {} : { uid }), groups, ...(extra === undefined ? {} : { extra }) };
 }
 
-function reference({ plural, namespace, name, group, version, subresource }: RequestInfo): Partial<Record<string, string>> {
+function reference({
+  plural,
+  namespace,
+  name,
+  group,
+  version,
+  subresource,
+}: RequestInfo): Partial<Record<string, string>> {
   return {
     resource: plural,
     ...(namespace === "" ? {} : { namespace }),
@@ -151,7 +165,9 @@ function fits(rule: Rule, { info, user, impersonated }: AuditedRequest): boolean
   if (rule.verbs.length > 0 && !rule.verbs.includes(info.verb)) return false;
   if (!info.isResource) {
     if (rule.paths.length > 0)
-      return rule.paths.some((path) => path === "*" || path === info.path || (path.endsWith("*") && info.path.startsWith(path.slice(0, -1))));
+      return rule.paths.some(
+        (path) => path === "*" || path === info.path || (path.endsWith("*") && info.path.startsWith(path.slice(0, -1))),
+      );
     return rule.resources.length === 0 && rule.namespaces.length === 0;
   }
   if (rule.namespaces.length > 0 && !rule.namespaces.includes(info.namespace)) return false;
@@ -164,7 +180,12 @@ function fits(rule: Rule, { info, user, impersonated }: AuditedRequest): boolean
     const resources = listAt(one, "resources").map(String);
     return (
       resources.length === 0 ||
-      resources.some((name) => name === "*" || name === full || (info.subresource !== "" && (name === `*/${info.subresource}` || name === `${info.plural}/*`)))
+      resources.some(
+        (name) =>
+          name === "*" ||
+          name === full ||
+          (info.subresource !== "" && (name === `*/${info.subresource}` || name === `${info.plural}/*`)),
+      )
     );
   });
 }

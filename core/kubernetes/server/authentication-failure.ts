@@ -14,7 +14,8 @@ const hex = (bytes: Buffer | undefined): string => (bytes?.toString("hex").toUpp
 export function certificateFailure(certificate: X509Certificate, problem: string): string {
   const { serial, extensions } = partsOf(certificate);
   const authority = extensions.find(({ oid }) => oid === EXTENSION.authorityKeyId);
-  const authorityKey = authority && readDer(readDer(authority.value)[0]!.content).find(({ tag }) => tag === KEY_IDENTIFIER)?.content;
+  const authorityKey =
+    authority && readDer(readDer(authority.value)[0]!.content).find(({ tag }) => tag === KEY_IDENTIFIER)?.content;
   const identifier = `SN=${BigInt(`0x0${serial.toString("hex")}`)}, SKID=${hex(subjectKeyIdOf(extensions))}, AKID=${hex(authorityKey)}`;
   return `verifying certificate ${identifier} failed: ${problem}`;
 }

@@ -29,12 +29,22 @@ const proxy = {
 };
 
 /** A connection whose certificate was signed by that authority; "": by nobody that is trusted. */
-function request(headers: Record<string, string>, certificate?: { readonly name: string; readonly authority: string }): IncomingMessage {
+function request(
+  headers: Record<string, string>,
+  certificate?: { readonly name: string; readonly authority: string },
+): IncomingMessage {
   const issuer = certificate?.authority === "FF" ? PROXY_CA : CLIENT_CA;
-  const leaf = certificate === undefined ? {} : { raw: LEAF.raw, subject: { CN: certificate.name, O: "devs" }, issuerCertificate: { raw: issuer.raw } };
+  const leaf =
+    certificate === undefined
+      ? {}
+      : { raw: LEAF.raw, subject: { CN: certificate.name, O: "devs" }, issuerCertificate: { raw: issuer.raw } };
   return {
     headers,
-    socket: { encrypted: true, authorized: certificate !== undefined && certificate.authority !== "", getPeerCertificate: () => leaf },
+    socket: {
+      encrypted: true,
+      authorized: certificate !== undefined && certificate.authority !== "",
+      getPeerCertificate: () => leaf,
+    },
   } as unknown as IncomingMessage;
 }
 
@@ -44,7 +54,11 @@ describe("who sends a request", () => {
     expect(await who.user(request({}, { name: "bob", authority: "AA" }))).toEqual({
       name: "bob",
       groups: ["devs", "system:authenticated"],
-      extra: { "authentication.kubernetes.io/credential-id": [`X509SHA256=${LEAF.fingerprint256.replaceAll(":", "").toLowerCase()}`] },
+      extra: {
+        "authentication.kubernetes.io/credential-id": [
+          `X509SHA256=${LEAF.fingerprint256.replaceAll(":", "").toLowerCase()}`,
+        ],
+      },
     });
     expect(await who.user(request({ authorization: "Bearer sekret" }))).toMatchObject({ name: "jane" });
     expect(await who.user(request({}))).toMatchObject({ name: "system:anonymous" });
@@ -52,9 +66,14 @@ describe("who sends a request", () => {
 
   it("is not let in with a wrong token, a foreign certificate, or without anything where that is forbidden", async () => {
     const who = new Authentication(plain);
-    await expect(who.user(request({ authorization: "Bearer wrong" }))).rejects.toMatchObject({ code: 401, message: "Unauthorized" });
+    await expect(who.user(request({ authorization: "Bearer wrong" }))).rejects.toMatchObject({
+      code: 401,
+      message: "Unauthorized",
+    });
     await expect(who.user(request({}, { name: "bob", authority: "" }))).rejects.toMatchObject({ code: 401 });
-    await expect(new Authentication({ ...plain, anonymous: false }).user(request({}))).rejects.toMatchObject({ code: 401 });
+    await expect(new Authentication({ ...plain, anonymous: false }).user(request({}))).rejects.toMatchObject({
+      code: 401,
+    });
   });
 
   it("is named by a front proxy, and by nobody who only says that he is one", async () => {
@@ -85,11 +104,18 @@ describe("who sends a request", () => {
         "auth-extra-groups": data("system:bootstrappers:kubeadm:default-node-token"),
       },
     };
-    const bootstrap = (_group: string, _plural: string, _namespace: string, name: string): Promise<typeof secret | undefined> =>
-      Promise.resolve(name === "bootstrap-token-abcdef" ? secret : undefined);
+    const bootstrap = (
+      _group: string,
+      _plural: string,
+      _namespace: string,
+      name: string,
+    ): Promise<typeof secret | undefined> => Promise.resolve(name === "bootstrap-token-abcdef" ? secret : undefined);
     const at = (now: string): Authentication => new Authentication({ ...plain, bootstrap, now: () => Date.parse(now) });
     expect(await at("2025-12-31T00:00:00Z").judge("abcdef.0123456789abcdef")).toMatchObject({
-      user: { name: "system:bootstrap:abcdef", groups: ["system:bootstrappers", "system:bootstrappers:kubeadm:default-node-token", "system:authenticated"] },
+      user: {
+        name: "system:bootstrap:abcdef",
+        groups: ["system:bootstrappers", "system:bootstrappers:kubeadm:default-node-token", "system:authenticated"],
+      },
     });
     expect(await at("2026-01-02T00:00:00Z").judge("abcdef.0123456789abcdef")).toBeUndefined();
     expect(await at("2025-12-31T00:00:00Z").judge("abcdef.0123456789abcdeX")).toBeUndefined();
@@ -105,21 +131,25 @@ describe("impersonation", () => {
   it("needs the right to each of what is asked for", async () => {
     const admin = { name: "admin", groups: [] };
     const headers = { "impersonate-user": "jane", "impersonate-group": "devs" };
-    expect(await actingAs(headers, admin, may("users/jane", "groups/devs"), refuse)).toEqual({ name: "jane", groups: ["devs", "system:authenticated"] });
+    expect(await actingAs(headers, admin, may("users/jane", "groups/devs"), refuse)).toEqual({
+      name: "jane",
+      groups: ["devs", "system:authenticated"],
+    });
     await expect(actingAs(headers, admin, may("users/jane"), refuse)).rejects.toMatchObject({
       code: 403,
-      message: 'groups "devs" is forbidden: User "admin" cannot impersonate resource "groups" in API group "" at the cluster scope',
+      message:
+        'groups "devs" is forbidden: User "admin" cannot impersonate resource "groups" in API group "" at the cluster scope',
     });
-    await expect(actingAs({ "impersonate-group": "devs" }, admin, may("groups/devs"), refuse)).rejects.toMatchObject({ code: 500 });
+    await expect(actingAs({ "impersonate-group": "devs" }, admin, may("groups/devs"), refuse)).rejects.toMatchObject({
+      code: 500,
+    });
   });
 
   it("gives a service account its groups", async () => {
     const headers = { "impersonate-user": "system:serviceaccount:shop:robot" };
-    expect((await actingAs(headers, { name: "admin", groups: [] }, may("serviceaccounts/robot"), refuse)).groups).toEqual([
-      "system:serviceaccounts",
-      "system:serviceaccounts:shop",
-      "system:authenticated",
-    ]);
+    expect(
+      (await actingAs(headers, { name: "admin", groups: [] }, may("serviceaccounts/robot"), refuse)).groups,
+    ).toEqual(["system:serviceaccounts", "system:serviceaccounts:shop", "system:authenticated"]);
   });
 });
 
@@ -129,12 +159,30 @@ describe("nodes", () => {
       apiVersion: "v1",
       kind: "Pod",
       metadata: { namespace: "shop", name: "web" },
-      spec: { nodeName: "m1", volumes: [{ secret: { secretName: "tls" } }], containers: [{ env: [{ valueFrom: { configMapKeyRef: { name: "settings" } } }] }] },
+      spec: {
+        nodeName: "m1",
+        volumes: [{ secret: { secretName: "tls" } }],
+        containers: [{ env: [{ valueFrom: { configMapKeyRef: { name: "settings" } } }] }],
+      },
     },
   ];
-  const authorize = nodeAuthorizer(() => Promise.resolve(pods), [{ verbs: ["get"], apiGroups: [""], resources: ["nodes"] }]);
-  const ask = { verb: "get", group: "", resource: "secrets", subresource: "", namespace: "shop", name: "tls", path: "" };
-  const node = (name: string): { name: string; groups: string[] } => ({ name: `system:node:${name}`, groups: ["system:nodes"] });
+  const authorize = nodeAuthorizer(
+    () => Promise.resolve(pods),
+    [{ verbs: ["get"], apiGroups: [""], resources: ["nodes"] }],
+  );
+  const ask = {
+    verb: "get",
+    group: "",
+    resource: "secrets",
+    subresource: "",
+    namespace: "shop",
+    name: "tls",
+    path: "",
+  };
+  const node = (name: string): { name: string; groups: string[] } => ({
+    name: `system:node:${name}`,
+    groups: ["system:nodes"],
+  });
 
   it("read what their own pods mention and nothing else", async () => {
     expect(await authorize(node("m1"), ask)).toBe(true);
@@ -149,10 +197,16 @@ describe("nodes", () => {
 
 describe("the Accept header", () => {
   it("is met by its first wish that can be met", () => {
-    expect(accepted(`${PROTOBUF},application/json`, { protobuf: true })).toMatchObject({ encoding: "protobuf", form: "object" });
+    expect(accepted(`${PROTOBUF},application/json`, { protobuf: true })).toMatchObject({
+      encoding: "protobuf",
+      form: "object",
+    });
     expect(accepted(`${PROTOBUF},application/json`)).toMatchObject({ encoding: "json" });
     expect(accepted(PROTOBUF)).toBeUndefined();
-    expect(accepted(`${PROTOBUF};as=PartialObjectMetadataList;g=meta.k8s.io;v=v1`)).toMatchObject({ form: "partial", encoding: "protobuf" });
+    expect(accepted(`${PROTOBUF};as=PartialObjectMetadataList;g=meta.k8s.io;v=v1`)).toMatchObject({
+      form: "partial",
+      encoding: "protobuf",
+    });
     expect(accepted("application/json;as=Table;v=v1;g=meta.k8s.io,application/json")).toMatchObject({ form: "table" });
     expect(accepted("application/yaml")).toMatchObject({ encoding: "yaml" });
     expect(accepted("text/html")).toBeUndefined();

@@ -56,7 +56,10 @@ interface Presented {
 
 export class Authentication {
   /** a connection's certificate does not change */
-  private readonly presented = new WeakMap<TLSSocket, { readonly chain: PeerChain; readonly subject: Presented["subject"] }>();
+  private readonly presented = new WeakMap<
+    TLSSocket,
+    { readonly chain: PeerChain; readonly subject: Presented["subject"] }
+  >();
 
   constructor(private readonly options: AuthenticationOptions) {}
 
@@ -77,11 +80,19 @@ export class Authentication {
     const [, token] = /^Bearer\s+(.+)$/i.exec(request.headers.authorization ?? "") ?? [];
     if (token !== undefined) {
       const judged = await this.judge(token.trim());
-      by(BOOTSTRAP.test(token.trim()) ? "bootstrap token" : options.tokens.has(token.trim()) ? "token file" : "service account token");
-      if (judged === undefined || "failure" in judged) throw this.refusal([...this.certificateFailures(certificate), ...tokenFailures(judged?.failure)]);
+      by(
+        BOOTSTRAP.test(token.trim())
+          ? "bootstrap token"
+          : options.tokens.has(token.trim())
+            ? "token file"
+            : "service account token",
+      );
+      if (judged === undefined || "failure" in judged)
+        throw this.refusal([...this.certificateFailures(certificate), ...tokenFailures(judged?.failure)]);
       return judged.user;
     }
-    if (certificate !== undefined && certificate.authority === "" && options.authorities.size > 0) throw this.refusal(this.certificateFailures(certificate));
+    if (certificate !== undefined && certificate.authority === "" && options.authorities.size > 0)
+      throw this.refusal(this.certificateFailures(certificate));
     if (!options.anonymous) throw unauthorized();
     by("no credentials");
     return ANONYMOUS;
@@ -110,7 +121,10 @@ export class Authentication {
     const groups = data("auth-extra-groups")
       .split(",")
       .filter((group) => group.startsWith("system:bootstrappers:"));
-    return { user: { name: `system:bootstrap:${id}`, groups: ["system:bootstrappers", ...groups, "system:authenticated"] }, audiences: own };
+    return {
+      user: { name: `system:bootstrap:${id}`, groups: ["system:bootstrappers", ...groups, "system:authenticated"] },
+      audiences: own,
+    };
   }
 
   private refusal(reasons: readonly string[]): ApiError {
@@ -123,7 +137,10 @@ export class Authentication {
     if (certificate === undefined || certificate.problem === "") return [];
     const { frontProxy, authorities } = this.options;
     const { leaf, problem } = certificate;
-    return [...(frontProxy === undefined ? [] : [problem]), ...(authorities.size === 0 ? [] : [certificateFailure(leaf, problem)])];
+    return [
+      ...(frontProxy === undefined ? [] : [problem]),
+      ...(authorities.size === 0 ? [] : [certificateFailure(leaf, problem)]),
+    ];
   }
 
   private certificate(socket: TLSSocket): Presented | undefined {
@@ -138,7 +155,12 @@ export class Authentication {
     // for each request, as in Kubernetes: a certificate may expire while its connection is open
     const problem = chainProblem(chain, this.options.now());
     this.options.onCertificate?.((Date.parse(chain.path[0].validTo) - this.options.now()) / 1000);
-    return { subject, leaf: chain.path[0], problem: problem?.text ?? "", authority: problem === undefined ? chain.path.at(-1)!.fingerprint256 : "" };
+    return {
+      subject,
+      leaf: chain.path[0],
+      problem: problem?.text ?? "",
+      authority: problem === undefined ? chain.path.at(-1)!.fingerprint256 : "",
+    };
   }
 }
 
@@ -153,15 +175,22 @@ function headerValues(headers: IncomingHttpHeaders, name: string): string[] {
 }
 
 /** undefined: the headers name nobody. @throws ApiError 401 where its certificate has another name */
-function proxied(headers: IncomingHttpHeaders, { subject }: Presented, proxy: FrontProxy, refusal: (reason: string) => ApiError): User | undefined {
+function proxied(
+  headers: IncomingHttpHeaders,
+  { subject }: Presented,
+  proxy: FrontProxy,
+  refusal: (reason: string) => ApiError,
+): User | undefined {
   const name = proxy.userHeaders.flatMap((header) => headerValues(headers, header))[0];
   if (name === undefined) return undefined;
   const own = [subject.CN ?? []].flat()[0] ?? "";
-  if (proxy.names.length > 0 && !proxy.names.includes(own)) throw refusal(`x509: subject with cn=${own} is not in the allowed list`);
+  if (proxy.names.length > 0 && !proxy.names.includes(own))
+    throw refusal(`x509: subject with cn=${own} is not in the allowed list`);
   const extra: Record<string, string[]> = {};
   for (const prefix of proxy.extraPrefixes.map((one) => one.toLowerCase())) {
     for (const header of Object.keys(headers))
-      if (header.startsWith(prefix)) extra[decodeURIComponent(header.slice(prefix.length))] = headerValues(headers, header);
+      if (header.startsWith(prefix))
+        extra[decodeURIComponent(header.slice(prefix.length))] = headerValues(headers, header);
   }
   const groups = proxy.groupHeaders.flatMap((header) => headerValues(headers, header));
   return {
@@ -188,13 +217,20 @@ export async function actingAs(
   const groups = headerValues(headers, "impersonate-group");
   const extra: Record<string, string[]> = {};
   for (const header of Object.keys(headers))
-    if (header.startsWith("impersonate-extra-")) extra[decodeURIComponent(header.slice("impersonate-extra-".length))] = headerValues(headers, header);
+    if (header.startsWith("impersonate-extra-"))
+      extra[decodeURIComponent(header.slice("impersonate-extra-".length))] = headerValues(headers, header);
   const others = groups.length > 0 || uid !== "" || Object.keys(extra).length > 0;
   if (name === "") {
     if (others) throw internalError("requested groups, uid or extra without impersonating a user");
     return user;
   }
-  const may = async (group: string, resource: string, subresource: string, namespace: string, whom: string): Promise<void> => {
+  const may = async (
+    group: string,
+    resource: string,
+    subresource: string,
+    namespace: string,
+    whom: string,
+  ): Promise<void> => {
     const ask = { verb: "impersonate", group, resource, subresource, namespace, name: whom, path: "" };
     if (!(await authorize(user, ask))) refuse(user, ask);
   };
@@ -203,8 +239,15 @@ export async function actingAs(
   else await may("", "serviceaccounts", "", namespace, account);
   for (const group of groups) await may("", "groups", "", "", group);
   if (uid !== "") await may(AUTHENTICATION, "uids", "", "", uid);
-  for (const [key, values] of Object.entries(extra)) for (const value of values) await may(AUTHENTICATION, "userextras", key, "", value);
-  const own = account !== "" && groups.length === 0 ? ["system:serviceaccounts", `system:serviceaccounts:${namespace}`] : [];
+  for (const [key, values] of Object.entries(extra))
+    for (const value of values) await may(AUTHENTICATION, "userextras", key, "", value);
+  const own =
+    account !== "" && groups.length === 0 ? ["system:serviceaccounts", `system:serviceaccounts:${namespace}`] : [];
   const last = name === ANONYMOUS.name ? ANONYMOUS.groups : ["system:authenticated"];
-  return { name, ...(uid === "" ? {} : { uid }), groups: [...new Set([...groups, ...own, ...last])], ...(Object.keys(extra).length === 0 ? {} : { extra }) };
+  return {
+    name,
+    ...(uid === "" ? {} : { uid }),
+    groups: [...new Set([...groups, ...own, ...last])],
+    ...(Object.keys(extra).length === 0 ? {} : { extra }),
+  };
 }

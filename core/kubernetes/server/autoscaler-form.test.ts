@@ -12,14 +12,23 @@ const stored: KubeObject = {
     metrics: [
       cpu,
       { type: "Pods", pods: { metric: { name: "rps" }, target: { type: "AverageValue", averageValue: "10" } } },
-      { type: "Object", object: { describedObject: { kind: "Ingress", name: "i" }, metric: { name: "hits" }, target: { type: "Value", value: "100" } } },
+      {
+        type: "Object",
+        object: {
+          describedObject: { kind: "Ingress", name: "i" },
+          metric: { name: "hits" },
+          target: { type: "Value", value: "100" },
+        },
+      },
     ],
     behavior: { scaleDown: { selectPolicy: "Min" } },
   },
   status: {
     currentReplicas: 2,
     desiredReplicas: 2,
-    currentMetrics: [{ type: "Resource", resource: { name: "cpu", current: { averageUtilization: 7, averageValue: "70m" } } }],
+    currentMetrics: [
+      { type: "Resource", resource: { name: "cpu", current: { averageUtilization: 7, averageValue: "70m" } } },
+    ],
     conditions: [{ type: "AbleToScale", status: "True" }],
   },
 };

@@ -50,20 +50,28 @@ function renamed(metric: JsonMap, which: Which, older: boolean): JsonMap {
     const given = metric[source];
     if (!isMap(given)) continue;
     const of: JsonMap = {};
-    for (const [first, second] of names.map((pair) => pair.map((name) => name.replace("@", which)) as [string, string])) {
+    for (const [first, second] of names.map(
+      (pair) => pair.map((name) => name.replace("@", which)) as [string, string],
+    )) {
       const value = at(given, older ? second : first);
       if (value !== undefined) put(of, older ? first : second, value);
     }
     const target = of["target"];
     if (!older && which === "target" && isMap(target))
-      target["type"] = target["averageUtilization"] !== undefined ? "Utilization" : target["averageValue"] !== undefined ? "AverageValue" : "Value";
+      target["type"] =
+        target["averageUtilization"] !== undefined
+          ? "Utilization"
+          : target["averageValue"] !== undefined
+            ? "AverageValue"
+            : "Value";
     made[source] = of;
   }
   return made;
 }
 
 const isCpu = (metric: unknown): boolean => at(metric, "type") === "Resource" && at(metric, "resource.name") === "cpu";
-const use = (metric: unknown, which: Which): unknown => (isCpu(metric) ? at(metric, `resource.${which}.averageUtilization`) : undefined);
+const use = (metric: unknown, which: Which): unknown =>
+  isCpu(metric) ? at(metric, `resource.${which}.averageUtilization`) : undefined;
 const cpu = (which: Which, averageUtilization: unknown): JsonMap => ({
   type: "Resource",
   resource: { name: "cpu", [which]: { ...(which === "target" ? { type: "Utilization" } : {}), averageUtilization } },
@@ -82,7 +90,8 @@ function fromStored(object: KubeObject): KubeObject {
     behavior: behavior ?? [],
   };
   const annotations = { ...object.metadata.annotations };
-  for (const [name, value] of Object.entries(kept)) if (!Array.isArray(value) || value.length > 0) annotations[`${PREFIX}${name}`] = JSON.stringify(value);
+  for (const [name, value] of Object.entries(kept))
+    if (!Array.isArray(value) || value.length > 0) annotations[`${PREFIX}${name}`] = JSON.stringify(value);
   const now = current.map((metric) => use(metric, "current")).find((value) => value !== undefined);
   return {
     ...object,

@@ -9,7 +9,12 @@ export function keptOf(size: number, share: number, most: number): number {
 }
 
 /** @param draw from 0 up to 1. @returns a free place from 0 up to `count`; undefined where all are taken */
-export function freePlace(count: number, kept: number, isFree: (place: number) => boolean, draw: () => number): number | undefined {
+export function freePlace(
+  count: number,
+  kept: number,
+  isFree: (place: number) => boolean,
+  draw: () => number,
+): number | undefined {
   const among = (from: number, size: number): number | undefined => {
     const start = Math.floor(draw() * size);
     for (let step = 0; step < size; step++) {

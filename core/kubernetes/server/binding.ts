@@ -9,10 +9,20 @@ export function bound(pod: KubeObject, node: string, now: string): KubeObject {
   const { name = "" } = pod.metadata;
   const why = obstacle(pod);
   if (why !== undefined)
-    throw new ApiError(409, "Conflict", `Operation cannot be fulfilled on pods/binding "${name}": pod ${name} ${why}`, { name, kind: "pods/binding" });
+    throw new ApiError(409, "Conflict", `Operation cannot be fulfilled on pods/binding "${name}": pod ${name} ${why}`, {
+      name,
+      kind: "pods/binding",
+    });
   const others = listAt(pod, "status.conditions").filter((one) => isMap(one) && one["type"] !== "PodScheduled");
-  const conditions = [...others, { type: "PodScheduled", status: "True", lastProbeTime: null, lastTransitionTime: now }];
-  return { ...pod, spec: { ...(pod["spec"] as JsonMap), nodeName: node }, status: { ...(pod["status"] as JsonMap | undefined), conditions } };
+  const conditions = [
+    ...others,
+    { type: "PodScheduled", status: "True", lastProbeTime: null, lastTransitionTime: now },
+  ];
+  return {
+    ...pod,
+    spec: { ...(pod["spec"] as JsonMap), nodeName: node },
+    status: { ...(pod["status"] as JsonMap | undefined), conditions },
+  };
 }
 
 function obstacle(pod: KubeObject): string | undefined {
@@ -23,10 +33,18 @@ function obstacle(pod: KubeObject): string | undefined {
 }
 
 /** Does what a Binding says, which has the name of its pod. @throws ApiError */
-export async function bind(pods: Writes, namespace: string, binding: JsonMap, context: WriteContext, now: string): Promise<void> {
+export async function bind(
+  pods: Writes,
+  namespace: string,
+  binding: JsonMap,
+  context: WriteContext,
+  now: string,
+): Promise<void> {
   const [kind, node] = [textAt(binding, "target.kind"), textAt(binding, "target.name")];
   const wrong = [
-    ...(kind === "" || kind === "Node" ? [] : [`target.kind: Unsupported value: ${JSON.stringify(kind)}: supported values: "Node", "<empty>"`]),
+    ...(kind === "" || kind === "Node"
+      ? []
+      : [`target.kind: Unsupported value: ${JSON.stringify(kind)}: supported values: "Node", "<empty>"`]),
     ...(node === "" ? ["target.name: Required value"] : []),
   ];
   // Kubernetes gives these no status of their own
@@ -35,7 +53,8 @@ export async function bind(pods: Writes, namespace: string, binding: JsonMap, co
   await pods.change(namespace, textAt(binding, "metadata.name"), "binding", context, (pod) => {
     // a scheduler means the pod that it saw, not a later one of that name
     if (uid !== "") pod.metadata.uid = uid;
-    if (isMap(annotations)) pod.metadata.annotations = { ...pod.metadata.annotations, ...(annotations as Record<string, string>) };
+    if (isMap(annotations))
+      pod.metadata.annotations = { ...pod.metadata.annotations, ...(annotations as Record<string, string>) };
     return bound(pod, node, now);
   });
 }

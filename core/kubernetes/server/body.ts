@@ -69,7 +69,13 @@ function jsonOf(text: string, refuse: (fault: string) => never): unknown {
 
 function goKind(value: unknown): string {
   if (value === null) return "null";
-  return Array.isArray(value) ? "array" : typeof value === "boolean" ? "bool" : isNumeric(value) ? "number" : typeof value;
+  return Array.isArray(value)
+    ? "array"
+    : typeof value === "boolean"
+      ? "bool"
+      : isNumeric(value)
+        ? "number"
+        : typeof value;
 }
 
 function summaryOf(body: Buffer): string {
@@ -90,7 +96,9 @@ export async function parseObject(
   wanted: Pick<ServedType, "kind"> & Partial<Pick<ServedType, "custom">>,
 ): Promise<JsonMap> {
   const refuse = (why: string): never => {
-    throw badRequest(`the object provided is unrecognized (must be of type ${wanted.kind}): ${why} (${summaryOf(body)})`);
+    throw badRequest(
+      `the object provided is unrecognized (must be of type ${wanted.kind}): ${why} (${summaryOf(body)})`,
+    );
   };
   const unread = (fault: string): never => refuse(`couldn't get version/kind; json parse error: ${fault}`);
   let value: unknown;
@@ -105,19 +113,24 @@ export async function parseObject(
   else throw unsupportedMediaType(TYPES);
   // Go's null is an empty object of the type
   if (value === null && wanted.custom !== true) return {};
-  if (value !== null && !isMap(value)) return unread(`json: cannot unmarshal ${goKind(value)} into Go value of type ${HEAD}`);
+  if (value !== null && !isMap(value))
+    return unread(`json: cannot unmarshal ${goKind(value)} into Go value of type ${HEAD}`);
   for (const field of ["apiVersion", "kind"]) {
     const said = value?.[field];
     if (said !== undefined && said !== null && typeof said !== "string")
       unread(`json: cannot unmarshal ${goKind(said)} into Go struct field .${field} of type string`);
   }
   // nobody but the object itself says of which type a custom resource is
-  if (wanted.custom === true && (value?.["kind"] ?? "") === "") refuse(`Object 'Kind' is missing in '${body.toString("utf8")}'`);
+  if (wanted.custom === true && (value?.["kind"] ?? "") === "")
+    refuse(`Object 'Kind' is missing in '${body.toString("utf8")}'`);
   return value!;
 }
 
 async function yamlOf(body: Buffer, refuse: (fault: string) => never): Promise<unknown> {
-  const [{ parseDocument }, { KUBERNETES_YAML, objectValue }] = await Promise.all([import("yaml"), import("./yaml-object.ts")]);
+  const [{ parseDocument }, { KUBERNETES_YAML, objectValue }] = await Promise.all([
+    import("yaml"),
+    import("./yaml-object.ts"),
+  ]);
   const unconverted = (words: string): never => refuse(`error converting YAML to JSON: ${words}`);
   const document = parseDocument(body.toString("utf8"), KUBERNETES_YAML);
   const [error] = document.errors;
@@ -129,7 +142,11 @@ async function yamlOf(body: Buffer, refuse: (fault: string) => never): Promise<u
 /** @throws ApiError 400 */
 export async function parsePatch(body: Buffer, type: PatchType): Promise<unknown> {
   const apply = type === "application/apply-patch+yaml";
-  const before = apply ? "error decoding YAML: " : type === "application/strategic-merge-patch+json" ? "" : "error decoding patch: ";
+  const before = apply
+    ? "error decoding YAML: "
+    : type === "application/strategic-merge-patch+json"
+      ? ""
+      : "error decoding patch: ";
   const refuse = (fault: string): never => {
     throw badRequest(`${before}${fault}`);
   };
@@ -142,15 +159,22 @@ export async function parsePatch(body: Buffer, type: PatchType): Promise<unknown
 }
 
 /** The DeleteOptions of a delete, which needs none. @returns undefined where nothing was sent. @throws ApiError 413, 415, 500 as Kubernetes answers */
-export async function deleteBody(request: IncomingMessage, kinds: Pick<Kinds, "decodeProtobuf">): Promise<JsonMap | undefined> {
+export async function deleteBody(
+  request: IncomingMessage,
+  kinds: Pick<Kinds, "decodeProtobuf">,
+): Promise<JsonMap | undefined> {
   const body = await readBody(request);
   if (body.length === 0) return undefined;
   const media = mediaType(request.headers["content-type"]);
-  if (media === PROTOBUF || media === "application/yaml") return parseObject(body, media, kinds, { kind: DELETE_OPTIONS });
+  if (media === PROTOBUF || media === "application/yaml")
+    return parseObject(body, media, kinds, { kind: DELETE_OPTIONS });
   const value = jsonOf(body.toString("utf8"), (fault) => {
     throw internal(`couldn't get version/kind; json parse error: ${fault}`);
   });
-  if (!isMap(value)) throw internal(`couldn't get version/kind; json parse error: json: cannot unmarshal ${goKind(value)} into Go value of type ${HEAD}`);
+  if (!isMap(value))
+    throw internal(
+      `couldn't get version/kind; json parse error: json: cannot unmarshal ${goKind(value)} into Go value of type ${HEAD}`,
+    );
   const { apiVersion = "meta.k8s.io/v1", kind = DELETE_OPTIONS } = value;
   if (kind !== DELETE_OPTIONS)
     throw internal(
@@ -165,5 +189,7 @@ export function patchTypeOf(request: IncomingMessage, { custom }: Pick<ServedTyp
   const known = PATCHES.filter((patch) => !custom || patch !== "application/strategic-merge-patch+json");
   const found = known.find((patch) => patch === media);
   if (found !== undefined) return found;
-  throw custom ? unsupportedMediaType(known) : new ApiError(415, "UnsupportedMediaType", "415: Unsupported Media Type", {});
+  throw custom
+    ? unsupportedMediaType(known)
+    : new ApiError(415, "UnsupportedMediaType", "415: Unsupported Media Type", {});
 }

@@ -24,7 +24,11 @@ export interface Call {
 
 const MANAGER_MAX = 128;
 const VALIDATIONS = ["", "Ignore", "Strict", "Warn"];
-const OPTIONS: Readonly<Record<string, string>> = { create: "CreateOptions", update: "UpdateOptions", patch: "PatchOptions" };
+const OPTIONS: Readonly<Record<string, string>> = {
+  create: "CreateOptions",
+  update: "UpdateOptions",
+  patch: "PatchOptions",
+};
 
 /** How this request wants its write (apimachinery meta/v1/validation). @throws ApiError 422 */
 export function writeContext({ request, query, warnings, info, user }: Call): WriteContext {
@@ -34,11 +38,23 @@ export function writeContext({ request, query, warnings, info, user }: Call): Wr
   const agent = (request.headers["user-agent"] ?? "unknown").split("/")[0]!;
   const manager = query.get("fieldManager") ?? "";
   if (info.verb === "patch" && !isApply && query.has("force"))
-    causes.push({ reason: "FieldValueForbidden", message: "Forbidden: may not be specified for non-apply patch", field: "force" });
+    causes.push({
+      reason: "FieldValueForbidden",
+      message: "Forbidden: may not be specified for non-apply patch",
+      field: "force",
+    });
   if (info.verb === "patch" && isApply && manager === "")
-    causes.push({ reason: "FieldValueRequired", message: "Required value: is required for apply patch", field: "fieldManager" });
+    causes.push({
+      reason: "FieldValueRequired",
+      message: "Required value: is required for apply patch",
+      field: "fieldManager",
+    });
   if (Buffer.byteLength(manager) > MANAGER_MAX)
-    causes.push({ reason: "FieldValueTooLong", message: `Too long: may not be more than ${MANAGER_MAX} bytes`, field: "fieldManager" });
+    causes.push({
+      reason: "FieldValueTooLong",
+      message: `Too long: may not be more than ${MANAGER_MAX} bytes`,
+      field: "fieldManager",
+    });
   const dryRun = dryRunOf(query.getAll("dryRun"), causes);
   if (!VALIDATIONS.includes(wish))
     causes.push({

@@ -10,7 +10,8 @@ export class ClusterIps {
     const found = /^(\d+)\.(\d+)\.(\d+)\.(\d+)\/(\d+)$/.exec(range);
     const bytes = found?.slice(1, 5).map(Number) ?? [];
     const bits = Number(found?.[5] ?? -1);
-    if (found === null || bytes.some((byte) => byte > 255) || bits < 8 || bits > 30) throw new Error(`invalid CIDR address: ${range}`);
+    if (found === null || bytes.some((byte) => byte > 255) || bits < 8 || bits > 30)
+      throw new Error(`invalid CIDR address: ${range}`);
     this.size = 2 ** (32 - bits);
     const address = bytes.reduce((sum, byte) => sum * 256 + byte, 0);
     this.base = address - (address % this.size);
@@ -31,7 +32,12 @@ export class ClusterIps {
   /** @param draw from 0 up to 1. @returns undefined where all are taken */
   free(taken: ReadonlySet<string>, draw: () => number): string | undefined {
     // neither the network's own address nor its broadcast is a place
-    const place = freePlace(this.size - 2, keptOf(this.size, 16, 256), (at) => at > 0 && !taken.has(this.text(at + 1)), draw);
+    const place = freePlace(
+      this.size - 2,
+      keptOf(this.size, 16, 256),
+      (at) => at > 0 && !taken.has(this.text(at + 1)),
+      draw,
+    );
     return place === undefined ? undefined : this.text(place + 1);
   }
 

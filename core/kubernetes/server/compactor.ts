@@ -5,7 +5,14 @@
 import type { Client } from "../../etcd/client/index.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { EtcdError, StatusError } from "../../base/proto/errors.ts";
-import { Compare, Compare_CompareResult, Compare_CompareTarget, PutRequest, RangeRequest, RequestOp } from "../../base/proto/gen/etcdserverpb.ts";
+import {
+  Compare,
+  Compare_CompareResult,
+  Compare_CompareTarget,
+  PutRequest,
+  RangeRequest,
+  RequestOp,
+} from "../../base/proto/gen/etcdserverpb.ts";
 
 const KEY = Buffer.from("compact_rev_key");
 const CALL_MS = 10_000;
@@ -34,7 +41,8 @@ export class Compactor {
   }
 
   private wait(): void {
-    if (this.intervalMs > 0 && !this.over) this.timer = this.clock.after(this.intervalMs, () => void this.round().then(() => this.wait()));
+    if (this.intervalMs > 0 && !this.over)
+      this.timer = this.clock.after(this.intervalMs, () => void this.round().then(() => this.wait()));
   }
 
   private async round(): Promise<void> {
@@ -47,10 +55,20 @@ export class Compactor {
   }
 
   private async compact(): Promise<void> {
-    const compare = Compare.create({ result: Compare_CompareResult.EQUAL, target: Compare_CompareTarget.VERSION, key: KEY, version: this.version });
-    const put = RequestOp.create({ requestPut: PutRequest.create({ key: KEY, value: Buffer.from(String(this.revision)) }) });
+    const compare = Compare.create({
+      result: Compare_CompareResult.EQUAL,
+      target: Compare_CompareTarget.VERSION,
+      key: KEY,
+      version: this.version,
+    });
+    const put = RequestOp.create({
+      requestPut: PutRequest.create({ key: KEY, value: Buffer.from(String(this.revision)) }),
+    });
     const get = RequestOp.create({ requestRange: RangeRequest.create({ key: KEY }) });
-    const answer = await this.client.txn({ compare: [compare], success: [put], failure: [get] }, { timeoutMs: CALL_MS });
+    const answer = await this.client.txn(
+      { compare: [compare], success: [put], failure: [get] },
+      { timeoutMs: CALL_MS },
+    );
     const seen = this.revision;
     this.revision = answer.header?.revision ?? 0;
     if (!answer.succeeded) {

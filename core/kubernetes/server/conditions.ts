@@ -14,10 +14,17 @@ export const isReady = (object: KubeObject): boolean => conditionOf(object, "Rea
 export function withCondition(conditions: readonly unknown[], next: JsonMap, now: string): JsonMap[] {
   const known = conditions.filter(isMap);
   const before = known.find((one) => one["type"] === next["type"]);
-  const lastTransitionTime = before !== undefined && before["status"] === next["status"] ? before["lastTransitionTime"] : now;
+  const lastTransitionTime =
+    before !== undefined && before["status"] === next["status"] ? before["lastTransitionTime"] : now;
   return [...known.filter((one) => one !== before), { ...next, lastTransitionTime }];
 }
 
 export function withStatusCondition(object: KubeObject, next: JsonMap, now: string): KubeObject {
-  return { ...object, status: { ...(object["status"] as JsonMap | undefined), conditions: withCondition(listAt(object, "status.conditions"), next, now) } };
+  return {
+    ...object,
+    status: {
+      ...(object["status"] as JsonMap | undefined),
+      conditions: withCondition(listAt(object, "status.conditions"), next, now),
+    },
+  };
 }

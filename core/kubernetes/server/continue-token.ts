@@ -11,7 +11,9 @@ export interface ContinueToken {
 }
 
 export function continueToken(revision: number, lastKey: string): string {
-  return Buffer.from(JSON.stringify({ v: "meta.k8s.io/v1", rv: revision, start: `${lastKey}\0` })).toString("base64url");
+  return Buffer.from(JSON.stringify({ v: "meta.k8s.io/v1", rv: revision, start: `${lastKey}\0` })).toString(
+    "base64url",
+  );
 }
 
 /** @throws ApiError 400 */

@@ -9,7 +9,9 @@ function find(object: unknown, path: string): unknown {
   const steps = path.match(/\.(?:\\.|[^.[\\])+|\[(?:\d+|'[^']*'|"[^"]*")\]/g) ?? [];
   let here = object;
   for (const step of steps) {
-    const name = step.startsWith(".") ? step.slice(1).replaceAll("\\", "") : step.slice(1, -1).replace(/^['"]|['"]$/g, "");
+    const name = step.startsWith(".")
+      ? step.slice(1).replaceAll("\\", "")
+      : step.slice(1, -1).replace(/^['"]|['"]$/g, "");
     if (Array.isArray(here)) here = (here as unknown[])[Number(name)];
     else if (isMap(here)) here = here[name];
     else return undefined;

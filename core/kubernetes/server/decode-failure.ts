@@ -7,8 +7,13 @@ const END_GROUP = 4;
 
 /** @param error what our decoder threw */
 export function decodeFailure(value: Buffer, error: Error): string {
-  const { offset = 0, expected = "", found = "" } = error as { readonly offset?: number; readonly expected?: string; readonly found?: string };
-  if (value.toString("latin1", 0, 1) === "{") return `couldn't get version/kind; json parse error: ${expected === "JSON" ? found : error.message}`;
+  const {
+    offset = 0,
+    expected = "",
+    found = "",
+  } = error as { readonly offset?: number; readonly expected?: string; readonly found?: string };
+  if (value.toString("latin1", 0, 1) === "{")
+    return `couldn't get version/kind; json parse error: ${expected === "JSON" ? found : error.message}`;
   if (!value.subarray(0, MAGIC.length).equals(MAGIC)) return `the value is neither protobuf nor JSON: ${error.message}`;
   if (value.length === MAGIC.length) return "empty body";
   if (/^(a length of|the end of)/.test(found)) return "unexpected EOF";
@@ -16,7 +21,8 @@ export function decodeFailure(value: Buffer, error: Error): string {
     const tag = value[offset]!;
     const [field, wireType] = [ENVELOPE_FIELDS[tag >> 3], tag & 7];
     if (wireType === END_GROUP) return "proto: Unknown: wiretype end group for non-group";
-    if (field !== undefined && wireType !== LENGTH_DELIMITED) return `proto: wrong wireType = ${wireType} for field ${field}`;
+    if (field !== undefined && wireType !== LENGTH_DELIMITED)
+      return `proto: wrong wireType = ${wireType} for field ${field}`;
   }
   return `proto: ${error.message}`;
 }

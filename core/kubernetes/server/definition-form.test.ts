@@ -14,7 +14,13 @@ it("what all versions have in common is kept once, as kube-apiserver 1.35 was se
     metadata,
     spec: { group: "example.com", names, scope: "Namespaced", versions, conversion: { strategy: "None" } },
   });
-  const one = served({ name: "v1", served: true, storage: true, schema, additionalPrinterColumns: [{ ...column, jsonPath: ".spec.cronSpec" }] });
+  const one = served({
+    name: "v1",
+    served: true,
+    storage: true,
+    schema,
+    additionalPrinterColumns: [{ ...column, jsonPath: ".spec.cronSpec" }],
+  });
   const kept = DEFINITION_FORM.toStored(structuredClone(one));
   expect(JSON.stringify(kept)).toBe(
     '{"kind":"CustomResourceDefinition","apiVersion":"apiextensions.k8s.io/v1beta1","metadata":{"name":"crontabs.example.com"},"spec":{"group":"example.com","version":"v1",' +
@@ -38,7 +44,10 @@ it("what versions differ in stays with them, and a webhook that converts is foun
         { name: "v2", served: true, storage: true, schema, subresources },
         { name: "v1", served: true, storage: false, schema },
       ],
-      conversion: { strategy: "Webhook", webhook: { clientConfig: { url: "https://convert.example.com" }, conversionReviewVersions: ["v1"] } },
+      conversion: {
+        strategy: "Webhook",
+        webhook: { clientConfig: { url: "https://convert.example.com" }, conversionReviewVersions: ["v1"] },
+      },
     },
     status: { storedVersions: ["v2"] },
   };

@@ -25,7 +25,10 @@ function present(values: JsonMap): JsonMap {
 function columnsRenamed(version: JsonMap, from: string, to: string): JsonMap {
   const columns = version["additionalPrinterColumns"];
   if (!Array.isArray(columns)) return version;
-  return { ...version, additionalPrinterColumns: columns.filter(isMap).map(({ [from]: path, ...column }) => ({ ...column, [to]: path })) };
+  return {
+    ...version,
+    additionalPrinterColumns: columns.filter(isMap).map(({ [from]: path, ...column }) => ({ ...column, [to]: path })),
+  };
 }
 
 function toStored(object: KubeObject): KubeObject {
@@ -62,13 +65,25 @@ function toStored(object: KubeObject): KubeObject {
 function fromStored(object: KubeObject): KubeObject {
   // labs of earlier days have them as they are served
   if (object.apiVersion !== STORED) return object;
-  const { group, version, names, scope, conversion, preserveUnknownFields, ...above } = (object["spec"] ?? {}) as JsonMap;
+  const { group, version, names, scope, conversion, preserveUnknownFields, ...above } = (object["spec"] ??
+    {}) as JsonMap;
   const given = listAt(object, "spec.versions").filter(isMap);
   const versions = (given.length > 0 ? given : [{ name: version, served: true, storage: true }]).map((one) =>
-    columnsRenamed(present({ ...one, ...Object.fromEntries(SHARED.map(([field, name]) => [field, above[name] ?? one[field]])) }), "JSONPath", "jsonPath"),
+    columnsRenamed(
+      present({ ...one, ...Object.fromEntries(SHARED.map(([field, name]) => [field, above[name] ?? one[field]])) }),
+      "JSONPath",
+      "jsonPath",
+    ),
   );
-  const { webhookClientConfig: clientConfig, conversionReviewVersions, ...rest } = (isMap(conversion) ? conversion : { strategy: "None" }) as JsonMap;
-  const webhook = clientConfig === undefined && conversionReviewVersions === undefined ? undefined : present({ clientConfig, conversionReviewVersions });
+  const {
+    webhookClientConfig: clientConfig,
+    conversionReviewVersions,
+    ...rest
+  } = (isMap(conversion) ? conversion : { strategy: "None" }) as JsonMap;
+  const webhook =
+    clientConfig === undefined && conversionReviewVersions === undefined
+      ? undefined
+      : present({ clientConfig, conversionReviewVersions });
   const spec = present({
     group,
     names,

@@ -11,7 +11,13 @@ export interface DeleteOptions {
   readonly dryRun: boolean;
 }
 
-export const PLAIN_DELETE: DeleteOptions = { grace: undefined, propagation: "", uid: "", resourceVersion: "", dryRun: false };
+export const PLAIN_DELETE: DeleteOptions = {
+  grace: undefined,
+  propagation: "",
+  uid: "",
+  resourceVersion: "",
+  dryRun: false,
+};
 
 /** @throws ApiError 422 */
 export function deleteOptions(body: JsonMap | undefined, query: URLSearchParams): DeleteOptions {
@@ -22,7 +28,8 @@ export function deleteOptions(body: JsonMap | undefined, query: URLSearchParams)
     return String(value);
   };
   const orphan = text("orphanDependents");
-  const propagation = text("propagationPolicy") || (orphan === "true" ? "Orphan" : orphan === "false" ? "Background" : "");
+  const propagation =
+    text("propagationPolicy") || (orphan === "true" ? "Orphan" : orphan === "false" ? "Background" : "");
   if (!["", "Background", "Foreground", "Orphan"].includes(propagation)) {
     causes.push({
       reason: "FieldValueNotSupported",
@@ -44,7 +51,9 @@ export function deleteOptions(body: JsonMap | undefined, query: URLSearchParams)
 
 /** @param causes takes what is wrong with it */
 export function dryRunOf(value: unknown, causes: Cause[]): boolean {
-  const all = (Array.isArray(value) ? value.map(String) : value === undefined || value === "" ? [] : [String(value)]).filter((one) => one !== "");
+  const all = (
+    Array.isArray(value) ? value.map(String) : value === undefined || value === "" ? [] : [String(value)]
+  ).filter((one) => one !== "");
   if (all.some((one) => one !== "All"))
     causes.push({
       reason: "FieldValueNotSupported",

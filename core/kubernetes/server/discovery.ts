@@ -41,19 +41,31 @@ function byPriority(a: string, b: string): number {
 }
 
 /** The preferred one first. */
-const versionsOf = (types: readonly GroupVersion[]): string[] => [...new Set(types.map(({ version }) => version))].sort(byPriority);
+const versionsOf = (types: readonly GroupVersion[]): string[] =>
+  [...new Set(types.map(({ version }) => version))].sort(byPriority);
 
 function apiGroup(name: string, types: readonly GroupVersion[]): JsonMap {
-  const versions = versionsOf(types).map((version) => ({ groupVersion: groupVersion({ group: name, version }), version }));
+  const versions = versionsOf(types).map((version) => ({
+    groupVersion: groupVersion({ group: name, version }),
+    version,
+  }));
   return { name, versions, preferredVersion: versions[0] };
 }
 
 export function coreVersions(address: string): JsonMap {
-  return { kind: "APIVersions", versions: ["v1"], serverAddressByClientCIDRs: [{ clientCIDR: "0.0.0.0/0", serverAddress: address }] };
+  return {
+    kind: "APIVersions",
+    versions: ["v1"],
+    serverAddressByClientCIDRs: [{ clientCIDR: "0.0.0.0/0", serverAddress: address }],
+  };
 }
 
 export function groupList(types: readonly GroupVersion[]): JsonMap {
-  return { kind: "APIGroupList", apiVersion: "v1", groups: [...groups(types)].filter(([name]) => name !== "").map(([name, of]) => apiGroup(name, of)) };
+  return {
+    kind: "APIGroupList",
+    apiVersion: "v1",
+    groups: [...groups(types)].filter(([name]) => name !== "").map(([name, of]) => apiGroup(name, of)),
+  };
 }
 
 /** undefined where there is no such group */
@@ -89,13 +101,20 @@ export function resourceList(types: readonly ServedType[], group: string, versio
 }
 
 /** @param core the answer of /api rather than that of /apis @param unavailable versions whose APIService is not available */
-export function aggregated(types: readonly ServedType[], core: boolean, apiVersion: string, unavailable: readonly GroupVersion[]): JsonMap {
+export function aggregated(
+  types: readonly ServedType[],
+  core: boolean,
+  apiVersion: string,
+  unavailable: readonly GroupVersion[],
+): JsonMap {
   const items = [...groups([...types, ...unavailable])]
     .filter(([name]) => (name === "") === core)
     .map(([name, of]) => ({
       metadata: { ...(name === "" ? {} : { name }), creationTimestamp: null },
       versions: versionsOf(of).map((version) => {
-        const resources = types.filter((type) => type.group === name && type.version === version).map(aggregatedResource);
+        const resources = types
+          .filter((type) => type.group === name && type.version === version)
+          .map(aggregatedResource);
         return resources.length === 0 ? { version, freshness: "Stale" } : { version, freshness: "Current", resources };
       }),
     }));

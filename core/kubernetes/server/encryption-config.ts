@@ -15,7 +15,11 @@ export class EncryptionConfigError extends Error {
   readonly code = "kube.encryption-config";
 }
 
-const SIZES: Readonly<Record<Cipher, readonly number[]>> = { aescbc: [16, 24, 32], aesgcm: [16, 24, 32], secretbox: [32] };
+const SIZES: Readonly<Record<Cipher, readonly number[]>> = {
+  aescbc: [16, 24, 32],
+  aesgcm: [16, 24, 32],
+  secretbox: [32],
+};
 
 /** Which transformer the objects of a type go through. */
 export type TransformerFor = (type: Pick<ServedType, "group" | "plural">) => Transformer;
@@ -31,7 +35,9 @@ export function parseEncryptionConfig(text: string): TransformerFor {
   try {
     config = parse(text);
   } catch (error) {
-    throw new EncryptionConfigError(`error decoding encryption provider configuration: ${(error as Error).message}`, { cause: error });
+    throw new EncryptionConfigError(`error decoding encryption provider configuration: ${(error as Error).message}`, {
+      cause: error,
+    });
   }
   if (!isMap(config) || !KINDS.some(([kind, version]) => config["kind"] === kind && config["apiVersion"] === version)) {
     return fail('no kind "EncryptionConfiguration" of apiVersion "apiserver.config.k8s.io/v1"');
@@ -49,8 +55,12 @@ export function parseEncryptionConfig(text: string): TransformerFor {
   return (type) => {
     const full = typeName(type);
     return (
-      rules.find(({ names }) => names.some((name) => name === full || name === "*.*" || name === `*.${type.group}` || (name === "*." && type.group === "")))
-        ?.transformer ?? none
+      rules.find(({ names }) =>
+        names.some(
+          (name) =>
+            name === full || name === "*.*" || name === `*.${type.group}` || (name === "*." && type.group === ""),
+        ),
+      )?.transformer ?? none
     );
   };
 }
@@ -58,10 +68,13 @@ export function parseEncryptionConfig(text: string): TransformerFor {
 function providerOf(provider: JsonMap, fail: (why: string) => never): Provider {
   const names = Object.keys(provider);
   if (names.length !== 1)
-    return fail("provider: Invalid value: more than one provider specified in a single element, should split into different list elements");
+    return fail(
+      "provider: Invalid value: more than one provider specified in a single element, should split into different list elements",
+    );
   const [name] = names as [string];
   if (name === "identity") return { cipher: "identity" };
-  if (name === "kms") return fail("kms: this server has no KMS providers; aescbc, aesgcm, secretbox and identity are there");
+  if (name === "kms")
+    return fail("kms: this server has no KMS providers; aescbc, aesgcm, secretbox and identity are there");
   if (!(name in SIZES)) return fail(`provider: unknown field "${name}"`);
   const cipher = name as Cipher;
   const body = provider[name];

@@ -15,13 +15,16 @@ const withKey = (cipher: Cipher, name = "key1"): string => `${cipher}: {keys: [{
 const storageKey = "/registry/secrets/default/a";
 
 describe("encryption at rest", () => {
-  it.each(["aescbc", "aesgcm", "secretbox"] as const)("%s: a value carries its provider and key name, and opens again", (cipher) => {
-    const transformer = parseEncryptionConfig(config(withKey(cipher), "identity: {}"))(secrets);
-    const sealed = transformer.seal(Buffer.from("top secret"), storageKey);
-    expect(sealed.toString("latin1")).toMatch(new RegExp(`^k8s:enc:${cipher}:v1:key1:`));
-    expect(transformer.open(sealed, storageKey).toString()).toBe("top secret");
-    expect(transformer.open(Buffer.from("plain"), storageKey).toString()).toBe("plain");
-  });
+  it.each(["aescbc", "aesgcm", "secretbox"] as const)(
+    "%s: a value carries its provider and key name, and opens again",
+    (cipher) => {
+      const transformer = parseEncryptionConfig(config(withKey(cipher), "identity: {}"))(secrets);
+      const sealed = transformer.seal(Buffer.from("top secret"), storageKey);
+      expect(sealed.toString("latin1")).toMatch(new RegExp(`^k8s:enc:${cipher}:v1:key1:`));
+      expect(transformer.open(sealed, storageKey).toString()).toBe("top secret");
+      expect(transformer.open(Buffer.from("plain"), storageKey).toString()).toBe("plain");
+    },
+  );
 
   it("binds a value to its key where the cipher can", () => {
     const transformer = parseEncryptionConfig(config(withKey("aesgcm")))(secrets);
@@ -37,23 +40,36 @@ describe("encryption at rest", () => {
   });
 
   it("knows what would be sealed otherwise today", () => {
-    const sealedBy = (...providers: string[]) => parseEncryptionConfig(config(...providers))(secrets).seal(Buffer.from("x"), storageKey);
-    const stale = (sealed: Buffer, ...providers: string[]): boolean => parseEncryptionConfig(config(...providers))(secrets).isStale(sealed);
+    const sealedBy = (...providers: string[]) =>
+      parseEncryptionConfig(config(...providers))(secrets).seal(Buffer.from("x"), storageKey);
+    const stale = (sealed: Buffer, ...providers: string[]): boolean =>
+      parseEncryptionConfig(config(...providers))(secrets).isStale(sealed);
     const [old, next] = [withKey("aescbc", "old"), withKey("aescbc", "next")];
-    expect([stale(sealedBy(old), next, old), stale(sealedBy("identity: {}"), next), stale(sealedBy(old), "identity: {}", old)]).toEqual([true, true, true]);
-    expect([stale(sealedBy(next), next, old), stale(sealedBy("identity: {}"), "identity: {}", old)]).toEqual([false, false]);
+    expect([
+      stale(sealedBy(old), next, old),
+      stale(sealedBy("identity: {}"), next),
+      stale(sealedBy(old), "identity: {}", old),
+    ]).toEqual([true, true, true]);
+    expect([stale(sealedBy(next), next, old), stale(sealedBy("identity: {}"), "identity: {}", old)]).toEqual([
+      false,
+      false,
+    ]);
   });
 
   it("without the key nothing is read", () => {
     const sealed = parseEncryptionConfig(config(withKey("aescbc", "old")))(secrets).seal(Buffer.from("x"), storageKey);
-    expect(() => parseEncryptionConfig(config(withKey("aescbc", "new")))(secrets).open(sealed, storageKey)).toThrow("no matching prefix found");
+    expect(() => parseEncryptionConfig(config(withKey("aescbc", "new")))(secrets).open(sealed, storageKey)).toThrow(
+      "no matching prefix found",
+    );
     const plain = parseEncryptionConfig(config(withKey("aescbc")))({ group: "", plural: "configmaps" });
     expect(() => plain.open(sealed, storageKey)).toThrow("identity transformer tried to read encrypted data");
   });
 
   it("refuses a configuration that is none", () => {
     expect(() => parseEncryptionConfig("kind: Pod")).toThrow(EncryptionConfigError);
-    expect(() => parseEncryptionConfig(config("aescbc: {keys: [{name: a, secret: c2hvcnQ=}]}"))).toThrow("secret is not of the expected length, got 5");
+    expect(() => parseEncryptionConfig(config("aescbc: {keys: [{name: a, secret: c2hvcnQ=}]}"))).toThrow(
+      "secret is not of the expected length, got 5",
+    );
     expect(() => parseEncryptionConfig(config("rot13: {}"))).toThrow("rot13");
   });
 });

@@ -22,13 +22,16 @@ interface NamedKey {
 }
 
 /** One provider of the configuration; identity has no keys. */
-export type Provider = { readonly cipher: Cipher; readonly keys: readonly NamedKey[] } | { readonly cipher: "identity" };
+export type Provider =
+  | { readonly cipher: Cipher; readonly keys: readonly NamedKey[] }
+  | { readonly cipher: "identity" };
 
 const NOTHING: Transformer = { seal: (plain) => plain, open: (sealed) => plainOrThrow(sealed), isStale: () => false };
 const ENCRYPTED = Buffer.from("k8s:enc:");
 
 function plainOrThrow(sealed: Buffer): Buffer {
-  if (sealed.subarray(0, ENCRYPTED.length).equals(ENCRYPTED)) throw new Error("identity transformer tried to read encrypted data");
+  if (sealed.subarray(0, ENCRYPTED.length).equals(ENCRYPTED))
+    throw new Error("identity transformer tried to read encrypted data");
   return sealed;
 }
 
@@ -53,7 +56,8 @@ export function transformerOf(providers: readonly Provider[]): Transformer {
         if (!sealed.subarray(0, head.length).equals(head)) continue;
         for (const { name, secret } of provider.keys) {
           const prefix = Buffer.from(prefixOf(provider.cipher, name));
-          if (sealed.subarray(0, prefix.length).equals(prefix)) return ciphers[provider.cipher].open(sealed.subarray(prefix.length), secret, key);
+          if (sealed.subarray(0, prefix.length).equals(prefix))
+            return ciphers[provider.cipher].open(sealed.subarray(prefix.length), secret, key);
         }
       }
       throw new Error("no matching prefix found");
@@ -93,7 +97,11 @@ const ciphers: Readonly<Record<Cipher, CipherWays>> = {
   aesgcm: {
     seal(plain, secret, key) {
       const nonce = randomBytes(12);
-      const cipher = createCipheriv(secret.length === 16 ? "aes-128-gcm" : secret.length === 24 ? "aes-192-gcm" : "aes-256-gcm", secret, nonce);
+      const cipher = createCipheriv(
+        secret.length === 16 ? "aes-128-gcm" : secret.length === 24 ? "aes-192-gcm" : "aes-256-gcm",
+        secret,
+        nonce,
+      );
       cipher.setAAD(Buffer.from(key));
       return Buffer.concat([nonce, cipher.update(plain), cipher.final(), cipher.getAuthTag()]);
     },

@@ -49,8 +49,18 @@ export class EtcdStore implements KeyValueStore {
   }
 
   async range(start: string, end: string, limit: number, revision: number): Promise<Page> {
-    const answer = await told(this.client.range({ key: Buffer.from(start), rangeEnd: Buffer.from(end), limit, revision }, { timeoutMs: CALL_MS }));
-    return { items: answer.kvs.map(keyValue), count: answer.count, more: answer.more, revision: answer.header?.revision ?? 0 };
+    const answer = await told(
+      this.client.range(
+        { key: Buffer.from(start), rangeEnd: Buffer.from(end), limit, revision },
+        { timeoutMs: CALL_MS },
+      ),
+    );
+    return {
+      items: answer.kvs.map(keyValue),
+      count: answer.count,
+      more: answer.more,
+      revision: answer.header?.revision ?? 0,
+    };
   }
 
   async put(key: string, atRevision: number, value: Buffer, ttl: number): Promise<Written> {
@@ -61,7 +71,12 @@ export class EtcdStore implements KeyValueStore {
   }
 
   delete(key: string, atRevision: number): Promise<Written> {
-    return this.write(key, atRevision, RequestOp.create({ requestDeleteRange: DeleteRangeRequest.create({ key: Buffer.from(key) }) }), [rangeOf(key)]);
+    return this.write(
+      key,
+      atRevision,
+      RequestOp.create({ requestDeleteRange: DeleteRangeRequest.create({ key: Buffer.from(key) }) }),
+      [rangeOf(key)],
+    );
   }
 
   watch(prefix: string, fromRevision: number, listener: KeyWatchListener): { cancel(): void } {
@@ -78,8 +93,15 @@ export class EtcdStore implements KeyValueStore {
   }
 
   private async write(key: string, atRevision: number, success: RequestOp, failure: RequestOp[]): Promise<Written> {
-    const compare = Compare.create({ result: Compare_CompareResult.EQUAL, target: Compare_CompareTarget.MOD, key: Buffer.from(key), modRevision: atRevision });
-    const answer: TxnResponse = await told(this.client.txn({ compare: [compare], success: [success], failure }, { timeoutMs: CALL_MS }));
+    const compare = Compare.create({
+      result: Compare_CompareResult.EQUAL,
+      target: Compare_CompareTarget.MOD,
+      key: Buffer.from(key),
+      modRevision: atRevision,
+    });
+    const answer: TxnResponse = await told(
+      this.client.txn({ compare: [compare], success: [success], failure }, { timeoutMs: CALL_MS }),
+    );
     const revision = answer.header?.revision ?? 0;
     if (answer.succeeded) return { done: true, revision };
     const kv = answer.responses[0]?.responseRange?.kvs[0];

@@ -86,7 +86,11 @@ export class Handler {
   handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
     return this.serve(request, response, async (call) => {
       const { path, isResource } = call.info;
-      if (this.options.api.apiServices.unavailable.some(({ group, version }) => `${path}/`.startsWith(`/apis/${group}/${version}/`)))
+      if (
+        this.options.api.apiServices.unavailable.some(({ group, version }) =>
+          `${path}/`.startsWith(`/apis/${group}/${version}/`),
+        )
+      )
         sendText(response, 503, "service unavailable\n");
       else await (isResource ? this.resource(call) : this.pages.answer(call));
     });
@@ -110,7 +114,11 @@ export class Handler {
     });
   }
 
-  private async serve(request: IncomingMessage, response: ServerResponse, work: (call: Call) => Promise<void>): Promise<void> {
+  private async serve(
+    request: IncomingMessage,
+    response: ServerResponse,
+    work: (call: Call) => Promise<void>,
+  ): Promise<void> {
     const { api, audit, clock, meters, newUid } = this.options;
     const started = clock.monotonic();
     const uri = request.url ?? "/";
@@ -160,7 +168,10 @@ export class Handler {
       await api.trace.within(act, () => withTimeout(info, clock, () => work(call)));
     } catch (error) {
       act?.failed(error);
-      failure = error instanceof ApiError ? error : internal(error instanceof Error ? error.message : String(error), { cause: error });
+      failure =
+        error instanceof ApiError
+          ? error
+          : internal(error instanceof Error ? error.message : String(error), { cause: error });
       await this.fail(request, response, failure, warnings);
     }
     ended();
@@ -171,14 +182,28 @@ export class Handler {
       audit.tell(
         "ResponseComplete",
         audited,
-        failure === undefined ? { code: response.statusCode } : { code: failure.code, message: failure.message, reason: failure.reason },
+        failure === undefined
+          ? { code: response.statusCode }
+          : { code: failure.code, message: failure.message, reason: failure.reason },
         failure?.code === 403 ? "forbid" : "allow",
         clock.now(),
       );
-    this.options.onRequest({ verb: info.verb.toUpperCase(), uri, user: user.name, agent: request.headers["user-agent"] ?? "", code: response.statusCode, ms });
+    this.options.onRequest({
+      verb: info.verb.toUpperCase(),
+      uri,
+      user: user.name,
+      agent: request.headers["user-agent"] ?? "",
+      code: response.statusCode,
+      ms,
+    });
   }
 
-  private async fail(request: IncomingMessage, response: ServerResponse, error: ApiError, warnings: readonly string[]): Promise<void> {
+  private async fail(
+    request: IncomingMessage,
+    response: ServerResponse,
+    error: ApiError,
+    warnings: readonly string[],
+  ): Promise<void> {
     if (response.headersSent) {
       response.destroy();
       return;
@@ -188,7 +213,10 @@ export class Handler {
   }
 
   private async authorizeCall({ info, user, request, act }: Call): Promise<void> {
-    const verb = info.isResource && request.headers["content-type"]?.startsWith("application/apply-patch") === true ? "patch" : info.verb;
+    const verb =
+      info.isResource && request.headers["content-type"]?.startsWith("application/apply-patch") === true
+        ? "patch"
+        : info.verb;
     const attributes = {
       verb,
       group: info.group,
@@ -198,7 +226,8 @@ export class Handler {
       name: info.name,
       path: info.isResource ? "" : info.path,
     };
-    if (!(await this.options.authorize(user, attributes, (rule) => void (act && (act.allowedBy = rule))))) refuse(user, attributes);
+    if (!(await this.options.authorize(user, attributes, (rule) => void (act && (act.allowedBy = rule)))))
+      refuse(user, attributes);
   }
 
   /** @throws ApiError 404, 405 */
@@ -232,10 +261,16 @@ export class Handler {
       return;
     }
     // a custom resource's name is not looked at where one is made
-    if (!type.verbs.includes(info.verb) || (info.verb === "create" && info.name !== "" && !type.custom)) throw methodNotAllowed();
+    if (!type.verbs.includes(info.verb) || (info.verb === "create" && info.name !== "" && !type.custom))
+      throw methodNotAllowed();
     switch (info.verb) {
       case "get":
-        await this.answer(call, resource, 200, await reads.get(info.namespace, info.name, revisionText(call.query.get("resourceVersion") ?? "")));
+        await this.answer(
+          call,
+          resource,
+          200,
+          await reads.get(info.namespace, info.name, revisionText(call.query.get("resourceVersion") ?? "")),
+        );
         return;
       case "list":
         await this.list(call, resource);
@@ -244,14 +279,25 @@ export class Handler {
         await this.watch(call, resource);
         return;
       case "create":
-        await this.answer(call, resource, 201, await writes.create(info.namespace, await objectOf(call, this.options.kinds, type), writeContext(call)));
+        await this.answer(
+          call,
+          resource,
+          201,
+          await writes.create(info.namespace, await objectOf(call, this.options.kinds, type), writeContext(call)),
+        );
         return;
       case "update":
         await this.answer(
           call,
           resource,
           200,
-          await writes.update(info.namespace, info.name, "", await objectOf(call, this.options.kinds, type), writeContext(call)),
+          await writes.update(
+            info.namespace,
+            info.name,
+            "",
+            await objectOf(call, this.options.kinds, type),
+            writeContext(call),
+          ),
         );
         return;
       case "patch":
@@ -275,7 +321,9 @@ export class Handler {
     const answer = await this.reviews.answer(
       info.plural,
       info.namespace,
-      await objectOf(call, this.options.kinds, { kind: BUILT_IN.find(({ group, plural }) => group === info.group && plural === info.plural)?.kind ?? "" }),
+      await objectOf(call, this.options.kinds, {
+        kind: BUILT_IN.find(({ group, plural }) => group === info.group && plural === info.plural)?.kind ?? "",
+      }),
       user,
     );
     if (answer === undefined) throw noSuchResource();
@@ -311,7 +359,10 @@ export class Handler {
   private async watch(call: Call, resource: Resource): Promise<void> {
     const { info, query, response } = call;
     const known = listOptions(query, fieldsOf(resource.type));
-    const options: ListOptions = info.name === "" ? known : { ...known, fields: [...known.fields, { path: "metadata.name", equal: true, value: info.name }] };
+    const options: ListOptions =
+      info.name === ""
+        ? known
+        : { ...known, fields: [...known.fields, { path: "metadata.name", equal: true, value: info.name }] };
     const { clock, draw, api } = this.options;
     const form = this.answers.watch(call, resource.type);
     // what is told of a request is told when it is over: of a watch, that it was opened
@@ -333,7 +384,15 @@ export class Handler {
     const context = writeContext(call);
     const patch = await parsePatch(await readBody(request), kind);
     const force = /^(true|1)$/.test(query.get("force") ?? "");
-    const { object, created } = await resource.writes.patch(info.namespace, info.name, info.subresource, kind, patch, force, context);
+    const { object, created } = await resource.writes.patch(
+      info.namespace,
+      info.name,
+      info.subresource,
+      kind,
+      patch,
+      force,
+      context,
+    );
     await this.answer(call, resource, created ? 201 : 200, object);
   }
 
@@ -342,7 +401,10 @@ export class Handler {
     if (typeName(resource.type) === "namespaces" && IMMORTAL.includes(info.name))
       throw forbidden(resource.type, info.name, "this namespace may not be deleted");
     const options = await this.deleteOptions(call, resource);
-    const gone = await resource.writes.delete(info.namespace, info.name, options, { ...writeContext(call), dryRun: options.dryRun });
+    const gone = await resource.writes.delete(info.namespace, info.name, options, {
+      ...writeContext(call),
+      dryRun: options.dryRun,
+    });
     if (isStatus(gone)) await this.answers.plain(call, 200, gone);
     else await this.answer(call, resource, 200, gone);
   }

@@ -59,7 +59,10 @@ export async function healthPage(
   query: URLSearchParams,
   { checks: all, readyOnly, log }: HealthChecks,
 ): Promise<HealthPage | undefined> {
-  const checks = page === "readyz" || readyOnly === undefined ? all : Object.fromEntries(Object.entries(all).filter(([name]) => !readyOnly.has(name)));
+  const checks =
+    page === "readyz" || readyOnly === undefined
+      ? all
+      : Object.fromEntries(Object.entries(all).filter(([name]) => !readyOnly.has(name)));
   if (only !== "") {
     const check = checks[only];
     if (check === undefined) return undefined;
@@ -81,9 +84,14 @@ export async function healthPage(
       failed.push(`[-]${name} failed: ${failure}`);
     }
   }
-  if (excluded.size > 0) lines.push(`warn: some health checks cannot be excluded: no matches for ${[...excluded].map((name) => `"${name}"`).join(",")}`);
+  if (excluded.size > 0)
+    lines.push(
+      `warn: some health checks cannot be excluded: no matches for ${[...excluded].map((name) => `"${name}"`).join(",")}`,
+    );
   if (failed.length > 0) {
-    log(`${failed.map((line) => line.slice(3).replace(/ failed:.*/, "")).join(",")} check failed: ${page}\n${failed.join("\n")}`);
+    log(
+      `${failed.map((line) => line.slice(3).replace(/ failed:.*/, "")).join(",")} check failed: ${page}\n${failed.join("\n")}`,
+    );
     return { code: 500, text: `${lines.join("\n")}\n${page} check failed\n` };
   }
   return { code: 200, text: query.has("verbose") ? `${lines.join("\n")}\n${page} check passed\n` : "ok" };

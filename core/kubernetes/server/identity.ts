@@ -22,7 +22,9 @@ export function certificateUser(
   fingerprint: string,
 ): User | undefined {
   const name = [subject.CN ?? []].flat()[0] ?? "";
-  const extra = { "authentication.kubernetes.io/credential-id": [`X509SHA256=${fingerprint.replaceAll(":", "").toLowerCase()}`] };
+  const extra = {
+    "authentication.kubernetes.io/credential-id": [`X509SHA256=${fingerprint.replaceAll(":", "").toLowerCase()}`],
+  };
   return name === "" ? undefined : { name, groups: [...[subject.O ?? []].flat(), "system:authenticated"], extra };
 }
 
@@ -31,9 +33,16 @@ export function parseTokens(text: string): ReadonlyMap<string, User> {
   const found = new Map<string, User>();
   for (const line of text.split("\n")) {
     if (line.trim() === "" || line.startsWith("#")) continue;
-    const [token = "", name = "", uid, groups = ""] = (line.match(/"(?:[^"]|"")*"|[^,]+|(?<=,)(?=,)/g) ?? []).map((cell) => cell.trim().replace(/^"|"$/g, ""));
-    if (token === "" || name === "" || uid === undefined) throw new Error(`token file: expected at least token, user name and user uid in "${line}"`);
-    found.set(token, { name, ...(uid === "" ? {} : { uid }), groups: [...groups.split(",").filter((group) => group !== ""), "system:authenticated"] });
+    const [token = "", name = "", uid, groups = ""] = (line.match(/"(?:[^"]|"")*"|[^,]+|(?<=,)(?=,)/g) ?? []).map(
+      (cell) => cell.trim().replace(/^"|"$/g, ""),
+    );
+    if (token === "" || name === "" || uid === undefined)
+      throw new Error(`token file: expected at least token, user name and user uid in "${line}"`);
+    found.set(token, {
+      name,
+      ...(uid === "" ? {} : { uid }),
+      groups: [...groups.split(",").filter((group) => group !== ""), "system:authenticated"],
+    });
   }
   return found;
 }
@@ -52,7 +61,10 @@ export interface Attributes {
 
 /** The stored objects that rules come from. */
 export interface RoleSource {
-  list(plural: "roles" | "rolebindings" | "clusterroles" | "clusterrolebindings", namespace: string): Promise<readonly KubeObject[]>;
+  list(
+    plural: "roles" | "rolebindings" | "clusterroles" | "clusterrolebindings",
+    namespace: string,
+  ): Promise<readonly KubeObject[]>;
 }
 
 /** @param by told what allows it */
@@ -83,7 +95,9 @@ export function rbac(source: RoleSource): Authorize {
     if (attributes.path !== "" && attributes.verb === "get" && ALWAYS.test(attributes.path)) return true;
     for await (const [rule, binding] of rulesOf(source, user, attributes.path === "" ? attributes.namespace : "")) {
       if (!allows(rule, attributes)) continue;
-      by?.(`${binding.kind} "${binding.metadata.name!}" of ${textAt(binding, "roleRef.kind")} "${textAt(binding, "roleRef.name")}"`);
+      by?.(
+        `${binding.kind} "${binding.metadata.name!}" of ${textAt(binding, "roleRef.kind")} "${textAt(binding, "roleRef.name")}"`,
+      );
       return true;
     }
     return false;
@@ -102,20 +116,38 @@ export async function rulesFor(source: RoleSource, user: User, namespace: string
     const { verbs, nonResourceURLs, apiGroups, resources, resourceNames } = rule;
     if (listAt(rule, "nonResourceURLs").length > 0) paths.push({ verbs, nonResourceURLs });
     if (listAt(rule, "resources").length > 0)
-      resource.push({ verbs, apiGroups, resources, ...(listAt(rule, "resourceNames").length === 0 ? {} : { resourceNames }) });
+      resource.push({
+        verbs,
+        apiGroups,
+        resources,
+        ...(listAt(rule, "resourceNames").length === 0 ? {} : { resourceNames }),
+      });
   }
   return { resource, paths };
 }
 
-async function* rulesOf(source: RoleSource, user: User, namespace: string): AsyncGenerator<readonly [rule: JsonMap, binding: KubeObject]> {
+async function* rulesOf(
+  source: RoleSource,
+  user: User,
+  namespace: string,
+): AsyncGenerator<readonly [rule: JsonMap, binding: KubeObject]> {
   for (const binding of await source.list("clusterrolebindings", "")) yield* granted(source, binding, user);
-  if (namespace !== "") for (const binding of await source.list("rolebindings", namespace)) yield* granted(source, binding, user);
+  if (namespace !== "")
+    for (const binding of await source.list("rolebindings", namespace)) yield* granted(source, binding, user);
 }
 
-async function* granted(source: RoleSource, binding: KubeObject, user: User): AsyncGenerator<readonly [rule: JsonMap, binding: KubeObject]> {
-  if (!listAt(binding, "subjects").some((subject) => isSubject(subject, user, binding.metadata.namespace ?? ""))) return;
+async function* granted(
+  source: RoleSource,
+  binding: KubeObject,
+  user: User,
+): AsyncGenerator<readonly [rule: JsonMap, binding: KubeObject]> {
+  if (!listAt(binding, "subjects").some((subject) => isSubject(subject, user, binding.metadata.namespace ?? "")))
+    return;
   const cluster = textAt(binding, "roleRef.kind") === "ClusterRole";
-  const roles = await source.list(cluster ? "clusterroles" : "roles", cluster ? "" : (binding.metadata.namespace ?? ""));
+  const roles = await source.list(
+    cluster ? "clusterroles" : "roles",
+    cluster ? "" : (binding.metadata.namespace ?? ""),
+  );
   const role = roles.find(({ metadata }) => metadata.name === textAt(binding, "roleRef.name"));
   for (const rule of listAt(role, "rules")) if (isMap(rule)) yield [rule, binding];
 }
@@ -139,9 +171,14 @@ export function allows(rule: JsonMap, { verb, group, resource, subresource, name
   const names = (field: string): string[] => listAt(rule, field).map(String);
   const has = (field: string, value: string): boolean => names(field).some((one) => one === "*" || one === value);
   if (!has("verbs", verb)) return false;
-  if (path !== "") return names("nonResourceURLs").some((one) => one === path || (one.endsWith("*") && path.startsWith(one.slice(0, -1))));
+  if (path !== "")
+    return names("nonResourceURLs").some(
+      (one) => one === path || (one.endsWith("*") && path.startsWith(one.slice(0, -1))),
+    );
   const full = subresource === "" ? resource : `${resource}/${subresource}`;
-  const fits = names("resources").some((one) => one === "*" || one === full || (subresource !== "" && one === `*/${subresource}`));
+  const fits = names("resources").some(
+    (one) => one === "*" || one === full || (subresource !== "" && one === `*/${subresource}`),
+  );
   const only = at(rule, "resourceNames");
   return has("apiGroups", group) && fits && (!Array.isArray(only) || only.length === 0 || only.includes(name));
 }

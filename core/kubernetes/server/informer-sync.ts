@@ -5,8 +5,26 @@
 import type { Api } from "./api.ts";
 
 const INFORMED: ReadonlySet<string> = new Set([
-  ...["endpoints", "limitranges", "namespaces", "nodes", "persistentvolumes", "pods", "resourcequotas", "secrets", "serviceaccounts", "services"],
-  ...["clusterrolebindings", "clusterroles", "rolebindings", "roles", "mutatingwebhookconfigurations", "validatingwebhookconfigurations"],
+  ...[
+    "endpoints",
+    "limitranges",
+    "namespaces",
+    "nodes",
+    "persistentvolumes",
+    "pods",
+    "resourcequotas",
+    "secrets",
+    "serviceaccounts",
+    "services",
+  ],
+  ...[
+    "clusterrolebindings",
+    "clusterroles",
+    "rolebindings",
+    "roles",
+    "mutatingwebhookconfigurations",
+    "validatingwebhookconfigurations",
+  ],
   ...["ingressclasses", "priorityclasses", "runtimeclasses", "storageclasses", "volumeattachments"],
 ]);
 

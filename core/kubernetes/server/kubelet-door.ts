@@ -54,9 +54,15 @@ export class KubeletDoor {
   /** @param path without its first slash @throws ApiError 500 */
   placeOn(node: KubeObject, path: string, query: URLSearchParams): KubeletPlace {
     const addresses = listAt(node, "status.addresses").filter(isMap);
-    const host = this.credentials.addressTypes.map((type) => addresses.find((one) => one["type"] === type)).find((one) => one !== undefined);
+    const host = this.credentials.addressTypes
+      .map((type) => addresses.find((one) => one["type"] === type))
+      .find((one) => one !== undefined);
     if (host === undefined) throw internal(`no preferred addresses found; known addresses: []`);
-    const place = { host: String(host["address"]), port: kubeletPort(node), path: `/${path}${query.size === 0 ? "" : `?${query.toString()}`}` };
+    const place = {
+      host: String(host["address"]),
+      port: kubeletPort(node),
+      path: `/${path}${query.size === 0 ? "" : `?${query.toString()}`}`,
+    };
     const refusal = this.book.stored?.refusal(kubeletUrl(place), node.metadata.uid ?? "");
     if (refusal !== undefined) throw internal(`error dialing backend: ${refusal}`);
     return place;
@@ -85,7 +91,11 @@ export class KubeletDoor {
       );
       response.once("close", () => asked.destroy());
       asked.once("timeout", () => asked.destroy(new Error("i/o timeout")));
-      asked.once("error", (error) => (response.headersSent ? resolve() : reject(internal(`Get "${url}": ${dialWords(error, at(place))}`, { cause: error }))));
+      asked.once("error", (error) =>
+        response.headersSent
+          ? resolve()
+          : reject(internal(`Get "${url}": ${dialWords(error, at(place))}`, { cause: error })),
+      );
       asked.end();
     });
   }
@@ -93,16 +103,22 @@ export class KubeletDoor {
   /** Joins a client that wants to speak another protocol with the kubelet: from here on bytes only pass. @throws ApiError 500 */
   async join(place: KubeletPlace, request: IncomingMessage, head: Buffer): Promise<void> {
     const kubelet = await new Promise<TLSSocket>((resolve, reject) => {
-      const made = new HttpsAgent(this.credentials.ca).createConnection({ ...this.book.resolve({ host: place.host, port: place.port }), ...this.tls(place) });
+      const made = new HttpsAgent(this.credentials.ca).createConnection({
+        ...this.book.resolve({ host: place.host, port: place.port }),
+        ...this.tls(place),
+      });
       made.once("secureConnect", () => void (made.destroyed || resolve(made)));
       made.setTimeout(DIAL_MS, () => made.destroy(new Error("i/o timeout")));
-      made.once("error", (error) => reject(internal(`error dialing backend: ${dialWords(error, at(place))}`, { cause: error })));
+      made.once("error", (error) =>
+        reject(internal(`error dialing backend: ${dialWords(error, at(place))}`, { cause: error })),
+      );
     });
     kubelet.setTimeout(0);
     const lines = [`${request.method ?? "GET"} ${place.path} HTTP/1.1`, `Host: ${at(place)}`];
     const { rawHeaders } = request;
     for (let index = 0; index < rawHeaders.length; index += 2)
-      if (!/^(host|authorization)$/i.test(rawHeaders[index]!)) lines.push(`${rawHeaders[index]!}: ${rawHeaders[index + 1]!}`);
+      if (!/^(host|authorization)$/i.test(rawHeaders[index]!))
+        lines.push(`${rawHeaders[index]!}: ${rawHeaders[index + 1]!}`);
     kubelet.write(`${lines.join("\r\n")}\r\n\r\n`);
     if (head.length > 0) kubelet.write(head);
     const client = request.socket;
@@ -120,12 +136,15 @@ export class KubeletDoor {
     return {
       ...(cert === undefined ? {} : { cert }),
       ...(key === undefined ? {} : { key }),
-      ...(ca === undefined ? { rejectUnauthorized: false } : { ca, checkServerIdentity: (_, certificate) => checkServerIdentity(host, certificate) }),
+      ...(ca === undefined
+        ? { rejectUnauthorized: false }
+        : { ca, checkServerIdentity: (_, certificate) => checkServerIdentity(host, certificate) }),
     };
   }
 }
 
-export const kubeletPort = (node: KubeObject): number => numberAt(node, "status.daemonEndpoints.kubeletEndpoint.Port", 0) || PORT;
+export const kubeletPort = (node: KubeObject): number =>
+  numberAt(node, "status.daemonEndpoints.kubeletEndpoint.Port", 0) || PORT;
 
 export const kubeletUrl = (address: Address): string => `https://${at(address)}`;
 
@@ -145,7 +164,9 @@ async function refusalOf(code: number, answer: IncomingMessage): Promise<ApiErro
 /** @throws ApiError 400 */
 function containerOf(pod: KubeObject, wanted: string): string {
   const { name = "" } = pod.metadata;
-  const all = ["containers", "initContainers", "ephemeralContainers"].flatMap((list) => listAt(pod, `spec.${list}`)).map((one) => textAt(one, "name"));
+  const all = ["containers", "initContainers", "ephemeralContainers"]
+    .flatMap((list) => listAt(pod, `spec.${list}`))
+    .map((one) => textAt(one, "name"));
   if (wanted !== "") {
     if (!all.includes(wanted)) throw badRequest(`container ${wanted} is not valid for pod ${name}`);
     return wanted;

@@ -1,7 +1,13 @@
 /** The query of a read or a watch (apimachinery meta/v1, ListOptions), checked. */
 import { ApiError, badRequest, internal } from "./api-error.ts";
 import { type ContinueToken, parseContinue } from "./continue-token.ts";
-import { type FieldRequirement, type LabelSelector, matchesFields, matchesLabels, parseFieldSelector } from "./selectors.ts";
+import {
+  type FieldRequirement,
+  type LabelSelector,
+  matchesFields,
+  matchesLabels,
+  parseFieldSelector,
+} from "./selectors.ts";
 import { parseLabelSelector } from "./selector-text.ts";
 import type { KubeObject } from "../schema/index.ts";
 
@@ -46,12 +52,16 @@ export function listOptions(query: URLSearchParams, knownFields: readonly string
     });
   };
   const initialEvents = flag("sendInitialEvents");
-  if (query.has("sendInitialEvents") && !flag("watch")) forbidden("sendInitialEvents", "sendInitialEvents is forbidden for list");
+  if (query.has("sendInitialEvents") && !flag("watch"))
+    forbidden("sendInitialEvents", "sendInitialEvents is forbidden for list");
   if (match !== "" && resourceVersion === "" && !initialEvents)
     forbidden("resourceVersionMatch", "resourceVersionMatch is forbidden unless resourceVersion is provided");
-  if (match !== "" && text("continue") !== "") forbidden("resourceVersionMatch", "resourceVersionMatch is forbidden when continue is provided");
-  if (match !== "" && match !== "Exact" && match !== "NotOlderThan") forbidden("resourceVersionMatch", `"${match}" is not supported`);
-  if (match === "Exact" && resourceVersion === "0") forbidden("resourceVersionMatch", 'resourceVersionMatch "exact" is forbidden for resourceVersion "0"');
+  if (match !== "" && text("continue") !== "")
+    forbidden("resourceVersionMatch", "resourceVersionMatch is forbidden when continue is provided");
+  if (match !== "" && match !== "Exact" && match !== "NotOlderThan")
+    forbidden("resourceVersionMatch", `"${match}" is not supported`);
+  if (match === "Exact" && resourceVersion === "0")
+    forbidden("resourceVersionMatch", 'resourceVersionMatch "exact" is forbidden for resourceVersion "0"');
   if (text("continue") !== "" && resourceVersion !== "" && resourceVersion !== "0")
     throw badRequest("specifying resource version is not allowed when using continue");
   return {
@@ -69,7 +79,8 @@ export function listOptions(query: URLSearchParams, knownFields: readonly string
 
 /** @throws ApiError 400 */
 function count(text: string): number {
-  if (text !== "" && !/^[-+]?\d+$/.test(text)) throw badRequest(`strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax`);
+  if (text !== "" && !/^[-+]?\d+$/.test(text))
+    throw badRequest(`strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax`);
   return Math.max(0, Number(text));
 }
 

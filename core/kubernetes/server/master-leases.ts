@@ -28,7 +28,12 @@ export interface MasterLeasesOptions {
 const TTL_S = 15;
 const EVERY_MS = 10_000;
 const AGAIN_MS = 1000;
-const CONTEXT: WriteContext = { manager: "kube-apiserver", dryRun: false, fieldValidation: "Ignore", warn: () => undefined };
+const CONTEXT: WriteContext = {
+  manager: "kube-apiserver",
+  dryRun: false,
+  fieldValidation: "Ignore",
+  warn: () => undefined,
+};
 const NAME = "kubernetes";
 const SLICE_LABEL = "kubernetes.io/service-name";
 
@@ -119,9 +124,11 @@ export class MasterLeases {
     if (addresses.length === 0) return;
     const subsets = [{ addresses: addresses.map((ip) => ({ ip })), ports: [{ name: "https", port, protocol: "TCP" }] }];
     const labels = { "endpointslice.kubernetes.io/skip-mirror": "true" };
-    await put(api.named("", "endpoints")!, { apiVersion: "v1", kind: "Endpoints", metadata: { name: NAME, namespace: "default", labels }, subsets }, [
-      "subsets",
-    ]);
+    await put(
+      api.named("", "endpoints")!,
+      { apiVersion: "v1", kind: "Endpoints", metadata: { name: NAME, namespace: "default", labels }, subsets },
+      ["subsets"],
+    );
     const endpoints = addresses.map((ip) => ({ addresses: [ip], conditions: { ready: true } }));
     const slice = {
       apiVersion: "discovery.k8s.io/v1",
@@ -146,7 +153,10 @@ async function put({ reads, writes }: Resource, object: KubeObject, fields: read
     return;
   }
   if (fields.every((field) => sameJson(shape(found[field]), shape(object[field])))) return;
-  await writes.change("default", NAME, "", CONTEXT, (current) => ({ ...current, ...Object.fromEntries(fields.map((field) => [field, object[field]])) }));
+  await writes.change("default", NAME, "", CONTEXT, (current) => ({
+    ...current,
+    ...Object.fromEntries(fields.map((field) => [field, object[field]])),
+  }));
 }
 
 /** What counts of it: defaults that were filled in do not. */

@@ -2,9 +2,16 @@
 import type { Histogram } from "../../base/platform/histogram.ts";
 
 /** Upper bounds of kube-apiserver's latency histograms, s. */
-export const LATENCY_BOUNDS = [0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45, 60];
+export const LATENCY_BOUNDS = [
+  0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45, 60,
+];
 
-export function metricText(name: string, type: "counter" | "gauge", help: string, values: Iterable<readonly [labels: string, value: number]>): string {
+export function metricText(
+  name: string,
+  type: "counter" | "gauge",
+  help: string,
+  values: Iterable<readonly [labels: string, value: number]>,
+): string {
   return family(
     name,
     type,
@@ -13,9 +20,15 @@ export function metricText(name: string, type: "counter" | "gauge", help: string
   );
 }
 
-export function histogramText(name: string, help: string, histograms: Iterable<readonly [labels: string, histogram: Histogram]>): string {
+export function histogramText(
+  name: string,
+  help: string,
+  histograms: Iterable<readonly [labels: string, histogram: Histogram]>,
+): string {
   const rows = [...histograms].flatMap(([labels, histogram]) => [
-    ...[...histogram.buckets(), ["+Inf", histogram.count] as const].map(([bound, count]) => `${name}_bucket${braced(labels, `le="${bound}"`)} ${count}`),
+    ...[...histogram.buckets(), ["+Inf", histogram.count] as const].map(
+      ([bound, count]) => `${name}_bucket${braced(labels, `le="${bound}"`)} ${count}`,
+    ),
     `${name}_sum${braced(labels)} ${histogram.sum}`,
     `${name}_count${braced(labels)} ${histogram.count}`,
   ]);

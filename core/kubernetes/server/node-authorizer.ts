@@ -24,9 +24,15 @@ export function nodeAuthorizer(pods: () => Promise<readonly KubeObject[]>, rules
       return namespace === "kube-node-lease" && (name === node || verb === "create") && allowed(rules, attributes);
     if (group === "" && ["secrets", "configmaps", "serviceaccounts", "persistentvolumeclaims"].includes(resource)) {
       const reads = ["get", "list", "watch"].includes(verb) && resource !== "serviceaccounts";
-      const asks = resource === "serviceaccounts" && (verb === "get" || (verb === "create" && attributes.subresource === "token"));
+      const asks =
+        resource === "serviceaccounts" && (verb === "get" || (verb === "create" && attributes.subresource === "token"));
       if ((!reads && !asks) || name === "") return false;
-      return (await pods()).some((pod) => pod.metadata.namespace === namespace && textAt(pod, "spec.nodeName") === node && namesIn(pod, resource).has(name));
+      return (await pods()).some(
+        (pod) =>
+          pod.metadata.namespace === namespace &&
+          textAt(pod, "spec.nodeName") === node &&
+          namesIn(pod, resource).has(name),
+      );
     }
     return allowed(rules, attributes);
   };
@@ -47,11 +53,13 @@ function namesIn(pod: KubeObject, resource: string): Set<string> {
   const add = (value: unknown): void => void (typeof value === "string" && value !== "" && found.add(value));
   if (resource === "serviceaccounts") add(textAt(pod, "spec.serviceAccountName"));
   for (const secret of listAt(pod, "spec.imagePullSecrets")) if (resource === "secrets") add(textAt(secret, "name"));
-  const [key, reference, variable] = resource === "secrets" ? ["secret", "secretRef", "secretKeyRef"] : ["configMap", "configMapRef", "configMapKeyRef"];
+  const [key, reference, variable] =
+    resource === "secrets" ? ["secret", "secretRef", "secretKeyRef"] : ["configMap", "configMapRef", "configMapKeyRef"];
   for (const volume of listAt(pod, "spec.volumes").filter(isMap)) {
     if (resource === "persistentvolumeclaims") add(textAt(volume, "persistentVolumeClaim.claimName"));
     else if (resource !== "serviceaccounts")
-      for (const one of [volume, ...listAt(volume, "projected.sources")]) add(textAt(one, `${key}.name`) || textAt(one, `${key}.secretName`));
+      for (const one of [volume, ...listAt(volume, "projected.sources")])
+        add(textAt(one, `${key}.name`) || textAt(one, `${key}.secretName`));
   }
   if (resource !== "secrets" && resource !== "configmaps") return found;
   for (const container of [...listAt(pod, "spec.containers"), ...listAt(pod, "spec.initContainers")]) {

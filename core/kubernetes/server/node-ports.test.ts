@@ -2,7 +2,11 @@ import { expect, it } from "vitest";
 import { NodePorts } from "./node-ports.ts";
 
 it("a range is read in the three forms of --service-node-port-range", () => {
-  expect(["8000-8002", "8000+2", "8000"].map((text) => new NodePorts(text).range)).toEqual(["8000-8002", "8000-8002", "8000-8000"]);
+  expect(["8000-8002", "8000+2", "8000"].map((text) => new NodePorts(text).range)).toEqual([
+    "8000-8002",
+    "8000-8002",
+    "8000-8000",
+  ]);
   expect(new NodePorts("").range).toBe("30000-32767");
   expect([7999, 8000, 8002, 8003].map((port) => new NodePorts("8000+2").has(port))).toEqual([false, true, true, false]);
   expect(() => new NodePorts("9-8")).toThrow("end port cannot be less than start port: 9-8");

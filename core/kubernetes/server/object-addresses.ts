@@ -12,7 +12,8 @@ const RESOURCES = [
   ["", "nodes"],
 ] as const;
 
-const nodeHosts = (node: KubeObject | undefined): string[] => listAt(node, "status.addresses").map((one) => textAt(one, "address"));
+const nodeHosts = (node: KubeObject | undefined): string[] =>
+  listAt(node, "status.addresses").map((one) => textAt(one, "address"));
 
 function urlsOf(object: KubeObject): string[] {
   if (object.kind === "Node") return nodeHosts(object).map((host) => kubeletUrl({ host, port: kubeletPort(object) }));
@@ -23,10 +24,18 @@ function urlsOf(object: KubeObject): string[] {
 
 /** A change to a restored object does not register the addresses that it already had: a node's, not even with another port. */
 export function registerWritten(stored: StoredAddresses, { type, object, old, operation, context }: Write): void {
-  if (operation === "DELETE" || context.dryRun || !RESOURCES.some(([group, plural]) => type.group === group && type.plural === plural)) return;
+  if (
+    operation === "DELETE" ||
+    context.dryRun ||
+    !RESOURCES.some(([group, plural]) => type.group === group && type.plural === plural)
+  )
+    return;
   const uid = object.metadata.uid ?? "";
-  const hostIn = (url: string): string => (URL.canParse(url) ? new URL(url)[object.kind === "Node" ? "hostname" : "host"] : url);
-  const restored = (old === undefined ? [] : urlsOf(old)).filter((url) => stored.refusal(url, uid) !== undefined).map(hostIn);
+  const hostIn = (url: string): string =>
+    URL.canParse(url) ? new URL(url)[object.kind === "Node" ? "hostname" : "host"] : url;
+  const restored = (old === undefined ? [] : urlsOf(old))
+    .filter((url) => stored.refusal(url, uid) !== undefined)
+    .map(hostIn);
   for (const url of urlsOf(object)) if (!restored.includes(hostIn(url))) stored.register(url, uid);
 }
 
@@ -35,12 +44,18 @@ export function registerWritten(stored: StoredAddresses, { type, object, old, op
  * stores FlowSchemas, and those releases stored none.
  * @param root --etcd-prefix @throws ApiError, StoreError
  */
-export async function registerExisting(stored: StoredAddresses, list: Lookups["cached"], store: KeyValueStore, root: string): Promise<void> {
+export async function registerExisting(
+  stored: StoredAddresses,
+  list: Lookups["cached"],
+  store: KeyValueStore,
+  root: string,
+): Promise<void> {
   if (!stored.needsMigration()) return;
   const prefix = `${root.replace(/\/$/, "")}/flowschemas/`;
   if ((await store.range(prefix, endOf(prefix), 1, 0)).items.length === 0) {
     for (const [group, plural] of RESOURCES) {
-      for (const object of await list(group, plural)) for (const url of urlsOf(object)) stored.register(url, object.metadata.uid ?? "");
+      for (const object of await list(group, plural))
+        for (const url of urlsOf(object)) stored.register(url, object.metadata.uid ?? "");
     }
   }
   stored.finishMigration();

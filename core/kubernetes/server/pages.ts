@@ -67,10 +67,15 @@ export class Pages {
     } else if ((first === "api" || first === "apis") && parts.length === 1) {
       const accepts = accepted(request.headers.accept ?? "", { discovery: true });
       if (accepts?.form === "discovery") {
-        sendJson(response, 200, discovery.aggregated(api.types, first === "api", accepts.apiVersion, unavailable), { "Content-Type": accepts.content });
+        sendJson(response, 200, discovery.aggregated(api.types, first === "api", accepts.apiVersion, unavailable), {
+          "Content-Type": accepts.content,
+        });
         return;
       }
-      answer = first === "api" ? discovery.coreVersions(this.options.address()) : discovery.groupList([...api.types, ...unavailable]);
+      answer =
+        first === "api"
+          ? discovery.coreVersions(this.options.address())
+          : discovery.groupList([...api.types, ...unavailable]);
     } else if (first === "api" && parts.length === 2) answer = discovery.resourceList(api.types, "", second);
     else if (first === "apis" && parts.length === 2) answer = discovery.groupOf([...api.types, ...unavailable], second);
     else if (first === "apis" && parts.length === 3) answer = discovery.resourceList(api.types, second, third);
@@ -80,20 +85,24 @@ export class Pages {
     } else if (first === "openapi" && second === "v3") {
       this.openapiV3(call, parts.slice(2).join("/"));
       return;
-    } else if (accounts?.signs === true && info.path === "/.well-known/openid-configuration") answer = accounts.configuration(this.options.address());
+    } else if (accounts?.signs === true && info.path === "/.well-known/openid-configuration")
+      answer = accounts.configuration(this.options.address());
     else if (accounts?.signs === true && info.path === "/openid/v1/jwks") {
       sendJson(response, 200, accounts.keySet(), { "Content-Type": "application/jwk-set+json" });
       return;
     }
     // a version that is not served is asked of those that serve resources
-    if (answer === undefined && parts.length === (first === "api" ? 2 : first === "apis" ? 3 : 0)) throw noSuchResource();
+    if (answer === undefined && parts.length === (first === "api" ? 2 : first === "apis" ? 3 : 0))
+      throw noSuchResource();
     if (answer === undefined) noPage(response);
     else sendJson(response, 200, answer);
   }
 
   private paths(): string[] {
     const { api, health } = this.options;
-    const groups = api.types.filter(({ group }) => group !== "").flatMap(({ group, version }) => [`/apis/${group}`, `/apis/${group}/${version}`]);
+    const groups = api.types
+      .filter(({ group }) => group !== "")
+      .flatMap(({ group, version }) => [`/apis/${group}`, `/apis/${group}/${version}`]);
     const checks = CHECKS.flatMap((page) => [
       `/${page}`,
       ...Object.keys(health.checks)
@@ -137,7 +146,8 @@ export class Pages {
   private openapiV3(call: Call, path: string): void {
     const { api, kinds } = this.options;
     if (path === "") {
-      if (this.index?.revision !== api.revision) this.index = { revision: api.revision, answer: kinds.openapiV3Index(api.definitions) };
+      if (this.index?.revision !== api.revision)
+        this.index = { revision: api.revision, answer: kinds.openapiV3Index(api.definitions) };
       sendJson(call.response, 200, this.index.answer);
       return;
     }
@@ -155,7 +165,13 @@ export class Pages {
   }
 
   /** A client that has it already is told so, which costs nothing while the tag is known. */
-  private document({ request, response }: Call, name: string, content: string, make: () => Buffer, forEver = false): void {
+  private document(
+    { request, response }: Call,
+    name: string,
+    content: string,
+    make: () => Buffer,
+    forEver = false,
+  ): void {
     const { revision } = this.options.api;
     const known = this.tags.get(name);
     const wanted = request.headers["if-none-match"];
@@ -166,7 +182,11 @@ export class Pages {
       tag = `"${createHash("sha256").update(bytes).digest("hex").toUpperCase()}"`;
       this.tags.set(name, { revision, tag });
     }
-    const headers = { ETag: tag, Vary: "Accept", "Cache-Control": forEver ? `${MONTHS}, immutable` : "no-cache, private" };
+    const headers = {
+      ETag: tag,
+      Vary: "Accept",
+      "Cache-Control": forEver ? `${MONTHS}, immutable` : "no-cache, private",
+    };
     if (wanted === tag) {
       response.writeHead(304, headers).end();
       return;

@@ -8,13 +8,18 @@ import { isMirror } from "./strategies.ts";
 /** How the containers of pretended pods are named in their statuses. */
 export const PRETENDED = "quorum-lab://pretended";
 
-const WAITING: Readonly<Record<string, string>> = { ErrImagePull: "image can't be pulled", ImagePullBackOff: "trying and failing to pull image" };
+const WAITING: Readonly<Record<string, string>> = {
+  ErrImagePull: "image can't be pulled",
+  ImagePullBackOff: "trying and failing to pull image",
+};
 
 /** No kubelet can be asked about this pod: nothing of it runs. */
 export function isPretended(pod: KubeObject): boolean {
   return (
     !isMirror(pod) &&
-    listAt(pod, "status.containerStatuses").some((status) => textAt(status, "containerID").startsWith(PRETENDED) || textAt(status, "containerID") === "")
+    listAt(pod, "status.containerStatuses").some(
+      (status) => textAt(status, "containerID").startsWith(PRETENDED) || textAt(status, "containerID") === "",
+    )
   );
 }
 
@@ -26,9 +31,12 @@ export function podLog(pod: KubeObject, query: URLSearchParams): string {
   const container = containersOf(pod).find((one) => one["name"] === wanted);
   if (container === undefined) throw badRequest(`container ${wanted} is not valid for pod ${name}`);
   if (textAt(pod, "spec.nodeName") === "") throw badRequest(`pod ${name} does not have a host assigned`);
-  const status = [...listAt(pod, "status.initContainerStatuses"), ...listAt(pod, "status.containerStatuses")].find((one) => textAt(one, "name") === wanted);
+  const status = [...listAt(pod, "status.initContainerStatuses"), ...listAt(pod, "status.containerStatuses")].find(
+    (one) => textAt(one, "name") === wanted,
+  );
   const waits = textAt(status, "containerID") === "" ? textAt(status, "state.waiting.reason") : "";
-  if (waits !== "") throw badRequest(`container "${wanted}" in pod "${name}" is waiting to start: ${WAITING[waits] ?? waits}`);
+  if (waits !== "")
+    throw badRequest(`container "${wanted}" in pod "${name}" is waiting to start: ${WAITING[waits] ?? waits}`);
   const started = textAt(pod, "status.startTime");
   const line = `(Quorum Lab) container ${wanted} of pod ${name} is pretended on node ${textAt(pod, "spec.nodeName")}: image ${textAt(container, "image")} was never pulled and nothing runs`;
   return `${/^(true|1)$/.test(query.get("timestamps") ?? "") ? `${started} ` : ""}${line}\n`;

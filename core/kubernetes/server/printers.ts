@@ -10,17 +10,26 @@ const NONE = "<none>";
 const UNKNOWN = "<unknown>";
 const column = (name: string, cell: Column["cell"]): Column => ({ name, cell });
 const wide = (name: string, cell: Column["cell"]): Column => ({ name, wide: true, cell });
-const text = (name: string, path: string, otherwise = NONE): Column => column(name, (object) => textAt(object, path) || otherwise);
-const wideText = (name: string, path: string, otherwise = NONE): Column => wide(name, (object) => textAt(object, path) || otherwise);
+const text = (name: string, path: string, otherwise = NONE): Column =>
+  column(name, (object) => textAt(object, path) || otherwise);
+const wideText = (name: string, path: string, otherwise = NONE): Column =>
+  wide(name, (object) => textAt(object, path) || otherwise);
 /** Some numbers stand in columns that are said to be text: what kubectl makes of them is the same, what a program sees is not. */
-const count = (name: string, path: string, type: "integer" | "string" = "integer"): Column => ({ name, type, cell: (object) => numberAt(object, path, 0) });
+const count = (name: string, path: string, type: "integer" | "string" = "integer"): Column => ({
+  name,
+  type,
+  cell: (object) => numberAt(object, path, 0),
+});
 const size = (name: string, type: "integer" | "string", ...paths: readonly string[]): Column => ({
   name,
   type,
   cell: (object) =>
     paths
       .map((path) => at(object, path))
-      .reduce<number>((sum, found) => sum + (isMap(found) ? Object.keys(found).length : Array.isArray(found) ? found.length : 0), 0),
+      .reduce<number>(
+        (sum, found) => sum + (isMap(found) ? Object.keys(found).length : Array.isArray(found) ? found.length : 0),
+        0,
+      ),
 });
 
 const maps = (value: unknown, path: string): readonly JsonMap[] => listAt(value, path).filter(isMap);
@@ -33,7 +42,9 @@ const pairs = (value: unknown): string =>
     : NONE;
 const selector = (object: KubeObject, path: string): string => {
   const found = selectorOf(at(object, path));
-  return found === undefined || found.length === 0 ? NONE : labelSelectorText([...found].sort((a, b) => (a.key < b.key ? -1 : 1)));
+  return found === undefined || found.length === 0
+    ? NONE
+    : labelSelectorText([...found].sort((a, b) => (a.key < b.key ? -1 : 1)));
 };
 /** Of the pods that an object makes. @param path where what it makes them of stands */
 const podColumns = (path: string): readonly [containers: Column, images: Column, selector: Column] => [
@@ -50,11 +61,23 @@ const podColumns = (path: string): readonly [containers: Column, images: Column,
   wide("Selector", (object) => selector(object, `${path}.selector`)),
 ];
 const [containers, images, selectorColumn] = podColumns("spec");
-const ready = (have: string, want: string): Column => column("Ready", (object) => `${numberAt(object, have, 0)}/${numberAt(object, want, 0)}`);
+const ready = (have: string, want: string): Column =>
+  column("Ready", (object) => `${numberAt(object, have, 0)}/${numberAt(object, want, 0)}`);
 
-const yesOrNo = (name: string, path: string): Column => ({ name, type: "boolean", cell: (object) => at(object, path) === true });
-const phase = column("Status", (object) => (object.metadata.deletionTimestamp === undefined ? textAt(object, "status.phase") : "Terminating"));
-const MODES: Readonly<Record<string, string>> = { ReadWriteOnce: "RWO", ReadOnlyMany: "ROX", ReadWriteMany: "RWX", ReadWriteOncePod: "RWOP" };
+const yesOrNo = (name: string, path: string): Column => ({
+  name,
+  type: "boolean",
+  cell: (object) => at(object, path) === true,
+});
+const phase = column("Status", (object) =>
+  object.metadata.deletionTimestamp === undefined ? textAt(object, "status.phase") : "Terminating",
+);
+const MODES: Readonly<Record<string, string>> = {
+  ReadWriteOnce: "RWO",
+  ReadOnlyMany: "ROX",
+  ReadWriteMany: "RWX",
+  ReadWriteOncePod: "RWOP",
+};
 const accessModes = (object: KubeObject, path: string): string =>
   Object.keys(MODES)
     .filter((mode) => listAt(object, path).includes(mode))
@@ -64,7 +87,8 @@ const accessModes = (object: KubeObject, path: string): string =>
 /** Objects from before the field have it as an annotation. */
 const storageClass = column(
   "StorageClass",
-  (object) => object.metadata.annotations?.["volume.beta.kubernetes.io/storage-class"] ?? textAt(object, "spec.storageClassName"),
+  (object) =>
+    object.metadata.annotations?.["volume.beta.kubernetes.io/storage-class"] ?? textAt(object, "spec.storageClassName"),
 );
 
 /** What a pod's containers say about it; the phase where they say nothing. */
@@ -75,7 +99,8 @@ function podStatus(pod: KubeObject): string {
   // one that goes on beside the others counts when it is ready
   const initializing = first.findIndex((one) => at(one, "state.terminated.exitCode") !== 0 && one["ready"] !== true);
   if (initializing >= 0 && pod.metadata.deletionTimestamp === undefined) {
-    const why = textAt(first[initializing], "state.terminated.reason") || textAt(first[initializing], "state.waiting.reason");
+    const why =
+      textAt(first[initializing], "state.terminated.reason") || textAt(first[initializing], "state.waiting.reason");
     return `Init:${why === "" || why === "PodInitializing" ? `${initializing}/${first.length}` : why}`;
   }
   let running = false;
@@ -86,11 +111,15 @@ function podStatus(pod: KubeObject): string {
     else if (isMap(ended))
       reason =
         textAt(ended, "reason") ||
-        (numberAt(ended, "signal", 0) !== 0 ? `Signal:${numberAt(ended, "signal", 0)}` : `ExitCode:${numberAt(ended, "exitCode", 0)}`);
+        (numberAt(ended, "signal", 0) !== 0
+          ? `Signal:${numberAt(ended, "signal", 0)}`
+          : `ExitCode:${numberAt(ended, "exitCode", 0)}`);
     else if (status["ready"] === true && isMap(at(status, "state.running"))) running = true;
   }
   if (reason === "Completed" && running)
-    reason = maps(pod, "status.conditions").some((one) => one["type"] === "Ready" && one["status"] === "True") ? "Running" : "NotReady";
+    reason = maps(pod, "status.conditions").some((one) => one["type"] === "Ready" && one["status"] === "True")
+      ? "Running"
+      : "NotReady";
   if (pod.metadata.deletionTimestamp === undefined) return reason;
   return textAt(pod, "status.reason") === "NodeLost" ? "Unknown" : "Terminating";
 }
@@ -98,19 +127,26 @@ function podStatus(pod: KubeObject): string {
 /** Sidecars count among a pod's containers. */
 function readyContainers(pod: KubeObject): string {
   const sidecars = maps(pod, "spec.initContainers").filter((one) => one["restartPolicy"] === "Always");
-  const beside = maps(pod, "status.initContainerStatuses").filter((status) => sidecars.some(({ name }) => name === status["name"]));
+  const beside = maps(pod, "status.initContainerStatuses").filter((status) =>
+    sidecars.some(({ name }) => name === status["name"]),
+  );
   const ready = [...maps(pod, "status.containerStatuses"), ...beside].filter((one) => one["ready"] === true);
   return `${ready.length}/${maps(pod, "spec.containers").length + sidecars.length}`;
 }
 
 function readinessGates(pod: KubeObject): string {
   const gates = maps(pod, "spec.readinessGates");
-  const open = gates.filter(({ conditionType }) => maps(pod, "status.conditions").some(({ type, status }) => type === conditionType && status === "True"));
+  const open = gates.filter(({ conditionType }) =>
+    maps(pod, "status.conditions").some(({ type, status }) => type === conditionType && status === "True"),
+  );
   return gates.length === 0 ? NONE : `${open.length}/${gates.length}`;
 }
 
 function restarts(pod: KubeObject, now: number): string {
-  const statuses = maps(pod, podStatus(pod).startsWith("Init:") ? "status.initContainerStatuses" : "status.containerStatuses");
+  const statuses = maps(
+    pod,
+    podStatus(pod).startsWith("Init:") ? "status.initContainerStatuses" : "status.containerStatuses",
+  );
   const times = statuses.reduce((sum, one) => sum + numberAt(one, "restartCount", 0), 0);
   const last =
     statuses
@@ -126,13 +162,20 @@ const quotaUse =
   (quota: KubeObject): string =>
     Object.entries((at(quota, "status.hard") ?? {}) as JsonMap)
       .filter(([name]) => name.startsWith("limits.") === ofLimits)
-      .map(([name, hard]) => `${name}: ${String((at(quota, "status.used") as JsonMap | undefined)?.[name] ?? 0)}/${String(hard)}`)
+      .map(
+        ([name, hard]) =>
+          `${name}: ${String((at(quota, "status.used") as JsonMap | undefined)?.[name] ?? 0)}/${String(hard)}`,
+      )
       .sort()
       .join(", ");
 
 function availability(service: KubeObject): string {
   const found = maps(service, "status.conditions").find((one) => one["type"] === "Available");
-  return found === undefined ? "Unknown" : found["status"] === "True" ? "True" : `${textAt(found, "status")} (${textAt(found, "reason")})`;
+  return found === undefined
+    ? "Unknown"
+    : found["status"] === "True"
+      ? "True"
+      : `${textAt(found, "status")} (${textAt(found, "reason")})`;
 }
 
 const WEBHOOKS = [NAME, size("Webhooks", "integer", "webhooks"), AGE];
@@ -170,19 +213,23 @@ function externalIp(service: KubeObject): string {
 
 function servicePorts(service: KubeObject): string {
   const ports = maps(service, "spec.ports").map(
-    (port) => `${textAt(port, "port")}${port["nodePort"] === undefined ? "" : `:${textAt(port, "nodePort")}`}/${textAt(port, "protocol") || "TCP"}`,
+    (port) =>
+      `${textAt(port, "port")}${port["nodePort"] === undefined ? "" : `:${textAt(port, "nodePort")}`}/${textAt(port, "protocol") || "TCP"}`,
   );
   return ports.join(",") || NONE;
 }
 
 const SHOWN = 3;
-const firstOf = (all: readonly unknown[]): string => `${all.slice(0, SHOWN).join(",")}${all.length > SHOWN ? ` + ${all.length - SHOWN} more...` : ""}`;
+const firstOf = (all: readonly unknown[]): string =>
+  `${all.slice(0, SHOWN).join(",")}${all.length > SHOWN ? ` + ${all.length - SHOWN} more...` : ""}`;
 
 function endpoints(object: KubeObject): string {
   const all = maps(object, "subsets").flatMap((subset) => {
     const ports = maps(subset, "ports");
     const addresses = maps(subset, "addresses").map((one) => textAt(one, "ip"));
-    return ports.length === 0 ? addresses : ports.flatMap((port) => addresses.map((address) => `${address}:${textAt(port, "port")}`));
+    return ports.length === 0
+      ? addresses
+      : ports.flatMap((port) => addresses.map((address) => `${address}:${textAt(port, "port")}`));
   });
   return firstOf(all) || NONE;
 }
@@ -238,7 +285,9 @@ const subjects =
   (object: KubeObject): string =>
     maps(object, "subjects")
       .filter((one) => one["kind"] === kind)
-      .map((one) => (kind === "ServiceAccount" ? `${textAt(one, "namespace")}/${textAt(one, "name")}` : textAt(one, "name")))
+      .map((one) =>
+        kind === "ServiceAccount" ? `${textAt(one, "namespace")}/${textAt(one, "name")}` : textAt(one, "name"),
+      )
       .join(", ");
 const bindings: readonly Column[] = [
   NAME,
@@ -251,7 +300,8 @@ const bindings: readonly Column[] = [
 const created: Column = { name: "Created At", type: "date", cell: ({ metadata }) => metadata.creationTimestamp ?? "" };
 
 function jobStatus(job: KubeObject): string {
-  const is = (type: string): boolean => listAt(job, "status.conditions").some((one) => isMap(one) && one["type"] === type && one["status"] === "True");
+  const is = (type: string): boolean =>
+    listAt(job, "status.conditions").some((one) => isMap(one) && one["type"] === type && one["status"] === "True");
   for (const end of ["Complete", "Failed"]) if (is(end)) return end;
   if (job.metadata.deletionTimestamp !== undefined) return "Terminating";
   return ["Suspended", "FailureTarget"].find(is) ?? "Running";
@@ -271,12 +321,22 @@ function duration(job: KubeObject, now: number): string {
 }
 
 function lastSeen(event: KubeObject, now: number): string {
-  return age(textAt(event, "series.lastObservedTime") || textAt(event, "lastTimestamp") || textAt(event, "eventTime") || textAt(event, "firstTimestamp"), now);
+  return age(
+    textAt(event, "series.lastObservedTime") ||
+      textAt(event, "lastTimestamp") ||
+      textAt(event, "eventTime") ||
+      textAt(event, "firstTimestamp"),
+    now,
+  );
 }
 
-const involved = (event: KubeObject): string => `${textAt(event, "involvedObject.kind").toLowerCase()}/${textAt(event, "involvedObject.name")}`;
+const involved = (event: KubeObject): string =>
+  `${textAt(event, "involvedObject.kind").toLowerCase()}/${textAt(event, "involvedObject.name")}`;
 const source = (event: KubeObject): string =>
-  [textAt(event, "source.component") || textAt(event, "reportingComponent"), textAt(event, "source.host") || textAt(event, "reportingInstance")]
+  [
+    textAt(event, "source.component") || textAt(event, "reportingComponent"),
+    textAt(event, "source.host") || textAt(event, "reportingInstance"),
+  ]
     .filter((one) => one !== "")
     .join(", ");
 
@@ -327,7 +387,10 @@ export const PRINTERS: Readonly<Record<string, readonly Column[]>> = {
   "daemonsets.apps": [
     NAME,
     ...(["Desired", "Current", "Ready", "Up-to-date", "Available"] as const).map((name, index) =>
-      count(name, `status.${["desiredNumberScheduled", "currentNumberScheduled", "numberReady", "updatedNumberScheduled", "numberAvailable"][index]!}`),
+      count(
+        name,
+        `status.${["desiredNumberScheduled", "currentNumberScheduled", "numberReady", "updatedNumberScheduled", "numberAvailable"][index]!}`,
+      ),
     ),
     column("Node Selector", (object) => pairs(at(object, "spec.template.spec.nodeSelector"))),
     AGE,
@@ -339,19 +402,32 @@ export const PRINTERS: Readonly<Record<string, readonly Column[]>> = {
     NAME,
     column("Controller", ({ metadata }) => {
       const owner = metadata.ownerReferences?.find(({ controller }) => controller === true);
-      return owner === undefined ? NONE : `${owner.kind.toLowerCase()}.${owner.apiVersion.split("/")[0]!}/${owner.name}`;
+      return owner === undefined
+        ? NONE
+        : `${owner.kind.toLowerCase()}.${owner.apiVersion.split("/")[0]!}/${owner.name}`;
     }),
     count("Revision", "revision"),
     AGE,
   ],
-  "jobs.batch": [NAME, column("Status", jobStatus), column("Completions", completions), column("Duration", duration), AGE, containers, images, selectorColumn],
+  "jobs.batch": [
+    NAME,
+    column("Status", jobStatus),
+    column("Completions", completions),
+    column("Duration", duration),
+    AGE,
+    containers,
+    images,
+    selectorColumn,
+  ],
   "cronjobs.batch": [
     NAME,
     text("Schedule", "spec.schedule"),
     text("Timezone", "spec.timeZone"),
     { name: "Suspend", type: "boolean", cell: (job) => (at(job, "spec.suspend") === true ? "True" : "False") },
     size("Active", "integer", "status.active"),
-    column("Last Schedule", (job, now) => (textAt(job, "status.lastScheduleTime") === "" ? NONE : age(textAt(job, "status.lastScheduleTime"), now))),
+    column("Last Schedule", (job, now) =>
+      textAt(job, "status.lastScheduleTime") === "" ? NONE : age(textAt(job, "status.lastScheduleTime"), now),
+    ),
     AGE,
     ...podColumns("spec.jobTemplate.spec"),
   ],
@@ -377,10 +453,18 @@ export const PRINTERS: Readonly<Record<string, readonly Column[]>> = {
     AGE,
     wide("Selector", (service) => pairs(at(service, "spec.selector"))),
   ],
-  componentstatuses: [NAME, column("Status", componentCell("status")), column("Message", componentCell("message")), column("Error", componentCell("error"))],
+  componentstatuses: [
+    NAME,
+    column("Status", componentCell("status")),
+    column("Message", componentCell("message")),
+    column("Error", componentCell("error")),
+  ],
   "horizontalpodautoscalers.autoscaling": [
     NAME,
-    column("Reference", (scaler) => `${textAt(scaler, "spec.scaleTargetRef.kind")}/${textAt(scaler, "spec.scaleTargetRef.name")}`),
+    column(
+      "Reference",
+      (scaler) => `${textAt(scaler, "spec.scaleTargetRef.kind")}/${textAt(scaler, "spec.scaleTargetRef.name")}`,
+    ),
     column("Targets", metricTargets),
     text("MinPods", "spec.minReplicas", "<unset>"),
     count("MaxPods", "spec.maxReplicas", "string"),
@@ -399,14 +483,26 @@ export const PRINTERS: Readonly<Record<string, readonly Column[]>> = {
     column("Ports", (ingress) => (listAt(ingress, "spec.tls").length > 0 ? "80, 443" : "80")),
     AGE,
   ],
-  "ingressclasses.networking.k8s.io": [NAME, text("Controller", "spec.controller", ""), column("Parameters", classParameters), AGE],
-  "networkpolicies.networking.k8s.io": [NAME, column("Pod-Selector", (policy) => selector(policy, "spec.podSelector")), AGE],
+  "ingressclasses.networking.k8s.io": [
+    NAME,
+    text("Controller", "spec.controller", ""),
+    column("Parameters", classParameters),
+    AGE,
+  ],
+  "networkpolicies.networking.k8s.io": [
+    NAME,
+    column("Pod-Selector", (policy) => selector(policy, "spec.podSelector")),
+    AGE,
+  ],
   endpoints: [NAME, column("Endpoints", endpoints), AGE],
   "endpointslices.discovery.k8s.io": [
     NAME,
     text("AddressType", "addressType"),
     column("Ports", (slice) => firstOf(maps(slice, "ports").map((port) => textAt(port, "port"))) || "<unset>"),
-    column("Endpoints", (slice) => firstOf(maps(slice, "endpoints").flatMap((one) => listAt(one, "addresses"))) || "<unset>"),
+    column(
+      "Endpoints",
+      (slice) => firstOf(maps(slice, "endpoints").flatMap((one) => listAt(one, "addresses"))) || "<unset>",
+    ),
     AGE,
   ],
   configmaps: [NAME, size("Data", "string", "data", "binaryData"), AGE],
@@ -440,7 +536,9 @@ export const PRINTERS: Readonly<Record<string, readonly Column[]>> = {
     ],
     ...[
       column("Claim", (volume) =>
-        at(volume, "spec.claimRef") === undefined ? "" : `${textAt(volume, "spec.claimRef.namespace")}/${textAt(volume, "spec.claimRef.name")}`,
+        at(volume, "spec.claimRef") === undefined
+          ? ""
+          : `${textAt(volume, "spec.claimRef.namespace")}/${textAt(volume, "spec.claimRef.name")}`,
       ),
       storageClass,
     ],
@@ -456,10 +554,21 @@ export const PRINTERS: Readonly<Record<string, readonly Column[]>> = {
       NAME,
       phase,
       text("Volume", "spec.volumeName", ""),
-      column("Capacity", (claim) => (textAt(claim, "spec.volumeName") === "" ? "" : textAt(claim, "status.capacity.storage") || "0")),
+      column("Capacity", (claim) =>
+        textAt(claim, "spec.volumeName") === "" ? "" : textAt(claim, "status.capacity.storage") || "0",
+      ),
     ],
-    ...[column("Access Modes", (claim) => (textAt(claim, "spec.volumeName") === "" ? "" : accessModes(claim, "status.accessModes"))), storageClass],
-    ...[text("VolumeAttributesClass", "spec.volumeAttributesClassName", "<unset>"), AGE, wideText("VolumeMode", "spec.volumeMode", "<unset>")],
+    ...[
+      column("Access Modes", (claim) =>
+        textAt(claim, "spec.volumeName") === "" ? "" : accessModes(claim, "status.accessModes"),
+      ),
+      storageClass,
+    ],
+    ...[
+      text("VolumeAttributesClass", "spec.volumeAttributesClassName", "<unset>"),
+      AGE,
+      wideText("VolumeMode", "spec.volumeMode", "<unset>"),
+    ],
   ],
   "storageclasses.storage.k8s.io": [
     NAME,
@@ -520,7 +629,9 @@ export const PRINTERS: Readonly<Record<string, readonly Column[]>> = {
     text("SignerName", "spec.signerName"),
     text("Requestor", "spec.username", ""),
     column("RequestedDuration", (request) =>
-      at(request, "spec.expirationSeconds") === undefined ? NONE : humanDuration(numberAt(request, "spec.expirationSeconds", 0)),
+      at(request, "spec.expirationSeconds") === undefined
+        ? NONE
+        : humanDuration(numberAt(request, "spec.expirationSeconds", 0)),
     ),
     column("Condition", requestState),
   ],
@@ -530,7 +641,9 @@ export const PRINTERS: Readonly<Record<string, readonly Column[]>> = {
   "apiservices.apiregistration.k8s.io": [
     NAME,
     column("Service", (one) =>
-      at(one, "spec.service") === undefined ? "Local" : `${textAt(one, "spec.service.namespace")}/${textAt(one, "spec.service.name")}`,
+      at(one, "spec.service") === undefined
+        ? "Local"
+        : `${textAt(one, "spec.service.namespace")}/${textAt(one, "spec.service.name")}`,
     ),
     column("Available", availability),
     AGE,

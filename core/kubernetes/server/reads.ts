@@ -95,12 +95,16 @@ export class Reads {
         }
       },
       progress: (revision) => {
-        if (options.bookmarks && revision > told.revision) sink.event("BOOKMARK", this.bookmark((told.revision = revision), undefined));
+        if (options.bookmarks && revision > told.revision)
+          sink.event("BOOKMARK", this.bookmark((told.revision = revision), undefined));
       },
       failed: (error) => sink.error(error.status),
     };
     try {
-      const watcher = this.cache === undefined ? this.store.watch(namespace, nameOf(options.fields), after, listener) : this.cache.watch(after, listener);
+      const watcher =
+        this.cache === undefined
+          ? this.store.watch(namespace, nameOf(options.fields), after, listener)
+          : this.cache.watch(after, listener);
       return () => watcher.cancel();
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
@@ -133,7 +137,9 @@ export class Reads {
 
   /** An object's key without the prefix of the list. */
   private keyWithin(namespace: string, { metadata }: KubeObject): string {
-    return this.store.type.namespaced && namespace === "" ? `${metadata.namespace ?? ""}/${metadata.name ?? ""}` : (metadata.name ?? "");
+    return this.store.type.namespaced && namespace === ""
+      ? `${metadata.namespace ?? ""}/${metadata.name ?? ""}`
+      : (metadata.name ?? "");
   }
 
   private async listOne(namespace: string, name: string, options: ListOptions, revision: number): Promise<ObjectList> {
@@ -141,7 +147,12 @@ export class Reads {
     const page = await this.store.list(namespace, 1, 0);
     const object = await this.store.get(namespace, name);
     const at = Math.max(page.revision, Number(object?.metadata.resourceVersion ?? 0));
-    return { items: object !== undefined && selects(options, object) ? [object] : [], resourceVersion: String(at), continue: "", remaining: undefined };
+    return {
+      items: object !== undefined && selects(options, object) ? [object] : [],
+      resourceVersion: String(at),
+      continue: "",
+      remaining: undefined,
+    };
   }
 
   /** Pages of etcd until the limit is full of what is selected. */
@@ -151,17 +162,28 @@ export class Reads {
     let from = options.from;
     for (;;) {
       const page = await this.store.list(namespace, limit, revision, from);
-      if (Number(options.resourceVersion) > page.revision) throw tooLargeResourceVersion(Number(options.resourceVersion), page.revision);
+      if (Number(options.resourceVersion) > page.revision)
+        throw tooLargeResourceVersion(Number(options.resourceVersion), page.revision);
       const at = from !== undefined && from.revision > 0 ? from.revision : page.revision;
       for (const [index, item] of page.items.entries()) {
         if (!selects(options, item)) continue;
         items.push(item);
         if (items.length !== limit || index === page.items.length - 1) continue;
-        return { items, resourceVersion: String(at), continue: continueToken(at, this.keyWithin(namespace, item)), remaining: undefined };
+        return {
+          items,
+          resourceVersion: String(at),
+          continue: continueToken(at, this.keyWithin(namespace, item)),
+          remaining: undefined,
+        };
       }
       if (page.last === undefined) return { items, resourceVersion: String(at), continue: "", remaining: undefined };
       if (limit > 0 && items.length >= limit) {
-        return { items, resourceVersion: String(at), continue: continueToken(at, page.last), remaining: selectsAll(options) ? page.remaining : undefined };
+        return {
+          items,
+          resourceVersion: String(at),
+          continue: continueToken(at, page.last),
+          remaining: selectsAll(options) ? page.remaining : undefined,
+        };
       }
       from = { revision: at, start: `${page.last}\0` };
     }
@@ -193,7 +215,10 @@ function tell(event: ObjectEvent, namespace: string, options: ListOptions, sink:
   if (now) sink.event(before ? "MODIFIED" : "ADDED", event.object);
   else if (before) {
     // as it was, at the revision of its going
-    const gone = { ...event.previous!, metadata: { ...event.previous!.metadata, resourceVersion: String(event.revision) } };
+    const gone = {
+      ...event.previous!,
+      metadata: { ...event.previous!.metadata, resourceVersion: String(event.revision) },
+    };
     sink.event("DELETED", gone);
   }
 }

@@ -19,9 +19,16 @@ function longName(apiVersion: string, kind: string): string {
 export function otherType(type: ServedType, { apiVersion = "", kind = "", metadata }: Partial<KubeObject>): ApiError {
   if (type.custom && apiVersion === groupVersion(type))
     return invalid({ ...type, kind }, metadata?.name ?? "", [
-      { reason: "FieldValueInvalid", message: `Invalid value: ${JSON.stringify(kind)}: must be ${type.kind}`, field: "kind" },
+      {
+        reason: "FieldValueInvalid",
+        message: `Invalid value: ${JSON.stringify(kind)}: must be ${type.kind}`,
+        field: "kind",
+      },
     ]);
-  if (type.custom) return badRequest(`the API version in the data (${apiVersion}) does not match the expected API version (${groupVersion(type)})`);
+  if (type.custom)
+    return badRequest(
+      `the API version in the data (${apiVersion}) does not match the expected API version (${groupVersion(type)})`,
+    );
   const version = apiVersion.split("/").at(-1)!;
   const known = BUILT_IN.some((one) => one.kind === kind && groupVersion(one) === apiVersion);
   const scheme = type.group === EXTENSIONS ? "pkg/apiserver/apiserver.go:53" : "pkg/api/legacyscheme/scheme.go:30";
@@ -70,12 +77,24 @@ function managerText({ manager = "", operation, apiVersion = "", subresource }: 
 
 /** Fields that an applied configuration wants otherwise than who owns them. */
 export function conflicts(all: readonly ApplyConflict[]): ApiError {
-  const sorted = all.map(({ owner, field }) => ({ owner: managerText(owner), field })).sort((a, b) => (a.owner === b.owner ? 0 : a.owner < b.owner ? -1 : 1));
+  const sorted = all
+    .map(({ owner, field }) => ({ owner: managerText(owner), field }))
+    .sort((a, b) => (a.owner === b.owner ? 0 : a.owner < b.owner ? -1 : 1));
   const [first] = sorted;
   const owners = [...new Set(sorted.map(({ owner }) => owner))];
-  const lines = owners.flatMap((owner) => [`conflicts with ${owner}:`, ...sorted.filter((one) => one.owner === owner).map(({ field }) => `- ${field}`)]);
-  const text = sorted.length === 1 ? `1 conflict: conflict with ${first!.owner}: ${first!.field}` : `${sorted.length} conflicts: ${lines.join("\n")}`;
+  const lines = owners.flatMap((owner) => [
+    `conflicts with ${owner}:`,
+    ...sorted.filter((one) => one.owner === owner).map(({ field }) => `- ${field}`),
+  ]);
+  const text =
+    sorted.length === 1
+      ? `1 conflict: conflict with ${first!.owner}: ${first!.field}`
+      : `${sorted.length} conflicts: ${lines.join("\n")}`;
   return new ApiError(409, "Conflict", `Apply failed with ${text}`, {
-    causes: sorted.map(({ owner, field }) => ({ reason: "FieldManagerConflict", message: `conflict with ${owner}`, field })),
+    causes: sorted.map(({ owner, field }) => ({
+      reason: "FieldManagerConflict",
+      message: `conflict with ${owner}`,
+      field,
+    })),
   });
 }

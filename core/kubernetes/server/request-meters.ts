@@ -22,7 +22,8 @@ export class RequestMeters {
 
   /** @returns to be called when it is over */
   begin(info: RequestInfo): () => void {
-    const kind = info.verb === "watch" ? "watches" : ["get", "list", "head"].includes(info.verb) ? "readOnly" : "mutating";
+    const kind =
+      info.verb === "watch" ? "watches" : ["get", "list", "head"].includes(info.verb) ? "readOnly" : "mutating";
     this.running[kind]++;
     return () => void this.running[kind]--;
   }
@@ -31,7 +32,13 @@ export class RequestMeters {
     if (!info.isResource) return;
     const { group, version, plural, subresource } = info;
     const verb =
-      info.verb === "create" ? "POST" : info.verb === "update" ? "PUT" : info.verb === "deletecollection" ? "DELETECOLLECTION" : info.verb.toUpperCase();
+      info.verb === "create"
+        ? "POST"
+        : info.verb === "update"
+          ? "PUT"
+          : info.verb === "deletecollection"
+            ? "DELETECOLLECTION"
+            : info.verb.toUpperCase();
     const scope = info.name !== "" ? "resource" : info.namespace === "" ? "cluster" : "namespace";
     const labels = `component="apiserver",group="${label(group)}",resource="${label(plural)}",scope="${scope}",subresource="${label(subresource)}",verb="${verb}",version="${label(version)}"`;
     const row = `code="${code}",${labels.replace(",verb", ',dry_run="",verb')}`;
@@ -68,9 +75,12 @@ export class RequestMeters {
           ['request_kind="readOnly"', this.running.readOnly],
         ],
       ),
-      metricText("apiserver_longrunning_requests", "gauge", "[STABLE] Gauge of all active long-running apiserver requests.", [
-        ['component="apiserver",verb="WATCH"', this.running.watches],
-      ]),
+      metricText(
+        "apiserver_longrunning_requests",
+        "gauge",
+        "[STABLE] Gauge of all active long-running apiserver requests.",
+        [['component="apiserver",verb="WATCH"', this.running.watches]],
+      ),
       histogramText(
         "apiserver_request_duration_seconds",
         "[STABLE] Response latency distribution in seconds for each verb, dry run value, group, version, resource, subresource, scope and component.",
@@ -92,11 +102,22 @@ export class RequestMeters {
         "kubernetes_build_info",
         "gauge",
         "[ALPHA] A metric with a constant '1' value labeled by major, minor, git version, git commit, git tree state, build date, Go version, and compiler from which Kubernetes was built, and platform on which it is running.",
-        [[`git_version="${VERSION.gitVersion}",major="${VERSION.major}",minor="${VERSION.minor}",platform="${VERSION.platform}"`, 1]],
+        [
+          [
+            `git_version="${VERSION.gitVersion}",major="${VERSION.major}",minor="${VERSION.minor}",platform="${VERSION.platform}"`,
+            1,
+          ],
+        ],
       ),
-      metricText("process_cpu_seconds_total", "counter", "Total user and system CPU time spent in seconds.", [["", (user + system) / 1e6]]),
-      metricText("process_resident_memory_bytes", "gauge", "Resident memory size in bytes.", [["", process.memoryUsage.rss()]]),
-      metricText("process_start_time_seconds", "gauge", "Start time of the process since unix epoch in seconds.", [["", startedAt / 1000]]),
+      metricText("process_cpu_seconds_total", "counter", "Total user and system CPU time spent in seconds.", [
+        ["", (user + system) / 1e6],
+      ]),
+      metricText("process_resident_memory_bytes", "gauge", "Resident memory size in bytes.", [
+        ["", process.memoryUsage.rss()],
+      ]),
+      metricText("process_start_time_seconds", "gauge", "Start time of the process since unix epoch in seconds.", [
+        ["", startedAt / 1000],
+      ]),
     ].join("");
   }
 }

@@ -26,7 +26,10 @@ beforeEach(() => {
 });
 afterEach(() => void vi.useRealTimers());
 
-async function failure(verb: string, work: () => Promise<unknown>): Promise<{ readonly seconds: number; readonly error: ApiError } | undefined> {
+async function failure(
+  verb: string,
+  work: () => Promise<unknown>,
+): Promise<{ readonly seconds: number; readonly error: ApiError } | undefined> {
   const request = withTimeout({ isResource: true, verb, subresource: "" }, nodeClock, async () => void (await work()));
   const outcome = request.then(
     () => undefined,
@@ -37,9 +40,15 @@ async function failure(verb: string, work: () => Promise<unknown>): Promise<{ re
 }
 
 it("a write without a quorum times out after 34 s", async () => {
-  expect(await failure("create", () => maps.writes.create("default", { metadata: { name: "late" } }, TESTER))).toMatchObject({
+  expect(
+    await failure("create", () => maps.writes.create("default", { metadata: { name: "late" } }, TESTER)),
+  ).toMatchObject({
     seconds: 34,
-    error: { code: 504, reason: "Timeout", message: "Timeout: request did not complete within requested timeout - context deadline exceeded" },
+    error: {
+      code: 504,
+      reason: "Timeout",
+      message: "Timeout: request did not complete within requested timeout - context deadline exceeded",
+    },
   });
 });
 
@@ -54,5 +63,8 @@ it("a read without a quorum times out after 60 s, with a body that is no Status 
 
 it("a read is answered when the quorum returns within those 60 s", async () => {
   quorumAt = 50_000;
-  expect(await failure("get", () => maps.reads.get("default", "a"))).toMatchObject({ seconds: 50, error: { reason: "NotFound" } });
+  expect(await failure("get", () => maps.reads.get("default", "a"))).toMatchObject({
+    seconds: 50,
+    error: { reason: "NotFound" },
+  });
 });

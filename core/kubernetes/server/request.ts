@@ -14,10 +14,27 @@ export interface RequestInfo {
   readonly verb: string;
 }
 
-const VERBS: Readonly<Record<string, string>> = { GET: "get", HEAD: "get", POST: "create", PUT: "update", PATCH: "patch", DELETE: "delete" };
+const VERBS: Readonly<Record<string, string>> = {
+  GET: "get",
+  HEAD: "get",
+  POST: "create",
+  PUT: "update",
+  PATCH: "patch",
+  DELETE: "delete",
+};
 
 export function requestInfo(method: string, path: string, query: URLSearchParams): RequestInfo {
-  const none = { path, isResource: false, group: "", version: "", namespace: "", plural: "", name: "", subresource: "", verb: method.toLowerCase() };
+  const none = {
+    path,
+    isResource: false,
+    group: "",
+    version: "",
+    namespace: "",
+    plural: "",
+    name: "",
+    subresource: "",
+    verb: method.toLowerCase(),
+  };
   const parts = path
     .split("/")
     .filter((part) => part !== "")
@@ -115,7 +132,8 @@ export function accepted(header: string, { discovery = false, protobuf = false }
     }
     const version = `${of.get("g") ?? ""}/${of.get("v") ?? ""}`;
     const meta = version === "meta.k8s.io/v1" || version === "meta.k8s.io/v1beta1";
-    if (as === "Table" && meta && encoding !== "protobuf") return { form: "table", apiVersion: version, encoding, content };
+    if (as === "Table" && meta && encoding !== "protobuf")
+      return { form: "table", apiVersion: version, encoding, content };
     if ((as === "PartialObjectMetadata" || as === "PartialObjectMetadataList") && version === "meta.k8s.io/v1")
       return { form: "partial", apiVersion: version, encoding, content };
     if (
@@ -124,7 +142,12 @@ export function accepted(header: string, { discovery = false, protobuf = false }
       encoding === "json" &&
       (version === "apidiscovery.k8s.io/v2" || version === "apidiscovery.k8s.io/v2beta1")
     ) {
-      return { form: "discovery", apiVersion: version, encoding, content: `application/json;g=apidiscovery.k8s.io;v=${of.get("v")!};as=APIGroupDiscoveryList` };
+      return {
+        form: "discovery",
+        apiVersion: version,
+        encoding,
+        content: `application/json;g=apidiscovery.k8s.io;v=${of.get("v")!};as=APIGroupDiscoveryList`,
+      };
     }
   }
   return undefined;

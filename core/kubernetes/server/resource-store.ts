@@ -2,11 +2,27 @@
  * The objects of one resource in the store: values encoded and sealed, resourceVersion taken from the key's revision, writes
  * repeated on what another writer left (apiserver pkg/storage/etcd3/store.go, GuaranteedUpdate).
  */
-import { alreadyExists, ApiError, expired, internal, internalError, notFound, tooLargeResourceVersion, writeTimeout } from "./api-error.ts";
+import {
+  alreadyExists,
+  ApiError,
+  expired,
+  internal,
+  internalError,
+  notFound,
+  tooLargeResourceVersion,
+  writeTimeout,
+} from "./api-error.ts";
 import { type ContinueToken, continueToken } from "./continue-token.ts";
 import { decodeFailure } from "./decode-failure.ts";
 import type { Transformer } from "./encryption.ts";
-import { endOf, type KeyEvent, type KeyValue, type KeyValueStore, StoreError, StoreTimeout } from "./key-value-store.ts";
+import {
+  endOf,
+  type KeyEvent,
+  type KeyValue,
+  type KeyValueStore,
+  StoreError,
+  StoreTimeout,
+} from "./key-value-store.ts";
 import type { KubeObject } from "../schema/index.ts";
 import type { Kinds } from "./kinds.ts";
 import { type ServedType, typeName } from "./served-type.ts";
@@ -117,7 +133,10 @@ export class ResourceStore {
     const { namespace = "", name = "" } = object.metadata;
     const key = this.keyOf(namespace, name);
     const bytes = this.encode(object);
-    const written = await this.ask("create", this.options.store.put(key, 0, this.options.transformer.seal(bytes, key), this.options.ttl));
+    const written = await this.ask(
+      "create",
+      this.options.store.put(key, 0, this.options.transformer.seal(bytes, key), this.options.ttl),
+    );
     if (!written.done) throw alreadyExists(this.type, name);
     return this.decode(bytes, written.revision);
   }
@@ -155,24 +174,40 @@ export class ResourceStore {
         }
         if (!this.isStale(current)) return current;
       }
-      const whole = this.options.kinds.keepUnknownFields(this.options.transformer.open(this.values.get(current)!, key), bytes);
-      const written = await this.ask("update", this.options.store.put(key, revision, this.options.transformer.seal(whole, key), this.options.ttl));
+      const whole = this.options.kinds.keepUnknownFields(
+        this.options.transformer.open(this.values.get(current)!, key),
+        bytes,
+      );
+      const written = await this.ask(
+        "update",
+        this.options.store.put(key, revision, this.options.transformer.seal(whole, key), this.options.ttl),
+      );
       if (written.done) return this.decode(bytes, written.revision);
       current = written.current === undefined ? undefined : this.single(written.current);
       fresh = true;
       if (current === undefined) throw notFound(this.type, name);
     }
-    throw internal(`${this.type.plural} "${name}" could not be updated in ${RETRIES} attempts: others write it all the time`);
+    throw internal(
+      `${this.type.plural} "${name}" could not be updated in ${RETRIES} attempts: others write it all the time`,
+    );
   }
 
   /** @param check looks at what stands there and may refuse. @returns what was deleted. @throws ApiError 404 */
-  async delete(namespace: string, name: string, check: (current: KubeObject) => void, known?: KubeObject): Promise<KubeObject> {
+  async delete(
+    namespace: string,
+    name: string,
+    check: (current: KubeObject) => void,
+    known?: KubeObject,
+  ): Promise<KubeObject> {
     const key = this.keyOf(namespace, name);
     let current = known ?? (await this.get(namespace, name));
     for (;;) {
       if (current === undefined) throw notFound(this.type, name);
       check(current);
-      const written = await this.ask("delete", this.options.store.delete(key, Number(current.metadata.resourceVersion)));
+      const written = await this.ask(
+        "delete",
+        this.options.store.delete(key, Number(current.metadata.resourceVersion)),
+      );
       if (written.done) return withRevision(current, written.revision);
       current = written.current === undefined ? undefined : this.object(written.current);
     }
@@ -195,7 +230,10 @@ export class ResourceStore {
         listener.events(seen);
       },
       progress: (revision) => listener.progress(revision),
-      failed: (error) => listener.failed(error.code === "compacted" ? expired(WATCH_EXPIRED) : internal(error.message, { cause: error })),
+      failed: (error) =>
+        listener.failed(
+          error.code === "compacted" ? expired(WATCH_EXPIRED) : internal(error.message, { cause: error }),
+        ),
     });
     return watcher;
   }
@@ -208,9 +246,17 @@ export class ResourceStore {
     const previous = event.previous === undefined ? undefined : this.object(event.previous);
     if (event.type === "put") {
       const object = this.object({ key: event.key, value: event.value, modRevision: event.revision });
-      return { type: event.created ? "ADDED" : "MODIFIED", object, previous: event.created ? undefined : previous, revision: event.revision };
+      return {
+        type: event.created ? "ADDED" : "MODIFIED",
+        object,
+        previous: event.created ? undefined : previous,
+        revision: event.revision,
+      };
     }
-    if (previous === undefined) throw internal(`etcd event received with PrevKv=nil (key="${event.key}", modRevision=${event.revision}, type=DELETE)`);
+    if (previous === undefined)
+      throw internal(
+        `etcd event received with PrevKv=nil (key="${event.key}", modRevision=${event.revision}, type=DELETE)`,
+      );
     return { type: "DELETED", object: withRevision(previous, event.revision), previous, revision: event.revision };
   }
 
@@ -239,7 +285,9 @@ export class ResourceStore {
     try {
       plain = transformer.open(value, key);
     } catch (error) {
-      throw internalError(`${inList ? `unable to transform key "${key}": ` : ""}${(error as Error).message}`, { cause: error });
+      throw internalError(`${inList ? `unable to transform key "${key}": ` : ""}${(error as Error).message}`, {
+        cause: error,
+      });
     }
     try {
       const object = this.decode(plain, modRevision);
@@ -272,7 +320,8 @@ export class ResourceStore {
 /** It stands after what identifies the object, where Kubernetes prints it. */
 function withRevision(object: KubeObject, revision: number): KubeObject {
   const metadata: KubeObject["metadata"] = {};
-  for (const field of ["name", "generateName", "namespace", "uid"] as const) if (object.metadata[field] !== undefined) metadata[field] = object.metadata[field];
+  for (const field of ["name", "generateName", "namespace", "uid"] as const)
+    if (object.metadata[field] !== undefined) metadata[field] = object.metadata[field];
   metadata.resourceVersion = "";
   return { ...object, metadata: Object.assign(metadata, object.metadata, { resourceVersion: String(revision) }) };
 }

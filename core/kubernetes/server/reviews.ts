@@ -31,7 +31,12 @@ export class Reviews {
 
   /** The answered review; undefined: there is none of that name. @throws ApiError 400 */
   async answer(plural: string, namespace: string, body: JsonMap, user: User): Promise<JsonMap | undefined> {
-    const review = (kind: string, apiVersion: string, status: JsonMap, metadata: JsonMap = { creationTimestamp: null }): JsonMap => ({
+    const review = (
+      kind: string,
+      apiVersion: string,
+      status: JsonMap,
+      metadata: JsonMap = { creationTimestamp: null },
+    ): JsonMap => ({
       kind,
       apiVersion,
       metadata,
@@ -45,12 +50,22 @@ export class Reviews {
         return review("SubjectAccessReview", AUTHORIZATION, await this.access(subject(body), body));
       case "localsubjectaccessreviews":
         if (textAt(body, "spec.resourceAttributes.namespace") !== namespace)
-          throw badRequest(`namespace ${textAt(body, "spec.resourceAttributes.namespace")} does not match URL namespace ${namespace}`);
-        return review("LocalSubjectAccessReview", AUTHORIZATION, await this.access(subject(body), body), { namespace, creationTimestamp: null });
+          throw badRequest(
+            `namespace ${textAt(body, "spec.resourceAttributes.namespace")} does not match URL namespace ${namespace}`,
+          );
+        return review("LocalSubjectAccessReview", AUTHORIZATION, await this.access(subject(body), body), {
+          namespace,
+          creationTimestamp: null,
+        });
       case "selfsubjectrulesreviews":
         return review("SelfSubjectRulesReview", AUTHORIZATION, await this.rules(user, textAt(body, "spec.namespace")));
       case "selfsubjectreviews":
-        return review("SelfSubjectReview", AUTHENTICATION, { userInfo: userInfo(user) }, { creationTimestamp: timeText(this.options.clock.now()) });
+        return review(
+          "SelfSubjectReview",
+          AUTHENTICATION,
+          { userInfo: userInfo(user) },
+          { creationTimestamp: timeText(this.options.clock.now()) },
+        );
       case "tokenreviews":
         return review("TokenReview", AUTHENTICATION, await this.token(body));
       default:
@@ -68,7 +83,11 @@ export class Reviews {
     const { rules } = this.options;
     if (rules === undefined) {
       const all = ["*"];
-      return { resourceRules: [{ verbs: all, apiGroups: all, resources: all }], nonResourceRules: [{ verbs: all, nonResourceURLs: all }], incomplete: false };
+      return {
+        resourceRules: [{ verbs: all, apiGroups: all, resources: all }],
+        nonResourceRules: [{ verbs: all, nonResourceURLs: all }],
+        incomplete: false,
+      };
     }
     const { resource, paths } = await rules(user, namespace);
     return { resourceRules: resource, nonResourceRules: paths, incomplete: false };
@@ -86,7 +105,11 @@ export class Reviews {
     }
     if (judged === undefined) return { user: {}, error: "invalid bearer token" };
     if ("failure" in judged) return { user: {}, error: aggregate(tokenFailures(judged.failure)) };
-    return { authenticated: true, user: userInfo(judged.user), ...(judged.audiences.length === 0 ? {} : { audiences: judged.audiences }) };
+    return {
+      authenticated: true,
+      user: userInfo(judged.user),
+      ...(judged.audiences.length === 0 ? {} : { audiences: judged.audiences }),
+    };
   }
 }
 
@@ -98,7 +121,8 @@ function userInfo({ name, uid, groups, extra }: User): JsonMap {
 function subject(body: JsonMap): User {
   const name = textAt(body, "spec.user");
   const groups = listAt(body, "spec.groups").map(String);
-  if (name === "" && groups.length === 0) throw badRequest('spec.user: Invalid value: "": at least one of user or group must be specified');
+  if (name === "" && groups.length === 0)
+    throw badRequest('spec.user: Invalid value: "": at least one of user or group must be specified');
   return { name, groups };
 }
 
@@ -116,7 +140,9 @@ function attributes(body: JsonMap): Attributes {
       path: get("nonResourceAttributes.path"),
     };
   if (!isMap(spec["resourceAttributes"]))
-    throw badRequest("spec.resourceAttributes: Invalid value: null: exactly one of nonResourceAttributes or resourceAttributes must be specified");
+    throw badRequest(
+      "spec.resourceAttributes: Invalid value: null: exactly one of nonResourceAttributes or resourceAttributes must be specified",
+    );
   const of = (name: string): string => get(`resourceAttributes.${name}`);
   return {
     verb: of("verb"),

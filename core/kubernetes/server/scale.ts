@@ -20,7 +20,10 @@ export function scaleOf(object: KubeObject): KubeObject {
       creationTimestamp: creationTimestamp!,
     },
     spec: { replicas: numberAt(object, "spec.replicas", 0) },
-    status: { replicas: numberAt(object, "status.replicas", 0), ...(selector === undefined ? {} : { selector: labelSelectorText(selector) }) },
+    status: {
+      replicas: numberAt(object, "status.replicas", 0),
+      ...(selector === undefined ? {} : { selector: labelSelectorText(selector) }),
+    },
   };
 }
 

@@ -66,7 +66,8 @@ function keyStream(key: Buffer, nonce: Buffer, length: number): Buffer {
 
 const PRIME = (1n << 130n) - 5n;
 const CLAMP = 0x0ffffffc0ffffffc0ffffffc0fffffffn;
-const number = (bytes: Buffer): bigint => (bytes.length === 0 ? 0n : BigInt(`0x${Buffer.from(bytes).reverse().toString("hex")}`));
+const number = (bytes: Buffer): bigint =>
+  bytes.length === 0 ? 0n : BigInt(`0x${Buffer.from(bytes).reverse().toString("hex")}`);
 
 /** Poly1305 (RFC 8439 2.5). @param key 32 bytes */
 function authenticator(message: Buffer, key: Buffer): Buffer {

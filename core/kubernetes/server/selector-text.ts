@@ -47,7 +47,8 @@ export function parseLabelSelector(text: string): LabelSelector {
   const reader = new Reader(text);
   const all: Requirement[] = [];
   while (reader.token !== "") {
-    if (!reader.isWord && reader.token !== "!") refuse(`found '${reader.token}', expected: !, identifier, or 'end of string'`);
+    if (!reader.isWord && reader.token !== "!")
+      refuse(`found '${reader.token}', expected: !, identifier, or 'end of string'`);
     all.push(requirement(reader));
     if (reader.token === "") break;
     const comma = reader.take();
@@ -59,7 +60,8 @@ export function parseLabelSelector(text: string): LabelSelector {
 
 function faultOf(key: string): string | undefined {
   const parts = key.split("/");
-  if (parts.length > 2) return `a qualified name ${KEY_LETTERS} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`;
+  if (parts.length > 2)
+    return `a qualified name ${KEY_LETTERS} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`;
   const name = parts.at(-1)!;
   if (name.length > LABEL_MAX) return `name part must be no more than ${LABEL_MAX} characters`;
   if (!WHOLE_NAME.test(name)) return `name part ${KEY_LETTERS}`;
@@ -81,9 +83,15 @@ function requirement(reader: Reader): Requirement {
   const word = reader.take();
   const operator = word === "==" ? "=" : word;
   if (operator === "in" || operator === "notin") return checked(key, operator, list(reader, bad), bad);
-  if (operator !== "=" && operator !== "!=" && operator !== ">" && operator !== "<") return bad(`found '${word}', expected: ${OPERATORS}`);
+  if (operator !== "=" && operator !== "!=" && operator !== ">" && operator !== "<")
+    return bad(`found '${word}', expected: ${OPERATORS}`);
   // nothing may stand for the empty value
-  const value = reader.token === "" || reader.token === "," ? "" : reader.isWord ? reader.take() : bad(`found '${reader.token}', expected: identifier`);
+  const value =
+    reader.token === "" || reader.token === ","
+      ? ""
+      : reader.isWord
+        ? reader.take()
+        : bad(`found '${reader.token}', expected: identifier`);
   return checked(key, operator, [value], bad);
 }
 
@@ -99,7 +107,12 @@ function list(reader: Reader, bad: (why: string) => never): string[] {
   }
 }
 
-function checked(key: string, operator: Requirement["operator"], values: readonly string[], bad: (why: string) => never): Requirement {
+function checked(
+  key: string,
+  operator: Requirement["operator"],
+  values: readonly string[],
+  bad: (why: string) => never,
+): Requirement {
   for (const [index, value] of values.entries()) {
     const field = `values[${index}][${key}]: Invalid value: ${JSON.stringify(value)}: `;
     if ((operator === ">" || operator === "<") && !/^[-+]?\d+$/.test(value))

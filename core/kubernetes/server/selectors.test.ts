@@ -2,7 +2,8 @@ import { describe, expect, it } from "vitest";
 import { parseLabelSelector } from "./selector-text.ts";
 import { labelSelectorText, matchesFields, matchesLabels, parseFieldSelector, selectorOf } from "./selectors.ts";
 
-const matches = (text: string, labels: Record<string, string>): boolean => matchesLabels(parseLabelSelector(text), labels);
+const matches = (text: string, labels: Record<string, string>): boolean =>
+  matchesLabels(parseLabelSelector(text), labels);
 
 describe("label selectors", () => {
   it("know equality, sets and existence", () => {
@@ -18,12 +19,17 @@ describe("label selectors", () => {
   });
 
   it("refuse what is none", () => {
-    expect(() => parseLabelSelector("a b")).toThrow("unable to parse requirement: found 'b', expected: in, notin, =, ==, !=, gt, lt");
+    expect(() => parseLabelSelector("a b")).toThrow(
+      "unable to parse requirement: found 'b', expected: in, notin, =, ==, !=, gt, lt",
+    );
     expect(() => parseLabelSelector("app=web site")).toThrow("found 'site', expected: ',' or 'end of string'");
   });
 
   it("come from objects too, and nothing selects nothing", () => {
-    const selector = selectorOf({ matchLabels: { a: "b" }, matchExpressions: [{ key: "c", operator: "In", values: ["d", "e"] }] })!;
+    const selector = selectorOf({
+      matchLabels: { a: "b" },
+      matchExpressions: [{ key: "c", operator: "In", values: ["d", "e"] }],
+    })!;
     expect(labelSelectorText(selector)).toBe("a=b,c in (d,e)");
     expect(matchesLabels(selector, { a: "b", c: "e" })).toBe(true);
     expect(selectorOf(undefined)).toBeUndefined();

@@ -11,7 +11,12 @@ export interface Requirement {
 
 export type LabelSelector = readonly Requirement[];
 
-const WORDS: Readonly<Record<string, Requirement["operator"]>> = { In: "in", NotIn: "notin", Exists: "exists", DoesNotExist: "!" };
+const WORDS: Readonly<Record<string, Requirement["operator"]>> = {
+  In: "in",
+  NotIn: "notin",
+  Exists: "exists",
+  DoesNotExist: "!",
+};
 
 /** From a metav1.LabelSelector. undefined matches nothing; an empty one matches everything. */
 export function selectorOf(value: unknown): LabelSelector | undefined {
@@ -20,7 +25,11 @@ export function selectorOf(value: unknown): LabelSelector | undefined {
   const expressions = Array.isArray(value["matchExpressions"]) ? (value["matchExpressions"] as JsonMap[]) : [];
   return [
     ...Object.entries(labels).map(([key, wanted]) => ({ key, operator: "=" as const, values: [String(wanted)] })),
-    ...expressions.map((one) => ({ key: String(one["key"]), operator: WORDS[String(one["operator"])] ?? "exists", values: (one["values"] ?? []) as string[] })),
+    ...expressions.map((one) => ({
+      key: String(one["key"]),
+      operator: WORDS[String(one["operator"])] ?? "exists",
+      values: (one["values"] ?? []) as string[],
+    })),
   ];
 }
 
@@ -35,7 +44,9 @@ export function labelSelectorText(selector: LabelSelector): string {
     .map(({ key, operator, values }) => {
       if (operator === "exists") return key;
       if (operator === "!") return `!${key}`;
-      return operator === "in" || operator === "notin" ? `${key} ${operator} (${values.toSorted().join(",")})` : `${key}${operator}${values[0] ?? ""}`;
+      return operator === "in" || operator === "notin"
+        ? `${key} ${operator} (${values.toSorted().join(",")})`
+        : `${key}${operator}${values[0] ?? ""}`;
     })
     .join(",");
 }

@@ -52,7 +52,10 @@ const CHANGE = ["get", "patch", "update"];
 
 /** Conversion None: only the apiVersion changes. */
 function versionForm(served: string, stored: string): StoredForm {
-  return { toStored: (object) => ({ ...object, apiVersion: stored }), fromStored: (object) => ({ ...object, apiVersion: served }) };
+  return {
+    toStored: (object) => ({ ...object, apiVersion: stored }),
+    fromStored: (object) => ({ ...object, apiVersion: served }),
+  };
 }
 
 /** What a CustomResourceDefinition that is established serves, one for each version; all versions have the same fields (conversion None). */
@@ -70,9 +73,12 @@ export function customTypes(crd: KubeObject, kinds: Pick<Kinds, "schemaOfCrd">):
     .filter((version): version is JsonMap => isMap(version) && version["served"] === true)
     .map((version) => {
       const subresources: Subresource[] = [];
-      if (isMap(at(version, "subresources.scale"))) subresources.push({ name: "scale", group: "autoscaling", version: "v1", kind: "Scale", verbs: CHANGE });
+      if (isMap(at(version, "subresources.scale")))
+        subresources.push({ name: "scale", group: "autoscaling", version: "v1", kind: "Scale", verbs: CHANGE });
       if (isMap(at(version, "subresources.status"))) subresources.push({ name: "status", kind, verbs: CHANGE });
-      const form = convertsByName ? versionForm(`${group}/${String(version["name"])}`, `${group}/${storage}`) : undefined;
+      const form = convertsByName
+        ? versionForm(`${group}/${String(version["name"])}`, `${group}/${storage}`)
+        : undefined;
       const openapi = at(version, "schema.openAPIV3Schema");
       return {
         group,
@@ -113,11 +119,15 @@ const FIELDS: Readonly<Record<string, readonly string[]>> = {
   secrets: ["type"],
   services: ["spec.clusterIP", "spec.type"],
   events: [
-    ...["kind", "namespace", "name", "uid", "apiVersion", "resourceVersion", "fieldPath"].map((field) => `involvedObject.${field}`),
+    ...["kind", "namespace", "name", "uid", "apiVersion", "resourceVersion", "fieldPath"].map(
+      (field) => `involvedObject.${field}`,
+    ),
     ...["reason", "reportingComponent", "source", "type"],
   ],
   "events.events.k8s.io": [
-    ...["kind", "namespace", "name", "uid", "apiVersion", "resourceVersion", "fieldPath"].map((field) => `regarding.${field}`),
+    ...["kind", "namespace", "name", "uid", "apiVersion", "resourceVersion", "fieldPath"].map(
+      (field) => `regarding.${field}`,
+    ),
     "reason",
     "reportingController",
     "type",

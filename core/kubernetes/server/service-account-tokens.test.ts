@@ -4,9 +4,16 @@ import type { KubeObject } from "../schema/index.ts";
 import type { ApiError } from "./api-error.ts";
 import { ServiceAccountTokens } from "./service-account-tokens.ts";
 
-const keys = { rsa: generateKeyPairSync("rsa", { modulusLength: 2048 }), ec: generateKeyPairSync("ec", { namedCurve: "P-256" }) };
+const keys = {
+  rsa: generateKeyPairSync("rsa", { modulusLength: 2048 }),
+  ec: generateKeyPairSync("ec", { namedCurve: "P-256" }),
+};
 const ISSUER = "https://kubernetes.default.svc.cluster.local";
-const robot: KubeObject = { apiVersion: "v1", kind: "ServiceAccount", metadata: { name: "robot", namespace: "shop", uid: "account-1" } };
+const robot: KubeObject = {
+  apiVersion: "v1",
+  kind: "ServiceAccount",
+  metadata: { name: "robot", namespace: "shop", uid: "account-1" },
+};
 const pod: KubeObject = {
   apiVersion: "v1",
   kind: "Pod",
@@ -14,7 +21,11 @@ const pod: KubeObject = {
   spec: { serviceAccountName: "robot", nodeName: "m1" },
 };
 
-function made(kind: keyof typeof keys = "rsa"): { readonly tokens: ServiceAccountTokens; readonly objects: Map<string, KubeObject>; clock: { time: number } } {
+function made(kind: keyof typeof keys = "rsa"): {
+  readonly tokens: ServiceAccountTokens;
+  readonly objects: Map<string, KubeObject>;
+  clock: { time: number };
+} {
   const clock = { time: Date.parse("2026-01-02T03:04:05Z") };
   const objects = new Map<string, KubeObject>([
     ["serviceaccounts/shop/robot", robot],
@@ -22,7 +33,13 @@ function made(kind: keyof typeof keys = "rsa"): { readonly tokens: ServiceAccoun
     ["nodes//m1", { apiVersion: "v1", kind: "Node", metadata: { name: "m1", uid: "node-1" } }],
   ]);
   const tokens = new ServiceAccountTokens(
-    { issuers: [ISSUER], audiences: [ISSUER], signing: keys[kind].privateKey, verifying: [keys[kind].publicKey], longest: 0 },
+    {
+      issuers: [ISSUER],
+      audiences: [ISSUER],
+      signing: keys[kind].privateKey,
+      verifying: [keys[kind].publicKey],
+      longest: 0,
+    },
     { now: () => clock.time },
     () => "jti-1",
     (_group, plural, namespace, name) => Promise.resolve(objects.get(`${plural}/${namespace}/${name}`)),
@@ -57,7 +74,10 @@ describe("tokens of service accounts", () => {
   it("say whose they are, for how long and for whom", async () => {
     const { tokens } = made();
     const claims = JSON.parse(
-      Buffer.from((await token(tokens, { expirationSeconds: 900, audiences: ["vault"] })).split(".")[1]!, "base64url").toString(),
+      Buffer.from(
+        (await token(tokens, { expirationSeconds: 900, audiences: ["vault"] })).split(".")[1]!,
+        "base64url",
+      ).toString(),
     ) as Record<string, unknown>;
     expect(claims).toMatchObject({
       iss: ISSUER,
@@ -72,13 +92,17 @@ describe("tokens of service accounts", () => {
     const { tokens, objects, clock } = made();
     const bound = await token(tokens, { boundObjectRef: { kind: "Pod", apiVersion: "v1", name: "web" } });
     expect(await tokens.judge(bound)).toMatchObject({
-      user: { extra: { "authentication.kubernetes.io/pod-name": ["web"], "authentication.kubernetes.io/node-name": ["m1"] } },
+      user: {
+        extra: { "authentication.kubernetes.io/pod-name": ["web"], "authentication.kubernetes.io/node-name": ["m1"] },
+      },
     });
     objects.set("pods/shop/web", { ...pod, metadata: { ...pod.metadata, uid: "pod-2" } });
     expect(await tokens.judge(bound)).toEqual({ failure: "service account token has been invalidated" });
     const plain = await token(tokens);
     objects.set("serviceaccounts/shop/robot", { ...robot, metadata: { ...robot.metadata, uid: "account-2" } });
-    expect(await tokens.judge(plain)).toEqual({ failure: "service account UID (account-2) does not match claim (account-1)" });
+    expect(await tokens.judge(plain)).toEqual({
+      failure: "service account UID (account-2) does not match claim (account-1)",
+    });
     clock.time += 3601_000;
     expect(await tokens.judge(plain)).toEqual({ failure: "service account token has expired" });
   });
@@ -94,7 +118,9 @@ describe("tokens of service accounts", () => {
     expect(await tokens.judge(await token(tokens, { audiences: ["vault"] }))).toEqual({
       failure: `token audiences ["vault"] is invalid for the target audiences ["${ISSUER}"]`,
     });
-    expect(await tokens.judge(await token(tokens, { audiences: ["vault"] }), ["vault"])).toMatchObject({ audiences: ["vault"] });
+    expect(await tokens.judge(await token(tokens, { audiences: ["vault"] }), ["vault"])).toMatchObject({
+      audiences: ["vault"],
+    });
   });
 
   it("are not given out for a moment, nor for another account's pod", async () => {
@@ -103,7 +129,21 @@ describe("tokens of service accounts", () => {
       'TokenRequest.authentication.k8s.io "robot" is invalid: spec.expirationSeconds: Invalid value: 60: may not specify a duration less than 10 minutes',
     );
     objects.set("pods/shop/other", { ...pod, spec: { serviceAccountName: "default" } });
-    expect((await refusal(tokens.issue(robot, { spec: { boundObjectRef: { kind: "Pod", apiVersion: "v1", name: "other" } } }))).code).toBe(400);
-    expect((await refusal(tokens.issue(robot, { spec: { boundObjectRef: { kind: "Pod", apiVersion: "v1", name: "web", uid: "pod-0" } } }))).code).toBe(409);
+    expect(
+      (
+        await refusal(
+          tokens.issue(robot, { spec: { boundObjectRef: { kind: "Pod", apiVersion: "v1", name: "other" } } }),
+        )
+      ).code,
+    ).toBe(400);
+    expect(
+      (
+        await refusal(
+          tokens.issue(robot, {
+            spec: { boundObjectRef: { kind: "Pod", apiVersion: "v1", name: "web", uid: "pod-0" } },
+          }),
+        )
+      ).code,
+    ).toBe(409);
   });
 });

@@ -23,7 +23,10 @@ export interface ServiceAccountKeys {
 }
 
 /** Whose token it is, or why it is nobody's; undefined: it is not of this kind. */
-export type Judgement = { readonly user: User; readonly audiences: readonly string[] } | { readonly failure: string } | undefined;
+export type Judgement =
+  | { readonly user: User; readonly audiences: readonly string[] }
+  | { readonly failure: string }
+  | undefined;
 
 /** Reads an object as it may be some moments old; undefined where it is not there. */
 export type Find = (group: string, plural: string, namespace: string, name: string) => Promise<KubeObject | undefined>;
@@ -66,14 +69,22 @@ function signed(key: KeyObject, claims: JsonMap): string {
 }
 
 /** A token that lives in a Secret: it has no end and no audience, and holds while the Secret has it. */
-export function secretToken(key: KeyObject, { metadata: { namespace = "", name = "", uid = "" } }: KubeObject, secret: string): string {
+export function secretToken(
+  key: KeyObject,
+  { metadata: { namespace = "", name = "", uid = "" } }: KubeObject,
+  secret: string,
+): string {
   const own = { namespace, "secret.name": secret, "service-account.name": name, "service-account.uid": uid };
   const claims = Object.fromEntries(Object.entries(own).map(([claim, value]) => [LEGACY_CLAIM + claim, value]));
   return signed(key, { iss: LEGACY_ISSUER, ...claims, sub: `system:serviceaccount:${namespace}:${name}` });
 }
 
 export class ServiceAccountTokens {
-  private readonly known: readonly { readonly key: KeyObject; readonly id: string; readonly algorithm: { readonly name: string; readonly hash: string } }[];
+  private readonly known: readonly {
+    readonly key: KeyObject;
+    readonly id: string;
+    readonly algorithm: { readonly name: string; readonly hash: string };
+  }[];
 
   constructor(
     private readonly keys: ServiceAccountKeys,
@@ -126,21 +137,24 @@ export class ServiceAccountTokens {
     const claims = this.read(token);
     if (claims === undefined) return undefined;
     if ("failure" in claims) return { failure: String(claims["failure"]) };
-    if (claims["iss"] === LEGACY_ISSUER) return this.judgeLegacy(token, (claim) => String(claims[LEGACY_CLAIM + claim]));
+    if (claims["iss"] === LEGACY_ISSUER)
+      return this.judgeLegacy(token, (claim) => String(claims[LEGACY_CLAIM + claim]));
     const now = this.clock.now() / 1000;
     const asked = audiences.length > 0 ? audiences : this.keys.audiences;
     const given = [claims["aud"] ?? []].flat().map(String);
     const fitting = given.filter((one) => asked.includes(one));
     if (numberAt(claims, "nbf", 0) > now + 10) return { failure: "service account token is not valid yet" };
     if (numberAt(claims, "exp", Infinity) < now) return { failure: "service account token has expired" };
-    if (fitting.length === 0) return { failure: `token audiences ${text(given)} is invalid for the target audiences ${text(asked)}` };
+    if (fitting.length === 0)
+      return { failure: `token audiences ${text(given)} is invalid for the target audiences ${text(asked)}` };
     const own = claims["kubernetes.io"];
     const namespace = textAt(own, "namespace");
     const name = textAt(own, "serviceaccount.name");
     const uid = textAt(own, "serviceaccount.uid");
     const account = await this.find("", "serviceaccounts", namespace, name);
     if (account === undefined) return { failure: `serviceaccounts "${name}" not found` };
-    if (account.metadata.uid !== uid) return { failure: `service account UID (${account.metadata.uid ?? ""}) does not match claim (${uid})` };
+    if (account.metadata.uid !== uid)
+      return { failure: `service account UID (${account.metadata.uid ?? ""}) does not match claim (${uid})` };
     const extra: Record<string, string[]> = {};
     const jti = textAt(claims, "jti");
     if (jti !== "") extra[`${EXTRA}credential-id`] = [`JTI=${jti}`];
@@ -181,7 +195,14 @@ export class ServiceAccountTokens {
 
   /** /openid/v1/jwks */
   keySet(): JsonMap {
-    return { keys: this.known.map(({ key, id, algorithm }) => ({ use: "sig", ...key.export({ format: "jwk" }), kid: id, alg: algorithm.name })) };
+    return {
+      keys: this.known.map(({ key, id, algorithm }) => ({
+        use: "sig",
+        ...key.export({ format: "jwk" }),
+        kid: id,
+        alg: algorithm.name,
+      })),
+    };
   }
 
   /** The claims of a token that one of our keys signed for one of our issuers; undefined: it is none of ours. */
@@ -190,19 +211,27 @@ export class ServiceAccountTokens {
     if (signature === undefined || more !== undefined) return undefined;
     const header = parsed(head);
     const claims = parsed(body);
-    if (header === undefined || claims === undefined || ![LEGACY_ISSUER, ...this.keys.issuers].includes(textAt(claims, "iss"))) return undefined;
+    if (
+      header === undefined ||
+      claims === undefined ||
+      ![LEGACY_ISSUER, ...this.keys.issuers].includes(textAt(claims, "iss"))
+    )
+      return undefined;
     const bytes = Buffer.from(`${head}.${body}`);
     const kid = textAt(header, "kid");
     for (const { key, id, algorithm } of this.known) {
       if ((kid !== "" && kid !== id) || algorithm.name !== header["alg"]) continue;
-      if (verify(algorithm.hash, bytes, { key, dsaEncoding: "ieee-p1363" }, Buffer.from(signature, "base64url"))) return claims;
+      if (verify(algorithm.hash, bytes, { key, dsaEncoding: "ieee-p1363" }, Buffer.from(signature, "base64url")))
+        return claims;
     }
     return { failure: "invalid signature" };
   }
 
   private lifetime(asked: number, name: string): number {
     const refuse = (why: string): never => {
-      throw invalid(REQUESTS, name, [{ reason: "FieldValueInvalid", message: `Invalid value: ${asked}: ${why}`, field: "spec.expirationSeconds" }]);
+      throw invalid(REQUESTS, name, [
+        { reason: "FieldValueInvalid", message: `Invalid value: ${asked}: ${why}`, field: "spec.expirationSeconds" },
+      ]);
     };
     if (asked < SHORTEST_S) refuse("may not specify a duration less than 10 minutes");
     if (asked > LONGEST_S) refuse("may not specify a duration larger than 2^32 seconds");
@@ -229,10 +258,15 @@ export class ServiceAccountTokens {
     if (kind !== "Pod") return { [kind.toLowerCase()]: { name, uid } };
     const runsAs = textAt(object, "spec.serviceAccountName");
     if (runsAs !== account.metadata.name)
-      throw badRequest(`cannot bind token for serviceaccount "${account.metadata.name ?? ""}" to pod running with different serviceaccount name.`);
+      throw badRequest(
+        `cannot bind token for serviceaccount "${account.metadata.name ?? ""}" to pod running with different serviceaccount name.`,
+      );
     const node = textAt(object, "spec.nodeName");
     const found = node === "" ? undefined : await this.find("", "nodes", "", node);
-    return { ...(found === undefined ? {} : { node: { name: node, uid: found.metadata.uid ?? "" } }), pod: { name, uid } };
+    return {
+      ...(found === undefined ? {} : { node: { name: node, uid: found.metadata.uid ?? "" } }),
+      pod: { name, uid },
+    };
   }
 }
 
@@ -250,7 +284,12 @@ function parsed(segment: string): JsonMap | undefined {
   }
 }
 
-function serviceAccountUser(namespace: string, name: string, uid: string, extra: Readonly<Record<string, readonly string[]>> = {}): User {
+function serviceAccountUser(
+  namespace: string,
+  name: string,
+  uid: string,
+  extra: Readonly<Record<string, readonly string[]>> = {},
+): User {
   return {
     name: `system:serviceaccount:${namespace}:${name}`,
     uid,
@@ -261,6 +300,7 @@ function serviceAccountUser(namespace: string, name: string, uid: string, extra:
 
 /** @throws ApiError 404 where this server gives out none */
 export function tokensOrNone(tokens: ServiceAccountTokens | undefined): ServiceAccountTokens {
-  if (tokens?.signs !== true) throw new ApiError(404, "NotFound", "the server could not find the requested resource", {});
+  if (tokens?.signs !== true)
+    throw new ApiError(404, "NotFound", "the server could not find the requested resource", {});
   return tokens;
 }

@@ -13,7 +13,8 @@ export function requestIn(object: JsonMap): ReadRequest {
 
 /** "Pending", "Approved,Issued" */
 export function requestState(request: JsonMap): string {
-  const has = (type: string): boolean => listAt(request, "status.conditions").some((one) => textAt(one, "type") === type);
+  const has = (type: string): boolean =>
+    listAt(request, "status.conditions").some((one) => textAt(one, "type") === type);
   const decision = ["Denied", "Approved"].find(has) ?? "Pending";
   return `${decision}${has("Failed") ? ",Failed" : ""}${textAt(request, "status.certificate") === "" ? "" : ",Issued"}`;
 }
@@ -21,13 +22,21 @@ export function requestState(request: JsonMap): string {
 /** The path `approval` changes the conditions and no more; `status` all but what was decided there. */
 export function keepDecisions(object: KubeObject, old: KubeObject, subresource: string, now: string): void {
   const isDecision = ({ type }: JsonMap): boolean => type === "Approved" || type === "Denied";
-  const [sent, kept] = [object, old].map((one) => listAt(one, "status.conditions").filter(isMap)) as [JsonMap[], JsonMap[]];
+  const [sent, kept] = [object, old].map((one) => listAt(one, "status.conditions").filter(isMap)) as [
+    JsonMap[],
+    JsonMap[],
+  ];
   object["spec"] = old["spec"];
   if (subresource === "") return;
-  const conditions = (subresource === "approval" ? sent : [...kept.filter(isDecision), ...sent.filter((one) => !isDecision(one))]).map((one) => ({
+  const conditions = (
+    subresource === "approval" ? sent : [...kept.filter(isDecision), ...sent.filter((one) => !isDecision(one))]
+  ).map((one) => ({
     ...one,
     lastUpdateTime: one["lastUpdateTime"] ?? now,
     lastTransitionTime: one["lastTransitionTime"] ?? now,
   }));
-  object["status"] = { ...((subresource === "approval" ? old : object)["status"] as JsonMap), ...(conditions.length > 0 && { conditions }) };
+  object["status"] = {
+    ...((subresource === "approval" ? old : object)["status"] as JsonMap),
+    ...(conditions.length > 0 && { conditions }),
+  };
 }

@@ -29,11 +29,27 @@ export class StorageMeters {
 
   /** @param sizes of each etcd cluster's database, bytes; undefined where it did not answer */
   text(sizes: readonly (number | undefined)[]): string {
-    const known = sizes.flatMap((size, index) => (size === undefined ? [] : [[`storage_cluster_id="etcd-${index}"`, size] as const]));
+    const known = sizes.flatMap((size, index) =>
+      size === undefined ? [] : [[`storage_cluster_id="etcd-${index}"`, size] as const],
+    );
     return [
-      metricText("apiserver_storage_decode_errors_total", "counter", "[ALPHA] Number of stored object decode errors split by object type", this.decodeErrors),
-      metricText("apiserver_storage_size_bytes", "gauge", "[STABLE] Size of the storage database file physically allocated in bytes.", known),
-      histogramText("etcd_request_duration_seconds", "[ALPHA] Etcd request latency in seconds for each operation and object type.", this.durations),
+      metricText(
+        "apiserver_storage_decode_errors_total",
+        "counter",
+        "[ALPHA] Number of stored object decode errors split by object type",
+        this.decodeErrors,
+      ),
+      metricText(
+        "apiserver_storage_size_bytes",
+        "gauge",
+        "[STABLE] Size of the storage database file physically allocated in bytes.",
+        known,
+      ),
+      histogramText(
+        "etcd_request_duration_seconds",
+        "[ALPHA] Etcd request latency in seconds for each operation and object type.",
+        this.durations,
+      ),
     ].join("");
   }
 }

@@ -31,10 +31,16 @@ export function qosClass(pod: KubeObject): string {
     const found = isMap(container) && isMap(container["resources"]) ? container["resources"][which] : undefined;
     return isMap(found) ? found : {};
   };
-  const sizes = containers.map((container) => ({ limits: amounts(container, "limits"), requests: amounts(container, "requests") }));
-  if (sizes.every(({ limits, requests }) => Object.keys(limits).length === 0 && Object.keys(requests).length === 0)) return "BestEffort";
+  const sizes = containers.map((container) => ({
+    limits: amounts(container, "limits"),
+    requests: amounts(container, "requests"),
+  }));
+  if (sizes.every(({ limits, requests }) => Object.keys(limits).length === 0 && Object.keys(requests).length === 0))
+    return "BestEffort";
   const guaranteed = sizes.every(({ limits, requests }) =>
-    ["cpu", "memory"].every((name) => limits[name] !== undefined && sameJson(limits[name], requests[name] ?? limits[name])),
+    ["cpu", "memory"].every(
+      (name) => limits[name] !== undefined && sameJson(limits[name], requests[name] ?? limits[name]),
+    ),
   );
   return guaranteed ? "Guaranteed" : "Burstable";
 }
@@ -49,7 +55,11 @@ function tolerateSilence(pod: KubeObject): void {
   const tolerations = listAt(spec, "tolerations").filter(isMap);
   for (const key of ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"]) {
     // without a key or an effect, a toleration is one for all
-    if (!tolerations.some((one) => [key, ""].includes(textAt(one, "key")) && ["NoExecute", ""].includes(textAt(one, "effect"))))
+    if (
+      !tolerations.some(
+        (one) => [key, ""].includes(textAt(one, "key")) && ["NoExecute", ""].includes(textAt(one, "effect")),
+      )
+    )
       tolerations.push({ key, operator: "Exists", effect: "NoExecute", tolerationSeconds: EVICTED_AFTER_S });
   }
   spec["tolerations"] = tolerations;
@@ -73,7 +83,11 @@ const pods: Strategy = {
       reason: "SchedulingGated",
       message: "Scheduling is blocked due to non-empty scheduling gates",
     };
-    pod["status"] = { phase: "Pending", qosClass: qosClass(pod), ...(listAt(spec, "schedulingGates").length > 0 && { conditions: [gated] }) };
+    pod["status"] = {
+      phase: "Pending",
+      qosClass: qosClass(pod),
+      ...(listAt(spec, "schedulingGates").length > 0 && { conditions: [gated] }),
+    };
   },
 };
 
@@ -81,18 +95,25 @@ const namespaces: Strategy = {
   create(namespace) {
     part(namespace, "spec")["finalizers"] = ["kubernetes"];
     namespace["status"] = { phase: "Active" };
-    namespace.metadata.labels = { ...namespace.metadata.labels, "kubernetes.io/metadata.name": namespace.metadata.name ?? "" };
+    namespace.metadata.labels = {
+      ...namespace.metadata.labels,
+      "kubernetes.io/metadata.name": namespace.metadata.name ?? "",
+    };
   },
   update(namespace, old) {
     namespace["spec"] = old["spec"];
-    namespace.metadata.labels = { ...namespace.metadata.labels, "kubernetes.io/metadata.name": namespace.metadata.name ?? "" };
+    namespace.metadata.labels = {
+      ...namespace.metadata.labels,
+      "kubernetes.io/metadata.name": namespace.metadata.name ?? "",
+    };
   },
 };
 
 function takeStringData(secret: KubeObject): void {
   if (isMap(secret["stringData"])) {
     const data = part(secret, "data");
-    for (const [key, value] of Object.entries(secret["stringData"])) data[key] = Buffer.from(String(value)).toString("base64");
+    for (const [key, value] of Object.entries(secret["stringData"]))
+      data[key] = Buffer.from(String(value)).toString("base64");
   }
   delete secret["stringData"];
 }
@@ -105,7 +126,15 @@ const services: Strategy = {
     const spec = part(service, "spec");
     const before = isMap(old["spec"]) ? old["spec"] : {};
     if (spec["type"] === "ExternalName") {
-      for (const field of ["clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy", "internalTrafficPolicy", "externalTrafficPolicy"]) delete spec[field];
+      for (const field of [
+        "clusterIP",
+        "clusterIPs",
+        "ipFamilies",
+        "ipFamilyPolicy",
+        "internalTrafficPolicy",
+        "externalTrafficPolicy",
+      ])
+        delete spec[field];
       for (const port of listAt(spec, "ports").filter(isMap)) delete port["nodePort"];
       return;
     }
@@ -140,7 +169,11 @@ export const NOT_READY: JsonMap = { key: "node.kubernetes.io/not-ready", effect:
 const nodes: Strategy = {
   create(node) {
     const taints = listAt(node, "spec.taints");
-    if (!taints.some((taint) => isMap(taint) && taint["key"] === NOT_READY["key"] && taint["effect"] === NOT_READY["effect"]))
+    if (
+      !taints.some(
+        (taint) => isMap(taint) && taint["key"] === NOT_READY["key"] && taint["effect"] === NOT_READY["effect"],
+      )
+    )
       part(node, "spec")["taints"] = [...taints, { ...NOT_READY }];
   },
 };
@@ -158,7 +191,10 @@ const daemonsets: Strategy = {
   update(set, old) {
     const changed = !sameJson(part(set, "spec")["template"], part(old, "spec")["template"]);
     const before = Number(old.metadata.annotations?.[TEMPLATE_GENERATION] ?? 1);
-    set.metadata.annotations = { ...set.metadata.annotations, [TEMPLATE_GENERATION]: String(before + (changed ? 1 : 0)) };
+    set.metadata.annotations = {
+      ...set.metadata.annotations,
+      [TEMPLATE_GENERATION]: String(before + (changed ? 1 : 0)),
+    };
   },
 };
 
@@ -187,7 +223,8 @@ function protect(object: KubeObject, finalizer: string): void {
 function nameSourceTwice(claim: KubeObject): void {
   const spec = part(claim, "spec");
   const source = spec["dataSource"] ?? spec["dataSourceRef"];
-  if (source !== undefined && textAt(source, "namespace") === "") for (const field of ["dataSource", "dataSourceRef"]) spec[field] ??= structuredClone(source);
+  if (source !== undefined && textAt(source, "namespace") === "")
+    for (const field of ["dataSource", "dataSourceRef"]) spec[field] ??= structuredClone(source);
 }
 
 const STRATEGIES: Readonly<Record<string, Strategy>> = {
@@ -212,8 +249,15 @@ const STRATEGIES: Readonly<Record<string, Strategy>> = {
   },
   "apiservices.apiregistration.k8s.io": {
     create(service) {
-      const local = { type: "Available", status: "True", reason: "Local", message: "Local APIServices are always available" };
-      service["status"] = isMap(part(service, "spec")["service"]) ? {} : { conditions: [{ ...local, lastTransitionTime: service.metadata.creationTimestamp }] };
+      const local = {
+        type: "Available",
+        status: "True",
+        reason: "Local",
+        message: "Local APIServices are always available",
+      };
+      service["status"] = isMap(part(service, "spec")["service"])
+        ? {}
+        : { conditions: [{ ...local, lastTransitionTime: service.metadata.creationTimestamp }] };
     },
   },
   "daemonsets.apps": daemonsets,
@@ -223,14 +267,25 @@ const STRATEGIES: Readonly<Record<string, Strategy>> = {
 };
 
 /** Metadata that act: replica sets take over a deployment's annotations, and a slice's labels say whose it is. */
-const ALSO_COUNTED: Readonly<Record<string, "annotations" | "labels">> = { "deployments.apps": "annotations", "endpointslices.discovery.k8s.io": "labels" };
+const ALSO_COUNTED: Readonly<Record<string, "annotations" | "labels">> = {
+  "deployments.apps": "annotations",
+  "endpointslices.discovery.k8s.io": "labels",
+};
 
 /** Kinds whose metadata.generation counts changes of the spec. */
 function isCounted(type: ServedType): boolean {
   return (
     type.custom ||
     ["replicationcontrollers", "endpointslices"].includes(type.plural) ||
-    ["apps", "batch", "networking.k8s.io", "policy", "scheduling.k8s.io", "admissionregistration.k8s.io", "apiextensions.k8s.io"].includes(type.group)
+    [
+      "apps",
+      "batch",
+      "networking.k8s.io",
+      "policy",
+      "scheduling.k8s.io",
+      "admissionregistration.k8s.io",
+      "apiextensions.k8s.io",
+    ].includes(type.group)
   );
 }
 
@@ -275,13 +330,15 @@ export function keepOtherParts(type: ServedType, object: KubeObject, old: KubeOb
     };
     if (resourceVersion !== undefined) metadata.resourceVersion = resourceVersion;
     object.metadata = metadata;
-    for (const field of Object.keys(object)) if (!["apiVersion", "kind", "metadata", "status"].includes(field)) delete object[field];
+    for (const field of Object.keys(object))
+      if (!["apiVersion", "kind", "metadata", "status"].includes(field)) delete object[field];
     for (const [field, value] of Object.entries(content(old))) object[field] = value;
     return;
   }
   if (subresource === "ephemeralcontainers") {
     const wanted = listAt(object, "spec.ephemeralContainers");
-    for (const field of Object.keys(object)) if (!["apiVersion", "kind", "metadata"].includes(field)) delete object[field];
+    for (const field of Object.keys(object))
+      if (!["apiVersion", "kind", "metadata"].includes(field)) delete object[field];
     for (const [field, value] of Object.entries(old)) if (field !== "metadata") object[field] = structuredClone(value);
     part(object, "spec")["ephemeralContainers"] = wanted;
     return;
@@ -299,6 +356,8 @@ export function keepOtherParts(type: ServedType, object: KubeObject, old: KubeOb
 export function beforeUpdate(type: ServedType, object: KubeObject, old: KubeObject): void {
   STRATEGIES[typeName(type)]?.update?.(object, old);
   const also = ALSO_COUNTED[typeName(type)];
-  const changed = !sameJson(content(object), content(old)) || (also !== undefined && !sameJson(object.metadata[also] ?? {}, old.metadata[also] ?? {}));
+  const changed =
+    !sameJson(content(object), content(old)) ||
+    (also !== undefined && !sameJson(object.metadata[also] ?? {}, old.metadata[also] ?? {}));
   if (isCounted(type) && changed) object.metadata.generation = (old.metadata.generation ?? 0) + 1;
 }

@@ -50,10 +50,21 @@ export class Subresources {
       case "ephemeralcontainers":
         if (info.verb === "get") await answers.object(call, type, 200, await reads.get(namespace, name));
         else if (info.verb === "patch") await this.options.patch(call, resource);
-        else await answers.object(call, type, 200, await writes.update(namespace, name, known.name, await objectOf(call, kinds, type), writeContext(call)));
+        else
+          await answers.object(
+            call,
+            type,
+            200,
+            await writes.update(namespace, name, known.name, await objectOf(call, kinds, type), writeContext(call)),
+          );
         return;
       case "finalize":
-        await answers.object(call, type, 200, await writes.update(namespace, name, "finalize", await objectOf(call, kinds, type), writeContext(call)));
+        await answers.object(
+          call,
+          type,
+          200,
+          await writes.update(namespace, name, "finalize", await objectOf(call, kinds, type), writeContext(call)),
+        );
         return;
       case "scale":
         await answers.plain(call, 200, await this.scale(call, resource));
@@ -63,26 +74,38 @@ export class Subresources {
         return;
       case "binding": {
         const binding = await objectOf(call, kinds, known);
-        if (textAt(binding, "metadata.name") !== name) throw badRequest("name in URL does not match name in Binding object");
+        if (textAt(binding, "metadata.name") !== name)
+          throw badRequest("name in URL does not match name in Binding object");
         await bind(writes, namespace, binding, writeContext(call), this.options.now());
         await answers.plain(call, 201, DONE);
         return;
       }
       case "eviction": {
         const body = await objectOf(call, kinds, known);
-        if (textAt(body, "metadata.name") !== name) throw badRequest("name in URL does not match name in Eviction object");
+        if (textAt(body, "metadata.name") !== name)
+          throw badRequest("name in URL does not match name in Eviction object");
         const how = deleteOptions(isMap(body["deleteOptions"]) ? body["deleteOptions"] : undefined, query);
         await evict(this.options.api, namespace, name, how, writeContext(call), this.options.now());
         await answers.plain(call, 201, DONE);
         return;
       }
       case "token":
-        await answers.plain(call, 201, await tokensOrNone(this.options.accounts).issue(await reads.get(namespace, name), await objectOf(call, kinds, known)));
+        await answers.plain(
+          call,
+          201,
+          await tokensOrNone(this.options.accounts).issue(
+            await reads.get(namespace, name),
+            await objectOf(call, kinds, known),
+          ),
+        );
         return;
       case "proxy": {
         // the path as it was sent, behind /api/v1/nodes/NAME/proxy/
         const below = info.path.split("/").slice(6).join("/");
-        await this.options.kubelets.pass(this.options.kubelets.placeOn(await reads.get("", name), below, query), response);
+        await this.options.kubelets.pass(
+          this.options.kubelets.placeOn(await reads.get("", name), below, query),
+          response,
+        );
         return;
       }
       case "exec":
@@ -112,7 +135,11 @@ export class Subresources {
     const known = resource.type.subresources.find(({ name }) => name === info.subresource && STREAMS.includes(name));
     if (known === undefined) throw noSuchResource();
     if (!known.verbs.includes(info.verb)) throw methodNotAllowed();
-    await this.options.kubelets.join(await this.place(call, await resource.reads.get(info.namespace, info.name)), request, head);
+    await this.options.kubelets.join(
+      await this.place(call, await resource.reads.get(info.namespace, info.name)),
+      request,
+      head,
+    );
   }
 
   private async log(call: Call, pod: KubeObject): Promise<void> {
@@ -145,7 +172,10 @@ export class Subresources {
     const isList = kind === "application/json-patch+json";
     const change = (current: KubeObject): KubeObject => {
       const scale = jsonValue(jsonText(scaleOf(current)));
-      return scaled(current, (isList ? kinds.jsonPatch(scale, patch as unknown[]) : kinds.jsonMerge(scale, patch)) as JsonMap);
+      return scaled(
+        current,
+        (isList ? kinds.jsonPatch(scale, patch as unknown[]) : kinds.jsonMerge(scale, patch)) as JsonMap,
+      );
     };
     return scaleOf(await writes.change(namespace, name, "scale", context, change));
   }

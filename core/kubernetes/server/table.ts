@@ -21,7 +21,13 @@ function columnsOf(type: ServedType): readonly Column[] {
   );
 }
 
-export function tableOf(type: ServedType, objects: readonly KubeObject[], metadata: JsonMap, form: TableForm, now: number): JsonMap {
+export function tableOf(
+  type: ServedType,
+  objects: readonly KubeObject[],
+  metadata: JsonMap,
+  form: TableForm,
+  now: number,
+): JsonMap {
   const columns = columnsOf(type);
   return {
     kind: "Table",
@@ -38,7 +44,12 @@ export function tableOf(type: ServedType, objects: readonly KubeObject[], metada
       cells: columns.map((column) => column.cell(type.form?.toStored(object) ?? object, now)),
       ...(form.include === "None"
         ? { object: null }
-        : { object: form.include === "Object" ? object : { kind: "PartialObjectMetadata", apiVersion: form.apiVersion, metadata: object.metadata } }),
+        : {
+            object:
+              form.include === "Object"
+                ? object
+                : { kind: "PartialObjectMetadata", apiVersion: form.apiVersion, metadata: object.metadata },
+          }),
     })),
   };
 }

@@ -23,14 +23,19 @@ export interface ActStart {
 }
 
 /** What all requests of a controller have in common. */
-export function controllerAct(agent: string, verb: string): Pick<ActStart, "from" | "verb" | "subresource" | "uri" | "agent" | "command" | "session"> {
+export function controllerAct(
+  agent: string,
+  verb: string,
+): Pick<ActStart, "from" | "verb" | "subresource" | "uri" | "agent" | "command" | "session"> {
   return { from: "controller", verb, subresource: "", uri: "", agent, command: "", session: "" };
 }
 
 /** The controller behind a User-Agent, by the name that it has in events; undefined: it is no part of the cluster. */
 export function controllerBehind(agent: string): string | undefined {
   const [, program] = /^(kube-controller-manager|kube-scheduler|kubelet)\//.exec(agent) ?? [];
-  return program === "kube-scheduler" ? "default-scheduler" : program && (/:kube-system:([\w-]+)$/.exec(agent)?.[1] ?? program);
+  return program === "kube-scheduler"
+    ? "default-scheduler"
+    : program && (/:kube-system:([\w-]+)$/.exec(agent)?.[1] ?? program);
 }
 
 export class Act {
@@ -76,7 +81,9 @@ export class Act {
   }
 
   /** The object that was answered; what was created had no name before. */
-  about(metadata: { readonly name?: string; readonly namespace?: string; readonly resourceVersion?: string } | undefined): void {
+  about(
+    metadata: { readonly name?: string; readonly namespace?: string; readonly resourceVersion?: string } | undefined,
+  ): void {
     if (this.name === "") this.name = metadata?.name ?? "";
     if (this.namespace === "") this.namespace = metadata?.namespace ?? "";
     this.resourceVersion = metadata?.resourceVersion ?? "";
@@ -124,7 +131,8 @@ export class Act {
       reason,
       message,
       // a consistent list asks etcd for its revision only
-      source: this.cached && (operations.length === 0 || verb === "list") ? "cache" : operations.length > 0 ? "etcd" : "own",
+      source:
+        this.cached && (operations.length === 0 || verb === "list") ? "cache" : operations.length > 0 ? "etcd" : "own",
       resourceVersion,
       items,
       owners,

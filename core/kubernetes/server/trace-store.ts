@@ -58,7 +58,9 @@ export class TraceStore implements KeyValueStore {
         const at = this.trace.now();
         // a watch that catches up tells of the past
         answered(this.trace, Math.max(this.trace.sight.revision, events.at(-1)?.revision ?? 0), at);
-        if (this.trace.on) for (const { key, revision, type, created } of events) this.trace.add({ kind: "heard", at, key, revision, type, created });
+        if (this.trace.on)
+          for (const { key, revision, type, created } of events)
+            this.trace.add({ kind: "heard", at, key, revision, type, created });
         listener.events(events);
       },
       progress: (revision) => {
@@ -76,10 +78,20 @@ export class TraceStore implements KeyValueStore {
 
 /** The client's grants of leases with the same eye on them: most objects that live for a while share a lease, and ask for none. */
 export function tracedGrants(client: Pick<Client, "leaseGrant">, trace: StoreTrace): Pick<Client, "leaseGrant"> {
-  return { leaseGrant: (request, options) => note(trace, "lease", "", 0, client.leaseGrant(request, options), () => ({ revision: 0, found: 0, keys: 0 })) };
+  return {
+    leaseGrant: (request, options) =>
+      note(trace, "lease", "", 0, client.leaseGrant(request, options), () => ({ revision: 0, found: 0, keys: 0 })),
+  };
 }
 
-async function note<T>(trace: StoreTrace, op: EtcdOperation["op"], key: string, asked: number, call: Promise<T>, read: (answer: T) => Found): Promise<T> {
+async function note<T>(
+  trace: StoreTrace,
+  op: EtcdOperation["op"],
+  key: string,
+  asked: number,
+  call: Promise<T>,
+  read: (answer: T) => Found,
+): Promise<T> {
   const at = trace.now();
   // the request that makes the call, also when its answer comes after somebody stopped looking
   const act = trace.current;
@@ -99,7 +111,18 @@ async function note<T>(trace: StoreTrace, op: EtcdOperation["op"], key: string, 
     if (code === "unavailable") Object.assign(trace.sight, { failure: message, failedAt: now });
     // a store that answers reads and refuses writes has an alarm or no quorum
     if (writes && (code === "unavailable" || code === "other")) trace.sight.refused = message;
-    act?.did({ op, key, asked, revision: 0, found: 0, keys: 0, at, ms: now - at, outcome: code === "other" ? "refused" : code, error: message });
+    act?.did({
+      op,
+      key,
+      asked,
+      revision: 0,
+      found: 0,
+      keys: 0,
+      at,
+      ms: now - at,
+      outcome: code === "other" ? "refused" : code,
+      error: message,
+    });
     throw error;
   }
 }

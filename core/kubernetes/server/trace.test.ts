@@ -15,7 +15,13 @@ import { TraceStore } from "./trace-store.ts";
 import type { WriteContext } from "./writes.ts";
 
 const context: WriteContext = { manager: "test", dryRun: false, fieldValidation: "Strict", warn: () => undefined };
-const about = { ...controllerAct("deployment-controller", "update"), group: "", resource: "configmaps", namespace: "default", name: "a" };
+const about = {
+  ...controllerAct("deployment-controller", "update"),
+  group: "",
+  resource: "configmaps",
+  namespace: "default",
+  name: "a",
+};
 
 /** Time that goes on only when it is told to. */
 class StillClock implements Clock {
@@ -79,11 +85,15 @@ afterEach(() => api.close());
 
 function records<K extends ApiserverRecord["kind"]>(kind: K): Extract<ApiserverRecord, { kind: K }>[] {
   clock.go(50);
-  return sent.flatMap((batch) => batch.records).filter((record): record is Extract<ApiserverRecord, { kind: K }> => record.kind === kind);
+  return sent
+    .flatMap((batch) => batch.records)
+    .filter((record): record is Extract<ApiserverRecord, { kind: K }> => record.kind === kind);
 }
 
 const create = (name = "a"): Promise<unknown> =>
-  trace.during({ ...about, verb: "create", name }, () => maps.writes.create("default", { metadata: { name } }, context));
+  trace.during({ ...about, verb: "create", name }, () =>
+    maps.writes.create("default", { metadata: { name } }, context),
+  );
 const only = (): RequestFact => {
   const all = records("request");
   expect(all).toHaveLength(1);
@@ -135,7 +145,10 @@ describe("what an API server tells", () => {
     await create();
     trace.start();
     await expect(create()).rejects.toThrow("already exists");
-    expect(only()).toMatchObject({ reason: "AlreadyExists", message: expect.stringContaining("already exists") as string });
+    expect(only()).toMatchObject({
+      reason: "AlreadyExists",
+      message: expect.stringContaining("already exists") as string,
+    });
     expect(only().operations.at(-1)).toMatchObject({ op: "put", asked: 0, outcome: "conflict" });
   });
 
@@ -144,7 +157,10 @@ describe("what an API server tells", () => {
     trace.start();
     await trace.during({ ...about, verb: "get" }, () => maps.reads.get("default", "a", "0"));
     await trace.during({ ...about, verb: "get" }, () => maps.reads.get("default", "a"));
-    await trace.during({ ...about, verb: "list" }, async () => (await maps.reads.list("default", EVERYTHING)).items[0]!);
+    await trace.during(
+      { ...about, verb: "list" },
+      async () => (await maps.reads.list("default", EVERYTHING)).items[0]!,
+    );
     expect(records("request").map(({ source, operations }) => [source, operations.length])).toEqual([
       ["cache", 0],
       ["etcd", 1],
@@ -166,7 +182,11 @@ describe("what an API server tells", () => {
     trace.start();
     store.failure = new StoreError("unavailable", "etcdserver: request timed out");
     await expect(create()).rejects.toThrow("request timed out");
-    expect(only().operations[0]).toMatchObject({ outcome: "unavailable", error: "etcdserver: request timed out", revision: 0 });
+    expect(only().operations[0]).toMatchObject({
+      outcome: "unavailable",
+      error: "etcdserver: request timed out",
+      revision: 0,
+    });
     clock.go(1000);
     expect(records("caches").at(-1)!.etcd.failure).toBe("etcdserver: request timed out");
     store.failure = undefined;
@@ -179,8 +199,17 @@ describe("what an API server tells", () => {
     await create("first");
     trace.start();
     const { caches } = records("caches").at(-1)!;
-    expect(caches.map(({ resource }) => resource).sort()).toEqual(["apiservices", "configmaps", "customresourcedefinitions", "namespaces"]);
-    expect(caches.find(({ resource }) => resource === "configmaps")).toMatchObject({ revision: store.revision, objects: 1, state: "watching" });
+    expect(caches.map(({ resource }) => resource).sort()).toEqual([
+      "apiservices",
+      "configmaps",
+      "customresourcedefinitions",
+      "namespaces",
+    ]);
+    expect(caches.find(({ resource }) => resource === "configmaps")).toMatchObject({
+      revision: store.revision,
+      objects: 1,
+      state: "watching",
+    });
     const before = records("caches").length;
     clock.go(3000);
     expect(records("caches")).toHaveLength(before);
@@ -191,7 +220,9 @@ describe("what an API server tells", () => {
         .at(-1)!
         .caches.find(({ resource }) => resource === "configmaps"),
     ).toMatchObject({ revision: store.revision, objects: 2 });
-    expect(records("heard")).toMatchObject([{ key: "/registry/configmaps/default/a", revision: store.revision, type: "put", created: true }]);
+    expect(records("heard")).toMatchObject([
+      { key: "/registry/configmaps/default/a", revision: store.revision, type: "put", created: true },
+    ]);
   });
 
   it("tells what was sent on a watch, from the moment on when it tells news", () => {
@@ -204,7 +235,12 @@ describe("what an API server tells", () => {
     stream.end("its time was over");
     stream.sent("MODIFIED", 13);
     expect(records("told")).toMatchObject([{ stream: 1, revision: 9, type: "MODIFIED" }]);
-    expect(records("stream").at(-1)).toMatchObject({ events: 2, bookmarks: 1, revision: 12, ended: "its time was over" });
+    expect(records("stream").at(-1)).toMatchObject({
+      events: 2,
+      bookmarks: 1,
+      revision: 12,
+      ended: "its time was over",
+    });
   });
 
   it("drops and counts what does not fit while the lab is slow", async () => {
@@ -222,7 +258,9 @@ describe("what an API server tells", () => {
 
   it("takes an answer that was overtaken for no way back in time, and one to a later question for one", async () => {
     const answers: ((revision: number) => void)[] = [];
-    const slow = Object.assign(new MemoryStore(), { get: () => new Promise((give) => answers.push((revision) => give({ found: undefined, revision }))) });
+    const slow = Object.assign(new MemoryStore(), {
+      get: () => new Promise((give) => answers.push((revision) => give({ found: undefined, revision }))),
+    });
     const traced = new TraceStore(slow as MemoryStore, trace);
     const ask = (): Promise<unknown> => traced.get("k");
     const [first, second] = [ask(), ask()];
@@ -244,7 +282,18 @@ describe("what an API server tells", () => {
     trace.start();
     const act = trace.begin(about)!;
     for (let count = 0; count < 100; count++)
-      act.did({ op: "get", key: "k", asked: 0, revision: 1, found: 0, keys: 0, at: 0, ms: 0, outcome: "done", error: "" });
+      act.did({
+        op: "get",
+        key: "k",
+        asked: 0,
+        revision: 1,
+        found: 0,
+        keys: 0,
+        at: 0,
+        ms: 0,
+        outcome: "done",
+        error: "",
+      });
     act.end(200);
     expect(only()).toMatchObject({ moreOperations: 36 });
     expect(only().operations).toHaveLength(64);

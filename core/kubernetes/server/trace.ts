@@ -24,7 +24,15 @@ export interface TraceTarget {
 
 export class Trace {
   /** etcd as the last calls found it: kept always, because it costs nothing */
-  readonly sight = { revision: 0, answeredAt: 0, highest: 0, forgotten: 0, failure: "", failedAt: 0, refused: "" } satisfies EtcdSight;
+  readonly sight = {
+    revision: 0,
+    answeredAt: 0,
+    highest: 0,
+    forgotten: 0,
+    failure: "",
+    failedAt: 0,
+    refused: "",
+  } satisfies EtcdSight;
   /** of all caches there are now */
   caches: () => readonly CacheFact[] = () => [];
   private readonly context = new AsyncLocalStorage<Act>();

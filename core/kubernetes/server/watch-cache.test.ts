@@ -18,10 +18,13 @@ async function startServer(watchCache = true): Promise<Api> {
   return started;
 }
 
-const create = (name: string): Promise<unknown> => api.named("", "configmaps")!.writes.create("default", { metadata: { name } }, TESTER);
+const create = (name: string): Promise<unknown> =>
+  api.named("", "configmaps")!.writes.create("default", { metadata: { name } }, TESTER);
 /** As kubectl lists. */
 const listed = async (server = api): Promise<unknown[]> =>
-  (await server.named("", "configmaps")!.reads.list("default", { ...EVERYTHING, limit: 500 })).items.map(({ metadata }) => metadata.name);
+  (await server.named("", "configmaps")!.reads.list("default", { ...EVERYTHING, limit: 500 })).items.map(
+    ({ metadata }) => metadata.name,
+  );
 
 beforeEach(async () => {
   store = new MemoryStore();
@@ -41,7 +44,9 @@ describe("a list after a restore, of a resource that nobody listed before", () =
   it("is stale without a revision bump, while a get by name is correct", async () => {
     await restore(0);
     expect(await listed()).toEqual(["ghost", "kept"]);
-    await expect(api.named("", "configmaps")!.reads.get("default", "ghost")).rejects.toThrow('configmaps "ghost" not found');
+    await expect(api.named("", "configmaps")!.reads.get("default", "ghost")).rejects.toThrow(
+      'configmaps "ghost" not found',
+    );
   });
 
   it("stays wrong when etcd has passed the cache's revision", async () => {

@@ -72,7 +72,8 @@ export class WatchCache {
   /** Waits until the cache is filled and not older than `revision`. @throws ApiError 504 */
   async upTo(revision: number): Promise<number> {
     if (!this.ready) await this.within(this.filled);
-    if (this.revision < revision && !(await this.waitFor(revision, false))) throw tooLargeResourceVersion(revision, this.revision);
+    if (this.revision < revision && !(await this.waitFor(revision, false)))
+      throw tooLargeResourceVersion(revision, this.revision);
     return this.revision;
   }
 
@@ -91,7 +92,11 @@ export class WatchCache {
 
   private waitFor(revision: number, canFallBack: boolean): Promise<boolean> {
     return new Promise((resolve) => {
-      const waiter: Waiter = { revision, canFallBack, done: (reached) => (timer.cancel(), this.waiters.delete(waiter), resolve(reached)) };
+      const waiter: Waiter = {
+        revision,
+        canFallBack,
+        done: (reached) => (timer.cancel(), this.waiters.delete(waiter), resolve(reached)),
+      };
       const timer = this.clock.after(FRESH_MS, () => waiter.done(false));
       this.waiters.add(waiter);
       this.ask();
@@ -150,7 +155,9 @@ export class WatchCache {
   private async within(work: Promise<void>): Promise<void> {
     let timer: Timer | undefined;
     const late = new Promise<never>((_, reject) => {
-      timer = this.clock.after(10_000, () => reject(new ApiError(429, "TooManyRequests", "storage is (re)initializing", { retryAfterSeconds: 1 })));
+      timer = this.clock.after(10_000, () =>
+        reject(new ApiError(429, "TooManyRequests", "storage is (re)initializing", { retryAfterSeconds: 1 })),
+      );
     });
     try {
       await Promise.race([work, late]);
@@ -170,7 +177,8 @@ export class WatchCache {
         this.failure = reasonOf(error);
         this.wake();
         // an etcd that is down is reported once, an object that cannot be read at every attempt
-        if (this.failures === 0 || !(error.cause instanceof StoreError)) this.report(`failed to list ${goType(this.store.type)}: ${this.failure}`);
+        if (this.failures === 0 || !(error.cause instanceof StoreError))
+          this.report(`failed to list ${goType(this.store.type)}: ${this.failure}`);
         const pause = RELIST_MS[Math.min(this.failures++, RELIST_MS.length - 1)]!;
         await new Promise<void>((resolve) => (this.timer = this.clock.after(pause, resolve)));
       }
@@ -182,7 +190,8 @@ export class WatchCache {
     let page = await this.store.list("", LIST_PAGE, 0);
     const { revision } = page;
     for (;;) {
-      for (const object of page.items) found.set(this.store.keyOf(object.metadata.namespace ?? "", object.metadata.name ?? ""), object);
+      for (const object of page.items)
+        found.set(this.store.keyOf(object.metadata.namespace ?? "", object.metadata.name ?? ""), object);
       if (page.last === undefined) break;
       page = await this.store.list("", LIST_PAGE, revision, { revision, start: `${page.last}\0` });
     }
@@ -262,5 +271,7 @@ function reasonOf({ cause, message }: ApiError): string {
 
 /** As a reflector names what it lists: "*core.Secret". */
 function goType(type: ServedType): string {
-  return type.custom ? `${groupVersion(type)}, Kind=${type.kind}` : `*${type.group.split(".")[0] || "core"}.${type.kind}`;
+  return type.custom
+    ? `${groupVersion(type)}, Kind=${type.kind}`
+    : `*${type.group.split(".")[0] || "core"}.${type.kind}`;
 }

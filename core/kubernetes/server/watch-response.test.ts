@@ -11,11 +11,14 @@ import { answerWatch } from "./watch-response.ts";
 const MEGABYTE = "x".repeat(1_000_000);
 
 /** A watch of config maps whose client has read nothing yet. @param before so many large ones are there when it begins */
-async function watching(before: number): Promise<{ served: ServerResponse; answer: IncomingMessage; add: (name: string, text: string) => Promise<unknown> }> {
+async function watching(
+  before: number,
+): Promise<{ served: ServerResponse; answer: IncomingMessage; add: (name: string, text: string) => Promise<unknown> }> {
   const api = memoryApi(nodeClock);
   await api.named("", "namespaces")!.writes.create("", { metadata: { name: "default" } }, TESTER);
   const resource = api.named("", "configmaps")!;
-  const add = (name: string, text: string): Promise<unknown> => resource.writes.create("default", { metadata: { name }, data: { text } }, TESTER);
+  const add = (name: string, text: string): Promise<unknown> =>
+    resource.writes.create("default", { metadata: { name }, data: { text } }, TESTER);
   for (let at = 0; at < before; at++) await add(`old-${at}`, MEGABYTE);
   const server = createServer().listen(0, "127.0.0.1");
   onTestFinished(() => {
@@ -25,7 +28,17 @@ async function watching(before: number): Promise<{ served: ServerResponse; answe
   await once(server, "listening");
   const asked = get({ host: "127.0.0.1", port: (server.address() as AddressInfo).port });
   const [, served] = (await once(server, "request")) as [unknown, ServerResponse];
-  const start = { from: "http", group: "", resource: "configmaps", namespace: "", user: "", agent: "", command: "", session: "", asked: "" } as const;
+  const start = {
+    from: "http",
+    group: "",
+    resource: "configmaps",
+    namespace: "",
+    user: "",
+    agent: "",
+    command: "",
+    session: "",
+    asked: "",
+  } as const;
   const unheard = (): void => undefined;
   void answerWatch(served, {
     resource,

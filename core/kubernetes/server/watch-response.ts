@@ -30,7 +30,10 @@ export interface WatchAnswer {
 }
 
 /** Resolves when the watch is over. @throws ApiError before anything was sent */
-export async function answerWatch(response: ServerResponse, { resource, namespace, options, form, clock, draw, stream }: WatchAnswer): Promise<void> {
+export async function answerWatch(
+  response: ServerResponse,
+  { resource, namespace, options, form, clock, draw, stream }: WatchAnswer,
+): Promise<void> {
   let over = false;
   let newsBytes = 0;
   const waiting: (Buffer | string)[] = [];

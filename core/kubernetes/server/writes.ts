@@ -73,7 +73,11 @@ export class Writes {
       try {
         return await this.createOnce(namespace, body, context);
       } catch (error) {
-        const taken = error instanceof ApiError && error.reason === "AlreadyExists" && textAt(body, "metadata.name") === "" && attempt < CREATE_TRIES;
+        const taken =
+          error instanceof ApiError &&
+          error.reason === "AlreadyExists" &&
+          textAt(body, "metadata.name") === "" &&
+          attempt < CREATE_TRIES;
         if (!taken) throw error;
       }
     }
@@ -88,8 +92,15 @@ export class Writes {
     if ((metadata.name ?? "") === "" && (metadata.generateName ?? "") !== "")
       metadata.name = `${metadata.generateName!.slice(0, NAMES_MAX - 5)}${this.around.newSuffix()}`;
     if ((metadata.name ?? "") === "")
-      throw invalid(this.type, "", [{ reason: "FieldValueRequired", message: "Required value: name or generateName is required", field: "metadata.name" }]);
-    for (const field of ["deletionTimestamp", "deletionGracePeriodSeconds", "selfLink", "managedFields"] as const) delete metadata[field];
+      throw invalid(this.type, "", [
+        {
+          reason: "FieldValueRequired",
+          message: "Required value: name or generateName is required",
+          field: "metadata.name",
+        },
+      ]);
+    for (const field of ["deletionTimestamp", "deletionGracePeriodSeconds", "selfLink", "managedFields"] as const)
+      delete metadata[field];
     metadata.uid = this.around.newUid();
     metadata.creationTimestamp = this.around.now();
     // who creates an object owns what he said and its defaults, not what the server adds
@@ -108,12 +119,21 @@ export class Writes {
     await this.around.admission.validate(write);
     if (!context.dryRun) return this.store.create(object);
     if ((await this.store.get(metadata.namespace ?? "", metadata.name!)) !== undefined)
-      throw new ApiError(409, "AlreadyExists", `${typeName(this.type)} "${metadata.name!}" already exists`, { name: metadata.name!, kind: this.type.plural });
+      throw new ApiError(409, "AlreadyExists", `${typeName(this.type)} "${metadata.name!}" already exists`, {
+        name: metadata.name!,
+        kind: this.type.plural,
+      });
     return this.store.tried(object);
   }
 
   /** @param subresource "", "status", "finalize". @throws ApiError */
-  async update(namespace: string, name: string, subresource: string, body: JsonMap, context: WriteContext): Promise<KubeObject> {
+  async update(
+    namespace: string,
+    name: string,
+    subresource: string,
+    body: JsonMap,
+    context: WriteContext,
+  ): Promise<KubeObject> {
     const object = this.read(structuredClone(body), context);
     this.place(object, namespace);
     checkName(object, name);
@@ -139,7 +159,11 @@ export class Writes {
       const { uid } = changed.metadata;
       if (uid !== undefined && uid !== current.metadata.uid)
         throw invalid(this.type, name, [
-          { reason: "FieldValueInvalid", message: `Invalid value: ${JSON.stringify(uid)}: field is immutable`, field: "metadata.uid" },
+          {
+            reason: "FieldValueInvalid",
+            message: `Invalid value: ${JSON.stringify(uid)}: field is immutable`,
+            field: "metadata.uid",
+          },
         ]);
       return changed;
     });
@@ -147,25 +171,40 @@ export class Writes {
   }
 
   /** Any change of the server's own, such as a new scale; "scale" changes the object too, "binding" may give a pod its node. */
-  async change(namespace: string, name: string, subresource: string, context: WriteContext, make: Modify): Promise<KubeObject> {
+  async change(
+    namespace: string,
+    name: string,
+    subresource: string,
+    context: WriteContext,
+    make: Modify,
+  ): Promise<KubeObject> {
     for (;;) {
       const current = await this.store.get(namespace, name);
       if (current === undefined) throw notFound(this.type, name);
       const next = this.next(current, make, subresource, context);
       const write: Write = { operation: "UPDATE", type: this.type, subresource, object: next, old: current, context };
-      const written = await this.admitChange(namespace, name, write, current).finally(() => this.around.admission.ended(write));
+      const written = await this.admitChange(namespace, name, write, current).finally(() =>
+        this.around.admission.ended(write),
+      );
       if (written !== undefined) return written;
     }
   }
 
   /** @returns undefined where another writer was faster */
-  private async admitChange(namespace: string, name: string, write: Write, current: KubeObject): Promise<KubeObject | undefined> {
+  private async admitChange(
+    namespace: string,
+    name: string,
+    write: Write,
+    current: KubeObject,
+  ): Promise<KubeObject | undefined> {
     const { object: next, subresource, context } = write;
     await this.around.admission.mutate(write);
     this.judge(next, [
       ...this.newlyWrong(next, current),
       // these change a pod as nobody else may, and nothing else of it
-      ...(subresource === "binding" || subresource === "ephemeralcontainers" ? [] : this.around.kinds.validateUpdate(next, this.withDefaults(current))),
+      ...(subresource === "binding" || subresource === "ephemeralcontainers"
+        ? []
+        : this.around.kinds.validateUpdate(next, this.withDefaults(current))),
     ]);
     this.advise(write);
     await this.around.admission.validate(write);
@@ -197,7 +236,8 @@ export class Writes {
     const errors = kinds.validate(next, this.type.schema);
     if (errors.length === 0 || this.type.custom) return errors;
     // what is wrong may move within its list; each old error excuses one
-    const placeless = (error: FieldError): string => kinds.fieldErrorText({ ...error, field: error.field.replace(/\[\d+\]/g, "[]") });
+    const placeless = (error: FieldError): string =>
+      kinds.fieldErrorText({ ...error, field: error.field.replace(/\[\d+\]/g, "[]") });
     const known = kinds.validate(current, this.type.schema).map(placeless);
     return errors.filter((error) => {
       const at = known.indexOf(placeless(error));
@@ -207,7 +247,13 @@ export class Writes {
   }
 
   /** @returns undefined where another writer was faster: everything is made again from what it left */
-  private async writeAt(namespace: string, name: string, revision: string | undefined, next: KubeObject, current: KubeObject): Promise<KubeObject | undefined> {
+  private async writeAt(
+    namespace: string,
+    name: string,
+    revision: string | undefined,
+    next: KubeObject,
+    current: KubeObject,
+  ): Promise<KubeObject | undefined> {
     let overtaken = false;
     const written = await this.store.update(
       namespace,
@@ -260,28 +306,51 @@ export class Writes {
     applied.metadata.name = name;
     if (this.type.namespaced) applied.metadata.namespace = namespace;
     const merged = (live: KubeObject | undefined): KubeObject => {
-      const { object, conflicts: found } = this.around.kinds.serverSideApply(live, structuredClone(applied), context.manager, force, this.around.now(), {
-        ...(this.type.schema === undefined ? {} : { schema: this.type.schema }),
-        subresource,
-      });
+      const { object, conflicts: found } = this.around.kinds.serverSideApply(
+        live,
+        structuredClone(applied),
+        context.manager,
+        force,
+        this.around.now(),
+        {
+          ...(this.type.schema === undefined ? {} : { schema: this.type.schema }),
+          subresource,
+        },
+      );
       if (found.length > 0) throw conflicts(found);
       return this.read(object as unknown as JsonMap, context);
     };
     if ((await this.store.get(namespace, name)) === undefined) {
       if (subresource !== "") throw notFound(this.type, name);
       const uid = textAt(applied, "metadata.uid");
-      if (uid !== "") throw conflict(this.type, name, `uid mismatch: the provided object specified uid ${uid}, and no existing object was found`);
+      if (uid !== "")
+        throw conflict(
+          this.type,
+          name,
+          `uid mismatch: the provided object specified uid ${uid}, and no existing object was found`,
+        );
       const object = merged(undefined);
-      return { object: await this.create(namespace, object, { ...context, manager: "", applied: object.metadata.managedFields ?? [] }), created: true };
+      return {
+        object: await this.create(namespace, object, {
+          ...context,
+          manager: "",
+          applied: object.metadata.managedFields ?? [],
+        }),
+        created: true,
+      };
     }
-    return { object: await this.change(namespace, name, subresource, { ...context, manager: "" }, merged), created: false };
+    return {
+      object: await this.change(namespace, name, subresource, { ...context, manager: "" }, merged),
+      created: false,
+    };
   }
 
   /** The applied configuration, whose every field must be one of the type's. @throws ApiError 400, 500 */
   private applied(patch: JsonMap): KubeObject {
     const { metadata } = patch;
     const applied = { ...patch, metadata: isMap(metadata) ? { ...metadata } : {} } as unknown as KubeObject;
-    if (applied.kind !== this.type.kind || applied.apiVersion !== groupVersion(this.type)) throw otherTypeApplied(applied);
+    if (applied.kind !== this.type.kind || applied.apiVersion !== groupVersion(this.type))
+      throw otherTypeApplied(applied);
     if (applied.metadata.managedFields !== undefined) throw badRequest("metadata.managedFields must be nil");
     try {
       const [unknown] = [...this.around.kinds.readObject(structuredClone(patch), this.type.schema).unknown].sort();
@@ -293,18 +362,34 @@ export class Writes {
   }
 
   /** @param context absent: admission is not asked @returns what DELETE answers: the object while it remains, otherwise a Status. @throws ApiError */
-  async delete(namespace: string, name: string, options: DeleteOptions, context?: WriteContext): Promise<KubeObject | Status> {
+  async delete(
+    namespace: string,
+    name: string,
+    options: DeleteOptions,
+    context?: WriteContext,
+  ): Promise<KubeObject | Status> {
     for (;;) {
       const current = await this.store.get(namespace, name);
       if (current === undefined) throw notFound(this.type, name);
       this.checkPreconditions(current, options);
       if (context !== undefined) {
-        const write: Write = { operation: "DELETE", type: this.type, subresource: "", object: current, old: current, context };
+        const write: Write = {
+          operation: "DELETE",
+          type: this.type,
+          subresource: "",
+          object: current,
+          old: current,
+          context,
+        };
         await this.around.admission.mutate(write);
         await this.around.admission.validate(write);
       }
       // a namespace that goes already is emptied first, whatever is asked meanwhile
-      if (typeName(this.type) === "namespaces" && current.metadata.deletionTimestamp !== undefined && listAt(current, "spec.finalizers").length > 0)
+      if (
+        typeName(this.type) === "namespaces" &&
+        current.metadata.deletionTimestamp !== undefined &&
+        listAt(current, "spec.finalizers").length > 0
+      )
         return current;
       const marked = this.marked(structuredClone(current), options);
       if (this.isGone(marked)) {
@@ -313,11 +398,13 @@ export class Writes {
           namespace,
           name,
           (found) => {
-            if (found.metadata.resourceVersion !== current.metadata.resourceVersion) this.checkPreconditions(found, options);
+            if (found.metadata.resourceVersion !== current.metadata.resourceVersion)
+              this.checkPreconditions(found, options);
           },
           current,
         );
-        if (typeName(this.type) === "pods") return { ...marked, metadata: { ...marked.metadata, resourceVersion: gone.metadata.resourceVersion! } };
+        if (typeName(this.type) === "pods")
+          return { ...marked, metadata: { ...marked.metadata, resourceVersion: gone.metadata.resourceVersion! } };
         return ["namespaces", "services"].includes(typeName(this.type)) ? gone : this.deleted(gone);
       }
       if (sameJson(marked, current) || options.dryRun) return marked;
@@ -366,13 +453,15 @@ export class Writes {
       if (typeName(this.type) !== "namespaces") metadata.deletionGracePeriodSeconds = grace;
       if (typeof metadata.generation === "number") metadata.generation++;
     }
-    if (typeName(this.type) === "namespaces") object["status"] = { ...(isMap(object["status"]) ? object["status"] : {}), phase: "Terminating" };
+    if (typeName(this.type) === "namespaces")
+      object["status"] = { ...(isMap(object["status"]) ? object["status"] : {}), phase: "Terminating" };
     return object;
   }
 
   private grace(object: KubeObject, { grace }: DeleteOptions): number {
     if (typeName(this.type) !== "pods") return 0;
-    if (textAt(object, "spec.nodeName") === "" || ["Succeeded", "Failed"].includes(textAt(object, "status.phase"))) return 0;
+    if (textAt(object, "spec.nodeName") === "" || ["Succeeded", "Failed"].includes(textAt(object, "status.phase")))
+      return 0;
     return Math.max(0, grace ?? numberAt(object, "spec.terminationGracePeriodSeconds", GRACE_S));
   }
 
@@ -387,7 +476,13 @@ export class Writes {
   private deleted(object: KubeObject): Status {
     const { group, plural } = this.type;
     const { name = "", uid = "" } = object.metadata;
-    return { kind: "Status", apiVersion: "v1", metadata: {}, status: "Success", details: { name, ...(group === "" ? {} : { group }), kind: plural, uid } };
+    return {
+      kind: "Status",
+      apiVersion: "v1",
+      metadata: {},
+      status: "Success",
+      details: { name, ...(group === "" ? {} : { group }), kind: plural, uid },
+    };
   }
 
   private patched(current: KubeObject, kind: PatchType, patch: unknown): JsonMap {
@@ -404,7 +499,13 @@ export class Writes {
         } catch (error) {
           if (!(error instanceof PatchError)) throw error;
           // what is wrong with it is kept to itself, as in Kubernetes
-          throw new ApiError(422, "Invalid", "the server rejected our request due to an error in our request", {}, { cause: error });
+          throw new ApiError(
+            422,
+            "Invalid",
+            "the server rejected our request due to an error in our request",
+            {},
+            { cause: error },
+          );
         }
       case "application/apply-patch+yaml":
         throw badRequest("an apply is no patch of this kind");
@@ -420,7 +521,14 @@ export class Writes {
     }
     if (json["kind"] !== kind || json["apiVersion"] !== groupVersion(this.type)) throw otherType(this.type, json);
     const unfit = (why: string, cause?: unknown): ApiError =>
-      refuse?.(why) ?? new ApiError(400, "BadRequest", `${kind} in version "${version}" cannot be handled as a ${kind}: ${why}`, undefined, { cause });
+      refuse?.(why) ??
+      new ApiError(
+        400,
+        "BadRequest",
+        `${kind} in version "${version}" cannot be handled as a ${kind}: ${why}`,
+        undefined,
+        { cause },
+      );
     let found: { readonly object: KubeObject; readonly unknown: readonly string[] };
     try {
       found = this.around.kinds.readObject(json, this.type.schema);
@@ -443,14 +551,19 @@ export class Writes {
     const { metadata } = object;
     if (!this.type.namespaced) delete metadata.namespace;
     else if (metadata.namespace === undefined || metadata.namespace === "") metadata.namespace = namespace;
-    else if (metadata.namespace !== namespace) throw badRequest(`the namespace of the provided object does not match the namespace sent on the request`);
+    else if (metadata.namespace !== namespace)
+      throw badRequest(`the namespace of the provided object does not match the namespace sent on the request`);
   }
 
   private judge(object: KubeObject, errors: readonly FieldError[]): void {
     if (errors.length === 0) return;
     const causes = errors.map((error) => {
       const text = this.around.kinds.fieldErrorText(error);
-      return { reason: error.type as string, message: text.startsWith(`${error.field}: `) ? text.slice(error.field.length + 2) : text, field: error.field };
+      return {
+        reason: error.type as string,
+        message: text.startsWith(`${error.field}: `) ? text.slice(error.field.length + 2) : text,
+        field: error.field,
+      };
     });
     throw invalid(this.type, object.metadata.name ?? "", causes);
   }
@@ -474,8 +587,10 @@ export class Writes {
 
 /** @throws ApiError 400 */
 function checkName({ metadata }: KubeObject, name: string): void {
-  if ((metadata.name ?? "") === "") throw badRequest(`the name of the object (${name} based on URL) was undeterminable: name must be provided`);
-  if (metadata.name !== name) throw badRequest(`the name of the object (${metadata.name!}) does not match the name on the URL (${name})`);
+  if ((metadata.name ?? "") === "")
+    throw badRequest(`the name of the object (${name} based on URL) was undeterminable: name must be provided`);
+  if (metadata.name !== name)
+    throw badRequest(`the name of the object (${metadata.name!}) does not match the name on the URL (${name})`);
 }
 
 function keepSystemFields(metadata: ObjectMeta, current: ObjectMeta): void {
@@ -491,7 +606,8 @@ function keepSystemFields(metadata: ObjectMeta, current: ObjectMeta): void {
     if (current[field] === undefined) delete metadata[field];
     else (metadata as JsonMap)[field] = current[field];
   }
-  if (metadata.managedFields === undefined && current.managedFields !== undefined) metadata.managedFields = current.managedFields;
+  if (metadata.managedFields === undefined && current.managedFields !== undefined)
+    metadata.managedFields = current.managedFields;
 }
 
 /** Nothing but times of managed fields tells them apart. */

@@ -10,7 +10,10 @@ export function objectValue(document: Document, refusal: (words: string) => Erro
   visit(document, {
     Scalar(_key, node) {
       // the library takes "." and "e5" for numbers, and "12:30" for one in base 60; Go leaves them, and dates, as text
-      const isText = node.value instanceof Date || node.format === "TIME" || (Number.isNaN(node.value) && !/^\.nan$/i.test(node.source ?? ""));
+      const isText =
+        node.value instanceof Date ||
+        node.format === "TIME" ||
+        (Number.isNaN(node.value) && !/^\.nan$/i.test(node.source ?? ""));
       if (isText) node.value = node.source;
     },
   });

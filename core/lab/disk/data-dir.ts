@@ -100,7 +100,8 @@ export class DataDir {
       stableRead(real, async (database, transaction) => {
         if (id >= database.meta.hwm) throw new CommandError("failed", `the database has ${database.meta.hwm} pages`);
         const known = this.maps.get(real);
-        const map = known?.txid === database.meta.txid ? known : this.keep(real, await PageMap.of(database, transaction));
+        const map =
+          known?.txid === database.meta.txid ? known : this.keep(real, await PageMap.of(database, transaction));
         return pageView(database, transaction, map.row(id));
       });
     return guarded<Reply<"disk.page">>(
@@ -122,7 +123,8 @@ export class DataDir {
         let valid = after === "" ? cursor.first() : cursor.seek(start);
         if (valid && after !== "" && cursor.key.equals(start)) valid = cursor.next();
         const pairs: PairRow[] = [];
-        for (; valid && pairs.length < limit; valid = cursor.next()) pairs.push(pairRow(bucket, cursor.key, cursor.value));
+        for (; valid && pairs.length < limit; valid = cursor.next())
+          pairs.push(pairRow(bucket, cursor.key, cursor.value));
         return { pairs, more: valid };
       });
     return guarded<Reply<"disk.pairs">>(
@@ -143,7 +145,15 @@ export class DataDir {
         await diskFile.read(bytes, page * pageSize);
         metas.push(metaOf(bytes, page));
       }
-      return { pageSize, bytes: diskFile.size(), metas, txid: meta.txid, pages: meta.hwm, freePages: map.freePages, buckets: map.buckets };
+      return {
+        pageSize,
+        bytes: diskFile.size(),
+        metas,
+        txid: meta.txid,
+        pages: meta.hwm,
+        freePages: map.freePages,
+        buckets: map.buckets,
+      };
     });
   }
 
@@ -208,7 +218,12 @@ async function snapView(real: string): Promise<SnapFileView> {
 }
 
 /** What is damaged is told as such; a member that never holds still is told in words. */
-async function guarded<T>(shown: string, real: string, read: () => Promise<T>, damaged: (damage: Damage) => T): Promise<T> {
+async function guarded<T>(
+  shown: string,
+  real: string,
+  read: () => Promise<T>,
+  damaged: (damage: Damage) => T,
+): Promise<T> {
   try {
     return await read();
   } catch (error) {
@@ -223,7 +238,8 @@ async function orRefused<T>(shown: string, real: string, read: () => Promise<T>)
     return await read();
   } catch (error) {
     if (error instanceof NeverStill) throw new CommandError("failed", error.message, { cause: error });
-    if (error instanceof BboltError || error instanceof DiskError) throw new CommandError("failed", damageOf(error, shown, real).text, { cause: error });
+    if (error instanceof BboltError || error instanceof DiskError)
+      throw new CommandError("failed", damageOf(error, shown, real).text, { cause: error });
     throw error;
   }
 }

@@ -11,7 +11,9 @@ export interface EntryWords {
   readonly words: string;
 }
 
-const changeNames = new Map<number, string>(Object.entries(ConfChangeType).map(([name, value]) => [value as number, name.replace("ConfChange", "")]));
+const changeNames = new Map<number, string>(
+  Object.entries(ConfChangeType).map(([name, value]) => [value as number, name.replace("ConfChange", "")]),
+);
 const hex = (id: bigint): string => BigInt.asUintN(64, id).toString(16);
 const bytes = (n: number): string => `${n} ${n === 1 ? "byte" : "bytes"}`;
 const more = (n: number): string => (n > 1 ? ` and ${n - 1} more` : "");
@@ -30,12 +32,18 @@ export function entryWords(entry: Entry): EntryWords {
 }
 
 function confChange(change: ConfChange): EntryWords {
-  return { operation: "conf-change", words: `${changeNames.get(change.type) ?? change.type} ${hex(change.nodeId)}${context(change.context)}` };
+  return {
+    operation: "conf-change",
+    words: `${changeNames.get(change.type) ?? change.type} ${hex(change.nodeId)}${context(change.context)}`,
+  };
 }
 
 function confChangeV2(change: ConfChangeV2): EntryWords {
   const words = change.changes.map((one) => `${changeNames.get(one.type) ?? one.type} ${hex(one.nodeId)}`).join(", ");
-  return { operation: "conf-change", words: words === "" ? "leave the joint configuration" : words + context(change.context) };
+  return {
+    operation: "conf-change",
+    words: words === "" ? "leave the joint configuration" : words + context(change.context),
+  };
 }
 
 /** The member's JSON that goes with the change. */
@@ -44,20 +52,42 @@ function context(data: Buffer | undefined): string {
 }
 
 function request(request: InternalRaftRequest): EntryWords {
-  const { put, deleteRange, txn, compaction, leaseGrant, leaseRevoke, leaseCheckpoint, alarm, clusterVersionSet, clusterMemberAttrSet, downgradeInfoSet } =
-    request;
+  const {
+    put,
+    deleteRange,
+    txn,
+    compaction,
+    leaseGrant,
+    leaseRevoke,
+    leaseCheckpoint,
+    alarm,
+    clusterVersionSet,
+    clusterMemberAttrSet,
+    downgradeInfoSet,
+  } = request;
   if (put !== undefined)
-    return { operation: "put", words: `${printable(put.key)} = ${bytes(put.value.length)}${put.lease === 0n ? "" : `, lease ${hex(put.lease)}`}` };
+    return {
+      operation: "put",
+      words: `${printable(put.key)} = ${bytes(put.value.length)}${put.lease === 0n ? "" : `, lease ${hex(put.lease)}`}`,
+    };
   if (deleteRange !== undefined) return { operation: "delete", words: range(deleteRange.key, deleteRange.rangeEnd) };
   if (txn !== undefined) return { operation: "txn", words: transaction(txn) };
-  if (compaction !== undefined) return { operation: "compact", words: `up to revision ${compaction.revision}${compaction.physical ? ", at once" : ""}` };
-  if (leaseGrant !== undefined) return { operation: "lease-grant", words: `${hex(leaseGrant.ID)} for ${leaseGrant.TTL} s` };
+  if (compaction !== undefined)
+    return {
+      operation: "compact",
+      words: `up to revision ${compaction.revision}${compaction.physical ? ", at once" : ""}`,
+    };
+  if (leaseGrant !== undefined)
+    return { operation: "lease-grant", words: `${hex(leaseGrant.ID)} for ${leaseGrant.TTL} s` };
   if (leaseRevoke !== undefined) return { operation: "lease-revoke", words: hex(leaseRevoke.ID) };
   if (leaseCheckpoint !== undefined) {
     const first = leaseCheckpoint.checkpoints[0];
     return {
       operation: "lease-checkpoint",
-      words: first === undefined ? "" : `${hex(first.ID)}: ${first.remainingTTL} s left${more(leaseCheckpoint.checkpoints.length)}`,
+      words:
+        first === undefined
+          ? ""
+          : `${hex(first.ID)}: ${first.remainingTTL} s left${more(leaseCheckpoint.checkpoints.length)}`,
     };
   }
   if (alarm !== undefined)
@@ -68,18 +98,26 @@ function request(request: InternalRaftRequest): EntryWords {
   if (clusterVersionSet !== undefined) return { operation: "cluster-version", words: clusterVersionSet.ver };
   if (clusterMemberAttrSet !== undefined) {
     const { memberID, memberAttributes } = clusterMemberAttrSet;
-    return { operation: "attributes", words: `${hex(memberID)} is ${memberAttributes?.name ?? ""} at ${memberAttributes?.clientUrls.join(", ") ?? ""}` };
+    return {
+      operation: "attributes",
+      words: `${hex(memberID)} is ${memberAttributes?.name ?? ""} at ${memberAttributes?.clientUrls.join(", ") ?? ""}`,
+    };
   }
-  if (downgradeInfoSet !== undefined) return { operation: "downgrade", words: downgradeInfoSet.enabled ? `to ${downgradeInfoSet.ver}` : "none" };
+  if (downgradeInfoSet !== undefined)
+    return { operation: "downgrade", words: downgradeInfoSet.enabled ? `to ${downgradeInfoSet.ver}` : "none" };
   return rest(request);
 }
 
 /** Requests about users and roles, by the name that etcd's own message gives them. */
 function rest(request: InternalRaftRequest): EntryWords {
-  const found = Object.entries(request).find(([name, value]) => name !== "header" && name !== "ID" && value !== undefined);
+  const found = Object.entries(request).find(
+    ([name, value]) => name !== "header" && name !== "ID" && value !== undefined,
+  );
   if (found === undefined) return { operation: "other", words: "" };
   const about = found[1] as { readonly name?: unknown; readonly user?: unknown; readonly role?: unknown };
-  const words = [about.name, about.user, about.role].filter((word) => typeof word === "string" && word !== "").join(", ");
+  const words = [about.name, about.user, about.role]
+    .filter((word) => typeof word === "string" && word !== "")
+    .join(", ");
   return { operation: found[0].replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`), words };
 }
 
@@ -91,14 +129,17 @@ function transaction(txn: TxnRequest): string {
 
 function operation(op: RequestOp): string {
   if (op.requestPut !== undefined) return `put ${printable(op.requestPut.key)}`;
-  if (op.requestDeleteRange !== undefined) return `delete ${range(op.requestDeleteRange.key, op.requestDeleteRange.rangeEnd)}`;
+  if (op.requestDeleteRange !== undefined)
+    return `delete ${range(op.requestDeleteRange.key, op.requestDeleteRange.rangeEnd)}`;
   if (op.requestRange !== undefined) return `get ${range(op.requestRange.key, op.requestRange.rangeEnd)}`;
   return "txn";
 }
 
 function range(key: Buffer, end: Buffer): string {
   if (end.length === 0) return printable(key);
-  return end.length === 1 && end[0] === 0 ? `${printable(key)} and all after it` : `${printable(key)} up to ${printable(end)}`;
+  return end.length === 1 && end[0] === 0
+    ? `${printable(key)} and all after it`
+    : `${printable(key)} up to ${printable(end)}`;
 }
 
 /** A bare v2 request, as 3.4 and 3.5 write attributes and version. */
@@ -107,7 +148,8 @@ function v2(data: Buffer): EntryWords {
     const { method, path, val } = V2Request.decode(data);
     return { operation: "v2", words: `${method} ${path}${val === "" ? "" : ` = ${val.slice(0, 200)}`}` };
   } catch (error) {
-    if (error instanceof WireError) return { operation: "unknown", words: `${bytes(data.length)} that no version of etcd writes` };
+    if (error instanceof WireError)
+      return { operation: "unknown", words: `${bytes(data.length)} that no version of etcd writes` };
     throw error;
   }
 }

@@ -1,4 +1,14 @@
-import { mkdtempSync, openSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync, writeSync, closeSync } from "node:fs";
+import {
+  mkdtempSync,
+  openSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  truncateSync,
+  writeFileSync,
+  writeSync,
+  closeSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -34,7 +44,15 @@ async function store(path: string, writes: readonly (readonly [string, string, b
     const main = at + 2;
     bucket.put(
       encodeRevision(main, 0, deleted),
-      KeyValue.encode(KeyValue.create({ key: Buffer.from(key), value: Buffer.from(value), createRevision: main, modRevision: main, version: 1 })),
+      KeyValue.encode(
+        KeyValue.create({
+          key: Buffer.from(key),
+          value: Buffer.from(value),
+          createRevision: main,
+          modRevision: main,
+          version: 1,
+        }),
+      ),
     );
   }
   await transaction.commit();
@@ -43,7 +61,8 @@ async function store(path: string, writes: readonly (readonly [string, string, b
   truncateSync(path, bytes);
 }
 
-const many = (value: string): [string, string][] => Array.from({ length: 3000 }, (_, at) => [`k/${at}`, `${value}${at}`]);
+const many = (value: string): [string, string][] =>
+  Array.from({ length: 3000 }, (_, at) => [`k/${at}`, `${value}${at}`]);
 
 describe("a snapshot file", () => {
   it("is found by name or by its first bytes, and text and WALs are not", async () => {
@@ -112,7 +131,9 @@ describe("a snapshot file", () => {
     const [from, to] = [await fileKeys(before), await fileKeys(after)];
     const { rows, ...counts } = compare(from, to);
     expect(counts).toEqual({ added: 1, changed: 1, removed: 1, same: 1 });
-    expect(rows.map(rowOf).map((row) => [row.kind, Buffer.from(row.key, "base64").toString(), row.fromBytes, row.toBytes])).toEqual([
+    expect(
+      rows.map(rowOf).map((row) => [row.kind, Buffer.from(row.key, "base64").toString(), row.fromBytes, row.toBytes]),
+    ).toEqual([
       ["changed", "changed", 1, 2],
       ["added", "new", -1, 1],
       ["removed", "removed", 1, -1],
@@ -144,7 +165,10 @@ describe("a database", () => {
         const transaction = database.beginWrite();
         transaction
           .bucket(Buffer.from("key"))!
-          .put(encodeRevision(round + 2, 0), KeyValue.encode(KeyValue.create({ key: Buffer.from("k/1"), value: Buffer.from(`round ${round}`) })));
+          .put(
+            encodeRevision(round + 2, 0),
+            KeyValue.encode(KeyValue.create({ key: Buffer.from("k/1"), value: Buffer.from(`round ${round}`) })),
+          );
         await transaction.commit();
         await new Promise((resolve) => setTimeout(resolve, 15));
       }
@@ -155,7 +179,10 @@ describe("a database", () => {
         if (!(error instanceof NeverStill)) throw error;
       });
       expect(reading?.damage ?? null).toBeNull();
-      const count = await stableRead(path, (_, transaction) => [...transaction.bucket(Buffer.from("key"))!.entries()].length);
+      const count = await stableRead(
+        path,
+        (_, transaction) => [...transaction.bucket(Buffer.from("key"))!.entries()].length,
+      );
       expect(count).toBe(3000);
     }
     writing = false;
@@ -170,7 +197,9 @@ describe("a WAL segment", () => {
     index,
     type: EntryType.EntryNormal,
     data: InternalRaftRequest.encode(
-      InternalRaftRequest.create({ put: pb.PutRequest.create({ key: Buffer.from(`k/${index}`), value: Buffer.from("12345") }) }),
+      InternalRaftRequest.create({
+        put: pb.PutRequest.create({ key: Buffer.from(`k/${index}`), value: Buffer.from("12345") }),
+      }),
     ),
   });
 
@@ -186,7 +215,12 @@ describe("a WAL segment", () => {
     const { total } = first;
     const late = await records.page(path, "/x.wal", 700, 2);
     expect(late.rows[1]!.index - late.rows[0]!.index).toBe(1);
-    expect(late.rows[0]).toMatchObject({ type: "entry", term: 2, operation: "put", words: `k/${late.rows[0]!.index} = 5 bytes` });
+    expect(late.rows[0]).toMatchObject({
+      type: "entry",
+      term: 2,
+      operation: "put",
+      words: `k/${late.rows[0]!.index} = 5 bytes`,
+    });
     await wal.save(HardState.create(), [put(1001)]);
     const grown = await records.page(path, "/x.wal", total, 10);
     expect(grown.rows.map((row) => row.index)).toContain(1001);

@@ -67,7 +67,8 @@ export class PageMap {
     if (freelist !== undefined) this.mark(freelist, "freelist", 0, 0, database.pagesOf(freelist) - 1, 1);
     // the root of all buckets belongs to none
     await this.tree(transaction, root, 0, { keys: 0, branchPages: 0, leafPages: 0, depth: 0 }, 1);
-    for (const { key, isBucket, value } of transaction.root.entries()) if (isBucket) await this.bucket(transaction, key, value);
+    for (const { key, isBucket, value } of transaction.root.entries())
+      if (isBucket) await this.bucket(transaction, key, value);
     for (let id = 0; id < this.total; id++) if (this.kind[id] === 0) this.freePages++;
   }
 

@@ -28,16 +28,26 @@ export async function pageView(database: Database, transaction: Transaction, row
   ];
   const view = { ...row, offset, head: bytes.subarray(0, Math.min(count, HEAD_BYTES)).toString("base64") };
   if (row.kind === "meta") return { ...view, facts: [...facts, ...metaFacts(bytes, row.id)], pairs: [], more: 0 };
-  if (row.kind === "freelist") return { ...view, facts: [...facts, ...freelistFacts(database, row)], pairs: [], more: 0 };
+  if (row.kind === "freelist")
+    return { ...view, facts: [...facts, ...freelistFacts(database, row)], pairs: [], more: 0 };
   // what a free page holds is of an earlier time: its header is all that is told
-  if (row.kind === "free" || row.kind === "overflow") return { ...view, facts: row.kind === "free" ? facts : [], pairs: [], more: 0 };
+  if (row.kind === "free" || row.kind === "overflow")
+    return { ...view, facts: row.kind === "free" ? facts : [], pairs: [], more: 0 };
   const page = transaction.page(row.id);
   return { ...view, facts, pairs: pairsOf(page, row.bucket), more: Math.max(0, page.count - PAIRS_MAX) };
 }
 
 export function metaOf(bytes: Buffer, page: number): DatabaseMeta {
   const meta = decodeMetaPage(bytes);
-  if (isBadMeta(meta)) return { page, problem: `${meta.problem}: expected ${meta.expected}, found ${meta.found}`, txid: 0, root: 0, freelist: 0, highWater: 0 };
+  if (isBadMeta(meta))
+    return {
+      page,
+      problem: `${meta.problem}: expected ${meta.expected}, found ${meta.found}`,
+      txid: 0,
+      root: 0,
+      freelist: 0,
+      highWater: 0,
+    };
   return { page, problem: "", txid: meta.txid, root: meta.root, freelist: meta.freelist ?? 0, highWater: meta.hwm };
 }
 
@@ -68,16 +78,35 @@ function pairsOf(page: Page, bucket: string): PairRow[] {
   for (let at = 0; at < Math.min(page.count, PAIRS_MAX); at++) {
     const key = page.keyAt(at);
     const rawKey = key.toString("base64");
-    if (!page.leaf) pairs.push({ key: keyWords(bucket, key), rawKey, bytes: key.length, words: `page ${page.pgidAt(at)}`, child: page.pgidAt(at) });
+    if (!page.leaf)
+      pairs.push({
+        key: keyWords(bucket, key),
+        rawKey,
+        bytes: key.length,
+        words: `page ${page.pgidAt(at)}`,
+        child: page.pgidAt(at),
+      });
     else if ((page.flagsAt(at) & BUCKET_FLAG) !== 0)
-      pairs.push({ key: printable(key), rawKey, bytes: page.valueSizeAt(at), words: bucketWords(page.valueAt(at)), child: bucketRoot(page.valueAt(at)) });
+      pairs.push({
+        key: printable(key),
+        rawKey,
+        bytes: page.valueSizeAt(at),
+        words: bucketWords(page.valueAt(at)),
+        child: bucketRoot(page.valueAt(at)),
+      });
     else pairs.push(pairRow(bucket, key, page.valueAt(at)));
   }
   return pairs;
 }
 
 export function pairRow(bucket: string, key: Buffer, value: Buffer): PairRow {
-  return { key: keyWords(bucket, key), rawKey: key.toString("base64"), bytes: value.length, words: pairWords(bucket, key, value), child: 0 };
+  return {
+    key: keyWords(bucket, key),
+    rawKey: key.toString("base64"),
+    bytes: value.length,
+    words: pairWords(bucket, key, value),
+    child: 0,
+  };
 }
 
 function bucketRoot(header: Buffer): number {

@@ -12,7 +12,8 @@ const hex = (id: bigint): string => BigInt.asUintN(64, id).toString(16);
 
 /** A key as it is shown. */
 export function keyWords(bucket: string, key: Buffer): string {
-  if (bucket === "key" && (key.length === 17 || isTombstone(key))) return `${mainOf(key)}_${subOf(key)}${isTombstone(key) ? " deleted" : ""}`;
+  if (bucket === "key" && (key.length === 17 || isTombstone(key)))
+    return `${mainOf(key)}_${subOf(key)}${isTombstone(key) ? " deleted" : ""}`;
   if (bucket === "lease" && key.length === 8) return hex(key.readBigInt64BE(0));
   return printable(key, 96);
 }
@@ -62,7 +63,8 @@ function metaWords(name: string, value: Buffer): string {
     if (text.startsWith("{")) return text;
     return `voters ${ConfState.decode(value).voters.map(hex).join(", ")}`;
   }
-  if (name === "scheduledCompactRev" || name === "finishedCompactRev") return value.length >= 17 ? `revision ${mainOf(value)}` : printable(value);
+  if (name === "scheduledCompactRev" || name === "finishedCompactRev")
+    return value.length >= 17 ? `revision ${mainOf(value)}` : printable(value);
   if (value.length === 8 && name !== "storageVersion") return value.readBigUInt64BE(0).toString();
   return printable(value);
 }

@@ -20,7 +20,10 @@ export class NeverStill extends Error {
 }
 
 /** @throws BboltError, DiskError: damage that is there in a state that held still; NeverStill */
-export async function stableRead<T>(real: string, read: (database: Database, transaction: Transaction) => T | Promise<T>): Promise<T> {
+export async function stableRead<T>(
+  real: string,
+  read: (database: Database, transaction: Transaction) => T | Promise<T>,
+): Promise<T> {
   let damage: BboltError | undefined;
   for (let tries = 0; tries < TRIES; tries++) {
     try {
@@ -38,7 +41,10 @@ export async function stableRead<T>(real: string, read: (database: Database, tra
   throw damage ?? new NeverStill();
 }
 
-async function once<T>(real: string, read: (database: Database, transaction: Transaction) => T | Promise<T>): Promise<{ value: T; still: boolean }> {
+async function once<T>(
+  real: string,
+  read: (database: Database, transaction: Transaction) => T | Promise<T>,
+): Promise<{ value: T; still: boolean }> {
   const database = await Database.open(nodeDisk, real, { readOnly: true, pageCacheBytes: CACHE_BYTES });
   try {
     const transaction = database.beginRead();

@@ -32,7 +32,9 @@ const SEGMENTS_MAX = 16;
 /** a write that is going on is whole by then */
 const SETTLE_MS = 60;
 
-const typeNames = new Map<number, WalRow["type"]>(Object.entries(recordTypes).map(([name, value]) => [value as number, name as WalRow["type"]]));
+const typeNames = new Map<number, WalRow["type"]>(
+  Object.entries(recordTypes).map(([name, value]) => [value as number, name as WalRow["type"]]),
+);
 
 export interface WalPage {
   readonly rows: readonly WalRow[];
@@ -55,7 +57,13 @@ export class WalRecords {
         await new Promise((resolve) => setTimeout(resolve, SETTLE_MS));
         damage = await this.readOn(file, segment, shown);
       }
-      return { rows: this.rows(file, segment, from, limit), total: segment.total, end: segment.end.offset, fileBytes: file.size(), damage };
+      return {
+        rows: this.rows(file, segment, from, limit),
+        total: segment.total,
+        end: segment.end.offset,
+        fileBytes: file.size(),
+        damage,
+      };
     } finally {
       await file.close();
     }
@@ -106,7 +114,16 @@ export class WalRecords {
 
 function rowOf(record: Record, offset: number, bytes: number, crc: number): WalRow {
   const type = typeNames.get(record.type) ?? "metadata";
-  const row = { offset, bytes, type, crc: crc.toString(16).padStart(8, "0"), term: 0, index: 0, operation: "", words: "" };
+  const row = {
+    offset,
+    bytes,
+    type,
+    crc: crc.toString(16).padStart(8, "0"),
+    term: 0,
+    index: 0,
+    operation: "",
+    words: "",
+  };
   const data = record.data ?? Buffer.alloc(0);
   try {
     switch (type) {
@@ -116,7 +133,12 @@ function rowOf(record: Record, offset: number, bytes: number, crc: number): WalR
       }
       case "state": {
         const { term, vote, commit } = HardState.decode(data);
-        return { ...row, term, index: commit, words: `commit ${commit}, vote ${vote === 0n ? "none" : vote.toString(16)}` };
+        return {
+          ...row,
+          term,
+          index: commit,
+          words: `commit ${commit}, vote ${vote === 0n ? "none" : vote.toString(16)}`,
+        };
       }
       case "snapshot": {
         const { term, index } = Snapshot.decode(data);

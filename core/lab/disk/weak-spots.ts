@@ -55,7 +55,10 @@ async function walSpot({ real, shown, region }: SpotQuery, wal: WalRecords): Pro
   const at = { start: Math.min(1, total - 1), middle: Math.floor(total / 2), end: total - 1, offset: 0 }[region];
   const row = (await wal.page(real, shown, at, 1)).rows[0];
   if (row === undefined) throw new CommandError("failed", `${shown} was written over meanwhile`);
-  return { offset: row.offset + FRAME_WORD_BYTES + Math.floor(bodyBytes(real, row) / 2), what: `in record ${at + 1} of ${total}, ${recordWords(row)}` };
+  return {
+    offset: row.offset + FRAME_WORD_BYTES + Math.floor(bodyBytes(real, row) / 2),
+    what: `in record ${at + 1} of ${total}, ${recordWords(row)}`,
+  };
 }
 
 function recordWords({ type, index, operation }: WalRow): string {
@@ -78,7 +81,10 @@ async function databaseSpot({ real, shown, region }: SpotQuery): Promise<Spot> {
       for (let id = map.total - 1; id > 1; id--) {
         const row = map.row(id);
         if (row.kind === "leaf" || row.kind === "branch")
-          return { offset: id * pageSize + PAGE_FLAGS_AT, what: `in the header of page ${id}${row.bucket === "" ? "" : `, bucket ${row.bucket}`}` };
+          return {
+            offset: id * pageSize + PAGE_FLAGS_AT,
+            what: `in the header of page ${id}${row.bucket === "" ? "" : `, bucket ${row.bucket}`}`,
+          };
       }
       throw new CommandError("failed", `${shown} has no page with data`);
     }
@@ -90,7 +96,8 @@ async function databaseSpot({ real, shown, region }: SpotQuery): Promise<Spot> {
       if (value.length === 0) continue;
       const within = value.byteOffset - record.byteOffset + value.length - 1;
       const start = placeOf(real, pageSize, map, record);
-      if (start !== undefined) return { offset: start + within, what: `in the value of ${key.toString("utf8")} at revision ${modRevision}` };
+      if (start !== undefined)
+        return { offset: start + within, what: `in the value of ${key.toString("utf8")} at revision ${modRevision}` };
     }
     throw new CommandError("failed", `${shown} holds no value yet`);
   });

@@ -23,11 +23,18 @@ describe("the board of faults", () => {
     const faults = board();
     faults.slowMotion(10);
     faults.link("m1", "m2", "delay", 50);
-    expect(faults.membersFaults("m1", ids, none)).toMatchObject({ slowMotion: 10, outgoing: { a2: { delayMs: 95 }, a3: { delayMs: 45 } } });
-    expect(faults.membersFaults("m3", ids, none)).toMatchObject({ slowMotion: 10, outgoing: { a1: { delayMs: 45 }, a2: { delayMs: 45 } } });
+    expect(faults.membersFaults("m1", ids, none)).toMatchObject({
+      slowMotion: 10,
+      outgoing: { a2: { delayMs: 95 }, a3: { delayMs: 45 } },
+    });
+    expect(faults.membersFaults("m3", ids, none)).toMatchObject({
+      slowMotion: 10,
+      outgoing: { a1: { delayMs: 45 }, a2: { delayMs: 45 } },
+    });
     faults.slowMotion(2);
     expect(faults.list()).toHaveLength(2);
-    for (const wrong of [0, 1, 101, Number.NaN]) expect(() => faults.slowMotion(wrong)).toThrow("raft goes 1 to 100 times slower");
+    for (const wrong of [0, 1, 101, Number.NaN])
+      expect(() => faults.slowMotion(wrong)).toThrow("raft goes 1 to 100 times slower");
     for (const { id } of faults.list()) faults.undo(id);
     expect(faults.membersFaults("m1", ids, none)).toEqual(noMemberFaults);
   });
@@ -55,7 +62,14 @@ describe("the board of faults", () => {
     faults.isolate("m2");
     faults.disk("m1", "slow-fsync", 20);
     faults.disk("m1", "disk-full", 0);
-    expect(faults.list().map((fault) => fault.id)).toEqual(["cut:m2>m1", "cut:m1>m2", "cut:m2>m3", "cut:m3>m2", "slow-fsync:m1", "disk-full:m1"]);
+    expect(faults.list().map((fault) => fault.id)).toEqual([
+      "cut:m2>m1",
+      "cut:m1>m2",
+      "cut:m2>m3",
+      "cut:m3>m2",
+      "slow-fsync:m1",
+      "disk-full:m1",
+    ]);
     expect(faults.membersFaults("m1", ids, none).disk).toEqual({ fsyncDelayMs: 20, fsyncFails: false, full: true });
     for (const { id } of faults.list()) faults.undo(id);
     expect(faults.membersFaults("m1", ids, none)).toEqual(noMemberFaults);

@@ -39,7 +39,8 @@ export class FaultBoard {
     this.known(from);
     this.known(to);
     if (from === to) throw new CommandError("bad-argument", "a link has two ends");
-    if (linkFaults[kind].amount !== undefined && amount <= 0) throw new CommandError("bad-argument", `a ${kind} fault needs an amount above 0`);
+    if (linkFaults[kind].amount !== undefined && amount <= 0)
+      throw new CommandError("bad-argument", `a ${kind} fault needs an amount above 0`);
     return this.put(`${kind}:${from}>${to}`, kind, from, to, amount, linkFaults[kind].text(from, to, amount));
   }
 
@@ -93,10 +94,14 @@ export class FaultBoard {
   partition(side: readonly string[]): { readonly cut: ActiveFault[]; readonly mended: ActiveFault[] } {
     for (const host of side) this.known(host);
     const inside = new Set(side);
-    const mended = this.list().filter((fault) => fault.kind === "cut" && inside.has(fault.host) && inside.has(fault.to));
+    const mended = this.list().filter(
+      (fault) => fault.kind === "cut" && inside.has(fault.host) && inside.has(fault.to),
+    );
     for (const fault of mended) this.faults.delete(fault.id);
     const others = this.hosts.filter((host) => !inside.has(host));
-    const cut = [...inside].flatMap((host) => others.flatMap((other) => [this.link(host, other, "cut", 0), this.link(other, host, "cut", 0)]));
+    const cut = [...inside].flatMap((host) =>
+      others.flatMap((other) => [this.link(host, other, "cut", 0), this.link(other, host, "cut", 0)]),
+    );
     return { cut, mended };
   }
 
@@ -149,14 +154,16 @@ export class FaultBoard {
     const clockSkewMs = this.faults.get(`clock-skew:${host}`)?.amount ?? 0;
     const slowMotion = this.faults.get(SLOW_MOTION)?.amount ?? 1;
     if (slowMotion > 1) {
-      for (const [other, id] of ids) if (other !== host) outgoing[id] = { ...noLinkFault, delayMs: (slowMotion - 1) * STRETCHED_MS };
+      for (const [other, id] of ids)
+        if (other !== host) outgoing[id] = { ...noLinkFault, delayMs: (slowMotion - 1) * STRETCHED_MS };
     }
     for (const fault of this.faults.values()) {
       const { kind, amount } = fault;
       if (isLinkFault(kind)) {
         const to = ids.get(fault.to);
         const from = ids.get(fault.host);
-        if (fault.host === host && to !== undefined) outgoing[to] = linkFaults[kind].apply(outgoing[to] ?? noLinkFault, amount);
+        if (fault.host === host && to !== undefined)
+          outgoing[to] = linkFaults[kind].apply(outgoing[to] ?? noLinkFault, amount);
         if (fault.to === host && from !== undefined && (kind === "cut" || deaf.has(fault.host)))
           incoming[from] = linkFaults[kind].apply(incoming[from] ?? noLinkFault, amount);
       } else if (fault.host === host && isHostFault(kind)) {

@@ -44,7 +44,10 @@ const real = (name: string): string => host.files.real(`${DATA}/${name}`);
 const faults = (): FileFaults => new FileFaults(folder, () => 7);
 
 async function writeLog(entries: number): Promise<string> {
-  const wal = await Wal.create(nodeDisk, real("member/wal"), Metadata.encode({ nodeID: 1n, clusterID: 2n }), { clock: nodeClock, segmentBytes: 65_536 });
+  const wal = await Wal.create(nodeDisk, real("member/wal"), Metadata.encode({ nodeID: 1n, clusterID: 2n }), {
+    clock: nodeClock,
+    segmentBytes: 65_536,
+  });
   for (let index = 1; index <= entries; index++) {
     const entry = Entry.create({ term: 1, index, data: Buffer.alloc(200, 65 + (index % 20)) });
     await wal.save(HardState.create({ term: 1, vote: 1n, commit: index - 1 }), [entry]);
@@ -62,7 +65,11 @@ describe("faults of files", () => {
     const made = faults();
     for (const region of ["start", "middle", "end"] as const) {
       const fault = await made.flip(host, { file, region, offset: 0, bit: 3 });
-      expect(fault).toMatchObject({ kind: "flipped-bit", host: "m1", text: expect.stringContaining(`${DATA}/${file} on m1 is flipped (in record`) });
+      expect(fault).toMatchObject({
+        kind: "flipped-bit",
+        host: "m1",
+        text: expect.stringContaining(`${DATA}/${file} on m1 is flipped (in record`),
+      });
       expect(readFileSync(real(file)).equals(before)).toBe(false);
       await expect(read()).rejects.toThrow();
       expect(made.undo(fault.id)).toBe("");
@@ -87,7 +94,10 @@ describe("faults of files", () => {
     writeFileSync(join(folder, "mine", "file"), "kept");
     symlinkSync("../../mine", join(host.files.root, "link"));
     const undo = { how: "bytes", path: "hosts/m1/link/file", offset: 0, before: btoa("lost"), after: btoa("kept") };
-    writeFileSync(join(folder, "file-faults.json"), JSON.stringify([{ fault: { id: "flipped-bit:m1:1" }, undo: [undo] }]));
+    writeFileSync(
+      join(folder, "file-faults.json"),
+      JSON.stringify([{ fault: { id: "flipped-bit:m1:1" }, undo: [undo] }]),
+    );
     expect(() => faults().undo("flipped-bit:m1:1")).toThrow("/link/file does not exist");
     expect(readFileSync(join(folder, "mine", "file"), "utf8")).toBe("kept");
   });
@@ -145,7 +155,13 @@ describe("faults of files", () => {
   });
 
   it("the certificates of a lab with TLS expire, by its own authority, and come back; what the user put in their place stays", async () => {
-    LabPki.open(folder, () => Date.now()).furnish(host.files, { host: "m1", address: "127.0.0.1", clientPort: 2379, peerPort: 2380, apiserverPort: 6443 });
+    LabPki.open(folder, () => Date.now()).furnish(host.files, {
+      host: "m1",
+      address: "127.0.0.1",
+      clientPort: 2379,
+      peerPort: 2380,
+      apiserverPort: 6443,
+    });
     const section = (cert: string): string => JSON.stringify({ "cert-file": cert, "trusted-ca-file": PKI.ca });
     const found = certificateFiles(
       new Map([
@@ -177,8 +193,12 @@ describe("faults of files", () => {
     const path = real("note");
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, "abc");
-    await expect(faults().flip(host, { file: "note", region: "offset", offset: 3, bit: 0 })).rejects.toThrow("has 3 bytes");
-    await expect(faults().flip(host, { file: "none", region: "start", offset: 0, bit: 0 })).rejects.toThrow("there is no /var/lib/etcd/none on m1");
+    await expect(faults().flip(host, { file: "note", region: "offset", offset: 3, bit: 0 })).rejects.toThrow(
+      "has 3 bytes",
+    );
+    await expect(faults().flip(host, { file: "none", region: "start", offset: 0, bit: 0 })).rejects.toThrow(
+      "there is no /var/lib/etcd/none on m1",
+    );
     await faults().flip(host, { file: "note", region: "offset", offset: 1, bit: 0 });
     expect(readFileSync(path, "utf8")).toBe("acc");
     await expect(faults().damage(host, "certificate-expired")).rejects.toThrow("the lab runs without TLS");

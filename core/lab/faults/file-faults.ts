@@ -16,7 +16,16 @@ import * as catalogue from "./damage/catalogue.ts";
 import type { Change, Damage, Wound } from "./damage/damage.ts";
 import type { PartName } from "../../contract/parts.ts";
 import { misconfigure } from "./misconfigure.ts";
-import { hostPathOf, ORIGINALS, placeOfOriginal, placeOnHost, readUndoRecords, type Undo, type UndoRecord, writeUndoRecords } from "./undo-records.ts";
+import {
+  hostPathOf,
+  ORIGINALS,
+  placeOfOriginal,
+  placeOnHost,
+  readUndoRecords,
+  type Undo,
+  type UndoRecord,
+  writeUndoRecords,
+} from "./undo-records.ts";
 import { holds, overwrite, OVERWRITTEN, undoStep } from "./undo-step.ts";
 
 /** A file of a host that a fault has replaced, and where its original is kept. Both are real paths. */
@@ -84,7 +93,10 @@ export class FileFaults {
     this.save();
     if (failed.length > 0) {
       const reasons = [...new Set(failed.map(({ reason }) => reason))].join("; ");
-      throw new CommandError("failed", `${id} cannot be undone: ${reasons}. To keep the files as they are: fault forget ${id}`);
+      throw new CommandError(
+        "failed",
+        `${id} cannot be undone: ${reasons}. To keep the files as they are: fault forget ${id}`,
+      );
     }
     this.removeOriginals(record);
     return results.some(({ reason }) => reason === OVERWRITTEN) ? OVERWRITTEN : "";
@@ -119,7 +131,9 @@ export class FileFaults {
    */
   whileReaddressing<T>(change: (replaced: readonly ReplacedFile[]) => T): T {
     this.updateReplacements((undo, path) => (holds(path, undo.written) ? { ...undo, readdressing: true } : undo));
-    const result = change([...this.records.values()].flatMap((record) => record.undo.flatMap((undo) => this.placesOf(undo) ?? [])));
+    const result = change(
+      [...this.records.values()].flatMap((record) => record.undo.flatMap((undo) => this.placesOf(undo) ?? [])),
+    );
     this.updateReplacements(({ readdressing, ...undo }, path) =>
       readdressing === true && existsSync(path) ? { ...undo, written: readFileSync(path, "base64") } : undo,
     );
@@ -133,7 +147,10 @@ export class FileFaults {
       undo: record.undo.map((undo) => {
         if (undo.how !== "moved" || undo.written === "") return undo;
         const later = this.laterChange(record, undo)?.undo;
-        const path = later?.how === "moved" && later.from === undo.from ? this.placesOf(later)?.original : this.placesOf(undo)?.real;
+        const path =
+          later?.how === "moved" && later.from === undo.from
+            ? this.placesOf(later)?.original
+            : this.placesOf(undo)?.real;
         return path === undefined ? undo : update(undo, path);
       }),
     }));
@@ -148,22 +165,33 @@ export class FileFaults {
   }
 
   /** The next fault that changed the same file, or a directory above it. */
-  private laterChange(record: UndoRecord, undo: Undo): { readonly record: UndoRecord; readonly undo: Undo } | undefined {
+  private laterChange(
+    record: UndoRecord,
+    undo: Undo,
+  ): { readonly record: UndoRecord; readonly undo: Undo } | undefined {
     const all = [...this.records.values()];
-    const later = all.slice(all.indexOf(record) + 1).flatMap((one) => one.undo.map((change) => ({ record: one, undo: change })));
+    const later = all
+      .slice(all.indexOf(record) + 1)
+      .flatMap((one) => one.undo.map((change) => ({ record: one, undo: change })));
     return later.find((one) => `${hostPathOf(undo)}/`.startsWith(`${hostPathOf(one.undo)}/`));
   }
 
   private placesOf(undo: Undo): ReplacedFile | undefined {
     if (undo.how !== "moved") return undefined;
-    const [real, original] = [unlessInTheWay(() => placeOnHost(this.folder, undo.from)), placeOfOriginal(this.folder, undo.to)];
+    const [real, original] = [
+      unlessInTheWay(() => placeOnHost(this.folder, undo.from)),
+      placeOfOriginal(this.folder, undo.to),
+    ];
     return real === undefined || original === undefined ? undefined : { real, original };
   }
 
   private removeOriginals({ undo }: UndoRecord): void {
-    for (const original of undo.flatMap((one) => (one.how === "moved" ? (placeOfOriginal(this.folder, one.to) ?? []) : []))) {
+    for (const original of undo.flatMap((one) =>
+      one.how === "moved" ? (placeOfOriginal(this.folder, one.to) ?? []) : [],
+    )) {
       rmSync(original, { recursive: true, force: true });
-      if (existsSync(dirname(original)) && readdirSync(dirname(original)).length === 0) rmSync(dirname(original), { recursive: true });
+      if (existsSync(dirname(original)) && readdirSync(dirname(original)).length === 0)
+        rmSync(dirname(original), { recursive: true });
     }
   }
 
@@ -172,7 +200,16 @@ export class FileFaults {
     // earlier releases kept originals after a failed undo, and reused the number
     do id = `${kind}:${host.name}:${++this.count}`;
     while (existsSync(this.originalsOf(id)) && readdirSync(this.originalsOf(id)).length > 0);
-    const fault: ActiveFault = { id, kind, host: host.name, to: "", amount: 0, since: this.now(), text, ...(part !== undefined && { part }) };
+    const fault: ActiveFault = {
+      id,
+      kind,
+      host: host.name,
+      to: "",
+      amount: 0,
+      since: this.now(),
+      text,
+      ...(part !== undefined && { part }),
+    };
     this.records.set(id, { fault, undo: changes.map((change) => this.undoOf(id, change)) });
     this.save();
     for (const change of changes) {
@@ -188,8 +225,19 @@ export class FileFaults {
   private undoOf(id: string, change: Change): Undo {
     const path = this.below(change.real);
     if (change.how === "moved")
-      return { how: "moved", from: path, to: this.below(this.originalOf(id, change.real)), written: change.instead?.toString("base64") ?? "" };
-    return { how: "bytes", path, offset: change.offset, before: change.before.toString("base64"), after: change.after.toString("base64") };
+      return {
+        how: "moved",
+        from: path,
+        to: this.below(this.originalOf(id, change.real)),
+        written: change.instead?.toString("base64") ?? "",
+      };
+    return {
+      how: "bytes",
+      path,
+      offset: change.offset,
+      before: change.before.toString("base64"),
+      after: change.after.toString("base64"),
+    };
   }
 
   private originalsOf(id: string): string {

@@ -7,7 +7,13 @@ import type { ChangeFeed } from "../observation/change-feed.ts";
 import type { Note } from "../observation/observation.ts";
 import { CommandError } from "../../contract/host.ts";
 import { isHard } from "../../contract/hard-faults.ts";
-import { type DiskFaultKind, diskFaults, type FileFaultKind, hostFaults, isHostFault } from "../../contract/host-faults/index.ts";
+import {
+  type DiskFaultKind,
+  diskFaults,
+  type FileFaultKind,
+  hostFaults,
+  isHostFault,
+} from "../../contract/host-faults/index.ts";
 import type { LinkFaultKind } from "../../contract/link-faults/index.ts";
 import { type ActiveFault, ALL_PEERS, type FaultKind, type TimelineEvent } from "../../contract/state.ts";
 import { FaultBoard, SLOW_MOTION, STEP_MODE, type StoredFault } from "./fault-board.ts";
@@ -81,20 +87,23 @@ export class LabFaults implements FaultDesk {
   logDiskErrors(): void {
     for (const { kind, host } of this.list()) {
       const entry = isHostFault(kind) ? hostFaults[kind] : undefined;
-      if (entry?.does === "disk") for (const line of entry.kernel ?? []) kernelSays(this.parts.machine(host).journal, line);
+      if (entry?.does === "disk")
+        for (const line of entry.kernel ?? []) kernelSays(this.parts.machine(host).journal, line);
     }
   }
 
   /** The ids of faults whose member still runs on the data directory that they deleted. */
   deletedInUse(): string[] {
-    const isInUse = ({ id, host }: ActiveFault): boolean => this.inUse.get(id) !== undefined && this.inUse.get(id) === this.parts.machine(host).member.pid;
+    const isInUse = ({ id, host }: ActiveFault): boolean =>
+      this.inUse.get(id) !== undefined && this.inUse.get(id) === this.parts.machine(host).member.pid;
     return this.list().flatMap((fault) => (this.reinstated.has(fault.id) || isInUse(fault) ? [fault.id] : []));
   }
 
   /** Puts a deleted data directory back until `deleteAgain`. @returns its host; undefined if it was not put back */
   reinstate(id: string): string | undefined {
     const fault = this.board.find(id);
-    const deleteAgain = fault?.kind === "data-deleted" && this.parts.names.includes(fault.host) ? this.files.reinstate(id) : undefined;
+    const deleteAgain =
+      fault?.kind === "data-deleted" && this.parts.names.includes(fault.host) ? this.files.reinstate(id) : undefined;
     if (deleteAgain !== undefined) this.reinstated.set(id, deleteAgain);
     return deleteAgain && fault?.host;
   }
@@ -198,7 +207,14 @@ export class LabFaults implements FaultDesk {
 
   isolate(host: string): void {
     this.board.isolate(host);
-    this.parts.note({ host, kind: "fault", text: `${host} is cut off from all others`, tone: "bad", what: "link-fault", peer: ALL_PEERS });
+    this.parts.note({
+      host,
+      kind: "fault",
+      text: `${host} is cut off from all others`,
+      tone: "bad",
+      what: "link-fault",
+      peer: ALL_PEERS,
+    });
     this.changed();
   }
 
@@ -209,8 +225,23 @@ export class LabFaults implements FaultDesk {
     const verb = side.length === 1 ? "is" : "are";
     if (cut.length > 0)
       for (const host of side)
-        this.parts.note({ host, kind: "fault", text: `${names} ${verb} cut off from all others`, tone: "bad", what: "link-fault", peer: ALL_PEERS });
-    else if (mended.length > 0) this.parts.note({ host: "", kind: "fault", text: "nobody is cut off any more", tone: "good", what: "mended", peer: ALL_PEERS });
+        this.parts.note({
+          host,
+          kind: "fault",
+          text: `${names} ${verb} cut off from all others`,
+          tone: "bad",
+          what: "link-fault",
+          peer: ALL_PEERS,
+        });
+    else if (mended.length > 0)
+      this.parts.note({
+        host: "",
+        kind: "fault",
+        text: "nobody is cut off any more",
+        tone: "good",
+        what: "mended",
+        peer: ALL_PEERS,
+      });
     this.changed();
   }
 
@@ -289,7 +320,12 @@ export class LabFaults implements FaultDesk {
     }
     if (faults.length > failures.length) {
       // no number: a member that is cut off is one fault to its reader, and four links here
-      const text = failures.length > 0 ? "the other faults are healed" : faults.length === 1 ? "the fault is healed" : "all faults are healed";
+      const text =
+        failures.length > 0
+          ? "the other faults are healed"
+          : faults.length === 1
+            ? "the fault is healed"
+            : "all faults are healed";
       this.parts.note({ host: "", kind: "fault", text, tone: "good", what: "mended" });
     }
     this.changed();
@@ -298,7 +334,8 @@ export class LabFaults implements FaultDesk {
 
   /** Takes a file fault off the list without undoing it. @throws CommandError */
   forget(id: string): void {
-    if (this.board.find(id) !== undefined && !this.files.has(id)) throw new CommandError("failed", `${id} changed no files: use fault undo`);
+    if (this.board.find(id) !== undefined && !this.files.has(id))
+      throw new CommandError("failed", `${id} changed no files: use fault undo`);
     this.deleteAgain(id);
     this.files.forget(id);
     const { host, text } = this.board.undo(id);
@@ -332,7 +369,14 @@ export class LabFaults implements FaultDesk {
 
   private faulted(fault: ActiveFault): ActiveFault {
     const what = whatOf(fault);
-    this.parts.note({ host: fault.host, kind: "fault", text: fault.text, tone: isHard(fault.kind) ? "bad" : "warn", what, peer: peerOf(fault) });
+    this.parts.note({
+      host: fault.host,
+      kind: "fault",
+      text: fault.text,
+      tone: isHard(fault.kind) ? "bad" : "warn",
+      what,
+      peer: peerOf(fault),
+    });
     this.changed();
     return fault;
   }
@@ -345,10 +389,14 @@ export class LabFaults implements FaultDesk {
 
   /** Every member is told all that is in force for it. */
   tell(): void {
-    const ids = new Map(this.parts.hosts.filter((host) => host.member.id !== "").map((host) => [host.name, host.member.id]));
+    const ids = new Map(
+      this.parts.hosts.filter((host) => host.member.id !== "").map((host) => [host.name, host.member.id]),
+    );
     const deaf = new Set(this.parts.hosts.filter((host) => !host.member.hears).map((host) => host.name));
     for (const host of this.parts.hosts) {
-      host.cuts.set(this.parts.hosts.flatMap(({ name, address }) => (this.board.isCut(host.name, name) ? [address] : [])));
+      host.cuts.set(
+        this.parts.hosts.flatMap(({ name, address }) => (this.board.isCut(host.name, name) ? [address] : [])),
+      );
       const faults = this.board.membersFaults(host.name, ids, deaf);
       host.clock.setSkew(faults.clockSkewMs);
       host.member.send({ type: "faults", faults });

@@ -22,7 +22,11 @@ const letter = (number: number, more: Partial<LetterRecord> = {}): LetterRecord 
 
 function make(): { mail: Mail; sent: [string, LabWord][]; ids: () => string[] } {
   const sent: [string, LabWord][] = [];
-  const mail = new Mail({ hosts: ["m1", "m2"], send: (host, word) => sent.push([host, word]), onChange: () => undefined });
+  const mail = new Mail({
+    hosts: ["m1", "m2"],
+    send: (host, word) => sent.push([host, word]),
+    onChange: () => undefined,
+  });
   return { mail, sent, ids: () => mail.view().letters.map((one) => one.id) };
 }
 

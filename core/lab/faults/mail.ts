@@ -45,7 +45,8 @@ export class Mail {
   accept(host: string, record: LetterRecord): void {
     const { letter, fate, at, type, to, term, logTerm, index, entries, entryCount, commit, reject } = record;
     const id = idOf(host, letter);
-    if (fate === "waiting") this.letters.set(id, { id, at, from: host, to, type, term, logTerm, index, entries, entryCount, commit, reject });
+    if (fate === "waiting")
+      this.letters.set(id, { id, at, from: host, to, type, term, logTerm, index, entries, entryCount, commit, reject });
     else this.letters.delete(id);
     this.changed();
   }
@@ -59,7 +60,8 @@ export class Mail {
   /** Lets letters go, or drops them, one after the other in the order given. @throws CommandError for one that does not wait */
   settle(ids: readonly string[], fate: "delivered" | "dropped"): void {
     const wanted = ids.map((id) => this.letters.get(id) ?? unknown(id));
-    for (const { id, from } of wanted) this.options.send(from, { type: "letters", letters: [Number(id.slice(from.length + 1))], fate });
+    for (const { id, from } of wanted)
+      this.options.send(from, { type: "letters", letters: [Number(id.slice(from.length + 1))], fate });
   }
 
   /** Raft's clock goes on by so many ticks, at one member or ("") at all. */

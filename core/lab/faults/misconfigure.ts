@@ -21,6 +21,10 @@ export function misconfigure(host: LabHostMachine, part: PartName): Wound {
   const real = existing(host, file);
   const before = readFileSync(real, "utf8");
   const after = before.replace(right, wrong);
-  if (after === before) throw new CommandError("failed", `${file} on ${host.name} does not have the setting that would be made wrong`);
-  return { text: `the ${PART_WORDS[part]} of ${host.name} has a wrong setting`, changes: [{ how: "moved", real, instead: Buffer.from(after) }] };
+  if (after === before)
+    throw new CommandError("failed", `${file} on ${host.name} does not have the setting that would be made wrong`);
+  return {
+    text: `the ${PART_WORDS[part]} of ${host.name} has a wrong setting`,
+    changes: [{ how: "moved", real, instead: Buffer.from(after) }],
+  };
 }

@@ -4,7 +4,8 @@ import type { ActiveFault } from "../../contract/state.ts";
 
 export function mayElectLeader(hosts: readonly LabHostMachine[], faults: readonly ActiveFault[]): boolean {
   if (faults.some(({ kind }) => kind === "step-mode" || kind === "slow-motion")) return false;
-  const isStopped = (host: LabHostMachine): boolean => host.off || host.services.states().some(({ name }) => name === `${host.memberUnit}.service`);
+  const isStopped = (host: LabHostMachine): boolean =>
+    host.off || host.services.states().some(({ name }) => name === `${host.memberUnit}.service`);
   const members = hosts.filter((host) => host.member.runs || isStopped(host));
   const up = members.filter(({ member }) => member.runs && member.view().process !== "paused").map(({ name }) => name);
   const isCut = (a: string, b: string): boolean =>

@@ -42,7 +42,9 @@ export const ORIGINALS = "run/deleted";
 /** @throws LabFolderError */
 export function readUndoRecords(folder: string): readonly UndoRecord[] {
   const check = (value: unknown): readonly UndoRecord[] =>
-    Array.isArray(value) && value.every(isRecord) ? value.map(({ fault, undo }) => ({ fault, undo })) : bad("it is not a list of faults with their undo");
+    Array.isArray(value) && value.every(isRecord)
+      ? value.map(({ fault, undo }) => ({ fault, undo }))
+      : bad("it is not a list of faults with their undo");
   return readJsonFile(join(folder, FAULTS_FILE), check) ?? [];
 }
 
@@ -59,7 +61,12 @@ function isRecord(value: unknown): value is UndoRecord {
 function isUndo(value: Undo | null): boolean {
   const areStrings = (...fields: unknown[]): boolean => fields.every((field) => typeof field === "string");
   if (value?.how === "moved") return areStrings(value.from, value.to, value.written);
-  return value?.how === "bytes" && areStrings(value.path, value.before, value.after) && Number.isSafeInteger(value.offset) && value.offset >= 0;
+  return (
+    value?.how === "bytes" &&
+    areStrings(value.path, value.before, value.after) &&
+    Number.isSafeInteger(value.offset) &&
+    value.offset >= 0
+  );
 }
 
 export const hostPathOf = (undo: Undo): string => (undo.how === "bytes" ? undo.path : undo.from);
@@ -79,7 +86,8 @@ export function placeOnHost(folder: string, path: string): string | undefined {
 /** @param folder a real path @returns the real path; undefined if `path` is not that of an original, or leads through a link */
 export function placeOfOriginal(folder: string, path: string): string | undefined {
   const names = path.split("/");
-  if (!path.startsWith(`${ORIGINALS}/`) || names.length !== 4 || names.some((name) => /^\.{0,2}$/.test(name))) return undefined;
+  if (!path.startsWith(`${ORIGINALS}/`) || names.length !== 4 || names.some((name) => /^\.{0,2}$/.test(name)))
+    return undefined;
   const real = storedPath(folder, path);
   return existsSync(real) && realpathSync.native(real) !== real ? undefined : real;
 }

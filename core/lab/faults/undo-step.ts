@@ -1,10 +1,29 @@
 /** Undoes one change that a file fault made. Data that was written since then is never overwritten. */
-import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync, statSync, writeSync } from "node:fs";
+import {
+  closeSync,
+  existsSync,
+  fsyncSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeSync,
+} from "node:fs";
 import { dirname, join } from "node:path";
 import { isInTheWay } from "../../base/platform/node/in-the-way.ts";
 import { renameSync } from "../../base/platform/node/rename.ts";
 import { readAt } from "../disk/weak-spots.ts";
-import { type BytesUndo, hostPathOf, type MovedUndo, placeOfOriginal, placeOnHost, shownPathOf, type Undo } from "./undo-records.ts";
+import {
+  type BytesUndo,
+  hostPathOf,
+  type MovedUndo,
+  placeOfOriginal,
+  placeOnHost,
+  shownPathOf,
+  type Undo,
+} from "./undo-records.ts";
 
 const WAL_FOLDER = "member/wal";
 const OUTSIDE = "it names a file outside of the lab";
@@ -39,10 +58,12 @@ function restoreOriginal(real: string, original: string, undo: MovedUndo): strin
   if (!existsSync(original)) return `the original of ${shown} is not in this lab`;
   if (existsSync(real) && statSync(original).isDirectory()) {
     const wal = join(real, WAL_FOLDER);
-    if (existsSync(wal) && readdirSync(wal).length > 0) return `${shown} holds new data (stop etcd and move that directory away first)`;
+    if (existsSync(wal) && readdirSync(wal).length > 0)
+      return `${shown} holds new data (stop etcd and move that directory away first)`;
     // left by a start that failed
     rmSync(real, { recursive: true });
-  } else if (existsSync(real) && !holds(real, undo.written)) return `${shown} has been changed since (move it away first)`;
+  } else if (existsSync(real) && !holds(real, undo.written))
+    return `${shown} has been changed since (move it away first)`;
   mkdirSync(dirname(real), { recursive: true });
   renameSync(original, real);
   return "";

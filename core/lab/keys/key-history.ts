@@ -42,7 +42,13 @@ async function presentLife(client: Client, key: Buffer, limit: number): Promise<
     const kv = answer?.kvs[0];
     if (kv === undefined) break;
     const value = kv.value.toString("base64");
-    steps.push({ revision: kv.modRevision, version: kv.version, value, deleted: false, ...(keysOnly && { unkept: true }) });
+    steps.push({
+      revision: kv.modRevision,
+      version: kv.version,
+      value,
+      deleted: false,
+      ...(keysOnly && { unkept: true }),
+    });
     chars += value.length;
     revision = kv.modRevision - 1;
   }
@@ -59,14 +65,20 @@ interface Search {
 }
 
 /** @returns the steps; or the revision of a compaction that lies behind `from`; null: the signal came first */
-async function watched(client: Client, { key, from, before, limit, signal }: Search): Promise<KeyRevision[] | number | null> {
+async function watched(
+  client: Client,
+  { key, from, before, limit, signal }: Search,
+): Promise<KeyRevision[] | number | null> {
   let steps: KeyRevision[] = [];
   const stream = client.watch({ signal });
   let asking: NodeJS.Timeout | undefined;
   // a stream that has ended says so where it is read
-  const askProgress = (): void => void stream.write(pb.WatchRequest.create({ progressRequest: {} })).catch(() => undefined);
+  const askProgress = (): void =>
+    void stream.write(pb.WatchRequest.create({ progressRequest: {} })).catch(() => undefined);
   try {
-    await stream.write(pb.WatchRequest.create({ createRequest: pb.WatchCreateRequest.create({ key, startRevision: from }) }));
+    await stream.write(
+      pb.WatchRequest.create({ createRequest: pb.WatchCreateRequest.create({ key, startRevision: from }) }),
+    );
     for await (const { compactRevision, canceled, cancelReason, created, events } of stream.responses) {
       if (compactRevision > 0) return compactRevision;
       if (canceled) throw new CommandError("failed", cancelReason);
@@ -75,7 +87,14 @@ async function watched(client: Client, { key, from, before, limit, signal }: Sea
       const news = events.flatMap(({ type, kv }): KeyRevision[] => {
         if (kv === undefined || kv.modRevision >= before) return [];
         const deleted = type === EVENT_DELETE;
-        return [{ revision: kv.modRevision, version: deleted ? 0 : kv.version, value: deleted ? "" : kv.value.toString("base64"), deleted }];
+        return [
+          {
+            revision: kv.modRevision,
+            version: deleted ? 0 : kv.version,
+            value: deleted ? "" : kv.value.toString("base64"),
+            deleted,
+          },
+        ];
       });
       steps = withoutLong([...news.reverse(), ...steps].slice(0, limit));
       if (news.length < events.length) return steps;
@@ -98,9 +117,15 @@ export async function keyHistory(client: Client, key: Buffer, limit: number, sea
   // a watch from the very beginning is refused with the revision of the last compaction
   for (let compactRevision = 0; ;) {
     const from = compactRevision + 1;
-    const earlier = from >= before ? [] : await watched(client, { key, from, before, limit: limit - life.length, signal });
+    const earlier =
+      from >= before ? [] : await watched(client, { key, from, before, limit: limit - life.length, signal });
     if (typeof earlier === "number") compactRevision = earlier;
     // of a search that was cut short the newest are missing: the rest would seem to join on
-    else return { revisions: withoutLong([...life, ...(earlier ?? [])]), compactRevision, ...(earlier === null && { unsearched: true }) };
+    else
+      return {
+        revisions: withoutLong([...life, ...(earlier ?? [])]),
+        compactRevision,
+        ...(earlier === null && { unsearched: true }),
+      };
   }
 }

@@ -39,7 +39,11 @@ async function withSizes(client: Client, keys: readonly KeySummary[], revision: 
 }
 
 /** @throws StatusError */
-export async function listKeys(client: Client, args: Commands["keys.list"]["args"], knownSize?: KnownSize): Promise<Commands["keys.list"]["reply"]> {
+export async function listKeys(
+  client: Client,
+  args: Commands["keys.list"]["args"],
+  knownSize?: KnownSize,
+): Promise<Commands["keys.list"]["reply"]> {
   const prefix = Buffer.from(args.prefix, "base64");
   const all = { key: prefix.length === 0 ? ZERO : prefix, rangeEnd: prefixEnd(prefix) };
   const page = await rangeAt(client, {
@@ -53,6 +57,13 @@ export async function listKeys(client: Client, args: Commands["keys.list"]["args
   const revision = args.revision === 0 ? now : args.revision;
   // of a later page the store counts only what is behind it
   const { count } = args.after === "" ? page : await rangeAt(client, { ...all, revision, countOnly: true });
-  const keys = page.kvs.map(summary).map((one) => ({ ...one, valueBytes: knownSize?.(one.key, one.modRevision) ?? -1 }));
-  return { keys: args.namesOnly === true ? keys : await withSizes(client, keys, revision), more: page.more, count, revision: now };
+  const keys = page.kvs
+    .map(summary)
+    .map((one) => ({ ...one, valueBytes: knownSize?.(one.key, one.modRevision) ?? -1 }));
+  return {
+    keys: args.namesOnly === true ? keys : await withSizes(client, keys, revision),
+    more: page.more,
+    count,
+    revision: now,
+  };
 }

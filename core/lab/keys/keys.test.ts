@@ -35,13 +35,16 @@ afterEach(async () => {
   server.close();
 });
 
-const put = async (key: string, value: string): Promise<number> => (await client.put({ key: Buffer.from(key), value: Buffer.from(value) })).header!.revision;
+const put = async (key: string, value: string): Promise<number> =>
+  (await client.put({ key: Buffer.from(key), value: Buffer.from(value) })).header!.revision;
 const ALL = { prefix: "", after: "", limit: 1000, revision: 0 };
 
 describe("long values behind short ones", () => {
   const LONG = 40_000;
   beforeEach(async () => {
-    await Promise.all(Array.from({ length: 300 }, (_, at) => put(`/registry/configmaps/a/${100 + at}`, "x".repeat(at < 60 ? 1 : LONG))));
+    await Promise.all(
+      Array.from({ length: 300 }, (_, at) => put(`/registry/configmaps/a/${100 + at}`, "x".repeat(at < 60 ? 1 : LONG))),
+    );
   });
 
   it("come in small answers: for a list, a comparison and the objects of Kubernetes", async () => {
@@ -82,7 +85,11 @@ describe("the history of a key", () => {
     return { values: revisions.map((step) => (step.deleted ? "deleted" : atob(step.value))), ...rest };
   };
   async function twoLives(): Promise<number[]> {
-    const revisions = [await put("k", "one"), await put("k", "two"), (await client.deleteRange({ key })).header!.revision];
+    const revisions = [
+      await put("k", "one"),
+      await put("k", "two"),
+      (await client.deleteRange({ key })).header!.revision,
+    ];
     await put("other", "");
     return [...revisions, await put("k", "three"), await put("k", "four")];
   }
@@ -91,7 +98,8 @@ describe("the history of a key", () => {
     expect(await told()).toEqual({ values: [], compactRevision: 0 });
     await twoLives();
     expect(await told()).toEqual({ values: ["four", "three", "deleted", "two", "one"], compactRevision: 0 });
-    for (const limit of [1, 2, 4]) expect((await told(limit)).values).toEqual(["four", "three", "deleted", "two"].slice(0, limit));
+    for (const limit of [1, 2, 4])
+      expect((await told(limit)).values).toEqual(["four", "three", "deleted", "two"].slice(0, limit));
     await client.deleteRange({ key });
     await put("other", "");
     expect((await told(3)).values).toEqual(["deleted", "four", "three"]);
@@ -113,7 +121,11 @@ describe("the history of a key", () => {
         if (!signal!.aborted) await once(signal!, "abort");
         throw signal!.reason;
       };
-      return { responses: responses(), write: () => Promise.resolve(), cancel: () => undefined } as unknown as ReturnType<Client["watch"]>;
+      return {
+        responses: responses(),
+        write: () => Promise.resolve(),
+        cancel: () => undefined,
+      } as unknown as ReturnType<Client["watch"]>;
     });
     expect(await told(10, 1)).toEqual({ values: ["four", "three"], compactRevision: 0, unsearched: true });
   });

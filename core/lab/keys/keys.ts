@@ -1,5 +1,12 @@
 /** The lab's own look into the store: lists, values and histories of keys, through the client API as any client has it. */
-import { type Channel, type ChannelOptions, Client, Credentials, type MemberChannel, type User } from "../../etcd/client/index.ts";
+import {
+  type Channel,
+  type ChannelOptions,
+  Client,
+  Credentials,
+  type MemberChannel,
+  type User,
+} from "../../etcd/client/index.ts";
 import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
 import { prefixEnd } from "../../base/proto/prefix-end.ts";
 import { CommandError } from "../../contract/host.ts";
@@ -18,7 +25,9 @@ const bytes = (text: string): Buffer => Buffer.from(text, "base64");
 
 /** What a cluster with auth says to who gave no user, or one that may not. */
 const WANTS_USER: ReadonlySet<string> = new Set(
-  (["UserEmpty", "InvalidAuthToken", "PermissionDenied", "AuthFailed", "UserNotFound"] as const).map((reason) => new EtcdError(reason).message),
+  (["UserEmpty", "InvalidAuthToken", "PermissionDenied", "AuthFailed", "UserNotFound"] as const).map(
+    (reason) => new EtcdError(reason).message,
+  ),
 );
 
 export class Keys {
@@ -74,14 +83,18 @@ export class Keys {
   }
 
   async get(args: Commands["keys.get"]["args"]): Promise<Commands["keys.get"]["reply"]> {
-    const response = await this.answer(this.client.range({ key: bytes(args.key), revision: args.revision }, { timeoutMs: CALL_MS }));
+    const response = await this.answer(
+      this.client.range({ key: bytes(args.key), revision: args.revision }, { timeoutMs: CALL_MS }),
+    );
     const kv = response.kvs[0];
     const found: KeyDetail | null = kv === undefined ? null : { ...summary(kv), value: kv.value.toString("base64") };
     return { found, revision: response.header?.revision ?? 0 };
   }
 
   async put(args: Commands["keys.put"]["args"]): Promise<Commands["keys.put"]["reply"]> {
-    const response = await this.answer(this.client.put({ key: bytes(args.key), value: bytes(args.value) }, { timeoutMs: CALL_MS }));
+    const response = await this.answer(
+      this.client.put({ key: bytes(args.key), value: bytes(args.value) }, { timeoutMs: CALL_MS }),
+    );
     return { revision: response.header?.revision ?? 0 };
   }
 
@@ -115,7 +128,8 @@ export class Keys {
     } catch (error) {
       if (error instanceof CommandError) throw error;
       const message = error instanceof Error ? error.message : String(error);
-      if (error instanceof StatusError && WANTS_USER.has(error.message)) throw new CommandError("user-needed", error.message, { cause: error });
+      if (error instanceof StatusError && WANTS_USER.has(error.message))
+        throw new CommandError("user-needed", error.message, { cause: error });
       if (error instanceof StatusError && error.code !== Code.Unavailable && error.code !== Code.DeadlineExceeded)
         throw new CommandError("failed", error.message, { cause: error });
       throw new CommandError("unavailable", `no member answered: ${message}`, { cause: error });

@@ -30,8 +30,12 @@ export interface Page {
 }
 
 /** What was at a revision is the same on every member that has come so far: only one that has not needs to ask the leader. */
-export async function rangeAt(client: Client, request: Partial<RangeRequest> & { readonly revision: number }): Promise<RangeResponse> {
-  const ask = (serializable: boolean) => client.range(RangeRequest.create({ ...request, serializable }), { timeoutMs: CALL_MS });
+export async function rangeAt(
+  client: Client,
+  request: Partial<RangeRequest> & { readonly revision: number },
+): Promise<RangeResponse> {
+  const ask = (serializable: boolean) =>
+    client.range(RangeRequest.create({ ...request, serializable }), { timeoutMs: CALL_MS });
   if (request.revision === 0) return ask(false);
   try {
     return await ask(true);
@@ -42,7 +46,10 @@ export async function rangeAt(client: Client, request: Partial<RangeRequest> & {
 }
 
 /** Each page as it comes, all of one revision. Ends with the range or at the limit. */
-export async function* rangePages(client: Client, { start, end, revision, limit = Infinity, bytesMax = Infinity }: Pages): AsyncGenerator<Page> {
+export async function* rangePages(
+  client: Client,
+  { start, end, revision, limit = Infinity, bytesMax = Infinity }: Pages,
+): AsyncGenerator<Page> {
   let rows = 0;
   let bytes = 0;
   let key = start;
@@ -50,7 +57,13 @@ export async function* rangePages(client: Client, { start, end, revision, limit 
   let wanted = FIRST_ROWS;
   while (rows < limit) {
     const keysOnly = bytes >= bytesMax;
-    const answer = await rangeAt(client, { key, rangeEnd: end, limit: Math.min(keysOnly ? KEY_ROWS_MAX : wanted, limit - rows), revision: asOf, keysOnly });
+    const answer = await rangeAt(client, {
+      key,
+      rangeEnd: end,
+      limit: Math.min(keysOnly ? KEY_ROWS_MAX : wanted, limit - rows),
+      revision: asOf,
+      keysOnly,
+    });
     if (asOf === 0) asOf = answer.header?.revision ?? 0;
     yield { answer, keysOnly };
     const last = answer.kvs.at(-1);

@@ -41,11 +41,18 @@ function answer(member: Member, at: number, options: CallOptions): Promise<unkno
 function among(...members: Member[]) {
   const calls: (CallOptions & { readonly at: number })[] = [];
   const channels = members.map((member, at) => ({
-    unary: (_method: unknown, _request: unknown, options: CallOptions) => (calls.push({ ...options, at }), answer(member, at, options)),
+    unary: (_method: unknown, _request: unknown, options: CallOptions) => (
+      calls.push({ ...options, at }),
+      answer(member, at, options)
+    ),
     stream: (_method: unknown, options: CallOptions) => calls.push({ ...options, at }),
     close: () => undefined,
   }));
-  return { client: new Client(new ServingChannel(channels as unknown as Channel[])), calls, asked: () => calls.map(({ at }) => at) };
+  return {
+    client: new Client(new ServingChannel(channels as unknown as Channel[])),
+    calls,
+    asked: () => calls.map(({ at }) => at),
+  };
 }
 
 async function outcome(call: Promise<unknown>): Promise<unknown> {

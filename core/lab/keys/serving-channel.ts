@@ -3,7 +3,13 @@
  * one that is cut off or paused would hold every third call until its time is up. This one stays with a member as long as that serves, so
  * that pages belong together even where a restore has left two clusters. It moves on from one that is gone, has no leader or, for a read, is silent.
  */
-import { type CallOptions, type Channel, type ClientStream, ConnectionError, mayRepeat } from "../../etcd/client/index.ts";
+import {
+  type CallOptions,
+  type Channel,
+  type ClientStream,
+  ConnectionError,
+  mayRepeat,
+} from "../../etcd/client/index.ts";
 import { pause } from "../../base/platform/pause.ts";
 import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
 import { KVService, type RangeRequest } from "../../base/proto/gen/etcdserverpb.ts";
@@ -20,14 +26,18 @@ const NO_LEADER = new EtcdError("NoLeader").message;
 
 type Outcome<Response> = { readonly at: number } & ({ readonly answer: Response } | { readonly error: unknown });
 
-const withLeader = (options: CallOptions): CallOptions => ({ ...options, metadata: { ...options.metadata, hasleader: "true" } });
+const withLeader = (options: CallOptions): CallOptions => ({
+  ...options,
+  metadata: { ...options.metadata, hasleader: "true" },
+});
 const isUnreached = (error: unknown): boolean => error instanceof ConnectionError && !error.sent;
 
 function unlessSilent<T>(answer: Promise<T>): Promise<T | undefined> {
   let timer: NodeJS.Timeout;
-  return Promise.race([answer, new Promise<undefined>((resolve) => (timer = setTimeout(() => resolve(undefined), SILENT_MS)))]).finally(() =>
-    clearTimeout(timer),
-  );
+  return Promise.race([
+    answer,
+    new Promise<undefined>((resolve) => (timer = setTimeout(() => resolve(undefined), SILENT_MS))),
+  ]).finally(() => clearTimeout(timer));
 }
 
 export class ServingChannel implements Channel {
@@ -40,7 +50,11 @@ export class ServingChannel implements Channel {
     this.endpoint = members.map((member) => member.endpoint).join(",");
   }
 
-  async unary<Request, Response>(method: MethodInfo<Request, Response>, request: Request, options: CallOptions = {}): Promise<Response> {
+  async unary<Request, Response>(
+    method: MethodInfo<Request, Response>,
+    request: Request,
+    options: CallOptions = {},
+  ): Promise<Response> {
     const isRead = (method as unknown) === KVService.Range;
     const endsAt = performance.now() + (options.timeoutMs ?? PATIENCE_MS);
     const over = new AbortController();
@@ -50,7 +64,11 @@ export class ServingChannel implements Channel {
     };
     const ask = (at: number): Promise<Outcome<Response>> =>
       this.member(at)
-        .unary(method, request, options.timeoutMs === undefined ? asked : { ...asked, timeoutMs: Math.max(1, endsAt - performance.now()) })
+        .unary(
+          method,
+          request,
+          options.timeoutMs === undefined ? asked : { ...asked, timeoutMs: Math.max(1, endsAt - performance.now()) },
+        )
         .then(
           (answer) => ({ at, answer }),
           (error: unknown) => ({ at, error }),
@@ -70,7 +88,8 @@ export class ServingChannel implements Channel {
             return outcome.answer;
           }
           // who tries a write again by hand is to reach another one
-          if (outcome.at === this.serving && (outcome.error as StatusError).code === Code.DeadlineExceeded) this.serving = this.inTurn()[1] ?? 0;
+          if (outcome.at === this.serving && (outcome.error as StatusError).code === Code.DeadlineExceeded)
+            this.serving = this.inTurn()[1] ?? 0;
           if (!this.mayGoOn(method, outcome.error)) throw outcome.error;
           errors.push(outcome.error);
         }
@@ -86,7 +105,10 @@ export class ServingChannel implements Channel {
   }
 
   /** At the member that answered last. It ends where that has had no leader for three elections. */
-  stream<Request, Response>(method: MethodInfo<Request, Response>, options: CallOptions = {}): ClientStream<Request, Response> {
+  stream<Request, Response>(
+    method: MethodInfo<Request, Response>,
+    options: CallOptions = {},
+  ): ClientStream<Request, Response> {
     return this.member(this.serving).stream(method, withLeader(options));
   }
 
@@ -106,6 +128,9 @@ export class ServingChannel implements Channel {
 
   /** That it has no leader a member says before it has done anything: even a write may be sent again. */
   private mayGoOn({ service, name }: { readonly service: string; readonly name: string }, error: unknown): boolean {
-    return error instanceof StatusError && (isUnreached(error) || error.message === NO_LEADER || mayRepeat(`${service}/${name}`, error, this.members.length));
+    return (
+      error instanceof StatusError &&
+      (isUnreached(error) || error.message === NO_LEADER || mayRepeat(`${service}/${name}`, error, this.members.length))
+    );
   }
 }

@@ -41,7 +41,9 @@ export class AddressMove {
       .flatMap((one) =>
         before
           .filter((other) => other.host === one.host)
-          .flatMap((old) => PORTS.map((port): [string, string] => [`${old.address}:${old[port]}`, `${one.address}:${one[port]}`])),
+          .flatMap((old) =>
+            PORTS.map((port): [string, string] => [`${old.address}:${old[port]}`, `${one.address}:${one[port]}`]),
+          ),
       )
       .filter(([from, to]) => from !== to);
   }
@@ -55,11 +57,15 @@ export class AddressMove {
   apply(host: string, tree: HostFiles, replaced: readonly ReplacedFile[]): void {
     const inside = ADDRESSED_FOLDERS.flatMap((folder) => namesAt(tree, folder).map((name) => `${folder}/${name}`));
     // a file that links lead to is rewritten once: what one move has written is not for a second one to find
-    const paths = new Set([...inside, ...ADDRESSED_FILES].filter((name) => statAt(tree, name)?.isFile()).map((name) => tree.real(name)));
+    const paths = new Set(
+      [...inside, ...ADDRESSED_FILES].filter((name) => statAt(tree, name)?.isFile()).map((name) => tree.real(name)),
+    );
     for (const { real, original } of replaced) if (paths.has(real) && existsSync(original)) paths.add(original);
     for (const path of paths) rewrite(path, (text) => this.text(host, text));
     if (statAt(tree, HOSTS_FILE)?.isFile() === true)
-      rewrite(tree.real(HOSTS_FILE), (text) => text.replace(/(?<=^[ \t]*)[\d.]+(?=\s)/gm, (address) => this.addressFor(address)));
+      rewrite(tree.real(HOSTS_FILE), (text) =>
+        text.replace(/(?<=^[ \t]*)[\d.]+(?=\s)/gm, (address) => this.addressFor(address)),
+      );
   }
 
   /** 127.0.0.1 is every host's own, wherever the lab is. */
@@ -78,12 +84,21 @@ export class AddressMove {
         let moved = line;
         // all at once: what one pair has written is not for the next one to find
         if (URL_LINE.test(line))
-          moved = moved.replace(/\/\/[\d.]+:\d+/g, (found) => `//${this.pairs.find(([from]) => `//${from}` === found)?.[1] ?? found.slice(2)}`);
+          moved = moved.replace(
+            /\/\/[\d.]+:\d+/g,
+            (found) => `//${this.pairs.find(([from]) => `//${from}` === found)?.[1] ?? found.slice(2)}`,
+          );
         for (const old of past) {
           if (ADDRESS_LINE.test(line) && old.address !== own!.address)
-            moved = moved.replaceAll(new RegExp(`(?<![\\d.])${old.address.replaceAll(".", "\\.")}(?![\\d.])`, "g"), own!.address);
+            moved = moved.replaceAll(
+              new RegExp(`(?<![\\d.])${old.address.replaceAll(".", "\\.")}(?![\\d.])`, "g"),
+              own!.address,
+            );
           if ((PORT_LINE.test(line) || ADDRESS_LINE.test(line)) && old.apiserverPort !== own!.apiserverPort)
-            moved = moved.replaceAll(new RegExp(`(?<!\\d)${old.apiserverPort}(?!\\d)`, "g"), String(own!.apiserverPort));
+            moved = moved.replaceAll(
+              new RegExp(`(?<!\\d)${old.apiserverPort}(?!\\d)`, "g"),
+              String(own!.apiserverPort),
+            );
         }
         return moved;
       })

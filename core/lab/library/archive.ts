@@ -76,10 +76,24 @@ export async function saveArchive(
 ): Promise<number> {
   const entries: ListedEntry[] = [];
   for await (const entry of walkLab(folder)) {
-    const link = entry.target.startsWith("/") && { target: relativeTarget(entry.path, entry.target), absoluteTarget: entry.target };
-    entries.push({ ...entry, ...link, sha256: entry.kind === "file" ? await hashOf(storedPath(folder, entry.path), signal) : "" });
+    const link = entry.target.startsWith("/") && {
+      target: relativeTarget(entry.path, entry.target),
+      absoluteTarget: entry.target,
+    };
+    entries.push({
+      ...entry,
+      ...link,
+      sha256: entry.kind === "file" ? await hashOf(storedPath(folder, entry.path), signal) : "",
+    });
   }
-  const manifest: Manifest = { format: FORMAT, version: VERSION, name: about.file.name, savedAt: about.savedAt, program: about.program, entries };
+  const manifest: Manifest = {
+    format: FORMAT,
+    version: VERSION,
+    name: about.file.name,
+    savedAt: about.savedAt,
+    program: about.program,
+    entries,
+  };
   const part = `${path}${PART}`;
   await mkdir(dirname(path), { recursive: true });
   const own = takePart(part);
@@ -88,7 +102,8 @@ export async function saveArchive(
   const archive = writeTar(async (add) => {
     await add({ path: MANIFEST, kind: "file", mode: 0o644, size: text.length, target: "", at }, text);
     for (const entry of entries) {
-      const data = entry.kind === "file" ? createReadStream(storedPath(folder, entry.path), { highWaterMark: CHUNK }) : undefined;
+      const data =
+        entry.kind === "file" ? createReadStream(storedPath(folder, entry.path), { highWaterMark: CHUNK }) : undefined;
       await add({ ...entry, path: `${TOP}${entry.path}`, at }, data);
     }
   });
@@ -154,9 +169,14 @@ export async function openArchive(path: string, folder: string, progress: Progre
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === "ENOENT" || code === "EISDIR" || code === "EACCES")
-      throw new ArchiveError(`${path}: ${code === "ENOENT" ? "no such file" : code === "EISDIR" ? "is a folder" : "permission denied"}`, { cause: error });
-    if (code === "ENOSPC" || code === "EDQUOT") throw new ArchiveError("not enough disk space to unpack the lab", { cause: error });
-    if (code?.startsWith("Z_") === true || code === "ERR_BUFFER_TOO_LARGE") throw new ArchiveError("this is no gzip file, or it was damaged", { cause: error });
+      throw new ArchiveError(
+        `${path}: ${code === "ENOENT" ? "no such file" : code === "EISDIR" ? "is a folder" : "permission denied"}`,
+        { cause: error },
+      );
+    if (code === "ENOSPC" || code === "EDQUOT")
+      throw new ArchiveError("not enough disk space to unpack the lab", { cause: error });
+    if (code?.startsWith("Z_") === true || code === "ERR_BUFFER_TOO_LARGE")
+      throw new ArchiveError("this is no gzip file, or it was damaged", { cause: error });
     throw error;
   } finally {
     await entries.return(undefined);
@@ -188,7 +208,12 @@ async function readManifest(entries: Entries): Promise<Manifest> {
   }
   const later = value.format === FORMAT ? laterFormat(value.version, VERSION) : "";
   if (later !== "") throw new ArchiveError(`this saved lab ${later}`);
-  if (value.format !== FORMAT || value.version !== VERSION || typeof value.name !== "string" || !Array.isArray(value.entries))
+  if (
+    value.format !== FORMAT ||
+    value.version !== VERSION ||
+    typeof value.name !== "string" ||
+    !Array.isArray(value.entries)
+  )
     throw new ArchiveError("this is no saved lab: its manifest is none");
   if (value.entries.length > ENTRIES_MAX) throw new ArchiveError(`it has more than ${ENTRIES_MAX} entries`);
   const seen = new Set<string>();
@@ -204,7 +229,8 @@ async function readManifest(entries: Entries): Promise<Manifest> {
     else if (entry.kind === "link") checkLink(entry.path, entry);
     else if (entry.kind !== "file" || !/^[0-9a-f]{64}$/.test(entry.sha256 ?? ""))
       throw new ArchiveError(`${entry.path}: neither a file, nor a folder, nor a link`);
-    if (!Number.isSafeInteger(entry.size) || entry.size! < 0) throw new ArchiveError(`${entry.path}: has a size that it cannot have`);
+    if (!Number.isSafeInteger(entry.size) || entry.size! < 0)
+      throw new ArchiveError(`${entry.path}: has a size that it cannot have`);
     bytes += entry.size!;
   }
   if (bytes > BYTES_MAX) throw new ArchiveError(`unpacked it would take ${Math.round(bytes / 1024 ** 3)} GiB`);
@@ -213,7 +239,8 @@ async function readManifest(entries: Entries): Promise<Manifest> {
 
 function checkPath(path: unknown): asserts path is string {
   const parts = typeof path === "string" ? path.split("/") : [];
-  const wrong = (part: string): boolean => part === "" || part === "." || part === ".." || part.length > 255 || part.includes("\0");
+  const wrong = (part: string): boolean =>
+    part === "" || part === "." || part === ".." || part.length > 255 || part.includes("\0");
   // a host's files may have any name of Linux: `storedPath` keeps Windows from reading a folder or a drive into it
   const ofTheLab = parts[0] === "hosts" ? parts.slice(0, 2) : parts;
   if (parts.length === 0 || parts.some(wrong) || ofTheLab.some((part) => /\\|^[A-Za-z]:/.test(part)))
@@ -226,7 +253,12 @@ function checkLink(path: string, { target, absoluteTarget }: Partial<ListedEntry
     throw new ArchiveError(`${path}: a link that leads out of its host`);
 }
 
-async function unpack(entries: Entries, manifest: Manifest, folder: string, { signal, onProgress }: Progress): Promise<void> {
+async function unpack(
+  entries: Entries,
+  manifest: Manifest,
+  folder: string,
+  { signal, onProgress }: Progress,
+): Promise<void> {
   const total = manifest.entries.reduce((sum, { size }) => sum + size, 0);
   let done = 0;
   const advance = (bytes: number): void => {
@@ -250,11 +282,18 @@ async function unpack(entries: Entries, manifest: Manifest, folder: string, { si
     else if (listed.kind === "link") links.push(listed);
     else await unpackFile(data, listed, to, advance);
   }
-  if ((await next(entries)) !== undefined) throw new ArchiveError("there is more in the archive than its manifest says");
-  for (const { path, target, absoluteTarget } of links) symlinkSync(storedTarget(folder, path, absoluteTarget ?? target), storedPath(folder, path));
+  if ((await next(entries)) !== undefined)
+    throw new ArchiveError("there is more in the archive than its manifest says");
+  for (const { path, target, absoluteTarget } of links)
+    symlinkSync(storedTarget(folder, path, absoluteTarget ?? target), storedPath(folder, path));
 }
 
-async function unpackFile(data: AsyncIterable<Buffer>, listed: ListedEntry, to: string, advance: (bytes: number) => void): Promise<void> {
+async function unpackFile(
+  data: AsyncIterable<Buffer>,
+  listed: ListedEntry,
+  to: string,
+  advance: (bytes: number) => void,
+): Promise<void> {
   const hash = createHash("sha256");
   const file = await open(to, "wx", 0o600);
   try {
@@ -269,5 +308,6 @@ async function unpackFile(data: AsyncIterable<Buffer>, listed: ListedEntry, to: 
   } finally {
     await file.close();
   }
-  if (hash.digest("hex") !== listed.sha256) throw new ArchiveError(`${listed.path}: its SHA-256 is not the one in the manifest`);
+  if (hash.digest("hex") !== listed.sha256)
+    throw new ArchiveError(`${listed.path}: its SHA-256 is not the one in the manifest`);
 }

@@ -1,7 +1,19 @@
 import { spawn, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
-import { existsSync, lstatSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync, statSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import fs from "node:fs/promises";
 import { syncBuiltinESMExports } from "node:module";
 import { tmpdir } from "node:os";
@@ -26,7 +38,12 @@ let now = 1_000_000;
 
 beforeEach(() => {
   base = mkdtempSync(join(tmpdir(), "quorum-catalogue-"));
-  catalogue = new LabCatalogue({ folder: join(base, "labs"), saved: join(base, "saved"), version: "0", now: () => now++ });
+  catalogue = new LabCatalogue({
+    folder: join(base, "labs"),
+    saved: join(base, "saved"),
+    version: "0",
+    now: () => now++,
+  });
 });
 afterEach(() => rmSync(base, { recursive: true, force: true }));
 
@@ -36,7 +53,13 @@ const list = () => catalogue.list(() => false);
 function furnished(name: string): string {
   const id = catalogue.create(name, shape);
   const folder = catalogue.folderOf(id);
-  const addresses = [1, 2, 3].map((n) => ({ host: `m${n}`, address: `127.0.7.${n}`, clientPort: 2379, peerPort: 2380, apiserverPort: 6443 }));
+  const addresses = [1, 2, 3].map((n) => ({
+    host: `m${n}`,
+    address: `127.0.7.${n}`,
+    clientPort: 2379,
+    peerPort: 2380,
+    apiserverPort: 6443,
+  }));
   writeLabFile(folder, { ...readLabFile(folder)!, original: addresses, addresses });
   const root = join(folder, "hosts", "m1");
   mkdirSync(join(root, "var/lib/etcd/member/wal"), { recursive: true });
@@ -52,7 +75,9 @@ function furnished(name: string): string {
 }
 
 describe("shapes and names", () => {
-  it.each(LAB_TEMPLATES.map((one) => [one.id, one.shape] as const))("the template %s can be made", (_, one) => expect(shapeProblem(one)).toBe(""));
+  it.each(LAB_TEMPLATES.map((one) => [one.id, one.shape] as const))("the template %s can be made", (_, one) =>
+    expect(shapeProblem(one)).toBe(""),
+  );
   it.each<[Partial<LabShape>, string]>([
     [{ voters: 0 }, "1 to 9 hosts"],
     [{ voters: 8, spare: 2 }, "1 to 9 hosts"],
@@ -68,7 +93,9 @@ describe("shapes and names", () => {
     expect(settledShape({ ...shape, flavour: "kubeadm" })).toMatchObject({ kubernetes: true, tls: true });
     expect(settledShape(shape)).toEqual(shape);
   });
-  it.each(["", " a", "a/b", "a\\b", "a\u0007", "a\u202eb", "x".repeat(61)])("%j is no name", (name) => expect(nameProblem(name)).not.toBe(""));
+  it.each(["", " a", "a/b", "a\\b", "a\u0007", "a\u202eb", "x".repeat(61)])("%j is no name", (name) =>
+    expect(nameProblem(name)).not.toBe(""),
+  );
   it.each(["Übung 1", "..", "three (2)"])("%j is a name", (name) => expect(nameProblem(name)).toBe(""));
 });
 
@@ -93,10 +120,15 @@ describe("the library", () => {
     const old = join(base, "elsewhere");
     mkdirSync(old);
     const addresses = [{ host: "m1", address: "127.0.1.1", clientPort: 2379, peerPort: 2380 }];
-    writeFileSync(join(old, "lab.json"), JSON.stringify({ version: 1, name: "lab", createdAt: 5, original: addresses, addresses }));
+    writeFileSync(
+      join(old, "lab.json"),
+      JSON.stringify({ version: 1, name: "lab", createdAt: 5, original: addresses, addresses }),
+    );
     const id = catalogue.idOf(old);
     expect(id).toBe("~1");
-    expect(await list()).toMatchObject([{ id, name: "lab", outside: true, shape: { voters: 1, tls: false, flavour: "systemd", kubernetes: false } }]);
+    expect(await list()).toMatchObject([
+      { id, name: "lab", outside: true, shape: { voters: 1, tls: false, flavour: "systemd", kubernetes: false } },
+    ]);
     expect(catalogue.fileOf(id).addresses).toEqual([{ ...addresses[0], apiserverPort: 6443 }]);
     await expect(catalogue.delete(id, "lab")).rejects.toThrow("outside the library");
     expect(existsSync(old)).toBe(true);
@@ -105,16 +137,24 @@ describe("the library", () => {
   it("shows a lab that cannot be read, with the reason", async () => {
     mkdirSync(join(catalogue.folder, "broken"));
     writeFileSync(join(catalogue.folder, "broken", "lab.json"), "{");
-    expect(await list()).toMatchObject([{ id: "broken", shape: null, problem: expect.stringContaining("cannot be read") }]);
+    expect(await list()).toMatchObject([
+      { id: "broken", shape: null, problem: expect.stringContaining("cannot be read") },
+    ]);
   });
   it.each([
     ["3.7", 2],
     ["3.6", 1],
-  ] as const)("writes a lab of etcd %s in version %i: earlier releases open only what they can run", (etcd, version) => {
-    const id = catalogue.create("a", { ...shape, etcd });
-    catalogue.rename(id, "b");
-    expect(JSON.parse(readFileSync(join(catalogue.folderOf(id), "lab.json"), "utf8"))).toMatchObject({ version, shape: { etcd } });
-  });
+  ] as const)(
+    "writes a lab of etcd %s in version %i: earlier releases open only what they can run",
+    (etcd, version) => {
+      const id = catalogue.create("a", { ...shape, etcd });
+      catalogue.rename(id, "b");
+      expect(JSON.parse(readFileSync(join(catalogue.folderOf(id), "lab.json"), "utf8"))).toMatchObject({
+        version,
+        shape: { etcd },
+      });
+    },
+  );
   it.each([
     [{ addresses: [{ host: "../../x", address: "127.0.1.1", clientPort: 1, peerPort: 2 }] }, "a host that can be none"],
     [{ addresses: [{ host: "m1", address: "0.0.0.0", clientPort: 1, peerPort: 2 }] }, "not on loopback"],
@@ -155,10 +195,14 @@ describe("the library", () => {
   });
 });
 
-const hasLocks = process.platform === "linux" && ["perl", "flock"].every((program) => spawnSync(program, ["--version"]).error === undefined);
+const hasLocks =
+  process.platform === "linux" &&
+  ["perl", "flock"].every((program) => spawnSync(program, ["--version"]).error === undefined);
 
 describe.skipIf(!hasLocks)(
-  hasLocks ? "a lab that is open in another container" : "a lab that is open in another container (needs Linux, flock(1) and perl)",
+  hasLocks
+    ? "a lab that is open in another container"
+    : "a lab that is open in another container (needs Linux, flock(1) and perl)",
   () => {
     it("is left alone until its holder is no more, though no process has the number that the lock names", async () => {
       const id = furnished("open");
@@ -166,7 +210,8 @@ describe.skipIf(!hasLocks)(
       const lock = join(folder, "lab.lock");
       // processes of a container have numbers that mean nothing outside
       writeFileSync(lock, "4194305 1");
-      const ofdLock = 'open(my $f, "+<", $ARGV[0]); my $l = pack("s x30", 1); fcntl($f, 37, $l) or exit 1; $| = 1; print "held"; <STDIN>';
+      const ofdLock =
+        'open(my $f, "+<", $ARGV[0]); my $l = pack("s x30", 1); fcntl($f, 37, $l) or exit 1; $| = 1; print "held"; <STDIN>';
       const holder = spawn("perl", ["-e", ofdLock, lock], { stdio: ["pipe", "pipe", "inherit"] });
       try {
         await once(holder.stdout, "data");
@@ -215,7 +260,10 @@ describe("deleting", () => {
     const outside = join(base, "precious");
     mkdirSync(outside);
     writeFileSync(join(outside, "file"), "precious");
-    writeFileSync(join(outside, "lab.json"), JSON.stringify({ version: 1, name: "precious", createdAt: 0, original: [], addresses: [], shape }));
+    writeFileSync(
+      join(outside, "lab.json"),
+      JSON.stringify({ version: 1, name: "precious", createdAt: 0, original: [], addresses: [], shape }),
+    );
     symlinkSync(outside, join(catalogue.folder, "precious"));
     expect(await list()).toEqual([]);
     await expect(catalogue.delete("precious", "precious")).rejects.toMatchObject({ code: "unknown-lab" });
@@ -268,19 +316,24 @@ describe("a saved lab", () => {
 
   it("is neither written nor cloned once that is interrupted", async () => {
     const id = furnished("gift");
-    await expect(catalogue.save(id, join(base, "gift.qlab"), undefined, AbortSignal.abort())).rejects.toThrow("aborted");
+    await expect(catalogue.save(id, join(base, "gift.qlab"), undefined, AbortSignal.abort())).rejects.toThrow(
+      "aborted",
+    );
     await expect(catalogue.clone(id, "copy", AbortSignal.abort())).rejects.toThrow("aborted");
     expect([readdirSync(base), readdirSync(catalogue.folder)]).toEqual([["labs"], ["gift"]]);
   });
 
-  it.each(["a:b", "mnt-etcd\\x2ddata.mount", "..\\..\\x"])("comes back with a file named %s, and a link to it", async (name) => {
-    const id = furnished("odd");
-    const home = (lab: string): string => join(catalogue.folderOf(lab), "hosts/m1/root");
-    writeFileSync(join(home(id), name), "kept");
-    symlinkSync(name, join(home(id), "link"));
-    const opened = await catalogue.import((await catalogue.save(id)).path, "");
-    expect([name, "link"].map((one) => readFileSync(join(home(opened.id), one), "utf8"))).toEqual(["kept", "kept"]);
-  });
+  it.each(["a:b", "mnt-etcd\\x2ddata.mount", "..\\..\\x"])(
+    "comes back with a file named %s, and a link to it",
+    async (name) => {
+      const id = furnished("odd");
+      const home = (lab: string): string => join(catalogue.folderOf(lab), "hosts/m1/root");
+      writeFileSync(join(home(id), name), "kept");
+      symlinkSync(name, join(home(id), "link"));
+      const opened = await catalogue.import((await catalogue.save(id)).path, "");
+      expect([name, "link"].map((one) => readFileSync(join(home(opened.id), one), "utf8"))).toEqual(["kept", "kept"]);
+    },
+  );
 
   it("keeps owners and modes, also of a copy and under a strict umask", async () => {
     const onHost = <T>(id: string, work: (folder: string) => T): T => {
@@ -299,7 +352,10 @@ describe("a saved lab", () => {
       replaceFile(join(folder, "f"), "new addresses");
     });
     const { path } = await catalogue.save(await catalogue.clone(id, "copy"));
-    const found = onHost((await catalogue.import(path, "")).id, (folder) => [host.statSync(folder), host.statSync(join(folder, "f"))]);
+    const found = onHost((await catalogue.import(path, "")).id, (folder) => [
+      host.statSync(folder),
+      host.statSync(join(folder, "f")),
+    ]);
     expect(found).toMatchObject([
       { uid: 0, mode: 0o40755 },
       { uid: 998, gid: 7, mode: 0o100644 },
@@ -307,10 +363,13 @@ describe("a saved lab", () => {
   });
 
   /** Entries of a good archive, changed, and packed again. */
-  async function forged(change: (manifest: { entries: Record<string, unknown>[] }, entries: [TarEntry, Buffer][]) => void): Promise<string> {
+  async function forged(
+    change: (manifest: { entries: Record<string, unknown>[] }, entries: [TarEntry, Buffer][]) => void,
+  ): Promise<string> {
     const { path } = await catalogue.save(furnished("good"));
     const entries: [TarEntry, Buffer][] = [];
-    for await (const [head, data] of readTar(Readable.from([gunzipSync(readFileSync(path))]))) entries.push([head, await buffer(data)]);
+    for await (const [head, data] of readTar(Readable.from([gunzipSync(readFileSync(path))])))
+      entries.push([head, await buffer(data)]);
     const manifest = JSON.parse(entries.shift()![1].toString()) as { entries: Record<string, unknown>[] };
     change(manifest, entries);
     const text = Buffer.from(JSON.stringify(manifest));
@@ -364,20 +423,46 @@ describe("a saved lab", () => {
     ["a link in the place of a host", addLink("hosts/m9", "m1"), "leads out of its host"],
     [
       "a file below a link",
-      (manifest, entries) => (addLink("hosts/m1/root/l", "data")(manifest, entries), addFile("hosts/m1/root/l/x")(manifest, entries)),
+      (manifest, entries) => (
+        addLink("hosts/m1/root/l", "data")(manifest, entries),
+        addFile("hosts/m1/root/l/x")(manifest, entries)
+      ),
       "comes before its folder",
     ],
     ["the same path twice", addFile("lab.json"), "stands there twice"],
-    ["another content than the manifest says", (_, entries) => void entries.find(([head]) => head.path.endsWith("0.wal"))![1].fill(8), "its SHA-256"],
-    ["a file that the manifest does not know", (manifest) => void manifest.entries.pop(), "more in the archive than its manifest says"],
+    [
+      "another content than the manifest says",
+      (_, entries) => void entries.find(([head]) => head.path.endsWith("0.wal"))![1].fill(8),
+      "its SHA-256",
+    ],
+    [
+      "a file that the manifest does not know",
+      (manifest) => void manifest.entries.pop(),
+      "more in the archive than its manifest says",
+    ],
     ["a file less", (_, entries) => void entries.pop(), "not as its manifest says"],
-    ["a host that leads out, in lab.json", replaceLabFile((text) => text.replaceAll('"m1"', '"../../m1"')), "names a host that can be none"],
-    ["an address that is not on loopback", replaceLabFile((text) => text.replaceAll("127.0.7.1", "0.0.0.0")), "not on loopback"],
+    [
+      "a host that leads out, in lab.json",
+      replaceLabFile((text) => text.replaceAll('"m1"', '"../../m1"')),
+      "names a host that can be none",
+    ],
+    [
+      "an address that is not on loopback",
+      replaceLabFile((text) => text.replaceAll("127.0.7.1", "0.0.0.0")),
+      "not on loopback",
+    ],
     ["another format", (manifest) => void Object.assign(manifest, { format: "x" }), "no saved lab"],
-    ["a later version of the format", (manifest) => void Object.assign(manifest, { version: 2 }), "was written by a later release of Quorum Lab"],
+    [
+      "a later version of the format",
+      (manifest) => void Object.assign(manifest, { version: 2 }),
+      "was written by a later release of Quorum Lab",
+    ],
   ])("is refused with %s, and leaves nothing", async (_, change, words) => {
     const file = await forged(change);
-    await expect(catalogue.import(file, "evil")).rejects.toMatchObject({ code: "bad-archive", message: expect.stringContaining(words) });
+    await expect(catalogue.import(file, "evil")).rejects.toMatchObject({
+      code: "bad-archive",
+      message: expect.stringContaining(words),
+    });
     expect(readdirSync(catalogue.folder)).toEqual(["good"]);
     expect(existsSync(join(base, "x"))).toBe(false);
   });

@@ -9,7 +9,17 @@ import { basename, join } from "node:path";
 import { blockOf } from "../../hosts/addresses.ts";
 import { CommandError } from "../../contract/host.ts";
 import { type LabShape, type LabSummary, nameProblem, settledShape, shapeProblem } from "../../contract/labs.ts";
-import { hasLab, isOpen, type LabFile, LabFolderError, lockLab, readLabFile, shapeOf, wasLocked, writeLabFile } from "./lab-file.ts";
+import {
+  hasLab,
+  isOpen,
+  type LabFile,
+  LabFolderError,
+  lockLab,
+  readLabFile,
+  shapeOf,
+  wasLocked,
+  writeLabFile,
+} from "./lab-file.ts";
 import { ARCHIVE_ENDING, ArchiveError, openArchive, type Progress, saveArchive, sweepParts } from "./archive.ts";
 import { copyLab, isChild, sizeOnDisk } from "./copy-tree.ts";
 import { repairLinks } from "./host-links.ts";
@@ -50,7 +60,11 @@ export class LabCatalogue {
   idOf(folder: string): string {
     const parent = join(folder, "..");
     const inside =
-      existsSync(folder) && !lstatSync(folder).isSymbolicLink() && existsSync(parent) && realpathSync(parent) === this.folder && ID.test(basename(folder));
+      existsSync(folder) &&
+      !lstatSync(folder).isSymbolicLink() &&
+      existsSync(parent) &&
+      realpathSync(parent) === this.folder &&
+      ID.test(basename(folder));
     if (inside) return basename(folder);
     const at = this.outside.indexOf(folder);
     return `~${at >= 0 ? at + 1 : this.outside.push(folder)}`;
@@ -58,7 +72,11 @@ export class LabCatalogue {
 
   /** @throws CommandError "unknown-lab" */
   folderOf(id: string): string {
-    const folder = id.startsWith("~") ? this.outside[Number(id.slice(1)) - 1] : ID.test(id) ? join(this.folder, id) : undefined;
+    const folder = id.startsWith("~")
+      ? this.outside[Number(id.slice(1)) - 1]
+      : ID.test(id)
+        ? join(this.folder, id)
+        : undefined;
     if (folder === undefined || !isFolder(folder)) throw new CommandError("unknown-lab", `no lab is called ${id}`);
     return folder;
   }
@@ -82,9 +100,16 @@ export class LabCatalogue {
     const ids = this.ids();
     if (ids.includes(given)) return given;
     const named = ids.filter((id) => nameOf(this.folderOf(id)) === given);
-    if (named.length > 1) throw new CommandError("unknown-lab", `more than one lab is called ${given}: say which by its id, ${named.join(" or ")}`);
+    if (named.length > 1)
+      throw new CommandError(
+        "unknown-lab",
+        `more than one lab is called ${given}: say which by its id, ${named.join(" or ")}`,
+      );
     if (named[0] === undefined)
-      throw new CommandError("unknown-lab", `no lab is called ${given}${ids.length === 0 ? ": the library is empty" : `; there are ${ids.join(", ")}`}`);
+      throw new CommandError(
+        "unknown-lab",
+        `no lab is called ${given}${ids.length === 0 ? ": the library is empty" : `; there are ${ids.join(", ")}`}`,
+      );
     return named[0];
   }
 
@@ -160,7 +185,8 @@ export class LabCatalogue {
    */
   async delete(id: string, confirm: string): Promise<void> {
     const folder = this.folderOf(id);
-    if (id.startsWith("~")) throw failed(`this lab lies in ${folder}, outside the library: it is not deleted from here`);
+    if (id.startsWith("~"))
+      throw failed(`this lab lies in ${folder}, outside the library: it is not deleted from here`);
     const real = realpathSync(folder);
     if (lstatSync(folder).isSymbolicLink() || !isChild(this.folder, real) || real !== join(this.folder, id))
       throw failed(`${folder} is a link to somewhere else: it is not deleted from here`);
@@ -182,14 +208,24 @@ export class LabCatalogue {
    * One file in the folder of saved labs, or at `path`.
    * @throws CommandError "lab-running" when somebody has the lab open
    */
-  async save(id: string, path?: string, ending = ARCHIVE_ENDING, signal?: AbortSignal): Promise<{ readonly path: string; readonly bytes: number }> {
+  async save(
+    id: string,
+    path?: string,
+    ending = ARCHIVE_ENDING,
+    signal?: AbortSignal,
+  ): Promise<{ readonly path: string; readonly bytes: number }> {
     const folder = this.folderOf(id);
     const unlock = lock(folder);
     try {
       const file = readFile(folder, id);
       const target = path ?? this.savePath(file.name, ending);
       if (existsSync(target)) throw failed(`${target} is there already`);
-      const bytes = await saveArchive(folder, target, { file, savedAt: this.options.now(), program: this.options.version }, signal);
+      const bytes = await saveArchive(
+        folder,
+        target,
+        { file, savedAt: this.options.now(), program: this.options.version },
+        signal,
+      );
       return { path: target, bytes };
     } catch (error) {
       if (error instanceof ArchiveError) throw failed(error.message, error);
@@ -204,7 +240,11 @@ export class LabCatalogue {
    * @param wanted its name; "" takes that of the file, with a number where another lab has it
    * @throws CommandError "bad-archive" with what is wrong, naming the entry; the signal's reason
    */
-  async import(path: string, wanted: string, progress?: Progress): Promise<{ readonly id: string; readonly name: string }> {
+  async import(
+    path: string,
+    wanted: string,
+    progress?: Progress,
+  ): Promise<{ readonly id: string; readonly name: string }> {
     if (wanted !== "") this.checkName(wanted);
     let name = wanted;
     try {
@@ -235,7 +275,9 @@ export class LabCatalogue {
   }
 
   private ids(): string[] {
-    const names = readdirSync(this.folder).filter((name) => ID.test(name) && isFolder(join(this.folder, name)) && hasLab(join(this.folder, name)));
+    const names = readdirSync(this.folder).filter(
+      (name) => ID.test(name) && isFolder(join(this.folder, name)) && hasLab(join(this.folder, name)),
+    );
     return names.sort();
   }
 
@@ -354,7 +396,9 @@ export class LabCatalogue {
     for (const name of readdirSync(this.folder)) {
       const folder = join(this.folder, name);
       const isLeft =
-        PASSING.test(name) && (isAbandoned(folder, name.startsWith(".gone-")) || (isOld(folder, this.options.now()) && !(isFolder(folder) && isOpen(folder))));
+        PASSING.test(name) &&
+        (isAbandoned(folder, name.startsWith(".gone-")) ||
+          (isOld(folder, this.options.now()) && !(isFolder(folder) && isOpen(folder))));
       // what cannot be removed is no reason not to begin
       if (isLeft) await rm(folder, { recursive: true, force: true }).catch(() => undefined);
     }
@@ -365,7 +409,8 @@ export class LabCatalogue {
 const OLD_MS = 24 * 3600 * 1000;
 
 /** Whoever was at it is no more. @param isGone its lock may have been the first that was deleted */
-const isAbandoned = (folder: string, isGone: boolean): boolean => isFolder(folder) && (isGone || wasLocked(folder)) && !isOpen(folder);
+const isAbandoned = (folder: string, isGone: boolean): boolean =>
+  isFolder(folder) && (isGone || wasLocked(folder)) && !isOpen(folder);
 
 /** Another process may be at it just now; a day later it is not. */
 function isOld(folder: string, now: number): boolean {
@@ -422,7 +467,8 @@ function lock(folder: string): (now?: string) => void {
   try {
     return lockLab(folder);
   } catch (error) {
-    if (error instanceof LabFolderError && error.code === "lab-locked") throw new CommandError("lab-running", error.message.split(";")[0]!, { cause: error });
+    if (error instanceof LabFolderError && error.code === "lab-locked")
+      throw new CommandError("lab-running", error.message.split(";")[0]!, { cause: error });
     throw error;
   }
 }

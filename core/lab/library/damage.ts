@@ -25,7 +25,9 @@ export function damageOf(error: unknown, file: string, real: string): Damage {
     const { offset, expected = "", found = "" } = error;
     return { file, offset: offset ?? null, expected, found, text: error.message.replaceAll(real, file) };
   }
-  if (error instanceof UnreadableRecord) return { file, offset: null, expected: error.expected, found: error.found, text: `${file}: ${error.message}` };
-  if (error instanceof DiskError) return { file, offset: null, expected: "", found: error.code, text: error.message.replaceAll(real, file) };
+  if (error instanceof UnreadableRecord)
+    return { file, offset: null, expected: error.expected, found: error.found, text: `${file}: ${error.message}` };
+  if (error instanceof DiskError)
+    return { file, offset: null, expected: "", found: error.code, text: error.message.replaceAll(real, file) };
   throw error;
 }

@@ -22,7 +22,12 @@ let open: (folder: string, id: string) => Promise<Lab>;
 
 beforeEach(async () => {
   base = mkdtempSync(join(tmpdir(), "quorum-desk-"));
-  catalogue = new LabCatalogue({ folder: join(base, "labs"), saved: join(base, "saved"), version: "0", now: () => Date.now() });
+  catalogue = new LabCatalogue({
+    folder: join(base, "labs"),
+    saved: join(base, "saved"),
+    version: "0",
+    now: () => Date.now(),
+  });
   const fakes = fakeMembers();
   members = fakes.started;
   open = (folder, id) =>
@@ -55,8 +60,13 @@ it("snapshots that are handed over gather in one lab, each once, and none replac
     for (let click = 0; click < 2; click++) ids.add(await desk.takeSnapshot(join(base, "a.db")));
   }
   expect([...ids]).toEqual(["opened-snapshots"]);
-  const copies = ["a.db", "a-2.db", "a-3.db"].map((name) => join(catalogue.folderOf("opened-snapshots"), "hosts/m1/root", name));
-  expect(copies.filter((path) => existsSync(path)).map((path) => readFileSync(path, "utf8"))).toEqual(["first", "another"]);
+  const copies = ["a.db", "a-2.db", "a-3.db"].map((name) =>
+    join(catalogue.folderOf("opened-snapshots"), "hosts/m1/root", name),
+  );
+  expect(copies.filter((path) => existsSync(path)).map((path) => readFileSync(path, "utf8"))).toEqual([
+    "first",
+    "another",
+  ]);
 });
 
 /** A window that keeps what it is told. */
@@ -81,7 +91,9 @@ class TestWindow {
   }
   async labs(): Promise<Record<string, string>> {
     const { labs } = await this.ask<{ labs: LabSummary[] }>("labs.list");
-    return Object.fromEntries(labs.map((lab) => [lab.name, `${lab.state}${lab.shown ? ", shown" : ""}, ${lab.windows}`]));
+    return Object.fromEntries(
+      labs.map((lab) => [lab.name, `${lab.state}${lab.shown ? ", shown" : ""}, ${lab.windows}`]),
+    );
   }
 }
 
@@ -201,7 +213,9 @@ describe("several labs", () => {
   it("that run are copied only when they may be stopped for it, and run again with their windows", async () => {
     const window = new TestWindow();
     await window.ask("terminal.open", { host: "m1", columns: 80, rows: 24 });
-    await expect(window.ask("labs.clone", { id: "~1", name: "copy", stopFirst: false })).rejects.toMatchObject({ code: "lab-running" });
+    await expect(window.ask("labs.clone", { id: "~1", name: "copy", stopFirst: false })).rejects.toMatchObject({
+      code: "lab-running",
+    });
     // as they are now: while the lab is stopped for the copy, another lab of this machine may take them
     const [original] = catalogue.fileOf("~1").addresses;
     const { id } = await window.ask<{ id: string }>("labs.clone", { id: "~1", name: "copy", stopFirst: true });
@@ -226,7 +240,11 @@ describe("several labs", () => {
     await window.ask("labs.rename", { id: "~1", name: "mine" });
     await expect
       .poll(() =>
-        window.frames.some((frame) => frame.type === "changes" && frame.changes.some((change) => change.type === "lab" && change.lab.name === "mine")),
+        window.frames.some(
+          (frame) =>
+            frame.type === "changes" &&
+            frame.changes.some((change) => change.type === "lab" && change.lab.name === "mine"),
+        ),
       )
       .toBe(true);
     expect(catalogue.fileOf("~1").name).toBe("mine");
@@ -243,7 +261,9 @@ describe("several labs", () => {
     ] as const) {
       await expect(window.ask(name, args)).rejects.toMatchObject({ code: "bad-argument" });
     }
-    await expect(window.ask("labs.open", { id: "nobody", left: "runs" })).rejects.toMatchObject({ code: "unknown-lab" });
+    await expect(window.ask("labs.open", { id: "nobody", left: "runs" })).rejects.toMatchObject({
+      code: "unknown-lab",
+    });
   });
 });
 
@@ -253,12 +273,27 @@ describe("what hosts are furnished with", () => {
     const lab = await open(catalogue.folderOf(id), id);
     return lab;
   };
-  const text = (lab: Lab, host: string, path: string): string => readFileSync(lab.machine(host).files.real(path), "utf8");
+  const text = (lab: Lab, host: string, path: string): string =>
+    readFileSync(lab.machine(host).files.real(path), "utf8");
 
   it("learners join an existing cluster, empty hosts have no etcd, and only voters are enabled", async () => {
-    const lab = await furnished({ voters: 2, learners: 2, spare: 1, tls: false, auth: true, etcd: "3.7", flags: "3.6", flavour: "systemd", kubernetes: false });
-    expect(text(lab, "m4", "/etc/etcd/etcd.conf.yml")).toMatch(/initial-cluster: m1=\S+,m2=\S+,m3=\S+,m4=\S+\n[^]*initial-cluster-state: existing/);
-    expect(text(lab, "m1", "/etc/etcd/etcd.conf.yml")).toMatch(/initial-cluster: m1=[^,]+,m2=[^,]+\n[^]*initial-cluster-state: new\nmax-learners: 2/);
+    const lab = await furnished({
+      voters: 2,
+      learners: 2,
+      spare: 1,
+      tls: false,
+      auth: true,
+      etcd: "3.7",
+      flags: "3.6",
+      flavour: "systemd",
+      kubernetes: false,
+    });
+    expect(text(lab, "m4", "/etc/etcd/etcd.conf.yml")).toMatch(
+      /initial-cluster: m1=\S+,m2=\S+,m3=\S+,m4=\S+\n[^]*initial-cluster-state: existing/,
+    );
+    expect(text(lab, "m1", "/etc/etcd/etcd.conf.yml")).toMatch(
+      /initial-cluster: m1=[^,]+,m2=[^,]+\n[^]*initial-cluster-state: new\nmax-learners: 2/,
+    );
     expect(text(lab, "m1", "/etc/profile.d/etcdctl.sh")).toContain("ETCDCTL_USER=root:");
     expect(
       lab
@@ -266,23 +301,45 @@ describe("what hosts are furnished with", () => {
         .services.list()
         .map((unit) => unit.name),
     ).toEqual(["cron.service"]);
-    expect(lab.snapshot().state.members.map((member) => member.spare ?? false)).toEqual([false, false, false, false, true]);
+    expect(lab.snapshot().state.members.map((member) => member.spare ?? false)).toEqual([
+      false,
+      false,
+      false,
+      false,
+      true,
+    ]);
     expect(existsSync(lab.machine("m5").files.real("/root/etcd"))).toBe(true);
     expect(lab.machine("m5").dataDirectory()).toBe("/var/lib/etcd");
-    expect(lab.hosts.filter((host) => host.services.list().some((unit) => unit.name === "etcd.service" && unit.enabled)).map((host) => host.name)).toEqual([
-      "m1",
-      "m2",
-    ]);
+    expect(
+      lab.hosts
+        .filter((host) => host.services.list().some((unit) => unit.name === "etcd.service" && unit.enabled))
+        .map((host) => host.name),
+    ).toEqual(["m1", "m2"]);
     await lab.close("discard");
   });
   it("with TLS every URL says https, with the flags of 3.4 the unit says all, and a shell exports what etcdctl needs", async () => {
-    const lab = await furnished({ voters: 2, learners: 0, spare: 0, tls: true, auth: false, etcd: "3.7", flags: "3.4", flavour: "systemd", kubernetes: false });
+    const lab = await furnished({
+      voters: 2,
+      learners: 0,
+      spare: 0,
+      tls: true,
+      auth: false,
+      etcd: "3.7",
+      flags: "3.4",
+      flavour: "systemd",
+      kubernetes: false,
+    });
     const host = lab.machine("m1");
-    expect(host.access).toEqual({ url: `https://${host.address}:2379`, tls: { ca: PKI.ca, cert: PKI.clientCert, key: PKI.clientKey } });
+    expect(host.access).toEqual({
+      url: `https://${host.address}:2379`,
+      tls: { ca: PKI.ca, cert: PKI.clientCert, key: PKI.clientKey },
+    });
     expect(host.view().peerUrl).toBe(`https://${host.address}:2380`);
     expect(existsSync(host.files.real("/etc/etcd/etcd.conf.yml"))).toBe(false);
     expect(text(lab, "m1", "/etc/systemd/system/etcd.service")).not.toContain("http:");
-    expect(host.services.status("etcd").command).toMatch(/--listen-client-urls https:\S+ .*--client-cert-auth .*--enable-v2=true --logger zap/);
+    expect(host.services.status("etcd").command).toMatch(
+      /--listen-client-urls https:\S+ .*--client-cert-auth .*--enable-v2=true --logger zap/,
+    );
     expect(text(lab, "m1", "/etc/profile.d/etcdctl.sh")).toContain(`ETCDCTL_CACERT=${PKI.ca}`);
     const certificate = new X509Certificate(text(lab, "m2", PKI.peerCert));
     for (const name of ["m2", "host2", "localhost"]) expect(certificate.checkHost(name)).toBe(name);
@@ -290,7 +347,17 @@ describe("what hosts are furnished with", () => {
     await lab.close("discard");
   });
   it("certificates become good for an address that a host has got since, but not what a user put there", async () => {
-    const lab = await furnished({ voters: 2, learners: 0, spare: 0, tls: true, auth: false, etcd: "3.7", flags: "3.6", flavour: "systemd", kubernetes: false });
+    const lab = await furnished({
+      voters: 2,
+      learners: 0,
+      spare: 0,
+      tls: true,
+      auth: false,
+      etcd: "3.7",
+      flags: "3.6",
+      flavour: "systemd",
+      kubernetes: false,
+    });
     const pki = LabPki.open(lab.folder, () => Date.now());
     const { files } = lab.machine("m1");
     const before = new X509Certificate(text(lab, "m1", PKI.serverCert));
@@ -302,7 +369,13 @@ describe("what hosts are furnished with", () => {
     const foreign = mkdtempSync(join(base, "foreign-"));
     writeFileSync(join(foreign, "x"), "");
     const tree = new HostTree(foreign);
-    LabPki.open(foreign, () => Date.now()).furnish(tree, { host: "m1", address: "127.0.1.1", clientPort: 1, peerPort: 2, apiserverPort: 6443 });
+    LabPki.open(foreign, () => Date.now()).furnish(tree, {
+      host: "m1",
+      address: "127.0.1.1",
+      clientPort: 1,
+      peerPort: 2,
+      apiserverPort: 6443,
+    });
     const theirs = readFileSync(tree.real(PKI.serverCert), "utf8");
     writeFileSync(files.real(PKI.serverCert), theirs);
     pki.readdress(files, "127.0.38.1");

@@ -88,7 +88,8 @@ export class LabDesk implements LabHosts {
 
   /** Starts the lab in a directory unless it runs already. A directory without a lab gets a new one. @throws CommandError, LabFolderError */
   async openDirectory(directory: string): Promise<{ readonly id: string; readonly lab: Lab }> {
-    const id = [...this.running].find(([, lab]) => lab.folder === directory)?.[0] ?? this.options.catalogue.idOf(directory);
+    const id =
+      [...this.running].find(([, lab]) => lab.folder === directory)?.[0] ?? this.options.catalogue.idOf(directory);
     const create = async (): Promise<Lab> => {
       this.checkCapacity();
       const lab = await this.options.open(directory, id);
@@ -130,7 +131,9 @@ export class LabDesk implements LabHosts {
       }
       case "labs.save": {
         const { id, stopFirst } = args as Args<"labs.save">;
-        return (await this.still(id, stopFirst, () => catalogue.save(id, undefined, DOCUMENT_ENDING))) satisfies Reply<"labs.save">;
+        return (await this.still(id, stopFirst, () =>
+          catalogue.save(id, undefined, DOCUMENT_ENDING),
+        )) satisfies Reply<"labs.save">;
       }
       case "labs.import": {
         const { path, name: called } = args as Args<"labs.import">;
@@ -159,7 +162,11 @@ export class LabDesk implements LabHosts {
   private async list(window: LabWindow): Promise<Reply<"labs.list">> {
     const { catalogue } = this.options;
     const entries = await catalogue.list((id) => this.running.has(id));
-    const labs = entries.map((entry): LabSummary => ({ ...entry, shown: window.shows === entry.id, windows: this.shownIn(entry.id).length }));
+    const labs = entries.map((entry): LabSummary => ({
+      ...entry,
+      shown: window.shows === entry.id,
+      windows: this.shownIn(entry.id).length,
+    }));
     return { labs, folder: catalogue.folder, saved: catalogue.saved };
   }
 
@@ -178,7 +185,8 @@ export class LabDesk implements LabHosts {
       this.checkUnseen(id, "be deleted");
       const name = this.running.get(id)?.name;
       // before anything is stopped
-      if (name !== undefined && name !== confirm) throw new CommandError("failed", `the name that was typed is not ${name}`);
+      if (name !== undefined && name !== confirm)
+        throw new CommandError("failed", `the name that was typed is not ${name}`);
       if (id.startsWith("~")) await this.options.catalogue.delete(id, confirm);
       await this.end(id);
       await this.options.catalogue.delete(id, confirm);
@@ -258,7 +266,11 @@ export class LabDesk implements LabHosts {
   private still<T>(id: string, stopFirst: boolean, action: () => Promise<T>): Promise<T> {
     return this.inTurn(id, async () => {
       if (!this.running.has(id)) return action();
-      if (!stopFirst) throw new CommandError("lab-running", "this lab runs: a copy of files that are being written would be no copy of anything");
+      if (!stopFirst)
+        throw new CommandError(
+          "lab-running",
+          "this lab runs: a copy of files that are being written would be no copy of anything",
+        );
       const windows = this.shownIn(id);
       await this.running.get(id)!.close();
       try {
@@ -281,7 +293,8 @@ export class LabDesk implements LabHosts {
   /** @throws CommandError when no further lab can start */
   private checkCapacity(): void {
     if (this.closed) throw new CommandError("failed", "the program ends");
-    if (this.running.size >= RUNNING_MAX) throw new CommandError("failed", `${RUNNING_MAX} labs run already: stop one first`);
+    if (this.running.size >= RUNNING_MAX)
+      throw new CommandError("failed", `${RUNNING_MAX} labs run already: stop one first`);
   }
 
   private async begin(id: string): Promise<Lab> {
@@ -294,7 +307,8 @@ export class LabDesk implements LabHosts {
       lab.start();
       return lab;
     } catch (error) {
-      if (error instanceof LabFolderError) throw new CommandError("lab-running", error.message.split(";")[0]!, { cause: error });
+      if (error instanceof LabFolderError)
+        throw new CommandError("lab-running", error.message.split(";")[0]!, { cause: error });
       throw error;
     }
   }
@@ -308,7 +322,11 @@ export class LabDesk implements LabHosts {
   }
 
   private checkUnseen(id: string, what: string): void {
-    if (this.shownIn(id).length > 0) throw new CommandError("lab-shown", `a window shows this lab: let it show another one before this one can ${what}`);
+    if (this.shownIn(id).length > 0)
+      throw new CommandError(
+        "lab-shown",
+        `a window shows this lab: let it show another one before this one can ${what}`,
+      );
     if (this.running.has(id) && this.running.size === 1)
       throw new CommandError("lab-shown", `this is the only lab that runs: open another one before it can ${what}`);
   }

@@ -31,7 +31,8 @@ const POLL_MS = 100;
 const CALL_MS = 10_000;
 const RETRY_MS = 1000;
 
-const texts = (...names: ConstructorParameters<typeof EtcdError>[0][]): ReadonlySet<string> => new Set(names.map((name) => new EtcdError(name).message));
+const texts = (...names: ConstructorParameters<typeof EtcdError>[0][]): ReadonlySet<string> =>
+  new Set(names.map((name) => new EtcdError(name).message));
 /** Said of what an earlier attempt has done already. */
 const DONE_BEFORE = texts("UserAlreadyExists", "RoleAlreadyExists", "PeerUrlExists");
 
@@ -87,7 +88,9 @@ export class Founding {
   }
 
   private async leaderIsThere(): Promise<boolean> {
-    const answers = await Promise.all(this.options.voters.filter((host) => host.member.runs).map((host) => host.isHealthy(1000)));
+    const answers = await Promise.all(
+      this.options.voters.filter((host) => host.member.runs).map((host) => host.isHealthy(1000)),
+    );
     return answers.some(Boolean);
   }
 
@@ -96,7 +99,9 @@ export class Founding {
     const client = this.options.client();
     const { members } = await client.memberList({ linearizable: true }, { timeoutMs: CALL_MS });
     if (!members.some((member) => member.peerURLs.includes(peerUrl))) {
-      await this.ask(client.call(ClusterService.MemberAdd, { peerURLs: [peerUrl], isLearner: true }, { timeoutMs: CALL_MS }));
+      await this.ask(
+        client.call(ClusterService.MemberAdd, { peerURLs: [peerUrl], isLearner: true }, { timeoutMs: CALL_MS }),
+      );
       this.options.note(host.name, `${host.name} was added as a learner`, "plain");
     }
     host.services.setEnabled(host.memberUnit, true);
@@ -109,10 +114,15 @@ export class Founding {
    */
   private async finishKubeadm(): Promise<void> {
     const { voters, learners, world } = this.options;
-    const hosts = [...voters, ...learners].filter((host) => host.kubeadm !== undefined && host.services.status("kubelet").enabled);
+    const hosts = [...voters, ...learners].filter(
+      (host) => host.kubeadm !== undefined && host.services.status("kubelet").enabled,
+    );
     for (const host of hosts) {
       while (!this.over && !(await host.isApiserverReady(1000))) await this.pause(POLL_MS);
-      const phases = host === hosts[0] ? ["upload-config all", "bootstrap-token", "addon all", "mark-control-plane"] : ["mark-control-plane"];
+      const phases =
+        host === hosts[0]
+          ? ["upload-config all", "bootstrap-token", "addon all", "mark-control-plane"]
+          : ["mark-control-plane"];
       const config = [
         "kind: InitConfiguration\nnodeRegistration:\n  taints: []",
         `kind: ClusterConfiguration\ncontrolPlaneEndpoint: ${hosts[0]!.address}:6443`,
@@ -120,11 +130,16 @@ export class Founding {
       const steps = phases.map((phase) => {
         const line = `kubeadm init phase ${phase} --config $C`;
         // as in a cluster that is older than a day: drills count Secrets
-        return phase === "bootstrap-token" ? `T=$(${line}) && kubeadm token delete $(sed -n 's/.*Using token: //p' <<< "$T")` : line;
+        return phase === "bootstrap-token"
+          ? `T=$(${line}) && kubeadm token delete $(sed -n 's/.*Using token: //p' <<< "$T")`
+          : line;
       });
       const terminal = new CapturingTerminal();
       const script = `C=${TEMPLATE_CONFIG}; printf %s '${config.join("---\n")}' > $C && ${steps.join(" && ")}`;
-      if (!this.over && (await runScript(script, { world: world, host, terminal, inner: true }, this.abort.signal)) !== 0)
+      if (
+        !this.over &&
+        (await runScript(script, { world: world, host, terminal, inner: true }, this.abort.signal)) !== 0
+      )
         throw new Error(terminal.stderr.toString().split("\n")[0]);
     }
   }
@@ -140,7 +155,11 @@ export class Founding {
     await ask(client.call(AuthService.UserGrantRole, { user: "root", role: "root" }, within));
     await ask(client.call(AuthService.RoleAdd, { name: "app" }, within));
     await ask(
-      client.call(AuthService.RoleGrantPermission, { name: "app", perm: { permType: Permission_Type.READWRITE, key, rangeEnd: prefixEnd(key) } }, within),
+      client.call(
+        AuthService.RoleGrantPermission,
+        { name: "app", perm: { permType: Permission_Type.READWRITE, key, rangeEnd: prefixEnd(key) } },
+        within,
+      ),
     );
     await ask(client.call(AuthService.UserAdd, { name: "app", password: LAB_USERS.app }, within));
     await ask(client.call(AuthService.UserGrantRole, { user: "app", role: "app" }, within));

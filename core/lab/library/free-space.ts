@@ -11,7 +11,9 @@ export async function spaceProblem(folder: string, sizes: readonly number[]): Pr
   if (disk === undefined || disk.blocks === 0) return "";
   const needed = sizes.reduce((sum, size) => sum + size, RESERVE_BYTES);
   const free = disk.bavail * disk.bsize;
-  return needed <= free ? "" : `not enough disk space: the lab needs ${mebibytes(needed)} MiB, and ${mebibytes(free)} MiB are free`;
+  return needed <= free
+    ? ""
+    : `not enough disk space: the lab needs ${mebibytes(needed)} MiB, and ${mebibytes(free)} MiB are free`;
 }
 
 const mebibytes = (bytes: number): number => Math.round(bytes / 1024 ** 2);

@@ -53,12 +53,16 @@ export function portableTarget(folder: string, path: string, stored: string): st
 function directoryOnHost(folder: string, path: string, top: string): string {
   const records = top.startsWith(ORIGINALS) ? readUndoRecords(folder) : [];
   const origin = records.flatMap(({ undo }) => undo).find((undo) => undo.how === "moved" && undo.to === top);
-  return posix.dirname((origin?.how === "moved" ? origin.from + path.slice(top.length) : path).replace(/^hosts\/[^/]+|^(?!\/)/, "/"));
+  return posix.dirname(
+    (origin?.how === "moved" ? origin.from + path.slice(top.length) : path).replace(/^hosts\/[^/]+|^(?!\/)/, "/"),
+  );
 }
 
 /** A portable target as a relative one, which any tar extracts safely. */
 export function relativeTarget(path: string, target: string): string {
-  return target.startsWith("/") ? posix.relative(posix.dirname(`/${path}`), `/hosts/${homeOf(path)!.host}${target}`) || "." : target;
+  return target.startsWith("/")
+    ? posix.relative(posix.dirname(`/${path}`), `/hosts/${homeOf(path)!.host}${target}`) || "."
+    : target;
 }
 
 /** What to store in the link at `path` of the lab in `folder`. @param target one that `staysOnHost` */
@@ -75,7 +79,9 @@ function shownTarget(folder: string, host: string, stored: string, earlier?: str
     if (shown !== stored) return shown;
   }
   // earlier releases copied links between hosts with the root of the source
-  const roots = [...stored.matchAll(/\/hosts\/([a-z0-9-]+)(?=\/|$)/g)].filter(([, name]) => existsSync(join(folder, "hosts", name!)));
+  const roots = [...stored.matchAll(/\/hosts\/([a-z0-9-]+)(?=\/|$)/g)].filter(([, name]) =>
+    existsSync(join(folder, "hosts", name!)),
+  );
   const candidates = roots.map((found) => stored.slice(found.index + found[0].length) || "/");
   return candidates.find((candidate) => existsSync(root + posix.resolve(candidate))) ?? candidates[0] ?? stored;
 }

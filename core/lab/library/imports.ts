@@ -21,7 +21,9 @@ export class Imports {
   run(path: string, name: string, owner?: object): Promise<Imported> {
     const one: Running = { owner, abort: new AbortController(), progress: { done: 0, total: 0 } };
     const onProgress = (done: number, total: number): void => void (one.progress = { done, total });
-    const result = this.catalogue.import(path, name, { signal: one.abort.signal, onProgress }).finally(() => this.running.delete(one));
+    const result = this.catalogue
+      .import(path, name, { signal: one.abort.signal, onProgress })
+      .finally(() => this.running.delete(one));
     this.running.set(one, result);
     return result;
   }

@@ -1,6 +1,16 @@
 /** lab.json: what a lab must remember of itself between two openings, and the lock that keeps it to one process. */
 import { randomBytes } from "node:crypto";
-import { closeSync, existsSync, linkSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import {
+  closeSync,
+  existsSync,
+  linkSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { decodeText } from "../../base/platform/decode-text.ts";
 import { isHeld, isLocked, lockFileNow, locksHold } from "../../base/platform/node/file-lock.ts";
@@ -69,7 +79,10 @@ export function readLabFile(folder: string): LabFile | undefined {
   try {
     value = JSON.parse(decodeText(readFileSync(path)));
   } catch (error) {
-    throw new LabFolderError("lab-unreadable", `${path} cannot be read: ${error instanceof Error ? error.message : String(error)}`);
+    throw new LabFolderError(
+      "lab-unreadable",
+      `${path} cannot be read: ${error instanceof Error ? error.message : String(error)}`,
+    );
   }
   const problem = fileProblem(value);
   if (problem !== "") throw new LabFolderError("lab-unreadable", `${path} ${problem}`);
@@ -79,7 +92,10 @@ export function readLabFile(folder: string): LabFile | undefined {
 
 /** Labs from before there was Kubernetes in them say nothing of it, nor do those of before 3.7 of their etcd. */
 function upToDate(file: LabFile): LabFile {
-  const host = (one: HostAddress): HostAddress => ({ ...one, apiserverPort: (one as Partial<HostAddress>).apiserverPort ?? APISERVER_PORT });
+  const host = (one: HostAddress): HostAddress => ({
+    ...one,
+    apiserverPort: (one as Partial<HostAddress>).apiserverPort ?? APISERVER_PORT,
+  });
   const { shape } = file;
   return {
     ...file,
@@ -94,9 +110,14 @@ function fileProblem(value: unknown): string {
   const file = value as (Partial<LabFile> & { readonly version?: unknown }) | null;
   const later = laterFormat(file?.version, VERSION);
   if (later !== "") return later;
-  if ((file?.version !== 1 && file?.version !== 2 && file?.version !== VERSION) || !Array.isArray(file.addresses) || !Array.isArray(file.original))
+  if (
+    (file?.version !== 1 && file?.version !== 2 && file?.version !== VERSION) ||
+    !Array.isArray(file.addresses) ||
+    !Array.isArray(file.original)
+  )
     return "is of no version that this program knows";
-  if (typeof file.name !== "string" || typeof file.createdAt !== "number" || nameProblem(file.name) !== "") return "has no name that a lab can have";
+  if (typeof file.name !== "string" || typeof file.createdAt !== "number" || nameProblem(file.name) !== "")
+    return "has no name that a lab can have";
   if (file.moving !== undefined && !Array.isArray(file.moving)) return "moves to addresses that are none";
   for (const one of [...file.addresses, ...file.original, ...(file.moving ?? [])] as Partial<HostAddress>[]) {
     if (!/^[a-z0-9]([a-z0-9-]{0,30}[a-z0-9])?$/.test(String(one.host))) return "names a host that can be none";
@@ -110,9 +131,21 @@ function fileProblem(value: unknown): string {
   }
   const { shape } = file;
   if (shape === undefined) return file.addresses.length > 0 ? "" : "has no hosts";
-  const { voters, learners, spare, tls, auth, etcd = "3.6", flags, flavour = "systemd", kubernetes = false } = shape as Partial<LabShape>;
-  const known = isEtcdMinor(etcd) && (flags === "3.6" || flags === "3.4") && (flavour === "systemd" || flavour === "kubeadm");
-  if (!known || [tls, auth, kubernetes].some((one) => typeof one !== "boolean")) return "has a shape that this program does not know";
+  const {
+    voters,
+    learners,
+    spare,
+    tls,
+    auth,
+    etcd = "3.6",
+    flags,
+    flavour = "systemd",
+    kubernetes = false,
+  } = shape as Partial<LabShape>;
+  const known =
+    isEtcdMinor(etcd) && (flags === "3.6" || flags === "3.4") && (flavour === "systemd" || flavour === "kubeadm");
+  if (!known || [tls, auth, kubernetes].some((one) => typeof one !== "boolean"))
+    return "has a shape that this program does not know";
   const given = {
     voters: Number(voters),
     learners: Number(learners),
@@ -127,7 +160,9 @@ function fileProblem(value: unknown): string {
   const problem = shapeProblem(given);
   if (problem !== "") return `has a shape that no lab can have: ${problem}`;
   const hosts = given.voters + given.learners + given.spare;
-  return file.addresses.length === 0 || file.addresses.length === hosts ? "" : `has ${file.addresses.length} hosts, and its shape has ${hosts}`;
+  return file.addresses.length === 0 || file.addresses.length === hosts
+    ? ""
+    : `has ${file.addresses.length} hosts, and its shape has ${hosts}`;
 }
 
 function isPort(value: unknown): boolean {
@@ -216,13 +251,20 @@ export function lockLab(folder: string): (now?: string) => void {
         if ((error as NodeJS.ErrnoException).code !== "EEXIST" || tries > 4) throw error;
       }
       const holder = holderOf(path);
-      if (holder === process.pid) throw new LabFolderError("lab-locked", `the lab in ${folder} is already open in this process`);
+      if (holder === process.pid)
+        throw new LabFolderError("lab-locked", `the lab in ${folder} is already open in this process`);
       if (holder !== undefined)
-        throw new LabFolderError("lab-locked", `the lab in ${folder} is open in process ${holder}; close it there, or give another folder with --lab`);
+        throw new LabFolderError(
+          "lab-locked",
+          `the lab in ${folder} is open in process ${holder}; close it there, or give another folder with --lab`,
+        );
       if (isHeld(path)) {
         // somebody else may be looking just now, as this one does
         if (tries < LOOKS) continue;
-        throw new LabFolderError("lab-locked", `the lab in ${folder} is open in another container; close it there, or give another folder with --lab`);
+        throw new LabFolderError(
+          "lab-locked",
+          `the lab in ${folder} is open in another container; close it there, or give another folder with --lab`,
+        );
       }
       // of two that find a dead holder's lock, one takes it away; what it took is looked at once more, lest it was the other's new one
       const taken = `${own}.old`;

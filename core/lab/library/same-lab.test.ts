@@ -1,6 +1,17 @@
 /** A lab that is reopened, cloned, saved or moved is the same lab: its faults, their undo, its units and its links. */
 import { X509Certificate } from "node:crypto";
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
@@ -25,7 +36,12 @@ const opened: Lab[] = [];
 
 beforeEach(() => {
   base = mkdtempSync(join(tmpdir(), "quorum-same-"));
-  catalogue = new LabCatalogue({ folder: join(base, "labs"), saved: join(base, "saved"), version: "0", now: () => Date.now() });
+  catalogue = new LabCatalogue({
+    folder: join(base, "labs"),
+    saved: join(base, "saved"),
+    version: "0",
+    now: () => Date.now(),
+  });
 });
 afterEach(async () => {
   for (const lab of opened.splice(0)) await lab.close("discard");
@@ -89,7 +105,8 @@ describe.each(Object.keys(WAYS))("a lab that was %s", { timeout: 60_000 }, (way)
 
     const { lab, type } = await open(await WAYS[way]!());
     const m3 = lab.machine("m3");
-    const certificate = (): X509Certificate => new X509Certificate(readFileSync(m3.files.real("/etc/etcd/pki/server.crt")));
+    const certificate = (): X509Certificate =>
+      new X509Certificate(readFileSync(m3.files.real("/etc/etcd/pki/server.crt")));
     expect(lab.faults.list()).toEqual(faults);
     expect(Date.parse(certificate().validTo)).toBeLessThan(Date.now());
     expect(existsSync(lab.machine("m2").files.real("/var/lib/etcd"))).toBe(false);
@@ -108,7 +125,8 @@ describe.each(Object.keys(WAYS))("a lab that was %s", { timeout: 60_000 }, (way)
       iptables -A INPUT -s ${first.lab.machine("m2").address} -j DROP; fault delay m1 m3 40; fault slow-disk m1 20; fault skew-clock m1 -90; fault slow-motion 2
       ssh m2 systemctl stop etcd; fault pause m3; fault power-off m4`);
     first.lab.faults.kill("m5");
-    const byId = (lab: Lab): unknown => Object.fromEntries(lab.faults.list().map(({ id, amount, text }) => [id, [amount, text]]));
+    const byId = (lab: Lab): unknown =>
+      Object.fromEntries(lab.faults.list().map(({ id, amount, text }) => [id, [amount, text]]));
     const faults = byId(first.lab);
     const m2 = first.lab.machine("m2").member.id;
     await first.lab.close();
@@ -117,11 +135,16 @@ describe.each(Object.keys(WAYS))("a lab that was %s", { timeout: 60_000 }, (way)
     expect(byId(lab)).toEqual(faults);
     await expect.poll(processes, PATIENT).toEqual(["running", "stopped", "paused", "stopped", "stopped"]);
     // before its hello, and although the peer never starts
-    const told = { outgoing: { [m2]: expect.anything() as unknown }, disk: { fsyncDelayMs: 20 }, clockSkewMs: -90_000, slowMotion: 2 };
+    const told = {
+      outgoing: { [m2]: expect.anything() as unknown },
+      disk: { fsyncDelayMs: 20 },
+      clockSkewMs: -90_000,
+      slowMotion: 2,
+    };
     expect(members[0]!.heard[0]).toMatchObject({ type: "faults", faults: told });
-    expect(await type("systemctl is-active by-hand cron; ssh m5 systemctl is-active etcd; iptables -S | grep DROP")).toBe(
-      `active\ninactive\nfailed\n-A INPUT -s ${lab.machine("m2").address}/32 -j DROP\n`,
-    );
+    expect(
+      await type("systemctl is-active by-hand cron; ssh m5 systemctl is-active etcd; iptables -S | grep DROP"),
+    ).toBe(`active\ninactive\nfailed\n-A INPUT -s ${lab.machine("m2").address}/32 -j DROP\n`);
     expect(await type("iptables -F; fault list | grep -c cut")).toBe("0\n");
     await type("fault heal; ssh m2 systemctl start etcd; ssh m5 systemctl start etcd; systemctl start cron");
     await expect.poll(() => new Set(processes()), PATIENT).toEqual(new Set(["running"]));
@@ -134,7 +157,8 @@ describe.each(Object.keys(WAYS))("a lab that was %s", { timeout: 60_000 }, (way)
       mkdir -p d /hosts/m1; echo here > a; echo odd > /hosts/m1/b; touch -d '2020-02-03 04:05:06' a; ln -s /root/a l; ln -s ./a r; ln -s /hosts/m1/b odd; ln -s /no/such gone
       ln -s /etc/hostname d/name; scp -r d m2:/root/by-scp; rsync -a d/ m2:/root/by-rsync; systemctl mask cron`);
     const look = `cat l r odd; readlink l r odd gone; date -r a +%F; systemctl is-enabled cron; ssh m2 'cat by-*/name; readlink by-*/name'`;
-    const expected = "here\nhere\nodd\n/root/a\n./a\n/hosts/m1/b\n/no/such\n2020-02-03\nmasked\nm2\nm2\n/etc/hostname\n/etc/hostname\n";
+    const expected =
+      "here\nhere\nodd\n/root/a\n./a\n/hosts/m1/b\n/no/such\n2020-02-03\nmasked\nm2\nm2\n/etc/hostname\n/etc/hostname\n";
     expect(await first.type(look)).toBe(expected);
     await first.lab.close();
     expect(await (await open(await WAYS[way]!())).type(look)).toBe(expected);
@@ -168,8 +192,12 @@ describe("a fault that cannot be undone", { timeout: 60_000 }, () => {
     }
     expect(await type("fault list | cut -f1")).toBe("data-deleted:m1:1\n");
     await expect(lab.execute("fault.undo", { id: "data-deleted:m1:1" })).rejects.toMatchObject({ code: "failed" });
-    expect(await type(`mv /var/lib/etcd /root/new; fault undo data-deleted:m1:1; cat ${WAL}/0.wal`)).toBe("nothing is broken\nprecious\n");
-    expect(await type(`fault delete-data m1 > /dev/null; ${write("new")}; fault forget data-deleted:m1:2; cat ${WAL}/0.wal`)).toBe("nothing is broken\nnew\n");
+    expect(await type(`mv /var/lib/etcd /root/new; fault undo data-deleted:m1:1; cat ${WAL}/0.wal`)).toBe(
+      "nothing is broken\nprecious\n",
+    );
+    expect(
+      await type(`fault delete-data m1 > /dev/null; ${write("new")}; fault forget data-deleted:m1:2; cat ${WAL}/0.wal`),
+    ).toBe("nothing is broken\nnew\n");
     expect(readdirSync(join(lab.folder, "run/deleted"))).toEqual([]);
   });
 });
@@ -199,7 +227,8 @@ describe("the stored state", { timeout: 60_000 }, () => {
     await first.type("fault expire-certificate m2; fault cut m1 m2");
     const faults = first.lab.faults.list();
     await first.lab.close();
-    for (const name of ["lab.json", "file-faults.json", "state.json"]) writeFileSync(path(name), `\ufeff${readFileSync(path(name), "utf8")}`);
+    for (const name of ["lab.json", "file-faults.json", "state.json"])
+      writeFileSync(path(name), `\ufeff${readFileSync(path(name), "utf8")}`);
     expect(await catalogue.list(() => false)).toMatchObject([{ name: "one", problem: "" }]);
     expect((await open("one")).lab.faults.list()).toEqual(faults);
   });
@@ -212,20 +241,29 @@ describe("the stored state", { timeout: 60_000 }, () => {
   ])("is refused, and left as it is, if %s is %s", async (name, text, words) => {
     await (await create({ voters: 1 })).lab.close();
     writeFileSync(path(name), text);
-    await expect(open("one")).rejects.toMatchObject({ code: "lab-unreadable", message: expect.stringContaining(words) as unknown });
+    await expect(open("one")).rejects.toMatchObject({
+      code: "lab-unreadable",
+      message: expect.stringContaining(words) as unknown,
+    });
     expect(readFileSync(path(name), "utf8")).toBe(text);
   });
 });
 
-it.skipIf(process.platform === "win32")("the repair of links can be killed at any moment, and makes no link that leaves the host", async () => {
-  for (let at = 1, cut = true; cut; at++) {
-    const folder = join(catalogue.folder, `killed-${at}`);
-    const root = join(folder, "hosts/m1");
-    mkdirSync(root, { recursive: true });
-    symlinkSync("/old/lab/hosts/m1/root/a", join(root, "plain"));
-    symlinkSync("/old/lab/hosts/m1/../../../b", join(root, "up"));
-    cut = await killedAt(at, folder, () => repairLinks(folder));
-    repairLinks(folder);
-    expect(readdirSync(root).map((name) => readlinkSync(join(root, name)))).toEqual([join(root, "root/a"), join(root, "b")]);
-  }
-});
+it.skipIf(process.platform === "win32")(
+  "the repair of links can be killed at any moment, and makes no link that leaves the host",
+  async () => {
+    for (let at = 1, cut = true; cut; at++) {
+      const folder = join(catalogue.folder, `killed-${at}`);
+      const root = join(folder, "hosts/m1");
+      mkdirSync(root, { recursive: true });
+      symlinkSync("/old/lab/hosts/m1/root/a", join(root, "plain"));
+      symlinkSync("/old/lab/hosts/m1/../../../b", join(root, "up"));
+      cut = await killedAt(at, folder, () => repairLinks(folder));
+      repairLinks(folder);
+      expect(readdirSync(root).map((name) => readlinkSync(join(root, name)))).toEqual([
+        join(root, "root/a"),
+        join(root, "b"),
+      ]);
+    }
+  },
+);

@@ -9,13 +9,23 @@ import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 /** etcd's first line with what it runs with. */
 const STARTING = "starting an etcd server";
 /** Not settings of the member: who wrote the line, when and where. */
-const OF_THE_LINE: ReadonlySet<string> = new Set(["level", "ts", "msg", "caller", "git-sha", "go-version", "go-os", "go-arch"]);
+const OF_THE_LINE: ReadonlySet<string> = new Set([
+  "level",
+  "ts",
+  "msg",
+  "caller",
+  "git-sha",
+  "go-version",
+  "go-os",
+  "go-arch",
+]);
 
 export async function configurationOf(host: LabHostMachine): Promise<MemberConfiguration> {
   const unit = parseUnit(host.services.text("etcd"));
   const given: Setting[] = flagsOf(unit.command.slice(1));
   for (const [name, value] of Object.entries(unit.environment)) {
-    if (name.startsWith("ETCD_")) given.push({ name: name.slice(5).toLowerCase().replaceAll("_", "-"), value, source: "environment" });
+    if (name.startsWith("ETCD_"))
+      given.push({ name: name.slice(5).toLowerCase().replaceAll("_", "-"), value, source: "environment" });
   }
   const configFile = given.find((one) => one.name === "config-file")?.value ?? "";
   if (configFile !== "") given.push(...fileSettings(host.files.real(configFile, unit.workingDirectory)));
@@ -56,7 +66,12 @@ function fileSettings(real: string): Setting[] {
   const add = (prefix: string, record: object): void => {
     for (const [name, one] of Object.entries(record)) {
       if (typeof one === "object" && one !== null && !Array.isArray(one)) add(`${prefix}${name}.`, one);
-      else settings.push({ name: `${prefix}${name}`, value: typeof one === "string" ? one : JSON.stringify(one), source: "file" });
+      else
+        settings.push({
+          name: `${prefix}${name}`,
+          value: typeof one === "string" ? one : JSON.stringify(one),
+          source: "file",
+        });
     }
   };
   if (typeof value === "object" && value !== null) add("", value);

@@ -39,7 +39,12 @@ export class MemberLogs {
       clearTimeout(before.timer);
       return;
     }
-    const following: Following = { stop: host.memberLog.follow((line) => this.take(host.name, following, line)), pending: [], missed: 0, timer: undefined };
+    const following: Following = {
+      stop: host.memberLog.follow((line) => this.take(host.name, following, line)),
+      pending: [],
+      missed: 0,
+      timer: undefined,
+    };
     this.following.set(host.name, following);
   }
 

@@ -26,7 +26,9 @@ export class MeterHistory {
       dbBytes: record.dbSize,
       dbBytesInUse: record.dbSizeInUse,
       residentBytes: record.residentBytes,
-      roundTripMs: Object.fromEntries(Object.entries(record.roundTrip).map(([id, totals]) => [id, mean(before.roundTrip[id] ?? [0, 0], totals)])),
+      roundTripMs: Object.fromEntries(
+        Object.entries(record.roundTrip).map(([id, totals]) => [id, mean(before.roundTrip[id] ?? [0, 0], totals)]),
+      ),
     };
     this.samples.push(sample);
     if (this.samples.length > SAMPLES_MAX * 1.25) this.samples = this.samples.slice(-SAMPLES_MAX);

@@ -33,7 +33,13 @@ const ALONE_SHARE = 0.3;
 /** Another of these is news at once, ... */
 const WHO = ["role", "term", "vote", "lead"] as const satisfies readonly (keyof RaftView)[];
 /** ... and these are numbers that go on. */
-const HOW_FAR = ["firstIndex", "lastIndex", "commit", "applied", "revision"] as const satisfies readonly (keyof RaftView)[];
+const HOW_FAR = [
+  "firstIndex",
+  "lastIndex",
+  "commit",
+  "applied",
+  "revision",
+] as const satisfies readonly (keyof RaftView)[];
 /** Characters of one terminal's output in one frame's change; more makes another change. */
 const OUTPUT_CHARS = 64 * 1024;
 /** Keys named in one frame; more means: ask again. */
@@ -123,7 +129,8 @@ export class ChangeFeed {
     const last = this.logs.findLast((one) => one.host === host);
     if (last === undefined || last.log.appended.length > 0)
       this.logs.push({ host, log: { appended: [], truncatedFrom: fromIndex, firstIndex: 0, durableIndex: 0 } });
-    else last.log.truncatedFrom = last.log.truncatedFrom === 0 ? fromIndex : Math.min(last.log.truncatedFrom, fromIndex);
+    else
+      last.log.truncatedFrom = last.log.truncatedFrom === 0 ? fromIndex : Math.min(last.log.truncatedFrom, fromIndex);
     this.arm();
   }
   durable(host: string, index: number): void {
@@ -187,7 +194,8 @@ export class ChangeFeed {
     if (this.listeners.size === 0 && change.type !== "snapshots") return;
     if (change.type !== "meters" && change.type !== "journal" && change.type !== "kubernetes") {
       const same = (one: Change): boolean =>
-        one.type === change.type && (one.type !== "watching" || (change.type === "watching" && one.watching.host === change.watching.host));
+        one.type === change.type &&
+        (one.type !== "watching" || (change.type === "watching" && one.watching.host === change.watching.host));
       this.passing = this.passing.filter((one) => !same(one));
     }
     this.passing.push(change);
@@ -266,7 +274,8 @@ export class ChangeFeed {
       this.members.clear();
     }
     for (const { host, log } of this.logs.splice(0))
-      if (this.isNews(host, log)) changes.push({ type: "log", host, ...log, appended: log.appended.slice(-LOG_WINDOW) });
+      if (this.isNews(host, log))
+        changes.push({ type: "log", host, ...log, appended: log.appended.slice(-LOG_WINDOW) });
     if (this.faults !== undefined) changes.push({ type: "faults", faults: this.faults });
     if (this.mail !== undefined) changes.push({ type: "mail", mail: this.mail });
     if (this.services !== undefined) changes.push({ type: "services", services: this.services });
@@ -278,7 +287,11 @@ export class ChangeFeed {
       this.markPace.told(now, marks.length > 0);
     }
     if (this.keys !== undefined) {
-      changes.push({ type: "keys", revision: this.keys.revision, keys: this.keys.all || this.keys.keys.size > KEYS_MAX ? [] : [...this.keys.keys] });
+      changes.push({
+        type: "keys",
+        revision: this.keys.revision,
+        keys: this.keys.all || this.keys.keys.size > KEYS_MAX ? [] : [...this.keys.keys],
+      });
     }
     changes.push(...this.passing, ...this.terminalWords);
     this.passing = [];
@@ -292,7 +305,13 @@ export class ChangeFeed {
   /** Members tell again and again how far their disks are. */
   private isNews(host: string, log: PendingLog): boolean {
     const known = this.current.logs.find((one) => one.host === host);
-    if (known === undefined || log.appended.length > 0 || log.truncatedFrom > 0 || this.logs.some((one) => one.host === host)) return true;
+    if (
+      known === undefined ||
+      log.appended.length > 0 ||
+      log.truncatedFrom > 0 ||
+      this.logs.some((one) => one.host === host)
+    )
+      return true;
     return log.durableIndex > known.durableIndex || log.firstIndex > (known.entries[0]?.index ?? 0);
   }
 }

@@ -52,7 +52,8 @@ export class Marks {
   add(mark: MessageMark, now: number): number {
     const key = `${mark.from} ${mark.to} ${mark.type} ${mark.term} ${mark.reject} ${mark.outcome}`;
     let way = this.ways.get(key);
-    if (way === undefined) this.ways.set(key, (way = { seenAt: -Infinity, toldAt: -Infinity, gathered: undefined, ready: false }));
+    if (way === undefined)
+      this.ways.set(key, (way = { seenAt: -Infinity, toldAt: -Infinity, gathered: undefined, ready: false }));
     way.gathered = way.gathered === undefined ? mark : join(way.gathered, mark);
     const beat = isBeat(mark);
     way.ready ||= !beat || now - way.seenAt >= SELDOM_MS || now - way.toldAt >= BEAT_MS - ALONG_MS;

@@ -11,7 +11,8 @@ import { RequestWays } from "./request-ways.ts";
 import { type LabNames, Timeline } from "./timeline.ts";
 
 /** What happened, for the timeline. */
-export type Note = Pick<TimelineEvent, "host" | "kind" | "text" | "tone"> & Partial<Pick<TimelineEvent, "what" | "peer">>;
+export type Note = Pick<TimelineEvent, "host" | "kind" | "text" | "tone"> &
+  Partial<Pick<TimelineEvent, "what" | "peer">>;
 
 interface KnownHosts extends LabNames {
   /** the term of that host's member; 0: it has none, or there is no such host */
@@ -33,7 +34,12 @@ export class Observation {
   ) {
     this.feed = new ChangeFeed(clock, begin);
     this.timeline = new Timeline(1, (event) => this.feed.event(event), hosts);
-    this.recorder = new Recorder({ clock, state: () => this.feed.state, answers: () => this.answers(), deflate: deflateQuickly });
+    this.recorder = new Recorder({
+      clock,
+      state: () => this.feed.state,
+      answers: () => this.answers(),
+      deflate: deflateQuickly,
+    });
     this.feed.record((frame) => this.recorder.take(frame));
   }
 
@@ -56,7 +62,9 @@ export class Observation {
   private answers(): Answers {
     return {
       ways: this.ways.latest(WAYS_RECORDED),
-      samples: Object.fromEntries([...this.meters].map(([host, history]) => [host, history.list().slice(-SAMPLES_RECORDED)])),
+      samples: Object.fromEntries(
+        [...this.meters].map(([host, history]) => [host, history.list().slice(-SAMPLES_RECORDED)]),
+      ),
     };
   }
 

@@ -3,7 +3,12 @@ import type { RequestFact } from "../../base/probe/apiserver-channel.ts";
 import type { ServiceView } from "../../contract/state.ts";
 import { NodeNotes, PartNotes } from "./part-notes.ts";
 
-const unit = (name: string, active: ServiceView["active"], detail = ""): ServiceView => ({ host: "m1", name, active, detail });
+const unit = (name: string, active: ServiceView["active"], detail = ""): ServiceView => ({
+  host: "m1",
+  name,
+  active,
+  detail,
+});
 
 /** What is told of a part that goes through these states, two seconds each. */
 function told(...states: ServiceView[][]): string[] {
@@ -12,13 +17,30 @@ function told(...states: ServiceView[][]): string[] {
 }
 
 it("a part is told of when it begins, leads and ends, and other units are not", () => {
-  const pod = (active: ServiceView["active"], detail: string): ServiceView[] => [{ ...unit("kube-scheduler", active, detail), pod: true }];
-  expect(told([unit("backup", "active")], pod("active", "running"), pod("active", "leads"), pod("active", "leads"), pod("failed", "exit code 1: why"))).toEqual(
-    ["the scheduler runs", "the scheduler has taken the lease, and works", "the scheduler has failed with exit code 1: why"],
+  const pod = (active: ServiceView["active"], detail: string): ServiceView[] => [
+    { ...unit("kube-scheduler", active, detail), pod: true },
+  ];
+  expect(
+    told(
+      [unit("backup", "active")],
+      pod("active", "running"),
+      pod("active", "leads"),
+      pod("active", "leads"),
+      pod("failed", "exit code 1: why"),
+    ),
+  ).toEqual([
+    "the scheduler runs",
+    "the scheduler has taken the lease, and works",
+    "the scheduler has failed with exit code 1: why",
+  ]);
+  expect(told(pod("active", "leads"), pod("active", "running")).at(-1)).toBe(
+    "the scheduler has lost the lease, and was started anew",
   );
-  expect(told(pod("active", "leads"), pod("active", "running")).at(-1)).toBe("the scheduler has lost the lease, and was started anew");
   expect(told(pod("active", "running"), [])).toEqual(["the scheduler runs", "the scheduler has ended"]);
-  expect(told(pod("active", "leads"), [], pod("active", "running")).slice(1)).toEqual(["the scheduler has ended", "the scheduler runs"]);
+  expect(told(pod("active", "leads"), [], pod("active", "running")).slice(1)).toEqual([
+    "the scheduler has ended",
+    "the scheduler runs",
+  ]);
 });
 
 it("a unit that is started again and again has failed once", () => {
@@ -32,10 +54,17 @@ it("the node controller's writes say that a node is lost and a pod evicted; thos
   const user = "system:serviceaccount:kube-system:node-controller";
   const notes = new NodeNotes();
   const said = (fact: Partial<RequestFact>): string | undefined =>
-    notes.of({ code: 200, reason: "", user, agent: "", subresource: "", namespace: "shop", ...fact } as RequestFact)?.text;
+    notes.of({ code: 200, reason: "", user, agent: "", subresource: "", namespace: "shop", ...fact } as RequestFact)
+      ?.text;
   const status = { resource: "nodes", subresource: "status", verb: "update", name: "m2" };
   expect(said(status)).toBe("node m2 is NotReady: its kubelet has not renewed its lease");
   const own = { ...status, verb: "patch", user: "system:node:m2" };
-  expect([said({ ...status, code: 409 }), said(own), said(own)]).toEqual([undefined, "node m2 is heard of again", undefined]);
-  expect(said({ resource: "pods", verb: "delete", name: "web" })).toBe("pod shop/web is evicted by a taint of its node");
+  expect([said({ ...status, code: 409 }), said(own), said(own)]).toEqual([
+    undefined,
+    "node m2 is heard of again",
+    undefined,
+  ]);
+  expect(said({ resource: "pods", verb: "delete", name: "web" })).toBe(
+    "pod shop/web is evicted by a taint of its node",
+  );
 });

@@ -6,7 +6,11 @@ import type { Note } from "./observation.ts";
 
 /** A unit that ended and waits to be started again is "activating". */
 const standing = (part: ServiceView | undefined): ServiceView["active"] =>
-  part?.active === "activating" ? (part.detail === "auto-restart" ? "failed" : "inactive") : (part?.active ?? "inactive");
+  part?.active === "activating"
+    ? part.detail === "auto-restart"
+      ? "failed"
+      : "inactive"
+    : (part?.active ?? "inactive");
 
 /** A part that has failed is taken to run again when it has not failed anew for so long. */
 export const STEADY_MS = 3000;
@@ -52,12 +56,19 @@ function turned(was: ServiceView | undefined, part: PartView): Note | undefined 
   });
   const [from, to] = [standing(was), standing(part)];
   const led = from === "active" && was?.detail === LEADS;
-  if (to === "active" && part.detail === LEADS && !led) return note("has taken the lease, and works", "good", "part-leads");
+  if (to === "active" && part.detail === LEADS && !led)
+    return note("has taken the lease, and works", "good", "part-leads");
   // a kubelet starts it anew at once, the first time
-  if (to === "active" && led && part.detail !== LEADS) return note("has lost the lease, and was started anew", "bad", "part-down");
+  if (to === "active" && led && part.detail !== LEADS)
+    return note("has lost the lease, and was started anew", "bad", "part-down");
   if (from === to) return undefined;
   if (to === "active") return note("runs", "plain", "");
-  if (to === "failed") return note(part.pod === true ? `has failed with ${part.detail}` : `has failed: see journalctl -u ${part.name}`, "bad", "part-down");
+  if (to === "failed")
+    return note(
+      part.pod === true ? `has failed with ${part.detail}` : `has failed: see journalctl -u ${part.name}`,
+      "bad",
+      "part-down",
+    );
   return from === "active" ? note("has ended", "warn", "part-down") : undefined;
 }
 
@@ -69,13 +80,21 @@ export class NodeNotes {
 
   of({ resource, subresource, verb, user, agent, name, namespace, code, reason }: RequestFact): Note | undefined {
     if (code >= 300 || reason !== "") return undefined;
-    const note = (host: string, text: string, tone: Note["tone"], what: TimelineEvent["what"]): Note => ({ host, kind: "service", text, tone, what });
+    const note = (host: string, text: string, tone: Note["tone"], what: TimelineEvent["what"]): Note => ({
+      host,
+      kind: "service",
+      text,
+      tone,
+      what,
+    });
     const byController = NODE_CONTROLLER.test(user) || NODE_CONTROLLER.test(agent);
-    if (resource === "pods" && subresource === "eviction") return note("", `pod ${namespace}/${name} is evicted, as was asked`, "plain", "");
+    if (resource === "pods" && subresource === "eviction")
+      return note("", `pod ${namespace}/${name} is evicted, as was asked`, "plain", "");
     if (resource === "pods" && verb === "delete" && byController)
       return note("", `pod ${namespace}/${name} is evicted by a taint of its node`, "warn", "evicted");
     if (resource !== "nodes" || subresource !== "status" || (verb !== "update" && verb !== "patch")) return undefined;
-    if (!byController) return this.lost.delete(name) ? note(name, `node ${name} is heard of again`, "good", "") : undefined;
+    if (!byController)
+      return this.lost.delete(name) ? note(name, `node ${name} is heard of again`, "good", "") : undefined;
     this.lost.add(name);
     return note(name, `node ${name} is NotReady: its kubelet has not renewed its lease`, "bad", "node-lost");
   }

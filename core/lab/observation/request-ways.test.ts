@@ -29,12 +29,17 @@ function told(): RequestWays {
     for (const record of records) ways.accept(host, ids[host]!, record);
   };
   // the follower's batch comes first: order is by time, not by arrival
-  tell("m2", { kind: "entry", at: 14, index: 10, term: 3, operation: "put", key: "a", bytes: 9, request: "77" }, app("received", 13), {
-    kind: "fsync",
-    at: 16,
-    durationMs: 2,
-    index: 10,
-  });
+  tell(
+    "m2",
+    { kind: "entry", at: 14, index: 10, term: 3, operation: "put", key: "a", bytes: 9, request: "77" },
+    app("received", 13),
+    {
+      kind: "fsync",
+      at: 16,
+      durationMs: 2,
+      index: 10,
+    },
+  );
   tell(
     "m1",
     { kind: "request", at: 10, request: "77", step: "received", operation: "put", key: "a" },
@@ -79,7 +84,16 @@ describe("the way of a request", () => {
   it("is that of one term: what was overwritten at the same place is another", () => {
     const ways = told();
     expect(ways.of(10, 2)).toBeNull();
-    ways.accept("m3", "a3", { kind: "entry", at: 40, index: 10, term: 4, operation: "no-op", key: "", bytes: 0, request: "" });
+    ways.accept("m3", "a3", {
+      kind: "entry",
+      at: 40,
+      index: 10,
+      term: 4,
+      operation: "no-op",
+      key: "",
+      bytes: 0,
+      request: "",
+    });
     expect(ways.of(10, 4)?.steps).toHaveLength(1);
     expect(ways.of(10, 3)?.steps).toHaveLength(13);
   });
@@ -88,7 +102,9 @@ describe("the way of a request", () => {
     ways.accept("m1", "a1", app("dropped", 20, { to: "a3", reason: "cut" }));
     ways.accept("m1", "a1", { kind: "commit", at: 30, index: 12 });
     const steps = ways.of(10, 3)?.steps ?? [];
-    expect(steps.filter((step) => step.step === "committed")).toEqual([{ step: "committed", host: "m1", peer: "", at: 17.2, detail: "" }]);
+    expect(steps.filter((step) => step.step === "committed")).toEqual([
+      { step: "committed", host: "m1", peer: "", at: 17.2, detail: "" },
+    ]);
     expect(steps.at(-1)).toEqual({ step: "dropped", host: "m1", peer: "a3", at: 20, detail: "cut" });
   });
   it("ends with the first watcher that surely was told of it", () => {
@@ -102,12 +118,22 @@ describe("the way of a request", () => {
   });
   it("is forgotten when many came after it", () => {
     const ways = told();
-    for (let at = 0; at < 1024; at++) ways.accept("m1", "a1", { kind: "request", at, request: `r${at}`, step: "received", operation: "put", key: "b" });
+    for (let at = 0; at < 1024; at++)
+      ways.accept("m1", "a1", { kind: "request", at, request: `r${at}`, step: "received", operation: "put", key: "b" });
     expect(ways.of(10, 3)).toBeNull();
   });
   it("does not count entries that were there before somebody looked", () => {
     const ways = new RequestWays();
-    ways.accept("m1", "a1", { kind: "entry", at: 0, index: 10, term: 3, operation: "put", key: "a", bytes: 9, request: "77" });
+    ways.accept("m1", "a1", {
+      kind: "entry",
+      at: 0,
+      index: 10,
+      term: 3,
+      operation: "put",
+      key: "a",
+      bytes: 9,
+      request: "77",
+    });
     expect(ways.of(10, 3)).toBeNull();
   });
 });

@@ -55,11 +55,15 @@ const ORDER: readonly WayStep["step"][] = [
 function inOrder(steps: WayStep[]): WayStep[] {
   // whoever has an entry from another puts it in its log after that, and not before it is sent
   const followers = new Set(steps.filter(({ step }) => step === "arrived").map(({ host }) => host));
-  const rank = ({ step, host }: WayStep): number => (step === "appended" && followers.has(host) ? ORDER.indexOf("arrived") + 0.5 : ORDER.indexOf(step));
+  const rank = ({ step, host }: WayStep): number =>
+    step === "appended" && followers.has(host) ? ORDER.indexOf("arrived") + 0.5 : ORDER.indexOf(step);
   return steps.sort((a, b) => a.at - b.at || rank(a) - rank(b));
 }
 
-type Passing = Exclude<ProbeRecord, { readonly kind: "state" | "happening" | "truncation" | "letter" | "meters" | "watching" }>;
+type Passing = Exclude<
+  ProbeRecord,
+  { readonly kind: "state" | "happening" | "truncation" | "letter" | "meters" | "watching" }
+>;
 
 /** Records that tell of a request on its way. */
 export function isPassing(record: ProbeRecord): record is Passing {
@@ -138,7 +142,11 @@ export class RequestWays {
   /** A watch of the lab's own told of changes. @param keys base64 */
   watched(revision: number, keys: readonly string[], at: number): void {
     if (keys.length === 0) return;
-    this.notices.push({ revision, keys: new Set(keys.slice(0, NOTICE_KEYS_MAX).map((key) => Buffer.from(key, "base64").toString())), at });
+    this.notices.push({
+      revision,
+      keys: new Set(keys.slice(0, NOTICE_KEYS_MAX).map((key) => Buffer.from(key, "base64").toString())),
+      at,
+    });
     if (this.notices.length > NOTICES_MAX) this.notices.shift();
   }
 
@@ -224,14 +232,16 @@ export class RequestWays {
       const step = record.direction === "received" ? "arrived" : record.direction;
       for (let index = record.index + 1; index <= record.index + record.entries; index++) {
         for (const way of this.byIndex.get(index) ?? [])
-          if (way.term <= record.term) this.note(way, { step, host, peer: own, at: record.at, detail: record.reason ?? "" });
+          if (way.term <= record.term)
+            this.note(way, { step, host, peer: own, at: record.at, detail: record.reason ?? "" });
       }
     } else if (record.type === "MsgAppResp" && record.direction === "received" && !record.reject && record.to === id) {
       const peer = record.from;
       this.downFrom(
         record.index,
         `sent ${host} ${peer}`,
-        (way) => way.term > record.term || this.note(way, { step: "acknowledged", host, peer, at: record.at, detail: "" }),
+        (way) =>
+          way.term > record.term || this.note(way, { step: "acknowledged", host, peer, at: record.at, detail: "" }),
       );
     }
   }

@@ -44,7 +44,8 @@ function make() {
       onRaft: (host, raft) => rafts.push([host, raft.term]),
     },
   );
-  const tell = (host: string, records: ProbeRecord[], dropped = 0): void => telemetry.accept(host, { type: "records", records, dropped });
+  const tell = (host: string, records: ProbeRecord[], dropped = 0): void =>
+    telemetry.accept(host, { type: "records", records, dropped });
   const changes = (): readonly Change[] => {
     clock.advance(100);
     return frames.splice(0).flatMap((frame) => frame.changes);
@@ -70,7 +71,16 @@ function message(direction: MessageRecord["direction"], at: number, more: Partia
     ...more,
   };
 }
-const entry = (index: number, term = 1): ProbeRecord => ({ kind: "entry", at: index, index, term, operation: "put", key: "k", bytes: 10, request: "" });
+const entry = (index: number, term = 1): ProbeRecord => ({
+  kind: "entry",
+  at: index,
+  index,
+  term,
+  operation: "put",
+  key: "k",
+  bytes: 10,
+  request: "",
+});
 const state = (term: number): StateRecord => ({
   kind: "state",
   at: 1,
@@ -144,7 +154,11 @@ describe("messages", () => {
       clock.advance(100);
     }
     const told = frames.splice(0).map((frame) => frame.changes);
-    expect(told.map((one) => one.map((change) => (change.type === "messages" ? change.marks.map(({ to, like }) => [to, like]) : [])))).toEqual([
+    expect(
+      told.map((one) =>
+        one.map((change) => (change.type === "messages" ? change.marks.map(({ to, like }) => [to, like]) : [])),
+      ),
+    ).toEqual([
       [
         [
           ["a2", undefined],
@@ -251,27 +265,60 @@ describe("states and happenings", () => {
       {
         type: "timeline",
         events: [
-          { id: 1, at: 5, host: "m2", kind: "leader", term: 3, text: "was elected leader", tone: "good", what: "leader-elected", peer: "" },
-          { id: 2, at: 6, host: "m2", kind: "alarm", term: 3, text: "raised NOSPACE", tone: "bad", what: "alarm-raised", peer: "" },
+          {
+            id: 1,
+            at: 5,
+            host: "m2",
+            kind: "leader",
+            term: 3,
+            text: "was elected leader",
+            tone: "good",
+            what: "leader-elected",
+            peer: "",
+          },
+          {
+            id: 2,
+            at: 6,
+            host: "m2",
+            kind: "alarm",
+            term: 3,
+            text: "raised NOSPACE",
+            tone: "bad",
+            what: "alarm-raised",
+            peer: "",
+          },
         ],
       },
     ]);
   });
   it("tell a new leader louder than who follows it", () => {
     const { tell, changes } = make();
-    tell("m2", [{ kind: "happening", at: 5, what: "leader-followed", term: 3, text: "follows leader 8e9e05c52164694d" }]);
+    tell("m2", [
+      { kind: "happening", at: 5, what: "leader-followed", term: 3, text: "follows leader 8e9e05c52164694d" },
+    ]);
     expect(changes()).toMatchObject([{ events: [{ kind: "election", tone: "plain" }] }]);
   });
   it("are told with the names that members have then, whom nobody may have later", () => {
     const { tell, changes } = make();
     tell("m2", [
-      { kind: "happening", at: 5, what: "leader-lost", term: 3, text: "lost leader 8e9e05c52164694d, asks 91bc3c398fb3c146", peer: "8e9e05c52164694d" },
+      {
+        kind: "happening",
+        at: 5,
+        what: "leader-lost",
+        term: 3,
+        text: "lost leader 8e9e05c52164694d, asks 91bc3c398fb3c146",
+        peer: "8e9e05c52164694d",
+      },
     ]);
-    expect(changes()).toMatchObject([{ events: [{ text: "lost leader m1, asks 91bc3c398fb3c146", peer: "8e9e05c52164694d" }] }]);
+    expect(changes()).toMatchObject([
+      { events: [{ text: "lost leader m1, asks 91bc3c398fb3c146", peer: "8e9e05c52164694d" }] },
+    ]);
   });
   it("name files as their host does: a recording goes to other people", () => {
     const { tell, changes } = make();
-    tell("m2", [{ kind: "happening", at: 5, what: "failed", term: 3, text: "wal: fdatasync /labs/a/hosts/m2/var/lib/etcd/0.wal" }]);
+    tell("m2", [
+      { kind: "happening", at: 5, what: "failed", term: 3, text: "wal: fdatasync /labs/a/hosts/m2/var/lib/etcd/0.wal" },
+    ]);
     expect(changes()).toMatchObject([{ events: [{ text: "wal: fdatasync /var/lib/etcd/0.wal" }] }]);
   });
 });

@@ -61,7 +61,8 @@ export class Telemetry {
         if (record.kind === "truncation") this.append(host, entries);
         if (record.kind === "state") [state, progress] = [record, undefined];
         else if (record.kind === "commit") progress = { ...progress, commit: record.index };
-        else if (record.kind === "applied") progress = { ...progress, applied: record.index, revision: record.revision };
+        else if (record.kind === "applied")
+          progress = { ...progress, applied: record.index, revision: record.revision };
         else this.acceptOne(host, record, now);
       }
     }
@@ -71,7 +72,11 @@ export class Telemetry {
     if (progress !== undefined) this.events.onProgress(host, progress);
   }
 
-  private acceptOne(host: string, record: Exclude<ProbeRecord, EntryRecord | StateRecord | CommitRecord | AppliedRecord>, now: number): void {
+  private acceptOne(
+    host: string,
+    record: Exclude<ProbeRecord, EntryRecord | StateRecord | CommitRecord | AppliedRecord>,
+    now: number,
+  ): void {
     switch (record.kind) {
       case "message":
         this.acceptMessage(record, now);

@@ -14,7 +14,11 @@ export class Glances {
 
   constructor(
     private readonly clock: Clock,
-    private readonly ask: { readonly watching: () => void; readonly certificates: () => void; readonly snapshots: () => void },
+    private readonly ask: {
+      readonly watching: () => void;
+      readonly certificates: () => void;
+      readonly snapshots: () => void;
+    },
   ) {}
 
   set(on: boolean): void {

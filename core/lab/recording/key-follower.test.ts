@@ -55,8 +55,14 @@ class Store {
     const range = async (request: Partial<RangeRequest>): Promise<RangeResponse> => {
       if (request.countOnly !== true) this.reads += 1;
       const start = request.key!.toString();
-      const kvs = [...this.pairs.values()].filter((kv) => kv.key.toString() >= start).sort((a, b) => Buffer.compare(a.key, b.key));
-      return RangeResponses.create({ header: header(), kvs: kvs.slice(0, request.limit), more: kvs.length > request.limit! });
+      const kvs = [...this.pairs.values()]
+        .filter((kv) => kv.key.toString() >= start)
+        .sort((a, b) => Buffer.compare(a.key, b.key));
+      return RangeResponses.create({
+        header: header(),
+        kvs: kvs.slice(0, request.limit),
+        more: kvs.length > request.limit!,
+      });
     };
     const watch = ({ signal }: { readonly signal: AbortSignal }) => {
       let from = 0;

@@ -37,11 +37,18 @@ export interface KeyFollowerOptions {
 
 function stepOf(event: Event, at: number): KeyStep {
   const kv = event.kv!;
-  if (event.type === EVENT_DELETE) return { at, revision: kv.modRevision, createRevision: 0, version: 0, lease: "", valueBytes: 0, value: null };
+  if (event.type === EVENT_DELETE)
+    return { at, revision: kv.modRevision, createRevision: 0, version: 0, lease: "", valueBytes: 0, value: null };
   return { at, ...factsOf(kv), valueBytes: kv.value.length };
 }
 
-function factsOf({ modRevision, createRevision, version, lease, value }: NonNullable<Event["kv"]>): Omit<KeyStep, "at" | "valueBytes"> {
+function factsOf({
+  modRevision,
+  createRevision,
+  version,
+  lease,
+  value,
+}: NonNullable<Event["kv"]>): Omit<KeyStep, "at" | "valueBytes"> {
   return {
     revision: modRevision,
     createRevision,
@@ -156,7 +163,11 @@ export class KeyFollower {
   private async *watch(signal: AbortSignal): AsyncGenerator<pb.WatchResponse> {
     const stream = this.options.client().watch({ signal });
     try {
-      await stream.write(pb.WatchRequest.create({ createRequest: pb.WatchCreateRequest.create({ key: ZERO, rangeEnd: ZERO, startRevision: this.next }) }));
+      await stream.write(
+        pb.WatchRequest.create({
+          createRequest: pb.WatchCreateRequest.create({ key: ZERO, rangeEnd: ZERO, startRevision: this.next }),
+        }),
+      );
       yield* stream.responses;
     } finally {
       stream.cancel();
@@ -166,7 +177,8 @@ export class KeyFollower {
   private take(revision: number, events: readonly Event[], signal: AbortSignal): void {
     if (events.length === 0 || signal.aborted) return;
     const now = this.options.clock.now();
-    for (const event of events) if (event.kv !== undefined) this.options.book.write(event.kv.key.toString("latin1"), stepOf(event, now));
+    for (const event of events)
+      if (event.kv !== undefined) this.options.book.write(event.kv.key.toString("latin1"), stepOf(event, now));
     this.options.onKeys(
       revision,
       events.flatMap((event) => (event.kv === undefined ? [] : [event.kv.key.toString("base64")])),
@@ -176,11 +188,19 @@ export class KeyFollower {
   /** A store that is another cluster's or that has not come as far was restored; one that went on for too long is no better. */
   private isOther(header: pb.ResponseHeader | undefined): boolean {
     if (header === undefined) return false;
-    return header.clusterId !== this.clusterId || header.revision + 1 < this.next || header.revision - this.next > CATCH_UP_MAX;
+    return (
+      header.clusterId !== this.clusterId ||
+      header.revision + 1 < this.next ||
+      header.revision - this.next > CATCH_UP_MAX
+    );
   }
 
   private async head(): Promise<pb.ResponseHeader | undefined> {
-    return (await this.options.client().range(pb.RangeRequest.create({ key: ZERO, limit: 1, countOnly: true }), { timeoutMs: CALL_MS })).header;
+    return (
+      await this.options
+        .client()
+        .range(pb.RangeRequest.create({ key: ZERO, limit: 1, countOnly: true }), { timeoutMs: CALL_MS })
+    ).header;
   }
 
   /** The whole store as of the revision at which the watch began; where that fails, as it is some time later. */
@@ -207,9 +227,18 @@ export class KeyFollower {
 
   private async rowsAt(revision: number, at: number): Promise<Map<string, KeyStep>> {
     const rows = new Map<string, KeyStep>();
-    for await (const { answer, keysOnly } of rangePages(this.options.client(), { start: ZERO, end: ZERO, revision, bytesMax: READ_BYTES_MAX })) {
+    for await (const { answer, keysOnly } of rangePages(this.options.client(), {
+      start: ZERO,
+      end: ZERO,
+      revision,
+      bytesMax: READ_BYTES_MAX,
+    })) {
       for (const kv of answer.kvs)
-        rows.set(kv.key.toString("latin1"), { at, ...factsOf(kv), ...(keysOnly ? { valueBytes: -1, value: null } : { valueBytes: kv.value.length }) });
+        rows.set(kv.key.toString("latin1"), {
+          at,
+          ...factsOf(kv),
+          ...(keysOnly ? { valueBytes: -1, value: null } : { valueBytes: kv.value.length }),
+        });
       await this.pause(BREATH_MS);
     }
     return rows;

@@ -36,7 +36,10 @@ export class PastKeys {
     const found = this.book.get(args.key, at);
     if (found?.unkept !== true || this.store === undefined) return { found, revision: args.revision };
     const whole = await this.store.get({ key: args.key, revision: found.modRevision }).catch(() => null);
-    const isIt = whole !== null && whole.found?.modRevision === found.modRevision && whole.found.createRevision === found.createRevision;
+    const isIt =
+      whole !== null &&
+      whole.found?.modRevision === found.modRevision &&
+      whole.found.createRevision === found.createRevision;
     return { found: isIt ? whole.found : found, revision: args.revision };
   }
 
@@ -47,14 +50,19 @@ export class PastKeys {
     const stored = newest === undefined ? null : await this.store?.history(args).catch(() => null);
     // the store's reaches further back, if it is of the same life
     const older = stored?.revisions.filter((one) => one.revision <= newest!.revision) ?? [];
-    const same = older[0] !== undefined && older[0].revision === newest!.revision && (newest!.unkept === true || older[0].value === newest!.value);
+    const same =
+      older[0] !== undefined &&
+      older[0].revision === newest!.revision &&
+      (newest!.unkept === true || older[0].value === newest!.value);
     return same ? { ...stored!, revisions: older } : { revisions, compactRevision: 0 };
   }
 
   async read({ from, to, after, values }: Args<"recording.keys.read">): Promise<Reply<"recording.keys.read">> {
     const { text, next } = this.book.lines({ from, to, after, values, charsMax: PART_CHARS });
     const bytes = Buffer.from(text);
-    const packed = Buffer.from(wrapMember(await deflateQuickly(bytes), crc32(bytes), bytes.length).buffer).toString("base64");
+    const packed = Buffer.from(wrapMember(await deflateQuickly(bytes), crc32(bytes), bytes.length).buffer).toString(
+      "base64",
+    );
     return { packed, next, facts: this.book.factsOf(from, to) };
   }
 

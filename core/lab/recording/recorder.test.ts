@@ -49,7 +49,14 @@ class Told {
   put(keyChars = 8): void {
     this.index += 1;
     const entry = { index: this.index, term: 1, operation: "put", key: "k".repeat(keyChars), bytes: 1, at: this.at };
-    this.frame({ type: "log", host: "m1", appended: [entry], truncatedFrom: 0, firstIndex: 0, durableIndex: this.index });
+    this.frame({
+      type: "log",
+      host: "m1",
+      appended: [entry],
+      truncatedFrom: 0,
+      firstIndex: 0,
+      durableIndex: this.index,
+    });
   }
 
   async segments(): Promise<Segment[]> {
@@ -148,7 +155,9 @@ describe("the recorder", () => {
 
   test("what cannot be packed is missing and does no harm", async () => {
     let fail = false;
-    const told = new Told({ deflate: (bytes) => (fail ? Promise.reject(new Error("no memory")) : deflateQuickly(bytes)) });
+    const told = new Told({
+      deflate: (bytes) => (fail ? Promise.reject(new Error("no memory")) : deflateQuickly(bytes)),
+    });
     for (let at = 0; at < 400; at++) {
       fail = told.at >= 1_015_000 && told.at < 1_032_000;
       told.at += 100;
@@ -181,7 +190,9 @@ describe("the recorder", () => {
     }
     const segments = await told.segments();
     const times = segments.flatMap(({ frames }) =>
-      frames.flatMap(({ changes }) => changes.flatMap((change) => (change.type === "watching" ? [change.watching.at - 1_000_000] : []))),
+      frames.flatMap(({ changes }) =>
+        changes.flatMap((change) => (change.type === "watching" ? [change.watching.at - 1_000_000] : [])),
+      ),
     );
     expect(times).toEqual([1000, 6000, 11_000, 16_000, 21_000, 26_000]);
     expect(segments.length).toBeGreaterThan(1);
@@ -193,7 +204,10 @@ describe("the recorder", () => {
 
   test("terminals' newest output begins each segment", async () => {
     const told = new Told();
-    told.frame({ type: "terminals", terminals: [{ id: "t1", host: "m1" }] }, { type: "terminal.output", id: "t1", data: "$ etcdctl put a 1\r\nOK\r\n" });
+    told.frame(
+      { type: "terminals", terminals: [{ id: "t1", host: "m1" }] },
+      { type: "terminal.output", id: "t1", data: "$ etcdctl put a 1\r\nOK\r\n" },
+    );
     told.at += 20_000;
     told.put();
     const segments = await told.segments();
@@ -209,9 +223,21 @@ describe("a file in the place of a lab", () => {
       told.put();
     }
     const parts = await Promise.all(
-      (await told.segments()).map(async (one) => ({ from: one.key.at, to: one.frames.at(-1)!.at, packed: await pack(segmentText(one)) })),
+      (await told.segments()).map(async (one) => ({
+        from: one.key.at,
+        to: one.frames.at(-1)!.at,
+        packed: await pack(segmentText(one)),
+      })),
     );
-    const facts = { lab: "lab", product: "0", from: parts[0]!.from, to: parts.at(-1)!.to, savedAt: 5, note: "n", leftOut: [] };
+    const facts = {
+      lab: "lab",
+      product: "0",
+      from: parts[0]!.from,
+      to: parts.at(-1)!.to,
+      savedAt: 5,
+      note: "n",
+      leftOut: [],
+    };
     const folder = mkdtempSync(join(tmpdir(), "recording-"));
     try {
       const path = join(folder, "a.qrec");
@@ -225,7 +251,11 @@ describe("a file in the place of a lab", () => {
       await expect(host.execute("member.kill", { host: "m1" })).rejects.toMatchObject({ code: "recorded" });
       await expect(host.execute("recording.read", { segment: 99 })).rejects.toMatchObject({ code: "gone" });
       writeFileSync(path, "no recording");
-      await expect(openRecordingFile(path)).rejects.toMatchObject({ code: "damaged-recording", file: "a.qrec", offset: 0 });
+      await expect(openRecordingFile(path)).rejects.toMatchObject({
+        code: "damaged-recording",
+        file: "a.qrec",
+        offset: 0,
+      });
     } finally {
       rmSync(folder, { recursive: true, force: true });
     }

@@ -110,7 +110,11 @@ export class Recorder {
     const last = this.kept.at(-1);
     const now = this.options.clock.now();
     return {
-      segments: this.kept.map(({ id, from, to }) => ({ id, from, to: id === last?.id ? Math.max(to, Math.min(now, to + RECORDING_MS_MAX)) : to })),
+      segments: this.kept.map(({ id, from, to }) => ({
+        id,
+        from,
+        to: id === last?.id ? Math.max(to, Math.min(now, to + RECORDING_MS_MAX)) : to,
+      })),
       bytes: this.bytes,
     };
   }
@@ -118,7 +122,8 @@ export class Recorder {
   /** One segment, packed. @throws CommandError "gone" */
   async read(id: number): Promise<Buffer> {
     const one = this.kept.find((kept) => kept.id === id);
-    if (one === undefined) throw new CommandError("gone", "this part of the recording was dropped: the lab keeps its last minutes only");
+    if (one === undefined)
+      throw new CommandError("gone", "this part of the recording was dropped: the lab keeps its last minutes only");
     return one.packed ?? this.pack(one);
   }
 
@@ -140,14 +145,20 @@ export class Recorder {
     const last = this.kept.at(-1);
     if (last !== undefined) {
       const age = at - last.from;
-      const full = age >= SEGMENT_MS_MAX || (last.chars >= SEGMENT_CHARS && age >= SEGMENT_MS_MIN) || last.chars >= SEGMENT_CHARS_MAX;
+      const full =
+        age >= SEGMENT_MS_MAX ||
+        (last.chars >= SEGMENT_CHARS && age >= SEGMENT_MS_MIN) ||
+        last.chars >= SEGMENT_CHARS_MAX;
       if (!full) return last;
       this.seal(last);
     }
     const from = Math.max(at, last?.to ?? 0);
     const open: Kept = { id: this.nextId++, from, to: from, lines: [], chars: 0 };
     this.kept.push(open);
-    this.write(open, JSON.stringify({ at: from, state: withoutFolder(before), terminals: this.tails, views: this.views }));
+    this.write(
+      open,
+      JSON.stringify({ at: from, state: withoutFolder(before), terminals: this.tails, views: this.views }),
+    );
     return open;
   }
 

@@ -14,7 +14,8 @@ export async function openRecordingFile(path: string): Promise<RecordingHost> {
   const file = await open(path, "r");
   try {
     const { size } = await file.stat();
-    if (size > FILE_BYTES_MAX) throw new RecordingError(basename(path), 0, `at most ${FILE_BYTES_MAX} bytes`, String(size));
+    if (size > FILE_BYTES_MAX)
+      throw new RecordingError(basename(path), 0, `at most ${FILE_BYTES_MAX} bytes`, String(size));
     const bytes = new Uint8Array(size);
     const { bytesRead } = await file.read(bytes, 0, size, 0);
     return new RecordingHost(await openRecording(bytes.subarray(0, bytesRead), basename(path)));
@@ -45,10 +46,15 @@ export class RecordingHost implements LabHost {
   async execute(name: CommandName, args: unknown): Promise<unknown> {
     switch (name) {
       case "recording.span":
-        return { segments: this.recording.segments, bytes: this.recording.bytes } satisfies Commands["recording.span"]["reply"];
+        return {
+          segments: this.recording.segments,
+          bytes: this.recording.bytes,
+        } satisfies Commands["recording.span"]["reply"];
       case "recording.read": {
         const { segment } = args as Commands["recording.read"]["args"];
-        return { packed: Buffer.from(this.recording.packedSegment(segment)).toString("base64") } satisfies Commands["recording.read"]["reply"];
+        return {
+          packed: Buffer.from(this.recording.packedSegment(segment)).toString("base64"),
+        } satisfies Commands["recording.read"]["reply"];
       }
       case "recording.keys.list":
         return this.keys.list(args as Commands["recording.keys.list"]["args"]);

@@ -1,5 +1,13 @@
 /** What the API servers of a lab told: how each is now, and the last requests of all of them. Bounded; the oldest go first. */
-import type { ApiserverHello, ApiserverRecord, ApiserverWord, CachesFact, HeardFact, StreamFact, ToldFact } from "../../base/probe/apiserver-channel.ts";
+import type {
+  ApiserverHello,
+  ApiserverRecord,
+  ApiserverWord,
+  CachesFact,
+  HeardFact,
+  StreamFact,
+  ToldFact,
+} from "../../base/probe/apiserver-channel.ts";
 import { keptRequests } from "../../contract/kube-commands.ts";
 import type { ApiserverView, KubeRequest } from "../../contract/kubernetes.ts";
 
@@ -10,7 +18,10 @@ const ENDED_MAX = 40;
 const STREAMS_MAX = 600;
 
 export type Heard = Pick<HeardFact, "at" | "key" | "revision"> & { readonly host: string };
-export type Told = Pick<ToldFact, "at" | "stream" | "revision"> & { readonly host: string } & Pick<StreamFact, "from" | "agent" | "command">;
+export type Told = Pick<ToldFact, "at" | "stream" | "revision"> & { readonly host: string } & Pick<
+    StreamFact,
+    "from" | "agent" | "command"
+  >;
 
 /** What one API server is known for, in one life. */
 interface Server {
@@ -38,7 +49,16 @@ export class Apiservers {
   accept(host: string, word: ApiserverWord): readonly KubeRequest[] {
     if (word.type === "hello") {
       const { type: _, ...hello } = word;
-      this.servers.set(host, { host, life: ++this.lives, at: this.now(), runs: true, hello, caches: undefined, streams: new Map(), missed: 0 });
+      this.servers.set(host, {
+        host,
+        life: ++this.lives,
+        at: this.now(),
+        runs: true,
+        hello,
+        caches: undefined,
+        streams: new Map(),
+        missed: 0,
+      });
       return [];
     }
     const server = this.servers.get(host);
@@ -94,7 +114,11 @@ export class Apiservers {
         const stream = server.streams.get(record.stream);
         if (stream === undefined) return;
         const { from, agent, command } = stream;
-        keep(this.told, [{ host, at: record.at, stream: record.stream, revision: record.revision, from, agent, command }], TOLD_MAX);
+        keep(
+          this.told,
+          [{ host, at: record.at, stream: record.stream, revision: record.revision, from, agent, command }],
+          TOLD_MAX,
+        );
         return;
       }
       case "stream":
@@ -105,7 +129,9 @@ export class Apiservers {
 }
 
 function forgetEnded(streams: Map<number, StreamFact>): void {
-  const ended = [...streams.values()].filter((stream) => stream.endedAt !== null).sort((a, b) => a.endedAt! - b.endedAt!);
+  const ended = [...streams.values()]
+    .filter((stream) => stream.endedAt !== null)
+    .sort((a, b) => a.endedAt! - b.endedAt!);
   for (const stream of ended.slice(0, Math.max(0, ended.length - ENDED_MAX))) streams.delete(stream.id);
 }
 

@@ -47,7 +47,11 @@ export function certificateMap(files: HostFiles): HeldCertificate[] {
     subject: certificate?.subject.replaceAll("\n", ", ") ?? "",
     names: certificate?.subjectAltName?.replace(/DNS:|IP Address:/g, "") ?? "",
     endsAt: certificate === null ? null : Date.parse(certificate.validTo),
-    authority: use === "authority" ? path : (authorities.find((one) => one.certificate !== null && certificate?.verify(one.certificate.publicKey))?.path ?? ""),
+    authority:
+      use === "authority"
+        ? path
+        : (authorities.find((one) => one.certificate !== null && certificate?.verify(one.certificate.publicKey))
+            ?.path ?? ""),
   }));
 }
 

@@ -1,7 +1,13 @@
 /** One key of /registry as the object that it holds. What cannot be read says why: sealed, of a kind nobody knows, damaged. */
 import type * as Schema from "../../kubernetes/schema/index.ts";
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
-import { type ObjectDetail, type ObjectName, type ObjectSummary, type StoredForm, VALUE_BYTES_MAX } from "../../contract/kubernetes.ts";
+import {
+  type ObjectDetail,
+  type ObjectName,
+  type ObjectSummary,
+  type StoredForm,
+  VALUE_BYTES_MAX,
+} from "../../contract/kubernetes.ts";
 import type { Places } from "./places.ts";
 
 const ENCRYPTED = "k8s:enc:";
@@ -65,11 +71,17 @@ export function readObject(kv: KeyValue, places: Places, decode: (typeof Schema)
   };
 }
 
-export function detailOf({ summary, object }: Read, value: Buffer, schema: Pick<typeof Schema, "RESOURCES" | "unknownFields" | "yamlText">): ObjectDetail {
+export function detailOf(
+  { summary, object }: Read,
+  value: Buffer,
+  schema: Pick<typeof Schema, "RESOURCES" | "unknownFields" | "yamlText">,
+): ObjectDetail {
   const bytes = value.subarray(0, VALUE_BYTES_MAX).toString("base64");
   if (object === undefined) return { ...summary, yaml: "", managed: "", value: bytes, owners: [] };
   const { managedFields, ...metadata } = object.metadata;
-  const unknown = schema.unknownFields(value).map((field) => `# not shown, because the lab's schema lacks it: protobuf field ${field}\n`);
+  const unknown = schema
+    .unknownFields(value)
+    .map((field) => `# not shown, because the lab's schema lacks it: protobuf field ${field}\n`);
   return {
     ...summary,
     yaml: unknown.join("") + schema.yamlText({ ...object, metadata }),
@@ -79,7 +91,11 @@ export function detailOf({ summary, object }: Read, value: Buffer, schema: Pick<
   };
 }
 
-function ownerName({ apiVersion, kind, name }: Schema.OwnerReference, namespace: string, { RESOURCES }: Pick<typeof Schema, "RESOURCES">): ObjectName {
+function ownerName(
+  { apiVersion, kind, name }: Schema.OwnerReference,
+  namespace: string,
+  { RESOURCES }: Pick<typeof Schema, "RESOURCES">,
+): ObjectName {
   const group = apiVersion.includes("/") ? apiVersion.split("/")[0]! : "";
   const type = RESOURCES.find((one) => one.group === group && one.kind === kind);
   return { group, resource: type?.plural ?? kind, namespace: type?.namespaced === false ? "" : namespace, name };

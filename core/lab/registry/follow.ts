@@ -4,7 +4,13 @@
  * object belongs to one that the chain wrote last. Pure over what was told.
  */
 import { isDoneWrite } from "../../contract/kube-commands.ts";
-import { type FollowedRequest, type KubeRequest, type ObjectName, requestName, type WrittenRevision } from "../../contract/kubernetes.ts";
+import {
+  type FollowedRequest,
+  type KubeRequest,
+  type ObjectName,
+  requestName,
+  type WrittenRevision,
+} from "../../contract/kubernetes.ts";
 import type { Heard, Told } from "./apiservers.ts";
 
 const FOLLOWED_MAX = 250;
@@ -22,7 +28,8 @@ export interface Records {
   entryOf(revision: number, key: string): WrittenRevision["entry"];
 }
 
-const nameOf = ({ group, resource, namespace, name }: ObjectName): string => `${group}/${resource}/${namespace}/${name}`;
+const nameOf = ({ group, resource, namespace, name }: ObjectName): string =>
+  `${group}/${resource}/${namespace}/${name}`;
 
 export function follow(names: readonly string[], known: Records): { requests: FollowedRequest[]; more: boolean } {
   const wanted = new Set(names);
@@ -31,7 +38,9 @@ export function follow(names: readonly string[], known: Records): { requests: Fo
   const end = Math.max(...roots.map((request) => request.at + request.ms)) + SPAN_MS;
   const chain = new Chain(known);
   for (const request of [...roots].sort(inTime)) chain.add(request, 0, 0, "command");
-  const others = known.requests.filter((request) => !wanted.has(requestName(request)) && request.at >= begin - SLACK_MS && request.at <= end).sort(inTime);
+  const others = known.requests
+    .filter((request) => !wanted.has(requestName(request)) && request.at >= begin - SLACK_MS && request.at <= end)
+    .sort(inTime);
   for (const request of others) chain.consider(request);
   return { requests: chain.followed, more: chain.more };
 }
@@ -63,7 +72,8 @@ class Chain {
     }
     // somebody else's write: what is done to that object from here on answers to it and not to the chain
     const revision = request.operations.filter(isDoneWrite).at(-1)?.revision;
-    if (revision !== undefined && this.last.has(nameOf(request))) this.last.set(nameOf(request), { revision, ours: false });
+    if (revision !== undefined && this.last.has(nameOf(request)))
+      this.last.set(nameOf(request), { revision, ours: false });
   }
 
   add(request: KubeRequest, depth: number, cause: number, because: FollowedRequest["because"]): void {
@@ -81,14 +91,27 @@ class Chain {
         revision,
         key,
         entry: this.known.entryOf(revision, key),
-        heard: this.known.heard.filter((one) => since(one) && one.key === key).map(({ host, at: when }) => ({ host, at: when })),
-        told: this.known.told.filter(since).map(({ host, at: when, stream, from, agent, command }) => ({ host, at: when, stream, from, agent, command })),
+        heard: this.known.heard
+          .filter((one) => since(one) && one.key === key)
+          .map(({ host, at: when }) => ({ host, at: when })),
+        told: this.known.told
+          .filter(since)
+          .map(({ host, at: when, stream, from, agent, command }) => ({
+            host,
+            at: when,
+            stream,
+            from,
+            agent,
+            command,
+          })),
       };
     });
     this.followed.push({ request, depth, cause, because, written });
   }
 
-  private causeOf(request: KubeRequest): { readonly revision: number; readonly because: "compared" | "owned" } | undefined {
+  private causeOf(
+    request: KubeRequest,
+  ): { readonly revision: number; readonly because: "compared" | "owned" } | undefined {
     const compared = request.operations.filter(isDoneWrite).find(({ asked }) => asked > 0 && this.depths.has(asked));
     if (compared !== undefined) return { revision: compared.asked, because: "compared" };
     // a status tells of what is, not of what its owner wants

@@ -2,7 +2,12 @@
 import type { Client } from "../../etcd/client/index.ts";
 import type { RangeRequest, RangeResponse } from "../../base/proto/gen/etcdserverpb.ts";
 import { prefixEnd } from "../../base/proto/prefix-end.ts";
-import { type KubernetesCommands, type ObjectSummary, REGISTRY_KEYS_MAX, type ResourceCount } from "../../contract/kubernetes.ts";
+import {
+  type KubernetesCommands,
+  type ObjectSummary,
+  REGISTRY_KEYS_MAX,
+  type ResourceCount,
+} from "../../contract/kubernetes.ts";
 import { rangePages } from "../keys/range-pages.ts";
 import { detailOf, readObject } from "./decode-object.ts";
 import { Places } from "./places.ts";
@@ -55,12 +60,28 @@ export class Objects {
     }
     const resources = [...counts].map(([resource, by]): ResourceCount => {
       const namespaces = [...by].filter(([name]) => name !== "").sort(([a], [b]) => (a < b ? -1 : 1));
-      return { resource, kind: places.kindOf(resource), count: [...by.values()].reduce((sum, one) => sum + one, 0), namespaces };
+      return {
+        resource,
+        kind: places.kindOf(resource),
+        count: [...by.values()].reduce((sum, one) => sum + one, 0),
+        namespaces,
+      };
     });
-    return { resources: resources.sort((a, b) => (a.resource < b.resource ? -1 : 1)), others, whole: !more, revision: at };
+    return {
+      resources: resources.sort((a, b) => (a.resource < b.resource ? -1 : 1)),
+      others,
+      whole: !more,
+      revision: at,
+    };
   }
 
-  async objects({ resource, namespace, after, limit, revision }: Args<"kubernetes.objects">): Reply<"kubernetes.objects"> {
+  async objects({
+    resource,
+    namespace,
+    after,
+    limit,
+    revision,
+  }: Args<"kubernetes.objects">): Reply<"kubernetes.objects"> {
     const places = await this.known();
     const { decodeStored } = await this.schema();
     const prefix = Buffer.from(places.prefixOf(resource, namespace));
@@ -69,7 +90,12 @@ export class Objects {
       const objects: ObjectSummary[] = [];
       let first: RangeResponse | undefined;
       let more = false;
-      for await (const { answer } of rangePages(this.client(), { start: key, end: prefixEnd(prefix), revision, limit: Math.min(limit, OBJECTS_MAX) })) {
+      for await (const { answer } of rangePages(this.client(), {
+        start: key,
+        end: prefixEnd(prefix),
+        revision,
+        limit: Math.min(limit, OBJECTS_MAX),
+      })) {
         first ??= answer;
         more = answer.more;
         for (const kv of answer.kvs) objects.push(readObject(kv, places, decodeStored).summary);

@@ -41,7 +41,9 @@ export class Places {
     const namespaced = known?.namespaced ?? rest.length > 1;
     if (rest.length > (namespaced ? 2 : 1) && known !== undefined)
       return { resource, namespace: namespaced ? rest[0]! : "", name: rest.slice(namespaced ? 1 : 0).join("/") };
-    return namespaced && rest.length > 1 ? { resource, namespace: rest[0]!, name: rest.slice(1).join("/") } : { resource, namespace: "", name: rest.join("/") };
+    return namespaced && rest.length > 1
+      ? { resource, namespace: rest[0]!, name: rest.slice(1).join("/") }
+      : { resource, namespace: "", name: rest.join("/") };
   }
 
   /** Where the objects of a resource, or of one namespace of it, begin. */

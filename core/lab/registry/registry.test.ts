@@ -81,7 +81,13 @@ describe("keys of /registry", () => {
     expect(places.of(key)).toEqual({ resource, namespace, name });
   });
 
-  it.each(["/registry/health", "/registry/", "compact_rev_key", "/registry/deployments/", "/other/deployments/default/web"])("%s is no object", (key) => {
+  it.each([
+    "/registry/health",
+    "/registry/",
+    "compact_rev_key",
+    "/registry/deployments/",
+    "/other/deployments/default/web",
+  ])("%s is no object", (key) => {
     expect(places.of(key)).toBeUndefined();
   });
 });
@@ -90,7 +96,12 @@ describe("values of /registry", () => {
   const map = {
     apiVersion: "v1",
     kind: "ConfigMap",
-    metadata: { name: "a", namespace: "default", creationTimestamp: "2026-01-02T03:04:05Z", managedFields: [{ manager: "kubectl" }] },
+    metadata: {
+      name: "a",
+      namespace: "default",
+      creationTimestamp: "2026-01-02T03:04:05Z",
+      managedFields: [{ manager: "kubectl" }],
+    },
     data: { x: "1" },
   };
 
@@ -114,14 +125,24 @@ describe("values of /registry", () => {
   });
 
   it("is shown as YAML that means the same to kubectl", () => {
-    const value = Buffer.from('{"apiVersion":"a.example.com/v1","kind":"A","metadata":{"name":"a"},"spec":{"bytes":9007199254740993,"on":"yes"}}');
-    const read = readObject(KeyValue.create({ key: Buffer.from("/registry/a.example.com/as/a"), value }), places, decodeStored);
-    expect(detailOf(read, value, { RESOURCES, unknownFields, yamlText }).yaml).toContain('  bytes: 9007199254740993\n  "on": "yes"\n');
+    const value = Buffer.from(
+      '{"apiVersion":"a.example.com/v1","kind":"A","metadata":{"name":"a"},"spec":{"bytes":9007199254740993,"on":"yes"}}',
+    );
+    const read = readObject(
+      KeyValue.create({ key: Buffer.from("/registry/a.example.com/as/a"), value }),
+      places,
+      decodeStored,
+    );
+    expect(detailOf(read, value, { RESOURCES, unknownFields, yamlText }).yaml).toContain(
+      '  bytes: 9007199254740993\n  "on": "yes"\n',
+    );
   });
 
   it("are JSON where a CustomResourceDefinition made the kind", () => {
     const widget = { apiVersion: "example.com/v1", kind: "Widget", metadata: { name: "one", namespace: "default" } };
-    expect(read("/registry/example.com/widgets/default/one", Buffer.from(JSON.stringify(widget))).summary).toMatchObject({ form: "json", kind: "Widget" });
+    expect(
+      read("/registry/example.com/widgets/default/one", Buffer.from(JSON.stringify(widget))).summary,
+    ).toMatchObject({ form: "json", kind: "Widget" });
   });
 
   it("are said to be sealed, by whom and with which key", () => {
@@ -180,7 +201,12 @@ describe("a command that is followed", () => {
     owners: [set],
     operations: [write("/registry/pods/default/web-1-x", 0, 22)],
   });
-  const bound = request({ name: "web-1-x", agent: "default-scheduler", at: 170, operations: [write("/registry/pods/default/web-1-x", 22, 23)] });
+  const bound = request({
+    name: "web-1-x",
+    agent: "default-scheduler",
+    at: 170,
+    operations: [write("/registry/pods/default/web-1-x", 22, 23)],
+  });
   const status = request({
     ...deployment,
     agent: "deployment-controller",
@@ -219,7 +245,14 @@ describe("a command that is followed", () => {
       owners: [deployment],
       operations: [write("/registry/replicasets/default/web-1", 0, 21)],
     });
-    expect(names([scale, chained, pod, bound, heartbeat, status]).map(([name, agent, depth, cause]) => [name, agent, depth, cause])).toEqual([
+    expect(
+      names([scale, chained, pod, bound, heartbeat, status]).map(([name, agent, depth, cause]) => [
+        name,
+        agent,
+        depth,
+        cause,
+      ]),
+    ).toEqual([
       ["web", "kubectl/v1", 0, 0],
       ["web-1", "deployment-controller", 1, 20],
       ["web-1-x", "replicaset-controller", 2, 21],
@@ -233,7 +266,13 @@ describe("a command that is followed", () => {
   });
 
   it("ends where somebody else writes the same object", () => {
-    const other = request({ ...deployment, from: "http", agent: "curl", at: 120, operations: [write("/registry/deployments/default/web", 20, 26)] });
+    const other = request({
+      ...deployment,
+      from: "http",
+      agent: "curl",
+      at: 120,
+      operations: [write("/registry/deployments/default/web", 20, 26)],
+    });
     expect(names([scale, other, replicas, pod])).toEqual([["web", "kubectl/v1", 0, 0, "command"]]);
   });
 
@@ -258,14 +297,29 @@ describe("a command that is followed", () => {
       ended: "",
     };
     const servers = new Apiservers(() => 500);
-    servers.accept("m1", { type: "hello", pid: 1, node: "m1", port: 6443, etcdServers: [], root: "/registry", watchCache: true });
+    servers.accept("m1", {
+      type: "hello",
+      pid: 1,
+      node: "m1",
+      port: 6443,
+      etcdServers: [],
+      root: "/registry",
+      watchCache: true,
+    });
     servers.accept("m1", {
       type: "records",
       dropped: 0,
       records: [
         stream,
         { kind: "heard", at: 102, key: "/registry/deployments/default/web", revision: 20, type: "put", created: false },
-        { kind: "heard", at: 900_000, key: "/registry/deployments/default/web", revision: 20, type: "put", created: false },
+        {
+          kind: "heard",
+          at: 900_000,
+          key: "/registry/deployments/default/web",
+          revision: 20,
+          type: "put",
+          created: false,
+        },
         { kind: "told", at: 103, stream: 4, revision: 20, type: "MODIFIED" },
       ],
     });
@@ -276,7 +330,12 @@ describe("a command that is followed", () => {
       entryOf: (revision) => (revision === 20 ? { index: 33, term: 2, committedAt: 101, applied: [] } : null),
     });
     expect(requests[0]!.written).toMatchObject([
-      { revision: 20, entry: { index: 33, term: 2 }, heard: [{ host: "m1", at: 102 }], told: [{ at: 103, stream: 4, command: "kubectl get" }] },
+      {
+        revision: 20,
+        entry: { index: 33, term: 2 },
+        heard: [{ host: "m1", at: 102 }],
+        told: [{ at: 103, stream: 4, command: "kubectl get" }],
+      },
     ]);
   });
 });
@@ -306,16 +365,28 @@ describe("requests", () => {
   });
 
   it("that find nothing before they create have not failed", () => {
-    expect(commandsOf([http({ code: 404, session: "a" }), http({ code: 409, verb: "create", session: "a" })])[0]!.failed).toBe(1);
+    expect(
+      commandsOf([http({ code: 404, session: "a" }), http({ code: 409, verb: "create", session: "a" })])[0]!.failed,
+    ).toBe(1);
   });
 });
 
 describe("what an API server told", () => {
   it("belongs to its life", () => {
-    const hello = { type: "hello", pid: 1, node: "m1", port: 6443, etcdServers: [], root: "/registry", watchCache: true } as const;
+    const hello = {
+      type: "hello",
+      pid: 1,
+      node: "m1",
+      port: 6443,
+      etcdServers: [],
+      root: "/registry",
+      watchCache: true,
+    } as const;
     const servers = new Apiservers(() => 5);
     servers.accept("m1", hello);
-    expect(servers.accept("m1", { type: "records", dropped: 3, records: [{ ...request({}), kind: "request" }] })).toMatchObject([{ host: "m1", life: 1 }]);
+    expect(
+      servers.accept("m1", { type: "records", dropped: 3, records: [{ ...request({}), kind: "request" }] }),
+    ).toMatchObject([{ host: "m1", life: 1 }]);
     servers.turned("m1", false);
     expect(servers.views()).toMatchObject([{ host: "m1", life: 1, runs: false, missed: 3 }]);
     servers.accept("m1", hello);
@@ -324,15 +395,35 @@ describe("what an API server told", () => {
 
   it("is bounded", () => {
     const servers = new Apiservers(() => 5);
-    servers.accept("m1", { type: "hello", pid: 1, node: "m1", port: 6443, etcdServers: [], root: "/registry", watchCache: true });
+    servers.accept("m1", {
+      type: "hello",
+      pid: 1,
+      node: "m1",
+      port: 6443,
+      etcdServers: [],
+      root: "/registry",
+      watchCache: true,
+    });
     for (let count = 0; count < 40; count++)
-      servers.accept("m1", { type: "records", dropped: 0, records: Array.from({ length: 100 }, () => ({ ...request({}), kind: "request" as const })) });
+      servers.accept("m1", {
+        type: "records",
+        dropped: 0,
+        records: Array.from({ length: 100 }, () => ({ ...request({}), kind: "request" as const })),
+      });
     expect(servers.requests).toHaveLength(2000);
   });
 
   it("has what somebody asked long ago, whatever heartbeats came since", () => {
     const servers = new Apiservers(() => 5);
-    servers.accept("m1", { type: "hello", pid: 1, node: "m1", port: 6443, etcdServers: [], root: "/registry", watchCache: true });
+    servers.accept("m1", {
+      type: "hello",
+      pid: 1,
+      node: "m1",
+      port: 6443,
+      etcdServers: [],
+      root: "/registry",
+      watchCache: true,
+    });
     const tell = (...records: RequestFact[]): unknown => servers.accept("m1", { type: "records", dropped: 0, records });
     tell(request({ from: "http", agent: "kubectl/v1", command: "kubectl scale", name: "web" }));
     for (let count = 0; count < 5000; count++) tell(request({ group: "coordination.k8s.io", resource: "leases" }));
@@ -349,7 +440,16 @@ describe("the entry of a revision", () => {
       [12, "/b"],
       [13, "/a"],
     ] as const)
-      made.accept("m1", "1", { kind: "entry", at: 1, index, term: 2, operation: "txn", key, bytes: 1, request: `r${index}` });
+      made.accept("m1", "1", {
+        kind: "entry",
+        at: 1,
+        index,
+        term: 2,
+        operation: "txn",
+        key,
+        bytes: 1,
+        request: `r${index}`,
+      });
     return made;
   };
   const applied = (index: number, revision: number) => ({ kind: "applied", at: 2, index, revision }) as const;
@@ -380,14 +480,24 @@ describe("the entry of a revision", () => {
 
 describe("what a window asks", () => {
   it("is checked", () => {
-    expect(checkArgs("kubernetes.objects", { resource: "services/specs", namespace: "", after: "", limit: 100, revision: 0 })).toEqual({
+    expect(
+      checkArgs("kubernetes.objects", {
+        resource: "services/specs",
+        namespace: "",
+        after: "",
+        limit: 100,
+        revision: 0,
+      }),
+    ).toEqual({
       resource: "services/specs",
       namespace: "",
       after: "",
       limit: 100,
       revision: 0,
     });
-    expect(() => checkArgs("kubernetes.objects", { resource: "a//b", namespace: "", after: "", limit: 100, revision: 0 })).toThrow("resource");
+    expect(() =>
+      checkArgs("kubernetes.objects", { resource: "a//b", namespace: "", after: "", limit: 100, revision: 0 }),
+    ).toThrow("resource");
     expect(() => checkArgs("kubernetes.follow", { requests: ["../../x"] })).toThrow("requests[0]");
   });
 });

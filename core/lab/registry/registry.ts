@@ -63,9 +63,16 @@ export class Registry {
     return { apiservers: this.servers.views(), requests: this.servers.requests };
   }
 
-  follow({ requests }: KubernetesCommands["kubernetes.follow"]["args"]): KubernetesCommands["kubernetes.follow"]["reply"] {
+  follow({
+    requests,
+  }: KubernetesCommands["kubernetes.follow"]["args"]): KubernetesCommands["kubernetes.follow"]["reply"] {
     const { servers } = this;
-    return follow(requests, { requests: servers.requests, heard: servers.heard, told: servers.told, entryOf: (revision, key) => this.entryOf(revision, key) });
+    return follow(requests, {
+      requests: servers.requests,
+      heard: servers.heard,
+      told: servers.told,
+      entryOf: (revision, key) => this.entryOf(revision, key),
+    });
   }
 
   close(): void {
@@ -77,7 +84,12 @@ export class Registry {
     if (way === null) return null;
     const committed = way.steps.filter(({ step }) => step === "committed").map(({ at }) => at);
     const applied = way.steps.filter(({ step }) => step === "applied").map(({ host, at }) => ({ host, at }));
-    return { index: way.index, term: way.term, committedAt: committed.length === 0 ? 0 : Math.min(...committed), applied };
+    return {
+      index: way.index,
+      term: way.term,
+      committedAt: committed.length === 0 ? 0 : Math.min(...committed),
+      applied,
+    };
   }
 
   private tellSoon(): void {

@@ -60,7 +60,8 @@ export class SnapshotFinder {
     try {
       const { size, mtimeMs } = await lstat(path);
       const kind: SnapshotKind = own === undefined ? "file" : own.endsWith(".snap") ? "raft" : "database";
-      if (kind !== "file" || SAYS_SNAPSHOT.test(name) || (await this.isDatabase(path, size, mtimeMs))) return { real: path, kind, bytes: size, at: mtimeMs };
+      if (kind !== "file" || SAYS_SNAPSHOT.test(name) || (await this.isDatabase(path, size, mtimeMs)))
+        return { real: path, kind, bytes: size, at: mtimeMs };
       return undefined;
     } catch (error) {
       if (isGone(error)) return undefined;

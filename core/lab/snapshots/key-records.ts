@@ -38,7 +38,13 @@ export async function* keyRecords(transaction: Transaction): AsyncGenerator<KeyR
   for await (const batch of inTurns(transaction.bucket(Buffer.from("key"))?.entries() ?? [])) {
     yield batch.map(({ key, value }) => {
       const kv = read(key, value);
-      return { main: mainOf(key), sub: subOf(key), tombstone: isTombstone(key), key: kv.key.toString("latin1"), value: kv.value };
+      return {
+        main: mainOf(key),
+        sub: subOf(key),
+        tombstone: isTombstone(key),
+        key: kv.key.toString("latin1"),
+        value: kv.value,
+      };
     });
   }
 }
@@ -48,7 +54,8 @@ function read(key: Buffer, value: Buffer): KeyValue {
   try {
     return KeyValue.decode(value);
   } catch (error) {
-    if (error instanceof WireError) throw new UnreadableRecord("key", key, "an mvccpb.KeyValue", error.message, { cause: error });
+    if (error instanceof WireError)
+      throw new UnreadableRecord("key", key, "an mvccpb.KeyValue", error.message, { cause: error });
     throw error;
   }
 }

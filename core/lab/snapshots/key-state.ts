@@ -57,7 +57,13 @@ export async function liveKeys(client: Client): Promise<KeyState> {
   let revision = 0;
   for await (const { answer } of rangePages(client, { start: ZERO, end: ZERO, revision: 0 })) {
     if (revision === 0) revision = answer.header?.revision ?? 0;
-    for (const kv of answer.kvs) keys.set(kv.key.toString("latin1"), { main: kv.modRevision, sub: 0, bytes: kv.value.length, crc: crc32c(kv.value) });
+    for (const kv of answer.kvs)
+      keys.set(kv.key.toString("latin1"), {
+        main: kv.modRevision,
+        sub: 0,
+        bytes: kv.value.length,
+        crc: crc32c(kv.value),
+      });
     if (keys.size > KEYS_MAX) throw new TooManyKeys();
   }
   return { revision, keys };
@@ -71,7 +77,10 @@ export async function fileValue(real: string, { main, sub }: KeyAt): Promise<Buf
   });
 }
 
-async function withDatabase<T>(real: string, read: (transaction: ReturnType<Database["beginRead"]>) => T | Promise<T>): Promise<T> {
+async function withDatabase<T>(
+  real: string,
+  read: (transaction: ReturnType<Database["beginRead"]>) => T | Promise<T>,
+): Promise<T> {
   const database = await Database.open(nodeDisk, real, { readOnly: true });
   try {
     const transaction = database.beginRead();

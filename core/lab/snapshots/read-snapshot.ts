@@ -35,7 +35,14 @@ export async function readSnapshot(real: string, shown: string): Promise<Snapsho
       const meta = await findMeta(file, real);
       const needed = meta.hwm * meta.pageSize;
       if (file.size() < needed)
-        throw damaged("bbolt.truncated", real, file.size(), "the file is shorter than its meta page says", `${needed} bytes`, `${file.size()} bytes`);
+        throw damaged(
+          "bbolt.truncated",
+          real,
+          file.size(),
+          "the file is shorter than its meta page says",
+          `${needed} bytes`,
+          `${file.size()} bytes`,
+        );
       await reachablePages(file, real, meta);
       const report = await readReport(real);
       return { digest, report, damage: cut };
@@ -99,7 +106,10 @@ export async function readRaftSnapshot(real: string, shown: string): Promise<Sna
   }
 }
 
-async function checkDigest(file: DiskFile, shown: string): Promise<{ digest: SnapshotView["digest"]; damage: Damage | null }> {
+async function checkDigest(
+  file: DiskFile,
+  shown: string,
+): Promise<{ digest: SnapshotView["digest"]; damage: Damage | null }> {
   const bytes = file.size();
   const rest = bytes % SECTOR_BYTES;
   if (rest === 0) return { digest: "none", damage: null };
@@ -107,7 +117,13 @@ async function checkDigest(file: DiskFile, shown: string): Promise<{ digest: Sna
     const text = `${shown} is ${bytes} bytes long: a database is a multiple of ${SECTOR_BYTES}, a snapshot of etcdctl has ${DIGEST_BYTES} more. It was cut short or added to`;
     return {
       digest: "none",
-      damage: { file: shown, offset: bytes, expected: `a multiple of ${SECTOR_BYTES} bytes, or ${DIGEST_BYTES} more`, found: `${bytes} bytes`, text },
+      damage: {
+        file: shown,
+        offset: bytes,
+        expected: `a multiple of ${SECTOR_BYTES} bytes, or ${DIGEST_BYTES} more`,
+        found: `${bytes} bytes`,
+        text,
+      },
     };
   }
   const hash = createHash("sha256");
@@ -126,7 +142,13 @@ async function checkDigest(file: DiskFile, shown: string): Promise<{ digest: Sna
   const [expected, found] = [stored.toString("hex"), computed.toString("hex")];
   return {
     digest: "wrong",
-    damage: { file: shown, offset: end, expected, found, text: `${shown}: the SHA-256 at offset ${end} is not that of what stands before it` },
+    damage: {
+      file: shown,
+      offset: end,
+      expected,
+      found,
+      text: `${shown}: the SHA-256 at offset ${end} is not that of what stands before it`,
+    },
   };
 }
 

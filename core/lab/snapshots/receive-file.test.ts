@@ -8,7 +8,8 @@ import { receivePart } from "./receive-file.ts";
 it("a file has its name only when it is whole: a gap is refused, and a new beginning forgets what was cut off", async () => {
   const files = new HostTree(mkdtempSync(join(tmpdir(), "quorum-receive-")));
   onTestFinished(() => rmSync(files.root, { recursive: true }));
-  const send = (offset: number, text: string, last: boolean) => receivePart(files, { host: "m1", path: "/a.db", offset, data: btoa(text), last });
+  const send = (offset: number, text: string, last: boolean) =>
+    receivePart(files, { host: "m1", path: "/a.db", offset, data: btoa(text), last });
   await send(0, "cut off", false);
   await expect(send(9, "late", true)).rejects.toThrow("7 bytes of /a.db have come");
   expect(readdirSync(files.root)).toEqual(["a.db.part"]);

@@ -9,7 +9,8 @@ export async function receivePart(files: HostFiles, { path, offset, data, last }
   const growing = files.real(`${path}.part`);
   if (offset === 0) await writeFile(growing, "", { mode: 0o600 });
   const { size } = await stat(growing);
-  if (size !== offset) throw new CommandError("failed", `${size} bytes of ${path} have come, and this part begins at ${offset}`);
+  if (size !== offset)
+    throw new CommandError("failed", `${size} bytes of ${path} have come, and this part begins at ${offset}`);
   await appendFile(growing, Buffer.from(data, "base64"));
   if (last) await rename(growing, files.real(path));
 }

@@ -10,7 +10,12 @@ export interface ProgramEnd {
   readonly stderr: string;
 }
 
-export async function runProgram(program: Program, argv: readonly string[], host: ShellHost, signal: AbortSignal): Promise<ProgramEnd> {
+export async function runProgram(
+  program: Program,
+  argv: readonly string[],
+  host: ShellHost,
+  signal: AbortSignal,
+): Promise<ProgramEnd> {
   const said = { stdout: "", stderr: "" };
   const output = (name: keyof typeof said): ProgramOutput => ({
     write: (data) => void (said[name] = (said[name] + data.toString()).slice(-OUTPUT_CHARS_MAX)),

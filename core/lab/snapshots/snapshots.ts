@@ -74,7 +74,10 @@ export class Snapshots {
     this.timer = undefined;
     if (!on || this.closing.signal.aborted) return;
     const again = (): void => {
-      this.timer = this.options.clock.after(SEARCH_MS, () => void this.search().then(() => this.timer !== undefined && again()));
+      this.timer = this.options.clock.after(
+        SEARCH_MS,
+        () => void this.search().then(() => this.timer !== undefined && again()),
+      );
     };
     again();
     void this.search();
@@ -108,7 +111,12 @@ export class Snapshots {
     const user = this.options.user();
     const credentials = user === undefined ? [] : ["--user", `${user.name}:${user.password}`];
     const run = (...words: string[]): Promise<ProgramEnd> =>
-      runProgram(etcdctl, [...words, "--endpoints", machine.clientUrl, ...accessFlags(machine.access), ...credentials], machine, this.closing.signal);
+      runProgram(
+        etcdctl,
+        [...words, "--endpoints", machine.clientUrl, ...accessFlags(machine.access), ...credentials],
+        machine,
+        this.closing.signal,
+      );
     // `snapshot save` waits for a member without end
     const status = await run("endpoint", "status");
     if (status.code !== 0) throw new CommandError("failed", lastWords(status.stderr));
@@ -166,7 +174,10 @@ export class Snapshots {
     const name = [...kinds].sort().join();
     if (kept.filtered.kinds !== name) {
       const wanted = new Set<DifferenceKind>(kinds);
-      kept.filtered = { kinds: name, rows: wanted.size === 3 ? kept.comparison.rows : kept.comparison.rows.filter((row) => wanted.has(row.kind)) };
+      kept.filtered = {
+        kinds: name,
+        rows: wanted.size === 3 ? kept.comparison.rows : kept.comparison.rows.filter((row) => wanted.has(row.kind)),
+      };
     }
     const { rows } = kept.filtered;
     return { rows: rows.slice(from, from + limit).map(rowOf), total: rows.length };
@@ -177,7 +188,10 @@ export class Snapshots {
     const name = Buffer.from(key, "base64").toString("latin1");
     const row = comparison.rows.find((one) => one.key === name);
     if (row === undefined) throw new CommandError("failed", "this key does not differ");
-    return { from: await this.valueOf(diff.from, name, row.from, diff.fromRevision), to: await this.valueOf(diff.to, name, row.to, diff.toRevision) };
+    return {
+      from: await this.valueOf(diff.from, name, row.from, diff.fromRevision),
+      to: await this.valueOf(diff.to, name, row.to, diff.toRevision),
+    };
   }
 
   async close(): Promise<void> {
@@ -198,8 +212,14 @@ export class Snapshots {
       // stands in its unit's files: asked once, and not for each of its snapshots
       const folder = host.member.runs ? host.findDataDirectory() : undefined;
       for (const file of await this.finder.find(host.files.root)) {
-        const ofMember = file.kind === "database" && folder !== undefined && isBelow(folder, file.real) && !file.real.endsWith(".snap.db");
-        const before = this.known.find((one) => one.file.real === file.real && one.file.bytes === file.bytes && one.file.at === file.at);
+        const ofMember =
+          file.kind === "database" &&
+          folder !== undefined &&
+          isBelow(folder, file.real) &&
+          !file.real.endsWith(".snap.db");
+        const before = this.known.find(
+          (one) => one.file.real === file.real && one.file.bytes === file.bytes && one.file.at === file.at,
+        );
         // the same object: a reading that is under way leaves its result there
         if (before !== undefined) before.ofMember = ofMember;
         found.push(before ?? { host, file, path: shownPath(host, file.real), ofMember, reading: undefined });
@@ -304,8 +324,27 @@ function viewOf({ host, file, path, ofMember, reading }: Known): SnapshotView {
   const { kind, bytes, at } = file;
   const read = typeof reading === "object" ? reading : undefined;
   const live = ofMember && host.member.runs;
-  const state = reading === "checking" ? "checking" : read === undefined ? (live ? "live" : "waiting") : read.damage === null ? "sound" : "damaged";
-  return { host: host.name, path, kind, bytes, at, state, digest: read?.digest ?? "unread", report: read?.report ?? null, damage: read?.damage ?? null };
+  const state =
+    reading === "checking"
+      ? "checking"
+      : read === undefined
+        ? live
+          ? "live"
+          : "waiting"
+        : read.damage === null
+          ? "sound"
+          : "damaged";
+  return {
+    host: host.name,
+    path,
+    kind,
+    bytes,
+    at,
+    state,
+    digest: read?.digest ?? "unread",
+    report: read?.report ?? null,
+    damage: read?.damage ?? null,
+  };
 }
 
 function shownPath(host: LabHostMachine, real: string): string {
@@ -324,10 +363,15 @@ function quoted(word: string): string {
 /** etcdctl logs as JSON and says at last, in words, what was wrong. */
 function lastWords(stderr: string): string {
   const lines = stderr.trim().split("\n");
-  return (lines.findLast((line) => !line.startsWith("{")) ?? lines.at(-1) ?? "").replace(/^Error: /, "") || "etcdctl failed without a word";
+  return (
+    (lines.findLast((line) => !line.startsWith("{")) ?? lines.at(-1) ?? "").replace(/^Error: /, "") ||
+    "etcdctl failed without a word"
+  );
 }
 
 function unanswered(error: unknown): CommandError {
   const message = error instanceof Error ? error.message : String(error);
-  return new CommandError(error instanceof StatusError ? "failed" : "unavailable", `no member answered: ${message}`, { cause: error });
+  return new CommandError(error instanceof StatusError ? "failed" : "unavailable", `no member answered: ${message}`, {
+    cause: error,
+  });
 }

@@ -47,7 +47,16 @@ export class LabFolder {
       const opened = known !== undefined && known.addresses.length > 0 ? known : undefined;
       const shape = known === undefined ? wanted : shapeOf(known);
       const createdAt = known?.createdAt ?? clock.now();
-      if (opened === undefined) beginAnew(folder, { name: options.name, founded: false, ...known, createdAt, original: [], addresses: [], shape });
+      if (opened === undefined)
+        beginAnew(folder, {
+          name: options.name,
+          founded: false,
+          ...known,
+          createdAt,
+          original: [],
+          addresses: [],
+          shape,
+        });
       const count = shape.voters + shape.learners + shape.spare;
       const names = opened?.addresses.map((one) => one.host) ?? Array.from({ length: count }, (_, at) => `m${at + 1}`);
       plan = await planFor(names, opened, options);
@@ -60,10 +69,13 @@ export class LabFolder {
         usedAt: clock.now(),
         // a lab from before there were shapes is what it is
         // and to what an earlier release has stored in etcd nothing is added
-        founded: (lacksParts(opened) && shape.learners === 0) || (known?.founded ?? (known !== undefined && known.shape === undefined)),
+        founded:
+          (lacksParts(opened) && shape.learners === 0) ||
+          (known?.founded ?? (known !== undefined && known.shape === undefined)),
         ...(shape.flavour === "kubeadm" && { parts: true }),
       };
-      if (opened !== undefined && !moveOf(opened, plan.hosts).isNone) writeLabFile(folder, { ...opened, moving: [...(opened.moving ?? []), ...plan.hosts] });
+      if (opened !== undefined && !moveOf(opened, plan.hosts).isNone)
+        writeLabFile(folder, { ...opened, moving: [...(opened.moving ?? []), ...plan.hosts] });
       return new LabFolder(folder, file, plan, opened, unlock);
     } catch (error) {
       plan?.release();
@@ -87,13 +99,20 @@ export class LabFolder {
 function planFor(names: readonly string[], opened: LabFile | undefined, options: LabOptions): Promise<AddressPlan> {
   const preferred = opened === undefined || opened.copied === true ? [] : opened.addresses;
   // members that have told each other ports of 127.0.0.1 are found by those alone, on every system
-  if (opened !== undefined && blockOf(opened.original) === undefined && blockOf(opened.addresses) === undefined) return planPorts(names, preferred);
-  return planAddresses(names, preferred, options.otherBlocks, options.literalAddresses !== true && options.kubeApiserverProgram === undefined);
+  if (opened !== undefined && blockOf(opened.original) === undefined && blockOf(opened.addresses) === undefined)
+    return planPorts(names, preferred);
+  return planAddresses(
+    names,
+    preferred,
+    options.otherBlocks,
+    options.literalAddresses !== true && options.kubeApiserverProgram === undefined,
+  );
 }
 
 const lacksParts = (file: LabFile | undefined): boolean => file?.shape?.flavour === "kubeadm" && file.parts !== true;
 
-const moveOf = ({ addresses, moving = [] }: LabFile, now: readonly HostAddress[]): AddressMove => new AddressMove([...addresses, ...moving], now);
+const moveOf = ({ addresses, moving = [] }: LabFile, now: readonly HostAddress[]): AddressMove =>
+  new AddressMove([...addresses, ...moving], now);
 
 /** What a lab's first opening makes in its folder. */
 const MADE = ["hosts", "pki", "journal", "owners"];

@@ -132,7 +132,8 @@ function furnishHosts(options: HostsOptions, listeners: readonly HostListener[])
     return host;
   });
   if (options.lacksParts) for (const [at, host] of hosts.entries()) addParts(host.files, planOf(plan[at]!));
-  if (move === undefined) enable(shape.empty === true ? hosts : hosts.slice(0, options.founders ?? shape.voters), shape);
+  if (move === undefined)
+    enable(shape.empty === true ? hosts : hosts.slice(0, options.founders ?? shape.voters), shape);
   else if (!move.isNone) {
     for (const host of hosts) {
       move.apply(host.name, host.files, options.replaced);
@@ -148,13 +149,19 @@ function furnishHosts(options: HostsOptions, listeners: readonly HostListener[])
 
 /** A host's files as they would be with that original back in place. */
 function withOriginal(tree: HostTree, { real, original }: ReplacedFile): HostFiles {
-  return { root: tree.root, shown: (path) => tree.shown(path), real: (name, cwd) => (tree.real(name, cwd) === real ? original : tree.real(name, cwd)) };
+  return {
+    root: tree.root,
+    shown: (path) => tree.shown(path),
+    real: (name, cwd) => (tree.real(name, cwd) === real ? original : tree.real(name, cwd)),
+  };
 }
 
 /** For a lab of an earlier release, whose API servers did the work of these. */
 function addParts(tree: HostTree, { member }: HostPlan): void {
   unlessInTheWay(() => configureNetwork(tree, "lab"));
-  const isControlPlane = ["/etc/kubernetes/manifests", "/etc/kubernetes"].some((folder) => statAt(tree, `${folder}/kube-apiserver.yaml`) !== undefined);
+  const isControlPlane = ["/etc/kubernetes/manifests", "/etc/kubernetes"].some(
+    (folder) => statAt(tree, `${folder}/kube-apiserver.yaml`) !== undefined,
+  );
   if (isControlPlane) furnishManifests(tree, member, ["kube-controller-manager", "kube-scheduler"]);
 }
 

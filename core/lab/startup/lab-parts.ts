@@ -51,7 +51,17 @@ export function assemble(options: LabOptions, folder: LabFolder): LabParts {
   const fileFaults = new FileFaults(options.folder, () => clock.now());
   // the one circle: the units of a host run scripts, and a script may ask for everything
   const furnish = (replaced: readonly ReplacedFile[]): LabHosts =>
-    new LabHosts({ ...options, shape, plan: plan.hosts, folded: plan.folded, original: file.original, move, replaced, lacksParts, world: () => world });
+    new LabHosts({
+      ...options,
+      shape,
+      plan: plan.hosts,
+      folded: plan.folded,
+      original: file.original,
+      move,
+      replaced,
+      lacksParts,
+      world: () => world,
+    });
   const hosts = move?.isNone === false ? fileFaults.whileReaddressing(furnish) : furnish([]);
   const watched = watch(options, file.name, hosts);
   const { seen } = watched;
@@ -76,7 +86,16 @@ function watch({ id, folder, version, clock }: LabOptions, name: string, hosts: 
   const lab = { ...(id !== undefined && { id }), name, folder, version, startedAt: clock.now() };
   const seen = new Observation(
     clock,
-    { lab, members: [], faults: [], mail: { stepping: false, letters: [] }, logs: [], timeline: [], services: [], terminals: [] },
+    {
+      lab,
+      members: [],
+      faults: [],
+      mail: { stepping: false, letters: [] },
+      logs: [],
+      timeline: [],
+      services: [],
+      terminals: [],
+    },
     {
       hostOf: (member) => hosts.ofMember(member),
       shownOn: (host, text) => hosts.machine(host).files.shownText(text),
@@ -90,9 +109,18 @@ function watch({ id, folder, version, clock }: LabOptions, name: string, hosts: 
   return { hosts, seen, disk: new DataDir(), countExpired };
 }
 
-function makeBreakable({ clock }: LabOptions, { hosts, seen, disk, countExpired }: Watched, files: FileFaults, faultsChanged: () => void): Breakable {
+function makeBreakable(
+  { clock }: LabOptions,
+  { hosts, seen, disk, countExpired }: Watched,
+  files: FileFaults,
+  faultsChanged: () => void,
+): Breakable {
   const names = hosts.all.map((host) => host.name);
-  const mail = new Mail({ hosts: names, send: (host, word) => hosts.machine(host).member.send(word), onChange: (view) => seen.feed.setMail(view) });
+  const mail = new Mail({
+    hosts: names,
+    send: (host, word) => hosts.machine(host).member.send(word),
+    onChange: (view) => seen.feed.setMail(view),
+  });
   const faults = new LabFaults({
     files,
     names,
@@ -113,7 +141,11 @@ function makeBreakable({ clock }: LabOptions, { hosts, seen, disk, countExpired 
 
 /** So that a lab opens after years as it did on its first day. A fault that somebody has made stays: there they are to have ended. */
 function renewUnlessExpiredOnPurpose({ folder, clock }: LabOptions, hosts: LabHosts, faults: LabFaults): void {
-  const expired = new Set(faults.list().flatMap(({ kind, host }) => (kind === "certificate-expired" || kind === "apiserver-expired" ? [host] : [])));
+  const expired = new Set(
+    faults
+      .list()
+      .flatMap(({ kind, host }) => (kind === "certificate-expired" || kind === "apiserver-expired" ? [host] : [])),
+  );
   const others = hosts.all.filter(({ name }) => !expired.has(name));
   renewCertificates(folder, others, clock.now());
 }
@@ -156,7 +188,11 @@ function makeReaders({ clock, programs }: LabOptions, { hosts, seen }: Watched):
 }
 
 /** What is watched closely while a window shows it, and glanced at for the recording while none does. */
-function attend({ clock }: LabOptions, { hosts, countExpired }: Watched, { snapshots, registry, logs }: Readers): Pick<LabParts, "lookouts" | "glances"> {
+function attend(
+  { clock }: LabOptions,
+  { hosts, countExpired }: Watched,
+  { snapshots, registry, logs }: Readers,
+): Pick<LabParts, "lookouts" | "glances"> {
   const tellOfWatchers = (on: boolean): void => {
     for (const host of hosts.all) host.member.send({ type: "watching", on });
   };
@@ -179,9 +215,16 @@ function attend({ clock }: LabOptions, { hosts, countExpired }: Watched, { snaps
   return { lookouts, glances };
 }
 
-function foundingOf({ clock }: LabOptions, folder: LabFolder, { hosts, seen }: Watched, keys: Keys, world: ShellWorld): Founding | undefined {
+function foundingOf(
+  { clock }: LabOptions,
+  folder: LabFolder,
+  { hosts, seen }: Watched,
+  keys: Keys,
+  world: ShellWorld,
+): Founding | undefined {
   const { voters, learners, auth, flavour } = folder.shape;
-  if (folder.file.founded === true || !(learners > 0 || auth || (flavour === "kubeadm" && voters > 0))) return undefined;
+  if (folder.file.founded === true || !(learners > 0 || auth || (flavour === "kubeadm" && voters > 0)))
+    return undefined;
   return new Founding({
     voters: hosts.all.slice(0, voters),
     learners: hosts.all.slice(voters, voters + learners),

@@ -7,7 +7,13 @@ import type { Keys } from "../keys/keys.ts";
 import type { LabHosts } from "./lab-hosts.ts";
 import type { LabOptions } from "./lab-options.ts";
 
-export function shellWorld({ programs, onCommand }: LabOptions, hosts: LabHosts, faults: LabFaults, mail: Mail, keys: Keys): ShellWorld {
+export function shellWorld(
+  { programs, onCommand }: LabOptions,
+  hosts: LabHosts,
+  faults: LabFaults,
+  mail: Mail,
+  keys: Keys,
+): ShellWorld {
   return {
     hostNames: () => hosts.all.map((host) => host.name),
     host: (name) => hosts.called(name),
@@ -17,7 +23,12 @@ export function shellWorld({ programs, onCommand }: LabOptions, hosts: LabHosts,
     steps: {
       set: (on) => faults.step(on),
       letters: () =>
-        mail.view().letters.map((letter) => ({ id: letter.id, text: `${letter.from} to ${hosts.ofMember(letter.to) ?? letter.to}: ${letterWords(letter)}` })),
+        mail
+          .view()
+          .letters.map((letter) => ({
+            id: letter.id,
+            text: `${letter.from} to ${hosts.ofMember(letter.to) ?? letter.to}: ${letterWords(letter)}`,
+          })),
       settle: (ids, fate) => mail.settle(ids, fate),
       ticks: (host, count) => faults.ticks(host, count),
     },

@@ -34,19 +34,42 @@ export interface StoredState {
 const ENTRIES_MAX = 10_000;
 const words = anyText(4096);
 const whole = integer(0, Number.MAX_SAFE_INTEGER);
-const finite: Check<number> = (value, name) => (typeof value === "number" && Number.isFinite(value) ? value : bad(`${name}: wanted a number`));
+const finite: Check<number> = (value, name) =>
+  typeof value === "number" && Number.isFinite(value) ? value : bad(`${name}: wanted a number`);
 const many = <T>(check: Check<T>): Check<readonly T[]> => list(check, ENTRIES_MAX);
 
 /** @param names of the lab's hosts @throws LabFolderError */
 export function readState(folder: string, names: readonly string[]): StoredState {
   const [host, hostOrNone] = [oneOf(...names), oneOf("", ...names)];
-  const kind = oneOf(...linkFaultKinds, ...diskFaultKinds, "clock-skew", "paused", "powered-off", "slow-motion", "step-mode");
-  const unit = record<UnitState>({ name: words, activity: oneOf("active", "inactive", "failed"), result: words, outcome: words });
+  const kind = oneOf(
+    ...linkFaultKinds,
+    ...diskFaultKinds,
+    "clock-skew",
+    "paused",
+    "powered-off",
+    "slow-motion",
+    "step-mode",
+  );
+  const unit = record<UnitState>({
+    name: words,
+    activity: oneOf("active", "inactive", "failed"),
+    result: words,
+    outcome: words,
+  });
   const check = record<StoredState>({
     faults: many(record<StoredFault>({ kind, host: hostOrNone, to: hostOrNone, amount: finite, since: finite })),
-    rules: many(record<LinkRule>({ number: whole, host, program: oneOf("tc", "iptables", "nft"), text: words, faults: many(id) })),
+    rules: many(
+      record<LinkRule>({ number: whole, host, program: oneOf("tc", "iptables", "nft"), text: words, faults: many(id) }),
+    ),
     deletedInUse: many(id),
-    hosts: many(record<HostState>({ name: host, memberId: text(/^[0-9a-f]{0,16}$/, "a member id"), units: many(unit), containers: many(words) })),
+    hosts: many(
+      record<HostState>({
+        name: host,
+        memberId: text(/^[0-9a-f]{0,16}$/, "a member id"),
+        units: many(unit),
+        containers: many(words),
+      }),
+    ),
   });
   return readJsonFile(join(folder, STATE_FILE), check) ?? { faults: [], rules: [], deletedInUse: [], hosts: [] };
 }

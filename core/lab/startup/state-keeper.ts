@@ -57,7 +57,8 @@ export class StateKeeper {
       if (!(error instanceof CommandError)) throw error;
       throw new LabFolderError("lab-unreadable", `${join(folder, STATE_FILE)} cannot be read: ${error.message}`);
     }
-    const readdressed = (text: string): string => text.replace(/\d+(\.\d+){3}/g, (address) => move?.addressFor(address) ?? address);
+    const readdressed = (text: string): string =>
+      text.replace(/\d+(\.\d+){3}/g, (address) => move?.addressFor(address) ?? address);
     restoreRules(
       faults,
       this.stored.rules.map((rule) => ({ ...rule, text: readdressed(rule.text) })),
@@ -112,14 +113,19 @@ export class StateKeeper {
   private pauseOnceStarted(fault: StoredFault): void {
     const host = this.options.hosts.called(fault.host);
     if (host === undefined) return;
-    this.steps.add({ kept: { faults: [fault] }, isDue: () => hasStarted(host), perform: () => void host.member.signal("SIGSTOP") });
+    this.steps.add({
+      kept: { faults: [fault] },
+      isDue: () => hasStarted(host),
+      perform: () => void host.member.signal("SIGSTOP"),
+    });
   }
 
   /** A member that started without its data would write new data, over which the fault cannot be undone. */
   private deleteOnceOpen(id: string): void {
     const { hosts, faults } = this.options;
     const host = faults.reinstate(id);
-    if (host !== undefined) this.steps.add({ kept: {}, isDue: () => hasStarted(hosts.machine(host)), perform: () => faults.deleteAgain(id) });
+    if (host !== undefined)
+      this.steps.add({ kept: {}, isDue: () => hasStarted(hosts.machine(host)), perform: () => faults.deleteAgain(id) });
   }
 
   private write(): void {

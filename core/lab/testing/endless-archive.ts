@@ -23,5 +23,7 @@ export async function serveEndlessArchive(path: string): Promise<void> {
     await add({ ...file, path: "manifest.json", size: manifest.length }, manifest);
     await add({ ...file, path: "lab/big", size: SIZE }, Readable.from(trickle()));
   });
-  await pipeline(archive, createGzip({ flush: constants.Z_SYNC_FLUSH }), createWriteStream(path)).catch(() => undefined);
+  await pipeline(archive, createGzip({ flush: constants.Z_SYNC_FLUSH }), createWriteStream(path)).catch(
+    () => undefined,
+  );
 }

@@ -16,7 +16,18 @@ const NOW = [
   "copyFileSync",
   "chmodSync",
 ] as const;
-const LATER = ["writeFile", "appendFile", "rename", "rm", "mkdir", "symlink", "link", "unlink", "copyFile", "chmod"] as const;
+const LATER = [
+  "writeFile",
+  "appendFile",
+  "rename",
+  "rm",
+  "mkdir",
+  "symlink",
+  "link",
+  "unlink",
+  "copyFile",
+  "chmod",
+] as const;
 class Killed extends Error {
   override readonly name = "Killed";
 }
@@ -38,7 +49,8 @@ export async function killedAt(at: number, folder: string, run: () => unknown): 
     const original = calls[name]!;
     calls[name] = (...args) => {
       if (++changes < at) return original(...args);
-      if (changes === at && /^(write|copy)File/.test(name)) fs.closeSync(fs.openSync(String(args[name.startsWith("copy") ? 1 : 0]), "w"));
+      if (changes === at && /^(write|copy)File/.test(name))
+        fs.closeSync(fs.openSync(String(args[name.startsWith("copy") ? 1 : 0]), "w"));
       throw new Killed();
     };
     undo.push(() => void (calls[name] = original));

@@ -98,10 +98,14 @@ interface Opened {
 
 function open(options: { token?: string; origin?: string | null; host?: string; path?: string } = {}): Opened {
   const origin = options.origin === undefined ? `http://127.0.0.1:${served.port}` : options.origin;
-  const socket = new WebSocket(`ws://127.0.0.1:${served.port}${options.path ?? "/contract"}`, ["quorum-lab", `token.${options.token ?? served.token}`], {
-    ...(origin === null ? {} : { origin }),
-    ...(options.host === undefined ? {} : { headers: { Host: options.host } }),
-  });
+  const socket = new WebSocket(
+    `ws://127.0.0.1:${served.port}${options.path ?? "/contract"}`,
+    ["quorum-lab", `token.${options.token ?? served.token}`],
+    {
+      ...(origin === null ? {} : { origin }),
+      ...(options.host === undefined ? {} : { headers: { Host: options.host } }),
+    },
+  );
   const frames: HostFrame[] = [];
   const waiting: ((frame: HostFrame) => void)[] = [];
   socket.on("message", (data) => {
@@ -176,14 +180,25 @@ describe("the page", () => {
   });
 
   test("a Host header other than the loopback name with our port is refused", async () => {
-    for (const name of ["evil.example", `evil.example:${served.port}`, "127.0.0.1", `127.0.0.1:${served.port + 1}`, `127.0.0.1.evil.example:${served.port}`]) {
+    for (const name of [
+      "evil.example",
+      `evil.example:${served.port}`,
+      "127.0.0.1",
+      `127.0.0.1:${served.port + 1}`,
+      `127.0.0.1.evil.example:${served.port}`,
+    ]) {
       expect([name, (await get("/", { Host: name })).status]).toEqual([name, 421]);
     }
     expect((await get("/", { Host: `localhost:${served.port}` })).status).toBe(200);
   });
 
   test("a request from another origin's page is refused", async () => {
-    for (const origin of ["http://evil.example", "null", `https://127.0.0.1:${served.port}`, `http://127.0.0.1:${served.port + 1}`]) {
+    for (const origin of [
+      "http://evil.example",
+      "null",
+      `https://127.0.0.1:${served.port}`,
+      `http://127.0.0.1:${served.port + 1}`,
+    ]) {
       expect([origin, (await get("/", { Origin: origin })).status]).toEqual([origin, 403]);
     }
   });
@@ -216,7 +231,12 @@ describe("the contract's socket", () => {
 
   test("what a window looked at is ended with it, and not what its next connection looks at", async () => {
     const look = (on: boolean): string =>
-      JSON.stringify({ type: "command", id: 1, name: "view.look", args: { viewer: "w1", topic: "watching", host: "", on } });
+      JSON.stringify({
+        type: "command",
+        id: 1,
+        name: "view.look",
+        args: { viewer: "w1", topic: "watching", host: "", on },
+      });
     const [first, second] = [open(), open()];
     for (const window of [first, second]) {
       await window.next();
@@ -235,11 +255,18 @@ describe("the contract's socket", () => {
   test("answers commands by their id, and the lab's errors with code and message", async () => {
     const window = open();
     await window.next();
-    window.socket.send(JSON.stringify({ type: "command", id: 1, name: "keys.put", args: { key: "YQ==", value: "", extra: 1 } }));
+    window.socket.send(
+      JSON.stringify({ type: "command", id: 1, name: "keys.put", args: { key: "YQ==", value: "", extra: 1 } }),
+    );
     window.socket.send(JSON.stringify({ type: "command", id: 2, name: "member.kill", args: { host: "m9" } }));
     window.socket.send(JSON.stringify({ type: "command", id: 3, name: "fault.heal", args: {} }));
     expect(await window.next()).toEqual({ type: "reply", id: 1, ok: true, value: { revision: 7 } });
-    expect(await window.next()).toEqual({ type: "reply", id: 2, ok: false, error: { code: "unknown-host", message: "there is no m9" } });
+    expect(await window.next()).toEqual({
+      type: "reply",
+      id: 2,
+      ok: false,
+      error: { code: "unknown-host", message: "there is no m9" },
+    });
     expect(await window.next()).toEqual({ type: "reply", id: 3, ok: true, value: null });
     expect(host.executed[0]).toEqual(["keys.put", { key: "YQ==", value: "" }]);
     window.socket.close();

@@ -59,7 +59,8 @@ export async function serveWindow(options: ServeWindowOptions): Promise<ServedWi
       response.end(request.method === "HEAD" ? undefined : `${text}\n`);
     };
     if (!hostAllowed(request.headers.host, port)) return refuse(421, "This server answers to its loopback name alone.");
-    if (!originAllowed(request.headers.origin, port, true)) return refuse(403, "This server answers to its own page alone.");
+    if (!originAllowed(request.headers.origin, port, true))
+      return refuse(403, "This server answers to its own page alone.");
     if (request.method !== "GET" && request.method !== "HEAD") return refuse(405, "Only GET and HEAD.");
     const file = files.find(request.url ?? "");
     if (file === undefined) return refuse(404, "No such file.");

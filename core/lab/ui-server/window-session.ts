@@ -17,7 +17,12 @@ type ReplyFrame = Extract<HostFrame, { type: "reply" }>;
 function failure(id: number, error: unknown): ReplyFrame {
   if (error instanceof Error) {
     const code = (error as { readonly code?: unknown }).code;
-    return { type: "reply", id, ok: false, error: { code: typeof code === "string" ? code : "failed", message: error.message } };
+    return {
+      type: "reply",
+      id,
+      ok: false,
+      error: { code: typeof code === "string" ? code : "failed", message: error.message },
+    };
   }
   return { type: "reply", id, ok: false, error: { code: "failed", message: String(error) } };
 }
@@ -98,7 +103,8 @@ export class WindowSession {
     if (this.#closed) return;
     this.#closed = true;
     // a window that is closed or torn off says no more that it has ended to look, and members would tell it for ever
-    for (const look of this.#looks.values()) this.#host.execute("view.look", { ...look, on: false }).catch(() => undefined);
+    for (const look of this.#looks.values())
+      this.#host.execute("view.look", { ...look, on: false }).catch(() => undefined);
     this.#stop();
     this.#window?.close();
   }

@@ -23,7 +23,9 @@ export function inDatabase(read: (root: Bucket, flags: FlagSet, io: ProgramIo) =
   return async (flags: FlagSet, io: ProgramIo): Promise<void> => {
     const name = flags.string("file");
     if (name === "" || !existsSync(io.path(name))) throw failure(`file does not exist: ${name}`);
-    const database = await whenUnlocked(io, () => Database.open(nodeDisk, io.path(name), { readOnly: true, shared: true }));
+    const database = await whenUnlocked(io, () =>
+      Database.open(nodeDisk, io.path(name), { readOnly: true, shared: true }),
+    );
     const transaction = database.beginRead();
     try {
       await printAll(io, read(transaction.root, flags, io));
@@ -77,12 +79,20 @@ function keysAt(root: Bucket, until: number): Key[] {
     const { versions = 0, bytesOfAll = 0 } = keys.get(id) ?? {};
     const bytes = pair.value.length;
     if (isTombstone(revision)) keys.delete(id);
-    else keys.set(id, { name: Buffer.from(pair.key), revision: Buffer.from(revision), bytes, versions: versions + 1, bytesOfAll: bytesOfAll + bytes });
+    else
+      keys.set(id, {
+        name: Buffer.from(pair.key),
+        revision: Buffer.from(revision),
+        bytes,
+        versions: versions + 1,
+        bytesOfAll: bytesOfAll + bytes,
+      });
   }
   return [...keys.values()].sort((one, other) => one.name.compare(other.name));
 }
 
-const valueOf = (root: Bucket, { revision }: Key): Buffer => KeyValue.decode(bucketOf(root, "key").get(revision)!).value;
+const valueOf = (root: Bucket, { revision }: Key): Buffer =>
+  KeyValue.decode(bucketOf(root, "key").get(revision)!).value;
 
 function unlessOther<T>(read: () => T): T | undefined {
   try {
@@ -107,7 +117,8 @@ function* listed(root: Bucket, flags: FlagSet): Iterable<string> {
   const unknown = names.find((name) => !FIELDS.has(name));
   if (unknown !== undefined) throw failure(`unrecognized field: ${unknown}`);
   for (const key of keysAt(root, revisionOf(root, flags)))
-    if (key.name.toString().startsWith(flags.string("keys-by-prefix"))) yield `${names.map((name) => FIELDS.get(name)!(key, root)).join(" ")}\n`;
+    if (key.name.toString().startsWith(flags.string("keys-by-prefix")))
+      yield `${names.map((name) => FIELDS.get(name)!(key, root)).join(" ")}\n`;
 }
 
 /** Also of a key that was deleted, until a compaction. */
@@ -119,7 +130,8 @@ function versioned(root: Bucket, flags: FlagSet, io: ProgramIo): readonly (Buffe
   if (flags.bool("list-versions")) return pairs.map(({ version }) => `${version}\n`);
   const wanted = flags.string("version");
   // a deletion has version 0
-  if (until > 0 && wanted === "" && (pairs.at(-1)?.version ?? 0) === 0) throw failure(`key not found at revision ${until}: ${key}`);
+  if (until > 0 && wanted === "" && (pairs.at(-1)?.version ?? 0) === 0)
+    throw failure(`key not found at revision ${until}: ${key}`);
   if (pairs.length === 0 && wanted === "") throw failure(`no versions found for key: ${key}`);
   const found = pairs.findLast(({ version }) => (wanted === "" ? version > 0 : String(version) === wanted));
   if (found === undefined) throw failure(`key not found: ${key}`);
@@ -149,7 +161,8 @@ export function* analyze(root: Bucket): Iterable<string> {
   const counts = new Map<string, number>();
   for (const { type } of keys) if (type !== undefined) counts.set(type, (counts.get(type) ?? 0) + 1);
   yield "\nMost common kubernetes types:\n";
-  for (const [type, count] of [...counts].sort((one, other) => other[1] - one[1]).slice(0, TOP)) yield `\t${count}\t${type}\n`;
+  for (const [type, count] of [...counts].sort((one, other) => other[1] - one[1]).slice(0, TOP))
+    yield `\t${count}\t${type}\n`;
   yield "\nLargest objects (byte size sum of all revisions):\n";
   for (const { bytesOfAll, name, type } of keys.sort((one, other) => other.bytesOfAll - one.bytesOfAll).slice(0, TOP))
     yield `\t${bytesOfAll}\t${name.toString()} (${type ?? "/"})\n`;

@@ -12,7 +12,12 @@ import { failure, objectIn, written } from "./values.ts";
 import { parseObjectYaml } from "../../kubernetes/server/yaml-object.ts";
 
 /** @param names "file f": with its one letter */
-function flag(names: string, usage: string, kind: FlagKind = "string", value = kind === "string" ? "" : kind === "bool" ? "false" : "0"): FlagDefinition {
+function flag(
+  names: string,
+  usage: string,
+  kind: FlagKind = "string",
+  value = kind === "string" ? "" : kind === "bool" ? "false" : "0",
+): FlagDefinition {
   const [name, shorthand] = names.split(" ");
   return { name: name!, ...(shorthand !== undefined && { shorthand }), kind, default: value, usage };
 }
@@ -43,7 +48,9 @@ async function decode(flags: FlagSet, io: ProgramIo): Promise<void> {
   const data = await inputOf(io, flags.string("file"));
   const object = objectIn(data);
   io.stdout.write(
-    flags.bool("meta-only") ? `TypeMeta.APIVersion: ${object.apiVersion}\nTypeMeta.Kind: ${object.kind}\n` : written(data, flags.string("output"), io),
+    flags.bool("meta-only")
+      ? `TypeMeta.APIVersion: ${object.apiVersion}\nTypeMeta.Kind: ${object.kind}\n`
+      : written(data, flags.string("output"), io),
   );
 }
 
@@ -54,14 +61,20 @@ async function encode(flags: FlagSet, io: ProgramIo): Promise<void> {
   io.stdout.write(encodeStored(readObject(parseObjectYaml(`${text}\n`) as Parameters<typeof readObject>[0]).object));
 }
 
-function command(use: string, short: string, flags: readonly FlagDefinition[], work: (flags: FlagSet, io: ProgramIo) => Promise<void>): Command {
+function command(
+  use: string,
+  short: string,
+  flags: readonly FlagDefinition[],
+  work: (flags: FlagSet, io: ProgramIo) => Promise<void>,
+): Command {
   const run = async (given: FlagSet, io: ProgramIo): Promise<number> => {
     try {
       await work(given, io);
       return Exit.Success;
     } catch (error) {
       // what is no object, no database or no file says so itself
-      if (error instanceof ExitError || !(error instanceof Error) || error instanceof TypeError || io.signal.aborted) throw error;
+      if (error instanceof ExitError || !(error instanceof Error) || error instanceof TypeError || io.signal.aborted)
+        throw error;
       throw failure(goFileError(error) ?? error.message);
     }
   };
@@ -112,4 +125,5 @@ const tree: Command = {
   ],
 };
 
-export const auger: Program = (io) => runCommand(tree, io, { help: cobraHelp, usage: cobraUsage, usageAfterFailures: true });
+export const auger: Program = (io) =>
+  runCommand(tree, io, { help: cobraHelp, usage: cobraUsage, usageAfterFailures: true });

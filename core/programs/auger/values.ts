@@ -12,7 +12,8 @@ function storedIn(data: Buffer): Buffer {
   const text = data.toString("latin1");
   const start = /k8s\0|k8s:enc:\w+:v\d:[^:]*|\{/.exec(text);
   if (start === null) throw failure("error reading input, does not appear to contain valid JSON or binary data");
-  if (start[0].startsWith("k8s:")) throw failure(`the value is encrypted at rest (${start[0]}): only the API server has the key`);
+  if (start[0].startsWith("k8s:"))
+    throw failure(`the value is encrypted at rest (${start[0]}): only the API server has the key`);
   return data.subarray(start.index);
 }
 
@@ -25,6 +26,9 @@ export function written(data: Buffer, format: string, io: ProgramIo): string {
   if (format === "proto") throw failure("the lab's auger writes yaml and json only");
   if (format !== "yaml" && format !== "json") throw failure(`unrecognized 'out' flag value: ${format}`);
   const unknown = unknownFields(storedIn(data));
-  if (unknown.length > 0) io.stderr.write(`warning: not shown, because the lab's schema lacks these protobuf fields: ${unknown.join(", ")}\n`);
+  if (unknown.length > 0)
+    io.stderr.write(
+      `warning: not shown, because the lab's schema lacks these protobuf fields: ${unknown.join(", ")}\n`,
+    );
   return format === "json" ? `${jsonText(object)}\n` : yamlText(object);
 }

@@ -62,7 +62,9 @@ export const compactCommand: Command = {
   run: reading(async ({ root, path }, flags, io) => {
     if (flags.string("output") === "") throw failure("output file required");
     const output = io.path(flags.string("output"));
-    const target = await whenUnlocked(io, () => Database.open(nodeDisk, output, { storesFreelist: true, growth: "doubling" }));
+    const target = await whenUnlocked(io, () =>
+      Database.open(nodeDisk, output, { storesFreelist: true, growth: "doubling" }),
+    );
     try {
       await copy(root, target, flags.int("tx-max-size"), io);
     } finally {

@@ -45,18 +45,29 @@ export const contentCommands: readonly Command[] = [
     short: "Lists the keys of a bucket",
     flags: [{ ...formatFlag("format"), shorthand: "f" }],
     refuses: atLeast(2),
-    run: reading(({ root }, flags, io) => printAll(io, keyLines(bucketAt(root, flags.args.slice(1)), flags.string("format")))),
+    run: reading(({ root }, flags, io) =>
+      printAll(io, keyLines(bucketAt(root, flags.args.slice(1)), flags.string("format"))),
+    ),
   },
   {
     use: "get PATH [BUCKET..] KEY",
     short: "Prints the value of a key",
-    flags: [formatFlag("format"), { name: "parse-format", kind: "string", default: "ascii-encoded", usage: "How the key is written: ascii-encoded|hex" }],
+    flags: [
+      formatFlag("format"),
+      {
+        name: "parse-format",
+        kind: "string",
+        default: "ascii-encoded",
+        usage: "How the key is written: ascii-encoded|hex",
+      },
+    ],
     refuses: atLeast(3),
     run: reading(({ root }, flags, io) => {
       const key = bytesOf(flags.args.at(-1)!, flags.string("parse-format"));
       if (key.length === 0) throw failure("key is required: key required");
       const value = bucketAt(root, flags.args.slice(1, -1)).get(key);
-      if (value === undefined) throw failure(`Error key not found for key: ${goQuote(key)} hex: "${key.toString("hex")}"`);
+      if (value === undefined)
+        throw failure(`Error key not found for key: ${goQuote(key)} hex: "${key.toString("hex")}"`);
       io.stdout.write(lineOf(value, flags.string("format")));
     }),
   },

@@ -12,7 +12,12 @@ const FORMATS = new Map<string, (bytes: Buffer) => Buffer | string>([
   ["redacted", (bytes) => `<redacted len:${bytes.length} sha256:${createHash("sha256").update(bytes).digest("hex")}>`],
 ]);
 
-export const formatFlag = (name: string): FlagDefinition => ({ name, kind: "string", default: "auto", usage: `One of: ${[...FORMATS.keys()].join("|")}` });
+export const formatFlag = (name: string): FlagDefinition => ({
+  name,
+  kind: "string",
+  default: "auto",
+  usage: `One of: ${[...FORMATS.keys()].join("|")}`,
+});
 
 /** @throws ExitError */
 export function lineOf(bytes: Buffer, format: string, before = ""): Buffer {
@@ -26,7 +31,10 @@ export function bytesOf(text: string, format: string): Buffer {
   if (format === "ascii-encoded") return Buffer.from(text);
   if (format !== "hex") throw failure(`parseBytes: unsupported format: ${format}`);
   const wrong = /[^\da-f]/i.exec(text)?.[0];
-  if (wrong !== undefined) throw failure(`encoding/hex: invalid byte: U+${wrong.charCodeAt(0).toString(16).toUpperCase().padStart(4, "0")} '${wrong}'`);
+  if (wrong !== undefined)
+    throw failure(
+      `encoding/hex: invalid byte: U+${wrong.charCodeAt(0).toString(16).toUpperCase().padStart(4, "0")} '${wrong}'`,
+    );
   if (text.length % 2 === 1) throw failure("encoding/hex: odd length hex string");
   return Buffer.from(text, "hex");
 }

@@ -34,4 +34,5 @@ const tree: Command = {
   ],
 };
 
-export const bbolt: Program = (io) => runCommand(tree, io, { help: cobraHelp, usage: cobraUsage, usageAfterFailures: true });
+export const bbolt: Program = (io) =>
+  runCommand(tree, io, { help: cobraHelp, usage: cobraUsage, usageAfterFailures: true });

@@ -27,7 +27,8 @@ export class PageFile {
   read(id: number): Buffer {
     const first = this.run(id, 1);
     const header = readPageHeader(first);
-    if (header.id !== id) throw failure(`error: invalid value due to unexpected Page id: ${first.readBigUInt64LE()} != ${id}`);
+    if (header.id !== id)
+      throw failure(`error: invalid value due to unexpected Page id: ${first.readBigUInt64LE()} != ${id}`);
     return header.overflow === 0 ? first : this.run(id, header.overflow + 1);
   }
 

@@ -109,7 +109,9 @@ export const pageCommands: readonly Command[] = [
     use: "pages <bbolt-file>",
     short: "Lists the pages, with their types and how many items they hold",
     refuses: exactlyOne,
-    run: reading(async (_transaction, _flags, io, database) => printAll(io, tableOf(database, await freePagesOf(database)))),
+    run: reading(async (_transaction, _flags, io, database) =>
+      printAll(io, tableOf(database, await freePagesOf(database))),
+    ),
   },
   {
     use: "page <bbolt-file> [pageid...]",
@@ -120,8 +122,11 @@ export const pageCommands: readonly Command[] = [
       const [name, ...ids] = flags.args;
       const wrong = ids.find((id) => !/^\d+$/.test(id));
       if (wrong !== undefined) throw failure(`strconv.ParseUint: parsing ${goQuote(wrong)}: invalid syntax`);
-      if (flags.bool("all") === ids.length > 0) throw failure(ids.length > 0 ? "invalid args: either use '--all' or 'pageid...'" : "page id required");
-      return PageFile.use(path, (pages) => printAll(io, pagesText(pages, name!, ids.map(Number), flags.string("format-value"))));
+      if (flags.bool("all") === ids.length > 0)
+        throw failure(ids.length > 0 ? "invalid args: either use '--all' or 'pageid...'" : "page id required");
+      return PageFile.use(path, (pages) =>
+        printAll(io, pagesText(pages, name!, ids.map(Number), flags.string("format-value"))),
+      );
     }),
   },
 ];

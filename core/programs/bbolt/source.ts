@@ -19,7 +19,9 @@ export function notHere(name: string): Command {
 }
 
 /** What a command does with the file that is its first argument; `path` is the real one. */
-export function onFile(act: (path: string, flags: FlagSet, io: ProgramIo) => Promise<void>): NonNullable<Command["run"]> {
+export function onFile(
+  act: (path: string, flags: FlagSet, io: ProgramIo) => Promise<void>,
+): NonNullable<Command["run"]> {
   return async (flags, io) => {
     const name = flags.args[0]!;
     try {

@@ -7,7 +7,9 @@ import { failure, reading } from "./source.ts";
 
 function usedBytes(page: Page): number {
   const last = page.count - 1;
-  return last < 0 ? PAGE_HEADER_BYTES : page.keyStartAt(last) + page.keySizeAt(last) + (page.leaf ? page.valueSizeAt(last) : 0);
+  return last < 0
+    ? PAGE_HEADER_BYTES
+    : page.keyStartAt(last) + page.keySizeAt(last) + (page.leaf ? page.valueSizeAt(last) : 0);
 }
 
 /** In single precision, as the real one's. */
@@ -88,6 +90,7 @@ Bucket statistics
 export const statsCommand: Command = {
   use: "stats <bbolt-file>",
   short: "Counts pages, keys and bytes: of all buckets, or of those that begin with a second argument",
-  refuses: ({ length }) => (length === 1 || length === 2 ? undefined : `accepts between 1 and 2 arg(s), received ${length}`),
+  refuses: ({ length }) =>
+    length === 1 || length === 2 ? undefined : `accepts between 1 and 2 arg(s), received ${length}`,
   run: reading((transaction, flags, io) => io.stdout.write(new Census(transaction, flags.args[1] ?? "").text())),
 };

@@ -21,8 +21,16 @@ const ADVICE = "Please consider executing `./bbolt surgery freelist abandon ...`
 const pageFlag = (name: string, usage: string): FlagDefinition => ({ name, kind: "uint", default: "0", usage });
 
 /** What cannot be done is found out before there is a copy. @param own flags, all required */
-function operation(name: string, short: string, own: readonly FlagDefinition[], plan: (pages: PageFile, flags: FlagSet) => Outcome): Command {
-  const definitions: FlagDefinition[] = [...own, { name: "output", kind: "string", default: "", usage: "The changed copy" }];
+function operation(
+  name: string,
+  short: string,
+  own: readonly FlagDefinition[],
+  plan: (pages: PageFile, flags: FlagSet) => Outcome,
+): Command {
+  const definitions: FlagDefinition[] = [
+    ...own,
+    { name: "output", kind: "string", default: "", usage: "The changed copy" },
+  ];
   return {
     use: `${name} <bbolt-file>`,
     short,
@@ -31,15 +39,18 @@ function operation(name: string, short: string, own: readonly FlagDefinition[], 
     refuses: exactlyOne,
     run: onFile((path, flags, io) =>
       PageFile.use(path, async (source) => {
-        if (flags.string("output") === "") throw failure("output database path wasn't given, specify output database file path with --output option");
+        if (flags.string("output") === "")
+          throw failure("output database path wasn't given, specify output database file path with --output option");
         const { pages, said, finish } = plan(source, flags);
         const output = io.path(flags.string("output"));
         const label = name === "abandon" || name === "rebuild" ? `freelist ${name}` : name;
-        if (existsSync(output)) throw failure(`[${label}] copy file failed: output file ${goQuote(flags.string("output"))} already exists`);
+        if (existsSync(output))
+          throw failure(`[${label}] copy file failed: output file ${goQuote(flags.string("output"))} already exists`);
         copyFileSync(path, output);
         const file = openSync(output, "r+");
         try {
-          for (const page of pages) writeSync(file, page, 0, page.length, readPageHeader(page).id * source.meta.pageSize);
+          for (const page of pages)
+            writeSync(file, page, 0, page.length, readPageHeader(page).id * source.meta.pageSize);
         } finally {
           closeSync(file);
         }
@@ -57,7 +68,8 @@ function renumbered(page: Buffer, id: number): Buffer {
 
 function soundMeta(pages: PageFile, id: number): Meta {
   const meta = decodeMetaPage(pages.read(id));
-  if (isBadMeta(meta)) throw failure(`meta page ${id}: ${meta.problem}: expected ${meta.expected}, found ${meta.found}`);
+  if (isBadMeta(meta))
+    throw failure(`meta page ${id}: ${meta.problem}: expected ${meta.expected}, found ${meta.found}`);
   return meta;
 }
 
@@ -80,22 +92,33 @@ const copyPage = operation(
     if (from === to) throw failure(`'--from-page' and '--to-page' have the same value: ${from}`);
     if (to * pages.meta.pageSize >= pages.file.size()) throw failure(`the file has no page ${to}`);
     const warning = pages.meta.freelist === undefined ? "" : `WARNING: the free list might have changed.\n${ADVICE}`;
-    return { pages: [renumbered(pages.read(from), to)], said: `${warning}The page ${from} was successfully copied to page ${to}\n` };
+    return {
+      pages: [renumbered(pages.read(from), to)],
+      said: `${warning}The page ${from} was successfully copied to page ${to}\n`,
+    };
   },
 );
 
-const clearPage = operation("clear-page", "Empties a page: its keys are lost", [pageFlag("pageId", "A branch or a leaf")], (pages, flags) => {
-  const id = flags.int("pageId");
-  if (id < 2) throw failure(`the pageId must be at least 2, but got ${id}`);
-  const page = pages.read(id);
-  const header = readPageHeader(page);
-  const type = pageTypeName(header.flags);
-  if (type !== "leaf" && type !== "branch") throw failure(`clear-page command failed: can't clear elements in ${goQuote(type)} page`);
-  writePageHeader(page, { ...header, count: 0, overflow: 0 });
-  const orphans = header.count > 0 && (type === "branch" || header.overflow > 0);
-  const warning = orphans ? `WARNING: The clearing has abandoned some pages that are not yet referenced from free list.\n${ADVICE}` : "";
-  return { pages: [page], said: `${warning}The page (${id}) was cleared\n` };
-});
+const clearPage = operation(
+  "clear-page",
+  "Empties a page: its keys are lost",
+  [pageFlag("pageId", "A branch or a leaf")],
+  (pages, flags) => {
+    const id = flags.int("pageId");
+    if (id < 2) throw failure(`the pageId must be at least 2, but got ${id}`);
+    const page = pages.read(id);
+    const header = readPageHeader(page);
+    const type = pageTypeName(header.flags);
+    if (type !== "leaf" && type !== "branch")
+      throw failure(`clear-page command failed: can't clear elements in ${goQuote(type)} page`);
+    writePageHeader(page, { ...header, count: 0, overflow: 0 });
+    const orphans = header.count > 0 && (type === "branch" || header.overflow > 0);
+    const warning = orphans
+      ? `WARNING: The clearing has abandoned some pages that are not yet referenced from free list.\n${ADVICE}`
+      : "";
+    return { pages: [page], said: `${warning}The page (${id}) was cleared\n` };
+  },
+);
 
 const abandon = operation("abandon", "Forgets the stored freelist", [], (pages) => ({
   pages: [0, 1].map((id) => encodeMetaPage({ ...soundMeta(pages, id), freelist: undefined }, id)),
@@ -103,11 +126,13 @@ const abandon = operation("abandon", "Forgets the stored freelist", [], (pages) 
 }));
 
 const rebuild = operation("rebuild", "Stores a freelist of all pages that no bucket uses", [], ({ meta }) => {
-  if (meta.freelist !== undefined) throw failure("the file already has freelist, please consider to abandon the freelist to forcibly rebuild it");
+  if (meta.freelist !== undefined)
+    throw failure("the file already has freelist, please consider to abandon the freelist to forcibly rebuild it");
   return {
     pages: [],
     said: "The freelist was successfully rebuilt.\n",
-    finish: async (output) => (await Database.open(nodeDisk, output, { storesFreelist: true, growth: "doubling" })).close(),
+    finish: async (output) =>
+      (await Database.open(nodeDisk, output, { storesFreelist: true, growth: "doubling" })).close(),
   };
 });
 

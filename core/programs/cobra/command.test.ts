@@ -22,9 +22,20 @@ async function ran(argv: readonly string[]): Promise<string | undefined> {
       { name: "write-out", shorthand: "w", kind: "string", default: "simple", usage: "" },
       { name: "hex", kind: "bool", default: "false", usage: "" },
     ],
-    commands: [leaf("get <key>", [{ name: "consistency", kind: "string", default: "l", usage: "" }]), leaf("snapshot"), leaf("version")],
+    commands: [
+      leaf("get <key>", [{ name: "consistency", kind: "string", default: "l", usage: "" }]),
+      leaf("snapshot"),
+      leaf("version"),
+    ],
   };
-  const io = { argv, env: {}, cwd: "/", stdin: new PassThrough(), stdout: new PassThrough(), stderr: new PassThrough() } as unknown as ProgramIo;
+  const io = {
+    argv,
+    env: {},
+    cwd: "/",
+    stdin: new PassThrough(),
+    stdout: new PassThrough(),
+    stderr: new PassThrough(),
+  } as unknown as ProgramIo;
   await runCommand(root, io, { help: () => "help\n", usage: () => "help\n", usageToStdout: true });
   return seen;
 }

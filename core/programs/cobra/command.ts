@@ -44,7 +44,16 @@ export class ExitError extends Error {
 }
 
 /** Exit codes of etcdctl and etcdutl. */
-export const Exit = { Success: 0, Error: 1, BadConnection: 2, InvalidInput: 3, BadFeature: 4, Interrupted: 5, IO: 6, BadArgs: 128 } as const;
+export const Exit = {
+  Success: 0,
+  Error: 1,
+  BadConnection: 2,
+  InvalidInput: 3,
+  BadFeature: 4,
+  Interrupted: 5,
+  IO: 6,
+  BadArgs: 128,
+} as const;
 
 export function commandName(command: Command): string {
   return command.use.split(" ")[0]!;
@@ -55,7 +64,8 @@ function editDistance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, index) => index);
   for (let i = 1; i <= a.length; i++) {
     const next = [i];
-    for (let j = 1; j <= b.length; j++) next.push(Math.min(next[j - 1]! + 1, row[j]! + 1, row[j - 1]! + (a[i - 1] === b[j - 1] ? 0 : 1)));
+    for (let j = 1; j <= b.length; j++)
+      next.push(Math.min(next[j - 1]! + 1, row[j]! + 1, row[j - 1]! + (a[i - 1] === b[j - 1] ? 0 : 1)));
     row = next;
   }
   return row[b.length]!;
@@ -65,14 +75,19 @@ function suggestionsFor(root: Command, word: string): string[] {
   return (root.commands ?? [])
     .filter((command) => !command.hidden)
     .map(commandName)
-    .filter((name) => editDistance(word.toLowerCase(), name.toLowerCase()) <= 2 || name.toLowerCase().startsWith(word.toLowerCase()));
+    .filter(
+      (name) =>
+        editDistance(word.toLowerCase(), name.toLowerCase()) <= 2 || name.toLowerCase().startsWith(word.toLowerCase()),
+    );
 }
 
 function findChild(command: Command, word: string, wholeNames: boolean): Command | undefined {
   const children = command.commands ?? [];
   const exact = children.find((child) => commandName(child) === word || child.aliases?.includes(word));
   if (exact !== undefined || wholeNames) return exact;
-  const matches = children.filter((child) => [commandName(child), ...(child.aliases ?? [])].some((name) => name.startsWith(word)));
+  const matches = children.filter((child) =>
+    [commandName(child), ...(child.aliases ?? [])].some((name) => name.startsWith(word)),
+  );
   return matches.length === 1 ? matches[0] : undefined;
 }
 
@@ -82,7 +97,10 @@ export function findCommand(root: Command, argv: readonly string[]): { path: Com
   let rest = [...argv];
   for (;;) {
     const current = path[path.length - 1]!;
-    const known = path.flatMap((command) => [...(command.inherited ?? []), ...(command === current ? (command.flags ?? []) : [])]);
+    const known = path.flatMap((command) => [
+      ...(command.inherited ?? []),
+      ...(command === current ? (command.flags ?? []) : []),
+    ]);
     const at = firstWord(rest, known);
     if (at < 0) break;
     const child = findChild(current, rest[at]!, root.wholeNames === true);
@@ -130,7 +148,8 @@ export function useLine(path: readonly Command[]): string {
   return command.plainUse === true ? line : `${line} [flags]`;
 }
 
-const usageOutput = (io: ProgramIo, { usageToStdout }: RunOptions): ProgramOutput => (usageToStdout === true ? io.stdout : io.stderr);
+const usageOutput = (io: ProgramIo, { usageToStdout }: RunOptions): ProgramOutput =>
+  usageToStdout === true ? io.stdout : io.stderr;
 
 function helpCommand(root: Command, options: RunOptions): Command {
   return {

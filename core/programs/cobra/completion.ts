@@ -16,13 +16,18 @@ function placesOf(root: Command): Place[] {
   const visit = (path: readonly Command[]): void => {
     const command = path[path.length - 1]!;
     const children = (command.commands ?? []).filter((child) => child.hidden !== true);
-    const flags = [...(command.flags ?? []), ...path.flatMap((one) => one.inherited ?? [])].filter((flag) => flag.hidden !== true);
+    const flags = [...(command.flags ?? []), ...path.flatMap((one) => one.inherited ?? [])].filter(
+      (flag) => flag.hidden !== true,
+    );
     places.push({
       way: path
         .slice(1)
         .map((one) => ` ${commandName(one)}`)
         .join(""),
-      offers: [...children.map((child) => [commandName(child), child.short] as const), ...flags.map((flag) => [`--${flag.name}`, flag.usage] as const)],
+      offers: [
+        ...children.map((child) => [commandName(child), child.short] as const),
+        ...flags.map((flag) => [`--${flag.name}`, flag.usage] as const),
+      ],
     });
     for (const child of children) visit([...path, child]);
   };
@@ -35,7 +40,9 @@ const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 /** A `case` over the ways, for the shells that have Bourne's syntax. */
 function cases(places: readonly Place[], name: string): string {
   const ways = places.filter(({ way }) => way !== "").map(({ way }) => quoted(way));
-  const words = places.map(({ way, offers }) => `    ${quoted(way)}) words=${quoted(offers.map(([word]) => word).join(" "))} ;;\n`).join("");
+  const words = places
+    .map(({ way, offers }) => `    ${quoted(way)}) words=${quoted(offers.map(([word]) => word).join(" "))} ;;\n`)
+    .join("");
   return `  case "$way $word" in\n    ${ways.join("|")}) way="$way $word" ;;\n    esac\n  done\n  # what ${name} takes there\n  case "$way" in\n${words}  esac\n`;
 }
 
@@ -72,7 +79,10 @@ function fish(name: string, places: readonly Place[]): string {
 function powershell(name: string, places: readonly Place[]): string {
   const text = (value: string): string => `'${value.replaceAll("'", "''")}'`;
   const table = places
-    .map(({ way, offers }) => `    ${text(way)} = @(${offers.map(([word, about]) => `@(${text(word)}, ${text(about)})`).join(", ")})\n`)
+    .map(
+      ({ way, offers }) =>
+        `    ${text(way)} = @(${offers.map(([word, about]) => `@(${text(word)}, ${text(about)})`).join(", ")})\n`,
+    )
     .join("");
   return (
     `# PowerShell completion for ${name}\nRegister-ArgumentCompleter -Native -CommandName ${name} -ScriptBlock {\n  param($current, $ast, $position)\n  $offers = @{\n${table}  }\n` +
@@ -81,7 +91,12 @@ function powershell(name: string, places: readonly Place[]): string {
   );
 }
 
-const writers: Readonly<Record<Shell, (name: string, places: readonly Place[]) => string>> = { bash, zsh, fish, powershell };
+const writers: Readonly<Record<Shell, (name: string, places: readonly Place[]) => string>> = {
+  bash,
+  zsh,
+  fish,
+  powershell,
+};
 
 const isShell = (word: string): word is Shell => (SHELLS as readonly string[]).includes(word);
 
@@ -102,7 +117,9 @@ export function completionCommand(root: () => Command): Command {
       );
     },
     plainUse: true,
-    refuses: (args) => exactlyOne(args) ?? (isShell(args[0]!) ? undefined : `invalid argument ${JSON.stringify(args[0])} for "${name()} completion"`),
+    refuses: (args) =>
+      exactlyOne(args) ??
+      (isShell(args[0]!) ? undefined : `invalid argument ${JSON.stringify(args[0])} for "${name()} completion"`),
     run(flags, io) {
       const shell = flags.args[0]!;
       if (isShell(shell)) io.stdout.write(writers[shell](name(), placesOf(root())));

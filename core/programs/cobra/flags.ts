@@ -34,7 +34,8 @@ export function parseGoInt(text: string, call = "ParseInt"): bigint {
     throw new Error(`strconv.${call}: parsing ${JSON.stringify(text)}: invalid syntax`);
   const value = BigInt(/^0[0-7]+$/.test(plain) ? `0o${plain.slice(1)}` : plain) * (text.startsWith("-") ? -1n : 1n);
   const [low, high] = call === "ParseUint" ? [0n, 2n ** 64n - 1n] : [-(2n ** 63n), 2n ** 63n - 1n];
-  if (value < low || value > high) throw new Error(`strconv.${call}: parsing ${JSON.stringify(text)}: value out of range`);
+  if (value < low || value > high)
+    throw new Error(`strconv.${call}: parsing ${JSON.stringify(text)}: value out of range`);
   return value;
 }
 
@@ -42,7 +43,9 @@ type Value = boolean | string | readonly string[] | bigint | number;
 
 /** pflag reads a list as a line of CSV, so that the quotes which an environment file leaves around a value do no harm. */
 function fieldsOf(text: string): string[] {
-  return [...`${text},`.matchAll(/"((?:[^"]|"")*)",|([^,]*),/g)].map(([, quoted, bare]) => quoted?.replaceAll('""', '"') ?? bare!);
+  return [...`${text},`.matchAll(/"((?:[^"]|"")*)",|([^,]*),/g)].map(
+    ([, quoted, bare]) => quoted?.replaceAll('""', '"') ?? bare!,
+  );
 }
 
 function parseValue(kind: FlagKind, text: string): Value {
@@ -61,7 +64,8 @@ function parseValue(kind: FlagKind, text: string): Value {
       return parseGoInt(text, "ParseUint");
     case "float": {
       const value = Number(text);
-      if (text.trim() === "" || Number.isNaN(value)) throw new Error(`strconv.ParseFloat: parsing ${JSON.stringify(text)}: invalid syntax`);
+      if (text.trim() === "" || Number.isNaN(value))
+        throw new Error(`strconv.ParseFloat: parsing ${JSON.stringify(text)}: invalid syntax`);
       return value;
     }
     case "duration":
@@ -109,10 +113,13 @@ export class FlagSet {
       value = flag.whole === true ? [text] : parseValue(flag.kind, text);
     } catch (error) {
       const label = flag.shorthand === undefined ? `--${flag.name}` : `-${flag.shorthand}, --${flag.name}`;
-      throw new FlagError(`invalid argument ${JSON.stringify(text)} for "${label}" flag: ${(error as Error).message}`, { cause: error });
+      throw new FlagError(`invalid argument ${JSON.stringify(text)} for "${label}" flag: ${(error as Error).message}`, {
+        cause: error,
+      });
     }
     // a repeated list flag adds to what stands there, the first one replaces the default
-    if (flag.kind === "strings" && this.given.has(name)) value = [...(this.values.get(name) as readonly string[]), ...(value as readonly string[])];
+    if (flag.kind === "strings" && this.given.has(name))
+      value = [...(this.values.get(name) as readonly string[]), ...(value as readonly string[])];
     this.values.set(name, value);
     this.given.add(name);
   }

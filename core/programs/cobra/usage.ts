@@ -7,8 +7,14 @@ export function flagLines(flags: readonly FlagDefinition[]): string {
   const shown = flags.filter((flag) => !flag.hidden).sort((a, b) => (a.name < b.name ? -1 : 1));
   const rows = shown.map((flag) => {
     const type = flag.kind === "bool" ? "" : ` ${flag.kind}`;
-    const value = flag.default === "" || (flag.kind !== "string" && ["false", "0"].includes(flag.default)) ? "" : ` (default ${defaultText(flag)})`;
-    return [`  ${flag.shorthand === undefined ? "    " : `-${flag.shorthand}, `}--${flag.name}${type}`, `${flag.usage}${value}`] as const;
+    const value =
+      flag.default === "" || (flag.kind !== "string" && ["false", "0"].includes(flag.default))
+        ? ""
+        : ` (default ${defaultText(flag)})`;
+    return [
+      `  ${flag.shorthand === undefined ? "    " : `-${flag.shorthand}, `}--${flag.name}${type}`,
+      `${flag.usage}${value}`,
+    ] as const;
   });
   const width = Math.max(...rows.map(([name]) => name.length)) + 3;
   return rows.map(([name, usage]) => `${name.padEnd(width)}${usage}\n`).join("");
@@ -26,22 +32,36 @@ export interface UsageStyle {
 function commandLists(path: readonly Command[], { groups, summary = ({ short }) => short }: UsageStyle): string[] {
   const own = path.at(-1)!.commands ?? [];
   // the tree gets its `help` only when it is run
-  const listed = path.length === 1 && !own.some(({ use }) => use.startsWith("help")) ? [...own, { use: "help", short: "Help about any command" }] : own;
+  const listed =
+    path.length === 1 && !own.some(({ use }) => use.startsWith("help"))
+      ? [...own, { use: "help", short: "Help about any command" }]
+      : own;
   const children = listed.filter((child) => !child.hidden).sort((a, b) => (commandName(a) < commandName(b) ? -1 : 1));
   if (children.length === 0) return [];
   const width = Math.max(11, ...children.map((child) => commandName(child).length));
-  const lines = (commands: readonly Command[]): string => commands.map((child) => `  ${commandName(child).padEnd(width)} ${summary(child)}\n`).join("");
+  const lines = (commands: readonly Command[]): string =>
+    commands.map((child) => `  ${commandName(child).padEnd(width)} ${summary(child)}\n`).join("");
   if (groups === undefined || path.length > 1) return [`Available Commands:\n${lines(children)}`];
-  return Object.entries(groups).map(([title, names]) => `${title}\n${lines(children.filter((child) => names.includes(commandName(child))))}`);
+  return Object.entries(groups).map(
+    ([title, names]) => `${title}\n${lines(children.filter((child) => names.includes(commandName(child))))}`,
+  );
 }
 
 export function cobraUsage(path: readonly Command[], style: UsageStyle = {}): string {
   const command = path.at(-1)!;
   const way = path.map(commandName).join(" ");
   const lists = commandLists(path, style);
-  const handedDown = (one: Command): readonly FlagDefinition[] => (one === path[0] && style.hidesRootFlags === true ? [] : (one.inherited ?? []));
-  const help: FlagDefinition = { name: "help", shorthand: "h", kind: "bool", default: "false", usage: `help for ${commandName(command)}` };
-  const own = path.length === 1 && style.hidesRootFlags === true ? [] : [...(command.flags ?? []), help, ...handedDown(command)];
+  const handedDown = (one: Command): readonly FlagDefinition[] =>
+    one === path[0] && style.hidesRootFlags === true ? [] : (one.inherited ?? []);
+  const help: FlagDefinition = {
+    name: "help",
+    shorthand: "h",
+    kind: "bool",
+    default: "false",
+    usage: `help for ${commandName(command)}`,
+  };
+  const own =
+    path.length === 1 && style.hidesRootFlags === true ? [] : [...(command.flags ?? []), help, ...handedDown(command)];
   const global = path.slice(0, -1).flatMap(handedDown);
   return [
     `Usage:\n${command.run === undefined ? "" : `  ${useLine(path)}\n`}${lists.length === 0 ? "" : `  ${way} [command]\n`}`,

@@ -37,11 +37,18 @@ function secondOf({ args }: FlagSet): string {
 }
 
 /** @param timeoutMs how long a member that has it is waited for; 0: for ever */
-async function reading(io: ProgramIo, name: string, timeoutMs: number, read: (root: Bucket) => Promise<void> | void): Promise<void> {
+async function reading(
+  io: ProgramIo,
+  name: string,
+  timeoutMs: number,
+  read: (root: Bucket) => Promise<void> | void,
+): Promise<void> {
   const open = (): Promise<Database> => Database.open(nodeDisk, io.path(name), { readOnly: true, shared: true });
   const database = await failing("failed to open bolt DB ", () =>
     whenUnlocked(io, open, { limitMs: timeoutMs || Number.POSITIVE_INFINITY }).catch((error: unknown) => {
-      throw error instanceof DiskError && error.code === "EWOULDBLOCK" ? fatal("failed to open bolt DB timeout") : error;
+      throw error instanceof DiskError && error.code === "EWOULDBLOCK"
+        ? fatal("failed to open bolt DB timeout")
+        : error;
     }),
   );
   const transaction = database.beginRead();
@@ -56,14 +63,16 @@ async function reading(io: ProgramIo, name: string, timeoutMs: number, read: (ro
 /** @param limit 0: all */
 function* lastFirst(bucket: Bucket, limit: number, readAs: string | undefined): Iterable<string> {
   const cursor = bucket.cursor();
-  for (let more = cursor.last(), left = limit || -1; more && left !== 0; more = cursor.previous(), left--) yield pairLine(cursor.key, cursor.value, readAs);
+  for (let more = cursor.last(), left = limit || -1; more && left !== 0; more = cursor.previous(), left--)
+    yield pairLine(cursor.key, cursor.value, readAs);
 }
 
 function hashOf(root: Bucket): number {
   let hash = 0;
   for (const { key: name } of root.entries()) {
     hash = crc32c(name, hash);
-    for (const { key, value } of root.bucket(name)?.entries() ?? []) if (!isMembersOwn(name.toString(), key)) hash = crc32c(value, crc32c(key, hash));
+    for (const { key, value } of root.bucket(name)?.entries() ?? [])
+      if (!isMembersOwn(name.toString(), key)) hash = crc32c(value, crc32c(key, hash));
   }
   return hash;
 }
@@ -77,7 +86,8 @@ function* scanned(pages: PageFile, name: string, from: number, io: ProgramIo): I
       const page = openPage(bytes, id, { path: name, offset: id * pages.meta.pageSize });
       for (let index = 0; index < page.count; index++) {
         const key = page.keyAt(index);
-        if (isRevision(key) && mainOf(key) >= from) yield `pageID=${id}, index=${index}/${page.count - 1}, ${pairLine(key, page.valueAt(index), "key")}`;
+        if (isRevision(key) && mainOf(key) >= from)
+          yield `pageID=${id}, index=${index}/${page.count - 1}, ${pairLine(key, page.valueAt(index), "key")}`;
       }
       id += page.overflow;
     } catch (error) {
@@ -87,7 +97,12 @@ function* scanned(pages: PageFile, name: string, from: number, io: ProgramIo): I
   }
 }
 
-const command = (use: string, short: string, work: (flags: FlagSet, io: ProgramIo) => Promise<void>, flags: Command["flags"] = []): Command => ({
+const command = (
+  use: string,
+  short: string,
+  work: (flags: FlagSet, io: ProgramIo) => Promise<void>,
+  flags: Command["flags"] = [],
+): Command => ({
   use: use.replace("FILE", "[data dir or db file path]"),
   short,
   flags,
@@ -98,7 +113,14 @@ const tree: Command = {
   use: "etcd-dump-db",
   short: "Looks into a member's database, or a snapshot",
   wholeNames: true,
-  inherited: [{ name: "timeout", kind: "duration", default: "10s", usage: "How long to wait for a database that is in use; 0: for ever" }],
+  inherited: [
+    {
+      name: "timeout",
+      kind: "duration",
+      default: "10s",
+      usage: "How long to wait for a database that is in use; 0: for ever",
+    },
+  ],
   commands: [
     command("list-bucket FILE", "Lists the buckets", (flags, io) =>
       reading(io, fileOf(flags, io), flags.durationMs("timeout"), (root) => {
@@ -123,11 +145,15 @@ const tree: Command = {
         { name: "bucket", kind: "string", default: "", usage: "", hidden: true },
       ],
     ),
-    command("scan-keys FILE [start revision]", "Prints the keys of every page, also of a database that does not open", (flags, io) => {
-      const [from, name] = [secondOf(flags), fileOf(flags, io)];
-      if (!/^[+-]?\d+$/.test(from)) throw fatal(`strconv.ParseInt: parsing ${goQuote(from)}: invalid syntax`);
-      return PageFile.use(io.path(name), (pages) => printAll(io, scanned(pages, name, Number(from), io)));
-    }),
+    command(
+      "scan-keys FILE [start revision]",
+      "Prints the keys of every page, also of a database that does not open",
+      (flags, io) => {
+        const [from, name] = [secondOf(flags), fileOf(flags, io)];
+        if (!/^[+-]?\d+$/.test(from)) throw fatal(`strconv.ParseInt: parsing ${goQuote(from)}: invalid syntax`);
+        return PageFile.use(io.path(name), (pages) => printAll(io, scanned(pages, name, Number(from), io)));
+      },
+    ),
     command("hash FILE", "Prints a sum of all buckets: the one that a member answers to Hash", (flags, io) => {
       const name = fileOf(flags, io);
       // it does not heed --timeout

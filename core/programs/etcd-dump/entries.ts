@@ -20,7 +20,13 @@ const REQUESTS = {
 } as const;
 
 /** What -entry-type takes. */
-export const ENTRY_TYPES: readonly string[] = ["ConfigChange", "Normal", "Request", "InternalRaftRequest", ...Object.keys(REQUESTS)];
+export const ENTRY_TYPES: readonly string[] = [
+  "ConfigChange",
+  "Normal",
+  "Request",
+  "InternalRaftRequest",
+  ...Object.keys(REQUESTS),
+];
 
 const NOTHING = Buffer.alloc(0);
 
@@ -34,7 +40,9 @@ function readAs<T>(codec: Codec<T>, data: Buffer): T | undefined {
 }
 
 function excerpt(text: string, head: number, tail: number): string {
-  return text.length < head + tail ? goQuote(text) : `${goQuote(text.slice(0, head))}...${goQuote(text.slice(text.length - tail))}`;
+  return text.length < head + tail
+    ? goQuote(text)
+    : `${goQuote(text.slice(0, head))}...${goQuote(text.slice(text.length - tail))}`;
 }
 
 function v2Text({ method, path, val }: Request): string {
@@ -43,21 +51,33 @@ function v2Text({ method, path, val }: Request): string {
 }
 
 /** @returns the types under which -entry-type finds it, and what follows its term and index */
-export function describeEntry({ type, data = NOTHING }: Entry): { readonly types: readonly string[]; readonly text: string } {
+export function describeEntry({ type, data = NOTHING }: Entry): {
+  readonly types: readonly string[];
+  readonly text: string;
+} {
   if (type !== EntryType.EntryNormal) {
     const change = type === EntryType.EntryConfChange ? readAs(ConfChange, data) : undefined;
     const method = Object.entries(ConfChangeType).find(([, value]) => value === change?.type)?.[0];
-    return { types: ["ConfigChange"], text: change === undefined ? "conf\t???" : `conf\tmethod=${method ?? change.type} id=${change.nodeId.toString(16)}` };
+    return {
+      types: ["ConfigChange"],
+      text:
+        change === undefined ? "conf\t???" : `conf\tmethod=${method ?? change.type} id=${change.nodeId.toString(16)}`,
+    };
   }
   const request = readAs(InternalRaftRequest, data);
   if (request !== undefined) {
     // no log shows a password
     if (request.authUserChangePassword?.password) request.authUserChangePassword.password = "<value removed>";
     const kinds = Object.entries(REQUESTS).flatMap(([name, field]) => (request[field] === undefined ? [] : [name]));
-    return { types: ["Normal", "InternalRaftRequest", ...kinds], text: `norm\t${messageText(InternalRaftRequest, request)}` };
+    return {
+      types: ["Normal", "InternalRaftRequest", ...kinds],
+      text: `norm\t${messageText(InternalRaftRequest, request)}`,
+    };
   }
   const old = readAs(Request, data);
-  return old === undefined ? { types: ["Normal"], text: "norm\t???" } : { types: ["Normal", "Request"], text: `norm\t${v2Text(old)}` };
+  return old === undefined
+    ? { types: ["Normal"], text: "norm\t???" }
+    : { types: ["Normal", "Request"], text: `norm\t${v2Text(old)}` };
 }
 
 /** @returns "" for one from before the index `from`. @throws WireError */

@@ -18,7 +18,11 @@ export async function failing<T>(lead: string, work: () => Promise<T>): Promise<
   try {
     return await work();
   } catch (error) {
-    const isDamage = error instanceof BboltError || error instanceof WalError || error instanceof SnapError || error instanceof WireError;
+    const isDamage =
+      error instanceof BboltError ||
+      error instanceof WalError ||
+      error instanceof SnapError ||
+      error instanceof WireError;
     const said = isDamage ? error.message : goFileError(error);
     throw said === undefined ? error : fatal(`${lead}${said}`);
   }

@@ -61,11 +61,18 @@ function confStateJson({ voters, learners, votersOutgoing, learnersNext, autoLea
 async function snapshotIn(folder: string, name: string | undefined, io: ProgramIo): Promise<Snapshot | undefined> {
   const file = name ?? (await nodeDisk.list(io.path(folder))).toSorted().findLast((one) => one.endsWith(".snap"));
   // `load` would set a damaged one aside
-  return file === undefined ? undefined : new Snapshotter(nodeDisk, io.path(folder)).read(io.path(posix.join(folder, file)));
+  return file === undefined
+    ? undefined
+    : new Snapshotter(nodeDisk, io.path(folder)).read(io.path(posix.join(folder, file)));
 }
 
 /** Says where the entries begin. @returns what lies before the first */
-async function beginning(dataDir: string, wal: string, flags: Flags, io: ProgramIo): Promise<{ index: number; term: number }> {
+async function beginning(
+  dataDir: string,
+  wal: string,
+  flags: Flags,
+  io: ProgramIo,
+): Promise<{ index: number; term: number }> {
   const start = flags.get("start-index");
   if (start !== undefined) {
     io.stdout.write(`Start dumping log entries from index ${start}.\n`);
@@ -74,9 +81,14 @@ async function beginning(dataDir: string, wal: string, flags: Flags, io: Program
     const recorded = await failing("Failed reading WAL: ", () => validSnapshotEntries(nodeDisk, wal));
     return recorded.find((one) => one.index === index) ?? { index, term: 0 };
   }
-  const found = (await failing("Failed loading snapshot: ", () => snapshotIn(posix.join(dataDir, "member/snap"), flags.get("start-snap"), io)))?.metadata;
+  const found = (
+    await failing("Failed loading snapshot: ", () =>
+      snapshotIn(posix.join(dataDir, "member/snap"), flags.get("start-snap"), io),
+    )
+  )?.metadata;
   const told =
-    found && `term=${found.term} index=${found.index} nodes=[${found.confState.voters.map(hex).join(" ")}] confstate=${confStateJson(found.confState)}`;
+    found &&
+    `term=${found.term} index=${found.index} nodes=[${found.confState.voters.map(hex).join(" ")}] confstate=${confStateJson(found.confState)}`;
   io.stdout.write(`Snapshot:\n${told ?? "empty"}\nStart dumping log entries from snapshot.\n`);
   return found ?? { index: 0, term: 0 };
 }
@@ -100,11 +112,16 @@ async function dumpEntries(dataDir: string, wal: string, flags: Flags, io: Progr
   const { metadata, hardState, entries } = await failing("Failed reading WAL: ", () => readWal(nodeDisk, wal, after));
   const { nodeID, clusterID } = Metadata.decode(metadata ?? Buffer.alloc(0));
   const { term, commit, vote } = hardState;
-  io.stdout.write(`WAL metadata:\nnodeID=${hex(nodeID)} clusterID=${hex(clusterID)} term=${term} commitIndex=${commit} vote=${hex(vote)}\n`);
+  io.stdout.write(
+    `WAL metadata:\nnodeID=${hex(nodeID)} clusterID=${hex(clusterID)} term=${term} commitIndex=${commit} vote=${hex(vote)}\n`,
+  );
   const wanted = flags.get("entry-type") ?? ALL_TYPES;
   for (const name of wanted.split(","))
     if (!ENTRY_TYPES.includes(name))
-      log(io, `[${name}] is not a valid entry-type, ignored.\nPlease set entry-type to one or more of the following:\n${ENTRY_TYPES.join(", ")}`);
+      log(
+        io,
+        `[${name}] is not a valid entry-type, ignored.\nPlease set entry-type to one or more of the following:\n${ENTRY_TYPES.join(", ")}`,
+      );
   const end = Number(flags.get("end-index") ?? Number.POSITIVE_INFINITY);
   await printAll(
     io,
@@ -120,7 +137,8 @@ async function dumpRecords(wal: string, from: number, io: ProgramIo): Promise<vo
   const lines: string[] = [];
   try {
     await withSegments(nodeDisk, wal, segmentsOf(await nodeDisk.list(wal), wal), (decoder) => {
-      for (let record = decoder.next(); record !== undefined; record = decoder.next()) lines.push(recordLine(record, from));
+      for (let record = decoder.next(); record !== undefined; record = decoder.next())
+        lines.push(recordLine(record, from));
     });
     lines.push("EOF: All entries were processed.\n");
   } catch (error) {
@@ -140,11 +158,14 @@ export const etcdDumpLogs: Program = async (io) => {
   const { flags, words } = given;
   return ending(io, async () => {
     const [dataDir] = words;
-    if (dataDir === undefined || words.length > 1) throw fatal(`Must provide data-dir argument (got [${words.join(" ")}])`);
-    if (flags.has("start-snap") && flags.has("start-index")) throw fatal("start-snap and start-index flags cannot be used together.");
+    if (dataDir === undefined || words.length > 1)
+      throw fatal(`Must provide data-dir argument (got [${words.join(" ")}])`);
+    if (flags.has("start-snap") && flags.has("start-index"))
+      throw fatal("start-snap and start-index flags cannot be used together.");
     const wal = io.path(flags.get("wal-dir") ?? posix.join(dataDir, "member/wal"));
     if (flags.get("raw") !== "true") return dumpEntries(dataDir, wal, flags, io);
-    if (flags.has("start-snap") || flags.has("entry-type")) throw fatal("Flags --entry-type, --stream-decoder, --entrytype not supported in the RAW mode.");
+    if (flags.has("start-snap") || flags.has("entry-type"))
+      throw fatal("Flags --entry-type, --stream-decoder, --entrytype not supported in the RAW mode.");
     return failing("Error: Reading failed: ", () => dumpRecords(wal, Number(flags.get("start-index") ?? 0), io));
   });
 };

@@ -12,7 +12,9 @@ export function messageText<T>(codec: Codec<T>, message: T): string {
 }
 
 function isZero(value: unknown): boolean {
-  return value === 0 || value === 0n || value === false || value === "" || (Buffer.isBuffer(value) && value.length === 0);
+  return (
+    value === 0 || value === 0n || value === false || value === "" || (Buffer.isBuffer(value) && value.length === 0)
+  );
 }
 
 const ESCAPES: Readonly<Record<string, string>> = { "\n": "\\n", "\r": "\\r", "\t": "\\t", '"': '\\"', "\\": "\\\\" };

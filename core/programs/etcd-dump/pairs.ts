@@ -24,10 +24,17 @@ const DECODERS = new Map<string, Decoder>(
       return `lease ID=${key.toString("hex")}, TTL=${TTL}s, remaining TTL=${remainingTTL}s`;
     },
     meta(key, value) {
-      if (/^(consistent_index|term)$/.test(key.toString()) && value.length >= 8) return pair(key, value.readBigUInt64BE());
-      return key.toString().endsWith("CompactRev") && isRevision(value) ? pair(key, `{${mainOf(value)} ${subOf(value)}}`) : undefined;
+      if (/^(consistent_index|term)$/.test(key.toString()) && value.length >= 8)
+        return pair(key, value.readBigUInt64BE());
+      return key.toString().endsWith("CompactRev") && isRevision(value)
+        ? pair(key, `{${mainOf(value)} ${subOf(value)}}`)
+        : undefined;
     },
-    auth: (key, value) => pair(key, key.toString() === "authRevision" && value.length >= 8 ? value.readBigUInt64BE() : `[${value.join(" ")}]`),
+    auth: (key, value) =>
+      pair(
+        key,
+        key.toString() === "authRevision" && value.length >= 8 ? value.readBigUInt64BE() : `[${value.join(" ")}]`,
+      ),
     authRoles(_key, value) {
       const { name, keyPermission } = Role.decode(value);
       return `role=${goQuote(name)}, keyPermission=[${keyPermission.map((one) => messageText(Permission, one)).join(" ")}]`;

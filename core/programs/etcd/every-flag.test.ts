@@ -78,10 +78,13 @@ function outcomeOf(name: string, given: ReadonlyMap<string, string>): Outcome {
   }
   if (ineffectiveFlags(values, settingsOf(values).gates).some(({ flag }) => flag === `--${name}`)) return "warns";
   if (flagTable.get(name)!.deprecated?.includes("ignoring user input") === true) return "warns";
-  return isDeepStrictEqual(runsWith(values), runsWith(new FlagValues(new Map(companions)))) ? "silently ignored" : "works";
+  return isDeepStrictEqual(runsWith(values), runsWith(new FlagValues(new Map(companions))))
+    ? "silently ignored"
+    : "works";
 }
 
-const outcomeOfFlag = (name: string, value: string): Outcome => outcomeOf(name, parseFlags([`--${name}=${value}`]).values);
+const outcomeOfFlag = (name: string, value: string): Outcome =>
+  outcomeOf(name, parseFlags([`--${name}=${value}`]).values);
 const flags = [...flagTable.values()].filter(({ name }) => !(name in WITHOUT_SETTING));
 
 describe("on the command line", () => {
@@ -101,7 +104,9 @@ describe("on the command line", () => {
   });
 
   it("default values, as in etcd's sample config file, cause no warning", () => {
-    const values = new FlagValues(parseFlags(["--proxy-failure-wait=5000", "--backend-bbolt-freelist-type=map", "--metrics=basic"]).values);
+    const values = new FlagValues(
+      parseFlags(["--proxy-failure-wait=5000", "--backend-bbolt-freelist-type=map", "--metrics=basic"]).values,
+    );
     expect(ineffectiveFlags(values, settingsOf(values).gates)).toEqual([]);
   });
 });
@@ -145,6 +150,10 @@ describe("feature gates", () => {
       "--feature-gates=InitialCorruptCheck=true,PriorityRequest=true",
       "--feature-gates=CompactHashCheck=true,PriorityRequest=false",
     ]);
-    expect(settingsOf(new FlagValues(values)).gates).toMatchObject({ InitialCorruptCheck: true, CompactHashCheck: true, PriorityRequest: false });
+    expect(settingsOf(new FlagValues(values)).gates).toMatchObject({
+      InitialCorruptCheck: true,
+      CompactHashCheck: true,
+      PriorityRequest: false,
+    });
   });
 });

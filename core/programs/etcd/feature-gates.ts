@@ -16,11 +16,15 @@ export function parseGates(text: string): ReadonlyMap<string, boolean> {
     try {
       given.set(name, parseBool(value));
     } catch (error) {
-      throw new ValueError(`invalid value of ${name}=${value}, err: strconv.ParseBool: parsing ${JSON.stringify(value)}: invalid syntax`, { cause: error });
+      throw new ValueError(
+        `invalid value of ${name}=${value}, err: strconv.ParseBool: parsing ${JSON.stringify(value)}: invalid syntax`,
+        { cause: error },
+      );
     }
   }
   for (const name of given.keys()) {
-    if (!(name in featureGates) && name !== "AllAlpha" && name !== "AllBeta") throw new ValueError(`unrecognized feature gate: ${name}`);
+    if (!(name in featureGates) && name !== "AllAlpha" && name !== "AllBeta")
+      throw new ValueError(`unrecognized feature gate: ${name}`);
   }
   return given;
 }
@@ -48,7 +52,9 @@ export function gatesOf(values: Values, version: string): Record<string, boolean
     if (!values.isSet(flag)) continue;
     if (values.text("feature-gates").includes(gate)) {
       const gated = `--feature-gates=${gate}=${gates[gate]}`;
-      throw new ValueError(`cannot specify both flags: --${flag}=${values.bool(flag)} and ${gated} at the same time, please just use ${gated}`);
+      throw new ValueError(
+        `cannot specify both flags: --${flag}=${values.bool(flag)} and ${gated} at the same time, please just use ${gated}`,
+      );
     }
     gates[gate] = values.bool(flag);
   }

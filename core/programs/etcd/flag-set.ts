@@ -108,7 +108,9 @@ export function parseFlags(argv: readonly string[]): ParsedFlags {
     } catch (error) {
       if (!(error instanceof ValueError)) throw error;
       const boolean = spec.kind === "bool";
-      throw new FlagError(`invalid ${boolean ? "boolean " : ""}value ${JSON.stringify(value)} for ${boolean ? "" : "flag "}-${name}: ${error.message}`);
+      throw new FlagError(
+        `invalid ${boolean ? "boolean " : ""}value ${JSON.stringify(value)} for ${boolean ? "" : "flag "}-${name}: ${error.message}`,
+      );
     }
     // a repeated --feature-gates adds to the earlier ones
     values.set(name, spec.kind === "gates" && values.has(name) ? `${values.get(name)!},${value}` : value);

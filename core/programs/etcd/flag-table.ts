@@ -67,15 +67,30 @@ const member: readonly Row[] = [
 ];
 
 const clustering: readonly Row[] = [
-  ["initial-advertise-peer-urls", "urls", "http://localhost:2380", "This member's peer URLs as the others shall know them."],
+  [
+    "initial-advertise-peer-urls",
+    "urls",
+    "http://localhost:2380",
+    "This member's peer URLs as the others shall know them.",
+  ],
   ["initial-cluster", "string", "default=http://localhost:2380", "First members: NAME=URL, comma separated."],
   ["initial-cluster-state", "cluster-state", "new", '"new" for a new cluster, "existing" to join one.'],
   ["initial-cluster-token", "string", "etcd-cluster", "Word that keeps the ids of two clusters apart."],
   ["advertise-client-urls", "urls", "http://localhost:2379", "This member's client URLs as clients shall know them."],
   ["strict-reconfig-check", "bool", "true", "Refuse membership changes that would cost the quorum."],
   ["pre-vote", "bool", "true", "Ask for votes before raising the term."],
-  ["auto-compaction-retention", "string", "0", "How much history automatic compaction keeps (0: no automatic compaction)."],
-  ["auto-compaction-mode", "string", "periodic", 'Unit of the retention: "periodic" (time, hours by default) or "revision".'],
+  [
+    "auto-compaction-retention",
+    "string",
+    "0",
+    "How much history automatic compaction keeps (0: no automatic compaction).",
+  ],
+  [
+    "auto-compaction-mode",
+    "string",
+    "periodic",
+    'Unit of the retention: "periodic" (time, hours by default) or "revision".',
+  ],
   ["force-new-cluster", "bool", "false", "Make a cluster of one from this member's data."],
 ];
 
@@ -170,7 +185,12 @@ const tracing: readonly Row[] = [
   ["distributed-tracing-address", "string", "localhost:4317", "Where the collector takes OTLP over gRPC."],
   ["distributed-tracing-service-name", "string", "etcd", "Name of the service there; the same for all members."],
   ["distributed-tracing-instance-id", "string", "", "Name of this member there."],
-  ["distributed-tracing-sampling-rate", "int", "0", "Calls in a million that are told of, beside those that their caller traces."],
+  [
+    "distributed-tracing-sampling-rate",
+    "int",
+    "0",
+    "Calls in a million that are told of, beside those that their caller traces.",
+  ],
 ];
 
 const checking: readonly Row[] = [
@@ -184,7 +204,12 @@ const checking: readonly Row[] = [
 ];
 
 const general: readonly Row[] = [
-  ["compatible-with", "minor", "", "The etcd that this program is: 3.7, or 3.6, which leaves data that a 3.6 opens. etcd itself has no such flag."],
+  [
+    "compatible-with",
+    "minor",
+    "",
+    "The etcd that this program is: 3.7, or 3.6, which leaves data that a 3.6 opens. etcd itself has no such flag.",
+  ],
   ["config-file", "string", "", "YAML file with these settings; then flags and environment do not count."],
   ["version", "bool", "false", "Print the version and exit."],
 ];
@@ -220,9 +245,12 @@ export const experimental: Readonly<Record<string, string>> = Object.fromEntries
 /** etcd's words, which are not quite the same for all. */
 function deprecation(name: string, means: string): string | undefined {
   // these two go without a word
-  if (name === "experimental-peer-skip-client-san-verification" || name === "experimental-backend-bbolt-freelist-type") return undefined;
-  if (name === "experimental-compact-hash-check-time") return `--${name} is deprecated in 3.6 and will be decommissioned in 3.7. Use '--${means}' instead.`;
-  if (name.includes("distributed-tracing")) return `--${name} is deprecated in 3.6 and will be decommissioned in 3.7. Use --${means} instead.`;
+  if (name === "experimental-peer-skip-client-san-verification" || name === "experimental-backend-bbolt-freelist-type")
+    return undefined;
+  if (name === "experimental-compact-hash-check-time")
+    return `--${name} is deprecated in 3.6 and will be decommissioned in 3.7. Use '--${means}' instead.`;
+  if (name.includes("distributed-tracing"))
+    return `--${name} is deprecated in 3.6 and will be decommissioned in 3.7. Use --${means} instead.`;
   const instead = name === "experimental-compaction-sleep-interval" ? means : `--${means}`;
   return `--${name} is deprecated in v3.6 and will be decommissioned in v3.7. Use '${instead}' instead.`;
 }
@@ -280,7 +308,13 @@ const ignored = [
 ];
 
 /** What this program cannot do, with the reason; asked for, it is refused. */
-const beyond: readonly (readonly [name: string, kind: FlagKind, initial: string, why: string, harmless?: readonly string[]])[] = [
+const beyond: readonly (readonly [
+  name: string,
+  kind: FlagKind,
+  initial: string,
+  why: string,
+  harmless?: readonly string[],
+])[] = [
   ["memory-mlock", "bool", "false", "the database is not mapped into memory here, so its pages cannot be locked there"],
   ["proxy", "string", "off", "the v2 proxy is not part of this program", [""]],
   ["experimental-enable-v2v3", "string", "", "v2 keys cannot be put under a prefix of one's choice here"],
@@ -324,7 +358,8 @@ function flags(): FlagSpec[] {
     ...section("Checks and unsafe settings", checking),
     ...section("General", general),
   ];
-  for (const [name, kind, initial, why, harmless = []] of beyond) table.push({ name, kind, initial, help: why, section: "", refused: why, harmless });
+  for (const [name, kind, initial, why, harmless = []] of beyond)
+    table.push({ name, kind, initial, help: why, section: "", refused: why, harmless });
   table.push({
     name: "socket-reuse-port",
     kind: "bool",
@@ -333,9 +368,12 @@ function flags(): FlagSpec[] {
     section: "Member",
     ...(canReusePort(process.versions.node)
       ? {}
-      : { refused: `SO_REUSEPORT can be set from Node.js ${REUSE_PORT_SINCE.join(".")} on, and this is ${process.versions.node}` }),
+      : {
+          refused: `SO_REUSEPORT can be set from Node.js ${REUSE_PORT_SINCE.join(".")} on, and this is ${process.versions.node}`,
+        }),
   });
-  for (const [name, kind, initial, why] of ineffective) table.push({ name, kind, initial, help: why, section: "", noEffect: why });
+  for (const [name, kind, initial, why] of ineffective)
+    table.push({ name, kind, initial, help: why, section: "", noEffect: why });
   const add = (name: string, kind: FlagKind, initial: string, help: string, deprecated?: string): void => {
     table.push({ name, kind, initial, help, section: "", ...(deprecated === undefined ? {} : { deprecated }) });
   };
@@ -359,7 +397,13 @@ function flags(): FlagSpec[] {
   add("raft-read-timeout", "duration", "5s", "Longest wait for a read from a peer.");
   add("raft-write-timeout", "duration", "5s", "Longest wait for a write to a peer.");
   add("debug", "bool", "false", "Log level debug.", "'--debug' flag is set. Use '--log-level=debug' instead.");
-  add("log-output", "strings", "default", "Old name of --log-outputs.", "'--log-output' is deprecated. Use '--log-outputs' instead.");
+  add(
+    "log-output",
+    "strings",
+    "default",
+    "Old name of --log-outputs.",
+    "'--log-output' is deprecated. Use '--log-outputs' instead.",
+  );
   add(
     "experimental-warning-unary-request-duration",
     "duration",
@@ -370,12 +414,27 @@ function flags(): FlagSpec[] {
   const byName = new Map(table.map((spec) => [spec.name, spec]));
   for (const [name, means] of Object.entries(experimental)) {
     const deprecated = deprecation(name, means);
-    table.push({ ...byName.get(means)!, name, means, help: `Old name of --${means}.`, section: "", ...(deprecated === undefined ? {} : { deprecated }) });
+    table.push({
+      ...byName.get(means)!,
+      name,
+      means,
+      help: `Old name of --${means}.`,
+      section: "",
+      ...(deprecated === undefined ? {} : { deprecated }),
+    });
   }
   for (const [name, gate] of Object.entries(gateFlags)) {
     add(name, "bool", String(featureGates[gate]), `Old form of --feature-gates=${gate}=BOOL.`, gateDeprecations[name]);
   }
-  for (const name of ignored) table.push({ name, kind: "ignored", initial: "", help: "", section: "", noEffect: "it is obsolete, and etcd ignores it too" });
+  for (const name of ignored)
+    table.push({
+      name,
+      kind: "ignored",
+      initial: "",
+      help: "",
+      section: "",
+      noEffect: "it is obsolete, and etcd ignores it too",
+    });
   return table;
 }
 

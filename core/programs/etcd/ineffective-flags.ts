@@ -15,12 +15,14 @@ const SHARED_BUFFER = "experimental-txn-mode-write-with-shared-buffer";
 /** @param gates as the values set them */
 export function ineffectiveFlags(values: FlagValues, gates: Readonly<Record<string, boolean>>): IneffectiveFlag[] {
   const found: IneffectiveFlag[] = [];
-  const add = (name: string, reason: string): void => void found.push({ flag: `--${name}`, value: values.own(name), reason });
+  const add = (name: string, reason: string): void =>
+    void found.push({ flag: `--${name}`, value: values.own(name), reason });
   for (const name of values.names()) {
     const { noEffect, initial } = flagTable.get(name)!;
     if (noEffect !== undefined && values.own(name) !== initial) add(name, noEffect);
   }
-  if (!["basic", "extensive", ""].includes(values.text("metrics"))) add("metrics", 'every value other than "extensive" means "basic"');
+  if (!["basic", "extensive", ""].includes(values.text("metrics")))
+    add("metrics", 'every value other than "extensive" means "basic"');
   if (gates.TxnModeWriteWithSharedBuffer === false)
     add(
       values.isSet(SHARED_BUFFER) ? SHARED_BUFFER : "feature-gates",

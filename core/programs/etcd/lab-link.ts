@@ -3,7 +3,15 @@ import type { LabChannel, LabWord, MemberWord } from "../../base/probe/channel.t
 import { parentChannel } from "../parent-channel.ts";
 
 /** every kind of word there is: the compiler asks for a new one here too */
-const labWords: Readonly<Record<LabWord["type"], true>> = { faults: true, watch: true, watching: true, step: true, letters: true, ticks: true, hurry: true };
+const labWords: Readonly<Record<LabWord["type"], true>> = {
+  faults: true,
+  watch: true,
+  watching: true,
+  step: true,
+  letters: true,
+  ticks: true,
+  hurry: true,
+};
 
 function isLabWord(word: unknown): word is LabWord {
   if (typeof word !== "object" || word === null) return false;
@@ -14,5 +22,7 @@ function isLabWord(word: unknown): word is LabWord {
 /** @param onGone called when the parent is no more: a member of a lab does not outlive it */
 export function labChannel(onGone: () => void): LabChannel | undefined {
   const parent = parentChannel<MemberWord>(onGone);
-  return parent && { ...parent, onWord: (listener) => parent.listen((word) => void (isLabWord(word) && listener(word))) };
+  return (
+    parent && { ...parent, onWord: (listener) => parent.listen((word) => void (isLabWord(word) && listener(word))) }
+  );
 }

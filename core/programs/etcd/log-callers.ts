@@ -124,7 +124,11 @@ const places: Readonly<Record<string, readonly string[]>> = {
     "617 gRPC proxy server metrics URL serving",
     "678 gRPC proxy listening for metrics",
   ],
-  "etcdmain/main.go": ["44 notifying init daemon", "47 failed to notify systemd for readiness", "50 successfully notified init daemon"],
+  "etcdmain/main.go": [
+    "44 notifying init daemon",
+    "47 failed to notify systemd for readiness",
+    "50 successfully notified init daemon",
+  ],
   "etcdmain/util.go": [
     "38 discovered cluster from SRV",
     "53 validating discovered SRV endpoints",
@@ -232,7 +236,9 @@ const places: Readonly<Record<string, readonly string[]>> = {
     "1157 failed to cancel downgrade",
   ],
   "fileutil/purge.go": ["88 purged"],
-  "flags/flag.go": ["86 conflicting environment variable is shadowed by corresponding command-line flag (either unset environment variable or disable flag))"],
+  "flags/flag.go": [
+    "86 conflicting environment variable is shadowed by corresponding command-line flag (either unset environment variable or disable flag))",
+  ],
   "grpcproxy/cluster.go": ["97 failed to establish endpoint watch", "112 endpoints watch channel closed"],
   "grpcproxy/register.go": [
     "45 failed to create a session",
@@ -253,7 +259,11 @@ const places: Readonly<Record<string, readonly string[]>> = {
     "689 set initial cluster version",
   ],
   "mvcc/kvstore.go": ["399 failed to attach a lease"],
-  "netutil/netutil.go": ["113 resolved URL Host", "122 failed to resolve URL Host", "132 failed to resolve URL Host; returning"],
+  "netutil/netutil.go": [
+    "113 resolved URL Host",
+    "122 failed to resolve URL Host",
+    "132 failed to resolve URL Host; returning",
+  ],
   "osutil/interrupt_unix.go": ["65 received signal; shutting down"],
   "rafthttp/http.go": [
     "123 failed to read Raft message",
@@ -270,9 +280,17 @@ const places: Readonly<Record<string, readonly string[]>> = {
     "511 request cluster ID mismatch",
   ],
   "rafthttp/peer.go": ["254 dropped internal Raft message since sending buffer is full"],
-  "rafthttp/peer_status.go": ["53 peer became active", "66 peer became inactive (message send to peer failed)", "76 peer deactivated again"],
+  "rafthttp/peer_status.go": [
+    "53 peer became active",
+    "66 peer became inactive (message send to peer failed)",
+    "76 peer deactivated again",
+  ],
   "rafthttp/probing_status.go": ["68 prober detected unhealthy status", "82 prober found high clock drift"],
-  "rafthttp/snapshot_sender.go": ["82 sending database snapshot", "100 failed to send database snapshot", "131 sent database snapshot"],
+  "rafthttp/snapshot_sender.go": [
+    "82 sending database snapshot",
+    "100 failed to send database snapshot",
+    "131 sent database snapshot",
+  ],
   "rafthttp/stream.go": [
     "193 lost TCP streaming connection with remote peer",
     "264 closed TCP streaming connection with remote peer",
@@ -289,14 +307,20 @@ const places: Readonly<Record<string, readonly string[]>> = {
     "390 updated remote peer",
   ],
   "schema/migration.go": ["65 updated storage version"],
-  "schema/schema.go": ["39 Failed to detect storage schema version. Please wait till wal snapshot before upgrading cluster."],
+  "schema/schema.go": [
+    "39 Failed to detect storage schema version. Please wait till wal snapshot before upgrading cluster.",
+  ],
   "snap/snapshotter.go": [
     "98 failed to remove a broken snap file",
     "145 failed to read a snap file",
     "147 failed to rename a broken snap file",
     "244 found orphaned defragmentation file; deleting",
   ],
-  "storage/backend.go": ["80 opened backend db", "88 db file is flocked by another process, or taking too long", "111 Recovering from snapshot backend"],
+  "storage/backend.go": [
+    "80 opened backend db",
+    "88 db file is flocked by another process, or taking too long",
+    "111 Recovering from snapshot backend",
+  ],
   "storage/quota.go": ["80 disabled backend quota", "107 quota exceeds the maximum value"],
   "tcpproxy/userspace.go": [
     "85 ready to proxy client requests",
@@ -336,7 +360,11 @@ const places: Readonly<Record<string, readonly string[]>> = {
   ],
   "v3rpc/health.go": ["63 grpc service status changed"],
   "v3rpc/interceptor.go": ["186 request stats"],
-  "v3rpc/maintenance.go": ["117 starting defragment", "125 finished defragment", "160 sending database snapshot to client"],
+  "v3rpc/maintenance.go": [
+    "117 starting defragment",
+    "125 finished defragment",
+    "160 sending database snapshot to client",
+  ],
   "v3rpc/watch.go": ["72 adjusting watch progress notify interval to minimum period"],
   "version/downgrade.go": ["49 invalid downgrade; server version is lower than determined cluster version"],
   "version/monitor.go": [

@@ -27,7 +27,15 @@ type LogWriter = (line: string, level: string) => void;
 const JOURNAL_SOCKET = "/run/systemd/journal/socket";
 
 /** sd-daemon(3): what a line's level is for the journal. */
-const priorities: Readonly<Record<string, number>> = { debug: 7, info: 6, warn: 4, error: 3, dpanic: 2, panic: 2, fatal: 2 };
+const priorities: Readonly<Record<string, number>> = {
+  debug: 7,
+  info: 6,
+  warn: 4,
+  error: 3,
+  dpanic: 2,
+  panic: 2,
+  fatal: 2,
+};
 
 /** One writer for each output named; what is named twice is written once, and /dev/null swallows all. @throws LogOutputError */
 export function openOutputs(outputs: readonly string[], rotation: RotationSettings | undefined): readonly LogWriter[] {
@@ -61,10 +69,15 @@ function rotating(name: string, rotation: RotationSettings): LogWriter {
  * stream, systemd's own program makes one.
  */
 function journal(): LogWriter {
-  if (!existsSync(JOURNAL_SOCKET)) throw new LogOutputError(`can't find journal (dial unixgram ${JOURNAL_SOCKET}: connect: no such file or directory)`);
+  if (!existsSync(JOURNAL_SOCKET))
+    throw new LogOutputError(
+      `can't find journal (dial unixgram ${JOURNAL_SOCKET}: connect: no such file or directory)`,
+    );
   const marked = (line: string, level: string): string => `<${priorities[level] ?? 6}>${line}`;
   if (process.env.JOURNAL_STREAM !== undefined) return (line, level) => void process.stderr.write(marked(line, level));
-  const child = spawn("systemd-cat", ["--identifier=etcd", "--level-prefix=true"], { stdio: ["pipe", "ignore", "inherit"] });
+  const child = spawn("systemd-cat", ["--identifier=etcd", "--level-prefix=true"], {
+    stdio: ["pipe", "ignore", "inherit"],
+  });
   let gone = false;
   // what cannot be told to the journal is told to whoever started the program
   child.on("error", () => {

@@ -16,10 +16,15 @@ export function logSettings(values: FlagValues): LogSettings {
   const logger = values.text("logger");
   if (logger === "capnslog") throw new ValueError("--logger=capnslog is removed in v3.5");
   if (logger !== "zap") throw new ValueError(`unknown logger option ${JSON.stringify(logger)}`);
-  const outputs = values.list(values.isSet("log-output") && !values.isSet("log-outputs") ? "log-output" : "log-outputs");
+  const outputs = values.list(
+    values.isSet("log-output") && !values.isSet("log-outputs") ? "log-output" : "log-outputs",
+  );
   if (outputs.length === 0) outputs.push("default");
-  if (outputs.length > 1 && outputs.includes("default")) throw new ValueError('multi logoutput for "default" is not supported yet');
-  const rotation = values.bool("enable-log-rotation") ? rotationSettings(outputs, values.text("log-rotation-config-json")) : undefined;
+  if (outputs.length > 1 && outputs.includes("default"))
+    throw new ValueError('multi logoutput for "default" is not supported yet');
+  const rotation = values.bool("enable-log-rotation")
+    ? rotationSettings(outputs, values.text("log-rotation-config-json"))
+    : undefined;
   if (outputs.includes("systemd/journal") && outputs.length > 1) {
     const list = outputs.map((output) => JSON.stringify(output)).join(" ");
     throw new ValueError(
@@ -28,10 +33,17 @@ export function logSettings(values: FlagValues): LogSettings {
   }
   const text = values.bool("debug") ? "debug" : values.text("log-level");
   const level = text === "" ? "info" : text === text.toUpperCase() ? text.toLowerCase() : text;
-  if (!(logLevels as readonly string[]).includes(level)) throw new LevelPanic(`unrecognized level: ${JSON.stringify(text)}`);
+  if (!(logLevels as readonly string[]).includes(level))
+    throw new LevelPanic(`unrecognized level: ${JSON.stringify(text)}`);
   const format = values.text("log-format");
-  if (format !== "json" && format !== "console" && format !== "") throw new ValueError(`unknown log format: ${format}, supported values json, console`);
-  return { level: level as ZapLevel, format: format === "" ? "json" : format, outputs, ...(rotation === undefined ? {} : { rotation }) };
+  if (format !== "json" && format !== "console" && format !== "")
+    throw new ValueError(`unknown log format: ${format}, supported values json, console`);
+  return {
+    level: level as ZapLevel,
+    format: format === "" ? "json" : format,
+    outputs,
+    ...(rotation === undefined ? {} : { rotation }),
+  };
 }
 
 const kinds: Readonly<Record<string, "int" | "bool" | "string">> = {
@@ -52,10 +64,14 @@ function rotationSettings(outputs: readonly string[], text: string): RotationSet
   try {
     parsed = JSON.parse(text);
   } catch (error) {
-    throw new ValueError(`improperly formatted log rotation config: ${syntaxWords(text, error as Error)}`, { cause: error });
+    throw new ValueError(`improperly formatted log rotation config: ${syntaxWords(text, error as Error)}`, {
+      cause: error,
+    });
   }
   if (typeof parsed !== "object" || parsed === null || Array.isArray(parsed)) {
-    throw new ValueError(`invalid log rotation config: json: cannot unmarshal ${typeName(parsed)} into Go value of type embed.logRotationConfig`);
+    throw new ValueError(
+      `invalid log rotation config: json: cannot unmarshal ${typeName(parsed)} into Go value of type embed.logRotationConfig`,
+    );
   }
   const found = new Map<string, unknown>();
   for (const [key, value] of Object.entries(parsed)) {

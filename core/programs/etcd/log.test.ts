@@ -27,7 +27,9 @@ describe("log lines as zap writes them", () => {
     expect(Object.keys(JSON.parse(text) as object).slice(0, 4)).toEqual(["level", "ts", "caller", "msg"]);
   });
   it("the console form has tabs", () => {
-    expect(written({ format: "console" }, (log) => log.warn("careful", { a: 1 }))).toMatch(/^\S+\twarn\t\S+\tcareful\t\{"a": 1\}\n$/);
+    expect(written({ format: "console" }, (log) => log.warn("careful", { a: 1 }))).toMatch(
+      /^\S+\twarn\t\S+\tcareful\t\{"a": 1\}\n$/,
+    );
   });
   it("the message's place in etcd's source is the caller, and raft has a logger of its own", () => {
     const [ready, raft] = written({}, (log) => {
@@ -35,7 +37,9 @@ describe("log lines as zap writes them", () => {
       log.info("8e9e05c52164694d became leader at term 2", { logger: "raft" });
     }).split("\n");
     expect(ready).toContain('"caller":"embed/serve.go:139","msg":"ready to serve client requests"}');
-    expect(raft).toMatch(/,"logger":"raft","caller":"v3@v3\.6\.0\/raft\.go:970","msg":"8e9e05c52164694d became leader at term 2"\}$/);
+    expect(raft).toMatch(
+      /,"logger":"raft","caller":"v3@v3\.6\.0\/raft\.go:970","msg":"8e9e05c52164694d became leader at term 2"\}$/,
+    );
   });
   it("errors say where they come from", () => {
     expect(JSON.parse(written({}, (log) => log.error("no"))) as object).toHaveProperty("stacktrace");
@@ -77,7 +81,11 @@ describe("log lines as zap writes them", () => {
   it("a file that rotates is put aside at its size, and only as many as wanted stay", () => {
     const path = join(folder, "etcd.log");
     let now = Date.parse("2026-11-24T09:30:00.000Z");
-    const file = new RotatingFile(path, { maxSize: 1, maxAge: 0, maxBackups: 2, localTime: false, compress: false }, () => new Date((now += 1000)));
+    const file = new RotatingFile(
+      path,
+      { maxSize: 1, maxAge: 0, maxBackups: 2, localTime: false, compress: false },
+      () => new Date((now += 1000)),
+    );
     const line = `${"x".repeat(400 * 1024)}\n`;
     for (let count = 0; count < 9; count++) file.write(line);
     file.close();

@@ -41,7 +41,8 @@ export function timestamp(now: Date): string {
   const two = (value: number): string => String(value).padStart(2, "0");
   const three = (value: number): string => String(value).padStart(3, "0");
   const ahead = -now.getTimezoneOffset();
-  const zone = ahead === 0 ? "Z" : `${ahead < 0 ? "-" : "+"}${two(Math.floor(Math.abs(ahead) / 60))}${two(Math.abs(ahead) % 60)}`;
+  const zone =
+    ahead === 0 ? "Z" : `${ahead < 0 ? "-" : "+"}${two(Math.floor(Math.abs(ahead) / 60))}${two(Math.abs(ahead) % 60)}`;
   const day = `${now.getFullYear()}-${two(now.getMonth() + 1)}-${two(now.getDate())}`;
   return `${day}T${two(now.getHours())}:${two(now.getMinutes())}:${two(now.getSeconds())}.${three(now.getMilliseconds())}${three(micros(now))}${zone}`;
 }
@@ -85,7 +86,13 @@ function render(settings: LogSettings, level: ZapLevel, message: string, allFiel
     const tail = Object.values(fields).every((field) => field === undefined) ? "" : `\t{${pairs(fields, " ")}}`;
     return `${timestamp(now)}\t${level}\t${names}${caller}\t${message}${tail}\n${stack === undefined ? "" : `${stack}\n`}`;
   }
-  const head = { level, ts: timestamp(now), logger: typeof logger === "string" ? logger : undefined, caller, msg: message };
+  const head = {
+    level,
+    ts: timestamp(now),
+    logger: typeof logger === "string" ? logger : undefined,
+    caller,
+    msg: message,
+  };
   return `{${pairs({ ...head, ...fields, stacktrace: stack }, "")}}\n`;
 }
 

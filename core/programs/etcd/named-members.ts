@@ -38,13 +38,23 @@ export async function namedMembers(settings: Settings, resolver: SrvResolver, lo
 }
 
 /** The same, whatever stands in the data folder. @throws BootstrapError */
-export async function nameMembers({ member, initialCluster, discovery }: Settings, resolver: SrvResolver, log: ZapLog): Promise<Names> {
+export async function nameMembers(
+  { member, initialCluster, discovery }: Settings,
+  resolver: SrvResolver,
+  log: ZapLog,
+): Promise<Names> {
   if (discovery?.kind === "v2" || discovery?.kind === "v3") return new Map([[member.name, member.advertisePeerUrls]]);
   try {
     if (discovery === undefined) return parseInitialCluster(initialCluster);
-    const question = { domain: discovery.domain, serviceName: discovery.serviceName, name: member.name, advertisePeerUrls: member.advertisePeerUrls };
+    const question = {
+      domain: discovery.domain,
+      serviceName: discovery.serviceName,
+      name: member.name,
+      advertisePeerUrls: member.advertisePeerUrls,
+    };
     const named = parseInitialCluster((await clusterFromSrv(question, resolver, log)).join(","));
-    if (!named.has(member.name)) throw new SrvError(`cannot find local etcd member ${JSON.stringify(member.name)} in SRV records`);
+    if (!named.has(member.name))
+      throw new SrvError(`cannot find local etcd member ${JSON.stringify(member.name)} in SRV records`);
     return named;
   } catch (error) {
     if (!(error instanceof SrvError) && !(error instanceof ValueError)) throw error;
@@ -53,7 +63,12 @@ export async function nameMembers({ member, initialCluster, discovery }: Setting
 }
 
 /** Asks the discovery service of the settings; undefined where there is none. */
-export function discoverWith({ discovery }: Settings, addressBook: AddressBook, log: ZapLog, stop: AbortSignal): Discover | undefined {
+export function discoverWith(
+  { discovery }: Settings,
+  addressBook: AddressBook,
+  log: ZapLog,
+  stop: AbortSignal,
+): Discover | undefined {
   if (discovery?.kind === "v2") {
     return (id, self) => {
       log.warn("V2 discovery is deprecated!");

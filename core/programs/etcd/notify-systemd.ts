@@ -8,13 +8,19 @@ import type { ZapLog } from "./log.ts";
 
 const NOTIFY_MS = 5000;
 
-export async function notifySystemd(environment: Readonly<Record<string, string | undefined>>, log: ZapLog): Promise<void> {
+export async function notifySystemd(
+  environment: Readonly<Record<string, string | undefined>>,
+  log: ZapLog,
+): Promise<void> {
   log.info("notifying init daemon");
   const { NOTIFY_SOCKET } = environment;
   if (NOTIFY_SOCKET !== undefined && NOTIFY_SOCKET !== "") {
     const failure = await new Promise<Error | undefined>((resolve) => {
-      execFile("systemd-notify", ["--ready", "--no-block"], { env: environment as NodeJS.ProcessEnv, timeout: NOTIFY_MS }, (error) =>
-        resolve(error ?? undefined),
+      execFile(
+        "systemd-notify",
+        ["--ready", "--no-block"],
+        { env: environment as NodeJS.ProcessEnv, timeout: NOTIFY_MS },
+        (error) => resolve(error ?? undefined),
       );
     });
     if (failure !== undefined) {

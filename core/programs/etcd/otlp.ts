@@ -74,14 +74,22 @@ function spanBytes(span: Span): Buffer {
     nanoseconds(7, span.begun),
     nanoseconds(8, span.ended),
     ...span.attributes.map(([name, value]) => bytes(9, attribute(name, value))),
-    bytes(15, span.failure === undefined ? Buffer.alloc(0) : Buffer.concat([text(2, span.failure), number(3, STATUS_CODE_ERROR)])),
+    bytes(
+      15,
+      span.failure === undefined
+        ? Buffer.alloc(0)
+        : Buffer.concat([text(2, span.failure), number(3, STATUS_CODE_ERROR)]),
+    ),
     flags(16, PARENT_IS_REMOTE),
   ]);
 }
 
 /** An ExportTraceServiceRequest. */
 export function exportRequest({ serviceName, instanceId, version }: SpanSource, spans: readonly Span[]): Buffer {
-  const resource = [["service.name", serviceName] as const, ...(instanceId === "" ? [] : [["service.instance.id", instanceId] as const])];
+  const resource = [
+    ["service.name", serviceName] as const,
+    ...(instanceId === "" ? [] : [["service.instance.id", instanceId] as const]),
+  ];
   const scope = Buffer.concat([text(1, "quorum-lab"), text(2, version)]);
   const scopeSpans = Buffer.concat([bytes(1, scope), ...spans.map((span) => bytes(2, spanBytes(span)))]);
   const resourceSpans = Buffer.concat([

@@ -16,7 +16,12 @@ export function removedFlags(values: FlagValues): Record<string, string> {
   for (const name of values.names()) {
     const { means } = flagTable.get(name)!;
     const gate = gateFlags[name];
-    const successor = gate !== undefined ? `--feature-gates=${gate}=${values.bool(name)}` : means !== undefined ? `--${means}` : OTHERS[name];
+    const successor =
+      gate !== undefined
+        ? `--feature-gates=${gate}=${values.bool(name)}`
+        : means !== undefined
+          ? `--${means}`
+          : OTHERS[name];
     if (successor !== undefined && values.own(name) !== "") today[`--${name}`] = successor;
   }
   return today;

@@ -86,14 +86,17 @@ export class RotatingFile {
       .filter(
         (name) =>
           name.startsWith(`${this.stem}-`) &&
-          new RegExp(`-\\d{4}-\\d\\d-\\d\\dT\\d\\d-\\d\\d-\\d\\d\\.\\d{3}${this.extension.replace(".", "\\.")}(\\.gz)?$`).test(name),
+          new RegExp(
+            `-\\d{4}-\\d\\d-\\d\\dT\\d\\d-\\d\\d-\\d\\d\\.\\d{3}${this.extension.replace(".", "\\.")}(\\.gz)?$`,
+          ).test(name),
       )
       .sort()
       .reverse();
     const oldest = this.now().getTime() - maxAge * DAY_MS;
     for (const [at, name] of aside.entries()) {
       const path = join(folder, name);
-      if ((maxBackups > 0 && at >= maxBackups) || (maxAge > 0 && statSync(withinHost(path)).mtimeMs < oldest)) rmSync(path, { force: true });
+      if ((maxBackups > 0 && at >= maxBackups) || (maxAge > 0 && statSync(withinHost(path)).mtimeMs < oldest))
+        rmSync(path, { force: true });
       else if (compress && !name.endsWith(".gz")) {
         gzip(readFileSync(withinHost(path)), (error, packed) => {
           // what could not be compressed stays as it is: nothing is lost

@@ -29,7 +29,9 @@ const fallbackLog = (): ZapLog => createLog({ level: "info", format: "json", out
 function printVersion(version: string): void {
   const { platform, arch } = process;
   const machine = arch === "x64" ? "amd64" : arch;
-  process.stdout.write(`etcd Version: ${version}\nGit SHA: quorum-lab\nGo Version: node${process.version}\nGo OS/Arch: ${platform}/${machine}\n`);
+  process.stdout.write(
+    `etcd Version: ${version}\nGit SHA: quorum-lab\nGo Version: node${process.version}\nGo OS/Arch: ${platform}/${machine}\n`,
+  );
 }
 
 /** Runs the program; the process ends with its exit code, or by the signal that stopped it. */
@@ -70,7 +72,11 @@ function tell(log: ZapLog, notes: readonly Note[]): void {
 }
 
 /** Everything up to a checked configuration; ends the process where there is none. */
-async function configure(argv: readonly string[], env: Environment, flags: ParsedFlags): Promise<{ log: ZapLog; settings: Settings }> {
+async function configure(
+  argv: readonly string[],
+  env: Environment,
+  flags: ParsedFlags,
+): Promise<{ log: ZapLog; settings: Settings }> {
   let log: ZapLog | undefined;
   const running = (to: ZapLog): void => to.info("Running: ", { args: [process.argv[1] ?? "etcd", ...argv] });
   try {
@@ -90,7 +96,10 @@ async function configure(argv: readonly string[], env: Environment, flags: Parse
     const settings = settingsOf(values, versionIn(env));
     tellChecked(log, settings);
     if (file !== "") {
-      log.info("loaded server configuration, other configuration command line flags and environment variables will be ignored if provided", { path: file });
+      log.info(
+        "loaded server configuration, other configuration command line flags and environment variables will be ignored if provided",
+        { path: file },
+      );
     }
     for (const name of values.names()) {
       const deprecated = flagTable.get(name)?.deprecated;
@@ -98,7 +107,8 @@ async function configure(argv: readonly string[], env: Environment, flags: Parse
     }
     for (const flag of ineffectiveFlags(values, settings.gates)) log.warn(NO_EFFECT, { ...flag });
     const today = removedFlags(values);
-    if (Object.keys(today).length > 0) log.warn("flags that etcd 3.7 no longer has, and what they are called there", today);
+    if (Object.keys(today).length > 0)
+      log.warn("flags that etcd 3.7 no longer has, and what they are called there", today);
     running(log);
     return { log, settings };
   } catch (error) {
@@ -111,7 +121,8 @@ async function configure(argv: readonly string[], env: Environment, flags: Parse
       process.stderr.write(`panic: ${error.message}\n`);
       process.exit(2);
     }
-    if (!(error instanceof SettingsError) && !(error instanceof ValueError) && !(error instanceof LogOutputError)) throw error;
+    if (!(error instanceof SettingsError) && !(error instanceof ValueError) && !(error instanceof LogOutputError))
+      throw error;
     const to = log ?? fallbackLog();
     running(to);
     to.warn("failed to verify flags", { error: error.message });
@@ -129,9 +140,12 @@ function tellShortTimeouts(values: FlagValues): void {
 
 /** What etcd remarks of settings that are well. */
 function tellChecked(log: ZapLog, settings: Settings): void {
-  if (settings.service.listenClientHttpUrls.length === 0) log.warn("Running http and grpc server on single port. This is not recommended for production.");
+  if (settings.service.listenClientHttpUrls.length === 0)
+    log.warn("Running http and grpc server on single port. This is not recommended for production.");
   if (settings.gates.LeaseCheckpoint === true && settings.gates.LeaseCheckpointPersist !== true) {
-    log.warn("Detected that checkpointing is enabled without persistence. Consider enabling feature gate LeaseCheckpointPersist");
+    log.warn(
+      "Detected that checkpointing is enabled without persistence. Consider enabling feature gate LeaseCheckpointPersist",
+    );
   }
   if (settings.member.name === "default") {
     log.warn(
@@ -152,10 +166,12 @@ function lookAtDataDir(log: ZapLog, dataDir: string): void {
     names = [];
   }
   for (const name of names) {
-    if (name !== "member" && name !== "proxy") log.warn("found invalid file under data directory", { filename: name, "data-dir": dataDir });
+    if (name !== "member" && name !== "proxy")
+      log.warn("found invalid file under data directory", { filename: name, "data-dir": dataDir });
   }
   if (names.includes("proxy")) fatal(log, "v2 http proxy has already been deprecated in 3.6", { "dir-type": "proxy" });
-  if (names.includes("member")) log.info("server has already been initialized", { "data-dir": dataDir, "dir-type": "member" });
+  if (names.includes("member"))
+    log.info("server has already been initialized", { "data-dir": dataDir, "dir-type": "member" });
   else log.info("Initialize and start etcd server", { "data-dir": dataDir, "dir-type": "empty" });
 }
 
@@ -164,7 +180,11 @@ async function start(settings: Settings, log: ZapLog, env: Environment): Promise
     log.warn("'data-dir' was empty; using default", { "data-dir": settings.member.dataDir });
   }
   const dataDir = resolve(settings.member.dataDir);
-  const member = { ...settings.member, dataDir, walDir: settings.member.walDir === undefined ? undefined : resolve(settings.member.walDir) };
+  const member = {
+    ...settings.member,
+    dataDir,
+    walDir: settings.member.walDir === undefined ? undefined : resolve(settings.member.walDir),
+  };
   lookAtDataDir(log, dataDir);
   const channel = labChannel(() => process.exit(1));
 
@@ -198,7 +218,8 @@ async function start(settings: Settings, log: ZapLog, env: Environment): Promise
 /** A member that could not start, or could not go on. */
 function failStart(log: ZapLog, error: Error, settings: Settings): never {
   if (error instanceof SelfSignedError) fatal(log, `failed to get ${error.side} self-signed certs`, { error });
-  if (error.name === "UnknownMember") panicAsUnknown(log, error as Error & { readonly memberId: bigint; readonly clusterId: bigint }, settings);
+  if (error.name === "UnknownMember")
+    panicAsUnknown(log, error as Error & { readonly memberId: bigint; readonly clusterId: bigint }, settings);
   if (error.name === "NoVoterLeft") panicAsLearner(error, settings);
   if (error.name === "DiscoveryError") {
     tellDiscoveryFailure(log, error, settings);

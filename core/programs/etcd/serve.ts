@@ -52,7 +52,12 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
     await peerPort.listen(options.listenPeerUrls, addressBook, { tls: peerTls, log, reusePort });
     const peerDialer = new TlsDialer(peerTls, []);
     log.info("configuring client listeners", { "listen-client-urls": options.listenClientUrls });
-    const clientTls = prepareClientTls(settings.tls, [...options.listenClientUrls, ...settings.service.listenClientHttpUrls], options.dataDir, log);
+    const clientTls = prepareClientTls(
+      settings.tls,
+      [...options.listenClientUrls, ...settings.service.listenClientHttpUrls],
+      options.dataDir,
+      log,
+    );
     const listening = {
       listenUrls: options.listenClientUrls,
       listenHttpUrls: settings.service.listenClientHttpUrls,
@@ -68,7 +73,10 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
     tellSettings({ ...settings, member: options }, log);
     warnOfLimits(options, log);
     const random = { float: Math.random, below: (bound: number) => Math.floor(Math.random() * bound) };
-    const naming = { discover: discoverWith(settings, addressBook, log, stop), nameMembers: () => nameMembers(settings, systemResolver(addressBook), log) };
+    const naming = {
+      discover: discoverWith(settings, addressBook, log, stop),
+      nameMembers: () => nameMembers(settings, systemResolver(addressBook), log),
+    };
     running = await startMember(options, {
       disk: nodeDisk,
       clock: nodeClock,
@@ -83,10 +91,13 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
     });
     const weak = weakLocks();
     if (weak !== undefined)
-      log.warn("the data-dir is locked against other members of quorum-lab on this machine only, not against a real etcd or another container", {
-        "data-dir": options.dataDir,
-        reason: weak,
-      });
+      log.warn(
+        "the data-dir is locked against other members of quorum-lab on this machine only, not against a real etcd or another container",
+        {
+          "data-dir": options.dataDir,
+          reason: weak,
+        },
+      );
     const { member, server, standing, handlePeer } = running;
     // not before the member listens to its lab: words wait for the first who does
     let allEnd = false;
@@ -106,7 +117,8 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
       bound,
       held: true,
     });
-    for (const { traffic, address } of clients.served) if (traffic === "metrics") log.info("serving metrics", { address });
+    for (const { traffic, address } of clients.served)
+      if (traffic === "metrics") log.info("serving metrics", { address });
     log.info("now serving peer/client/metrics", {
       "local-member-id": server.memberId.toString(16),
       "initial-advertise-peer-urls": options.advertisePeerUrls,
@@ -115,9 +127,16 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
       "listen-client-urls": options.listenClientUrls,
       "listen-metrics-urls": settings.service.listenMetricsUrls,
     });
-    for (const url of options.listenPeerUrls) log.info("serving peer traffic", { address: url.replace(/^https?:\/\//, "") });
-    const stopped = stop.aborted ? Promise.resolve() : new Promise<void>((resolve) => stop.addEventListener("abort", () => resolve(), { once: true }));
-    const first = await Promise.race([member.published.then(() => "ready" as const), stopped.then(() => "stopped" as const), standing.end]);
+    for (const url of options.listenPeerUrls)
+      log.info("serving peer traffic", { address: url.replace(/^https?:\/\//, "") });
+    const stopped = stop.aborted
+      ? Promise.resolve()
+      : new Promise<void>((resolve) => stop.addEventListener("abort", () => resolve(), { once: true }));
+    const first = await Promise.race([
+      member.published.then(() => "ready" as const),
+      stopped.then(() => "stopped" as const),
+      standing.end,
+    ]);
     if (first === "ready") {
       tellClientTls(clientTls, settings.tls.cipherSuites, log);
       clients.release();
@@ -125,7 +144,12 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
       await notifySystemd(process.env, log);
       for (const { traffic, secure, address } of clients.served) {
         if (traffic !== "metrics")
-          log.info(secure ? "serving client traffic securely" : "serving client traffic insecurely; this is strongly discouraged!", { traffic, address });
+          log.info(
+            secure
+              ? "serving client traffic securely"
+              : "serving client traffic insecurely; this is strongly discouraged!",
+            { traffic, address },
+          );
       }
     }
     let end = typeof first === "object" ? first : await Promise.race([stopped.then(() => undefined), standing.end]);
@@ -138,7 +162,10 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
     if (end === undefined) {
       // clients that have begun something, watchers too, are served for as long as a request may take (embed/etcd.go, Close)
       const patience = standing.pause(requestTimeoutMs(options));
-      end = await Promise.race([Promise.race([clients.drain(), hurried, patience]).then(() => undefined), standing.end]);
+      end = await Promise.race([
+        Promise.race([clients.drain(), hurried, patience]).then(() => undefined),
+        standing.end,
+      ]);
     }
     if (end?.kind === "failed") throw end.error;
     await member.shutDown(end === undefined && !allEnd);
@@ -163,7 +190,12 @@ function tracesOf(
 ): { readonly tracing: Tracing; readonly exporter: TraceExporter } | undefined {
   const plan = service.tracing;
   if (plan === undefined) return undefined;
-  const fields = { address: plan.address, "service-name": plan.serviceName, "service-instance-id": plan.instanceId, "sampling-rate": plan.samplingPerMillion };
+  const fields = {
+    address: plan.address,
+    "service-name": plan.serviceName,
+    "service-instance-id": plan.instanceId,
+    "sampling-rate": plan.samplingPerMillion,
+  };
   log.debug("distributed tracing enabled", fields);
   const exporter = new TraceExporter(plan, member.version, addressBook, nodeClock, log);
   log.info("distributed tracing setup enabled");
@@ -175,7 +207,9 @@ function localAddress({ member, gates }: Settings, log: ZapLog): { readonly loca
   if (gates.SetMemberLocalAddr !== true) return {};
   const urls = { "advertise-peer-urls": member.advertisePeerUrls };
   log.info("searching for a suitable member local address in AdvertisePeerURLs", urls);
-  const address = member.advertisePeerUrls.map((url) => addressOf(url).host).find((host) => isIP(host) !== 0 && !/^(127\.|::1$|0\.0\.0\.0$|::$)/.test(host));
+  const address = member.advertisePeerUrls
+    .map((url) => addressOf(url).host)
+    .find((host) => isIP(host) !== 0 && !/^(127\.|::1$|0\.0\.0\.0$|::$)/.test(host));
   if (address === undefined) {
     log.warn("unable to set a member local address due to lack of suitable local addresses", urls);
     return {};
@@ -188,17 +222,28 @@ function localAddress({ member, gates }: Settings, log: ZapLog): { readonly loca
 function visitorsOf({ service }: Settings, { names }: HostAddressBook): Pick<ServeOptions, "visitors"> {
   if (names === undefined) return {};
   return {
-    visitors: { ...(service.said.hostWhitelist ? {} : { names }), origins: service.said.cors ? (service.cors.length === 0 ? ["*"] : service.cors) : [] },
+    visitors: {
+      ...(service.said.hostWhitelist ? {} : { names }),
+      origins: service.said.cors ? (service.cors.length === 0 ? ["*"] : service.cors) : [],
+    },
   };
 }
 
-function serviceOptions({ member, service, gates }: Settings): Omit<ServeOptions, keyof ClientListenOptions | "bound" | "visitors"> {
+function serviceOptions({
+  member,
+  service,
+  gates,
+}: Settings): Omit<ServeOptions, keyof ClientListenOptions | "bound" | "visitors"> {
   return {
     listenMetricsUrls: service.listenMetricsUrls,
     maxRequestBytes: member.maxRequestBytes,
     maxTxnOps: member.maxTxnOps,
     maxConcurrentStreams: member.maxConcurrentStreams,
-    keepalive: { minTimeMs: service.keepaliveMinMs, intervalMs: service.keepaliveIntervalMs, timeoutMs: service.keepaliveTimeoutMs },
+    keepalive: {
+      minTimeMs: service.keepaliveMinMs,
+      intervalMs: service.keepaliveIntervalMs,
+      timeoutMs: service.keepaliveTimeoutMs,
+    },
     watchProgressNotifyIntervalMs: service.watchProgressNotifyMs,
     electionTimeoutMs: member.electionMs,
     warningUnaryMs: service.warningUnaryMs,

@@ -13,7 +13,15 @@ const settings = (...argv: string[]): Settings => settingsOf(new FlagValues(pars
 
 describe("flags as Go's flag package takes them", () => {
   it("one dash or two, value behind = or as the next word, booleans without a value", () => {
-    const { values, rest } = parseFlags(["-name", "m1", "--data-dir=/x", "-pre-vote=false", "--strict-reconfig-check", "--", "rest"]);
+    const { values, rest } = parseFlags([
+      "-name",
+      "m1",
+      "--data-dir=/x",
+      "-pre-vote=false",
+      "--strict-reconfig-check",
+      "--",
+      "rest",
+    ]);
     expect([...values]).toEqual([
       ["name", "m1"],
       ["data-dir", "/x"],
@@ -35,7 +43,10 @@ describe("flags as Go's flag package takes them", () => {
     [["--initial-cluster-state=old"], 'invalid value "old" for flag -initial-cluster-state: invalid value'],
     [["--cors=x"], 'invalid value "x" for flag -cors: URL scheme must be http, https, unix, or unixs: x'],
     [["--feature-gates=X=true"], 'invalid value "X=true" for flag -feature-gates: unrecognized feature gate: X'],
-    [["--feature-gates=CompactHashCheck"], 'invalid value "CompactHashCheck" for flag -feature-gates: missing bool value for CompactHashCheck'],
+    [
+      ["--feature-gates=CompactHashCheck"],
+      'invalid value "CompactHashCheck" for flag -feature-gates: missing bool value for CompactHashCheck',
+    ],
     [
       ["--max-concurrent-streams=4294967296"],
       'invalid value "4294967296" for flag -max-concurrent-streams: strconv.ParseUint: parsing "4294967296": value out of range',
@@ -53,18 +64,27 @@ describe("flags as Go's flag package takes them", () => {
 
 describe("environment", () => {
   it("fills in what the command line leaves open", () => {
-    const { values, notes } = addEnvironment(new Map([["name", "m1"]]), { ETCD_DATA_DIR: "/data", ETCD_NONSENSE: "1", HOME: "/" });
+    const { values, notes } = addEnvironment(new Map([["name", "m1"]]), {
+      ETCD_DATA_DIR: "/data",
+      ETCD_NONSENSE: "1",
+      HOME: "/",
+    });
     expect([...values]).toEqual([
       ["name", "m1"],
       ["data-dir", "/data"],
     ]);
-    expect(notes.map(({ message }) => message)).toEqual(["recognized and used environment variable", "unrecognized environment variable"]);
+    expect(notes.map(({ message }) => message)).toEqual([
+      "recognized and used environment variable",
+      "unrecognized environment variable",
+    ]);
   });
   it("the same setting in both is fatal", () => {
     expect(() => addEnvironment(new Map([["name", "m1"]]), { ETCD_NAME: "m2" })).toThrow(ConflictError);
   });
   it("a value that the flag does not take is refused", () => {
-    expect(() => addEnvironment(new Map(), { ETCD_SNAPSHOT_COUNT: "x" })).toThrow('invalid value "x" for ETCD_SNAPSHOT_COUNT: parse error');
+    expect(() => addEnvironment(new Map(), { ETCD_SNAPSHOT_COUNT: "x" })).toThrow(
+      'invalid value "x" for ETCD_SNAPSHOT_COUNT: parse error',
+    );
   });
 });
 
@@ -93,37 +113,73 @@ describe("configuration file", () => {
       "name: m1\ndata-dir: /var/lib/etcd\nlisten-client-urls: http://10.0.0.1:2379,http://127.0.0.1:2379\nadvertise-client-urls: http://10.0.0.1:2379\n" +
         "initial-cluster: m1=http://localhost:2380\ninitial-cluster-state: new\nsnapshot-count: 500\nbackend-batch-interval: 50000000\nlog-outputs: [stderr]\nstrict-reconfig-check: false\n",
     );
-    expect(member).toMatchObject({ name: "m1", dataDir: "/var/lib/etcd", snapshotCount: 500, backendBatchIntervalMs: 50, strictReconfigCheck: false });
+    expect(member).toMatchObject({
+      name: "m1",
+      dataDir: "/var/lib/etcd",
+      snapshotCount: 500,
+      backendBatchIntervalMs: 50,
+      strictReconfigCheck: false,
+    });
     expect(member.listenClientUrls).toEqual(["http://10.0.0.1:2379", "http://127.0.0.1:2379"]);
   });
   it("the etcd that it is to be needs no quotes, and decides the gates", async () => {
     expect((await read("name: m1\n")).member).toMatchObject({ version: "3.7.4", gates: { FastLeaseKeepAlive: true } });
-    expect((await read("compatible-with: 3.6\n")).member).toMatchObject({ version: "3.6.14", gates: { FastLeaseKeepAlive: false } });
+    expect((await read("compatible-with: 3.6\n")).member).toMatchObject({
+      version: "3.6.14",
+      gates: { FastLeaseKeepAlive: false },
+    });
     await expect(read("compatible-with: 3.5\n")).rejects.toThrow("this program can be 3.7 or 3.6");
   });
   it("a name is a text also where YAML 1.1 sees something else, and a quoted word is no boolean", async () => {
-    expect((await read("name: no\ninitial-cluster-token: 1_0\n")).member).toMatchObject({ name: "no", initialClusterToken: "1_0" });
+    expect((await read("name: no\ninitial-cluster-token: 1_0\n")).member).toMatchObject({
+      name: "no",
+      initialClusterToken: "1_0",
+    });
     await expect(read("pre-vote: 'yes'\n")).rejects.toThrow("cannot unmarshal string");
   });
   it("discovery stands in a block", async () => {
-    const { discovery } = await read("discovery-config:\n  token: t\n  client:\n    endpoints: [h1:1, h2:1]\n    auth: {username: u, password: p}\n");
-    expect(discovery).toMatchObject({ kind: "v3", plan: { token: "t", endpoints: ["h1:1", "h2:1"], user: "u", password: "p" } });
+    const { discovery } = await read(
+      "discovery-config:\n  token: t\n  client:\n    endpoints: [h1:1, h2:1]\n    auth: {username: u, password: p}\n",
+    );
+    expect(discovery).toMatchObject({
+      kind: "v3",
+      plan: { token: "t", endpoints: ["h1:1", "h2:1"], user: "u", password: "p" },
+    });
   });
   it("TLS stands in its two blocks and nowhere else", async () => {
     const { tls } = await read(
       "client-transport-security:\n  cert-file: /a.crt\n  key-file: /a.key\n  allowed-hostname: [h]\npeer-transport-security:\n  client-cert-auth: true\n  auto-tls: true\n  allowed-cn: [a, b]\n  skip-client-san-verification: true\n",
     );
-    expect(tls).toMatchObject({ client: { certFile: "/a.crt", keyFile: "/a.key", allowedHostnames: ["h"] }, clientAuto: false, peerAuto: true });
+    expect(tls).toMatchObject({
+      client: { certFile: "/a.crt", keyFile: "/a.key", allowedHostnames: ["h"] },
+      clientAuto: false,
+      peerAuto: true,
+    });
     expect(tls.peer).toMatchObject({ clientCertAuth: true, allowedCns: ["a", "b"], skipClientSanVerify: true });
     expect((await read("cert-file: /a.crt\n")).tls.client.certFile).toBe("");
   });
   it.each([
-    ["heartbeat-interval: x\n", "cannot unmarshal string into Go struct field configYAML.Config.heartbeat-interval of type uint"],
-    ["log-outputs: stderr\n", "cannot unmarshal string into Go struct field configYAML.Config.log-outputs of type []string"],
-    ["auto-compaction-retention: 1\n", "cannot unmarshal number into Go struct field configYAML.Config.auto-compaction-retention of type string"],
-    ["peer-transport-security: 3\n", "cannot unmarshal number into Go struct field configYAML.configJSON.peer-transport-security of type embed.securityConfig"],
+    [
+      "heartbeat-interval: x\n",
+      "cannot unmarshal string into Go struct field configYAML.Config.heartbeat-interval of type uint",
+    ],
+    [
+      "log-outputs: stderr\n",
+      "cannot unmarshal string into Go struct field configYAML.Config.log-outputs of type []string",
+    ],
+    [
+      "auto-compaction-retention: 1\n",
+      "cannot unmarshal number into Go struct field configYAML.Config.auto-compaction-retention of type string",
+    ],
+    [
+      "peer-transport-security: 3\n",
+      "cannot unmarshal number into Go struct field configYAML.configJSON.peer-transport-security of type embed.securityConfig",
+    ],
     ["feature-gates: X=true\n", "unrecognized feature gate: X"],
-    ["listen-client-urls: foo\n", "unexpected error setting up listen-client-urls: URL scheme must be http, https, unix, or unixs: foo"],
+    [
+      "listen-client-urls: foo\n",
+      "unexpected error setting up listen-client-urls: URL scheme must be http, https, unix, or unixs: foo",
+    ],
   ])("%j is refused in etcd's words", async (text, words) => {
     await expect(read(text)).rejects.toThrow(words);
   });
@@ -133,7 +189,9 @@ describe("configuration file", () => {
   it("a missing or broken file is refused", async () => {
     await expect(readConfigFile(join(folder, "none"))).rejects.toThrow("no such file or directory");
     await expect(read("name: [")).rejects.toThrow(SettingsError);
-    await expect(read("name: *a")).rejects.toThrow(/^error converting YAML to JSON: yaml: unknown anchor 'a' referenced$/);
+    await expect(read("name: *a")).rejects.toThrow(
+      /^error converting YAML to JSON: yaml: unknown anchor 'a' referenced$/,
+    );
     await expect(read("- name")).rejects.toThrow(SettingsError);
   });
 });
@@ -168,23 +226,41 @@ describe("settings", () => {
     });
   });
   it.each([
-    [["--listen-client-urls=http://127.0.0.1:1"], "--advertise-client-urls is required when --listen-client-urls is set explicitly"],
-    [["--heartbeat-interval=300"], "--election-timeout[1000ms] should be at least as 5 times as --heartbeat-interval[300ms]"],
+    [
+      ["--listen-client-urls=http://127.0.0.1:1"],
+      "--advertise-client-urls is required when --listen-client-urls is set explicitly",
+    ],
+    [
+      ["--heartbeat-interval=300"],
+      "--election-timeout[1000ms] should be at least as 5 times as --heartbeat-interval[300ms]",
+    ],
     [["--election-timeout=60000"], "--election-timeout[60000ms] is too long, and should be set less than 50000ms"],
     [["--heartbeat-interval=0"], "--heartbeat-interval must be >0 (set to 0ms)"],
     [["--listen-peer-urls=http://m1:2380"], "expected IP in URL for binding (http://m1:2380)"],
     [["--auto-compaction-mode=often"], 'unknown auto-compaction-mode "often"'],
-    [["--discovery-srv=example.com", "--initial-cluster=a=http://h:1"], "multiple discovery or bootstrap flags are set"],
+    [
+      ["--discovery-srv=example.com", "--initial-cluster=a=http://h:1"],
+      "multiple discovery or bootstrap flags are set",
+    ],
     [["--discovery=http://h:1/x", "--initial-cluster=a=http://h:1"], "multiple discovery or bootstrap flags are set"],
     [["--discovery-token=t"], "both --discovery-token and --discovery-endpoints must be set"],
-    [["--discovery-token=t", "--discovery-endpoints=h:1,,g:1"], "--discovery-endpoints must not contain empty endpoints"],
-    [["--discovery-token=t", "--discovery-endpoints=h:1", "--discovery-srv=example.com"], "multiple discovery or bootstrap flags are set"],
+    [
+      ["--discovery-token=t", "--discovery-endpoints=h:1,,g:1"],
+      "--discovery-endpoints must not contain empty endpoints",
+    ],
+    [
+      ["--discovery-token=t", "--discovery-endpoints=h:1", "--discovery-srv=example.com"],
+      "multiple discovery or bootstrap flags are set",
+    ],
     [
       ["--discovery-token=t", "--discovery-endpoints=h:1", "--discovery-proxy=http://p"],
       "both v2 discovery settings (discovery, discovery-proxy) and v3 discovery settings",
     ],
     [["--discovery-fallback=proxy"], "--discovery-fallback can't be configured as"],
-    [["--feature-gates=LeaseCheckpointPersist=true"], "enabling feature gate LeaseCheckpointPersist requires enabling feature gate LeaseCheckpoint"],
+    [
+      ["--feature-gates=LeaseCheckpointPersist=true"],
+      "enabling feature gate LeaseCheckpointPersist requires enabling feature gate LeaseCheckpoint",
+    ],
     [["--proxy=on"], "--proxy is not supported by this program"],
     [["--memory-mlock"], "--memory-mlock is not supported by this program"],
     [
@@ -200,8 +276,14 @@ describe("settings", () => {
       "cannot set --experimental-compaction-batch-limit and --compaction-batch-limit at the same time, please use --compaction-batch-limit only",
     ],
     [["--tls-min-version=TLS1.1"], 'unexpected TLS version "TLS1.1" (must be one of: TLS1.2, TLS1.3)'],
-    [["--tls-min-version=TLS1.3", "--tls-max-version=TLS1.2"], "min version (TLS1.3) is greater than max version (TLS1.2)"],
-    [["--tls-min-version=TLS1.3", "--cipher-suites=X"], "cipher suites cannot be configured when only TLS1.3 is enabled"],
+    [
+      ["--tls-min-version=TLS1.3", "--tls-max-version=TLS1.2"],
+      "min version (TLS1.3) is greater than max version (TLS1.2)",
+    ],
+    [
+      ["--tls-min-version=TLS1.3", "--cipher-suites=X"],
+      "cipher suites cannot be configured when only TLS1.3 is enabled",
+    ],
     [["--experimental-initial-corrupt-check", "--feature-gates=InitialCorruptCheck=true"], "cannot specify both flags"],
   ])("%j is refused", (argv, text) => {
     expect(() => settings(...argv)).toThrow(text);
@@ -230,12 +312,21 @@ describe("settings", () => {
       samplingPerMillion: 0,
     });
     expect(
-      settings("--experimental-enable-distributed-tracing", "--experimental-distributed-tracing-address=h:1", "--distributed-tracing-instance-id=i").service
-        .tracing,
+      settings(
+        "--experimental-enable-distributed-tracing",
+        "--experimental-distributed-tracing-address=h:1",
+        "--distributed-tracing-instance-id=i",
+      ).service.tracing,
     ).toMatchObject({ address: "h:1", instanceId: "i" });
   });
   it("a port is shared where Node.js can do that, and refused with its version where it cannot", () => {
-    expect(["20.19.0", "22.21.1", "23.0.0", "23.1.0", "24.0.0"].map(canReusePort)).toEqual([false, false, false, true, true]);
+    expect(["20.19.0", "22.21.1", "23.0.0", "23.1.0", "24.0.0"].map(canReusePort)).toEqual([
+      false,
+      false,
+      false,
+      true,
+      true,
+    ]);
     if (canReusePort(process.versions.node)) expect(settings("--socket-reuse-port").service.reusePort).toBe(true);
     else
       expect(() => settings("--socket-reuse-port")).toThrow(
@@ -243,10 +334,15 @@ describe("settings", () => {
       );
   });
   it("peers get the patience that is asked for, and five seconds at least", () => {
-    expect(settings("--raft-read-timeout=1m", "--raft-write-timeout=1s").member).toMatchObject({ raftReadMs: 60_000, raftWriteMs: 5000 });
+    expect(settings("--raft-read-timeout=1m", "--raft-write-timeout=1s").member).toMatchObject({
+      raftReadMs: 60_000,
+      raftWriteMs: 5000,
+    });
   });
   it("a retention that is none is told when the member starts, as etcd does it", () => {
-    expect(settings("--auto-compaction-retention=x").failure?.message).toBe('error parsing CompactionRetention: time: invalid duration "x"');
+    expect(settings("--auto-compaction-retention=x").failure?.message).toBe(
+      'error parsing CompactionRetention: time: invalid duration "x"',
+    );
   });
   it("old spellings mean what they meant", () => {
     expect(settings("--experimental-snapshot-catchup-entries=7").member.snapshotCatchupEntries).toBe(7);
@@ -259,7 +355,10 @@ describe("settings", () => {
     expect(of()).toBeUndefined();
     expect(of("--auto-compaction-retention=2")).toEqual({ mode: "periodic", retentionMs: 7_200_000 });
     expect(of("--auto-compaction-retention=5m")).toEqual({ mode: "periodic", retentionMs: 300_000 });
-    expect(of("--auto-compaction-mode=revision", "--auto-compaction-retention=1000")).toEqual({ mode: "revision", retention: 1000 });
+    expect(of("--auto-compaction-mode=revision", "--auto-compaction-retention=1000")).toEqual({
+      mode: "revision",
+      retention: 1000,
+    });
   });
   it("logging is checked by itself, before everything else", () => {
     const log = (...argv: string[]): unknown => logSettings(new FlagValues(parseFlags(argv).values));

@@ -118,7 +118,9 @@ function checkBind(urls: readonly string[]): void {
 function checkHosts(flag: string, urls: readonly string[]): void {
   for (const url of urls) {
     if (!url.startsWith("unix") && addressOf(url).host === "") {
-      throw new SettingsError(`--${flag} ${JSON.stringify(urls.join(","))} must be "host:port" (unexpected empty host (${url}))`);
+      throw new SettingsError(
+        `--${flag} ${JSON.stringify(urls.join(","))} must be "host:port" (unexpected empty host (${url}))`,
+      );
     }
   }
 }
@@ -128,14 +130,18 @@ function autoCompaction(values: FlagValues): AutoCompaction | RetentionError | u
   const mode = values.text("auto-compaction-mode");
   const retention = values.text("auto-compaction-retention") || "0";
   if (mode === "") throw new SettingsError("undefined auto-compaction-mode");
-  if (mode !== "periodic" && mode !== "revision") throw new SettingsError(`unknown auto-compaction-mode ${JSON.stringify(mode)}`);
+  if (mode !== "periodic" && mode !== "revision")
+    throw new SettingsError(`unknown auto-compaction-mode ${JSON.stringify(mode)}`);
   const plain = /^\+?\d+$/.test(retention) ? Number(retention) : undefined;
   let ms = 0;
   try {
     // a bare number means hours, or revisions
     ms = plain === undefined ? parseDuration(retention) : plain * 3_600_000;
   } catch (error) {
-    if (error instanceof ValueError) return new RetentionError(`error parsing CompactionRetention: time: invalid duration ${JSON.stringify(retention)}`);
+    if (error instanceof ValueError)
+      return new RetentionError(
+        `error parsing CompactionRetention: time: invalid duration ${JSON.stringify(retention)}`,
+      );
     throw error;
   }
   if (ms <= 0) return undefined;
@@ -152,7 +158,8 @@ class RetentionError extends Error {
 /** @throws SettingsError for what is asked twice */
 function refuseTwice(values: FlagValues): void {
   for (const [old, name] of Object.entries(experimental)) {
-    if (values.isSet(old) && values.isSet(name)) throw new SettingsError(`cannot set --${old} and --${name} at the same time, please use --${name} only`);
+    if (values.isSet(old) && values.isSet(name))
+      throw new SettingsError(`cannot set --${old} and --${name} at the same time, please use --${name} only`);
   }
   if (values.isSet("experimental-warning-unary-request-duration") && values.isSet("warning-unary-request-duration")) {
     throw new SettingsError(
@@ -175,9 +182,17 @@ function refuseBeyond(values: FlagValues): void {
 function tracing(values: FlagValues): TracePlan | undefined {
   if (!values.bool("enable-distributed-tracing")) return undefined;
   const samplingPerMillion = values.number("distributed-tracing-sampling-rate");
-  const problem = samplingPerMillion < 0 ? "must be positive" : samplingPerMillion > 1_000_000 ? "must be less than 1000000" : undefined;
-  if (problem !== undefined) throw new SettingsError(`distributed tracing configurition is not valid: (tracing sampling rate ${problem})`);
-  const [address, serviceName, instanceId] = ["address", "service-name", "instance-id"].map((name) => values.text(`distributed-tracing-${name}`));
+  const problem =
+    samplingPerMillion < 0
+      ? "must be positive"
+      : samplingPerMillion > 1_000_000
+        ? "must be less than 1000000"
+        : undefined;
+  if (problem !== undefined)
+    throw new SettingsError(`distributed tracing configurition is not valid: (tracing sampling rate ${problem})`);
+  const [address, serviceName, instanceId] = ["address", "service-name", "instance-id"].map((name) =>
+    values.text(`distributed-tracing-${name}`),
+  );
   return { address: address!, serviceName: serviceName!, instanceId: instanceId!, samplingPerMillion };
 }
 
@@ -199,15 +214,19 @@ function discoverySettings(values: FlagValues): DiscoverySettings | undefined {
       'multiple discovery or bootstrap flags are set. Choose one of "initial-cluster", "discovery", "discovery-endpoints" or "discovery-srv"',
     );
   }
-  const usesV3 = endpoints.length > 0 || ["token", "cert", "key", "cacert", "user", "password"].some((name) => text(name) !== "");
+  const usesV3 =
+    endpoints.length > 0 || ["token", "cert", "key", "cacert", "user", "password"].some((name) => text(name) !== "");
   if (text("proxy") !== "" && usesV3) {
     throw new SettingsError(
       "both v2 discovery settings (discovery, discovery-proxy) and v3 discovery settings (discovery-token, discovery-endpoints, discovery-cert, discovery-key, discovery-cacert, discovery-user, discovery-password) are set",
     );
   }
-  if ((text("token") !== "") !== endpoints.length > 0) throw new SettingsError("both --discovery-token and --discovery-endpoints must be set");
-  if (endpoints.some((endpoint) => endpoint.trim() === "")) throw new SettingsError("--discovery-endpoints must not contain empty endpoints");
-  if (text("fallback") === "proxy") throw new SettingsError('v2 proxy is deprecated, and --discovery-fallback can\'t be configured as "proxy"');
+  if ((text("token") !== "") !== endpoints.length > 0)
+    throw new SettingsError("both --discovery-token and --discovery-endpoints must be set");
+  if (endpoints.some((endpoint) => endpoint.trim() === ""))
+    throw new SettingsError("--discovery-endpoints must not contain empty endpoints");
+  if (text("fallback") === "proxy")
+    throw new SettingsError('v2 proxy is deprecated, and --discovery-fallback can\'t be configured as "proxy"');
   const url = values.text("discovery");
   if (url !== "") return { kind: "v2", plan: { url, proxy: text("proxy") } };
   if (text("srv") !== "") return { kind: "srv", domain: text("srv"), serviceName: text("srv-name") };
@@ -219,7 +238,10 @@ function discoverySettings(values: FlagValues): DiscoverySettings | undefined {
     trustedCaFile: text("cacert"),
     insecureSkipVerify: values.bool("discovery-insecure-skip-tls-verify"),
   };
-  const secure = ["cert", "key", "cacert"].some((name) => text(name) !== "") || !values.bool("discovery-insecure-transport") || tls.insecureSkipVerify;
+  const secure =
+    ["cert", "key", "cacert"].some((name) => text(name) !== "") ||
+    !values.bool("discovery-insecure-transport") ||
+    tls.insecureSkipVerify;
   return {
     kind: "v3",
     tls: secure ? tls : undefined,
@@ -238,7 +260,9 @@ function discoverySettings(values: FlagValues): DiscoverySettings | undefined {
 
 /** @param compatibleWith the value of that flag */
 export function versionOf(compatibleWith: string, programVersion: string): string {
-  return isEtcdMinor(compatibleWith) && compatibleWith !== minorOf(programVersion) ? ETCD_RELEASES[compatibleWith] : programVersion;
+  return isEtcdMinor(compatibleWith) && compatibleWith !== minorOf(programVersion)
+    ? ETCD_RELEASES[compatibleWith]
+    : programVersion;
 }
 
 /**
@@ -256,7 +280,9 @@ export function settingsOf(values: FlagValues, programVersion = ETCD_VERSION): S
   for (const urls of [listenPeerUrls, listenClientUrls, listenClientHttpUrls, listenMetricsUrls]) checkBind(urls);
   const advertisePeerUrls = values.urls("initial-advertise-peer-urls");
   const advertiseClientUrls =
-    !values.fromFile && values.isSet("listen-client-urls") && !values.isSet("advertise-client-urls") ? [] : values.urls("advertise-client-urls");
+    !values.fromFile && values.isSet("listen-client-urls") && !values.isSet("advertise-client-urls")
+      ? []
+      : values.urls("advertise-client-urls");
   checkHosts("initial-advertise-peer-urls", advertisePeerUrls);
   checkHosts("advertise-client-urls", advertiseClientUrls);
   const discovery = discoverySettings(values);
@@ -266,15 +292,20 @@ export function settingsOf(values: FlagValues, programVersion = ETCD_VERSION): S
   if (heartbeatMs === 0) throw new SettingsError(`--heartbeat-interval must be >0 (set to ${heartbeatMs}ms)`);
   if (electionMs === 0) throw new SettingsError(`--election-timeout must be >0 (set to ${electionMs}ms)`);
   if (5 * heartbeatMs > electionMs) {
-    throw new SettingsError(`--election-timeout[${electionMs}ms] should be at least as 5 times as --heartbeat-interval[${heartbeatMs}ms]`);
+    throw new SettingsError(
+      `--election-timeout[${electionMs}ms] should be at least as 5 times as --heartbeat-interval[${heartbeatMs}ms]`,
+    );
   }
-  if (electionMs > 50_000) throw new SettingsError(`--election-timeout[${electionMs}ms] is too long, and should be set less than 50000ms`);
+  if (electionMs > 50_000)
+    throw new SettingsError(`--election-timeout[${electionMs}ms] is too long, and should be set less than 50000ms`);
   if (advertiseClientUrls.length === 0) throw new SettingsError(UNSET_ADVERTISE);
   const compaction = autoCompaction(values);
   refuseBeyond(values);
   const gates = gatesOf(values, version);
   if (values.duration("compact-hash-check-time") <= 0) {
-    const name = values.isSet("experimental-compact-hash-check-time") ? "experimental-compact-hash-check-time" : "compact-hash-check-time";
+    const name = values.isSet("experimental-compact-hash-check-time")
+      ? "experimental-compact-hash-check-time"
+      : "compact-hash-check-time";
     throw new SettingsError(`--${name} must be >0 (set to ${values.text("compact-hash-check-time")})`);
   }
 
@@ -320,7 +351,11 @@ export function settingsOf(values: FlagValues, programVersion = ETCD_VERSION): S
       advertiseClientUrls,
       initialCluster: new Map(),
       initialClusterToken:
-        discovery?.kind === "v3" ? discovery.plan.token : discovery?.kind === "v2" ? discovery.plan.url : values.text("initial-cluster-token"),
+        discovery?.kind === "v3"
+          ? discovery.plan.token
+          : discovery?.kind === "v2"
+            ? discovery.plan.url
+            : values.text("initial-cluster-token"),
       newCluster: values.text("initial-cluster-state") === "new",
       forceNewCluster: values.bool("force-new-cluster"),
       heartbeatMs,

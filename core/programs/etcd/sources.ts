@@ -22,7 +22,9 @@ export interface Note {
 export class ConflictError extends Error {
   override readonly name = "ConflictError";
   constructor(readonly variable: string) {
-    super("conflicting environment variable is shadowed by corresponding command-line flag (either unset environment variable or disable flag))");
+    super(
+      "conflicting environment variable is shadowed by corresponding command-line flag (either unset environment variable or disable flag))",
+    );
   }
 }
 
@@ -36,12 +38,19 @@ function variableOf(flag: string): string {
 }
 
 /** @throws ConflictError, SettingsError */
-export function addEnvironment(given: ReadonlyMap<string, string>, env: Readonly<Record<string, string | undefined>>): Source {
+export function addEnvironment(
+  given: ReadonlyMap<string, string>,
+  env: Readonly<Record<string, string | undefined>>,
+): Source {
   const values = new Map(given);
   const notes: Note[] = [];
   const used = new Set<string>();
   if (env.ETCD_VERSION !== undefined && env.ETCD_VERSION !== "") {
-    notes.push({ level: "warn", message: "cannot set special environment variable", fields: { key: "ETCD_VERSION", value: env.ETCD_VERSION } });
+    notes.push({
+      level: "warn",
+      message: "cannot set special environment variable",
+      fields: { key: "ETCD_VERSION", value: env.ETCD_VERSION },
+    });
     used.add("ETCD_VERSION");
   }
   for (const spec of flagTable.values()) {
@@ -51,19 +60,28 @@ export function addEnvironment(given: ReadonlyMap<string, string>, env: Readonly
     try {
       checkValue(spec, value);
     } catch (error) {
-      if (error instanceof ValueError) throw new SettingsError(`invalid value ${JSON.stringify(value)} for ${variable}: ${error.message}`);
+      if (error instanceof ValueError)
+        throw new SettingsError(`invalid value ${JSON.stringify(value)} for ${variable}: ${error.message}`);
       throw error;
     }
     used.add(variable);
     values.set(spec.name, value);
-    notes.push({ level: "info", message: "recognized and used environment variable", fields: { "variable-name": variable, "variable-value": value } });
+    notes.push({
+      level: "info",
+      message: "recognized and used environment variable",
+      fields: { "variable-name": variable, "variable-value": value },
+    });
   }
   const shadowed = new Set([...given.keys()].map(variableOf));
   for (const variable of Object.keys(env)) {
     if (used.has(variable)) continue;
     if (shadowed.has(variable)) throw new ConflictError(variable);
     if (variable.startsWith("ETCD_")) {
-      notes.push({ level: "warn", message: "unrecognized environment variable", fields: { "environment-variable": `${variable}=${env[variable]}` } });
+      notes.push({
+        level: "warn",
+        message: "unrecognized environment variable",
+        fields: { "environment-variable": `${variable}=${env[variable]}` },
+      });
     }
   }
   return { values, notes };
@@ -75,12 +93,24 @@ export class ConfigFileExit extends Error {
 }
 
 /** Settings that are lists in the file; all other texts with commas are texts there too. */
-const lists = new Set(["log-outputs", "cipher-suites", "peer-cert-allowed-cn", "peer-cert-allowed-hostname", "client-cert-allowed-hostname"]);
+const lists = new Set([
+  "log-outputs",
+  "cipher-suites",
+  "peer-cert-allowed-cn",
+  "peer-cert-allowed-hostname",
+  "client-cert-allowed-hostname",
+]);
 
 /** Kinds of which an empty text means the default: a template leaves it where a variable is not set. */
 const emptyIsDefault = new Set(["urls", "origins", "cluster-state", "v2-stage"]);
 
-const goTypes: Readonly<Record<string, string>> = { bool: "bool", uint: "uint", int: "int", uint32: "uint32", duration: "time.Duration" };
+const goTypes: Readonly<Record<string, string>> = {
+  bool: "bool",
+  uint: "uint",
+  int: "int",
+  uint32: "uint32",
+  duration: "time.Duration",
+};
 
 /** A YAML value in the form that the flag would take on a command line. Durations stand in nanoseconds there. */
 function textOf(spec: FlagSpec, value: unknown): string {
@@ -88,7 +118,13 @@ function textOf(spec: FlagSpec, value: unknown): string {
   if (spec.kind === "minor" && typeof value === "number") return String(value);
   const list = lists.has(spec.name);
   const wanted = list ? "[]string" : (goTypes[spec.kind] ?? "string");
-  const kind = Array.isArray(value) ? "array" : value === null ? "null" : typeof value === "boolean" ? "bool" : typeof value;
+  const kind = Array.isArray(value)
+    ? "array"
+    : value === null
+      ? "null"
+      : typeof value === "boolean"
+        ? "bool"
+        : typeof value;
   const fits = list
     ? Array.isArray(value) && value.every((item) => typeof item === "string")
     : wanted === "string" || wanted === "bool"
@@ -138,7 +174,15 @@ const notInFile = new Set([
   ...Object.values(securityKeys)
     .flatMap((name) => [name, `peer-${name}`])
     .filter((name) => flagTable.has(name)),
-  ...["client-crl-file", "peer-crl-file", "client-cert-allowed-hostname", "config-file", "version", "raft-read-timeout", "raft-write-timeout"],
+  ...[
+    "client-crl-file",
+    "peer-crl-file",
+    "client-cert-allowed-hostname",
+    "config-file",
+    "version",
+    "raft-read-timeout",
+    "raft-write-timeout",
+  ],
   // only a flag: etcd's own sample file says "proxy" there, and nobody reads it
   "discovery-fallback",
 ]);
@@ -172,12 +216,18 @@ export async function readConfigFile(path: string): Promise<Source> {
   const document = await readYaml(text);
   if (document !== null && document !== undefined && (typeof document !== "object" || Array.isArray(document))) {
     const kind = Array.isArray(document) ? "array" : typeof document;
-    throw new SettingsError(`error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${kind} into Go value of type embed.configYAML`);
+    throw new SettingsError(
+      `error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${kind} into Go value of type embed.configYAML`,
+    );
   }
   const values = new Map<string, string>();
   const notes: Note[] = [];
   const unknown = (setting: string): void =>
-    void notes.push({ level: "warn", message: "unknown setting in configuration file is ignored", fields: { path, setting } });
+    void notes.push({
+      level: "warn",
+      message: "unknown setting in configuration file is ignored",
+      fields: { path, setting },
+    });
   const set = (name: string, value: unknown): void => {
     if (value === null || value === undefined) return;
     const spec = flagTable.get(name)!;
@@ -187,7 +237,8 @@ export async function readConfigFile(path: string): Promise<Source> {
       checkValue(spec, written);
     } catch (error) {
       if (!(error instanceof ValueError)) throw error;
-      if (spec.kind === "urls") throw new ConfigFileExit(`unexpected error setting up ${name}: ${error.message}`, { cause: error });
+      if (spec.kind === "urls")
+        throw new ConfigFileExit(`unexpected error setting up ${name}: ${error.message}`, { cause: error });
       throw new SettingsError(error.message, { cause: error });
     }
     values.set(name, written);
@@ -215,7 +266,13 @@ export async function readConfigFile(path: string): Promise<Source> {
     for (const [inner, setting] of Object.entries(value as Record<string, unknown>)) {
       const flag = securityKeys[inner];
       const name =
-        flag === undefined ? "" : key === "peer-transport-security" ? `peer-${flag}` : flag === "cert-allowed-hostname" ? "client-cert-allowed-hostname" : flag;
+        flag === undefined
+          ? ""
+          : key === "peer-transport-security"
+            ? `peer-${flag}`
+            : flag === "cert-allowed-hostname"
+              ? "client-cert-allowed-hostname"
+              : flag;
       if (flagTable.has(name)) set(name, setting);
       else unknown(`${key}.${inner}`);
     }

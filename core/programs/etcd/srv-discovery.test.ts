@@ -6,7 +6,9 @@ import type { ZapLog } from "./log.ts";
 import { type SrvRecord, type SrvResolver, SrvError, clusterFromSrv } from "./srv-discovery.ts";
 import { serveZone } from "./testing/dns-zone.ts";
 
-const silent = Object.fromEntries(["debug", "info", "warn", "error", "fatal", "panic"].map((level) => [level, () => undefined])) as unknown as ZapLog;
+const silent = Object.fromEntries(
+  ["debug", "info", "warn", "error", "fatal", "panic"].map((level) => [level, () => undefined]),
+) as unknown as ZapLog;
 
 describe("members named by DNS", () => {
   const zone: Record<string, readonly SrvRecord[]> = {};
@@ -18,10 +20,15 @@ describe("members named by DNS", () => {
     socket = served.socket;
     const asked = new Resolver({ timeout: 2000, tries: 1 });
     asked.setServers([`127.0.0.1:${served.port}`]);
-    const hosts: Readonly<Record<string, string>> = { "m1.example.com": "10.0.0.1", "m2.example.com": "10.0.0.2", "m3.example.com": "10.0.0.3" };
+    const hosts: Readonly<Record<string, string>> = {
+      "m1.example.com": "10.0.0.1",
+      "m2.example.com": "10.0.0.2",
+      "m3.example.com": "10.0.0.3",
+    };
     resolver = {
       srv: (name) => asked.resolveSrv(name),
-      address: async (host) => hosts[host] ?? Promise.reject(Object.assign(new Error("unknown"), { code: "ENOTFOUND" })),
+      address: async (host) =>
+        hosts[host] ?? Promise.reject(Object.assign(new Error("unknown"), { code: "ENOTFOUND" })),
     };
   });
   afterEach(() => {
@@ -33,7 +40,11 @@ describe("members named by DNS", () => {
     clusterFromSrv({ domain: "example.com", serviceName, name, advertisePeerUrls: [advertised] }, resolver, silent);
 
   it("the record with this member's address has its name, the others are counted", async () => {
-    zone["_etcd-server._tcp.example.com"] = [record("m1.example.com", 2380), record("m2.example.com", 2380), record("m3.example.com", 2380)];
+    zone["_etcd-server._tcp.example.com"] = [
+      record("m1.example.com", 2380),
+      record("m2.example.com", 2380),
+      record("m3.example.com", 2380),
+    ];
     expect((await ask("second", "http://10.0.0.2:2380")).sort()).toEqual([
       "0=http://m1.example.com:2380",
       "1=http://m3.example.com:2380",
@@ -45,7 +56,10 @@ describe("members named by DNS", () => {
   it("both kinds of records count, under the service's own name too", async () => {
     zone["_etcd-server-ssl-lab._tcp.example.com"] = [record("m1.example.com", 2380)];
     zone["_etcd-server-lab._tcp.example.com"] = [record("m2.example.com", 2380)];
-    expect(await ask("a", "http://10.0.0.2:2380", "lab")).toEqual(["0=https://m1.example.com:2380", "a=http://m2.example.com:2380"]);
+    expect(await ask("a", "http://10.0.0.2:2380", "lab")).toEqual([
+      "0=https://m1.example.com:2380",
+      "a=http://m2.example.com:2380",
+    ]);
   });
 
   it("a member of the other scheme is left out", async () => {
@@ -61,7 +75,10 @@ describe("members named by DNS", () => {
     await expect(ask("a", "http://10.0.0.1:2380")).rejects.toThrow(
       new SrvError(
         ["etcd-server-ssl", "etcd-server"]
-          .map((service) => `error querying DNS SRV records for _${service} lookup _${service}._tcp.example.com: no such host`)
+          .map(
+            (service) =>
+              `error querying DNS SRV records for _${service} lookup _${service}._tcp.example.com: no such host`,
+          )
           .join("\n"),
       ),
     );

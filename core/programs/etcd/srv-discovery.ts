@@ -83,7 +83,12 @@ export async function clusterFromSrv(question: SrvQuestion, resolver: SrvResolve
   return found;
 }
 
-async function membersOf(question: SrvQuestion, scheme: string, service: string, resolver: SrvResolver): Promise<string[]> {
+async function membersOf(
+  question: SrvQuestion,
+  scheme: string,
+  service: string,
+  resolver: SrvResolver,
+): Promise<string[]> {
   const failed = (reason: string): SrvError => new SrvError(`error querying DNS SRV records for _${service} ${reason}`);
   const own = new Map<string, string>();
   for (const url of question.advertisePeerUrls) {

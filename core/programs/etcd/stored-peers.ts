@@ -7,7 +7,9 @@ import type { HostAddressBook } from "../../base/platform/address-book.ts";
 export function registerOwnUrls(options: MemberOptions, book: HostAddressBook): void {
   const { stored } = book;
   if (stored === undefined) return;
-  const advertised = [...options.advertisePeerUrls, ...options.advertiseClientUrls].filter((url) => stored.isOnHost(url));
+  const advertised = [...options.advertisePeerUrls, ...options.advertiseClientUrls].filter((url) =>
+    stored.isOnHost(url),
+  );
   for (const url of [...options.listenPeerUrls, ...options.listenClientUrls, ...advertised]) {
     stored.register(url);
     // on another host "localhost" and "0.0.0.0" mean that host
@@ -27,7 +29,10 @@ export function loggingRefusals(book: HostAddressBook, log: Log): HostAddressBoo
     const reason = stored.refusal(url);
     if (reason !== undefined && !logged.has(url)) {
       logged.add(url);
-      log.warn("not connecting to peer", { error: reason, hint: "start with --force-new-cluster, or restore member/snap/db with etcdutl" });
+      log.warn("not connecting to peer", {
+        error: reason,
+        hint: "start with --force-new-cluster, or restore member/snap/db with etcdutl",
+      });
     }
     return reason;
   };

@@ -77,7 +77,11 @@ export class TraceExporter {
     try {
       await this.client.channel.unary(exportTraces, exportRequest(this.source, batch), { timeoutMs: EXPORT_MS });
     } catch (error) {
-      this.log.warn("failed to export traces", { spans: batch.length, "dropped-before": this.dropped, error: (error as Error).message });
+      this.log.warn("failed to export traces", {
+        spans: batch.length,
+        "dropped-before": this.dropped,
+        error: (error as Error).message,
+      });
     }
   }
 }

@@ -79,7 +79,9 @@ class Service {
     if (url.searchParams.get("wait") === "true") {
       const from = Number(url.searchParams.get("waitIndex"));
       for (;;) {
-        const found = [...this.values].find(([key, { createdIndex }]) => createdIndex >= from && (name === "" || key === name));
+        const found = [...this.values].find(
+          ([key, { createdIndex }]) => createdIndex >= from && (name === "" || key === name),
+        );
         if (found !== undefined) {
           answer(200, { action: "create", node: node(found[0]) });
           return;
@@ -88,7 +90,14 @@ class Service {
       }
     }
     if (name === "")
-      answer(200, { action: "get", node: { key: "/token", dir: true, nodes: [...this.values.keys()].filter((key) => !key.startsWith("_config/")).map(node) } });
+      answer(200, {
+        action: "get",
+        node: {
+          key: "/token",
+          dir: true,
+          nodes: [...this.values.keys()].filter((key) => !key.startsWith("_config/")).map(node),
+        },
+      });
     else if (this.values.has(name)) answer(200, { action: "get", node: node(name) });
     else answer(404, { errorCode: 100, message: "Key not found", cause: `/token/${name}`, index: this.index });
   }
@@ -100,7 +109,10 @@ describe("v2 discovery", () => {
   let waits: number[];
   const stop = new AbortController();
   const log = Object.fromEntries(
-    ["debug", "info", "warn", "error"].map((level) => [level, (message: string, fields: Line["fields"] = {}) => void lines.push({ level, message, fields })]),
+    ["debug", "info", "warn", "error"].map((level) => [
+      level,
+      (message: string, fields: Line["fields"] = {}) => void lines.push({ level, message, fields }),
+    ]),
   ) as unknown as ZapLog;
   /** waits are over at once, and noted */
   const clock: Clock = {
@@ -112,7 +124,8 @@ describe("v2 discovery", () => {
       return { cancel: () => undefined };
     },
   };
-  const discovery = (proxy = "", url = service.url): V2Discovery => new V2Discovery({ url, proxy }, plainAddressBook, clock, log, stop.signal);
+  const discovery = (proxy = "", url = service.url): V2Discovery =>
+    new V2Discovery({ url, proxy }, plainAddressBook, clock, log, stop.signal);
   const join = (id: number, self: string): Promise<string> => discovery().join(BigInt(id), self);
   const said = (): string[] => lines.map(({ message }) => message);
 
@@ -126,8 +139,13 @@ describe("v2 discovery", () => {
 
   it("three members meet, whoever comes first", async () => {
     service.put("_config/size", "3");
-    const joined = await Promise.all([join(1, "a=http://h:1"), join(2, "b=http://h:2"), join(0xabc, "c=http://h:3,c=http://h:4")]);
-    for (const cluster of joined) expect(cluster.split(",").sort()).toEqual(["a=http://h:1", "b=http://h:2", "c=http://h:3", "c=http://h:4"]);
+    const joined = await Promise.all([
+      join(1, "a=http://h:1"),
+      join(2, "b=http://h:2"),
+      join(0xabc, "c=http://h:3,c=http://h:4"),
+    ]);
+    for (const cluster of joined)
+      expect(cluster.split(",").sort()).toEqual(["a=http://h:1", "b=http://h:2", "c=http://h:3", "c=http://h:4"]);
     expect([...service.values.keys()].sort()).toEqual(["1", "2", "_config/size", "abc"]);
     expect(service.asked.filter((line) => line.startsWith("PUT")).sort()).toEqual([
       "PUT /v2/keys/token/1?prevExist=false",
@@ -140,20 +158,42 @@ describe("v2 discovery", () => {
   it("asks as etcd does, request by request", async () => {
     service.put("_config/size", "1");
     expect(await join(7, "a=http://h:1")).toBe("a=http://h:1");
-    const look = ["GET /v2/keys/token/_config/size?quorum=false&recursive=false&sorted=false", "GET /v2/keys/token?quorum=false&recursive=false&sorted=false"];
-    expect(service.asked).toEqual([...look, "PUT /v2/keys/token/7?prevExist=false", "GET /v2/keys/token/7?recursive=false&wait=true&waitIndex=3", ...look]);
+    const look = [
+      "GET /v2/keys/token/_config/size?quorum=false&recursive=false&sorted=false",
+      "GET /v2/keys/token?quorum=false&recursive=false&sorted=false",
+    ];
+    expect(service.asked).toEqual([
+      ...look,
+      "PUT /v2/keys/token/7?prevExist=false",
+      "GET /v2/keys/token/7?recursive=false&wait=true&waitIndex=3",
+      ...look,
+    ]);
     expect(lines).toEqual([
-      { level: "info", message: "found self from discovery server", fields: { "discovery-url": `http://${service.address}`, self: "7" } },
-      { level: "info", message: "found all needed peers from discovery server", fields: { "discovery-url": `http://${service.address}`, "found-peers": 1 } },
+      {
+        level: "info",
+        message: "found self from discovery server",
+        fields: { "discovery-url": `http://${service.address}`, self: "7" },
+      },
+      {
+        level: "info",
+        message: "found all needed peers from discovery server",
+        fields: { "discovery-url": `http://${service.address}`, "found-peers": 1 },
+      },
     ]);
   });
 
   it("one too many is told so and leaves nothing behind; one who is in comes back to the same answer as an id that is taken", async () => {
     service.put("_config/size", "1");
     await join(1, "a=http://h:1");
-    await expect(join(2, "b=http://h:2")).rejects.toMatchObject({ code: "discovery.full", message: "discovery: cluster is full" });
+    await expect(join(2, "b=http://h:2")).rejects.toMatchObject({
+      code: "discovery.full",
+      message: "discovery: cluster is full",
+    });
     expect(service.values.has("2")).toBe(false);
-    await expect(join(1, "a=http://h:1")).rejects.toMatchObject({ code: "discovery.duplicate_id", message: "discovery: found duplicate id" });
+    await expect(join(1, "a=http://h:1")).rejects.toMatchObject({
+      code: "discovery.duplicate_id",
+      message: "discovery: found duplicate id",
+    });
   });
 
   it.each([
@@ -168,23 +208,35 @@ describe("v2 discovery", () => {
   it("names and URLs that make no cluster are refused", async () => {
     service.put("_config/size", "2");
     service.put("9", "a=http://h:9");
-    await expect(join(1, "a=http://h:1")).rejects.toMatchObject({ code: "discovery.duplicate_name", message: "discovery: found duplicate name" });
+    await expect(join(1, "a=http://h:1")).rejects.toMatchObject({
+      code: "discovery.duplicate_name",
+      message: "discovery: found duplicate name",
+    });
     service.values.delete("9");
     service.values.delete("1");
     service.put("9", "b=nonsense");
-    await expect(join(1, "a=http://h:1")).rejects.toMatchObject({ code: "discovery.invalid_url", message: "discovery: invalid URL" });
+    await expect(join(1, "a=http://h:1")).rejects.toMatchObject({
+      code: "discovery.invalid_url",
+      message: "discovery: invalid URL",
+    });
   });
 
   it("without a size, and where nobody is at home, the service's words are the reason", async () => {
-    await expect(join(1, "a=http://h:1")).rejects.toMatchObject({ message: "100: Key not found (/token/_config/size) [1]" });
+    await expect(join(1, "a=http://h:1")).rejects.toMatchObject({
+      message: "100: Key not found (/token/_config/size) [1]",
+    });
     service.instead.push((_request, response) => response.writeHead(404).end("404 page not found\n"));
-    await expect(join(1, "a=http://h:1")).rejects.toMatchObject({ code: "discovery.bad_endpoint", message: "discovery: bad discovery endpoint" });
+    await expect(join(1, "a=http://h:1")).rejects.toMatchObject({
+      code: "discovery.bad_endpoint",
+      message: "discovery: bad discovery endpoint",
+    });
     expect(() => discovery("", "nowhere")).toThrow('parse "nowhere"');
   });
 
   it("a service without a leader is asked again, later and later", async () => {
     service.put("_config/size", "1");
-    for (let times = 0; times < 10; times++) service.instead.push((_request, response) => response.writeHead(503).end("{}"));
+    for (let times = 0; times < 10; times++)
+      service.instead.push((_request, response) => response.writeHead(503).end("{}"));
     service.instead.push((_request, response) => response.writeHead(502).end());
     service.instead.push((request) => request.socket.destroy());
     expect(await join(1, "a=http://h:1")).toBe("a=http://h:1");
@@ -206,7 +258,11 @@ describe("v2 discovery", () => {
       fields: { url: `http://${service.address}`, reason: "cluster status check", backoff: "2s" },
     });
     expect(lines.filter(({ message }) => message.startsWith("retry")).at(-1)!.fields.backoff).toBe("4m16s");
-    expect(lines.map(({ fields }) => String(fields["err-detail"] ?? "")).filter((text) => text.includes("server error") || text.includes("EOF"))).toEqual([
+    expect(
+      lines
+        .map(({ fields }) => String(fields["err-detail"] ?? ""))
+        .filter((text) => text.includes("server error") || text.includes("EOF")),
+    ).toEqual([
       `error #0: client: etcd member http://${service.address} returns server error [Bad Gateway]\n`,
       "error #0: EOF\n",
     ]);
@@ -215,7 +271,8 @@ describe("v2 discovery", () => {
   it("a wait that breaks off, or ends with nothing, goes on", async () => {
     service.put("_config/size", "2");
     const joining = join(1, "a=http://h:1");
-    while (!said().includes("found peers from discovery server; waiting for more")) await new Promise((resolve) => setTimeout(resolve, 5));
+    while (!said().includes("found peers from discovery server; waiting for more"))
+      await new Promise((resolve) => setTimeout(resolve, 5));
     service.instead.push(
       (_request, response) => response.writeHead(200).end(),
       (request) => request.socket.destroy(),
@@ -227,7 +284,8 @@ describe("v2 discovery", () => {
 
   it("follows redirects, ten of them", async () => {
     service.put("_config/size", "1");
-    for (let times = 0; times < 10; times++) service.instead.push((request, response) => response.writeHead(307, { Location: request.url }).end());
+    for (let times = 0; times < 10; times++)
+      service.instead.push((request, response) => response.writeHead(307, { Location: request.url }).end());
     expect(await join(1, "a=http://h:1")).toBe("a=http://h:1");
     expect(waits).toEqual([]);
   });
@@ -236,7 +294,9 @@ describe("v2 discovery", () => {
     service.put("_config/size", "1");
     const seen: string[] = [];
     const proxy = createServer((incoming, response) => {
-      seen.push(`${incoming.method} ${new URL(incoming.url!).host === service.address ? "service" : "?"} ${incoming.headers["proxy-authorization"] ?? "-"}`);
+      seen.push(
+        `${incoming.method} ${new URL(incoming.url!).host === service.address ? "service" : "?"} ${incoming.headers["proxy-authorization"] ?? "-"}`,
+      );
       const onward = request(incoming.url!, { method: incoming.method!, headers: incoming.headers }, (answer) => {
         response.writeHead(answer.statusCode!, answer.headers);
         answer.pipe(response);
@@ -247,7 +307,11 @@ describe("v2 discovery", () => {
     await once(proxy, "listening");
     const address = `127.0.0.1:${(proxy.address() as AddressInfo).port}`;
     expect(await discovery(address).join(1n, "a=http://h:1")).toBe("a=http://h:1");
-    expect(lines[0]).toEqual({ level: "info", message: "running proxy with discovery", fields: { "proxy-url": `http://${address}` } });
+    expect(lines[0]).toEqual({
+      level: "info",
+      message: "running proxy with discovery",
+      fields: { "proxy-url": `http://${address}` },
+    });
     expect(new Set(seen)).toEqual(new Set(["GET service -", "PUT service -"]));
     service.values.delete("1");
     seen.length = 0;

@@ -9,7 +9,15 @@ import type { Clock } from "../../base/platform/clock.ts";
 import { InitialClusterError, parseInitialCluster } from "../../etcd/membership/initial-cluster.ts";
 import { formatId } from "../../etcd/membership/member.ts";
 import type { ZapLog } from "./log.ts";
-import { NODE_EXISTS, printEndpoint, V2KeyError, V2KeysClient, type V2Node, V2NotEtcd, V2Unreachable } from "./v2-keys-client.ts";
+import {
+  NODE_EXISTS,
+  printEndpoint,
+  V2KeyError,
+  V2KeysClient,
+  type V2Node,
+  V2NotEtcd,
+  V2Unreachable,
+} from "./v2-keys-client.ts";
 import { printDuration } from "./values.ts";
 
 export interface V2DiscoveryPlan {
@@ -65,7 +73,11 @@ export class V2Discovery {
     /** aborted when the member is stopped while it waits */
     private readonly stop: AbortSignal,
   ) {
-    if (!URL.canParse(plan.url)) throw new V2DiscoveryRefused("discovery.invalid_url", `parse ${JSON.stringify(plan.url)}: invalid URI for request`);
+    if (!URL.canParse(plan.url))
+      throw new V2DiscoveryRefused(
+        "discovery.invalid_url",
+        `parse ${JSON.stringify(plan.url)}: invalid URI for request`,
+      );
     this.endpoint = new URL(plan.url);
     this.token = decodeURIComponent(this.endpoint.pathname);
     this.endpoint.pathname = "";
@@ -111,14 +123,21 @@ export class V2Discovery {
         const size = sizeOf((await this.keys.get(path).catch(badEndpoint)).node.value);
         path = this.token;
         const { node, index } = await this.keys.get(path);
-        const nodes = node.nodes.filter(({ key }) => posix.basename(key) !== "_config").sort((a, b) => a.createdIndex - b.createdIndex);
+        const nodes = node.nodes
+          .filter(({ key }) => posix.basename(key) !== "_config")
+          .sort((a, b) => a.createdIndex - b.createdIndex);
         const place = nodes.findIndex(({ key }) => posix.basename(key) === posix.basename(own));
         if (place < 0 ? BigInt(nodes.length) >= size && size > 0n : size > 0n && BigInt(place) >= size)
           throw new V2DiscoveryRefused("discovery.full", "discovery: cluster is full");
         return { nodes, size, index };
       } catch (error) {
         if (!(error instanceof V2Unreachable)) throw error;
-        this.log.warn("failed to get from discovery server", { ...this.fields, path, error: error.message, "err-detail": error.detail });
+        this.log.warn("failed to get from discovery server", {
+          ...this.fields,
+          path,
+          error: error.message,
+          "err-detail": error.detail,
+        });
         await this.backOff("cluster status check");
       }
     }
@@ -131,7 +150,8 @@ export class V2Discovery {
       const all = nodes.slice(0, Number(size));
       for (const { key } of all) {
         const name = posix.basename(key);
-        if (name === posix.basename(own)) this.log.info("found self from discovery server", { ...this.fields, self: name });
+        if (name === posix.basename(own))
+          this.log.info("found self from discovery server", { ...this.fields, self: name });
         else this.log.info("found peer from discovery server", { ...this.fields, peer: name });
       }
       try {
@@ -150,7 +170,11 @@ export class V2Discovery {
         return all;
       } catch (error) {
         if (!(error instanceof V2Unreachable)) throw error;
-        this.log.warn("error while waiting for peers", { ...this.fields, error: error.message, "err-detail": error.detail });
+        this.log.warn("error while waiting for peers", {
+          ...this.fields,
+          error: error.message,
+          "err-detail": error.detail,
+        });
         await this.backOff("waiting for other nodes");
         ({ nodes, size, index } = await this.look(own));
       }
@@ -160,7 +184,11 @@ export class V2Discovery {
   private async backOff(reason: string): Promise<void> {
     this.retries++;
     const ms = 2 ** Math.min(this.retries, BACKOFF_POWER_MAX) * 1000;
-    this.log.info("retry connecting to discovery service", { url: printEndpoint(this.endpoint), reason, backoff: printDuration(ms) });
+    this.log.info("retry connecting to discovery service", {
+      url: printEndpoint(this.endpoint),
+      reason,
+      backoff: printDuration(ms),
+    });
     await new Promise<void>((resolve) => {
       const done = (): void => {
         timer.cancel();
@@ -177,12 +205,14 @@ export class V2Discovery {
 /** Go's ParseUint. @throws V2DiscoveryRefused */
 function sizeOf(text: string): bigint {
   const size = /^\d+$/.test(text) ? BigInt(text) : undefined;
-  if (size === undefined || size > SIZE_MAX) throw new V2DiscoveryRefused("discovery.size_bad", "discovery: size key is bad");
+  if (size === undefined || size > SIZE_MAX)
+    throw new V2DiscoveryRefused("discovery.size_bad", "discovery: size key is bad");
   return size;
 }
 
 function badEndpoint(error: unknown): never {
-  if (error instanceof V2NotEtcd) throw new V2DiscoveryRefused("discovery.bad_endpoint", "discovery: bad discovery endpoint", { cause: error });
+  if (error instanceof V2NotEtcd)
+    throw new V2DiscoveryRefused("discovery.bad_endpoint", "discovery: bad discovery endpoint", { cause: error });
   throw error;
 }
 
@@ -193,10 +223,12 @@ function clusterOf(nodes: readonly V2Node[], size: bigint): string {
   try {
     names = parseInitialCluster(cluster).size;
   } catch (error) {
-    if (error instanceof InitialClusterError) throw new V2DiscoveryRefused("discovery.invalid_url", "discovery: invalid URL", { cause: error });
+    if (error instanceof InitialClusterError)
+      throw new V2DiscoveryRefused("discovery.invalid_url", "discovery: invalid URL", { cause: error });
     throw error;
   }
-  if (BigInt(names) !== size) throw new V2DiscoveryRefused("discovery.duplicate_name", "discovery: found duplicate name");
+  if (BigInt(names) !== size)
+    throw new V2DiscoveryRefused("discovery.duplicate_name", "discovery: found duplicate name");
   return cluster;
 }
 
@@ -205,7 +237,10 @@ function proxyOf(text: string, log: ZapLog): URL | undefined {
   if (text === "") return undefined;
   const written = /^https?:/i.test(text) ? text : `http://${text}`;
   if (!URL.canParse(written))
-    throw new V2DiscoveryRefused("discovery.proxy", `invalid proxy address ${JSON.stringify(text)}: parse ${JSON.stringify(text)}: invalid URI for request`);
+    throw new V2DiscoveryRefused(
+      "discovery.proxy",
+      `invalid proxy address ${JSON.stringify(text)}: parse ${JSON.stringify(text)}: invalid URI for request`,
+    );
   log.info("running proxy with discovery", { "proxy-url": written });
   return new URL(written);
 }

@@ -2,7 +2,14 @@
  * The keys of a discovery service with the v2 API, as etcd's own small client asks for them (etcd server/internal/clientv2): JSON
  * over HTTP/1.1 to one endpoint, through a proxy where one is named, up to ten redirects followed. Bodies are bounded.
  */
-import { Agent, type ClientRequest, type IncomingMessage, type RequestOptions, STATUS_CODES, request as httpRequest } from "node:http";
+import {
+  Agent,
+  type ClientRequest,
+  type IncomingMessage,
+  type RequestOptions,
+  STATUS_CODES,
+  request as httpRequest,
+} from "node:http";
 import { connect, type Socket } from "node:net";
 import { posix } from "node:path";
 import type { Duplex } from "node:stream";
@@ -91,7 +98,9 @@ export class V2KeysClient {
   /** @throws V2Unreachable, V2KeyError, V2NotEtcd; Error "context deadline exceeded" */
   async get(key: string): Promise<V2Answer> {
     const parameters = { quorum: "false", recursive: "false", sorted: "false" };
-    const answer = await this.inTime((signal) => this.ask("GET", key, parameters, undefined, signal)).catch(unreachable);
+    const answer = await this.inTime((signal) => this.ask("GET", key, parameters, undefined, signal)).catch(
+      unreachable,
+    );
     return read(leading(answer, this.options.endpoint));
   }
 
@@ -107,7 +116,10 @@ export class V2KeysClient {
   async next(key: string, after: number, recursive: boolean): Promise<V2Answer> {
     const parameters = { recursive: String(recursive), wait: "true", waitIndex: String(after > 0 ? after + 1 : 0) };
     for (;;) {
-      const answer = leading(await this.ask("GET", key, parameters, undefined, this.options.stop).catch(unreachable), this.options.endpoint);
+      const answer = leading(
+        await this.ask("GET", key, parameters, undefined, this.options.stop).catch(unreachable),
+        this.options.endpoint,
+      );
       // a service that has waited long enough answers with nothing
       if (answer.body !== "" || answer.status > 201) return read(answer);
     }
@@ -151,13 +163,21 @@ export class V2KeysClient {
       headers["content-length"] = String(Buffer.byteLength(body));
     }
     const secure = url.protocol === "https:";
-    if (!secure && url.protocol !== "http:") throw new Error(`unsupported protocol scheme ${JSON.stringify(url.protocol.slice(0, -1))}`);
+    if (!secure && url.protocol !== "http:")
+      throw new Error(`unsupported protocol scheme ${JSON.stringify(url.protocol.slice(0, -1))}`);
     const { proxy } = this.options;
     try {
       if (proxy === undefined) {
         const agent = secure ? new TlsAgent(this.dialer, { keepAlive: false }) : new Agent({ keepAlive: false });
         return await exchange(
-          { ...this.addressOf(url), method, path: url.pathname + url.search, headers, agent, verifiedHost: bare(url.hostname) },
+          {
+            ...this.addressOf(url),
+            method,
+            path: url.pathname + url.search,
+            headers,
+            agent,
+            verifiedHost: bare(url.hostname),
+          },
           body,
           signal,
         );
@@ -234,7 +254,11 @@ class DeadlineExceeded extends Error {
 }
 
 /** One request and its whole answer. */
-function exchange(target: RequestOptions & SecureTarget, body: string | undefined, signal: AbortSignal): Promise<RawAnswer> {
+function exchange(
+  target: RequestOptions & SecureTarget,
+  body: string | undefined,
+  signal: AbortSignal,
+): Promise<RawAnswer> {
   return new Promise((resolve, reject) => {
     const call: ClientRequest = httpRequest({ ...target, signal }, (response) => {
       const chunks: Buffer[] = [];
@@ -245,7 +269,13 @@ function exchange(target: RequestOptions & SecureTarget, body: string | undefine
         else chunks.push(chunk);
       });
       response.on("error", reject);
-      response.on("end", () => resolve({ status: response.statusCode ?? 0, headers: response.headers, body: Buffer.concat(chunks).toString() }));
+      response.on("end", () =>
+        resolve({
+          status: response.statusCode ?? 0,
+          headers: response.headers,
+          body: Buffer.concat(chunks).toString(),
+        }),
+      );
     });
     call.on("error", reject);
     call.end(body);
@@ -265,7 +295,8 @@ function leading(answer: RawAnswer, endpoint: URL): RawAnswer {
 }
 
 function serverErrorText(status: number, endpoint: URL): string {
-  const text = status === 500 || status === 503 ? "has no leader" : `returns server error [${STATUS_CODES[status] ?? ""}]`;
+  const text =
+    status === 500 || status === 503 ? "has no leader" : `returns server error [${STATUS_CODES[status] ?? ""}]`;
   return `client: etcd member ${printEndpoint(endpoint)} ${text}`;
 }
 
@@ -286,7 +317,12 @@ function read({ status, headers, body }: RawAnswer): V2Answer {
   if (typeof json !== "object" || json === null || Array.isArray(json)) throw new V2NotEtcd();
   const answer = json as Readonly<Record<string, unknown>>;
   if (status !== 200 && status !== 201) {
-    const { errorCode = 0, message = "", cause = "", index = 0 } = answer as { errorCode?: number; message?: string; cause?: string; index?: number };
+    const {
+      errorCode = 0,
+      message = "",
+      cause = "",
+      index = 0,
+    } = answer as { errorCode?: number; message?: string; cause?: string; index?: number };
     throw new V2KeyError(errorCode, `${errorCode}: ${message} (${cause}) [${index}]`);
   }
   const node = nodeOf(answer.node);

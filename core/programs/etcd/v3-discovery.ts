@@ -8,7 +8,13 @@ import type { Clock } from "../../base/platform/clock.ts";
 import { parseInitialCluster } from "../../etcd/membership/initial-cluster.ts";
 import { formatId } from "../../etcd/membership/member.ts";
 import { type KeyValue } from "../../base/proto/gen/mvccpb.ts";
-import { AuthService, AuthenticateRequest, WatchCreateRequest, WatchRequest, type WatchResponse } from "../../base/proto/gen/etcdserverpb.ts";
+import {
+  AuthService,
+  AuthenticateRequest,
+  WatchCreateRequest,
+  WatchRequest,
+  type WatchResponse,
+} from "../../base/proto/gen/etcdserverpb.ts";
 import { prefixEnd } from "../../base/proto/prefix-end.ts";
 import type { ZapLog } from "./log.ts";
 import { printDuration } from "./values.ts";
@@ -102,10 +108,14 @@ export class V3Discovery {
     return cluster;
   }
 
-  private async check(self: string): Promise<{ readonly size: number; readonly peers: Peer[]; readonly revision: number }> {
+  private async check(
+    self: string,
+  ): Promise<{ readonly size: number; readonly peers: Peer[]; readonly revision: number }> {
     const size = await this.clusterSize();
-    const answer = await this.ask("failed to get cluster members from discovery service", { membersKeyPrefix: this.membersPrefix }, () =>
-      this.client.range(this.members, this.options()),
+    const answer = await this.ask(
+      "failed to get cluster members from discovery service",
+      { membersKeyPrefix: this.membersPrefix },
+      () => this.client.range(this.members, this.options()),
     );
     const peers: Peer[] = [];
     for (const pair of answer.kvs) this.take(peers, pair);
@@ -128,7 +138,9 @@ export class V3Discovery {
 
   private async register(key: string, self: string): Promise<void> {
     const put = { key: Buffer.from(key), value: Buffer.from(self) };
-    await this.ask("failed to register members itself to the discovery service", { memberKey: key }, () => this.client.put(put, this.options()));
+    await this.ask("failed to register members itself to the discovery service", { memberKey: key }, () =>
+      this.client.put(put, this.options()),
+    );
     this.log.info("register member itself successfully", { memberKey: key, memberInfo: self });
   }
 
@@ -152,7 +164,12 @@ export class V3Discovery {
     this.log.info("found all needed peers from discovery service", { clusterSize: size, "found-peers": peers.length });
   }
 
-  private async follow(watch: ClientStream<WatchRequest, WatchResponse>, peers: Peer[], size: number, from: number): Promise<number> {
+  private async follow(
+    watch: ClientStream<WatchRequest, WatchResponse>,
+    peers: Peer[],
+    size: number,
+    from: number,
+  ): Promise<number> {
     const createRequest = WatchCreateRequest.create({ ...this.members, startRevision: from });
     await watch.write(WatchRequest.create({ createRequest }));
     let next = from;
@@ -171,18 +188,27 @@ export class V3Discovery {
     const fields = { memberKey: key, memberInfo: cluster };
     if (!key.startsWith(this.membersPrefix)) this.log.warn("invalid peer registry key", fields);
     else if (!cluster.includes("=")) this.log.warn("invalid peer info returned from discovery service", fields);
-    else if (peers.some((peer) => peer.key === key)) this.log.warn("found duplicate peer from discovery service", fields);
+    else if (peers.some((peer) => peer.key === key))
+      this.log.warn("found duplicate peer from discovery service", fields);
     else {
       peers.push({ key, cluster, createRevision: pair.createRevision });
       this.log.info("found peer from discovery service", fields);
     }
   }
 
-  private options(): { readonly timeoutMs: number; readonly metadata: Readonly<Record<string, string>>; readonly signal: AbortSignal } {
+  private options(): {
+    readonly timeoutMs: number;
+    readonly metadata: Readonly<Record<string, string>>;
+    readonly signal: AbortSignal;
+  } {
     return { timeoutMs: this.plan.requestTimeoutMs, metadata: this.metadata, signal: this.stop };
   }
 
-  private async ask<T>(failure: string, fields: Readonly<Record<string, unknown>>, request: () => Promise<T>): Promise<T> {
+  private async ask<T>(
+    failure: string,
+    fields: Readonly<Record<string, unknown>>,
+    request: () => Promise<T>,
+  ): Promise<T> {
     try {
       await this.authenticate();
       return await request();
@@ -197,7 +223,10 @@ export class V3Discovery {
   private async authenticate(): Promise<void> {
     if (this.plan.user === "" || this.plan.password === "" || this.metadata.token !== undefined) return;
     const request = AuthenticateRequest.create({ name: this.plan.user, password: this.plan.password });
-    const { token } = await this.client.call(AuthService.Authenticate, request, { timeoutMs: this.plan.requestTimeoutMs, signal: this.stop });
+    const { token } = await this.client.call(AuthService.Authenticate, request, {
+      timeoutMs: this.plan.requestTimeoutMs,
+      signal: this.stop,
+    });
     this.metadata = { token };
   }
 

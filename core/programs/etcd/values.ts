@@ -1,12 +1,25 @@
 /** Values of flags as Go and etcd read them: durations, URLs, member lists, numbers. Error texts are theirs. */
-import { InitialClusterError, checkUrl, parseInitialCluster as parseMembers } from "../../etcd/membership/initial-cluster.ts";
+import {
+  InitialClusterError,
+  checkUrl,
+  parseInitialCluster as parseMembers,
+} from "../../etcd/membership/initial-cluster.ts";
 
 /** A value that a flag does not take. The message is what Go or etcd says about it. */
 export class ValueError extends Error {
   override readonly name = "ValueError";
 }
 
-const unitMs: Readonly<Record<string, number>> = { ns: 1e-6, us: 1e-3, µs: 1e-3, μs: 1e-3, ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
+const unitMs: Readonly<Record<string, number>> = {
+  ns: 1e-6,
+  us: 1e-3,
+  µs: 1e-3,
+  μs: 1e-3,
+  ms: 1,
+  s: 1000,
+  m: 60_000,
+  h: 3_600_000,
+};
 
 /** Go's time.ParseDuration: "1h30m", "300ms", "0", "-5s". @returns milliseconds */
 export function parseDuration(text: string): number {

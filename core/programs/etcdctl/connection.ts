@@ -39,7 +39,9 @@ export class Connection {
     discovered?: readonly string[],
     user?: User,
   ) {
-    this.endpoints = (discovered ?? flags.strings("endpoints")).map((endpoint) => endpoint.trim()).filter((endpoint) => endpoint !== "");
+    this.endpoints = (discovered ?? flags.strings("endpoints"))
+      .map((endpoint) => endpoint.trim())
+      .filter((endpoint) => endpoint !== "");
     if (this.endpoints.length === 0) throw new ExitError(Exit.BadConnection, "no endpoints available");
     const sendBytes = flags.int("max-request-bytes");
     const receiveBytes = flags.int("max-recv-bytes");
@@ -64,7 +66,10 @@ export class Connection {
   async authenticate(): Promise<void> {
     if (!this.credentials.known) return;
     const limitMs = this.flags.durationMs("dial-timeout");
-    await this.askLong((options) => this.credentials.refresh(limitMs > 0 ? { ...options, timeoutMs: limitMs } : options), Exit.BadConnection);
+    await this.askLong(
+      (options) => this.credentials.refresh(limitMs > 0 ? { ...options, timeoutMs: limitMs } : options),
+      Exit.BadConnection,
+    );
   }
 
   /** A client of one endpoint only. @param logger its name in the log */
@@ -91,11 +96,21 @@ export class Connection {
 
   /** The line that etcd's client logs of a call that failed. */
   private tell(logger: string, target: string, { method, attempt, error }: FailedTry): void {
-    if (!this.io.signal.aborted) logLine(this.io, "warn", "retrying of unary invoker failed", { target, method, attempt, error: clientLogText(error) }, logger);
+    if (!this.io.signal.aborted)
+      logLine(
+        this.io,
+        "warn",
+        "retrying of unary invoker failed",
+        { target, method, attempt, error: clientLogText(error) },
+        logger,
+      );
   }
 
   /** One short request. @throws ExitError with the server's words */
-  readonly ask = async <T>(request: (options: CallOptions) => Promise<T>, exitCode: number = Exit.Error): Promise<T> => {
+  readonly ask = async <T>(
+    request: (options: CallOptions) => Promise<T>,
+    exitCode: number = Exit.Error,
+  ): Promise<T> => {
     try {
       return await request(this.brief());
     } catch (error) {
@@ -105,7 +120,10 @@ export class Connection {
   };
 
   /** One request without a timeout, such as those that hash a password. @throws ExitError with the server's words */
-  readonly askLong = async <T>(request: (options: CallOptions) => Promise<T>, exitCode: number = Exit.Error): Promise<T> => {
+  readonly askLong = async <T>(
+    request: (options: CallOptions) => Promise<T>,
+    exitCode: number = Exit.Error,
+  ): Promise<T> => {
     try {
       return await request(this.lasting());
     } catch (error) {
@@ -115,7 +133,11 @@ export class Connection {
   };
 
   /** Runs `action` with another connection beside this one, made with flags of its own. */
-  beside(flags: ConnectionFlags, passwordPrompt: string, action: (connection: Connection) => Promise<number>): Promise<number> {
+  beside(
+    flags: ConnectionFlags,
+    passwordPrompt: string,
+    action: (connection: Connection) => Promise<number>,
+  ): Promise<number> {
     return opened(flags, this.io, passwordPrompt, action);
   }
 
@@ -128,12 +150,18 @@ export class Connection {
 export function clientLogText(error: StatusError): string {
   const { code, cause } = error;
   if (code !== Code.DeadlineExceeded || !(cause instanceof Error)) return goStatusText(error);
-  return goStatusText(new StatusError(code, cause instanceof ConnectionError ? `latest balancer error: ${cause.message}` : cause.message));
+  return goStatusText(
+    new StatusError(code, cause instanceof ConnectionError ? `latest balancer error: ${cause.message}` : cause.message),
+  );
 }
 
 /** The end of the time and failures to connect are told in words of their own. */
 function textOf(error: StatusError): string {
-  const own = error instanceof ConnectionError || error.code === Code.DeadlineExceeded || error.code === Code.Canceled || error.code === Code.Unavailable;
+  const own =
+    error instanceof ConnectionError ||
+    error.code === Code.DeadlineExceeded ||
+    error.code === Code.Canceled ||
+    error.code === Code.Unavailable;
   return own ? error.message : goErrorText(error);
 }
 
@@ -153,8 +181,18 @@ async function userOf(flags: ConnectionFlags, io: ProgramIo, prompt: string): Pr
   }
 }
 
-async function opened(flags: ConnectionFlags, io: ProgramIo, passwordPrompt: string, action: (connection: Connection) => Promise<number>): Promise<number> {
-  const connection = new Connection(flags, io, await discoveredEndpoints(flags, io), await userOf(flags, io, passwordPrompt));
+async function opened(
+  flags: ConnectionFlags,
+  io: ProgramIo,
+  passwordPrompt: string,
+  action: (connection: Connection) => Promise<number>,
+): Promise<number> {
+  const connection = new Connection(
+    flags,
+    io,
+    await discoveredEndpoints(flags, io),
+    await userOf(flags, io, passwordPrompt),
+  );
   try {
     await connection.authenticate();
     return await action(connection);
@@ -185,7 +223,12 @@ export async function connected(
   try {
     return await opened(flags, io, "Password: ", action);
   } catch (error) {
-    if (!io.signal.aborted || traits.ownSignals === true || !(error instanceof ExitError || error instanceof StatusError)) throw error;
+    if (
+      !io.signal.aborted ||
+      traits.ownSignals === true ||
+      !(error instanceof ExitError || error instanceof StatusError)
+    )
+      throw error;
     return INTERRUPTED;
   }
 }

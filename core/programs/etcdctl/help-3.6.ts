@@ -36,14 +36,23 @@ const indented = (text: string): string =>
 function helpOf(path: readonly Command[], version: string): string {
   const root = path[0]!;
   const command = path[path.length - 1]!;
-  const parts = [`NAME:\n  ${path.slice(1).map(commandName).join(" ") || commandName(root)} - ${command.short}\n`, `\nUSAGE:\n  ${useLine(path)}\n`];
+  const parts = [
+    `NAME:\n  ${path.slice(1).map(commandName).join(" ") || commandName(root)} - ${command.short}\n`,
+    `\nUSAGE:\n  ${useLine(path)}\n`,
+  ];
   if (command === root) parts.push(`\nVERSION:\n  ${version}\n`);
   const below = leaves(command).sort(([a], [b]) => (a < b ? -1 : 1));
   if (below.length > 0) parts.push(`\nAPI VERSION:\n  ${minorOf(version)}\n`);
   if (command.example !== undefined) parts.push(`\nExamples:\n${indented(command.example)}`);
   if (below.length > 0) parts.push(`\nCOMMANDS:\n${below.map(([name, short]) => `  ${name}\t${short}\n`).join("")}`);
   if (command.long !== undefined) parts.push(`\nDESCRIPTION:\n${indented(command.long)}`);
-  const help: FlagDefinition = { name: "help", shorthand: "h", kind: "bool", default: "false", usage: `help for ${commandName(command)}` };
+  const help: FlagDefinition = {
+    name: "help",
+    shorthand: "h",
+    kind: "bool",
+    default: "false",
+    usage: `help for ${commandName(command)}`,
+  };
   parts.push(options("OPTIONS", [...(command.flags ?? []), ...(command.inherited ?? []), help]));
   parts.push(
     options(

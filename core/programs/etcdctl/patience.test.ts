@@ -99,7 +99,8 @@ async function deadPort(): Promise<string> {
   return `127.0.0.1:${port}`;
 }
 
-const put = (value: string): Promise<pb.PutResponse> => server.put(pb.PutRequest.create({ key: Buffer.from("a"), value: Buffer.from(value) }));
+const put = (value: string): Promise<pb.PutResponse> =>
+  server.put(pb.PutRequest.create({ key: Buffer.from("a"), value: Buffer.from(value) }));
 
 describe("etcdctl watch", () => {
   it("goes on when its member was away", async () => {
@@ -122,7 +123,9 @@ describe("etcdctl watch", () => {
     await server.compact(pb.CompactionRequest.create({ revision: 3 }));
     const watch = start(["--endpoints", address, "watch", "a", "--rev", "1", "-w", "json"]);
     expect(await watch.code).toBe(5);
-    expect(watch.err()).toBe("watch was canceled (etcdserver: mvcc: required revision has been compacted)\nError: watch is canceled by the server\n");
+    expect(watch.err()).toBe(
+      "watch was canceled (etcdserver: mvcc: required revision has been compacted)\nError: watch is canceled by the server\n",
+    );
     expect(watch.out()).toContain('"CompactRevision":3,"Canceled":true,"Created":false}');
   });
 
@@ -142,11 +145,25 @@ describe("etcdctl watch", () => {
 
   it("says which command failed, and how", async () => {
     await put("1");
-    const args = (...command: string[]): string[] => ["--endpoints", address, "watch", "a", "--rev", "2", "--", ...command];
+    const args = (...command: string[]): string[] => [
+      "--endpoints",
+      address,
+      "watch",
+      "a",
+      "--rev",
+      "2",
+      "--",
+      ...command,
+    ];
     const failing = start(args("x", "a b"), () => Promise.resolve(3));
     expect([await failing.code, failing.err()]).toEqual([1, 'command ["x" "a b"] error (exit status 3)\n']);
-    const missing = start(args("x"), () => Promise.reject(Object.assign(new Error("spawn x ENOENT"), { code: "ENOENT" })));
-    expect([await missing.code, missing.err()]).toEqual([1, 'command ["x"] error (exec: "x": executable file not found in $PATH)\n']);
+    const missing = start(args("x"), () =>
+      Promise.reject(Object.assign(new Error("spawn x ENOENT"), { code: "ENOENT" })),
+    );
+    expect([await missing.code, missing.err()]).toEqual([
+      1,
+      'command ["x"] error (exec: "x": executable file not found in $PATH)\n',
+    ]);
   });
 });
 
@@ -177,7 +194,18 @@ describe("etcdctl without a member", () => {
   });
 
   it("logs in no longer than --dial-timeout", async () => {
-    const failed = start(["--endpoints", await deadPort(), "--command-timeout", "1h", "--dial-timeout", "50ms", "--user", "root:x", "get", "a"]);
+    const failed = start([
+      "--endpoints",
+      await deadPort(),
+      "--command-timeout",
+      "1h",
+      "--dial-timeout",
+      "50ms",
+      "--user",
+      "root:x",
+      "get",
+      "a",
+    ]);
     expect(await failed.code).toBe(2);
     expect(failed.err()).toContain("/etcdserverpb.Auth/Authenticate");
   });

@@ -64,7 +64,9 @@ export class Place {
    */
   async take(value: string, options: CallOptions): Promise<number> {
     const { connection, lease, client } = this.session;
-    const put = pb.RequestOp.create({ requestPut: pb.PutRequest.create({ key: this.key, value: Buffer.from(value), lease }) });
+    const put = pb.RequestOp.create({
+      requestPut: pb.PutRequest.create({ key: this.key, value: Buffer.from(value), lease }),
+    });
     // who holds is asked in the same step, so that a free place is taken with one question
     const first = pb.RequestOp.create({
       requestRange: pb.RangeRequest.create({
@@ -78,7 +80,14 @@ export class Place {
     const asking = connection.askLong((lasting) =>
       client.txn(
         {
-          compare: [pb.Compare.create({ key: this.key, target: pb.Compare_CompareTarget.CREATE, result: pb.Compare_CompareResult.EQUAL, createRevision: 0 })],
+          compare: [
+            pb.Compare.create({
+              key: this.key,
+              target: pb.Compare_CompareTarget.CREATE,
+              result: pb.Compare_CompareResult.EQUAL,
+              createRevision: 0,
+            }),
+          ],
           success: [put, first],
           failure: [pb.RequestOp.create({ requestRange: pb.RangeRequest.create({ key: this.key }) }), first],
         },
@@ -91,7 +100,9 @@ export class Place {
       await this.remove();
       throw canceled();
     });
-    this.revision = response.succeeded ? (response.header?.revision ?? 0) : (response.responses[0]?.responseRange?.kvs[0]?.createRevision ?? 0);
+    this.revision = response.succeeded
+      ? (response.header?.revision ?? 0)
+      : (response.responses[0]?.responseRange?.kvs[0]?.createRevision ?? 0);
     const holder = response.responses[1]?.responseRange?.kvs[0];
     if (holder === undefined || holder.createRevision === this.revision) return response.header?.revision ?? 0;
     try {
@@ -135,7 +146,10 @@ export class Place {
   }
 
   private async remove(): Promise<void> {
-    await this.session.client.deleteRange({ key: this.key }, { timeoutMs: this.session.connection.flags.durationMs("command-timeout") });
+    await this.session.client.deleteRange(
+      { key: this.key },
+      { timeoutMs: this.session.connection.flags.durationMs("command-timeout") },
+    );
   }
 }
 
@@ -153,8 +167,16 @@ export async function* watchKey(
   rangeEnd: Buffer = Buffer.alloc(0),
 ): AsyncGenerator<pb.WatchResponse> {
   try {
-    for await (const response of follow(client.channel, { key, rangeEnd, startRevision }, signal === undefined ? {} : { signal })) {
-      if (response.canceled) throw new ExitError(Exit.Error, response.cancelReason !== "" ? response.cancelReason : new EtcdError("Compacted").message);
+    for await (const response of follow(
+      client.channel,
+      { key, rangeEnd, startRevision },
+      signal === undefined ? {} : { signal },
+    )) {
+      if (response.canceled)
+        throw new ExitError(
+          Exit.Error,
+          response.cancelReason !== "" ? response.cancelReason : new EtcdError("Compacted").message,
+        );
       if (response.events.length > 0) yield response;
     }
   } catch (error) {

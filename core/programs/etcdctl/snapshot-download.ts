@@ -50,7 +50,9 @@ export class SnapshotDownload {
     const rest = Buffer.concat(this.held);
     const computed = this.digest.update(rest.subarray(0, -TRAILER_BYTES)).digest();
     const trailer = rest.subarray(-TRAILER_BYTES);
-    return computed.equals(trailer) ? undefined : `expected sha256 [${[...trailer].join(" ")}], got [${[...computed].join(" ")}]`;
+    return computed.equals(trailer)
+      ? undefined
+      : `expected sha256 [${[...trailer].join(" ")}], got [${[...computed].join(" ")}]`;
   }
 
   private writeAllButTrailer(): void {

@@ -15,7 +15,9 @@ export async function openAtRest(dataDir: string): Promise<Backend> {
   const backend = await openBackend(nodeDisk, nodeClock, databaseOf(dataDir));
   try {
     const wal = walOf(dataDir);
-    const newest = (await nodeDisk.exists(wal)) ? (await nodeDisk.list(wal)).findLast((name) => parseSegmentName(name) !== undefined) : undefined;
+    const newest = (await nodeDisk.exists(wal))
+      ? (await nodeDisk.list(wal)).findLast((name) => parseSegmentName(name) !== undefined)
+      : undefined;
     if (newest !== undefined) await (await nodeDisk.lock(join(wal, newest), "segment")).release();
     return backend;
   } catch (error) {

@@ -46,7 +46,14 @@ function sizes(size: number, inUse: number): Readonly<Record<string, unknown>> {
 const defrag: Command = {
   use: "defrag",
   short: "Defragments the storage of the etcd",
-  flags: [{ name: "data-dir", kind: "string", default: "", usage: "Required. Defragments a data directory not in use by etcd." }],
+  flags: [
+    {
+      name: "data-dir",
+      kind: "string",
+      default: "",
+      usage: "Required. Defragments a data directory not in use by etcd.",
+    },
+  ],
   required: ["data-dir"],
   async run(flags, io) {
     const dataDir = flags.string("data-dir");
@@ -62,7 +69,10 @@ const defrag: Command = {
           await backend.defragment();
           const took = formatDuration(Math.round((performance.now() - begun) * 1e6));
           const [now, nowInUse] = [backend.size(), backend.sizeInUse()];
-          const diffs = { "current-db-size-bytes-diff": now - size, "current-db-size-in-use-bytes-diff": nowInUse - inUse };
+          const diffs = {
+            "current-db-size-bytes-diff": now - size,
+            "current-db-size-in-use-bytes-diff": nowInUse - inUse,
+          };
           consoleLog(io, "INFO", "finished defragmenting directory", { path, ...diffs, ...sizes(now, nowInUse), took });
         } finally {
           await backend.close();
@@ -90,7 +100,8 @@ const hashkv: Command = {
           return await store.hashKv(flags.int("rev"));
         } catch (error) {
           // in the words of the store, without the server's name before them
-          if (error instanceof EtcdError) throw new ExitError(Exit.Error, error.message.replace(/^etcdserver: /, ""), { cause: error });
+          if (error instanceof EtcdError)
+            throw new ExitError(Exit.Error, error.message.replace(/^etcdserver: /, ""), { cause: error });
           throw error;
         } finally {
           store.close();
@@ -102,11 +113,18 @@ const hashkv: Command = {
     const row = [String(answer.hash), String(answer.revision), String(answer.compactRevision)];
     const format = flags.string("write-out");
     if (format === "json")
-      io.stdout.write(`${JSON.stringify({ hash: answer.hash, hashRevision: answer.revision, compactRevision: answer.compactRevision })}\n`);
-    else if (format === "fields") io.stdout.write(`"Hash" : ${row[0]}\n"Hash revision" : ${row[1]}\n"Compact revision" : ${row[2]}\n`);
+      io.stdout.write(
+        `${JSON.stringify({ hash: answer.hash, hashRevision: answer.revision, compactRevision: answer.compactRevision })}\n`,
+      );
+    else if (format === "fields")
+      io.stdout.write(`"Hash" : ${row[0]}\n"Hash revision" : ${row[1]}\n"Compact revision" : ${row[2]}\n`);
     else if (format === "table") io.stdout.write(asciiTable(["hash", "hash revision", "compact revision"], [row]));
     else if (format === "simple") io.stdout.write(`${row.join(", ")}\n`);
-    else throw new ExitError(Exit.BadFeature, `${format === "protobuf" ? "protobuf not supported as" : "unsupported"} output format`);
+    else
+      throw new ExitError(
+        Exit.BadFeature,
+        `${format === "protobuf" ? "protobuf not supported as" : "unsupported"} output format`,
+      );
     return Exit.Success;
   },
 };

@@ -34,7 +34,8 @@ export async function reported<T>(action: () => Promise<T>, prefix?: (message: s
 
 /** A file that is not there, is in use, or is a directory, in etcd's words. */
 function goText(error: Error): string {
-  if (error instanceof DiskError && error.code === "EWOULDBLOCK") return `failed to open database ${error.path}: timeout`;
+  if (error instanceof DiskError && error.code === "EWOULDBLOCK")
+    return `failed to open database ${error.path}: timeout`;
   if (error instanceof DiskError && error.code === "EISDIR") return "invalid database";
   if (!(error instanceof DiskError) || error.code !== "ENOENT" || error.operation === "stat") return error.message;
   return `open ${error.path}: no such file or directory`;

@@ -4,9 +4,16 @@ import { isSince37 } from "../../base/platform/etcd-versions.ts";
 import type { ProgramIo } from "../program.ts";
 
 /** One line as zap's console encoder prints it: time, level, message, fields, separated by tabs. */
-export function consoleLog(io: ProgramIo, level: "INFO" | "WARN" | "ERROR", message: string, fields: Readonly<Record<string, unknown>> = {}): void {
+export function consoleLog(
+  io: ProgramIo,
+  level: "INFO" | "WARN" | "ERROR",
+  message: string,
+  fields: Readonly<Record<string, unknown>> = {},
+): void {
   const shown = Object.entries(fields).map(([name, value]) => `${JSON.stringify(name)}: ${fieldText(value)}`);
-  io.stderr.write(`${localTime(new Date())}\t${level.toLowerCase()}\t${message}${shown.length === 0 ? "" : `\t{${shown.join(", ")}}`}\n`);
+  io.stderr.write(
+    `${localTime(new Date())}\t${level.toLowerCase()}\t${message}${shown.length === 0 ? "" : `\t{${shown.join(", ")}}`}\n`,
+  );
 }
 
 function fieldText(value: unknown): string {
@@ -17,7 +24,10 @@ function fieldText(value: unknown): string {
 function localTime(at: Date): string {
   const two = (value: number): string => String(value).padStart(2, "0");
   const offset = -at.getTimezoneOffset();
-  const zone = offset === 0 ? "Z" : `${offset < 0 ? "-" : "+"}${two(Math.floor(Math.abs(offset) / 60))}:${two(Math.abs(offset) % 60)}`;
+  const zone =
+    offset === 0
+      ? "Z"
+      : `${offset < 0 ? "-" : "+"}${two(Math.floor(Math.abs(offset) / 60))}:${two(Math.abs(offset) % 60)}`;
   return `${at.getFullYear()}-${two(at.getMonth() + 1)}-${two(at.getDate())}T${two(at.getHours())}:${two(at.getMinutes())}:${two(at.getSeconds())}${zone}`;
 }
 

@@ -31,4 +31,5 @@ const treeOf = (own: string): Command => ({
   ],
 });
 
-export const etcdutl: Program = (io) => runCommand(treeOf(versionIn(io.env)), io, { help: cobraUsage, usage: cobraUsage, repeatsErrors: true });
+export const etcdutl: Program = (io) =>
+  runCommand(treeOf(versionIn(io.env)), io, { help: cobraUsage, usage: cobraUsage, repeatsErrors: true });

@@ -37,10 +37,14 @@ function versionOf(text: string): Version {
 /** @throws ExitError 128 */
 function targetOf(text: string): Version {
   const parts = text.split(".");
-  if (parts.length !== 2) throw new ExitError(Exit.BadArgs, `wrong target version format, expected "X.Y", got ${JSON.stringify(text)}`);
+  if (parts.length !== 2)
+    throw new ExitError(Exit.BadArgs, `wrong target version format, expected "X.Y", got ${JSON.stringify(text)}`);
   const wrong = parts.find((part) => !/^\d+$/.test(part));
   if (wrong !== undefined)
-    throw new ExitError(Exit.BadArgs, `failed to parse target version: strconv.ParseInt: parsing ${JSON.stringify(wrong)}: invalid syntax`);
+    throw new ExitError(
+      Exit.BadArgs,
+      `failed to parse target version: strconv.ParseInt: parsing ${JSON.stringify(wrong)}: invalid syntax`,
+    );
   const target = versionOf(text);
   if (isLess(target, { major: 3, minor: 5 }))
     throw new ExitError(Exit.BadArgs, `target version ${JSON.stringify(printed(target))} not supported. Minimal "3.5"`);
@@ -52,7 +56,11 @@ function detect(backend: Backend, io: ProgramIo): Version {
   const stored = readStorageVersion(backend);
   if (stored !== undefined) return versionOf(stored);
   if ((backend.get("meta", termKey)?.readBigUInt64BE(0) ?? 0n) > 0n) return { major: 3, minor: 5 };
-  consoleLog(io, "ERROR", "failed to detect storage version. Please make sure you are using data dir from etcd v3.5 and older");
+  consoleLog(
+    io,
+    "ERROR",
+    "failed to detect storage version. Please make sure you are using data dir from etcd v3.5 and older",
+  );
   throw new ExitError(Exit.Error, "missing term information");
 }
 
@@ -70,25 +78,34 @@ async function neededByLog(dataDir: string): Promise<Version | undefined> {
   for (const entry of entries) {
     const test = requestOf(entry)?.downgradeVersionTest;
     if (test === undefined) continue;
-    for (const version of [{ major: 3, minor: MARKED_MINOR }, versionOf(test.ver)]) if (needed === undefined || isLess(needed, version)) needed = version;
+    for (const version of [{ major: 3, minor: MARKED_MINOR }, versionOf(test.ver)])
+      if (needed === undefined || isLess(needed, version)) needed = version;
   }
   return needed;
 }
 
 /** Why the schema cannot go from one to the other; undefined: it can. */
 function obstacle(current: Version, target: Version, needed: Version | undefined, own: string): string | undefined {
-  if (current.major !== target.major) return "cannot create migration plan: changing major storage version is not supported";
+  if (current.major !== target.major)
+    return "cannot create migration plan: changing major storage version is not supported";
   const [low, high] = [Math.min(current.minor, target.minor), Math.max(current.minor, target.minor)];
   const steps = Array.from({ length: high - low }, (_, index) => low + 1 + index);
   const unknown = (current.minor < target.minor ? steps : steps.reverse()).find((step) => !knowsSchemaOf(step, own));
-  if (unknown !== undefined) return `cannot create migration plan: version ${JSON.stringify(full({ major: current.major, minor: unknown }))} is not supported`;
+  if (unknown !== undefined)
+    return `cannot create migration plan: version ${JSON.stringify(full({ major: current.major, minor: unknown }))} is not supported`;
   if (isLess(target, current) && needed !== undefined && isLess(target, needed)) {
     return `cannot downgrade storage, WAL contains newer entries, as the target version (${full(target)}) is lower than the version (${full(needed)}) detected from WAL logs`;
   }
   return undefined;
 }
 
-async function migrate(backend: Backend, dataDir: string, target: Version, force: boolean, io: ProgramIo): Promise<void> {
+async function migrate(
+  backend: Backend,
+  dataDir: string,
+  target: Version,
+  force: boolean,
+  io: ProgramIo,
+): Promise<void> {
   const current = detect(backend, io);
   if (printed(current) === printed(target)) {
     consoleLog(io, "INFO", "storage version up-to-date", { "storage-version": printed(current) });
@@ -96,7 +113,10 @@ async function migrate(backend: Backend, dataDir: string, target: Version, force
   }
   const needed = await finalized(dataDir, io);
   if (current.major !== target.major) {
-    consoleLog(io, "ERROR", "Changing major storage version is not supported", { "storage-version": full(current), "target-storage-version": full(target) });
+    consoleLog(io, "ERROR", "Changing major storage version is not supported", {
+      "storage-version": full(current),
+      "target-storage-version": full(target),
+    });
   }
   const problem = obstacle(current, target, needed, versionIn(io.env));
   if (problem !== undefined && !force) throw new ExitError(Exit.Error, problem);
@@ -131,7 +151,12 @@ export const migrateCommand: Command = {
       default: "",
       usage: 'Target etcd version to migrate contents of data dir. Minimal value 3.5. Format "X.Y" for example 3.6.',
     },
-    { name: "force", kind: "bool", default: "false", usage: "Ignore migration failure and forcefully override storage version. Not recommended." },
+    {
+      name: "force",
+      kind: "bool",
+      default: "false",
+      usage: "Ignore migration failure and forcefully override storage version. Not recommended.",
+    },
   ],
   required: ["data-dir", "target-version"],
   async run(flags, io) {

@@ -9,5 +9,6 @@ export const walOf = (dataDir: string): string => join(dataDir, "member", "wal")
 
 /** @param shown as it was typed. @throws DiskError in the words of os.Stat */
 export async function existing(path: string, shown: string): Promise<void> {
-  if (!(await nodeDisk.exists(path))) throw new DiskError("stat", path, "ENOENT", `stat ${shown}: no such file or directory`);
+  if (!(await nodeDisk.exists(path)))
+    throw new DiskError("stat", path, "ENOENT", `stat ${shown}: no such file or directory`);
 }

@@ -58,12 +58,17 @@ it("leaves no database that opens where the disk is full halfway", async () => {
     async open(path, mode) {
       const file = await nodeDisk.open(path, mode);
       const write = file.write.bind(file);
-      file.write = (buffers, at) => (at < 3_000_000 ? write(buffers, at) : Promise.reject(new DiskError("write", path, "ENOSPC", "no space left on device")));
+      file.write = (buffers, at) =>
+        at < 3_000_000
+          ? write(buffers, at)
+          : Promise.reject(new DiskError("write", path, "ENOSPC", "no space left on device"));
       return file;
     },
   };
   await expect(restoreMember(full, nodeClock, plan, () => undefined)).rejects.toThrow("no space left on device");
   const path = join(plan.snapDir, "db");
-  await expect(Database.open(nodeDisk, path, { readOnly: true }).then((database) => database.close())).rejects.toThrow(BboltError);
+  await expect(Database.open(nodeDisk, path, { readOnly: true }).then((database) => database.close())).rejects.toThrow(
+    BboltError,
+  );
   await expect(openBackend(nodeDisk, nodeClock, path).then((backend) => backend.close())).rejects.toThrow(BboltError);
 });

@@ -66,7 +66,8 @@ async function copyHashing(source: DiskFile, copy: DiskFile, length: number): Pr
   for (let offset = 0; offset < length; offset += COPY_BYTES) {
     const bytes = room.subarray(0, length - offset);
     const count = source.readSync(bytes, offset);
-    if (count < bytes.length) throw new SnapshotError(`${source.path}: unexpected end at offset ${offset + count}, expected ${length} bytes`);
+    if (count < bytes.length)
+      throw new SnapshotError(`${source.path}: unexpected end at offset ${offset + count}, expected ${length} bytes`);
     digest.update(bytes);
     if (offset < HEAD_BYTES) head.push(Buffer.from(bytes));
     else await copy.write([bytes], offset);
@@ -94,7 +95,8 @@ async function copyDatabase(disk: Disk, plan: RestorePlan, target: string): Prom
     if (hasDigest && !plan.skipHashCheck) {
       const expected = Buffer.alloc(DIGEST_BYTES);
       await source.read(expected, length);
-      if (!got.equals(expected)) throw new SnapshotError(`expected sha256 [${[...expected].join(" ")}], got [${[...got].join(" ")}]`);
+      if (!got.equals(expected))
+        throw new SnapshotError(`expected sha256 [${[...expected].join(" ")}], got [${[...got].join(" ")}]`);
     }
     // what is not durable yet becomes so with the commit that makes it another cluster's
   } finally {
@@ -128,7 +130,11 @@ async function rewriteDatabase(disk: Disk, clock: Clock, plan: RestorePlan, path
     for (const member of plan.members) saveMember(backend, member);
     if (plan.bump > 0) {
       const bumped = latest + plan.bump;
-      say("bumping latest revision", { "latest-revision": latest, "bump-amount": plan.bump, "new-latest-revision": bumped });
+      say("bumping latest revision", {
+        "latest-revision": latest,
+        "bump-amount": plan.bump,
+        "new-latest-revision": bumped,
+      });
       say("marking revision compacted", { revision: bumped });
       const revision = encodeRevision(bumped, 0);
       backend.put("key", revision, Buffer.alloc(0));
@@ -154,15 +160,26 @@ async function writeLog(disk: Disk, plan: RestorePlan): Promise<void> {
         term: 1,
         index: position + 1,
         data: raftpb.ConfChange.encode(
-          raftpb.ConfChange.create({ type: raftpb.ConfChangeType.ConfChangeAddNode, nodeId: member.id, context: encodeMember(member) }),
+          raftpb.ConfChange.create({
+            type: raftpb.ConfChangeType.ConfChangeAddNode,
+            nodeId: member.id,
+            context: encodeMember(member),
+          }),
         ),
       }),
     );
     await wal.save(raftpb.HardState.create({ term: 1, vote: ids[0]!, commit: count }), entries);
     const confState = raftpb.ConfState.create({ voters: ids });
     // no cluster version, as etcd writes it: the new cluster decides its own, and an older member may be in it
-    const data = encodeV2Snapshot({ members: new Map(plan.members.map((member) => [member.id, member])), removed: new Set(), version: undefined });
-    const snapshot = raftpb.Snapshot.create({ data, metadata: raftpb.SnapshotMetadata.create({ index: count, term: 1, confState }) });
+    const data = encodeV2Snapshot({
+      members: new Map(plan.members.map((member) => [member.id, member])),
+      removed: new Set(),
+      version: undefined,
+    });
+    const snapshot = raftpb.Snapshot.create({
+      data,
+      metadata: raftpb.SnapshotMetadata.create({ index: count, term: 1, confState }),
+    });
     await new Snapshotter(disk, plan.snapDir).save(snapshot);
     await wal.saveSnapshot(WalSnapshot.create({ index: count, term: 1, confState }));
   } finally {

@@ -1,6 +1,11 @@
 /** snapshot restore: makes the data-dir of one member of a new cluster from a snapshot file. */
 import { computeMemberId } from "../../etcd/membership/ids.ts";
-import { bootstrapMembers, InitialClusterError, parseInitialCluster, parseUrls } from "../../etcd/membership/initial-cluster.ts";
+import {
+  bootstrapMembers,
+  InitialClusterError,
+  parseInitialCluster,
+  parseUrls,
+} from "../../etcd/membership/initial-cluster.ts";
 import type { Member } from "../../etcd/membership/member.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import { nodeDisk } from "../../base/platform/node/disk.ts";
@@ -23,11 +28,19 @@ interface RestoreCall extends RestorePlan {
 }
 
 /** The checks a member makes of its --initial-cluster before it forms one. */
-function planMembers(name: string, initialCluster: string, token: string, advertised: string): { members: Member[]; self: Member } {
+function planMembers(
+  name: string,
+  initialCluster: string,
+  token: string,
+  advertised: string,
+): { members: Member[]; self: Member } {
   const cluster = parseInitialCluster(initialCluster);
   const urls = parseUrls(advertised.split(","));
   const own = cluster.get(name);
-  if (own === undefined) throw new InitialClusterError(`couldn't find local name ${JSON.stringify(name)} in the initial cluster configuration`);
+  if (own === undefined)
+    throw new InitialClusterError(
+      `couldn't find local name ${JSON.stringify(name)} in the initial cluster configuration`,
+    );
   const missing = own.filter((url) => !urls.includes(url));
   const extra = urls.filter((url) => !own.includes(url));
   if (missing.length > 0)
@@ -40,14 +53,18 @@ function planMembers(name: string, initialCluster: string, token: string, advert
     );
   const members = bootstrapMembers(cluster, token);
   const self = members.find((member) => member.id === computeMemberId(own, token));
-  if (self === undefined) throw new InitialClusterError(`couldn't find local name ${JSON.stringify(name)} in the initial cluster configuration`);
+  if (self === undefined)
+    throw new InitialClusterError(
+      `couldn't find local name ${JSON.stringify(name)} in the initial cluster configuration`,
+    );
   return { members, self };
 }
 
 function planOf(flags: FlagSet, io: ProgramIo): RestoreCall {
   if (flags.args.length !== 1) throw new ExitError(Exit.BadArgs, "snapshot restore requires exactly one argument");
   const bump = flags.int("bump-revision");
-  if (bump > 0 !== flags.bool("mark-compacted")) throw new ExitError(Exit.BadArgs, "--mark-compacted required if --revision-bump > 0");
+  if (bump > 0 !== flags.bool("mark-compacted"))
+    throw new ExitError(Exit.BadArgs, "--mark-compacted required if --revision-bump > 0");
   const name = flags.string("name");
   const dataDir = flags.string("data-dir") || `${name}.etcd`;
   const { members, self } = planMembers(
@@ -75,9 +92,12 @@ async function mustBeAbsentOrEmpty(path: string, shown: string): Promise<void> {
   try {
     names = await nodeDisk.list(path);
   } catch (error) {
-    throw new ExitError(Exit.Error, `data-dir ${JSON.stringify(shown)} not empty or could not be read`, { cause: error });
+    throw new ExitError(Exit.Error, `data-dir ${JSON.stringify(shown)} not empty or could not be read`, {
+      cause: error,
+    });
   }
-  if (names.length > 0) throw new ExitError(Exit.Error, `data-dir ${JSON.stringify(shown)} not empty or could not be read`);
+  if (names.length > 0)
+    throw new ExitError(Exit.Error, `data-dir ${JSON.stringify(shown)} not empty or could not be read`);
 }
 
 /** Before anything is made: what a failed restore leaves is in the way of the next. */
@@ -100,8 +120,18 @@ export const restoreCommand: Command = {
   flags: [
     { name: "data-dir", kind: "string", default: "", usage: "Path to the output data directory" },
     { name: "wal-dir", kind: "string", default: "", usage: "Path to the WAL directory (use --data-dir if none given)" },
-    { name: "initial-cluster", kind: "string", default: "default=http://localhost:2380", usage: "Initial cluster configuration for restore bootstrap" },
-    { name: "initial-cluster-token", kind: "string", default: "etcd-cluster", usage: "Initial cluster token for the etcd cluster during restore bootstrap" },
+    {
+      name: "initial-cluster",
+      kind: "string",
+      default: "default=http://localhost:2380",
+      usage: "Initial cluster configuration for restore bootstrap",
+    },
+    {
+      name: "initial-cluster-token",
+      kind: "string",
+      default: "etcd-cluster",
+      usage: "Initial cluster token for the etcd cluster during restore bootstrap",
+    },
     {
       name: "initial-advertise-peer-urls",
       kind: "string",
@@ -109,19 +139,31 @@ export const restoreCommand: Command = {
       usage: "List of this member's peer URLs to advertise to the rest of the cluster",
     },
     { name: "name", kind: "string", default: "default", usage: "Human-readable name for this member" },
-    { name: "skip-hash-check", kind: "bool", default: "false", usage: "Ignore snapshot integrity hash value (required if copied from data directory)" },
+    {
+      name: "skip-hash-check",
+      kind: "bool",
+      default: "false",
+      usage: "Ignore snapshot integrity hash value (required if copied from data directory)",
+    },
     {
       name: "initial-memory-map-size",
       kind: "uint",
       default: "10737418240",
-      usage: "Initial memory map size of the database in bytes. It uses the default value if not defined or defined to 0",
+      usage:
+        "Initial memory map size of the database in bytes. It uses the default value if not defined or defined to 0",
     },
-    { name: "bump-revision", kind: "uint", default: "0", usage: "How much to increase the latest revision after restore" },
+    {
+      name: "bump-revision",
+      kind: "uint",
+      default: "0",
+      usage: "How much to increase the latest revision after restore",
+    },
     {
       name: "mark-compacted",
       kind: "bool",
       default: "false",
-      usage: "Mark the latest revision after restore as the point of scheduled compaction (required if --bump-revision > 0, disallowed otherwise)",
+      usage:
+        "Mark the latest revision after restore as the point of scheduled compaction (required if --bump-revision > 0, disallowed otherwise)",
     },
   ],
   async run(flags, io) {
@@ -130,7 +172,8 @@ export const restoreCommand: Command = {
       const shown = flags.string("data-dir") || `${plan.name}.etcd`;
       await mustBeAbsentOrEmpty(plan.dataDir, shown);
       const walShown = flags.string("wal-dir") || walOf(shown);
-      if (await nodeDisk.exists(plan.walDir)) throw new ExitError(Exit.Error, `wal-dir ${JSON.stringify(walShown)} exists`);
+      if (await nodeDisk.exists(plan.walDir))
+        throw new ExitError(Exit.Error, `wal-dir ${JSON.stringify(walShown)} exists`);
       const fields = { path: flags.args[0], "wal-dir": walShown, "data-dir": shown, "snap-dir": snapOf(shown) };
       const mapped = { "initial-memory-map-size": flags.int("initial-memory-map-size") || MAP_BYTES };
       consoleLog(io, "INFO", "restoring snapshot", { ...fields, ...mapped });

@@ -30,7 +30,10 @@ export async function snapshotStatus(path: string, shared = false): Promise<Snap
   try {
     const problems = problemsOf(database);
     if (problems.length > 0)
-      throw new ExitError(Exit.Error, `snapshot file integrity check failed. ${problems.length} errors found.\n${problems.slice(0, 20).join("\n")}`);
+      throw new ExitError(
+        Exit.Error,
+        `snapshot file integrity check failed. ${problems.length} errors found.\n${problems.slice(0, 20).join("\n")}`,
+      );
     const transaction = database.beginRead();
     try {
       let hash = 0;
@@ -50,7 +53,13 @@ export async function snapshotStatus(path: string, shared = false): Promise<Snap
 }
 
 function print(status: SnapshotStatus, format: string): string {
-  const row = [status.hash.toString(16), String(status.revision), String(status.totalKey), humanBytes(status.totalSize), status.version];
+  const row = [
+    status.hash.toString(16),
+    String(status.revision),
+    String(status.totalKey),
+    humanBytes(status.totalSize),
+    status.version,
+  ];
   switch (format) {
     case "simple":
       return `${row.join(", ")}\n`;
@@ -61,7 +70,10 @@ function print(status: SnapshotStatus, format: string): string {
     case "fields":
       return `"Hash" : ${status.hash}\n"Revision" : ${status.revision}\n"Keys" : ${status.totalKey}\n"Size" : ${status.totalSize}\n"Version" : ${status.version}\n`;
     default:
-      throw new ExitError(Exit.BadFeature, `${format === "protobuf" ? "protobuf not supported as" : "unsupported"} output format`);
+      throw new ExitError(
+        Exit.BadFeature,
+        `${format === "protobuf" ? "protobuf not supported as" : "unsupported"} output format`,
+      );
   }
 }
 

@@ -1,6 +1,15 @@
 /** Go's durations as flags take them and messages print them (`1m30s`, `4.11ms`). Values are nanoseconds. */
 
-const UNITS: Readonly<Record<string, number>> = { ns: 1, us: 1e3, µs: 1e3, μs: 1e3, ms: 1e6, s: 1e9, m: 60e9, h: 3600e9 };
+const UNITS: Readonly<Record<string, number>> = {
+  ns: 1,
+  us: 1e3,
+  µs: 1e3,
+  μs: 1e3,
+  ms: 1e6,
+  s: 1e9,
+  m: 60e9,
+  h: 3600e9,
+};
 
 /** @throws Error with Go's text: `time: invalid duration "x"` and its kin */
 export function parseDuration(text: string): number {
@@ -16,7 +25,8 @@ export function parseDuration(text: string): number {
     const unit = /^[^\d.]+/.exec(rest);
     if (unit === null) throw new Error(`time: missing unit in duration ${JSON.stringify(text)}`);
     const scale = UNITS[unit[0]];
-    if (scale === undefined) throw new Error(`time: unknown unit ${JSON.stringify(unit[0])} in duration ${JSON.stringify(text)}`);
+    if (scale === undefined)
+      throw new Error(`time: unknown unit ${JSON.stringify(unit[0])} in duration ${JSON.stringify(text)}`);
     total += Math.round(Number(number[0]) * scale);
     rest = rest.slice(unit[0].length);
   }

@@ -40,7 +40,9 @@ describe("quoting", () => {
     ["é世", '"é世"'],
     ["\u0001\u007f", '"\\x01\\x7f"'],
   ])("%j", (text, literal) => expect(goQuote(text)).toBe(literal));
-  test.each(["a", '"a', '"\\q"', '"a"b"'])("%s is no literal", (text) => expect(() => goUnquote(text)).toThrow("invalid syntax"));
+  test.each(["a", '"a', '"\\q"', '"a"b"'])("%s is no literal", (text) =>
+    expect(() => goUnquote(text)).toThrow("invalid syntax"),
+  );
 });
 
 describe("text", () => {

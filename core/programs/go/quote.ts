@@ -1,7 +1,17 @@
 /** Go's string literals: `%q` and strconv.Unquote, over bytes. */
 import { isUtf8 } from "node:buffer";
 
-const SHORT: Readonly<Record<number, string>> = { 7: "\\a", 8: "\\b", 9: "\\t", 10: "\\n", 11: "\\v", 12: "\\f", 13: "\\r", 34: '\\"', 92: "\\\\" };
+const SHORT: Readonly<Record<number, string>> = {
+  7: "\\a",
+  8: "\\b",
+  9: "\\t",
+  10: "\\n",
+  11: "\\v",
+  12: "\\f",
+  13: "\\r",
+  34: '\\"',
+  92: "\\\\",
+};
 const PRINTABLE = /^[\p{L}\p{M}\p{N}\p{P}\p{S} ]$/u;
 
 /** UTF-8 of which unicode.IsPrint says so throughout. */
@@ -11,12 +21,15 @@ export function isGoPrintable(bytes: Buffer): boolean {
 
 /** `%q`: a double-quoted Go string literal; bytes that are not UTF-8 become \x escapes. */
 export function goQuote(value: Uint8Array | string): string {
-  const bytes = typeof value === "string" ? Buffer.from(value) : Buffer.from(value.buffer, value.byteOffset, value.byteLength);
+  const bytes =
+    typeof value === "string" ? Buffer.from(value) : Buffer.from(value.buffer, value.byteOffset, value.byteLength);
   let out = '"';
   for (let index = 0; index < bytes.length;) {
     const byte = bytes[index]!;
     if (byte < 128) {
-      out += SHORT[byte] ?? (byte >= 32 && byte < 127 ? String.fromCharCode(byte) : `\\x${byte.toString(16).padStart(2, "0")}`);
+      out +=
+        SHORT[byte] ??
+        (byte >= 32 && byte < 127 ? String.fromCharCode(byte) : `\\x${byte.toString(16).padStart(2, "0")}`);
       index++;
       continue;
     }
@@ -40,12 +53,24 @@ export function goQuote(value: Uint8Array | string): string {
   return `${out}"`;
 }
 
-const ESCAPES: Readonly<Record<string, number>> = { a: 7, b: 8, f: 12, n: 10, r: 13, t: 9, v: 11, "\\": 92, "'": 39, '"': 34 };
+const ESCAPES: Readonly<Record<string, number>> = {
+  a: 7,
+  b: 8,
+  f: 12,
+  n: 10,
+  r: 13,
+  t: 9,
+  v: 11,
+  "\\": 92,
+  "'": 39,
+  '"': 34,
+};
 
 /** strconv.Unquote for "..." and `...` literals. @throws Error "invalid syntax" */
 export function goUnquote(literal: string): Buffer {
   const quote = literal[0];
-  if (literal.length < 2 || literal[literal.length - 1] !== quote || (quote !== '"' && quote !== "`")) throw new Error("invalid syntax");
+  if (literal.length < 2 || literal[literal.length - 1] !== quote || (quote !== '"' && quote !== "`"))
+    throw new Error("invalid syntax");
   const inner = literal.slice(1, -1);
   if (quote === "`") {
     if (inner.includes("`")) throw new Error("invalid syntax");

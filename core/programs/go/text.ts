@@ -60,7 +60,8 @@ export function tabwrite(text: string): string {
       }
       let end = start;
       let width = 0;
-      while (end < lines.length && lines[end]!.length > column + 1) width = Math.max(width, lines[end++]![column]!.length);
+      while (end < lines.length && lines[end]!.length > column + 1)
+        width = Math.max(width, lines[end++]![column]!.length);
       const padded = width === 0 ? 0 : Math.ceil((width + 1) / 8) * 8;
       for (let line = start; line < end; line++) widths[line]![column] = padded;
       start = end;

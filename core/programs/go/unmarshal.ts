@@ -24,7 +24,8 @@ export interface GoType<T> {
 
 export type ValueOf<G> = G extends GoType<infer T> ? T : never;
 
-const kindOf = (value: unknown): string => (Array.isArray(value) ? "array" : typeof value === "boolean" ? "bool" : typeof value);
+const kindOf = (value: unknown): string =>
+  Array.isArray(value) ? "array" : typeof value === "boolean" ? "bool" : typeof value;
 
 function wrong(kind: string, type: string, { struct, path }: Place): UnmarshalError {
   return new UnmarshalError(
@@ -44,7 +45,8 @@ function taking<From, T>(kind: string, name: string, zero: T, read: (value: From
   };
 }
 
-const valueOf = <T>(type: GoType<T>, value: unknown, place: Place): T => (value === null ? type.zero : type.read(value, place));
+const valueOf = <T>(type: GoType<T>, value: unknown, place: Place): T =>
+  value === null ? type.zero : type.read(value, place);
 
 export const string = taking("string", "string", "", (value: string) => value);
 export const bool = taking("bool", "bool", false, (value: boolean) => value);
@@ -62,7 +64,8 @@ export const time: GoType<Date | undefined> = {
   read(value) {
     if (typeof value !== "string") throw new UnmarshalError("Time.UnmarshalJSON: input is not a JSON string");
     const at = new Date(value);
-    if (/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$/.test(value) && !Number.isNaN(at.getTime())) return at;
+    if (/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$/.test(value) && !Number.isNaN(at.getTime()))
+      return at;
     // Go names the part that it could not read; of these, the one that people leave out
     const part = /^\d{4}-\d\d-\d\d$/.test(value) ? ': cannot parse "" as "T"' : "";
     throw new UnmarshalError(`parsing time ${goQuote(value)} as "${RFC_3339}"${part}`);
@@ -70,7 +73,9 @@ export const time: GoType<Date | undefined> = {
 };
 
 export const sliceOf = <T>(type: GoType<T>): GoType<readonly T[]> =>
-  taking<unknown[], readonly T[]>("array", `[]${type.name}`, [], (values, place) => values.map((value) => valueOf(type, value, place)));
+  taking<unknown[], readonly T[]>("array", `[]${type.name}`, [], (values, place) =>
+    values.map((value) => valueOf(type, value, place)),
+  );
 
 export const mapOf = <T>(type: GoType<T>): GoType<ReadonlyMap<string, T>> =>
   taking<object, ReadonlyMap<string, T>>(
@@ -80,7 +85,11 @@ export const mapOf = <T>(type: GoType<T>): GoType<ReadonlyMap<string, T>> =>
     (values, place) => new Map(Object.entries(values).map(([key, value]) => [key, valueOf(type, value, place)])),
   );
 
-export const pointerTo = <T>(type: GoType<T>): GoType<T | undefined> => ({ ...type, name: `*${type.name}`, zero: undefined });
+export const pointerTo = <T>(type: GoType<T>): GoType<T | undefined> => ({
+  ...type,
+  name: `*${type.name}`,
+  zero: undefined,
+});
 
 type Fields<F> = { readonly [Name in keyof F]: ValueOf<F[Name]> };
 
@@ -91,7 +100,8 @@ export function struct<F extends Record<string, GoType<unknown>>>(name: string, 
     const read: Record<string, unknown> = { ...zero };
     for (const [key, value] of Object.entries(values)) {
       const field = Object.keys(fields).find((one) => one.toLowerCase() === key.toLowerCase());
-      if (field !== undefined) read[field] = valueOf(fields[field]!, value, { struct: name.split(".").at(-1)!, path: [...path, field] });
+      if (field !== undefined)
+        read[field] = valueOf(fields[field]!, value, { struct: name.split(".").at(-1)!, path: [...path, field] });
     }
     return read as Fields<F>;
   });

@@ -13,7 +13,10 @@ import { FlagError, type FlagValues } from "./flags.ts";
 import { jsonText } from "../../kubernetes/schema/json-text.ts";
 
 /** Their work is done here whatever is said. */
-const FIXED = "DefaultStorageClass DefaultTolerationSeconds NamespaceLifecycle NodeRestriction StorageObjectInUseProtection TaintNodesByCondition".split(" ");
+const FIXED =
+  "DefaultStorageClass DefaultTolerationSeconds NamespaceLifecycle NodeRestriction StorageObjectInUseProtection TaintNodesByCondition".split(
+    " ",
+  );
 /** Kubernetes has them, and here they do nothing. */
 const IDLE = (
   "AlwaysAdmit CertificateApproval CertificateSigning ClusterTrustBundleAttest DefaultIngressClass DenyServiceExternalIPs EventRateLimit ExtendedResourceToleration " +
@@ -22,7 +25,10 @@ const IDLE = (
 ).split(" ");
 
 /** @throws FlagError */
-export function pluginsOf(flags: FlagValues): { readonly on: ReadonlySet<string>; readonly unheeded: readonly string[] } {
+export function pluginsOf(flags: FlagValues): {
+  readonly on: ReadonlySet<string>;
+  readonly unheeded: readonly string[];
+} {
   const on = new Set(USUAL_PLUGINS);
   const unheeded: string[] = [];
   for (const flag of ["enable-admission-plugins", "disable-admission-plugins"] as const) {
@@ -31,7 +37,8 @@ export function pluginsOf(flags: FlagValues): { readonly on: ReadonlySet<string>
       .split(",")
       .map((one) => one.trim())
       .filter(Boolean)) {
-      if (![...USUAL_PLUGINS, ...FURTHER_PLUGINS, ...FIXED, ...IDLE].includes(name)) throw new FlagError(`${flag} plugin ${JSON.stringify(name)} is unknown`);
+      if (![...USUAL_PLUGINS, ...FURTHER_PLUGINS, ...FIXED, ...IDLE].includes(name))
+        throw new FlagError(`${flag} plugin ${JSON.stringify(name)} is unknown`);
       if ((enables ? IDLE : FIXED).includes(name)) unheeded.push(`--${flag}=${name} is accepted and does nothing here`);
       if (enables) on.add(name);
       else on.delete(name);

@@ -14,11 +14,19 @@ const FINE: ComponentHealth = { status: "True", message: "ok" };
 function page(port: number, book: AddressBook): Promise<ComponentHealth> {
   const url = `https://127.0.0.1:${port}/healthz`;
   return new Promise((resolve) => {
-    const request = get({ ...book.resolve({ host: "127.0.0.1", port }), path: "/healthz", rejectUnauthorized: false, timeout: TIMEOUT_MS }, (response) => {
-      let message = "";
-      response.setEncoding("utf8").on("data", (text: string) => (message += text));
-      response.on("end", () => resolve({ status: response.statusCode === 200 ? "True" : "False", message }));
-    });
+    const request = get(
+      {
+        ...book.resolve({ host: "127.0.0.1", port }),
+        path: "/healthz",
+        rejectUnauthorized: false,
+        timeout: TIMEOUT_MS,
+      },
+      (response) => {
+        let message = "";
+        response.setEncoding("utf8").on("data", (text: string) => (message += text));
+        response.on("end", () => resolve({ status: response.statusCode === 200 ? "True" : "False", message }));
+      },
+    );
     request.on("timeout", () => request.destroy(new Error("context deadline exceeded")));
     request.on("error", (error: NodeJS.ErrnoException) =>
       resolve({
@@ -35,11 +43,16 @@ export function components(
   book: AddressBook,
 ): Components {
   // the lab's own live in this process, and answer as long as it does
-  const own = (port: number) => (): Promise<ComponentHealth> => (controllers ? Promise.resolve(FINE) : page(port, book));
+  const own = (port: number) => (): Promise<ComponentHealth> =>
+    controllers ? Promise.resolve(FINE) : page(port, book);
   const read = (store: Pick<KeyValueStore, "get">) => async (): Promise<ComponentHealth> => {
     // a new one each time: nothing that was answered before counts
     const failure = await new EtcdHealth(store, `${etcd.root}/health`, nodeClock, TIMEOUT_MS).failure();
     return failure === "" ? FINE : { status: "False", error: failure };
   };
-  return { "controller-manager": own(10257), scheduler: own(10259), ...Object.fromEntries(stores.map((store, index) => [`etcd-${index}`, read(store)])) };
+  return {
+    "controller-manager": own(10257),
+    scheduler: own(10259),
+    ...Object.fromEntries(stores.map((store, index) => [`etcd-${index}`, read(store)])),
+  };
 }

@@ -24,7 +24,13 @@ export interface EtcdLink {
   close(): void;
 }
 
-export function linkEtcd(servers: readonly string[], settings: Settings["etcd"], addressBook: AddressBook, trace: StoreTrace, log: Log): EtcdLink {
+export function linkEtcd(
+  servers: readonly string[],
+  settings: Settings["etcd"],
+  addressBook: AddressBook,
+  trace: StoreTrace,
+  log: Log,
+): EtcdLink {
   const channel = connectPatiently(servers, {
     addressBook,
     dialTimeoutMs: 20_000,
@@ -35,7 +41,10 @@ export function linkEtcd(servers: readonly string[], settings: Settings["etcd"],
   });
   const client = new Client(channel);
   const watches = new Watches(channel);
-  const leases = new EventLeases(tracedGrants(client, trace), nodeClock, { seconds: settings.leaseReuseS, objects: 1000 });
+  const leases = new EventLeases(tracedGrants(client, trace), nodeClock, {
+    seconds: settings.leaseReuseS,
+    objects: 1000,
+  });
   const compactor = new Compactor(client, nodeClock, settings.compactionMs, log);
   return {
     servers,

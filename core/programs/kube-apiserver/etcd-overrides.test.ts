@@ -8,10 +8,13 @@ describe("--etcd-servers-overrides", () => {
     "--etcd-servers-overrides",
     "apps/deployments#http://d:1",
   ]);
-  const servers = (group: string, plural: string): unknown => serversOf(parseOverrides(flags["etcd-servers-overrides"]), { group, plural, custom: false });
+  const servers = (group: string, plural: string): unknown =>
+    serversOf(parseOverrides(flags["etcd-servers-overrides"]), { group, plural, custom: false });
 
   it("moves the events of both groups", () => {
-    expect([servers("", "events"), servers("events.k8s.io", "events")]).toEqual(Array(2).fill(["http://a:1", "http://b:1"]));
+    expect([servers("", "events"), servers("events.k8s.io", "events")]).toEqual(
+      Array(2).fill(["http://a:1", "http://b:1"]),
+    );
     expect(servers("", "pods")).toBeUndefined();
   });
 
@@ -19,7 +22,12 @@ describe("--etcd-servers-overrides", () => {
     expect([servers("apps", "deployments"), servers("apps", "replicasets")]).toEqual([["http://d:1"], ["http://c:1"]]);
   });
 
-  it.each(["events#http://a:1", "/events", "/events#http://a:1,http://b:1", "a/b/c#http://a:1"])("refuses %s", (text) => {
-    expect(() => parseOverrides(text)).toThrow("--etcd-servers-overrides invalid, must be of format: group/resource#servers");
-  });
+  it.each(["events#http://a:1", "/events", "/events#http://a:1,http://b:1", "a/b/c#http://a:1"])(
+    "refuses %s",
+    (text) => {
+      expect(() => parseOverrides(text)).toThrow(
+        "--etcd-servers-overrides invalid, must be of format: group/resource#servers",
+      );
+    },
+  );
 });

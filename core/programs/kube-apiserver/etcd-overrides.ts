@@ -14,14 +14,19 @@ export function parseOverrides(text: string): EtcdOverrides {
   for (const override of text === "" ? [] : text.split(",")) {
     const [, resource, servers] = /^([^#/]*\/[^#/]*)#([^#]*)$/.exec(override) ?? [];
     if (resource === undefined || servers === undefined)
-      throw new FlagError("--etcd-servers-overrides invalid, must be of format: group/resource#servers, where servers are URLs, semicolon separated");
+      throw new FlagError(
+        "--etcd-servers-overrides invalid, must be of format: group/resource#servers, where servers are URLs, semicolon separated",
+      );
     if (servers !== "") overrides.set(resource, servers.split(";"));
   }
   return overrides;
 }
 
 /** undefined: it is kept with all others */
-export function serversOf(overrides: EtcdOverrides, type: Pick<ServedType, "group" | "plural" | "custom">): readonly string[] | undefined {
+export function serversOf(
+  overrides: EtcdOverrides,
+  type: Pick<ServedType, "group" | "plural" | "custom">,
+): readonly string[] | undefined {
   if (type.custom || UNMOVED_GROUPS.has(type.group)) return undefined;
   // both groups serve the same events, which the core group's name moves
   const group = isEvent(type) ? "" : type.group;

@@ -52,7 +52,9 @@ describe("kube-apiserver's flags", () => {
   });
 
   it("may come several times where they are lists", () => {
-    expect(parseFlags(["--service-account-key-file=a", "--service-account-key-file", "b"])["service-account-key-file"]).toBe("a,b");
+    expect(
+      parseFlags(["--service-account-key-file=a", "--service-account-key-file", "b"])["service-account-key-file"],
+    ).toBe("a,b");
     expect(parseFlags(["--secure-port=1", "--secure-port=2"])["secure-port"]).toBe("2");
   });
 

@@ -44,48 +44,105 @@ const FLAGS = {
   "etcd-certfile": flag("text", "", "SSL certification file used to secure etcd communication."),
   "etcd-keyfile": flag("text", "", "SSL key file used to secure etcd communication."),
   "etcd-prefix": flag("text", "/registry", "The prefix to prepend to all resource paths in etcd."),
-  "etcd-compaction-interval": flag("duration", "5m0s", "The interval of compaction requests. If 0, the compaction request from apiserver is disabled."),
+  "etcd-compaction-interval": flag(
+    "duration",
+    "5m0s",
+    "The interval of compaction requests. If 0, the compaction request from apiserver is disabled.",
+  ),
   "etcd-healthcheck-timeout": flag("duration", "2s", "The timeout to use when checking etcd health."),
   "etcd-readycheck-timeout": flag("duration", "2s", "The timeout to use when checking etcd readiness"),
   "lease-reuse-duration-seconds": flag("number", "60", "The time in seconds that each lease is reused."),
   "storage-backend": flag("text", "etcd3", "The storage backend for persistence. Options: 'etcd3' (default)."),
-  "storage-media-type": flag("text", "application/vnd.kubernetes.protobuf", "The media type to use to store objects in storage."),
+  "storage-media-type": flag(
+    "text",
+    "application/vnd.kubernetes.protobuf",
+    "The media type to use to store objects in storage.",
+  ),
   "watch-cache": flag("boolean", "true", "Enable watch caching in the apiserver"),
   "event-ttl": flag("duration", "1h0m0s", "Amount of time to retain events."),
-  "encryption-provider-config": flag("text", "", "The file containing configuration for encryption providers to be used for storing secrets in etcd"),
+  "encryption-provider-config": flag(
+    "text",
+    "",
+    "The file containing configuration for encryption providers to be used for storing secrets in etcd",
+  ),
   "bind-address": flag("text", "0.0.0.0", "The IP address on which to listen for the --secure-port port."),
-  "advertise-address": flag("text", "", "The IP address on which to advertise the apiserver to members of the cluster."),
+  "advertise-address": flag(
+    "text",
+    "",
+    "The IP address on which to advertise the apiserver to members of the cluster.",
+  ),
   "secure-port": flag("number", "6443", "The port on which to serve HTTPS with authentication and authorization."),
   "tls-cert-file": flag("text", "", "File containing the default x509 Certificate for HTTPS."),
   "tls-private-key-file": flag("text", "", "File containing the default x509 private key matching --tls-cert-file."),
-  "cert-dir": flag("text", "/var/run/kubernetes", "The directory where a self-signed certificate is written if --tls-cert-file is not given."),
+  "cert-dir": flag(
+    "text",
+    "/var/run/kubernetes",
+    "The directory where a self-signed certificate is written if --tls-cert-file is not given.",
+  ),
   "client-ca-file": flag(
     "text",
     "",
     "Any request presenting a client certificate signed by one of the authorities in the client-ca-file is authenticated with an identity corresponding to the CommonName of the client certificate.",
   ),
-  "token-auth-file": flag("text", "", "The file that will be used to secure the secure port of the API server via token authentication."),
+  "token-auth-file": flag(
+    "text",
+    "",
+    "The file that will be used to secure the secure port of the API server via token authentication.",
+  ),
   "anonymous-auth": flag("boolean", "true", "Enables anonymous requests to the secure port of the API server."),
-  "authorization-mode": flag("text", "AlwaysAllow", "Ordered list of plug-ins to do authorization on secure port: AlwaysAllow, RBAC, Node."),
-  "service-cluster-ip-range": flag("text", "10.0.0.0/24", "A CIDR notation IP range from which to assign service cluster IPs."),
-  "service-node-port-range": flag("text", USUAL_NODE_PORTS, "A port range to reserve for services with NodePort visibility."),
+  "authorization-mode": flag(
+    "text",
+    "AlwaysAllow",
+    "Ordered list of plug-ins to do authorization on secure port: AlwaysAllow, RBAC, Node.",
+  ),
+  "service-cluster-ip-range": flag(
+    "text",
+    "10.0.0.0/24",
+    "A CIDR notation IP range from which to assign service cluster IPs.",
+  ),
+  "service-node-port-range": flag(
+    "text",
+    USUAL_NODE_PORTS,
+    "A port range to reserve for services with NodePort visibility.",
+  ),
   v: flag("number", "0", "number for the log level verbosity; 3 and more logs each request"),
   "quorum-lab-controllers": flag(
     "boolean",
     "true",
     "Run the lab's small controllers, scheduler and pretended kubelet in this process, leader-elected by Lease objects.",
   ),
-  "quorum-lab-node": flag("text", "", "Name of the node that is pretended on this host; the host's own name where it is empty."),
+  "quorum-lab-node": flag(
+    "text",
+    "",
+    "Name of the node that is pretended on this host; the host's own name where it is empty.",
+  ),
   "enable-admission-plugins": list("", "admission plugins that should be enabled in addition to default enabled ones."),
-  "disable-admission-plugins": list("", "admission plugins that should be disabled although they are in the default enabled plugins list."),
+  "disable-admission-plugins": list(
+    "",
+    "admission plugins that should be disabled although they are in the default enabled plugins list.",
+  ),
   "api-audiences": list(
     "",
     "Identifiers of the API. The service account token authenticator will validate that tokens used against the API are bound to at least one of these audiences.",
   ),
-  "service-account-issuer": list("", 'Identifier of the service account token issuer. The issuer will assert this identifier in "iss" claim of issued tokens.'),
-  "service-account-key-file": list("", "File containing PEM-encoded x509 RSA or ECDSA private or public keys, used to verify ServiceAccount tokens."),
-  "service-account-signing-key-file": flag("text", "", "Path to the file that contains the current private key of the service account token issuer."),
-  "service-account-max-token-expiration": flag("duration", "0s", "The maximum validity duration of a token created by the service account token issuer."),
+  "service-account-issuer": list(
+    "",
+    'Identifier of the service account token issuer. The issuer will assert this identifier in "iss" claim of issued tokens.',
+  ),
+  "service-account-key-file": list(
+    "",
+    "File containing PEM-encoded x509 RSA or ECDSA private or public keys, used to verify ServiceAccount tokens.",
+  ),
+  "service-account-signing-key-file": flag(
+    "text",
+    "",
+    "Path to the file that contains the current private key of the service account token issuer.",
+  ),
+  "service-account-max-token-expiration": flag(
+    "duration",
+    "0s",
+    "The maximum validity duration of a token created by the service account token issuer.",
+  ),
   "enable-bootstrap-token-auth": flag(
     "boolean",
     "false",
@@ -100,10 +157,23 @@ const FLAGS = {
     "",
     "List of client certificate common names to allow to provide usernames in headers specified by --requestheader-username-headers.",
   ),
-  "requestheader-username-headers": list("", "List of request headers to inspect for usernames. X-Remote-User is common."),
-  "requestheader-group-headers": list("", "List of request headers to inspect for groups. X-Remote-Group is suggested."),
-  "requestheader-extra-headers-prefix": list("", "List of request header prefixes to inspect. X-Remote-Extra- is suggested."),
-  "proxy-client-cert-file": flag("text", "", "Client certificate used to prove the identity of the aggregator when it must call out during a request."),
+  "requestheader-username-headers": list(
+    "",
+    "List of request headers to inspect for usernames. X-Remote-User is common.",
+  ),
+  "requestheader-group-headers": list(
+    "",
+    "List of request headers to inspect for groups. X-Remote-Group is suggested.",
+  ),
+  "requestheader-extra-headers-prefix": list(
+    "",
+    "List of request header prefixes to inspect. X-Remote-Extra- is suggested.",
+  ),
+  "proxy-client-cert-file": flag(
+    "text",
+    "",
+    "Client certificate used to prove the identity of the aggregator when it must call out during a request.",
+  ),
   "proxy-client-key-file": flag("text", "", "Private key for the client certificate of --proxy-client-cert-file."),
   "kubelet-client-certificate": flag("text", "", "Path to a client cert file for TLS."),
   "kubelet-client-key": flag("text", "", "Path to a client key file for TLS."),
@@ -112,9 +182,17 @@ const FLAGS = {
     "Hostname,InternalDNS,InternalIP,ExternalDNS,ExternalIP",
     "List of the preferred NodeAddressTypes to use for kubelet connections.",
   ),
-  "audit-log-path": flag("text", "", "If set, all requests coming to the apiserver will be logged to this file.  '-' means standard out."),
+  "audit-log-path": flag(
+    "text",
+    "",
+    "If set, all requests coming to the apiserver will be logged to this file.  '-' means standard out.",
+  ),
   "audit-policy-file": flag("text", "", "Path to the file that defines the audit policy configuration."),
-  "shutdown-delay-duration": flag("duration", "0s", "Time to delay the termination. During that time the server keeps serving requests normally."),
+  "shutdown-delay-duration": flag(
+    "duration",
+    "0s",
+    "Time to delay the termination. During that time the server keeps serving requests normally.",
+  ),
   "quorum-lab-root-ca": flag(
     "text",
     "",
@@ -188,10 +266,14 @@ export function parseFlags(argv: readonly string[]): FlagValues {
   const given = new Set<string>();
   const idleOnes = new Map<string, string>();
   const unheededFiles: string[] = [];
-  const values = Object.fromEntries(Object.entries(FLAGS).map(([name, { value }]) => [name, value])) as Record<FlagName, string>;
+  const values = Object.fromEntries(Object.entries(FLAGS).map(([name, { value }]) => [name, value])) as Record<
+    FlagName,
+    string
+  >;
   for (let index = 0; index < argv.length; index++) {
     const word = argv[index]!;
-    if (!word.startsWith("-")) throw new FlagError(`"kube-apiserver" does not take any arguments, got ${JSON.stringify(argv.slice(index))}`);
+    if (!word.startsWith("-"))
+      throw new FlagError(`"kube-apiserver" does not take any arguments, got ${JSON.stringify(argv.slice(index))}`);
     const short = /^-v(?:=?(\d+))?$/.exec(word);
     if (short !== null && !word.startsWith("--")) {
       values.v = short[1] ?? argv[++index] ?? "";
@@ -207,9 +289,13 @@ export function parseFlags(argv: readonly string[]): FlagValues {
     else if (text === undefined) text = argv[++index];
     if (text === undefined) throw new FlagError(`flag needs an argument: --${name}`);
     if (kind === "boolean" && !/^(true|false|1|0|t|f)$/i.test(text))
-      throw new FlagError(`invalid argument "${text}" for "--${name}" flag: strconv.ParseBool: parsing "${text}": invalid syntax`);
+      throw new FlagError(
+        `invalid argument "${text}" for "--${name}" flag: strconv.ParseBool: parsing "${text}": invalid syntax`,
+      );
     if (kind === "number" && !/^\d+$/.test(text))
-      throw new FlagError(`invalid argument "${text}" for "--${name}" flag: strconv.ParseInt: parsing "${text}": invalid syntax`);
+      throw new FlagError(
+        `invalid argument "${text}" for "--${name}" flag: strconv.ParseInt: parsing "${text}": invalid syntax`,
+      );
     if (!isFlag(name)) idleOnes.set(name, text);
     else values[name] = isList === true && given.has(name) ? `${values[name]},${text}` : text;
     if (!isFlag(name)) unheededFiles.push(...filesOf(name, text));

@@ -12,6 +12,8 @@ export function logTo(write: (line: string) => void, clock: Clock, pid: number):
     const now = new Date(clock.now());
     const two = (value: number): string => String(value).padStart(2, "0");
     const time = `${two(now.getHours())}:${two(now.getMinutes())}:${two(now.getSeconds())}.${String(now.getMilliseconds()).padStart(3, "0")}000`;
-    write(`${severity}${two(now.getMonth() + 1)}${two(now.getDate())} ${time} ${String(pid).padStart(7)} kube-apiserver] ${text}\n`);
+    write(
+      `${severity}${two(now.getMonth() + 1)}${two(now.getDate())} ${time} ${String(pid).padStart(7)} kube-apiserver] ${text}\n`,
+    );
   };
 }

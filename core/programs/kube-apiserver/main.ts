@@ -8,5 +8,9 @@ const NODE = "--quorum-lab-node";
 void runAsProcess((io) => {
   const host = hostOf(io.env);
   const named = host === undefined || io.argv.some((word) => word === NODE || word.startsWith(`${NODE}=`));
-  return kubeApiserver({ ...io, addressBook: addressBookOf(io.env), argv: named ? io.argv : [...io.argv, `${NODE}=${host.self}`] });
+  return kubeApiserver({
+    ...io,
+    addressBook: addressBookOf(io.env),
+    argv: named ? io.argv : [...io.argv, `${NODE}=${host.self}`],
+  });
 });

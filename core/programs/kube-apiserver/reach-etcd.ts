@@ -9,7 +9,12 @@ const TRY_MS = 5000;
 /** gRPC's DeadlineExceeded and Unavailable */
 const UNANSWERED: readonly number[] = [4, 14];
 
-export async function reachEtcd(client: Client, servers: readonly string[], log: Log, signal: AbortSignal): Promise<boolean> {
+export async function reachEtcd(
+  client: Client,
+  servers: readonly string[],
+  log: Log,
+  signal: AbortSignal,
+): Promise<boolean> {
   for (let tries = 0; tries < TRIES && !signal.aborted; tries++) {
     try {
       await client.call(MaintenanceService.Status, {}, { timeoutMs: TRY_MS, signal });

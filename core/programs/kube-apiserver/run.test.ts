@@ -9,13 +9,21 @@ import { kubeApiserver } from "./run.ts";
 const SIGNS = "--service-account-issuer=https://kubernetes --service-account-key-file=gone";
 
 it.each([
-  ...["etcd-cafile", "client-ca-file", "requestheader-client-ca-file", "kubelet-client-certificate", "kubelet-certificate-authority"].map(
-    (flag) => `--${flag}=gone`,
-  ),
+  ...[
+    "etcd-cafile",
+    "client-ca-file",
+    "requestheader-client-ca-file",
+    "kubelet-client-certificate",
+    "kubelet-certificate-authority",
+  ].map((flag) => `--${flag}=gone`),
   ...["encryption-provider-config", "audit-policy-file", "token-auth-file"].map((flag) => `--${flag}=gone`),
-  ...["admission-control-config-file", "authentication-config", "authorization-config", "egress-selector-config-file", "oidc-ca-file"].map(
-    (flag) => `--${flag}=gone`,
-  ),
+  ...[
+    "admission-control-config-file",
+    "authentication-config",
+    "authorization-config",
+    "egress-selector-config-file",
+    "oidc-ca-file",
+  ].map((flag) => `--${flag}=gone`),
   "--proxy-client-cert-file=gone --proxy-client-key-file=gone",
   "--tls-sni-cert-key=gone,gone:example.com",
   "--etcd-certfile=gone --etcd-keyfile=gone",
@@ -27,7 +35,13 @@ it.each([
   let said = "";
   const output = { isTerminal: false, write: (data: Buffer | string) => void (said += data.toString()) };
   const code = await kubeApiserver({
-    argv: ["--etcd-servers=https://127.0.0.1:1", "--bind-address=127.0.0.1", "--secure-port=0", "--cert-dir=.", ...flags.split(" ")],
+    argv: [
+      "--etcd-servers=https://127.0.0.1:1",
+      "--bind-address=127.0.0.1",
+      "--secure-port=0",
+      "--cert-dir=.",
+      ...flags.split(" "),
+    ],
     env: {},
     cwd: folder,
     stdin: Readable.from([]),

@@ -20,8 +20,9 @@ export const kubeApiserver: Program = async (io) => {
     return 0;
   }
   try {
-    const settings = await settingsOf(parseFlags(io.env[PARTS_APART] === undefined ? io.argv : ["--quorum-lab-controllers=false", ...io.argv]), (name) =>
-      io.path(name),
+    const settings = await settingsOf(
+      parseFlags(io.env[PARTS_APART] === undefined ? io.argv : ["--quorum-lab-controllers=false", ...io.argv]),
+      (name) => io.path(name),
     );
     // it reads files too, before it listens
     return await serve(
@@ -30,7 +31,8 @@ export const kubeApiserver: Program = async (io) => {
       logTo((line) => io.stderr.write(line), nodeClock, process.pid),
     );
   } catch (error) {
-    if (!(error instanceof FlagError || error instanceof TlsError || error instanceof EncryptionConfigError)) throw error;
+    if (!(error instanceof FlagError || error instanceof TlsError || error instanceof EncryptionConfigError))
+      throw error;
     io.stderr.write(`Error: ${error.message}\n`);
     return 1;
   }

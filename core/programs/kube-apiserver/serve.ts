@@ -54,7 +54,10 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
   const trace = new Trace(clock, link);
   const main = linkEtcd(settings.etcd.servers, settings.etcd, io.addressBook, trace, log);
   const others = new Map(
-    [...settings.etcd.overrides.values()].map((servers) => [servers, linkEtcd(servers, settings.etcd, io.addressBook, aside(trace), log)]),
+    [...settings.etcd.overrides.values()].map((servers) => [
+      servers,
+      linkEtcd(servers, settings.etcd, io.addressBook, aside(trace), log),
+    ]),
   );
   const etcds = [main, ...others.values()];
   const { store } = main;
@@ -77,7 +80,10 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     stored: io.addressBook.stored,
   });
   const find = finder(api);
-  const accounts = settings.accounts === undefined ? undefined : new ServiceAccountTokens(settings.accounts, { now: processTime }, randomUUID, find);
+  const accounts =
+    settings.accounts === undefined
+      ? undefined
+      : new ServiceAccountTokens(settings.accounts, { now: processTime }, randomUUID, find);
   const meters = new RequestMeters();
   const authentication = new Authentication({
     authorities: fingerprints(settings.clientCa),
@@ -93,7 +99,11 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
   });
   const roles: RoleSource = {
     list: async (plural, namespace) =>
-      (await api.named("rbac.authorization.k8s.io", plural)!.reads.list(namespace, { ...EVERYTHING, resourceVersion: "0" })).items,
+      (
+        await api
+          .named("rbac.authorization.k8s.io", plural)!
+          .reads.list(namespace, { ...EVERYTHING, resourceVersion: "0" })
+      ).items,
   };
   const state = { bootstrapped: false, ending: false, port: settings.bind.port };
   const audit = auditWriter(settings.audit, log, (line) => io.stdout.write(line));
@@ -109,7 +119,14 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     meters,
     metrics: async () =>
       api.meters.text(await Promise.all(etcds.map((etcd) => etcd.databaseSize()))) +
-      meters.text(new Map(api.cacheFacts().map(({ group, resource, objects }) => [group === "" ? resource : `${resource}.${group}`, objects])), startedAt),
+      meters.text(
+        new Map(
+          api
+            .cacheFacts()
+            .map(({ group, resource, objects }) => [group === "" ? resource : `${resource}.${group}`, objects]),
+        ),
+        startedAt,
+      ),
     health: healthChecks(settings, api, store, state, (text) => log(text, "W")),
     components: components(
       settings,
@@ -121,27 +138,41 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     draw,
     newUid: randomUUID,
     onRequest: ({ verb, uri, user, agent, code, ms }) => {
-      if (settings.verbosity >= 3) log(`"HTTP" verb="${verb}" URI="${uri}" latency="${ms.toFixed(1)}ms" userAgent="${agent}" user="${user}" resp=${code}`);
+      if (settings.verbosity >= 3)
+        log(
+          `"HTTP" verb="${verb}" URI="${uri}" latency="${ms.toFixed(1)}ms" userAgent="${agent}" user="${user}" resp=${code}`,
+        );
     },
   });
   const cas = [settings.clientCa, settings.frontProxyCa].filter((one) => one !== undefined);
   const secure = { ...settings.serving, ...(cas.length === 0 ? {} : { ca: cas }), minVersion: "TLSv1.2" as const };
   // a client certificate is only asked for: who has none comes in as anonymous or by token
-  const server = createServer({ ...secure, requestCert: cas.length > 0, rejectUnauthorized: false, keepAliveTimeout: IDLE_MS });
+  const server = createServer({
+    ...secure,
+    requestCert: cas.length > 0,
+    rejectUnauthorized: false,
+    keepAliveTimeout: IDLE_MS,
+  });
   server.on("request", (request, response) => void handler.handle(request, response));
   server.on("upgrade", (request, socket: Socket, head: Buffer) => void handler.upgrade(request, socket, head));
   server.on("tlsClientError", (error: Error, socket) => {
     if (settings.verbosity >= 2) log(`http: TLS handshake error: ${error.message}`);
     socket.destroy();
   });
-  log(`Version: ${VERSION.gitVersion}; a teaching API server: pods and nodes are pretended, everything in etcd is real`);
+  log(
+    `Version: ${VERSION.gitVersion}; a teaching API server: pods and nodes are pretended, everything in etcd is real`,
+  );
   for (const line of settings.unheeded) log(line, "W");
-  if (settings.audit.path !== "" && settings.audit.policy === undefined) log("No audit policy file provided, no events will be recorded for log backend", "W");
+  if (settings.audit.path !== "" && settings.audit.policy === undefined)
+    log("No audit policy file provided, no events will be recorded for log backend", "W");
   try {
     const place = io.addressBook.listenAt({ host: settings.bind.address, port: settings.bind.port });
     await new Promise<void>((resolve, reject) => server.once("error", reject).listen(place.port, place.host, resolve));
   } catch (error) {
-    log(`failed to create listener: failed to listen on ${settings.bind.address}:${settings.bind.port}: ${(error as Error).message}`, "E");
+    log(
+      `failed to create listener: failed to listen on ${settings.bind.address}:${settings.bind.port}: ${(error as Error).message}`,
+      "E",
+    );
     for (const etcd of etcds) etcd.close();
     audit.close();
     return 1;
@@ -157,7 +188,12 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     watchCache: settings.watchCache,
   });
   trace.start();
-  const files = followServingFiles(settings.servingFiles, clock, (serving) => server.setSecureContext({ ...secure, ...serving }), log);
+  const files = followServingFiles(
+    settings.servingFiles,
+    clock,
+    (serving) => server.setSecureContext({ ...secure, ...serving }),
+    log,
+  );
   api.start();
   const masters = new MasterLeases({
     api,
@@ -212,7 +248,10 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
   const pause = (ms: number): Promise<void> => new Promise((resolve) => void clock.after(ms, resolve));
   if (settings.shutdownDelayMs > 0) await pause(settings.shutdownDelayMs);
   // who comes now should not be sent here any more, and another one may lead; an etcd that does not answer must not hold that up
-  await Promise.race([Promise.all([state.bootstrapped ? masters.close() : undefined, controllers.close()]), pause(FAREWELL_MS)]);
+  await Promise.race([
+    Promise.all([state.bootstrapped ? masters.close() : undefined, controllers.close()]),
+    pause(FAREWELL_MS),
+  ]);
   for (const etcd of etcds) etcd.stopCompacting();
   files.close();
   await ended(server, api, meters, pause);
@@ -224,7 +263,12 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
 }
 
 /** Nobody comes in any more, watches end, and what is being answered is answered. */
-async function ended(server: Server, api: Api, meters: RequestMeters, pause: (ms: number) => Promise<void>): Promise<void> {
+async function ended(
+  server: Server,
+  api: Api,
+  meters: RequestMeters,
+  pause: (ms: number) => Promise<void>,
+): Promise<void> {
   server.close();
   server.closeIdleConnections();
   for (let waited = 0; meters.busy && waited < FAREWELL_MS; waited += BUSY_MS) await pause(BUSY_MS);
@@ -253,7 +297,13 @@ function authorizer(modes: readonly string[], api: Api, roles: RoleSource): Auth
   const pods = async (): Promise<Awaited<ReturnType<RoleSource["list"]>>> =>
     (await api.named("", "pods")!.reads.list("", { ...EVERYTHING, resourceVersion: "0" })).items;
   const all = modes.map((mode) =>
-    mode === "AlwaysAllow" ? alwaysAllow : mode === "Node" ? nodeAuthorizer(pods, NODE_RULES) : mode === "RBAC" ? rbac(roles) : deny,
+    mode === "AlwaysAllow"
+      ? alwaysAllow
+      : mode === "Node"
+        ? nodeAuthorizer(pods, NODE_RULES)
+        : mode === "RBAC"
+          ? rbac(roles)
+          : deny,
   );
   return async (user, attributes, by) => {
     for (const one of all) if (await one(user, attributes, by)) return true;

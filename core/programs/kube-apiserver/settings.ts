@@ -70,22 +70,31 @@ export async function settingsOf(flags: FlagValues, path: (name: string) => stri
   const real = (name: FlagName): string => (flags[name] === "" ? "" : path(flags[name]));
   if (flags["etcd-servers"] === "") throw new FlagError("--etcd-servers must be specified");
   if (flags["storage-backend"] !== "etcd3")
-    throw new FlagError(`--storage-backend invalid, allowed values: etcd3. If not specified, it will default to 'etcd3'`);
+    throw new FlagError(
+      `--storage-backend invalid, allowed values: etcd3. If not specified, it will default to 'etcd3'`,
+    );
   if (flags["storage-media-type"] !== "application/vnd.kubernetes.protobuf")
     throw new FlagError(`--storage-media-type must be application/vnd.kubernetes.protobuf here`);
   const port = Number(flags["secure-port"]);
   if (port > 65535) throw new FlagError(`--secure-port ${flags["secure-port"]} must be between 0 and 65535, inclusive`);
   const modes = flags["authorization-mode"].split(",");
   for (const mode of modes)
-    if (!["AlwaysAllow", "AlwaysDeny", "RBAC", "Node"].includes(mode)) throw new FlagError(`authorization-mode "${mode}" is not a valid mode`);
+    if (!["AlwaysAllow", "AlwaysDeny", "RBAC", "Node"].includes(mode))
+      throw new FlagError(`authorization-mode "${mode}" is not a valid mode`);
   if (flags["token-auth-file"] !== "" && isTrue(flags["anonymous-auth"]) && flags["authorization-mode"] === "")
     throw new FlagError("--authorization-mode must be specified");
-  const advertise = flags["advertise-address"] !== "" ? flags["advertise-address"] : flags["bind-address"] === "0.0.0.0" ? "127.0.0.1" : flags["bind-address"];
+  const advertise =
+    flags["advertise-address"] !== ""
+      ? flags["advertise-address"]
+      : flags["bind-address"] === "0.0.0.0"
+        ? "127.0.0.1"
+        : flags["bind-address"];
   const ips = rangeOf(flags, "service-cluster-ip-range", ClusterIps);
   const plugins = pluginsOf(flags);
   for (const file of flags.unheededFiles) readTlsFile(path(file));
   // no request is proxied here, but a server without this pair must not start
-  if (real("proxy-client-cert-file") !== "" && real("proxy-client-key-file") !== "") readPair(real("proxy-client-cert-file"), real("proxy-client-key-file"));
+  if (real("proxy-client-cert-file") !== "" && real("proxy-client-key-file") !== "")
+    readPair(real("proxy-client-cert-file"), real("proxy-client-key-file"));
   const clientCa = read(real("client-ca-file"));
   const frontProxyCa = read(real("requestheader-client-ca-file"));
   const servingFiles: [string, string] =
@@ -107,7 +116,14 @@ export async function settingsOf(flags: FlagValues, path: (name: string) => stri
     },
     bind: { address: flags["bind-address"], port },
     advertise,
-    serving: serving(flags, real, servingFiles, [advertise, flags["bind-address"], "127.0.0.1", "::1", "localhost", ips.first]),
+    serving: serving(flags, real, servingFiles, [
+      advertise,
+      flags["bind-address"],
+      "127.0.0.1",
+      "::1",
+      "localhost",
+      ips.first,
+    ]),
     servingFiles,
     clientCa,
     frontProxyCa,
@@ -120,7 +136,10 @@ export async function settingsOf(flags: FlagValues, path: (name: string) => stri
       ca: read(real("kubelet-certificate-authority")),
       addressTypes: words(flags["kubelet-preferred-address-types"]),
     },
-    audit: { path: flags["audit-log-path"] === "-" ? "-" : real("audit-log-path"), policy: await auditPolicyOf(real("audit-policy-file")) },
+    audit: {
+      path: flags["audit-log-path"] === "-" ? "-" : real("audit-log-path"),
+      policy: await auditPolicyOf(real("audit-policy-file")),
+    },
     rootCa: (read(real("quorum-lab-root-ca")) ?? clientCa)?.toString("utf8") ?? "",
     authentication: {
       "client-ca-file": clientCa?.toString("utf8") ?? "",
@@ -156,7 +175,9 @@ function duration(flags: FlagValues, name: FlagName): number {
   try {
     return parseDuration(flags[name]) / 1e6;
   } catch (error) {
-    throw new FlagError(`invalid argument "${flags[name]}" for "--${name}" flag: ${(error as Error).message}`, { cause: error });
+    throw new FlagError(`invalid argument "${flags[name]}" for "--${name}" flag: ${(error as Error).message}`, {
+      cause: error,
+    });
   }
 }
 
@@ -175,7 +196,9 @@ function read(file: string): Buffer | undefined {
 /** SHA-256 of the certificates in a bundle, as node prints a peer's. @throws FlagError */
 export function fingerprints(bundle: Buffer | undefined): ReadonlySet<string> {
   const found = new Set<string>();
-  for (const [pem] of bundle?.toString("utf8").matchAll(/-----BEGIN CERTIFICATE-----[\s\S]*?-----END CERTIFICATE-----/g) ?? []) {
+  for (const [pem] of bundle
+    ?.toString("utf8")
+    .matchAll(/-----BEGIN CERTIFICATE-----[\s\S]*?-----END CERTIFICATE-----/g) ?? []) {
     try {
       found.add(new X509Certificate(pem).fingerprint256);
     } catch (error) {
@@ -202,12 +225,16 @@ function accountKeys(flags: FlagValues, path: (name: string) => string): Service
   const files = words(flags["service-account-key-file"]);
   if (issuers.length === 0 && signingFile === "" && files.length === 0) return undefined;
   if (issuers.length === 0)
-    throw new FlagError("service-account-issuer is a required flag, --service-account-signing-key-file and --service-account-issuer are required flags");
+    throw new FlagError(
+      "service-account-issuer is a required flag, --service-account-signing-key-file and --service-account-issuer are required flags",
+    );
   const key = <T>(file: string, make: (text: Buffer) => T): T => {
     try {
       return make(readFileSync(path(file)));
     } catch (error) {
-      throw new FlagError(`failed to parse service-account-issuer-key-file: ${(error as Error).message}`, { cause: error });
+      throw new FlagError(`failed to parse service-account-issuer-key-file: ${(error as Error).message}`, {
+        cause: error,
+      });
     }
   };
   const signing = signingFile === "" ? undefined : key(signingFile, (text): KeyObject => createPrivateKey(text));
@@ -224,7 +251,9 @@ function accountKeys(flags: FlagValues, path: (name: string) => string): Service
 
 /** All keys of a file, public ones, private ones or certificates. */
 function publicKeys(text: Buffer): KeyObject[] {
-  return [...text.toString("utf8").matchAll(/-----BEGIN ([A-Z ]+)-----[\s\S]*?-----END \1-----/g)].map(([pem]) => createPublicKey(pem));
+  return [...text.toString("utf8").matchAll(/-----BEGIN ([A-Z ]+)-----[\s\S]*?-----END \1-----/g)].map(([pem]) =>
+    createPublicKey(pem),
+  );
 }
 
 /** @throws FlagError */
@@ -233,14 +262,23 @@ async function auditPolicyOf(file: string): Promise<AuditPolicy | undefined> {
   try {
     return auditPolicy((await import("yaml")).parse(decodeYaml(readFileSync(file))));
   } catch (error) {
-    if (!(error instanceof AuditPolicyError) && (error as NodeJS.ErrnoException).code === undefined && (error as Error).name !== "YAMLParseError") throw error;
-    throw new FlagError(`loading audit policy file: failed to read file path "${file}": ${(error as Error).message}`, { cause: error });
+    if (
+      !(error instanceof AuditPolicyError) &&
+      (error as NodeJS.ErrnoException).code === undefined &&
+      (error as Error).name !== "YAMLParseError"
+    )
+      throw error;
+    throw new FlagError(`loading audit policy file: failed to read file path "${file}": ${(error as Error).message}`, {
+      cause: error,
+    });
   }
 }
 
 function etcdTls(real: (name: FlagName) => string): TlsInfo | undefined {
   const [certFile, keyFile, trustedCaFile] = [real("etcd-certfile"), real("etcd-keyfile"), real("etcd-cafile")];
-  return certFile === "" && keyFile === "" && trustedCaFile === "" ? undefined : { ...noTls, certFile, keyFile, trustedCaFile };
+  return certFile === "" && keyFile === "" && trustedCaFile === ""
+    ? undefined
+    : { ...noTls, certFile, keyFile, trustedCaFile };
 }
 
 /** What the flags name; otherwise a certificate that is made once and kept in --cert-dir, as kube-apiserver does. */
@@ -250,13 +288,20 @@ function serving(
   [certFile, keyFile]: readonly [string, string],
   hosts: readonly string[],
 ): { cert: Buffer; key: Buffer } {
-  if (flags["tls-cert-file"] !== "" || flags["tls-private-key-file"] !== "") return readPair(real("tls-cert-file"), real("tls-private-key-file"));
+  if (flags["tls-cert-file"] !== "" || flags["tls-private-key-file"] !== "")
+    return readPair(real("tls-cert-file"), real("tls-private-key-file"));
   if (!existsSync(certFile) || !existsSync(keyFile)) {
     const now = new Date();
     const authority = Authority.make(`${hosts[0]!}-ca@${randomBytes(4).readUInt32BE()}`, now, 365);
     const own = newPrivateKey();
     const names = hosts.filter((host) => host !== "0.0.0.0" && host !== "::");
-    const cert = authority.issue({ name: hosts[0]!, publicKey: own.publicKey, hosts: names, usages: ["server"], ...validity(now, 365) });
+    const cert = authority.issue({
+      name: hosts[0]!,
+      publicKey: own.publicKey,
+      hosts: names,
+      usages: ["server"],
+      ...validity(now, 365),
+    });
     mkdirSync(dirname(certFile), { recursive: true });
     writeFileSync(certFile, cert + authority.certificate);
     writeFileSync(keyFile, own.pem, { mode: 0o600 });

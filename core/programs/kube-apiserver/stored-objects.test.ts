@@ -23,7 +23,8 @@ beforeEach(async () => {
 });
 
 const patched = async (plural: string, namespace: string, name: string, patch: object): Promise<unknown> =>
-  (await api.named("", plural)!.writes.patch(namespace, name, "", "application/merge-patch+json", patch, false, TESTER)).object;
+  (await api.named("", plural)!.writes.patch(namespace, name, "", "application/merge-patch+json", patch, false, TESTER))
+    .object;
 
 it("what was stored before there was a rule against it can be changed, but not for the worse", async () => {
   const taint = { key: "a", effect: "noschedule" };
@@ -45,25 +46,52 @@ it("what was stored before there was a rule against it can be changed, but not f
 });
 
 it("what was stored before a field had a default can be changed, also where that field is fixed", async () => {
-  const spec = { capacity: { storage: "1Gi" }, accessModes: ["ReadWriteOnce"], iscsi: { targetPortal: "nas:3260", iqn: "iqn.2026-01.example:a", lun: 0 } };
+  const spec = {
+    capacity: { storage: "1Gi" },
+    accessModes: ["ReadWriteOnce"],
+    iscsi: { targetPortal: "nas:3260", iqn: "iqn.2026-01.example:a", lun: 0 },
+  };
   hasDefaults = false;
-  const stored = await api.named("", "persistentvolumes")!.writes.create("", { metadata: { name: "old" }, spec }, TESTER);
+  const stored = await api
+    .named("", "persistentvolumes")!
+    .writes.create("", { metadata: { name: "old" }, spec }, TESTER);
   expect(stored).not.toHaveProperty("spec.iscsi.iscsiInterface");
   hasDefaults = true;
-  expect(await patched("persistentvolumes", "", "old", { metadata: { finalizers: null } })).toHaveProperty("spec.iscsi.iscsiInterface", "default");
-  await expect(patched("persistentvolumes", "", "old", { spec: { iscsi: { lun: 1 } } })).rejects.toThrow("is immutable after creation");
+  expect(await patched("persistentvolumes", "", "old", { metadata: { finalizers: null } })).toHaveProperty(
+    "spec.iscsi.iscsiInterface",
+    "default",
+  );
+  await expect(patched("persistentvolumes", "", "old", { spec: { iscsi: { lun: 1 } } })).rejects.toThrow(
+    "is immutable after creation",
+  );
 });
 
 it("a service that is no balancer any more loses the port of its health check", async () => {
-  const spec = { type: "LoadBalancer", externalTrafficPolicy: "Local", healthCheckNodePort: 30012, ports: [{ port: 80 }] };
+  const spec = {
+    type: "LoadBalancer",
+    externalTrafficPolicy: "Local",
+    healthCheckNodePort: 30012,
+    ports: [{ port: 80 }],
+  };
   await api.named("", "services")!.writes.create("default", { metadata: { name: "front" }, spec }, TESTER);
-  expect(await patched("services", "default", "front", { metadata: { labels: { a: "b" } } })).toHaveProperty("spec.healthCheckNodePort", 30012);
-  expect(await patched("services", "default", "front", { spec: { type: "NodePort" } })).not.toHaveProperty("spec.healthCheckNodePort");
+  expect(await patched("services", "default", "front", { metadata: { labels: { a: "b" } } })).toHaveProperty(
+    "spec.healthCheckNodePort",
+    30012,
+  );
+  expect(await patched("services", "default", "front", { spec: { type: "NodePort" } })).not.toHaveProperty(
+    "spec.healthCheckNodePort",
+  );
 });
 
 it("an event about what is in no namespace is recorded in default", async () => {
   const node = await api.named("", "nodes")!.writes.create("", { metadata: { name: "m1" } }, TESTER);
-  const cluster = new Cluster({ door: new InnerDoor(api), mirrored: {}, clock: nodeClock, draw: () => 0.5, log: () => undefined });
+  const cluster = new Cluster({
+    door: new InnerDoor(api),
+    mirrored: {},
+    clock: nodeClock,
+    draw: () => 0.5,
+    log: () => undefined,
+  });
   await cluster.tell(node, "Normal", "NodeNotReady", "Node m1 status is now: NodeNotReady", "node-controller");
   const { items } = await api.named("", "events")!.reads.list("default", EVERYTHING);
   expect(items).toMatchObject([{ reason: "NodeNotReady", involvedObject: { kind: "Node", name: "m1" } }]);

@@ -47,8 +47,18 @@ export interface ClusterConfiguration {
   readonly dns: Image & { readonly disabled?: boolean };
   readonly encryptionAlgorithm: string;
   readonly etcd: {
-    readonly local?: Component & Image & { readonly dataDir: string; readonly serverCertSANs?: readonly string[]; readonly peerCertSANs?: readonly string[] };
-    readonly external?: { readonly endpoints: readonly string[]; readonly caFile?: string; readonly certFile?: string; readonly keyFile?: string };
+    readonly local?: Component &
+      Image & {
+        readonly dataDir: string;
+        readonly serverCertSANs?: readonly string[];
+        readonly peerCertSANs?: readonly string[];
+      };
+    readonly external?: {
+      readonly endpoints: readonly string[];
+      readonly caFile?: string;
+      readonly certFile?: string;
+      readonly keyFile?: string;
+    };
   };
   readonly imageRepository: string;
   readonly kubernetesVersion: string;
@@ -137,7 +147,9 @@ export const localServer = ({ address, port }: NodeConfiguration): string => `ht
 
 /** The load balancer, where there is one. */
 export function clusterServer({ cluster: { controlPlaneEndpoint: endpoint }, node }: Plan): string {
-  return endpoint === undefined ? localServer(node) : `https://${endpoint}${endpoint.includes(":") ? "" : `:${node.port}`}`;
+  return endpoint === undefined
+    ? localServer(node)
+    : `https://${endpoint}${endpoint.includes(":") ? "" : `:${node.port}`}`;
 }
 
 /** The first address of the services' range is the API server's, the tenth is the name server's. */
@@ -155,20 +167,30 @@ export function imagesOf({ cluster, etcd }: Pick<Plan, "cluster" | "etcd">): Rea
   const { imageRepository: registry, kubernetesVersion: version, dns } = cluster;
   const companions = COMPANIONS[kubernetesMinor(version)] ?? COMPANIONS[32]!;
   const { local } = cluster.etcd;
-  const dnsRegistry = dns.imageRepository ?? (registry === DEFAULT_CLUSTER.imageRepository ? `${registry}/coredns` : registry);
+  const dnsRegistry =
+    dns.imageRepository ?? (registry === DEFAULT_CLUSTER.imageRepository ? `${registry}/coredns` : registry);
   const release = etcd.startsWith("3.6") ? (companions.etcd ?? etcd) : etcd;
   return {
     ...Object.fromEntries(
-      ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy"].map((name) => [name, `${registry}/${name}:${version}`]),
+      ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy"].map((name) => [
+        name,
+        `${registry}/${name}:${version}`,
+      ]),
     ),
     coredns: `${dnsRegistry}/coredns:${dns.imageTag ?? companions.dns}`,
     pause: `${registry}/pause:3.10`,
-    ...(local !== undefined && { etcd: `${local.imageRepository ?? registry}/etcd:${local.imageTag ?? `${release}-0`}` }),
+    ...(local !== undefined && {
+      etcd: `${local.imageRepository ?? registry}/etcd:${local.imageTag ?? `${release}-0`}`,
+    }),
   };
 }
 
 /** Flags as kubeadm writes them: by name, with the user's in place of its own. */
 export function flagsOf(own: Readonly<Record<string, string>>, extra: readonly Argument[] = []): string[] {
-  const kept = Object.entries(own).flatMap(([name, value]) => (extra.some((one) => one.name === name) ? [] : [{ name, value }]));
-  return [...kept, ...extra].sort((a, b) => (a.name < b.name ? -1 : Number(a.name > b.name))).map(({ name, value }) => `--${name}=${value}`);
+  const kept = Object.entries(own).flatMap(([name, value]) =>
+    extra.some((one) => one.name === name) ? [] : [{ name, value }],
+  );
+  return [...kept, ...extra]
+    .sort((a, b) => (a.name < b.name ? -1 : Number(a.name > b.name)))
+    .map(({ name, value }) => `--${name}=${value}`);
 }

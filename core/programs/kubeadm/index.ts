@@ -19,19 +19,34 @@ import { upgrade } from "./commands/upgrade.ts";
 import { failureText, isFailure, KubeadmError } from "./machine.ts";
 import { unsupportedCommand, unsupportedFlag } from "./unsupported.ts";
 
-const version = plain("version", "Print the version of kubeadm", [flag.string("output", "yaml, json or short", { shorthand: "o" })], (machine, flags) => {
-  const [gitVersion, minor] = [machine.version, String(kubernetesMinor(machine.version))];
-  const info = { clientVersion: { major: "1", minor, gitVersion, platform: "linux/amd64" } };
-  const long = `kubeadm version: &version.Info{Major:"1", Minor:"${minor}", GitVersion:"${gitVersion}", GitCommit:"", GitTreeState:"clean", BuildDate:"", GoVersion:"", Compiler:"", Platform:"linux/amd64"}`;
-  const text = new Map(Object.entries({ "": long, short: gitVersion, json: JSON.stringify(info, null, 2), yaml: yamlText(info) })).get(flags.string("output"));
-  if (text === undefined) throw new KubeadmError(`invalid output format: ${flags.string("output")}`);
-  machine.say(text);
-});
+const version = plain(
+  "version",
+  "Print the version of kubeadm",
+  [flag.string("output", "yaml, json or short", { shorthand: "o" })],
+  (machine, flags) => {
+    const [gitVersion, minor] = [machine.version, String(kubernetesMinor(machine.version))];
+    const info = { clientVersion: { major: "1", minor, gitVersion, platform: "linux/amd64" } };
+    const long = `kubeadm version: &version.Info{Major:"1", Minor:"${minor}", GitVersion:"${gitVersion}", GitCommit:"", GitTreeState:"clean", BuildDate:"", GoVersion:"", Compiler:"", Platform:"linux/amd64"}`;
+    const text = new Map(
+      Object.entries({ "": long, short: gitVersion, json: JSON.stringify(info, null, 2), yaml: yamlText(info) }),
+    ).get(flags.string("output"));
+    if (text === undefined) throw new KubeadmError(`invalid output format: ${flags.string("output")}`);
+    machine.say(text);
+  },
+);
 
 const root: Command = {
   use: "kubeadm",
   short: "kubeadm: easily bootstrap a secure Kubernetes cluster",
-  inherited: [{ name: "v", shorthand: "v", kind: "int", default: "0", usage: "log verbosity; the lab's kubeadm has no verbose log" }],
+  inherited: [
+    {
+      name: "v",
+      shorthand: "v",
+      kind: "int",
+      default: "0",
+      usage: "log verbosity; the lab's kubeadm has no verbose log",
+    },
+  ],
   wholeNames: true,
   commands: [certs, config, init, join, kubeconfig, reset, token, upgrade, version],
 };
@@ -56,7 +71,8 @@ export const kubeadm: Program = async (io) => {
     if (word !== undefined && (command.run === undefined || !path.some(({ use }) => use.includes("["))))
       throw new KubeadmError(`unknown command ${JSON.stringify(word)} for "${path.map(commandName).join(" ")}"`);
     if (flags.int("v") > 0) io.stderr.write("lab: --v has no effect: the lab's kubeadm has no verbose log\n");
-    if (command.run === undefined) throw new KubeadmError(`missing subcommand; "${commandName(command)}" is not meant to be run on its own`);
+    if (command.run === undefined)
+      throw new KubeadmError(`missing subcommand; "${commandName(command)}" is not meant to be run on its own`);
     return await command.run(flags, io);
   } catch (error) {
     if (io.signal.aborted) return 130;

@@ -33,7 +33,8 @@ export function writeKubeletFlags(machine: Machine, plan: Plan): void {
 }
 
 export async function restartKubelet(machine: Machine): Promise<void> {
-  if (!machine.isDry) for (const words of [["daemon-reload"], ["restart", "kubelet"]]) await machine.run("systemctl", ...words);
+  if (!machine.isDry)
+    for (const words of [["daemon-reload"], ["restart", "kubelet"]]) await machine.run("systemctl", ...words);
 }
 
 /** Waits for something, and says how long that took. @param who "kubelet-check" @param advice is printed where it does not come */
@@ -74,15 +75,24 @@ To troubleshoot, list all containers using your preferred container runtimes CLI
 \t- 'crictl logs CONTAINERID'`;
 
 export function awaitKubelet(machine: Machine, { timeouts }: NodeConfiguration): Promise<void> {
-  machine.say(`[kubelet-check] Waiting for a healthy kubelet at ${HEALTH}. This can take up to ${timeouts.kubeletHealthCheck}`);
+  machine.say(
+    `[kubelet-check] Waiting for a healthy kubelet at ${HEALTH}. This can take up to ${timeouts.kubeletHealthCheck}`,
+  );
   const probe = async (): Promise<void> => {
     try {
       const place = machine.io.addressBook.resolve({ host: "127.0.0.1", port: 10_248 });
-      ((await once(get({ ...place, path: "/healthz", agent: false, signal: machine.io.signal }), "response")) as [IncomingMessage])[0].resume();
+      (
+        (await once(get({ ...place, path: "/healthz", agent: false, signal: machine.io.signal }), "response")) as [
+          IncomingMessage,
+        ]
+      )[0].resume();
     } catch (error) {
-      throw new KubeadmError(`The HTTP call equal to 'curl -sSL ${HEALTH}' returned error: Get "${HEALTH}": ${dialWords(error as Error, "127.0.0.1:10248")}`, {
-        cause: error,
-      });
+      throw new KubeadmError(
+        `The HTTP call equal to 'curl -sSL ${HEALTH}' returned error: Get "${HEALTH}": ${dialWords(error as Error, "127.0.0.1:10248")}`,
+        {
+          cause: error,
+        },
+      );
     }
   };
   return awaitHealth(machine, "kubelet-check", "kubelet", timeouts.kubeletHealthCheck, probe, troubleshooting);

@@ -4,7 +4,14 @@ import { posix } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { ETCD_RELEASES, VERSION_VARIABLE } from "../../base/platform/etcd-versions.ts";
 import { KUBERNETES_VARIABLE, KUBERNETES_VERSION } from "../../base/platform/kubernetes-versions.ts";
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "../../base/platform/permissions/fs.ts";
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "../../base/platform/permissions/fs.ts";
 import type { ProgramIo } from "../program.ts";
 import { hostTime } from "../host-time.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
@@ -52,7 +59,9 @@ export class Machine {
   placed(path: string): string {
     if (this.dryFolder === undefined) return path;
     const usual = /^\/(etc\/kubernetes(\/pki|\/manifests)?|var\/lib\/kubelet)(?=\/|$)/;
-    return usual.test(path) ? path.replace(usual, this.dryFolder) : posix.join(this.dryFolder, posix.resolve(this.io.cwd, path));
+    return usual.test(path)
+      ? path.replace(usual, this.dryFolder)
+      : posix.join(this.dryFolder, posix.resolve(this.io.cwd, path));
   }
 
   /** The real path from which a file is read: in a dry run, what this run has written comes first. */
@@ -130,7 +139,9 @@ export class Machine {
         const waited = performance.now() - began;
         if (waited >= timeoutMs) throw error;
         if (waited > HINT_MS && !hinted)
-          this.warn(`lab: kubeadm tries for ${Math.round(timeoutMs / 1000)} s, and Ctrl-C ends it. So far: ${(error as Error).message}`);
+          this.warn(
+            `lab: kubeadm tries for ${Math.round(timeoutMs / 1000)} s, and Ctrl-C ends it. So far: ${(error as Error).message}`,
+          );
         hinted ||= waited > HINT_MS;
       }
       await pause(POLL_MS, undefined, { signal: this.io.signal });
@@ -149,7 +160,8 @@ export async function wrapped<T>(words: string, work: Promise<T>): Promise<T> {
 }
 
 /** Something that a user can be told of, and no defect. */
-export const isFailure = (error: unknown): error is Error => error instanceof Error && "code" in error && error.name !== "AbortError";
+export const isFailure = (error: unknown): error is Error =>
+  error instanceof Error && "code" in error && error.name !== "AbortError";
 
 export function failureText(error: NodeJS.ErrnoException): string {
   const words = error.path === undefined ? undefined : goWords(error);

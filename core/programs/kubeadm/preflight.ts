@@ -17,7 +17,10 @@ export interface Check {
 
 const FORWARDING = "/proc/sys/net/ipv4/ip_forward";
 
-export const ROOT: Check = { name: "IsPrivilegedUser", look: () => currentUser().uid !== 0 && "user is not running as root" };
+export const ROOT: Check = {
+  name: "IsPrivilegedUser",
+  look: () => currentUser().uid !== 0 && "user is not running as root",
+};
 
 export const fileAbsent = (path: string): Check => ({
   name: `FileAvailable-${path.replaceAll("/", "-")}`,
@@ -49,7 +52,8 @@ export function nodeChecks({ criSocket }: NodeConfiguration): Check[] {
     { name: "CRI", look: (machine) => runtimeProblem(machine, criSocket) },
     {
       name: `FileContent-${FORWARDING.replaceAll("/", "-")}`,
-      look: (machine) => machine.has(FORWARDING) && machine.read(FORWARDING).trim() !== "1" && `${FORWARDING} contents are not set to 1`,
+      look: (machine) =>
+        machine.has(FORWARDING) && machine.read(FORWARDING).trim() !== "1" && `${FORWARDING} contents are not set to 1`,
     },
     {
       name: "Swap",
@@ -70,7 +74,10 @@ export function nodeChecks({ criSocket }: NodeConfiguration): Check[] {
 }
 
 export function controlPlaneChecks({ node }: Plan): Check[] {
-  return [...[node.port, 10_259, 10_257].map(portFree), ...[...COMPONENTS, "etcd" as const].map((name) => fileAbsent(manifestPath(name)))];
+  return [
+    ...[node.port, 10_259, 10_257].map(portFree),
+    ...[...COMPONENTS, "etcd" as const].map((name) => fileAbsent(manifestPath(name))),
+  ];
 }
 
 /** @param hasFiles the certificates for an external etcd are there by now */
@@ -86,7 +93,10 @@ export function etcdChecks({ cluster }: Plan, hasFiles: boolean): Check[] {
   if (!hasFiles) return [];
   const files = [external!.caFile, external!.certFile, external!.keyFile].filter((path) => path !== undefined);
   return [
-    ...files.map((path): Check => ({ name: "ExternalEtcdClientCertificates", look: (machine) => !machine.has(path) && `${path} doesn't exist` })),
+    ...files.map((path): Check => ({
+      name: "ExternalEtcdClientCertificates",
+      look: (machine) => !machine.has(path) && `${path} doesn't exist`,
+    })),
     ...external!.endpoints.map((url): Check => ({
       name: "ExternalEtcdVersion",
       look: (machine) =>
@@ -103,7 +113,8 @@ export function etcdChecks({ cluster }: Plan, hasFiles: boolean): Check[] {
 
 /** @throws KubeadmError with all that is wrong */
 export async function runChecks(machine: Machine, checks: readonly Check[], ignored: readonly string[]): Promise<void> {
-  const isIgnored = ({ name }: Check): boolean => ignored.some((one) => ["all", name.toLowerCase()].includes(one.toLowerCase()));
+  const isIgnored = ({ name }: Check): boolean =>
+    ignored.some((one) => ["all", name.toLowerCase()].includes(one.toLowerCase()));
   let errors = "";
   for (const check of checks) {
     const problem = await check.look(machine);

@@ -45,7 +45,9 @@ const BESIDE_CONFIG =
 function unknownFields(value: unknown, part: string, path: string): string[] {
   const known = FIELDS[part]?.split(" ");
   if (known === undefined || !isMap(value)) return [];
-  return Object.entries(value).flatMap(([name, inner]) => (known.includes(name) ? unknownFields(inner, name, `${path}${name}.`) : [`${path}${name}`]));
+  return Object.entries(value).flatMap(([name, inner]) =>
+    known.includes(name) ? unknownFields(inner, name, `${path}${name}.`) : [`${path}${name}`],
+  );
 }
 
 /** @param strict an unknown field is an error, not a warning @throws KubeadmError */
@@ -54,7 +56,9 @@ export function readDocuments(text: string, warn: (line: string) => void, strict
   for (const document of parseAllDocuments(text)) {
     const [error] = document.errors;
     if (error !== undefined)
-      throw new KubeadmError(`error converting YAML to JSON: yaml: line ${error.linePos?.[0].line ?? 0}: ${error.message.split(/ at line|\n/)[0]!}`);
+      throw new KubeadmError(
+        `error converting YAML to JSON: yaml: line ${error.linePos?.[0].line ?? 0}: ${error.message.split(/ at line|\n/)[0]!}`,
+      );
     const value = yamlValue(document, (words) => new KubeadmError(`error converting YAML to JSON: ${words}`));
     if (value === null) continue;
     const [apiVersion, kind] = [textAt(value, "apiVersion"), textAt(value, "kind")];
@@ -62,7 +66,8 @@ export function readDocuments(text: string, warn: (line: string) => void, strict
       throw new KubeadmError(
         `invalid configuration for GroupVersionKind ${apiVersion.includes("/") ? apiVersion : `/${apiVersion}`}, Kind=${kind}: kind and apiVersion is mandatory information that must be specified`,
       );
-    if (kind in found) throw new KubeadmError(`invalid configuration: kind ${JSON.stringify(kind)} is specified twice in YAML file`);
+    if (kind in found)
+      throw new KubeadmError(`invalid configuration: kind ${JSON.stringify(kind)} is specified twice in YAML file`);
     if (apiVersion.startsWith("kubeadm.k8s.io/") && apiVersion !== API_VERSION && apiVersion !== OLD_VERSION)
       throw new KubeadmError(
         `your configuration file uses an old API spec: "${apiVersion}" (kind: "${kind}"). Please use kubeadm v1.22 instead and run 'kubeadm config migrate --old-config old.yaml --new-config new.yaml', which will write the new, similar spec using a newer API version.`,
@@ -85,8 +90,13 @@ export function readDocuments(text: string, warn: (line: string) => void, strict
 function withArgumentLists(value: unknown, isOld: boolean, field: string): unknown {
   if (!isMap(value)) return value;
   if (!/^(kubeletE|e)xtraArgs$/.test(field))
-    return Object.fromEntries(Object.entries(value).flatMap(([name, one]) => (one === null ? [] : [[name, withArgumentLists(one, isOld, name)]])));
-  if (!isOld) throw new KubeadmError(`json: cannot unmarshal object into Go struct field ${field} of type []v1beta4.Arg`);
+    return Object.fromEntries(
+      Object.entries(value).flatMap(([name, one]) =>
+        one === null ? [] : [[name, withArgumentLists(one, isOld, name)]],
+      ),
+    );
+  if (!isOld)
+    throw new KubeadmError(`json: cannot unmarshal object into Go struct field ${field} of type []v1beta4.Arg`);
   return Object.entries(value).map(([name, one]) => ({ name, value: String(one) }));
 }
 
@@ -96,26 +106,38 @@ export function documentsOf(machine: Machine, flags: FlagSet, strict = false): D
   if (file === "") return {};
   const mixed = [...flags.names()].filter((name) => flags.changed(name) && !BESIDE_CONFIG.test(name));
   if (mixed.length > 0) throw new KubeadmError(`can not mix '--config' with arguments [${mixed.sort().join(" ")}]`);
-  if (!machine.has(file)) throw new KubeadmError(`unable to read config from ${JSON.stringify(file)} : open ${file}: no such file or directory`);
+  if (!machine.has(file))
+    throw new KubeadmError(
+      `unable to read config from ${JSON.stringify(file)} : open ${file}: no such file or directory`,
+    );
   // Real kubeadm splits this file into lines before it decodes it, which cuts the last character of little-endian UTF-16 in half.
   if (machine.readBytes(file).toString("hex", 0, 2) === "fffe")
-    throw new KubeadmError("could not interpret GroupVersionKind; unmarshal error: error converting YAML to JSON: yaml: incomplete UTF-16 character");
+    throw new KubeadmError(
+      "could not interpret GroupVersionKind; unmarshal error: error converting YAML to JSON: yaml: incomplete UTF-16 character",
+    );
   const documents = readDocuments(
     machine.read(file),
-    (line) => machine.warn(`W${new Date().toISOString().replace(/^\d+-(\d+)-(\d+)T(.*)Z/, "$1$2 $3000")}       1 common.go:101] ${line}`),
+    (line) =>
+      machine.warn(
+        `W${new Date().toISOString().replace(/^\d+-(\d+)-(\d+)T(.*)Z/, "$1$2 $3000")}       1 common.go:101] ${line}`,
+      ),
     strict,
   );
   const ignored = {
     featureGates: Object.keys(documents["ClusterConfiguration"]?.["featureGates"] ?? {}).length > 0,
-    caCertPath: !["", `${DEFAULT_CLUSTER.certificatesDir}/ca.crt`].includes(textAt(documents["JoinConfiguration"], "caCertPath")),
+    caCertPath: !["", `${DEFAULT_CLUSTER.certificatesDir}/ca.crt`].includes(
+      textAt(documents["JoinConfiguration"], "caCertPath"),
+    ),
     KubeProxyConfiguration: "KubeProxyConfiguration" in documents,
   };
-  for (const [name, isSet] of Object.entries(ignored)) if (isSet) machine.warn(`lab: ${name} in ${file} has no effect: the lab's kubeadm does not support it`);
+  for (const [name, isSet] of Object.entries(ignored))
+    if (isSet) machine.warn(`lab: ${name} in ${file} has no effect: the lab's kubeadm does not support it`);
   return documents;
 }
 
 /** The value of a flag that was given. */
-export const given = (flags: FlagSet, name: string): string | undefined => (flags.has(name) && flags.changed(name) ? flags.string(name) : undefined);
+export const given = (flags: FlagSet, name: string): string | undefined =>
+  flags.has(name) && flags.changed(name) ? flags.string(name) : undefined;
 
 /** @param document a ClusterConfiguration @param own kubeadm's version, which stands for "stable" as nobody can be asked */
 export function clusterOf(document: JsonMap | undefined, own: string): ClusterConfiguration {
@@ -126,7 +148,10 @@ export function clusterOf(document: JsonMap | undefined, own: string): ClusterCo
     ...said,
     kubernetesVersion: /^(stable|latest)/.test(version) ? own : version.replace(/^v?/, "v"),
     networking: { ...DEFAULT_CLUSTER.networking, ...said.networking },
-    etcd: said.etcd?.external === undefined ? { local: { ...DEFAULT_CLUSTER.etcd.local!, ...said.etcd?.local } } : { external: said.etcd.external },
+    etcd:
+      said.etcd?.external === undefined
+        ? { local: { ...DEFAULT_CLUSTER.etcd.local!, ...said.etcd?.local } }
+        : { external: said.etcd.external },
   };
 }
 
@@ -135,7 +160,8 @@ export function nodeOf(machine: Machine, flags: FlagSet, document: JsonMap | und
   const usual = defaultNode(machine.hostname, machine.address);
   const [registration, own] = [at(document, "nodeRegistration"), at(document, "controlPlane") ?? document];
   const address = given(flags, "apiserver-advertise-address") ?? textAt(own, "localAPIEndpoint.advertiseAddress");
-  if (address !== "" && isIP(address) === 0) throw new KubeadmError(`couldn't use "${address}" as "apiserver-advertise-address", must be ipv4 or ipv6 address`);
+  if (address !== "" && isIP(address) === 0)
+    throw new KubeadmError(`couldn't use "${address}" as "apiserver-advertise-address", must be ipv4 or ipv6 address`);
   const node = {
     name: given(flags, "node-name") ?? (textAt(registration, "name") || usual.name),
     address: address === "" || address === "0.0.0.0" ? usual.address : address,
@@ -143,7 +169,10 @@ export function nodeOf(machine: Machine, flags: FlagSet, document: JsonMap | und
       flags.has("apiserver-bind-port") && flags.changed("apiserver-bind-port")
         ? flags.int("apiserver-bind-port")
         : numberAt(own, "localAPIEndpoint.bindPort", usual.port),
-    criSocket: (given(flags, "cri-socket") ?? (textAt(registration, "criSocket") || usual.criSocket)).replace(/^\//, "unix:///"),
+    criSocket: (given(flags, "cri-socket") ?? (textAt(registration, "criSocket") || usual.criSocket)).replace(
+      /^\//,
+      "unix:///",
+    ),
     taints: at(registration, "taints") as JsonMap[] | undefined,
     kubeletArgs: listAt(registration, "kubeletExtraArgs") as Argument[],
     ignoredChecks: [
@@ -155,7 +184,9 @@ export function nodeOf(machine: Machine, flags: FlagSet, document: JsonMap | und
     timeouts: { ...usual.timeouts, ...(at(document, "timeouts") as JsonMap | undefined) },
   };
   if (node.certificateKey !== "" && !/^[0-9a-f]{64}$/i.test(node.certificateKey))
-    throw new KubeadmError(`certificateKey: Invalid value: "${node.certificateKey}": invalid certificate key size: the key must be an AES key of size 32`);
+    throw new KubeadmError(
+      `certificateKey: Invalid value: "${node.certificateKey}": invalid certificate key size: the key must be an AES key of size 32`,
+    );
   return node;
 }
 
@@ -163,7 +194,11 @@ export function nodeOf(machine: Machine, flags: FlagSet, document: JsonMap | und
 export function planOf(machine: Machine, flags: FlagSet, documents: Documents): Plan {
   const read = clusterOf(documents["ClusterConfiguration"], machine.version);
   const defined = (values: Readonly<Record<string, string | undefined>>): Record<string, string> =>
-    Object.fromEntries(Object.entries(values).flatMap(([field, flag]) => (given(flags, flag!) === undefined ? [] : [[field, given(flags, flag!)!]])));
+    Object.fromEntries(
+      Object.entries(values).flatMap(([field, flag]) =>
+        given(flags, flag!) === undefined ? [] : [[field, given(flags, flag!)!]],
+      ),
+    );
   const names = flags.has("apiserver-cert-extra-sans") ? flags.strings("apiserver-cert-extra-sans") : [];
   const over = defined({
     controlPlaneEndpoint: "control-plane-endpoint",
@@ -171,24 +206,38 @@ export function planOf(machine: Machine, flags: FlagSet, documents: Documents): 
     imageRepository: "image-repository",
     kubernetesVersion: "kubernetes-version",
   });
-  const networking = { ...read.networking, ...defined({ podSubnet: "pod-network-cidr", serviceSubnet: "service-cidr", dnsDomain: "service-dns-domain" }) };
-  const cluster = clusterOf({ ...read, ...over, networking, ...(names.length > 0 && { apiServer: { certSANs: names } }) }, machine.version);
+  const networking = {
+    ...read.networking,
+    ...defined({ podSubnet: "pod-network-cidr", serviceSubnet: "service-cidr", dnsDomain: "service-dns-domain" }),
+  };
+  const cluster = clusterOf(
+    { ...read, ...over, networking, ...(names.length > 0 && { apiServer: { certSANs: names } }) },
+    machine.version,
+  );
   check(cluster, machine.version);
   return { cluster, node: nodeOf(machine, flags, documents["InitConfiguration"]), etcd: machine.etcd };
 }
 
-function check({ kubernetesVersion, networking, controlPlaneEndpoint, etcd, ...rest }: ClusterConfiguration, own: string): void {
+function check(
+  { kubernetesVersion, networking, controlPlaneEndpoint, etcd, ...rest }: ClusterConfiguration,
+  own: string,
+): void {
   const refuse = (text: string): never => {
     throw new KubeadmError(text);
   };
   const least = kubernetesMinor(own) - 1;
   if (Number.isNaN(kubernetesMinor(kubernetesVersion)))
-    refuse(`version "${kubernetesVersion.slice(1)}" doesn't match patterns for neither semantic version nor labels (stable, latest, ...)`);
+    refuse(
+      `version "${kubernetesVersion.slice(1)}" doesn't match patterns for neither semantic version nor labels (stable, latest, ...)`,
+    );
   if (kubernetesMinor(kubernetesVersion) < least)
-    refuse(`this version of kubeadm only supports deploying clusters with the control plane version >= 1.${least}.0. Current version: ${kubernetesVersion}`);
+    refuse(
+      `this version of kubeadm only supports deploying clusters with the control plane version >= 1.${least}.0. Current version: ${kubernetesVersion}`,
+    );
   for (const field of ["serviceSubnet", "podSubnet"] as const) {
     const [address = "", bits = ""] = networking[field]?.split(",")[0]!.split("/") ?? ["::", "0"];
-    if (isIP(address) === 0 || !/^\d+$/.test(bits)) refuse(`networking.${field}: Invalid value: "${networking[field]!}": couldn't parse subnet`);
+    if (isIP(address) === 0 || !/^\d+$/.test(bits))
+      refuse(`networking.${field}: Invalid value: "${networking[field]!}": couldn't parse subnet`);
   }
   if (controlPlaneEndpoint !== undefined && !/^[a-z0-9]([a-z0-9.-]*[a-z0-9])?(:\d+)?$/.test(controlPlaneEndpoint))
     refuse(

@@ -28,7 +28,8 @@ const FLAGS: Readonly<Record<string, string>> = {
   "upgrade plan": `output ${TEMPLATES}`,
 };
 
-export const unsupported = (what: string): KubeadmError => new KubeadmError(`lab: ${what} is not supported by the lab's kubeadm`);
+export const unsupported = (what: string): KubeadmError =>
+  new KubeadmError(`lab: ${what} is not supported by the lab's kubeadm`);
 
 /** @param words of the command, without "kubeadm" */
 export function unsupportedCommand(words: string): KubeadmError | undefined {
@@ -37,7 +38,11 @@ export function unsupportedCommand(words: string): KubeadmError | undefined {
 
 /** @param complaint what the flag parser has said */
 export function unsupportedFlag(words: string, complaint: string): KubeadmError | undefined {
-  const name = complaint.startsWith("unknown shorthand flag: 'o'") ? "output" : /^unknown flag: --(.+)/.exec(complaint)?.[1];
-  const isReal = Object.entries(FLAGS).some(([start, names]) => words.startsWith(start) && names.split(" ").includes(name ?? ""));
+  const name = complaint.startsWith("unknown shorthand flag: 'o'")
+    ? "output"
+    : /^unknown flag: --(.+)/.exec(complaint)?.[1];
+  const isReal = Object.entries(FLAGS).some(
+    ([start, names]) => words.startsWith(start) && names.split(" ").includes(name ?? ""),
+  );
   return isReal ? unsupported(`--${name!}`) : undefined;
 }

@@ -34,7 +34,8 @@ function distance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, index) => index);
   for (let i = 1; i <= a.length; i++) {
     const next = [i];
-    for (let j = 1; j <= b.length; j++) next.push(Math.min(next[j - 1]! + 1, row[j]! + 1, row[j - 1]! + (a[i - 1] === b[j - 1] ? 0 : 1)));
+    for (let j = 1; j <= b.length; j++)
+      next.push(Math.min(next[j - 1]! + 1, row[j]! + 1, row[j - 1]! + (a[i - 1] === b[j - 1] ? 0 : 1)));
     row = next;
   }
   return row[b.length]!;
@@ -45,7 +46,9 @@ function unknownCommand(path: readonly KubectlCommand[], word: string): KubectlE
     .map(({ name }) => name)
     .filter((name) => distance(word.toLowerCase(), name) <= 2 || name.startsWith(word.toLowerCase()));
   const hint = near.length === 0 ? "" : `\n\nDid you mean this?\n${near.map((name) => `\t${name}\n`).join("")}`;
-  return new KubectlError(`unknown command ${JSON.stringify(word)} for "${path.map(({ name }) => name).join(" ")}"${hint.replace(/\n$/, "")}`);
+  return new KubectlError(
+    `unknown command ${JSON.stringify(word)} for "${path.map(({ name }) => name).join(" ")}"${hint.replace(/\n$/, "")}`,
+  );
 }
 
 function flagLines(flags: readonly FlagDefinition[]): string {
@@ -70,7 +73,8 @@ function helpText(path: readonly KubectlCommand[]): string {
   }
   if (command.flags !== undefined && command.flags.length > 0) text += `\nOptions:\n${flagLines(command.flags)}`;
   text += `\nUsage:\n  ${line}${command.use === undefined ? "" : ` ${command.use}`}${command.commands === undefined ? " [options]" : " [flags] COMMAND"}\n`;
-  if (command.commands !== undefined) text += `\nUse "${line} <command> --help" for more information about a given command.\n`;
+  if (command.commands !== undefined)
+    text += `\nUse "${line} <command> --help" for more information about a given command.\n`;
   return `${text}Use "kubectl options" for a list of global command-line options (applies to all commands).\n`;
 }
 
@@ -80,7 +84,12 @@ function find(root: KubectlCommand, argv: readonly string[]): { path: KubectlCom
   for (;;) {
     const current = path.at(-1)!;
     const index = firstWord(rest, [...GLOBAL, ...(current.flags ?? [])]);
-    const child = index < 0 ? undefined : current.commands?.find(({ name, aliases }) => name === rest[index] || aliases?.includes(rest[index]!) === true);
+    const child =
+      index < 0
+        ? undefined
+        : current.commands?.find(
+            ({ name, aliases }) => name === rest[index] || aliases?.includes(rest[index]!) === true,
+          );
     if (child === undefined) return { path, rest };
     path.push(child);
     rest = [...rest.slice(0, index), ...rest.slice(index + 1)];
@@ -101,7 +110,9 @@ export function commandNames(root: KubectlCommand, words: readonly string[]): re
 /** Flags that the command of `words` takes, as `--name`, those with a value as `--name=`. */
 export function flagNames(root: KubectlCommand, words: readonly string[]): readonly string[] {
   const { path } = find(root, words);
-  return [...(path.at(-1)!.flags ?? []), ...GLOBAL].filter(({ hidden }) => hidden !== true).map(({ name, kind }) => `--${name}${kind === "bool" ? "" : "="}`);
+  return [...(path.at(-1)!.flags ?? []), ...GLOBAL]
+    .filter(({ hidden }) => hidden !== true)
+    .map(({ name, kind }) => `--${name}${kind === "bool" ? "" : "="}`);
 }
 
 /** Runs the command line of `io`; failures are told on stderr. */
@@ -147,23 +158,28 @@ export async function runKubectl(root: KubectlCommand, io: ProgramIo): Promise<n
       return fail(
         path.length === 1
           ? unknownCommand(path, flags.args[0]!)
-          : new KubectlError(`unknown command ${JSON.stringify(flags.args.join(" "))}\nSee '${line} -h' for help and examples`),
+          : new KubectlError(
+              `unknown command ${JSON.stringify(flags.args.join(" "))}\nSee '${line} -h' for help and examples`,
+            ),
       );
     io.stdout.write(helpText(path));
     return 0;
   }
   const missing = (command.required ?? []).filter((name) => !flags.changed(name));
-  if (missing.length > 0) return fail(new KubectlError(`required flag(s) ${missing.map((name) => `"${name}"`).join(", ")} not set`));
+  if (missing.length > 0)
+    return fail(new KubectlError(`required flag(s) ${missing.map((name) => `"${name}"`).join(", ")} not set`));
   const unsupported = unsupportedFlag(flags);
   if (unsupported !== undefined) return fail(unsupported);
   if (flags.has("kustomize") && flags.changed("kustomize")) return fail(needsRealKubectl("-k"));
-  if (flags.has("record") && flags.changed("record")) io.stderr.write("Flag --record has been deprecated, --record will be removed in the future\n");
+  if (flags.has("record") && flags.changed("record"))
+    io.stderr.write("Flag --record has been deprecated, --record will be removed in the future\n");
   const session = new Session(io, flags, line);
   try {
     if (flags.bool("match-server-version") && path[1]?.name !== "config") await session.matchServerVersion();
     const code = (await command.run(session)) ?? 0;
     const { warnings } = session;
-    if (code === 0 && warnings > 0 && flags.bool("warnings-as-errors")) throw new KubectlError(`${warnings} warning${warnings > 1 ? "s" : ""} received`);
+    if (code === 0 && warnings > 0 && flags.bool("warnings-as-errors"))
+      throw new KubectlError(`${warnings} warning${warnings > 1 ? "s" : ""} received`);
     return code;
   } catch (error) {
     return fail(error);

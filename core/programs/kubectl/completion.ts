@@ -38,13 +38,16 @@ export async function kubectlWords(
   const namespaceAt = args.findIndex((arg) => arg === "-n" || arg === "--namespace");
   const place = namespaceAt >= 0 && args[namespaceAt + 1] !== undefined ? ["-n", args[namespaceAt + 1]!] : [];
   const names = async (type: string): Promise<string[]> =>
-    (await ask(["kubectl", "get", type, ...place, "-o", "jsonpath={.items[*].metadata.name}"])).split(" ").filter((name) => name !== "");
+    (await ask(["kubectl", "get", type, ...place, "-o", "jsonpath={.items[*].metadata.name}"]))
+      .split(" ")
+      .filter((name) => name !== "");
   if (namespaceAt >= 0 && namespaceAt === args.length - 1) return names("namespaces");
   // the value of -n is no word of the command
   const words = place.length === 0 ? positional : positional.filter((word) => word !== place[1]);
   const below = commandNames(root, words);
   if (words.length === 0) return [...below, "help"];
-  const verb = words.findLast((word) => OF_OBJECTS.has(word) || OF_NODES.has(word) || word === "logs" || word === "explain") ?? "";
+  const verb =
+    words.findLast((word) => OF_OBJECTS.has(word) || OF_NODES.has(word) || word === "logs" || word === "explain") ?? "";
   const after = words.slice(words.indexOf(verb) + 1);
   if (verb === "logs") return after.length === 0 ? names("pods") : [];
   if (OF_NODES.has(verb)) return names("nodes");

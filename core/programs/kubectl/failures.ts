@@ -29,7 +29,12 @@ export interface Status {
   readonly message?: string;
   readonly reason?: string;
   readonly code?: number;
-  readonly details?: { readonly name?: string; readonly kind?: string; readonly causes?: readonly Cause[]; readonly retryAfterSeconds?: number };
+  readonly details?: {
+    readonly name?: string;
+    readonly kind?: string;
+    readonly causes?: readonly Cause[];
+    readonly retryAfterSeconds?: number;
+  };
 }
 
 interface Cause {
@@ -83,8 +88,13 @@ export function isReason(error: unknown, reason: string): boolean {
 
 /** `error when creating "x.yaml": ...`, as cmdutil.AddSourceToErr. */
 export function withSource(verb: string, source: string, error: unknown): unknown {
-  if (error instanceof StatusError) return new StatusError({ ...error.status, message: `error when ${verb} ${JSON.stringify(source)}: ${error.message}` });
-  if (error instanceof KubectlError) return new KubectlError(`error when ${verb} ${JSON.stringify(source)}: ${error.message}`);
+  if (error instanceof StatusError)
+    return new StatusError({
+      ...error.status,
+      message: `error when ${verb} ${JSON.stringify(source)}: ${error.message}`,
+    });
+  if (error instanceof KubectlError)
+    return new KubectlError(`error when ${verb} ${JSON.stringify(source)}: ${error.message}`);
   return error;
 }
 
@@ -96,9 +106,16 @@ export function usageError(command: string, message: string): KubectlError {
 function invalidText({ details, message }: Status): string {
   let text = "The request is invalid";
   if (details === undefined) return message === undefined || message === "" ? text : `${text}: ${message}`;
-  if ((details.kind ?? "") !== "" || (details.name ?? "") !== "") text = `The ${details.kind ?? ""} "${details.name ?? ""}" is invalid`;
+  if ((details.kind ?? "") !== "" || (details.name ?? "") !== "")
+    text = `The ${details.kind ?? ""} "${details.name ?? ""}" is invalid`;
   else if (message !== undefined && (details.causes ?? []).length === 0) text += `: ${message}`;
-  const causes = [...new Set((details.causes ?? []).map(({ field, message: why }) => ((field ?? "") === "" ? (why ?? "") : `${field!}: ${why ?? ""}`)))];
+  const causes = [
+    ...new Set(
+      (details.causes ?? []).map(({ field, message: why }) =>
+        (field ?? "") === "" ? (why ?? "") : `${field!}: ${why ?? ""}`,
+      ),
+    ),
+  ];
   if (causes.length === 0) return text;
   if (causes.length === 1) return `${text}: ${causes[0]!}`;
   return `${text}: \n${causes.map((cause) => `* ${cause}`).join("\n")}`;
@@ -110,23 +127,37 @@ export function failureText(error: unknown): string {
   if (error instanceof StatusError) {
     if (error.reason === "Invalid") return invalidText(error.status);
     if (error.reason === "Unauthorized") return `error: You must be logged in to the server (${error.message})`;
-    return error.reason === "" ? `Error from server: ${error.message}` : `Error from server (${error.reason}): ${error.message}`;
+    return error.reason === ""
+      ? `Error from server: ${error.message}`
+      : `Error from server (${error.reason}): ${error.message}`;
   }
   if (error instanceof ConnectionError) {
     const host = new URL(error.url).host;
-    if (error.refused) return `The connection to the server ${host} was refused - did you specify the right host or port?`;
+    if (error.refused)
+      return `The connection to the server ${host} was refused - did you specify the right host or port?`;
     return `Unable to connect to the server: ${error.said}`;
   }
-  if (error instanceof KubectlError) return error.bare || error.message.startsWith("error: ") ? error.message : `error: ${error.message}`;
+  if (error instanceof KubectlError)
+    return error.bare || error.message.startsWith("error: ") ? error.message : `error: ${error.message}`;
   throw error;
 }
 
 export function statusOf(body: unknown, code: number): Status {
   if (isObject(body) && body["kind"] === "Status") return body as unknown as Status;
-  if (code === 503) return { code, reason: "ServiceUnavailable", message: "the server is currently unable to handle the request" };
+  if (code === 503)
+    return { code, reason: "ServiceUnavailable", message: "the server is currently unable to handle the request" };
   if (code === 504)
-    return { code, reason: "Timeout", message: "the server was unable to return a response in the time allotted, but may still be processing the request" };
-  return { code, reason: "", message: `an error on the server (${JSON.stringify(textOf(body))}) has prevented the request from succeeding` };
+    return {
+      code,
+      reason: "Timeout",
+      message:
+        "the server was unable to return a response in the time allotted, but may still be processing the request",
+    };
+  return {
+    code,
+    reason: "",
+    message: `an error on the server (${JSON.stringify(textOf(body))}) has prevented the request from succeeding`,
+  };
 }
 
 /** @param what a verb or flag that ours has not */

@@ -2,14 +2,32 @@
 import type { FlagDefinition, FlagSet } from "../cobra/flags.ts";
 import { KubectlError } from "./failures.ts";
 
-const string = (name: string, usage: string, more: Partial<FlagDefinition> = {}): FlagDefinition => ({ name, kind: "string", default: "", usage, ...more });
-const bool = (name: string, usage: string, more: Partial<FlagDefinition> = {}): FlagDefinition => ({ name, kind: "bool", default: "false", usage, ...more });
+const string = (name: string, usage: string, more: Partial<FlagDefinition> = {}): FlagDefinition => ({
+  name,
+  kind: "string",
+  default: "",
+  usage,
+  ...more,
+});
+const bool = (name: string, usage: string, more: Partial<FlagDefinition> = {}): FlagDefinition => ({
+  name,
+  kind: "bool",
+  default: "false",
+  usage,
+  ...more,
+});
 
 /** Makers of flags. */
 export const flag = {
   string,
   bool,
-  strings: (name: string, usage: string, more: Partial<FlagDefinition> = {}): FlagDefinition => ({ name, kind: "strings", default: "", usage, ...more }),
+  strings: (name: string, usage: string, more: Partial<FlagDefinition> = {}): FlagDefinition => ({
+    name,
+    kind: "strings",
+    default: "",
+    usage,
+    ...more,
+  }),
   int: (name: string, fallback: number, usage: string, more: Partial<FlagDefinition> = {}): FlagDefinition => ({
     name,
     kind: "int",
@@ -17,7 +35,12 @@ export const flag = {
     usage,
     ...more,
   }),
-  duration: (name: string, fallback: string, usage: string): FlagDefinition => ({ name, kind: "duration", default: fallback, usage }),
+  duration: (name: string, fallback: string, usage: string): FlagDefinition => ({
+    name,
+    kind: "duration",
+    default: fallback,
+    usage,
+  }),
 };
 
 export const GLOBAL: readonly FlagDefinition[] = [

@@ -12,7 +12,14 @@ import { KubectlError, usageError } from "./failures.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
 export class Session {
-  private made: { readonly config: Kubeconfig; readonly target: Target; readonly client: ApiClient; readonly discovery: Discovery } | undefined;
+  private made:
+    | {
+        readonly config: Kubeconfig;
+        readonly target: Target;
+        readonly client: ApiClient;
+        readonly discovery: Discovery;
+      }
+    | undefined;
 
   constructor(
     readonly io: ProgramIo,
@@ -68,7 +75,8 @@ export class Session {
   /** @throws KubectlError unless the server has the client's version */
   async matchServerVersion(): Promise<void> {
     const { gitVersion } = await this.client.get<{ gitVersion: string }>("/version");
-    if (gitVersion !== CLIENT_VERSION) throw new KubectlError(`server version (${gitVersion}) differs from client version (${CLIENT_VERSION})`);
+    if (gitVersion !== CLIENT_VERSION)
+      throw new KubectlError(`server version (${gitVersion}) differs from client version (${CLIENT_VERSION})`);
   }
 
   print(text: string): void {

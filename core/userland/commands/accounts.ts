@@ -43,7 +43,8 @@ function groupNamed(call: Tool, name: string, id = freeId(call, "group")): strin
 }
 
 const groupadd = editor("groupadd", "g,gid: r,system f,force", (call, name) => {
-  if (call.accounts.row("group", name) !== undefined) return call.has("f") ? 0 : refused(call, `group '${name}' already exists`, 9);
+  if (call.accounts.row("group", name) !== undefined)
+    return call.has("f") ? 0 : refused(call, `group '${name}' already exists`, 9);
   if (!/^\d+$/.test(call.value("g") ?? "0")) return refused(call, `invalid group ID '${call.value("g")!}'`, 3);
   return void groupNamed(call, name, call.value("g"));
 });
@@ -65,16 +66,20 @@ function fill(call: Tool, row: string[]): number | undefined {
   return undefined;
 }
 
-const useradd = editor("useradd", `${FIELDS} r,system M,no-create-home m,create-home U,user-group disabled-login disabled-password group`, (call, name) => {
-  if (call.accounts.row("passwd", name) !== undefined) return refused(call, `user '${name}' already exists`, 9);
-  const row = [name, "x", freeId(call, "passwd"), name, "", `/home/${name}`, "/bin/sh"];
-  call.accounts.rows("passwd").push(row);
-  const code = fill(call, row);
-  const home = call.io.path(row[5]!);
-  if (code !== undefined || !call.has("m") || existsSync(home)) return code;
-  mkdirSync(home, { recursive: true });
-  return void chownSync(home, Number(row[2]), Number(row[3]));
-});
+const useradd = editor(
+  "useradd",
+  `${FIELDS} r,system M,no-create-home m,create-home U,user-group disabled-login disabled-password group`,
+  (call, name) => {
+    if (call.accounts.row("passwd", name) !== undefined) return refused(call, `user '${name}' already exists`, 9);
+    const row = [name, "x", freeId(call, "passwd"), name, "", `/home/${name}`, "/bin/sh"];
+    call.accounts.rows("passwd").push(row);
+    const code = fill(call, row);
+    const home = call.io.path(row[5]!);
+    if (code !== undefined || !call.has("m") || existsSync(home)) return code;
+    mkdirSync(home, { recursive: true });
+    return void chownSync(home, Number(row[2]), Number(row[3]));
+  },
+);
 
 const usermod = editor("usermod", `${FIELDS} a,append`, (call, name) => {
   const row = call.accounts.row("passwd", name);
@@ -87,7 +92,11 @@ const id = tool("id", "u,user g,group G,groups n,name r,real a", (call) => {
   if (user === undefined) throw new Refusal(`‘${words[0]!}’: no such user`);
   const only = call.last("u", "g", "G");
   const text = (database: Database, number: number): string =>
-    only === undefined ? `${number}(${accounts.name(database, number)})` : call.has("n") ? accounts.name(database, number) : String(number);
+    only === undefined
+      ? `${number}(${accounts.name(database, number)})`
+      : call.has("n")
+        ? accounts.name(database, number)
+        : String(number);
   const [u, g, all] = [text("passwd", user.uid), text("group", user.gid), user.groups.map((one) => text("group", one))];
   call.io.stdout.write(`${{ u, g, G: all.join(" ") }[only ?? ""] ?? `uid=${u} gid=${g} groups=${all.join(",")}`}\n`);
 });
@@ -100,7 +109,8 @@ export const commands: Commands = {
   usermod,
   id,
   groups: async (io, shell) => {
-    if (io.argv[0] !== undefined && new Accounts(shell.host.files).user(io.argv[0]) !== undefined) io.stdout.write(`${io.argv[0]} : `);
+    if (io.argv[0] !== undefined && new Accounts(shell.host.files).user(io.argv[0]) !== undefined)
+      io.stdout.write(`${io.argv[0]} : `);
     return id({ ...io, argv: ["-Gn", ...io.argv] }, shell);
   },
   whoami: tool("whoami", "", (call) => {

@@ -24,11 +24,15 @@ const base64: Code = {
 const base32: Code = {
   encode: (data) => {
     const bits = [...data].map((byte) => byte.toString(2).padStart(8, "0")).join("");
-    const text = (bits.match(/.{1,5}/g) ?? []).map((five) => LETTERS[Number.parseInt(five.padEnd(5, "0"), 2)]!).join("");
+    const text = (bits.match(/.{1,5}/g) ?? [])
+      .map((five) => LETTERS[Number.parseInt(five.padEnd(5, "0"), 2)]!)
+      .join("");
     return text.padEnd(Math.ceil(text.length / 8) * 8, "=");
   },
   decode: (text) => {
-    const bits = [...text.replaceAll("=", "")].map((letter) => LETTERS.indexOf(letter).toString(2).padStart(5, "0")).join("");
+    const bits = [...text.replaceAll("=", "")]
+      .map((letter) => LETTERS.indexOf(letter).toString(2).padStart(5, "0"))
+      .join("");
     return Buffer.from((bits.match(/.{8}/g) ?? []).map((byte) => Number.parseInt(byte, 2)));
   },
   whole: /^(?:[A-Z2-7]{8})*(?:[A-Z2-7]{2}={6}|[A-Z2-7]{4}={4}|[A-Z2-7]{5}={3}|[A-Z2-7]{7}=)?/,
@@ -85,4 +89,7 @@ const coder =
 
 const SPEC = "d,decode i,ignore-garbage w,wrap:";
 
-export const commands: Commands = { base64: tool("base64", SPEC, coder(base64)), base32: tool("base32", SPEC, coder(base32)) };
+export const commands: Commands = {
+  base64: tool("base64", SPEC, coder(base64)),
+  base32: tool("base32", SPEC, coder(base32)),
+};

@@ -16,10 +16,25 @@ import { explained, section } from "./help.ts";
 
 const sizeOf = (text: string): number => bytesOf(text) ?? Number.NaN;
 
-const OPERANDS: ReadonlySet<string> = new Set(["if", "of", "bs", "ibs", "obs", "count", "skip", "seek", "conv", "status", "oflag", "iflag"]);
+const OPERANDS: ReadonlySet<string> = new Set([
+  "if",
+  "of",
+  "bs",
+  "ibs",
+  "obs",
+  "count",
+  "skip",
+  "seek",
+  "conv",
+  "status",
+  "oflag",
+  "iflag",
+]);
 
 const dd: ShellCommand = async (io, shell) => {
-  const given = new Map(io.argv.map((word) => [word.slice(0, word.indexOf("=")), word.slice(word.indexOf("=") + 1)] as const));
+  const given = new Map(
+    io.argv.map((word) => [word.slice(0, word.indexOf("=")), word.slice(word.indexOf("=") + 1)] as const),
+  );
   const wrong = io.argv.find((word) => !OPERANDS.has(word.slice(0, Math.max(0, word.indexOf("=")))));
   const [bs = 0, count = 0, skip = 0, seek = 0] = [
     given.get("bs") ?? given.get("ibs") ?? "512",
@@ -28,7 +43,11 @@ const dd: ShellCommand = async (io, shell) => {
     given.get("seek") ?? "0",
   ].map(sizeOf);
   if (wrong !== undefined || !(bs > 0) || [count, skip, seek].some(Number.isNaN)) {
-    io.stderr.write(wrong === undefined ? "dd: invalid number\n" : `dd: unrecognized operand ‘${wrong}’\nTry 'dd --help' for more information.\n`);
+    io.stderr.write(
+      wrong === undefined
+        ? "dd: invalid number\n"
+        : `dd: unrecognized operand ‘${wrong}’\nTry 'dd --help' for more information.\n`,
+    );
     return 1;
   }
   const said = (operand: string, word: string): boolean => given.get(operand)?.split(",").includes(word) === true;
@@ -82,7 +101,8 @@ const dd: ShellCommand = async (io, shell) => {
   }
   // as bytes: after a signal, text counts as a complaint about it and is not shown
   const told = report(total, bs, (Date.now() - started) / 1000 || 0.001);
-  if (!said("status", "none")) io.stderr.write(Buffer.from(said("status", "noxfer") ? told.replace(/.*\n$/, "") : told));
+  if (!said("status", "none"))
+    io.stderr.write(Buffer.from(said("status", "noxfer") ? told.replace(/.*\n$/, "") : told));
   return code;
 };
 
@@ -98,7 +118,8 @@ function report(total: number, bs: number, seconds: number): string {
   const records = `${Math.floor(total / bs)}+${total % bs === 0 ? 0 : 1}`;
   const sizes = [...(total < 1000 ? [] : [inUnits(total, 1000)]), ...(total < 1024 ? [] : [inUnits(total, 1024)])];
   const amount = `${total} byte${total === 1 ? "" : "s"}${sizes.length === 0 ? "" : ` (${sizes.join(", ")})`}`;
-  const speed = total / seconds < 1000 ? `${(total / seconds / 1000).toFixed(1)} kB` : inUnits(total / seconds, 1000, 100);
+  const speed =
+    total / seconds < 1000 ? `${(total / seconds / 1000).toFixed(1)} kB` : inUnits(total / seconds, 1000, 100);
   return `${records} records in\n${records} records out\n${amount} copied, ${Number(seconds.toPrecision(6))} s, ${speed}/s\n`;
 }
 
@@ -139,13 +160,15 @@ const CHANGED: Readonly<Record<string, (before: number, size: number) => number>
 function truncate(call: Tool): void {
   const { io } = call;
   const [given, model] = [call.value("s"), call.value("r")];
-  if (given === undefined && model === undefined) throw new Refusal("you must specify either ‘--size’ or ‘--reference’", true);
+  if (given === undefined && model === undefined)
+    throw new Refusal("you must specify either ‘--size’ or ‘--reference’", true);
   if (call.words.length === 0) throw new Refusal("missing file operand", true);
   const [, sign, text] = /^([-+<>/%]?)(.*)$/s.exec(given ?? "+0")!;
   const size = bytesOf(text!);
   if (size === undefined) throw new Refusal(`Invalid number: ‘${given!}’`);
   const known = model === undefined ? undefined : statOf(io, model);
-  if (model !== undefined && known === undefined) throw new Refusal(`cannot stat ${quoted(model)}: ${whyAbsent(io, model)}`);
+  if (model !== undefined && known === undefined)
+    throw new Refusal(`cannot stat ${quoted(model)}: ${whyAbsent(io, model)}`);
   for (const name of call.words) {
     const before = statOf(io, name)?.size;
     if (before === undefined && call.has("c")) continue;

@@ -2,7 +2,14 @@
 import { basename } from "node:path";
 import { TRUSTED_AUTHORITIES } from "../../programs/trusted-authorities.ts";
 import type { Commands, ShellCommand } from "./command.ts";
-import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "../../base/platform/permissions/fs.ts";
+import {
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  writeFileSync,
+} from "../../base/platform/permissions/fs.ts";
 
 const SOURCE = "/usr/local/share/ca-certificates";
 const TARGET = "/etc/ssl/certs";
@@ -21,7 +28,9 @@ const updateCaCertificates: ShellCommand = (io) => {
   for (const name of gone) rmSync(io.path(`${TARGET}/${name}`));
   writeFileSync(io.path(TRUSTED_AUTHORITIES), texts.join(""));
   const added = names.filter((name) => !before.includes(name)).length;
-  io.stdout.write(`${added} added, ${gone.length} removed; done.\nRunning hooks in /etc/ca-certificates/update.d...\ndone.\n`);
+  io.stdout.write(
+    `${added} added, ${gone.length} removed; done.\nRunning hooks in /etc/ca-certificates/update.d...\ndone.\n`,
+  );
   return Promise.resolve(0);
 };
 

@@ -111,4 +111,7 @@ async function tee(call: Tool): Promise<void> {
 
 const SPEC = "A,show-all b,number-nonblank e E,show-ends n,number s,squeeze-blank t T,show-tabs u v,show-nonprinting";
 
-export const commands: Commands = { cat: tool("cat", SPEC, cat), tee: tool("tee", "a,append i,ignore-interrupts p output-error::", tee) };
+export const commands: Commands = {
+  cat: tool("cat", SPEC, cat),
+  tee: tool("tee", "a,append i,ignore-interrupts p output-error::", tee),
+};

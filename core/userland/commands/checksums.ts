@@ -50,7 +50,9 @@ function misused(program: string, options: Arguments): string | undefined {
           : checks && (options.has("binary") || options.has("text"))
             ? "the --binary and --text options are meaningless when verifying checksums"
             : undefined;
-  return problem === undefined ? options.misuse(program) : `${program}: ${problem}\nTry '${program} --help' for more information.\n`;
+  return problem === undefined
+    ? options.misuse(program)
+    : `${program}: ${problem}\nTry '${program} --help' for more information.\n`;
 }
 
 function digest(program: string, algorithm: Algorithm): ShellCommand {
@@ -69,7 +71,9 @@ function digest(program: string, algorithm: Algorithm): ShellCommand {
         else io.stdout.write(lineOf(file, await sumOf(io, file, algorithm), algorithm, options));
       } catch (error) {
         const why = fileError(error);
-        io.stderr.write(`${program}: ${named(file)}: ${options.has("check") && why === "Is a directory" ? "read error" : why}\n`);
+        io.stderr.write(
+          `${program}: ${named(file)}: ${options.has("check") && why === "Is a directory" ? "read error" : why}\n`,
+        );
         code = 1;
       }
       if (io.signal.aborted) return 130;
@@ -80,10 +84,13 @@ function digest(program: string, algorithm: Algorithm): ShellCommand {
 
 /** A name that would break its line is written with backslashes, and one in front of the line tells of them. */
 function lineOf(file: string, sum: string, { tag }: Algorithm, options: Arguments): string {
-  if (options.has("zero")) return options.has("tag") ? `${tag} (${file}) = ${sum}\0` : `${sum} ${options.has("binary") ? "*" : " "}${file}\0`;
+  if (options.has("zero"))
+    return options.has("tag") ? `${tag} (${file}) = ${sum}\0` : `${sum} ${options.has("binary") ? "*" : " "}${file}\0`;
   const name = file.replaceAll("\\", "\\\\").replaceAll("\n", "\\n").replaceAll("\r", "\\r");
   const mark = name === file ? "" : "\\";
-  return options.has("tag") ? `${mark}${tag} (${name}) = ${sum}\n` : `${mark}${sum} ${options.has("binary") ? "*" : " "}${name}\n`;
+  return options.has("tag")
+    ? `${mark}${tag} (${name}) = ${sum}\n`
+    : `${mark}${sum} ${options.has("binary") ? "*" : " "}${name}\n`;
 }
 
 interface Listed {
@@ -97,12 +104,19 @@ function listed(line: string, { tag, digits }: Algorithm): Listed | undefined {
     new RegExp(`^\\s*(\\\\?)${tag} ?\\((?<file>.+)\\) ?= ?(?<sum>[0-9a-f]{${digits}})$`, "is").exec(line);
   if (match === null) return undefined;
   const { file, sum } = match.groups as unknown as Listed;
-  const name = match[1] === "" ? file : file.replace(/\\(.)/g, (_, char: string) => ({ n: "\n", r: "\r" })[char] ?? char);
+  const name =
+    match[1] === "" ? file : file.replace(/\\(.)/g, (_, char: string) => ({ n: "\n", r: "\r" })[char] ?? char);
   return { file: name, sum: sum.toLowerCase() };
 }
 
 /** @returns whether all is well that the list `from` names */
-async function check(program: string, algorithm: Algorithm, from: string, options: Arguments, io: ProgramIo): Promise<boolean> {
+async function check(
+  program: string,
+  algorithm: Algorithm,
+  from: string,
+  options: Arguments,
+  io: ProgramIo,
+): Promise<boolean> {
   const parts: Buffer[] = [];
   for await (const piece of piecesOf(io, from)) parts.push(piece);
   const lines = Buffer.concat(parts)
@@ -112,7 +126,10 @@ async function check(program: string, algorithm: Algorithm, from: string, option
   const name = from === "-" ? "'standard input'" : from;
   const complain = (text: string): void => void io.stderr.write(`${program}: ${text}\n`);
   const tell = (file: string, result: string): void =>
-    void (options.has("status") || io.stdout.write(`${/\n/.test(file) ? "\\" : ""}${file.replaceAll("\n", "\\n")}: ${result}\n`));
+    void (
+      options.has("status") ||
+      io.stdout.write(`${/\n/.test(file) ? "\\" : ""}${file.replaceAll("\n", "\\n")}: ${result}\n`)
+    );
   const count = { right: 0, wrong: 0, unreadable: 0, malformed: 0 };
   let found = 0;
   for (const [at, line] of lines.entries()) {
@@ -146,14 +163,27 @@ async function check(program: string, algorithm: Algorithm, from: string, option
   return !none && count.wrong + count.unreadable === 0 && !(options.has("strict") && count.malformed > 0);
 }
 
-function warnings({ wrong, unreadable, malformed }: Readonly<Record<"wrong" | "unreadable" | "malformed", number>>): string[] {
+function warnings({
+  wrong,
+  unreadable,
+  malformed,
+}: Readonly<Record<"wrong" | "unreadable" | "malformed", number>>): string[] {
   return [
-    ...(malformed === 0 ? [] : [malformed === 1 ? "1 line is improperly formatted" : `${malformed} lines are improperly formatted`]),
-    ...(unreadable === 0 ? [] : [unreadable === 1 ? "1 listed file could not be read" : `${unreadable} listed files could not be read`]),
-    ...(wrong === 0 ? [] : [wrong === 1 ? "1 computed checksum did NOT match" : `${wrong} computed checksums did NOT match`]),
+    ...(malformed === 0
+      ? []
+      : [malformed === 1 ? "1 line is improperly formatted" : `${malformed} lines are improperly formatted`]),
+    ...(unreadable === 0
+      ? []
+      : [unreadable === 1 ? "1 listed file could not be read" : `${unreadable} listed files could not be read`]),
+    ...(wrong === 0
+      ? []
+      : [wrong === 1 ? "1 computed checksum did NOT match" : `${wrong} computed checksums did NOT match`]),
   ];
 }
 
 export const commands: Commands = Object.fromEntries(
-  Object.entries(ALGORITHMS).map(([program, algorithm]) => [program, explained(`${program} [OPTION]... [FILE]...`, OPTIONS, digest(program, algorithm))]),
+  Object.entries(ALGORITHMS).map(([program, algorithm]) => [
+    program,
+    explained(`${program} [OPTION]... [FILE]...`, OPTIONS, digest(program, algorithm)),
+  ]),
 );

@@ -16,7 +16,12 @@ function change(call: Tool, name: string, mode: string | number): void {
   const stats = statOf(io, name);
   if (stats === undefined) {
     const isLink = ownStat(io, name) !== undefined;
-    if (!call.has("f")) call.fail(isLink ? `cannot operate on dangling symlink ${quoted(name)}` : `cannot access ${quoted(name)}: ${whyAbsent(call.io, name)}`);
+    if (!call.has("f"))
+      call.fail(
+        isLink
+          ? `cannot operate on dangling symlink ${quoted(name)}`
+          : `cannot access ${quoted(name)}: ${whyAbsent(call.io, name)}`,
+      );
     call.code = 1;
     return;
   }
@@ -29,8 +34,11 @@ function change(call: Tool, name: string, mode: string | number): void {
     return;
   }
   if (after !== before && (call.has("v") || call.has("c")))
-    io.stdout.write(`mode of ${quoted(name)} changed from ${octal(before)} (${letters(before)}) to ${octal(after)} (${letters(after)})\n`);
-  else if (call.has("v")) io.stdout.write(`mode of ${quoted(name)} retained as ${octal(before)} (${letters(before)})\n`);
+    io.stdout.write(
+      `mode of ${quoted(name)} changed from ${octal(before)} (${letters(before)}) to ${octal(after)} (${letters(after)})\n`,
+    );
+  else if (call.has("v"))
+    io.stdout.write(`mode of ${quoted(name)} retained as ${octal(before)} (${letters(before)})\n`);
   if (!call.has("R") || !stats.isDirectory()) return;
   for (const one of readdirSync(io.path(name)).sort()) {
     const below = `${name.replace(/\/+$/, "")}/${one}`;
@@ -45,13 +53,19 @@ function chmod(call: Tool): void {
   const files = model === undefined ? call.words.slice(1) : call.words;
   if (model === undefined && mode === undefined) throw new Refusal("missing operand", true);
   if (files.length === 0) throw new Refusal(`missing operand after ‘${mode ?? model!}’`, true);
-  if (mode !== undefined && changedMode(mode, 0, false, 0) === undefined) throw new Refusal(`invalid mode: ‘${mode}’`, true);
+  if (mode !== undefined && changedMode(mode, 0, false, 0) === undefined)
+    throw new Refusal(`invalid mode: ‘${mode}’`, true);
   const known = model === undefined ? undefined : statOf(call.io, model);
-  if (model !== undefined && known === undefined) throw new Refusal(`failed to get attributes of ${quoted(model)}: ${whyAbsent(call.io, model)}`);
+  if (model !== undefined && known === undefined)
+    throw new Refusal(`failed to get attributes of ${quoted(model)}: ${whyAbsent(call.io, model)}`);
   for (const file of files) change(call, file, mode ?? known!.mode & 0o7777);
 }
 
-const command = tool("chmod", "c,changes f,silent,quiet v,verbose R,recursive reference: preserve-root no-preserve-root", chmod);
+const command = tool(
+  "chmod",
+  "c,changes f,silent,quiet v,verbose R,recursive reference: preserve-root no-preserve-root",
+  chmod,
+);
 
 export const commands: Commands = {
   // -x and -w are modes

@@ -23,7 +23,9 @@ export function idsOf({ accounts, shell, io, words }: Tool, user = "", group = "
     if (found !== undefined) return found;
     // guides take the user for granted that etcd's package adds, and their lines are to work as they stand
     if (name !== "etcd" && !accounts.allRoot)
-      throw new Refusal(`invalid ${database === "group" ? "group" : "user"}${shown === undefined ? "" : ":"} ‘${shown ?? name}’`);
+      throw new Refusal(
+        `invalid ${database === "group" ? "group" : "user"}${shown === undefined ? "" : ":"} ‘${shown ?? name}’`,
+      );
     passedOver = name;
     return -1;
   };
@@ -38,13 +40,16 @@ function wanted(call: Tool): Ids {
   call.operand(0);
   if (model !== undefined) {
     const stats = statOf(call.io, model);
-    if (stats === undefined) throw new Refusal(`failed to get attributes of ${quoted(model)}: ${whyAbsent(call.io, model)}`);
+    if (stats === undefined)
+      throw new Refusal(`failed to get attributes of ${quoted(model)}: ${whyAbsent(call.io, model)}`);
     return { uid: call.name === "chgrp" ? -1 : stats.uid, gid: stats.gid };
   }
   call.operand(1);
   const text = call.words.shift()!;
   if (call.name === "chgrp") return idsOf(call, "", text, text);
-  const [user = "", group] = text.split(text.includes(":") || call.accounts.row("passwd", text) !== undefined ? ":" : ".");
+  const [user = "", group] = text.split(
+    text.includes(":") || call.accounts.row("passwd", text) !== undefined ? ":" : ".",
+  );
   // "etcd:" means the user's own group
   return idsOf(call, user, group === "" ? call.accounts.row("passwd", user)?.[3] : group, text);
 }
@@ -53,17 +58,22 @@ function change(call: Tool, name: string, ids: Ids, follows: boolean): void {
   const { io, accounts } = call;
   const what = call.name === "chgrp" ? "group" : "ownership";
   const text = ({ uid, gid }: Ids): string =>
-    [...(ids.uid < 0 ? [] : [accounts.name("passwd", uid)]), ...(ids.gid < 0 ? [] : [accounts.name("group", gid)])].join(":");
+    [
+      ...(ids.uid < 0 ? [] : [accounts.name("passwd", uid)]),
+      ...(ids.gid < 0 ? [] : [accounts.name("group", gid)]),
+    ].join(":");
   let step = "cannot access";
   try {
     const path = follows ? io.path(name) : ownPath(io, name);
     const before = lstatSync(path);
     step = "cannot read directory";
-    if (call.has("R") && before.isDirectory()) for (const one of readdirSync(path).sort()) change(call, `${name.replace(/\/+$/, "")}/${one}`, ids, false);
+    if (call.has("R") && before.isDirectory())
+      for (const one of readdirSync(path).sort()) change(call, `${name.replace(/\/+$/, "")}/${one}`, ids, false);
     step = `changing ${what} of`;
     chownSync(path, ids.uid, ids.gid);
     const [from, to] = [text(before), text(ids)];
-    if (from !== to && (call.has("v") || call.has("c"))) io.stdout.write(`changed ${what} of ${quoted(name)} from ${from} to ${to}\n`);
+    if (from !== to && (call.has("v") || call.has("c")))
+      io.stdout.write(`changed ${what} of ${quoted(name)} from ${from} to ${to}\n`);
     else if (call.has("v")) io.stdout.write(`${what} of ${quoted(name)} retained as ${to}\n`);
   } catch (error) {
     if (!call.has("f")) call.fail(`${step} ${quoted(name)}: ${fileError(error)}`);
@@ -73,9 +83,11 @@ function change(call: Tool, name: string, ids: Ids, follows: boolean): void {
 
 function chown(call: Tool): void {
   const ids = wanted(call);
-  for (const name of call.words) change(call, name, ids, name.endsWith("/") || (call.has("R") ? call.has("H") || call.has("L") : !call.has("h")));
+  for (const name of call.words)
+    change(call, name, ids, name.endsWith("/") || (call.has("R") ? call.has("H") || call.has("L") : !call.has("h")));
 }
 
-const SPEC = "c,changes f,silent,quiet v,verbose R,recursive h,no-dereference dereference H L P reference: preserve-root no-preserve-root";
+const SPEC =
+  "c,changes f,silent,quiet v,verbose R,recursive h,no-dereference dereference H L P reference: preserve-root no-preserve-root";
 
 export const commands: Commands = { chown: tool("chown", SPEC, chown), chgrp: tool("chgrp", SPEC, chown) };

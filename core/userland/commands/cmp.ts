@@ -66,14 +66,19 @@ export async function sameBytes(call: Tool, first: string, second: string): Prom
 
 function bytesText(call: Tool, x: number, y: number): string {
   const [left, right] = [x, y].map((byte) => byte.toString(8).padStart(3));
-  return call.has("b") ? `${left} ${call.has("l") ? shown(x).padEnd(4) : shown(x)} ${right} ${shown(y)}` : `${left} ${right}`;
+  return call.has("b")
+    ? `${left} ${call.has("l") ? shown(x).padEnd(4) : shown(x)} ${right} ${shown(y)}`
+    : `${left} ${right}`;
 }
 
 /** Of the largest offset that there can be. */
 const WIDTH_MAX = 19;
 
 async function compare(call: Tool, one: Side, other: Side, limit: number): Promise<number> {
-  const most = Math.min(limit, ...[one, other].map(({ name }) => (name === "-" ? undefined : statOf(call.io, name)?.size) ?? Infinity));
+  const most = Math.min(
+    limit,
+    ...[one, other].map(({ name }) => (name === "-" ? undefined : statOf(call.io, name)?.size) ?? Infinity),
+  );
   const width = most === Infinity ? WIDTH_MAX : String(most).length;
   let [done, line, last, differs] = [0, 1, 0, false];
   while (done < limit) {
@@ -89,7 +94,9 @@ async function compare(call: Tool, one: Side, other: Side, limit: number): Promi
         differs = true;
         if (call.has("s")) return 1;
         if (!call.has("l")) {
-          call.write(`${one.name} ${other.name} differ: byte ${done + at + 1}, line ${line}${call.has("b") ? ` is ${bytesText(call, x, y)}` : ""}\n`);
+          call.write(
+            `${one.name} ${other.name} differ: byte ${done + at + 1}, line ${line}${call.has("b") ? ` is ${bytesText(call, x, y)}` : ""}\n`,
+          );
           return 1;
         }
         listed.push(`${String(done + at + 1).padStart(width)} ${bytesText(call, x, y)}\n`);
@@ -104,7 +111,9 @@ async function compare(call: Tool, one: Side, other: Side, limit: number): Promi
   if (call.has("s")) return 1;
   const { name } = one.data.length === 0 ? one : other;
   const place = call.has("l") ? "" : last === 10 ? `, line ${line - 1}` : `, in line ${line}`;
-  call.io.stderr.write(done === 0 ? `cmp: EOF on ${name} which is empty\n` : `cmp: EOF on ${name} after byte ${done}${place}\n`);
+  call.io.stderr.write(
+    done === 0 ? `cmp: EOF on ${name} which is empty\n` : `cmp: EOF on ${name} after byte ${done}${place}\n`,
+  );
   return 1;
 }
 
@@ -124,4 +133,6 @@ async function cmp(call: Tool): Promise<number> {
   }
 }
 
-export const commands: Commands = { cmp: tool("cmp", "b,print-bytes i,ignore-initial: l,verbose n,bytes: s,quiet,silent", cmp, 2) };
+export const commands: Commands = {
+  cmp: tool("cmp", "b,print-bytes i,ignore-initial: l,verbose n,bytes: s,quiet,silent", cmp, 2),
+};

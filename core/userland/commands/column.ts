@@ -21,8 +21,13 @@ function table(call: Tool, lines: readonly string[]): string {
   const limit = Number(call.value("l") ?? Infinity);
   const fieldsOf = (line: string): string[] => {
     // blanks count once, other signs each time
-    const fields = separators === undefined ? line.trim().split(/[ \t]+/) : line.split(new RegExp(`[${separators.replace(/[\\\]^-]/g, "\\$&")}]`));
-    return fields.length > limit ? [...fields.slice(0, limit - 1), fields.slice(limit - 1).join(separators?.[0] ?? " ")] : fields;
+    const fields =
+      separators === undefined
+        ? line.trim().split(/[ \t]+/)
+        : line.split(new RegExp(`[${separators.replace(/[\\\]^-]/g, "\\$&")}]`));
+    return fields.length > limit
+      ? [...fields.slice(0, limit - 1), fields.slice(limit - 1).join(separators?.[0] ?? " ")]
+      : fields;
   };
   const names = call.value("N")?.split(",");
   const rows = [...(names === undefined || call.has("d") ? [] : [names]), ...lines.map(fieldsOf)];
@@ -31,7 +36,9 @@ function table(call: Tool, lines: readonly string[]): string {
     new Set(
       (call.value(option) ?? "")
         .split(",")
-        .map((one) => (names?.includes(one) === true ? names.indexOf(one) : one === "-1" ? count - 1 : Number(one || 0) - 1)),
+        .map((one) =>
+          names?.includes(one) === true ? names.indexOf(one) : one === "-1" ? count - 1 : Number(one || 0) - 1,
+        ),
     );
   const [right, hidden] = [listed("R"), listed("H")];
   const columns = Array.from({ length: count }, (_, at) => at).filter((at) => !hidden.has(at));

@@ -23,7 +23,11 @@ describe("systemctl and service", () => {
     expect(ran.out).toBe("inactive\n3\nactive\nactive\n● etcd.service - etcd.service\n");
   });
   it("show takes properties together and one by one, and prints them in systemd's order", async () => {
-    const ran = await runLines(world, "systemctl show etcd -p ActiveState -p MainPID", "systemctl show etcd --property=Id,SubState --value");
+    const ran = await runLines(
+      world,
+      "systemctl show etcd -p ActiveState -p MainPID",
+      "systemctl show etcd --property=Id,SubState --value",
+    );
     expect(ran.out).toMatch(/^MainPID=\d+\nActiveState=active\netcd.service\nrunning\n$/);
   });
   it("use systemd's words and codes for what is not there", async () => {
@@ -104,7 +108,9 @@ describe("rsync", () => {
       `mkdir a b c; ${program} root@m2:/root/pki/{ca.*,sa.*} a; ${program} 'm2:pki/*/p*.crt' b/; ${program} -r 'm2:~/pk?/*' c; find . -type f | sort | xargs`,
       `${program} 'm2:pki/*.pem' 'm2:none/*' 'm2:pki/ca.crt/*' a || echo none`,
     );
-    expect(ran.out).toBe("./a/ca.crt ./a/ca.key ./a/sa.pub ./b/peer.crt ./c/ca.crt ./c/ca.key ./c/etcd/ca.crt ./c/etcd/peer.crt ./c/sa.pub\nnone\n");
+    expect(ran.out).toBe(
+      "./a/ca.crt ./a/ca.key ./a/sa.pub ./b/peer.crt ./c/ca.crt ./c/ca.key ./c/etcd/ca.crt ./c/etcd/peer.crt ./c/sa.pub\nnone\n",
+    );
     expect(ran.err).toMatch(/pki\/\*\.pem.*No such file or directory/);
   });
 
@@ -120,17 +126,26 @@ describe("rsync", () => {
 
 describe("dig and nslookup", () => {
   it("know the lab's hosts and nobody else", async () => {
-    expect((await runLines(world, "dig +short m2; dig +short SRV _etcd-server._tcp.example.com; nslookup m9 | tail -2")).out).toBe(
-      `${world.host("m2")!.address}\n** server can't find m9: NXDOMAIN\n\n`,
-    );
+    expect(
+      (await runLines(world, "dig +short m2; dig +short SRV _etcd-server._tcp.example.com; nslookup m9 | tail -2")).out,
+    ).toBe(`${world.host("m2")!.address}\n** server can't find m9: NXDOMAIN\n\n`);
   });
 });
 
 describe("diff", () => {
   it("prints what GNU's does", async () => {
     const folder = mkdtempSync(join(tmpdir(), "diff-"));
-    const many = (extra: string): string => Array.from({ length: 30 }, (_, at) => `line ${at}${at === 4 || at === 20 ? extra : ""}\n`).join("");
-    const texts = { a: "one\ntwo\nthree\n", b: "one\n2\nthree\nfour\n", c: "two\nthree", d: "", e: many(""), f: many(" changed"), g: "One\n two\nthree\n" };
+    const many = (extra: string): string =>
+      Array.from({ length: 30 }, (_, at) => `line ${at}${at === 4 || at === 20 ? extra : ""}\n`).join("");
+    const texts = {
+      a: "one\ntwo\nthree\n",
+      b: "one\n2\nthree\nfour\n",
+      c: "two\nthree",
+      d: "",
+      e: many(""),
+      f: many(" changed"),
+      g: "One\n two\nthree\n",
+    };
     const lines = [
       "a b",
       "b a",
@@ -156,11 +171,22 @@ describe("diff", () => {
       "-",
     ];
     try {
-      const files = Object.entries({ ...texts, "x/a": texts.a, "y/a": texts.b, "x/only": "1\n", "x/a2": "same", "y/a2": "same", "y/in/er": "" });
+      const files = Object.entries({
+        ...texts,
+        "x/a": texts.a,
+        "y/a": texts.b,
+        "x/only": "1\n",
+        "x/a2": "same",
+        "y/a2": "same",
+        "y/in/er": "",
+      });
       for (const [name, text] of files) {
         mkdirSync(join(folder, name, ".."), { recursive: true });
         writeFileSync(join(folder, name), text);
-        await runLines(world, `mkdir -p /tmp/diff/$(dirname ${name}); printf '${text.replaceAll("\n", "\\n")}' > /tmp/diff/${name}`);
+        await runLines(
+          world,
+          `mkdir -p /tmp/diff/$(dirname ${name}); printf '${text.replaceAll("\n", "\\n")}' > /tmp/diff/${name}`,
+        );
       }
       const plain = (text: string): string =>
         text
@@ -170,7 +196,9 @@ describe("diff", () => {
       for (const line of lines) {
         const real = spawnSync("diff", line.split(" "), { cwd: folder, encoding: "utf8" });
         const own = await runLines(world, `cd /tmp/diff; diff ${line}; echo $?`);
-        expect(`${line}: ${plain(own.out)}${own.err}`).toBe(`${line}: ${plain(real.stdout)}${real.status}\n${plain(real.stderr)}`);
+        expect(`${line}: ${plain(own.out)}${own.err}`).toBe(
+          `${line}: ${plain(real.stdout)}${real.status}\n${plain(real.stderr)}`,
+        );
       }
     } finally {
       rmSync(folder, { recursive: true });
@@ -194,15 +222,29 @@ describe("systemctl status", () => {
     lastPid: 7,
   } as const;
   it.each([
-    [{ ...ended, result: "code=exited, status=2/INVALIDARGUMENT", outcome: "exit-code" }, "failed (Result: exit-code)", "code=exited, status=2"],
-    [{ ...ended, result: "code=killed, status=9/KILL", outcome: "signal" }, "failed (Result: signal)", "code=killed, signal=KILL"],
+    [
+      { ...ended, result: "code=exited, status=2/INVALIDARGUMENT", outcome: "exit-code" },
+      "failed (Result: exit-code)",
+      "code=exited, status=2",
+    ],
+    [
+      { ...ended, result: "code=killed, status=9/KILL", outcome: "signal" },
+      "failed (Result: signal)",
+      "code=killed, signal=KILL",
+    ],
     [
       { ...ended, activity: "inactive", substate: "dead", result: "code=killed, status=15/TERM", outcome: "success" },
       "inactive (dead)",
       "code=killed, signal=TERM",
     ],
     [
-      { ...ended, activity: "activating", substate: "auto-restart", result: "code=exited, status=1/FAILURE", outcome: "exit-code" },
+      {
+        ...ended,
+        activity: "activating",
+        substate: "auto-restart",
+        result: "code=exited, status=1/FAILURE",
+        outcome: "exit-code",
+      },
       "activating (auto-restart) (Result: exit-code)",
       "code=exited, status=1/FAILURE",
     ],
@@ -231,8 +273,12 @@ describe("journalctl", () => {
       "journalctl -u etcd -o json | jq -r '.MESSAGE, ._PID'",
       "journalctl -eu; journalctl -o nosuch",
     );
-    expect(ran.out).toBe("Jan 02 03:04:05 m1 etcd[100]: ready\n2026-01-02T03:04:05+0000 m1 etcd[100]: ready\nready\n100\n");
-    expect(ran.err).toMatch(/^journalctl: option '-u' requires an argument\nlab: of journalctl's forms there are short, /);
+    expect(ran.out).toBe(
+      "Jan 02 03:04:05 m1 etcd[100]: ready\n2026-01-02T03:04:05+0000 m1 etcd[100]: ready\nready\n100\n",
+    );
+    expect(ran.err).toMatch(
+      /^journalctl: option '-u' requires an argument\nlab: of journalctl's forms there are short, /,
+    );
     own.remove();
   });
   it("shows a unit's last lines", async () => {
@@ -245,7 +291,9 @@ describe("journalctl", () => {
       "journalctl -u etcd | wc -l",
       "journalctl -u etcd -u kube-apiserver | wc -l; journalctl -p err -q | wc -l; journalctl -p nosuch",
     );
-    expect(ran.out.replace(/ +/g, " ")).toBe("Jan 02 03:04:05 m1 etcd[100]: two\nJan 02 03:04:05 m1 etcd[100]: three\n3\n4\n0\n".replace(/ +/g, " "));
+    expect(ran.out.replace(/ +/g, " ")).toBe(
+      "Jan 02 03:04:05 m1 etcd[100]: two\nJan 02 03:04:05 m1 etcd[100]: three\n3\n4\n0\n".replace(/ +/g, " "),
+    );
   });
 });
 
@@ -259,8 +307,12 @@ describe("what runs and listens", () => {
       "kill -0 100; echo $?; kill -0 4242; echo $?",
       "ss -lnt 'sport = :2379' | wc -l; ss -lnt '( sport = :80 or sport = :81 )' | wc -l; ss -tn dev eth0; echo $?",
     );
-    expect(ran.out).toBe("    PID    PPID USER     COMMAND\n    100       1 root     /usr/local/bin/etcd\n    100 etcd\n1\n0\n1\n2\n1\n1\n");
-    expect(ran.err).toMatch(/^error: unknown user-defined format specifier "nonsense".*\nbash: kill: \(4242\) - No such process\nss: of its filters there are/);
+    expect(ran.out).toBe(
+      "    PID    PPID USER     COMMAND\n    100       1 root     /usr/local/bin/etcd\n    100 etcd\n1\n0\n1\n2\n1\n1\n",
+    );
+    expect(ran.err).toMatch(
+      /^error: unknown user-defined format specifier "nonsense".*\nbash: kill: \(4242\) - No such process\nss: of its filters there are/,
+    );
   });
 });
 
@@ -297,7 +349,10 @@ describe("programs that start others", () => {
 
 describe("umask", () => {
   it("takes rights from new files", async () => {
-    const ran = await runLines(world, "umask; umask 077; echo a > /tmp/secret; stat -c %a /tmp/secret; umask -S; umask u=rwx,g=rx,o=rx; umask");
+    const ran = await runLines(
+      world,
+      "umask; umask 077; echo a > /tmp/secret; stat -c %a /tmp/secret; umask -S; umask u=rwx,g=rx,o=rx; umask",
+    );
     expect([ran.out, ran.err]).toEqual(["0022\n600\nu=rwx,g=,o=\n0022\n", ""]);
   });
 });
@@ -310,13 +365,20 @@ describe("chown", () => {
       "chown -R etcd:etcd /var/lib/etcd; echo $?; chown root: /etc/etcd; chown etcd /nosuch; echo $?; realpath /var/lib/../lib/etcd",
     );
     expect(ran.out).toBe("0\n1\n/var/lib/etcd\n");
-    expect(ran.err).toMatch(/^lab: left the files to root.*\nchown: cannot access '\/nosuch': No such file or directory\n$/);
+    expect(ran.err).toMatch(
+      /^lab: left the files to root.*\nchown: cannot access '\/nosuch': No such file or directory\n$/,
+    );
   });
 });
 
 describe("mktemp", () => {
   it("makes a folder or a file of its own, where it is told to", async () => {
-    const ran = await runLines(world, "d=$(mktemp -d); [ -d $d ] && echo $d", "f=$(mktemp $d/a.XXXX); [ -f $f ] && ls $d | wc -l", "mktemp a.X");
+    const ran = await runLines(
+      world,
+      "d=$(mktemp -d); [ -d $d ] && echo $d",
+      "f=$(mktemp $d/a.XXXX); [ -f $f ] && ls $d | wc -l",
+      "mktemp a.X",
+    );
     expect(ran.out).toMatch(/^\/tmp\/tmp\.\w{10}\n1\n$/);
     expect(ran.err).toBe("mktemp: too few X's in template ‘a.X’\n");
   });
@@ -324,7 +386,12 @@ describe("mktemp", () => {
 
 describe("between hosts", () => {
   it("ssh runs a command there and gives its code", async () => {
-    const ran = await runLines(world, "ssh root@m2 'hostname; exit 4'; echo $?", "ssh m9; echo $?", "x=$(ssh host3 hostname); echo $x");
+    const ran = await runLines(
+      world,
+      "ssh root@m2 'hostname; exit 4'; echo $?",
+      "ssh m9; echo $?",
+      "x=$(ssh host3 hostname); echo $x",
+    );
     expect(ran.out).toBe("m2\n4\n255\nm3\n");
     expect(ran.err).toBe("ssh: Could not resolve hostname m9: Name or service not known\n");
   });
@@ -347,9 +414,14 @@ describe("between hosts", () => {
 describe("processes", () => {
   it("are listed and signalled by id and by name", async () => {
     const own = smallWorld();
-    expect((await runLines(own, "lsof -nP -i:2379 | tail -1; lsof -t -iTCP -sTCP:LISTEN; lsof -i :99 || echo nobody; top -b -n1 | tail -1")).out).toMatch(
-      /^etcd +100 .*:2379 \(LISTEN\)\n100\nnobody\n.* etcd\n$/,
-    );
+    expect(
+      (
+        await runLines(
+          own,
+          "lsof -nP -i:2379 | tail -1; lsof -t -iTCP -sTCP:LISTEN; lsof -i :99 || echo nobody; top -b -n1 | tail -1",
+        )
+      ).out,
+    ).toMatch(/^etcd +100 .*:2379 \(LISTEN\)\n100\nnobody\n.* etcd\n$/);
     const ran = await runLines(
       own,
       "ps aux | grep etcd | wc -l",
@@ -361,7 +433,12 @@ describe("processes", () => {
     );
     expect(ran.out.replace(/ /g, "")).toBe("1\n100\n1\n");
     expect(ran.err).toContain("(4242) - No such process");
-    expect(own.calls).toEqual(["signal 100 SIGKILL", "signal 100 SIGSTOP", "signal 4242 SIGTERM", "signal 100 SIGKILL"]);
+    expect(own.calls).toEqual([
+      "signal 100 SIGKILL",
+      "signal 100 SIGSTOP",
+      "signal 4242 SIGTERM",
+      "signal 100 SIGKILL",
+    ]);
     own.remove();
   });
 });
@@ -431,7 +508,9 @@ describe("files", () => {
       "cp /srv/d /srv/no; echo $?; cp /srv/nosuch /srv/no 2>/dev/null; echo $?; cp /dev/null /srv/copy/e/f; wc -c < /srv/copy/e/f",
       "df -h / | awk 'NR == 2 {print $6}'; du -s /srv/copy | cut -f2; date -d '2026-03-01 1 day ago' +%F; date -d @86400 +'%F %T'; date -u -d '2026-01-02T03:04:05Z' +%s; date -r /srv/d/e/f +%F",
     );
-    expect(ran.out).toBe("-rw-r-----\ne/f\nx\n1\n1\n0\n/\n/srv/copy\n2026-02-28\n1970-01-02 00:00:00\n1767323045\n2020-01-02\n");
+    expect(ran.out).toBe(
+      "-rw-r-----\ne/f\nx\n1\n1\n0\n/\n/srv/copy\n2026-02-28\n1970-01-02 00:00:00\n1767323045\n2020-01-02\n",
+    );
   });
   it("tar names the targets of links as the host knows them", async () => {
     const ran = await runLines(
@@ -442,12 +521,19 @@ describe("files", () => {
     expect(ran).toMatchObject({ out: "t/l -> /etc/t/f\nconf\n", err: "" });
   });
   it("date leaves the machine's clock alone", async () => {
-    const ran = await runLines(world, "date -s 2026-01-02 +%F; echo $?", "date --set=@0 +%s; date 010203042026 > /dev/null");
+    const ran = await runLines(
+      world,
+      "date -s 2026-01-02 +%F; echo $?",
+      "date --set=@0 +%s; date 010203042026 > /dev/null",
+    );
     expect(ran.out).toBe("2026-01-02\n1\n0\n");
     expect(ran.err).toBe("date: cannot set date: Operation not permitted\n".repeat(3));
   });
   it("cp makes no folders on the way", async () => {
-    const ran = await runLines(world, "cd /tmp; echo x > f; mkdir dd; cp f gone/f; cp f gone/; cp -r dd gone/dd; echo $?; ls gone 2>&1");
+    const ran = await runLines(
+      world,
+      "cd /tmp; echo x > f; mkdir dd; cp f gone/f; cp f gone/; cp -r dd gone/dd; echo $?; ls gone 2>&1",
+    );
     expect(ran).toMatchObject({
       out: "1\nls: cannot access 'gone': No such file or directory\n",
       err: "cp: cannot create regular file 'gone/f': No such file or directory\ncp: cannot create regular file 'gone/': Not a directory\ncp: cannot create directory 'gone/dd': No such file or directory\n",
@@ -466,15 +552,37 @@ describe("files", () => {
 
 describe("step", () => {
   it("stops raft, lets its messages go or loses them, and moves its clocks", async () => {
-    const ran = await runLines(world, "step on", "step list", "step go m1/1", "step drop all", "step timer m2", "step ticks 10", "step ticks 3 m1", "step off");
+    const ran = await runLines(
+      world,
+      "step on",
+      "step list",
+      "step go m1/1",
+      "step drop all",
+      "step timer m2",
+      "step ticks 10",
+      "step ticks 3 m1",
+      "step off",
+    );
     expect(ran.out).toBe(
       "raft's clocks stand still, its messages wait\nm1/1\tm1 to m2: MsgApp\n1 message let go\n1 message lost\nthe timer of m2 fires\nevery member: 10 ticks\nm1: 3 ticks\nraft runs by itself\n",
     );
-    expect(world.calls).toEqual(expect.arrayContaining(["step true", "delivered m1/1", "dropped m1/1", "ticks m2 0", "ticks  10", "ticks m1 3", "step false"]));
+    expect(world.calls).toEqual(
+      expect.arrayContaining([
+        "step true",
+        "delivered m1/1",
+        "dropped m1/1",
+        "ticks m2 0",
+        "ticks  10",
+        "ticks m1 3",
+        "step false",
+      ]),
+    );
   });
   it("says what it wants", async () => {
     const ran = await runLines(world, "step ticks", "step timer m9", "step go; echo $?");
-    expect(ran.err).toContain("step: how many ticks? 1 to 100\nstep: no host m9 here: m1, m2, m3\nstep: raft by hand\n");
+    expect(ran.err).toContain(
+      "step: how many ticks? 1 to 100\nstep: no host m9 here: m1, m2, m3\nstep: raft by hand\n",
+    );
     expect(ran.out).toBe("2\n");
   });
 });
@@ -544,9 +652,15 @@ describe("fault", () => {
 describe("options", () => {
   const table = "lines,n: follow,f tty,t stdin,i";
   it("come long, short, joined and grouped", () => {
-    for (const argv of [["-n", "5"], ["-n5"], ["--lines=5"], ["--lines", "5"]]) expect(new Arguments(argv, table).value("lines")).toBe("5");
+    for (const argv of [["-n", "5"], ["-n5"], ["--lines=5"], ["--lines", "5"]])
+      expect(new Arguments(argv, table).value("lines")).toBe("5");
     const grouped = new Arguments(["-it", "pod", "--", "-f"], table);
-    expect([grouped.has("stdin"), grouped.has("tty"), grouped.has("follow"), grouped.words]).toEqual([true, true, false, ["pod", "-f"]]);
+    expect([grouped.has("stdin"), grouped.has("tty"), grouped.has("follow"), grouped.words]).toEqual([
+      true,
+      true,
+      false,
+      ["pod", "-f"],
+    ]);
   });
   it("end where a command begins, and tell what they do not know", () => {
     expect(new Arguments(["-t", "pod", "ls", "-la"], table, 2).words).toEqual(["pod", "ls", "-la"]);
@@ -558,7 +672,13 @@ describe("options", () => {
 describe("the lines with which guides begin", () => {
   it("put the key of Kubernetes' packages in its place, once", async () => {
     const line = "curl -fsSL https://pkgs.k8s.io/core:/stable:/v1.33/deb/Release.key | gpg --dearmor -o key.gpg";
-    const ran = await runLines(world, `${line}; cat key.gpg`, line, `${line} --yes; echo $?`, "echo none | gpg --dearmor");
+    const ran = await runLines(
+      world,
+      `${line}; cat key.gpg`,
+      line,
+      `${line} --yes; echo $?`,
+      "echo none | gpg --dearmor",
+    );
     expect(ran.out).toBe("Made by this lab: nothing was downloaded.\n0\n");
     expect(ran.err).toBe("gpg: dearmoring failed: File exists\ngpg: no valid OpenPGP data found.\n");
   });

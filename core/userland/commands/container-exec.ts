@@ -8,10 +8,21 @@ import type { ShellControl } from "./command.ts";
 const SHELLS = new Set(["sh", "/bin/sh"]);
 
 /** The container of a pod that runs, by the pod's name and the container's own, or the only one that there is. */
-export function containerOf(host: ShellHost, pod: string, namespace: string, name: string | undefined): ContainerRow | undefined {
+export function containerOf(
+  host: ShellHost,
+  pod: string,
+  namespace: string,
+  name: string | undefined,
+): ContainerRow | undefined {
   return host.containers
     ?.containers()
-    .find((one) => one.state === "running" && one.podName === pod && one.podNamespace === namespace && (name === undefined || one.name === name));
+    .find(
+      (one) =>
+        one.state === "running" &&
+        one.podName === pod &&
+        one.podNamespace === namespace &&
+        (name === undefined || one.name === name),
+    );
 }
 
 /**
@@ -55,6 +66,7 @@ async function inShell(
     return 0;
   }
   const parts: Buffer[] = [];
-  for (let part = await terminal.input.read(signal); part !== undefined; part = await terminal.input.read(signal)) parts.push(part);
+  for (let part = await terminal.input.read(signal); part !== undefined; part = await terminal.input.read(signal))
+    parts.push(part);
   return shell.runOn(inside, Buffer.concat(parts).toString("utf8"), terminal, signal);
 }

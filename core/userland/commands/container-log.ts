@@ -9,8 +9,14 @@ export interface LogWanted {
   readonly follow: boolean;
 }
 
-export async function writeLog(io: ProgramIo, desk: ContainerDesk, container: ContainerRow, { tail, timestamps, follow }: LogWanted): Promise<number> {
-  const write = ({ stream, at, text }: ContainerLogLine): void => (stream === "stdout" ? io.stdout : io.stderr).write(`${timestamps ? `${at} ` : ""}${text}\n`);
+export async function writeLog(
+  io: ProgramIo,
+  desk: ContainerDesk,
+  container: ContainerRow,
+  { tail, timestamps, follow }: LogWanted,
+): Promise<number> {
+  const write = ({ stream, at, text }: ContainerLogLine): void =>
+    (stream === "stdout" ? io.stdout : io.stderr).write(`${timestamps ? `${at} ` : ""}${text}\n`);
   const lines = desk.log(container.id);
   const count = Number(tail ?? -1);
   for (const line of count >= 0 ? lines.slice(Math.max(0, lines.length - count)) : lines) write(line);

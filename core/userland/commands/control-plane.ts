@@ -12,17 +12,22 @@ const kubeadm: ShellCommand = async (io, shell) => {
     io.stderr.write("lab: this host's services are systemd's units: kubeadm has set up nothing here\n");
     return 1;
   }
-  const versions = { [KUBERNETES_VARIABLE]: new Packages(host.files).installed("kubeadm").release, [VERSION_VARIABLE]: host.versionOf("etcd") };
+  const versions = {
+    [KUBERNETES_VARIABLE]: new Packages(host.files).installed("kubeadm").release,
+    [VERSION_VARIABLE]: host.versionOf("etcd"),
+  };
   return program("kubeadm")({ ...io, env: { ...io.env, ...versions } }, shell);
 };
 
 const kubelet: ShellCommand = async (io, { host }) => {
-  if (io.argv[0] === "--version") io.stdout.write(`Kubernetes ${new Packages(host.files).installed("kubelet").release}\n`);
+  if (io.argv[0] === "--version")
+    io.stdout.write(`Kubernetes ${new Packages(host.files).installed("kubelet").release}\n`);
   else io.stderr.write("lab: here the kubelet runs as its unit alone: systemctl cat kubelet, journalctl -u kubelet\n");
   return Number(io.argv[0] !== "--version");
 };
 
-const haproxy: ShellCommand = async (io, { host }) => (await import("../tools/haproxy/index.ts")).haproxy(io, (ports) => host.notifyReady?.(io, ports));
+const haproxy: ShellCommand = async (io, { host }) =>
+  (await import("../tools/haproxy/index.ts")).haproxy(io, (ports) => host.notifyReady?.(io, ports));
 
 function refused(io: ProgramIo, why: string): number {
   io.stderr.write(`lab: ${why}\n`);
@@ -49,7 +54,8 @@ const CONTAINERD_CONFIG = `version = 2
 `;
 
 const containerd: ShellCommand = async (io) => {
-  if (io.argv.join(" ") !== "config default") return refused(io, "here containerd runs as its unit alone: systemctl status containerd, crictl ps");
+  if (io.argv.join(" ") !== "config default")
+    return refused(io, "here containerd runs as its unit alone: systemctl status containerd, crictl ps");
   io.stdout.write(CONTAINERD_CONFIG);
   return 0;
 };
@@ -59,7 +65,13 @@ export const commands: Commands = {
   kubelet,
   haproxy,
   containerd,
-  "kube-scheduler": part("kube-scheduler", "The lab's scheduler. It takes the flags of Kubernetes' own, and needs --kubeconfig or --config."),
-  "kube-controller-manager": part("kube-controller-manager", "The lab's controllers. They take the flags of Kubernetes' own, and need --kubeconfig."),
+  "kube-scheduler": part(
+    "kube-scheduler",
+    "The lab's scheduler. It takes the flags of Kubernetes' own, and needs --kubeconfig or --config.",
+  ),
+  "kube-controller-manager": part(
+    "kube-controller-manager",
+    "The lab's controllers. They take the flags of Kubernetes' own, and need --kubeconfig.",
+  ),
   "kube-proxy": part("kube-proxy", "It runs and does nothing, whatever its flags: the lab's pods are pretended."),
 };

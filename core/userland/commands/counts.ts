@@ -42,7 +42,11 @@ function bsd(): Counter {
   const take = (bytes: Uint8Array): void => {
     for (const byte of bytes) sum = ((sum >> 1) + ((sum & 1) << 15) + byte) & 0xffff;
   };
-  return { take, line: (size, file) => `${String(sum).padStart(5, "0")} ${String(Math.ceil(size / 1024)).padStart(5)}${file === "" ? "" : ` ${file}`}` };
+  return {
+    take,
+    line: (size, file) =>
+      `${String(sum).padStart(5, "0")} ${String(Math.ceil(size / 1024)).padStart(5)}${file === "" ? "" : ` ${file}`}`,
+  };
 }
 
 function systemV(): Counter {

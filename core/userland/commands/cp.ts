@@ -64,26 +64,41 @@ class Copying {
     const { call } = this;
     const { io } = call;
     const source = this.follows(isNamed) ? statOf(io, from) : ownStat(io, from);
-    if (source === undefined || (from.endsWith("/") && !source.isDirectory() && !isFolder(io, from))) return this.laidOver(from, to, source !== undefined);
-    if (source.isDirectory() && !this.recursive) return call.fail(`-r not specified; omitting directory ${quoted(from)}`);
-    const there = source.isDirectory() || !call.has("remove-destination") ? (statOf(io, to) ?? ownStat(io, to)) : ownStat(io, to);
-    if (there !== undefined && there.ino === source.ino && there.dev === source.dev && !source.isDirectory() && !this.savesItself())
+    if (source === undefined || (from.endsWith("/") && !source.isDirectory() && !isFolder(io, from)))
+      return this.laidOver(from, to, source !== undefined);
+    if (source.isDirectory() && !this.recursive)
+      return call.fail(`-r not specified; omitting directory ${quoted(from)}`);
+    const there =
+      source.isDirectory() || !call.has("remove-destination") ? (statOf(io, to) ?? ownStat(io, to)) : ownStat(io, to);
+    if (
+      there !== undefined &&
+      there.ino === source.ino &&
+      there.dev === source.dev &&
+      !source.isDirectory() &&
+      !this.savesItself()
+    )
       return call.fail(`${quoted(from)} and ${quoted(to)} are the same file`);
     if (there?.isDirectory() === true && !source.isDirectory())
-      return call.fail(`cannot overwrite directory ${quoted(to)} with non-directory${isNamed ? "" : ` ${quoted(from)}`}`);
+      return call.fail(
+        `cannot overwrite directory ${quoted(to)} with non-directory${isNamed ? "" : ` ${quoted(from)}`}`,
+      );
     if (there !== undefined && !there.isDirectory() && source.isDirectory())
       return call.fail(`cannot overwrite non-directory ${quoted(to)} with directory ${quoted(from)}`);
     if (source.isDirectory()) return this.folder(from, to, source, there === undefined);
     if (there !== undefined && !(await mayReplace(call, source, to, there))) return;
     if (to === "/dev/null") return;
-    if (there === undefined && to.endsWith("/")) return call.fail(`cannot create regular file ${quoted(to)}: Not a directory`);
+    if (there === undefined && to.endsWith("/"))
+      return call.fail(`cannot create regular file ${quoted(to)}: Not a directory`);
     const kept = there === undefined ? "" : keepBackup(call, to);
     try {
       this.file(from, to, source, there !== undefined && kept === "");
     } catch (error) {
       const { code, path } = error as NodeJS.ErrnoException;
-      if (code === "EACCES" && path === io.path(from)) return call.fail(`cannot open ${quoted(from)} for reading: Permission denied`);
-      return call.fail(`cannot create ${source.isSymbolicLink() ? "symbolic link" : "regular file"} ${quoted(to)}: ${fileError(error)}`);
+      if (code === "EACCES" && path === io.path(from))
+        return call.fail(`cannot open ${quoted(from)} for reading: Permission denied`);
+      return call.fail(
+        `cannot create ${source.isSymbolicLink() ? "symbolic link" : "regular file"} ${quoted(to)}: ${fileError(error)}`,
+      );
     }
     if (call.has("v")) io.stdout.write(`${quoted(from)} -> ${quoted(to)}${kept}\n`);
   }
@@ -102,7 +117,8 @@ class Copying {
     if (isOwn && replaces) rmSync(target, { force: true });
     if (call.has("s")) return symlinkSync(targetFor(shell.host, from), target);
     if (call.has("l")) return linkSync(this.follows(true) ? io.path(from) : ownPath(io, from), target);
-    if (source.isSymbolicLink()) return symlinkSync(targetFor(shell.host, targetOf(shell.host, ownPath(io, from))), target);
+    if (source.isSymbolicLink())
+      return symlinkSync(targetFor(shell.host, targetOf(shell.host, ownPath(io, from))), target);
     copyFileSync(io.path(from), target, constants.COPYFILE_FICLONE);
     if (this.keeps.owner) keepOwner(target, source);
     if (this.keeps.mode) chmodSync(target, source.mode & 0o7777);
@@ -115,7 +131,8 @@ class Copying {
     const { io } = call;
     const [whole, target] = [io.path(from), io.path(to)];
     // the copy stands among what is copied
-    if (whole === io.path(this.way.to)) return call.fail(`cannot copy a directory, ${quoted(this.way.from)}, into itself, ${quoted(this.way.to)}`);
+    if (whole === io.path(this.way.to))
+      return call.fail(`cannot copy a directory, ${quoted(this.way.from)}, into itself, ${quoted(this.way.to)}`);
     if (isNew) {
       try {
         mkdirSync(target);

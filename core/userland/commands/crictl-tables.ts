@@ -4,7 +4,12 @@
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
   const all = [head, ...rows];
   const widths = head.map((_, at) => Math.max(...all.map((row) => row[at]?.length ?? 0)) + 3);
-  return all.map((row) => `${row.map((cell, at) => (at === head.length - 1 ? cell : cell.padEnd(Math.max(widths[at]!, 20)))).join("")}\n`).join("");
+  return all
+    .map(
+      (row) =>
+        `${row.map((cell, at) => (at === head.length - 1 ? cell : cell.padEnd(Math.max(widths[at]!, 20)))).join("")}\n`,
+    )
+    .join("");
 }
 
 /** units.HumanDuration, as "3 minutes ago" */

@@ -10,13 +10,20 @@ import { terminalOf } from "./streams.ts";
 import { Arguments } from "../tools/text/getopt.ts";
 
 const GLOBAL = "runtime-endpoint,r: image-endpoint,i: timeout,t: config,c: debug,D";
-const LISTS = "name: state,s: pod,p: label: output,o: last,n: namespace: image: id: all,a quiet,q no-trunc latest,l verbose,v";
+const LISTS =
+  "name: state,s: pod,p: label: output,o: last,n: namespace: image: id: all,a quiet,q no-trunc latest,l verbose,v";
 const LOGS = "tail,n: since: follow,f timestamps,t previous,p";
 const EXEC = "timeout: transport: interactive,i tty,t sync,s";
 const STOP = "timeout,t: all,a force,f";
 
 const SHORT = 13;
-const NAMES: Readonly<Record<string, string>> = { remove: "rm", log: "logs", image: "images", img: "images", stopc: "stop" };
+const NAMES: Readonly<Record<string, string>> = {
+  remove: "rm",
+  log: "logs",
+  image: "images",
+  img: "images",
+  stopc: "stop",
+};
 
 const crictl: ShellCommand = async (io, shell) => {
   const global = new Arguments(io.argv, GLOBAL, 1);
@@ -29,12 +36,17 @@ const crictl: ShellCommand = async (io, shell) => {
     return 0;
   }
   if (given === "config") return configure(io, rest);
-  const isStopped = shell.host.services.list().some((unit) => unit.name === "containerd.service" && unit.pid === null && unit.lastPid !== undefined);
+  const isStopped = shell.host.services
+    .list()
+    .some((unit) => unit.name === "containerd.service" && unit.pid === null && unit.lastPid !== undefined);
   if (desk === undefined || isStopped) {
     io.stderr.write(
       'FATA[0000] validate service connection: validate CRI v1 runtime API for endpoint "unix:///run/containerd/containerd.sock": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: no such file or directory"\n',
     );
-    if (!isStopped) shell.remark("the services of this host are systemd's units: there are no containers here (systemctl status etcd)");
+    if (!isStopped)
+      shell.remark(
+        "the services of this host are systemd's units: there are no containers here (systemctl status etcd)",
+      );
     return 1;
   }
   const verb = NAMES[given] ?? given;
@@ -47,7 +59,9 @@ const crictl: ShellCommand = async (io, shell) => {
   const wrong = options.unknown ?? options.incomplete;
   if (wrong !== undefined) {
     io.stderr.write(
-      options.unknown === undefined ? `Incorrect Usage: flag needs an argument: ${wrong}\n` : `Incorrect Usage: flag provided but not defined: ${wrong}\n`,
+      options.unknown === undefined
+        ? `Incorrect Usage: flag needs an argument: ${wrong}\n`
+        : `Incorrect Usage: flag provided but not defined: ${wrong}\n`,
     );
     return 1;
   }
@@ -66,7 +80,10 @@ function configure(io: ProgramIo, words: readonly string[]): number {
   const path = io.path("/etc/crictl.yaml");
   const lines = existsSync(path) ? readFileSync(path, "utf8").split("\n").filter(Boolean) : [];
   const settings = new Map(lines.map((line) => [line.split(":")[0]!, line.slice(line.indexOf(":") + 1).trim()]));
-  const pairs = [...options.values("set").flatMap((one) => one.split(",").map((pair) => pair.split(/=(.*)/))), options.words];
+  const pairs = [
+    ...options.values("set").flatMap((one) => one.split(",").map((pair) => pair.split(/=(.*)/))),
+    options.words,
+  ];
   for (const [name, value] of pairs) if (name !== undefined && value !== undefined) settings.set(name, value);
   const text = [...settings].map(([name, value]) => `${name}: ${value}\n`).join("");
   if (options.has("get")) io.stdout.write(`${settings.get(options.value("get")!) ?? ""}\n`);
@@ -105,9 +122,14 @@ const VERBS: Readonly<Record<string, Verb>> = {
   exec: { options: EXEC, wordsBeforeRest: 1, run: exec },
   stop: {
     options: STOP,
-    run: (io, _shell, desk, options) => each(io, containersOf(desk, options), (one) => desk.stop(one.id, Number(options.value("timeout") ?? "0") * 1000)),
+    run: (io, _shell, desk, options) =>
+      each(io, containersOf(desk, options), (one) => desk.stop(one.id, Number(options.value("timeout") ?? "0") * 1000)),
   },
-  rm: { options: STOP, run: (io, _shell, desk, options) => each(io, containersOf(desk, options), (one) => desk.remove(one.id, options.has("force"))) },
+  rm: {
+    options: STOP,
+    run: (io, _shell, desk, options) =>
+      each(io, containersOf(desk, options), (one) => desk.remove(one.id, options.has("force"))),
+  },
   stopp: {
     options: STOP,
     run: (io, _shell, desk, { words }) =>
@@ -131,14 +153,21 @@ const VERBS: Readonly<Record<string, Verb>> = {
   info: {
     options: LISTS,
     run: (io) => {
-      const conditions = ["RuntimeReady", "NetworkReady"].map((type) => ({ message: "", reason: "", status: true, type }));
+      const conditions = ["RuntimeReady", "NetworkReady"].map((type) => ({
+        message: "",
+        reason: "",
+        status: true,
+        type,
+      }));
       return json(io, [{ status: { conditions } }]);
     },
   },
   version: {
     options: LISTS,
     run: (io) => {
-      io.stdout.write("Version:  0.1.0\nRuntimeName:  containerd\nRuntimeVersion:  v1.7.27 (pretended by Quorum Lab)\nRuntimeApiVersion:  v1\n");
+      io.stdout.write(
+        "Version:  0.1.0\nRuntimeName:  containerd\nRuntimeVersion:  v1.7.27 (pretended by Quorum Lab)\nRuntimeApiVersion:  v1\n",
+      );
       return 0;
     },
   },
@@ -148,15 +177,20 @@ const VERBS: Readonly<Record<string, Verb>> = {
 function containerNamed(desk: ContainerDesk, given: string): ContainerRow {
   const found = desk.containers().filter((one) => one.id.startsWith(given));
   if (given === "" || found.length === 0)
-    throw new ContainerError(`rpc error: code = NotFound desc = an error occurred when try to find container ${JSON.stringify(given)}: not found`);
-  if (found.length > 1) throw new ContainerError(`rpc error: code = Unknown desc = ambiguous container id prefix ${JSON.stringify(given)}`);
+    throw new ContainerError(
+      `rpc error: code = NotFound desc = an error occurred when try to find container ${JSON.stringify(given)}: not found`,
+    );
+  if (found.length > 1)
+    throw new ContainerError(`rpc error: code = Unknown desc = ambiguous container id prefix ${JSON.stringify(given)}`);
   return found[0]!;
 }
 
 function podNamed(desk: ContainerDesk, given: string): PodRow {
   const found = desk.pods().find((one) => given !== "" && one.id.startsWith(given));
   if (found === undefined)
-    throw new ContainerError(`rpc error: code = NotFound desc = an error occurred when try to find sandbox ${JSON.stringify(given)}: not found`);
+    throw new ContainerError(
+      `rpc error: code = NotFound desc = an error occurred when try to find sandbox ${JSON.stringify(given)}: not found`,
+    );
   return found;
 }
 
@@ -166,7 +200,12 @@ function containersOf(desk: ContainerDesk, options: Arguments): readonly Contain
   return options.words.map((word) => containerNamed(desk, word));
 }
 
-async function each<T extends { readonly id: string }>(io: ProgramIo, rows: readonly T[], act: (row: T) => Promise<void>, before = ""): Promise<number> {
+async function each<T extends { readonly id: string }>(
+  io: ProgramIo,
+  rows: readonly T[],
+  act: (row: T) => Promise<void>,
+  before = "",
+): Promise<number> {
   for (const row of rows) {
     await act(row);
     io.stdout.write(`${before}${row.id}\n`);
@@ -187,7 +226,9 @@ function filtered<T extends { readonly id: string; readonly labels: Readonly<Rec
     (row) =>
       (pattern === undefined || matches(name(row), pattern)) &&
       row.id.startsWith(options.value("id") ?? "") &&
-      (label === undefined || label === "" || (wanted === undefined ? label in row.labels : row.labels[label] === wanted)),
+      (label === undefined ||
+        label === "" ||
+        (wanted === undefined ? label in row.labels : row.labels[label] === wanted)),
   );
   return last > 0 ? found.slice(0, last) : found;
 }
@@ -228,7 +269,8 @@ function ps(io: ProgramIo, desk: ContainerDesk, options: Arguments): number {
     ]);
   if (options.has("quiet")) io.stdout.write(rows.map((one) => `${one.id}\n`).join(""));
   else {
-    const short = (text: string): string => (options.has("no-trunc") ? text : text.replace(/^sha256:/, "").slice(0, SHORT));
+    const short = (text: string): string =>
+      options.has("no-trunc") ? text : text.replace(/^sha256:/, "").slice(0, SHORT);
     const now = Date.now();
     io.stdout.write(
       table(
@@ -311,7 +353,11 @@ function json(io: ProgramIo, values: readonly object[]): number {
 
 function logs(io: ProgramIo, desk: ContainerDesk, options: Arguments): Promise<number> {
   const container = containerNamed(desk, options.words[0] ?? "");
-  return writeLog(io, desk, container, { tail: options.value("tail"), timestamps: options.has("timestamps"), follow: options.has("follow") });
+  return writeLog(io, desk, container, {
+    tail: options.value("tail"),
+    timestamps: options.has("timestamps"),
+    follow: options.has("follow"),
+  });
 }
 
 async function exec(io: ProgramIo, shell: ShellControl, desk: ContainerDesk, { words }: Arguments): Promise<number> {
@@ -320,7 +366,8 @@ async function exec(io: ProgramIo, shell: ShellControl, desk: ContainerDesk, { w
   const container = containerNamed(desk, id);
   if (command.length === 0) throw new ContainerError("please specify container ID and command");
   const code = await execInContainer(shell, shell.host, container.id, command, terminalOf(io), io.signal);
-  if (code !== 0) io.stderr.write(`FATA[0000] execing command in container: command terminated with exit code ${code}\n`);
+  if (code !== 0)
+    io.stderr.write(`FATA[0000] execing command in container: command terminated with exit code ${code}\n`);
   return code;
 }
 

@@ -48,7 +48,8 @@ function cutsOf(words: readonly string[]): Cut[] {
     const cut = cutOf(word);
     cuts.push(cut);
     if (typeof cut.at !== "number") continue;
-    if (cut.at < lastLine) throw new Refusal(`line number ${cut.shown} is smaller than preceding line number, ${lastLine}`);
+    if (cut.at < lastLine)
+      throw new Refusal(`line number ${cut.shown} is smaller than preceding line number, ${lastLine}`);
     lastLine = cut.at;
   }
   return cuts;
@@ -78,7 +79,8 @@ class Cutter {
 
   private atLine(cut: Cut, time: number, end: number): void {
     const suppresses = this.call.has("suppress-matched");
-    const isBeyond = Math.max(this.from, this.sought) >= this.lines.length || end >= this.lines.length + Number(suppresses);
+    const isBeyond =
+      Math.max(this.from, this.sought) >= this.lines.length || end >= this.lines.length + Number(suppresses);
     this.piece(Math.max(end, this.from));
     if (isBeyond) this.fail(cut, "line number out of range", time);
     if (suppresses) this.from++;
@@ -88,7 +90,8 @@ class Cutter {
   private atMatch(cut: Cut, time: number, expression: Expression): boolean {
     const { lines } = this;
     let found = Math.max(this.sought, this.from);
-    while (found < lines.length && !expression.test(textOf(Buffer.from(lines[found]!.replace(/\n$/, ""), "latin1")))) found++;
+    while (found < lines.length && !expression.test(textOf(Buffer.from(lines[found]!.replace(/\n$/, ""), "latin1"))))
+      found++;
     if (found >= lines.length) {
       if (!cut.skips) this.piece(lines.length);
       return cut.repeats === Infinity ? false : this.fail(cut, "match not found", time);
@@ -109,7 +112,9 @@ class Cutter {
     this.from = end;
     if (text === "" && call.has("z")) return;
     const format = call.value("b") ?? `%0${call.value("n") ?? 2}d`;
-    const suffix = format.replace(/%(0?)(\d*)[diu]/, (_, zero: string, width: string) => String(made.length).padStart(Number(width), zero || " "));
+    const suffix = format.replace(/%(0?)(\d*)[diu]/, (_, zero: string, width: string) =>
+      String(made.length).padStart(Number(width), zero || " "),
+    );
     made.push((call.value("f") ?? "xx") + suffix);
     writeMade(call.io, made.at(-1)!, Buffer.from(text, "latin1"));
     if (!call.has("s") && !call.has("q")) call.io.stdout.write(`${text.length}\n`);
@@ -132,5 +137,9 @@ async function csplit(call: Tool): Promise<void> {
 }
 
 export const commands: Commands = {
-  csplit: tool("csplit", "b,suffix-format: f,prefix: k,keep-files n,digits: q s,quiet,silent suppress-matched z,elide-empty-files", csplit),
+  csplit: tool(
+    "csplit",
+    "b,suffix-format: f,prefix: k,keep-files n,digits: q s,quiet,silent suppress-matched z,elide-empty-files",
+    csplit,
+  ),
 };

@@ -31,11 +31,20 @@ function pidOf(desk: ContainerDesk, id: string): string {
 function rowsOf(desk: ContainerDesk, object: Objects): readonly (readonly string[])[] {
   switch (object) {
     case "containers":
-      return [["CONTAINER", "IMAGE", "RUNTIME"], ...desk.containers().map(({ id, image }) => [id, image, "io.containerd.runc.v2"])];
+      return [
+        ["CONTAINER", "IMAGE", "RUNTIME"],
+        ...desk.containers().map(({ id, image }) => [id, image, "io.containerd.runc.v2"]),
+      ];
     case "tasks":
-      return [["TASK", "PID", "STATUS"], ...desk.containers().map(({ id, state }) => [id, pidOf(desk, id), state === "running" ? "RUNNING" : "STOPPED"])];
+      return [
+        ["TASK", "PID", "STATUS"],
+        ...desk.containers().map(({ id, state }) => [id, pidOf(desk, id), state === "running" ? "RUNNING" : "STOPPED"]),
+      ];
     case "images":
-      return [["REF", "DIGEST", "SIZE"], ...desk.images().map(({ repository, tag, id, bytes }) => [`${repository}:${tag}`, id, size(bytes)])];
+      return [
+        ["REF", "DIGEST", "SIZE"],
+        ...desk.images().map(({ repository, tag, id, bytes }) => [`${repository}:${tag}`, id, size(bytes)]),
+      ];
   }
 }
 
@@ -59,18 +68,25 @@ const ctr: ShellCommand = async (io, shell) => {
   const object = OBJECTS.find((one) => given === one[0] || `${given.replace(/s$/, "")}s` === one);
   const desk = shell.host.containers;
   try {
-    if (desk === undefined) throw new ContainerError("cannot access socket /run/containerd/containerd.sock: no such file or directory");
+    if (desk === undefined)
+      throw new ContainerError("cannot access socket /run/containerd/containerd.sock: no such file or directory");
     if (global.unknown !== undefined) throw new ContainerError(`flag provided but not defined: ${global.unknown}`);
     if (/^(ns|namespaces?)$/.test(given) && /^(ls|list)$/.test(verb)) {
-      io.stdout.write(new Arguments(rest, LIST).has("quiet") ? `${NAMESPACE}\n` : `NAME   LABELS \n${NAMESPACE}        \n`);
+      io.stdout.write(
+        new Arguments(rest, LIST).has("quiet") ? `${NAMESPACE}\n` : `NAME   LABELS \n${NAMESPACE}        \n`,
+      );
       return 0;
     }
     if (object === "tasks" && verb === "exec") return await exec(io, shell, rest);
     if (object === undefined || !/^(ls|list)$/.test(verb))
-      throw new ContainerError(`the lab has ctr containers ls, tasks ls, images ls and tasks exec, not ${global.words.slice(0, 2).join(" ") || "more"}`);
+      throw new ContainerError(
+        `the lab has ctr containers ls, tasks ls, images ls and tasks exec, not ${global.words.slice(0, 2).join(" ") || "more"}`,
+      );
     const [head, ...rows] = rowsOf(desk, object);
     const seen = (global.value("namespace") ?? io.env["CONTAINERD_NAMESPACE"]) === NAMESPACE ? rows : [];
-    io.stdout.write(new Arguments(rest, LIST).has("quiet") ? seen.map(([name]) => `${name!}\n`).join("") : table([head!, ...seen]));
+    io.stdout.write(
+      new Arguments(rest, LIST).has("quiet") ? seen.map(([name]) => `${name!}\n`).join("") : table([head!, ...seen]),
+    );
     return 0;
   } catch (error) {
     if (!(error instanceof ContainerError)) throw error;

@@ -9,7 +9,8 @@ type Range = readonly [from: number, to: number];
 function rangesOf(list: string, isField: boolean): Range[] {
   const ranges = list.split(/[, ]/).map((one): Range => {
     const [, from, dash, to] = /^(\d*)(-?)(\d*)$/.exec(one) ?? [];
-    if (from === undefined) throw new Refusal(isField ? `invalid field value ‘${one}’` : `invalid byte/character position ‘${one}’`, true);
+    if (from === undefined)
+      throw new Refusal(isField ? `invalid field value ‘${one}’` : `invalid byte/character position ‘${one}’`, true);
     if (dash === "-" && from === "" && to === "") throw new Refusal("invalid range with no endpoint: -", true);
     if (from === "0" || to === "0" || one === "")
       throw new Refusal(isField ? "fields are numbered from 1" : "byte/character positions are numbered from 1", true);
@@ -40,8 +41,10 @@ function cutter(call: Tool): (line: string) => string | undefined {
   const isField = kind.name === "f";
   const listed = rangesOf(kind.value!, isField);
   const given = call.value("d");
-  if (given !== undefined && !isField) throw new Refusal("an input delimiter may be specified only when operating on fields", true);
-  if (call.has("s") && !isField) throw new Refusal("suppressing non-delimited lines makes sense\n\tonly when operating on fields", true);
+  if (given !== undefined && !isField)
+    throw new Refusal("an input delimiter may be specified only when operating on fields", true);
+  if (call.has("s") && !isField)
+    throw new Refusal("suppressing non-delimited lines makes sense\n\tonly when operating on fields", true);
   const delimiter = Buffer.from(given === "" ? "\0" : (given ?? "\t")).toString("latin1");
   if ([...(given ?? "\t")].length > 1) throw new Refusal("the delimiter must be a single character", true);
   const between = call.value("output-delimiter");
@@ -64,5 +67,9 @@ async function cut(call: Tool): Promise<void> {
 }
 
 export const commands: Commands = {
-  cut: tool("cut", "b,bytes: c,characters: d,delimiter: f,fields: n complement s,only-delimited output-delimiter: z,zero-terminated", cut),
+  cut: tool(
+    "cut",
+    "b,bytes: c,characters: d,delimiter: f,fields: n complement s,only-delimited output-delimiter: z,zero-terminated",
+    cut,
+  ),
 };

@@ -17,7 +17,8 @@ export function timeOf(words: string, now: Date): Date | undefined {
   return readDate(words, now)?.at;
 }
 
-const OPTIONS = "date,d: file,f: reference,r: set,s: iso-8601: rfc-3339: utc,u,universal,uct rfc-email,R,rfc-2822,rfc-822";
+const OPTIONS =
+  "date,d: file,f: reference,r: set,s: iso-8601: rfc-3339: utc,u,universal,uct rfc-email,R,rfc-2822,rfc-822";
 
 /** In the order in which they are told to who asks for another one. */
 const ISO = { hours: "%FT%H%:z", minutes: "%FT%R%:z", date: "%F", seconds: "%FT%T%:z", ns: "%FT%T,%N%:z" } as const;
@@ -39,7 +40,12 @@ function now(skewMs: number): Read {
 }
 
 /** `-f FILE` */
-async function eachLine(io: ProgramIo, file: string, dateOf: (words: string) => Read | undefined, print: (read: Read) => void): Promise<number> {
+async function eachLine(
+  io: ProgramIo,
+  file: string,
+  dateOf: (words: string) => Read | undefined,
+  print: (read: Read) => void,
+): Promise<number> {
   let code = 0;
   try {
     for await (const piece of linesOf(piecesOf(io, file), 0x0a)) {
@@ -83,14 +89,17 @@ const date: ShellCommand = (io, shell) => {
     const name = Object.keys(known).find((one) => precision !== "" && one.startsWith(precision));
     if (name === undefined) {
       const valid = Object.keys(known).map((one) => `  - ‘${one}’\n`);
-      return refuse(`invalid argument ‘${precision}’ for ‘--${option}’\nValid arguments are:\n${valid.join("")}${usage}`);
+      return refuse(
+        `invalid argument ‘${precision}’ for ‘--${option}’\nValid arguments are:\n${valid.join("")}${usage}`,
+      );
     }
     formats.push(known[name as keyof typeof known]);
   }
   if (options.has("rfc-email")) formats.push("%a, %d %b %Y %T %z");
   if (formats.length > 1) return refuse("multiple output formats specified");
   const zone = zoneOf(options.has("utc") ? undefined : io.env["TZ"]);
-  const print = ({ at, nanos }: Read): void => io.stdout.write(`${formatted(formats[0] ?? "%a %b %e %H:%M:%S %Z %Y", at, zone, nanos)}\n`);
+  const print = ({ at, nanos }: Read): void =>
+    io.stdout.write(`${formatted(formats[0] ?? "%a %b %e %H:%M:%S %Z %Y", at, zone, nanos)}\n`);
   const dateOf = (words: string): Read | undefined => readDate(words, new Date(Date.now() + skewOf(shell)), zone);
   if (list !== undefined) return eachLine(io, list, dateOf, print);
   let read: Read | undefined;

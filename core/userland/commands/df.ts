@@ -11,7 +11,19 @@ import { Refusal, type Tool, tool } from "./tool.ts";
 import { whyAbsent } from "../../programs/why-absent.ts";
 
 /** What --output calls a column. */
-type Field = "source" | "fstype" | "itotal" | "iused" | "iavail" | "ipcent" | "size" | "used" | "avail" | "pcent" | "file" | "target";
+type Field =
+  | "source"
+  | "fstype"
+  | "itotal"
+  | "iused"
+  | "iavail"
+  | "ipcent"
+  | "size"
+  | "used"
+  | "avail"
+  | "pcent"
+  | "file"
+  | "target";
 
 const TITLES: Readonly<Record<Field, string>> = {
   source: "Filesystem",
@@ -37,7 +49,9 @@ function fieldsOf(call: Tool): readonly Field[] {
     if (wrong !== undefined) throw new Refusal(`option --output: field ‘${wrong}’ unknown`, true);
     return given as Field[];
   }
-  const counts: readonly Field[] = call.has("i") ? ["itotal", "iused", "iavail", "ipcent"] : ["size", "used", "avail", "pcent"];
+  const counts: readonly Field[] = call.has("i")
+    ? ["itotal", "iused", "iavail", "ipcent"]
+    : ["size", "used", "avail", "pcent"];
   return ["source", ...(call.has("T") ? (["fstype"] as const) : []), ...counts, "target"];
 }
 
@@ -64,13 +78,15 @@ function df(call: Tool): void {
   const fields = fieldsOf(call);
   const block = blockOf(call);
   const short = call.has("h") || call.has("H");
-  const shown = (bytes: number): string => (short ? shortSize(bytes, call.has("H") ? 1000 : 1024) : String(Math.ceil(bytes / block.bytes)));
+  const shown = (bytes: number): string =>
+    short ? shortSize(bytes, call.has("H") ? 1000 : 1024) : String(Math.ceil(bytes / block.bytes));
   const title = (field: Field): string => {
     if (field === "size") return short ? "Size" : block.title;
     if (field === "avail") return short || call.has("output") ? "Avail" : TITLES.avail;
     return field === "pcent" && call.has("P") ? "Capacity" : TITLES[field];
   };
-  if (call.values("x").includes(DISK.type) || (call.has("t") && !call.values("t").includes(DISK.type))) throw new Refusal("no file systems processed");
+  if (call.values("x").includes(DISK.type) || (call.has("t") && !call.values("t").includes(DISK.type)))
+    throw new Refusal("no file systems processed");
   const rows = [fields.map(title)];
   for (const path of call.words.length === 0 ? ["/"] : call.words) {
     let disk;
@@ -102,7 +118,10 @@ function df(call: Tool): void {
   }
   if (rows.length === 1) return;
   const widths = fields.map((field, at) =>
-    Math.max(...rows.map((row) => row[at]!.length), field === "source" ? 14 : field === "size" || field === "used" || field === "avail" ? 5 : 0),
+    Math.max(
+      ...rows.map((row) => row[at]!.length),
+      field === "source" ? 14 : field === "size" || field === "used" || field === "avail" ? 5 : 0,
+    ),
   );
   const cell = (text: string, at: number): string => {
     if (!LEFT.has(fields[at]!)) return text.padStart(widths[at]!);
@@ -111,7 +130,8 @@ function df(call: Tool): void {
   io.stdout.write(rows.map((row) => `${row.map(cell).join(" ")}\n`).join(""));
 }
 
-const SPEC = "a,all B,block-size: h,human-readable H,si i,inodes k l,local m output:: P,portability T,print-type t,type: x,exclude-type: sync no-sync";
+const SPEC =
+  "a,all B,block-size: h,human-readable H,si i,inodes k l,local m output:: P,portability T,print-type t,type: x,exclude-type: sync no-sync";
 
 const NO_MOUNTPOINT = 32;
 

@@ -41,7 +41,8 @@ function candidates(lines: readonly string[], other: readonly string[]): number[
 /** What to take out and put in: all that lies between the lines that stay. */
 function changes(a: readonly string[], b: readonly string[]): Change[] {
   const [inA, inB] = [candidates(a, b), candidates(b, a)];
-  const parts = diffArrays(inA, inB, { comparator: (one, other) => a[one] === b[other], maxEditLength: MOST_EDITS }) ?? [];
+  const parts =
+    diffArrays(inA, inB, { comparator: (one, other) => a[one] === b[other], maxEditLength: MOST_EDITS }) ?? [];
   const found: Change[] = [];
   let [atA, atB, fromA, fromB] = [0, 0, 0, 0];
   const stays = (lineA: number, lineB: number): void => {
@@ -100,25 +101,39 @@ function hunksOf(all: readonly Change[], context: number): Change[][] {
 }
 
 function inContext(a: Text, b: Text, all: readonly Change[], context: number): string {
-  const side = (hunk: readonly Change[], own: "a" | "b", text: Text, [open, close, alone]: readonly string[]): string => {
-    const [from, to] = [Math.max(0, hunk[0]![own][0] - context), Math.min(text.lines.length, hunk.at(-1)![own][1] + context)];
+  const side = (
+    hunk: readonly Change[],
+    own: "a" | "b",
+    text: Text,
+    [open, close, alone]: readonly string[],
+  ): string => {
+    const [from, to] = [
+      Math.max(0, hunk[0]![own][0] - context),
+      Math.min(text.lines.length, hunk.at(-1)![own][1] + context),
+    ];
     const isEmpty = ([first, end]: readonly [number, number]): boolean => first === end;
     const head = `${open!} ${to - from > 1 ? `${from + 1},${to}` : to} ${close!}\n`;
     if (hunk.every((change) => isEmpty(change[own]))) return head;
     let [lines, at] = [head, from];
     for (const change of hunk) {
-      lines += marked("  ", text, at, change[own][0]) + marked(isEmpty(change.a) || isEmpty(change.b) ? alone! : "! ", text, change[own][0], change[own][1]);
+      lines +=
+        marked("  ", text, at, change[own][0]) +
+        marked(isEmpty(change.a) || isEmpty(change.b) ? alone! : "! ", text, change[own][0], change[own][1]);
       at = change[own][1];
     }
     return lines + marked("  ", text, at, to);
   };
   return hunksOf(all, context)
-    .map((hunk) => `***************\n${side(hunk, "a", a, ["***", "****", "- "])}${side(hunk, "b", b, ["---", "----", "+ "])}`)
+    .map(
+      (hunk) =>
+        `***************\n${side(hunk, "a", a, ["***", "****", "- "])}${side(hunk, "b", b, ["---", "----", "+ "])}`,
+    )
     .join("");
 }
 
 function unified(a: Text, b: Text, all: readonly Change[], context: number): string {
-  const range = (from: number, to: number): string => (to - from === 1 ? String(to) : `${to === from ? from : from + 1},${to - from}`);
+  const range = (from: number, to: number): string =>
+    to - from === 1 ? String(to) : `${to === from ? from : from + 1},${to - from}`;
   return hunksOf(all, context)
     .map((hunk) => {
       const [first, last] = [hunk[0]!, hunk.at(-1)!];
@@ -141,10 +156,17 @@ function sideBySide(call: Tool, a: Text, b: Text, all: readonly Change[]): strin
   let [text, atA, atB] = ["", 0, 0];
   for (const change of [...all, end]) {
     for (; atA < change.a[0] || atB < change.b[0]; atA++, atB++) {
-      const [left, right] = [atA < change.a[0] ? a.lines[atA] : undefined, atB < change.b[0] ? b.lines[atB] : undefined];
+      const [left, right] = [
+        atA < change.a[0] ? a.lines[atA] : undefined,
+        atB < change.b[0] ? b.lines[atB] : undefined,
+      ];
       if (call.has("suppress-common-lines")) continue;
       if (left === undefined) text += columns.row(left, ")", right);
-      else text += right === undefined || call.has("left-column") ? columns.row(left, "(", undefined) : columns.row(left, " ", right);
+      else
+        text +=
+          right === undefined || call.has("left-column")
+            ? columns.row(left, "(", undefined)
+            : columns.row(left, " ", right);
     }
     const [gone, come] = [a.lines.slice(...change.a), b.lines.slice(...change.b)];
     for (let at = 0; at < Math.max(gone.length, come.length); at++)
@@ -174,7 +196,9 @@ class Comparison {
     const [a, b] = words;
     if (a === undefined || b === undefined) throw new Refusal(`missing operand after '${a ?? "diff"}'`, true);
     if (words.length > 2) throw new Refusal(`extra operand '${words[2]!}'`, true);
-    const missing = [a, b].filter((name) => name !== "-" && statOf(io, name) === undefined && !name.startsWith("/dev/"));
+    const missing = [a, b].filter(
+      (name) => name !== "-" && statOf(io, name) === undefined && !name.startsWith("/dev/"),
+    );
     if (missing.length > 0 && (!call.has("N") || missing.length === 2)) {
       for (const name of missing) call.fail(`${name}: ${whyAbsent(io, name)}`);
       return 2;
@@ -182,7 +206,10 @@ class Comparison {
     const [isFolderA, isFolderB] = [a !== "-" && isFolder(io, a), b !== "-" && isFolder(io, b)];
     if (isFolderA && isFolderB) return this.folders(a, b);
     // a folder stands for its file of the other's name
-    return this.files(isFolderA ? posix.join(a, posix.basename(b)) : a, isFolderB ? posix.join(b, posix.basename(a)) : b);
+    return this.files(
+      isFolderA ? posix.join(a, posix.basename(b)) : a,
+      isFolderB ? posix.join(b, posix.basename(a)) : b,
+    );
   }
 
   private async read(name: string, most?: number): Promise<Buffer | undefined> {
@@ -204,7 +231,11 @@ class Comparison {
     };
     const isBinary = (both: readonly Buffer[]): boolean => !call.has("a") && both.some((one) => one.includes(0));
     // snapshots may be larger than memory; a pipe can be read only once
-    if ([nameA, nameB].every((name) => name !== "-" && !name.startsWith("/dev/") && statOf(call.io, name)?.isFile() === true)) {
+    if (
+      [nameA, nameB].every(
+        (name) => name !== "-" && !name.startsWith("/dev/") && statOf(call.io, name)?.isFile() === true,
+      )
+    ) {
       const beginnings = await read(LOOK_BYTES);
       if (beginnings === undefined) return 2;
       if (isBinary(beginnings)) return this.verdict(nameA, nameB, await sameBytes(call, nameA, nameB));
@@ -221,7 +252,8 @@ class Comparison {
     if (call.has("y")) return 1;
     const [labelA = this.title(nameA), labelB = this.title(nameB)] = call.values("L");
     if (this.context === undefined) write(normal(a, b, all));
-    else if (call.has("c") || call.has("C")) write(`*** ${labelA}\n--- ${labelB}\n${inContext(a, b, all, this.context)}`);
+    else if (call.has("c") || call.has("C"))
+      write(`*** ${labelA}\n--- ${labelB}\n${inContext(a, b, all, this.context)}`);
     else write(`--- ${labelA}\n+++ ${labelB}\n${unified(a, b, all, this.context)}`);
     return 1;
   }
@@ -264,7 +296,9 @@ class Comparison {
     const { call } = this;
     const { io } = call;
     const namesIn = (folder: string): string[] =>
-      (isFolder(io, folder) ? readdirSync(io.path(folder)).map(shownName) : []).filter((name) => !this.excluded.some((one) => one.test(name)));
+      (isFolder(io, folder) ? readdirSync(io.path(folder)).map(shownName) : []).filter(
+        (name) => !this.excluded.some((one) => one.test(name)),
+      );
     const [inA, inB] = [namesIn(a), namesIn(b)];
     const flags = io.argv.filter((word) => !call.words.includes(word)).map((word) => `${word} `);
     let status = 0;

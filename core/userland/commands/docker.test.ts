@@ -28,7 +28,9 @@ const host = small.host("m1")!;
 const containers: Partial<ContainerDesk> = {
   containers: () => [etcd],
   images: () => [{ repository: "registry.k8s.io/etcd", tag: "3.6.4-0", id: etcd.imageId, bytes: 24_100_000 }],
-  inspect: () => ({ info: { pid: 42, config: { command: ["etcd", "--advertise-client-urls=https://127.0.1.1:2379"] } } }),
+  inspect: () => ({
+    info: { pid: 42, config: { command: ["etcd", "--advertise-client-urls=https://127.0.1.1:2379"] } },
+  }),
   log: () => ["one", "two"].map((text) => ({ at: "2026-01-02T03:04:05Z", stream: "stdout", text })),
   inside: () => host,
   programs: () => ["etcdctl"],
@@ -52,9 +54,14 @@ describe("docker", () => {
     );
   });
   it("refuses in its own words", async () => {
-    const ran = await runLines(world, "docker logs nobody; docker ps --all --nonsense; echo $?; docker run etcd; docker exec abab ls; echo $?");
+    const ran = await runLines(
+      world,
+      "docker logs nobody; docker ps --all --nonsense; echo $?; docker run etcd; docker exec abab ls; echo $?",
+    );
     expect(ran.out).toBe("125\n126\n");
-    expect(ran.err).toMatch(/^Error response from daemon: No such container: nobody\nunknown flag: --nonsense\n[^]*not 'run'\nOCI runtime exec failed/);
+    expect(ran.err).toMatch(
+      /^Error response from daemon: No such container: nobody\nunknown flag: --nonsense\n[^]*not 'run'\nOCI runtime exec failed/,
+    );
   });
   it("has no daemon where there are no containers", async () => {
     const ran = await runLines(small, "docker ps; ctr containers ls");
@@ -64,10 +71,15 @@ describe("docker", () => {
 
 describe("ctr", () => {
   it("finds the kubelet's containers in their namespace alone", async () => {
-    const ran = await runLines(world, "ctr c ls -q; ctr -n k8s.io c ls -q; ctr -n k8s.io t ls; ctr -n k8s.io i ls | tail -1");
+    const ran = await runLines(
+      world,
+      "ctr c ls -q; ctr -n k8s.io c ls -q; ctr -n k8s.io t ls; ctr -n k8s.io i ls | tail -1",
+    );
     expect(ran.out).toBe(
       `${id}\n${"TASK".padEnd(68)}PID    STATUS     \n${id}    42     RUNNING    \nregistry.k8s.io/etcd:3.6.4-0    ${etcd.imageId}    24.1MB    \n`,
     );
-    expect((await runLines(world, `ctr -n k8s.io task exec --exec-id x -t ${id} etcdctl get a; ctr run etcd`)).out).toBe("etcdctl ran\n");
+    expect(
+      (await runLines(world, `ctr -n k8s.io task exec --exec-id x -t ${id} etcdctl get a; ctr run etcd`)).out,
+    ).toBe("etcdctl ran\n");
   });
 });

@@ -20,16 +20,21 @@ interface Verb {
   run(io: ProgramIo, shell: ShellControl, desk: ContainerDesk, options: Arguments): number | Promise<number>;
 }
 
-const nameOf = ({ name, podName, podNamespace, podUid, attempt }: ContainerRow): string => `k8s_${name}_${podName}_${podNamespace}_${podUid}_${attempt}`;
+const nameOf = ({ name, podName, podNamespace, podUid, attempt }: ContainerRow): string =>
+  `k8s_${name}_${podName}_${podNamespace}_${podUid}_${attempt}`;
 
 function commandOf(desk: ContainerDesk, { id }: ContainerRow): string {
-  const { info } = desk.inspect(id) as { readonly info?: { readonly config?: { readonly command?: readonly string[] } } };
+  const { info } = desk.inspect(id) as {
+    readonly info?: { readonly config?: { readonly command?: readonly string[] } };
+  };
   return (info?.config?.command ?? []).join(" ");
 }
 
 function statusOf({ state, createdAt, exitCode, finishedAt }: ContainerRow): string {
   const now = Date.now();
-  return state === "running" ? `Up ${age(now - createdAt).replace(/ ago$/, "")}` : `Exited (${exitCode ?? 0}) ${age(now - (finishedAt ?? createdAt))}`;
+  return state === "running"
+    ? `Up ${age(now - createdAt).replace(/ ago$/, "")}`
+    : `Exited (${exitCode ?? 0}) ${age(now - (finishedAt ?? createdAt))}`;
 }
 
 /** By the beginning of its id, or by its name. @throws DockerError */
@@ -51,7 +56,9 @@ function passes(container: ContainerRow, filter: string): boolean {
 function ps(io: ProgramIo, desk: ContainerDesk, options: Arguments): number {
   const filters = options.values("filter");
   const all = options.has("all") || filters.some((filter) => filter.startsWith("status="));
-  const rows = desk.containers().filter((one) => (all || one.state === "running") && filters.every((filter) => passes(one, filter)));
+  const rows = desk
+    .containers()
+    .filter((one) => (all || one.state === "running") && filters.every((filter) => passes(one, filter)));
   const whole = options.has("no-trunc");
   const cells = rows.map((one): Readonly<Record<string, string>> => {
     const command = commandOf(desk, one);
@@ -77,24 +84,44 @@ function ps(io: ProgramIo, desk: ContainerDesk, options: Arguments): number {
 function formatted(format: string, cells: Readonly<Record<string, string>>): string {
   return format.replaceAll("\\t", "\t").replace(/\{\{\s*(.*?)\s*\}\}/g, (_, field: string) => {
     const cell = cells[field.replace(/^\./, "")];
-    if (cell === undefined) throw new DockerError(`the lab's docker has no {{${field}}}; it has ${Object.keys(cells).join(", ")}`);
+    if (cell === undefined)
+      throw new DockerError(`the lab's docker has no {{${field}}}; it has ${Object.keys(cells).join(", ")}`);
     return cell;
   });
 }
 
-const HEADS = { ID: "CONTAINER ID", Image: "IMAGE", Command: "COMMAND", RunningFor: "CREATED", Status: "STATUS", Ports: "PORTS", Names: "NAMES" } as const;
+const HEADS = {
+  ID: "CONTAINER ID",
+  Image: "IMAGE",
+  Command: "COMMAND",
+  RunningFor: "CREATED",
+  Status: "STATUS",
+  Ports: "PORTS",
+  Names: "NAMES",
+} as const;
 
 function table(rows: readonly Readonly<Record<string, string>>[]): string {
   const fields = Object.keys(HEADS) as (keyof typeof HEADS)[];
   const all = [HEADS as Readonly<Record<string, string>>, ...rows];
   const widths = fields.map((field) => Math.max(10, ...all.map((row) => row[field]!.length + 3)));
-  return all.map((row) => `${fields.map((field, at) => (field === "Names" ? row[field]! : row[field]!.padEnd(widths[at]!))).join("")}\n`).join("");
+  return all
+    .map(
+      (row) =>
+        `${fields.map((field, at) => (field === "Names" ? row[field]! : row[field]!.padEnd(widths[at]!))).join("")}\n`,
+    )
+    .join("");
 }
 
-async function exec(io: ProgramIo, shell: ShellControl, desk: ContainerDesk, [name, ...command]: readonly string[]): Promise<number> {
+async function exec(
+  io: ProgramIo,
+  shell: ShellControl,
+  desk: ContainerDesk,
+  [name, ...command]: readonly string[],
+): Promise<number> {
   if (command.length === 0) throw new DockerError('"docker exec" requires at least 2 arguments.');
   const container = containerNamed(desk, name);
-  if (container.state !== "running") throw new DockerError(`Error response from daemon: Container ${container.id} is not running`);
+  if (container.state !== "running")
+    throw new DockerError(`Error response from daemon: Container ${container.id} is not running`);
   return execInContainer(shell, shell.host, container.id, command, terminalOf(io), io.signal);
 }
 
@@ -126,7 +153,9 @@ const docker: ShellCommand = async (io, shell) => {
   const desk = shell.host.containers;
   const run = Object.hasOwn(VERBS, verb) ? VERBS[verb]! : undefined;
   if (desk === undefined) {
-    io.stderr.write("Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?\n");
+    io.stderr.write(
+      "Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?\n",
+    );
     return 1;
   }
   if (run === undefined) {
@@ -136,7 +165,9 @@ const docker: ShellCommand = async (io, shell) => {
   const options = new Arguments(rest, run.options, run.wordsBeforeRest);
   const wrong = options.unknown ?? options.incomplete;
   if (wrong !== undefined) {
-    io.stderr.write(`${options.unknown === undefined ? "flag needs an argument" : "unknown flag"}: ${wrong}\nSee 'docker ${verb} --help'.\n`);
+    io.stderr.write(
+      `${options.unknown === undefined ? "flag needs an argument" : "unknown flag"}: ${wrong}\nSee 'docker ${verb} --help'.\n`,
+    );
     return 125;
   }
   try {

@@ -22,7 +22,8 @@ class Usage {
     const depth = call.value("d");
     if (depth !== undefined && !/^\d+$/.test(depth)) throw new Refusal(`invalid maximum depth ‘${depth}’`, true);
     if (call.has("s") && call.has("a")) throw new Refusal("cannot both summarize and show all entries", true);
-    if (call.has("s") && depth !== undefined && depth !== "0") throw new Refusal(`warning: summarizing conflicts with --max-depth=${depth}`, true);
+    if (call.has("s") && depth !== undefined && depth !== "0")
+      throw new Refusal(`warning: summarizing conflicts with --max-depth=${depth}`, true);
     this.depth = call.has("s") ? 0 : Number(depth ?? Infinity);
     this.apparent = call.has("apparent-size") || call.has("b");
     this.excluded = call.values("exclude").map((one) => namePattern(one));
@@ -31,12 +32,24 @@ class Usage {
   say(bytes: number, name: string): void {
     const { call } = this;
     const least = call.value("t");
-    if (least !== undefined && (least.startsWith("-") ? bytes > (bytesOf(least.slice(1)) ?? 0) : bytes < (bytesOf(least) ?? 0))) return;
+    if (
+      least !== undefined &&
+      (least.startsWith("-") ? bytes > (bytesOf(least.slice(1)) ?? 0) : bytes < (bytesOf(least) ?? 0))
+    )
+      return;
     const how = call.last("h", "si", "b", "k", "m", "B");
-    const block = how === "b" ? 1 : how === "m" ? 1024 ** 2 : how === "B" ? (bytesOf(call.value("B")!.replace(/^(?=[a-zA-Z])/, "1")) ?? 1024) : 1024;
+    const block =
+      how === "b"
+        ? 1
+        : how === "m"
+          ? 1024 ** 2
+          : how === "B"
+            ? (bytesOf(call.value("B")!.replace(/^(?=[a-zA-Z])/, "1")) ?? 1024)
+            : 1024;
     if (block === 0) throw new Refusal(`invalid -B argument '${call.value("B")!}'`);
     const unit = how === "B" ? (/^[a-zA-Z]+$/.exec(call.value("B")!)?.[0] ?? "") : "";
-    const size = how === "h" ? shortSize(bytes) : how === "si" ? shortSize(bytes, 1000) : `${Math.ceil(bytes / block)}${unit}`;
+    const size =
+      how === "h" ? shortSize(bytes) : how === "si" ? shortSize(bytes, 1000) : `${Math.ceil(bytes / block)}${unit}`;
     call.io.stdout.write(`${size}\t${name}${call.has("0") ? "\0" : "\n"}`);
   }
 

@@ -12,7 +12,11 @@ export const visible = (row: Buffer): string => row.toString("latin1").replace(/
 
 function numberOf(text: string | undefined, otherwise: number): number {
   if (text === undefined) return otherwise;
-  const value = /^0x[\da-f]+$/i.test(text) ? Number.parseInt(text, 16) : /^0[0-7]+$/.test(text) ? Number.parseInt(text, 8) : bytesOf(text);
+  const value = /^0x[\da-f]+$/i.test(text)
+    ? Number.parseInt(text, 16)
+    : /^0[0-7]+$/.test(text)
+      ? Number.parseInt(text, 8)
+      : bytesOf(text);
   if (value === undefined) throw new Refusal(`invalid number ‘${text}’`);
   return value;
 }
@@ -101,8 +105,20 @@ interface Kind {
   readonly trailing: boolean;
 }
 
-const SIGNS: Readonly<Record<number, string>> = { 0: "\\0", 7: "\\a", 8: "\\b", 9: "\\t", 10: "\\n", 11: "\\v", 12: "\\f", 13: "\\r" };
-const NAMES = "nul soh stx etx eot enq ack bel bs ht nl vt ff cr so si dle dc1 dc2 dc3 dc4 nak syn etb can em sub esc fs gs rs us sp".split(" ");
+const SIGNS: Readonly<Record<number, string>> = {
+  0: "\\0",
+  7: "\\a",
+  8: "\\b",
+  9: "\\t",
+  10: "\\n",
+  11: "\\v",
+  12: "\\f",
+  13: "\\r",
+};
+const NAMES =
+  "nul soh stx etx eot enq ack bel bs ht nl vt ff cr so si dle dc1 dc2 dc3 dc4 nak syn etb can em sub esc fs gs rs us sp".split(
+    " ",
+  );
 const SIZES: Readonly<Record<string, number>> = { "": 4, C: 1, S: 2, I: 4, L: 8, F: 4, D: 8 };
 
 function kindOf(text: string): Kind {
@@ -113,17 +129,21 @@ function kindOf(text: string): Kind {
       bytes: 1,
       width: 3,
       trailing,
-      show: (row, at) => ((row[at]! & 127) === 127 ? "del" : (NAMES[row[at]! & 127] ?? String.fromCharCode(row[at]! & 127))),
+      show: (row, at) =>
+        (row[at]! & 127) === 127 ? "del" : (NAMES[row[at]! & 127] ?? String.fromCharCode(row[at]! & 127)),
     };
   if (letter === "c")
     return {
       bytes: 1,
       width: 3,
       trailing,
-      show: (row, at) => SIGNS[row[at]!] ?? (row[at]! >= 32 && row[at]! < 127 ? String.fromCharCode(row[at]!) : row[at]!.toString(8).padStart(3, "0")),
+      show: (row, at) =>
+        SIGNS[row[at]!] ??
+        (row[at]! >= 32 && row[at]! < 127 ? String.fromCharCode(row[at]!) : row[at]!.toString(8).padStart(3, "0")),
     };
   const bytes = SIZES[size] ?? Number(size);
-  if (letter === "" || ![1, 2, 4, 8].includes(bytes)) throw new Refusal(`invalid character '${text[0]!}' in type string ‘${text}’`);
+  if (letter === "" || ![1, 2, 4, 8].includes(bytes))
+    throw new Refusal(`invalid character '${text[0]!}' in type string ‘${text}’`);
   if (letter === "f")
     return {
       bytes: size === "" ? 8 : bytes,
@@ -131,7 +151,8 @@ function kindOf(text: string): Kind {
       trailing,
       show: (row, at) => String(bytes === 4 && size !== "" ? row.readFloatLE(at) : row.readDoubleLE(at)),
     };
-  const value = (row: Buffer, at: number): bigint | number => (bytes === 8 ? row.readBigUInt64LE(at) : row.readUIntLE(at, bytes));
+  const value = (row: Buffer, at: number): bigint | number =>
+    bytes === 8 ? row.readBigUInt64LE(at) : row.readUIntLE(at, bytes);
   const base = letter === "x" ? 16 : letter === "o" ? 8 : 10;
   const width = (2n ** BigInt(bytes * 8) - 1n).toString(base).length;
   if (letter === "d")
@@ -152,7 +173,18 @@ function kindOf(text: string): Kind {
   };
 }
 
-const OLD: Readonly<Record<string, string>> = { a: "a", b: "o1", c: "c", d: "u2", f: "f4", i: "dI", l: "dL", o: "o2", s: "d2", x: "x2" };
+const OLD: Readonly<Record<string, string>> = {
+  a: "a",
+  b: "o1",
+  c: "c",
+  d: "u2",
+  f: "f4",
+  i: "dI",
+  l: "dL",
+  o: "o2",
+  s: "d2",
+  x: "x2",
+};
 
 async function od(call: Tool): Promise<void> {
   const types = call.given.flatMap(({ name, value }) =>
@@ -160,8 +192,10 @@ async function od(call: Tool): Promise<void> {
   );
   const kinds = (types.length > 0 ? types : ["o2"]).map(kindOf);
   const radix = call.value("A") ?? "o";
-  if (!/^[doxn]$/.test(radix)) throw new Refusal(`invalid output address radix '${radix}'; it must be one character from [doxn]`);
-  const address = (at: number): string => (radix === "n" ? "" : at.toString({ d: 10, o: 8, x: 16 }[radix]).padStart(radix === "x" ? 6 : 7, "0"));
+  if (!/^[doxn]$/.test(radix))
+    throw new Refusal(`invalid output address radix '${radix}'; it must be one character from [doxn]`);
+  const address = (at: number): string =>
+    radix === "n" ? "" : at.toString({ d: 10, o: 8, x: 16 }[radix]).padStart(radix === "x" ? 6 : 7, "0");
   const dump = new Dump(call, call.value("j"), call.value("N"));
   const width = call.last("w", "width");
   const wide = width === undefined ? 16 : numberOf(call.value(width), 32) || 16;
@@ -170,8 +204,12 @@ async function od(call: Tool): Promise<void> {
   await dump.write(wide, (row, at) => {
     const lines = kinds.map(({ bytes, show, trailing }, index) => {
       const padded = Buffer.concat([row, Buffer.alloc(bytes)]);
-      const cells = Array.from({ length: Math.ceil(row.length / bytes) }, (_, cell) => show(padded, cell * bytes).padStart(Math.round(perByte * bytes)));
-      const gap = trailing ? `${" ".repeat(Math.round(perByte * bytes) * (wide / bytes - cells.length))}  >${visible(row)}<` : "";
+      const cells = Array.from({ length: Math.ceil(row.length / bytes) }, (_, cell) =>
+        show(padded, cell * bytes).padStart(Math.round(perByte * bytes)),
+      );
+      const gap = trailing
+        ? `${" ".repeat(Math.round(perByte * bytes) * (wide / bytes - cells.length))}  >${visible(row)}<`
+        : "";
       return `${index === 0 ? address(at) : " ".repeat(address(0).length)}${cells.join("")}${gap}\n`;
     });
     return lines.join("");
@@ -191,7 +229,8 @@ async function* xxdTexts(call: Tool, file: string): AsyncGenerator<string> {
   const dump = new Dump(call, call.value("s"), call.value("l"), [file]);
   const [plain, bits, forC] = [call.has("p"), call.has("b"), call.has("i") && !call.has("p")];
   const given = Number(call.value("c") ?? (plain ? 30 : bits ? 6 : forC ? 12 : 16));
-  if (!(given >= 0 && (plain || forC || given <= COLUMNS_MAX))) throw new Refusal(`invalid number of columns (max. ${COLUMNS_MAX}).`);
+  if (!(given >= 0 && (plain || forC || given <= COLUMNS_MAX)))
+    throw new Refusal(`invalid number of columns (max. ${COLUMNS_MAX}).`);
   // -c 0: all in one line
   const wide = given || 16;
   const upper = (text: string): string => (call.has("u") ? text.toUpperCase() : text);
@@ -209,7 +248,9 @@ async function* xxdTexts(call: Tool, file: string): AsyncGenerator<string> {
   for await (const batch of dump.batches(wide)) {
     yield (
       start +
-      Array.from({ length: Math.ceil(batch.length / wide) }, (_, at) => lineOf(batch.subarray(at * wide, (at + 1) * wide), dump.at + at * wide)).join("")
+      Array.from({ length: Math.ceil(batch.length / wide) }, (_, at) =>
+        lineOf(batch.subarray(at * wide, (at + 1) * wide), dump.at + at * wide),
+      ).join("")
     );
     start = "";
   }
@@ -230,11 +271,28 @@ async function xxd(call: Tool): Promise<void> {
   }
 }
 
-const dump = tool("xxd", "b,bits c,cols: g,groupsize: i,include l,len: p,ps,plain,postscript r,revert s,seek: u,upper", xxd, 2);
+const dump = tool(
+  "xxd",
+  "b,bits c,cols: g,groupsize: i,include l,len: p,ps,plain,postscript r,revert s,seek: u,upper",
+  xxd,
+  2,
+);
 
 export const commands: Commands = {
-  od: tool("od", "A,address-radix: j,skip-bytes: N,read-bytes: t,format: v,output-duplicates w:: width:: a b c d f i l o s x", od),
+  od: tool(
+    "od",
+    "A,address-radix: j,skip-bytes: N,read-bytes: t,format: v,output-duplicates w:: width:: a b c d f i l o s x",
+    od,
+  ),
   // its long options have one dash
   xxd: (io, shell) =>
-    dump({ ...io, argv: io.argv.map((word) => word.replace(/^-(?=(?:bits|cols|groupsize|include|len|ps|plain|postscript|revert|seek|upper)$)/, "--")) }, shell),
+    dump(
+      {
+        ...io,
+        argv: io.argv.map((word) =>
+          word.replace(/^-(?=(?:bits|cols|groupsize|include|len|ps|plain|postscript|revert|seek|upper)$)/, "--"),
+        ),
+      },
+      shell,
+    ),
 };

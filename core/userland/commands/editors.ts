@@ -17,10 +17,18 @@ const editor =
     const { terminal } = shell;
     if (terminal.lend === undefined || !io.stdout.isTerminal) {
       io.stderr.write(`${program}: standard output is not a terminal\n`);
-      shell.remark("an editor needs a keyboard; in a script, sed -i 's/old/new/' FILE changes a file and cat > FILE writes one");
+      shell.remark(
+        "an editor needs a keyboard; in a script, sed -i 's/old/new/' FILE changes a file and cat > FILE writes one",
+      );
       return 1;
     }
     return terminal.lend((whole) => editFile(program, io, whole));
   };
 
-export const commands: Commands = { vi: editor("vi"), vim: editor("vi"), view: editor("vi"), nano: editor("nano"), editor: editor("nano") };
+export const commands: Commands = {
+  vi: editor("vi"),
+  vim: editor("vi"),
+  view: editor("vi"),
+  nano: editor("nano"),
+  editor: editor("nano"),
+};

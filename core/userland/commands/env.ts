@@ -23,7 +23,9 @@ function split(text: string, { io }: Tool): string[] {
     word.replace(
       PIECE,
       (_, single?: string, double?: string, escaped?: string, name?: string) =>
-        single ?? double?.replace(IN_QUOTES, (__, inner?: string, variable?: string) => meant(inner, variable)) ?? meant(escaped, name),
+        single ??
+        double?.replace(IN_QUOTES, (__, inner?: string, variable?: string) => meant(inner, variable)) ??
+        meant(escaped, name),
     ),
   );
 }
@@ -32,7 +34,9 @@ function folderOf({ io }: Tool, folder: string | undefined): string {
   if (folder === undefined) return io.cwd;
   const found = statOf(io, folder);
   if (found?.isDirectory() === true) return posix.resolve(io.cwd, folder);
-  throw new Refusal(`cannot change directory to ${quoted(folder)}: ${found === undefined ? whyAbsent(io, folder) : "Not a directory"}`);
+  throw new Refusal(
+    `cannot change directory to ${quoted(folder)}: ${found === undefined ? whyAbsent(io, folder) : "Not a directory"}`,
+  );
 }
 
 async function env(call: Tool): Promise<number> {
@@ -44,14 +48,19 @@ async function env(call: Tool): Promise<number> {
   const isBare = more.words[0] === "-";
   const words = more.words.slice(isBare ? 1 : 0);
   const away = has("i") || isBare ? Object.keys(io.env) : [...call.values("u"), ...more.values("u")];
-  const variables = new Map(Object.entries(io.env).filter((entry): entry is [string, string] => entry[1] !== undefined && !away.includes(entry[0])));
+  const variables = new Map(
+    Object.entries(io.env).filter(
+      (entry): entry is [string, string] => entry[1] !== undefined && !away.includes(entry[0]),
+    ),
+  );
   while (/^[^=]+=/.test(words[0] ?? "")) {
     const [, name, value] = /^([^=]+)=(.*)$/s.exec(words.shift()!)!;
     variables.set(name!, value!);
   }
   const folder = more.value("C") ?? call.value("C");
   if (words.length > 0 && has("0")) throw new Refusal("cannot specify --null (-0) with command", true);
-  if (words.length > 0) return io.spawn?.(words, Object.fromEntries(variables), { bare: true, cwd: folderOf(call, folder) }) ?? 127;
+  if (words.length > 0)
+    return io.spawn?.(words, Object.fromEntries(variables), { bare: true, cwd: folderOf(call, folder) }) ?? 127;
   if (folder !== undefined) throw new Refusal("must specify command with --chdir (-C)", true);
   io.stdout.write([...variables].map(([name, value]) => `${name}=${value}${has("0") ? "\0" : "\n"}`).join(""));
   return 0;
@@ -67,4 +76,7 @@ function printenv(call: Tool): number {
   return found.length < words.length ? 1 : 0;
 }
 
-export const commands: Commands = { env: tool("env", SPEC, env, 125), printenv: tool("printenv", "0,null", printenv, 2) };
+export const commands: Commands = {
+  env: tool("env", SPEC, env, 125),
+  printenv: tool("printenv", "0,null", printenv, 2),
+};

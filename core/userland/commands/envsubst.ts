@@ -7,7 +7,8 @@ const VARIABLE = /\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)\})/g;
 async function envsubst(call: Tool): Promise<void> {
   const [wanted, ...more] = call.words;
   if (more.length > 0) throw new Refusal("too many arguments");
-  const names = wanted === undefined ? undefined : [...wanted.matchAll(VARIABLE)].map(([, bare, braced]) => bare ?? braced!);
+  const names =
+    wanted === undefined ? undefined : [...wanted.matchAll(VARIABLE)].map(([, bare, braced]) => bare ?? braced!);
   if (call.has("v")) {
     if (names === undefined) throw new Refusal("missing arguments");
     return call.write(names.map((name) => `${name}\n`).join(""));

@@ -15,8 +15,15 @@ const runEtcdctl = ofItsVersion("etcdctl");
 const etcdctl: ShellCommand = (io, shell) => {
   const [group, verb] = etcdctlWords({ words: ["etcdctl", ...io.argv], env: io.env })!.positional;
   const minor = minorOf(io.env[VERSION_VARIABLE] ?? shell.host.versionOf("etcdctl"));
-  if (group === "snapshot" && (verb === "restore" || verb === "status") && minor !== "3.5" && io.env.ETCDCTL_API !== "2")
-    shell.remark(`the real etcdctl ${minor} no longer has "snapshot ${verb}"; outside the lab, use "etcdutl snapshot ${verb}"`);
+  if (
+    group === "snapshot" &&
+    (verb === "restore" || verb === "status") &&
+    minor !== "3.5" &&
+    io.env.ETCDCTL_API !== "2"
+  )
+    shell.remark(
+      `the real etcdctl ${minor} no longer has "snapshot ${verb}"; outside the lab, use "etcdutl snapshot ${verb}"`,
+    );
   return runEtcdctl(io, shell);
 };
 

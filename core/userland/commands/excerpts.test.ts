@@ -6,13 +6,15 @@ import { afterAll, expect, it } from "vitest";
 import { runLines, smallWorld } from "../testing/small-world.ts";
 
 const files = {
-  "etcd.yaml": "spec:\n  containers:\n  - command:\n    - kube-apiserver\n    - --etcd-servers=x\n  volumes:\n  - hostPath:\n      path: /var/lib/etcd\n",
+  "etcd.yaml":
+    "spec:\n  containers:\n  - command:\n    - kube-apiserver\n    - --etcd-servers=x\n  volumes:\n  - hostPath:\n      path: /var/lib/etcd\n",
   "list.txt": "a b c\nabc, a b\n\n# note  \na b c\nzz",
 };
 const world = smallWorld();
 const real = mkdtempSync(join(tmpdir(), "excerpts-"));
 mkdirSync(join(world.folder, "m1/root/w"));
-for (const folder of [real, join(world.folder, "m1/root/w")]) for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+for (const folder of [real, join(world.folder, "m1/root/w")])
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
 afterAll(() => {
   world.remove();
   rmSync(real, { recursive: true, force: true });
@@ -112,18 +114,35 @@ it.each([
   "bash -c 'set -e; x=1; trap \"echo gone \\$x \\$?\" EXIT; x=2; echo a; false; echo never'; echo $?",
   'bash -c \'f() { echo bye; }; trap f EXIT; bash -c "trap \\"echo inner\\" EXIT; echo i"; trap - EXIT; echo b\'',
 ])("says what the real programs say: %s", async (line) => {
-  const said = spawnSync("bash", ["--norc", "-c", line], { cwd: real, encoding: "utf8", env: { ...process.env, LC_ALL: "C.UTF-8", TZ: "UTC" } });
+  const said = spawnSync("bash", ["--norc", "-c", line], {
+    cwd: real,
+    encoding: "utf8",
+    env: { ...process.env, LC_ALL: "C.UTF-8", TZ: "UTC" },
+  });
   const own = await runLines(world, "cd /root/w", line);
   expect(own.out).toBe(said.stdout);
 });
 
-it.each(["-F", "-f --retry", "--follow=name --retry"])("tail %s waits for a file that is not there yet", async (flags) => {
-  const writer = "(until [ -s said ]; do sleep 0.05; done; echo here > later) &";
-  const { out } = await runLines(world, "cd /root/w; rm -f later said", writer, `tail ${flags} --pid=$! later 2> said`);
-  expect(out).toContain("here\n");
-});
+it.each(["-F", "-f --retry", "--follow=name --retry"])(
+  "tail %s waits for a file that is not there yet",
+  async (flags) => {
+    const writer = "(until [ -s said ]; do sleep 0.05; done; echo here > later) &";
+    const { out } = await runLines(
+      world,
+      "cd /root/w; rm -f later said",
+      writer,
+      `tail ${flags} --pid=$! later 2> said`,
+    );
+    expect(out).toContain("here\n");
+  },
+);
 
 it("tail -f tells what is added, and what filters make of it", async () => {
-  const { out } = await runLines(world, "cd /root/w; echo one > log", "(sleep 0.3; echo two >> log; echo three >> log) &", "timeout 1.5 tail -f log | grep t");
+  const { out } = await runLines(
+    world,
+    "cd /root/w; echo one > log",
+    "(sleep 0.3; echo two >> log; echo three >> log) &",
+    "timeout 1.5 tail -f log | grep t",
+  );
   expect(out).toBe("two\nthree\n");
 });

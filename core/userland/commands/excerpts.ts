@@ -54,7 +54,8 @@ interface Amount {
 function amountOf(text: string): Amount | undefined {
   const match = /^([+-]?)(\d+)(b|[kKMG](?:i?B)?)?$/.exec(text);
   if (match === null) return undefined;
-  const unit = match[3] === undefined ? 1 : match[3] === "b" ? 512 : 1024 ** ("KMG".indexOf(match[3][0]!.toUpperCase()) + 1);
+  const unit =
+    match[3] === undefined ? 1 : match[3] === "b" ? 512 : 1024 ** ("KMG".indexOf(match[3][0]!.toUpperCase()) + 1);
   return { sign: match[1]!, count: Number(match[2]) * unit };
 }
 
@@ -69,7 +70,8 @@ interface Excerpt {
 }
 
 const sizeOf = (text: Buffer, bytes: boolean): number => (bytes ? text.length : newlinesIn(text));
-const placeOf = (text: Buffer, count: number, bytes: boolean): number => (bytes ? Math.min(count, text.length) : startOfLine(text, count));
+const placeOf = (text: Buffer, count: number, bytes: boolean): number =>
+  bytes ? Math.min(count, text.length) : startOfLine(text, count);
 
 /** Reads no further than it must: what writes into the pipe ends with it, and what it has read too far goes back. */
 async function first({ io, file, pieces, count, bytes }: Excerpt): Promise<void> {
@@ -115,8 +117,10 @@ async function parted({ io, pieces, count, bytes }: Excerpt, shown: "front" | "e
   io.stdout.write(shown === "front" ? text.subarray(0, border) : text.subarray(border));
 }
 
-const headOf = (excerpt: Excerpt, sign: string): Promise<void> => (sign === "-" ? parted(excerpt, "front") : first(excerpt));
-const tailOf = (excerpt: Excerpt, sign: string): Promise<void> => (sign === "+" ? rest(excerpt) : parted(excerpt, "end"));
+const headOf = (excerpt: Excerpt, sign: string): Promise<void> =>
+  sign === "-" ? parted(excerpt, "front") : first(excerpt);
+const tailOf = (excerpt: Excerpt, sign: string): Promise<void> =>
+  sign === "+" ? rest(excerpt) : parted(excerpt, "end");
 
 const ENDS = "lines,n: bytes,c: sleep-interval,s: pid: quiet,q,silent verbose,v retry";
 const TAIL = `${ENDS} follow,f:: F`;
@@ -129,22 +133,29 @@ function ends(program: "head" | "tail", part: typeof headOf): ShellCommand {
     };
     // the old form: -5, and tail's +5
     const old = program === "tail" ? /^(?:-(?=\d)|(?=\+\d))(\+?\d+)$/ : /^-(\d+)$/;
-    const argv = io.argv.map((word, at) => (/^-[ncs]$/.test(io.argv[at - 1] ?? "") ? word : word.replace(old, "--lines=$1")));
+    const argv = io.argv.map((word, at) =>
+      /^-[ncs]$/.test(io.argv[at - 1] ?? "") ? word : word.replace(old, "--lines=$1"),
+    );
     const options = new Arguments(argv, program === "tail" ? TAIL : ENDS);
     const follows = options.has("follow") || options.has("F");
-    if (options.problem !== undefined) return refuse(`${options.problem}\nTry '${program} --help' for more information.`);
+    if (options.problem !== undefined)
+      return refuse(`${options.problem}\nTry '${program} --help' for more information.`);
     const pid = options.value("pid");
     if (pid !== undefined && !/^\d+$/.test(pid)) return refuse(`invalid PID: ‘${pid}’`);
     const bytes = options.value("bytes");
     const amount = amountOf(bytes ?? options.value("lines") ?? "10");
-    if (amount === undefined) return refuse(`invalid number of ${bytes === undefined ? "lines" : "bytes"}: ‘${bytes ?? options.value("lines")!}’`);
+    if (amount === undefined)
+      return refuse(
+        `invalid number of ${bytes === undefined ? "lines" : "bytes"}: ‘${bytes ?? options.value("lines")!}’`,
+      );
     const files = options.words.length === 0 ? ["-"] : options.words;
     const titled = options.has("verbose") || (files.length > 1 && !options.has("quiet"));
     const seen = new Map<string, number>();
     let shown = "";
     let code = 0;
     const title = (file: string): void => {
-      if (titled && shown !== file) io.stdout.write(`${shown === "" ? "" : "\n"}==> ${file === "-" ? "standard input" : file} <==\n`);
+      if (titled && shown !== file)
+        io.stdout.write(`${shown === "" ? "" : "\n"}==> ${file === "-" ? "standard input" : file} <==\n`);
       shown = file;
     };
     /** A file from there on, of which `seen` tells how far it was read. */
@@ -162,15 +173,21 @@ function ends(program: "head" | "tail", part: typeof headOf): ShellCommand {
     for (const file of files) {
       try {
         const { sign, count } = amount;
-        const from = program === "tail" && bytes !== undefined && sign !== "+" ? Math.max(0, (lengthOf(file) ?? 0) - count) : 0;
+        const from =
+          program === "tail" && bytes !== undefined && sign !== "+" ? Math.max(0, (lengthOf(file) ?? 0) - count) : 0;
         const pieces = file === "-" ? piecesFrom(file, 0) : await opened(piecesFrom(file, from));
         title(file);
         // nobody waits for an input of which nothing is wanted
-        if (program === "tail" || sign === "-" || count > 0 || file !== "-") await part({ io, file, pieces, count, bytes: bytes !== undefined }, sign);
+        if (program === "tail" || sign === "-" || count > 0 || file !== "-")
+          await part({ io, file, pieces, count, bytes: bytes !== undefined }, sign);
       } catch (error) {
         if (io.signal.aborted) return 130;
         const why = fileError(error);
-        code = refuse(why !== "Is a directory" ? `cannot open ${quoted(file)} for reading: ${why}` : `error reading ${quoted(file)}: ${why}`);
+        code = refuse(
+          why !== "Is a directory"
+            ? `cannot open ${quoted(file)} for reading: ${why}`
+            : `error reading ${quoted(file)}: ${why}`,
+        );
         if (options.has("F") || options.has("retry")) seen.set(file, 0);
       }
     }

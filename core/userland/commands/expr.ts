@@ -63,7 +63,11 @@ class Expression {
   }
   private compared(): string {
     let value = this.sum();
-    for (let operator = this.taken(Object.keys(COMPARED)); operator !== undefined; operator = this.taken(Object.keys(COMPARED))) {
+    for (
+      let operator = this.taken(Object.keys(COMPARED));
+      operator !== undefined;
+      operator = this.taken(Object.keys(COMPARED))
+    ) {
       const other = this.sum();
       const [a, b] = INTEGER.test(value) && INTEGER.test(other) ? [BigInt(value), BigInt(other)] : [value, other];
       value = COMPARED[operator]!(a < b ? -1 : a > b ? 1 : 0) ? "1" : "0";
@@ -102,8 +106,10 @@ class Expression {
     switch (word) {
       case "(": {
         const value = this.either();
-        if (this.words[this.at] === undefined) throw new Refusal(`syntax error: expecting ')' after ‘${this.words.at(-1)!}’`);
-        if (this.words[this.at] !== ")") throw new Refusal(`syntax error: expecting ')' instead of ‘${this.words[this.at]!}’`);
+        if (this.words[this.at] === undefined)
+          throw new Refusal(`syntax error: expecting ')' after ‘${this.words.at(-1)!}’`);
+        if (this.words[this.at] !== ")")
+          throw new Refusal(`syntax error: expecting ')' instead of ‘${this.words[this.at]!}’`);
         this.at++;
         return value;
       }

@@ -33,6 +33,7 @@ function fallocate(call: Tool): void {
   }
 }
 
-const OPTIONS = "c,collapse-range d,dig-holes i,insert-range l,length: n,keep-size o,offset: p,punch-hole z,zero-range x,posix";
+const OPTIONS =
+  "c,collapse-range d,dig-holes i,insert-range l,length: n,keep-size o,offset: p,punch-hole z,zero-range x,posix";
 
 export const commands: Commands = { fallocate: tool("fallocate", OPTIONS, fallocate) };

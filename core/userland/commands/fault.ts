@@ -1,5 +1,11 @@
 /** fault: breaks the lab from the keyboard, with the same faults as the window's buttons. */
-import { type DiskFaultKind, type FileFaultKind, hostFaultKinds, hostFaults, type HostFaultKind } from "../../contract/host-faults/index.ts";
+import {
+  type DiskFaultKind,
+  type FileFaultKind,
+  hostFaultKinds,
+  hostFaults,
+  type HostFaultKind,
+} from "../../contract/host-faults/index.ts";
 import { isLinkFault, type LinkFaultKind, linkFaultKinds, linkFaults } from "../../contract/link-faults/index.ts";
 import type { BitPlace, FaultDesk, ShellWorld } from "../world.ts";
 import type { Commands, ShellCommand } from "./command.ts";
@@ -12,7 +18,9 @@ function usage(call: string, does: string): string {
 }
 
 const DOES_AT = 38;
-const ofLinks = linkFaultKinds.map((kind) => usage(`${kind} A B ${linkFaults[kind].amount?.word ?? ""}`, linkFaults[kind].usage)).join("");
+const ofLinks = linkFaultKinds
+  .map((kind) => usage(`${kind} A B ${linkFaults[kind].amount?.word ?? ""}`, linkFaults[kind].usage))
+  .join("");
 const ofHosts = hostFaultKinds
   .map((kind) => hostFaults[kind])
   .map(({ verb, words = "", usage: does }) => usage(`${verb} A ${words}`, does))
@@ -47,13 +55,19 @@ const fault: ShellCommand = async (io, shell) => {
     io.stdout.write(said);
     return 0;
   } catch (error) {
-    for (const line of (error instanceof Error ? error.message : String(error)).split("\n")) io.stderr.write(`fault: ${line}\n`);
+    for (const line of (error instanceof Error ? error.message : String(error)).split("\n"))
+      io.stderr.write(`fault: ${line}\n`);
     return 1;
   }
 };
 
 /** @returns what there is to say; undefined where the command is not understood */
-function perform(world: ShellWorld, verb: string, args: readonly string[], oneWay: boolean): string | undefined | Promise<string> {
+function perform(
+  world: ShellWorld,
+  verb: string,
+  args: readonly string[],
+  oneWay: boolean,
+): string | undefined | Promise<string> {
   const faults = world.faults;
   const host = (at: number): string => named(world, args[at]);
   if (isLinkFault(verb)) return link(faults, verb, host(0), host(1), args[2], oneWay);
@@ -108,7 +122,12 @@ function perform(world: ShellWorld, verb: string, args: readonly string[], oneWa
   }
 }
 
-function onHost(faults: FaultDesk, kind: HostFaultKind, host: string, args: readonly string[]): string | Promise<string> {
+function onHost(
+  faults: FaultDesk,
+  kind: HostFaultKind,
+  host: string,
+  args: readonly string[],
+): string | Promise<string> {
   const entry = hostFaults[kind];
   switch (entry.does) {
     case "disk":
@@ -120,12 +139,21 @@ function onHost(faults: FaultDesk, kind: HostFaultKind, host: string, args: read
     case "skew": {
       const seconds = signed(args[0]);
       faults.skew(host, seconds * 1000);
-      return seconds === 0 ? `the clock of ${host} is true\n` : `the clock of ${host} is ${Math.abs(seconds)} s ${seconds > 0 ? "ahead" : "behind"}\n`;
+      return seconds === 0
+        ? `the clock of ${host} is true\n`
+        : `the clock of ${host} is ${Math.abs(seconds)} s ${seconds > 0 ? "ahead" : "behind"}\n`;
     }
   }
 }
 
-function link(faults: FaultDesk, kind: LinkFaultKind, from: string, to: string, amount: string | undefined, oneWay: boolean): string {
+function link(
+  faults: FaultDesk,
+  kind: LinkFaultKind,
+  from: string,
+  to: string,
+  amount: string | undefined,
+  oneWay: boolean,
+): string {
   const { unit, one } = linkFaults[kind].amount ?? {};
   const scaled = unit === undefined ? 0 : number(amount, unit) * one!;
   const rows = [faults.link(from, to, kind, scaled)];
@@ -176,7 +204,8 @@ function named(world: ShellWorld, name: string | undefined): string {
 
 function number(text: string | undefined, unit: string): number {
   const value = Number(text);
-  if (text === undefined || text.trim() === "" || !Number.isFinite(value) || value < 0) throw new Error(`how many ${unit}?`);
+  if (text === undefined || text.trim() === "" || !Number.isFinite(value) || value < 0)
+    throw new Error(`how many ${unit}?`);
   return value;
 }
 

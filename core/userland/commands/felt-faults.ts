@@ -7,7 +7,8 @@ import type { ShellControl } from "./command.ts";
 type Place = Pick<ShellControl, "host" | "world">;
 
 /** @returns undefined where it is not in force */
-const amountOf = ({ world }: Place, id: string): number | undefined => world.faults.list().find((fault) => fault.id === id)?.amount;
+const amountOf = ({ world }: Place, id: string): number | undefined =>
+  world.faults.list().find((fault) => fault.id === id)?.amount;
 
 /** ms that the host's time of day is ahead */
 export const skewOf = (place: Place): number => amountOf(place, `clock-skew:${place.host.name}`) ?? 0;
@@ -29,13 +30,16 @@ export async function syncFile(place: Place, file: number, signal: AbortSignal):
   fdatasyncSync(file);
   const [own, delay] = [performance.now() - started, amountOf(place, `slow-fsync:${place.host.name}`)];
   await (delay === undefined ? setImmediate() : pause(delay, signal));
-  if (amountOf(place, `failing-fsync:${place.host.name}`) !== undefined) throw Object.assign(new Error("i/o error"), { code: "EIO" });
+  if (amountOf(place, `failing-fsync:${place.host.name}`) !== undefined)
+    throw Object.assign(new Error("i/o error"), { code: "EIO" });
   return own + (delay ?? 0);
 }
 
 /** Both ways must be open: the answer comes back along the other one. */
 export function isCut(place: Place, other: string): boolean {
-  return [`cut:${place.host.name}>${other}`, `cut:${other}>${place.host.name}`].some((id) => amountOf(place, id) !== undefined);
+  return [`cut:${place.host.name}>${other}`, `cut:${other}>${place.host.name}`].some(
+    (id) => amountOf(place, id) !== undefined,
+  );
 }
 
 /** @returns ms that a packet and its answer take longer, for each answer that comes: none, one, or more where they are doubled */

@@ -42,13 +42,21 @@ function textKind(data: Buffer): Kind {
   const charset = isAscii ? "ASCII" : isUtf8 ? "Unicode text, UTF-8" : "ISO-8859";
   const longest = text.split("\n").reduce((most, line) => Math.max(most, line.length), 0);
   const long = longest > 300 ? `, with very long lines (${longest})` : "";
-  const ends = /\r\n/.test(text) ? ", with CRLF line terminators" : text.includes("\n") ? "" : ", with no line terminators";
+  const ends = /\r\n/.test(text)
+    ? ", with CRLF line terminators"
+    : text.includes("\n")
+      ? ""
+      : ", with no line terminators";
   const script = /^#! ?\S*?(?:\/env\s+)?([\w.]+)\b.*/.exec(text);
   const interpreter = SCRIPTS[/^#!.*?([\w.]+)\s*(?:-\S+)*\s*(?:\n|$)/.exec(text)?.[1] ?? ""];
-  if (script !== null && interpreter !== undefined) return kind(`${interpreter.text}, ${charset} text executable${long}${ends}`, interpreter.type);
+  if (script !== null && interpreter !== undefined)
+    return kind(`${interpreter.text}, ${charset} text executable${long}${ends}`, interpreter.type);
   if (/^-----BEGIN CERTIFICATE-----/.test(text)) return kind("PEM certificate", "text/plain");
   if (/^-----BEGIN (RSA |EC )?PRIVATE KEY-----/.test(text))
-    return kind(`PEM ${/RSA/.exec(text.slice(0, 40)) ? "RSA " : /EC/.exec(text.slice(0, 40)) ? "EC " : ""}private key`, "text/plain");
+    return kind(
+      `PEM ${/RSA/.exec(text.slice(0, 40)) ? "RSA " : /EC/.exec(text.slice(0, 40)) ? "EC " : ""}private key`,
+      "text/plain",
+    );
   if (/^\s*[[{]/.test(text)) {
     try {
       JSON.parse(text);
@@ -65,8 +73,13 @@ function contentKind(data: Buffer): Kind {
   const magic = MAGIC.find(([start]) => data.subarray(0, 8).toString("hex").startsWith(start));
   if (magic !== undefined) return magic[1];
   if (data.subarray(257, 262).toString() === "ustar")
-    return kind(`POSIX tar archive${data.subarray(262, 264).toString() === " \0" || data[262] === 32 ? " (GNU)" : ""}`, "application/x-tar");
-  return data.some((byte) => byte < 7 || (byte > 13 && byte < 27) || byte === 127) ? kind("data", "application/octet-stream") : textKind(data);
+    return kind(
+      `POSIX tar archive${data.subarray(262, 264).toString() === " \0" || data[262] === 32 ? " (GNU)" : ""}`,
+      "application/x-tar",
+    );
+  return data.some((byte) => byte < 7 || (byte > 13 && byte < 27) || byte === 127)
+    ? kind("data", "application/octet-stream")
+    : textKind(data);
 }
 
 /** Of a long file the beginning tells. */
@@ -85,7 +98,10 @@ async function file(call: Tool): Promise<void> {
     if (stats?.isDirectory() === true) say(kind("directory", "inode/directory"), "binary");
     else if (stats?.isSymbolicLink() === true) {
       const target = targetOf(call.shell.host, ownPath(io, name));
-      say(kind(`${statOf(io, name) === undefined ? "broken " : ""}symbolic link to ${target}`, "inode/symlink"), "binary");
+      say(
+        kind(`${statOf(io, name) === undefined ? "broken " : ""}symbolic link to ${target}`, "inode/symlink"),
+        "binary",
+      );
     } else {
       try {
         const data = await call.bytes(name, LOOKED_AT);
@@ -99,5 +115,9 @@ async function file(call: Tool): Promise<void> {
 }
 
 export const commands: Commands = {
-  file: tool("file", "b,brief i,mime mime-type L,dereference h,no-dereference k,keep-going z,uncompress s,special-files", file),
+  file: tool(
+    "file",
+    "b,brief i,mime mime-type L,dereference h,no-dereference k,keep-going z,uncompress s,special-files",
+    file,
+  ),
 };

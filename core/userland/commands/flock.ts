@@ -7,7 +7,8 @@ import { closeSync, constants, openSync } from "../../base/platform/permissions/
 import { Arguments } from "../tools/text/getopt.ts";
 import { explained } from "./help.ts";
 
-const OPTIONS = "timeout,w,wait: conflict-exit-code,E: shared,s exclusive,x,e unlock,u nonblock,n,nb,nonblocking close,o no-fork,F verbose";
+const OPTIONS =
+  "timeout,w,wait: conflict-exit-code,E: shared,s exclusive,x,e unlock,u nonblock,n,nb,nonblocking close,o no-fork,F verbose";
 
 /** Of sysexits.h. */
 const [USAGE, BAD_DATA, NO_INPUT] = [64, 65, 66];
@@ -23,7 +24,10 @@ class Refusal extends Error {
 
 const flock: ShellCommand = async (io) => {
   const options = new Arguments(io.argv, OPTIONS, 1);
-  const misused = io.argv.length === 0 ? "flock: not enough arguments\nTry 'flock --help' for more information.\n" : options.misuse("flock");
+  const misused =
+    io.argv.length === 0
+      ? "flock: not enough arguments\nTry 'flock --help' for more information.\n"
+      : options.misuse("flock");
   if (misused !== undefined) {
     io.stderr.write(misused);
     return USAGE;
@@ -48,7 +52,8 @@ async function run(options: Arguments, io: ProgramIo): Promise<number> {
   const [name] = options.words;
   const wait = options.value("timeout");
   const conflict = Number(options.value("conflict-exit-code") ?? 1);
-  if (wait !== undefined && !/^(?:\d+\.?\d*|\.\d+)$/.test(wait)) throw new Refusal(`invalid timeout value: '${wait}'`, USAGE);
+  if (wait !== undefined && !/^(?:\d+\.?\d*|\.\d+)$/.test(wait))
+    throw new Refusal(`invalid timeout value: '${wait}'`, USAGE);
   if (!(conflict >= 0 && conflict <= 255)) throw new Refusal("exit code out of range (expected 0 to 255)", USAGE);
   if (name === undefined) throw new Refusal("requires file descriptor, file or directory", USAGE);
   const command = commandOf(options.words);
@@ -103,4 +108,6 @@ async function take(key: string, owner: object, options: Arguments, io: ProgramI
   return has;
 }
 
-export const commands: Commands = { flock: explained("flock [OPTION]... FILE COMMAND [ARGUMENT]... | FILE -c LINE | DESCRIPTOR", `+${OPTIONS}`, flock) };
+export const commands: Commands = {
+  flock: explained("flock [OPTION]... FILE COMMAND [ARGUMENT]... | FILE -c LINE | DESCRIPTOR", `+${OPTIONS}`, flock),
+};

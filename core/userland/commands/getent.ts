@@ -20,10 +20,16 @@ function hosts({ shell }: Tool, key: string | undefined): HostsLine[] {
 
 function linesOf(call: Tool, database: string, key: string | undefined): string[] {
   if (database === "passwd" || database === "group")
-    return call.accounts.rows(database).flatMap((row) => (key === undefined || row[0] === key || row[2] === key ? row.join(":") : []));
-  if (database === "hosts") return hosts(call, key).map(({ address, names }) => `${address.padEnd(15)} ${names.join(" ")}`);
-  if (database !== "ahosts" && database !== "ahostsv4") throw new Refusal(`of databases the lab has passwd, group, hosts and ahosts, not ${database}`);
-  return hosts(call, key).flatMap(({ address, names }) => [`STREAM ${names[0]!}`, "DGRAM  ", "RAW    "].map((kind) => `${address.padEnd(15)} ${kind}`));
+    return call.accounts
+      .rows(database)
+      .flatMap((row) => (key === undefined || row[0] === key || row[2] === key ? row.join(":") : []));
+  if (database === "hosts")
+    return hosts(call, key).map(({ address, names }) => `${address.padEnd(15)} ${names.join(" ")}`);
+  if (database !== "ahosts" && database !== "ahostsv4")
+    throw new Refusal(`of databases the lab has passwd, group, hosts and ahosts, not ${database}`);
+  return hosts(call, key).flatMap(({ address, names }) =>
+    [`STREAM ${names[0]!}`, "DGRAM  ", "RAW    "].map((kind) => `${address.padEnd(15)} ${kind}`),
+  );
 }
 
 function getent(call: Tool): number {

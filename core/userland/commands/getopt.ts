@@ -12,7 +12,10 @@ function getopt(call: Tool): number {
   const words = [...call.words];
   const letters = call.value("o") ?? words.shift();
   if (letters === undefined) throw new Refusal("missing optstring argument", true);
-  const names = [...(letters.match(/[^-+:]:{0,2}/g) ?? []), ...call.values("l").flatMap((list) => list.split(/[\s,]+/))];
+  const names = [
+    ...(letters.match(/[^-+:]:{0,2}/g) ?? []),
+    ...call.values("l").flatMap((list) => list.split(/[\s,]+/)),
+  ];
   const read = new Arguments(words, `${letters.startsWith("+") ? "+" : ""}${names.join(" ")}`);
   // called as the first getopt was, it quotes as little
   const isPlain = call.has("u") || call.given.length === 0;
@@ -21,8 +24,10 @@ function getopt(call: Tool): number {
     name.length === 1 ? `-${name}` : `--${name}`,
     ...(value !== undefined || names.includes(`${name}::`) ? [quoted(value ?? "")] : []),
   ];
-  if (read.problem !== undefined && !call.has("q") && !/^\+?:/.test(letters)) call.io.stderr.write(`${call.value("n") ?? "getopt"}: ${read.problem}\n`);
-  if (!call.has("Q")) call.io.stdout.write(` ${[...read.given.flatMap(shown), "--", ...read.words.map(quoted)].join(" ")}\n`);
+  if (read.problem !== undefined && !call.has("q") && !/^\+?:/.test(letters))
+    call.io.stderr.write(`${call.value("n") ?? "getopt"}: ${read.problem}\n`);
+  if (!call.has("Q"))
+    call.io.stdout.write(` ${[...read.given.flatMap(shown), "--", ...read.words.map(quoted)].join(" ")}\n`);
   return read.problem === undefined ? 0 : 1;
 }
 

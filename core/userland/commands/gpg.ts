@@ -19,4 +19,6 @@ async function gpg(call: Tool): Promise<void> {
   writeMade(call.io, output, Buffer.from(data, "base64"));
 }
 
-export const commands: Commands = { gpg: tool("gpg", "dearmor o,output: yes batch no-tty q,quiet c,symmetric e,encrypt d,decrypt", gpg, 2) };
+export const commands: Commands = {
+  gpg: tool("gpg", "dearmor o,output: yes batch no-tty q,quiet c,symmetric e,encrypt d,decrypt", gpg, 2),
+};

@@ -96,7 +96,9 @@ class Gzip {
       if (isStandardInput(name)) return await this.stream(name, undefined);
       const follows = options.has("force") || this.streams;
       const look = (): Stats | undefined =>
-        follows ? statSync(io.path(name), { throwIfNoEntry: false }) : lstatSync(unfollowed(io, name), { throwIfNoEntry: false });
+        follows
+          ? statSync(io.path(name), { throwIfNoEntry: false })
+          : lstatSync(unfollowed(io, name), { throwIfNoEntry: false });
       // `gunzip f` means f.gz where there is no f
       if (this.unpacks && this.plainName(name) === undefined && look() === undefined) name += this.suffix;
       const stats = look();
@@ -110,7 +112,9 @@ class Gzip {
     } catch (error) {
       if (io.signal.aborted) return;
       if (error instanceof GzipError) io.stderr.write("\n");
-      this.fail(`${isStandardInput(name) ? "stdin" : name}: ${error instanceof GzipError ? error.message : fileError(error)}`);
+      this.fail(
+        `${isStandardInput(name) ? "stdin" : name}: ${error instanceof GzipError ? error.message : fileError(error)}`,
+      );
     }
   }
 
@@ -122,7 +126,10 @@ class Gzip {
   }
 
   /** What comes of a file or of the input, and how much it was and is once it has been read. */
-  private worked(name: string, stats: Stats | undefined): { readonly output: AsyncIterable<Buffer>; readonly sizes: Sizes } {
+  private worked(
+    name: string,
+    stats: Stats | undefined,
+  ): { readonly output: AsyncIterable<Buffer>; readonly sizes: Sizes } {
     const { options, unpacks } = this;
     const sizes: Sizes = { packed: 0, plain: 0, frame: TRAILER_BYTES };
     const source = counted(piecesOf(this.io, name), (piece) => {
@@ -130,7 +137,10 @@ class Gzip {
       sizes[unpacks ? "packed" : "plain"] += piece.length;
     });
     const level = options.last(..."123456789") ?? "6";
-    const header = stats === undefined || options.has("no-name") ? undefined : { name: posix.basename(name), at: Math.floor(stats.mtimeMs / 1000) };
+    const header =
+      stats === undefined || options.has("no-name")
+        ? undefined
+        : { name: posix.basename(name), at: Math.floor(stats.mtimeMs / 1000) };
     const made = unpacks ? unpacked(source) : packed(source, Number(level), header);
     const output = counted(made, (piece) => {
       if (!unpacks && sizes.packed === 0) sizes.frame += headerOf(piece).length;
@@ -142,7 +152,8 @@ class Gzip {
   /** Packed bytes are nothing to read or to type. */
   private isForTerminal(name: string): boolean {
     const { io, unpacks } = this;
-    const found = !this.options.has("force") && (unpacks ? isStandardInput(name) && io.stdinIsTerminal : io.stdout.isTerminal);
+    const found =
+      !this.options.has("force") && (unpacks ? isStandardInput(name) && io.stdinIsTerminal : io.stdout.isTerminal);
     if (found)
       this.fail(
         `compressed data not ${unpacks ? "read from" : "written to"} a terminal. Use -f to force ${unpacks ? "de" : ""}compression.\nFor help, type: gzip -h`,
@@ -184,16 +195,20 @@ class Gzip {
   }
 
   private row(sizes: Sizes, name: string): void {
-    this.io.stdout.write(`${String(sizes.packed).padStart(19)} ${String(sizes.plain).padStart(19)} ${ratio(sizes)} ${name}\n`);
+    this.io.stdout.write(
+      `${String(sizes.packed).padStart(19)} ${String(sizes.plain).padStart(19)} ${ratio(sizes)} ${name}\n`,
+    );
   }
 
   private async inPlace(name: string, stats: Stats): Promise<void> {
     const { io, options } = this;
     const links = stats.nlink - 1;
-    if (links > 0 && !options.has("force")) return this.warn(`${name} has ${links} other link${links === 1 ? "" : "s"} -- file ignored`);
+    if (links > 0 && !options.has("force"))
+      return this.warn(`${name} has ${links} other link${links === 1 ? "" : "s"} -- file ignored`);
     const plain = this.plainName(name);
     const target = this.unpacks ? plain : name + this.suffix;
-    if (target === undefined) return options.has("recursive") ? undefined : this.warn(`${name}: unknown suffix -- ignored`);
+    if (target === undefined)
+      return options.has("recursive") ? undefined : this.warn(`${name}: unknown suffix -- ignored`);
     if (!this.unpacks && plain !== undefined) {
       const ending = name.endsWith(this.suffix) ? this.suffix : posix.extname(name);
       if (options.has("verbose") || !(options.has("recursive") || options.has("quiet")))
@@ -201,7 +216,12 @@ class Gzip {
       return;
     }
     const to = io.path(target);
-    if (!options.has("force") && lstatSync(to, { throwIfNoEntry: false }) !== undefined && !(await this.mayReplace(target))) return;
+    if (
+      !options.has("force") &&
+      lstatSync(to, { throwIfNoEntry: false }) !== undefined &&
+      !(await this.mayReplace(target))
+    )
+      return;
     const { output, sizes } = this.worked(name, stats);
     try {
       await pipeline(output, createWriteStream(to, { mode: 0o600 }), { signal: io.signal });
@@ -254,5 +274,7 @@ export const commands: Commands = {
   gzip: explained("gzip [OPTION]... [FILE]...", OPTIONS, gzip()),
   gunzip: explained("gunzip [OPTION]... [FILE]...", OPTIONS, gzip("-d")),
   zcat: explained("zcat [OPTION]... [FILE]...", OPTIONS, gzip("-dc")),
-  ...Object.fromEntries("bzip2 bunzip2 bzcat xz unxz xzcat zstd unzstd zstdcat".split(" ").map((name) => [name, absent(name)])),
+  ...Object.fromEntries(
+    "bzip2 bunzip2 bzcat xz unxz xzcat zstd unzstd zstdcat".split(" ").map((name) => [name, absent(name)]),
+  ),
 };

@@ -16,10 +16,12 @@ const FAMILIES: readonly (readonly [names: string, words: string])[] = [
   ["tar", "(GNU tar) 1.34 "],
 ];
 
-const versionOf = (name: string): string => `${name} ${FAMILIES.find(([names]) => names.split(" ").includes(name))?.[1] ?? ""}(Quorum Lab)\n`;
+const versionOf = (name: string): string =>
+  `${name} ${FAMILIES.find(([names]) => names.split(" ").includes(name))?.[1] ?? ""}(Quorum Lab)\n`;
 
 /** A spec that names them itself has given them a letter. */
-export const withHelp = (spec: string): string => [spec, ...["help", "version"].filter((name) => !spec.includes(`${name},`))].join(" ");
+export const withHelp = (spec: string): string =>
+  [spec, ...["help", "version"].filter((name) => !spec.includes(`${name},`))].join(" ");
 
 function optionLines(spec: string): string[] {
   return spec
@@ -40,7 +42,8 @@ function helpOf(usage: string, spec: string): string {
 /** Answers --help and --version. @returns whether one of them was given */
 export function tellsOfItself(options: Arguments, name: string, spec: string, io: ProgramIo): boolean {
   const asked = options.last("help", "version");
-  if (asked !== undefined) io.stdout.write(options.has("help") ? helpOf(`${name} [OPTION]... [ARGUMENT]...`, spec) : versionOf(name));
+  if (asked !== undefined)
+    io.stdout.write(options.has("help") ? helpOf(`${name} [OPTION]... [ARGUMENT]...`, spec) : versionOf(name));
   return asked !== undefined;
 }
 
@@ -52,7 +55,9 @@ export function explained(usage: string, spec: string, command: ShellCommand): S
   const hasVersion = /\bversion\b/.test(spec);
   return (io, shell) => {
     const options =
-      io.argv.includes("--help") || io.argv.includes("--version") ? new Arguments(io.argv, `${spec} help ${hasVersion ? "" : "version"}`) : undefined;
+      io.argv.includes("--help") || io.argv.includes("--version")
+        ? new Arguments(io.argv, `${spec} help ${hasVersion ? "" : "version"}`)
+        : undefined;
     if (options?.has("help") === true) io.stdout.write(helpOf(usage, spec));
     else if (options?.has("version") === true && !hasVersion) io.stdout.write(versionOf(usage.split(" ")[0]!));
     else return command(io, shell);

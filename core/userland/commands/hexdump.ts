@@ -24,33 +24,40 @@ function unitsOf(text: string): Unit[] {
     throw new Refusal(`bad format {${text}}`);
   return units.map(([, times, bytes, format]) => {
     const takes = /%(?!_a|%)/.test(format!);
-    return { times: Number(times ?? 1), bytes: takes ? Number(bytes ?? (/%[^a-zA-Z_]*(?:c|_[cpu])/.test(format!) ? 1 : 4)) : 0, format: format! };
+    return {
+      times: Number(times ?? 1),
+      bytes: takes ? Number(bytes ?? (/%[^a-zA-Z_]*(?:c|_[cpu])/.test(format!) ? 1 : 4)) : 0,
+      format: format!,
+    };
   });
 }
 
 function shown({ bytes, format }: Unit, data: Buffer, at: number, from: number): string {
   const value = bytes > 0 ? data.readUIntLE(at, bytes) : 0;
-  return format.replace(/\\(.)|%(-?0?\d*)(?:\.\d+)?(_a[dox]|_[cpu]|[a-zA-Z%])/g, (whole, escaped: string | undefined, width: string, letter: string) => {
-    if (escaped !== undefined) return ESCAPES[escaped] ?? whole;
-    const texts: Readonly<Record<string, () => string>> = {
-      "%": () => "%",
-      x: () => value.toString(16),
-      X: () => value.toString(16).toUpperCase(),
-      o: () => value.toString(8),
-      d: () => String(data.readIntLE(at, bytes)),
-      i: () => String(data.readIntLE(at, bytes)),
-      u: () => String(value),
-      c: () => String.fromCharCode(value),
-      _p: () => visible(data.subarray(at, at + 1)),
-      _c: () => visible(data.subarray(at, at + 1)),
-      _ad: () => String(from + at),
-      _ax: () => (from + at).toString(16),
-      _ao: () => (from + at).toString(8),
-    };
-    const text = texts[letter]?.() ?? whole;
-    const places = Math.abs(Number(width));
-    return width.startsWith("-") ? text.padEnd(places) : text.padStart(places, width.startsWith("0") ? "0" : " ");
-  });
+  return format.replace(
+    /\\(.)|%(-?0?\d*)(?:\.\d+)?(_a[dox]|_[cpu]|[a-zA-Z%])/g,
+    (whole, escaped: string | undefined, width: string, letter: string) => {
+      if (escaped !== undefined) return ESCAPES[escaped] ?? whole;
+      const texts: Readonly<Record<string, () => string>> = {
+        "%": () => "%",
+        x: () => value.toString(16),
+        X: () => value.toString(16).toUpperCase(),
+        o: () => value.toString(8),
+        d: () => String(data.readIntLE(at, bytes)),
+        i: () => String(data.readIntLE(at, bytes)),
+        u: () => String(value),
+        c: () => String.fromCharCode(value),
+        _p: () => visible(data.subarray(at, at + 1)),
+        _c: () => visible(data.subarray(at, at + 1)),
+        _ad: () => String(from + at),
+        _ax: () => (from + at).toString(16),
+        _ao: () => (from + at).toString(8),
+      };
+      const text = texts[letter]?.() ?? whole;
+      const places = Math.abs(Number(width));
+      return width.startsWith("-") ? text.padEnd(places) : text.padStart(places, width.startsWith("0") ? "0" : " ");
+    },
+  );
 }
 
 /** @param from the place of the data in the file */
@@ -76,8 +83,12 @@ async function rows(call: Tool, dump: Dump): Promise<void> {
   const address = (at: number): string => at.toString(16).padStart(canonical ? 8 : 7, "0");
   await dump.write(ROW, (row, at) => {
     const hex = [...row].map((byte) => byte.toString(16).padStart(2, "0"));
-    if (canonical) return `${address(at)}  ${`${hex.slice(0, 8).join(" ").padEnd(23)}  ${hex.slice(8).join(" ")}`.padEnd(48)}  |${visible(row)}|\n`;
-    const words = Array.from({ length: Math.ceil(hex.length / 2) }, (_, word) => (hex[word * 2 + 1] ?? "00") + hex[word * 2]!);
+    if (canonical)
+      return `${address(at)}  ${`${hex.slice(0, 8).join(" ").padEnd(23)}  ${hex.slice(8).join(" ")}`.padEnd(48)}  |${visible(row)}|\n`;
+    const words = Array.from(
+      { length: Math.ceil(hex.length / 2) },
+      (_, word) => (hex[word * 2 + 1] ?? "00") + hex[word * 2]!,
+    );
     return `${address(at)} ${words.join(" ").padEnd(39)}\n`;
   });
   if (dump.at > dump.from) call.write(`${address(dump.at)}\n`);
@@ -94,4 +105,7 @@ async function hexdump(call: Tool): Promise<void> {
 
 const command = tool("hexdump", "C,canonical e,format: n,length: s,skip: v,no-squeezing", hexdump);
 
-export const commands: Commands = { hexdump: command, hd: (io, shell) => command({ ...io, argv: ["-C", ...io.argv] }, shell) };
+export const commands: Commands = {
+  hexdump: command,
+  hd: (io, shell) => command({ ...io, argv: ["-C", ...io.argv] }, shell),
+};

@@ -21,7 +21,11 @@ const manager = (name: string, table: string, otherwise: string, verbs: Readonly
     const [verb = otherwise, ...words] = options.words;
     const run = Object.hasOwn(verbs, verb) ? verbs[verb] : undefined;
     if (options.unknown === undefined && run !== undefined) return Promise.resolve(run(io, shell, words, options));
-    io.stderr.write(options.unknown === undefined ? `Unknown command verb ${verb}.\n` : `${name}: unrecognized option '${options.unknown}'\n`);
+    io.stderr.write(
+      options.unknown === undefined
+        ? `Unknown command verb ${verb}.\n`
+        : `${name}: unrecognized option '${options.unknown}'\n`,
+    );
     return Promise.resolve(1);
   });
 
@@ -48,7 +52,8 @@ const naming: Verb = (io, { host }, [given], options) => {
   }
   if (options.has("pretty") && !options.has("static") && !options.has("transient")) return 0;
   const name = plainName(given);
-  const problem = currentUser().uid !== 0 ? "Access denied" : isHostname(name) ? undefined : `Invalid static hostname '${given}'`;
+  const problem =
+    currentUser().uid !== 0 ? "Access denied" : isHostname(name) ? undefined : `Invalid static hostname '${given}'`;
   if (problem !== undefined) {
     io.stderr.write(`Could not set static hostname: ${problem}\n`);
     return 1;
@@ -80,7 +85,9 @@ const unsettable =
   (what: string): Verb =>
   (io, shell) => {
     io.stderr.write(`Failed to set ${what}\n`);
-    shell.remark(`clocks of a lab's hosts are set by \`fault skew-clock ${shell.host.name} SECONDS\`, and 0 makes them true again`);
+    shell.remark(
+      `clocks of a lab's hosts are set by \`fault skew-clock ${shell.host.name} SECONDS\`, and 0 makes them true again`,
+    );
     return 1;
   };
 
@@ -99,15 +106,23 @@ const timedatectl = manager("timedatectl", "no-pager no-ask-password adjust-syst
   },
   show: (io, shell, _, options) => {
     const wanted = options.values("property").flatMap((one) => one.split(","));
-    const all = { Timezone: "Etc/UTC", LocalRTC: "no", CanNTP: "yes", NTP: "yes", NTPSynchronized: isTrue(shell) ? "yes" : "no" };
+    const all = {
+      Timezone: "Etc/UTC",
+      LocalRTC: "no",
+      CanNTP: "yes",
+      NTP: "yes",
+      NTPSynchronized: isTrue(shell) ? "yes" : "no",
+    };
     for (const [name, value] of Object.entries(all))
-      if (wanted.length === 0 || wanted.includes(name)) io.stdout.write(options.has("value") ? `${value}\n` : `${name}=${value}\n`);
+      if (wanted.length === 0 || wanted.includes(name))
+        io.stdout.write(options.has("value") ? `${value}\n` : `${name}=${value}\n`);
     return 0;
   },
   "set-time": unsettable("time: Automatic time synchronization is enabled"),
   "set-local-rtc": (io, shell, words, options) =>
     /^(no|false|off|0)$/.test(words[0] ?? "") ? 0 : unsettable("local RTC: Access denied")(io, shell, words, options),
-  "set-ntp": (io, shell, words, options) => (/^(yes|true|on|1)$/.test(words[0] ?? "") ? 0 : unsettable("ntp: Access denied")(io, shell, words, options)),
+  "set-ntp": (io, shell, words, options) =>
+    /^(yes|true|on|1)$/.test(words[0] ?? "") ? 0 : unsettable("ntp: Access denied")(io, shell, words, options),
   "set-timezone": (io, shell, [zone = ""]) => {
     if (/^((Etc\/)?(UTC|GMT)|Universal|Zulu)$/.test(zone)) return 0;
     io.stderr.write("Failed to set time zone: Access denied\n");
@@ -125,7 +140,8 @@ const RELEASE_LINES = [
 
 function release(call: Tool): void {
   for (const [letter, title, name] of RELEASE_LINES)
-    if (call.has(letter) || call.has("a")) call.write(`${call.has("s") ? "" : `${title}:\t`}${released(call.shell, name, "n/a")}\n`);
+    if (call.has(letter) || call.has("a"))
+      call.write(`${call.has("s") ? "" : `${title}:\t`}${released(call.shell, name, "n/a")}\n`);
 }
 
 export const commands: Commands = {

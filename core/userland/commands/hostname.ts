@@ -24,5 +24,9 @@ async function hostname(call: Tool): Promise<void> {
 }
 
 export const commands: Commands = {
-  hostname: tool("hostname", "s,short f,fqdn,long A,all-fqdns d,domain a,alias b,boot F,file: i,ip-address I,all-ip-addresses version,V", hostname),
+  hostname: tool(
+    "hostname",
+    "s,short f,fqdn,long A,all-fqdns d,domain a,alias b,boot F,file: i,ip-address I,all-ip-addresses version,V",
+    hostname,
+  ),
 };

@@ -2,4 +2,6 @@
 import * as catalogue from "./catalogue.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 
-export const ownCommands: ReadonlyMap<string, ShellCommand> = new Map(Object.values<Commands>(catalogue).flatMap((commands) => Object.entries(commands)));
+export const ownCommands: ReadonlyMap<string, ShellCommand> = new Map(
+  Object.values<Commands>(catalogue).flatMap((commands) => Object.entries(commands)),
+);

@@ -9,7 +9,15 @@ import { ownPath } from "../../programs/own-path.ts";
 import { keepBackup, waysOf, type Way } from "./targets.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
-import { chmodSync, chownSync, copyFileSync, mkdirSync, rmSync, utimesSync, writeFileSync } from "../../base/platform/permissions/fs.ts";
+import {
+  chmodSync,
+  chownSync,
+  copyFileSync,
+  mkdirSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from "../../base/platform/permissions/fs.ts";
 import { type Ids, idsOf } from "./chown.ts";
 import { whyAbsent } from "../../programs/why-absent.ts";
 
@@ -33,9 +41,11 @@ async function file(call: Tool, { from, to }: Way, mode: number, { uid, gid }: I
   const source = statOf(io, from);
   // the programs of /usr/bin are no files of the tree
   const laidOver = source === undefined ? await call.bytes(from).catch(() => undefined) : undefined;
-  if (source === undefined && laidOver === undefined) return call.fail(`cannot stat ${quoted(from)}: ${whyAbsent(call.io, from)}`);
+  if (source === undefined && laidOver === undefined)
+    return call.fail(`cannot stat ${quoted(from)}: ${whyAbsent(call.io, from)}`);
   if (source?.isDirectory() === true) return call.fail(`omitting directory ${quoted(from)}`);
-  if (source !== undefined && ownStat(io, to)?.ino === source.ino) return call.fail(`${quoted(from)} and ${quoted(to)} are the same file`);
+  if (source !== undefined && ownStat(io, to)?.ino === source.ino)
+    return call.fail(`${quoted(from)} and ${quoted(to)} are the same file`);
   const kept = keepBackup(call, to);
   try {
     // a new file takes the place of the old one, which may run
@@ -46,7 +56,8 @@ async function file(call: Tool, { from, to }: Way, mode: number, { uid, gid }: I
     chmodSync(ownPath(io, to), mode);
     chownSync(ownPath(io, to), uid, gid);
     if (call.has("p") && source !== undefined) utimesSync(ownPath(io, to), source.atime, source.mtime);
-    if (call.has("v")) io.stdout.write(`${isOld ? `removed ${quoted(to)}\n` : ""}${quoted(from)} -> ${quoted(to)}${kept}\n`);
+    if (call.has("v"))
+      io.stdout.write(`${isOld ? `removed ${quoted(to)}\n` : ""}${quoted(from)} -> ${quoted(to)}${kept}\n`);
   } catch (error) {
     call.fail(`cannot create regular file ${quoted(to)}: ${fileError(error)}`);
   }
@@ -63,7 +74,8 @@ async function install(call: Tool): Promise<void> {
     return;
   }
   const target = call.value("t") ?? (call.words.length > 1 ? call.words.at(-1) : undefined);
-  if (call.has("D") && target !== undefined) mkdirSync(call.io.path(call.has("t") ? target : posix.dirname(target)), { recursive: true });
+  if (call.has("D") && target !== undefined)
+    mkdirSync(call.io.path(call.has("t") ? target : posix.dirname(target)), { recursive: true });
   for (const way of waysOf(call)) await file(call, way, mode, ids);
 }
 

@@ -54,7 +54,10 @@ const headOf = ({ name, flags, queue, state }: Interface, number: number, mode: 
 function addressLines(one: Interface, number: number, { brief, oneLine, family }: Form): string[] {
   if (family === "6") return [];
   if (brief) return [`${briefly(one)}${one.address}/8 `];
-  const [inet, life] = [`    inet ${one.address}/8 scope ${one.scope} ${one.name}`, "       valid_lft forever preferred_lft forever"];
+  const [inet, life] = [
+    `    inet ${one.address}/8 scope ${one.scope} ${one.name}`,
+    "       valid_lft forever preferred_lft forever",
+  ];
   if (oneLine) return [`${number}: ${one.name}${inet}\\${life}`];
   return [headOf(one, number, ""), ...(family === "4" ? [] : [`    link/${one.link}`]), inet, life];
 }
@@ -75,14 +78,29 @@ function routeLines(address: string, [verb, target = ""]: readonly string[], { o
     const way = `${filledUp(target)} ${target.startsWith("127.") ? "" : via}dev eth0 src ${address} uid ${currentUser().uid} `;
     return [[way, "    cache "].join(oneLine ? "\\" : "\n")];
   }
-  const all = [`default ${via}dev eth0 proto dhcp src ${address} metric 100 `, `127.0.0.0/8 dev eth0 proto kernel scope link src ${address} metric 100 `];
+  const all = [
+    `default ${via}dev eth0 proto dhcp src ${address} metric 100 `,
+    `127.0.0.0/8 dev eth0 proto kernel scope link src ${address} metric 100 `,
+  ];
   return target === "default" ? all.slice(0, 1) : all;
 }
 
 /** For `ip -json`: the fields that scripts take. */
-function interfaceObject({ name, flags, queue, state, link, mac, address, scope }: Interface, ifindex: number, withAddress: boolean): object {
-  const own = { ifindex, ifname: name, flags: flags.slice(1, -1).split(","), mtu: Number(queue.split(" ")[1]), operstate: state };
-  const addresses = withAddress && { addr_info: [{ family: "inet", local: address, prefixlen: 8, scope, label: name }] };
+function interfaceObject(
+  { name, flags, queue, state, link, mac, address, scope }: Interface,
+  ifindex: number,
+  withAddress: boolean,
+): object {
+  const own = {
+    ifindex,
+    ifname: name,
+    flags: flags.slice(1, -1).split(","),
+    mtu: Number(queue.split(" ")[1]),
+    operstate: state,
+  };
+  const addresses = withAddress && {
+    addr_info: [{ family: "inet", local: address, prefixlen: 8, scope, label: name }],
+  };
   return { ...own, link_type: link.split(" ")[0], address: mac, ...addresses };
 }
 
@@ -105,14 +123,26 @@ const ip: ShellCommand = async (io, { host }) => {
     return 1;
   };
   const has = (flag: RegExp): boolean => io.argv.some((word) => flag.test(word));
-  const form: Form = { brief: has(/^--?br/), oneLine: has(/^--?o/), family: has(/^-4$/) ? "4" : has(/^-6$/) ? "6" : undefined };
-  const [given = "?", verb = "show", ...rest] = io.argv.filter((word, at) => !word.startsWith("-") && !/^-f/.test(io.argv[at - 1] ?? ""));
+  const form: Form = {
+    brief: has(/^--?br/),
+    oneLine: has(/^--?o/),
+    family: has(/^-4$/) ? "4" : has(/^-6$/) ? "6" : undefined,
+  };
+  const [given = "?", verb = "show", ...rest] = io.argv.filter(
+    (word, at) => !word.startsWith("-") && !/^-f/.test(io.argv[at - 1] ?? ""),
+  );
   // each word may be cut short
   const object = ["address", "link", "route"].find((one) => one.startsWith(given));
   const shows = ["show", "list", "ls"].some((one) => one.startsWith(verb)) && !(object === "link" && verb === "s");
-  if (object === undefined || !(shows || (object === "route" && verb === "get"))) return refuse("ip: the lab has ip address, ip link and ip route, to look at");
+  if (object === undefined || !(shows || (object === "route" && verb === "get")))
+    return refuse("ip: the lab has ip address, ip link and ip route, to look at");
   // it asks for no names
-  if (verb === "get" && rest[0] !== undefined && !isIPv4(filledUp(rest[0].replace(/\/\d+$/, ""))) && !rest[0].includes(":"))
+  if (
+    verb === "get" &&
+    rest[0] !== undefined &&
+    !isIPv4(filledUp(rest[0].replace(/\/\d+$/, ""))) &&
+    !rest[0].includes(":")
+  )
     return refuse(`Error: any valid prefix is expected rather than "${rest[0]}".`);
   const after = (word: string): string | undefined => (rest.includes(word) ? rest[rest.indexOf(word) + 1] : undefined);
   const asJson = (all: readonly object[]): string[] => [JSON.stringify(all, undefined, has(/^--?p/) ? 4 : undefined)];
@@ -122,11 +152,19 @@ const ip: ShellCommand = async (io, { host }) => {
     lines = has(/^--?j/) ? asJson(routes.map(routeObject)) : routes;
   } else {
     const all = interfacesOf(host.address);
-    const name = after("dev") ?? rest.find((word, at) => !/^(scope|up|primary)$/.test(word) && rest[at - 1] !== "scope");
+    const name =
+      after("dev") ?? rest.find((word, at) => !/^(scope|up|primary)$/.test(word) && rest[at - 1] !== "scope");
     if (name !== undefined && !all.some((one) => one.name === name)) return refuse(`Device "${name}" does not exist.`);
-    const isWanted = (one: Interface): boolean => one.name === (name ?? one.name) && one.scope === (after("scope") ?? one.scope);
-    if (has(/^--?j/)) lines = asJson(all.flatMap((one, at) => (isWanted(one) ? [interfaceObject(one, at + 1, object === "address")] : [])));
-    else lines = all.flatMap((one, at) => (isWanted(one) ? (object === "link" ? linkLines : addressLines)(one, at + 1, form) : []));
+    const isWanted = (one: Interface): boolean =>
+      one.name === (name ?? one.name) && one.scope === (after("scope") ?? one.scope);
+    if (has(/^--?j/))
+      lines = asJson(
+        all.flatMap((one, at) => (isWanted(one) ? [interfaceObject(one, at + 1, object === "address")] : [])),
+      );
+    else
+      lines = all.flatMap((one, at) =>
+        isWanted(one) ? (object === "link" ? linkLines : addressLines)(one, at + 1, form) : [],
+      );
   }
   io.stdout.write(lines.map((line) => `${line}\n`).join(""));
   return 0;

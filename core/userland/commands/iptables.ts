@@ -22,7 +22,8 @@ interface Rule {
 /** One for each address that it names. @throws Refusal */
 function rulesFor(shell: ShellControl, chain: string, options: Arguments): Rule[] {
   const { words } = options;
-  if (chain !== "INPUT" && chain !== "OUTPUT") throw new Refusal(`the lab drops packets in INPUT and OUTPUT, not in ${chain}`);
+  if (chain !== "INPUT" && chain !== "OUTPUT")
+    throw new Refusal(`the lab drops packets in INPUT and OUTPUT, not in ${chain}`);
   const target = options.value("jump") ?? "";
   if (target === "ACCEPT") throw new Refusal("ACCEPT is what the lab does with all that no DROP rule names");
   if (target !== "DROP") throw new Refusal(`of targets the lab has DROP, not ${target || "none"}`);
@@ -33,7 +34,8 @@ function rulesFor(shell: ShellControl, chain: string, options: Arguments): Rule[
   if (protocol !== "tcp" && protocol !== "all") throw new Refusal(`between the lab's hosts goes tcp, not ${protocol}`);
   const [far, near] = chain === "INPUT" ? (["source", "destination"] as const) : (["destination", "source"] as const);
   const here = options.value(near);
-  if (here !== undefined && shell.world.host(here.replace(/\/32$/, ""))?.name !== shell.host.name) throw new Refusal(`${here} is not this host`);
+  if (here !== undefined && shell.world.host(here.replace(/\/32$/, ""))?.name !== shell.host.name)
+    throw new Refusal(`${here} is not this host`);
   const face = options.value("in-interface") ?? options.value("out-interface") ?? "eth0";
   if (face !== "eth0") throw new Refusal(`the lab's network is eth0, not ${face}`);
   const port = options.value("dport") ?? options.value("sport") ?? "";
@@ -67,12 +69,17 @@ function listed(shell: ShellControl, chain: string | undefined, options: Argumen
   const rules = rulesOf(shell, "iptables");
   const chains = chain === undefined ? CHAINS : [chain];
   if (options.has("list-rules"))
-    return [...chains.map((one) => `-P ${one} ACCEPT\n`), ...chains.flatMap((one) => inChain(rules, one).map(({ text }) => `${text}\n`))].join("");
+    return [
+      ...chains.map((one) => `-P ${one} ACCEPT\n`),
+      ...chains.flatMap((one) => inChain(rules, one).map(({ text }) => `${text}\n`)),
+    ].join("");
   const numbered = options.has("line-numbers");
   const head = `${numbered ? "num  " : ""}target     prot opt source               destination         \n`;
   return chains
     .map((one) => {
-      const rows = inChain(rules, one).map((rule, at) => `${numbered ? String(at + 1).padEnd(5) : ""}${row(rule, options.has("numeric"))}`);
+      const rows = inChain(rules, one).map(
+        (rule, at) => `${numbered ? String(at + 1).padEnd(5) : ""}${row(rule, options.has("numeric"))}`,
+      );
       return `Chain ${one} (policy ACCEPT)\n${head}${rows.join("")}`;
     })
     .join("\n");
@@ -100,7 +107,8 @@ function perform(shell: ShellControl, options: Arguments): string {
   const table = options.value("table") ?? "filter";
   // what tidies up after kubeadm finds nothing to do
   const isTidy = options.has("delete-chain") || options.has("zero") || (options.has("policy") && words[0] === "ACCEPT");
-  if (options.has("flush") ? /^(nat|mangle|raw)$/.test(table) : isTidy && words.length <= Number(options.has("policy"))) return "";
+  if (options.has("flush") ? /^(nat|mangle|raw)$/.test(table) : isTidy && words.length <= Number(options.has("policy")))
+    return "";
   if (table !== "filter") throw new Refusal(`of tables the lab has filter, not ${table}`);
   const [chain] = words;
   if (options.has("list") || options.has("list-rules")) return listed(shell, chain, options);
@@ -108,10 +116,20 @@ function perform(shell: ShellControl, options: Arguments): string {
     removeRules(shell, inChain(rulesOf(shell, "iptables"), chain));
     return "";
   }
-  const [added, deleted, checked] = [options.value("append") ?? options.value("insert"), options.value("delete"), options.value("check")];
+  const [added, deleted, checked] = [
+    options.value("append") ?? options.value("insert"),
+    options.value("delete"),
+    options.value("check"),
+  ];
   if (added !== undefined) {
     for (const { text, address, port } of rulesFor(shell, added, options))
-      addRule(shell, "iptables", text, dropped(shell, { addresses: address === undefined ? [] : [address], port }), options.has("insert"));
+      addRule(
+        shell,
+        "iptables",
+        text,
+        dropped(shell, { addresses: address === undefined ? [] : [address], port }),
+        options.has("insert"),
+      );
   } else if (deleted !== undefined) removeRules(shell, found(shell, deleted, options));
   else if (checked !== undefined) found(shell, checked, options);
   else throw new Refusal("the lab adds, inserts, deletes, checks, lists and flushes rules, and nothing else");
@@ -123,14 +141,22 @@ const iptables: ShellCommand = (io, shell) => {
   const wrong = options.unknown ?? options.incomplete;
   try {
     if (io.argv.length === 0) throw new Refusal("no command specified", true);
-    if (wrong !== undefined) throw new Refusal(options.unknown === undefined ? `option "${wrong}" requires an argument` : `unknown option "${wrong}"`, true);
+    if (wrong !== undefined)
+      throw new Refusal(
+        options.unknown === undefined ? `option "${wrong}" requires an argument` : `unknown option "${wrong}"`,
+        true,
+      );
     io.stdout.write(perform(shell, options));
     return Promise.resolve(0);
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
-    io.stderr.write(`iptables: ${error.message}\n${error.hint ? "Try `iptables -h' or 'iptables --help' for more information.\n" : ""}`);
+    io.stderr.write(
+      `iptables: ${error.message}\n${error.hint ? "Try `iptables -h' or 'iptables --help' for more information.\n" : ""}`,
+    );
     return Promise.resolve(error.message === NO_RULE ? 1 : 2);
   }
 };
 
-export const commands: Commands = { iptables: explained("iptables -A|-I|-D|-C CHAIN RULE | -L|-S|-F [CHAIN] | -P CHAIN TARGET", OPTIONS, iptables) };
+export const commands: Commands = {
+  iptables: explained("iptables -A|-I|-D|-C CHAIN RULE | -L|-S|-F [CHAIN] | -P CHAIN TARGET", OPTIONS, iptables),
+};

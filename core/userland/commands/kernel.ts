@@ -1,7 +1,17 @@
 /** swapon, swapoff, sysctl, modprobe and lsmod. */
 import { type Expression, posixExpression } from "../tools/text/expression.ts";
 import { MODULES } from "../kernel/proc-files.ts";
-import { applySetting, linesIn, listedSwaps, settingFiles, settingPath, SWAP_BYTES, usedSwaps, useSwaps, USUAL_SETTINGS } from "../kernel/settings.ts";
+import {
+  applySetting,
+  linesIn,
+  listedSwaps,
+  settingFiles,
+  settingPath,
+  SWAP_BYTES,
+  usedSwaps,
+  useSwaps,
+  USUAL_SETTINGS,
+} from "../kernel/settings.ts";
 import type { Commands } from "./command.ts";
 import { statOf } from "./own-path.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
@@ -9,9 +19,11 @@ import { Refusal, type Tool, tool } from "./tool.ts";
 function swapon(call: Tool): void {
   const { files } = call.shell.host;
   const used = usedSwaps(files);
-  if (call.has("a") || call.words.length > 0) return useSwaps(files, new Set([...used, ...(call.has("a") ? listedSwaps(files) : call.words)]));
+  if (call.has("a") || call.words.length > 0)
+    return useSwaps(files, new Set([...used, ...(call.has("a") ? listedSwaps(files) : call.words)]));
   if (used.length > 0 && !call.has("noheadings")) call.write("NAME      TYPE SIZE USED PRIO\n");
-  for (const name of used) call.io.stdout.write(`${name} file ${call.has("bytes") ? `${SWAP_BYTES} 0` : "  2G   0B"}   -2\n`);
+  for (const name of used)
+    call.io.stdout.write(`${name} file ${call.has("bytes") ? `${SWAP_BYTES} 0` : "  2G   0B"}   -2\n`);
 }
 
 function swapoff(call: Tool): void {
@@ -28,10 +40,14 @@ function asked(call: Tool): string[] {
   const missing = named.find((name) => statOf(io, name) === undefined);
   if (missing !== undefined) throw new Refusal(`cannot open "${missing}": No such file or directory`);
   if (call.has("system") || call.has("p"))
-    return (call.has("system") ? settingFiles(files) : named.length > 0 ? named : ["/etc/sysctl.conf"]).flatMap((file) => linesIn(files, file, io.cwd));
+    return (call.has("system") ? settingFiles(files) : named.length > 0 ? named : ["/etc/sysctl.conf"]).flatMap(
+      (file) => linesIn(files, file, io.cwd),
+    );
   const known = Object.keys(USUAL_SETTINGS);
   if (call.has("a")) return known;
-  return words.flatMap((word) => (known.some((name) => name.startsWith(`${word}.`)) ? known.filter((name) => name.startsWith(`${word}.`)) : word));
+  return words.flatMap((word) =>
+    known.some((name) => name.startsWith(`${word}.`)) ? known.filter((name) => name.startsWith(`${word}.`)) : word,
+  );
 }
 
 function patternOf(text = ""): Expression {
@@ -45,7 +61,8 @@ function patternOf(text = ""): Expression {
 function sysctl(call: Tool): void {
   const { files } = call.shell.host;
   const pattern = patternOf(call.value("r"));
-  const shown = (name: string, value: string): string => (call.has("b") ? value : `${call.has("N") ? name : call.has("n") ? value : `${name} = ${value}`}\n`);
+  const shown = (name: string, value: string): string =>
+    call.has("b") ? value : `${call.has("N") ? name : call.has("n") ? value : `${name} = ${value}`}\n`;
   for (const line of asked(call)) {
     if (!pattern.test(line.split("=")[0]!.trim())) continue;
     const name = applySetting(files, line);
@@ -66,9 +83,17 @@ function lsmod(call: Tool): void {
 }
 
 export const commands: Commands = {
-  swapon: tool("swapon", "a,all s,summary show:: noheadings raw bytes e,ifexists d,discard:: f,fixpgsz o,options: p,priority: v,verbose version,V", swapon),
+  swapon: tool(
+    "swapon",
+    "a,all s,summary show:: noheadings raw bytes e,ifexists d,discard:: f,fixpgsz o,options: p,priority: v,verbose version,V",
+    swapon,
+  ),
   swapoff: tool("swapoff", "a,all v,verbose", swapoff),
-  sysctl: tool("sysctl", "a,A,X,all e,ignore n,values N,names b,binary r,pattern: p,f,load:: q,quiet w,write system o x deprecated version,V", sysctl),
+  sysctl: tool(
+    "sysctl",
+    "a,A,X,all e,ignore n,values N,names b,binary r,pattern: p,f,load:: q,quiet w,write system o x deprecated version,V",
+    sysctl,
+  ),
   modprobe: tool(
     "modprobe",
     "a,all q,quiet v,verbose n,dry-run,show r,remove b,use-blacklist f,force i,ignore-install s,syslog first-time version,V",

@@ -15,7 +15,8 @@ import { EXEC_FLAGS, givenGlobalFlags, GLOBAL, unsupportedFlag } from "../../pro
 
 const FLAGS = [...GLOBAL, ...EXEC_FLAGS];
 /** Flags that choose the server or the user: only the API server can say what they lead to. */
-const CONNECTING = /^--(as|certificate-authority|client-|cluster|context|kubeconfig|match-server-version|password|server|tls-server-name|token|user)/;
+const CONNECTING =
+  /^--(as|certificate-authority|client-|cluster|context|kubeconfig|match-server-version|password|server|tls-server-name|token|user)/;
 
 /** Where the container's command begins if no `--` stands before it: at the third argument that is not a flag. */
 function commandStart(argv: readonly string[]): number {
@@ -36,7 +37,10 @@ const kubectl: ShellCommand = async (io, shell) => {
     return 1;
   };
   if (argv[firstWord(argv, FLAGS)] !== "exec")
-    return run?.(io) ?? fail("The connection to the server 127.0.0.1:6443 was refused - did you specify the right host or port?");
+    return (
+      run?.(io) ??
+      fail("The connection to the server 127.0.0.1:6443 was refused - did you specify the right host or port?")
+    );
   const flags = new FlagSet(FLAGS);
   const start = commandStart(argv);
   try {
@@ -52,9 +56,12 @@ const kubectl: ShellCommand = async (io, shell) => {
   if (command.length === 0) return fail("error: you must specify at least one command for the container");
   const host = podHost(pod, shell.world);
   if (host === undefined && run !== undefined) return run(io);
-  if (host === undefined || flags.string("namespace") !== "kube-system") return fail(`Error from server (NotFound): pods "${pod}" not found`);
+  if (host === undefined || flags.string("namespace") !== "kube-system")
+    return fail(`Error from server (NotFound): pods "${pod}" not found`);
   if (!argv.includes("--")) {
-    io.stderr.write("kubectl exec [POD] [COMMAND] is DEPRECATED and will be removed in a future version. Use kubectl exec [POD] -- [COMMAND] instead.\n");
+    io.stderr.write(
+      "kubectl exec [POD] [COMMAND] is DEPRECATED and will be removed in a future version. Use kubectl exec [POD] -- [COMMAND] instead.\n",
+    );
   }
   if (host.containers === undefined) return shell.runOn(host, command.map(quote).join(" "), terminalOf(io), io.signal);
   const name = pod.replace(/^pods?\//, "");
@@ -63,7 +70,8 @@ const kubectl: ShellCommand = async (io, shell) => {
     const silent = { isTerminal: false, write: (): void => undefined };
     const review = [...given, "auth", "can-i", "create", `pods/${name}`, "--subresource=exec"];
     // the program then reports the refusal or the failure as kubectl does
-    if ((await run({ ...io, argv: review, stdout: silent, stderr: silent })) !== 0) return run({ ...io, argv: [...given, "exec", name, "--", ...command] });
+    if ((await run({ ...io, argv: review, stdout: silent, stderr: silent })) !== 0)
+      return run({ ...io, argv: [...given, "exec", name, "--", ...command] });
   }
   return execInPod(io, shell, host, name, flags.string("container") || undefined, command);
 };
@@ -106,7 +114,8 @@ function podHost(pod: string, world: ShellWorld): ShellHost | undefined {
   const node = /^(?:etcd|kube-apiserver)-(.+)$/.exec(name)?.[1];
   if (node === undefined) return undefined;
   const hosts = world.hostNames().map((one) => world.host(one)!);
-  const host = hosts.find(({ containers }) => containers?.pods().some((one) => one.name === name) === true) ?? world.host(node);
+  const host =
+    hosts.find(({ containers }) => containers?.pods().some((one) => one.name === name) === true) ?? world.host(node);
   return name.startsWith("etcd-") || host?.containers !== undefined ? host : undefined;
 }
 

@@ -22,9 +22,14 @@ function numberOf(call: Tool, option: string, otherwise: number, what: string): 
 const PART = /^(?:\\:){1,3}$/;
 
 async function nl(call: Tool): Promise<void> {
-  const styles: Readonly<Record<string, string>> = { 1: call.value("f") ?? "n", 2: call.value("b") ?? "t", 3: call.value("h") ?? "n" };
+  const styles: Readonly<Record<string, string>> = {
+    1: call.value("f") ?? "n",
+    2: call.value("b") ?? "t",
+    3: call.value("h") ?? "n",
+  };
   for (const [part, style] of Object.entries(styles))
-    if (!/^(?:[atn]$|p)/.test(style)) throw new Refusal(`invalid ${{ 1: "footer", 2: "body", 3: "header" }[part]!} numbering style: ‘${style}’`, true);
+    if (!/^(?:[atn]$|p)/.test(style))
+      throw new Refusal(`invalid ${{ 1: "footer", 2: "body", 3: "header" }[part]!} numbering style: ‘${style}’`, true);
   const width = numberOf(call, "w", 6, "invalid line number field width");
   const step = numberOf(call, "i", 1, "invalid line number increment");
   const start = numberOf(call, "v", 1, "invalid starting line number");
@@ -32,10 +37,13 @@ async function nl(call: Tool): Promise<void> {
   const between = latin1(call.value("s") ?? "\t");
   const format = call.value("n") ?? "rn";
   if (!/^(ln|rn|rz)$/.test(format)) throw new Refusal(`invalid line numbering format: ‘${format}’`, true);
-  const shown = (number: number): string => (format === "ln" ? String(number).padEnd(width) : String(number).padStart(width, format === "rz" ? "0" : " "));
+  const shown = (number: number): string =>
+    format === "ln" ? String(number).padEnd(width) : String(number).padStart(width, format === "rz" ? "0" : " ");
   let [number, part, empty] = [start, 2, 0];
   const patterns = new Map(
-    Object.values(styles).flatMap((style) => (style.startsWith("p") ? [[style, expressionOf(style.slice(1), { extended: false })]] : [])),
+    Object.values(styles).flatMap((style) =>
+      style.startsWith("p") ? [[style, expressionOf(style.slice(1), { extended: false })]] : [],
+    ),
   );
   const isNumbered = (line: string): boolean => {
     const style = styles[part]!;
@@ -58,7 +66,10 @@ async function nl(call: Tool): Promise<void> {
 
 async function tac(call: Tool): Promise<void> {
   const end = latin1(call.value("s") ?? "\n");
-  for await (const text of call.texts(call.words, (file, why) => `failed to open ${quoted(file)} for reading: ${why}`)) {
+  for await (const text of call.texts(
+    call.words,
+    (file, why) => `failed to open ${quoted(file)} for reading: ${why}`,
+  )) {
     const parts = text.split(end);
     const rest = parts.pop()!;
     call.write(
@@ -111,7 +122,9 @@ async function paste(call: Tool): Promise<void> {
     fields.map((field, at) => (at === 0 ? field : between[(at - 1) % between.length]! + field)).join("") + end;
   const rows = call.has("s")
     ? columns
-    : Array.from({ length: largest(columns.map(({ length }) => length)) }, (_, at) => columns.map((column) => column[at] ?? ""));
+    : Array.from({ length: largest(columns.map(({ length }) => length)) }, (_, at) =>
+        columns.map((column) => column[at] ?? ""),
+      );
   call.write(rows.map(joined).join(""));
 }
 
@@ -122,7 +135,8 @@ async function shuf(call: Tool): Promise<void> {
   const end = call.has("z") ? "\0" : "\n";
   const range = call.value("i");
   const [, low, high] = /^(\d+)-(\d+)$/.exec(range ?? "") ?? [];
-  if (range !== undefined && (low === undefined || Number(low) > Number(high) + 1)) throw new Refusal(`invalid input range: ‘${range}’`);
+  if (range !== undefined && (low === undefined || Number(low) > Number(high) + 1))
+    throw new Refusal(`invalid input range: ‘${range}’`);
   const count = call.value("n");
   if (count !== undefined && !/^\d+$/.test(count)) throw new Refusal(`invalid line count: ‘${count}’`);
   if (!call.has("e")) call.noMoreThan(range === undefined ? 1 : 0);

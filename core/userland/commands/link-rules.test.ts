@@ -16,7 +16,14 @@ describe("tc", () => {
       world,
       "tc qdisc add dev eth0 root netem delay 100ms 20ms loss 5%; tc qdisc show dev eth0; tc qdisc add dev eth0 root netem loss 1%",
     );
-    expect(faults()).toEqual(["delay:m1>m2 80", "delay:m1>m3 80", "jitter:m1>m2 40", "jitter:m1>m3 40", "loss:m1>m2 0.05", "loss:m1>m3 0.05"]);
+    expect(faults()).toEqual([
+      "delay:m1>m2 80",
+      "delay:m1>m3 80",
+      "jitter:m1>m2 40",
+      "jitter:m1>m3 40",
+      "loss:m1>m2 0.05",
+      "loss:m1>m3 0.05",
+    ]);
     expect(ran.out).toBe("qdisc netem 8001: root refcnt 2 limit 1000 delay 100ms 20ms loss 5%\n");
     expect(ran.err).toBe("Error: Exclusivity flag on, cannot modify.\n");
     await runLines(world, "tc qdisc change dev eth0 root netem rate 1mbit");
@@ -57,7 +64,9 @@ describe("iptables", () => {
     expect(faults()).toHaveLength(4);
     await runLines(world, "iptables -F INPUT");
     expect(faults()).toEqual([]);
-    expect((await runLines(world, "iptables -A INPUT -j DROP; fault heal; iptables -S | grep -c DROP")).out).toBe("all faults are healed\n0\n");
+    expect((await runLines(world, "iptables -A INPUT -j DROP; fault heal; iptables -S | grep -c DROP")).out).toBe(
+      "all faults are healed\n0\n",
+    );
   });
   it("finds nothing to tidy up in other tables, and leaves the cuts", async () => {
     const ran = await runLines(
@@ -94,6 +103,13 @@ describe("nft", () => {
     expect(faults()).toHaveLength(4);
     await runLines(world, "nft delete rule inet filter input handle $(nft -a list ruleset | sed -n 's/.*handle //p')");
     expect(faults()).toEqual([]);
-    expect((await runLines(world, "nft add rule inet filter input tcp dport 2379 drop; nft add rule inet filter input accept; echo $?")).out).toBe("1\n");
+    expect(
+      (
+        await runLines(
+          world,
+          "nft add rule inet filter input tcp dport 2379 drop; nft add rule inet filter input accept; echo $?",
+        )
+      ).out,
+    ).toBe("1\n");
   });
 });

@@ -43,7 +43,13 @@ export function rulesOf({ host, world }: ShellControl, program: LinkRule["progra
   return rulesIn(world.faults).filter((rule) => rule.host === host.name && rule.program === program);
 }
 
-export function addRule({ host, world }: ShellControl, program: LinkRule["program"], text: string, links: readonly Link[], first = false): void {
+export function addRule(
+  { host, world }: ShellControl,
+  program: LinkRule["program"],
+  text: string,
+  links: readonly Link[],
+  first = false,
+): void {
   const desk = world.faults;
   const faults = links.map(({ from, to, kind, amount }) => desk.link(from, to, kind, amount).id);
   const rule = { number: ++numbers, host: host.name, program, text, faults };
@@ -65,7 +71,8 @@ function othersAt({ host, world }: ShellControl, addresses: readonly string[]): 
   if (addresses.length === 0) return world.hostNames().filter((name) => name !== host.name);
   return addresses.map((address) => {
     const other = world.host(address.replace(/\/32$/, ""));
-    if (other === undefined || other.name === host.name) throw new Refusal(`the lab parts this host from its other hosts only, and ${address} is none of them`);
+    if (other === undefined || other.name === host.name)
+      throw new Refusal(`the lab parts this host from its other hosts only, and ${address} is none of them`);
     return other.name;
   });
 }
@@ -84,7 +91,8 @@ const PEER_PORT = "2380";
  * @throws Refusal where the lab has no such fault
  */
 export function dropped(shell: ShellControl, { addresses, port }: Match): Link[] {
-  if (port !== "" && port !== PEER_PORT) throw new Refusal(`the lab drops what members send each other (port ${PEER_PORT}), and not port ${port} alone`);
+  if (port !== "" && port !== PEER_PORT)
+    throw new Refusal(`the lab drops what members send each other (port ${PEER_PORT}), and not port ${port} alone`);
   const own = shell.host.name;
   const cut = (from: string, to: string): Link => ({ from, to, kind: "cut", amount: 0 });
   return othersAt(shell, addresses).flatMap((other) => [cut(own, other), cut(other, own)]);
@@ -94,6 +102,8 @@ export function dropped(shell: ShellControl, { addresses, port }: Match): Link[]
 export function outgoing(shell: ShellControl, amounts: Readonly<Partial<Record<LinkFaultKind, number>>>): Link[] {
   const own = shell.host.name;
   return othersAt(shell, []).flatMap((to) =>
-    (Object.entries(amounts) as [LinkFaultKind, number][]).flatMap(([kind, amount]) => (amount > 0 ? [{ from: own, to, kind, amount }] : [])),
+    (Object.entries(amounts) as [LinkFaultKind, number][]).flatMap(([kind, amount]) =>
+      amount > 0 ? [{ from: own, to, kind, amount }] : [],
+    ),
   );
 }

@@ -22,7 +22,8 @@ async function one(call: Tool, { from, to }: Way): Promise<void> {
   const symbolic = call.has("s");
   const kind = symbolic ? "symbolic link" : "hard link";
   const source = ownStat(io, from);
-  if (!symbolic && source === undefined) return call.fail(`failed to access ${quoted(from)}: ${whyAbsent(call.io, from)}`);
+  if (!symbolic && source === undefined)
+    return call.fail(`failed to access ${quoted(from)}: ${whyAbsent(call.io, from)}`);
   if (!symbolic && source?.isDirectory() === true) return call.fail(`${from}: hard link not allowed for directory`);
   const there = ownStat(io, to);
   let kept = "";
@@ -61,4 +62,6 @@ async function ln(call: Tool): Promise<void> {
 
 const OPTIONS = TARGET_OPTIONS.replace("n,no-clobber", "n,no-dereference").replace(" u,update", "");
 
-export const commands: Commands = { ln: tool("ln", `s,symbolic r,relative L,logical P,physical d,F,directory ${OPTIONS}`, ln) };
+export const commands: Commands = {
+  ln: tool("ln", `s,symbolic r,relative L,logical P,physical d,F,directory ${OPTIONS}`, ln),
+};

@@ -57,7 +57,8 @@ function tty(call: Tool): number {
 
 /** The lab's files lie on a machine that stays up: nothing need be written. */
 function sync(call: Tool): void {
-  for (const name of call.words) if (statOf(call.io, name) === undefined) call.fail(`error opening ${quoted(name)}: No such file or directory`);
+  for (const name of call.words)
+    if (statOf(call.io, name) === undefined) call.fail(`error opening ${quoted(name)}: No such file or directory`);
 }
 
 export const commands: Commands = {
@@ -67,5 +68,7 @@ export const commands: Commands = {
   getconf: tool("getconf", "", getconf, 2),
   tty: tool("tty", "s,silent,quiet", tty, 2),
   uuidgen: tool("uuidgen", "r,random", (call) => call.write(`${randomUUID()}\n`)),
-  nproc: tool("nproc", "all ignore:", (call) => call.write(`${Math.max(1, availableParallelism() - (Number(call.value("ignore")) || 0))}\n`)),
+  nproc: tool("nproc", "all ignore:", (call) =>
+    call.write(`${Math.max(1, availableParallelism() - (Number(call.value("ignore")) || 0))}\n`),
+  ),
 };

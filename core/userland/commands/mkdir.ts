@@ -29,7 +29,12 @@ function mkdir(call: Tool): void {
         if (call.has("v")) io.stdout.write(`mkdir: created directory '${one}'\n`);
       } catch (error) {
         // what stands in the way of others is no folder
-        const why = (error as NodeJS.ErrnoException).code !== "EEXIST" ? fileError(error) : one === name ? "File exists" : "Not a directory";
+        const why =
+          (error as NodeJS.ErrnoException).code !== "EEXIST"
+            ? fileError(error)
+            : one === name
+              ? "File exists"
+              : "Not a directory";
         call.fail(`cannot create directory ‘${one}’: ${why}`);
         break;
       }

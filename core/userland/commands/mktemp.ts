@@ -18,7 +18,8 @@ function folderOf(call: Tool, template: string): string {
   }
   const option = call.last("p", "tmpdir");
   if (option !== undefined) {
-    if (template.startsWith("/")) throw new Refusal(`invalid template, ‘${template}’; with --tmpdir, it may not be absolute`);
+    if (template.startsWith("/"))
+      throw new Refusal(`invalid template, ‘${template}’; with --tmpdir, it may not be absolute`);
     return call.value(option) || temporary;
   }
   return call.words.length === 0 ? temporary : "";
@@ -29,7 +30,8 @@ function mktemp(call: Tool): void {
   if (call.words.length > 1) throw new Refusal("too many templates", true);
   const given = call.words[0] ?? "tmp.XXXXXXXXXX";
   const suffix = call.value("suffix");
-  if (suffix !== undefined && !given.endsWith("X")) throw new Refusal(`with --suffix, template ‘${given}’ must end in X`);
+  if (suffix !== undefined && !given.endsWith("X"))
+    throw new Refusal(`with --suffix, template ‘${given}’ must end in X`);
   const folder = folderOf(call, given);
   const template = given + (suffix ?? "");
   const places = suffix === undefined ? /X{3,}(?=[^X/]*$)/.exec(template) : /X{3,}$/.exec(given);
@@ -57,4 +59,6 @@ function mktemp(call: Tool): void {
   throw new Refusal(`failed to create via template ‘${whole}’: File exists`);
 }
 
-export const commands: Commands = { mktemp: tool("mktemp", "d,directory u,dry-run q,quiet p: tmpdir:: suffix: t", mktemp) };
+export const commands: Commands = {
+  mktemp: tool("mktemp", "d,directory u,dry-run q,quiet p: tmpdir:: suffix: t", mktemp),
+};

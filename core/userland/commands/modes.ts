@@ -25,7 +25,12 @@ export function changedMode(text: string, before: number, isFolder: boolean, mas
     for (const [, sign, letters] of actions.matchAll(/([-+=])([ugorwxXst]*)/g)) {
       const bits = [...letters!].reduce((sum, letter) => sum | bitsOf(letter, mode, isFolder), 0) & places;
       const kept = isFolder ? 0o6000 : 0;
-      mode = sign === "+" ? mode | bits : sign === "-" ? mode & ~bits : (mode & (~(who === "" ? 0o7777 : places) | kept)) | bits;
+      mode =
+        sign === "+"
+          ? mode | bits
+          : sign === "-"
+            ? mode & ~bits
+            : (mode & (~(who === "" ? 0o7777 : places) | kept)) | bits;
     }
   }
   return mode;
@@ -33,11 +38,17 @@ export function changedMode(text: string, before: number, isFolder: boolean, mas
 
 /** rwxr-xr-x */
 export function letters(mode: number): string {
-  const three = [6, 3, 0].map((shift) => ["r", "w", "x"].map((letter, at) => ((mode >> shift) & (4 >> at) ? letter : "-")));
+  const three = [6, 3, 0].map((shift) =>
+    ["r", "w", "x"].map((letter, at) => ((mode >> shift) & (4 >> at) ? letter : "-")),
+  );
   const special = ["s", "s", "t"];
   return three
     .map((part, at) =>
-      part.map((letter, place) => (place === 2 && mode & (0o4000 >> at) ? (letter === "x" ? special[at]! : special[at]!.toUpperCase()) : letter)).join(""),
+      part
+        .map((letter, place) =>
+          place === 2 && mode & (0o4000 >> at) ? (letter === "x" ? special[at]! : special[at]!.toUpperCase()) : letter,
+        )
+        .join(""),
     )
     .join("");
 }

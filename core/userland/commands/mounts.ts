@@ -24,15 +24,26 @@ function table(call: Tool, usual: string, rows: readonly Row[]): void {
 
 function sizes(call: Tool): Row {
   const { blocks, bfree, bavail, bsize } = diskOf(call, "/");
-  const shown = (count: number): string => (call.has("b") ? String(count * bsize) : `${Number(((count * bsize) / 1024 ** 3).toFixed(1))}G`);
-  return { SIZE: shown(blocks), USED: shown(blocks - bfree), AVAIL: shown(bavail), "USE%": `${Math.round((100 * (blocks - bfree)) / blocks)}%` };
+  const shown = (count: number): string =>
+    call.has("b") ? String(count * bsize) : `${Number(((count * bsize) / 1024 ** 3).toFixed(1))}G`;
+  return {
+    SIZE: shown(blocks),
+    USED: shown(blocks - bfree),
+    AVAIL: shown(bavail),
+    "USE%": `${Math.round((100 * (blocks - bfree)) / blocks)}%`,
+  };
 }
 
 function findmnt(call: Tool): number {
   const [within, named] = [call.value("T"), call.words[0] ?? call.value("M") ?? call.value("S")];
-  const isFound = within !== undefined ? statOf(call.io, within) !== undefined : named === undefined || named === DISK.target || named === DISK.source;
+  const isFound =
+    within !== undefined
+      ? statOf(call.io, within) !== undefined
+      : named === undefined || named === DISK.target || named === DISK.source;
   if (!isFound || call.value("t")?.split(",").includes(DISK.type) === false) return 1;
-  table(call, "TARGET,SOURCE,FSTYPE,OPTIONS", [{ TARGET: DISK.target, SOURCE: DISK.source, FSTYPE: DISK.type, OPTIONS: DISK.options, ...sizes(call) }]);
+  table(call, "TARGET,SOURCE,FSTYPE,OPTIONS", [
+    { TARGET: DISK.target, SOURCE: DISK.source, FSTYPE: DISK.type, OPTIONS: DISK.options, ...sizes(call) },
+  ]);
   return 0;
 }
 
@@ -40,17 +51,39 @@ function lsblk(call: Tool): void {
   const { SIZE = "", AVAIL = "", "USE%": used = "" } = sizes(call);
   const both = { RM: "0", RO: "0", ROTA: "0", SIZE, FSVER: "", LABEL: "", UUID: "", MODEL: "" };
   const mounted = (target: string): Row => ({ MOUNTPOINT: target, MOUNTPOINTS: target });
-  const disk = { ...both, ...mounted(""), NAME: DISK.name, "MAJ:MIN": "254:0", TYPE: "disk", FSTYPE: "", FSAVAIL: "", "FSUSE%": "" };
+  const disk = {
+    ...both,
+    ...mounted(""),
+    NAME: DISK.name,
+    "MAJ:MIN": "254:0",
+    TYPE: "disk",
+    FSTYPE: "",
+    FSAVAIL: "",
+    "FSUSE%": "",
+  };
   const name = `${call.has("l") || call.has("r") ? "" : "└─"}${DISK.name}1`;
-  const part = { ...both, ...mounted(DISK.target), NAME: name, "MAJ:MIN": "254:1", TYPE: "part", FSTYPE: DISK.type, FSAVAIL: AVAIL, "FSUSE%": used };
-  const usual = call.has("f") ? "NAME,FSTYPE,FSVER,LABEL,UUID,FSAVAIL,FSUSE%,MOUNTPOINTS" : "NAME,MAJ:MIN,RM,SIZE,RO,TYPE,MOUNTPOINTS";
+  const part = {
+    ...both,
+    ...mounted(DISK.target),
+    NAME: name,
+    "MAJ:MIN": "254:1",
+    TYPE: "part",
+    FSTYPE: DISK.type,
+    FSAVAIL: AVAIL,
+    "FSUSE%": used,
+  };
+  const usual = call.has("f")
+    ? "NAME,FSTYPE,FSVER,LABEL,UUID,FSAVAIL,FSUSE%,MOUNTPOINTS"
+    : "NAME,MAJ:MIN,RM,SIZE,RO,TYPE,MOUNTPOINTS";
   table(call, usual, call.has("d") ? [disk] : [disk, part]);
 }
 
 function mount(call: Tool): void {
   if (call.words.length > 0) {
     call.fail(`${call.words.at(-1)!}: permission denied.`);
-    call.shell.remark("a host of the lab has one file system, and it stays as it is; `fault` has ways to break its disk");
+    call.shell.remark(
+      "a host of the lab has one file system, and it stays as it is; `fault` has ways to break its disk",
+    );
   } else if (!call.has("a") && call.value("t")?.split(",").includes(DISK.type) !== false)
     call.write(`${DISK.source} on ${DISK.target} type ${DISK.type} (${DISK.options})\n`);
 }
@@ -58,7 +91,9 @@ function mount(call: Tool): void {
 function umount(call: Tool): void {
   const name = call.operand(0);
   const isDisk = name === DISK.target || name === DISK.source;
-  call.fail(`${name}: ${isDisk ? "target is busy" : statOf(call.io, name) === undefined ? "no mount point specified" : "not mounted"}.`);
+  call.fail(
+    `${name}: ${isDisk ? "target is busy" : statOf(call.io, name) === undefined ? "no mount point specified" : "not mounted"}.`,
+  );
 }
 
 const TABLE = "o,output: n,noheadings r,raw l,list b,bytes";

@@ -26,14 +26,22 @@ async function one(call: Tool, { from, to }: Way): Promise<void> {
   const [source, there] = [ownStat(io, from), ownStat(io, to)];
   if (source === undefined) return call.fail(`cannot stat ${quoted(from)}: ${whyAbsent(call.io, from)}`);
   const [own, target] = [ownPath(io, from), ownPath(io, to)];
-  if (own === target || (there !== undefined && !source.isDirectory() && source.ino === there.ino && source.dev === there.dev)) {
+  if (
+    own === target ||
+    (there !== undefined && !source.isDirectory() && source.ino === there.ino && source.dev === there.dev)
+  ) {
     return call.fail(
-      source.isDirectory() ? `cannot move ${quoted(from)} to a subdirectory of itself, ${quoted(to)}` : `${quoted(from)} and ${quoted(to)} are the same file`,
+      source.isDirectory()
+        ? `cannot move ${quoted(from)} to a subdirectory of itself, ${quoted(to)}`
+        : `${quoted(from)} and ${quoted(to)} are the same file`,
     );
   }
-  if (source.isDirectory() && target.startsWith(own + sep)) return call.fail(`cannot move ${quoted(from)} to a subdirectory of itself, ${quoted(to)}`);
-  if (!source.isDirectory() && to.endsWith("/") && there === undefined) return call.fail(`cannot move ${quoted(from)} to ${quoted(to)}: Not a directory`);
-  if (there?.isDirectory() === true && !source.isDirectory()) return call.fail(`cannot overwrite directory ${quoted(to)} with non-directory`);
+  if (source.isDirectory() && target.startsWith(own + sep))
+    return call.fail(`cannot move ${quoted(from)} to a subdirectory of itself, ${quoted(to)}`);
+  if (!source.isDirectory() && to.endsWith("/") && there === undefined)
+    return call.fail(`cannot move ${quoted(from)} to ${quoted(to)}: Not a directory`);
+  if (there?.isDirectory() === true && !source.isDirectory())
+    return call.fail(`cannot overwrite directory ${quoted(to)} with non-directory`);
   if (there !== undefined && !there.isDirectory() && source.isDirectory())
     return call.fail(`cannot overwrite non-directory ${quoted(to)} with directory ${quoted(from)}`);
   if (there !== undefined && !(await mayReplace(call, source, to, there))) return;

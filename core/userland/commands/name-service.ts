@@ -27,7 +27,15 @@ function answer({ name, type }: Question, shell: ShellControl): Answer {
     ? undefined
     : (hostCalled(shell, address ?? name.replace(/\.$/, "")) ?? (name === "localhost" ? shell.host : undefined));
   if (host === undefined) return { known: false, values: [] };
-  return { known: true, values: type === "A" && address === undefined ? [host.address] : type === "PTR" && address !== undefined ? [`${host.name}.`] : [] };
+  return {
+    known: true,
+    values:
+      type === "A" && address === undefined
+        ? [host.address]
+        : type === "PTR" && address !== undefined
+          ? [`${host.name}.`]
+          : [],
+  };
 }
 
 const dig: ShellCommand = (io, shell) => {
@@ -39,7 +47,8 @@ const dig: ShellCommand = (io, shell) => {
     if (word === "+short") shown.short = true;
     else if (word === "+noall") shown.answer = shown.rest = false;
     else if (word === "+answer" || word === "+all") shown.answer = true;
-    else if (word === "-x") questions.push({ name: `${io.argv[++at]?.split(".").reverse().join(".") ?? ""}.in-addr.arpa`, type: "PTR" });
+    else if (word === "-x")
+      questions.push({ name: `${io.argv[++at]?.split(".").reverse().join(".") ?? ""}.in-addr.arpa`, type: "PTR" });
     else if (word === "-t") type = io.argv[++at]?.toUpperCase() ?? type;
     else if (TYPES.test(word)) type = word.toUpperCase();
     else if (!/^[+@-]/.test(word) && !CLASSES.test(word)) questions.push({ name: word, type: "" });
@@ -79,8 +88,14 @@ const nslookup: ShellCommand = (io, shell) => {
   }
   const reverse = /^\d+(\.\d+){3}$/.test(name);
   const asked = reverse ? `${name.split(".").reverse().join(".")}.in-addr.arpa` : name;
-  const { values } = answer({ name: asked, type: reverse ? "PTR" : (/^-(?:type|query|q)=(\w+)$/.exec(io.argv[0]!)?.[1]?.toUpperCase() ?? "A") }, shell);
-  if (reverse) io.stdout.write(values.length > 0 ? `${asked}\tname = ${values[0]!}\n\n` : `** server can't find ${asked}: NXDOMAIN\n\n`);
+  const { values } = answer(
+    { name: asked, type: reverse ? "PTR" : (/^-(?:type|query|q)=(\w+)$/.exec(io.argv[0]!)?.[1]?.toUpperCase() ?? "A") },
+    shell,
+  );
+  if (reverse)
+    io.stdout.write(
+      values.length > 0 ? `${asked}\tname = ${values[0]!}\n\n` : `** server can't find ${asked}: NXDOMAIN\n\n`,
+    );
   else
     io.stdout.write(
       `Server:\t\t${SERVER}\nAddress:\t${SERVER}#53\n\n${values.length > 0 ? `Name:\t${name}\nAddress: ${values[0]!}\n\n` : `** server can't find ${name}: NXDOMAIN\n\n`}`,

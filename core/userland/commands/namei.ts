@@ -48,7 +48,10 @@ function namei(call: Tool): void {
     if (walk(call, path, call.io.cwd, 0, steps) === undefined) call.code = 1;
     const width = (column: 1 | 2): number => Math.max(...steps.map(({ facts }) => facts?.[column].length ?? 0));
     const lines = steps.map(({ depth, text, facts: [mode, user, group] = ["", "", ""] }) => {
-      const facts = [modes ? mode.padEnd(10) : mode.slice(0, 1).padEnd(1), ...(owners ? [user.padEnd(width(1)), group.padEnd(width(2))] : [])].join(" ");
+      const facts = [
+        modes ? mode.padEnd(10) : mode.slice(0, 1).padEnd(1),
+        ...(owners ? [user.padEnd(width(1)), group.padEnd(width(2))] : []),
+      ].join(" ");
       return long ? `${facts} ${"  ".repeat(depth)}${text}\n` : ` ${"  ".repeat(depth)}${facts} ${text}\n`;
     });
     call.io.stdout.write(`f: ${path}\n${lines.join("")}`);

@@ -12,7 +12,9 @@ const PORT_MAX = 65_535;
 
 /** `2379`, `2379-2381` */
 function portsOf(word: string): number[] {
-  const [, first = 0, last = first] = (/^(\d+)(?:-(\d+))?$/.exec(word) ?? []).map((one) => (one === undefined ? undefined : Number(one)));
+  const [, first = 0, last = first] = (/^(\d+)(?:-(\d+))?$/.exec(word) ?? []).map((one) =>
+    one === undefined ? undefined : Number(one),
+  );
   if (last > PORT_MAX) throw new Refusal(`port number too large: ${last}`);
   if (first < 1 || last < first) throw new Refusal(`port number invalid: ${word}`);
   return Array.from({ length: last - first + 1 }, (_, at) => first + at);
@@ -23,7 +25,9 @@ async function connected({ io, shell }: Tool, host: string, port: number, timeou
   const target = hostCalled(shell, host);
   if (target?.off === true) return "No route to host";
   if (target === undefined || !isCut(shell, target.name))
-    return dial(io.addressBook, { host, port }, AbortSignal.any([io.signal, AbortSignal.timeout(timeoutMs)])).catch(dialError);
+    return dial(io.addressBook, { host, port }, AbortSignal.any([io.signal, AbortSignal.timeout(timeoutMs)])).catch(
+      dialError,
+    );
   await pause(timeoutMs, io.signal);
   return "Connection timed out";
 }

@@ -8,13 +8,18 @@ const FAMILIES: ReadonlySet<string> = new Set(["ip", "ip6", "inet", "arp", "brid
 /** @param words what follows the chain @throws Refusal */
 function matchOf(words: readonly string[]): Match {
   const text = words.join(" ").replace(/\bcounter( packets \d+ bytes \d+)?\b|\b[io]if(name)? "?eth0"?/g, "");
-  const [, address = "", port = "", rest = ""] = /^\s*(?:ip [sd]addr (\{[^}]*\}|\S+))?\s*(?:tcp [sd]port (\S+))?\s*(.*?)\s*$/.exec(text) ?? [];
-  if (rest !== "drop") throw new Refusal(`the lab has rules such as \`ip saddr ADDRESS drop\` and \`tcp dport 2380 drop\`, not ${words.join(" ")}`);
+  const [, address = "", port = "", rest = ""] =
+    /^\s*(?:ip [sd]addr (\{[^}]*\}|\S+))?\s*(?:tcp [sd]port (\S+))?\s*(.*?)\s*$/.exec(text) ?? [];
+  if (rest !== "drop")
+    throw new Refusal(
+      `the lab has rules such as \`ip saddr ADDRESS drop\` and \`tcp dport 2380 drop\`, not ${words.join(" ")}`,
+    );
   return { addresses: address.split(/[{},\s]+/).filter((one) => one !== ""), port };
 }
 
 /** Rules are remembered with their table and chain in front. */
-const below = (rules: readonly LinkRule[], place: string): readonly LinkRule[] => rules.filter(({ text }) => place === "" || text.startsWith(`${place} `));
+const below = (rules: readonly LinkRule[], place: string): readonly LinkRule[] =>
+  rules.filter(({ text }) => place === "" || text.startsWith(`${place} `));
 
 function listed(rules: readonly LinkRule[], handles: boolean): string {
   const tables = new Map<string, Map<string, string[]>>();
@@ -22,10 +27,16 @@ function listed(rules: readonly LinkRule[], handles: boolean): string {
     const [family, table, chain = "", ...words] = text.split(" ");
     const chains = tables.get(`${family!} ${table!}`) ?? new Map<string, string[]>();
     tables.set(`${family!} ${table!}`, chains);
-    chains.set(chain, [...(chains.get(chain) ?? []), `\t\t${words.join(" ")}${handles ? ` # handle ${number}` : ""}\n`]);
+    chains.set(chain, [
+      ...(chains.get(chain) ?? []),
+      `\t\t${words.join(" ")}${handles ? ` # handle ${number}` : ""}\n`,
+    ]);
   }
   return [...tables]
-    .map(([table, chains]) => `table ${table} {\n${[...chains].map(([chain, lines]) => `\tchain ${chain} {\n${lines.join("")}\t}\n`).join("\n")}}\n`)
+    .map(
+      ([table, chains]) =>
+        `table ${table} {\n${[...chains].map(([chain, lines]) => `\tchain ${chain} {\n${lines.join("")}\t}\n`).join("\n")}}\n`,
+    )
     .join("\n");
 }
 
@@ -44,7 +55,8 @@ function perform(shell: ShellControl, [verb = "", object = "", ...rest]: readonl
     const gone = below(rules, place).filter(({ number }) => words[3] === "handle" && String(number) === words[4]);
     if (gone.length === 0) throw new Refusal("Error: Could not process rule: No such file or directory");
     removeRules(shell, gone);
-  } else if (!((verb === "add" || verb === "create") && known)) throw new Refusal(`the lab has no \`nft ${verb} ${object}\``);
+  } else if (!((verb === "add" || verb === "create") && known))
+    throw new Refusal(`the lab has no \`nft ${verb} ${object}\``);
   else if (/policy drop/.test(words.join(" "))) throw new Refusal("the lab's chains accept what no rule drops");
   return "";
 }

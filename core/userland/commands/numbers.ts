@@ -18,11 +18,18 @@ function formatted(format: string, value: number): string {
       const places = precision === undefined ? 6 : Number(precision);
       const size = Math.abs(value);
       let text =
-        (value < 0 ? "-" : "") + (/f/i.test(letter) ? fixed(size, places) : /e/i.test(letter) ? exponential(size, places) : general(size, places, false));
+        (value < 0 ? "-" : "") +
+        (/f/i.test(letter)
+          ? fixed(size, places)
+          : /e/i.test(letter)
+            ? exponential(size, places)
+            : general(size, places, false));
       if (flags.includes("+") && value >= 0) text = `+${text}`;
       if (flags.includes("-")) return text.padEnd(Number(width));
       const [sign, digits] = /^[+-]/.test(text) ? [text[0]!, text.slice(1)] : ["", text];
-      return flags.includes("0") ? sign + digits.padStart(Number(width) - sign.length, "0") : text.padStart(Number(width));
+      return flags.includes("0")
+        ? sign + digits.padStart(Number(width) - sign.length, "0")
+        : text.padStart(Number(width));
     },
   );
 }
@@ -31,7 +38,8 @@ async function seq(call: Tool): Promise<number> {
   const { words } = call;
   if (words.length === 0) throw new Refusal("missing operand", true);
   call.noMoreThan(3);
-  for (const word of words) if (!NUMBER.test(word)) throw new Refusal(`invalid floating point argument: ‘${word}’`, true);
+  for (const word of words)
+    if (!NUMBER.test(word)) throw new Refusal(`invalid floating point argument: ‘${word}’`, true);
   const [from, step, to] = [words.length > 1 ? words[0]! : "1", words.length > 2 ? words[1]! : "1", words.at(-1)!];
   if (Number(step) === 0) throw new Refusal(`invalid Zero increment value: ‘${step}’`, true);
   const format = call.value("f");
@@ -41,11 +49,14 @@ async function seq(call: Tool): Promise<number> {
         ? `format ‘${format}’ has unknown %${/%[-+ 0#]*[\d.]*(.?)/.exec(format)![1]!} directive`
         : `format ‘${format}’ has no % directive`,
     );
-  if (format !== undefined && call.has("w")) throw new Refusal("format string may not be specified when printing equal width strings", true);
+  if (format !== undefined && call.has("w"))
+    throw new Refusal("format string may not be specified when printing equal width strings", true);
   const places = Math.max(decimals(from), decimals(step));
   // counted in the last place, so that no fractions add up
   const scale = 10 ** Math.max(places, decimals(to));
-  const [first, by, last] = [from, step, to].map((text) => Math.round(Number(text.replace(/inf.*/, "Infinity")) * scale)) as [number, number, number];
+  const [first, by, last] = [from, step, to].map((text) =>
+    Math.round(Number(text.replace(/inf.*/, "Infinity")) * scale),
+  ) as [number, number, number];
   const plain = (value: number): string => (value / scale).toFixed(places);
   // `seq -w 01 03`: zeros that were written in front count
   const written = [from, to].map((text) => (/^-?0\d+/.exec(text)?.[0].length ?? 0) + (places > 0 ? places + 1 : 0));
@@ -89,9 +100,13 @@ async function factorsOf(number: bigint, { io }: Tool): Promise<bigint[]> {
 }
 
 async function factor(call: Tool): Promise<void> {
-  const numbers = call.words.length > 0 ? call.words : (await call.text("-")).split(/\s+/).filter((word) => word !== "");
+  const numbers =
+    call.words.length > 0 ? call.words : (await call.text("-")).split(/\s+/).filter((word) => word !== "");
   for (const word of numbers) {
-    if (/^\+?\d+$/.test(word)) call.io.stdout.write(`${BigInt(word)}:${(await factorsOf(BigInt(word), call)).map((one) => ` ${one}`).join("")}\n`);
+    if (/^\+?\d+$/.test(word))
+      call.io.stdout.write(
+        `${BigInt(word)}:${(await factorsOf(BigInt(word), call)).map((one) => ` ${one}`).join("")}\n`,
+      );
     else call.fail(`‘${word}’ is not a valid positive integer`);
   }
 }
@@ -101,9 +116,11 @@ const UNITS = "KMGTPEZY";
 function read(call: Tool, text: string): number {
   const [, digits, unit = "", i = ""] = /^(-?\d+(?:\.\d+)?)(?: ?([KMGTPEZYk])(i?))?$/.exec(text) ?? [];
   const from = call.value("from") ?? "none";
-  if (digits === undefined) throw new Refusal(/^-?\d/.test(text) ? `invalid suffix in input: ‘${text}’` : `invalid number: ‘${text}’`);
+  if (digits === undefined)
+    throw new Refusal(/^-?\d/.test(text) ? `invalid suffix in input: ‘${text}’` : `invalid number: ‘${text}’`);
   if (unit !== "" && from === "none") throw new Refusal(`rejecting suffix in input: ‘${text}’ (consider using --from)`);
-  if (from === "iec-i" && unit !== "" && i === "") throw new Refusal(`missing 'i' suffix in input: ‘${text}’ (e.g Ki/Mi/Gi)`);
+  if (from === "iec-i" && unit !== "" && i === "")
+    throw new Refusal(`missing 'i' suffix in input: ‘${text}’ (e.g Ki/Mi/Gi)`);
   const base = from === "si" || (from === "auto" && i === "") ? 1000 : 1024;
   return Number(digits) * base ** (UNITS.indexOf(unit.toUpperCase() || "-") + 1) * Number(call.value("from-unit") ?? 1);
 }
@@ -120,7 +137,8 @@ function written(call: Tool, value: number): string {
   const to = call.value("to") ?? "none";
   const round = ROUNDED[call.value("round") ?? "from-zero"]!;
   const [, flags = "", width = "", precision] = /%([0' -]*)(\d*)(?:\.(\d+))?f/.exec(call.value("format") ?? "") ?? [];
-  const cut = (number: number, places: number): string => (round(Number((number * 10 ** places).toPrecision(15))) / 10 ** places).toFixed(places);
+  const cut = (number: number, places: number): string =>
+    (round(Number((number * 10 ** places).toPrecision(15))) / 10 ** places).toFixed(places);
   let left = value / Number(call.value("to-unit") ?? 1);
   let unit = 0;
   let text: string;
@@ -141,7 +159,9 @@ function written(call: Tool, value: number): string {
   }
   text += call.value("suffix") ?? "";
   const frame = (call.value("format") ?? "%f").split(/%[0' -]*\d*(?:\.\d+)?f/);
-  text = flags.includes("-") ? text.padEnd(Number(width)) : text.padStart(Number(width), flags.includes("0") ? "0" : " ");
+  text = flags.includes("-")
+    ? text.padEnd(Number(width))
+    : text.padStart(Number(width), flags.includes("0") ? "0" : " ");
   const padding = Number(call.value("padding") ?? 0);
   return (frame[0] ?? "") + (padding < 0 ? text.padEnd(-padding) : text.padStart(padding)) + (frame[1] ?? "");
 }
@@ -155,7 +175,8 @@ async function numfmt(call: Tool): Promise<number> {
       return dash === "" ? Number(from) === field : field >= Number(from) && (to === "" || field <= Number(to));
     });
   const suffix = call.value("suffix") ?? "";
-  const one = (text: string): string => written(call, read(call, suffix !== "" && text.endsWith(suffix) ? text.slice(0, -suffix.length) : text));
+  const one = (text: string): string =>
+    written(call, read(call, suffix !== "" && text.endsWith(suffix) ? text.slice(0, -suffix.length) : text));
   const line = (text: string): string => {
     if (separator !== undefined)
       return text
@@ -198,5 +219,10 @@ const sequence = tool("seq", "f,format: s,separator: w,equal-width", seq);
 export const commands: Commands = {
   seq: (io, shell) => sequence({ ...io, argv: withNegatives(io.argv) }, shell),
   factor: tool("factor", "h,exponents", factor),
-  numfmt: tool("numfmt", "d,delimiter: field: format: from: from-unit: header:: invalid: padding: round: suffix: to: to-unit: z,zero-terminated", numfmt, 2),
+  numfmt: tool(
+    "numfmt",
+    "d,delimiter: field: format: from: from-unit: header:: invalid: padding: round: suffix: to: to-unit: z,zero-terminated",
+    numfmt,
+    2,
+  ),
 };

@@ -21,7 +21,10 @@ function socketRow({ process, fd, local, peer }: Socket): Row {
   return { process, fd: `${fd}u`, type: "IPv4", size: "0t0", node: "TCP", name };
 }
 
-const socketsOf = ({ host, world }: ShellControl): Socket[] => [...listenersOf(host), ...(connectionsOf(host, world) ?? [])];
+const socketsOf = ({ host, world }: ShellControl): Socket[] => [
+  ...listenersOf(host),
+  ...(connectionsOf(host, world) ?? []),
+];
 
 function filesOf(process: ProcessRow, shell: ShellControl): Row[] {
   return descriptorsOf(process).flatMap(({ fd, target }) => {
@@ -29,7 +32,16 @@ function filesOf(process: ProcessRow, shell: ShellControl): Row[] {
     const info = name === target ? undefined : ifKnown(() => statSync(target));
     return info === undefined
       ? []
-      : [{ process, fd: `${fd}u`, type: info.isDirectory() ? "DIR" : "REG", size: String(info.size), node: String(info.ino), name }];
+      : [
+          {
+            process,
+            fd: `${fd}u`,
+            type: info.isDirectory() ? "DIR" : "REG",
+            size: String(info.size),
+            node: String(info.ino),
+            name,
+          },
+        ];
   });
 }
 
@@ -48,16 +60,28 @@ interface Asked {
 /** lsof joins its options in ways of its own: `-nPi:2379`, `-i :2379`, `-iTCP -sTCP:LISTEN`. */
 function asked(argv: readonly string[]): Asked | string {
   const words = [...argv];
-  const result: Asked = { place: undefined, pid: undefined, program: "", files: [], folders: [], idsOnly: false, state: "" };
+  const result: Asked = {
+    place: undefined,
+    pid: undefined,
+    program: "",
+    files: [],
+    folders: [],
+    idsOnly: false,
+    state: "",
+  };
   for (let word = words.shift(); word !== undefined; word = words.shift()) {
     const [, letters = "", rest = ""] = /^-([nPatl]*)(.*)$/.exec(word) ?? [];
     if (letters.includes("t")) result.idsOnly = true;
     if (word === "+D") result.folders.push((words.shift() ?? "").replace(/(?<=.)\/$/, ""));
     else if (!word.startsWith("-")) result.files.push(word);
-    else if (rest.startsWith("i")) result.place = rest.slice(1) || (/^(tcp|udp|4)?[:@]/i.test(words[0] ?? "") ? words.shift()! : "");
+    else if (rest.startsWith("i"))
+      result.place = rest.slice(1) || (/^(tcp|udp|4)?[:@]/i.test(words[0] ?? "") ? words.shift()! : "");
     else if (rest.startsWith("p")) result.pid = rest.slice(1) || words.shift();
     else if (rest.startsWith("c")) result.program = rest.slice(1) || (words.shift() ?? "");
-    else if (rest.startsWith("s")) result.state = (rest.slice(1) || (/^tcp:/i.test(words[0] ?? "") ? words.shift()! : "")).replace(/^tcp:/i, "").toUpperCase();
+    else if (rest.startsWith("s"))
+      result.state = (rest.slice(1) || (/^tcp:/i.test(words[0] ?? "") ? words.shift()! : ""))
+        .replace(/^tcp:/i, "")
+        .toUpperCase();
     else if (rest !== "") return rest[0]!;
   }
   return result;
@@ -74,9 +98,13 @@ const lsof: ShellCommand = (io, shell) => {
   const port = /:(\d+)$/.exec(place ?? "")?.[1];
   const processes = shell.host
     .processes()
-    .filter((one) => (pid === undefined || pid.split(",").includes(String(one.pid))) && programName(one).startsWith(wish.program));
+    .filter(
+      (one) =>
+        (pid === undefined || pid.split(",").includes(String(one.pid))) && programName(one).startsWith(wish.program),
+    );
   const wanted = [...wish.files.map((word) => files.shown(files.real(word, io.cwd))), ...folders];
-  const isWanted = ({ name }: Row): boolean => wanted.length === 0 || wanted.includes(name) || folders.some((folder) => name.startsWith(`${folder}/`));
+  const isWanted = ({ name }: Row): boolean =>
+    wanted.length === 0 || wanted.includes(name) || folders.some((folder) => name.startsWith(`${folder}/`));
   const rows: Row[] = [
     ...(place !== undefined ? [] : processes.flatMap((one) => filesOf(one, shell)).filter(isWanted)),
     ...(wanted.length > 0 ? [] : socketsOf(shell))
@@ -104,7 +132,8 @@ function fuser(call: Tool): number {
   let found = false;
   for (const word of call.words) {
     const port = (call.value("n") === "tcp" ? /^(\d+)/ : /^(\d+)\/tcp$/).exec(word)?.[1];
-    if (port === undefined && statOf(io, word) === undefined) io.stderr.write(`Specified filename ${word} does not exist.\n`);
+    if (port === undefined && statOf(io, word) === undefined)
+      io.stderr.write(`Specified filename ${word} does not exist.\n`);
     const name = port === undefined ? files.shown(io.path(word)) : `${port}/tcp`;
     const users = shell.host
       .processes()
@@ -116,9 +145,13 @@ function fuser(call: Tool): number {
     const tells = users.length > 0 && !call.has("s");
     if (tells && call.has("v") && !found) io.stderr.write(`${"".padEnd(21)}USER        PID ACCESS COMMAND\n`);
     for (const [at, process] of tells ? users.entries() : []) {
-      if (at === 0 || call.has("v")) io.stderr.write(`${at === 0 ? `${name}:` : ""}`.padEnd(20) + (call.has("v") ? ` ${process.user.padEnd(9)}` : ""));
+      if (at === 0 || call.has("v"))
+        io.stderr.write(
+          `${at === 0 ? `${name}:` : ""}`.padEnd(20) + (call.has("v") ? ` ${process.user.padEnd(9)}` : ""),
+        );
       io.stdout.write(` ${String(process.pid).padStart(5)}`);
-      if (call.has("v") || at === users.length - 1) io.stderr.write(call.has("v") ? ` F.... ${programName(process)}\n` : "\n");
+      if (call.has("v") || at === users.length - 1)
+        io.stderr.write(call.has("v") ? ` F.... ${programName(process)}\n` : "\n");
     }
     if (call.has("k")) for (const { pid } of users) shell.processes.signal(pid, "SIGKILL");
     found ||= users.length > 0;
@@ -144,7 +177,9 @@ function limitOf(letter: string, hard: boolean): string {
     ?.split("\n")
     .find((one) => one.startsWith(title));
   const value = line?.slice(title.length).trim().split(/\s+/)[hard ? 1 : 0] ?? "unlimited";
-  return value === "unlimited" ? value : String(Math.floor(Number(value) / (unit === "kbytes" ? 1024 : unit === "blocks" ? 1024 : 1)));
+  return value === "unlimited"
+    ? value
+    : String(Math.floor(Number(value) / (unit === "kbytes" ? 1024 : unit === "blocks" ? 1024 : 1)));
 }
 
 /** A program that is started here has the lab's own limits. */
@@ -157,14 +192,24 @@ const ulimit: ShellCommand = (io, shell) => {
   const letter = [...flags].find((one) => one !== "S" && one !== "H") ?? "f";
   if (letter === "a") {
     for (const [one, [title, unit]] of Object.entries(LIMITS))
-      io.stdout.write(`${title.padEnd(24)}${`(${unit === "" ? "" : `${unit}, `}-${one})`.padStart(16)} ${limitOf(one, flags.includes("H"))}\n`);
+      io.stdout.write(
+        `${title.padEnd(24)}${`(${unit === "" ? "" : `${unit}, `}-${one})`.padStart(16)} ${limitOf(one, flags.includes("H"))}\n`,
+      );
   } else if (LIMITS[letter] === undefined) {
-    io.stderr.write(`bash: ulimit: -${letter}: invalid option\nulimit: usage: ulimit [-SHabcdefiklmnpqrstuvxPRT] [limit]\n`);
+    io.stderr.write(
+      `bash: ulimit: -${letter}: invalid option\nulimit: usage: ulimit [-SHabcdefiklmnpqrstuvxPRT] [limit]\n`,
+    );
     return Promise.resolve(2);
   } else if (value === undefined) io.stdout.write(`${limitOf(letter, flags.includes("H"))}\n`);
   else if (letter === "n")
-    shell.remark(`left as it is: what counts for etcd as a service is LimitNOFILE= in its unit (\`systemctl cat etcd\`), not the limit of a shell`);
+    shell.remark(
+      `left as it is: what counts for etcd as a service is LimitNOFILE= in its unit (\`systemctl cat etcd\`), not the limit of a shell`,
+    );
   return Promise.resolve(0);
 };
 
-export const commands: Commands = { lsof, fuser: tool("fuser", "k,kill n,namespace: s,silent v,verbose", fuser), ulimit };
+export const commands: Commands = {
+  lsof,
+  fuser: tool("fuser", "k,kill n,namespace: s,silent v,verbose", fuser),
+  ulimit,
+};

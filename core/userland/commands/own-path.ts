@@ -22,7 +22,8 @@ function seen(look: () => Stats | undefined): Stats | undefined {
     return look();
   } catch (error) {
     // below a file there is nothing, nor behind links that go in circles
-    if (["ENOENT", "ENOTDIR", "ELOOP", "EACCES"].includes((error as NodeJS.ErrnoException).code ?? "")) return undefined;
+    if (["ENOENT", "ENOTDIR", "ELOOP", "EACCES"].includes((error as NodeJS.ErrnoException).code ?? ""))
+      return undefined;
     throw error;
   }
 }

@@ -47,7 +47,12 @@ const ARCHITECTURE = MACHINE === "aarch64" ? "arm64" : "amd64";
 
 const wordsOf = ({ argv }: ProgramIo): string[] => argv.filter((word) => !word.startsWith("-"));
 
-async function install(io: ProgramIo, shell: ShellControl, asked: readonly string[], isDebian: boolean): Promise<number> {
+async function install(
+  io: ProgramIo,
+  shell: ShellControl,
+  asked: readonly string[],
+  isDebian: boolean,
+): Promise<number> {
   const packages = new Packages(shell.host.files);
   const here = new Set(shell.commandNames());
   const errors: string[] = [];
@@ -57,7 +62,8 @@ async function install(io: ProgramIo, shell: ShellControl, asked: readonly strin
     if (!KUBERNETES_PACKAGES.includes(name)) return { name, release: undefined };
     const now = packages.installed(name);
     const fits = (one: string): boolean =>
-      version === undefined || (version.endsWith("*") ? packageVersion(one).startsWith(version.slice(0, -1)) : packageVersion(one) === version);
+      version === undefined ||
+      (version.endsWith("*") ? packageVersion(one).startsWith(version.slice(0, -1)) : packageVersion(one) === version);
     const release = version === undefined && now.held ? now.release : [...packages.available(), now.release].find(fits);
     if (release === undefined) errors.push(`Version '${version!}' for '${name}' was not found`);
     else if (release === now.release) return { name, release: undefined };
@@ -73,7 +79,11 @@ async function install(io: ProgramIo, shell: ShellControl, asked: readonly strin
       if (errors.length > 0) continue;
       io.stdout.write(`Setting up ${name} ...\n`);
       await installService(service, io, shell);
-    } else if (release === undefined && here.has(PROGRAMS[name] ?? name) && !errors.some((one) => one.includes(`'${name}'`)))
+    } else if (
+      release === undefined &&
+      here.has(PROGRAMS[name] ?? name) &&
+      !errors.some((one) => one.includes(`'${name}'`))
+    )
       io.stdout.write(`${name} is already the newest version.\n`);
     else if (release !== undefined && errors.length === 0) {
       packages.change(name, { release });
@@ -115,10 +125,19 @@ const aptCache: ShellCommand = async (io, { host }) => {
     const { release } = packages.installed(name);
     if (verb === "madison")
       for (const one of available)
-        io.stdout.write(`${name.padStart(10)} | ${packageVersion(one)} | ${archiveOf(kubernetesMinor(one)).slice(0, -1)}  Packages\n`);
+        io.stdout.write(
+          `${name.padStart(10)} | ${packageVersion(one)} | ${archiveOf(kubernetesMinor(one)).slice(0, -1)}  Packages\n`,
+        );
     if (verb === "show")
-      io.stdout.write(available.map((one) => `Package: ${name}\nVersion: ${packageVersion(one)}\nArchitecture: ${ARCHITECTURE}\n\n`).join(""));
-    if (verb === "policy") io.stdout.write(`${name}:\n  Installed: ${packageVersion(release)}\n  Candidate: ${packageVersion(available[0] ?? release)}\n`);
+      io.stdout.write(
+        available
+          .map((one) => `Package: ${name}\nVersion: ${packageVersion(one)}\nArchitecture: ${ARCHITECTURE}\n\n`)
+          .join(""),
+      );
+    if (verb === "policy")
+      io.stdout.write(
+        `${name}:\n  Installed: ${packageVersion(release)}\n  Candidate: ${packageVersion(available[0] ?? release)}\n`,
+      );
   }
   if (verb === "madison" || verb === "policy" || verb === "show") return 0;
   io.stderr.write(`E: Invalid operation ${verb}\n`);
@@ -130,10 +149,13 @@ const aptMark: ShellCommand = async (io, { host }) => {
   const packages = new Packages(host.files);
   const unknown = names.find((name) => !KUBERNETES_PACKAGES.includes(name));
   if (!/^(show|un)?hold$/.test(verb) || unknown !== undefined) {
-    io.stderr.write(unknown === undefined ? `E: Invalid operation ${verb}\n` : `E: Unable to locate package ${unknown}\n`);
+    io.stderr.write(
+      unknown === undefined ? `E: Invalid operation ${verb}\n` : `E: Unable to locate package ${unknown}\n`,
+    );
     return 100;
   }
-  if (verb === "showhold") io.stdout.write(KUBERNETES_PACKAGES.map((name) => (packages.installed(name).held ? `${name}\n` : "")).join(""));
+  if (verb === "showhold")
+    io.stdout.write(KUBERNETES_PACKAGES.map((name) => (packages.installed(name).held ? `${name}\n` : "")).join(""));
   for (const name of verb === "showhold" ? [] : names) {
     packages.change(name, { held: verb === "hold" });
     io.stdout.write(verb === "hold" ? `${name} set on hold.\n` : `Canceled hold on ${name}.\n`);
@@ -173,4 +195,12 @@ const dpkg: ShellCommand = async (io, { host }) => {
   return Number(missing.length > 0);
 };
 
-export const commands: Commands = { dpkg, "apt-get": apt, apt, yum, dnf: yum, "apt-cache": aptCache, "apt-mark": aptMark };
+export const commands: Commands = {
+  dpkg,
+  "apt-get": apt,
+  apt,
+  yum,
+  dnf: yum,
+  "apt-cache": aptCache,
+  "apt-mark": aptMark,
+};

@@ -14,13 +14,16 @@ function basename(call: Tool): void {
   const cut = suffix ?? (several ? "" : (call.words[1] ?? ""));
   for (const word of several ? call.words : call.words.slice(0, 1)) {
     const name = posix.basename(word) || (word === "" ? "" : "/");
-    call.io.stdout.write(`${cut !== "" && name !== cut && name.endsWith(cut) ? name.slice(0, -cut.length) : name}${ending(call)}`);
+    call.io.stdout.write(
+      `${cut !== "" && name !== cut && name.endsWith(cut) ? name.slice(0, -cut.length) : name}${ending(call)}`,
+    );
   }
 }
 
 function dirname(call: Tool): void {
   call.operand(0);
-  for (const word of call.words) call.io.stdout.write(`${posix.dirname(word).replace(/(?<=.)\/+$/, "")}${ending(call)}`);
+  for (const word of call.words)
+    call.io.stdout.write(`${posix.dirname(word).replace(/(?<=.)\/+$/, "")}${ending(call)}`);
 }
 
 /** What may be missing on the way to a file. */
@@ -53,8 +56,15 @@ async function resolved(call: Tool, name: string, missing: Missing, followsLinks
       continue;
     }
     const isLast = left.length === 0;
-    if (info === undefined && (missing === "nothing" || (missing === "last" && !isLast))) throw new Unresolved("No such file or directory");
-    if (info !== undefined && !info.isDirectory && !info.isSymbolicLink && (!isLast || name.endsWith("/")) && missing !== "all")
+    if (info === undefined && (missing === "nothing" || (missing === "last" && !isLast)))
+      throw new Unresolved("No such file or directory");
+    if (
+      info !== undefined &&
+      !info.isDirectory &&
+      !info.isSymbolicLink &&
+      (!isLast || name.endsWith("/")) &&
+      missing !== "all"
+    )
       throw new Unresolved("Not a directory");
     path = next;
   }
@@ -67,7 +77,10 @@ async function realpath(call: Tool): Promise<void> {
   const follows = !call.has("s");
   const base = call.value("relative-base");
   const given = call.value("relative-to") ?? base;
-  const from = given === undefined ? undefined : await resolved(call, given, missing, follows).catch((error: unknown) => refused(given, error));
+  const from =
+    given === undefined
+      ? undefined
+      : await resolved(call, given, missing, follows).catch((error: unknown) => refused(given, error));
   const within = base === undefined ? "/" : await resolved(call, base, missing, follows);
   for (const word of call.words) {
     try {
@@ -92,11 +105,13 @@ async function readlink(call: Tool): Promise<void> {
   const texts: string[] = [];
   for (const word of call.words) {
     try {
-      if (how === undefined) texts.push(await call.shell.fileSystem.readlink(call.shell.fileSystem.resolvePath(call.io.cwd, word)));
+      if (how === undefined)
+        texts.push(await call.shell.fileSystem.readlink(call.shell.fileSystem.resolvePath(call.io.cwd, word)));
       else texts.push(await resolved(call, word, how === "f" ? "last" : how === "e" ? "nothing" : "all"));
     } catch (error) {
       // without -v it says nothing of a file that is no link
-      if (call.has("v")) call.fail(`${named(word)}: ${error instanceof Unresolved ? error.message : "Invalid argument"}`);
+      if (call.has("v"))
+        call.fail(`${named(word)}: ${error instanceof Unresolved ? error.message : "Invalid argument"}`);
       call.code = 1;
     }
   }
@@ -112,5 +127,9 @@ export const commands: Commands = {
     "e,canonicalize-existing m,canonicalize-missing L,logical P,physical q,quiet relative-to: relative-base: s,strip,no-symlinks z,zero",
     realpath,
   ),
-  readlink: tool("readlink", "f,canonicalize e,canonicalize-existing m,canonicalize-missing n,no-newline q,quiet s,silent v,verbose z,zero", readlink),
+  readlink: tool(
+    "readlink",
+    "f,canonicalize e,canonicalize-existing m,canonicalize-missing n,no-newline q,quiet s,silent v,verbose z,zero",
+    readlink,
+  ),
 };

@@ -27,7 +27,14 @@ async function echo(): Promise<number> {
   return performance.now() - started;
 }
 
-function statistics(name: string, sent: number, times: readonly number[], doubles: number, errors: number, ms: number): string {
+function statistics(
+  name: string,
+  sent: number,
+  times: readonly number[],
+  doubles: number,
+  errors: number,
+  ms: number,
+): string {
   const received = times.length - doubles;
   const loss = Number(((100 * (sent - received)) / sent).toPrecision(6));
   const counts = [`${sent} packets transmitted`, `${received} received`];
@@ -36,7 +43,10 @@ function statistics(name: string, sent: number, times: readonly number[], double
   const mean = times.reduce((sum, one) => sum + one, 0) / times.length;
   const deviation = Math.sqrt(times.reduce((sum, one) => sum + (one - mean) ** 2, 0) / times.length);
   const sorted = times.toSorted((a, b) => a - b);
-  const rtt = times.length === 0 ? "" : `rtt min/avg/max/mdev = ${[sorted[0]!, mean, sorted.at(-1)!, deviation].map((one) => one.toFixed(3)).join("/")} ms`;
+  const rtt =
+    times.length === 0
+      ? ""
+      : `rtt min/avg/max/mdev = ${[sorted[0]!, mean, sorted.at(-1)!, deviation].map((one) => one.toFixed(3)).join("/")} ms`;
   return `\n--- ${name} ping statistics ---\n${counts.join(", ")}, ${loss}% packet loss, time ${Math.round(ms)}ms\n${rtt}\n`;
 }
 
@@ -50,7 +60,11 @@ async function ping(call: Tool): Promise<number> {
     call.fail(`${name}: Name or service not known`);
     return 2;
   }
-  const [count, size, deadline] = [numberOf(call, "c", Infinity), numberOf(call, "s", 56), numberOf(call, "w", 0) * 1000];
+  const [count, size, deadline] = [
+    numberOf(call, "c", Infinity),
+    numberOf(call, "s", 56),
+    numberOf(call, "w", 0) * 1000,
+  ];
   if (count < 1) throw new Refusal(`invalid argument: '${count}': out of range: 1 <= value <= 9223372036854775807`);
   const [interval, linger] = [
     Math.max(INTERVAL_MS_MIN, numberOf(call, "i", call.has("f") || call.has("A") ? 0 : 1) * 1000),
@@ -62,7 +76,11 @@ async function ping(call: Tool): Promise<number> {
   const end = new AbortController();
   const signal = AbortSignal.any([io.signal, end.signal]);
   const tell = (line: string): void =>
-    void (call.has("q") || call.has("f") || io.stdout.write(`${call.has("D") ? `[${(Date.now() / 1000).toFixed(6)}] ` : ""}${line}\n`));
+    void (
+      call.has("q") ||
+      call.has("f") ||
+      io.stdout.write(`${call.has("D") ? `[${(Date.now() / 1000).toFixed(6)}] ` : ""}${line}\n`)
+    );
   const times: number[] = [];
   let [sent, doubles, errors, slowest, sending, answered] = [0, 0, 0, 0, 0, 0];
   const send = async (sequence: number): Promise<void> => {
@@ -81,7 +99,9 @@ async function ping(call: Tool): Promise<number> {
         slowest = Math.max(slowest, ms);
         if (copy > 0) doubles++;
         const time = ms.toFixed(ms < 1 ? 3 : ms < 10 ? 2 : ms < 100 ? 1 : 0);
-        tell(`${size + HEADER_BYTES} bytes from ${from}: icmp_seq=${sequence} ttl=64 time=${time} ms${copy > 0 ? " (DUP!)" : ""}`);
+        tell(
+          `${size + HEADER_BYTES} bytes from ${from}: icmp_seq=${sequence} ttl=64 time=${time} ms${copy > 0 ? " (DUP!)" : ""}`,
+        );
       }
     }
     if (times.length - doubles + errors >= count) end.abort();
@@ -105,4 +125,6 @@ async function ping(call: Tool): Promise<number> {
   return Number(times.length === 0 || (deadline > 0 && count < Infinity && times.length - doubles < count));
 }
 
-export const commands: Commands = { ping: tool("ping", `c: i: W: w: s: n q D O f A version,V ${WITHOUT_EFFECT}`, ping) };
+export const commands: Commands = {
+  ping: tool("ping", `c: i: W: w: s: n q D O f A version,V ${WITHOUT_EFFECT}`, ping),
+};

@@ -23,11 +23,13 @@ export function shutDown(io: ProgramIo, shell: ShellControl, reboots: boolean): 
   return 0;
 }
 
-const command = (name: string, reboots: boolean): ShellCommand => tool(name, "f,force no-wall p,poweroff", ({ io, shell }) => shutDown(io, shell, reboots));
+const command = (name: string, reboots: boolean): ShellCommand =>
+  tool(name, "f,force no-wall p,poweroff", ({ io, shell }) => shutDown(io, shell, reboots));
 
 function shutdown(call: Tool): number {
   if (call.has("c")) return 0;
-  if (!/^(now|\+0)$/.test(call.words[0] ?? "")) throw new Refusal("a host of the lab goes down at once or not at all: say now");
+  if (!/^(now|\+0)$/.test(call.words[0] ?? ""))
+    throw new Refusal("a host of the lab goes down at once or not at all: say now");
   return shutDown(call.io, call.shell, call.has("r"));
 }
 
@@ -37,7 +39,8 @@ const counted = (count: number, unit: string): string => `${count} ${unit}${coun
 export function uptimeLine({ host }: ShellControl): string {
   const minutes = Math.floor((Date.now() - host.bootedAt) / 60_000);
   const [days, hours] = [Math.floor(minutes / 1440), Math.floor(minutes / 60) % 24];
-  const clock = hours === 0 ? `${minutes % 60} min` : `${String(hours).padStart(2)}:${String(minutes % 60).padStart(2, "0")}`;
+  const clock =
+    hours === 0 ? `${minutes % 60} min` : `${String(hours).padStart(2)}:${String(minutes % 60).padStart(2, "0")}`;
   const load = loadavg().map((one) => one.toFixed(2));
   return `${formatted("%T", new Date())} up ${days === 0 ? "" : `${counted(days, "day")}, `}${clock},  1 user,  load average: ${load.join(", ")}`;
 }
@@ -45,7 +48,11 @@ export function uptimeLine({ host }: ShellControl): string {
 function uptime(call: Tool): void {
   const { bootedAt } = call.shell.host;
   const minutes = Math.floor((Date.now() - bootedAt) / 60_000);
-  const parts = [counted(Math.floor(minutes / 1440), "day"), counted(Math.floor(minutes / 60) % 24, "hour"), counted(minutes % 60, "minute")];
+  const parts = [
+    counted(Math.floor(minutes / 1440), "day"),
+    counted(Math.floor(minutes / 60) % 24, "hour"),
+    counted(minutes % 60, "minute"),
+  ];
   if (call.has("s")) call.write(`${formatted("%F %T", new Date(bootedAt))}\n`);
   else if (call.has("p")) call.write(`up ${parts.filter((part) => !part.startsWith("0 ")).join(", ") || parts[2]!}\n`);
   else call.write(` ${uptimeLine(call.shell)}\n`);
@@ -54,7 +61,9 @@ function uptime(call: Tool): void {
 async function dmesg(call: Tool): Promise<void> {
   const { journal, bootedAt } = call.shell.host;
   for (const { at, text } of bootsIn(await journal.read(KERNEL)).at(-1) ?? []) {
-    const time = call.has("T") ? formatted("%a %b %e %T %Y", new Date(at)) : (Math.max(0, at - bootedAt) / 1000).toFixed(6).padStart(12);
+    const time = call.has("T")
+      ? formatted("%a %b %e %T %Y", new Date(at))
+      : (Math.max(0, at - bootedAt) / 1000).toFixed(6).padStart(12);
     call.io.stdout.write(`${call.has("t") ? "" : `[${time}] `}${text}\n`);
   }
 }

@@ -13,7 +13,9 @@ const LEADING = /^(\S*sh (-c )?|sudo |nohup )*(\S*\/)?(etcd|kube-apiserver)( |$)
 
 function candidates(shell: ShellControl): ProcessRow[] {
   const services = shell.host.processes();
-  return allProcesses(shell.host).filter((row) => row.pid !== 1 && (services.some(({ pid }) => pid === row.pid) || !LEADING.test(row.command)));
+  return allProcesses(shell.host).filter(
+    (row) => row.pid !== 1 && (services.some(({ pid }) => pid === row.pid) || !LEADING.test(row.command)),
+  );
 }
 
 const CRITERIA = "f,full x,exact i,ignore-case n,newest o,oldest u,U,euid,uid: c,count F,pidfile:";
@@ -31,21 +33,33 @@ function pidIn({ io }: Tool, file: string): number {
 function matching(call: Tool): ProcessRow[] {
   const [[text], user, file] = [call.words, call.value("u"), call.value("F")];
   const pid = file === undefined ? undefined : pidIn(call, file);
-  if (text === undefined && user === undefined && pid === undefined) throw new Refusal("no matching criteria specified");
-  const pattern = expressionOf(text ?? "", { extended: true, ignoresCase: call.has("i"), ...(call.has("x") && { at: "all" }) }, "regex error: ");
+  if (text === undefined && user === undefined && pid === undefined)
+    throw new Refusal("no matching criteria specified");
+  const pattern = expressionOf(
+    text ?? "",
+    { extended: true, ignoresCase: call.has("i"), ...(call.has("x") && { at: "all" }) },
+    "regex error: ",
+  );
   const rows = candidates(call.shell)
     .filter((row) => pid === undefined || row.pid === pid)
-    .filter((row) => pattern.test(call.has("f") ? row.command : programName(row)) && (user === undefined || row.user === call.accounts.user(user)?.name))
+    .filter(
+      (row) =>
+        pattern.test(call.has("f") ? row.command : programName(row)) &&
+        (user === undefined || row.user === call.accounts.user(user)?.name),
+    )
     .sort((a, b) => a.startedAt - b.startedAt);
   if (call.has("c")) call.write(`${rows.length}\n`);
   return call.has("n") ? rows.slice(-1) : call.has("o") ? rows.slice(0, 1) : rows;
 }
 
-const named = (call: Tool, name: string): ProcessRow[] => candidates(call.shell).filter((row) => programName(row) === name.split("/").at(-1));
+const named = (call: Tool, name: string): ProcessRow[] =>
+  candidates(call.shell).filter((row) => programName(row) === name.split("/").at(-1));
 
 function pgrep(call: Tool): number {
   const rows = matching(call);
-  const lines = rows.map((row) => `${row.pid}${call.has("a") ? ` ${row.command}` : call.has("l") ? ` ${programName(row)}` : ""}`);
+  const lines = rows.map(
+    (row) => `${row.pid}${call.has("a") ? ` ${row.command}` : call.has("l") ? ` ${programName(row)}` : ""}`,
+  );
   if (rows.length > 0 && !call.has("c")) call.io.stdout.write(`${lines.join(call.value("d") ?? "\n")}\n`);
   return rows.length > 0 ? 0 : 1;
 }
@@ -78,7 +92,12 @@ function killer(name: string, spec: string, find: (call: Tool) => ProcessRow[]):
   };
   // -9 and -KILL
   return (io, shell) =>
-    tool(name, `s,signal: ${spec}`, run, 2)({ ...io, argv: io.argv.map((word) => word.replace(/^-(\d+|[A-Z]{3,}\d?)$/, "--signal=$1")) }, shell);
+    tool(
+      name,
+      `s,signal: ${spec}`,
+      run,
+      2,
+    )({ ...io, argv: io.argv.map((word) => word.replace(/^-(\d+|[A-Z]{3,}\d?)$/, "--signal=$1")) }, shell);
 }
 
 export const commands: Commands = {

@@ -2,15 +2,27 @@
 
 const SPECIAL = /[\s'"!$&()*;<>[\]^`|?\\\x00-\x1f\x7f]|^[#~=]|^[{}]$/;
 const UNPRINTABLE = /([\x00-\x1f\x7f]+)/;
-const ESCAPES: Readonly<Record<string, string>> = { "\x07": "a", "\b": "b", "\t": "t", "\n": "n", "\v": "v", "\f": "f", "\r": "r" };
+const ESCAPES: Readonly<Record<string, string>> = {
+  "\x07": "a",
+  "\b": "b",
+  "\t": "t",
+  "\n": "n",
+  "\v": "v",
+  "\f": "f",
+  "\r": "r",
+};
 
 const inQuotes = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
-const escaped = (text: string): string => `$'${[...text].map((char) => `\\${ESCAPES[char] ?? char.charCodeAt(0).toString(8).padStart(3, "0")}`).join("")}'`;
+const escaped = (text: string): string =>
+  `$'${[...text].map((char) => `\\${ESCAPES[char] ?? char.charCodeAt(0).toString(8).padStart(3, "0")}`).join("")}'`;
 
 /** Always in quotes. What does not print is spelt out: `'snapshot.db'$'\r'` is how people learn that their script came from Windows. */
 export function quoted(name: string): string {
   const parts = name.split(UNPRINTABLE);
-  if (parts.length > 1) return parts.map((part, at) => (at % 2 === 1 ? escaped(part) : part === "" && at > 0 ? "" : inQuotes(part))).join("");
+  if (parts.length > 1)
+    return parts
+      .map((part, at) => (at % 2 === 1 ? escaped(part) : part === "" && at > 0 ? "" : inQuotes(part)))
+      .join("");
   return name.includes("'") && !/["$`\\!]/.test(name) ? `"${name}"` : inQuotes(name);
 }
 

@@ -27,7 +27,8 @@ export function sshHost(shell: ShellControl, name: string): ShellHost | undefine
   let fits = true;
   for (const line of settingLines(shell.host.files, `${currentUser().home}/.ssh/config`)) {
     const [word = "", ...values] = line.split(/[\s=]+/);
-    if (/^(host|match)$/i.test(word)) fits = /^host$/i.test(word) && values.some((pattern) => matches(name, pattern, false));
+    if (/^(host|match)$/i.test(word))
+      fits = /^host$/i.test(word) && values.some((pattern) => matches(name, pattern, false));
     else if (fits && /^hostname$/i.test(word)) return hostCalled(shell, (values[0] ?? "").replaceAll("%h", name));
   }
   return hostCalled(shell, name);
@@ -66,7 +67,13 @@ export function filledIn(source: Place): Place[] {
       .sort();
   const paths = path
     .split(/(\/)/)
-    .reduce((found, part) => found.flatMap((folder) => (isPattern(part) ? fitting(folder, part) : [part]).map((name) => folder + name)), [""]);
-  const places = paths.flatMap((one) => unlessInTheWay(() => (existsSync(realOf(one)) ? [{ ...source, path: one, real: realOf(one) }] : [])) ?? []);
+    .reduce(
+      (found, part) =>
+        found.flatMap((folder) => (isPattern(part) ? fitting(folder, part) : [part]).map((name) => folder + name)),
+      [""],
+    );
+  const places = paths.flatMap(
+    (one) => unlessInTheWay(() => (existsSync(realOf(one)) ? [{ ...source, path: one, real: realOf(one) }] : [])) ?? [],
+  );
   return places.length === 0 ? [source] : places;
 }

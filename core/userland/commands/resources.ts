@@ -6,8 +6,19 @@ import type { Commands } from "./command.ts";
 import { pause } from "../../base/platform/pause.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 
-const POWERS: Readonly<Record<string, number>> = { b: 0, k: 1, m: 2, g: 3, tebi: 4, kilo: 1, mega: 2, giga: 3, tera: 4 };
-const FREE = "b,bytes k,kibi m,mebi g,gibi tebi kilo mega giga tera h,human si l,lohi t,total w,wide s,seconds: c,count: version,V";
+const POWERS: Readonly<Record<string, number>> = {
+  b: 0,
+  k: 1,
+  m: 2,
+  g: 3,
+  tebi: 4,
+  kilo: 1,
+  mega: 2,
+  giga: 3,
+  tera: 4,
+};
+const FREE =
+  "b,bytes k,kibi m,mebi g,gibi tebi kilo mega giga tera h,human si l,lohi t,total w,wide s,seconds: c,count: version,V";
 
 /** In three digits at most, with a decimal where there is room. */
 function human(bytes: number, base: number): string {
@@ -19,10 +30,19 @@ function human(bytes: number, base: number): string {
 function memoryTable(call: Tool): void {
   const unit = call.last(...Object.keys(POWERS)) ?? "k";
   const base = call.has("si") || (unit.length > 1 && unit !== "tebi") ? 1000 : 1024;
-  const shown = (bytes: number): string => (call.has("h") ? human(bytes, base) : String(Math.floor(bytes / base ** POWERS[unit]!)));
-  const line = (title: string, cells: readonly string[]): void => call.write(`${title.padEnd(8)}${cells.map((cell) => ` ${cell.padStart(11)}`).join("")}\n`);
+  const shown = (bytes: number): string =>
+    call.has("h") ? human(bytes, base) : String(Math.floor(bytes / base ** POWERS[unit]!));
+  const line = (title: string, cells: readonly string[]): void =>
+    call.write(`${title.padEnd(8)}${cells.map((cell) => ` ${cell.padStart(11)}`).join("")}\n`);
   const [total, left, swap] = [totalmem(), freemem(), usedSwaps(call.shell.host.files).length * SWAP_BYTES];
-  line("", ["total", "used", "free", "shared", ...(call.has("w") ? ["buffers", "cache"] : ["buff/cache"]), "available"]);
+  line("", [
+    "total",
+    "used",
+    "free",
+    "shared",
+    ...(call.has("w") ? ["buffers", "cache"] : ["buff/cache"]),
+    "available",
+  ]);
   line("Mem:", [total, total - left, left, 0, 0, ...(call.has("w") ? [0] : []), left].map(shown));
   if (call.has("l")) {
     line("Low:", [total, total - left, left].map(shown));
@@ -43,12 +63,24 @@ async function free(call: Tool): Promise<void> {
   }
 }
 
-const UNAME = "a,all s,kernel-name n,nodename r,kernel-release v,kernel-version m,machine p,processor i,hardware-platform o,operating-system";
+const UNAME =
+  "a,all s,kernel-name n,nodename r,kernel-release v,kernel-version m,machine p,processor i,hardware-platform o,operating-system";
 
 function uname(call: Tool): void {
   call.noMoreThan(0);
-  const parts = { s: "Linux", n: call.shell.host.hostname, r: RELEASE, v: BUILD, m: MACHINE, p: "unknown", i: "unknown", o: "GNU/Linux" };
-  const asked = Object.entries(parts).flatMap(([flag, text]) => ((call.has("a") ? text !== "unknown" : call.has(flag)) ? [text] : []));
+  const parts = {
+    s: "Linux",
+    n: call.shell.host.hostname,
+    r: RELEASE,
+    v: BUILD,
+    m: MACHINE,
+    p: "unknown",
+    i: "unknown",
+    o: "GNU/Linux",
+  };
+  const asked = Object.entries(parts).flatMap(([flag, text]) =>
+    (call.has("a") ? text !== "unknown" : call.has(flag)) ? [text] : [],
+  );
   call.write(`${asked.join(" ") || parts.s}\n`);
 }
 

@@ -11,12 +11,20 @@ import { readdirSync, rmdirSync, type Stats, unlinkSync } from "../../base/platf
 import { whyAbsent } from "../../programs/why-absent.ts";
 
 const kindOf = (stats: Stats): string =>
-  stats.isDirectory() ? "directory" : stats.isSymbolicLink() ? "symbolic link" : stats.size === 0 ? "regular empty file" : "regular file";
+  stats.isDirectory()
+    ? "directory"
+    : stats.isSymbolicLink()
+      ? "symbolic link"
+      : stats.size === 0
+        ? "regular empty file"
+        : "regular file";
 
 async function remove(call: Tool, name: string): Promise<void> {
   const { io } = call;
   const stats = ownStat(io, name);
-  const asks = call.last("f", "i", "I") === "i" || (call.last("f", "interactive") === "interactive" && /^(always|yes)?$/.test(call.value("interactive") ?? ""));
+  const asks =
+    call.last("f", "i", "I") === "i" ||
+    (call.last("f", "interactive") === "interactive" && /^(always|yes)?$/.test(call.value("interactive") ?? ""));
   if (stats === undefined) {
     if (!call.has("f")) call.fail(`cannot remove ${quoted(name)}: ${whyAbsent(call.io, name)}`);
     return;
@@ -75,7 +83,9 @@ function rmdir(call: Tool): void {
       } catch (error) {
         const { code } = error as NodeJS.ErrnoException;
         if (code !== "ENOTEMPTY" || !call.has("ignore-fail-on-non-empty"))
-          call.fail(`failed to remove ${name === word ? "" : "directory "}${quoted(name)}: ${code === "ENOTEMPTY" ? "Directory not empty" : fileError(error)}`);
+          call.fail(
+            `failed to remove ${name === word ? "" : "directory "}${quoted(name)}: ${code === "ENOTEMPTY" ? "Directory not empty" : fileError(error)}`,
+          );
         break;
       }
       if (!call.has("p")) break;
@@ -95,6 +105,10 @@ function unlink(call: Tool): void {
 
 export const commands: Commands = {
   unlink: tool("unlink", "", unlink),
-  rm: tool("rm", "d,dir f,force i I interactive:: r,R,recursive v,verbose one-file-system no-preserve-root preserve-root::", rm),
+  rm: tool(
+    "rm",
+    "d,dir f,force i I interactive:: r,R,recursive v,verbose one-file-system no-preserve-root preserve-root::",
+    rm,
+  ),
   rmdir: tool("rmdir", "p,parents v,verbose ignore-fail-on-non-empty", rmdir),
 };

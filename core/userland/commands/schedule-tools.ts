@@ -49,8 +49,12 @@ async function verify(file: string, io: ProgramIo, shell: ShellControl): Promise
     const { complaints, sound, programs } = shell.host.services.verify(path);
     for (const line of complaints) io.stderr.write(`${line}\n`);
     const gone: string[] = [];
-    for (const program of programs) if (!(await fileSystem.exists(program.startsWith("/") ? program : `/usr/bin/${program}`))) gone.push(program);
-    for (const program of gone) io.stderr.write(`${path.slice(path.lastIndexOf("/") + 1)}: Command ${program} is not executable: No such file or directory\n`);
+    for (const program of programs)
+      if (!(await fileSystem.exists(program.startsWith("/") ? program : `/usr/bin/${program}`))) gone.push(program);
+    for (const program of gone)
+      io.stderr.write(
+        `${path.slice(path.lastIndexOf("/") + 1)}: Command ${program} is not executable: No such file or directory\n`,
+      );
     return sound && gone.length === 0;
   } catch (error) {
     if (!(error instanceof UnitError)) throw error;
@@ -89,11 +93,16 @@ const systemdAnalyze: ShellCommand = async (io, shell) => {
       const event = parseCalendar(text);
       const now = Date.now();
       let next = nextTime(event, now);
-      io.stdout.write(`  Original form: ${text}\nNormalized form: ${event.normal}\n    Next elapse: ${next === undefined ? "never" : unitTime(next)}\n`);
+      io.stdout.write(
+        `  Original form: ${text}\nNormalized form: ${event.normal}\n    Next elapse: ${next === undefined ? "never" : unitTime(next)}\n`,
+      );
       if (next !== undefined) io.stdout.write(`       From now: ${formatSpan(next - now)} left\n`);
       for (let count = 2; next !== undefined && count <= Number(options.value("iterations") ?? "1"); count++) {
         next = nextTime(event, next);
-        if (next !== undefined) io.stdout.write(`  Iteration #${count}: ${unitTime(next)}\n       From now: ${formatSpan(next - now)} left\n`);
+        if (next !== undefined)
+          io.stdout.write(
+            `  Iteration #${count}: ${unitTime(next)}\n       From now: ${formatSpan(next - now)} left\n`,
+          );
       }
     } catch (error) {
       if (!(error instanceof CalendarError)) throw error;
@@ -104,4 +113,7 @@ const systemdAnalyze: ShellCommand = async (io, shell) => {
   return code;
 };
 
-export const commands: Commands = { logger: explained("logger [OPTION]... [MESSAGE]", LOGGER, logger), "systemd-analyze": systemdAnalyze };
+export const commands: Commands = {
+  logger: explained("logger [OPTION]... [MESSAGE]", LOGGER, logger),
+  "systemd-analyze": systemdAnalyze,
+};

@@ -4,7 +4,15 @@ import type { ProgramIo } from "../../programs/program.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { targetFor, targetOf } from "./own-path.ts";
 import { filledIn, isFolder, locate, type Place } from "./remote-place.ts";
-import { cpSync, existsSync, lstatSync, mkdirSync, readdirSync, rmSync, symlinkSync } from "../../base/platform/permissions/fs.ts";
+import {
+  cpSync,
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  rmSync,
+  symlinkSync,
+} from "../../base/platform/permissions/fs.ts";
 import { Arguments } from "../tools/text/getopt.ts";
 import { whyAbsent } from "../../programs/why-absent.ts";
 
@@ -59,7 +67,8 @@ function copy(source: Place, target: Place, options: Arguments, io: ProgramIo): 
     mkdirSync(folder, { recursive: true });
   }
   // a loop over all hosts comes to this one too
-  if (real !== source.real) cpSync(source.real, real, { recursive, preserveTimestamps: options.has("p"), verbatimSymlinks: true });
+  if (real !== source.real)
+    cpSync(source.real, real, { recursive, preserveTimestamps: options.has("p"), verbatimSymlinks: true });
   if (source.host !== target.host) retargetLinks(source, source.real, target, real);
   return true;
 }
@@ -67,7 +76,8 @@ function copy(source: Place, target: Place, options: Arguments, io: ProgramIo): 
 /** An absolute link is stored with the root of its host, which the copy must not keep. */
 function retargetLinks(source: Place, from: string, target: Place, to: string): void {
   const stats = lstatSync(from);
-  if (stats.isDirectory()) for (const name of readdirSync(from)) retargetLinks(source, join(from, name), target, join(to, name));
+  if (stats.isDirectory())
+    for (const name of readdirSync(from)) retargetLinks(source, join(from, name), target, join(to, name));
   if (!stats.isSymbolicLink()) return;
   rmSync(to);
   symlinkSync(targetFor(target.host, targetOf(source.host, from)), to);

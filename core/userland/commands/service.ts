@@ -6,7 +6,8 @@ import { act, lacksRights, status, told, unitName } from "./systemctl.ts";
 const service: ShellCommand = async (io, shell) => {
   const [name, action] = io.argv;
   if (name === "--status-all") {
-    for (const unit of shell.host.services.list()) io.stdout.write(` [ ${unit.activity === "active" ? "+" : "-"} ]  ${unit.name.replace(/\.service$/, "")}\n`);
+    for (const unit of shell.host.services.list())
+      io.stdout.write(` [ ${unit.activity === "active" ? "+" : "-"} ]  ${unit.name.replace(/\.service$/, "")}\n`);
     return 0;
   }
   if (name === undefined || action === undefined) {

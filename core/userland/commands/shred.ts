@@ -42,13 +42,15 @@ async function overwrite(call: Tool, name: string, passes: readonly Pass[], want
 }
 
 function remove(call: Tool, name: string): void {
-  const tell = (about: string, what: string): void => void (call.has("v") && call.io.stderr.write(`shred: ${named(about)}: ${what}\n`));
+  const tell = (about: string, what: string): void =>
+    void (call.has("v") && call.io.stderr.write(`shred: ${named(about)}: ${what}\n`));
   tell(name, "removing");
   unlinkSync(ownPath(call.io, name));
   // GNU's wipes the name by ever shorter ones; a host's folder keeps no trace of it anyway
   const { length } = call.value("remove") === "unlink" ? "" : posix.basename(name);
   const wiped = (zeros: number): string => name.slice(0, -length) + "0".repeat(zeros);
-  for (let zeros = length; zeros > 0; zeros--) tell(zeros === length ? name : wiped(zeros + 1), `renamed to ${wiped(zeros)}`);
+  for (let zeros = length; zeros > 0; zeros--)
+    tell(zeros === length ? name : wiped(zeros + 1), `renamed to ${wiped(zeros)}`);
   tell(name, "removed");
 }
 

@@ -29,7 +29,9 @@ export class Columns {
       text += this.blanks(column, middle) + sign;
       column = middle + 1;
     }
-    return right === undefined || right === "" ? `${text}\n` : `${text}${this.blanks(column, this.second)}${this.cut(right).text}\n`;
+    return right === undefined || right === ""
+      ? `${text}\n`
+      : `${text}${this.blanks(column, this.second)}${this.cut(right).text}\n`;
   }
 
   private cut(line: string): { readonly text: string; readonly column: number } {

@@ -14,27 +14,39 @@ interface States {
   readonly connected: boolean;
 }
 
-const statesOf = (call: Tool): States => ({ listening: call.has("a") || call.has("l"), connected: call.has("a") || !call.has("l") });
+const statesOf = (call: Tool): States => ({
+  listening: call.has("a") || call.has("l"),
+  connected: call.has("a") || !call.has("l"),
+});
 
 function socketsOf(call: Tool, { listening, connected }: States): Socket[] {
   const { host, world } = call.shell;
   // all that runs here speaks TCP over IPv4
   const named = call.values("A").flatMap((kinds) => kinds.split(","));
   const isTcp = call.has("t") || named.some((kind) => ["tcp", "inet", "all"].includes(kind));
-  if ((call.has("6") && !call.has("4")) || (!isTcp && (named.length > 0 || OTHER_KINDS.some((kind) => call.has(kind))))) return [];
+  if ((call.has("6") && !call.has("4")) || (!isTcp && (named.length > 0 || OTHER_KINDS.some((kind) => call.has(kind)))))
+    return [];
   const connections = connected ? connectionsOf(host, world) : [];
-  if (connections === undefined && !listening) throw new Refusal("who is connected is known on Linux only; -l tells who listens");
+  if (connections === undefined && !listening)
+    throw new Refusal("who is connected is known on Linux only; -l tells who listens");
   return [...(listening ? listenersOf(host) : []), ...(connections ?? [])];
 }
 
 /** `sport = :2379`, `dst 127.0.1.2`, `dport != :2380` */
 function conditionOf(call: Tool, text: string): (socket: Socket) => boolean {
-  const [, side, comparison = "=", name = "", port] = /^(sport|dport|src|dst)\s*(==?|!=|eq|ne)?\s*([\w.-]*)(?::([\w-]+))?$/.exec(text.trim()) ?? [];
-  if (side === undefined) throw new Refusal(`of its filters there are state, sport, dport, src and dst here, not ${text.trim()}`);
-  const [wantedHost, wantedPort] = side.endsWith("port") ? ["", port ?? name] : [call.shell.world.host(name)?.address ?? name, port];
+  const [, side, comparison = "=", name = "", port] =
+    /^(sport|dport|src|dst)\s*(==?|!=|eq|ne)?\s*([\w.-]*)(?::([\w-]+))?$/.exec(text.trim()) ?? [];
+  if (side === undefined)
+    throw new Refusal(`of its filters there are state, sport, dport, src and dst here, not ${text.trim()}`);
+  const [wantedHost, wantedPort] = side.endsWith("port")
+    ? ["", port ?? name]
+    : [call.shell.world.host(name)?.address ?? name, port];
   return ({ local, peer }) => {
     const end = side.startsWith("s") ? local : peer;
-    const is = end !== undefined && ["", end.host].includes(wantedHost) && [undefined, String(end.port), SERVICES[end.port] ?? ""].includes(wantedPort);
+    const is =
+      end !== undefined &&
+      ["", end.host].includes(wantedHost) &&
+      [undefined, String(end.port), SERVICES[end.port] ?? ""].includes(wantedPort);
     return is !== /!=|ne/.test(comparison);
   };
 }
@@ -47,38 +59,63 @@ const STATES: Readonly<Record<string, States>> = {
 };
 
 function ss(call: Tool): void {
-  if (call.has("i")) call.shell.remark("ss: what the kernel measures of a socket is not known here; ping tells the delay and loss of a link");
+  if (call.has("i"))
+    call.shell.remark(
+      "ss: what the kernel measures of a socket is not known here; ping tells the delay and loss of a link",
+    );
   const [, state, filter = ""] = /^(?:state\s+(\S+))?(.*)$/s.exec(call.words.join(" "))!;
   const states = state === undefined ? statesOf(call) : (STATES[state] ?? { listening: false, connected: false });
   const alternatives = (filter.trim() === "" ? [] : filter.replace(/[()]/g, " ").split(/\bor\b|\|\|/)).map((all) =>
     all.split(/\band\b|&&/).map((one) => conditionOf(call, one)),
   );
-  const sockets = socketsOf(call, states).filter((socket) => alternatives.length === 0 || alternatives.some((all) => all.every((holds) => holds(socket))));
+  const sockets = socketsOf(call, states).filter(
+    (socket) => alternatives.length === 0 || alternatives.some((all) => all.every((holds) => holds(socket))),
+  );
   const place = ({ host, port }: Address): string => `${host}:${(call.has("n") ? undefined : SERVICES[port]) ?? port}`;
   // a column that would say the same in all rows is left out
   const columns: (readonly [title: string, of: (socket: Socket) => string] | false)[] = [
     ["t", "A", ...OTHER_KINDS].filter((kind) => call.has(kind)).length !== 1 && ["Netid", () => "tcp"],
-    (state === undefined || state === "all" || state === "connected") && ["State", ({ peer }) => (peer === undefined ? "LISTEN" : "ESTAB")],
+    (state === undefined || state === "all" || state === "connected") && [
+      "State",
+      ({ peer }) => (peer === undefined ? "LISTEN" : "ESTAB"),
+    ],
     ["Recv-Q", ({ received }) => String(received)],
     ["Send-Q", ({ peer, sent }) => String(peer === undefined ? BACKLOG : sent)],
     ["Local Address:Port", ({ local }) => place(local)],
     ["Peer Address:Port", ({ peer }) => (peer === undefined ? "0.0.0.0:*" : place(peer))],
-    ["Process", ({ process, fd }) => (call.has("p") ? `users:(("${programName(process)}",pid=${process.pid},fd=${fd}))` : "")],
+    [
+      "Process",
+      ({ process, fd }) => (call.has("p") ? `users:(("${programName(process)}",pid=${process.pid},fd=${fd}))` : ""),
+    ],
   ];
   const shown = columns.filter((column) => column !== false);
-  const rows = [...(call.has("H") ? [] : [shown.map(([title]) => title)]), ...sockets.map((socket) => shown.map(([, of]) => of(socket)))];
+  const rows = [
+    ...(call.has("H") ? [] : [shown.map(([title]) => title)]),
+    ...sockets.map((socket) => shown.map(([, of]) => of(socket))),
+  ];
   const widths = shown.map((_, at) => Math.max(0, ...rows.map((row) => row[at]!.length)));
-  const cell = (text: string, at: number): string => (shown[at]![0].endsWith(":Port") ? text.padStart(widths[at]!) : text.padEnd(widths[at]!));
+  const cell = (text: string, at: number): string =>
+    shown[at]![0].endsWith(":Port") ? text.padStart(widths[at]!) : text.padEnd(widths[at]!);
   call.write(rows.map((row) => `${row.map(cell).join(" ").trimEnd()}\n`).join(""));
 }
 
 function netstat(call: Tool): void {
   const states = statesOf(call);
   const sockets = socketsOf(call, states);
-  const line = (received: string, sent: string, local: string, peer: string, state: string, process: string, protocol = "tcp"): string =>
+  const line = (
+    received: string,
+    sent: string,
+    local: string,
+    peer: string,
+    state: string,
+    process: string,
+    protocol = "tcp",
+  ): string =>
     `${protocol.padEnd(5)} ${received.padStart(6)} ${sent.padStart(6)} ${local.padEnd(23)} ${peer.padEnd(23)} ${state.padEnd(11)}${call.has("p") ? ` ${process.padEnd(20)}` : ""}\n`;
   const place = (end: Address | undefined): string => (end === undefined ? "0.0.0.0:*" : `${end.host}:${end.port}`);
-  call.write(`Active Internet connections (${!states.connected ? "only servers" : states.listening ? "servers and established" : "w/o servers"})\n`);
+  call.write(
+    `Active Internet connections (${!states.connected ? "only servers" : states.listening ? "servers and established" : "w/o servers"})\n`,
+  );
   call.write(line("Recv-Q", "Send-Q", "Local Address", "Foreign Address", "State", "PID/Program name", "Proto"));
   for (const { received, sent, local, peer, process } of sockets)
     call.write(

@@ -86,7 +86,11 @@ function orderOf(letters: string): Order {
   if (kinds.length > 1) throw new Refusal(`options '-${kinds.sort().join("")}' are incompatible`);
   const { value, compare } = kinds[0] === "R" ? drawn() : (ORDERS[kinds[0] ?? ""] ?? { value: asIs, compare: byBytes });
   const seen = (text: string): string => {
-    const left = letters.includes("d") ? text.replace(/[^A-Za-z0-9 \t]/g, "") : letters.includes("i") ? text.replace(/[^\x20-\x7e]/g, "") : text;
+    const left = letters.includes("d")
+      ? text.replace(/[^A-Za-z0-9 \t]/g, "")
+      : letters.includes("i")
+        ? text.replace(/[^\x20-\x7e]/g, "")
+        : text;
     return letters.includes("f") ? left.replace(/[a-z]+/g, (small) => small.toUpperCase()) : left;
   };
   return {
@@ -97,7 +101,10 @@ function orderOf(letters: string): Order {
 
 /** Where each field begins and ends. Blanks before a field belong to it, unless something else stands between fields. */
 function fieldsOf(line: string, separator: string | undefined): readonly (readonly [from: number, to: number])[] {
-  if (separator === undefined) return [...line.matchAll(/[ \t\n]*[^ \t\n]+|[ \t\n]+$/g)].map((match) => [match.index, match.index + match[0].length] as const);
+  if (separator === undefined)
+    return [...line.matchAll(/[ \t\n]*[^ \t\n]+|[ \t\n]+$/g)].map(
+      (match) => [match.index, match.index + match[0].length] as const,
+    );
   let from = 0;
   return line.split(separator).map((field) => {
     const place = [from, from + field.length] as const;
@@ -117,11 +124,13 @@ function keyOf(text: string, separator: string | undefined, general: string): Ke
         : `stray character in field spec: invalid field specification ‘${text}’`,
     );
   }
-  if (field === "0" || endField === "0") throw new Refusal(`field number is zero: invalid field specification ‘${text}’`);
+  if (field === "0" || endField === "0")
+    throw new Refusal(`field number is zero: invalid field specification ‘${text}’`);
   if (char === "0") throw new Refusal(`character offset is zero: invalid field specification ‘${text}’`);
   const own = flags + endFlags;
   const letters = own === "" ? general : own;
-  const [skipsStart, skipsEnd] = own === "" ? [general.includes("b"), general.includes("b")] : [flags.includes("b"), endFlags.includes("b")];
+  const [skipsStart, skipsEnd] =
+    own === "" ? [general.includes("b"), general.includes("b")] : [flags.includes("b"), endFlags.includes("b")];
   const blanks = (line: string, at: number): number => at + /^[ \t]*/.exec(line.slice(at))![0].length;
   const part = (line: string): string => {
     const fields = fieldsOf(line, separator);
@@ -132,7 +141,9 @@ function keyOf(text: string, separator: string | undefined, general: string): Ke
     if (end === undefined) return line.slice(from);
     return line.slice(
       from,
-      endChar === undefined || endChar === "0" ? end[1] : Math.min((skipsEnd ? blanks(line, end[0]) : end[0]) + Number(endChar), line.length),
+      endChar === undefined || endChar === "0"
+        ? end[1]
+        : Math.min((skipsEnd ? blanks(line, end[0]) : end[0]) + Number(endChar), line.length),
     );
   };
   const { value, compare } = orderOf(letters);
@@ -147,7 +158,14 @@ function separatorOf(text: string | undefined): string | undefined {
   return bytes;
 }
 
-const KINDS: Readonly<Record<string, string>> = { "general-numeric": "g", "human-numeric": "h", month: "M", numeric: "n", random: "R", version: "V" };
+const KINDS: Readonly<Record<string, string>> = {
+  "general-numeric": "g",
+  "human-numeric": "h",
+  month: "M",
+  numeric: "n",
+  random: "R",
+  version: "V",
+};
 
 async function read(call: Tool, files: readonly string[], end: string): Promise<string[]> {
   const lines: string[][] = [];
@@ -163,11 +181,19 @@ async function read(call: Tool, files: readonly string[], end: string): Promise<
 }
 
 /** `sort -c`: says which line is the first that stands wrong. */
-function checked(call: Tool, file: string, lines: readonly string[], keys: readonly Key[], last: (a: string, b: string) => number): number {
+function checked(
+  call: Tool,
+  file: string,
+  lines: readonly string[],
+  keys: readonly Key[],
+  last: (a: string, b: string) => number,
+): number {
   const inOrder = compared(keys);
   const values = lines.map((line) => keys.map(({ value }) => value(line)));
   const least = call.has("u") ? 0 : 1;
-  const wrong = lines.findIndex((line, at) => at > 0 && Math.sign(inOrder(values[at - 1]!, values[at]!) || last(lines[at - 1]!, line)) >= least);
+  const wrong = lines.findIndex(
+    (line, at) => at > 0 && Math.sign(inOrder(values[at - 1]!, values[at]!) || last(lines[at - 1]!, line)) >= least,
+  );
   if (wrong > 0 && call.last("c", "C", "check") !== "C" && !/^(quiet|silent)$/.test(call.value("check") ?? ""))
     call.io.stderr.write(`sort: ${file}:${wrong + 1}: disorder: ${Buffer.from(lines[wrong]!, "latin1").toString()}\n`);
   return wrong > 0 ? 1 : 0;
@@ -184,7 +210,10 @@ function compared(keys: readonly Key[]): (a: readonly Value[], b: readonly Value
 }
 
 async function sort(call: Tool): Promise<number> {
-  const general = [...call.given.flatMap(({ name }) => (/^[bdfghiMnRrV]$/.test(name) ? [name] : [])), KINDS[call.value("sort") ?? ""] ?? ""].join("");
+  const general = [
+    ...call.given.flatMap(({ name }) => (/^[bdfghiMnRrV]$/.test(name) ? [name] : [])),
+    KINDS[call.value("sort") ?? ""] ?? "",
+  ].join("");
   const separator = separatorOf(call.value("t"));
   const keys = call.values("k").map((text) => keyOf(text, separator, general));
   const isPlain = keys.length === 0 && /^r*$/.test(general);
@@ -208,8 +237,12 @@ async function sort(call: Tool): Promise<number> {
   if (isPlain && unique) lines = lines.filter((line, at) => line !== lines[at - 1]);
   else if (!isPlain) {
     const inOrder = compared(keys);
-    const entries = lines.map((line) => ({ line, values: keys.map(({ value }) => value(line)) })).sort((a, b) => inOrder(a.values, b.values));
-    lines = (unique ? entries.filter((one, at) => at === 0 || inOrder(entries[at - 1]!.values, one.values) !== 0) : entries).map(({ line }) => line);
+    const entries = lines
+      .map((line) => ({ line, values: keys.map(({ value }) => value(line)) }))
+      .sort((a, b) => inOrder(a.values, b.values));
+    lines = (
+      unique ? entries.filter((one, at) => at === 0 || inOrder(entries[at - 1]!.values, one.values) !== 0) : entries
+    ).map(({ line }) => line);
   }
   const text = lines.map((line) => line + end).join("");
   const output = call.value("o");

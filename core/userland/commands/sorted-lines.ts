@@ -27,7 +27,8 @@ async function uniq(call: Tool): Promise<void> {
   const width = call.has("w") ? countOf(call, "w", "bytes to compare") : undefined;
   const key = (line: string): string => {
     let at = 0;
-    for (let field = 0; field < fields && at < line.length; field++) at += /^[ \t]*[^ \t]*/.exec(line.slice(at))![0].length;
+    for (let field = 0; field < fields && at < line.length; field++)
+      at += /^[ \t]*[^ \t]*/.exec(line.slice(at))![0].length;
     const part = line.slice(at + chars).slice(0, width);
     return call.has("i") ? part.toLowerCase() : part;
   };
@@ -86,7 +87,8 @@ async function comm(call: Tool): Promise<void> {
   // nobody minds the order while all lines have their like
   if (call.has("nocheck-order") || counts[0] + counts[1] === 0) return;
   for (const [at, lines] of [a, b].entries())
-    if (lines.some((line, index) => index > 0 && lines[index - 1]! > line)) call.fail(`file ${at + 1} is not in sorted order`);
+    if (lines.some((line, index) => index > 0 && lines[index - 1]! > line))
+      call.fail(`file ${at + 1} is not in sorted order`);
   if (call.code !== 0) call.fail("input is not in sorted order");
 }
 
@@ -116,15 +118,19 @@ async function join(call: Tool): Promise<void> {
   /** `auto`: as many fields of each file as its first line has */
   const fieldsOf = (first: Row | undefined, at: number): string[] =>
     (first?.fields ?? []).flatMap((_, index) => (index === keys[at] ? [] : `${at + 1}.${index + 1}`));
-  const format = call.value("o") === "auto" ? ["0", ...fieldsOf(a[0], 0), ...fieldsOf(b[0], 1)] : call.value("o")?.split(/[ ,]+/);
+  const format =
+    call.value("o") === "auto" ? ["0", ...fieldsOf(a[0], 0), ...fieldsOf(b[0], 1)] : call.value("o")?.split(/[ ,]+/);
   const shown: string[] = [];
   const show = (one: Row | undefined, other: Row | undefined): void => {
     const key = (one ?? other)!.fields[keys[one === undefined ? 1 : 0]!] ?? "";
-    const rest = (row: Row | undefined, at: number): readonly string[] => row?.fields.filter((_, index) => index !== keys[at]) ?? [];
+    const rest = (row: Row | undefined, at: number): readonly string[] =>
+      row?.fields.filter((_, index) => index !== keys[at]) ?? [];
     const fields =
       format === undefined
         ? [key, ...rest(one, 0), ...rest(other, 1)]
-        : format.map((what) => (what === "0" ? key : ((what.startsWith("1") ? one : other)?.fields[Number(what.slice(2)) - 1] ?? "")));
+        : format.map((what) =>
+            what === "0" ? key : ((what.startsWith("1") ? one : other)?.fields[Number(what.slice(2)) - 1] ?? ""),
+          );
     shown.push(fields.map((field) => field || empty).join(separator ?? " ") + end);
   };
   const alone = (file: string): boolean => [...call.values("a"), ...call.values("v")].includes(file);
@@ -152,13 +158,20 @@ async function join(call: Tool): Promise<void> {
   if (paired === undefined || call.has("nocheck-order")) return;
   for (const [at, lines] of [a, b].entries()) {
     const wrong = lines.findIndex((row, index) => index > paired![at]! && lines[index - 1]!.key > row.key);
-    if (wrong > 0) call.fail(`${files[at]!}:${wrong + 1}: is not sorted: ${Buffer.from(lines[wrong]!.fields.join(separator ?? " "), "latin1").toString()}`);
+    if (wrong > 0)
+      call.fail(
+        `${files[at]!}:${wrong + 1}: is not sorted: ${Buffer.from(lines[wrong]!.fields.join(separator ?? " "), "latin1").toString()}`,
+      );
   }
   if (call.code !== 0) call.fail("input is not in sorted order");
 }
 
 export const commands: Commands = {
-  uniq: tool("uniq", "c,count d,repeated D,all-repeated:: u,unique i,ignore-case f,skip-fields: s,skip-chars: w,check-chars: z,zero-terminated", uniq),
+  uniq: tool(
+    "uniq",
+    "c,count d,repeated D,all-repeated:: u,unique i,ignore-case f,skip-fields: s,skip-chars: w,check-chars: z,zero-terminated",
+    uniq,
+  ),
   comm: tool("comm", "1 2 3 z,zero-terminated total output-delimiter: check-order nocheck-order", comm),
   join: tool("join", "a: e: i,ignore-case j: o: t: v: 1: 2: z,zero-terminated check-order nocheck-order header", join),
 };

@@ -25,7 +25,8 @@ function suffixOf(at: number, length: number, digits: string): string {
 
 function amount(text: string, what: string): number {
   const size = bytesOf(text);
-  if (size === undefined || size === 0) throw new Refusal(`invalid number of ${what}: ‘${text}’${size === 0 ? ": Numerical result out of range" : ""}`);
+  if (size === undefined || size === 0)
+    throw new Refusal(`invalid number of ${what}: ‘${text}’${size === 0 ? ": Numerical result out of range" : ""}`);
   return size;
 }
 
@@ -33,12 +34,15 @@ function partsOf(call: Tool, data: string): string[] {
   const how = call.given.filter(({ name }) => ["b", "C", "l", "n"].includes(name));
   if (how.length > 1) throw new Refusal("cannot split in more than one way", true);
   const { name, value } = how[0] ?? { name: "l", value: "1000" };
-  const pieces = (size: number): string[] => Array.from({ length: Math.ceil(data.length / size) }, (_, at) => data.slice(at * size, (at + 1) * size));
+  const pieces = (size: number): string[] =>
+    Array.from({ length: Math.ceil(data.length / size) }, (_, at) => data.slice(at * size, (at + 1) * size));
   if (name === "b") return pieces(amount(value!, "bytes"));
   const lines = data.match(/[^\n]*\n|[^\n]+$/g) ?? [];
   if (name === "l") {
     const count = amount(value!, "lines");
-    return Array.from({ length: Math.ceil(lines.length / count) }, (_, at) => lines.slice(at * count, (at + 1) * count).join(""));
+    return Array.from({ length: Math.ceil(lines.length / count) }, (_, at) =>
+      lines.slice(at * count, (at + 1) * count).join(""),
+    );
   }
   if (name === "C") {
     const size = amount(value!, "bytes");
@@ -52,9 +56,12 @@ function partsOf(call: Tool, data: string): string[] {
   const [, kind, digits] = /^(?:([lr])\/)?(\d+)$/.exec(value!) ?? [];
   const count = Number(digits);
   if (!(count > 0 && count <= PARTS_MAX)) throw new Refusal(`invalid number of chunks: ‘${value!}’`);
-  if (kind === "r") return Array.from({ length: count }, (_, at) => lines.filter((_line, index) => index % count === at).join(""));
+  if (kind === "r")
+    return Array.from({ length: count }, (_, at) => lines.filter((_line, index) => index % count === at).join(""));
   const size = Math.max(1, Math.floor(data.length / count));
-  const parts = Array.from({ length: count }, (_, at) => (kind === "l" ? "" : data.slice(at * size, at === count - 1 ? data.length : (at + 1) * size)));
+  const parts = Array.from({ length: count }, (_, at) =>
+    kind === "l" ? "" : data.slice(at * size, at === count - 1 ? data.length : (at + 1) * size),
+  );
   if (kind !== "l") return parts;
   // a line belongs to the part in which it begins
   let at = 0;
@@ -70,7 +77,9 @@ async function split(call: Tool): Promise<void> {
   const file = call.words[0] ?? "-";
   const data = await call.text(file).catch((error: unknown) => {
     const why = fileError(error);
-    throw new Refusal(why === "Is a directory" ? `${named(file)}: ${why}` : `cannot open ${quoted(file)} for reading: ${why}`);
+    throw new Refusal(
+      why === "Is a directory" ? `${named(file)}: ${why}` : `cannot open ${quoted(file)} for reading: ${why}`,
+    );
   });
   const numbered = call.last("d", "x");
   const digits = numbered === "d" ? "0123456789" : numbered === "x" ? "0123456789abcdef" : "abcdefghijklmnopqrstuvwxyz";

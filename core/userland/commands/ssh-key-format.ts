@@ -10,7 +10,8 @@ function uint32(value: number): Buffer {
   return bytes;
 }
 
-const fields = (...all: readonly (string | Buffer)[]): Buffer => Buffer.concat(all.flatMap((one) => [uint32(Buffer.byteLength(one)), Buffer.from(one)]));
+const fields = (...all: readonly (string | Buffer)[]): Buffer =>
+  Buffer.concat(all.flatMap((one) => [uint32(Buffer.byteLength(one)), Buffer.from(one)]));
 
 /** A first bit that is set would be a sign. */
 const positive = (bytes: Buffer): Buffer => (bytes[0]! >= 0x80 ? Buffer.concat([Buffer.of(0), bytes]) : bytes);

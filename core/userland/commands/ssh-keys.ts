@@ -37,9 +37,16 @@ async function keygen(call: Tool): Promise<number> {
   tell(`Generating public/private ${type} key pair.\n`);
   const usual = `${keysFolder(call)}/id_${type}`;
   const file = call.value("f") ?? ((await ask(call, `Enter file in which to save the key (${usual}): `)) || usual);
-  if (statOf(io, file) !== undefined && !(await ask(call, `${file} already exists.\nOverwrite (y/n)? `)).startsWith("y")) return 1;
+  if (
+    statOf(io, file) !== undefined &&
+    !(await ask(call, `${file} already exists.\nOverwrite (y/n)? `)).startsWith("y")
+  )
+    return 1;
   const comment = call.value("C") ?? `${currentUser().name}@${shell.host.hostname}`;
-  const { secret, shown } = sshKeyFiles(type === "rsa" ? await rsaKey(bits) : generateKeyPairSync("ed25519").privateKey, comment);
+  const { secret, shown } = sshKeyFiles(
+    type === "rsa" ? await rsaKey(bits) : generateKeyPairSync("ed25519").privateKey,
+    comment,
+  );
   try {
     if (posix.dirname(file) === keysFolder(call) && statOf(io, keysFolder(call)) === undefined) {
       makeFolder(io, keysFolder(call), 0o700);
@@ -60,9 +67,15 @@ async function keygen(call: Tool): Promise<number> {
 async function copyId(call: Tool): Promise<number> {
   const { io, shell } = call;
   const [target, given] = [call.operand(0), call.value("i")];
-  const files = given === undefined ? TYPES.map((type) => `${keysFolder(call)}/id_${type}.pub`) : [given.replace(/(\.pub)?$/, ".pub")];
+  const files =
+    given === undefined
+      ? TYPES.map((type) => `${keysFolder(call)}/id_${type}.pub`)
+      : [given.replace(/(\.pub)?$/, ".pub")];
   const file = files.find((one) => statOf(io, one) !== undefined);
-  if (file === undefined) throw new Refusal(`ERROR: ${given === undefined ? "No identities found" : `failed to open ID file '${files[0]!}': No such file`}`);
+  if (file === undefined)
+    throw new Refusal(
+      `ERROR: ${given === undefined ? "No identities found" : `failed to open ID file '${files[0]!}': No such file`}`,
+    );
   let key: string | undefined;
   for await (const text of call.texts([file])) key = quote(Buffer.from(text, "latin1").toString().trim());
   if (key === undefined) return 1;
@@ -76,7 +89,9 @@ export const commands: Commands = {
   "ssh-keygen": tool("ssh-keygen", "t: b: f: N,P: C: q", keygen),
   "ssh-copy-id": tool("ssh-copy-id", "i: o: p: f", copyId),
   "ssh-agent": async (io) => {
-    io.stdout.write(io.argv.includes("-k") ? "unset SSH_AUTH_SOCK;\n" : "SSH_AUTH_SOCK=/tmp/ssh-lab/agent; export SSH_AUTH_SOCK;\n");
+    io.stdout.write(
+      io.argv.includes("-k") ? "unset SSH_AUTH_SOCK;\n" : "SSH_AUTH_SOCK=/tmp/ssh-lab/agent; export SSH_AUTH_SOCK;\n",
+    );
     return 0;
   },
   "ssh-add": async (io) => {

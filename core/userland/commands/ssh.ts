@@ -9,7 +9,8 @@ const OPTIONS = "p: i: o: l: F: J: c: t T q A a v n x X Y C 4 V";
 const ssh: ShellCommand = (io, shell) => {
   const before = new Arguments(io.argv, OPTIONS, 1);
   // options may also stand between the host and the command
-  const options = before.words[1]?.startsWith("-") === true && before.words[1] !== "--" ? new Arguments(io.argv, OPTIONS, 2) : before;
+  const options =
+    before.words[1]?.startsWith("-") === true && before.words[1] !== "--" ? new Arguments(io.argv, OPTIONS, 2) : before;
   const [target, ...words] = options.words;
   if (options.has("V")) {
     io.stderr.write("OpenSSH_9.2p1 Quorum Lab\n");
@@ -30,7 +31,10 @@ const ssh: ShellCommand = (io, shell) => {
     return Promise.resolve(255);
   }
   const command = words[0] === "--" ? words.slice(1) : words;
-  const terminal = { ...terminalOf(io), ...(options.has("n") && { input: { isTerminal: false, read: () => Promise.resolve(undefined) } }) };
+  const terminal = {
+    ...terminalOf(io),
+    ...(options.has("n") && { input: { isTerminal: false, read: () => Promise.resolve(undefined) } }),
+  };
   if (command.length > 0) return shell.runOn(host, command.join(" "), terminal, io.signal);
   if (io.descriptor?.(0)?.ofLogin !== true) return shell.runOn(host, "bash", terminal, io.signal);
   shell.enter(host);

@@ -5,7 +5,12 @@ import { Arguments } from "../tools/text/getopt.ts";
 import { tellsOfItself, withHelp } from "./help.ts";
 
 /** Options are those in front of the command. */
-function starter(name: string, table: string, trouble: number, problem: (options: Arguments) => string | undefined): ShellCommand {
+function starter(
+  name: string,
+  table: string,
+  trouble: number,
+  problem: (options: Arguments) => string | undefined,
+): ShellCommand {
   return (io, shell) => {
     const options = new Arguments(io.argv, withHelp(table), 1);
     if (tellsOfItself(options, name, table, io)) return Promise.resolve(0);
@@ -25,7 +30,9 @@ const usual = "none: prio 0\n";
 
 const start = starter("ionice", IONICE, 1, (options) => {
   const priority = options.value("class");
-  return priority === undefined || CLASSES.has(priority) ? undefined : `ionice: unknown scheduling class: '${priority}'\n`;
+  return priority === undefined || CLASSES.has(priority)
+    ? undefined
+    : `ionice: unknown scheduling class: '${priority}'\n`;
 });
 
 const ionice: ShellCommand = (io, shell) => {
@@ -54,12 +61,16 @@ const setsid = starter("setsid", SETSID, 1, (options) =>
   options.words.length === 0 ? "setsid: no command specified\nTry 'setsid --help' for more information.\n" : undefined,
 );
 
-const nohup = starter("nohup", "", 125, ({ words }) => (words.length === 0 ? "nohup: missing operand\nTry 'nohup --help' for more information.\n" : undefined));
+const nohup = starter("nohup", "", 125, ({ words }) =>
+  words.length === 0 ? "nohup: missing operand\nTry 'nohup --help' for more information.\n" : undefined,
+);
 
 const startNicely = starter("nice", "adjustment,n:", 125, (options) => {
   const by = options.value("adjustment");
   if (by !== undefined && !/^[-+]?\d+$/.test(by)) return `nice: invalid adjustment ‘${by}’\n`;
-  return options.words.length === 0 ? "nice: a command must be given with an adjustment\nTry 'nice --help' for more information.\n" : undefined;
+  return options.words.length === 0
+    ? "nice: a command must be given with an adjustment\nTry 'nice --help' for more information.\n"
+    : undefined;
 });
 
 const nice: ShellCommand = async (io, shell) => {

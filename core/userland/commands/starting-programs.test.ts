@@ -23,14 +23,19 @@ describe("su and runuser", () => {
     );
     expect(ran.out).toBe("1\nThis account is currently not available.\n1\nin\n");
     expect(ran.err).toBe(
-      ["su", "runuser"].map((name) => `${name}: user bob does not exist or the user entry does not contain all the required fields\n`).join(""),
+      ["su", "runuser"]
+        .map((name) => `${name}: user bob does not exist or the user entry does not contain all the required fields\n`)
+        .join(""),
     );
   });
 });
 
 describe("setsid -f", () => {
   it("does not wait", async () => {
-    const ran = await runLines(world, "setsid -f sh -c 'sleep 0.1; echo late > /root/late'; ls /root/late 2> /dev/null; echo first; sleep 0.5; cat /root/late");
+    const ran = await runLines(
+      world,
+      "setsid -f sh -c 'sleep 0.1; echo late > /root/late'; ls /root/late 2> /dev/null; echo first; sleep 0.5; cat /root/late",
+    );
     expect(ran.out).toBe("first\nlate\n");
   });
 });
@@ -48,11 +53,17 @@ describe("hostnamectl and timedatectl", () => {
     expect(ran.out).toBe(
       " Static hostname: cp-1\ncp-1\ncp-1\ncp-1\ncp-1.example.com\nexample.com\nother\ncp-1\nTransient hostname: other.example.com\ncp-1\ncp-1\n",
     );
-    expect(ran.err).toBe("hostname: the specified hostname is invalid\nCould not set static hostname: Invalid static hostname '...'\n");
+    expect(ran.err).toBe(
+      "hostname: the specified hostname is invalid\nCould not set static hostname: Invalid static hostname '...'\n",
+    );
   });
 
   it("tell the time, and do not set it", async () => {
-    expect((await runLines(world, "timedatectl | grep zone")).out).toBe("                Time zone: Etc/UTC (UTC, +0000)\n");
-    expect((await runLines(world, "fault skew-clock m1 5; timedatectl | grep sync; timedatectl set-time 12:00")).out).toMatch(/synchronized: no\n$/);
+    expect((await runLines(world, "timedatectl | grep zone")).out).toBe(
+      "                Time zone: Etc/UTC (UTC, +0000)\n",
+    );
+    expect(
+      (await runLines(world, "fault skew-clock m1 5; timedatectl | grep sync; timedatectl set-time 12:00")).out,
+    ).toMatch(/synchronized: no\n$/);
   });
 });

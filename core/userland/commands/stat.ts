@@ -29,7 +29,9 @@ Inodes: Total: %-10c Free: %d
 const DISK_TERSE = "%n %i %l %t %s %S %b %f %a %c %d\n";
 const ESCAPES: Readonly<Record<string, string>> = { n: "\n", t: "\t", "\\": "\\", '"': '"', "0": "\0" };
 
-type Looked = FileInfo & Pick<Stats, "ino" | "nlink" | "dev" | "blocks" | "atimeMs" | "ctimeMs" | "birthtimeMs"> & Record<"u" | "g" | "U" | "G", string>;
+type Looked = FileInfo &
+  Pick<Stats, "ino" | "nlink" | "dev" | "blocks" | "atimeMs" | "ctimeMs" | "birthtimeMs"> &
+  Record<"u" | "g" | "U" | "G", string>;
 
 function look({ io, accounts }: Tool, path: string, known: FileInfo, follow: boolean): Looked {
   const real = (follow ? statOf : ownStat)(io, path);
@@ -45,7 +47,12 @@ function look({ io, accounts }: Tool, path: string, known: FileInfo, follow: boo
     birthtimeMs: time,
   };
   const { uid = 0, gid = 0 } = real ?? {};
-  const owner = { u: String(uid), g: String(gid), U: accounts.name("passwd", uid, "UNKNOWN"), G: accounts.name("group", gid, "UNKNOWN") };
+  const owner = {
+    u: String(uid),
+    g: String(gid),
+    U: accounts.name("passwd", uid, "UNKNOWN"),
+    G: accounts.name("group", gid, "UNKNOWN"),
+  };
   return { ...known, ...owner, ino, nlink, dev, blocks, atimeMs, ctimeMs, birthtimeMs };
 }
 
@@ -78,7 +85,9 @@ function ofFile(letter: string, name: string, target: string, file: Looked): str
     case "Ld":
       return String(file.dev & 0xff);
     case "f":
-      return ((file.isDirectory ? 0o40000 : file.isSymbolicLink ? 0o120000 : 0o100000) | (file.mode & 0o7777)).toString(16);
+      return ((file.isDirectory ? 0o40000 : file.isSymbolicLink ? 0o120000 : 0o100000) | (file.mode & 0o7777)).toString(
+        16,
+      );
     case "F":
       return kindOf(file);
     case "t":
@@ -129,16 +138,32 @@ function ofFile(letter: string, name: string, target: string, file: Looked): str
 /** Every host has one disk, of ext4. */
 function ofDisk(call: Tool, name: string): (letter: string) => string {
   const { bavail: a, blocks: b, files: c, ffree: d, bfree: f, bsize } = diskOf(call, "/");
-  const known: Readonly<Record<string, string | number>> = { a, b, c, d, f, i: 0, l: 255, n: name, s: bsize, S: bsize, t: "ef53", T: "ext2/ext3" };
+  const known: Readonly<Record<string, string | number>> = {
+    a,
+    b,
+    c,
+    d,
+    f,
+    i: 0,
+    l: 255,
+    n: name,
+    s: bsize,
+    S: bsize,
+    t: "ef53",
+    T: "ext2/ext3",
+  };
   return (letter) => String(known[letter] ?? "?");
 }
 
 function formatted(format: string, directive: (letter: string) => string): string {
-  return format.replace(/%(%|([-0]?)(\d*)(?:\.\d+)?([HL]?[a-zA-Z]))/g, (_whole, what: string, flag: string, width: string, letter: string) => {
-    if (what === "%") return "%";
-    const text = directive(letter);
-    return flag === "-" ? text.padEnd(Number(width)) : text.padStart(Number(width), flag === "0" ? "0" : " ");
-  });
+  return format.replace(
+    /%(%|([-0]?)(\d*)(?:\.\d+)?([HL]?[a-zA-Z]))/g,
+    (_whole, what: string, flag: string, width: string, letter: string) => {
+      if (what === "%") return "%";
+      const text = directive(letter);
+      return flag === "-" ? text.padEnd(Number(width)) : text.padStart(Number(width), flag === "0" ? "0" : " ");
+    },
+  );
 }
 
 async function stat(call: Tool): Promise<void> {
@@ -152,10 +177,16 @@ async function stat(call: Tool): Promise<void> {
   for (const name of call.words) {
     const path = shell.fileSystem.resolvePath(io.cwd, name);
     const known = await (follow ? shell.fileSystem.stat(path) : shell.fileSystem.lstat(path)).catch(() => undefined);
-    if (known === undefined) call.fail(`cannot ${call.has("f") ? "read file system information for" : "statx"} ${quoted(name)}: ${whyAbsent(call.io, name)}`);
+    if (known === undefined)
+      call.fail(
+        `cannot ${call.has("f") ? "read file system information for" : "statx"} ${quoted(name)}: ${whyAbsent(call.io, name)}`,
+      );
     else if (call.has("f")) io.stdout.write(formatted(format, ofDisk(call, name)));
     else {
-      const [target, file] = [known.isSymbolicLink ? await shell.fileSystem.readlink(path) : "", look(call, path, known, follow)];
+      const [target, file] = [
+        known.isSymbolicLink ? await shell.fileSystem.readlink(path) : "",
+        look(call, path, known, follow),
+      ];
       io.stdout.write(formatted(format, (letter) => ofFile(letter, name, target, file)));
     }
   }

@@ -62,7 +62,9 @@ function perform(world: ShellWorld, verb: string, args: readonly string[]): stri
 
 function listed(steps: StepDesk): string {
   const letters = steps.letters();
-  return letters.length === 0 ? "no message waits\n" : letters.map((letter) => `${letter.id}\t${letter.text}\n`).join("");
+  return letters.length === 0
+    ? "no message waits\n"
+    : letters.map((letter) => `${letter.id}\t${letter.text}\n`).join("");
 }
 
 function hostNamed(world: ShellWorld, name: string): string {

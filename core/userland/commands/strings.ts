@@ -15,8 +15,13 @@ async function strings(call: Tool): Promise<void> {
       const readable = new RegExp(`[\\t\\x20-\\x7e]{${least},}`, "g");
       let [from, left] = [0, ""];
       const show = (text: string): void => {
-        const place = (at: number): string => (radix === undefined ? "" : `${(from + at).toString(radix).padStart(7)} `);
-        call.write([...text.matchAll(readable)].map((match) => `${call.has("f") ? `${file}: ` : ""}${place(match.index)}${match[0]}\n`).join(""));
+        const place = (at: number): string =>
+          radix === undefined ? "" : `${(from + at).toString(radix).padStart(7)} `;
+        call.write(
+          [...text.matchAll(readable)]
+            .map((match) => `${call.has("f") ? `${file}: ` : ""}${place(match.index)}${match[0]}\n`)
+            .join(""),
+        );
         from += text.length;
       };
       for await (const piece of call.pieces(file)) {
@@ -29,7 +34,13 @@ async function strings(call: Tool): Promise<void> {
       show(left);
     } catch (error) {
       const why = fileError(error);
-      call.fail(why === "Is a directory" ? `Warning: '${file}' is a directory` : why === "Permission denied" ? `${file}: ${why}` : `'${file}': No such file`);
+      call.fail(
+        why === "Is a directory"
+          ? `Warning: '${file}' is a directory`
+          : why === "Permission denied"
+            ? `${file}: ${why}`
+            : `'${file}': No such file`,
+      );
     }
   }
 }

@@ -6,9 +6,16 @@ import type { Commands } from "./command.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 
 /** A login begins at home. */
-const LOGIN = 'cd "$HOME" 2> /dev/null || echo "$0: warning: cannot change directory to $HOME: No such file or directory" >&2; exec "$@"';
+const LOGIN =
+  'cd "$HOME" 2> /dev/null || echo "$0: warning: cannot change directory to $HOME: No such file or directory" >&2; exec "$@"';
 
-async function start({ io }: Tool, user: User, command: readonly string[], environment: Readonly<Record<string, string>>, bare = false): Promise<number> {
+async function start(
+  { io }: Tool,
+  user: User,
+  command: readonly string[],
+  environment: Readonly<Record<string, string>>,
+  bare = false,
+): Promise<number> {
   return (await asUser(user, () => io.spawn?.(command, environment, { bare }))) ?? 127;
 }
 
@@ -24,7 +31,8 @@ function su(call: Tool): Promise<number> | number {
   const words = call.words[0] === "-" ? call.words.slice(1) : call.words;
   const name = call.value("u") ?? words[0] ?? "root";
   const user = call.accounts.user(name) && call.accounts.login(name);
-  if (user === undefined) throw new Refusal(`user ${name} does not exist or the user entry does not contain all the required fields`);
+  if (user === undefined)
+    throw new Refusal(`user ${name} does not exist or the user entry does not contain all the required fields`);
   if (call.has("u")) {
     if (words.length === 0) throw new Refusal("no command was specified");
     return start(call, user, words, userVariables(user));
@@ -67,11 +75,13 @@ function sudo(call: Tool): Promise<number> | number {
 }
 
 const SU = "c,command,session-command: s,shell: l,login p,m,preserve-environment P,pty";
-const SUDO = "+u,user: g,group: i,login s,shell E preserve-env:: H,set-home n,non-interactive S,stdin A,askpass P,preserve-groups p,prompt: k v,validate";
+const SUDO =
+  "+u,user: g,group: i,login s,shell E preserve-env:: H,set-home n,non-interactive S,stdin A,askpass P,preserve-groups p,prompt: k v,validate";
 
 export const commands: Commands = {
   su: tool("su", SU, su),
   // with a user in front it starts a program, whose options are its own
-  runuser: (io, shell) => tool("runuser", `${/^(-u|--user)/.test(io.argv[0] ?? "") ? "+" : ""}${SU} u,user:`, su)(io, shell),
+  runuser: (io, shell) =>
+    tool("runuser", `${/^(-u|--user)/.test(io.argv[0] ?? "") ? "+" : ""}${SU} u,user:`, su)(io, shell),
   sudo: tool("sudo", SUDO, sudo),
 };

@@ -4,15 +4,31 @@ import type { ProgramIo } from "../../programs/program.ts";
 import { type ShellHost, UnitError } from "../world.ts";
 import type { ShellControl } from "./command.ts";
 import { runEditor } from "./editors.ts";
-import { existsSync, mkdirSync, readFileSync, rmdirSync, readdirSync, rmSync, writeFileSync } from "../../base/platform/permissions/fs.ts";
+import {
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  rmdirSync,
+  readdirSync,
+  rmSync,
+  writeFileSync,
+} from "../../base/platform/permissions/fs.ts";
 
 const MARK = "### Edits below this comment will be discarded";
 
 /** @throws UnitError */
-export async function editUnit(io: ProgramIo, shell: ShellControl, name: string, full: boolean, dropIn: string): Promise<void> {
+export async function editUnit(
+  io: ProgramIo,
+  shell: ShellControl,
+  name: string,
+  full: boolean,
+  dropIn: string,
+): Promise<void> {
   const { host } = shell;
   const unit = host.services.status(name);
-  const file = full ? `/etc/systemd/system/${unit.name}` : `/etc/systemd/system/${unit.name}.d/${dropIn.replace(/\.conf$/, "")}.conf`;
+  const file = full
+    ? `/etc/systemd/system/${unit.name}`
+    : `/etc/systemd/system/${unit.name}.d/${dropIn.replace(/\.conf$/, "")}.conf`;
   const real = host.files.real(file);
   const before = existsSync(real) ? readFileSync(real, "utf8") : full ? host.services.text(name) : "";
   const others = host.services.files(name).filter((one) => one.file !== file);

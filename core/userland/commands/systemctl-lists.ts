@@ -20,8 +20,13 @@ export function fileState(unit: UnitStatus): string {
 
 export function listFiles(units: readonly UnitStatus[], legend: boolean): string {
   const width = Math.max(9, ...units.map((unit) => unit.name.length));
-  const lines = units.map((unit) => `${unit.name.padEnd(width)} ${fileState(unit).padEnd(8)} ${fileState(unit) === "static" ? "-" : "enabled"}\n`);
-  return legend ? `${"UNIT FILE".padEnd(width)} STATE    PRESET\n${lines.join("")}\n${units.length} unit files listed.\n` : lines.join("");
+  const lines = units.map(
+    (unit) =>
+      `${unit.name.padEnd(width)} ${fileState(unit).padEnd(8)} ${fileState(unit) === "static" ? "-" : "enabled"}\n`,
+  );
+  return legend
+    ? `${"UNIT FILE".padEnd(width)} STATE    PRESET\n${lines.join("")}\n${units.length} unit files listed.\n`
+    : lines.join("");
 }
 
 export function listTimers(units: readonly UnitStatus[], now: number, all: boolean, legend: boolean): string {
@@ -41,8 +46,12 @@ export function listTimers(units: readonly UnitStatus[], now: number, all: boole
   const head = ["NEXT", "LEFT", "LAST", "PASSED", "UNIT", "ACTIVATES"];
   const table = legend ? [head, ...rows] : rows;
   const widths = head.map((_name, at) => Math.max(...table.map((row) => row[at]!.length)));
-  const text = table.map((row) => `${row.map((cell, at) => (at === row.length - 1 ? cell : cell.padEnd(widths[at]!))).join(" ")}\n`).join("");
-  return legend ? `${text}\n${rows.length} timers listed.\n${all ? "" : "Pass --all to see loaded but inactive timers, too.\n"}` : text;
+  const text = table
+    .map((row) => `${row.map((cell, at) => (at === row.length - 1 ? cell : cell.padEnd(widths[at]!))).join(" ")}\n`)
+    .join("");
+  return legend
+    ? `${text}\n${rows.length} timers listed.\n${all ? "" : "Pass --all to see loaded but inactive timers, too.\n"}`
+    : text;
 }
 
 /** @param names of the properties; none: all of them. They come in systemd's order, whatever the order they are asked in. */
@@ -63,8 +72,12 @@ export function show(unit: UnitStatus, names: readonly string[], valueOnly: bool
     ExecMainPID: String(unit.pid ?? unit.lastPid ?? 0),
     ExecMainStatus: status,
     ExecStart: unit.command === "" ? "" : `{ path=${unit.command.split(" ")[0]} ; argv[]=${unit.command} }`,
-    Environment: (unit.environment ?? []).map((one) => (/[\s"'\\$]/.test(one) ? `"${one.replace(/["\\$`]/g, "\\$&")}"` : one)).join(" "),
-    EnvironmentFiles: (unit.environmentFiles ?? []).map(({ path, optional }) => `${path} (ignore_errors=${optional ? "yes" : "no"})`).join(" "),
+    Environment: (unit.environment ?? [])
+      .map((one) => (/[\s"'\\$]/.test(one) ? `"${one.replace(/["\\$`]/g, "\\$&")}"` : one))
+      .join(" "),
+    EnvironmentFiles: (unit.environmentFiles ?? [])
+      .map(({ path, optional }) => `${path} (ignore_errors=${optional ? "yes" : "no"})`)
+      .join(" "),
     User: unit.user === "root" ? "" : (unit.user ?? ""),
     Id: unit.name,
     Names: unit.name,

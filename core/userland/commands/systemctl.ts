@@ -15,7 +15,10 @@ const OPTIONS =
   "signal,s: lines,n: type,t: property,p: state: kill-whom: kill-who: output,o: drop-in: now no-pager full,l quiet,q all,a failed force,f no-legend " +
   "no-block value plain runtime system version";
 
-const WITHOUT_UNIT = "status list-units list-unit-files list-timers daemon-reload daemon-reexec reset-failed is-system-running get-default".split(" ");
+const WITHOUT_UNIT =
+  "status list-units list-unit-files list-timers daemon-reload daemon-reexec reset-failed is-system-running get-default".split(
+    " ",
+  );
 
 const systemctl: ShellCommand = async (io, shell) => {
   const options = new Arguments(io.argv, OPTIONS);
@@ -35,7 +38,9 @@ const systemctl: ShellCommand = async (io, shell) => {
   const host = shell.host;
   // a pattern means the units that are loaded and not at rest
   const awake = (): string[] => host.services.list().flatMap((unit) => (unit.activity === "inactive" ? [] : unit.name));
-  const names = given.flatMap((name) => (/[*?]/.test(name) ? awake().filter((one) => unitPattern(name).test(one)) : name));
+  const names = given.flatMap((name) =>
+    /[*?]/.test(name) ? awake().filter((one) => unitPattern(name).test(one)) : name,
+  );
   if (names.length === 0 && given.length > 0 && !verb.startsWith("list-")) return verb.startsWith("is-") ? 3 : 0;
   if (verb === "reboot" || verb === "poweroff" || verb === "halt") return shutDown(io, shell, verb === "reboot");
   const needsUnit = !WITHOUT_UNIT.includes(verb);
@@ -47,9 +52,13 @@ const systemctl: ShellCommand = async (io, shell) => {
   const type = options.value("type");
   const wanted = options.value("state");
   const matches = (name: string): boolean =>
-    given.length === 0 || given.some((one) => [name, name.replace(/\.\w+$/, "")].some((form) => unitPattern(one).test(form)));
+    given.length === 0 ||
+    given.some((one) => [name, name.replace(/\.\w+$/, "")].some((form) => unitPattern(one).test(form)));
   const ofType = (units: readonly UnitStatus[]): UnitStatus[] =>
-    units.filter((unit) => (type === undefined || type.split(",").some((one) => unit.name.endsWith(`.${one}`))) && matches(unit.name));
+    units.filter(
+      (unit) =>
+        (type === undefined || type.split(",").some((one) => unit.name.endsWith(`.${one}`))) && matches(unit.name),
+    );
   switch (verb) {
     case "start":
     case "stop":
@@ -101,7 +110,9 @@ const systemctl: ShellCommand = async (io, shell) => {
         );
       });
     case "edit":
-      return eachUnit(io, verb, names, (name) => editUnit(io, shell, name, options.has("full"), options.value("drop-in") ?? "override"));
+      return eachUnit(io, verb, names, (name) =>
+        editUnit(io, shell, name, options.has("full"), options.value("drop-in") ?? "override"),
+      );
     case "revert":
       return eachUnit(io, verb, names, (name) => revertUnit(io, host, name));
     case "mask":
@@ -109,7 +120,8 @@ const systemctl: ShellCommand = async (io, shell) => {
       return eachUnit(io, verb, names, async (name) => {
         const file = `/etc/systemd/system/${unitName(name)}`;
         const changed = host.services.setMasked(name, verb === "mask");
-        if (changed) io.stderr.write(verb === "mask" ? `Created symlink ${file} → /dev/null.\n` : `Removed "${file}".\n`);
+        if (changed)
+          io.stderr.write(verb === "mask" ? `Created symlink ${file} → /dev/null.\n` : `Removed "${file}".\n`);
         if (verb === "mask" && options.has("now")) await host.services.stop(name);
       });
     case "show":
@@ -123,7 +135,9 @@ const systemctl: ShellCommand = async (io, shell) => {
         ),
       );
     case "kill":
-      return eachUnit(io, verb, names, (name) => host.services.kill(name, signalName(options.value("signal") ?? "SIGTERM")));
+      return eachUnit(io, verb, names, (name) =>
+        host.services.kill(name, signalName(options.value("signal") ?? "SIGTERM")),
+      );
     case "reset-failed":
       host.services.resetFailed(names[0]);
       return 0;
@@ -140,7 +154,9 @@ const systemctl: ShellCommand = async (io, shell) => {
       io.stdout.write(
         listUnits(
           ofType(host.services.list()).filter((unit) =>
-            options.has("failed") || wanted === "failed" ? unit.activity === "failed" : options.has("all") || unit.activity !== "inactive",
+            options.has("failed") || wanted === "failed"
+              ? unit.activity === "failed"
+              : options.has("all") || unit.activity !== "inactive",
           ),
           !options.has("no-legend"),
         ),
@@ -196,7 +212,12 @@ function signalName(given: string): NodeJS.Signals {
   return `SIG${signalOf(given) ?? given}` as NodeJS.Signals;
 }
 
-async function eachUnit(io: ProgramIo, verb: string, names: readonly string[], run: (name: string) => unknown): Promise<number> {
+async function eachUnit(
+  io: ProgramIo,
+  verb: string,
+  names: readonly string[],
+  run: (name: string) => unknown,
+): Promise<number> {
   let code = 0;
   for (const name of names) {
     try {
@@ -213,7 +234,8 @@ async function eachUnit(io: ProgramIo, verb: string, names: readonly string[], r
 
 /** A job that systemd refuses names itself; what only reads or links files speaks of those. */
 export function told(verb: string, unit: string, { code, message }: UnitError): readonly [text: string, code: number] {
-  if (code === 5 && (verb === "enable" || verb === "disable")) return [`Failed to ${verb} unit: Unit file ${unit} does not exist.`, 1];
+  if (code === 5 && (verb === "enable" || verb === "disable"))
+    return [`Failed to ${verb} unit: Unit file ${unit} does not exist.`, 1];
   if (code === 5 && verb === "cat") return [`No files found for ${unit}.`, 1];
   return [/^(Unit|Job type) /.test(message) ? `Failed to ${verb} ${unit}: ${message}` : message, code];
 }
@@ -246,7 +268,11 @@ function ask(io: ProgramIo, host: ShellHost, verb: string, names: readonly strin
       answer = "inactive";
     }
     if (!quiet) io.stdout.write(`${answer}\n`);
-    if (answer === (verb === "is-active" ? "active" : verb === "is-failed" ? "failed" : "enabled") || (verb === "is-enabled" && answer === "static")) code = 0;
+    if (
+      answer === (verb === "is-active" ? "active" : verb === "is-failed" ? "failed" : "enabled") ||
+      (verb === "is-enabled" && answer === "static")
+    )
+      code = 0;
   }
   return code;
 }
@@ -255,7 +281,9 @@ export async function status(io: ProgramIo, host: ShellHost, names: readonly str
   if (names.length === 0) {
     const units = host.services.list();
     const failed = units.filter((unit) => unit.activity === "failed").length;
-    io.stdout.write(`● ${host.hostname}\n    State: ${failed > 0 ? "degraded" : "running"}\n    Units: ${units.length} loaded\n   Failed: ${failed} units\n`);
+    io.stdout.write(
+      `● ${host.hostname}\n    State: ${failed > 0 ? "degraded" : "running"}\n    Units: ${units.length} loaded\n   Failed: ${failed} units\n`,
+    );
     return 0;
   }
   let code = 0;

@@ -18,7 +18,8 @@ const OPTIONS =
   "u,unit: p,property: description: E,setenv: working-directory: d,same-dir r,remain-after-exit wait G,collect q,quiet no-block system service-type: uid: " +
   "on-active: on-boot: on-startup: on-unit-active: on-unit-inactive: on-calendar: timer-property: " +
   "scope user P,pipe t,pty S,shell slice: gid: nice: M,machine: H,host: on-clock-change on-timezone-change path-property: socket-property:";
-const ABSENT = "scope user P t S slice gid nice M H on-clock-change on-timezone-change path-property socket-property".split(" ");
+const ABSENT =
+  "scope user P t S slice gid nice M H on-clock-change on-timezone-change path-property socket-property".split(" ");
 const TIMES = {
   "on-active": "OnActiveSec",
   "on-boot": "OnBootSec",
@@ -27,14 +28,18 @@ const TIMES = {
   "on-unit-inactive": "OnUnitInactiveSec",
 } as const;
 const SETTINGS = { "service-type": "Type", uid: "User", "working-directory": "WorkingDirectory" } as const;
-const OF_UNITS = /^(After|Before|Wants|Requires|BindsTo|PartOf|Conflicts|Description|StartLimit\w+|Condition\w+|Assert\w+)=/;
+const OF_UNITS =
+  /^(After|Before|Wants|Requires|BindsTo|PartOf|Conflicts|Description|StartLimit\w+|Condition\w+|Assert\w+)=/;
 
 /** A word as a unit's lines have it: nothing in it is taken for a variable or a specifier. */
-const word = (text: string): string => `"${text.replace(/[\\"]/g, "\\$&").replaceAll("$", "$$$$").replaceAll("%", "%%")}"`;
+const word = (text: string): string =>
+  `"${text.replace(/[\\"]/g, "\\$&").replaceAll("$", "$$$$").replaceAll("%", "%%")}"`;
 
 /** @throws Refusal */
 async function programOf(name: string, io: ProgramIo, { fileSystem }: ShellControl): Promise<string> {
-  const places = name.includes("/") ? [fileSystem.resolvePath(io.cwd, name)] : (io.env["PATH"] ?? "/usr/bin").split(":").map((folder) => `${folder}/${name}`);
+  const places = name.includes("/")
+    ? [fileSystem.resolvePath(io.cwd, name)]
+    : (io.env["PATH"] ?? "/usr/bin").split(":").map((folder) => `${folder}/${name}`);
   for (const place of places) if (await fileSystem.exists(place)) return place;
   throw new Refusal(`Failed to find executable ${name}: No such file or directory`);
 }
@@ -104,13 +109,17 @@ async function run(io: ProgramIo, shell: ShellControl): Promise<number> {
   const absent = ABSENT.find((one) => options.has(one));
   if (absent !== undefined) throw new Refusal(`the lab has no ${absent.length > 1 ? "--" : "-"}${absent}`, true);
   if (command.length === 0) throw new Refusal("Command line to execute required.");
-  if (command.some((one) => one.includes("\n"))) throw new Refusal("a unit of the lab takes a command of one line", true);
+  if (command.some((one) => one.includes("\n")))
+    throw new Refusal("a unit of the lab takes a command of one line", true);
   const names = new Set(services.list().map(({ name }) => name));
   let count = 1;
   while (names.has(`run-u${count}.service`)) count++;
   const plain = options.value("u")?.replace(/\.(service|timer)$/, "") ?? `run-u${count}`;
   const [service, timer] = [`${plain}.service`, `${plain}.timer`];
-  if (names.has(service)) throw new Refusal(`Failed to start transient service unit: Unit ${service} was already loaded or has a fragment file.`);
+  if (names.has(service))
+    throw new Refusal(
+      `Failed to start transient service unit: Unit ${service} was already loaded or has a fragment file.`,
+    );
   const argv = [await programOf(command[0]!, io, shell), ...command.slice(1)];
   const times = timerText(options);
   const say = (text: string): void => void (options.has("q") || io.stderr.write(text));
@@ -143,7 +152,8 @@ const systemdRun: ShellCommand = async (io, shell) => {
 };
 
 const notify = tool("systemd-notify", "ready status: pid:: no-block", (call) => {
-  if (call.io.env["NOTIFY_SOCKET"] === undefined) throw new Refusal("No status data could be sent: $NOTIFY_SOCKET was not set");
+  if (call.io.env["NOTIFY_SOCKET"] === undefined)
+    throw new Refusal("No status data could be sent: $NOTIFY_SOCKET was not set");
   if (call.has("ready") || call.words.includes("READY=1")) call.shell.host.notifyReady?.(call.io);
 });
 

@@ -7,7 +7,8 @@ import { Refusal, type Tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
 import { renameSync, type Stats } from "../../base/platform/permissions/fs.ts";
 
-export const TARGET_OPTIONS = "b backup:: S,suffix: f,force i,interactive n,no-clobber t,target-directory: T,no-target-directory v,verbose u,update";
+export const TARGET_OPTIONS =
+  "b backup:: S,suffix: f,force i,interactive n,no-clobber t,target-directory: T,no-target-directory v,verbose u,update";
 
 export interface Way {
   readonly from: string;
@@ -21,8 +22,10 @@ export function waysOf(call: Tool): Way[] {
   const { io, words } = call;
   const folder = call.value("t");
   if (words.length === 0) throw new Refusal("missing file operand", true);
-  if (folder !== undefined && call.has("T")) throw new Refusal("cannot combine --target-directory (-t) and --no-target-directory (-T)");
-  if (folder === undefined && words.length === 1) throw new Refusal(`missing destination file operand after ${quoted(words[0]!)}`, true);
+  if (folder !== undefined && call.has("T"))
+    throw new Refusal("cannot combine --target-directory (-t) and --no-target-directory (-T)");
+  if (folder === undefined && words.length === 1)
+    throw new Refusal(`missing destination file operand after ${quoted(words[0]!)}`, true);
   if (call.has("T") && words.length > 2) throw new Refusal(`extra operand ${quoted(words[2]!)}`, true);
   const target = folder ?? words.at(-1)!;
   const sources = folder === undefined ? words.slice(0, -1) : words;
@@ -63,7 +66,8 @@ export function keepBackup(call: Tool, to: string): string {
   const usual = call.io.env["VERSION_CONTROL"] ?? "existing";
   const how = call.has("backup") ? (call.value("backup") ?? usual) : call.has("b") || call.has("S") ? usual : "none";
   if (/^(none|off)$/.test(how) || ownStat(call.io, to) === undefined) return "";
-  if (!/^(simple|never|existing|nil|numbered|t)$/.test(how)) throw new Refusal(`invalid argument ‘${how}’ for ‘backup type’`, true);
+  if (!/^(simple|never|existing|nil|numbered|t)$/.test(how))
+    throw new Refusal(`invalid argument ‘${how}’ for ‘backup type’`, true);
   let number = 1;
   while (ownStat(call.io, `${to}.~${number}~`) !== undefined) number++;
   const numbered = /^(numbered|t)$/.test(how) || (/^(existing|nil)$/.test(how) && number > 1);

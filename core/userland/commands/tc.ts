@@ -62,7 +62,9 @@ function readNetem(words: readonly string[]): Amounts {
 function show(shell: ShellControl, device: string | undefined): string {
   const own = device === undefined ? "dev eth0 " : "";
   const [rule] = rulesOf(shell, "tc");
-  return rule === undefined ? `qdisc noqueue 0: ${own}root refcnt 2\n` : `qdisc netem 8001: ${own}root refcnt 2 limit 1000 ${rule.text}\n`;
+  return rule === undefined
+    ? `qdisc noqueue 0: ${own}root refcnt 2\n`
+    : `qdisc netem 8001: ${own}root refcnt 2 limit 1000 ${rule.text}\n`;
 }
 
 /** @returns what it prints @throws Refusal */
@@ -71,10 +73,14 @@ function qdisc(shell: ShellControl, [verb = "show", ...words]: readonly string[]
   const device = at < 0 ? undefined : words[at + 1];
   if (device !== undefined && device !== "eth0" && device !== "lo") throw new Refusal(`Cannot find device "${device}"`);
   if (/^(show|list|ls)$/.test(verb)) return show(shell, device);
-  if (!/^(add|change|replace|del|delete)$/.test(verb)) throw new Refusal(`Command "${verb}" is unknown, try "tc qdisc help".`);
+  if (!/^(add|change|replace|del|delete)$/.test(verb))
+    throw new Refusal(`Command "${verb}" is unknown, try "tc qdisc help".`);
   if (device !== "eth0") throw new Refusal("the lab's network is eth0");
   const others = words.filter((_, index) => index !== at && index !== at + 1);
-  if (others[0] !== "root") throw new Refusal("one queue at the root of eth0 is all there is in the lab; for a single link there is `fault delay A B MS`");
+  if (others[0] !== "root")
+    throw new Refusal(
+      "one queue at the root of eth0 is all there is in the lab; for a single link there is `fault delay A B MS`",
+    );
   const there = rulesOf(shell, "tc");
   if (verb.startsWith("del")) {
     if (there.length === 0) throw new Refusal("Error: Cannot delete qdisc with handle of zero.");
@@ -82,7 +88,8 @@ function qdisc(shell: ShellControl, [verb = "show", ...words]: readonly string[]
     return "";
   }
   if (verb === "add" && there.length > 0) throw new Refusal("Error: Exclusivity flag on, cannot modify.");
-  if (verb === "change" && there.length === 0) throw new Refusal("Error: Qdisc not found. To create specify NLM_F_CREATE flag.");
+  if (verb === "change" && there.length === 0)
+    throw new Refusal("Error: Qdisc not found. To create specify NLM_F_CREATE flag.");
   const [kind = "", ...netem] = others.slice(others[1] === "handle" ? 3 : 1);
   if (kind !== "netem") throw new Refusal(`of tc's queues the lab has netem, not ${kind || "none"}`);
   const links = outgoing(shell, readNetem(netem));

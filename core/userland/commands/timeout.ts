@@ -47,7 +47,9 @@ const sleep: ShellCommand = async (io) => {
   const times = io.argv.filter((word) => word !== "--").map((word) => ({ word, ms: milliseconds(word) }));
   const wrong = times.find(({ ms }) => ms === undefined);
   if (times.length === 0 || wrong !== undefined) {
-    io.stderr.write(`sleep: ${wrong === undefined ? "missing operand" : `invalid time interval ‘${wrong.word}’`}\nTry 'sleep --help' for more information.\n`);
+    io.stderr.write(
+      `sleep: ${wrong === undefined ? "missing operand" : `invalid time interval ‘${wrong.word}’`}\nTry 'sleep --help' for more information.\n`,
+    );
     return 1;
   }
   await pause(

@@ -79,7 +79,10 @@ export class Tool extends Arguments {
   }
 
   /** The texts of all files that were named, or of the input. @param complaint about one that cannot be read */
-  async *texts(files: readonly string[] = this.words, complaint = (file: string, why: string): string => `${named(file)}: ${why}`): AsyncGenerator<string> {
+  async *texts(
+    files: readonly string[] = this.words,
+    complaint = (file: string, why: string): string => `${named(file)}: ${why}`,
+  ): AsyncGenerator<string> {
     for (const file of files.length === 0 ? ["-"] : files) {
       const text = await this.text(file).catch((error: unknown) => {
         if (this.io.signal.aborted) throw error;
@@ -132,7 +135,12 @@ const TWICE: ReadonlySet<string> = new Set(["cmp", "diff"]);
  * @param run gives an exit code where it is another than that of what went wrong
  * @param trouble the exit code when something did
  */
-export function tool(name: string, spec: string, run: (call: Tool) => Promise<number | void> | number | void, trouble = 1): ShellCommand {
+export function tool(
+  name: string,
+  spec: string,
+  run: (call: Tool) => Promise<number | void> | number | void,
+  trouble = 1,
+): ShellCommand {
   return async (io, shell) => {
     try {
       const call = new Tool(name, io, shell, spec, trouble);

@@ -17,7 +17,11 @@ interface Sample {
 }
 
 /** One picture, and what the next one compares with. */
-function picture(shell: ShellControl, before: Sample | undefined, options: Arguments): { readonly text: string; readonly sample: Sample } {
+function picture(
+  shell: ShellControl,
+  before: Sample | undefined,
+  options: Arguments,
+): { readonly text: string; readonly sample: Sample } {
   const at = Date.now();
   const pids = options.values("pid").flatMap((one) => one.split(","));
   const processes = allProcesses(shell.host).filter(
@@ -26,11 +30,15 @@ function picture(shell: ShellControl, before: Sample | undefined, options: Argum
   const rows = processes.map((process) => {
     const usage = usageOf(process);
     // the first picture tells the mean since each began, as top's does
-    const [from, spent] = before === undefined ? [process.startedAt, 0] : [before.at, before.seconds.get(process.pid) ?? 0];
+    const [from, spent] =
+      before === undefined ? [process.startedAt, 0] : [before.at, before.seconds.get(process.pid) ?? 0];
     return { process, usage, busy: (100_000 * (usage.cpuSeconds - spent)) / Math.max(1, at - from) };
   });
   const byMemory = /MEM|RES/.test(options.value("sort-override") ?? "");
-  rows.sort((a, b) => (byMemory ? b.usage.residentBytes - a.usage.residentBytes : b.busy - a.busy) || a.process.pid - b.process.pid);
+  rows.sort(
+    (a, b) =>
+      (byMemory ? b.usage.residentBytes - a.usage.residentBytes : b.busy - a.busy) || a.process.pid - b.process.pid,
+  );
   const all = rows.reduce((sum, row) => sum + row.busy, 0) / availableParallelism();
   const [total, free] = [totalmem() / MIB, freemem() / MIB];
   const running = rows.filter((row) => row.busy > 1).length;
@@ -44,12 +52,17 @@ function picture(shell: ShellControl, before: Sample | undefined, options: Argum
     "",
     "    PID USER         VIRT    RES S  %CPU  %MEM     TIME+ COMMAND",
     ...rows.map(({ process, usage, busy }) => {
-      const [virtual, resident] = [usage.virtualBytes, usage.residentBytes].map((bytes) => String(Math.floor(bytes / 1024)));
+      const [virtual, resident] = [usage.virtualBytes, usage.residentBytes].map((bytes) =>
+        String(Math.floor(bytes / 1024)),
+      );
       const time = `${Math.floor(usage.cpuSeconds / 60)}:${(usage.cpuSeconds % 60).toFixed(2).padStart(5, "0")}`;
       return `${String(process.pid).padStart(7)} ${process.user.padEnd(8)} ${virtual!.padStart(8)} ${resident!.padStart(6)} ${process.state[0]!} ${busy.toFixed(1).padStart(5)} ${((100 * usage.residentBytes) / totalmem()).toFixed(1).padStart(5)} ${time.padStart(9)} ${options.has("cmdline-toggle") ? process.command : programName(process)}`;
     }),
   ];
-  return { text: `${lines.join("\n")}\n`, sample: { at, seconds: new Map(rows.map((row) => [row.process.pid, row.usage.cpuSeconds])) } };
+  return {
+    text: `${lines.join("\n")}\n`,
+    sample: { at, seconds: new Map(rows.map((row) => [row.process.pid, row.usage.cpuSeconds])) },
+  };
 }
 
 const top: ShellCommand = async (io, shell) => {
@@ -96,9 +109,16 @@ const top: ShellCommand = async (io, shell) => {
 };
 
 /** What `wait` gives, or undefined when time is up. */
-async function within<T>(ms: number, signal: AbortSignal, wait: (signal: AbortSignal) => Promise<T>): Promise<T | undefined> {
+async function within<T>(
+  ms: number,
+  signal: AbortSignal,
+  wait: (signal: AbortSignal) => Promise<T>,
+): Promise<T | undefined> {
   const over = AbortSignal.any([signal, AbortSignal.timeout(ms)]);
-  return Promise.race([wait(over), new Promise<undefined>((resolve) => over.addEventListener("abort", () => resolve(undefined), { once: true }))]);
+  return Promise.race([
+    wait(over),
+    new Promise<undefined>((resolve) => over.addEventListener("abort", () => resolve(undefined), { once: true })),
+  ]);
 }
 
 export const commands: Commands = { top: explained("top [OPTION]...", OPTIONS, top) };

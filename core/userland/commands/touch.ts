@@ -29,7 +29,8 @@ function stampOf(text: string): Date | undefined {
 function timesOf(call: Tool): { readonly atime: Date; readonly mtime: Date } {
   const [date, stamp, reference] = [call.value("d"), call.value("t"), call.value("r")];
   const model = reference === undefined ? undefined : statOf(call.io, reference);
-  if (reference !== undefined && model === undefined) throw new Refusal(`failed to get attributes of '${reference}': ${whyAbsent(call.io, reference)}`);
+  if (reference !== undefined && model === undefined)
+    throw new Refusal(`failed to get attributes of '${reference}': ${whyAbsent(call.io, reference)}`);
   // with a file beside it, a date counts from that file's time
   const base = model?.mtime ?? new Date();
   const at = date !== undefined ? timeOf(date, base) : stamp !== undefined ? stampOf(stamp) : base;
@@ -60,4 +61,6 @@ function touch(call: Tool): void {
   }
 }
 
-export const commands: Commands = { touch: tool("touch", "a c,no-create d,date: f h,no-dereference m r,reference: t: time:", touch) };
+export const commands: Commands = {
+  touch: tool("touch", "a c,no-create d,date: f h,no-dereference m r,reference: t: time:", touch),
+};

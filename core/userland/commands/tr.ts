@@ -35,7 +35,11 @@ function listOf(text: string): Listed {
   const one = (): number => {
     const [whole, octal, letter] = /^\\(?:([0-7]{1,3})|([\s\S]))/.exec(set.slice(at, at + 4)) ?? [set[at]!];
     at += whole.length;
-    return octal !== undefined ? Number.parseInt(octal, 8) & 255 : letter !== undefined ? (ESCAPES[letter] ?? letter.charCodeAt(0)) : whole.charCodeAt(0);
+    return octal !== undefined
+      ? Number.parseInt(octal, 8) & 255
+      : letter !== undefined
+        ? (ESCAPES[letter] ?? letter.charCodeAt(0))
+        : whole.charCodeAt(0);
   };
   while (at < set.length) {
     const named = /^\[:(\w*):\]/.exec(set.slice(at));
@@ -68,7 +72,8 @@ function listOf(text: string): Listed {
     }
     at++;
     const to = one();
-    if (to < from) throw new Refusal(`range-endpoints of '${set.slice(start, at)}' are in reverse collating sequence order`);
+    if (to < from)
+      throw new Refusal(`range-endpoints of '${set.slice(start, at)}' are in reverse collating sequence order`);
     bytes.push(...BYTES.slice(from, to + 1));
   }
   return filler === undefined ? { bytes } : { bytes, filler };
@@ -84,7 +89,10 @@ function operands(call: Tool): readonly [string, string | undefined] {
       true,
     );
   if (second !== undefined && deletes && !squeezes)
-    throw new Refusal(`extra operand ‘${second}’\nOnly one string may be given when deleting without squeezing repeats.`, true);
+    throw new Refusal(
+      `extra operand ‘${second}’\nOnly one string may be given when deleting without squeezing repeats.`,
+      true,
+    );
   if (more !== undefined) throw new Refusal(`extra operand ‘${more}’`, true);
   return [first, second];
 }
@@ -93,7 +101,8 @@ function operands(call: Tool): readonly [string, string | undefined] {
 function tableOf(call: Tool, from: readonly number[], second: string): number[] {
   const { bytes, filler } = listOf(second);
   const to = [...bytes];
-  if (filler !== undefined) to.splice(filler.at, 0, ...Array.from({ length: Math.max(0, from.length - to.length) }, () => filler.byte));
+  if (filler !== undefined)
+    to.splice(filler.at, 0, ...Array.from({ length: Math.max(0, from.length - to.length) }, () => filler.byte));
   if (to.length === 0 && !call.has("t")) throw new Refusal("when not truncating set1, string2 must be non-empty");
   const table = [...BYTES];
   for (const [at, byte] of from.entries()) if (at < to.length || !call.has("t")) table[byte] = to[at] ?? to.at(-1)!;

@@ -66,13 +66,20 @@ export function statusBlock(unit: UnitStatus, now: number, colour: boolean): str
     `     Active: ${ESC[tone]}${unit.activity}${unit.substate === unit.activity ? "" : ` (${unit.substate})`}${off}${(unit.outcome ?? "success") === "success" ? "" : ` (Result: ${unit.outcome!})`} since ${unitTime(unit.since)}; ${ago(now - unit.since)}`,
   ];
   const program = unit.command.split(" ")[0]?.split("/").at(-1) ?? unit.name;
-  for (const [at, timer] of (unit.triggeredBy ?? []).entries()) lines.push(`${at === 0 ? "TriggeredBy:" : "            "} ● ${timer}`);
+  for (const [at, timer] of (unit.triggeredBy ?? []).entries())
+    lines.push(`${at === 0 ? "TriggeredBy:" : "            "} ● ${timer}`);
   if (unit.pid !== null) lines.push(`   Main PID: ${unit.pid} (${program})`);
   else if (unit.lastPid !== undefined)
-    lines.push(`    Process: ${unit.lastPid} ExecStart=${unit.command} (${endOf(unit)})`, `   Main PID: ${unit.lastPid} (${endOf(unit)})`);
+    lines.push(
+      `    Process: ${unit.lastPid} ExecStart=${unit.command} (${endOf(unit)})`,
+      `   Main PID: ${unit.lastPid} (${endOf(unit)})`,
+    );
   if (unit.timer !== undefined) {
     const { next, triggers } = unit.timer;
-    lines.push(`    Trigger: ${next === null ? "n/a" : `${unitTime(next)}; ${formatSpan(next - now)} left`}`, `   Triggers: ● ${triggers}`);
+    lines.push(
+      `    Trigger: ${next === null ? "n/a" : `${unitTime(next)}; ${formatSpan(next - now)} left`}`,
+      `   Triggers: ● ${triggers}`,
+    );
   }
   if (unit.statusText !== "") lines.push(`     Status: "${unit.statusText}"`);
   return `${lines.join("\n")}\n`;
@@ -80,12 +87,16 @@ export function statusBlock(unit: UnitStatus, now: number, colour: boolean): str
 
 function loadedText(unit: UnitStatus): string {
   if (fileStateOf(unit) === "masked") return `masked (Reason: Unit ${unit.name} is masked.)`;
-  return unit.flaw === undefined ? `loaded (${unit.file}; ${fileStateOf(unit)}; preset: enabled)` : `${unit.flaw.state} (Reason: ${unit.flaw.reason})`;
+  return unit.flaw === undefined
+    ? `loaded (${unit.file}; ${fileStateOf(unit)}; preset: enabled)`
+    : `${unit.flaw.state} (Reason: ${unit.flaw.reason})`;
 }
 
 /** As the journal tells it, but for signals' numbers and for codes that only some programs mean so. */
 function endOf({ result }: UnitStatus): string {
-  return result.replace(/^code=killed, status=\d+\//, "code=killed, signal=").replace(/(status=(?!0\/|1\/|203\/)\d+)\/.*/, "$1");
+  return result
+    .replace(/^code=killed, status=\d+\//, "code=killed, signal=")
+    .replace(/(status=(?!0\/|1\/|203\/)\d+)\/.*/, "$1");
 }
 
 function fileStateOf(unit: UnitStatus): string {

@@ -1,7 +1,13 @@
 /** The order of versions, as `sort -V` and `ls -v` have it: digits as numbers, a tilde before everything, letters before other signs. */
 
 const weight = (char: string | undefined): number =>
-  char === undefined || /\d/.test(char) ? 0 : char === "~" ? -1 : /[A-Za-z]/.test(char) ? char.charCodeAt(0) : char.charCodeAt(0) + 256;
+  char === undefined || /\d/.test(char)
+    ? 0
+    : char === "~"
+      ? -1
+      : /[A-Za-z]/.test(char)
+        ? char.charCodeAt(0)
+        : char.charCodeAt(0) + 256;
 
 function compare(a: string, b: string): number {
   let [x, y] = [0, 0];

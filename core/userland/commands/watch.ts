@@ -20,12 +20,18 @@ const watch: ShellCommand = async (io, shell) => {
   const line = options.has("exec") ? options.words.map(quote).join(" ") : options.words.join(" ");
   if (options.has("chgexit")) {
     const shown = `"$(bash -c ${quote(line)} 2>&1)"`;
-    return shell.runLine(`first=${shown}; echo "$first"; while sleep ${seconds}; now=${shown}; [ "$now" = "$first" ]; do :; done; echo "$now"`, io, {});
+    return shell.runLine(
+      `first=${shown}; echo "$first"; while sleep ${seconds}; now=${shown}; [ "$now" = "$first" ]; do :; done; echo "$now"`,
+      io,
+      {},
+    );
   }
   while (!io.signal.aborted) {
     if (io.stdout.isTerminal) io.stdout.write("\x1b[H\x1b[2J");
     if (!options.has("no-title"))
-      io.stdout.write(`Every ${seconds.toFixed(1)}s: ${line}    ${shell.host.hostname}: ${formatted("%a %b %e %T %Y", new Date())}\n\n`);
+      io.stdout.write(
+        `Every ${seconds.toFixed(1)}s: ${line}    ${shell.host.hostname}: ${formatted("%a %b %e %T %Y", new Date())}\n\n`,
+      );
     const code = await shell.runLine(line, io, {});
     if (code !== 0 && options.has("errexit")) return 8;
     await pause(seconds * 1000, io.signal);

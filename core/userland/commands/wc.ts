@@ -13,7 +13,9 @@ const TAB = 8;
 
 /** Columns that a line takes at a terminal. */
 function lineWidth(line: string): number {
-  return line.split("\t").reduce((width, part, at) => (at === 0 ? 0 : width + TAB - (width % TAB)) + textWidth(part), 0);
+  return line
+    .split("\t")
+    .reduce((width, part, at) => (at === 0 ? 0 : width + TAB - (width % TAB)) + textWidth(part), 0);
 }
 
 const isBlank = (byte: number): boolean => byte === 32 || (byte >= 9 && byte <= 13);
@@ -65,7 +67,9 @@ async function wc(call: Tool): Promise<void> {
   const isWanted = (column: keyof Counts): boolean => (columns as readonly string[]).includes(column);
   const width = from === "-" ? 1 : widthFor(call, files, columns.length);
   const show = (counts: Counts, name: string): void =>
-    void call.io.stdout.write(`${columns.map((column) => String(counts[column]).padStart(width)).join(" ")}${name === "" ? "" : ` ${name}`}\n`);
+    void call.io.stdout.write(
+      `${columns.map((column) => String(counts[column]).padStart(width)).join(" ")}${name === "" ? "" : ` ${name}`}\n`,
+    );
   const all: Counts[] = [];
   for (const file of files.length === 0 ? ["-"] : files) {
     if (file === "") {
@@ -83,8 +87,11 @@ async function wc(call: Tool): Promise<void> {
     }
   }
   if (files.length < 2) return;
-  const total = (column: keyof Counts): number => all.reduce((sum, counts) => (column === "L" ? Math.max(sum, counts.L) : sum + counts[column]), 0);
+  const total = (column: keyof Counts): number =>
+    all.reduce((sum, counts) => (column === "L" ? Math.max(sum, counts.L) : sum + counts[column]), 0);
   show({ l: total("l"), w: total("w"), m: total("m"), c: total("c"), L: total("L") }, "total");
 }
 
-export const commands: Commands = { wc: tool("wc", "c,bytes m,chars l,lines w,words L,max-line-length files0-from:", wc) };
+export const commands: Commands = {
+  wc: tool("wc", "c,bytes m,chars l,lines w,words L,max-line-length files0-from:", wc),
+};

@@ -19,7 +19,9 @@ const which: ShellCommand = async (io, shell) => {
     );
   let code = names.length === 0 ? 1 : 0;
   for (const name of names) {
-    const paths = name.includes("/") ? [name] : (io.env["PATH"] ?? "").split(":").map((folder) => `${folder || "."}/${name}`);
+    const paths = name.includes("/")
+      ? [name]
+      : (io.env["PATH"] ?? "").split(":").map((folder) => `${folder || "."}/${name}`);
     const found: string[] = [];
     for (const path of paths) if ((found.length === 0 || flags.includes("a")) && (await runs(path))) found.push(path);
     if (!flags.includes("s")) io.stdout.write(found.map((path) => `${path}\n`).join(""));

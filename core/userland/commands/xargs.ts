@@ -27,7 +27,8 @@ interface Options {
 
 const BYTES_MAX = 128 * 1024;
 
-const SPEC = "+n,max-args: L,max-lines: P,max-procs: I: i:: replace:: d,delimiter: a,arg-file: l:: s: E: 0,null r,no-run-if-empty t,verbose x,exit p";
+const SPEC =
+  "+n,max-args: L,max-lines: P,max-procs: I: i:: replace:: d,delimiter: a,arg-file: l:: s: E: 0,null r,no-run-if-empty t,verbose x,exit p";
 
 /** @returns the complaint, where there is one */
 function read(argv: readonly string[]): Options | string {
@@ -36,7 +37,9 @@ function read(argv: readonly string[]): Options | string {
   for (const letter of ["n", "L", "l"]) {
     const count = options.value(letter) ?? "1";
     if (!/^\d+$/.test(count) || Number(count) < 1) {
-      const problem = /^-?\d+$/.test(count) ? `value ${count} for -${letter} option should be >= 1` : `invalid number "${count}" for -${letter} option`;
+      const problem = /^-?\d+$/.test(count)
+        ? `value ${count} for -${letter} option should be >= 1`
+        : `invalid number "${count}" for -${letter} option`;
       return `xargs: ${problem}\nTry 'xargs --help' for more information.\n`;
     }
   }
@@ -70,7 +73,12 @@ function wordsOf(text: string, last: string | undefined): string[][] | undefined
     const words: string[] = [];
     for (const match of line.matchAll(/(?:[^\s'"\\]|\\.|"[^"]*"|'[^']*')+|['"]/g)) {
       if (/^['"]$/.test(match[0])) return undefined;
-      words.push(match[0].replace(/\\(.)|"([^"]*)"|'([^']*)'/g, (_, char?: string, double?: string, single?: string) => char ?? double ?? single ?? ""));
+      words.push(
+        match[0].replace(
+          /\\(.)|"([^"]*)"|'([^']*)'/g,
+          (_, char?: string, double?: string, single?: string) => char ?? double ?? single ?? "",
+        ),
+      );
     }
     const end = last === undefined ? -1 : words.indexOf(last);
     if (end >= 0) words.length = end;
@@ -88,7 +96,12 @@ function rounds(text: string, options: Options): string[][] | undefined {
         ? text
             .split("\n")
             .map((line) =>
-              line.trimStart().replace(/\\(.)|"([^"]*)"|'([^']*)'/g, (_, char?: string, double?: string, single?: string) => char ?? double ?? single ?? ""),
+              line
+                .trimStart()
+                .replace(
+                  /\\(.)|"([^"]*)"|'([^']*)'/g,
+                  (_, char?: string, double?: string, single?: string) => char ?? double ?? single ?? "",
+                ),
             )
         : text.split(end);
     return each.filter((line, at) => line !== "" || (end !== undefined && at < each.length - 1)).map((line) => [line]);
@@ -145,7 +158,8 @@ const xargs: ShellCommand = async (io, shell) => {
   const worker = async (): Promise<void> => {
     while (next < made.length && !io.signal.aborted && status < 124) {
       const words = made[next++]!;
-      const argv = place === undefined ? [...command, ...words] : command.map((word) => word.replaceAll(place, words[0]!));
+      const argv =
+        place === undefined ? [...command, ...words] : command.map((word) => word.replaceAll(place, words[0]!));
       if (shown) io.stderr.write(`${argv.map(named).join(" ")}\n`);
       const code = (await io.spawn?.(argv, {}, options.file === undefined ? nothing : {})) ?? 127;
       if (code === 126 || code === 127) status = code;

@@ -13,14 +13,21 @@ export const exampleAddresses: Rule = {
     const found = new Map<string, string>();
     const translated = (text: string): string =>
       text.replace(EXAMPLE, (written: string, ofKubernetes?: string, ofEtcd?: string) => {
-        const host = ofKubernetes !== undefined ? facts.hosts[Number(ofKubernetes) - 1] : ofEtcd !== undefined ? facts.hosts[Number(ofEtcd)] : facts.host;
+        const host =
+          ofKubernetes !== undefined
+            ? facts.hosts[Number(ofKubernetes) - 1]
+            : ofEtcd !== undefined
+              ? facts.hosts[Number(ofEtcd)]
+              : facts.host;
         const address = host === undefined ? undefined : facts.addressOf(host);
         if (address === undefined) return written;
         found.set(written, `${written} as ${host!} (${address})`);
         return address;
       });
     const changed = changedBy(command, program === "etcd" ? "ETCD_" : "ETCDCTL_", translated);
-    return found.size === 0 ? undefined : { ...changed, remark: `read ${[...found.values()].join(", ")}, as the page's example means it` };
+    return found.size === 0
+      ? undefined
+      : { ...changed, remark: `read ${[...found.values()].join(", ")}, as the page's example means it` };
   },
 };
 
@@ -36,7 +43,12 @@ export const exampleIds: Rule = {
   name: "ids of the documentation's members",
   apply(command, facts) {
     const at = command.words.indexOf("member");
-    if (programOf(command) !== "etcdctl" || at < 0 || !["remove", "update", "promote"].includes(command.words[at + 1] ?? "")) return undefined;
+    if (
+      programOf(command) !== "etcdctl" ||
+      at < 0 ||
+      !["remove", "update", "promote"].includes(command.words[at + 1] ?? "")
+    )
+      return undefined;
     const written = command.words.find((word) => EXAMPLE_IDS.some((ids) => ids.includes(word)));
     const host = written === undefined ? undefined : facts.hosts[EXAMPLE_IDS.findIndex((ids) => ids.includes(written))];
     const id = host === undefined ? undefined : facts.memberIdOf(host);
@@ -69,7 +81,10 @@ export const listenNames: Rule = {
     });
     if (found.size === 0) return undefined;
     const list = [...found].map(([name, address]) => `${name} as ${address}`).join(", ");
-    return { words, remark: `read ${list}: etcd listens on addresses, and refuses a name in --listen-client-urls and --listen-peer-urls` };
+    return {
+      words,
+      remark: `read ${list}: etcd listens on addresses, and refuses a name in --listen-client-urls and --listen-peer-urls`,
+    };
   },
 };
 
@@ -80,7 +95,9 @@ export const givenTwice: Rule = {
   apply(command) {
     if (programOf(command) !== "etcdctl") return undefined;
     const twice = Object.entries(CERTIFICATE_FLAGS).filter(
-      ([flag, variable]) => (command.env[variable] ?? "") !== "" && command.words.some((word) => word === `--${flag}` || word.startsWith(`--${flag}=`)),
+      ([flag, variable]) =>
+        (command.env[variable] ?? "") !== "" &&
+        command.words.some((word) => word === `--${flag}` || word.startsWith(`--${flag}=`)),
     );
     if (twice.length === 0) return undefined;
     const names = twice.map(([, variable]) => variable);
@@ -92,7 +109,11 @@ export const givenTwice: Rule = {
 };
 
 /** Words and variables of a command with `change` put to each; of the variables, only what it changed. */
-function changedBy(command: CommandWords, prefix: string, change: (text: string) => string): { words: readonly string[]; env: Record<string, string> } {
+function changedBy(
+  command: CommandWords,
+  prefix: string,
+  change: (text: string) => string,
+): { words: readonly string[]; env: Record<string, string> } {
   const env: Record<string, string> = {};
   for (const [name, value] of Object.entries(command.env)) {
     const changed = value === undefined || !name.startsWith(prefix) ? undefined : change(value);

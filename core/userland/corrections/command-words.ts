@@ -27,10 +27,17 @@ export function assignmentsOf(command: Command): Record<string, string> {
 }
 
 /** Other words in place of the command's. Words that stayed keep their node, so globs stay globs. */
-export function replacement(command: Command, words: readonly string[], env: Readonly<Record<string, string>>): Replacement {
+export function replacement(
+  command: Command,
+  words: readonly string[],
+  env: Readonly<Record<string, string>>,
+): Replacement {
   const nodes = nodesOf(command);
   const before = wordsOf(command);
-  return { words: words.map((word) => nodes[before.indexOf(word)] ?? renamed(word, nodes) ?? wordOf(quote(word))), env };
+  return {
+    words: words.map((word) => nodes[before.indexOf(word)] ?? renamed(word, nodes) ?? wordOf(quote(word))),
+    env,
+  };
 }
 
 function nodesOf(command: Command): Word[] {
@@ -48,7 +55,10 @@ function renamed(word: string, nodes: readonly Word[]): Word | undefined {
 /** What a word with nothing to expand says; a pattern counts as the text it is written with: `**snapshot` is a word here. */
 function textOf(node: Word): string | undefined {
   const plain = (parts: Word["parts"]): boolean =>
-    parts?.every((part) => ["Literal", "Glob", "SingleQuoted", "AnsiCQuoted"].includes(part.type) || (part.type === "DoubleQuoted" && plain(part.parts))) !==
-    false;
+    parts?.every(
+      (part) =>
+        ["Literal", "Glob", "SingleQuoted", "AnsiCQuoted"].includes(part.type) ||
+        (part.type === "DoubleQuoted" && plain(part.parts)),
+    ) !== false;
   return plain(node.parts) ? node.value : undefined;
 }

@@ -3,7 +3,19 @@ import type { CommandWords, Correction, Facts, Rule } from "./correction.ts";
 import { apiOf, etcdctlWords, V3_FLAGS } from "./etcdctl-words.ts";
 
 /** Commands that only the v2 API has. */
-const V2_ONLY = new Set(["set", "mk", "mkdir", "ls", "rm", "rmdir", "update", "setdir", "updatedir", "exec-watch", "cluster-health"]);
+const V2_ONLY = new Set([
+  "set",
+  "mk",
+  "mkdir",
+  "ls",
+  "rm",
+  "rmdir",
+  "update",
+  "setdir",
+  "updatedir",
+  "exec-watch",
+  "cluster-health",
+]);
 const V2_WRITES = new Set(["set", "mk", "update"]);
 
 /** A v2 key with or without its leading slash is the same key. */
@@ -18,18 +30,31 @@ export const v2Commands: Rule = {
     const [verb, key, ...more] = parsed?.positional ?? [];
     if (parsed === undefined || verb === undefined) return undefined;
     const api = apiOf(command);
-    if (api === "2") return V2_WRITES.has(verb) && key !== undefined ? { followUp: { kind: "v2-written", key: plainKey(key) } } : undefined;
+    if (api === "2")
+      return V2_WRITES.has(verb) && key !== undefined
+        ? { followUp: { kind: "v2-written", key: plainKey(key) } }
+        : undefined;
     if (verb === "put" && key !== undefined) return { followUp: { kind: "v3-written", key: plainKey(key) } };
     if (api !== undefined) return undefined;
     if (V2_ONLY.has(verb)) {
       return {
         env: { ETCDCTL_API: "2" },
         remark: `read as ETCDCTL_API=2 etcdctl ${verb} (${verb} is of the v2 API; today's etcdctl speaks v3${verb === "set" ? ", where it is called put" : ""})`,
-        ...(V2_WRITES.has(verb) && key !== undefined && { followUp: { kind: "v2-written" as const, key: plainKey(key) } }),
+        ...(V2_WRITES.has(verb) &&
+          key !== undefined && { followUp: { kind: "v2-written" as const, key: plainKey(key) } }),
       };
     }
-    if (verb === "get" && key !== undefined && more.length === 0 && parsed.flags.size === 0 && facts.v2Keys.has(plainKey(key))) {
-      return { env: { ETCDCTL_API: "2" }, remark: `read as ETCDCTL_API=2 etcdctl get, because ${key} was set through the v2 API (v3 has keys of its own)` };
+    if (
+      verb === "get" &&
+      key !== undefined &&
+      more.length === 0 &&
+      parsed.flags.size === 0 &&
+      facts.v2Keys.has(plainKey(key))
+    ) {
+      return {
+        env: { ETCDCTL_API: "2" },
+        remark: `read as ETCDCTL_API=2 etcdctl get, because ${key} was set through the v2 API (v3 has keys of its own)`,
+      };
     }
     return undefined;
   },
@@ -48,7 +73,10 @@ export const singleDash: Rule = {
       return `-${word}`;
     });
     if (found.length === 0) return undefined;
-    return { words, remark: `read as ${found.map((name) => `--${name}`).join(", ")} (one dash is refused by the real etcdctl)` };
+    return {
+      words,
+      remark: `read as ${found.map((name) => `--${name}`).join(", ")} (one dash is refused by the real etcdctl)`,
+    };
   },
 };
 
@@ -125,12 +153,16 @@ export const restoreEverywhere: Rule = {
     if (parsed === undefined || group !== "snapshot" || verb !== "restore" || file === undefined) return undefined;
     const name = parsed.flags.get("name");
     const cluster = parsed.flags.get("initial-cluster");
-    if (name === undefined || cluster === undefined || parsed.flags.has("data-dir") || parsed.flags.has("wal-dir")) return undefined;
+    if (name === undefined || cluster === undefined || parsed.flags.has("data-dir") || parsed.flags.has("wal-dir"))
+      return undefined;
     const members = readCluster(cluster);
     if (!namesAllHosts(members, facts) || members[name] === undefined || name !== facts.host) return undefined;
     const staged = facts.stagedRestore;
     if (staged !== undefined && staged.by !== facts.host && staged.file === file && facts.fileExists(`${name}.etcd`)) {
-      return { answered: true, remark: `${name}.etcd is here already: the lab made it when the restore was typed on ${staged.by}` };
+      return {
+        answered: true,
+        remark: `${name}.etcd is here already: the lab made it when the restore was typed on ${staged.by}`,
+      };
     }
     return { followUp: { kind: "restore-everywhere", restore: { words: command.words, file, name, members } } };
   },

@@ -49,7 +49,10 @@ export const daemonReload: Rule = {
       return { words: [program!, "daemon-reload", ...rest], remark: "read as systemctl daemon-reload (one word)" };
     }
     if (first !== undefined && first !== "daemon-reload" && distance(first, "daemon-reload") <= 2) {
-      return { words: [program!, "daemon-reload", ...command.words.slice(2)], remark: `read as systemctl daemon-reload (not ${first})` };
+      return {
+        words: [program!, "daemon-reload", ...command.words.slice(2)],
+        remark: `read as systemctl daemon-reload (not ${first})`,
+      };
     }
     return undefined;
   },
@@ -59,7 +62,12 @@ export const serviceNames: Rule = {
   name: "a service's name not quite spelled",
   apply(command, facts) {
     const program = programOf(command);
-    const at = program === "service" ? 1 : program === "systemctl" ? command.words.findIndex((word, index) => index > 1 && !word.startsWith("-")) : -1;
+    const at =
+      program === "service"
+        ? 1
+        : program === "systemctl"
+          ? command.words.findIndex((word, index) => index > 1 && !word.startsWith("-"))
+          : -1;
     const given = at > 0 ? command.words[at] : undefined;
     if (given === undefined || given.startsWith("\0") || given.startsWith("-")) return undefined;
     const name = given.replace(/\.service$/, "");
@@ -88,18 +96,24 @@ export const etcdPod: Rule = {
 /** The one unit that begins like this, or that is at most two letters away. */
 function nearest(name: string, units: readonly string[]): string | undefined {
   const begun = name.length >= 4 ? units.filter((unit) => unit.startsWith(name)) : [];
-  const close = begun.length > 0 ? begun : units.filter((unit) => name.length >= 3 && distance(name, unit) <= (unit.length > 5 ? 2 : 1));
+  const close =
+    begun.length > 0
+      ? begun
+      : units.filter((unit) => name.length >= 3 && distance(name, unit) <= (unit.length > 5 ? 2 : 1));
   return close.length === 1 ? close[0] : undefined;
 }
 
 /** Letters to add, drop, change or swap with their neighbour. */
 export function distance(a: string, b: string): number {
-  const rows = Array.from({ length: a.length + 1 }, (_, i) => Array.from({ length: b.length + 1 }, (_unused, j) => (i === 0 ? j : j === 0 ? i : 0)));
+  const rows = Array.from({ length: a.length + 1 }, (_, i) =>
+    Array.from({ length: b.length + 1 }, (_unused, j) => (i === 0 ? j : j === 0 ? i : 0)),
+  );
   for (let i = 1; i <= a.length; i++) {
     for (let j = 1; j <= b.length; j++) {
       const cost = a[i - 1] === b[j - 1] ? 0 : 1;
       let best = Math.min(rows[i - 1]![j]! + 1, rows[i]![j - 1]! + 1, rows[i - 1]![j - 1]! + cost);
-      if (i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1]) best = Math.min(best, rows[i - 2]![j - 2]! + 1);
+      if (i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1])
+        best = Math.min(best, rows[i - 2]![j - 2]! + 1);
       rows[i]![j] = best;
     }
   }

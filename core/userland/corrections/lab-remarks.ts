@@ -15,7 +15,9 @@ import { existsSync, rmSync, symlinkSync } from "../../base/platform/permissions
 /** Exported variables that rules look at. */
 const VARIABLES = [
   ..."API ENDPOINTS CACERT CERT KEY CA_FILE CERT_FILE".split(" ").map((name) => `ETCDCTL_${name}`),
-  ..."INITIAL_CLUSTER INITIAL_ADVERTISE_PEER_URLS LISTEN_PEER_URLS LISTEN_CLIENT_URLS ADVERTISE_CLIENT_URLS".split(" ").map((name) => `ETCD_${name}`),
+  ..."INITIAL_CLUSTER INITIAL_ADVERTISE_PEER_URLS LISTEN_PEER_URLS LISTEN_CLIENT_URLS ADVERTISE_CLIENT_URLS"
+    .split(" ")
+    .map((name) => `ETCD_${name}`),
 ];
 
 /** Done after the pipeline, with its exit code. */
@@ -40,7 +42,8 @@ export class LabRemarks implements Reader {
     const after: After = async (status) => {
       await start?.finish();
       // the restored member has been started with the others
-      const left = start === undefined ? followUps : followUps.filter((one) => one.kind !== "static-pod" || one.pod !== "etcd");
+      const left =
+        start === undefined ? followUps : followUps.filter((one) => one.kind !== "static-pod" || one.pod !== "etcd");
       if (status === 0) for (const followUp of left) await this.follow(followUp);
     };
     return { replaced, after };
@@ -50,7 +53,8 @@ export class LabRemarks implements Reader {
   pasted(source: string): string {
     const { host } = this.shell;
     const [ca, cert, key] = ["CACERT", "CERT", "KEY"].map((name) => this.state.exported(`ETCDCTL_${name}`));
-    const certificates = host.memberFiles ?? (ca === undefined || cert === undefined || key === undefined ? undefined : { ca, cert, key });
+    const certificates =
+      host.memberFiles ?? (ca === undefined || cert === undefined || key === undefined ? undefined : { ca, cert, key });
     const read = readPasted(source, {
       host: host.name,
       address: host.address,
@@ -68,12 +72,16 @@ export class LabRemarks implements Reader {
     const words = wordsOf(command);
     // somebody's own function gives what it wants to
     if (words.length === 0 || this.state.functions.has(words[0]!)) return words;
-    const env = { ...Object.fromEntries(VARIABLES.map((name) => [name, this.state.exported(name)])), ...assignmentsOf(command) };
+    const env = {
+      ...Object.fromEntries(VARIABLES.map((name) => [name, this.state.exported(name)])),
+      ...assignmentsOf(command),
+    };
     const corrected = correct({ words, env }, this.facts(), rules);
     for (const remark of corrected.remarks) this.shell.remark(remark);
     followUps.push(...corrected.followUps);
     if (corrected.answered) replaced.set(command, replacement(command, [":"], {}));
-    else if (corrected.words !== words || Object.keys(corrected.env).length > 0) replaced.set(command, replacement(command, corrected.words, corrected.env));
+    else if (corrected.words !== words || Object.keys(corrected.env).length > 0)
+      replaced.set(command, replacement(command, corrected.words, corrected.env));
     return corrected.words;
   }
 

@@ -19,7 +19,12 @@ export interface PastedLine {
 const PROMPT = /^\s*\$ +(?=[\w./~(-])/;
 
 /** Kubernetes' page on operating etcd, and etcd's pages on maintenance and on runtime reconfiguration have these. */
-function blanks({ host, address, dataDirectory, certificates }: PageFacts): Readonly<Record<string, string | undefined>> {
+function blanks({
+  host,
+  address,
+  dataDirectory,
+  certificates,
+}: PageFacts): Readonly<Record<string, string | undefined>> {
   return {
     "<trusted-ca-file>": certificates?.ca,
     "<cert-file>": certificates?.cert,
@@ -42,7 +47,8 @@ export function readPasted(typed: string, facts: PageFacts): PastedLine {
   if (source !== typed) remarks.push("left out the $ in front: it is the page's prompt");
   if (!/[<%[]/.test(source)) return { source, remarks };
   for (const [blank, value] of Object.entries(blanks(facts))) {
-    if (value === undefined || !source.includes(blank) || (blank === "[flags]" && !/\betcd +\[flags\]/.test(source))) continue;
+    if (value === undefined || !source.includes(blank) || (blank === "[flags]" && !/\betcd +\[flags\]/.test(source)))
+      continue;
     source = source.replaceAll(blank, value);
     remarks.push(`wrote ${value} for ${blank}, which the page leaves to you`);
   }

@@ -39,7 +39,8 @@ describe("the playbook's lines are read as they were meant", () => {
     expect(corrected.remarks).toHaveLength(1);
   });
   it("the backup's line, with bold marks, port 4001, and placeholders in place of certificates", () => {
-    const line = "etcdctl --endpoints http://127.0.0.1:4001 **snapshot save** snapshotdb --cert-file /xxx --key-file /... --ca-file";
+    const line =
+      "etcdctl --endpoints http://127.0.0.1:4001 **snapshot save** snapshotdb --cert-file /xxx --key-file /... --ca-file";
     const corrected = read(line, { ETCDCTL_API: "3" });
     expect(corrected.words.join(" ")).toBe("etcdctl --endpoints http://127.0.0.1:4001 snapshot save snapshotdb");
     expect(corrected.remarks).toHaveLength(3);
@@ -56,7 +57,9 @@ describe("the playbook's lines are read as they were meant", () => {
     const line = `etcdctl snapshot restore snapshot.db --name m1 --initial-cluster ${cluster} --initial-advertise-peer-urls http://host1:2380`;
     const corrected = read(line, { ETCDCTL_API: "3" });
     expect(corrected.words.join(" ")).toBe(line);
-    expect(corrected.followUps).toMatchObject([{ kind: "restore-everywhere", restore: { file: "snapshot.db", name: "m1" } }]);
+    expect(corrected.followUps).toMatchObject([
+      { kind: "restore-everywhere", restore: { file: "snapshot.db", name: "m1" } },
+    ]);
   });
 });
 
@@ -140,12 +143,19 @@ describe("where etcd speaks TLS", () => {
     peerCert: `${folder}/peer.crt`,
     peerKey: `${folder}/peer.key`,
   };
-  const read = (line: string, env: Record<string, string> = {}) => correct({ words: line.split(" "), env }, { ...facts, etcdFiles }, rules);
+  const read = (line: string, env: Record<string, string> = {}) =>
+    correct({ words: line.split(" "), env }, { ...facts, etcdFiles }, rules);
   it.each([
     ["etcdctl --endpoints=http://m1,http://m2:2379 get a", "etcdctl --endpoints=https://m1,https://m2:2379 get a"],
     ["etcdctl member add m4 --peer-urls http://m4:2380", "etcdctl member add m4 --peer-urls https://m4:2380"],
-    ["etcdctl --endpoints=http://127.0.0.1:12379 get http://m1:2379", "etcdctl --endpoints=http://127.0.0.1:12379 get http://m1:2379"],
-    ["etcd --data-dir /tmp/x --listen-client-urls http://127.0.0.1:12379", "etcd --data-dir /tmp/x --listen-client-urls http://127.0.0.1:12379"],
+    [
+      "etcdctl --endpoints=http://127.0.0.1:12379 get http://m1:2379",
+      "etcdctl --endpoints=http://127.0.0.1:12379 get http://m1:2379",
+    ],
+    [
+      "etcd --data-dir /tmp/x --listen-client-urls http://127.0.0.1:12379",
+      "etcd --data-dir /tmp/x --listen-client-urls http://127.0.0.1:12379",
+    ],
   ])("%s", (line, meant) => expect(read(line).words.join(" ")).toBe(meant));
   it("etcd gets the certificates that its peers ask for", () => {
     const { words, env } = read("etcd --name m4", { ETCD_INITIAL_CLUSTER: "m2=http://m2:2380,m4=http://m4:2380" });
@@ -171,7 +181,8 @@ describe("certificates that etcd asks for", () => {
 });
 
 describe("services that are static pods", () => {
-  const kubeadm = (line: string) => correct({ words: line.split(" "), env: {} }, { ...facts, staticPods: true, units: ["kubelet", "cron"] }, rules);
+  const kubeadm = (line: string) =>
+    correct({ words: line.split(" "), env: {} }, { ...facts, staticPods: true, units: ["kubelet", "cron"] }, rules);
   it.each([
     ["service kube-apiserver stop", "kube-apiserver", "stop"],
     ["service kube-apiser start", "kube-apiserver", "start"],
@@ -189,15 +200,24 @@ describe("services that are static pods", () => {
 
 describe("what the documentation's pages mean in a lab", () => {
   it.each([
-    ["etcdctl --endpoints=http://10.0.0.2,http://10.0.0.3 member list", "etcdctl --endpoints=http://127.0.1.2,http://127.0.1.3 member list"],
-    ["etcdctl member add infra3 --peer-urls=http://10.0.1.12:2380", "etcdctl member add infra3 --peer-urls=http://127.0.1.3:2380"],
+    [
+      "etcdctl --endpoints=http://10.0.0.2,http://10.0.0.3 member list",
+      "etcdctl --endpoints=http://127.0.1.2,http://127.0.1.3 member list",
+    ],
+    [
+      "etcdctl member add infra3 --peer-urls=http://10.0.1.12:2380",
+      "etcdctl member add infra3 --peer-urls=http://127.0.1.3:2380",
+    ],
     ["etcdctl --endpoints 10.2.0.9:2379 member list", "etcdctl --endpoints 127.0.1.1:2379 member list"],
     [
       "etcd --listen-client-urls http://host1:2379 --advertise-client-urls http://host1:2379",
       "etcd --listen-client-urls http://127.0.1.1:2379 --advertise-client-urls http://host1:2379",
     ],
     ["etcdctl member remove a8266ecf031671f3", "etcdctl member remove m1's-id"],
-    ["etcdctl --endpoints=m1:2379 member promote 91bc3c398fb3c146", "etcdctl --endpoints=m1:2379 member promote m2's-id"],
+    [
+      "etcdctl --endpoints=m1:2379 member promote 91bc3c398fb3c146",
+      "etcdctl --endpoints=m1:2379 member promote m2's-id",
+    ],
     // nobody has told an id there, there is no fourth host, and a key may be called as it likes
     ["etcdctl member remove fd422379fda50e48", "etcdctl member remove fd422379fda50e48"],
     ["etcdctl member promote 9bf1b35fc7761a23", "etcdctl member promote 9bf1b35fc7761a23"],
@@ -218,9 +238,16 @@ describe("what the documentation's pages mean in a lab", () => {
     expect(read("etcdctl get a", { ETCD_INITIAL_CLUSTER: cluster }).env).toEqual({});
   });
   it("flags win over what the login shell exports", () => {
-    expect(read("etcdctl --cacert=/a get k", { ETCDCTL_CACERT: "/b", ETCDCTL_CERT: "/c" }).env).toEqual({ ETCDCTL_CACERT: "" });
+    expect(read("etcdctl --cacert=/a get k", { ETCDCTL_CACERT: "/b", ETCDCTL_CERT: "/c" }).env).toEqual({
+      ETCDCTL_CACERT: "",
+    });
   });
-  const page = { host: "m1", address: "127.0.1.1", dataDirectory: "/var/lib/etcd", certificates: { ca: "/ca.crt", cert: "/c.crt", key: "/c.key" } };
+  const page = {
+    host: "m1",
+    address: "127.0.1.1",
+    dataDirectory: "/var/lib/etcd",
+    certificates: { ca: "/ca.crt", cert: "/c.crt", key: "/c.key" },
+  };
   it.each([
     ["$ etcdctl defrag", "etcdctl defrag"],
     [
@@ -239,7 +266,12 @@ describe("what the documentation's pages mean in a lab", () => {
 
 it("leaves a function of one's own as it was called", async () => {
   const world = smallWorld();
-  const ran = await runLines(world, 'etcdctl() { echo "own $*"; }', "etcdctl member lst", "unset -f etcdctl; etcdctl get a");
+  const ran = await runLines(
+    world,
+    'etcdctl() { echo "own $*"; }',
+    "etcdctl member lst",
+    "unset -f etcdctl; etcdctl get a",
+  );
   expect(ran).toMatchObject({ out: "own member lst\netcdctl ran\n", err: "" });
   world.remove();
 });

@@ -3,7 +3,8 @@ import { type CommandWords, programOf, type Rule } from "./correction.ts";
 import { apiOf, etcdctlWords } from "./etcdctl-words.ts";
 
 const PROGRAMS = new Set(["etcd", "etcdctl", "etcdutl"]);
-const URL_FLAG = /^--?(endpoints?|peers|C|initial-cluster|(initial-)?advertise-(client|peer)-urls|listen-(client|peer)-urls|peer-urls)$/;
+const URL_FLAG =
+  /^--?(endpoints?|peers|C|initial-cluster|(initial-)?advertise-(client|peer)-urls|listen-(client|peer)-urls|peer-urls)$/;
 const URL_VARIABLES = [
   "ETCD_INITIAL_CLUSTER",
   "ETCD_INITIAL_ADVERTISE_PEER_URLS",
@@ -44,20 +45,36 @@ export const clientCertificates: Rule = {
     const files = facts.memberFiles;
     if (parsed === undefined || files === undefined || programOf(command) !== "etcdctl") return undefined;
     const [group, verb] = parsed.positional;
-    if (group === undefined || OFFLINE.has(group) || (group === "snapshot" && OFFLINE.has(verb ?? ""))) return undefined;
+    if (group === undefined || OFFLINE.has(group) || (group === "snapshot" && OFFLINE.has(verb ?? "")))
+      return undefined;
     // a variable that is not a flag's value may hold just these flags
-    if (parsed.positional.some((word) => word.startsWith("\0")) || CERTIFICATE_FLAGS.some((name) => parsed.flags.has(name))) return undefined;
-    if (CERTIFICATE_VARIABLES.some((name) => (command.env[name] ?? "") !== "") || /http:/.test(endpointsOf(command) ?? "")) return undefined;
+    if (
+      parsed.positional.some((word) => word.startsWith("\0")) ||
+      CERTIFICATE_FLAGS.some((name) => parsed.flags.has(name))
+    )
+      return undefined;
+    if (
+      CERTIFICATE_VARIABLES.some((name) => (command.env[name] ?? "") !== "") ||
+      /http:/.test(endpointsOf(command) ?? "")
+    )
+      return undefined;
     const remark = `added --cacert ${files.ca} --cert ${files.cert} --key ${files.key}: etcd here answers nobody without a certificate`;
-    if (apiOf(command) !== "2") return { env: { ETCDCTL_CACERT: files.ca, ETCDCTL_CERT: files.cert, ETCDCTL_KEY: files.key }, remark };
+    if (apiOf(command) !== "2")
+      return { env: { ETCDCTL_CACERT: files.ca, ETCDCTL_CERT: files.cert, ETCDCTL_KEY: files.key }, remark };
     const endpoints = endpointsOf(command) === undefined ? { ETCDCTL_ENDPOINTS: "https://127.0.0.1:2379" } : {};
-    return { env: { ETCDCTL_CA_FILE: files.ca, ETCDCTL_CERT_FILE: files.cert, ETCDCTL_KEY_FILE: files.key, ...endpoints }, remark };
+    return {
+      env: { ETCDCTL_CA_FILE: files.ca, ETCDCTL_CERT_FILE: files.cert, ETCDCTL_KEY_FILE: files.key, ...endpoints },
+      remark,
+    };
   },
 };
 
 function endpointsOf(command: CommandWords): string | undefined {
   const { flags } = etcdctlWords(command)!;
-  return ["endpoints", "endpoint", "peers", "C"].map((name) => flags.get(name)).find((value) => value !== undefined) ?? command.env.ETCDCTL_ENDPOINTS;
+  return (
+    ["endpoints", "endpoint", "peers", "C"].map((name) => flags.get(name)).find((value) => value !== undefined) ??
+    command.env.ETCDCTL_ENDPOINTS
+  );
 }
 
 export const memberCertificates: Rule = {
@@ -66,8 +83,18 @@ export const memberCertificates: Rule = {
     const files = facts.etcdFiles;
     if (files === undefined || programOf(command) !== "etcd" || !asksForTls(command)) return undefined;
     const flags = {
-      ...{ "cert-file": files.serverCert, "key-file": files.serverKey, "trusted-ca-file": files.ca, "client-cert-auth": "true" },
-      ...{ "peer-cert-file": files.peerCert, "peer-key-file": files.peerKey, "peer-trusted-ca-file": files.ca, "peer-client-cert-auth": "true" },
+      ...{
+        "cert-file": files.serverCert,
+        "key-file": files.serverKey,
+        "trusted-ca-file": files.ca,
+        "client-cert-auth": "true",
+      },
+      ...{
+        "peer-cert-file": files.peerCert,
+        "peer-key-file": files.peerKey,
+        "peer-trusted-ca-file": files.ca,
+        "peer-client-cert-auth": "true",
+      },
     };
     const given = (name: string): boolean => command.words.some((word) => new RegExp(`^--?${name}(=|$)`).test(word));
     if (["cert-file", "peer-cert-file", "auto-tls", "peer-auto-tls", "config-file"].some(given)) return undefined;
@@ -80,5 +107,7 @@ export const memberCertificates: Rule = {
 
 /** It is to listen or to find its peers by https. */
 function asksForTls(command: CommandWords): boolean {
-  return [...command.words, ...URL_VARIABLES.map((name) => command.env[name] ?? "")].some((text) => text.includes("https://"));
+  return [...command.words, ...URL_VARIABLES.map((name) => command.env[name] ?? "")].some((text) =>
+    text.includes("https://"),
+  );
 }

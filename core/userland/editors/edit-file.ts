@@ -65,7 +65,8 @@ function viEditor(
       case "wqa":
       case "xa": {
         const part = command.range === undefined ? undefined : text.lines.slice(command.range[0], command.range[1] + 1);
-        if (command.rest !== "" && command.rest !== name && !command.bang && existsSync(io.path(target))) return "E13: File exists (add ! to override)";
+        if (command.rest !== "" && command.rest !== name && !command.bang && existsSync(io.path(target)))
+          return "E13: File exists (add ! to override)";
         const quits = !command.name.startsWith("w") || command.name.includes("q");
         const problem = command.name.startsWith("x") && !text.changed ? undefined : file.write(target, part);
         if (problem !== undefined) return problem;
@@ -86,7 +87,11 @@ function viEditor(
       case "edit":
         if (command.rest !== "" && command.rest !== name) return "one file at a time here: :q, then open the other";
         if (text.changed && !command.bang) return "E37: No write since last change (add ! to override)";
-        text.replaceLines(0, text.lines.length, Text.of(existsSync(io.path(name)) ? readFileSync(io.path(name), "utf8") : "").lines);
+        text.replaceLines(
+          0,
+          text.lines.length,
+          Text.of(existsSync(io.path(name)) ? readFileSync(io.path(name), "utf8") : "").lines,
+        );
         text.cursor = { line: 0, column: 0 };
         text.markSaved();
         return quoted(name);
@@ -94,7 +99,11 @@ function viEditor(
       case "read":
         if (command.rest === "" || !existsSync(io.path(command.rest))) return `E484: Can't open file ${command.rest}`;
         text.remember();
-        text.replaceLines((command.range?.[1] ?? text.cursor.line) + 1, 0, Text.of(readFileSync(io.path(command.rest), "utf8")).lines);
+        text.replaceLines(
+          (command.range?.[1] ?? text.cursor.line) + 1,
+          0,
+          Text.of(readFileSync(io.path(command.rest), "utf8")).lines,
+        );
         return "";
       case "f":
       case "file":
@@ -107,7 +116,9 @@ function viEditor(
   };
   const vi = new Vi(text, defaultSettings(), { window: screen, file: onFile });
   const rc = io.path("/root/.vimrc");
-  if (existsSync(rc)) for (const line of readFileSync(rc, "utf8").split("\n")) if (/^\s*:?(se|set)\s/.test(line)) vi.ex(line.replace(/\s".*$/, ""));
+  if (existsSync(rc))
+    for (const line of readFileSync(rc, "utf8").split("\n"))
+      if (/^\s*:?(se|set)\s/.test(line)) vi.ex(line.replace(/\s".*$/, ""));
   vi.message = name === "" ? "" : file.isNew ? `"${name}" [New]` : quoted(name);
   if (plus !== undefined) vi.ex(plus === "" ? "$" : plus);
   return {
@@ -117,9 +128,19 @@ function viEditor(
       const said =
         vi.message !== ""
           ? vi.message
-          : { normal: "", prompt: "", insert: "-- INSERT --", replace: "-- REPLACE --", visual: "-- VISUAL --", "visual-line": "-- VISUAL LINE --" }[vi.mode];
+          : {
+              normal: "",
+              prompt: "",
+              insert: "-- INSERT --",
+              replace: "-- REPLACE --",
+              visual: "-- VISUAL --",
+              "visual-line": "-- VISUAL LINE --",
+            }[vi.mode];
       const place = `${text.cursor.line + 1},${text.cursor.column + 1}`;
-      const row = vi.prompt === undefined ? said.slice(0, columns - 16).padEnd(columns - 16) + place : vi.prompt.mark + vi.prompt.typed;
+      const row =
+        vi.prompt === undefined
+          ? said.slice(0, columns - 16).padEnd(columns - 16) + place
+          : vi.prompt.mark + vi.prompt.typed;
       const { marked } = vi;
       return {
         bottom: [row],
@@ -133,9 +154,19 @@ function viEditor(
   };
 }
 
-function nanoEditor(file: OpenFile, screen: () => { first: number; height: number }, leave: (code: number) => void, numbers: boolean): Editor {
+function nanoEditor(
+  file: OpenFile,
+  screen: () => { first: number; height: number },
+  leave: (code: number) => void,
+  numbers: boolean,
+): Editor {
   const { text, name } = file;
-  const nano = new Nano(text, { window: screen, name, leave: () => leave(0), write: (target) => file.write(target)?.replace(/^E\d+: /, "") });
+  const nano = new Nano(text, {
+    window: screen,
+    name,
+    leave: () => leave(0),
+    write: (target) => file.write(target)?.replace(/^E\d+: /, ""),
+  });
   nano.message = file.isNew ? "New File" : `Read ${text.lines.length} lines`;
   return {
     text,
@@ -157,7 +188,8 @@ function nanoEditor(file: OpenFile, screen: () => { first: number; height: numbe
           .map((item) =>
             item.replace(
               /^(\S+) (.*)$/,
-              (_, key: string, text: string) => `${INVERSE}${key}\x1b[m ${text.padEnd(width - key.length - 1).slice(0, width - key.length - 1)}`,
+              (_, key: string, text: string) =>
+                `${INVERSE}${key}\x1b[m ${text.padEnd(width - key.length - 1).slice(0, width - key.length - 1)}`,
             ),
           )
           .join(""),
@@ -188,7 +220,10 @@ export async function editFile(program: "vi" | "nano", io: ProgramIo, terminal: 
     () => terminal,
     (ansi) => terminal.write(ansi),
   );
-  const seen = (): { first: number; height: number } => ({ first: screen.firstLine, height: Math.max(1, terminal.rows - (program === "vi" ? 1 : 4)) });
+  const seen = (): { first: number; height: number } => ({
+    first: screen.firstLine,
+    height: Math.max(1, terminal.rows - (program === "vi" ? 1 : 4)),
+  });
   const leave = (code: number): void => void (left = code);
   const editor =
     program === "vi"

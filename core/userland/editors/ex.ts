@@ -11,7 +11,14 @@ export interface Settings {
   shiftwidth: number;
 }
 
-export const defaultSettings = (): Settings => ({ number: false, expandtab: false, autoindent: false, ignorecase: false, tabstop: 8, shiftwidth: 8 });
+export const defaultSettings = (): Settings => ({
+  number: false,
+  expandtab: false,
+  autoindent: false,
+  ignorecase: false,
+  tabstop: 8,
+  shiftwidth: 8,
+});
 
 const SHORT: Readonly<Record<string, keyof Settings>> = {
   nu: "number",
@@ -30,7 +37,8 @@ const HARMLESS =
 /** @returns what is wrong with it */
 export function setOption(settings: Settings, word: string): string | undefined {
   const match = /^(no)?([a-z]+)(?:=(\d+))?$/.exec(word);
-  const known = (name: string): keyof Settings | undefined => SHORT[name] ?? (name in settings ? (name as keyof Settings) : undefined);
+  const known = (name: string): keyof Settings | undefined =>
+    SHORT[name] ?? (name in settings ? (name as keyof Settings) : undefined);
   const whole = known(match === null ? "" : `${match[1] ?? ""}${match[2]!}`);
   const name = whole ?? known(match?.[2] ?? "");
   if (name === undefined) return HARMLESS.test(word) ? undefined : `E518: Unknown option: ${word}`;
@@ -50,7 +58,12 @@ export interface ExCommand {
 }
 
 /** @throws Error with vi's words */
-export function readEx(typed: string, text: Text, lastPattern: string, visual: readonly [number, number] | undefined): ExCommand {
+export function readEx(
+  typed: string,
+  text: Text,
+  lastPattern: string,
+  visual: readonly [number, number] | undefined,
+): ExCommand {
   let rest = typed.replace(/^[\s:]+/, "");
   const address = (): number | undefined => {
     const match = /^(\d+|\.|\$|'<|'>|\/(?:\\.|[^/\\])*\/?)?((?:[+-]\d*)*)/.exec(rest)!;
@@ -73,7 +86,8 @@ export function readEx(typed: string, text: Text, lastPattern: string, visual: r
       if (line < 0) line = text.lines.findIndex((row) => pattern.test(row));
       if (line < 0) throw new Error(`E486: Pattern not found: ${base.slice(1)}`);
     }
-    for (const [, sign, amount] of (match[2] ?? "").matchAll(/([+-])(\d*)/g)) line += (sign === "+" ? 1 : -1) * Number(amount === "" ? 1 : amount);
+    for (const [, sign, amount] of (match[2] ?? "").matchAll(/([+-])(\d*)/g))
+      line += (sign === "+" ? 1 : -1) * Number(amount === "" ? 1 : amount);
     return Math.max(0, line);
   };
   let range: [number, number] | undefined;
@@ -90,7 +104,8 @@ export function readEx(typed: string, text: Text, lastPattern: string, visual: r
       }
     }
   }
-  if (range !== undefined && Math.max(...range) > text.lines.length - 1 && !/^\s*$/.test(rest)) throw new Error("E16: Invalid range");
+  if (range !== undefined && Math.max(...range) > text.lines.length - 1 && !/^\s*$/.test(rest))
+    throw new Error("E16: Invalid range");
   const match = /^\s*([a-zA-Z]+|[><!&=]|)(!?)\s*(.*)$/s.exec(rest)!;
   // `s/a/b/`, `g/a/d`: the pattern may follow at once
   const [, name = "", bang = "", tail = ""] = match;
@@ -101,7 +116,8 @@ function pieces(text: string): string[] {
   const mark = text[0] ?? "/";
   const parts = [""];
   for (let at = 1; at < text.length; at++) {
-    if (text[at] === "\\" && at + 1 < text.length) parts[parts.length - 1] += text[++at] === mark ? mark : `\\${text[at]!}`;
+    if (text[at] === "\\" && at + 1 < text.length)
+      parts[parts.length - 1] += text[++at] === mark ? mark : `\\${text[at]!}`;
     else if (text[at] === mark && parts.length < 3) parts.push("");
     else parts[parts.length - 1] += text[at]!;
   }
@@ -137,7 +153,13 @@ export function substitute(
 }
 
 /** `g/pattern/d` and `v/pattern/d`; of other commands only s. @throws Error with vi's words */
-export function global(text: Text, [first, last]: readonly [number, number], rest: string, inverted: boolean, ignoreCase: boolean): string {
+export function global(
+  text: Text,
+  [first, last]: readonly [number, number],
+  rest: string,
+  inverted: boolean,
+  ignoreCase: boolean,
+): string {
   const [pattern = "", command = "", more = ""] = pieces(rest);
   const search = patternOf(pattern, ignoreCase ? "i" : "");
   const chosen = (line: string, at: number): boolean => at >= first && at <= last && search.test(line) !== inverted;

@@ -14,7 +14,8 @@ export interface LineSearch {
 }
 
 const lineStart = (text: string): number => /^\s*/.exec(text)![0].length;
-const classOf = (letter: string, big: boolean): number => (letter === "" || /\s/.test(letter) ? 0 : big || /[\p{L}\p{N}_]/u.test(letter) ? 1 : 2);
+const classOf = (letter: string, big: boolean): number =>
+  letter === "" || /\s/.test(letter) ? 0 : big || /[\p{L}\p{N}_]/u.test(letter) ? 1 : 2;
 
 function wordForward(text: Text, from: Place, big: boolean): Place {
   let { line, column } = from;
@@ -83,7 +84,11 @@ function bracket(text: Text, from: Place): Place | undefined {
   let depth = 0;
   for (let line = start.line; line >= 0 && line < text.lines.length; line += opens ? 1 : -1) {
     const row = text.line(line);
-    for (let column = line === start.line ? start.column : opens ? 0 : row.length - 1; column >= 0 && column < row.length; column += opens ? 1 : -1) {
+    for (
+      let column = line === start.line ? start.column : opens ? 0 : row.length - 1;
+      column >= 0 && column < row.length;
+      column += opens ? 1 : -1
+    ) {
       if (row[column] === own) depth++;
       else if (row[column] === other && --depth === 0) return { line, column };
     }
@@ -100,16 +105,26 @@ export function findInLine(text: Text, { key, letter }: LineSearch, count: numbe
     at = forward ? row.indexOf(letter, at + 1) : at === 0 ? -1 : row.lastIndexOf(letter, at - 1);
     if (at < 0) return undefined;
   }
-  return { to: { line, column: at + (key === "t" ? -1 : key === "T" ? 1 : 0) }, kind: forward ? "inclusive" : "exclusive" };
+  return {
+    to: { line, column: at + (key === "t" ? -1 : key === "T" ? 1 : 0) },
+    kind: forward ? "inclusive" : "exclusive",
+  };
 }
 
 /** The next match from the cursor on, around the end of the text; undefined where nothing matches. */
-export function findPattern(text: Text, pattern: RegExp, forward: boolean, from: Place = text.cursor): Place | undefined {
+export function findPattern(
+  text: Text,
+  pattern: RegExp,
+  forward: boolean,
+  from: Place = text.cursor,
+): Place | undefined {
   const count = text.lines.length;
   for (let step = 0; step <= count; step++) {
     const line = (((from.line + (forward ? step : -step)) % count) + count) % count;
     const columns = [...text.line(line).matchAll(pattern)].map((match) => match.index);
-    const found = forward ? columns.find((column) => step > 0 || column > from.column) : columns.findLast((column) => step > 0 || column < from.column);
+    const found = forward
+      ? columns.find((column) => step > 0 || column > from.column)
+      : columns.findLast((column) => step > 0 || column < from.column);
     if (found !== undefined) return { line, column: found };
   }
   return undefined;
@@ -119,7 +134,12 @@ export function findPattern(text: Text, pattern: RegExp, forward: boolean, from:
  * @param count undefined: none was typed
  * @returns undefined where the keys are no motion, or it leads nowhere
  */
-export function motionOf(text: Text, keys: string, count: number | undefined, window: { readonly first: number; readonly height: number }): Motion | undefined {
+export function motionOf(
+  text: Text,
+  keys: string,
+  count: number | undefined,
+  window: { readonly first: number; readonly height: number },
+): Motion | undefined {
   const { line, column } = text.cursor;
   const times = count ?? 1;
   const last = text.lines.length - 1;
@@ -156,7 +176,10 @@ export function motionOf(text: Text, keys: string, count: number | undefined, wi
     case "$":
     case "<End>": {
       const target = Math.min(last, line + times - 1);
-      return { to: { line: target, column: Math.max(0, text.line(target).length - 1) }, kind: text.line(target) === "" ? "exclusive" : "inclusive" };
+      return {
+        to: { line: target, column: Math.max(0, text.line(target).length - 1) },
+        kind: text.line(target) === "" ? "exclusive" : "inclusive",
+      };
     }
     case "w":
     case "W":
@@ -185,7 +208,10 @@ export function motionOf(text: Text, keys: string, count: number | undefined, wi
         while (at > 0 === step < 0 && text.line(at) === "" && at !== last) at += step;
         while (at + step >= 0 && at + step <= last && text.line((at += step)) !== "");
       }
-      return { to: { line: at, column: text.line(at) === "" ? 0 : step > 0 ? text.line(at).length : 0 }, kind: "exclusive" };
+      return {
+        to: { line: at, column: text.line(at) === "" ? 0 : step > 0 ? text.line(at).length : 0 },
+        kind: "exclusive",
+      };
     }
     case "%": {
       const to = bracket(text, text.cursor);
@@ -215,7 +241,8 @@ export function objectOf(text: Text, keys: string): { readonly from: Place; read
   if (/["'`]/.test(name)) {
     const quotes = [...row.matchAll(new RegExp(name, "g"))].map((match) => match.index);
     for (let at = 0; at + 1 < quotes.length; at += 2) {
-      if (quotes[at + 1]! >= column) return around ? range(quotes[at]!, quotes[at + 1]! + 1) : range(quotes[at]! + 1, quotes[at + 1]!);
+      if (quotes[at + 1]! >= column)
+        return around ? range(quotes[at]!, quotes[at + 1]! + 1) : range(quotes[at]! + 1, quotes[at + 1]!);
     }
     return undefined;
   }
@@ -225,7 +252,9 @@ export function objectOf(text: Text, keys: string): { readonly from: Place; read
     if (row[at] !== open) continue;
     const end = bracket(text, { line, column: at });
     if (end === undefined || end.line < line || (end.line === line && end.column < column)) continue;
-    return around ? { from: { line, column: at }, to: { ...end, column: end.column + 1 } } : { from: { line, column: at + 1 }, to: end };
+    return around
+      ? { from: { line, column: at }, to: { ...end, column: end.column + 1 } }
+      : { from: { line, column: at + 1 }, to: end };
   }
   return undefined;
 }

@@ -107,7 +107,9 @@ export class Nano {
         if (!text.changed) this.hooks.leave();
         else
           this.askYesNo("Save modified buffer? (Y/N, ^C to cancel)", (yes) =>
-            yes ? this.ask("File Name to Write: ", this.hooks.name, (name) => this.write(name) && this.hooks.leave()) : this.hooks.leave(),
+            yes
+              ? this.ask("File Name to Write: ", this.hooks.name, (name) => this.write(name) && this.hooks.leave())
+              : this.hooks.leave(),
           );
         return;
       case "<C-w>":
@@ -117,13 +119,19 @@ export class Nano {
         });
         return;
       case "<C-\\>":
-        this.ask("Search (to replace): ", "", (wanted) => this.ask("Replace with: ", "", (put) => this.replaceAll(wanted, put)));
+        this.ask("Search (to replace): ", "", (wanted) =>
+          this.ask("Replace with: ", "", (put) => this.replaceAll(wanted, put)),
+        );
         return;
       case "<C-_>":
         this.ask(
           "Enter line number: ",
           "",
-          (typed) => (text.cursor = { line: Math.max(0, Math.min(text.lines.length, Number.parseInt(typed, 10) || 1) - 1), column: 0 }),
+          (typed) =>
+            (text.cursor = {
+              line: Math.max(0, Math.min(text.lines.length, Number.parseInt(typed, 10) || 1) - 1),
+              column: 0,
+            }),
         );
         return;
       case "<C-g>":
@@ -139,17 +147,36 @@ export class Nano {
     const { line, column } = text.cursor;
     const { height } = this.hooks.window();
     const ends = { "<Home>": 0, "<C-a>": 0, "<End>": text.line().length, "<C-e>": text.line().length }[key];
-    const rows = { "<Up>": -1, "<C-p>": -1, "<Down>": 1, "<C-n>": 1, "<PageUp>": -height, "<C-y>": -height, "<PageDown>": height, "<C-v>": height }[key];
+    const rows = {
+      "<Up>": -1,
+      "<C-p>": -1,
+      "<Down>": 1,
+      "<C-n>": 1,
+      "<PageUp>": -height,
+      "<C-y>": -height,
+      "<PageDown>": height,
+      "<C-v>": height,
+    }[key];
     if (ends !== undefined) text.cursor = { line, column: ends };
     else if (rows !== undefined) {
       const target = Math.max(0, Math.min(text.lines.length - 1, line + rows));
       text.cursor = { line: target, column: Math.min(column, text.line(target).length) };
     } else if (key === "<Right>" || key === "<C-f>")
       text.cursor =
-        column < text.line().length ? { line, column: text.next(column) } : line < text.lines.length - 1 ? { line: line + 1, column: 0 } : text.cursor;
+        column < text.line().length
+          ? { line, column: text.next(column) }
+          : line < text.lines.length - 1
+            ? { line: line + 1, column: 0 }
+            : text.cursor;
     else if (key === "<Left>" || key === "<C-b>")
-      text.cursor = column > 0 ? { line, column: text.previous(column) } : line > 0 ? { line: line - 1, column: text.line(line - 1).length } : text.cursor;
-    else if (/^<M-[<>]>$/.test(key)) text.cursor = motionOf(text, key === "<M->>" ? "G" : "gg", undefined, this.hooks.window())!.to;
+      text.cursor =
+        column > 0
+          ? { line, column: text.previous(column) }
+          : line > 0
+            ? { line: line - 1, column: text.line(line - 1).length }
+            : text.cursor;
+    else if (/^<M-[<>]>$/.test(key))
+      text.cursor = motionOf(text, key === "<M->>" ? "G" : "gg", undefined, this.hooks.window())!.to;
   }
 
   private ask(text: string, typed: string, answer: (typed: string) => void): void {

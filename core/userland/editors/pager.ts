@@ -50,7 +50,10 @@ export async function page(content: string, name: string, terminal: WholeTermina
   };
   const search = (forward: boolean): void => {
     try {
-      const found = findPattern(text, patternOf(pattern, "gi"), forward, { line: top, column: forward ? Number.POSITIVE_INFINITY : 0 });
+      const found = findPattern(text, patternOf(pattern, "gi"), forward, {
+        line: top,
+        column: forward ? Number.POSITIVE_INFINITY : 0,
+      });
       if (found === undefined) said = `Pattern not found`;
       else top = found.line;
     } catch (error) {

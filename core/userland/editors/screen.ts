@@ -69,14 +69,22 @@ export class Screen {
     for (let row = 0; row < height; row++) {
       const number = this.first + row;
       if (number >= text.lines.length) rows.push(frame.filler);
-      else rows.push((gutter === 0 ? "" : `${String(number + 1).padStart(gutter - 1)} `) + this.rowOf(text.line(number), number, width, frame));
+      else
+        rows.push(
+          (gutter === 0 ? "" : `${String(number + 1).padStart(gutter - 1)} `) +
+            this.rowOf(text.line(number), number, width, frame),
+        );
     }
     rows.push(...frame.bottom);
     let out = "\x1b[?25l";
-    for (const [index, row] of rows.entries()) if (this.shown[index] !== row) out += `\x1b[${index + 1};1H${row}${PLAIN}\x1b[K`;
+    for (const [index, row] of rows.entries())
+      if (this.shown[index] !== row) out += `\x1b[${index + 1};1H${row}${PLAIN}\x1b[K`;
     this.shown = rows;
     const { prompt } = frame;
-    const cursorRow = prompt === undefined ? line - this.first + (frame.top === undefined ? 1 : 2) : rows.length - frame.bottom.length + prompt.row + 1;
+    const cursorRow =
+      prompt === undefined
+        ? line - this.first + (frame.top === undefined ? 1 : 2)
+        : rows.length - frame.bottom.length + prompt.row + 1;
     this.write(`${out}\x1b[${cursorRow};${(prompt?.column ?? at - this.left + gutter) + 1}H\x1b[?25h`);
   }
 

@@ -38,7 +38,10 @@ export class Text {
     return this.all;
   }
   get changed(): boolean {
-    return this.all !== this.saved && (this.all.length !== this.saved.length || this.all.some((line, at) => line !== this.saved[at]));
+    return (
+      this.all !== this.saved &&
+      (this.all.length !== this.saved.length || this.all.some((line, at) => line !== this.saved[at]))
+    );
   }
   content(): string {
     return this.all.length === 1 && this.all[0] === "" ? "" : `${this.all.join("\n")}\n`;
@@ -92,7 +95,11 @@ export class Text {
   }
   between(from: Place, to: Place): string {
     if (from.line === to.line) return this.line(from.line).slice(from.column, to.column);
-    return [this.line(from.line).slice(from.column), ...this.all.slice(from.line + 1, to.line), this.line(to.line).slice(0, to.column)].join("\n");
+    return [
+      this.line(from.line).slice(from.column),
+      ...this.all.slice(from.line + 1, to.line),
+      this.line(to.line).slice(0, to.column),
+    ].join("\n");
   }
 
   /** The column one character on or back. */

@@ -22,7 +22,14 @@ const SEQUENCES: Readonly<Record<string, string>> = {
   OH: "<Home>",
   OF: "<End>",
 };
-const CONTROLS: Readonly<Record<string, string>> = { "\r": "<CR>", "\n": "<CR>", "\t": "<Tab>", "\x7f": "<BS>", "\b": "<BS>", "\x1b": "<Esc>" };
+const CONTROLS: Readonly<Record<string, string>> = {
+  "\r": "<CR>",
+  "\n": "<CR>",
+  "\t": "<Tab>",
+  "\x7f": "<BS>",
+  "\b": "<BS>",
+  "\x1b": "<Esc>",
+};
 
 /** What has no name is left out. Alt and a key is `<M-u>`, which an editor without such keys takes for <Esc> and the key. */
 export function typedKeys(data: string): string[] {

@@ -22,8 +22,12 @@ const MANIFEST = `spec:
 function typed(keys: string, content = "one two three\nfour five\n\nsix\n") {
   const text = Text.of(content);
   const asked: ExCommand[] = [];
-  const vi = new Vi(text, defaultSettings(), { window: () => ({ first: 0, height: 10 }), file: (command) => (asked.push(command), "") });
-  for (const key of typedKeys(keys.replaceAll("<Esc>", "\x1b\0").replaceAll("<CR>", "\r").replaceAll("<C-r>", "\x12"))) if (key !== "<C-@>") vi.press(key);
+  const vi = new Vi(text, defaultSettings(), {
+    window: () => ({ first: 0, height: 10 }),
+    file: (command) => (asked.push(command), ""),
+  });
+  for (const key of typedKeys(keys.replaceAll("<Esc>", "\x1b\0").replaceAll("<CR>", "\r").replaceAll("<C-r>", "\x12")))
+    if (key !== "<C-@>") vi.press(key);
   return { content: text.content(), cursor: [text.cursor.line, text.cursor.column], vi, asked };
 }
 

@@ -55,7 +55,9 @@ export class Vi {
   get marked(): { readonly from: Place; readonly to: Place } | undefined {
     if (this.mode !== "visual" && this.mode !== "visual-line") return undefined;
     const { from, to } = this.selection();
-    return this.mode === "visual" ? { from, to } : { from: { line: from.line, column: 0 }, to: { line: to.line, column: Number.POSITIVE_INFINITY } };
+    return this.mode === "visual"
+      ? { from, to }
+      : { from: { line: from.line, column: 0 }, to: { line: to.line, column: Number.POSITIVE_INFINITY } };
   }
 
   press(key: string): void {
@@ -78,7 +80,8 @@ export class Vi {
       this.prompt = undefined;
     }
     const idle = this.mode === "normal" && this.pending === "";
-    if (idle && !this.replaying && this.text.lines !== this.linesBefore && !/^(u|<C-r>|:)$/.test(this.typing[0]!)) this.change = this.typing;
+    if (idle && !this.replaying && this.text.lines !== this.linesBefore && !/^(u|<C-r>|:)$/.test(this.typing[0]!))
+      this.change = this.typing;
     if (idle) this.clamp();
   }
 
@@ -121,7 +124,9 @@ export class Vi {
     const vertical = /^([jk]|<Up>|<Down>)$/.test(keys);
     // moving on through short lines comes back to the column where it began
     if (!vertical) this.wanted = keys === "$" || keys === "<End>" ? Number.POSITIVE_INFINITY : found.to.column;
-    this.text.cursor = vertical ? { line: found.to.line, column: Math.min(this.wanted, this.text.line(found.to.line).length) } : found.to;
+    this.text.cursor = vertical
+      ? { line: found.to.line, column: Math.min(this.wanted, this.text.line(found.to.line).length) }
+      : found.to;
     if (this.mode === "normal") this.clamp();
     return true;
   }
@@ -184,13 +189,15 @@ export class Vi {
     }
     // cw changes the word and leaves the blank behind it
     const onWord = /\S/.test(this.text.line()[cursor.column] ?? " ");
-    const meant = operator === "c" && onWord && /^[wW]$/.test(keys) ? (keys === "w" ? "e" : "E") : digits === "0" ? "0" : keys;
+    const meant =
+      operator === "c" && onWord && /^[wW]$/.test(keys) ? (keys === "w" ? "e" : "E") : digits === "0" ? "0" : keys;
     const motion = this.motion(meant, times);
     if (motion === "more") return false;
     if (motion === undefined) return true;
     const [from, to] = before(motion.to, cursor) ? [motion.to, cursor] : [cursor, motion.to];
     // dw on a line's last word leaves the line break
-    const cut = /^[wW]$/.test(meant) && to.line > from.line ? { line: from.line, column: this.text.line(from.line).length } : to;
+    const cut =
+      /^[wW]$/.test(meant) && to.line > from.line ? { line: from.line, column: this.text.line(from.line).length } : to;
     const end = motion.kind === "inclusive" ? { ...cut, column: this.text.next(cut.column, cut.line) } : cut;
     this.apply(operator, from, end, motion.kind === "lines", register);
     return true;
@@ -205,7 +212,9 @@ export class Vi {
       text.replaceLines(
         from.line,
         count,
-        text.lines.slice(from.line, to.line + 1).map((line) => (operator === ">" ? this.indented(line) : operator === "<" ? this.outdented(line) : line)),
+        text.lines
+          .slice(from.line, to.line + 1)
+          .map((line) => (operator === ">" ? this.indented(line) : operator === "<" ? this.outdented(line) : line)),
       );
       text.cursor = { line: from.line, column: /^\s*/.exec(text.line(from.line))![0].length };
       if (count > 2) this.message = `${count} lines ${operator}ed 1 time`;
@@ -217,7 +226,11 @@ export class Vi {
     if (operator.startsWith("g")) {
       text.remember();
       const turned = [...taken]
-        .map((letter) => (operator === "gu" || (operator === "g~" && letter !== letter.toLowerCase()) ? letter.toLowerCase() : letter.toUpperCase()))
+        .map((letter) =>
+          operator === "gu" || (operator === "g~" && letter !== letter.toLowerCase())
+            ? letter.toLowerCase()
+            : letter.toUpperCase(),
+        )
         .join("");
       text.replace(start, end, turned);
       text.cursor = start;
@@ -233,7 +246,9 @@ export class Vi {
     }
     text.remember();
     if (operator === "c") {
-      text.cursor = lines ? { line: from.line, column: this.settings.autoindent ? /^\s*/.exec(taken)![0].length : 0 } : from;
+      text.cursor = lines
+        ? { line: from.line, column: this.settings.autoindent ? /^\s*/.exec(taken)![0].length : 0 }
+        : from;
       text.replace(lines ? text.cursor : start, end, "");
       this.mode = "insert";
       return;
@@ -248,11 +263,18 @@ export class Vi {
   private indented(line: string): string {
     return line === ""
       ? line
-      : this.blank(/^\s*/.exec(line)![0].replace(/\t/g, " ".repeat(this.settings.tabstop)).length + this.settings.shiftwidth) + line.trimStart();
+      : this.blank(
+          /^\s*/.exec(line)![0].replace(/\t/g, " ".repeat(this.settings.tabstop)).length + this.settings.shiftwidth,
+        ) + line.trimStart();
   }
   private outdented(line: string): string {
     return (
-      this.blank(Math.max(0, /^\s*/.exec(line)![0].replace(/\t/g, " ".repeat(this.settings.tabstop)).length - this.settings.shiftwidth)) + line.trimStart()
+      this.blank(
+        Math.max(
+          0,
+          /^\s*/.exec(line)![0].replace(/\t/g, " ".repeat(this.settings.tabstop)).length - this.settings.shiftwidth,
+        ),
+      ) + line.trimStart()
     );
   }
   private blank(width: number): string {
@@ -282,7 +304,8 @@ export class Vi {
       return true;
     };
     const cut = (operator: string, from: Place, to: Place): true => {
-      if (from.line !== to.line || from.column !== to.column || operator === "c") this.apply(operator, from, to, false, register);
+      if (from.line !== to.line || from.column !== to.column || operator === "c")
+        this.apply(operator, from, to, false, register);
       return true;
     };
     const letters = (): Place => {
@@ -383,7 +406,13 @@ export class Vi {
       case "<C-u>": {
         const { height } = this.hooks.window();
         const rows = /[du]>$/.test(keys) ? Math.ceil(height / 2) : Math.max(1, height - 2);
-        text.cursor = { line: Math.max(0, Math.min(text.lines.length - 1, line + (/[fd]>$|Down>$/.test(keys) ? rows : -rows) * times)), column: 0 };
+        text.cursor = {
+          line: Math.max(
+            0,
+            Math.min(text.lines.length - 1, line + (/[fd]>$|Down>$/.test(keys) ? rows : -rows) * times),
+          ),
+          column: 0,
+        };
         return true;
       }
       default:
@@ -453,7 +482,21 @@ export class Vi {
       this.prompt = { mark: ":", typed: "'<,'>" };
       return true;
     }
-    const operator = { d: "d", x: "d", "<Del>": "d", X: "d", c: "c", s: "c", y: "y", Y: "y", ">": ">", "<": "<", "~": "g~", u: "gu", U: "gU" }[keys];
+    const operator = {
+      d: "d",
+      x: "d",
+      "<Del>": "d",
+      X: "d",
+      c: "c",
+      s: "c",
+      y: "y",
+      Y: "y",
+      ">": ">",
+      "<": "<",
+      "~": "g~",
+      u: "gu",
+      U: "gU",
+    }[keys];
     if (operator !== undefined || keys === "J") {
       const { from, to } = this.selection();
       this.mode = "normal";
@@ -515,7 +558,9 @@ export class Vi {
       case "<Del>":
         text.replace(
           text.cursor,
-          column === text.line().length && line < text.lines.length - 1 ? { line: line + 1, column: 0 } : { line, column: text.next(column) },
+          column === text.line().length && line < text.lines.length - 1
+            ? { line: line + 1, column: 0 }
+            : { line, column: text.next(column) },
           "",
         );
         return;
@@ -539,11 +584,15 @@ export class Vi {
       this.press(key[3]!);
       return;
     }
-    const motion = /^<(Left|Right|Up|Down|Home|End)>$/.test(key) ? motionOf(text, key, undefined, this.hooks.window()) : undefined;
+    const motion = /^<(Left|Right|Up|Down|Home|End)>$/.test(key)
+      ? motionOf(text, key, undefined, this.hooks.window())
+      : undefined;
     if (motion !== undefined) {
       text.remember();
       text.cursor =
-        key === "<End>" ? { line, column: text.line().length } : { line: motion.to.line, column: Math.min(motion.to.column, text.line(motion.to.line).length) };
+        key === "<End>"
+          ? { line, column: text.line().length }
+          : { line: motion.to.line, column: Math.min(motion.to.column, text.line(motion.to.line).length) };
     } else if (!/^<.+>$/.test(key)) write(key);
   }
 
@@ -556,7 +605,8 @@ export class Vi {
     if (key === "<Esc>" || key === "<C-c>" || (key === "<BS>" && prompt.typed === "")) leave();
     else if (key === "<BS>") prompt.typed = prompt.typed.slice(0, -1);
     else if (key === "<C-u>") prompt.typed = "";
-    else if (key === "<Up>") prompt.typed = this.told.findLast((one) => one[0] === prompt.mark)?.slice(1) ?? prompt.typed;
+    else if (key === "<Up>")
+      prompt.typed = this.told.findLast((one) => one[0] === prompt.mark)?.slice(1) ?? prompt.typed;
     else if (key === "<CR>") {
       leave();
       this.told.push(prompt.mark + prompt.typed);
@@ -577,7 +627,8 @@ export class Vi {
     const range = command.range ?? ([text.cursor.line, text.cursor.line] as const);
     const all = command.range ?? ([0, text.lines.length - 1] as const);
     const ignoreCase = this.settings.ignorecase;
-    if (name === "" && command.range !== undefined) text.cursor = { line: Math.min(text.lines.length - 1, range[1]), column: 0 };
+    if (name === "" && command.range !== undefined)
+      text.cursor = { line: Math.min(text.lines.length - 1, range[1]), column: 0 };
     else if (/^s(u|ub.*)?$/.test(name)) {
       text.remember();
       const { count, pattern } = substitute(text, range, rest, this.pattern, ignoreCase);
@@ -586,7 +637,8 @@ export class Vi {
     } else if (/^(g|gl.*|v|vg.*)$/.test(name)) {
       text.remember();
       this.pattern = global(text, all, rest, bang || name.startsWith("v"), ignoreCase);
-    } else if (/^(d|de.*|y|ya.*|<|>)$/.test(name)) this.apply(name[0]!, { line: range[0], column: 0 }, { line: range[1], column: 0 }, true, rest);
+    } else if (/^(d|de.*|y|ya.*|<|>)$/.test(name))
+      this.apply(name[0]!, { line: range[0], column: 0 }, { line: range[1], column: 0 }, true, rest);
     else if (/^(se|set)$/.test(name))
       this.message =
         rest

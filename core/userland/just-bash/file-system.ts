@@ -24,11 +24,14 @@ export function forLibrary(system: HostFileSystem): IFileSystem {
     readdir: (path) => system.readdir(path),
     readlink: (path) => system.readlink(path),
     rm: (path, options) => system.rm(path, options),
-    realpath: async (path) => ((await system.stat(path)).ino === undefined ? system.resolvePath("/", path) : files.shown(files.real(path))),
+    realpath: async (path) =>
+      (await system.stat(path)).ino === undefined ? system.resolvePath("/", path) : files.shown(files.real(path)),
     readFileBuffer,
     readFile: async (path, options) => Buffer.from(await readFileBuffer(path)).toString(encodingOf(options)),
-    writeFile: async (path, content, options) => writeFileSync(files.real(path), content, { encoding: encodingOf(options) }),
-    appendFile: async (path, content, options) => appendFileSync(files.real(path), content, { encoding: encodingOf(options) }),
+    writeFile: async (path, content, options) =>
+      writeFileSync(files.real(path), content, { encoding: encodingOf(options) }),
+    appendFile: async (path, content, options) =>
+      appendFileSync(files.real(path), content, { encoding: encodingOf(options) }),
     mkdir: async (path, options) => void mkdirSync(files.real(path), options),
     mv: async (from, to) => renameSync(files.real(from), files.real(to)),
     chmod: async (path, mode) => chmodSync(files.real(path), mode),

@@ -40,19 +40,30 @@ async function libraryOf(files: HostFileSystem): Promise<Bash> {
 }
 
 /** One call. @param stdin bytes, as latin1 */
-async function call(name: string, written: readonly string[], stdin: string, io: ProgramIo, files: HostFileSystem): Promise<number> {
+async function call(
+  name: string,
+  written: readonly string[],
+  stdin: string,
+  io: ProgramIo,
+  files: HostFileSystem,
+): Promise<number> {
   const library = await libraryOf(files);
   const result = await library.exec(name, {
     args: [...written],
     stdin,
     stdinKind: "bytes",
     cwd: io.cwd,
-    env: Object.fromEntries(Object.entries(io.env).filter((entry): entry is [string, string] => entry[1] !== undefined)),
+    env: Object.fromEntries(
+      Object.entries(io.env).filter((entry): entry is [string, string] => entry[1] !== undefined),
+    ),
     replaceEnv: true,
     signal: io.signal,
   });
   if (io.signal.aborted) return result.exitCode;
-  const output = Buffer.from(result.stdout, result.stdoutKind === "bytes" || result.stdoutEncoding === "binary" ? "latin1" : "utf8");
+  const output = Buffer.from(
+    result.stdout,
+    result.stdoutKind === "bytes" || result.stdoutEncoding === "binary" ? "latin1" : "utf8",
+  );
   // piece by piece: who reads may have enough before the end
   for (let at = 0; at < output.length && !io.signal.aborted; at += PIECE_BYTES) {
     io.stdout.write(output.subarray(at, at + PIECE_BYTES));
@@ -67,7 +78,10 @@ const VALUED = /^(?:-[opI]|--(?:input|output)-format|--indent)$/;
 
 function readsInput(name: string, args: readonly string[]): boolean {
   if (name === "tree" || args.includes("--help") || args.includes("--version")) return false;
-  return args.includes("-") || args.filter((arg, at) => !arg.startsWith("-") && !(name === "yq" && VALUED.test(args[at - 1] ?? ""))).length <= 1;
+  return (
+    args.includes("-") ||
+    args.filter((arg, at) => !arg.startsWith("-") && !(name === "yq" && VALUED.test(args[at - 1] ?? ""))).length <= 1
+  );
 }
 
 function programOf(name: string, files: HostFileSystem): Program {
@@ -75,7 +89,9 @@ function programOf(name: string, files: HostFileSystem): Program {
     let input: Promise<Buffer> | undefined;
     const read = async (file: string): Promise<Buffer> => {
       if (isStandardInput(file)) return (input ??= buffer(io.stdin));
-      return file.startsWith("/dev/fd/") ? buffer(piecesOf(io, file)) : Buffer.from(await files.readFileBuffer(files.resolvePath(io.cwd, file)));
+      return file.startsWith("/dev/fd/")
+        ? buffer(piecesOf(io, file))
+        : Buffer.from(await files.readFileBuffer(files.resolvePath(io.cwd, file)));
     };
     // the library's own would lose a change such as `(.a[] | select(.b)).c = 1` without a word
     const code = name === "yq" ? await (await import("../tools/yq/index.ts")).yq(io, read) : undefined;

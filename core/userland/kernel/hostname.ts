@@ -4,7 +4,8 @@ import type { HostFiles } from "../world.ts";
 
 export const HOSTNAME_FILE = "/etc/hostname";
 
-export const isHostname = (name: string): boolean => name.length <= 64 && /^[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*$/i.test(name);
+export const isHostname = (name: string): boolean =>
+  name.length <= 64 && /^[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*$/i.test(name);
 
 /** The name that a host takes when it starts. @returns undefined where its file has none */
 export function staticHostname(files: HostFiles): string | undefined {

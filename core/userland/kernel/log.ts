@@ -10,7 +10,9 @@ export const LEVELS = ["emerg", "alert", "crit", "err", "warning", "notice", "in
 
 /** @returns -1 where it is none */
 export function levelNamed(name: string): number {
-  return /^[0-7]$/.test(name) ? Number(name) : LEVELS.indexOf(name.replace(/^error$/, "err").replace(/^warn$/, "warning"));
+  return /^[0-7]$/.test(name)
+    ? Number(name)
+    : LEVELS.indexOf(name.replace(/^error$/, "err").replace(/^warn$/, "warning"));
 }
 
 /** But for its first words, it speaks of errors only. */

@@ -63,7 +63,11 @@ function ofProcess(host: ShellHost, row: ProcessRow): Entry {
     cmdline: () => ({ text: `${words.join("\0")}\0` }),
     comm: () => lines(programName(row).slice(0, 15)),
     environ: () => ({ text: variables.join(""), secret: true }),
-    exe: () => ({ link: words[0]!.startsWith("/") ? posix.normalize(words[0]!) : `/usr/${row.ports === undefined ? "" : "local/"}bin/${programName(row)}` }),
+    exe: () => ({
+      link: words[0]!.startsWith("/")
+        ? posix.normalize(words[0]!)
+        : `/usr/${row.ports === undefined ? "" : "local/"}bin/${programName(row)}`,
+    }),
     fd: () => ({ folder: descriptors(host, row) }),
     limits: () => ({ text: limitsText() ?? "" }),
     mounts,
@@ -77,7 +81,15 @@ const mounts = (): Entry => lines(`${DISK.source} ${DISK.target} ${DISK.type} ${
 
 function meminfo(host: ShellHost): Entry {
   const swap = usedSwaps(host.files).length * SWAP_BYTES;
-  const amounts = { MemTotal: totalmem(), MemFree: freemem(), MemAvailable: freemem(), Buffers: 0, Cached: 0, SwapTotal: swap, SwapFree: swap };
+  const amounts = {
+    MemTotal: totalmem(),
+    MemFree: freemem(),
+    MemAvailable: freemem(),
+    Buffers: 0,
+    Cached: 0,
+    SwapTotal: swap,
+    SwapFree: swap,
+  };
   return lines(...Object.entries(amounts).map(([name, bytes]) => `${`${name}:`.padEnd(16)}${kilobytes(bytes, 8)}`));
 }
 
@@ -86,7 +98,9 @@ function nested(entries: readonly (readonly [name: string, entry: () => Entry])[
   const folder: Record<string, () => Entry> = {};
   for (const [name, entry] of entries) {
     const [first = ""] = name.split(".");
-    const below = entries.flatMap(([other, one]) => (other.startsWith(`${first}.`) ? [[other.slice(first.length + 1), one] as const] : []));
+    const below = entries.flatMap(([other, one]) =>
+      other.startsWith(`${first}.`) ? [[other.slice(first.length + 1), one] as const] : [],
+    );
     folder[first] = first === name ? entry : () => nested(below);
   }
   return { folder };
@@ -94,7 +108,9 @@ function nested(entries: readonly (readonly [name: string, entry: () => Entry])[
 
 function settings(host: ShellHost): Entry {
   return nested([
-    ...Object.entries(USUAL_SETTINGS).map(([name, value]) => [name, (): Entry => ({ text: `${value}\n`, kept: true })] as const),
+    ...Object.entries(USUAL_SETTINGS).map(
+      ([name, value]) => [name, (): Entry => ({ text: `${value}\n`, kept: true })] as const,
+    ),
     ["kernel.hostname", () => lines(host.hostname)],
     ["kernel.osrelease", () => lines(RELEASE)],
     ["kernel.random.boot_id", () => lines(asUuid(bootId(host)))],
@@ -106,10 +122,22 @@ export function procOf(host: ShellHost, rows: readonly ProcessRow[]): Entry {
   const seconds = ((Date.now() - host.bootedAt) / 1000).toFixed(2);
   const folder: Folder = {
     ...Object.fromEntries(rows.map((row) => [row.pid, () => ofProcess(host, row)])),
-    cpuinfo: () => lines(...Array.from({ length: availableParallelism() }, (_, at) => `processor\t: ${at}\nmodel name\t: ${cpus()[0]?.model ?? "unknown"}\n`)),
-    loadavg: () => lines([...loadavg().map((one) => one.toFixed(2)), `1/${rows.length}`, Math.max(...rows.map(({ pid }) => pid))].join(" ")),
+    cpuinfo: () =>
+      lines(
+        ...Array.from(
+          { length: availableParallelism() },
+          (_, at) => `processor\t: ${at}\nmodel name\t: ${cpus()[0]?.model ?? "unknown"}\n`,
+        ),
+      ),
+    loadavg: () =>
+      lines(
+        [...loadavg().map((one) => one.toFixed(2)), `1/${rows.length}`, Math.max(...rows.map(({ pid }) => pid))].join(
+          " ",
+        ),
+      ),
     meminfo: () => meminfo(host),
-    modules: () => lines(...Object.entries(MODULES).map(([name, size]) => `${name} ${size} 0 - Live 0x0000000000000000`)),
+    modules: () =>
+      lines(...Object.entries(MODULES).map(([name, size]) => `${name} ${size} 0 - Live 0x0000000000000000`)),
     mounts,
     self: () => ofProcess(host, SELF),
     swaps: () => ({ text: NO_SWAPS, kept: true }),

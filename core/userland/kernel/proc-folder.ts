@@ -36,7 +36,8 @@ export class ProcFolder {
     }
     this.write(path, entry);
     if (!("folder" in entry)) return;
-    for (const name of readdirSync(path)) if (/^\d+$/.test(name) && !Object.hasOwn(entry.folder, name)) remove(join(path, name));
+    for (const name of readdirSync(path))
+      if (/^\d+$/.test(name) && !Object.hasOwn(entry.folder, name)) remove(join(path, name));
     for (const [name, make] of Object.entries(entry.folder)) this.write(join(path, name), make());
   }
 
@@ -56,7 +57,8 @@ export class ProcFolder {
     if ("folder" in entry ? there?.isDirectory() : "kept" in entry && there?.isFile()) return;
     if (there !== undefined) remove(path);
     if ("folder" in entry) mkdirSync(path);
-    else if ("link" in entry) symlinkSync(entry.link.startsWith("/") && !linksAreFiles ? this.root + entry.link : entry.link, path);
+    else if ("link" in entry)
+      symlinkSync(entry.link.startsWith("/") && !linksAreFiles ? this.root + entry.link : entry.link, path);
     else writeFileSync(path, entry.text, { flag: "wx", mode: entry.secret ? 0o600 : 0o644 });
   }
 }

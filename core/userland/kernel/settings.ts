@@ -55,7 +55,8 @@ export const settingPath = (name: string): string => `/proc/sys/${name.replaceAl
 export function applySetting(files: HostFiles, line: string): string {
   const [name = "", value] = line.split("=").map((one) => one.trim());
   // a kernel has a thousand settings, so any name counts that begins as one of them
-  if (value !== undefined && /^(abi|debug|dev|fs|kernel|net|user|vm)[./]./.test(name)) put(files, settingPath(name), `${value}\n`);
+  if (value !== undefined && /^(abi|debug|dev|fs|kernel|net|user|vm)[./]./.test(name))
+    put(files, settingPath(name), `${value}\n`);
   return name;
 }
 

@@ -42,13 +42,19 @@ export function connectionsOf(host: ShellHost, world: ShellWorld): Socket[] | un
     world
       .hostNames()
       .map((name) => world.host(name)!)
-      .flatMap((on) => on.processes().flatMap((process) => descriptorsOf(process).map(({ fd, target }) => [target, { on, process, fd }] as const))),
+      .flatMap((on) =>
+        on
+          .processes()
+          .flatMap((process) => descriptorsOf(process).map(({ fd, target }) => [target, { on, process, fd }] as const)),
+      ),
   );
   const ends = new Map(
     table.split("\n").flatMap((line) => {
       const [, local = "", peer = "", state, queues = "", , , , , inode] = line.trim().split(/\s+/);
       const owner = owners.get(`socket:[${inode}]`);
-      return state === ESTABLISHED && owner !== undefined ? [[`${local} ${peer}`, { ...owner, local, peer, queues }] as const] : [];
+      return state === ESTABLISHED && owner !== undefined
+        ? [[`${local} ${peer}`, { ...owner, local, peer, queues }] as const]
+        : [];
     }),
   );
   return [...ends.values()]
@@ -58,6 +64,13 @@ export function connectionsOf(host: ShellHost, world: ShellWorld): Socket[] | un
       // all who dial come from 127.0.0.1: their host is known by who has that end
       const other = addressOf(peer);
       const from = ends.get(`${peer} ${local}`)?.on.address ?? other.host;
-      return { process, fd, local: { ...addressOf(local), host: host.address }, peer: { ...other, host: from }, received, sent };
+      return {
+        process,
+        fd,
+        local: { ...addressOf(local), host: host.address },
+        peer: { ...other, host: from },
+        received,
+        sent,
+      };
     });
 }

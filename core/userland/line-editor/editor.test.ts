@@ -123,7 +123,9 @@ describe("history", () => {
 
 describe("completion", () => {
   it("puts in the one candidate", async () => {
-    expect(await make(40, { replaced: 2, candidates: ["etcdctl "] }).type("et\tget\r")).toMatchObject({ text: "etcdctl get" });
+    expect(await make(40, { replaced: 2, candidates: ["etcdctl "] }).type("et\tget\r")).toMatchObject({
+      text: "etcdctl get",
+    });
   });
   it("goes as far as candidates agree, and shows them at the second Tab", async () => {
     const { type, screen } = make(40, { replaced: 1, candidates: ["status ", "start ", "stop "] });

@@ -22,7 +22,10 @@ export interface EditorHooks {
   complete(before: string): Promise<Completion>;
 }
 
-export type Outcome = { readonly type: "line"; readonly text: string } | { readonly type: "interrupt" } | { readonly type: "end" };
+export type Outcome =
+  | { readonly type: "line"; readonly text: string }
+  | { readonly type: "interrupt" }
+  | { readonly type: "end" };
 
 const CONTINUATION = "> ";
 const CANDIDATES_SHOWN = 200;
@@ -199,7 +202,8 @@ export class LineEditor {
   }
 
   private type(text: string): void {
-    const simple = this.buffer.atEnd && !text.includes("\n") && this.cursor.column + textWidth(text) < this.hooks.columns();
+    const simple =
+      this.buffer.atEnd && !text.includes("\n") && this.cursor.column + textWidth(text) < this.hooks.columns();
     this.buffer.insert(text);
     if (simple) {
       this.hooks.write(text);
@@ -212,7 +216,8 @@ export class LineEditor {
     const search = this.search!;
     if (key.type === "text") this.find(search.text + key.text, this.history.list().length);
     else if (key.type === "key" && key.name === "search") this.find(search.text, search.place);
-    else if (key.type === "key" && key.name === "backspace") this.find(graphemes(search.text).slice(0, -1).join(""), this.history.list().length);
+    else if (key.type === "key" && key.name === "backspace")
+      this.find(graphemes(search.text).slice(0, -1).join(""), this.history.list().length);
     else if (key.type === "key" && (key.name === "cancel" || key.name === "interrupt")) {
       this.search = undefined;
       this.buffer.set("");
@@ -242,7 +247,11 @@ export class LineEditor {
       .slice(-replaced || undefined)
       .join("");
     const shared = candidates.length === 1 ? candidates[0]! : commonStart(candidates).trimEnd();
-    if (candidates.length === 1 || (shared.length > typed.length && replaced > 0) || (replaced === 0 && shared !== "")) {
+    if (
+      candidates.length === 1 ||
+      (shared.length > typed.length && replaced > 0) ||
+      (replaced === 0 && shared !== "")
+    ) {
       this.buffer.replaceBefore(replaced, shared);
       this.draw();
       if (candidates.length === 1) this.tabs = 0;
@@ -263,7 +272,8 @@ export class LineEditor {
     const rows = Math.ceil(shown.length / perRow);
     let text = this.toEnd() + "\r\n";
     for (let row = 0; row < rows; row++) {
-      for (let at = row; at < shown.length; at += rows) text += shown[at]! + " ".repeat(at + rows < shown.length ? width - textWidth(shown[at]!) : 0);
+      for (let at = row; at < shown.length; at += rows)
+        text += shown[at]! + " ".repeat(at + rows < shown.length ? width - textWidth(shown[at]!) : 0);
       text += "\r\n";
     }
     if (more > 0) text += `... and ${more} more\r\n`;

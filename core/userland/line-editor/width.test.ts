@@ -16,13 +16,30 @@ function windowsWidths(): Widths {
   return given!;
 }
 
-it.each(["etcdctl get a", "Grüße", "✅ done", "☕", "世界", "한국어", "e\u0301", "❤️", "👩‍👩‍👧", "👍🏽", "…", "→", "ﾊﾝ", "\u200b", "🇩🇪", "│─┐", "½"])(
-  "%j is as wide as in the window's terminal",
-  (text) => {
-    const widths = windowsWidths();
-    expect(textWidth(text)).toBe([...text].reduce((sum, character) => sum + widths.wcwidth(character.codePointAt(0)!), 0));
-  },
-);
+it.each([
+  "etcdctl get a",
+  "Grüße",
+  "✅ done",
+  "☕",
+  "世界",
+  "한국어",
+  "e\u0301",
+  "❤️",
+  "👩‍👩‍👧",
+  "👍🏽",
+  "…",
+  "→",
+  "ﾊﾝ",
+  "\u200b",
+  "🇩🇪",
+  "│─┐",
+  "½",
+])("%j is as wide as in the window's terminal", (text) => {
+  const widths = windowsWidths();
+  expect(textWidth(text)).toBe(
+    [...text].reduce((sum, character) => sum + widths.wcwidth(character.codePointAt(0)!), 0),
+  );
+});
 
 it("a long text has the same graphemes as its parts", () => {
   const parts = Array.from({ length: 400 }, () => ["👩‍👩‍👧", "e\u0301", "🇩🇪", "a", "👍🏽"]).flat();

@@ -8,7 +8,10 @@ interface Place {
 }
 
 /** Each word in the place of a command's name, and the word behind one whose alias ends in a blank. */
-function firstWords(text: string, more: (end: number) => boolean): readonly { readonly text: string; readonly pos: number; readonly end: number }[] {
+function firstWords(
+  text: string,
+  more: (end: number) => boolean,
+): readonly { readonly text: string; readonly pos: number; readonly end: number }[] {
   const found: { text: string; pos: number; end: number }[] = [];
   const visit = (node: SyntaxNode): void => {
     if (node.type === "Command" && node.name !== undefined) {
@@ -31,9 +34,12 @@ export function withAliases(source: string, aliases: ReadonlyMap<string, string>
   const blanks = new Set<Place>();
   let text = source;
   for (;;) {
-    const more = (end: number): boolean => [...blanks].some((place) => place.end === end || text.slice(place.end, end + 1).trim() === "");
+    const more = (end: number): boolean =>
+      [...blanks].some((place) => place.end === end || text.slice(place.end, end + 1).trim() === "");
     const next = firstWords(text, more).find(
-      (word) => aliases.has(word.text) && !done.some(({ name, start, end }) => name === word.text && word.pos >= start && word.end <= end),
+      (word) =>
+        aliases.has(word.text) &&
+        !done.some(({ name, start, end }) => name === word.text && word.pos >= start && word.end <= end),
     );
     if (next === undefined) return text;
     const value = aliases.get(next.text)!;

@@ -49,7 +49,8 @@ interface Operand {
 
 /** @throws ShellError in bash's words */
 export function calculate(expression: string, numbers: Numbers, depth = 0): bigint {
-  if (depth > DEPTH_MAX) throw new ShellError(`${expression}: expression recursion level exceeded (error token is "${expression}")`);
+  if (depth > DEPTH_MAX)
+    throw new ShellError(`${expression}: expression recursion level exceeded (error token is "${expression}")`);
   return new Sum(expression, numbers, depth).whole();
 }
 
@@ -73,12 +74,15 @@ class Sum {
     this.next();
     if (this.kind === "end") return 0n;
     const { value } = this.expression(0);
-    if (this.kind !== "end") this.fail(this.kind === "operator" ? "syntax error: invalid arithmetic operator" : "syntax error in expression");
+    if (this.kind !== "end")
+      this.fail(this.kind === "operator" ? "syntax error: invalid arithmetic operator" : "syntax error in expression");
     return value;
   }
 
   private fail(message: string): never {
-    throw new SumError(`${this.text.trimStart()}: ${message} (error token is "${this.text.slice(this.start).trimStart()}")`);
+    throw new SumError(
+      `${this.text.trimStart()}: ${message} (error token is "${this.text.slice(this.start).trimStart()}")`,
+    );
   }
 
   private next(): void {
@@ -89,7 +93,8 @@ class Sum {
     this.start = this.at;
     if (match === null) {
       const rest = this.text.slice(this.at).trim();
-      if (rest !== "") this.fail(follows ? "syntax error: invalid arithmetic operator" : "syntax error: operand expected");
+      if (rest !== "")
+        this.fail(follows ? "syntax error: invalid arithmetic operator" : "syntax error: operand expected");
       this.kind = "end";
       this.token = "";
       return;
@@ -256,8 +261,11 @@ class Sum {
     if (this.idle > 0) return 0n;
     if ((operator === "/" || operator === "%") && right === 0n) {
       // the one that divides is what the error shows
-      const divisor = /[/%]=?\s*([^/%]*)$/.exec(this.text.slice(0, this.kind === "end" ? undefined : this.start))?.[1] ?? "0";
-      throw new SumError(`${this.text.trimStart()}: division by 0 (error token is "${divisor}${this.kind === "end" ? "" : this.text.slice(this.start)}")`);
+      const divisor =
+        /[/%]=?\s*([^/%]*)$/.exec(this.text.slice(0, this.kind === "end" ? undefined : this.start))?.[1] ?? "0";
+      throw new SumError(
+        `${this.text.trimStart()}: division by 0 (error token is "${divisor}${this.kind === "end" ? "" : this.text.slice(this.start)}")`,
+      );
     }
     if (operator === "**" && right < 0n) this.fail("exponent less than 0");
     return BigInt.asIntN(64, WORKED[operator]!(left, right));

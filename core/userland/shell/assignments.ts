@@ -20,7 +20,10 @@ export async function givenBy(node: Assignment, words: Expander): Promise<Given>
         (await words.fields(element)).map((text): [undefined, string] => [undefined, text]),
       );
     else
-      elements.push([await words.text(wordOf(keyed[1] === "" ? "''" : keyed[1]!)), await words.text(wordOf(keyed[2] === "" ? "''" : keyed[2]!), "assignment")]);
+      elements.push([
+        await words.text(wordOf(keyed[1] === "" ? "''" : keyed[1]!)),
+        await words.text(wordOf(keyed[2] === "" ? "''" : keyed[2]!), "assignment"),
+      ]);
   }
   return { name, index, append, value: elements };
 }

@@ -29,7 +29,8 @@ export function runBlock(node: Block, run: BlockRunner): Promise<void> {
 }
 
 async function choice(node: If, run: BlockRunner): Promise<void> {
-  for (const branch of [node, ...node.elif]) if (await condition(branch.clause.commands, run)) return run.statements(branch.then.commands);
+  for (const branch of [node, ...node.elif])
+    if (await condition(branch.clause.commands, run)) return run.statements(branch.then.commands);
   // until something runs, `$?` is what the condition left
   if (node.else !== undefined) await run.statements(node.else.commands);
   else run.shell.status = 0;
@@ -69,7 +70,9 @@ async function forEach(node: For, run: BlockRunner): Promise<void> {
   if (values.length === 0) shell.status = 0;
   for (const value of values) {
     if (shell.options.has("xtrace"))
-      await run.trace([`for ${node.name.text} in ${node.wordlist === undefined ? '"$@"' : node.wordlist.map(({ text }) => text).join(" ")}`]);
+      await run.trace([
+        `for ${node.name.text} in ${node.wordlist === undefined ? '"$@"' : node.wordlist.map(({ text }) => text).join(" ")}`,
+      ]);
     if (shell.variables.itself(node.name.text)?.reference === true) shell.variables.refer(node.name.text, value);
     else shell.variables.set(node.name.text, value);
     if (!(await round(() => run.statements(node.body.commands), run))) return;
@@ -95,7 +98,9 @@ async function whileHolds(node: While, run: BlockRunner): Promise<void> {
   const { shell } = run;
   let status = 0;
   let goesOn = true;
-  while (await round(async () => (goesOn = (await condition(node.clause.commands, run)) === (node.kind === "while")), run)) {
+  while (
+    await round(async () => (goesOn = (await condition(node.clause.commands, run)) === (node.kind === "while")), run)
+  ) {
     if (!goesOn) break;
     if (!(await round(() => run.statements(node.body.commands), run))) return;
     ({ status } = shell);
@@ -110,7 +115,8 @@ async function cases(node: Case, run: BlockRunner): Promise<void> {
   let [falls, ran] = [false, false];
   for (const item of node.items) {
     let fits = falls;
-    for (const pattern of fits ? [] : item.pattern) fits ||= matches(text, await run.words.pattern(pattern), shell.shopts.has("nocasematch"));
+    for (const pattern of fits ? [] : item.pattern)
+      fits ||= matches(text, await run.words.pattern(pattern), shell.shopts.has("nocasematch"));
     if (!fits) continue;
     ran ||= item.body.commands.length > 0;
     if (!ran) shell.status = 0;
@@ -124,7 +130,9 @@ async function cases(node: Case, run: BlockRunner): Promise<void> {
 async function select(node: Select, run: BlockRunner): Promise<void> {
   const { shell } = run;
   const values = node.wordlist === undefined ? shell.positional : await run.words.words(node.wordlist);
-  const menu = values.map((value, at) => `${String(at + 1).padStart(String(values.length).length)}) ${value}\n`).join("");
+  const menu = values
+    .map((value, at) => `${String(at + 1).padStart(String(values.length).length)}) ${value}\n`)
+    .join("");
   for (let shown = false; ;) {
     if (!shown) shell.say(2, menu);
     shell.say(2, shell.variables.text("PS3") ?? "#? ");

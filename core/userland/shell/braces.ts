@@ -7,7 +7,8 @@ function skipped(text: string, at: number): number {
   if (char === "'") return endOf(text, "'", at + 1);
   if (char === '"') {
     let next = at + 1;
-    while (next < text.length && text[next] !== '"') next = text[next] === "\\" ? next + 2 : text[next] === "$" ? skipped(text, next) : next + 1;
+    while (next < text.length && text[next] !== '"')
+      next = text[next] === "\\" ? next + 2 : text[next] === "$" ? skipped(text, next) : next + 1;
     return next + 1;
   }
   if (char === "`") return endOf(text, "`", at + 1);
@@ -77,7 +78,8 @@ function sequence(text: string): string[] | undefined {
   const step = Math.max(1, Math.abs(Number(by ?? 1)));
   mustBeFew(Math.abs(end - start) / step);
   const width = [first, last].some((one) => /^-?0\d/.test(one)) ? Math.max(first.length, last.length) : 0;
-  const padded = (value: number): string => (value < 0 ? `-${String(-value).padStart(width - 1, "0")}` : String(value).padStart(width, "0"));
+  const padded = (value: number): string =>
+    value < 0 ? `-${String(-value).padStart(width - 1, "0")}` : String(value).padStart(width, "0");
   const made: string[] = [];
   for (let value = start; start <= end ? value <= end : value >= end; value += start <= end ? step : -step)
     made.push(numbers ? padded(value) : String.fromCharCode(value));

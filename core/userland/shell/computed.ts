@@ -5,8 +5,10 @@ import { currentUser } from "../../base/platform/permissions/user.ts";
 
 export function computed(shell: Shell): void {
   const { variables } = shell;
-  const text = (name: string, value: () => string | number): void => variables.compute(name, () => ({ text: String(value()) }));
-  const list = (name: string, value: () => readonly (string | number)[]): void => variables.compute(name, () => ({ list: value().map(String) }));
+  const text = (name: string, value: () => string | number): void =>
+    variables.compute(name, () => ({ text: String(value()) }));
+  const list = (name: string, value: () => readonly (string | number)[]): void =>
+    variables.compute(name, () => ({ list: value().map(String) }));
   variables.calculate = (expression) => String(sumOf(shell, expression));
   text("RANDOM", () => Math.floor(Math.random() * 32_768));
   text("SRANDOM", () => Math.floor(Math.random() * 2 ** 32));
@@ -34,8 +36,11 @@ export function computed(shell: Shell): void {
   list("GROUPS", () => currentUser().groups);
   list("DIRSTACK", () => [shell.cwd, ...shell.pushed]);
   list("BASH_VERSINFO", () => [5, 2, 15, 1, "release", "x86_64-pc-linux-gnu"]);
-  const callers = (): readonly { readonly name: string; readonly file: string; readonly line: number }[] => shell.calls.toReversed();
+  const callers = (): readonly { readonly name: string; readonly file: string; readonly line: number }[] =>
+    shell.calls.toReversed();
   list("FUNCNAME", () => (shell.calls.length === 0 ? [] : [...callers().map(({ name }) => name), "main"]));
-  list("BASH_SOURCE", () => (shell.name === "bash" ? callers().map(() => "environment") : [...callers().map(({ file }) => file), shell.name]));
+  list("BASH_SOURCE", () =>
+    shell.name === "bash" ? callers().map(() => "environment") : [...callers().map(({ file }) => file), shell.name],
+  );
   list("BASH_LINENO", () => [...callers().map(({ line }) => line), 0]);
 }

@@ -8,7 +8,14 @@ import { ShellError } from "./jumps.ts";
 import { sumOf, valueOf } from "./parameters.ts";
 import type { Shell } from "./shell.ts";
 import type { OpenFile } from "./streams.ts";
-import { constants, accessSync, fstatSync, lstatSync, statSync, type Stats } from "../../base/platform/permissions/fs.ts";
+import {
+  constants,
+  accessSync,
+  fstatSync,
+  lstatSync,
+  statSync,
+  type Stats,
+} from "../../base/platform/permissions/fs.ts";
 import { currentUser } from "../../base/platform/permissions/user.ts";
 import type { HostFileSystem } from "../host-file-system.ts";
 
@@ -40,7 +47,8 @@ const COMPARED: Readonly<Record<string, (left: bigint, right: bigint) => boolean
 
 export const isUnary = (operator: string): boolean => /^-[a-hknoprstuvwxzGLNORS]$/.test(operator);
 export const isNumeric = (operator: string): boolean => operator in COMPARED;
-export const isBinary = (operator: string): boolean => isNumeric(operator) || /^(==?|!=|<|>|=~|-nt|-ot|-ef)$/.test(operator);
+export const isBinary = (operator: string): boolean =>
+  isNumeric(operator) || /^(==?|!=|<|>|=~|-nt|-ot|-ef)$/.test(operator);
 
 const OF_ALL_OPEN = ["-e", "-a", "-r", "-w"];
 
@@ -100,7 +108,12 @@ export class Conditions {
     const path = this.real(name);
     if (operator === "-L" || operator === "-h") return this.linked(name);
     const info = path === undefined ? undefined : statOf(path);
-    if (info === undefined) return ["-e", "-a", "-f", "-x", "-r", "-s"].includes(operator) && /^\/(usr\/)?s?bin\//.test(name) && this.all.exists(name);
+    if (info === undefined)
+      return (
+        ["-e", "-a", "-f", "-x", "-r", "-s"].includes(operator) &&
+        /^\/(usr\/)?s?bin\//.test(name) &&
+        this.all.exists(name)
+      );
     if (operator === "-e" || operator === "-a") return true;
     const right = RIGHTS[operator];
     if (right === undefined) return KINDS[operator]?.(info) ?? false;
@@ -126,7 +139,10 @@ export class Conditions {
   private linked(name: string): boolean {
     const slash = name.lastIndexOf("/");
     const folder = this.real(slash < 0 ? "." : name.slice(0, slash) || "/");
-    return folder !== undefined && statOf(`${folder}/${storedName(name.slice(slash + 1))}`, lstatSync)?.isSymbolicLink() === true;
+    return (
+      folder !== undefined &&
+      statOf(`${folder}/${storedName(name.slice(slash + 1))}`, lstatSync)?.isSymbolicLink() === true
+    );
   }
 
   /** All but `==`, `!=` and `=~`, which each of the two commands reads in its own way. */
@@ -136,7 +152,8 @@ export class Conditions {
     if (operator === "<") return left < right;
     if (operator === ">") return left > right;
     const [first, second] = [left, right].map((name) => statOf(this.real(name) ?? ""));
-    if (operator === "-ef") return first !== undefined && second !== undefined && first.ino === second.ino && first.dev === second.dev;
+    if (operator === "-ef")
+      return first !== undefined && second !== undefined && first.ino === second.ino && first.dev === second.dev;
     if (operator === "-nt") return first !== undefined && (second === undefined || first.mtimeMs > second.mtimeMs);
     if (operator === "-ot") return second !== undefined && (first === undefined || first.mtimeMs < second.mtimeMs);
     throw new ShellError(`${operator}: binary operator expected`, 2);

@@ -55,7 +55,10 @@ export interface Replacement {
 export interface Reader {
   before(
     commands: readonly Command[],
-  ): Promise<{ readonly replaced: ReadonlyMap<Command, Replacement>; readonly after: ((status: number) => Promise<void>) | undefined }>;
+  ): Promise<{
+    readonly replaced: ReadonlyMap<Command, Replacement>;
+    readonly after: ((status: number) => Promise<void>) | undefined;
+  }>;
 }
 
 /** A text or a list has outgrown what there can be. */
@@ -130,7 +133,8 @@ export class Evaluator implements BlockRunner {
       await body();
       return false;
     } catch (jump) {
-      if (jump instanceof ExitJump || jump instanceof ReturnJump || jump instanceof LineJump) shell.status = jump.status;
+      if (jump instanceof ExitJump || jump instanceof ReturnJump || jump instanceof LineJump)
+        shell.status = jump.status;
       else if (jump instanceof SignalJump) shell.status = exitCodeOf(jump.signal);
       else if (!(jump instanceof LoopJump)) throw jump;
       return true;
@@ -159,7 +163,11 @@ export class Evaluator implements BlockRunner {
   }
 
   /** Runs `body` in a subshell for which this shell waits. */
-  async beside(prepare: (shell: Shell) => void, body: (child: Evaluator) => Promise<unknown>, leader = this.shell.process): Promise<number> {
+  async beside(
+    prepare: (shell: Shell) => void,
+    body: (child: Evaluator) => Promise<unknown>,
+    leader = this.shell.process,
+  ): Promise<number> {
     const process = this.processes.make();
     const unlead = leader.lead(process);
     const child = this.fork(process);
@@ -191,12 +199,15 @@ export class Evaluator implements BlockRunner {
   /** Says what is wrong, and leaves as much as the error asks for. What is no error of the language is thrown on. */
   fail(thrown: unknown): void {
     const { shell } = this;
-    const error = isTooLong(thrown) ? new ShellError("xmalloc: cannot allocate memory", 2, shell.typed ? "line" : "shell") : thrown;
+    const error = isTooLong(thrown)
+      ? new ShellError("xmalloc: cannot allocate memory", 2, shell.typed ? "line" : "shell")
+      : thrown;
     if (!(error instanceof ShellError)) throw error;
     shell.complain(error.message);
     shell.status = error.status;
     if (error.leaves === "command") return;
-    if (error.leaves === "line" && shell.options.has("errexit") && !(error instanceof SumError)) throw new ExitJump(error.status);
+    if (error.leaves === "line" && shell.options.has("errexit") && !(error instanceof SumError))
+      throw new ExitJump(error.status);
     if (error.leaves === "line" || shell.interactive) throw new LineJump(error.status);
     throw new ExitJump(shell.inline ? 127 : error.status);
   }
@@ -242,7 +253,12 @@ export class Evaluator implements BlockRunner {
         return undefined;
       case "Function": {
         const name = node.name.text;
-        shell.functions.set(name, { name, body: node.body, source: shell.source, text: shell.source.text.slice(node.pos, node.end) });
+        shell.functions.set(name, {
+          name,
+          body: node.body,
+          source: shell.source,
+          text: shell.source.text.slice(node.pos, node.end),
+        });
         shell.status = 0;
         return undefined;
       }
@@ -290,7 +306,10 @@ export class Evaluator implements BlockRunner {
     }
   }
 
-  async call(argv: readonly string[], options: { readonly functions?: boolean; readonly builtins?: boolean } = {}): Promise<number> {
+  async call(
+    argv: readonly string[],
+    options: { readonly functions?: boolean; readonly builtins?: boolean } = {},
+  ): Promise<number> {
     await called(this, argv, { given: argv.slice(1), scope: new Map(), ...options });
     return this.shell.status;
   }

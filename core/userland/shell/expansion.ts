@@ -46,11 +46,13 @@ export class Expander {
   }
 
   async fields(word: Word): Promise<string[]> {
-    const spread = this.shell.options.has("braceexpand") && word.parts?.some((part) => part.type === "BraceExpansion") === true;
+    const spread =
+      this.shell.options.has("braceexpand") && word.parts?.some((part) => part.type === "BraceExpansion") === true;
     const found: string[] = [];
     for (const one of spread ? spreadBraces(word.text) : [word]) {
       if (spread) await this.shell.process.turn();
-      if (spread && this.shell.process.signal.aborted) throw new SignalJump(String(this.shell.process.signal.reason).replace(/^SIG/, ""));
+      if (spread && this.shell.process.signal.aborted)
+        throw new SignalJump(String(this.shell.process.signal.reason).replace(/^SIG/, ""));
       const fields = this.begin();
       await this.add(typeof one === "string" ? wordOf(one) : one, fields, "text", "argument");
       for (const { text, pattern } of fields.finished()) {
@@ -64,7 +66,11 @@ export class Expander {
   /** The files that a pattern finds. */
   matching(pattern: string): Promise<string[]> {
     const { shopts, cwd } = this.shell;
-    return filesOf(pattern, cwd, this.files, { dots: shopts.has("dotglob"), ignoreCase: shopts.has("nocaseglob"), star: shopts.has("globstar") });
+    return filesOf(pattern, cwd, this.files, {
+      dots: shopts.has("dotglob"),
+      ignoreCase: shopts.has("nocaseglob"),
+      star: shopts.has("globstar"),
+    });
   }
 
   private async names(text: string, pattern: string): Promise<string[]> {
@@ -100,7 +106,12 @@ export class Expander {
     const parts = word.parts ?? [{ type: "Literal", text: word.text, value: word.value, pos: 0, end: 0 } as const];
     const pieces: RegularPiece[] = [];
     for (const part of parts) {
-      if (part.type === "Literal" || part.type === "Glob" || part.type === "ExtendedGlob" || part.type === "BraceExpansion") {
+      if (
+        part.type === "Literal" ||
+        part.type === "Glob" ||
+        part.type === "ExtendedGlob" ||
+        part.type === "BraceExpansion"
+      ) {
         for (const [text, escaped] of part.text.replaceAll("\\\n", "").matchAll(/\\(.)|./gsu))
           pieces.push({ text: escaped ?? text, quoted: escaped !== undefined });
         continue;
@@ -119,7 +130,9 @@ export class Expander {
   /** Of a here-document, and of anything else in which quotes are characters. */
   async document(body: Pick<HereDocBody, "text" | "parts">): Promise<string> {
     const fields = new Fields(undefined);
-    for (const part of body.parts ?? [{ type: "Literal", text: body.text, value: body.text, pos: 0, end: 0 } as const]) {
+    for (const part of body.parts ?? [
+      { type: "Literal", text: body.text, value: body.text, pos: 0, end: 0 } as const,
+    ]) {
       if (part.type === "Literal") fields.add(part.text.replace(/\\\n|\\([$`\\])/g, "$1"), "quoted");
       else await this.part(part, fields, "quoted", true);
     }
@@ -158,9 +171,14 @@ export class Expander {
     let first = true;
     for (const part of parts) {
       if (part.type === "Literal" && kind !== "quoted")
-        this.plain(first || place === "assignment" ? this.homes(part.text, first, place, parts.length === 1) : part.text, fields, kind);
+        this.plain(
+          first || place === "assignment" ? this.homes(part.text, first, place, parts.length === 1) : part.text,
+          fields,
+          kind,
+        );
       // in "${x:+--name='$x'}" they are characters
-      else if (part.type === "SingleQuoted" && kind === "quoted") fields.add((await this.document(documentOf(part.text))).slice(0, -1), "quoted");
+      else if (part.type === "SingleQuoted" && kind === "quoted")
+        fields.add((await this.document(documentOf(part.text))).slice(0, -1), "quoted");
       else await this.part(part, fields, kind, kind === "quoted");
       first = false;
     }
@@ -208,7 +226,8 @@ export class Expander {
         return;
       case "Glob":
       case "BraceExpansion":
-        if (quoted || part.parts === undefined || !part.parts.some(({ type }) => type !== "Literal")) this.plain(part.text, fields, quoted ? "quoted" : kind);
+        if (quoted || part.parts === undefined || !part.parts.some(({ type }) => type !== "Literal"))
+          this.plain(part.text, fields, quoted ? "quoted" : kind);
         else await this.around(part.text.slice(0, 1), part.parts, part.text.slice(-1), fields, kind);
         return;
       case "ExtendedGlob":
@@ -235,14 +254,23 @@ export class Expander {
         fields.add(await this.commands.capture(part.script, part.text), found);
         return;
       case "ArithmeticExpansion":
-        fields.add(String(await this.sum(part.text.startsWith("$[") ? part.text.slice(2, -1) : part.text.slice(3, -2))), found);
+        fields.add(
+          String(await this.sum(part.text.startsWith("$[") ? part.text.slice(2, -1) : part.text.slice(3, -2))),
+          found,
+        );
         return;
       case "ProcessSubstitution":
         fields.add(await this.commands.place(part), "quoted");
     }
   }
 
-  private async around(start: string, parts: readonly WordPart[], end: string, fields: Fields, kind: Kind): Promise<void> {
+  private async around(
+    start: string,
+    parts: readonly WordPart[],
+    end: string,
+    fields: Fields,
+    kind: Kind,
+  ): Promise<void> {
     fields.add(start, kind);
     for (const part of parts) {
       if (part.type === "Literal") this.plain(part.text, fields, kind);
@@ -255,7 +283,11 @@ export class Expander {
   private needed(name: string, index: string | undefined): Value {
     const value = valueOf(this.shell, name, index);
     if (value.text === undefined && value.many === undefined && this.shell.options.has("nounset"))
-      throw new ShellError(`${/^\d/.test(name) ? "$" : ""}${index === undefined ? name : `${name}[${index}]`}: unbound variable`, 1, "shell");
+      throw new ShellError(
+        `${/^\d/.test(name) ? "$" : ""}${index === undefined ? name : `${name}[${index}]`}: unbound variable`,
+        1,
+        "shell",
+      );
     return value;
   }
 
@@ -292,7 +324,15 @@ export class Expander {
     let index = part.index === undefined ? undefined : await this.index(name, part.index);
     if (part.prefix === "!") {
       if (operation?.type === "Names") {
-        this.show({ text: "", many: shell.variables.names().filter((one) => one.startsWith(name)), star: operation.operator === "*" }, fields, quoted);
+        this.show(
+          {
+            text: "",
+            many: shell.variables.names().filter((one) => one.startsWith(name)),
+            star: operation.operator === "*",
+          },
+          fields,
+          quoted,
+        );
         return;
       }
       if (isMany(index)) {
@@ -328,7 +368,11 @@ export class Expander {
       }
       if (missing && operator === "?") {
         const why = await this.text(operation.operand);
-        throw new ShellError(`${name}: ${why === "" ? `parameter ${operation.operator === "?" ? "not set" : "null or not set"}` : why}`, 1, "shell");
+        throw new ShellError(
+          `${name}: ${why === "" ? `parameter ${operation.operator === "?" ? "not set" : "null or not set"}` : why}`,
+          1,
+          "shell",
+        );
       }
       if (missing) {
         if (!/^[A-Za-z_]/.test(name)) throw new ShellError(`$${name}: cannot assign in this way`);
@@ -345,7 +389,12 @@ export class Expander {
     const variable = this.shell.variables.get(name);
     const target = this.needed(name, index).text ?? "";
     const match = /^([A-Za-z_]\w*|\d+|[@*#?$!-])(?:\[(.*)\])?$/s.exec(target);
-    if (match === null) throw new ShellError(variable === undefined ? `${text}: invalid indirect expansion` : `${target}: invalid variable name`, 1, "line");
+    if (match === null)
+      throw new ShellError(
+        variable === undefined ? `${text}: invalid indirect expansion` : `${target}: invalid variable name`,
+        1,
+        "line",
+      );
     return this.element(target);
   }
 
@@ -364,10 +413,14 @@ export class Expander {
         return each((text) => removed(text, operation.operator, pattern));
       }
       case "Replace": {
-        const [pattern, replacement] = [await this.pattern(operation.pattern), await this.pattern(operation.replacement)];
+        const [pattern, replacement] = [
+          await this.pattern(operation.pattern),
+          await this.pattern(operation.replacement),
+        ];
         // `&` is what was found, unless it is quoted
         const ampersand = this.shell.shopts.has("patsub_replacement");
-        const made = (found: string): string => replacement.replace(/\\([\s\S])|&/g, (whole, char?: string) => char ?? (ampersand ? found : whole));
+        const made = (found: string): string =>
+          replacement.replace(/\\([\s\S])|&/g, (whole, char?: string) => char ?? (ampersand ? found : whole));
         return each((text) => replacedIn(text, operation.operator, pattern, made));
       }
       case "CaseModification": {
@@ -385,14 +438,16 @@ export class Expander {
         const variable = this.shell.variables.get(name);
         if (/^k$/i.test(operation.operand.text) && value.many !== undefined) return { text: pairsOf(variable) };
         // also of a map, which has no text of its own
-        if (operation.operand.text === "a" && value.many === undefined) return { text: transformed("", "a", name, variable) };
+        if (operation.operand.text === "a" && value.many === undefined)
+          return { text: transformed("", "a", name, variable) };
         const bad = (): never => {
           throw new ShellError(`${part.text}: bad substitution`, 1, "line");
         };
         return each((text) => transformed(text, operation.operand.text, name, variable) ?? bad());
       }
       case "Unknown":
-        if (/^~~?$/.test(operation.operator)) return each((text) => withCase(text, operation.operator as "~", undefined));
+        if (/^~~?$/.test(operation.operator))
+          return each((text) => withCase(text, operation.operator as "~", undefined));
         throw new ShellError(`${part.text}: bad substitution`, 1, "line");
       case "Default":
       case "Names":
@@ -405,15 +460,20 @@ export class Expander {
     const list = value.many === undefined ? undefined : this.shell.variables.get(name)?.list;
     if (list !== undefined && (length === undefined || length >= 0n)) {
       const first = offset < 0n ? list.length + Number(offset) : Number(offset);
-      const many = first < 0 ? [] : list.filter((_, at) => at >= first).slice(0, length === undefined ? undefined : Number(length));
+      const many =
+        first < 0
+          ? []
+          : list.filter((_, at) => at >= first).slice(0, length === undefined ? undefined : Number(length));
       return { ...value, text: many.join(" "), many };
     }
     // of the shell's own words, $0 is the first
     const many = name === "@" || name === "*" ? [this.shell.name, ...this.shell.positional] : value.many;
     const chars = many ?? charactersOf(value.text ?? "");
     const start = offset < 0n ? chars.length + Number(offset) : Number(offset);
-    const end = length === undefined ? chars.length : length < 0n ? chars.length + Number(length) : start + Number(length);
-    if (length !== undefined && length < 0n && (many !== undefined || end < start)) throw new ShellError(`${length}: substring expression < 0`);
+    const end =
+      length === undefined ? chars.length : length < 0n ? chars.length + Number(length) : start + Number(length);
+    if (length !== undefined && length < 0n && (many !== undefined || end < start))
+      throw new ShellError(`${length}: substring expression < 0`);
     const part = start < 0 ? [] : chars.slice(start, end);
     if (typeof part === "string") return { text: part };
     if (many === undefined) return { text: part.join("") };
@@ -426,7 +486,8 @@ export class Expander {
   async element(text: string): Promise<[name: string, index: string | undefined]> {
     const [, name = text, index] = /^(\w+)\[(.*)\]$/s.exec(text) ?? [];
     // of `"map[$key]"` that is done already, whatever the key has in it
-    const isDone = index === undefined || !/[$`"'\\]/.test(index) || this.shell.variables.get(name)?.map?.has(index) === true;
+    const isDone =
+      index === undefined || !/[$`"'\\]/.test(index) || this.shell.variables.get(name)?.map?.has(index) === true;
     const word = isDone ? undefined : indexIn(index);
     return [name, word === undefined ? index : await this.index(name, word)];
   }
@@ -443,7 +504,8 @@ const charactersOf = (text: string): string | readonly string[] => (/[\ud800-\ud
 
 /** `${x[@]@K}`: keys and values side by side. */
 function pairsOf(variable: Variable | undefined): string {
-  if (variable?.map !== undefined) return [...variable.map].map(([key, text]) => `${key} ${declaredValue(text)} `).join("");
+  if (variable?.map !== undefined)
+    return [...variable.map].map(([key, text]) => `${key} ${declaredValue(text)} `).join("");
   return Object.entries(variable?.list ?? {})
     .map(([at, text]) => `${at} ${declaredValue(text)}`)
     .join(" ");

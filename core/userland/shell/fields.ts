@@ -69,7 +69,12 @@ export class Fields {
       // a bracket that does not close is text: `nullglob` is not to take the name of `[` away
       const special = text.includes("]") ? /[*?[]|[@!+]\(/ : /[*?]|[@!+]\(/;
       const isPattern = field.some((piece) => !piece.quoted && special.test(piece.text));
-      return { text, pattern: isPattern ? field.map((piece) => (piece.quoted ? patternQuoted(piece.text) : piece.text)).join("") : undefined };
+      return {
+        text,
+        pattern: isPattern
+          ? field.map((piece) => (piece.quoted ? patternQuoted(piece.text) : piece.text)).join("")
+          : undefined,
+      };
     });
   }
 }

@@ -14,7 +14,12 @@ export interface GlobOptions {
 const byText = (left: string, right: string): number => (left < right ? -1 : left > right ? 1 : 0);
 
 /** The files that `pattern` finds, in order; none: it is left as it stands, or whatever the shell's options say. */
-export async function filesOf(pattern: string, cwd: string, fs: HostFileSystem, options: GlobOptions): Promise<string[]> {
+export async function filesOf(
+  pattern: string,
+  cwd: string,
+  fs: HostFileSystem,
+  options: GlobOptions,
+): Promise<string[]> {
   const [, root = "", rest = ""] = /^(\/*)([\s\S]*)$/.exec(pattern)!;
   const parts = rest.split(/\/+/);
   let found = [root];
@@ -28,7 +33,14 @@ export async function filesOf(pattern: string, cwd: string, fs: HostFileSystem, 
   return found.sort(byText);
 }
 
-async function step(before: string, part: string, last: boolean, cwd: string, fs: HostFileSystem, options: GlobOptions): Promise<string[]> {
+async function step(
+  before: string,
+  part: string,
+  last: boolean,
+  cwd: string,
+  fs: HostFileSystem,
+  options: GlobOptions,
+): Promise<string[]> {
   const place = fs.resolvePath(cwd, before === "" ? "." : before);
   if (part === "") return (await isFolder(fs, place)) ? [before] : [];
   const whole = (name: string): string => `${before}${name}${last ? "" : "/"}`;
@@ -53,11 +65,14 @@ async function step(before: string, part: string, last: boolean, cwd: string, fs
 
 async function foldersBelow(before: string, cwd: string, fs: HostFileSystem, options: GlobOptions): Promise<string[]> {
   const place = fs.resolvePath(cwd, before === "" ? "." : before);
-  const names = (await fs.readdir(place).catch((): string[] => [])).filter((name) => options.dots || !name.startsWith("."));
+  const names = (await fs.readdir(place).catch((): string[] => [])).filter(
+    (name) => options.dots || !name.startsWith("."),
+  );
   const found = [before];
   for (const name of names) {
     const info = await fs.lstat(fs.resolvePath(place, name)).catch(() => undefined);
-    if (info?.isDirectory === true && !info.isSymbolicLink) addAll(found, await foldersBelow(`${before}${name}/`, cwd, fs, options));
+    if (info?.isDirectory === true && !info.isSymbolicLink)
+      addAll(found, await foldersBelow(`${before}${name}/`, cwd, fs, options));
   }
   return found;
 }

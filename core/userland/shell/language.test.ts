@@ -37,7 +37,10 @@ describe("state from line to line", () => {
       "mkdir /tmp/gone; pushd /tmp/gone > /dev/null; pushd /etc > /dev/null; rmdir /tmp/gone",
       "pwd",
     );
-    expect(ran).toMatchObject({ out: "/tmp /etc ~\n/etc ~\n/etc\n/var ~\n/root\n/var\n/etc\n", err: "bash: popd: directory stack empty\n" });
+    expect(ran).toMatchObject({
+      out: "/tmp /etc ~\n/etc ~\n/etc\n/var ~\n/root\n/var\n/etc\n",
+      err: "bash: popd: directory stack empty\n",
+    });
   });
   it("takes as many words as a command's first word becomes", async () => {
     const ran = await runLines(
@@ -53,7 +56,17 @@ describe("state from line to line", () => {
     expect(ran.out).toBe("a b  c\na\nd  e\n1\n0\n/etc\n1\nf g\nh\ni\nj  k\n0\n");
   });
   it("carries $? over and runs && and || by it", async () => {
-    expect((await runLines(world, "false", "echo $?", "true && echo yes || echo no", "ls /nosuch 2> /dev/null || echo failed")).out).toBe("1\nyes\nfailed\n");
+    expect(
+      (
+        await runLines(
+          world,
+          "false",
+          "echo $?",
+          "true && echo yes || echo no",
+          "ls /nosuch 2> /dev/null || echo failed",
+        )
+      ).out,
+    ).toBe("1\nyes\nfailed\n");
   });
   it("forgets a function that was unset, and what a subshell set", async () => {
     const ran = await runLines(world, "f() { echo f; }; x=1", "unset -f f", "(x=2; cd /tmp)", "f; echo $x; pwd");
@@ -62,7 +75,10 @@ describe("state from line to line", () => {
   });
   it("ends at exit with its code, and at a failure under set -e", async () => {
     expect(await runLines(world, "echo a; exit 7", "echo never")).toMatchObject({ out: "a\n", code: 7 });
-    expect(await runLines(world, "set -e", "false || echo kept", "false", "echo never")).toMatchObject({ out: "kept\n", code: 1 });
+    expect(await runLines(world, "set -e", "false || echo kept", "false", "echo never")).toMatchObject({
+      out: "kept\n",
+      code: 1,
+    });
   });
   it("remembers how each command of a pipe ended", async () => {
     expect((await runLines(world, "false | (exit 3) | true", 'echo "$? ${PIPESTATUS[*]}"')).out).toBe("0 1 3 0\n");
@@ -88,8 +104,14 @@ describe("commands inside sums", () => {
   it.each([
     ['echo $(( $(date -d "2026-01-02 03:08" +%s) - $(date -d "2026-01-02 02:08" +%s) ))', "3600\n"],
     ['x="a  b"; f() { echo "$x" | wc -c; }; echo $(( $(f) + $(echo "$x)" | wc -c) )) "$(( `f` * 2 ))"', "11 10\n"],
-    ["echo $(( $(echo 1+2) * 2 )); m=08; echo $(( 10#$m + 10#$(echo 09) )); (( 10#${m} > 7 )) && echo later", "5\n17\nlater\n"],
-    ['list=(a b c); echo "${list[$(( ${#list[@]} - 1 ))]}" ${list[$(echo 1)]}; list[$((1 + 1))]=z; echo "${list[*]}"', "c b\na b z\n"],
+    [
+      "echo $(( $(echo 1+2) * 2 )); m=08; echo $(( 10#$m + 10#$(echo 09) )); (( 10#${m} > 7 )) && echo later",
+      "5\n17\nlater\n",
+    ],
+    [
+      'list=(a b c); echo "${list[$(( ${#list[@]} - 1 ))]}" ${list[$(echo 1)]}; list[$((1 + 1))]=z; echo "${list[*]}"',
+      "c b\na b z\n",
+    ],
     ['n=0; while (( $(echo "$n") < 2 )); do n=$((n + 1)); done; bash -c "echo \\$(( \\$(echo $n) + 1 ))"', "3\n"],
     ['[[ "$(echo "a  b")" == "a  b" ]] && cat <<< "$(echo "c  d") $((1 + $(echo "1 2" | wc -w)))"', "c  d 3\n"],
     ["echo $(( $(if) + 1 ))", "1\n"],
@@ -126,8 +148,16 @@ describe("ids of 64 bits", () => {
       `echo '${members}' > /tmp/ids; jq -c . < /tmp/ids; cat /tmp/ids | jq '.members[0] | .ID, "\\(.ID) \\(.name)"'`,
       "x=$(cat /tmp/ids | jq -r '.members[].ID'); echo $x",
     );
-    const files = await runLines(world, "jq -r '.members[0].ID' /tmp/ids", "jq -cs --arg a b '[.[].members[0].ID, $a]' /tmp/ids /tmp/ids", "jq . /tmp/none");
-    expect(files).toMatchObject({ out: '10999839998388888571\n[10999839998388888571,10999839998388888571,"b"]\n', code: 2 });
+    const files = await runLines(
+      world,
+      "jq -r '.members[0].ID' /tmp/ids",
+      "jq -cs --arg a b '[.[].members[0].ID, $a]' /tmp/ids /tmp/ids",
+      "jq . /tmp/none",
+    );
+    expect(files).toMatchObject({
+      out: '10999839998388888571\n[10999839998388888571,10999839998388888571,"b"]\n',
+      code: 2,
+    });
     expect(ran).toEqual({
       out: `${members}\n10999839998388888571\n"10999839998388888571 m2: 10999839998388888571"\n10999839998388888571 5\n`,
       err: "",
@@ -161,7 +191,9 @@ describe("streams", () => {
       "if true; then echo e; fi >&2; etcdctl x >&2; (etcdctl y)",
       "bash -c 'echo g; echo h >&2' >&2; bash -c 'echo i; echo j >&2' 2>&1",
     );
-    expect(ran.out.replace(/ +/g, " ")).toBe("b\nls: cannot access '/none': No such file or directory\nd\nc\nd\netcdctl ran\ni\nj\n");
+    expect(ran.out.replace(/ +/g, " ")).toBe(
+      "b\nls: cannot access '/none': No such file or directory\nd\nc\nd\netcdctl ran\ni\nj\n",
+    );
     expect(ran.err.replace(/ +/g, " ")).toBe("a\nc\nc\nd\ne\netcdctl ran\ng\nh\n");
   });
   it("sends output where pipes, files and substitutions say, in order", async () => {
@@ -173,7 +205,9 @@ describe("streams", () => {
       "for i in 1 2; do etcdctl $i; echo $i; done | tac",
       "{ etcdctl x; echo y; } > /tmp/group; wc -l < /tmp/group",
     );
-    expect(ran.out.replace(/ +/g, " ")).toBe("ETCDCTL RAN\netcdctl ran\n<etcdctl ran>\n2\netcdctl ran\n1\netcdctl ran\n2\n");
+    expect(ran.out.replace(/ +/g, " ")).toBe(
+      "ETCDCTL RAN\netcdctl ran\n<etcdctl ran>\n2\netcdctl ran\n1\netcdctl ran\n2\n",
+    );
   });
   it("takes what a case compares with from its commands", async () => {
     expect(
@@ -243,7 +277,9 @@ describe("streams", () => {
   });
   it("runs a program by the path of its file", async () => {
     const own = smallWorld();
-    expect((await runLines(own, "./etcdctl get 'a b' ''", "cd /; /usr/local/bin/etcdctl x")).out).toBe("etcdctl ran\netcdctl ran\n");
+    expect((await runLines(own, "./etcdctl get 'a b' ''", "cd /; /usr/local/bin/etcdctl x")).out).toBe(
+      "etcdctl ran\netcdctl ran\n",
+    );
     expect(own.calls).toEqual(["etcdctl get a b ", "etcdctl x"]);
     own.remove();
   });
@@ -304,7 +340,10 @@ describe("interruption", () => {
   });
   it("by `timeout` keeps what was written until then", async () => {
     const own = smallWorld({
-      etcdctl: (io) => new Promise((resolve) => (io.stdout.write("PUT\na\n1\n"), io.signal.addEventListener("abort", () => resolve(0)))),
+      etcdctl: (io) =>
+        new Promise(
+          (resolve) => (io.stdout.write("PUT\na\n1\n"), io.signal.addEventListener("abort", () => resolve(0))),
+        ),
     });
     const ran = await runLines(
       own,
@@ -318,13 +357,23 @@ describe("interruption", () => {
   });
   it("by `head` ends what would never end", async () => {
     const own = smallWorld({
-      etcdctl: (io) => new Promise((resolve) => (io.stdout.write("PUT\na\n1\n"), io.signal.addEventListener("abort", () => resolve(0)))),
+      etcdctl: (io) =>
+        new Promise(
+          (resolve) => (io.stdout.write("PUT\na\n1\n"), io.signal.addEventListener("abort", () => resolve(0))),
+        ),
     });
-    expect((await runLines(own, "etcdctl watch a | head -2; echo $?", "etcdctl watch a | grep -v a | head -n 1")).out).toBe("PUT\na\n0\nPUT\n");
+    expect(
+      (await runLines(own, "etcdctl watch a | head -2; echo $?", "etcdctl watch a | grep -v a | head -n 1")).out,
+    ).toBe("PUT\na\n0\nPUT\n");
     own.remove();
   });
   it("ends an endless loop", async () => {
-    const session = new ShellSession({ world, host: world.host("m1")!, terminal: new CapturingTerminal(), interactive: true });
+    const session = new ShellSession({
+      world,
+      host: world.host("m1")!,
+      terminal: new CapturingTerminal(),
+      interactive: true,
+    });
     const stop = new AbortController();
     const done = session.run("while true; do sleep 0.01; done", stop.signal);
     setTimeout(() => stop.abort("SIGINT"), 50);
@@ -362,7 +411,11 @@ describe("background jobs", () => {
     own.remove();
   });
   it("give a pipe what they wrote before their time was up", async () => {
-    const ran = await runLines(world, "timeout 0.5 sh -c 'echo b; echo a; sleep 3' | sort", "timeout 5 echo x | sed s/x/y/ | wc -c");
+    const ran = await runLines(
+      world,
+      "timeout 0.5 sh -c 'echo b; echo a; sleep 3' | sort",
+      "timeout 5 echo x | sed s/x/y/ | wc -c",
+    );
     expect(ran).toMatchObject({ out: "a\nb\n2\n", err: "" });
   });
   it("lead their output where it is told, from left to right, or say why not", async () => {
@@ -391,15 +444,29 @@ describe("background jobs", () => {
 });
 
 describe("reading source", () => {
-  it.each(["for i in 1 2; do", "echo 'a", 'echo "a', "if true", "cat <<EOF\na", "a &&", "a |", "a || ", "echo a \\", "f() {", "echo $(ls", "{ echo"])(
-    "wants more after %j",
-    (source) => expect(readSource(source).kind).toBe("open"),
-  );
-  it.each(["echo a", "cat <<EOF\na\nEOF", "echo 'a\\'", "echo a \\\\", "true # a |", "f() { :; }"])("takes %j as whole", (source) =>
-    expect(readSource(source).kind).toBe("whole"),
+  it.each([
+    "for i in 1 2; do",
+    "echo 'a",
+    'echo "a',
+    "if true",
+    "cat <<EOF\na",
+    "a &&",
+    "a |",
+    "a || ",
+    "echo a \\",
+    "f() {",
+    "echo $(ls",
+    "{ echo",
+  ])("wants more after %j", (source) => expect(readSource(source).kind).toBe("open"));
+  it.each(["echo a", "cat <<EOF\na\nEOF", "echo 'a\\'", "echo a \\\\", "true # a |", "f() { :; }"])(
+    "takes %j as whole",
+    (source) => expect(readSource(source).kind).toBe("whole"),
   );
   it.each(["ls >", "cat <file> ", "if true; then cat <<"])("takes %j as wrong: its line has ended", (source) =>
-    expect(readSource(source)).toMatchObject({ kind: "wrong", message: "syntax error near unexpected token `newline'" }),
+    expect(readSource(source)).toMatchObject({
+      kind: "wrong",
+      message: "syntax error near unexpected token `newline'",
+    }),
   );
   it.each([
     "f() {\na\n}",
@@ -417,11 +484,16 @@ describe("reading source", () => {
       expect(readSource(text).kind).toBe("whole");
     }
   });
-  it.each(["{ }", "{\n# nothing\n}", "( )", "if true; fi", "for x in a; done"])("does not wait for more after %j", (source) =>
-    expect(readSource(source).kind).toBe("wrong"),
+  it.each(["{ }", "{\n# nothing\n}", "( )", "if true; fi", "for x in a; done"])(
+    "does not wait for more after %j",
+    (source) => expect(readSource(source).kind).toBe("wrong"),
   );
   it("cuts a script into commands", () => {
-    expect([...commandsOf('a\n\n# note\nb \\\n  c\ncat <<E\nx\nE\nif x; then\n y\nfi\nfor x in 1; do\ncat <<E\nz $x\nE\ndone\n"open')]).toEqual([
+    expect([
+      ...commandsOf(
+        'a\n\n# note\nb \\\n  c\ncat <<E\nx\nE\nif x; then\n y\nfi\nfor x in 1; do\ncat <<E\nz $x\nE\ndone\n"open',
+      ),
+    ]).toEqual([
       "a",
       "# note",
       "b \\\n  c",

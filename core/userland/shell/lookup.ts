@@ -26,16 +26,26 @@ export class Lookup {
     if (name === "") return NOT_FOUND;
     if (name.includes("/")) {
       const slash = name.lastIndexOf("/");
-      return (PROGRAM_FOLDER.test(name.slice(0, slash)) ? this.program(name.slice(slash + 1), name.slice(0, slash)) : undefined) ?? this.file(name, cwd);
+      return (
+        (PROGRAM_FOLDER.test(name.slice(0, slash))
+          ? this.program(name.slice(slash + 1), name.slice(0, slash))
+          : undefined) ?? this.file(name, cwd)
+      );
     }
     for (const folder of (path ?? "").split(":")) {
       const program = PROGRAM_FOLDER.test(folder) ? this.program(name, folder) : undefined;
       if (program !== undefined) return program;
       const found = this.file(`${folder || "."}/${name}`, cwd);
       // one that may be run and cannot says why; all others are passed over
-      if (found.kind === "script" || (found.kind === "problem" && (found.byEnv === true || found.message.startsWith("cannot execute")))) return found;
+      if (
+        found.kind === "script" ||
+        (found.kind === "problem" && (found.byEnv === true || found.message.startsWith("cannot execute")))
+      )
+        return found;
     }
-    return path === undefined || path === "" ? { kind: "problem", message: "No such file or directory", code: 127 } : NOT_FOUND;
+    return path === undefined || path === ""
+      ? { kind: "problem", message: "No such file or directory", code: 127 }
+      : NOT_FOUND;
   }
 
   private program(name: string, folder: string): Found | undefined {
@@ -61,16 +71,26 @@ export class Lookup {
     const text = readFileSync(real);
     const start = text.subarray(0, 256).toString("utf8");
     if (!start.startsWith("#!")) {
-      return text.subarray(0, 80).includes(0) ? problem("cannot execute binary file: Exec format error", 126) : { kind: "script", path, words: ["bash"] };
+      return text.subarray(0, 80).includes(0)
+        ? problem("cannot execute binary file: Exec format error", 126)
+        : { kind: "script", path, words: ["bash"] };
     }
     // the CR of a line from Windows belongs to the last word, as for Linux
     const [, interpreter = "", flag = ""] = /^#![ \t]*([^ \t\n]+)[ \t]*([^\n]*?)[ \t]*(?:\n|$)/.exec(start) ?? [];
     // env takes the words apart only when it is told to
-    const words = interpreter.endsWith("/env") ? flag.replace(/^-S\s*/, "").split(/[ \t]+/) : [interpreter, ...(flag === "" ? [] : [flag])];
+    const words = interpreter.endsWith("/env")
+      ? flag.replace(/^-S\s*/, "").split(/[ \t]+/)
+      : [interpreter, ...(flag === "" ? [] : [flag])];
     const name = words[0]!.split("/").at(-1)!;
-    if (this.programs.has(name) || /^(ba|da|a|z)?sh$/.test(name)) return { kind: "script", path, words: [name, ...words.slice(1)] };
+    if (this.programs.has(name) || /^(ba|da|a|z)?sh$/.test(name))
+      return { kind: "script", path, words: [name, ...words.slice(1)] };
     if (!interpreter.endsWith("/env")) return problem("cannot execute: required file not found", 127);
     const hint = name.includes("\r") ? `\n${interpreter}: use -[v]S to pass options in shebang lines` : "";
-    return { kind: "problem", message: `${interpreter}: ‘${name.replace("\r", "\\r")}’: No such file or directory${hint}`, code: 127, byEnv: true };
+    return {
+      kind: "problem",
+      message: `${interpreter}: ‘${name.replace("\r", "\\r")}’: No such file or directory${hint}`,
+      code: 127,
+      byEnv: true,
+    };
   }
 }

@@ -7,11 +7,26 @@ export function removed(text: string, operator: "#" | "##" | "%" | "%%", pattern
   return withoutEnd(text, pattern, operator.startsWith("#") ? "start" : "end", operator.length === 2);
 }
 
-export function replacedIn(text: string, operator: "/" | "//" | "/#" | "/%", pattern: string, replacement: (found: string) => string): string {
-  return replaced(text, pattern, replacement, operator === "/#" ? "#" : operator === "/%" ? "%" : "", operator === "//");
+export function replacedIn(
+  text: string,
+  operator: "/" | "//" | "/#" | "/%",
+  pattern: string,
+  replacement: (found: string) => string,
+): string {
+  return replaced(
+    text,
+    pattern,
+    replacement,
+    operator === "/#" ? "#" : operator === "/%" ? "%" : "",
+    operator === "//",
+  );
 }
 
-export function withCase(text: string, operator: "^" | "^^" | "," | ",," | "~" | "~~", pattern: string | undefined): string {
+export function withCase(
+  text: string,
+  operator: "^" | "^^" | "," | ",," | "~" | "~~",
+  pattern: string | undefined,
+): string {
   // a letter that would become two stays
   const turn = (char: string): string => (turned(char).length === char.length ? turned(char) : char);
   const turned = (char: string): string =>
@@ -21,11 +36,20 @@ export function withCase(text: string, operator: "^" | "^^" | "," | ",," | "~" |
         ? char.toUpperCase()
         : char.toLowerCase();
   const chars = [...text];
-  return operator.length === 2 ? chars.map(turn).join("") : chars.length === 0 ? "" : turn(chars[0]!) + chars.slice(1).join("");
+  return operator.length === 2
+    ? chars.map(turn).join("")
+    : chars.length === 0
+      ? ""
+      : turn(chars[0]!) + chars.slice(1).join("");
 }
 
 /** `${x@Q}` and its like. @returns undefined where there is no such one */
-export function transformed(text: string, letter: string, name: string, variable: Variable | undefined): string | undefined {
+export function transformed(
+  text: string,
+  letter: string,
+  name: string,
+  variable: Variable | undefined,
+): string | undefined {
   switch (letter) {
     case "Q":
       return wholeQuoted(text);
@@ -67,25 +91,32 @@ const LETTERS: Readonly<Record<string, string>> = {
   '"': '"',
   "?": "?",
 };
-const ESCAPE = /\\(?:(0[0-7]{0,3}|[1-7][0-7]{0,2})|x([0-9a-fA-F]{1,2})|u([0-9a-fA-F]{1,4})|U([0-9a-fA-F]{1,8})|(c)|([\s\S]))/g;
+const ESCAPE =
+  /\\(?:(0[0-7]{0,3}|[1-7][0-7]{0,2})|x([0-9a-fA-F]{1,2})|u([0-9a-fA-F]{1,4})|U([0-9a-fA-F]{1,8})|(c)|([\s\S]))/g;
 
 /**
  * `\n`, `\t`, `\x41`, as `echo -e` and `printf` read them. Bytes above 127 are told as U+DC80 and up, until `bytesOf` writes them.
  * @param as in a "format" `\c` is text, and a number has three digits with its 0; in an "argument", as of `%b`, `\c` ends the text; for
  *   "echo" too, and only numbers that begin with 0 count
  */
-export function escapesRead(text: string, as: "format" | "argument" | "echo" = "format"): { readonly text: string; readonly stopped: boolean } {
+export function escapesRead(
+  text: string,
+  as: "format" | "argument" | "echo" = "format",
+): { readonly text: string; readonly stopped: boolean } {
   if (!text.includes("\\")) return { text, stopped: false };
   const end = as !== "format" ? /(?:^|[^\\])(?:\\\\)*\\c/.exec(text) : null;
   const read = end === null ? text : text.slice(0, end.index + end[0].length - 2);
-  const made = read.replace(ESCAPE, (whole, octal?: string, hex?: string, short?: string, long?: string, _stop?: string, letter?: string) => {
-    if (octal !== undefined && as === "echo" && !octal.startsWith("0")) return whole;
-    const digits = as === "format" ? 3 : 4;
-    if (octal !== undefined) return byte(Number.parseInt(octal.slice(0, digits), 8) & 0xff) + octal.slice(digits);
-    if (hex !== undefined) return byte(Number.parseInt(hex, 16));
-    if (short !== undefined || long !== undefined) return String.fromCodePoint(Number.parseInt(short ?? long!, 16));
-    return LETTERS[letter ?? ""] ?? whole;
-  });
+  const made = read.replace(
+    ESCAPE,
+    (whole, octal?: string, hex?: string, short?: string, long?: string, _stop?: string, letter?: string) => {
+      if (octal !== undefined && as === "echo" && !octal.startsWith("0")) return whole;
+      const digits = as === "format" ? 3 : 4;
+      if (octal !== undefined) return byte(Number.parseInt(octal.slice(0, digits), 8) & 0xff) + octal.slice(digits);
+      if (hex !== undefined) return byte(Number.parseInt(hex, 16));
+      if (short !== undefined || long !== undefined) return String.fromCodePoint(Number.parseInt(short ?? long!, 16));
+      return LETTERS[letter ?? ""] ?? whole;
+    },
+  );
   return { text: made, stopped: end !== null };
 }
 

@@ -36,7 +36,11 @@ export function isMany(index: string | undefined): boolean {
 /** @param index what stands in brackets, worked out */
 export function valueOf(shell: Shell, name: string, index: string | undefined): Value {
   if (name === "@" || name === "*")
-    return { text: shell.positional.length === 0 ? undefined : shell.positional.join(" "), many: shell.positional, star: name === "*" };
+    return {
+      text: shell.positional.length === 0 ? undefined : shell.positional.join(" "),
+      many: shell.positional,
+      star: name === "*",
+    };
   if (!/^[A-Za-z_]/.test(name) || name === "_") return { text: special(shell, name) };
   const item = index === undefined ? itemOf(shell, name) : undefined;
   if (item !== undefined) return valueOf(shell, ...item);
@@ -93,14 +97,19 @@ function elementOf(shell: Shell, name: string, variable: Variable | undefined, i
 
 /** A sum whose `$` has been worked out. */
 export function sumOf(shell: Shell, expression: string): bigint {
-  const place = (name: string, index: string): string | number => (shell.variables.get(name)?.map === undefined ? Number(sumOf(shell, index)) : bare(index));
+  const place = (name: string, index: string): string | number =>
+    shell.variables.get(name)?.map === undefined ? Number(sumOf(shell, index)) : bare(index);
   return calculate(expression, {
     read: (name, index) => {
       const { text } = valueOf(shell, name, index && bare(index));
-      if (text === undefined && shell.options.has("nounset")) throw new ShellError(`${name}: unbound variable`, 1, "shell");
+      if (text === undefined && shell.options.has("nounset"))
+        throw new ShellError(`${name}: unbound variable`, 1, "shell");
       return text;
     },
-    write: (name, index, value) => (index === undefined ? shell.variables.set(name, value) : shell.variables.setElement(name, place(name, index), value)),
+    write: (name, index, value) =>
+      index === undefined
+        ? shell.variables.set(name, value)
+        : shell.variables.setElement(name, place(name, index), value),
   });
 }
 
@@ -109,7 +118,13 @@ export function assign(shell: Shell, name: string, index: string | undefined, te
   const item = index === undefined ? itemOf(shell, name) : undefined;
   if (item !== undefined) return assign(shell, ...item, text, append);
   if (index === undefined) shell.variables.set(name, text, append);
-  else shell.variables.setElement(name, shell.variables.get(name)?.map === undefined ? Number(sumOf(shell, index)) : index, text, append);
+  else
+    shell.variables.setElement(
+      name,
+      shell.variables.get(name)?.map === undefined ? Number(sumOf(shell, index)) : index,
+      text,
+      append,
+    );
   if (shell.options.has("allexport")) shell.variables.declare(name, { exported: true });
 }
 
@@ -117,7 +132,8 @@ export function assign(shell: Shell, name: string, index: string | undefined, te
 export function store(shell: Shell, { name, index, append, value }: Given): void {
   if (typeof value === "string") return assign(shell, name, index, value, append);
   const isMap = shell.variables.get(name)?.map !== undefined;
-  const key = (text: string | undefined): string | number | undefined => (text === undefined || isMap ? text : Number(sumOf(shell, text)));
+  const key = (text: string | undefined): string | number | undefined =>
+    text === undefined || isMap ? text : Number(sumOf(shell, text));
   shell.variables.declare(name, {}, { kind: isMap ? "map" : "list" });
   const elements = isMap ? paired(value) : value;
   shell.variables.setElements(
@@ -128,7 +144,9 @@ export function store(shell: Shell, { name, index, append, value }: Given): void
 }
 
 /** `declare -A m=(a 1 b 2)` */
-function paired(elements: readonly (readonly [string | undefined, string])[]): (readonly [string | undefined, string])[] {
+function paired(
+  elements: readonly (readonly [string | undefined, string])[],
+): (readonly [string | undefined, string])[] {
   if (elements.some(([key]) => key !== undefined)) return [...elements];
   return elements.flatMap(([, key], at) => (at % 2 === 0 ? [[key, elements[at + 1]?.[1] ?? ""] as const] : []));
 }

@@ -89,13 +89,16 @@ const TIME_FORMATS = { bash: "\nreal\t%3lR\nuser\t%3lU\nsys\t%3lS", posix: "real
 /** Programs are functions of one process here: nobody counts the processor's time of each. */
 function tellTime({ shell }: Evaluator, seconds: number, posix: boolean): void {
   const format = posix ? TIME_FORMATS.posix : (shell.variables.text("TIMEFORMAT") ?? TIME_FORMATS.bash);
-  const text = format.replace(/%(?:%|P|(\d?)(l?)([RUS]))/g, (whole, digits: string, long: string, letter: string | undefined) => {
-    if (letter === undefined) return whole === "%%" ? "%" : "0.00";
-    const places = digits === "" ? 3 : Math.min(3, Number(digits));
-    const cut = (value: number): string => (Math.floor(value * 10 ** places) / 10 ** places).toFixed(places);
-    const value = letter === "R" ? seconds : 0;
-    return long === "" ? cut(value) : `${Math.floor(value / 60)}m${cut(value % 60)}s`;
-  });
+  const text = format.replace(
+    /%(?:%|P|(\d?)(l?)([RUS]))/g,
+    (whole, digits: string, long: string, letter: string | undefined) => {
+      if (letter === undefined) return whole === "%%" ? "%" : "0.00";
+      const places = digits === "" ? 3 : Math.min(3, Number(digits));
+      const cut = (value: number): string => (Math.floor(value * 10 ** places) / 10 ** places).toFixed(places);
+      const value = letter === "R" ? seconds : 0;
+      return long === "" ? cut(value) : `${Math.floor(value / 60)}m${cut(value % 60)}s`;
+    },
+  );
   if (text !== "") shell.say(2, `${text}\n`);
 }
 
@@ -125,7 +128,8 @@ function startParts(run: Evaluator, { commands, operators }: Pipeline, leader: P
       if (next !== undefined) descriptors.set(1, next.writer);
       if (operators[at] === "|&") descriptors.set(2, descriptors.get(1)!);
     };
-    if (next === undefined && input !== undefined && shell.shopts.has("lastpipe") && !shell.interactive) ends.push(lastHere(run, input, command));
+    if (next === undefined && input !== undefined && shell.shopts.has("lastpipe") && !shell.interactive)
+      ends.push(lastHere(run, input, command));
     else ends.push(run.beside(prepare, (child) => child.command(command), leader));
   }
   shell.command = shell.source.text.slice(commands.at(-1)!.pos, commands.at(-1)!.end);

@@ -6,7 +6,8 @@ import { exponential, fixed, general } from "../tools/text/number-format.ts";
 import { escapesRead } from "./operations.ts";
 import { backslashQuoted } from "./quote.ts";
 
-const CONVERSION = /%(?:%|([-+ #0']*)(\*|\d*)(?:\.(\*|-?\d*))?(?:hh|h|ll|l|L|j|z|t)?([a-zA-Z])|([-+ #0']*)(\d*)\(([^)]*)\)T|([\s\S])?)/g;
+const CONVERSION =
+  /%(?:%|([-+ #0']*)(\*|\d*)(?:\.(\*|-?\d*))?(?:hh|h|ll|l|L|j|z|t)?([a-zA-Z])|([-+ #0']*)(\d*)\(([^)]*)\)T|([\s\S])?)/g;
 
 export interface Printed {
   readonly text: string;
@@ -32,15 +33,20 @@ export function printed(format: string, args: readonly string[], zone?: string):
       const take = (): string | undefined => args[next++];
       const [, flags = "", width = "", precision, letter, timeFlags = "", timeWidth = "", time, strange] = match;
       if (letter === undefined && time === undefined) {
-        errors.push(strange === undefined ? "`%': missing format character" : `\`${strange}': invalid format character`);
+        errors.push(
+          strange === undefined ? "`%': missing format character" : `\`${strange}': invalid format character`,
+        );
         stopped = true;
         break;
       }
       const wide = width === "*" ? Number(integerOf(take(), errors)) : Number(width);
-      const exact = precision === undefined ? undefined : precision === "*" ? Number(integerOf(take(), errors)) : Number(precision);
+      const exact =
+        precision === undefined ? undefined : precision === "*" ? Number(integerOf(take(), errors)) : Number(precision);
       const value = take();
       const piece =
-        time === undefined ? one(letter!, flags + (wide < 0 ? "-" : ""), exact, value, errors) : { text: timeOf(time, value, zone, errors), number: false };
+        time === undefined
+          ? one(letter!, flags + (wide < 0 ? "-" : ""), exact, value, errors)
+          : { text: timeOf(time, value, zone, errors), number: false };
       text += padded(
         piece.text,
         time === undefined ? flags + (wide < 0 ? "-" : "") : timeFlags,
@@ -75,8 +81,15 @@ interface Piece {
   readonly stopped?: boolean;
 }
 
-function one(letter: string, flags: string, precision: number | undefined, value: string | undefined, errors: string[]): Piece {
-  const cut = (text: string): string => (precision === undefined || precision < 0 ? text : textOf(bytesOf(text).subarray(0, precision)));
+function one(
+  letter: string,
+  flags: string,
+  precision: number | undefined,
+  value: string | undefined,
+  errors: string[],
+): Piece {
+  const cut = (text: string): string =>
+    precision === undefined || precision < 0 ? text : textOf(bytesOf(text).subarray(0, precision));
   switch (letter) {
     case "s":
       return { text: cut(value ?? ""), number: false };
@@ -116,7 +129,8 @@ function integerOf(value: string | undefined, errors: string[]): bigint {
   // 'a is the character's number
   if (/^['"]/.test(text)) return BigInt(text.codePointAt(1) ?? 0);
   const [all, sign = "", digits = ""] = /^([-+]?)(0[xX][0-9a-fA-F]+|\d+)/.exec(text) ?? ["", "", "0"];
-  if (all.length < text.length) errors.push(`${value}: invalid ${/^0\d/.test(text) && /[89]/.test(text) ? "octal " : ""}number`);
+  if (all.length < text.length)
+    errors.push(`${value}: invalid ${/^0\d/.test(text) && /[89]/.test(text) ? "octal " : ""}number`);
   const octal = /^0\d/.test(digits);
   const number = octal ? BigInt(`0o${/^[0-7]+/.exec(digits)![0]}`) : BigInt(digits);
   if (octal && /[89]/.test(digits) && all.length === text.length) errors.push(`${value}: invalid octal number`);
@@ -127,7 +141,8 @@ function numberOf(value: string | undefined, errors: string[]): number {
   const text = (value ?? "").trim();
   if (text === "") return 0;
   if (/^['"]/.test(text)) return text.codePointAt(1) ?? 0;
-  const found = /^[-+]?(?:0[xX][0-9a-fA-F]+|(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?|inf(?:inity)?|nan)/i.exec(text)?.[0] ?? "";
+  const found =
+    /^[-+]?(?:0[xX][0-9a-fA-F]+|(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?|inf(?:inity)?|nan)/i.exec(text)?.[0] ?? "";
   if (found.length < text.length) errors.push(`${value}: invalid number`);
   if (/inf/i.test(found)) return found.startsWith("-") ? -Infinity : Infinity;
   return found === "" ? 0 : Number(found);
@@ -157,6 +172,7 @@ function real(letter: string, flags: string, precision: number | undefined, valu
 }
 
 function timeOf(format: string, value: string | undefined, zone: string | undefined, errors: string[]): string {
-  const seconds = value === undefined || value === "-1" || value === "-2" ? Date.now() / 1000 : Number(integerOf(value, errors));
+  const seconds =
+    value === undefined || value === "-1" || value === "-2" ? Date.now() / 1000 : Number(integerOf(value, errors));
   return formatted(format === "" ? "%H:%M:%S" : format, new Date(seconds * 1000), zoneOf(zone));
 }

@@ -64,7 +64,8 @@ export class Process {
     this.stop(undefined);
     // what it runs in the foreground ends with it, as at a terminal; who reads from a pipe may still say what came through it
     for (const child of this.children) {
-      if (child.reads && signal === "SIGINT" && rests > 0 && !child.hasReadMuch) setTimeout(() => child.kill(signal, rests - 1), REST_MS).unref();
+      if (child.reads && signal === "SIGINT" && rests > 0 && !child.hasReadMuch)
+        setTimeout(() => child.kill(signal, rests - 1), REST_MS).unref();
       else child.kill(signal, rests);
     }
   }
@@ -206,10 +207,16 @@ export interface ProcessRow {
 }
 
 /** One for all shells of a host. */
-const tables = new WeakMap<ShellHost, { nextPid: number; readonly rows: Map<number, ProcessRow>; readonly logins: Set<Processes> }>();
+const tables = new WeakMap<
+  ShellHost,
+  { nextPid: number; readonly rows: Map<number, ProcessRow>; readonly logins: Set<Processes> }
+>();
 
 /** What the shells of a host run, and the numbers of those shells themselves. */
-export function shellProcesses(host: ShellHost): { readonly rows: readonly ProcessRow[]; readonly logins: readonly number[] } {
+export function shellProcesses(host: ShellHost): {
+  readonly rows: readonly ProcessRow[];
+  readonly logins: readonly number[];
+} {
   const { rows, logins = [] } = tables.get(host) ?? {};
   return { rows: [...(rows?.values() ?? [])], logins: [...logins].flatMap(({ login }) => login?.pid ?? []) };
 }
@@ -224,7 +231,11 @@ export class Processes {
   private readonly own = new Map<Process, Promise<unknown>>();
 
   constructor(private readonly host: ShellHost) {
-    this.table = tables.get(host) ?? { nextPid: 2001, rows: new Map<number, ProcessRow>(), logins: new Set<Processes>() };
+    this.table = tables.get(host) ?? {
+      nextPid: 2001,
+      rows: new Map<number, ProcessRow>(),
+      logins: new Set<Processes>(),
+    };
     this.table.logins.add(this);
     tables.set(host, this.table);
   }
@@ -238,7 +249,8 @@ export class Processes {
   roomForJob(signal: AbortSignal): Promise<void> | undefined {
     if (this.shells < JOBS_MAX) return undefined;
     return (async () => {
-      for (let waited = 0; this.shells >= JOBS_MAX && waited < FORK_WAIT_MS && !signal.aborted; waited += LOOK_MS) await pause(LOOK_MS, signal);
+      for (let waited = 0; this.shells >= JOBS_MAX && waited < FORK_WAIT_MS && !signal.aborted; waited += LOOK_MS)
+        await pause(LOOK_MS, signal);
       if (!signal.aborted) this.mustHaveRoom(JOBS_MAX);
     })();
   }
@@ -271,10 +283,15 @@ export class Processes {
     // nobody could let a stopped login go on
     if (pid === this.login?.pid && STOPPING.has(signal)) return undefined;
     const process = (pid === this.login?.pid ? this.login : this.table.rows.get(pid))?.process;
-    const owner = pid === 1 ? "root" : (process?.user.name ?? this.host.processes().find((row) => row.pid === pid)?.user);
-    if (owner !== undefined && currentUser().uid !== 0 && currentUser().name !== owner) return "Operation not permitted";
+    const owner =
+      pid === 1 ? "root" : (process?.user.name ?? this.host.processes().find((row) => row.pid === pid)?.user);
+    if (owner !== undefined && currentUser().uid !== 0 && currentUser().name !== owner)
+      return "Operation not permitted";
     process?.kill(signal);
-    const found = process !== undefined || signal === "SIG0" ? owner !== undefined : asUser(ROOT, () => this.host.signal(pid, signal as NodeJS.Signals));
+    const found =
+      process !== undefined || signal === "SIG0"
+        ? owner !== undefined
+        : asUser(ROOT, () => this.host.signal(pid, signal as NodeJS.Signals));
     return found ? undefined : owner === undefined ? "No such process" : "Operation not supported";
   }
 

@@ -31,7 +31,8 @@ export const BUILT_IN: ReadonlySet<string> = new Set(["echo", "printf", "test", 
 const withoutFolder = (name: string): string => name.replace(/^\/(?:usr\/)?bin\//, "");
 
 /** By its name or its path: no lookup finds these. */
-export const isShellsOwn = (name: string): boolean => SHELLS.has(withoutFolder(name)) || BUILT_IN.has(withoutFolder(name));
+export const isShellsOwn = (name: string): boolean =>
+  SHELLS.has(withoutFolder(name)) || BUILT_IN.has(withoutFolder(name));
 
 /** How those that start others say that there is no such program. */
 const MISSING: Readonly<Record<string, (name: string, problem: string) => string>> = {
@@ -39,9 +40,17 @@ const MISSING: Readonly<Record<string, (name: string, problem: string) => string
   env: (name, problem) => `env: ‘${name}’: ${problem}`,
   find: (name, problem) => `find: ‘${name}’: ${problem}`,
   sudo: (name) => `sudo: ${name}: command not found`,
-  ...Object.fromEntries(["ionice", "setsid"].map((one) => [one, (name: string, problem: string) => `${one}: failed to execute ${name}: ${problem}`])),
   ...Object.fromEntries(
-    ["timeout", "nohup", "nice", "stdbuf"].map((one) => [one, (name: string, problem: string) => `${one}: failed to run command ‘${name}’: ${problem}`]),
+    ["ionice", "setsid"].map((one) => [
+      one,
+      (name: string, problem: string) => `${one}: failed to execute ${name}: ${problem}`,
+    ]),
+  ),
+  ...Object.fromEntries(
+    ["timeout", "nohup", "nice", "stdbuf"].map((one) => [
+      one,
+      (name: string, problem: string) => `${one}: failed to run command ‘${name}’: ${problem}`,
+    ]),
   ),
 };
 
@@ -60,7 +69,8 @@ export class Programs {
   async start(start: Start): Promise<number | { readonly message: string; readonly code: number }> {
     const [name = "", ...rest] = start.argv;
     if (SHELLS.has(withoutFolder(name))) return this.startShell(start);
-    if (BUILT_IN.has(withoutFolder(name))) return this.startShell({ ...start, argv: ["bash", "-c", '"$0" "$@"', name.split("/").at(-1)!, ...rest] });
+    if (BUILT_IN.has(withoutFolder(name)))
+      return this.startShell({ ...start, argv: ["bash", "-c", '"$0" "$@"', name.split("/").at(-1)!, ...rest] });
     const found = this.lookup.find(name, start.env["PATH"] ?? start.search, start.cwd);
     if (found.kind === "problem" && found.byEnv === true) {
       start.descriptors.get(2)?.output?.write(Buffer.from(`${found.message}\n`));
@@ -88,7 +98,8 @@ export class Programs {
       isFull = true;
       process.kill("SIGPIPE");
     };
-    const ending = (code: number): number => (isFull ? (UNWRITTEN[argv[0]!] ?? 1) : process.signal.aborted ? exitCodeOf(process.signal.reason) : code);
+    const ending = (code: number): number =>
+      isFull ? (UNWRITTEN[argv[0]!] ?? 1) : process.signal.aborted ? exitCodeOf(process.signal.reason) : code;
     const passOn = (): void => {
       try {
         standIns.passOn();
@@ -138,7 +149,9 @@ export class Programs {
     } catch (error) {
       if (process.signal.aborted) return ending(1);
       const { path } = error as Partial<NodeJS.ErrnoException>;
-      stderr.write(`${argv[0]}: ${path === undefined ? "" : `${files.shown(path)}: `}${error instanceof Error ? fileError(error) : String(error)}\n`);
+      stderr.write(
+        `${argv[0]}: ${path === undefined ? "" : `${files.shown(path)}: `}${error instanceof Error ? fileError(error) : String(error)}\n`,
+      );
       return 1;
     } finally {
       deserted?.removeEventListener("abort", onDeserted);
@@ -146,7 +159,12 @@ export class Programs {
     }
   }
 
-  private async spawn(parent: Start, argv: readonly string[], env: Readonly<Record<string, string>>, streams: ChildStreams = {}): Promise<number> {
+  private async spawn(
+    parent: Start,
+    argv: readonly string[],
+    env: Readonly<Record<string, string>>,
+    streams: ChildStreams = {},
+  ): Promise<number> {
     const process = this.processes.make();
     const unlead = parent.process.lead(process);
     const unfollow = streams.signal === undefined ? undefined : process.follow(streams.signal);
@@ -186,7 +204,20 @@ const FOLLOWING: Readonly<Record<string, RegExp>> = {
 };
 
 /** They do nothing but hand on what they read. */
-const FILTERS: ReadonlySet<string> = new Set(["awk", "cat", "cut", "egrep", "fgrep", "grep", "jq", "rev", "sed", "sort", "tr", "uniq"]);
+const FILTERS: ReadonlySet<string> = new Set([
+  "awk",
+  "cat",
+  "cut",
+  "egrep",
+  "fgrep",
+  "grep",
+  "jq",
+  "rev",
+  "sed",
+  "sort",
+  "tr",
+  "uniq",
+]);
 
 /** They wait for news, and would only learn by the next one that nobody reads it: `etcdctl watch foo | head -1`. */
 function endless([name = "", ...rest]: readonly string[]): boolean {
@@ -211,7 +242,10 @@ function inputOf(current: () => OpenFile | undefined, process: Process): Program
     // who has gathered it all would hold up the lab with work that nobody wants any more
     if (process.hasReadMuch) await process.heed();
   };
-  return { [Symbol.asyncIterator]: read, ...(current()?.input?.seeks === true ? { unread: (data: Buffer) => current()?.unread(data) } : {}) };
+  return {
+    [Symbol.asyncIterator]: read,
+    ...(current()?.input?.seeks === true ? { unread: (data: Buffer) => current()?.unread(data) } : {}),
+  };
 }
 
 function outputOf(
@@ -265,5 +299,10 @@ function takenBy(output: ProgramOutput): OpenFile {
     output.write(data);
     return true;
   };
-  return new OpenFile(undefined, { isTerminal: output.isTerminal, columns: output.columns ?? 80, write, drained: () => output.drained?.() });
+  return new OpenFile(undefined, {
+    isTerminal: output.isTerminal,
+    columns: output.columns ?? 80,
+    write,
+    drained: () => output.drained?.(),
+  });
 }

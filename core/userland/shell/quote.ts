@@ -20,7 +20,9 @@ const ESCAPES: Readonly<Record<string, string>> = {
 function ansiQuoted(text: string): string {
   const inner = text.replace(
     /[\\'\x00-\x1f\x7f]/g,
-    (char) => ESCAPES[char] ?? (char === "\\" || char === "'" ? `\\${char}` : `\\${char.charCodeAt(0).toString(8).padStart(3, "0")}`),
+    (char) =>
+      ESCAPES[char] ??
+      (char === "\\" || char === "'" ? `\\${char}` : `\\${char.charCodeAt(0).toString(8).padStart(3, "0")}`),
   );
   return `$'${inner}'`;
 }
@@ -31,7 +33,9 @@ const unprintable = (text: string): boolean => /[\x00-\x1f\x7f]/.test(text);
 export function traceQuoted(text: string): string {
   if (text === "") return "''";
   if (unprintable(text)) return ansiQuoted(text);
-  return /[\s'"\\$`&|;<>()*?[\]{}!^~#=]/.test(text) && !/^[\w@%+=:,./-]+$/.test(text) ? `'${text.replaceAll("'", "'\\''")}'` : text;
+  return /[\s'"\\$`&|;<>()*?[\]{}!^~#=]/.test(text) && !/^[\w@%+=:,./-]+$/.test(text)
+    ? `'${text.replaceAll("'", "'\\''")}'`
+    : text;
 }
 
 /** A name in one of bash's complaints: what does not print is shown, as the CR of a line from Windows. */
@@ -49,5 +53,7 @@ export function declaredValue(text: string): string {
 /** As `printf %q` writes a word. */
 export function backslashQuoted(text: string): string {
   if (text === "") return "''";
-  return unprintable(text) ? ansiQuoted(text) : text.replace(/[^\w@%+=:./\u0080-\uffff-]/g, "\\$&").replace(/\\,/g, "\\,");
+  return unprintable(text)
+    ? ansiQuoted(text)
+    : text.replace(/[^\w@%+=:./\u0080-\uffff-]/g, "\\$&").replace(/\\,/g, "\\,");
 }

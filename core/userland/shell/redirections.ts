@@ -48,9 +48,11 @@ export class Redirections {
       number = isClosing ? Number(this.shell.variables.text(given.name)) : descriptors.free;
       if (!isClosing) this.shell.variables.set(given.name, String(number));
     }
-    if (redirection.type === "HereDoc") descriptors.set(number, givenInput(Buffer.from(await this.document(redirection))));
+    if (redirection.type === "HereDoc")
+      descriptors.set(number, givenInput(Buffer.from(await this.document(redirection))));
     else if (redirection.target === undefined) throw new ShellError("syntax error near unexpected token `newline'", 2);
-    else if (redirection.type === "HereString") descriptors.set(number, givenInput(Buffer.from(`${await this.words.text(redirection.target)}\n`)));
+    else if (redirection.type === "HereString")
+      descriptors.set(number, givenInput(Buffer.from(`${await this.words.text(redirection.target)}\n`)));
     else await this.file(redirection.operator, number, redirection.target);
   }
 
@@ -118,7 +120,8 @@ export class Redirections {
       const path = this.host.files.real(name, cwd);
       const linked = deviceAt(this.host.files, path);
       if (linked !== undefined) return this.open(linked, operator);
-      const before = operator === ">" && options.has("noclobber") ? statSync(path, { throwIfNoEntry: false }) : undefined;
+      const before =
+        operator === ">" && options.has("noclobber") ? statSync(path, { throwIfNoEntry: false }) : undefined;
       if (before?.isFile() === true) throw new ShellError(`${name}: cannot overwrite existing file`);
       const mode = 0o666 & ~umask;
       // the lab's own process has a mask too, which keeps others from writing

@@ -9,8 +9,11 @@ export interface RegularPiece {
 export function regularOf(pieces: readonly RegularPiece[]): string {
   const text = pieces.map((piece) => piece.text).join("");
   const shape = pieces.map((piece) => (piece.quoted ? "\0".repeat(piece.text.length) : piece.text)).join("");
-  return shape.replace(/\\.|\[\^?\]?(?:\[([:.=]).*?\1\]|[^\]])*\]|(\0+)/gs, (whole, _, quoted: string | undefined, at: number) => {
-    const own = text.slice(at, at + whole.length);
-    return quoted === undefined ? own : own.replace(/[\\^$.*+?()[{|]/g, "\\$&");
-  });
+  return shape.replace(
+    /\\.|\[\^?\]?(?:\[([:.=]).*?\1\]|[^\]])*\]|(\0+)/gs,
+    (whole, _, quoted: string | undefined, at: number) => {
+      const own = text.slice(at, at + whole.length);
+      return quoted === undefined ? own : own.replace(/[\\^$.*+?()[{|]/g, "\\$&");
+    },
+  );
 }

@@ -46,8 +46,14 @@ function read(argv: readonly string[], shell: Shell): Asked | string {
         else if (letter === "o" || letter === "O") {
           const name = words.shift() ?? "";
           if (letter === "O") shell.shopts[word.startsWith("-") ? "add" : "delete"](name);
-          else if (turnOption(shell.options, name, word.startsWith("-")) === undefined) return `bash: ${name}: invalid option name\n`;
-        } else if (letter !== "l" && letter !== "i" && letter !== "r" && turnOption(shell.options, letter, word.startsWith("-")) === undefined)
+          else if (turnOption(shell.options, name, word.startsWith("-")) === undefined)
+            return `bash: ${name}: invalid option name\n`;
+        } else if (
+          letter !== "l" &&
+          letter !== "i" &&
+          letter !== "r" &&
+          turnOption(shell.options, letter, word.startsWith("-")) === undefined
+        )
           return `bash: ${word}: invalid option\n`;
       }
     }
@@ -61,8 +67,11 @@ export async function startShell(start: Start, place: Omit<ShellPlace, "startShe
   const shell = new Shell(cwd, descriptors.copy(), process, new Jobs(), false);
   shell.pid = process.pid;
   shell.umask = start.umask;
-  const functions = Object.entries(env).flatMap(([name, text]) => (/^BASH_FUNC_.*%%$/.test(name) ? [`${name.slice(10, -2)} ${text}`] : []));
-  for (const [name, text] of Object.entries(env)) if (!name.startsWith("BASH_FUNC_")) shell.variables.declare(name, { exported: true }).text = text;
+  const functions = Object.entries(env).flatMap(([name, text]) =>
+    /^BASH_FUNC_.*%%$/.test(name) ? [`${name.slice(10, -2)} ${text}`] : [],
+  );
+  for (const [name, text] of Object.entries(env))
+    if (!name.startsWith("BASH_FUNC_")) shell.variables.declare(name, { exported: true }).text = text;
   shell.variables.declare("PWD", { exported: true }).text = cwd;
   shell.variables.declare("SHLVL", { exported: true }).text = String(Number(env["SHLVL"] ?? 0) + 1);
   shell.variables.set("IFS", " \t\n");
@@ -82,7 +91,8 @@ export async function startShell(start: Start, place: Omit<ShellPlace, "startShe
     for (const text of functions) await evaluator.runText({ text, line: 0 });
     for (const defined of shell.functions.values()) defined.exported = true;
     const { command, input, words } = asked;
-    if (!/(?:^|\/)(?:da|a)?sh$/.test(argv[0]!) && env["BASH_ENV"] !== undefined) await evaluator.runText({ text: FIRST_FILE, line: 0 });
+    if (!/(?:^|\/)(?:da|a)?sh$/.test(argv[0]!) && env["BASH_ENV"] !== undefined)
+      await evaluator.runText({ text: FIRST_FILE, line: 0 });
     if (command !== undefined) {
       shell.name = words[0] ?? "bash";
       shell.positional = words.slice(1);
@@ -127,7 +137,8 @@ async function file(evaluator: Evaluator, { host }: Pick<ShellPlace, "host">): P
     const path = host.files.real(shell.name, shell.cwd);
     if (statSync(path).isDirectory()) return failed("Is a directory", 126);
     const bytes = readFileSync(path);
-    if (!bytes.subarray(0, 2).equals(Buffer.from("#!")) && bytes.subarray(0, 80).includes(0)) return failed("cannot execute binary file", 126);
+    if (!bytes.subarray(0, 2).equals(Buffer.from("#!")) && bytes.subarray(0, 80).includes(0))
+      return failed("cannot execute binary file", 126);
     text = bytes.toString("utf8");
   } catch (error) {
     return failed(fileError(error), 127);

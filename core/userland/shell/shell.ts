@@ -148,10 +148,46 @@ export class Shell {
     copy.options = new Set(this.options);
     copy.shopts = new Set(this.shopts);
     copy.trapsShown = this.trapsShown ?? this.traps;
-    copy.traps = new Map([...this.traps].filter(([name, action]) => action === "" || (name === "ERR" && this.options.has("errtrace"))));
+    copy.traps = new Map(
+      [...this.traps].filter(([name, action]) => action === "" || (name === "ERR" && this.options.has("errtrace"))),
+    );
     copy.inErrorTrap = this.inErrorTrap;
-    const { name, positional, pushed, lastPid, pid, calls, source, at, unminded, loops, traced, startedAt, command, inline, trapped, umask } = this;
-    Object.assign(copy, { name, positional, pushed, lastPid, pid, calls, source, at, unminded, loops, traced, startedAt, command, inline, trapped, umask });
+    const {
+      name,
+      positional,
+      pushed,
+      lastPid,
+      pid,
+      calls,
+      source,
+      at,
+      unminded,
+      loops,
+      traced,
+      startedAt,
+      command,
+      inline,
+      trapped,
+      umask,
+    } = this;
+    Object.assign(copy, {
+      name,
+      positional,
+      pushed,
+      lastPid,
+      pid,
+      calls,
+      source,
+      at,
+      unminded,
+      loops,
+      traced,
+      startedAt,
+      command,
+      inline,
+      trapped,
+      umask,
+    });
     copy.depth = this.depth + 1;
     copy.code = this.code;
     copy.pipeStatus = this.pipeStatus;
@@ -160,7 +196,10 @@ export class Shell {
 
   /** An error begins with its place, unless somebody has just typed it. @param label where the text comes from */
   complain(message: string, label = ""): void {
-    this.say(2, `${this.typed ? "bash: " : `${this.source.file ?? this.name}: ${label}line ${this.line}: `}${message}\n`);
+    this.say(
+      2,
+      `${this.typed ? "bash: " : `${this.source.file ?? this.name}: ${label}line ${this.line}: `}${message}\n`,
+    );
   }
 
   /** @returns false where nobody reads it */

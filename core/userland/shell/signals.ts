@@ -9,7 +9,9 @@ export const SIGNALS: readonly string[] =
 /** KILL for 9, kill and SIGKILL, and for 137, as a process exits that it has ended. */
 export function signalOf(word: string): string | undefined {
   if (word === "0" || word === "EXIT") return "0";
-  return /^\d+$/.test(word) ? SIGNALS[(Number(word) % 128) - 1] : SIGNALS.find((name) => name === word.toUpperCase().replace(/^SIG/, ""));
+  return /^\d+$/.test(word)
+    ? SIGNALS[(Number(word) % 128) - 1]
+    : SIGNALS.find((name) => name === word.toUpperCase().replace(/^SIG/, ""));
 }
 
 /** Of a process that this signal has ended or stopped. */

@@ -26,7 +26,8 @@ export async function simple(run: Evaluator, node: Command): Promise<void> {
   if (shell.trapped === 0) {
     const action = shell.traps.get("DEBUG");
     const { status, pipeStatus } = shell;
-    if (action !== undefined && action !== "") await trap(run, action).then(() => Object.assign(shell, { status, pipeStatus }));
+    if (action !== undefined && action !== "")
+      await trap(run, action).then(() => Object.assign(shell, { status, pipeStatus }));
   }
   run.substitutions.status = undefined;
   const argv: string[] = [];
@@ -39,7 +40,8 @@ export async function simple(run: Evaluator, node: Command): Promise<void> {
       argv.push(textOf(one));
       continue;
     }
-    const fields = word.type === "Assignment" ? await run.words.fields(wordOf(word.text)) : await run.words.words([word]);
+    const fields =
+      word.type === "Assignment" ? await run.words.fields(wordOf(word.text)) : await run.words.words([word]);
     addAll(argv, fields);
     addAll(given, fields);
   }
@@ -50,7 +52,9 @@ export async function simple(run: Evaluator, node: Command): Promise<void> {
     await run.redirected(redirects, () => Promise.resolve());
     return;
   }
-  const scope: Scope = new Map(Object.entries(replaced?.env ?? {}).map(([name, text]) => [name, { text, exported: true }]));
+  const scope: Scope = new Map(
+    Object.entries(replaced?.env ?? {}).map(([name, text]) => [name, { text, exported: true }]),
+  );
   for (const assignment of assignments) {
     // each sees those in front of it
     shell.variables.push(scope);
@@ -85,7 +89,12 @@ export async function simple(run: Evaluator, node: Command): Promise<void> {
 export async function called(
   run: Evaluator,
   argv: readonly string[],
-  options: { readonly given: readonly (string | Given)[]; readonly scope: Scope; readonly functions?: boolean; readonly builtins?: boolean },
+  options: {
+    readonly given: readonly (string | Given)[];
+    readonly scope: Scope;
+    readonly functions?: boolean;
+    readonly builtins?: boolean;
+  },
 ): Promise<void> {
   const { shell } = run;
   const name = argv[0]!;
@@ -130,16 +139,23 @@ async function assign(run: Evaluator, assignments: readonly Assignment[]): Promi
     const one = await givenBy(assignment, run.words);
     if (shell.options.has("xtrace"))
       await run.trace([
-        typeof one.value === "string" ? `${assignment.name}${one.append ? "+" : ""}=${one.value === "" ? "" : traceQuoted(one.value)}` : assignment.text,
+        typeof one.value === "string"
+          ? `${assignment.name}${one.append ? "+" : ""}=${one.value === "" ? "" : traceQuoted(one.value)}`
+          : assignment.text,
       ]);
     store(shell, one);
   }
   shell.status = run.substitutions.status ?? 0;
 }
 
-async function callFunction(run: Evaluator, { name, body, source }: ShellFunction, args: readonly string[]): Promise<void> {
+async function callFunction(
+  run: Evaluator,
+  { name, body, source }: ShellFunction,
+  args: readonly string[],
+): Promise<void> {
   const { shell } = run;
-  if (shell.calls.length >= NESTED_MAX) throw new ShellError(`${name}: maximum function nesting level exceeded (${NESTED_MAX})`, 1, "line");
+  if (shell.calls.length >= NESTED_MAX)
+    throw new ShellError(`${name}: maximum function nesting level exceeded (${NESTED_MAX})`, 1, "line");
   const { positional, calls, source: from, at, loops } = shell;
   shell.loops = 0;
   shell.calls = [...calls, { name, file: source.file ?? shell.name, line: shell.line }];
@@ -149,7 +165,9 @@ async function callFunction(run: Evaluator, { name, body, source }: ShellFunctio
   // they are not for functions, unless one sets its own
   const { kept } = shell;
   shell.kept = undefined;
-  const outer = shell.options.has("functrace") ? [] : (["DEBUG", "RETURN"] as const).map((one) => [one, shell.traps.get(one)] as const);
+  const outer = shell.options.has("functrace")
+    ? []
+    : (["DEBUG", "RETURN"] as const).map((one) => [one, shell.traps.get(one)] as const);
   for (const [one] of outer) shell.traps.delete(one);
   try {
     if (body.type === "CompoundList") await run.statements(body.commands);
@@ -170,7 +188,12 @@ async function callFunction(run: Evaluator, { name, body, source }: ShellFunctio
   }
 }
 
-async function program(run: Evaluator, argv: readonly string[], env: Readonly<Record<string, string>>, process: Process): Promise<number> {
+async function program(
+  run: Evaluator,
+  argv: readonly string[],
+  env: Readonly<Record<string, string>>,
+  process: Process,
+): Promise<number> {
   const { shell } = run;
   // its own: a stopped program outlasts the redirections of its line
   const descriptors = shell.descriptors.copy();
@@ -184,7 +207,11 @@ async function program(run: Evaluator, argv: readonly string[], env: Readonly<Re
       umask: shell.umask,
     });
     if (typeof ended === "number") return ended;
-    if (ended.message === "command not found" && shell.functions.has(NOT_FOUND) && !shell.calls.some(({ name }) => name === NOT_FOUND))
+    if (
+      ended.message === "command not found" &&
+      shell.functions.has(NOT_FOUND) &&
+      !shell.calls.some(({ name }) => name === NOT_FOUND)
+    )
       return await run.beside(
         () => undefined,
         (child) => called(child, [NOT_FOUND, ...argv], { given: [], scope: new Map() }),
@@ -202,6 +229,7 @@ async function program(run: Evaluator, argv: readonly string[], env: Readonly<Re
 function functionsFor({ functions }: Shell): Record<string, string> {
   const env: Record<string, string> = {};
   for (const { name, text, exported } of functions.values())
-    if (exported === true) env[`BASH_FUNC_${name}%%`] = text.replace(/^(?:function\s+)?[^\s(]+\s*(?:\(\s*\))?\s*/, "() ");
+    if (exported === true)
+      env[`BASH_FUNC_${name}%%`] = text.replace(/^(?:function\s+)?[^\s(]+\s*(?:\(\s*\))?\s*/, "() ");
   return env;
 }

@@ -18,7 +18,9 @@ const NAMING = words(
 );
 
 /** They get all of /dev/stdin before they begin. Others read it as it comes, or hand it on to a program that they start. */
-const READING_WHOLE = words("auger cfssl cfssljson cp crontab curl etcdutl haproxy kubeadm kubectl logrotate openssl rsync ssh-keygen tar wget");
+const READING_WHOLE = words(
+  "auger cfssl cfssljson cp crontab curl etcdutl haproxy kubeadm kubectl logrotate openssl rsync ssh-keygen tar wget",
+);
 
 /** At the end of a word: `--config=/dev/stdin`, `-f/dev/fd/3`. */
 const NAMED = /\/dev\/stdin$|\/(?:dev|proc\/self)\/fd\/\d+$/;
@@ -48,10 +50,18 @@ export class StandIns {
   }
 
   /** Reads the inputs that the program's words name, or KUBECONFIG. @returns undefined where there are none */
-  gather({ env, process }: { readonly env: Readonly<Record<string, string>>; readonly process: Process }): Promise<unknown> | undefined {
+  gather({
+    env,
+    process,
+  }: {
+    readonly env: Readonly<Record<string, string>>;
+    readonly process: Process;
+  }): Promise<unknown> | undefined {
     const texts = this.program === "kubectl" ? [...this.argv, env["KUBECONFIG"] ?? ""] : this.argv;
     const named = new Set(texts.flatMap((word) => descriptorNamed(NAMED.exec(word)?.[0] ?? "") ?? []));
-    const wanted = [...named].filter((number) => (number === 0 ? READING_WHOLE.has(this.program) : number > 2 && !NAMING.has(this.program)));
+    const wanted = [...named].filter((number) =>
+      number === 0 ? READING_WHOLE.has(this.program) : number > 2 && !NAMING.has(this.program),
+    );
     return wanted.length === 0 ? undefined : Promise.all(wanted.map((number) => this.copy(number, process)));
   }
 
@@ -97,7 +107,8 @@ export class StandIns {
     const name = await this.scratch.filled(async (file) => {
       file.hold();
       try {
-        for (let piece = await process.read(from); piece !== undefined; piece = await process.read(from)) file.output!.write(piece);
+        for (let piece = await process.read(from); piece !== undefined; piece = await process.read(from))
+          file.output!.write(piece);
       } finally {
         file.release();
       }

@@ -86,7 +86,11 @@ export function realFile(file: number, reads: boolean, writes: boolean): OpenFil
     writeWhole(file, data);
     return true;
   };
-  return new OpenFile(reads ? { isTerminal: false, seeks: true, read, close } : undefined, writes ? { isTerminal: false, write, close } : undefined, file);
+  return new OpenFile(
+    reads ? { isTerminal: false, seeks: true, read, close } : undefined,
+    writes ? { isTerminal: false, write, close } : undefined,
+    file,
+  );
 }
 
 /** A connection. What comes waits in a pipe until somebody reads. */
@@ -107,7 +111,10 @@ export function socketFile(socket: Socket): OpenFile {
   };
   const drained = (): Promise<void> | undefined => (socket.writableNeedDrain ? written : undefined);
   const close = (): void => socket.unref().destroySoon();
-  return new OpenFile({ isTerminal: false, read: (signal) => come.read(signal), close }, { isTerminal: false, write, drained });
+  return new OpenFile(
+    { isTerminal: false, read: (signal) => come.read(signal), close },
+    { isTerminal: false, write, drained },
+  );
 }
 
 /** Text that is there already: a here-document. */
@@ -123,7 +130,10 @@ export function givenInput(data: Buffer): OpenFile {
 
 /** /dev/null; with what makes their bytes, /dev/zero and /dev/urandom. */
 export function device(make?: (bytes: number) => Buffer, write = (): boolean => true): OpenFile {
-  return new OpenFile({ isTerminal: false, isDevice: true, read: () => make?.(CHUNK_BYTES) }, { isTerminal: false, write });
+  return new OpenFile(
+    { isTerminal: false, isDevice: true, read: () => make?.(CHUNK_BYTES) },
+    { isTerminal: false, write },
+  );
 }
 
 /** /dev/full, with which scripts try how they take a full disk. */
@@ -135,7 +145,12 @@ export function fullDevice(): OpenFile {
 }
 
 export function terminalInput(input: ShellInput): OpenFile {
-  return new OpenFile({ isTerminal: input.isTerminal, read: (signal) => input.read(signal), setEcho: (on) => input.setEcho?.(on) }, undefined, undefined, true);
+  return new OpenFile(
+    { isTerminal: input.isTerminal, read: (signal) => input.read(signal), setEcho: (on) => input.setEcho?.(on) },
+    undefined,
+    undefined,
+    true,
+  );
 }
 
 const CAPTURE_BYTES = 512 * 1024 * 1024;
@@ -241,7 +256,10 @@ export function pipe(): { readonly reader: OpenFile; readonly writer: OpenFile }
     close: () => made.end(),
   };
   return {
-    reader: new OpenFile({ isTerminal: false, read: (signal) => made.read(signal), close: () => made.desert() }, undefined),
+    reader: new OpenFile(
+      { isTerminal: false, read: (signal) => made.read(signal), close: () => made.desert() },
+      undefined,
+    ),
     writer: new OpenFile(undefined, output),
   };
 }

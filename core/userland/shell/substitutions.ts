@@ -47,7 +47,9 @@ export class Substitutions {
     child.shell.descriptors.set(0, toIt.reader);
     child.shell.descriptors.set(1, fromIt.writer);
     const { body } = node;
-    const done = child.toEnd(() => (body.type === "CompoundList" ? child.statements(body.commands) : child.command(body)));
+    const done = child.toEnd(() =>
+      body.type === "CompoundList" ? child.statements(body.commands) : child.command(body),
+    );
     const numbers = [fromIt.reader, toIt.writer].map((file): [undefined, string] => {
       const number = shell.descriptors.free;
       shell.descriptors.set(number, file);
@@ -76,11 +78,16 @@ export class Substitutions {
         shell.descriptors.set(1, new OpenFile(undefined, kept));
         shell.traced++;
         if (!shell.shopts.has("inherit_errexit")) shell.options.delete("errexit");
-        if (script?.source !== undefined) shell.source = { text: script.source, line: shell.line, file: shell.source.file };
+        if (script?.source !== undefined)
+          shell.source = { text: script.source, line: shell.line, file: shell.source.file };
       },
       async (child) => {
         const [error] = (script as { errors?: readonly { pos: number }[] } | undefined)?.errors ?? [];
-        if (error !== undefined) await child.runText({ text: text.startsWith("`") ? text.slice(1, -1) : text.slice(2, -1), line: child.shell.line });
+        if (error !== undefined)
+          await child.runText({
+            text: text.startsWith("`") ? text.slice(1, -1) : text.slice(2, -1),
+            line: child.shell.line,
+          });
         else if (reads) await child.redirected(only!.redirects, () => child.call(["cat"]));
         else await child.statements(commands);
       },

@@ -1,5 +1,13 @@
 /** Reading source text: is it whole, what does it say, and where does one command of a script end. The parser is unbash's. */
-import { type Assignment, type HereDoc, type HereDocBody, type ParsedScript, parse, type TestExpression, type Word } from "unbash";
+import {
+  type Assignment,
+  type HereDoc,
+  type HereDocBody,
+  type ParsedScript,
+  parse,
+  type TestExpression,
+  type Word,
+} from "unbash";
 
 /** A text of commands and where it comes from: places in the tree are places in `text`. */
 export interface Source {
@@ -36,8 +44,10 @@ const ENDS: Readonly<Record<string, string>> = {
 export function readSource(source: string): Reading {
   const text = `${source}\n`;
   const script = parse(text);
-  if (endsInBackslash(source)) return { kind: "open", message: "syntax error: unexpected end of file", at: text.length };
-  if (source.endsWith("${")) return { kind: "open", message: "unexpected EOF while looking for matching `}'", at: text.length };
+  if (endsInBackslash(source))
+    return { kind: "open", message: "syntax error: unexpected end of file", at: text.length };
+  if (source.endsWith("${"))
+    return { kind: "open", message: "unexpected EOF while looking for matching `}'", at: text.length };
   const [error] = script.errors ?? [];
   if (error !== undefined) {
     const open = /^unterminated (.*)/.exec(error.message)?.[1];
@@ -48,28 +58,50 @@ export function readSource(source: string): Reading {
         at: /quote|backtick/.test(open) ? error.pos : text.length,
       };
     // the parser stands right behind a word that closes what was never opened
-    const closing = /^expected '(?:then|do|in)'$/.test(error.message) ? /(?:^|[\s;])(fi|done|esac|then|do)$/.exec(text.slice(0, error.pos))?.[1] : undefined;
-    if (closing !== undefined) return { kind: "wrong", message: `syntax error near unexpected token \`${closing}'`, at: error.pos - closing.length };
+    const closing = /^expected '(?:then|do|in)'$/.test(error.message)
+      ? /(?:^|[\s;])(fi|done|esac|then|do)$/.exec(text.slice(0, error.pos))?.[1]
+      : undefined;
+    if (closing !== undefined)
+      return {
+        kind: "wrong",
+        message: `syntax error near unexpected token \`${closing}'`,
+        at: error.pos - closing.length,
+      };
     // the parser shows where an empty block begins: one that a command would mend has not ended yet
-    const isEmptyYet = error.message.startsWith("expected command in ") && parse(`${text}:\n`).errors?.[0]?.pos !== error.pos;
-    if (isEmptyYet || error.pos >= text.length) return { kind: "open", message: "syntax error: unexpected end of file", at: text.length };
+    const isEmptyYet =
+      error.message.startsWith("expected command in ") && parse(`${text}:\n`).errors?.[0]?.pos !== error.pos;
+    if (isEmptyYet || error.pos >= text.length)
+      return { kind: "open", message: "syntax error: unexpected end of file", at: text.length };
     // `echo (two)`: after the bracket only its other half could follow
-    const inside = text[error.pos] === ")" ? /[^\s;&|()]\s*\(\s*([^\s()]+)[^()]*$/.exec(text.slice(0, error.pos))?.[1] : undefined;
-    return { kind: "wrong", message: `syntax error near unexpected token \`${inside ?? tokenAt(text, error.pos)}'`, at: error.pos };
+    const inside =
+      text[error.pos] === ")" ? /[^\s;&|()]\s*\(\s*([^\s()]+)[^()]*$/.exec(text.slice(0, error.pos))?.[1] : undefined;
+    return {
+      kind: "wrong",
+      message: `syntax error near unexpected token \`${inside ?? tokenAt(text, error.pos)}'`,
+      at: error.pos,
+    };
   }
   const document = openDocument(script);
-  if (document !== undefined) return { kind: "open", message: "syntax error: unexpected end of file", at: text.length, document };
+  if (document !== undefined)
+    return { kind: "open", message: "syntax error: unexpected end of file", at: text.length, document };
   return { kind: "whole", script };
 }
 
 function tokenAt(text: string, at: number): string {
   const rest = text.slice(at).replace(/^[ \t]+/, "");
-  return /^(?:&&|\|\||;;&?|;&|<<<|<<-?|>>|[<>]&|&>|[;&|()<>])/.exec(rest)?.[0] ?? /^[^\s;&|()<>]+/.exec(rest)?.[0] ?? "newline";
+  return (
+    /^(?:&&|\|\||;;&?|;&|<<<|<<-?|>>|[<>]&|&>|[;&|()<>])/.exec(rest)?.[0] ??
+    /^[^\s;&|()<>]+/.exec(rest)?.[0] ??
+    "newline"
+  );
 }
 
 /** One that stands in a comment joins no lines. */
 function endsInBackslash(source: string): boolean {
-  return (/\\+$/.exec(source)?.[0].length ?? 0) % 2 === 1 && !/(?:^|\s)#[^'"]*$/.test(source.slice(source.lastIndexOf("\n") + 1));
+  return (
+    (/\\+$/.exec(source)?.[0].length ?? 0) % 2 === 1 &&
+    !/(?:^|\s)#[^'"]*$/.test(source.slice(source.lastIndexOf("\n") + 1))
+  );
 }
 
 function openDocument(node: unknown): HereDoc | undefined {
@@ -113,27 +145,34 @@ export function* commandsOf(script: string): Generator<string> {
 export function documentOf(text: string): HereDocBody {
   const [statement] = parse(`: <<\x01\n${text}\n\x01\n`).commands;
   const document = statement?.command.type === "Command" ? statement.command.redirects[0] : undefined;
-  return document?.type === "HereDoc" ? document.body : { type: "HereDocBody", text: `${text}\n`, parts: undefined, pos: 0, end: 0 };
+  return document?.type === "HereDoc"
+    ? document.body
+    : { type: "HereDocBody", text: `${text}\n`, parts: undefined, pos: 0, end: 0 };
 }
 
 /** `(a b)` as an assignment. @returns undefined where the text is no list */
 export function listIn(text: string): Assignment | undefined {
   if (!/^\(.*\)$/s.test(text)) return undefined;
   const [statement] = parse(`list=${text}`).commands;
-  return statement?.command.type === "Command" ? statement.command.prefix.find((part) => part.type === "Assignment") : undefined;
+  return statement?.command.type === "Command"
+    ? statement.command.prefix.find((part) => part.type === "Assignment")
+    : undefined;
 }
 
 /** What stands in the brackets of `name[...]`. @returns undefined where that is no word, as with a quote that does not end */
 export function indexIn(text: string): Word | undefined {
   const { commands, errors } = parse(`name[${text}]=`);
-  const first = errors === undefined && commands[0]?.command.type === "Command" ? commands[0].command.prefix[0] : undefined;
+  const first =
+    errors === undefined && commands[0]?.command.type === "Command" ? commands[0].command.prefix[0] : undefined;
   return first?.type === "Assignment" && first.index?.text === text ? first.index : undefined;
 }
 
 /** What stands between `[[` and `]]`. */
 export function conditionIn(text: string): TestExpression | undefined {
   const { commands, errors } = parse(`[[ ${text} ]]`);
-  return errors === undefined && commands[0]?.command.type === "TestCommand" ? commands[0].command.expression : undefined;
+  return errors === undefined && commands[0]?.command.type === "TestCommand"
+    ? commands[0].command.expression
+    : undefined;
 }
 
 const WORDS_MAX = 2000;

@@ -21,12 +21,16 @@ export async function test(node: TestExpression, run: Runner): Promise<number> {
     }
     case "TestLogical": {
       let code = 0;
-      for (const operand of node.operands) if (((code = await test(operand, run)) === 0) === (node.operator === "||")) break;
+      for (const operand of node.operands)
+        if (((code = await test(operand, run)) === 0) === (node.operator === "||")) break;
       return code;
     }
     case "TestUnary": {
       // the parser takes `[[ !(a == b) ]]` for a pattern, as bash does only after `shopt -s extglob`
-      const negated = node.operand.pos === node.pos && !shell.shopts.has("extglob") ? /^!(\(.*\))$/s.exec(node.operand.text)?.[1] : undefined;
+      const negated =
+        node.operand.pos === node.pos && !shell.shopts.has("extglob")
+          ? /^!(\(.*\))$/s.exec(node.operand.text)?.[1]
+          : undefined;
       const inner = negated === undefined ? undefined : conditionIn(negated);
       if (inner !== undefined) return codeOf((await test(inner, run)) !== 0);
       const operand = await words.text(node.operand);
@@ -51,7 +55,8 @@ export async function test(node: TestExpression, run: Runner): Promise<number> {
 }
 
 async function trace(run: Runner, [first = "", ...rest]: readonly string[]): Promise<void> {
-  if (run.shell.options.has("xtrace")) await run.trace(["[[", first.startsWith("-") ? first : traceQuoted(first), ...rest, "]]"]);
+  if (run.shell.options.has("xtrace"))
+    await run.trace(["[[", first.startsWith("-") ? first : traceQuoted(first), ...rest, "]]"]);
 }
 
 function fits(text: string, source: string, { shell }: Runner): number {

@@ -11,7 +11,8 @@ const NESTED_MAX = 1000;
 /** Commands of a text, line by line: those in front of a mistake are carried out. */
 export async function runText(run: Evaluator, source: Source): Promise<number> {
   const { shell } = run;
-  if (shell.texts >= NESTED_MAX) throw new ShellError(`maximum eval and source nesting level exceeded (${NESTED_MAX})`, 1, "line");
+  if (shell.texts >= NESTED_MAX)
+    throw new ShellError(`maximum eval and source nesting level exceeded (${NESTED_MAX})`, 1, "line");
   const { source: before, at } = shell;
   const text = source.text.endsWith("\n") ? source.text : `${source.text}\n`;
   shell.source = { file: before.file, ...source, text };
@@ -24,7 +25,9 @@ export async function runText(run: Evaluator, source: Source): Promise<number> {
     else if (reading.kind === "open" && reading.document !== undefined) {
       const { pos, delimiter } = reading.document;
       shell.at = text.length - 1;
-      shell.complain(`warning: here-document at line ${lineAt(shell.source, pos)} delimited by end-of-file (wanted \`${delimiter?.value ?? ""}')`);
+      shell.complain(
+        `warning: here-document at line ${lineAt(shell.source, pos)} delimited by end-of-file (wanted \`${delimiter?.value ?? ""}')`,
+      );
       await lines(run, script.commands);
     } else {
       // a block that does not end has no end in the tree
@@ -38,7 +41,8 @@ export async function runText(run: Evaluator, source: Source): Promise<number> {
       const { label = "" } = source;
       shell.complain(reading.message, label);
       const start = text.lastIndexOf("\n", reading.at - 1) + 1;
-      if (reading.kind === "wrong" && !shell.typed) shell.complain(`\`${text.slice(start, text.indexOf("\n", start))}'`, label);
+      if (reading.kind === "wrong" && !shell.typed)
+        shell.complain(`\`${text.slice(start, text.indexOf("\n", start))}'`, label);
       shell.status = 2;
     }
     return shell.status;
@@ -58,7 +62,8 @@ async function lines(run: Evaluator, statements: readonly Statement[]): Promise<
     if (statement.pos < left) continue;
     if (shell.options.has("noexec") && !shell.typed) return;
     const end = text.indexOf("\n", statement.end) + 1;
-    if (shell.options.has("verbose") && end > shown) shell.say(2, text.slice(Math.max(shown, text.lastIndexOf("\n", statement.pos) + 1), end));
+    if (shell.options.has("verbose") && end > shown)
+      shell.say(2, text.slice(Math.max(shown, text.lastIndexOf("\n", statement.pos) + 1), end));
     shown = end;
     try {
       const own = text.slice(statement.pos, statement.end);

@@ -20,10 +20,16 @@ export async function mind(run: Evaluator, node: PipelineNode): Promise<void> {
   const { shell } = run;
   if (shell.status === 0 || shell.unminded > 0) return;
   const kind = node.type === "Redirected" ? node.command.type : node.type;
-  if (!["Command", "Pipeline", "Subshell", "TestCommand", "ArithmeticCommand"].includes(kind) && run.unopened !== node) return;
+  if (!["Command", "Pipeline", "Subshell", "TestCommand", "ArithmeticCommand"].includes(kind) && run.unopened !== node)
+    return;
   const { status } = shell;
   const action = shell.traps.get("ERR");
-  if (action !== undefined && action !== "" && !shell.inErrorTrap && (shell.calls.length === 0 || shell.options.has("errtrace"))) {
+  if (
+    action !== undefined &&
+    action !== "" &&
+    !shell.inErrorTrap &&
+    (shell.calls.length === 0 || shell.options.has("errtrace"))
+  ) {
     // for $LINENO: what failed in a copy of the shell has not moved this one
     if (node.type === "Pipeline") shell.at = node.commands.at(-1)!.pos;
     else if (kind === "Subshell") shell.at = node.end - 1;

@@ -55,7 +55,8 @@ export class TypedShell {
   constructor(private readonly options: TypedShellOptions) {
     const { processes, cwd, environment, terminal, interactive, reader } = options;
     const shell = new Shell(cwd, terminalFiles(terminal), processes.make(), new Jobs(), true);
-    for (const [name, text] of Object.entries({ ...environment, PWD: cwd })) shell.variables.declare(name, { exported: true }).text = text;
+    for (const [name, text] of Object.entries({ ...environment, PWD: cwd }))
+      shell.variables.declare(name, { exported: true }).text = text;
     for (const [name, text] of [
       ["IFS", " \t\n"],
       ["PS4", "+ "],
@@ -66,7 +67,11 @@ export class TypedShell {
     shell.interactive = interactive;
     for (const one of ["expand_aliases", "extglob"]) shell.shopts.add(one);
     this.state = processes.login = shell;
-    this.evaluator = new Evaluator(shell, { ...options, startShell: (start) => startShell(start, { ...options, onUnknown: undefined }) }, reader?.(shell));
+    this.evaluator = new Evaluator(
+      shell,
+      { ...options, startShell: (start) => startShell(start, { ...options, onUnknown: undefined }) },
+      reader?.(shell),
+    );
   }
 
   /** Runs one whole command. Never rejects for what the command did; gives its exit code. */
@@ -83,7 +88,8 @@ export class TypedShell {
     shell.process = process;
     const unfollow = process.follow(signal);
     try {
-      for (const statement of reading.script.commands) await asUser(this.options.user, () => this.evaluator.statement(statement, true));
+      for (const statement of reading.script.commands)
+        await asUser(this.options.user, () => this.evaluator.statement(statement, true));
     } catch (jump) {
       if (process.isOutOfMemory) {
         kernelSays(this.options.host.journal, `Out of memory: Killed process ${process.pid} (bash)`);
@@ -91,7 +97,8 @@ export class TypedShell {
         shell.status = exitCodeOf("KILL");
       } else if (jump instanceof ExitJump) await this.end(jump.status);
       // `kill $$` ends a script
-      else if (jump instanceof SignalJump && jump.signal !== "PIPE" && !signal.aborted && !shell.interactive) await this.end(exitCodeOf(jump.signal));
+      else if (jump instanceof SignalJump && jump.signal !== "PIPE" && !signal.aborted && !shell.interactive)
+        await this.end(exitCodeOf(jump.signal));
       else if (jump instanceof SignalJump) shell.status = jump.signal === "TERM" ? 143 : 130;
       else if (jump instanceof ReturnJump || jump instanceof LineJump) shell.status = jump.status;
       else if (!(jump instanceof LoopJump)) throw jump;

@@ -56,7 +56,10 @@ export class Variables {
   /** the last one is the function's that runs */
   private scopes: Scope[] = [new Map()];
   /** those that are worked out when they are read */
-  private readonly computed = new Map<string, { readonly value: () => Variable; readonly set: ((text: string) => void) | undefined }>();
+  private readonly computed = new Map<
+    string,
+    { readonly value: () => Variable; readonly set: ((text: string) => void) | undefined }
+  >();
   /** what it has in common with the shell of which it is a copy */
   private borrowed: Variable[] = [];
 
@@ -82,7 +85,8 @@ export class Variables {
 
   get(name: string): Variable | undefined {
     const variable = this.find(name);
-    if (variable?.reference !== true || variable.text === undefined) return variable ?? this.computed.get(name)?.value();
+    if (variable?.reference !== true || variable.text === undefined)
+      return variable ?? this.computed.get(name)?.value();
     const target = this.resolved(name);
     return target === undefined ? undefined : this.get(target);
   }
@@ -114,8 +118,10 @@ export class Variables {
     const set = this.find(name) === undefined ? this.computed.get(name)?.set : undefined;
     if (set !== undefined) return set(text);
     const variable = this.own(name);
-    if (variable.list !== undefined) variable.list[0] = this.made(variable, text, append ? variable.list[0] : undefined);
-    else if (variable.map !== undefined) variable.map.set("0", this.made(variable, text, append ? variable.map.get("0") : undefined));
+    if (variable.list !== undefined)
+      variable.list[0] = this.made(variable, text, append ? variable.list[0] : undefined);
+    else if (variable.map !== undefined)
+      variable.map.set("0", this.made(variable, text, append ? variable.map.get("0") : undefined));
     else variable.text = this.made(variable, text, append ? variable.text : undefined);
   }
 
@@ -134,7 +140,11 @@ export class Variables {
   }
 
   /** Takes a whole list or map; with `append` its elements come behind. */
-  setElements(name: string, elements: readonly (readonly [key: string | number | undefined, text: string])[], append: boolean): void {
+  setElements(
+    name: string,
+    elements: readonly (readonly [key: string | number | undefined, text: string])[],
+    append: boolean,
+  ): void {
     const variable = this.own(name);
     if (variable.map !== undefined) {
       if (!append) variable.map.clear();
@@ -152,12 +162,20 @@ export class Variables {
   }
 
   /** Adds attributes, and makes it if need be: in the function's own scope where `local`. */
-  declare(name: string, attributes: Attributes, options: { readonly local?: boolean; readonly kind?: "list" | "map" } = {}): Variable {
+  declare(
+    name: string,
+    attributes: Attributes,
+    options: { readonly local?: boolean; readonly kind?: "list" | "map" } = {},
+  ): Variable {
     const scope = this.scopes.at(-1)!;
-    if (options.local === true && this.find(name)?.readonly === true) throw new ShellError(`${name}: readonly variable`);
-    if (options.local === true && this.scopes.length > 1 && !scope.has(name)) scope.set(name, this.find(name)?.exported === true ? { exported: true } : {});
+    if (options.local === true && this.find(name)?.readonly === true)
+      throw new ShellError(`${name}: readonly variable`);
+    if (options.local === true && this.scopes.length > 1 && !scope.has(name))
+      scope.set(name, this.find(name)?.exported === true ? { exported: true } : {});
     // what is read-only can still be exported, or be called so again
-    const keepsValue = Object.entries(attributes).every(([attribute, on]) => attribute === "exported" || (attribute === "readonly" && on));
+    const keepsValue = Object.entries(attributes).every(
+      ([attribute, on]) => attribute === "exported" || (attribute === "readonly" && on),
+    );
     const variable = this.own(name, attributes.reference !== undefined, keepsValue);
     if (options.kind === "list" && variable.map === undefined) listOf(variable);
     if (options.kind === "map" && variable.map === undefined) {
@@ -267,7 +285,8 @@ export class Variables {
   }
 
   private made(variable: Variable, text: string, before: string | undefined): string {
-    if (variable.integer === true) return this.calculate(before === undefined ? text : `(${before || 0})+(${text || 0})`);
+    if (variable.integer === true)
+      return this.calculate(before === undefined ? text : `(${before || 0})+(${text || 0})`);
     const whole = (before ?? "") + text;
     if (variable.capital === true) return whole.slice(0, 1).toUpperCase() + whole.slice(1).toLowerCase();
     return variable.lower === true ? whole.toLowerCase() : variable.upper === true ? whole.toUpperCase() : whole;
@@ -293,7 +312,9 @@ export function elementsOf(variable: Variable | undefined): string[] {
 
 /** What `${#x[@]}` gives: loops ask for it in every round. */
 export function countOf(variable: Variable | undefined): number {
-  return variable?.map?.size ?? (variable?.gaps === true ? undefined : variable?.list?.length) ?? elementsOf(variable).length;
+  return (
+    variable?.map?.size ?? (variable?.gaps === true ? undefined : variable?.list?.length) ?? elementsOf(variable).length
+  );
 }
 
 /** What `${!x[@]}` gives. */
@@ -331,7 +352,9 @@ function withValue(start: string, variable: Variable, quoted: (text: string) => 
     return `${start}=(${elements.join(" ")})`;
   }
   if (variable.map !== undefined) {
-    const elements = [...variable.map].map(([key, text]) => `[${/^\w+$/.test(key) ? key : declaredValue(key)}]=${declaredValue(text)} `);
+    const elements = [...variable.map].map(
+      ([key, text]) => `[${/^\w+$/.test(key) ? key : declaredValue(key)}]=${declaredValue(text)} `,
+    );
     return `${start}=(${elements.join("")})`;
   }
   return variable.text === undefined ? start : `${start}=${quoted(variable.text)}`;

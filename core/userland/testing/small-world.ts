@@ -7,7 +7,15 @@ import { plainAddressBook } from "../../base/platform/address-book.ts";
 import { CapturingTerminal } from "../terminal.ts";
 import { procFolderOf } from "../process-list.ts";
 import { ShellSession } from "../shell-session.ts";
-import { type FaultRow, type JournalLine, type ShellHost, type ShellWorld, type UnitActivity, UnitError, type UnitStatus } from "../world.ts";
+import {
+  type FaultRow,
+  type JournalLine,
+  type ShellHost,
+  type ShellWorld,
+  type UnitActivity,
+  UnitError,
+  type UnitStatus,
+} from "../world.ts";
 import { HostTree } from "../../hosts/files/host-tree.ts";
 import { openOwners } from "../../hosts/files/host-owners.ts";
 import { ETCD_VERSION } from "../../base/platform/etcd-versions.ts";
@@ -32,7 +40,11 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
   const talk =
     (name: string): Program =>
     (io) => {
-      calls.push([`${io.env.ETCDCTL_API === undefined ? "" : `ETCDCTL_API=${io.env.ETCDCTL_API} `}${name}`, ...io.argv].join(" "));
+      calls.push(
+        [`${io.env.ETCDCTL_API === undefined ? "" : `ETCDCTL_API=${io.env.ETCDCTL_API} `}${name}`, ...io.argv].join(
+          " ",
+        ),
+      );
       io.stdout.write(`${name} ran\n`);
       return Promise.resolve(0);
     };
@@ -49,8 +61,10 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
     const proc = procFolderOf(root, () => hosts[at]!);
     const files = new HostTree(root, (names) => proc.refresh(names));
     owners.push(openOwners(files, `${root}.owners`));
-    for (const path of ["etc/etcd", "var/lib/etcd", "usr/local/bin", "usr/local/share/ca-certificates"]) mkdirSync(join(root, path), { recursive: true });
-    for (const path of ["root/etcdctl", "usr/local/bin/etcdctl"]) writeFileSync(join(root, path), '#!/bin/sh\n/usr/bin/etcdctl "$@"\n', { mode: 0o755 });
+    for (const path of ["etc/etcd", "var/lib/etcd", "usr/local/bin", "usr/local/share/ca-certificates"])
+      mkdirSync(join(root, path), { recursive: true });
+    for (const path of ["root/etcdctl", "usr/local/bin/etcdctl"])
+      writeFileSync(join(root, path), '#!/bin/sh\n/usr/bin/etcdctl "$@"\n', { mode: 0o755 });
     const units = new Map<string, UnitActivity>([
       ["etcd.service", "active"],
       ["kube-apiserver.service", "active"],
@@ -109,9 +123,17 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
         add: (unit, pid, text, tag, level) =>
           void lines.set(name, [
             ...(lines.get(name) ?? []),
-            { at: Date.UTC(2026, 0, 2, 3, 4, 5), unit, pid, text, ...(tag !== undefined && { tag }), ...(level !== undefined && { level }) },
+            {
+              at: Date.UTC(2026, 0, 2, 3, 4, 5),
+              unit,
+              pid,
+              text,
+              ...(tag !== undefined && { tag }),
+              ...(level !== undefined && { level }),
+            },
           ]),
-        read: (unit) => Promise.resolve((lines.get(name) ?? []).filter((line) => unit === undefined || line.unit === unit)),
+        read: (unit) =>
+          Promise.resolve((lines.get(name) ?? []).filter((line) => unit === undefined || line.unit === unit)),
         follow: (listener) => {
           const all = listeners.get(name) ?? new Set();
           listeners.set(name, all.add(listener));
@@ -121,7 +143,9 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
       runEtcd: talk("etcd"),
       runApiserver: talk("kube-apiserver"),
       versionOf: () => ETCD_VERSION,
-      processes: () => [{ pid: 100, ports: [2379], user: "root", state: "S", startedAt: 0, command: "/usr/local/bin/etcd" }],
+      processes: () => [
+        { pid: 100, ports: [2379], user: "root", state: "S", startedAt: 0, command: "/usr/local/bin/etcd" },
+      ],
       signal: (pid, signal) => {
         calls.push(`signal ${pid} ${signal}`);
         return pid === 100;
@@ -134,7 +158,8 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
     folder,
     calls,
     hostNames: () => hosts.map((one) => one.name),
-    host: (name) => hosts.find((one) => one.name === name || one.address === name || one.name.replace("m", "host") === name),
+    host: (name) =>
+      hosts.find((one) => one.name === name || one.address === name || one.name.replace("m", "host") === name),
     programs: { etcdctl: talk("etcdctl"), etcdutl: talk("etcdutl"), ...programs },
     faults: {
       link: (from, to, kind, amount) => put(`${kind}:${from}>${to}`, `${from} to ${to}: ${kind} ${amount}`, amount),
@@ -143,7 +168,8 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
       isolate: (on) => void put(`isolate:${on}`, `${on} is alone`),
       partition: (side) => void put(`partition:${side.join("+")}`, `${side.join(" and ")} on one side`),
       skew: (on, skewMs) => void put(`clock-skew:${on}`, `${on} is ${skewMs} ms ahead`, skewMs),
-      flip: (on, { file, region, offset, bit }) => Promise.resolve(put(`flipped-bit:${on}`, `${on}: ${file} ${region} ${offset} ${bit}`)),
+      flip: (on, { file, region, offset, bit }) =>
+        Promise.resolve(put(`flipped-bit:${on}`, `${on}: ${file} ${region} ${offset} ${bit}`)),
       damage: (on, kind) => Promise.resolve(put(`${kind}:${on}`, `${on}: ${kind}`)),
       powerOff: (on) => Promise.resolve(void put(`off:${on}`, `${on} is switched off`)),
       shutDown: (on, reboots) => void calls.push(`${reboots ? "reboot" : "shut down"} ${on}`),
@@ -164,7 +190,10 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
       settle: (ids, fate) => void calls.push(`${fate} ${ids.join(" ")}`),
       ticks: (on, count) => void calls.push(`ticks ${on} ${count}`),
     },
-    keys: { under: (prefix) => Promise.resolve(["/registry/a", "/registry/b", "key1"].filter((key) => key.startsWith(prefix))) },
+    keys: {
+      under: (prefix) =>
+        Promise.resolve(["/registry/a", "/registry/b", "key1"].filter((key) => key.startsWith(prefix))),
+    },
     memory: { v2Keys: new Set(), stagedRestore: undefined },
     log: (on, unit, text) => {
       const line = { at: Date.UTC(2026, 0, 2, 3, 4, 5), unit, pid: 100, text };

@@ -17,7 +17,8 @@ export const isInLab = ({ host }: Address): boolean => host === "::1" || (isIPv4
 /** Later errors end the socket, and nothing else. @throws what {@link dialError} has words for */
 export async function dial(book: AddressBook, address: Address, signal: AbortSignal): Promise<Socket> {
   const place = book.resolve(address);
-  if (!isInLab(place) || !(address.port >= 1 && address.port <= PORT_MAX)) throw Object.assign(new Error("not in the lab"), { code: "ENOTFOUND" });
+  if (!isInLab(place) || !(address.port >= 1 && address.port <= PORT_MAX))
+    throw Object.assign(new Error("not in the lab"), { code: "ENOTFOUND" });
   const socket = connect(place).on("error", () => undefined);
   book.dialled?.(socket, address);
   try {

@@ -13,7 +13,8 @@ const KNOWN: readonly (readonly [address: RegExp, namespace: string, name: strin
 export function podNetworkAt(url: string): string | undefined {
   const [, namespace, name, image] = KNOWN.find(([address]) => url.startsWith("https://") && address.test(url)) ?? [];
   if (name === undefined) return undefined;
-  const own = namespace === "kube-system" ? "" : `apiVersion: v1\nkind: Namespace\nmetadata:\n  name: ${namespace!}\n---\n`;
+  const own =
+    namespace === "kube-system" ? "" : `apiVersion: v1\nkind: Namespace\nmetadata:\n  name: ${namespace!}\n---\n`;
   return `# Made by this lab: nothing was downloaded, and the pods are pretended.
 ${own}apiVersion: apps/v1
 kind: DaemonSet

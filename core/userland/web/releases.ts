@@ -13,7 +13,8 @@ import { podNetworkAt } from "./pod-networks.ts";
 const PLACE =
   /^https:\/\/(?:github\.com\/etcd-io\/etcd\/releases\/download|github\.com\/coreos\/etcd\/releases\/download|storage\.googleapis\.com\/etcd)\/v(\d+\.\d+\.\d+)\/(etcd-v[\d.]+-[a-z]+-[a-z0-9]+)\.tar\.gz$/;
 
-const README = "etcd, etcdctl and etcdutl of this lab, laid out as in etcd's own release archives.\nNothing was downloaded from the network.\n";
+const README =
+  "etcd, etcdctl and etcdutl of this lab, laid out as in etcd's own release archives.\nNothing was downloaded from the network.\n";
 
 const NODE = ["kubectl", "kubeadm", "kubelet", "kube-proxy"];
 const SERVER = [...NODE, "kube-apiserver", "kube-scheduler", "kube-controller-manager"];
@@ -26,10 +27,12 @@ const BUNDLE = new RegExp(String.raw`${KUBERNETES_PLACE}v[\d.]+/kubernetes-(clie
 const KUBERNETES = new RegExp(String.raw`${KUBERNETES_PLACE}v[\d.]+/bin/linux/\w+/(${SERVER.join("|")})(\.sha256)?$`);
 
 /** So do cfssl's, under two addresses that guides name. */
-const CFSSL = /^https:\/\/(?:github\.com\/cloudflare\/cfssl\/releases\/download\/v[\d.]+|pkg\.cfssl\.org\/R[\d.]+)\/(cfssl|cfssljson|cfssl-certinfo)_[\w.-]+$/;
+const CFSSL =
+  /^https:\/\/(?:github\.com\/cloudflare\/cfssl\/releases\/download\/v[\d.]+|pkg\.cfssl\.org\/R[\d.]+)\/(cfssl|cfssljson|cfssl-certinfo)_[\w.-]+$/;
 
 /** Nothing is signed by it: a lab's packages come from nowhere. */
-const PACKAGE_KEY = /^https:\/\/(pkgs\.k8s\.io\/core:\/stable:\/v1\.\d+\/deb\/Release\.key|download\.docker\.com\/linux\/\w+\/gpg)$/;
+const PACKAGE_KEY =
+  /^https:\/\/(pkgs\.k8s\.io\/core:\/stable:\/v1\.\d+\/deb\/Release\.key|download\.docker\.com\/linux\/\w+\/gpg)$/;
 const NO_KEY = `-----BEGIN PGP PUBLIC KEY BLOCK-----\n\n${btoa("Made by this lab: nothing was downloaded.\n")}\n-----END PGP PUBLIC KEY BLOCK-----\n`;
 
 /** @returns the version of etcd that runs in place of an unavailable one */
@@ -45,21 +48,35 @@ export async function releaseAt(url: string, substitute: EtcdSubstitute): Promis
   if (network !== undefined) return Buffer.from(network);
   if (STABLE.test(url)) return Buffer.from(KUBERNETES_VERSION);
   const [, alone, sum] = KUBERNETES.exec(url) ?? CFSSL.exec(url) ?? [];
-  if (alone !== undefined) return Buffer.from(sum === undefined ? programFile(alone) : hash("sha256", programFile(alone)));
+  if (alone !== undefined)
+    return Buffer.from(sum === undefined ? programFile(alone) : hash("sha256", programFile(alone)));
   const bundle = BUNDLE.exec(url)?.[1];
   if (bundle !== undefined) return archiveOf(`kubernetes/${bundle}/bin`, BUNDLES[bundle]!);
   const [, version = "", folder] = PLACE.exec(url) ?? [];
   return folder === undefined
     ? undefined
-    : archiveOf(folder, ["etcd", "etcdctl", "etcdutl"], isEtcdMinor(minorOf(version)) ? version : substitute(version), README);
+    : archiveOf(
+        folder,
+        ["etcd", "etcdctl", "etcdutl"],
+        isEtcdMinor(minorOf(version)) ? version : substitute(version),
+        README,
+      );
 }
 
-async function archiveOf(folder: string, programs: readonly string[], version?: string, readme?: string): Promise<Buffer> {
+async function archiveOf(
+  folder: string,
+  programs: readonly string[],
+  version?: string,
+  readme?: string,
+): Promise<Buffer> {
   const at = Math.floor(Date.now() / 1000);
   const archive = writeTar(async (add) => {
     await add({ path: `${folder}/`, kind: "folder", mode: 0o755, size: 0, target: "", at });
     const file = (name: string, text: string, mode: number): Promise<void> =>
-      add({ path: `${folder}/${name}`, kind: "file", mode, size: Buffer.byteLength(text), target: "", at }, Buffer.from(text));
+      add(
+        { path: `${folder}/${name}`, kind: "file", mode, size: Buffer.byteLength(text), target: "", at },
+        Buffer.from(text),
+      );
     for (const program of programs) await file(program, programFile(program, version), 0o755);
     if (readme !== undefined) await file("README.md", readme, 0o644);
   });

@@ -50,7 +50,9 @@ export class WebError extends Error {
 /** curl uses OpenSSL, which rejects a certificate with the subject of its CA. */
 class OpensslAgent extends HttpsAgent {
   protected override refusal(socket: TLSSocket, options: ConnectionOptions): Error | undefined {
-    return String(socket.authorizationError) === SELF_SIGNED ? Object.assign(new Error(SELF_SIGNED), { code: SELF_SIGNED }) : super.refusal(socket, options);
+    return String(socket.authorizationError) === SELF_SIGNED
+      ? Object.assign(new Error(SELF_SIGNED), { code: SELF_SIGNED })
+      : super.refusal(socket, options);
   }
 }
 
@@ -58,12 +60,17 @@ class OpensslAgent extends HttpsAgent {
 export async function send(request: WebRequest, book: AddressBook): Promise<IncomingMessage> {
   const { url } = request;
   const secure = url.protocol === "https:";
-  if (!secure && url.protocol !== "http:") throw new WebError(1, `Protocol "${url.protocol.slice(0, -1)}" not supported or disabled in libcurl`);
+  if (!secure && url.protocol !== "http:")
+    throw new WebError(1, `Protocol "${url.protocol.slice(0, -1)}" not supported or disabled in libcurl`);
   const name = url.hostname.replace(/^\[|\]$/g, "");
   const port = Number(url.port || (secure ? "443" : "80"));
   const place = book.resolve({ host: request.host, port });
   if (!isInLab(place)) throw new WebError(6, `Could not resolve host: ${name}`);
-  const headers: Record<string, string | string[]> = { host: url.host, "user-agent": `curl/${CURL_VERSION}`, accept: "*/*" };
+  const headers: Record<string, string | string[]> = {
+    host: url.host,
+    "user-agent": `curl/${CURL_VERSION}`,
+    accept: "*/*",
+  };
   if (request.body !== undefined) headers["content-length"] = String(request.body.length);
   for (const [header, value] of request.headers) {
     if (value === "") delete headers[header.toLowerCase()];
@@ -79,7 +86,8 @@ export async function send(request: WebRequest, book: AddressBook): Promise<Inco
     signal: request.signal,
   };
   return new Promise((resolve, reject) => {
-    const ca = secure && request.ca !== "" ? fileOf(request.ca, 77, "error setting certificate verify locations") : undefined;
+    const ca =
+      secure && request.ca !== "" ? fileOf(request.ca, 77, "error setting certificate verify locations") : undefined;
     const sent = secure
       ? tlsRequest({
           ...options,
@@ -104,11 +112,15 @@ export async function send(request: WebRequest, book: AddressBook): Promise<Inco
     limit(request.timeoutMs, `Operation timed out after ${request.timeoutMs} milliseconds with 0 bytes received`);
     const connected = limit(request.connectMs, `Connection timed out after ${request.connectMs} milliseconds`);
     sent.once("socket", (socket) => {
-      socket.once("connect", () => request.onReached("connect")).once("secureConnect", () => request.onReached("appconnect"));
+      socket
+        .once("connect", () => request.onReached("connect"))
+        .once("secureConnect", () => request.onReached("appconnect"));
       socket.once(secure ? "secureConnect" : "connect", connected);
     });
     sent.once("response", (response) => resolve((answer = response)));
-    sent.once("error", (error: NodeJS.ErrnoException) => reject(error instanceof WebError ? error : failure(error, name, port)));
+    sent.once("error", (error: NodeJS.ErrnoException) =>
+      reject(error instanceof WebError ? error : failure(error, name, port)),
+    );
     sent.end(request.body);
   });
 }
@@ -135,9 +147,11 @@ const VERIFY: Readonly<Record<string, string>> = {
 
 function failure(error: NodeJS.ErrnoException, host: string, port: number): WebError {
   const code = error.code ?? "";
-  if (code === "ECONNREFUSED") return new WebError(7, `Failed to connect to ${host} port ${port} after 0 ms: Could not connect to server`);
+  if (code === "ECONNREFUSED")
+    return new WebError(7, `Failed to connect to ${host} port ${port} after 0 ms: Could not connect to server`);
   if (VERIFY[code] !== undefined) return new WebError(60, `SSL certificate problem: ${VERIFY[code]}`);
-  if (code === "ERR_TLS_CERT_ALTNAME_INVALID") return new WebError(60, `SSL: no alternative certificate subject name matches target host name '${host}'`);
+  if (code === "ERR_TLS_CERT_ALTNAME_INVALID")
+    return new WebError(60, `SSL: no alternative certificate subject name matches target host name '${host}'`);
   if (/^(ERR_SSL|EPROTO)/.test(code)) {
     const alert = opensslAlert(error)?.name;
     return alert === undefined

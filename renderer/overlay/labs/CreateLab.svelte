@@ -1,7 +1,15 @@
 <!-- A new lab: a template, and what is to be otherwise. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { LAB_TEMPLATES, type LabShape, type LabTemplate, nameProblem, settledShape, shapeProblem, usualEtcd } from "../../../core/contract/labs.ts";
+  import {
+    LAB_TEMPLATES,
+    type LabShape,
+    type LabTemplate,
+    nameProblem,
+    settledShape,
+    shapeProblem,
+    usualEtcd,
+  } from "../../../core/contract/labs.ts";
   import Segments from "../../parts/Segments.svelte";
   import { lab, labs, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
@@ -41,14 +49,25 @@
 </script>
 
 <form onsubmit={create}>
-  <label class="over">{t.name}<input class="field" bind:value={name} autocomplete="off" spellcheck="false" data-testid="lab-name" /></label>
+  <label class="over">
+    {t.name}<input class="field" bind:value={name} autocomplete="off" spellcheck="false" data-testid="lab-name" />
+  </label>
   <fieldset>
     <legend>{t.template}</legend>
     <div class="cards">
       {#each LAB_TEMPLATES as one (one.id)}
         <label class="card" class:chosen={template === one.id}>
-          <input type="radio" name="template" value={one.id} checked={template === one.id} onchange={() => choose(one.id)} data-testid="template-{one.id}" />
-          <span><b class="strong">{t.templates[one.id][0]}</b><span class="small muted">{t.templates[one.id][1]}</span></span>
+          <input
+            type="radio"
+            name="template"
+            value={one.id}
+            checked={template === one.id}
+            onchange={() => choose(one.id)}
+            data-testid="template-{one.id}"
+          />
+          <span>
+            <b class="strong">{t.templates[one.id][0]}</b><span class="small muted">{t.templates[one.id][1]}</span>
+          </span>
         </label>
       {/each}
     </div>
@@ -117,7 +136,8 @@
           ["kubeadm", t.flavourOf.kubeadm],
         ] as const}
         value={shape.flavour}
-        onchange={(flavour) => (shape = settledShape({ ...shape, flavour, etcd: flavour === "kubeadm" ? usualEtcd(flavour) : shape.etcd }))}
+        onchange={(flavour) =>
+          (shape = settledShape({ ...shape, flavour, etcd: flavour === "kubeadm" ? usualEtcd(flavour) : shape.etcd }))}
       />
     </div>
   </div>
@@ -152,7 +172,13 @@
   </p>
   <footer>
     <button type="button" class="btn" onclick={onback}>{t.back}</button>
-    <button class="btn main" disabled={underWay || !lab.online || name === "" || problem !== ""} data-testid="lab-create">{t.createGo}</button>
+    <button
+      class="btn main"
+      disabled={underWay || !lab.online || name === "" || problem !== ""}
+      data-testid="lab-create"
+    >
+      {t.createGo}
+    </button>
   </footer>
 </form>
 

@@ -18,6 +18,23 @@
   }
 </script>
 
-<LabForm hint={t.deleteHint(about.folder)} go={t.deleteGo} doing={t.deleting} danger ready={confirm === about.name} testid="lab-go" {onback} ongo={go}>
-  <label>{t.deleteConfirm(about.name)}<input class="field" bind:value={confirm} autocomplete="off" spellcheck="false" data-testid="lab-confirm" /></label>
+<LabForm
+  hint={t.deleteHint(about.folder)}
+  go={t.deleteGo}
+  doing={t.deleting}
+  danger
+  ready={confirm === about.name}
+  testid="lab-go"
+  {onback}
+  ongo={go}
+>
+  <label>
+    {t.deleteConfirm(about.name)}<input
+      class="field"
+      bind:value={confirm}
+      autocomplete="off"
+      spellcheck="false"
+      data-testid="lab-confirm"
+    />
+  </label>
 </LabForm>

@@ -50,6 +50,16 @@
   {onback}
   ongo={go}
 >
-  <label>{t.importPath}<input class="field mono" bind:value={path} autocomplete="off" spellcheck="false" data-testid="lab-path" /></label>
-  <label>{t.importName}<input class="field" bind:value={name} autocomplete="off" spellcheck="false" data-testid="lab-name" /></label>
+  <label>
+    {t.importPath}<input
+      class="field mono"
+      bind:value={path}
+      autocomplete="off"
+      spellcheck="false"
+      data-testid="lab-path"
+    />
+  </label>
+  <label>
+    {t.importName}<input class="field" bind:value={name} autocomplete="off" spellcheck="false" data-testid="lab-name" />
+  </label>
 </LabForm>

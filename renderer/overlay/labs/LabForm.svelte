@@ -21,7 +21,19 @@
     readonly ongo: () => Promise<void>;
     readonly children?: Snippet;
   }
-  const { hint, warning = "", go, doing, danger = false, cancellable = false, ready, testid, onback, ongo, children }: Props = $props();
+  const {
+    hint,
+    warning = "",
+    go,
+    doing,
+    danger = false,
+    cancellable = false,
+    ready,
+    testid,
+    onback,
+    ongo,
+    children,
+  }: Props = $props();
   let failure = $state("");
   let underWay = $state(false);
 
@@ -42,12 +54,16 @@
 <form onsubmit={send}>
   {@render children?.()}
   {#if warning !== ""}<p class="small warn">{warning}</p>{/if}
-  <p class="small {failure === '' ? 'muted' : 'bad'}" role="status">{underWay ? doing : failure === "" ? hint : failure}</p>
+  <p class="small {failure === '' ? 'muted' : 'bad'}" role="status">
+    {underWay ? doing : failure === "" ? hint : failure}
+  </p>
   <footer>
     <button type="button" class="btn" disabled={underWay && !cancellable} onclick={onback}>
       {underWay && cancellable ? text.labs.cancel : text.labs.back}
     </button>
-    <button class="btn {danger ? 'danger' : 'main'}" disabled={underWay || !ready || !lab.online} data-testid={testid}>{go}</button>
+    <button class="btn {danger ? 'danger' : 'main'}" disabled={underWay || !ready || !lab.online} data-testid={testid}>
+      {go}
+    </button>
   </footer>
 </form>
 

@@ -20,7 +20,8 @@
     return ago >= DAY_MS ? t.days(Math.floor(ago / DAY_MS)) : t.ago(span(ago));
   }
 
-  const tone = (one: LabSummary): string => (one.shown ? "accent" : one.state === "running" ? "good" : one.state === "elsewhere" ? "warn" : "");
+  const tone = (one: LabSummary): string =>
+    one.shown ? "accent" : one.state === "running" ? "good" : one.state === "elsewhere" ? "warn" : "";
 
   function go(name: Exclude<LabsPage["name"], "list" | "create" | "import">): void {
     if (selected !== undefined) screen.dialog = { kind: "labs", page: { name, id: selected.id } };
@@ -49,7 +50,15 @@
 </script>
 
 {#snippet button(what: Parameters<typeof barred>[0], label: string, run: () => void, style = "")}
-  <button class="btn {style}" disabled={barred(what) !== ""} title={barred(what)} data-testid="labs-{what}" onclick={run}>{label}</button>
+  <button
+    class="btn {style}"
+    disabled={barred(what) !== ""}
+    title={barred(what)}
+    data-testid="labs-{what}"
+    onclick={run}
+  >
+    {label}
+  </button>
 {/snippet}
 
 <div class="table" data-testid="labs">
@@ -60,7 +69,9 @@
     </p>
   {/if}
   <div class="head micro faint" aria-hidden="true">
-    <span class="name">{t.columns.name}</span><span class="shape">{t.columns.shape}</span><span class="size">{t.columns.size}</span><span class="used">
+    <span class="name">{t.columns.name}</span><span class="shape">{t.columns.shape}</span><span class="size">
+      {t.columns.size}
+    </span><span class="used">
       {t.columns.used}
     </span><span class="state">{t.columns.state}</span>
   </div>
@@ -83,7 +94,9 @@
             {#if item.shape.auth}<span class="badge">{t.auth}</span>{/if}
             {#if item.shape.etcd === "3.6"}<span class="badge">{t.oldEtcd}</span>{/if}
             {#if item.shape.flags === "3.4"}<span class="badge">{t.oldFlags}</span>{/if}
-            {#if item.shape.flavour === "kubeadm"}<span class="badge">{t.kubeadm}</span>{:else if item.shape.kubernetes}<span class="badge">
+            {#if item.shape.flavour === "kubeadm"}<span class="badge">
+                {t.kubeadm}
+              </span>{:else if item.shape.kubernetes}<span class="badge">
                 {t.kubernetes}
               </span>{/if}
           {/if}
@@ -97,10 +110,20 @@
 </div>
 <p class="small muted where">{t.where(labs.folder)}</p>
 <footer>
-  <button class="btn" disabled={!lab.online} data-testid="labs-new" onclick={() => (screen.dialog = { kind: "labs", page: { name: "create" } })}>
+  <button
+    class="btn"
+    disabled={!lab.online}
+    data-testid="labs-new"
+    onclick={() => (screen.dialog = { kind: "labs", page: { name: "create" } })}
+  >
     <Icon name="plus" size={14} />{t.create}
   </button>
-  <button class="btn" disabled={!lab.online} data-testid="labs-import" onclick={() => (screen.dialog = { kind: "labs", page: { name: "import" } })}>
+  <button
+    class="btn"
+    disabled={!lab.online}
+    data-testid="labs-import"
+    onclick={() => (screen.dialog = { kind: "labs", page: { name: "import" } })}
+  >
     {t.importOne}
   </button>
   <span class="grow"></span>

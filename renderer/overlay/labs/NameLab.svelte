@@ -29,5 +29,7 @@
   {onback}
   ongo={go}
 >
-  <label>{t.name}<input class="field" bind:value={name} autocomplete="off" spellcheck="false" data-testid="lab-name" /></label>
+  <label>
+    {t.name}<input class="field" bind:value={name} autocomplete="off" spellcheck="false" data-testid="lab-name" />
+  </label>
 </LabForm>

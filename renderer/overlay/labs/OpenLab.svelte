@@ -10,7 +10,9 @@
   const t = text.labs;
   let left = $state<LeftLab>("runs");
   const shown = $derived(labs.shown);
-  const others = $derived(labs.all.filter((one) => one.state === "running" && !one.shown && one.id !== about.id).length);
+  const others = $derived(
+    labs.all.filter((one) => one.state === "running" && !one.shown && one.id !== about.id).length,
+  );
 </script>
 
 <LabForm

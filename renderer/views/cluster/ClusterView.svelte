@@ -19,7 +19,9 @@
 <section class="view" aria-label={text.views.cluster} data-testid="cluster">
   <div class="pane-head">
     <h1>{text.views.cluster}</h1>
-    {#if lab.state !== null}<span class="count">{lab.members.every(isBare) ? t.hosts(lab.members.length) : t.members(lab.members.length)}</span>{/if}
+    {#if lab.state !== null}<span class="count">
+        {lab.members.every(isBare) ? t.hosts(lab.members.length) : t.members(lab.members.length)}
+      </span>{/if}
     <span class="grow"></span>
     <button
       class="btn"

@@ -34,10 +34,17 @@
         const down = [a, b].some((member) => ["down", "starting", "bare"].includes(shapeOf(member)));
         const leader = lab.standing?.leader?.host;
         const cut = lab.faults.some(
-          (fault) => fault.kind === "cut" && ((fault.host === a.host && fault.to === b.host) || (fault.host === b.host && fault.to === a.host)),
+          (fault) =>
+            fault.kind === "cut" &&
+            ((fault.host === a.host && fault.to === b.host) || (fault.host === b.host && fault.to === a.host)),
         );
         return [
-          { a: a.host, b: b.host, ends: rims(from, to, RIM), look: cut ? "cut" : down ? "down" : a.host === leader || b.host === leader ? "led" : "plain" },
+          {
+            a: a.host,
+            b: b.host,
+            ends: rims(from, to, RIM),
+            look: cut ? "cut" : down ? "down" : a.host === leader || b.host === leader ? "led" : "plain",
+          },
         ];
       }),
     ),
@@ -47,7 +54,8 @@
   const marks = $derived.by(() => {
     const found: Mark[] = [];
     for (const { a, b, ends } of pairs) {
-      const of = (from: string, to: string): ActiveFault[] => lab.faults.filter((fault) => fault.host === from && fault.to === to);
+      const of = (from: string, to: string): ActiveFault[] =>
+        lab.faults.filter((fault) => fault.host === from && fault.to === to);
       const there = of(a, b);
       const back = of(b, a);
       const cutThere = there.some((fault) => fault.kind === "cut");
@@ -59,8 +67,20 @@
       ] as const) {
         const rest = faults.filter((fault) => fault.kind !== "cut");
         const way: readonly [Point, Point] = from === a ? ends : [ends[1], ends[0]];
-        if (cut && !other) found.push({ key: `${from}x${to}`, at: along(way[0], way[1], NEAR_SENDER, 6), label: t.linkLabel(from, to), cut: true });
-        if (rest.length > 0) found.push({ key: `${from}~${to}`, at: along(way[0], way[1], NEAR_SENDER, 12), label: marksOf(rest), cut: false });
+        if (cut && !other)
+          found.push({
+            key: `${from}x${to}`,
+            at: along(way[0], way[1], NEAR_SENDER, 6),
+            label: t.linkLabel(from, to),
+            cut: true,
+          });
+        if (rest.length > 0)
+          found.push({
+            key: `${from}~${to}`,
+            at: along(way[0], way[1], NEAR_SENDER, 12),
+            label: marksOf(rest),
+            cut: false,
+          });
       }
     }
     return found;
@@ -68,7 +88,13 @@
 
   function open(event: MouseEvent, a: string, b: string): void {
     event.preventDefault();
-    screen.openMenu({ x: event.clientX, y: event.clientY, label: `${a}, ${b}`, actions: pairMenu(a, b), returnTo: null });
+    screen.openMenu({
+      x: event.clientX,
+      y: event.clientY,
+      label: `${a}, ${b}`,
+      actions: pairMenu(a, b),
+      returnTo: null,
+    });
   }
 </script>
 
@@ -83,7 +109,9 @@
 {#each marks as mark (mark.key)}
   <g class="mark" transform="translate({mark.at.x} {mark.at.y})">
     {#if mark.cut}<path class="cross" d="M-6 -6l12 12M-6 6l12 -12" />{/if}
-    {#if mark.label !== ""}<text class:warn={!mark.cut} y={mark.cut ? -13 : 4} text-anchor="middle">{mark.label}</text>{/if}
+    {#if mark.label !== ""}<text class:warn={!mark.cut} y={mark.cut ? -13 : 4} text-anchor="middle">
+        {mark.label}
+      </text>{/if}
   </g>
 {/each}
 

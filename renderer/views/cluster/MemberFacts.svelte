@@ -37,7 +37,14 @@
 </script>
 
 {#if tight && !usual}
-  <p class="tight" class:leftward={place.side === "left"} class:faint={!live} style:left="{left}px" style:top="{place.y - 18}px" style:width="{room}px">
+  <p
+    class="tight"
+    class:leftward={place.side === "left"}
+    class:faint={!live}
+    style:left="{left}px"
+    style:top="{place.y - 18}px"
+    style:width="{room}px"
+  >
     <span data-testid="role-{member.host}" class:lead={roleOf(member) === "leader"}>{wordFor(member)}</span>
     {#if raft !== null}<span>
         {count(raft.commit)}{#if live && behind > 0}<span class="lag warn">−{count(behind)}</span>{/if}
@@ -95,7 +102,13 @@
         aria-haspopup="menu"
         onclick={(event) => {
           const box = event.currentTarget.getBoundingClientRect();
-          screen.openMenu({ x: box.left, y: box.bottom + 2, label: member.host, actions: memberMenu(member), returnTo: event.currentTarget });
+          screen.openMenu({
+            x: box.left,
+            y: box.bottom + 2,
+            label: member.host,
+            actions: memberMenu(member),
+            returnTo: event.currentTarget,
+          });
         }}
       >
         <Icon name="more" />

@@ -28,8 +28,14 @@
   const hollow = $derived(shape === "down" || shape === "starting" || shape === "bare" || raft === null);
   const selected = $derived(screen.selection?.kind === "member" && screen.selection.host === member.host);
   /** time left before it stands for election, as a share; leaders have none */
-  const left = $derived(raft === null || raft.electionTimeout <= 0 ? 0 : Math.max(0, 1 - raft.electionElapsed / raft.electionTimeout));
-  const votes = $derived(shape === "candidate" && raft !== null ? lab.members.map((other) => (other.id === member.id ? true : raft.votes[other.id])) : []);
+  const left = $derived(
+    raft === null || raft.electionTimeout <= 0 ? 0 : Math.max(0, 1 - raft.electionElapsed / raft.electionTimeout),
+  );
+  const votes = $derived(
+    shape === "candidate" && raft !== null
+      ? lab.members.map((other) => (other.id === member.id ? true : raft.votes[other.id]))
+      : [],
+  );
   const name = $derived(text.cluster.node(member.host, wordFor(member), hollow || raft === null ? null : raft.term));
 
   function openMenu(event: MouseEvent): void {
@@ -79,7 +85,12 @@
 
   function onkeydown(event: KeyboardEvent): void {
     if (separateByKey(event)) return event.preventDefault();
-    const step = event.key === "ArrowRight" || event.key === "ArrowDown" ? 1 : event.key === "ArrowLeft" || event.key === "ArrowUp" ? -1 : 0;
+    const step =
+      event.key === "ArrowRight" || event.key === "ArrowDown"
+        ? 1
+        : event.key === "ArrowLeft" || event.key === "ArrowUp"
+          ? -1
+          : 0;
     if (step === 0) return;
     event.preventDefault();
     const nodes = [...document.querySelectorAll<HTMLElement>(".member-node")];
@@ -126,7 +137,14 @@
       {#if shape === "paused"}<path class="bars" d="M36.5 44v9M43.5 44v9" />
       {:else if votes.length > 0}
         <g transform="translate({40 - (votes.length - 1) * 4} 49)">
-          {#each votes as vote, at (at)}<circle class="vote" class:have={vote === true} class:no={vote === false} cx={at * 8} cy="0" r="2.6" />{/each}
+          {#each votes as vote, at (at)}<circle
+              class="vote"
+              class:have={vote === true}
+              class:no={vote === false}
+              cx={at * 8}
+              cy="0"
+              r="2.6"
+            />{/each}
         </g>
       {:else}<text class="tm" x="40" y="53">{text.cluster.termOf(raft.term)}</text>{/if}
     {/if}

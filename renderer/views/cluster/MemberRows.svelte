@@ -16,10 +16,14 @@
   <table>
     <thead>
       <tr>
-        <th>{t.host}</th><th>{t.role}</th><th>{t.term}</th><th class="right">{t.commit}</th><th class="right">{t.applied}</th><th class="right">
+        <th>{t.host}</th><th>{t.role}</th><th>{t.term}</th><th class="right">{t.commit}</th><th class="right">
+          {t.applied}
+        </th><th class="right">
           {t.revision}
         </th>
-        <th class="right">{t.keys}</th><th class="right">{t.db}</th><th class="right">{t.fsync}</th><th><span class="unseen">{t.more("")}</span></th>
+        <th class="right">{t.keys}</th><th class="right">{t.db}</th><th class="right">{t.fsync}</th><th>
+          <span class="unseen">{t.more("")}</span>
+        </th>
       </tr>
     </thead>
     <tbody>
@@ -33,7 +37,11 @@
           data-process={member.process}
         >
           <th scope="row">
-            <button class="name" aria-pressed={member.host === selected} onclick={() => (screen.selection = { kind: "member", host: member.host })}>
+            <button
+              class="name"
+              aria-pressed={member.host === selected}
+              onclick={() => (screen.selection = { kind: "member", host: member.host })}
+            >
               {member.host}
             </button>
           </th>
@@ -46,7 +54,9 @@
           <td class="right">{raft === null ? "" : count(raft.revision)}</td>
           <td class="right">{raft === null ? "" : count(raft.keys)}</td>
           <td class="right">{raft === null ? "" : size(raft.dbSize)}</td>
-          <td class="right" class:warn={raft !== null && raft.fsyncMs >= 10}>{raft === null ? "" : milliseconds(raft.fsyncMs)}</td>
+          <td class="right" class:warn={raft !== null && raft.fsyncMs >= 10}>
+            {raft === null ? "" : milliseconds(raft.fsyncMs)}
+          </td>
           <td class="actions">
             {#each memberActions(member).slice(0, 2) as action (action.id)}
               <button
@@ -67,7 +77,13 @@
               aria-haspopup="menu"
               onclick={(event) => {
                 const box = event.currentTarget.getBoundingClientRect();
-                screen.openMenu({ x: box.left, y: box.bottom + 2, label: member.host, actions: memberMenu(member), returnTo: event.currentTarget });
+                screen.openMenu({
+                  x: box.left,
+                  y: box.bottom + 2,
+                  label: member.host,
+                  actions: memberMenu(member),
+                  returnTo: event.currentTarget,
+                });
               }}
             >
               <Icon name="more" />

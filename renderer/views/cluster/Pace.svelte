@@ -25,7 +25,9 @@
     if (wanted === shown) return;
     asked = wanted;
     const choice = ++choices;
-    act(t.pace, "fault.pace", { slowdown: wanted }, (done) => setTimeout(() => choice === choices && (asked = null), done ? KEEP_MS : 0));
+    act(t.pace, "fault.pace", { slowdown: wanted }, (done) =>
+      setTimeout(() => choice === choices && (asked = null), done ? KEEP_MS : 0),
+    );
   }
 </script>
 

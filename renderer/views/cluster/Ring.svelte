@@ -47,7 +47,12 @@
     const together = home ? [...ring.filter((one) => one !== host), host] : side;
     const already = sides.some((one) => one.length === together.length && together.every((each) => one.includes(each)));
     if (!already)
-      act(home ? text.actions.joinOf(host) : text.actions.isolateOf(host), "fault.partition", { side: together }, (done) => done || apart.home(host));
+      act(
+        home ? text.actions.joinOf(host) : text.actions.isolateOf(host),
+        "fault.partition",
+        { side: together },
+        (done) => done || apart.home(host),
+      );
   }
 
   function leaveBe(event: KeyboardEvent): void {
@@ -105,7 +110,13 @@
               separated={sides.length > 1 && (apart.isAway(member.host) || sides[0]?.includes(member.host) !== true)}
               ondrop={dropped}
             />
-            {#if apart.carried?.host !== member.host}<MemberFacts {member} {place} {tight} {height} short={isCrossed(place, all)} />{/if}
+            {#if apart.carried?.host !== member.host}<MemberFacts
+                {member}
+                {place}
+                {tight}
+                {height}
+                short={isCrossed(place, all)}
+              />{/if}
           </li>
         {/if}
       {/each}

@@ -35,7 +35,12 @@ export class Apart {
     return new Map(
       [...homes].map(([host, home]): [string, Place] => {
         const moved = this.#moved.get(host);
-        const at = carried?.host === host ? carried.at : moved === undefined ? home : { x: home.x + moved.x, y: home.y + moved.y };
+        const at =
+          carried?.host === host
+            ? carried.at
+            : moved === undefined
+              ? home
+              : { x: home.x + moved.x, y: home.y + moved.y };
         return [host, at === home ? home : { ...within(at, width, height), side: at.x < width / 2 ? "left" : "right" }];
       }),
     );
@@ -112,7 +117,8 @@ export class Apart {
   }
 
   #settle(hosts: readonly string[]): void {
-    if (hosts.some((host) => this.#pending.has(host))) this.#pending = new Set([...this.#pending].filter((host) => !hosts.includes(host)));
+    if (hosts.some((host) => this.#pending.has(host)))
+      this.#pending = new Set([...this.#pending].filter((host) => !hosts.includes(host)));
   }
 
   #awayPlaces(but: string): ReadonlyMap<string, Point> {
@@ -128,5 +134,8 @@ export class Apart {
 /** The whole member stays in sight. */
 function within(at: Point, width: number, height: number): Point {
   const edge = 44;
-  return { x: Math.min(Math.max(at.x, edge), Math.max(edge, width - edge)), y: Math.min(Math.max(at.y, edge), Math.max(edge, height - edge)) };
+  return {
+    x: Math.min(Math.max(at.x, edge), Math.max(edge, width - edge)),
+    y: Math.min(Math.max(at.y, edge), Math.max(edge, height - edge)),
+  };
 }

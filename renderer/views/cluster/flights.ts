@@ -72,7 +72,11 @@ function drawMark(mark: MessageMark, term: number): HTMLElement {
   const reply = mark.type.endsWith("Resp");
   const beat = isBeat(mark) || (mark.type === "MsgApp" && mark.entries === 0);
   element.className = `flight ${termClass(term)} ${reply ? "reply" : "request"}`;
-  const picture = shape("svg", { viewBox: `${-HALF} ${-HALF} ${2 * HALF} ${2 * HALF}`, width: 2 * HALF, height: 2 * HALF });
+  const picture = shape("svg", {
+    viewBox: `${-HALF} ${-HALF} ${2 * HALF} ${2 * HALF}`,
+    width: 2 * HALF,
+    height: 2 * HALF,
+  });
   if (beat) picture.append(shape("circle", { r: 2.5 }));
   else if (mark.type === "MsgSnap") picture.append(shape("rect", { x: -6, y: -6, width: 12, height: 12, rx: 2 }));
   else picture.append(shape("circle", { r: 5 }));
@@ -197,7 +201,10 @@ export class Flights {
 
   #fly(flight: Flight, from: string, to: string, duration: number, ahead: number): void {
     const whole = duration + BEYOND_MS;
-    flight.motion = flight.element.animate([{ transform: from }, { transform: to, offset: duration / whole }, { transform: to }], { duration: whole });
+    flight.motion = flight.element.animate(
+      [{ transform: from }, { transform: to, offset: duration / whole }, { transform: to }],
+      { duration: whole },
+    );
     // told when they begin, those of one moment begin in one frame
     flight.motion.startTime = Number(document.timeline.currentTime) - ahead;
     this.#wait(flight, duration - ahead);

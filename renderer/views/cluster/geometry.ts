@@ -59,7 +59,12 @@ export function factsTop(place: Point, height: number, short = false): number {
 /** Whole facts would run into a neighbour or its facts, or out of the box. */
 export function isCrowded(places: readonly Place[], width: number): boolean {
   const reach = NODE_RADIUS + FACTS_WIDTH;
-  if (places.some((place) => (place.side === "left" ? place.x - reach < 0 : place.x + NODE_RADIUS + FACTS_GAP + FACTS_INK > width))) return true;
+  if (
+    places.some((place) =>
+      place.side === "left" ? place.x - reach < 0 : place.x + NODE_RADIUS + FACTS_GAP + FACTS_INK > width,
+    )
+  )
+    return true;
   return places.some((a) =>
     places.some((b) => {
       if (a === b || Math.abs(a.y - b.y) >= FACTS_HEIGHT) return false;
@@ -82,13 +87,17 @@ export function isCrossed(place: Place, places: readonly Place[]): boolean {
 function crosses(a: Point, b: Point, left: number, right: number, top: number, bottom: number): boolean {
   const [from, to] = a.x <= b.x ? [a, b] : [b, a];
   if (to.x < left || from.x > right) return false;
-  const yAt = (x: number): number => (to.x === from.x ? from.y : from.y + ((x - from.x) / (to.x - from.x)) * (to.y - from.y));
+  const yAt = (x: number): number =>
+    to.x === from.x ? from.y : from.y + ((x - from.x) / (to.x - from.x)) * (to.y - from.y);
   const ends = [yAt(Math.max(left, from.x)), yAt(Math.min(right, to.x))];
   return Math.min(...ends) < bottom && Math.max(...ends) > top;
 }
 
 /** Where the words of a mark stand that travels on the right of its way: on that same side, so that those of two that meet do not. */
-export function besideWay(from: Point, to: Point): { readonly x: number; readonly y: number; readonly anchor: "start" | "middle" | "end" } {
+export function besideWay(
+  from: Point,
+  to: Point,
+): { readonly x: number; readonly y: number; readonly anchor: "start" | "middle" | "end" } {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
   const right = -(to.y - from.y) / length;
   const below = (to.x - from.x) / length;

@@ -30,7 +30,9 @@
   );
   /** the chosen one, or what comes next for this learner */
   const chosen = $derived(
-    drills.all.find((one) => one.name === drills.chosen) ?? shown.find((one) => one.problem === "" && one.best?.passed !== true) ?? shown[0],
+    drills.all.find((one) => one.name === drills.chosen) ??
+      shown.find((one) => one.problem === "" && one.best?.passed !== true) ??
+      shown[0],
   );
   /** where the keyboard was last */
   let at = $state("");
@@ -46,7 +48,9 @@
     starting = true;
     drills
       .start(name, number)
-      .catch((error: unknown) => screen.notice(text.notices.failed(t.start, error instanceof Error ? error.message : String(error))))
+      .catch((error: unknown) =>
+        screen.notice(text.notices.failed(t.start, error instanceof Error ? error.message : String(error))),
+      )
       .finally(() => (starting = false));
   }
 
@@ -91,13 +95,21 @@
     value={flavour}
     onchange={(one) => (flavour = one)}
   />
-  <button class="btn" disabled={!drills.loaded || !lab.online} data-testid="exam-wish" onclick={() => (wishing = true)}>{t.exam.open}</button>
+  <button class="btn" disabled={!drills.loaded || !lab.online} data-testid="exam-wish" onclick={() => (wishing = true)}>
+    {t.exam.open}
+  </button>
 </div>
 {#if wishing}<ExamWish onclose={() => (wishing = false)} />{/if}
 {#if drills.failure !== ""}
-  <Empty title={t.failed} hint={drills.failure}><button class="btn" onclick={() => void drills.load()}>{t.again}</button></Empty>
+  <Empty title={t.failed} hint={drills.failure}>
+    <button class="btn" onclick={() => void drills.load()}>{t.again}</button>
+  </Empty>
 {:else if !drills.loaded}<Reading title={t.loading} />
-{:else if drills.all.length === 0}<Empty title={t.emptyFolder} hint={t.emptyFolderHint} command={t.emptyFolderCommand} />
+{:else if drills.all.length === 0}<Empty
+    title={t.emptyFolder}
+    hint={t.emptyFolderHint}
+    command={t.emptyFolderCommand}
+  />
 {:else if shown.length === 0}<Empty title={t.nothing}><button class="btn" onclick={clear}>{t.clear}</button></Empty>
 {:else}
   <div class="panes">
@@ -136,15 +148,35 @@
       {:else}
         <h2>{chosen.title}</h2>
         <p class="small muted">
-          {t.levelOf(chosen.level)}, {t.about(chosen.minutes)}, {t.made(chosen)}, {t.checksOf(chosen.checks)}, {t.hintsOf(chosen.hints)}
+          {t.levelOf(chosen.level)}, {t.about(chosen.minutes)}, {t.made(chosen)}, {t.checksOf(chosen.checks)}, {t.hintsOf(
+            chosen.hints,
+          )}
         </p>
         <Markdown text={chosen.why} />
         <p class="small muted">{chosen.writes ? t.workload : t.noWorkload} {t.ownLab}</p>
-        <p class="small">{chosen.best === null ? t.notTried : t.best(chosen.best.points, span(chosen.best.seconds * 1000), chosen.attempts)}</p>
-        <label class="small">{t.seed} <input class="field" inputmode="numeric" bind:value={seed} data-testid="drill-seed" aria-invalid={seedWrong} /></label>
+        <p class="small">
+          {chosen.best === null
+            ? t.notTried
+            : t.best(chosen.best.points, span(chosen.best.seconds * 1000), chosen.attempts)}
+        </p>
+        <label class="small">
+          {t.seed}
+          <input
+            class="field"
+            inputmode="numeric"
+            bind:value={seed}
+            data-testid="drill-seed"
+            aria-invalid={seedWrong}
+          />
+        </label>
         <p class="small muted" class:bad={seedWrong}>{seedWrong ? t.seedWrong : t.seedHint}</p>
         <div class="go">
-          <button class="btn main" disabled={starting || seedWrong || !lab.online} data-testid="drill-start" onclick={() => start(chosen.name)}>
+          <button
+            class="btn main"
+            disabled={starting || seedWrong || !lab.online}
+            data-testid="drill-start"
+            onclick={() => start(chosen.name)}
+          >
             {starting ? t.starting : t.start}
           </button>
         </div>
@@ -165,7 +197,12 @@
   />
   <button class="btn quiet" onclick={() => picker.click()}>{t.overview.add}</button>
   {#each ["markdown", "csv", "json"] as const as format (format)}
-    <button class="btn quiet" disabled={!lab.online} data-testid="overview-{format}" onclick={() => void saveOverview(format, records)}>
+    <button
+      class="btn quiet"
+      disabled={!lab.online}
+      data-testid="overview-{format}"
+      onclick={() => void saveOverview(format, records)}
+    >
       {t.overview.formats[format]}
     </button>
   {/each}

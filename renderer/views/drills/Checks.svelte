@@ -14,7 +14,11 @@
     <li class:passed={check.passed} data-testid="check-{check.id}" data-passed={check.passed}>
       <Icon name={check.passed ? "check" : "circle"} />
       <div>
-        <div>{check.name}<span class="unseen">: {check.passed ? t.greenAt(check.greenAt === null ? "" : span(check.greenAt - from)) : t.open}</span></div>
+        <div>
+          {check.name}<span class="unseen">
+            : {check.passed ? t.greenAt(check.greenAt === null ? "" : span(check.greenAt - from)) : t.open}
+          </span>
+        </div>
         {#if check.reason !== ""}<div class="small muted">{check.reason}</div>{/if}
       </div>
     </li>

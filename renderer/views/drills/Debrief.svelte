@@ -21,7 +21,9 @@
     busy = true;
     drills
       .again(seed)
-      .catch((error: unknown) => screen.notice(text.notices.failed(t.again, error instanceof Error ? error.message : String(error))))
+      .catch((error: unknown) =>
+        screen.notice(text.notices.failed(t.again, error instanceof Error ? error.message : String(error))),
+      )
       .finally(() => (busy = false));
   }
 </script>
@@ -29,18 +31,32 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="scroll page" role="region" tabindex="0" aria-label={t.title} data-testid="debrief">
   <h2 class:good={report.passed}>{t.result(report.passed)}: {report.points} {t.of}</h2>
-  <p class="muted">{drill.title}, {drillsText.pane.seed(drill.seed)}, {span(report.endedAt - report.startedAt)} {t.time}</p>
+  <p class="muted">
+    {drill.title}, {drillsText.pane.seed(drill.seed)}, {span(report.endedAt - report.startedAt)}
+    {t.time}
+  </p>
   {#if report.notKept !== ""}<p class="bad" role="alert">{t.notKept(report.notKept)}</p>{/if}
   <div class="buttons">
     {#if drills.leaving}<LeaveAsk />{:else}
-      <button class="btn" disabled={busy || !lab.online} data-testid="drill-again" onclick={() => again(drill.seed)}>{t.again}</button>
+      <button class="btn" disabled={busy || !lab.online} data-testid="drill-again" onclick={() => again(drill.seed)}>
+        {t.again}
+      </button>
       <button class="btn" disabled={busy || !lab.online} onclick={() => again(0)}>{t.anew}</button>
-      <button class="btn main" disabled={busy} data-testid="drill-leave" onclick={() => (drills.leaving = true)}>{t.leave}</button>
+      <button class="btn main" disabled={busy} data-testid="drill-leave" onclick={() => (drills.leaving = true)}>
+        {t.leave}
+      </button>
     {/if}
     {#if busy}<span class="small muted" role="status">{t.starting}</span>{/if}
     <span class="small muted">{t.exports}</span>
     {#each ["markdown", "html", "json"] as const as format (format)}
-      <button class="btn quiet" disabled={!lab.online} data-testid="export-{format}" onclick={() => void saveReport(format)}>{t.formats[format]}</button>
+      <button
+        class="btn quiet"
+        disabled={!lab.online}
+        data-testid="export-{format}"
+        onclick={() => void saveReport(format)}
+      >
+        {t.formats[format]}
+      </button>
     {/each}
   </div>
   {#if rto === null}<p class="muted">{t.noWorkload}</p>
@@ -49,7 +65,9 @@
       {#if rpo !== null}<div>
           <h3>{t.rpo}</h3>
           <p><b>{rpo.known ? count(rpo.lost) : "?"}</b> {t.rpoWords(rpo.lost, rpo.acknowledged)}</p>
-          <p class="small muted">{rpo.known ? (rpo.lost === 0 ? t.rpoNone : rpo.expected ? t.rpoExpected : t.rpoSome) : t.rpoUnknown}</p>
+          <p class="small muted">
+            {rpo.known ? (rpo.lost === 0 ? t.rpoNone : rpo.expected ? t.rpoExpected : t.rpoSome) : t.rpoUnknown}
+          </p>
           {#if rpo.names.length > 0}<p class="small">
               {t.lost}: <span class="mono">{rpo.names.slice(0, 20).join(", ")}</span>
               {rpo.lost > 20 ? t.more(rpo.lost - 20) : ""}
@@ -58,7 +76,11 @@
       <div>
         <h3>{t.rto}</h3>
         <p><b>{milliseconds(rto.longestMs)}</b> {t.rtoWords(rto.service)}</p>
-        <p class="small muted">{rto.outages.length === 0 ? t.rtoNone[rto.service] : t.rtoSome(rto.service, milliseconds(rto.totalMs), rto.outages.length)}</p>
+        <p class="small muted">
+          {rto.outages.length === 0
+            ? t.rtoNone[rto.service]
+            : t.rtoSome(rto.service, milliseconds(rto.totalMs), rto.outages.length)}
+        </p>
       </div>
     </div>
   {/if}
@@ -67,14 +89,25 @@
     <h3>{t.faults}</h3>
     <table class="small" data-testid="debrief-faults">
       <thead>
-        <tr><th scope="col">{t.fault.text}</th><th scope="col">{t.fault.at}</th><th scope="col">{t.fault.found}</th><th scope="col">{t.fault.mended}</th></tr>
+        <tr>
+          <th scope="col">{t.fault.text}</th><th scope="col">{t.fault.at}</th><th scope="col">{t.fault.found}</th><th
+            scope="col"
+          >
+            {t.fault.mended}
+          </th>
+        </tr>
       </thead>
       <tbody>
         {#each report.faults as { text: words, at, foundAt, mendedAt }, index (index)}
           <tr>
-            <td>{words}</td><td class="mono">+{span(at - report.startedAt)}</td><td class="mono" class:bad={foundAt === null}>
+            <td>{words}</td><td class="mono">+{span(at - report.startedAt)}</td><td
+              class="mono"
+              class:bad={foundAt === null}
+            >
               {foundAt === null ? t.fault.never : span(foundAt - at)}
-            </td><td class="mono" class:bad={mendedAt === null}>{mendedAt === null ? t.fault.never : span(mendedAt - at)}</td>
+            </td><td class="mono" class:bad={mendedAt === null}>
+              {mendedAt === null ? t.fault.never : span(mendedAt - at)}
+            </td>
           </tr>
         {/each}
       </tbody>
@@ -104,11 +137,11 @@
   <table data-testid="debrief-timeline">
     <tbody>
       {#each report.timeline as line, at (at)}<tr class={line.kind}>
-          <td class="mono">+{span(line.at - report.startedAt)}</td><td class="small muted">{t.kinds[line.kind]}</td><td class="small">{line.host}</td><td
-            class="what"
-            class:mono={line.kind === "command"}
-            class:small={line.kind !== "command"}
+          <td class="mono">+{span(line.at - report.startedAt)}</td><td class="small muted">{t.kinds[line.kind]}</td><td
+            class="small"
           >
+            {line.host}
+          </td><td class="what" class:mono={line.kind === "command"} class:small={line.kind !== "command"}>
             {line.kind === "hint" ? line.text.replaceAll("`", "") : line.text}
           </td>
         </tr>{/each}

@@ -49,7 +49,12 @@
         >
           <Icon name="panes" size={14} />
         </button>
-        <button class="btn quiet icon" aria-label={t.hide} title={t.hide} onclick={() => preferences.set("drillSide", "hidden")}>
+        <button
+          class="btn quiet icon"
+          aria-label={t.hide}
+          title={t.hide}
+          onclick={() => preferences.set("drillSide", "hidden")}
+        >
           <Icon name="close" size={14} />
         </button>
       {/if}
@@ -82,7 +87,9 @@
       {/if}
       <!-- the view of drills has them large, above the cluster -->
       {#if preferences.get("view") !== "drills"}<p class="small muted">
-          {f.brief(drill.figures.commands, drill.figures.dangers)}{#if drill.writes}; {count(drill.figures.acknowledged)}
+          {f.brief(drill.figures.commands, drill.figures.dangers)}{#if drill.writes}; {count(
+              drill.figures.acknowledged,
+            )}
             {f.writes(drill.figures.acknowledged)}{/if}{#if drill.service !== null}; {drill.figures.downSince === null
               ? drill.figures.longestMs > 0
                 ? f.briefWas(drill.service, span(drill.figures.longestMs))
@@ -95,18 +102,35 @@
       {:else if drill.phase === "ending"}<p class="small" role="status">{t.ending}</p>
       {:else if inExam}
         {#if asking}<p class="small">{drillsText.exam.noWayBack}</p>{/if}
-        <button class="btn main" disabled={!lab.online || drill.phase !== "open"} data-testid="drill-finish" onclick={finish}>{drillsText.exam.finish}</button>
+        <button
+          class="btn main"
+          disabled={!lab.online || drill.phase !== "open"}
+          data-testid="drill-finish"
+          onclick={finish}
+        >
+          {drillsText.exam.finish}
+        </button>
       {:else if drill.phase === "over"}
         <p class="strong">{t.over(drill.report?.passed ?? false, drill.report?.points ?? 0)}</p>
         <button class="btn main" onclick={() => preferences.set("view", "drills")}>{t.debrief}</button>
         <button class="btn quiet" onclick={() => (drills.leaving = true)}>{t.leave}</button>
       {:else}
         {#if asking}<p class="small">{t.finishAnyway(all - green)}</p>{/if}
-        <button class="btn" disabled={!lab.online || drill.hintsLeft === 0} data-testid="drill-hint" onclick={() => act(t.hints, "drill.hint", {})}>
-          {#if drill.hintsLeft === 0}{t.noHints}{:else}{t.hint(drill.hints.length + 1, drill.hints.length + drill.hintsLeft)}
+        <button
+          class="btn"
+          disabled={!lab.online || drill.hintsLeft === 0}
+          data-testid="drill-hint"
+          onclick={() => act(t.hints, "drill.hint", {})}
+        >
+          {#if drill.hintsLeft === 0}{t.noHints}{:else}{t.hint(
+              drill.hints.length + 1,
+              drill.hints.length + drill.hintsLeft,
+            )}
             <span class="muted">{t.costs(drill.hintCosts)}</span>{/if}
         </button>
-        <button class="btn quiet" disabled={!lab.online} onclick={() => act(t.look, "drill.check", {})}>{t.look}</button>
+        <button class="btn quiet" disabled={!lab.online} onclick={() => act(t.look, "drill.check", {})}>
+          {t.look}
+        </button>
         <button class="btn quiet" onclick={() => (drills.leaving = true)}>{t.giveUp}</button>
         <button class="btn main" disabled={!lab.online} data-testid="drill-finish" onclick={finish}>{t.finish}</button>
       {/if}

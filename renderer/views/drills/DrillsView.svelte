@@ -30,7 +30,9 @@
   {#if drill === null || drill === undefined || drill.phase !== "open"}
     <div class="pane-head">
       <h1>{t.title}</h1>
-      {#if drills.loaded}<span class="count">{t.passedOf(drills.all.filter((one) => one.best?.passed).length, drills.all.length)}</span>{/if}
+      {#if drills.loaded}<span class="count">
+          {t.passedOf(drills.all.filter((one) => one.best?.passed).length, drills.all.length)}
+        </span>{/if}
     </div>
   {/if}
   {#if drills.absent}<Empty title={t.none} hint={t.noneHint} />
@@ -47,19 +49,27 @@
   {:else}
     <div class="figures" role="group" aria-label={f.label} data-testid="drill-figures">
       {#if drill.writes}
-        <div><b>{count(drill.figures.acknowledged)}</b><span class="small muted">{f.writes(drill.figures.acknowledged)}</span></div>
+        <div>
+          <b>{count(drill.figures.acknowledged)}</b><span class="small muted">
+            {f.writes(drill.figures.acknowledged)}
+          </span>
+        </div>
       {/if}
       {#if drill.service !== null}
         <div>
           <b class:bad={drill.figures.downSince !== null}>
             {span(drill.figures.downSince === null ? drill.figures.longestMs : screen.now - drill.figures.downSince)}
           </b><span class="small muted">
-            {(drill.figures.downSince !== null ? f.down : drill.figures.longestMs > 0 ? f.downLongest : f.served)(drill.service)}
+            {(drill.figures.downSince !== null ? f.down : drill.figures.longestMs > 0 ? f.downLongest : f.served)(
+              drill.service,
+            )}
           </span>
         </div>
       {/if}
       <div><b>{drill.figures.commands}</b><span class="small muted">{f.commands(drill.figures.dangers)}</span></div>
-      {#if drills.exam === null}<div><b>{drill.hints.length}</b><span class="small muted">{f.hints(drill.hints.length)}</span></div>
+      {#if drills.exam === null}<div>
+          <b>{drill.hints.length}</b><span class="small muted">{f.hints(drill.hints.length)}</span>
+        </div>
       {:else}<div><b>{span(drills.examLeftMs(screen.now))}</b><span class="small muted">{t.exam.clock}</span></div>{/if}
     </div>
     <div class="both">

@@ -14,7 +14,11 @@
   let asking = $state(false);
 
   function begin(name: string): void {
-    drills.start(name, 0).catch((error: unknown) => screen.notice(text.notices.failed(t.begin, error instanceof Error ? error.message : String(error))));
+    drills
+      .start(name, 0)
+      .catch((error: unknown) =>
+        screen.notice(text.notices.failed(t.begin, error instanceof Error ? error.message : String(error))),
+      );
   }
 </script>
 
@@ -24,7 +28,9 @@
     <h2>{t.left(span(exam.leftMs))}</h2>
     <p class="muted">{t.rules(exam.passMark)}</p>
   {:else}
-    <h2 class:good={exam.result.passed} data-testid="exam-result">{t.result(exam.result.passed, exam.result.points)}</h2>
+    <h2 class:good={exam.result.passed} data-testid="exam-result">
+      {t.result(exam.result.passed, exam.result.points)}
+    </h2>
     <p class="muted">{t.summary(exam.passMark, span(exam.minutes * 60_000 - exam.leftMs), exam.minutes, exam.seed)}</p>
   {/if}
   <ol>
@@ -52,7 +58,12 @@
     {/each}
   </ol>
   <div class="buttons">
-    {#if exam.result !== null}<button class="btn main" disabled={!lab.online} data-testid="exam-close" onclick={() => act(t.close, "drill.exam.end", {})}>
+    {#if exam.result !== null}<button
+        class="btn main"
+        disabled={!lab.online}
+        data-testid="exam-close"
+        onclick={() => act(t.close, "drill.exam.end", {})}
+      >
         {t.close}
       </button>
     {:else}

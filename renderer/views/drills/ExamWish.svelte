@@ -13,7 +13,10 @@
   let tasks = $state("5");
   let level = $state("3");
   let topic = $state<ExamWish["topic"]>("");
-  const fitting = $derived(drills.all.filter((one) => one.examined && one.level <= Number(level) && (topic === "" || one.topic === topic)).length);
+  const fitting = $derived(
+    drills.all.filter((one) => one.examined && one.level <= Number(level) && (topic === "" || one.topic === topic))
+      .length,
+  );
 
   function draw(): void {
     act(t.draw, "drill.exam", { tasks: Number(tasks), level: Number(level), topic, seed: 0 });
@@ -24,8 +27,18 @@
 <Dialog title={t.title} {onclose}>
   <p class="muted small">{t.about}</p>
   <div class="wish">
-    <span>{t.tasks}</span><Segments label={t.tasks} choices={numbers(1, 3, 5, 8)} value={tasks} onchange={(one) => (tasks = one)} />
-    <span>{t.level}</span><Segments label={t.level} choices={numbers(1, 2, 3, 4, 5)} value={level} onchange={(one) => (level = one)} />
+    <span>{t.tasks}</span><Segments
+      label={t.tasks}
+      choices={numbers(1, 3, 5, 8)}
+      value={tasks}
+      onchange={(one) => (tasks = one)}
+    />
+    <span>{t.level}</span><Segments
+      label={t.level}
+      choices={numbers(1, 2, 3, 4, 5)}
+      value={level}
+      onchange={(one) => (level = one)}
+    />
     <label for="exam-topic">{t.topic}</label>
     <select class="field" id="exam-topic" bind:value={topic}>
       {#each ["", ...DRILL_TOPICS] as const as one (one)}<option value={one}>{t.topics[one]}</option>{/each}
@@ -33,7 +46,9 @@
   </div>
   <div class="go">
     <span class="small muted grow" role="status">{t.fitting(fitting)}</span>
-    <button class="btn main" disabled={fitting === 0 || !lab.online} data-testid="exam-draw" onclick={draw}>{t.draw}</button>
+    <button class="btn main" disabled={fitting === 0 || !lab.online} data-testid="exam-draw" onclick={draw}>
+      {t.draw}
+    </button>
   </div>
 </Dialog>
 

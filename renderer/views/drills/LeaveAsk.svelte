@@ -12,7 +12,9 @@
     busy = true;
     drills
       .leave()
-      .catch((error: unknown) => screen.notice(text.notices.failed(t.leave, error instanceof Error ? error.message : String(error))))
+      .catch((error: unknown) =>
+        screen.notice(text.notices.failed(t.leave, error instanceof Error ? error.message : String(error))),
+      )
       .finally(() => {
         busy = false;
         drills.leaving = false;
@@ -22,8 +24,17 @@
 
 <div class="ask" role="group" aria-label={t.leave} data-testid="drill-leave-ask">
   <p class="small" role="status">{busy ? t.leaving : over ? t.leaveAsk : t.giveUpAsk}</p>
-  <button class="btn quiet" disabled={busy} onclick={() => (drills.leaving = false)}>{over ? t.stayOver : t.stay}</button>
-  <button class="btn" class:danger={!over} class:main={over} disabled={busy || !lab.online} data-testid="drill-leave-go" onclick={go}>
+  <button class="btn quiet" disabled={busy} onclick={() => (drills.leaving = false)}>
+    {over ? t.stayOver : t.stay}
+  </button>
+  <button
+    class="btn"
+    class:danger={!over}
+    class:main={over}
+    disabled={busy || !lab.online}
+    data-testid="drill-leave-go"
+    onclick={go}
+  >
     {over ? t.leaveGo : t.giveUpGo}
   </button>
 </div>

@@ -16,7 +16,13 @@
   }
 </script>
 
-{#if inApp}<button aria-label={t.copyLink(url)} onclick={copy}>{text}</button>{:else}<a href={url} target="_blank" rel="noopener noreferrer">{text}</a>{/if}
+{#if inApp}<button aria-label={t.copyLink(url)} onclick={copy}>{text}</button>{:else}<a
+    href={url}
+    target="_blank"
+    rel="noopener noreferrer"
+  >
+    {text}
+  </a>{/if}
 
 <style>
   a,

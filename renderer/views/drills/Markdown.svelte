@@ -13,12 +13,15 @@
 {#snippet inline(tokens: readonly Token[] = [])}
   {#each tokens as token, at (at)}{#if token.type === "codespan"}<code>
         {#each of<Tokens.Codespan>(token).text.split(AT_SLASHES) as piece, n (n)}{#if n > 0}<wbr />{/if}{piece}{/each}
-      </code>{:else if token.type === "strong"}<strong>{@render inline(token.tokens)}</strong>{:else if token.type === "em"}<em>
+      </code>{:else if token.type === "strong"}<strong>
+        {@render inline(token.tokens)}
+      </strong>{:else if token.type === "em"}<em>
         {@render inline(token.tokens)}
       </em>{:else if token.type === "link" && of<Tokens.Link>(token).href.startsWith("https://")}<Link
         url={of<Tokens.Link>(token).href}
         text={of<Tokens.Link>(token).text}
-      />{:else if token.type === "text" || token.type === "escape"}{of<Tokens.Text>(token).text}{:else}{token.raw}{/if}{/each}
+      />{:else if token.type === "text" || token.type === "escape"}{of<Tokens.Text>(token)
+        .text}{:else}{token.raw}{/if}{/each}
 {/snippet}
 {#snippet table({ header, rows }: Tokens.Table)}
   <table>

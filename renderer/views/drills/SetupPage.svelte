@@ -15,7 +15,9 @@
   function go(what: string, action: () => Promise<void>): void {
     busy = true;
     action()
-      .catch((error: unknown) => screen.notice(text.notices.failed(what, error instanceof Error ? error.message : String(error))))
+      .catch((error: unknown) =>
+        screen.notice(text.notices.failed(what, error instanceof Error ? error.message : String(error))),
+      )
       .finally(() => (busy = false));
   }
 </script>
@@ -26,8 +28,16 @@
     <p class="muted">{t.failedHint}</p>
     <pre role="alert">{drill.problem}</pre>
     <div class="buttons">
-      <button class="btn main" disabled={busy || !lab.online} onclick={() => go(t.retry, () => drills.again(drill.seed))}>{t.retry}</button>
-      <button class="btn" disabled={busy || !lab.online} onclick={() => go(t.back, () => drills.leave())}>{t.back}</button>
+      <button
+        class="btn main"
+        disabled={busy || !lab.online}
+        onclick={() => go(t.retry, () => drills.again(drill.seed))}
+      >
+        {t.retry}
+      </button>
+      <button class="btn" disabled={busy || !lab.online} onclick={() => go(t.back, () => drills.leave())}>
+        {t.back}
+      </button>
     </div>
   {:else}
     <h2>{t.title(drill.title)}</h2>
@@ -35,12 +45,19 @@
     <ol role="status">
       {#each drill.steps as one, at (one.step)}
         {@const now = at === drill.steps.length - 1}
-        <li class:now><Icon name={now ? "clock" : "check"} />{t.steps[one.step]}<span class="unseen">: {now ? t.now : t.done}</span></li>
+        <li class:now>
+          <Icon name={now ? "clock" : "check"} />{t.steps[one.step]}<span class="unseen">: {now ? t.now : t.done}</span>
+        </li>
       {/each}
     </ol>
     <p class="small muted">{t.seed(drill.seed)}. {t.elapsed(span(screen.now - from))}</p>
     <div>
-      <button class="btn" disabled={busy || !lab.online} data-testid="drill-cancel" onclick={() => go(t.cancel, () => drills.leave())}>
+      <button
+        class="btn"
+        disabled={busy || !lab.online}
+        data-testid="drill-cancel"
+        onclick={() => go(t.cancel, () => drills.leave())}
+      >
         {busy ? t.cancelling : t.cancel}
       </button>
     </div>

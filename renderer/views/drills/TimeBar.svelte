@@ -16,13 +16,25 @@
   <div class="track">
     {#each report.rto?.outages ?? [] as one, index (index)}
       {@const from = at(one.from)}
-      <i class="outage" style:left="{from}%" style:width="{Math.max(0.4, at(one.to ?? report.endedAt) - from)}%" title="{t.kinds.outage}: {one.error}"></i>
+      <i
+        class="outage"
+        style:left="{from}%"
+        style:width="{Math.max(0.4, at(one.to ?? report.endedAt) - from)}%"
+        title="{t.kinds.outage}: {one.error}"
+      ></i>
     {/each}
-    {#each marks as line, index (index)}<i class={line.kind} style:left="{at(line.at)}%" title="+{span(line.at - report.startedAt)} {line.text}"></i>{/each}
+    {#each marks as line, index (index)}<i
+        class={line.kind}
+        style:left="{at(line.at)}%"
+        title="+{span(line.at - report.startedAt)} {line.text}"
+      ></i>{/each}
   </div>
   <figcaption class="micro faint">
     <span>00:00</span>
-    {#each MARKED.filter((kind) => marks.some((line) => line.kind === kind)) as kind (kind)}<span><i class={kind}></i> {t.kinds[kind]}</span>{/each}
+    {#each MARKED.filter((kind) => marks.some((line) => line.kind === kind)) as kind (kind)}<span>
+        <i class={kind}></i>
+        {t.kinds[kind]}
+      </span>{/each}
     {#if (report.rto?.outages.length ?? 0) > 0}<span><i class="outage"></i> {t.kinds.outage}</span>{/if}
     <span>{span(all)}</span>
   </figcaption>

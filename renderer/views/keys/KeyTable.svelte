@@ -24,18 +24,22 @@
 
 <div class="table">
   <div class="head micro faint" aria-hidden="true">
-    <span class="key">{t.columns.key}</span><span class="n">{t.columns.size}</span><span class="n version">{t.columns.version}</span><span class="n revision">
+    <span class="key">{t.columns.key}</span><span class="n">{t.columns.size}</span><span class="n version">
+      {t.columns.version}
+    </span><span class="n revision">
       {t.columns.revision}
     </span><span class="lease">{t.columns.lease}</span>
   </div>
   {#if keys.status === "failed" && keys.needsUser}
     <div class="failed" role="alert">
-      <span class="bad small"><b class="strong">{t.needsUser}</b> {keys.failure}</span> <span class="muted small">{t.needsUserHint}</span>
+      <span class="bad small"><b class="strong">{t.needsUser}</b> {keys.failure}</span>
+      <span class="muted small">{t.needsUserHint}</span>
       <button class="btn" data-testid="give-user" onclick={() => userAction().run()}>{t.giveUser}</button>
     </div>
   {:else if keys.status === "failed" && !keys.unrecorded}
     <div class="failed" role="alert">
-      <span class="bad small"><b class="strong">{t.failed}</b> {keys.failure}</span> <span class="muted small">{t.failedHint}</span>
+      <span class="bad small"><b class="strong">{t.failed}</b> {keys.failure}</span>
+      <span class="muted small">{t.failedHint}</span>
       <button class="btn" onclick={() => void keys.reload()}>{t.again}</button>
     </div>
   {/if}
@@ -68,10 +72,14 @@
         <span class="n muted">{item.valueBytes < 0 ? t.sizeUnread : size(item.valueBytes)}</span>
         <span class="n version muted">{count(item.version)}</span>
         <span class="n revision muted">{count(item.modRevision)}</span>
-        <span class="lease mono faint cut" title={item.lease}>{item.lease === "0" || item.lease === "" ? "" : item.lease.slice(-4)}</span>
+        <span class="lease mono faint cut" title={item.lease}>
+          {item.lease === "0" || item.lease === "" ? "" : item.lease.slice(-4)}
+        </span>
       {/snippet}
     </VirtualList>
-    {#if keys.more && keys.filter === ""}<p class="micro faint more">{t.moreBelow(Math.max(0, keys.count - keys.rows.length))}</p>{/if}
+    {#if keys.more && keys.filter === ""}<p class="micro faint more">
+        {t.moreBelow(Math.max(0, keys.count - keys.rows.length))}
+      </p>{/if}
   {/if}
 </div>
 

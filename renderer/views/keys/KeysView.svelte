@@ -42,13 +42,26 @@
 <section class="view" aria-label={text.views.keys} data-testid="keys">
   <div class="pane-head">
     <h1>{text.views.keys}</h1>
-    {#if keys.status === "ready"}<span class="count">{t.count(keys.count)}{keys.then === 0 ? `, ${t.revision(keys.revision)}` : ""}</span>{/if}
+    {#if keys.status === "ready"}<span class="count">
+        {t.count(keys.count)}{keys.then === 0 ? `, ${t.revision(keys.revision)}` : ""}
+      </span>{/if}
     {#if keys.asOf !== 0}<span class="badge accent" data-testid="keys-at">{t.asOf(keys.asOf)}</span>{/if}
-    {#if keys.at !== 0 && keys.then === 0}<button class="btn quiet" onclick={() => keys.lookAt(0)}>{t.toNow}</button>{/if}
+    {#if keys.at !== 0 && keys.then === 0}<button class="btn quiet" onclick={() => keys.lookAt(0)}>
+        {t.toNow}
+      </button>{/if}
     <span class="grow"></span>
     {#if filtering && keys.more}<span class="count">{t.searched(keys.rows.length, keys.count)}</span>{/if}
-    <input class="field" type="search" aria-label={t.filter} placeholder={t.filter} bind:value={keys.filter} data-testid="keys-filter" />
-    <button class="btn" disabled={!lab.connected} data-testid="put" onclick={() => putAction().run()}><Icon name="plus" size={14} />{t.put}</button>
+    <input
+      class="field"
+      type="search"
+      aria-label={t.filter}
+      placeholder={t.filter}
+      bind:value={keys.filter}
+      data-testid="keys-filter"
+    />
+    <button class="btn" disabled={!lab.connected} data-testid="put" onclick={() => putAction().run()}>
+      <Icon name="plus" size={14} />{t.put}
+    </button>
   </div>
   {#if lab.bare}<NoEtcd />{:else}
     <div class="panes">
@@ -56,7 +69,9 @@
       <KeyTable />
     </div>
   {/if}
-  {#if keys.then > 0}<p class="note muted small" data-testid="keys-recorded">{t.recorded}{keys.late > 0 ? ` ${t.late(span(keys.late))}` : ""}</p>{/if}
+  {#if keys.then > 0}<p class="note muted small" data-testid="keys-recorded">
+      {t.recorded}{keys.late > 0 ? ` ${t.late(span(keys.late))}` : ""}
+    </p>{/if}
 </section>
 
 <style>

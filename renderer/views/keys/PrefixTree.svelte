@@ -11,7 +11,10 @@
   let box: HTMLDivElement;
   let cursor = $state("");
 
-  const rows = $derived([{ path: "", label: t.all, depth: 0 }, ...tree.nodes.map((node) => ({ ...node, depth: node.depth + 1 }))]);
+  const rows = $derived([
+    { path: "", label: t.all, depth: 0 },
+    ...tree.nodes.map((node) => ({ ...node, depth: node.depth + 1 })),
+  ]);
   const current = $derived(rows.find((row) => base64OfText(row.path) === keys.prefix)?.path ?? "");
   const focused = $derived(rows.some((row) => row.path === cursor) ? cursor : "");
 

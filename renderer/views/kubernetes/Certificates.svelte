@@ -15,7 +15,10 @@
   let failure = $state("");
   const host = $derived(chosen || (lab.members[0]?.host ?? ""));
   const groups = $derived(
-    [...new Set(held?.map(({ authority }) => authority))].map((authority) => ({ authority, all: held!.filter((one) => one.authority === authority) })),
+    [...new Set(held?.map(({ authority }) => authority))].map((authority) => ({
+      authority,
+      all: held!.filter((one) => one.authority === authority),
+    })),
   );
 
   // files change by what is typed, which nobody tells of
@@ -39,7 +42,12 @@
 {/snippet}
 
 <div class="bar">
-  <Segments label={t.host} choices={lab.members.map((one) => [one.host, one.host] as const)} value={host} onchange={(one) => (chosen = one)} />
+  <Segments
+    label={t.host}
+    choices={lab.members.map((one) => [one.host, one.host] as const)}
+    value={host}
+    onchange={(one) => (chosen = one)}
+  />
 </div>
 {#if failure !== ""}<Empty title={t.failed} hint={failure} />
 {:else if held?.length === 0}<Empty title={t.none(host)} />
@@ -49,7 +57,8 @@
     {#each groups as { authority, all } (authority)}
       {@const head = all.find(({ use }) => use === "authority")}
       <h3>
-        {#if head === undefined}{t.others}{:else}{t.signedBy(head.subject)} <span class="mono small muted">{head.path}</span>
+        {#if head === undefined}{t.others}{:else}{t.signedBy(head.subject)}
+          <span class="mono small muted">{head.path}</span>
           <span class="small muted">{@render end(head)}</span>{/if}
       </h3>
       <ul>
@@ -57,7 +66,9 @@
           <li class="small">
             <span>{t.uses[one.use]}</span>
             <span class="mono cut" title={one.path}>{one.path}</span>
-            <span class="muted cut" title={one.names || one.subject}>{one.names === "" ? one.subject : t.validFor(one.names)}</span>
+            <span class="muted cut" title={one.names || one.subject}>
+              {one.names === "" ? one.subject : t.validFor(one.names)}
+            </span>
             {@render end(one)}
           </li>
         {/each}

@@ -18,7 +18,12 @@
 
 <div class="panes" class:none={kubernetes.commands.length === 0}>
   <div class="list">
-    <button class="btn quiet all" aria-pressed={kubernetes.everybody} title={t.heartbeats} onclick={() => (kubernetes.everybody = !kubernetes.everybody)}>
+    <button
+      class="btn quiet all"
+      aria-pressed={kubernetes.everybody}
+      title={t.heartbeats}
+      onclick={() => (kubernetes.everybody = !kubernetes.everybody)}
+    >
       {t.controllersToo}
     </button>
     {#if kubernetes.commands.length === 0}
@@ -41,12 +46,17 @@
         {#snippet row(one)}
           <span class="command">
             <span class="first">
-              <b class="strong cut" title={one.words}>{one.words}</b>{#if one.failed > 0}<span class="badge warn">{t.failures(one.failed)}</span>{/if}<span
-                class="grow"
-              ></span><span class="faint mono micro">{clock(one.at)}</span>
+              <b class="strong cut" title={one.words}>{one.words}</b>{#if one.failed > 0}<span class="badge warn">
+                  {t.failures(one.failed)}
+                </span>{/if}<span class="grow"></span><span class="faint mono micro">{clock(one.at)}</span>
             </span>
-            <span class="second small muted" title="{one.user}, {one.host}, {t.requests(one.requests.length)}, {milliseconds(one.ms)}">
-              <span class="cut">{t.what(one.main)}</span><span class="grow"></span><span class="nowrap">{t.revisions(one.revisions)}</span>
+            <span
+              class="second small muted"
+              title="{one.user}, {one.host}, {t.requests(one.requests.length)}, {milliseconds(one.ms)}"
+            >
+              <span class="cut">{t.what(one.main)}</span><span class="grow"></span><span class="nowrap">
+                {t.revisions(one.revisions)}
+              </span>
             </span>
           </span>
         {/snippet}

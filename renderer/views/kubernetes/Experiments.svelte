@@ -7,7 +7,11 @@
   const t = kubernetesText.experiments;
   /** the drill about caches that remember what a restore took back */
   const STALE_CACHES = "stale-caches";
-  const all = $derived(experiments(lab.members.filter((member) => member.spare !== true && member.raft?.role !== "learner").map(({ host }) => host)));
+  const all = $derived(
+    experiments(
+      lab.members.filter((member) => member.spare !== true && member.raft?.role !== "learner").map(({ host }) => host),
+    ),
+  );
 </script>
 
 <div class="cards" data-testid="experiments">
@@ -17,7 +21,12 @@
       <h3>{title}</h3>
       <p class="small muted">{words}</p>
       {#each lines as line (line)}
-        <button class="line mono cut" title="{t.propose}: {line}" aria-label="{t.propose}: {line}" onclick={() => terminals.propose(terminals.front, line)}>
+        <button
+          class="line mono cut"
+          title="{t.propose}: {line}"
+          aria-label="{t.propose}: {line}"
+          onclick={() => terminals.propose(terminals.front, line)}
+        >
           {line}
         </button>
       {/each}

@@ -21,19 +21,34 @@
   const begin = $derived(Math.min(...followed.map((one) => one.request.at)));
   const command = $derived(kubernetes.commandShown);
 
-  const who = ({ request }: FollowedRequest): string => (request.command !== "" ? request.command : agentName(request.agent));
+  const who = ({ request }: FollowedRequest): string =>
+    request.command !== "" ? request.command : agentName(request.agent);
 </script>
 
 {#snippet request(one: FollowedRequest, lines: readonly boolean[])}
   <li>
     <details data-testid="followed-request">
       <summary>
-        {#each lines as goesOn, level (level)}<i class="line" class:corner={level === lines.length - 1} class:ends={!goesOn} aria-hidden="true"></i>{/each}
-        {#each one.written as { revision } (revision)}<span class="badge accent" title={t.revisionTitle}>r{count(revision)}</span>{/each}
+        {#each lines as goesOn, level (level)}<i
+            class="line"
+            class:corner={level === lines.length - 1}
+            class:ends={!goesOn}
+            aria-hidden="true"
+          ></i>{/each}
+        {#each one.written as { revision } (revision)}<span class="badge accent" title={t.revisionTitle}>
+            r{count(revision)}
+          </span>{/each}
         <span class="nowrap"><b class="strong">{who(one)}</b> {one.request.verb}</span>
         <span class="mono cut" title={t.what(one.request)}>{t.what(one.request)}</span>
-        {#if one.request.code >= 400 || one.request.reason !== ""}<span class="badge bad">{t.answered(one.request)}</span>{/if}
-        {#if one.request.agent === "kubelet" && one.request.from === "controller"}<span class="badge" title={t.pretendedKubelet}>{t.pretended}</span>{/if}
+        {#if one.request.code >= 400 || one.request.reason !== ""}<span class="badge bad">
+            {t.answered(one.request)}
+          </span>{/if}
+        {#if one.request.agent === "kubelet" && one.request.from === "controller"}<span
+            class="badge"
+            title={t.pretendedKubelet}
+          >
+            {t.pretended}
+          </span>{/if}
         <span class="grow"></span>
         <span class="mono faint micro nowrap">+{t.after(one.request.at - begin)}</span>
       </summary>
@@ -45,7 +60,9 @@
 
 <div class="bar">
   <h2 class="cut">{command === undefined ? t.followTitle : command.words}</h2>
-  {#if command !== undefined}<span class="mono cut">{t.what(command.main)}</span><span class="faint small mono nowrap">{clockMs(command.at)}</span>{/if}
+  {#if command !== undefined}<span class="mono cut">{t.what(command.main)}</span><span class="faint small mono nowrap">
+      {clockMs(command.at)}
+    </span>{/if}
 </div>
 {#if kubernetes.followed === null}
   <Empty title={t.following} />
@@ -58,7 +75,9 @@
     {#if wrote}
       <div class="between">
         <h3 data-testid="followed-rest">{t.consequences(followed.length - own.length - told)}</h3>
-        {#if told > 0}<button class="btn quiet" aria-pressed={events} onclick={() => (events = !events)}>{t.events(told)}</button>{/if}
+        {#if told > 0}<button class="btn quiet" aria-pressed={events} onclick={() => (events = !events)}>
+            {t.events(told)}
+          </button>{/if}
       </div>
       <ol data-testid="followed-tree">
         {#each branches as { one, lines } (requestName(one.request))}{@render request(one, lines)}{/each}

@@ -21,7 +21,9 @@
   ];
   const host = $derived(lab.members[0]?.host ?? "");
   /** neither an API server nor anything that one has left */
-  const nothing = $derived(kubernetes.traced && kubernetes.servers.length === 0 && kubernetes.total === 0 && kubernetes.status !== "loading");
+  const nothing = $derived(
+    kubernetes.traced && kubernetes.servers.length === 0 && kubernetes.total === 0 && kubernetes.status !== "loading",
+  );
 
   $effect(() => {
     void lab.epoch;
@@ -38,7 +40,12 @@
         {t.revision(kubernetes.revision)}{kubernetes.whole ? "" : `, ${t.partly(kubernetes.total)}`}
       </span>{/if}
     <span class="grow"></span>
-    {#if !nothing}<Segments label={t.tabsLabel} choices={tabs} value={kubernetes.tab} onchange={(tab) => (kubernetes.tab = tab)} />{/if}
+    {#if !nothing}<Segments
+        label={t.tabsLabel}
+        choices={tabs}
+        value={kubernetes.tab}
+        onchange={(tab) => (kubernetes.tab = tab)}
+      />{/if}
   </div>
   {#if lab.state === null}
     <Empty title={lab.sentence.first} hint={lab.sentence.rest} />
@@ -47,14 +54,21 @@
   {:else if nothing}
     <Empty title={t.none} hint={t.noneHint} command={t.noneCommand}>
       <div class="ways">
-        <button class="btn main" data-testid="kubernetes-terminal" onclick={() => terminals.show(host)}>{t.toTerminal(host)}</button>
-        <button class="btn" onclick={() => (screen.dialog = { kind: "labs", page: { name: "create", template: "kubernetes" } })}>{t.newLab}</button>
+        <button class="btn main" data-testid="kubernetes-terminal" onclick={() => terminals.show(host)}>
+          {t.toTerminal(host)}
+        </button>
+        <button
+          class="btn"
+          onclick={() => (screen.dialog = { kind: "labs", page: { name: "create", template: "kubernetes" } })}
+        >
+          {t.newLab}
+        </button>
       </div>
     </Empty>
   {:else}
     <ServerStrip />
-    {#if kubernetes.tab === "objects"}<Objects />{:else if kubernetes.tab === "commands"}<Commands />{:else if kubernetes.tab === "servers"}<Servers
-      />{:else}<Certificates />{/if}
+    {#if kubernetes.tab === "objects"}<Objects />{:else if kubernetes.tab === "commands"}<Commands
+      />{:else if kubernetes.tab === "servers"}<Servers />{:else}<Certificates />{/if}
   {/if}
 </section>
 

@@ -31,10 +31,16 @@
         <span class="words small">
           <span class="unseen">{t.lanes[step.from]} {t.lanes[step.to]}:</span>
           {step.words}{#if step.result !== ""}: <span class="result">{step.result}</span>{/if}
-          {#if step.index > 0}<button class="link" data-testid="step-to-log" onclick={() => (preferences.set("view", "log"), screen.jumpTo(step.index))}>
+          {#if step.index > 0}<button
+              class="link"
+              data-testid="step-to-log"
+              onclick={() => (preferences.set("view", "log"), screen.jumpTo(step.index))}
+            >
               {t.toEntry(step.index)}
             </button>{/if}
-          {#if step.key !== "" && step.to === "caches"}<button class="link" onclick={() => onobject(step.key)}>{t.toObject}</button>{/if}
+          {#if step.key !== "" && step.to === "caches"}<button class="link" onclick={() => onobject(step.key)}>
+              {t.toObject}
+            </button>{/if}
         </span>
       </li>
     {/each}

@@ -34,9 +34,14 @@
   const writer = $derived(
     found === null
       ? undefined
-      : kubernetes.requests.findLast((request) => request.operations.some((one) => isDoneWrite(one) && one.revision === found?.modRevision)),
+      : kubernetes.requests.findLast((request) =>
+          request.operations.some((one) => isDoneWrite(one) && one.revision === found?.modRevision),
+        ),
   );
-  const entry = $derived(kubernetes.followed?.flatMap((one) => one.written).find((one) => one.revision === found?.modRevision)?.entry ?? null);
+  const entry = $derived(
+    kubernetes.followed?.flatMap((one) => one.written).find((one) => one.revision === found?.modRevision)?.entry ??
+      null,
+  );
 
   $effect(() => {
     void kubernetes.changes;
@@ -78,10 +83,25 @@
 
 <section class="detail" aria-label={t.detail} data-testid="object-detail">
   <div class="bar">
-    <h2 class="cut">{found === null ? printableKey(name).split("/").at(-1) : `${found.kind === "" ? found.resource : found.kind} ${found.name}`}</h2>
+    <h2 class="cut">
+      {found === null
+        ? printableKey(name).split("/").at(-1)
+        : `${found.kind === "" ? found.resource : found.kind} ${found.name}`}
+    </h2>
     <span class="grow"></span>
-    {#if found !== null && found.yaml !== ""}<Segments label={t.looks} choices={looks} value={look} onchange={(one) => (look = one)} />{/if}
-    <button class="btn quiet icon" aria-label={t.close} title={t.close} data-testid="object-close" onclick={() => (kubernetes.key = "")}>
+    {#if found !== null && found.yaml !== ""}<Segments
+        label={t.looks}
+        choices={looks}
+        value={look}
+        onchange={(one) => (look = one)}
+      />{/if}
+    <button
+      class="btn quiet icon"
+      aria-label={t.close}
+      title={t.close}
+      data-testid="object-close"
+      onclick={() => (kubernetes.key = "")}
+    >
       <Icon name="kill" size={14} />
     </button>
   </div>
@@ -100,21 +120,30 @@
         <span class="muted small words" title={t.notStored}>{t.same}</span>
       </div>
       {#if found.form === "encrypted"}
-        <p class="sealed small" data-testid="object-sealed"><b class="strong">{t.sealed(found.provider, found.keyName)}.</b> {t.sealedHint}</p>
+        <p class="sealed small" data-testid="object-sealed">
+          <b class="strong">{t.sealed(found.provider, found.keyName)}.</b>
+          {t.sealedHint}
+        </p>
       {:else if found.problem !== ""}
         <p class="bad small note"><b class="strong">{t.unreadable}.</b> {found.problem}</p>
       {/if}
       <div class="sides {found.yaml === '' ? 'bytes' : look}">
         {#if found.yaml !== "" && look !== "bytes"}
           <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-          <pre class="scroll" tabindex="0" role="region" aria-label={t.object} data-testid="object-yaml"><span class="added" title={t.notStored}
-              >{`# resourceVersion: "${found.modRevision}"  ${t.addedWhenRead}\n`}</span
+          <pre class="scroll" tabindex="0" role="region" aria-label={t.object} data-testid="object-yaml"><span
+              class="added"
+              title={t.notStored}>{`# resourceVersion: "${found.modRevision}"  ${t.addedWhenRead}\n`}</span
             >{found.yaml}</pre>
         {/if}
         {#if found.yaml === "" || look !== "object"}
           <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-          <pre class="scroll hex" tabindex="0" role="region" aria-label={t.bytes} data-testid="object-bytes">{hex}{#if found.valueBytes > HEX_BYTES}<span
-                class="faint">{`\n${t.cut(HEX_BYTES, found.valueBytes)}`}</span
+          <pre
+            class="scroll hex"
+            tabindex="0"
+            role="region"
+            aria-label={t.bytes}
+            data-testid="object-bytes">{hex}{#if found.valueBytes > HEX_BYTES}<span class="faint"
+                >{`\n${t.cut(HEX_BYTES, found.valueBytes)}`}</span
               >{/if}</pre>
         {/if}
       </div>
@@ -139,7 +168,10 @@
       </dl>
       <div class="bar links">
         <button class="btn" data-testid="object-to-keys" onclick={toKeys}>{t.toKey}</button>
-        {#if entry !== null}<button class="btn" onclick={() => (preferences.set("view", "log"), screen.jumpTo(entry.index))}>
+        {#if entry !== null}<button
+            class="btn"
+            onclick={() => (preferences.set("view", "log"), screen.jumpTo(entry.index))}
+          >
             {t.toEntry(entry.index)}
           </button>{/if}
       </div>

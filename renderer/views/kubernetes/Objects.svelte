@@ -21,14 +21,24 @@
   <ResourceTree />
   <div class="table">
     <div class="bar small">
-      <h2 class="cut mono">/registry/{kubernetes.resource}{kubernetes.namespace === "" ? "" : `/${kubernetes.namespace}`}</h2>
+      <h2 class="cut mono">
+        /registry/{kubernetes.resource}{kubernetes.namespace === "" ? "" : `/${kubernetes.namespace}`}
+      </h2>
       {#if kind !== ""}<span class="muted nowrap">{kind}</span>{/if}
       <span class="grow"></span>
-      <input class="field" type="search" aria-label={t.filter} placeholder={t.filter} bind:value={kubernetes.filter} data-testid="objects-filter" />
+      <input
+        class="field"
+        type="search"
+        aria-label={t.filter}
+        placeholder={t.filter}
+        bind:value={kubernetes.filter}
+        data-testid="objects-filter"
+      />
     </div>
     {#if kubernetes.status === "failed"}
       <div class="failed" role="alert">
-        <span class="bad small"><b class="strong">{t.failed}</b> {kubernetes.failure}</span> <span class="muted small">{t.failedHint}</span>
+        <span class="bad small"><b class="strong">{t.failed}</b> {kubernetes.failure}</span>
+        <span class="muted small">{t.failedHint}</span>
         <button class="btn" disabled={!lab.connected} onclick={() => void kubernetes.reload()}>{t.again}</button>
       </div>
     {/if}
@@ -37,12 +47,19 @@
     {:else if kubernetes.resource === ""}
       {#if kubernetes.status !== "failed"}<Empty title={t.chooseResource} hint={t.chooseResourceHint} />{/if}
     {:else if kubernetes.shown.length === 0}
-      <Empty title={kubernetes.filter === "" ? t.noObjects : t.nothing(kubernetes.filter)} hint={kubernetes.filter === "" ? t.noObjectsHint : ""} />
+      <Empty
+        title={kubernetes.filter === "" ? t.noObjects : t.nothing(kubernetes.filter)}
+        hint={kubernetes.filter === "" ? t.noObjectsHint : ""}
+      />
     {:else}
       <div class="head micro faint" aria-hidden="true">
-        <span class="name">{t.columns.name}</span>{#if namespaced}<span class="ns">{t.columns.namespace}</span>{/if}<span class="age">
+        <span class="name">{t.columns.name}</span>{#if namespaced}<span class="ns">
+            {t.columns.namespace}
+          </span>{/if}<span class="age">
           {t.columns.age}
-        </span><span class="rv">{t.columns.version}</span><span class="size">{t.columns.size}</span><span class="key">{t.columns.key}</span>
+        </span><span class="rv">{t.columns.version}</span><span class="size">{t.columns.size}</span><span class="key">
+          {t.columns.key}
+        </span>
       </div>
       <VirtualList
         items={kubernetes.shown}
@@ -67,7 +84,9 @@
           <span class="key mono faint cut" title={printableKey(item.key)}>{printableKey(item.key)}</span>
         {/snippet}
       </VirtualList>
-      {#if kubernetes.more && kubernetes.filter === ""}<p class="micro faint more">{t.more(Math.max(0, kubernetes.rowCount - kubernetes.rows.length))}</p>{/if}
+      {#if kubernetes.more && kubernetes.filter === ""}<p class="micro faint more">
+          {t.more(Math.max(0, kubernetes.rowCount - kubernetes.rows.length))}
+        </p>{/if}
     {/if}
   </div>
   {#if kubernetes.key !== ""}{#key kubernetes.key}<ObjectDetail name={kubernetes.key} />{/key}{/if}

@@ -34,8 +34,16 @@
         : []),
     ]),
   );
-  const current = $derived(kubernetes.namespace === "" ? kubernetes.resource : `${kubernetes.resource} ${kubernetes.namespace}`);
-  const focused = $derived(rows.some((row) => row.id === cursor) ? cursor : rows.some((row) => row.id === current) ? current : (rows[0]?.id ?? ""));
+  const current = $derived(
+    kubernetes.namespace === "" ? kubernetes.resource : `${kubernetes.resource} ${kubernetes.namespace}`,
+  );
+  const focused = $derived(
+    rows.some((row) => row.id === cursor)
+      ? cursor
+      : rows.some((row) => row.id === current)
+        ? current
+        : (rows[0]?.id ?? ""),
+  );
 
   function toggle(resource: string): void {
     const next = new Set(open);
@@ -90,7 +98,15 @@
   }
 </script>
 
-<div class="scroll tree" role="tree" aria-label={t.tree} tabindex="-1" bind:this={box} data-testid="resource-tree" {onkeydown}>
+<div
+  class="scroll tree"
+  role="tree"
+  aria-label={t.tree}
+  tabindex="-1"
+  bind:this={box}
+  data-testid="resource-tree"
+  {onkeydown}
+>
   {#each rows as row (row.id)}
     <div
       class="row"

@@ -35,7 +35,11 @@
       case "haunted":
         return t.state.hauntedWords(etcd?.forgotten ?? 0);
       case "away":
-        return t.state.awayWords(clock(etcd?.answeredAt === 0 ? (etcd?.failedAt ?? 0) : (etcd?.answeredAt ?? 0)), etcd?.failure ?? "", seen);
+        return t.state.awayWords(
+          clock(etcd?.answeredAt === 0 ? (etcd?.failedAt ?? 0) : (etcd?.answeredAt ?? 0)),
+          etcd?.failure ?? "",
+          seen,
+        );
       case "refused":
         return t.state.refusedWords(etcd?.refused ?? "");
     }
@@ -44,16 +48,24 @@
 
 {#if kubernetes.servers.length > 0}
   <div class="strip" role="group" aria-label={t.strip} data-testid="kubernetes-strip">
-    <span class="small muted nowrap" class:bad={revision === 0}>{revision === 0 ? t.noMembers : t.members(revision)}</span>
+    <span class="small muted nowrap" class:bad={revision === 0}>
+      {revision === 0 ? t.noMembers : t.members(revision)}
+    </span>
     {#each judged as { server, standing, tone, seen } (server.host)}
-      <span class="chip small {tone}" title={wordsOf(server, { standing, tone, seen })} data-testid="apiserver-{server.host}">
+      <span
+        class="chip small {tone}"
+        title={wordsOf(server, { standing, tone, seen })}
+        data-testid="apiserver-{server.host}"
+      >
         <i class="dot" aria-hidden="true"></i><b class="strong">{server.host}</b>
         <span class="words">{t.state[standing]}{seen > 0 && standing !== "ended" ? `, ${count(seen)}` : ""}</span>
       </span>
     {/each}
   </div>
   {#each troubles as { hosts, tone, words } (hosts.join() + tone)}
-    <p class="trouble small {tone}" role="status" data-testid="kubernetes-trouble"><b class="strong">{hosts.join(", ")}:</b> <span>{words}</span></p>
+    <p class="trouble small {tone}" role="status" data-testid="kubernetes-trouble">
+      <b class="strong">{hosts.join(", ")}:</b> <span>{words}</span>
+    </p>
   {/each}
 {/if}
 

@@ -16,7 +16,9 @@
   const servers = $derived(kubernetes.servers);
   const judged = $derived(servers.map((server) => ({ host: server.host, ...judge(server, revision) })));
   const ahead = $derived(new Set(judged.filter(({ standing }) => standing === "ahead").map(({ host }) => host)));
-  const resources = $derived([...new Set(servers.flatMap((server) => server.caches.map((cache) => name(cache))))].sort());
+  const resources = $derived(
+    [...new Set(servers.flatMap((server) => server.caches.map((cache) => name(cache))))].sort(),
+  );
   const streams = $derived(
     servers
       .flatMap((server) => server.streams.map((stream) => ({ ...stream, host: server.host })))
@@ -42,7 +44,9 @@
     {request.verb}
     {t.what(request)}
     <span class="badge" class:bad={request.code >= 400} class:good={request.code < 400}>{t.answered(request)}</span>
-    {#if request.message !== ""}<span class="bad">{request.message}</span>{:else if request.resourceVersion !== ""}<span class="muted">
+    {#if request.message !== ""}<span class="bad">{request.message}</span>{:else if request.resourceVersion !== ""}<span
+        class="muted"
+      >
         {t.rv(request.resourceVersion)}{request.items >= 0 ? `, ${t.items(request.items)}` : ""}
       </span>{/if}
   {/if}
@@ -62,7 +66,9 @@
     <table class="small" data-testid="last-reads">
       <thead>
         <tr>
-          <th scope="col">{t.streamColumns.server}</th><th scope="col">{t.readFrom.etcd}</th><th scope="col">{t.readFrom.cache}</th><th scope="col">
+          <th scope="col">{t.streamColumns.server}</th><th scope="col">{t.readFrom.etcd}</th><th scope="col">
+            {t.readFrom.cache}
+          </th><th scope="col">
             {t.readFrom.write}
           </th>
         </tr>
@@ -73,7 +79,9 @@
           <tr>
             <th scope="row">
               {server.host}{#if server.missed > 0}<span class="faint micro block">{t.missed(server.missed)}</span>{/if}
-            </th><td>{@render answer(last.etcd)}</td><td>{@render answer(last.cache)}</td><td>{@render answer(last.write)}</td>
+            </th><td>{@render answer(last.etcd)}</td><td>{@render answer(last.cache)}</td><td>
+              {@render answer(last.write)}
+            </td>
           </tr>
         {/each}
       </tbody>
@@ -89,7 +97,12 @@
       <table class="small numbers" data-testid="caches">
         <thead>
           <tr>
-            <th scope="col">{t.cacheColumns.resource}</th>{#each servers as server (server.host)}<th scope="col" class="n">{server.host}</th>{/each}
+            <th scope="col">{t.cacheColumns.resource}</th>{#each servers as server (server.host)}<th
+                scope="col"
+                class="n"
+              >
+                {server.host}
+              </th>{/each}
           </tr>
         </thead>
         <tbody>
@@ -98,12 +111,17 @@
               <th scope="row">{resource}</th>
               {#each servers as server (server.host)}
                 {@const cache = cacheOf(server.host, resource)}
-                {@const past = cache !== undefined && revision > 0 && cache.revision > revision && ahead.has(server.host)}
+                {@const past =
+                  cache !== undefined && revision > 0 && cache.revision > revision && ahead.has(server.host)}
                 <td class="n" class:bad={past} title={cache?.failure ?? ""}>
                   {#if cache !== undefined}
                     {#if cache.state !== "watching"}<span class="badge warn">{t.cacheState[cache.state]}</span>{/if}
                     {#if past}<span class="badge bad">{t.cacheAhead}</span>{/if}
-                    <span class="mono">{cache.revision === 0 ? "" : count(cache.revision)}</span><span class="faint objects">{t.items(cache.objects)}</span>
+                    <span class="mono">{cache.revision === 0 ? "" : count(cache.revision)}</span><span
+                      class="faint objects"
+                    >
+                      {t.items(cache.objects)}
+                    </span>
                   {/if}
                 </td>
               {/each}
@@ -118,12 +136,13 @@
       <table class="small" data-testid="streams">
         <thead>
           <tr>
-            <th scope="col">{t.streamColumns.server}</th><th scope="col">{t.streamColumns.who}</th><th scope="col">{t.streamColumns.what}</th><th
-              scope="col"
-              class="n"
-            >
+            <th scope="col">{t.streamColumns.server}</th><th scope="col">{t.streamColumns.who}</th><th scope="col">
+              {t.streamColumns.what}
+            </th><th scope="col" class="n">
               {t.streamColumns.from}
-            </th><th scope="col" class="n">{t.streamColumns.at}</th><th scope="col" class="n">{t.streamColumns.events}</th><th scope="col" class="n">
+            </th><th scope="col" class="n">{t.streamColumns.at}</th><th scope="col" class="n">
+              {t.streamColumns.events}
+            </th><th scope="col" class="n">
               {t.streamColumns.bookmarks}
             </th><th scope="col">{t.streamColumns.state}</th>
           </tr>
@@ -131,10 +150,17 @@
         <tbody>
           {#each streams.slice(0, STREAMS_MAX) as stream (`${stream.host} ${stream.id} ${stream.openedAt}`)}
             <tr>
-              <td>{stream.host}</td><td>{stream.command !== "" ? stream.command : agentName(stream.agent)} <span class="faint">{stream.user}</span></td>
+              <td>{stream.host}</td><td>
+                {stream.command !== "" ? stream.command : agentName(stream.agent)}
+                <span class="faint">{stream.user}</span>
+              </td>
               <td>{name(stream)}{stream.namespace === "" ? "" : ` in ${stream.namespace}`}</td>
-              <td class="n">{stream.asked === "" ? t.fromNow : stream.asked === "0" ? t.fromCache : count(Number(stream.asked))}</td>
-              <td class="n">{stream.revision === 0 ? "" : count(stream.revision)}</td><td class="n">{count(stream.events)}</td><td class="n">
+              <td class="n">
+                {stream.asked === "" ? t.fromNow : stream.asked === "0" ? t.fromCache : count(Number(stream.asked))}
+              </td>
+              <td class="n">{stream.revision === 0 ? "" : count(stream.revision)}</td><td class="n">
+                {count(stream.events)}
+              </td><td class="n">
                 {count(stream.bookmarks)}
               </td>
               <td>

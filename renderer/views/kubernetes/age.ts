@@ -4,7 +4,8 @@
 export function age(created: string, now: number): string {
   const seconds = Math.max(0, Math.floor((now - Date.parse(created)) / 1000));
   if (Number.isNaN(seconds)) return "";
-  const parts = (large: number, unit: string, small: number, below: string): string => `${large}${unit}${small === 0 ? "" : `${small}${below}`}`;
+  const parts = (large: number, unit: string, small: number, below: string): string =>
+    `${large}${unit}${small === 0 ? "" : `${small}${below}`}`;
   if (seconds < 120) return `${seconds}s`;
   const minutes = Math.floor(seconds / 60);
   if (minutes < 10) return parts(minutes, "m", seconds % 60, "s");

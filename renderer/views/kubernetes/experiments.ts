@@ -10,7 +10,8 @@ export interface Experiment {
 
 /** Asks what may be old: an API server answers it from memory. */
 const FROM_MEMORY = "kubectl get --raw '/apis/apps/v1/deployments?resourceVersion=0'";
-const GATEWAY = "curl -s --cacert $ETCDCTL_CACERT --cert $ETCDCTL_CERT --key $ETCDCTL_KEY https://127.0.0.1:2379/v3/maintenance/alarm";
+const GATEWAY =
+  "curl -s --cacert $ETCDCTL_CACERT --cert $ETCDCTL_CERT --key $ETCDCTL_KEY https://127.0.0.1:2379/v3/maintenance/alarm";
 
 /** @param hosts those whose members vote */
 export function experiments(hosts: readonly string[]): Experiment[] {
@@ -18,7 +19,15 @@ export function experiments(hosts: readonly string[]): Experiment[] {
   const gone = hosts.slice(-(hosts.length - Math.floor(hosts.length / 2)));
   return [
     { name: "memory", lines: ["kubectl get deployments", FROM_MEMORY] },
-    { name: "away", lines: [gone.map((host) => `fault pause ${host}`).join("; "), "kubectl get deployments --request-timeout=5s", FROM_MEMORY, "fault heal"] },
+    {
+      name: "away",
+      lines: [
+        gone.map((host) => `fault pause ${host}`).join("; "),
+        "kubectl get deployments --request-timeout=5s",
+        FROM_MEMORY,
+        "fault heal",
+      ],
+    },
     {
       name: "refuses",
       lines: [

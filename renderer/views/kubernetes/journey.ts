@@ -26,7 +26,12 @@ export function journey(followed: readonly FollowedRequest[]): Stop[] {
   const failed = request.code >= 400;
   const stops: Stop[] = [
     { name: "client", state: "reached", after: 0, words: t.asks(request) },
-    { name: "server", state: failed ? "failed" : "reached", after: after(request.at), words: `${request.host}: ${kubernetesText.answered(request)}` },
+    {
+      name: "server",
+      state: failed ? "failed" : "reached",
+      after: after(request.at),
+      words: `${request.host}: ${kubernetesText.answered(request)}`,
+    },
   ];
 
   if (written.length === 0) {
@@ -37,14 +42,23 @@ export function journey(followed: readonly FollowedRequest[]): Stop[] {
       stops.push({ name: "etcd", state: bad ? "failed" : "reached", after: after(asked.at + asked.ms), words });
     }
     if (request.source === "cache")
-      stops.push({ name: "caches", state: "reached", after: after(request.at + request.ms), words: t.fromCache(request.resourceVersion) });
+      stops.push({
+        name: "caches",
+        state: "reached",
+        after: after(request.at + request.ms),
+        words: t.fromCache(request.resourceVersion),
+      });
     return stops;
   }
 
   // a cache may hear of it before the API server has its answer: what counts is when it was committed, where members told
   const stored = written.map(({ revision, entry }) => {
     const answer = own.flatMap((one) => one.request.operations).find((one) => one.revision === revision);
-    return entry !== null && entry.committedAt > 0 ? entry.committedAt : answer === undefined ? begin : answer.at + answer.ms;
+    return entry !== null && entry.committedAt > 0
+      ? entry.committedAt
+      : answer === undefined
+        ? begin
+        : answer.at + answer.ms;
   });
   const heard = written.flatMap((one) => one.heard);
   const effects = followed.filter((one) => one.depth > 0 && one.written.length > 0);
@@ -52,7 +66,12 @@ export function journey(followed: readonly FollowedRequest[]): Stop[] {
   const later = effects.flatMap((one) => one.written.map(({ revision }) => revision));
   return [
     ...stops,
-    { name: "etcd", state: "reached", after: after(Math.min(...stored)), words: t.wrote(written.map(({ revision }) => revision)) },
+    {
+      name: "etcd",
+      state: "reached",
+      after: after(Math.min(...stored)),
+      words: t.wrote(written.map(({ revision }) => revision)),
+    },
     heard.length === 0
       ? { name: "caches", state: "waits", after: null, words: t.notHeard }
       : {
@@ -63,7 +82,12 @@ export function journey(followed: readonly FollowedRequest[]): Stop[] {
         },
     effects.length === 0
       ? { name: "controllers", state: "waits", after: null, words: t.noneYet }
-      : { name: "controllers", state: "reached", after: after(Math.min(...effects.map(({ request: { at } }) => at))), words: t.agents(agents) },
+      : {
+          name: "controllers",
+          state: "reached",
+          after: after(Math.min(...effects.map(({ request: { at } }) => at))),
+          words: t.agents(agents),
+        },
     effects.length === 0
       ? { name: "again", state: "waits", after: null, words: "" }
       : {

@@ -33,13 +33,24 @@ export function laneSteps({ request, written }: FollowedRequest): LaneStep[] {
     tone: LaneStep["tone"] = "plain",
     more: { index?: number; key?: string } = {},
   ): void => {
-    steps.push({ id: String(steps.length), after: Math.max(0, at - begin), from, to, words, result, tone, index: more.index ?? 0, key: more.key ?? "" });
+    steps.push({
+      id: String(steps.length),
+      after: Math.max(0, at - begin),
+      from,
+      to,
+      words,
+      result,
+      tone,
+      index: more.index ?? 0,
+      key: more.key ?? "",
+    });
   };
   const who = request.command !== "" ? request.command : agentName(request.agent);
   add(begin, "client", "server", `${who}: ${request.verb} ${t.what(request)}`, t.onHost(request.host));
   if (request.knownBy !== undefined) add(begin, "server", "server", t.knownAs(request.user), request.knownBy);
   if (request.allowedBy !== undefined) add(begin, "server", "server", t.allowed, request.allowedBy);
-  if (request.admitted !== undefined && request.admitted.length > 0) add(begin, "server", "server", t.admitted, request.admitted.join(", "));
+  if (request.admitted !== undefined && request.admitted.length > 0)
+    add(begin, "server", "server", t.admitted, request.admitted.join(", "));
   for (const operation of request.operations) {
     const tone =
       operation.outcome === "done"
@@ -49,8 +60,18 @@ export function laneSteps({ request, written }: FollowedRequest): LaneStep[] {
         : operation.outcome === "conflict"
           ? "warn"
           : "bad";
-    add(operation.at, "server", "etcd", t.operation(operation), `${t.outcome(operation)}, ${t.after(operation.ms)}`, tone);
-    const made = tone === "good" ? written.find((one) => one.revision === operation.revision && one.key === operation.key) : undefined;
+    add(
+      operation.at,
+      "server",
+      "etcd",
+      t.operation(operation),
+      `${t.outcome(operation)}, ${t.after(operation.ms)}`,
+      tone,
+    );
+    const made =
+      tone === "good"
+        ? written.find((one) => one.revision === operation.revision && one.key === operation.key)
+        : undefined;
     if (made === undefined) continue;
     if (made.entry !== null) {
       const { index, term, committedAt, applied } = made.entry;
@@ -58,13 +79,24 @@ export function laneSteps({ request, written }: FollowedRequest): LaneStep[] {
         ...(committedAt > 0 ? [`${t.committed} +${t.after(Math.max(0, committedAt - begin))}`] : []),
         ...applied.map(({ host, at }) => `${t.applied(host)} +${t.after(Math.max(0, at - begin))}`),
       ];
-      add(committedAt > 0 ? committedAt : operation.at, "etcd", "etcd", t.entry(index, term), times.join(", "), "plain", { index });
+      add(
+        committedAt > 0 ? committedAt : operation.at,
+        "etcd",
+        "etcd",
+        t.entry(index, term),
+        times.join(", "),
+        "plain",
+        { index },
+      );
     } else add(operation.at + operation.ms, "etcd", "etcd", t.entryUnknown, "");
-    for (const { host, at } of made.heard) add(at, "etcd", "caches", t.heard(host), `revision ${made.revision}`, "plain", { key: made.key });
+    for (const { host, at } of made.heard)
+      add(at, "etcd", "caches", t.heard(host), `revision ${made.revision}`, "plain", { key: made.key });
     for (const [words, at] of gathered(made.told)) add(at, "caches", "told", words, `revision ${made.revision}`);
   }
-  if (request.moreOperations > 0) add(begin + request.ms, "server", "etcd", t.moreOperations(request.moreOperations), "");
-  if (request.source === "cache") add(request.operations.length === 0 ? begin : begin + request.ms, "server", "caches", t.source.cache, "");
+  if (request.moreOperations > 0)
+    add(begin + request.ms, "server", "etcd", t.moreOperations(request.moreOperations), "");
+  if (request.source === "cache")
+    add(request.operations.length === 0 ? begin : begin + request.ms, "server", "caches", t.source.cache, "");
   const facts = [
     t.answered(request),
     ...(request.items >= 0 ? [t.items(request.items)] : []),

@@ -1,6 +1,18 @@
 /** What the Kubernetes view knows: resources, the objects of one, API servers, requests as commands, and the command that is followed. */
-import { commandsOf, isByHand, isHeartbeat, isHousekeeping, keptRequests } from "../../../core/contract/kube-commands.ts";
-import type { ApiserverView, FollowedRequest, KubeRequest, ObjectSummary, ResourceCount } from "../../../core/contract/kubernetes.ts";
+import {
+  commandsOf,
+  isByHand,
+  isHeartbeat,
+  isHousekeeping,
+  keptRequests,
+} from "../../../core/contract/kube-commands.ts";
+import type {
+  ApiserverView,
+  FollowedRequest,
+  KubeRequest,
+  ObjectSummary,
+  ResourceCount,
+} from "../../../core/contract/kubernetes.ts";
 import { requestName } from "../../../core/contract/kubernetes.ts";
 import { lab } from "../../state/app.ts";
 import { Rereading } from "../../state/rereading.ts";
@@ -51,16 +63,26 @@ class KubernetesStore {
   everybody = $state(false);
   /** the chosen command; "": the newest is followed as it goes */
   command = $state("");
-  #answer = $state.raw<{ readonly id: string; readonly requests: readonly FollowedRequest[]; readonly more: boolean }>({ id: "", requests: [], more: false });
+  #answer = $state.raw<{ readonly id: string; readonly requests: readonly FollowedRequest[]; readonly more: boolean }>({
+    id: "",
+    requests: [],
+    more: false,
+  });
 
   readonly commands = $derived(
-    commandsOf(this.requests.filter((request) => !isHeartbeat(request) && (this.everybody || isByHand(request)))).filter((one) =>
-      one.requests.some((request) => !isHousekeeping(request)),
-    ),
+    commandsOf(
+      this.requests.filter((request) => !isHeartbeat(request) && (this.everybody || isByHand(request))),
+    ).filter((one) => one.requests.some((request) => !isHousekeeping(request))),
   );
-  readonly commandShown = $derived(this.commands.find((one) => one.id === this.command) ?? this.commands.find((one) => isByHand(one.main)) ?? this.commands[0]);
+  readonly commandShown = $derived(
+    this.commands.find((one) => one.id === this.command) ??
+      this.commands.find((one) => isByHand(one.main)) ??
+      this.commands[0],
+  );
   /** null: not asked yet */
-  readonly followed = $derived(this.#answer.id !== "" && this.#answer.id === this.commandShown?.id ? this.#answer.requests : null);
+  readonly followed = $derived(
+    this.#answer.id !== "" && this.#answer.id === this.commandShown?.id ? this.#answer.requests : null,
+  );
   readonly followedMore = $derived(this.#answer.more);
   readonly shown = $derived.by(() => {
     const wanted = this.filter.toLowerCase();
@@ -186,7 +208,13 @@ class KubernetesStore {
   }
 
   #page(after: string) {
-    return lab.call("kubernetes.objects", { resource: this.resource, namespace: this.namespace, after, limit: PAGE, revision: 0 });
+    return lab.call("kubernetes.objects", {
+      resource: this.resource,
+      namespace: this.namespace,
+      after,
+      limit: PAGE,
+      revision: 0,
+    });
   }
 
   /** Shows the object of a key wherever it lies. */
@@ -218,7 +246,10 @@ class KubernetesStore {
     const { id = "", requests = [] } = this.commandShown ?? {};
     if (id === "") return;
     try {
-      this.#answer = { id, ...(await lab.call("kubernetes.follow", { requests: requests.slice(-FOLLOWED_MAX).map(requestName) })) };
+      this.#answer = {
+        id,
+        ...(await lab.call("kubernetes.follow", { requests: requests.slice(-FOLLOWED_MAX).map(requestName) })),
+      };
     } catch {
       // what is shown stays; the window says on top that it is not live
     }

@@ -23,10 +23,14 @@
 </script>
 
 <div class="head micro faint" aria-hidden="true">
-  <span class="index">{t.columns.index}</span><span class="term-column"></span><span class="kind">{t.columns.kind}</span><span class="key">
+  <span class="index">{t.columns.index}</span><span class="term-column"></span><span class="kind">
+    {t.columns.kind}
+  </span><span class="key">
     {t.columns.key}
   </span>
-  <span class="n">{t.columns.size}</span><span class="holders">{t.columns.holders}</span><span class="when">{t.columns.seen}</span>
+  <span class="n">{t.columns.size}</span><span class="holders">{t.columns.holders}</span><span class="when">
+    {t.columns.seen}
+  </span>
 </div>
 <VirtualList
   items={entries}

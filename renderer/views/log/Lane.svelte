@@ -29,18 +29,27 @@
   const firstIndex = $derived(member.raft?.firstIndex ?? 0);
   /** what stands before the first entry that is shown */
   const before = $derived(
-    firstIndex > 1 && firstIndex >= firstHeld ? t.snapshot(firstIndex - 1) : log === undefined || log.entries.length === 0 ? "" : t.older,
+    firstIndex > 1 && firstIndex >= firstHeld
+      ? t.snapshot(firstIndex - 1)
+      : log === undefined || log.entries.length === 0
+        ? ""
+        : t.older,
   );
   const inSight = (index: number): boolean => index >= from - 1 && index <= to + 1;
 </script>
 
 <div class="lane" role="row" aria-label={member.host} data-testid="lane-{member.host}">
   <div class="head" role="rowheader">
-    <b class="strong">{member.host}</b> <span class="faint" class:lead={roleOf(member) === "leader"}>{wordFor(member)}</span>
+    <b class="strong">{member.host}</b>
+    <span class="faint" class:lead={roleOf(member) === "leader"}>{wordFor(member)}</span>
   </div>
   <div class="cells" role="presentation" style:left="{HEAD_WIDTH}px">
     {#if firstHeld > columns.first && before !== ""}
-      <div class="before" role="presentation" style:width="{Math.max(0, x(Math.min(firstHeld, columns.last + 1)) - 2)}px">
+      <div
+        class="before"
+        role="presentation"
+        style:width="{Math.max(0, x(Math.min(firstHeld, columns.last + 1)) - 2)}px"
+      >
         <span>{before}</span>
       </div>
     {/if}
@@ -54,18 +63,26 @@
           id="{id}-{member.host}-{cell.index}"
           aria-colindex={cell.index - columns.first + 2}
           aria-selected={selected?.host === member.host && selected.index === cell.index}
-          aria-label="{t.cell(member.host, cell.index, cell.entry.term, t.states[cell.state])}{cell.overwrote > 0 ? t.overwrote(cell.overwrote) : ''}"
+          aria-label="{t.cell(member.host, cell.index, cell.entry.term, t.states[cell.state])}{cell.overwrote > 0
+            ? t.overwrote(cell.overwrote)
+            : ''}"
           class="{termClass(cell.entry.term)} {cell.state}"
           class:instead={cell.overwrote > 0}
           style:left="{(cell.index - from) * CELL_PITCH}px"
-          title="{cell.index} {cell.entry.operation} {cell.entry.key}{cell.overwrote > 0 ? t.overwrote(cell.overwrote) : ''}"
+          title="{cell.index} {cell.entry.operation} {cell.entry.key}{cell.overwrote > 0
+            ? t.overwrote(cell.overwrote)
+            : ''}"
           onclick={() => onselect(cell.index)}
         >
           {String(cell.index % 100).padStart(2, "0")}
         </i>
       {/each}
     </div>
-    {#if selected !== null && inSight(selected.index)}<u class="sel" class:own={selected.host === member.host} style:left="{x(selected.index) - 2}px"></u>{/if}
+    {#if selected !== null && inSight(selected.index)}<u
+        class="sel"
+        class:own={selected.host === member.host}
+        style:left="{x(selected.index) - 2}px"
+      ></u>{/if}
     {#if commit >= from}
       <u
         class="commit"
@@ -81,7 +98,11 @@
           title="{t.legend.match} {progress.match}"
           style:left="{x(progress.match) + CELL_WIDTH / 2 - 3}px"
         ></b>{/if}
-      {#if inSight(progress.next)}<b class="next" title="{t.legend.next} {progress.next}" style:left="{x(progress.next) + CELL_WIDTH / 2 - 4}px"></b>{/if}
+      {#if inSight(progress.next)}<b
+          class="next"
+          title="{t.legend.next} {progress.next}"
+          style:left="{x(progress.next) + CELL_WIDTH / 2 - 4}px"
+        ></b>{/if}
     {/if}
   </div>
 </div>

@@ -34,15 +34,20 @@
   /** where the end is followed it is known before the browser has scrolled there: the cells are made once, not twice */
   const start = $derived(following ? Math.max(0, total + HEAD_WIDTH - width) : left);
   const from = $derived(columns.first + Math.max(0, Math.floor(start / CELL_PITCH) - (following ? 1 : OVERSCAN)));
-  const to = $derived(Math.min(columns.last, columns.first + Math.ceil((start + width - HEAD_WIDTH) / CELL_PITCH) + OVERSCAN));
-  const heads = $derived(Array.from({ length: Math.max(0, to - from + 1) }, (_, at) => from + at).filter((index) => index % 5 === 0));
+  const to = $derived(
+    Math.min(columns.last, columns.first + Math.ceil((start + width - HEAD_WIDTH) / CELL_PITCH) + OVERSCAN),
+  );
+  const heads = $derived(
+    Array.from({ length: Math.max(0, to - from + 1) }, (_, at) => from + at).filter((index) => index % 5 === 0),
+  );
   const entrySelection = $derived(screen.selection?.kind === "entry" ? screen.selection : null);
   const leader = $derived(lab.standing?.leader ?? null);
   // The leader's lane is on top only in the eye: members keep their places, so that nothing jumps at an election.
   const lanes = $derived(
     (picture.state?.members ?? []).map((member) => {
       const log = picture.state?.logs.find((one) => one.host === member.host);
-      const progress = leader?.host === member.host ? undefined : leader?.raft?.progress.find((one) => one.id === member.id);
+      const progress =
+        leader?.host === member.host ? undefined : leader?.raft?.progress.find((one) => one.id === member.id);
       return { member, log, progress, cells: cellsOf(log, commitOf(member), from, to) };
     }),
   );
@@ -76,7 +81,10 @@
 
   function select(host: string, index: number): void {
     const log = lab.state?.logs.find((one) => one.host === host);
-    const entry = log === undefined ? undefined : (entryAt(log.entries, index) ?? log.overwritten.findLast((one) => one.index === index));
+    const entry =
+      log === undefined
+        ? undefined
+        : (entryAt(log.entries, index) ?? log.overwritten.findLast((one) => one.index === index));
     screen.selection = { kind: "entry", host, index, entry: entry ?? null };
   }
 
@@ -96,7 +104,8 @@
     if (scroller === undefined) return;
     const x = (index - columns.first) * CELL_PITCH;
     if (x < scroller.scrollLeft) scroller.scrollLeft = x - CELL_PITCH;
-    else if (x + CELL_PITCH > scroller.scrollLeft + width - HEAD_WIDTH) scroller.scrollLeft = x - width + HEAD_WIDTH + 2 * CELL_PITCH;
+    else if (x + CELL_PITCH > scroller.scrollLeft + width - HEAD_WIDTH)
+      scroller.scrollLeft = x - width + HEAD_WIDTH + 2 * CELL_PITCH;
   }
 
   function toKey(): void {
@@ -144,7 +153,9 @@
     <h1>{text.views.log}</h1>
     {#if !empty}<span class="count">{t.entries(columns.last)}, {t.window(columns.first)}</span>{/if}
     <span class="grow"></span>
-    <button class="btn" aria-pressed={following} disabled={empty} onclick={follow}><Icon name="follow" size={14} />{t.follow}</button>
+    <button class="btn" aria-pressed={following} disabled={empty} onclick={follow}>
+      <Icon name="follow" size={14} />{t.follow}
+    </button>
     <button class="btn" disabled={empty} onclick={() => jumpAction().run()}>{t.jump}</button>
   </div>
   {#if lab.state === null}
@@ -171,10 +182,23 @@
     >
       <div class="all" role="presentation" style:width="{total + HEAD_WIDTH}px">
         <div class="heads" aria-hidden="true">
-          {#each heads as index (index)}<i style:left="{HEAD_WIDTH + (index - columns.first) * CELL_PITCH}px">{count(index)}</i>{/each}
+          {#each heads as index (index)}<i style:left="{HEAD_WIDTH + (index - columns.first) * CELL_PITCH}px">
+              {count(index)}
+            </i>{/each}
         </div>
         {#each lanes as { member, log, progress, cells } (member.host)}
-          <Lane {member} {log} {progress} {cells} {columns} {from} {to} {id} selected={entrySelection} onselect={(index) => select(member.host, index)} />
+          <Lane
+            {member}
+            {log}
+            {progress}
+            {cells}
+            {columns}
+            {from}
+            {to}
+            {id}
+            selected={entrySelection}
+            onselect={(index) => select(member.host, index)}
+          />
         {/each}
       </div>
     </div>

@@ -8,6 +8,7 @@ export function explainSafety({ entry, state, durableAt, votingCopies, majority 
   if (entry === null) return t.gone;
   if (state === "committed") return t.safe;
   if (state === "overwritten") return durableAt.length === 0 ? t.lost : t.lostHere(durableAt);
-  if (votingCopies < majority) return t.notYet(votingCopies, majority) + (votingCopies < durableAt.length ? ` ${t.learnersNotCounted}` : "");
+  if (votingCopies < majority)
+    return t.notYet(votingCopies, majority) + (votingCopies < durableAt.length ? ` ${t.learnersNotCounted}` : "");
   return entry.term < term ? t.oldTerm(entry.term, term) : t.unheard;
 }

@@ -70,7 +70,8 @@ export function cellsOf(log: LogView | undefined, commit: number, from: number, 
   for (let index = from; index <= to; index += 1) {
     const entry = entryAt(log.entries, index);
     const gone = lost.get(index);
-    if (entry !== undefined) cells.push({ index, entry, state: stateOf(entry, log, commit), overwrote: gone?.term ?? 0 });
+    if (entry !== undefined)
+      cells.push({ index, entry, state: stateOf(entry, log, commit), overwrote: gone?.term ?? 0 });
     else if (gone !== undefined) cells.push({ index, entry: gone, state: "overwritten", overwrote: 0 });
   }
   return cells;
@@ -95,18 +96,27 @@ export interface Fate {
 export function fateOf(state: LabState, host: string, index: number, remembered: LogEntryView | null): Fate {
   const own = state.logs.find((log) => log.host === host);
   const there = own === undefined ? undefined : entryAt(own.entries, index);
-  const lost = own?.overwritten.findLast((entry) => entry.index === index && (remembered === null || entry.term === remembered.term));
+  const lost = own?.overwritten.findLast(
+    (entry) => entry.index === index && (remembered === null || entry.term === remembered.term),
+  );
   const entry = remembered ?? there ?? lost ?? null;
   const voters = state.members.filter((member) => member.spare !== true && member.raft?.role !== "learner");
   const majority = Math.floor(voters.length / 2) + 1;
   const unknown: Fate = { entry: null, state: "pending", durableAt: [], votingCopies: 0, majority };
   if (entry === null) return unknown;
-  const durableAt = state.logs.filter((log) => log.durableIndex >= index && entryAt(log.entries, index)?.term === entry.term).map((log) => log.host);
+  const durableAt = state.logs
+    .filter((log) => log.durableIndex >= index && entryAt(log.entries, index)?.term === entry.term)
+    .map((log) => log.host);
   const committed = state.members.some((member) => {
     const log = state.logs.find((one) => one.host === member.host);
     return log !== undefined && commitOf(member) >= index && entryAt(log.entries, index)?.term === entry.term;
   });
-  const copies = { entry, durableAt, votingCopies: voters.filter(({ host: voter }) => durableAt.includes(voter)).length, majority };
+  const copies = {
+    entry,
+    durableAt,
+    votingCopies: voters.filter(({ host: voter }) => durableAt.includes(voter)).length,
+    majority,
+  };
   if (committed) return { ...copies, state: "committed" };
   if (there?.term !== entry.term && lost !== undefined) return { ...copies, state: "overwritten" };
   // it was compacted, or has left the part of the log that is shown: the missing copies say nothing about its safety

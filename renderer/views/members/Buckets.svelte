@@ -41,7 +41,9 @@
   <table data-testid="buckets">
     <thead>
       <tr>
-        <th>{t.bucketColumns.name}</th><th class="n">{t.bucketColumns.keys}</th><th class="n">{t.bucketColumns.leaves}</th><th class="n">
+        <th>{t.bucketColumns.name}</th><th class="n">{t.bucketColumns.keys}</th><th class="n">
+          {t.bucketColumns.leaves}
+        </th><th class="n">
           {t.bucketColumns.branches}
         </th><th class="n">{t.bucketColumns.depth}</th>
       </tr>
@@ -50,10 +52,19 @@
       {#each buckets as one (one.name)}
         <tr class:sel={one.name === bucket}>
           <th scope="row">
-            <button class="mono" aria-pressed={one.name === bucket} data-testid="bucket-{one.name}" onclick={() => void read(one.name, "")}>{one.name}</button>
+            <button
+              class="mono"
+              aria-pressed={one.name === bucket}
+              data-testid="bucket-{one.name}"
+              onclick={() => void read(one.name, "")}
+            >
+              {one.name}
+            </button>
           </th>
           <td class="n">{count(one.keys)}</td>
-          {#if one.inline}<td class="n faint" colspan="3">{t.inline}</td>{:else}<td class="n">{count(one.leafPages)}</td><td class="n">
+          {#if one.inline}<td class="n faint" colspan="3">{t.inline}</td>{:else}<td class="n">
+              {count(one.leafPages)}
+            </td><td class="n">
               {count(one.branchPages)}
             </td><td class="n">{one.depth}</td>{/if}
         </tr>
@@ -66,7 +77,11 @@
 {#if bucket !== ""}
   <div class="pairs">
     {#if pairs.length === 0 && damage === null}<p class="muted small note">{t.pairsNone}</p>
-    {:else}<PairList {pairs} label={t.pairs(bucket)} onnearend={() => more && void read(bucket, pairs.at(-1)?.rawKey ?? "")} />{/if}
+    {:else}<PairList
+        {pairs}
+        label={t.pairs(bucket)}
+        onnearend={() => more && void read(bucket, pairs.at(-1)?.rawKey ?? "")}
+      />{/if}
   </div>
 {/if}
 

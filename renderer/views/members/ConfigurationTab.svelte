@@ -50,7 +50,9 @@
         <thead><tr><th>{t.setting}</th><th>{t.value}</th><th>{t.source}</th></tr></thead>
         <tbody>
           {#each found.given as one, at (at)}<tr>
-              <th scope="row" class="mono">{one.name}</th><td class="mono">{one.value}</td><td><span class="badge">{t.sources[one.source]}</span></td>
+              <th scope="row" class="mono">{one.name}</th><td class="mono">{one.value}</td><td>
+                <span class="badge">{t.sources[one.source]}</span>
+              </td>
             </tr>{/each}
         </tbody>
       </table>
@@ -63,7 +65,9 @@
       <table>
         <thead><tr><th>{t.setting}</th><th>{t.value}</th></tr></thead>
         <tbody>
-          {#each found.effective as [name, value] (name)}<tr><th scope="row" class="mono">{name}</th><td class="mono">{value}</td></tr>{/each}
+          {#each found.effective as [name, value] (name)}<tr>
+              <th scope="row" class="mono">{name}</th><td class="mono">{value}</td>
+            </tr>{/each}
         </tbody>
       </table>
     {/if}

@@ -45,7 +45,9 @@
   <span class="grow"></span>
   <button class="btn quiet" disabled={!lab.connected} onclick={() => (asked += 1)}>{text.member.again}</button>
 </div>
-{#if failure !== ""}<Empty title={text.member.failed} hint={failure}><button class="btn" onclick={() => (asked += 1)}>{text.member.again}</button></Empty>
+{#if failure !== ""}<Empty title={text.member.failed} hint={failure}>
+    <button class="btn" onclick={() => (asked += 1)}>{text.member.again}</button>
+  </Empty>
 {:else if answer === null}<Empty title={text.member.loading} />
 {:else}
   {#if answer.damage !== null}<DamageNote damage={answer.damage} />{/if}

@@ -48,7 +48,9 @@
 </script>
 
 {#if status === "failed"}
-  <Empty title={text.member.failed} hint={failure}><button class="btn" onclick={() => (asked += 1)}>{text.member.again}</button></Empty>
+  <Empty title={text.member.failed} hint={failure}>
+    <button class="btn" onclick={() => (asked += 1)}>{text.member.again}</button>
+  </Empty>
 {:else if status === "loading"}
   <Reading title={text.member.loading} />
 {:else if files.length === 0}
@@ -65,7 +67,14 @@
           {text.member.again}
         </button>
       </p>
-      <VirtualList items={files} keyOf={(one) => one.name} label={t.files} selected={chosen} testid="disk-files" onchoose={(one) => (chosen = one.name)}>
+      <VirtualList
+        items={files}
+        keyOf={(one) => one.name}
+        label={t.files}
+        selected={chosen}
+        testid="disk-files"
+        onchoose={(one) => (chosen = one.name)}
+      >
         {#snippet row(one)}
           <span class="name mono cut" title={one.name}>{shortName(one.name)}</span>
           <span class="bytes muted small">{size(one.bytes)}</span>
@@ -80,7 +89,11 @@
           {#if file.kind === "wal"}<WalFile {host} file={file.name} />
           {:else if file.kind === "database"}<DatabaseFile {host} file={file.name} />
           {:else if file.kind === "snap"}<SnapFile {host} file={file.name} />
-          {:else}<Empty title={shortName(file.name)} hint={t.other} command={t.hexdump(`${directory}/${file.name}`)} />{/if}
+          {:else}<Empty
+              title={shortName(file.name)}
+              hint={t.other}
+              command={t.hexdump(`${directory}/${file.name}`)}
+            />{/if}
         {/key}
       {/if}
     </div>

@@ -16,7 +16,14 @@
   const KEPT_MAX = LOG_LINES_MAX * 2;
   const weight: Record<LogLevel, number> = { debug: 0, other: 1, info: 1, warn: 2, error: 3, fatal: 4 };
   const least: Record<Least, number> = { all: 0, info: 1, warn: 2, error: 3 };
-  const tone: Record<LogLevel, string> = { debug: "faint", info: "muted", other: "muted", warn: "warn", error: "bad", fatal: "bad" };
+  const tone: Record<LogLevel, string> = {
+    debug: "faint",
+    info: "muted",
+    other: "muted",
+    warn: "warn",
+    error: "bad",
+    fatal: "bad",
+  };
 
   let lines = $state.raw<readonly LogLineView[]>([]);
   let status = $state<"loading" | "ready" | "failed">("loading");
@@ -59,7 +66,11 @@
   const shown = $derived.by(() => {
     const wanted = words.toLowerCase();
     return lines
-      .filter((line) => weight[line.level] >= least[level] && (wanted === "" || `${line.message} ${line.detail}`.toLowerCase().includes(wanted)))
+      .filter(
+        (line) =>
+          weight[line.level] >= least[level] &&
+          (wanted === "" || `${line.message} ${line.detail}`.toLowerCase().includes(wanted)),
+      )
       .toReversed();
   });
   const detail = $derived(lines.find((line) => line.id === chosen));
@@ -68,26 +79,47 @@
 
 <div class="bar">
   <Segments label={t.level} choices={levels} value={level} onchange={(one) => (level = one)} />
-  <input class="field" type="search" aria-label={t.filter} placeholder={t.filter} bind:value={words} data-testid="log-filter" />
+  <input
+    class="field"
+    type="search"
+    aria-label={t.filter}
+    placeholder={t.filter}
+    bind:value={words}
+    data-testid="log-filter"
+  />
   <span class="faint small nowrap" data-testid="log-count">
     {t.shown(shown.length, lines.length)}{older ? `, ${t.older}` : ""}{missed > 0 ? `, ${t.missed(missed)}` : ""}
   </span>
 </div>
 {#if status === "failed"}
-  <Empty title={text.member.failed} hint={failure}><button class="btn" onclick={() => void load()}>{text.member.again}</button></Empty>
+  <Empty title={text.member.failed} hint={failure}>
+    <button class="btn" onclick={() => void load()}>{text.member.again}</button>
+  </Empty>
 {:else if status === "loading"}
   <Reading title={text.member.loading} />
 {:else if lines.length === 0}
   <Empty title={t.empty} hint={t.emptyHint} command={t.emptyCommand} />
 {:else if shown.length === 0}
-  <Empty title={t.nothing}><button class="btn" onclick={() => ((words = ""), (level = "all"))}>{t.clear}</button></Empty>
+  <Empty title={t.nothing}>
+    <button class="btn" onclick={() => ((words = ""), (level = "all"))}>{t.clear}</button>
+  </Empty>
 {:else}
-  <VirtualList items={shown} keyOf={(line) => line.id} label={t.label} selected={chosen} anchorTop testid="log-lines" onchoose={(line) => (chosen = line.id)}>
+  <VirtualList
+    items={shown}
+    keyOf={(line) => line.id}
+    label={t.label}
+    selected={chosen}
+    anchorTop
+    testid="log-lines"
+    onchoose={(line) => (chosen = line.id)}
+  >
     {#snippet row(line)}
       <span class="when mono faint">{clockMs(line.at)}</span>
       <span class="level {tone[line.level]}">{line.level === "other" ? "" : line.level}</span>
       <span class="words cut">
-        <span class={line.level === "error" || line.level === "fatal" ? "bad" : line.level === "warn" ? "warn" : ""}>{line.message}</span>
+        <span class={line.level === "error" || line.level === "fatal" ? "bad" : line.level === "warn" ? "warn" : ""}>
+          {line.message}
+        </span>
         <span class="faint mono">{line.detail}</span>
       </span>
     {/snippet}

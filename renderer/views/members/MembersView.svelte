@@ -14,7 +14,9 @@
   const t = text.member;
   const tabs = Object.entries(t.tabs) as readonly (readonly [MemberTab, string])[];
   const hosts = $derived(lab.members.map((member) => member.host));
-  const host = $derived(hosts.includes(preferences.get("memberHost")) ? preferences.get("memberHost") : (hosts[0] ?? ""));
+  const host = $derived(
+    hosts.includes(preferences.get("memberHost")) ? preferences.get("memberHost") : (hosts[0] ?? ""),
+  );
   const member = $derived(lab.member(host));
   const tab = $derived(preferences.get("memberTab"));
   const down = $derived(member !== undefined && member.process !== "running" && member.process !== "starting");
@@ -43,7 +45,10 @@
     {#if lab.past === null && down && tab === "metrics"}<p class="down small warn" role="status">{t.notLive}</p>{/if}
     {#key host}
       {#if tab === "metrics"}<MetricsTab {host} />
-      {:else if lab.past !== null}<Empty title={text.rewind.unavailable(t.tabs[tab])} hint={text.rewind.unavailableHint} />
+      {:else if lab.past !== null}<Empty
+          title={text.rewind.unavailable(t.tabs[tab])}
+          hint={text.rewind.unavailableHint}
+        />
       {:else if tab === "configuration"}<ConfigurationTab {host} />
       {:else if tab === "log"}<LogTab {host} />
       {:else}<DiskTab {host} />{/if}

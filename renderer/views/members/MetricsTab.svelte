@@ -21,8 +21,17 @@
   });
 
   const past = $derived(lab.past);
-  const samples = $derived(past !== null ? (past.answers?.samples[host] ?? []).filter((one) => one.at <= past.at) : meters.host === host ? meters.samples : []);
-  const line = (name: string, read: (sample: MeterSample) => number): Line => ({ name, points: samples.map((sample) => [sample.at, read(sample)] as const) });
+  const samples = $derived(
+    past !== null
+      ? (past.answers?.samples[host] ?? []).filter((one) => one.at <= past.at)
+      : meters.host === host
+        ? meters.samples
+        : [],
+  );
+  const line = (name: string, read: (sample: MeterSample) => number): Line => ({
+    name,
+    points: samples.map((sample) => [sample.at, read(sample)] as const),
+  });
   const peers = $derived([...new Set(samples.flatMap((sample) => Object.keys(sample.roundTripMs)))]);
   const rate = (n: number): string => (n < 10 ? n.toFixed(1) : count(n));
 
@@ -36,7 +45,12 @@
       print: milliseconds,
       lines: peers.map((id) => line(lab.hostOf(id) || id.slice(0, 4), (one) => one.roundTripMs[id] ?? -1)),
     },
-    { id: "db", name: t.charts.db, print: size, lines: [line("", (one) => one.dbBytes), line(t.charts.dbUsed, (one) => one.dbBytesInUse)] },
+    {
+      id: "db",
+      name: t.charts.db,
+      print: size,
+      lines: [line("", (one) => one.dbBytes), line(t.charts.dbUsed, (one) => one.dbBytesInUse)],
+    },
     { id: "memory", name: t.charts.memory, print: size, lines: [line("", (one) => one.residentBytes)] },
     { id: "pending", name: t.charts.pending, print: count, lines: [line("", (one) => one.pending)] },
   ]);
@@ -45,7 +59,9 @@
 {#if past !== null && samples.length === 0}
   <Empty title={t.chartNone} hint={text.rewind.laterHint} />
 {:else if past === null && meters.status === "failed"}
-  <Empty title={t.failed} hint={meters.failure}><button class="btn" onclick={() => void meters.show(host)}>{t.again}</button></Empty>
+  <Empty title={t.failed} hint={meters.failure}>
+    <button class="btn" onclick={() => void meters.show(host)}>{t.again}</button>
+  </Empty>
 {:else if past === null && (meters.status === "loading" || meters.host !== host)}
   <Reading title={t.loading} />
 {:else if samples.length === 0}
@@ -53,7 +69,14 @@
 {:else}
   <div class="scroll charts" data-testid="charts">
     {#each charts as { id, name, print, lines } (id)}
-      <LineChart {name} {print} {lines} gapMs={GAP_MS} none={id === "trip" && peers.length === 0 ? t.alone : t.chartQuiet} testid="chart-{id}" />
+      <LineChart
+        {name}
+        {print}
+        {lines}
+        gapMs={GAP_MS}
+        none={id === "trip" && peers.length === 0 ? t.alone : t.chartQuiet}
+        testid="chart-{id}"
+      />
     {/each}
   </div>
 {/if}

@@ -38,27 +38,39 @@
 </script>
 
 {#if rows.status === "failed"}
-  <Empty title={text.member.failed} hint={rows.failure}><button class="btn" onclick={() => void rows.reload()}>{text.member.again}</button></Empty>
+  <Empty title={text.member.failed} hint={rows.failure}>
+    <button class="btn" onclick={() => void rows.reload()}>{text.member.again}</button>
+  </Empty>
 {:else if rows.status !== "ready"}
   <Empty title={text.member.loading} />
 {:else}
   <div class="panes">
     <div class="list">
       <div class="columns micro faint" aria-hidden="true">
-        <span class="id">{t.pageColumns.id}</span><span class="kind">{t.pageColumns.kind}</span><span class="bucket cut">{t.pageColumns.bucket}</span><span
-          class="items"
+        <span class="id">{t.pageColumns.id}</span><span class="kind">{t.pageColumns.kind}</span><span
+          class="bucket cut"
         >
+          {t.pageColumns.bucket}
+        </span><span class="items">
           {t.pageColumns.count}
         </span><span class="fill">{t.pageColumns.fill}</span>
       </div>
-      <PagedRows paged={rows} label={t.pages} selected={chosen} testid="page-rows" onchoose={(one) => void open(one.id)}>
+      <PagedRows
+        paged={rows}
+        label={t.pages}
+        selected={chosen}
+        testid="page-rows"
+        onchoose={(one) => void open(one.id)}
+      >
         {#snippet row(one)}
           <span class="id mono">{count(one.id)}</span>
           <span class="kind" class:faint={one.kind === "free" || one.kind === "overflow"}>{t.pageKinds[one.kind]}</span>
           <span class="bucket mono muted cut">{one.bucket}</span>
           <span class="items muted">{one.count > 0 ? count(one.count) : ""}</span>
           <span class="fill">
-            {#if one.kind === "leaf" || one.kind === "branch"}<i style:width="{Math.round(one.fill * 100)}%"></i><span class="unseen">
+            {#if one.kind === "leaf" || one.kind === "branch"}<i style:width="{Math.round(one.fill * 100)}%"></i><span
+                class="unseen"
+              >
                 {t.fill(one.fill)}
               </span>{/if}
           </span>
@@ -66,19 +78,27 @@
       </PagedRows>
     </div>
     <div class="page scroll">
-      {#if failure !== ""}<p class="bad small note" role="alert"><b class="strong">{text.member.failed}</b> {failure}</p>
+      {#if failure !== ""}<p class="bad small note" role="alert">
+          <b class="strong">{text.member.failed}</b>
+          {failure}
+        </p>
       {:else if damage !== null}<DamageNote {damage} />
       {:else if page === null}<p class="muted small note">{t.choosePage}</p>
       {:else}
         <h2>
-          {t.page(page.id)} <span class="faint small">{t.pageKinds[page.kind]}{page.bucket === "" ? "" : `, ${page.bucket}`}, {t.pageAt(page.offset)}</span>
+          {t.page(page.id)}
+          <span class="faint small">
+            {t.pageKinds[page.kind]}{page.bucket === "" ? "" : `, ${page.bucket}`}, {t.pageAt(page.offset)}
+          </span>
         </h2>
         <dl class="kv" data-testid="page-facts">
           {#each page.facts as [name, value] (name)}<dt>{name}</dt>
             <dd class="mono">{value}</dd>{/each}
         </dl>
         {#if page.pairs.length > 0}
-          <div class="pairs"><PairList pairs={page.pairs} label={t.page(page.id)} onchild={(id) => void open(id)} /></div>
+          <div class="pairs">
+            <PairList pairs={page.pairs} label={t.page(page.id)} onchild={(id) => void open(id)} />
+          </div>
           {#if page.more > 0}<p class="faint micro note">{t.moreItems(page.more)}</p>{/if}
         {:else}
           <h2>{t.bytes}</h2>

@@ -39,7 +39,9 @@
 {#if detail !== undefined}
   <p class="detail small">
     <b class="strong mono">{detail.key}</b>&ensp;<span class="mono">{detail.words}</span>
-    {#if detail.child > 0 && onchild !== undefined}<button class="btn" onclick={() => onchild(detail.child)}>{t.toChild(detail.child)}</button>{/if}
+    {#if detail.child > 0 && onchild !== undefined}<button class="btn" onclick={() => onchild(detail.child)}>
+        {t.toChild(detail.child)}
+      </button>{/if}
   </p>
 {/if}
 

@@ -13,7 +13,8 @@
   const t = text.member.disk;
   let answer = $state.raw<{ snap: SnapFileView | null; damage: Damage | null } | null>(null);
   let failure = $state("");
-  const names = (ids: readonly string[]): string => ids.map((id) => lab.hostOf(id) || id).join(", ") || text.cluster.none;
+  const names = (ids: readonly string[]): string =>
+    ids.map((id) => lab.hostOf(id) || id).join(", ") || text.cluster.none;
 
   $effect(() => {
     void lab.epoch;

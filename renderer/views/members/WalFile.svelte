@@ -32,20 +32,24 @@
 </script>
 
 <div class="head small">
-  <b class="strong">{t.records}</b><span class="faint" data-testid="wal-count">{rows.status === "ready" ? t.recordCount(rows.total) : ""}</span>
+  <b class="strong">{t.records}</b><span class="faint" data-testid="wal-count">
+    {rows.status === "ready" ? t.recordCount(rows.total) : ""}
+  </span>
   <span class="grow"></span>
   <button class="btn quiet" disabled={!lab.connected} onclick={() => void rows.reload()}>{text.member.again}</button>
 </div>
 {#if damage !== null}<DamageNote {damage} />{/if}
 {#if rows.status === "failed"}
-  <Empty title={text.member.failed} hint={rows.failure}><button class="btn" onclick={() => void rows.reload()}>{text.member.again}</button></Empty>
+  <Empty title={text.member.failed} hint={rows.failure}>
+    <button class="btn" onclick={() => void rows.reload()}>{text.member.again}</button>
+  </Empty>
 {:else if rows.status !== "ready"}
   <Empty title={text.member.loading} />
 {:else}
   <div class="columns micro faint" aria-hidden="true">
-    <span class="offset">{t.walColumns.offset}</span><span class="type">{t.walColumns.type}</span><span class="chip">{t.walColumns.term}</span><span
-      class="index"
-    >
+    <span class="offset">{t.walColumns.offset}</span><span class="type">{t.walColumns.type}</span><span class="chip">
+      {t.walColumns.term}
+    </span><span class="index">
       {t.walColumns.index}
     </span><span class="what">{t.walColumns.what}</span>
   </div>
@@ -66,7 +70,9 @@
   {#if detail !== undefined}
     <p class="detail small" data-testid="wal-detail">
       <b class="strong">{detail.type} {detail.operation}</b> <span class="mono">{detail.words}</span>
-      <span class="faint">{t.pageAt(detail.offset)}, {count(detail.bytes)} B, {t.walColumns.crc} <span class="mono">{detail.crc}</span></span>
+      <span class="faint">
+        {t.pageAt(detail.offset)}, {count(detail.bytes)} B, {t.walColumns.crc} <span class="mono">{detail.crc}</span>
+      </span>
     </p>
   {/if}
   {#if damage === null && fileBytes > end}<p class="foot micro faint">{t.zeros(end, fileBytes)}</p>{/if}

@@ -12,10 +12,15 @@
   const t = text.snapshots;
   const kinds: readonly DifferenceKind[] = ["added", "changed", "removed"];
   const tones: Record<DifferenceKind, string> = { added: "good", changed: "warn", removed: "bad" };
-  const files = $derived(snapshots.all.filter((one) => one.kind !== "raft" && one.state !== "live" && one.state !== "damaged"));
+  const files = $derived(
+    snapshots.all.filter((one) => one.kind !== "raft" && one.state !== "live" && one.state !== "damaged"),
+  );
   const { rows } = snapshots;
   const selected = $derived.by(() => {
-    const chosen = screen.selection?.kind === "difference" && screen.selection.diff.id === snapshots.diff?.id ? screen.selection.row.key : null;
+    const chosen =
+      screen.selection?.kind === "difference" && screen.selection.diff.id === snapshots.diff?.id
+        ? screen.selection.row.key
+        : null;
     return chosen === null ? null : (rows.items.find((at) => rows.row(at)?.key === chosen) ?? null);
   });
 
@@ -48,12 +53,23 @@
     </label>
     <label>
       {t.to}
-      <select class="field" value={sideKey(snapshots.to)} onchange={(event) => pick("to", event.currentTarget.value)} data-testid="diff-to">
+      <select
+        class="field"
+        value={sideKey(snapshots.to)}
+        onchange={(event) => pick("to", event.currentTarget.value)}
+        data-testid="diff-to"
+      >
         <option value="">{t.live}</option>
         {#each files as file (sideKey(file))}<option value={sideKey(file)}>{file.host} {file.path}</option>{/each}
       </select>
     </label>
-    <button class="btn" disabled={snapshots.from === null || snapshots.comparing || !lab.connected} data-testid="diff-go">{t.compare}</button>
+    <button
+      class="btn"
+      disabled={snapshots.from === null || snapshots.comparing || !lab.connected}
+      data-testid="diff-go"
+    >
+      {t.compare}
+    </button>
   </form>
   {#if snapshots.comparing}
     <p class="note muted small" role="status">{t.comparing}</p>
@@ -65,16 +81,24 @@
     {@const diff = snapshots.diff}
     <div class="sum small" data-testid="diff-sum">
       {#each kinds as kind (kind)}
-        <button class="chip {tones[kind]}" aria-pressed={snapshots.kinds.includes(kind)} onclick={() => snapshots.toggle(kind)}>
+        <button
+          class="chip {tones[kind]}"
+          aria-pressed={snapshots.kinds.includes(kind)}
+          onclick={() => snapshots.toggle(kind)}
+        >
           {count(diff[kind])}
           {t.kindNames[kind]}
         </button>
       {/each}
       <span class="muted nowrap">{t.same(diff.same)}</span>
       <span class="grow"></span>
-      <span class="faint nowrap cut">{t.revisions(diff.fromRevision, diff.toRevision)}, {t.compareStale(clock(diff.at))}</span>
+      <span class="faint nowrap cut">
+        {t.revisions(diff.fromRevision, diff.toRevision)}, {t.compareStale(clock(diff.at))}
+      </span>
     </div>
-    {#if diff.added + diff.changed + diff.removed > DIFF_ROWS_MAX}<p class="note warn small">{t.cut(DIFF_ROWS_MAX)}</p>{/if}
+    {#if diff.added + diff.changed + diff.removed > DIFF_ROWS_MAX}<p class="note warn small">
+        {t.cut(DIFF_ROWS_MAX)}
+      </p>{/if}
     {#if rows.status === "failed"}
       <p class="note bad small" role="alert"><b class="strong">{t.compareFailed}</b> {rows.failure}</p>
     {:else if diff.added + diff.changed + diff.removed === 0}
@@ -83,11 +107,19 @@
       <p class="note muted small">{t.nothingOfKind}</p>
     {:else}
       <div class="head micro faint" aria-hidden="true">
-        <span class="kind">{t.diffColumns.kind}</span><span class="key">{t.diffColumns.key}</span><span class="n">{t.diffColumns.from}</span><span class="n">
+        <span class="kind">{t.diffColumns.kind}</span><span class="key">{t.diffColumns.key}</span><span class="n">
+          {t.diffColumns.from}
+        </span><span class="n">
           {t.diffColumns.to}
         </span><span class="size">{t.diffColumns.size}</span>
       </div>
-      <PagedRows paged={rows} label={t.differences} {selected} testid="diff-list" onchoose={(row) => (screen.selection = { kind: "difference", diff, row })}>
+      <PagedRows
+        paged={rows}
+        label={t.differences}
+        {selected}
+        testid="diff-list"
+        onchoose={(row) => (screen.selection = { kind: "difference", diff, row })}
+      >
         {#snippet row(item)}
           <span class="kind {tones[item.kind]}">{t.kindNames[item.kind]}</span>
           <span class="key mono cut" title={printableKey(item.key)}>{printableKey(item.key)}</span>

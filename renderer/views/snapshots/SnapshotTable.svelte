@@ -8,16 +8,26 @@
   import { text } from "../../text/index.ts";
 
   const t = text.snapshots;
-  const tones: Record<SnapshotView["state"], string> = { waiting: "", checking: "", sound: "good", damaged: "bad", live: "" };
+  const tones: Record<SnapshotView["state"], string> = {
+    waiting: "",
+    checking: "",
+    sound: "good",
+    damaged: "bad",
+    live: "",
+  };
   const selected = $derived(screen.selection?.kind === "snapshot" ? sideKey(screen.selection) : null);
 </script>
 
 <div class="table">
   <div class="head micro faint" aria-hidden="true">
-    <span class="host">{t.columns.host}</span><span class="file">{t.columns.file}</span><span class="n">{t.columns.revision}</span><span class="n">
+    <span class="host">{t.columns.host}</span><span class="file">{t.columns.file}</span><span class="n">
+      {t.columns.revision}
+    </span><span class="n">
       {t.columns.keys}
     </span><span class="n">{t.columns.size}</span>
-    <span class="hash">{t.columns.hash}</span><span class="state">{t.columns.state}</span><span class="age">{t.columns.age}</span>
+    <span class="hash">{t.columns.hash}</span><span class="state">{t.columns.state}</span><span class="age">
+      {t.columns.age}
+    </span>
   </div>
   <VirtualList
     items={snapshots.shown}

@@ -25,14 +25,29 @@
     <h1>{text.views.snapshots}</h1>
     {#if snapshots.searched}<span class="count">{t.count(snapshots.shown.length)}</span>{/if}
     <span class="grow"></span>
-    <button class="btn" aria-pressed={snapshots.own} data-testid="snapshots-own" onclick={() => (snapshots.own = !snapshots.own)}>{t.own}</button>
-    <button class="btn" disabled={saveSnapshotAction().blocked !== ""} data-testid="snapshot-save" onclick={() => saveSnapshotAction().run()}>
+    <button
+      class="btn"
+      aria-pressed={snapshots.own}
+      data-testid="snapshots-own"
+      onclick={() => (snapshots.own = !snapshots.own)}
+    >
+      {t.own}
+    </button>
+    <button
+      class="btn"
+      disabled={saveSnapshotAction().blocked !== ""}
+      data-testid="snapshot-save"
+      onclick={() => saveSnapshotAction().run()}
+    >
       <Icon name="snapshot" size={14} />{t.save}
     </button>
   </div>
   {#if snapshots.failure !== ""}
     <div class="failed" role="alert">
-      <span class="bad small"><b class="strong">{t.failed}</b> {snapshots.failure}</span><button class="btn" onclick={() => void snapshots.load()}>
+      <span class="bad small"><b class="strong">{t.failed}</b> {snapshots.failure}</span><button
+        class="btn"
+        onclick={() => void snapshots.load()}
+      >
         {text.keys.again}
       </button>
     </div>
@@ -40,7 +55,10 @@
   {#if lab.state === null}
     <Empty title={lab.sentence.first} hint={lab.sentence.rest} />
   {:else if !snapshots.searched}
-    {#if lab.past !== null}<Empty title={t.notRecorded} hint={text.rewind.laterHint} />{:else if snapshots.failure === ""}<Reading title={t.searching} />{/if}
+    {#if lab.past !== null}<Empty
+        title={t.notRecorded}
+        hint={text.rewind.laterHint}
+      />{:else if snapshots.failure === ""}<Reading title={t.searching} />{/if}
   {:else if snapshots.shown.length === 0}
     <Empty title={t.empty} hint={t.emptyHint} command={t.emptyCommand} />
   {:else}

@@ -57,8 +57,12 @@
     <h2>{t.title}</h2>
     <span class="count" data-testid="mail-count">{t.waiting(letters.length)}</span>
     <span class="grow"></span>
-    <button class="btn" disabled={letters.length === 0 || !lab.connected} onclick={() => all("delivered")}>{t.goAll}</button>
-    <button class="btn quiet" disabled={letters.length === 0 || !lab.connected} onclick={() => all("dropped")}>{t.loseAll}</button>
+    <button class="btn" disabled={letters.length === 0 || !lab.connected} onclick={() => all("delivered")}>
+      {t.goAll}
+    </button>
+    <button class="btn quiet" disabled={letters.length === 0 || !lab.connected} onclick={() => all("dropped")}>
+      {t.loseAll}
+    </button>
   </div>
   <div class="clocks small">
     <span class="muted">{t.clocks}</span>
@@ -87,7 +91,14 @@
   <!-- also while it is empty: who works by keyboard stays here for the next letter -->
   <!-- svelte-ignore a11y_no_static_element_interactions -->
   <div class="letters" {onkeydown}>
-    <VirtualList items={letters} keyOf={(letter) => letter.id} label={t.title} selected={chosen} testid="letters" onchoose={(letter) => (chosen = letter.id)}>
+    <VirtualList
+      items={letters}
+      keyOf={(letter) => letter.id}
+      label={t.title}
+      selected={chosen}
+      testid="letters"
+      onchoose={(letter) => (chosen = letter.id)}
+    >
       {#snippet row(letter)}
         <span class="way mono">{wayOf(letter)}</span>
         <span class="kind">{letter.type.replace(/^Msg/, "")}</span>

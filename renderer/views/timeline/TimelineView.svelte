@@ -24,12 +24,17 @@
     return events
       .filter(
         (event) =>
-          (host === "*" || event.host === host) && !hidden.has(event.kind) && (wanted === "" || `${event.host} ${event.text}`.toLowerCase().includes(wanted)),
+          (host === "*" || event.host === host) &&
+          !hidden.has(event.kind) &&
+          (wanted === "" || `${event.host} ${event.text}`.toLowerCase().includes(wanted)),
       )
       .reverse();
   });
   const hosts = $derived(lab.members.map((member) => member.host));
-  const choices = $derived<readonly (readonly [string, string])[]>([["*", t.allHosts], ...hosts.map((one) => [one, one] as const)]);
+  const choices = $derived<readonly (readonly [string, string])[]>([
+    ["*", t.allHosts],
+    ...hosts.map((one) => [one, one] as const),
+  ]);
   const selected = $derived(screen.selection?.kind === "event" ? screen.selection.event.id : null);
 
   function toggle(kind: TimelineEvent["kind"]): void {
@@ -47,7 +52,9 @@
 <section class="view" aria-label={text.views.timeline} data-testid="timeline">
   <div class="pane-head">
     <h1>{text.views.timeline}</h1>
-    <span class="count">{shown.length === events.length ? t.events(events.length) : t.shown(shown.length, events.length)}</span>
+    <span class="count">
+      {shown.length === events.length ? t.events(events.length) : t.shown(shown.length, events.length)}
+    </span>
     <span class="grow"></span>
     <input class="field" type="search" aria-label={t.filter} placeholder={t.filter} bind:value={words} />
     {#if hosts.length > 0}<Segments label={t.hosts} {choices} value={host} onchange={(one) => (host = one)} />{/if}
@@ -55,7 +62,9 @@
   {#if events.length > 0}
     <div class="kinds" role="group" aria-label={t.kinds}>
       {#each kinds.filter((kind) => present.has(kind)) as kind (kind)}
-        <button class="chip" aria-pressed={!hidden.has(kind)} onclick={() => toggle(kind)}><Icon name={kind} size={13} />{t.kindNames[kind]}</button>
+        <button class="chip" aria-pressed={!hidden.has(kind)} onclick={() => toggle(kind)}>
+          <Icon name={kind} size={13} />{t.kindNames[kind]}
+        </button>
       {/each}
     </div>
   {/if}
@@ -87,7 +96,9 @@
           </span>
         {/each}
         <span class="unseen">{event.host === "" ? t.lab : event.host}</span>
-        <span class="words cut {event.tone}" class:strong={event.kind === "leader"} title={event.text}>{lab.named(event.text)}</span>
+        <span class="words cut {event.tone}" class:strong={event.kind === "leader"} title={event.text}>
+          {lab.named(event.text)}
+        </span>
         {#if event.term > 0}<TermChip term={event.term} />{/if}
       {/snippet}
     </VirtualList>

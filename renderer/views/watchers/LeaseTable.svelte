@@ -12,7 +12,9 @@
 
   const t = text.watching;
   const timer = $derived(watching.timer);
-  const counts = $derived(timer !== undefined && lab.members.some((member) => member.host === timer.host && isLive(member)));
+  const counts = $derived(
+    timer !== undefined && lab.members.some((member) => member.host === timer.host && isLive(member)),
+  );
   /** without a leader any member knows which there are */
   const view = $derived(timer ?? watching.views[0]);
   const leases = $derived(view?.leases ?? []);
@@ -36,10 +38,18 @@
 <div class="table" {onkeydown}>
   <div class="bar small">
     <h2>{t.leases}</h2>
-    {#if view !== undefined}<span class="faint" data-testid="lease-count">{t.leaseCount(view.leaseCount, leases.length)}</span>{/if}
+    {#if view !== undefined}<span class="faint" data-testid="lease-count">
+        {t.leaseCount(view.leaseCount, leases.length)}
+      </span>{/if}
     <span class="grow"></span>
     {#if !counts && leases.length > 0}<span class="warn" role="status">{t.noClock}</span>{/if}
-    <button class="btn danger" disabled={!lab.connected || chosen === undefined} title={t.revokeHint} data-testid="revoke-chosen" onclick={revoke}>
+    <button
+      class="btn danger"
+      disabled={!lab.connected || chosen === undefined}
+      title={t.revokeHint}
+      data-testid="revoke-chosen"
+      onclick={revoke}
+    >
       {t.revoke}
     </button>
   </div>
@@ -47,9 +57,9 @@
     <Empty title={t.noLeases} hint={t.noLeasesHint} command={t.noLeasesCommand} />
   {:else}
     <div class="head micro faint" aria-hidden="true">
-      <span class="left">{t.leaseColumns.left}</span><span class="id">{t.leaseColumns.id}</span><span class="n">{t.leaseColumns.granted}</span><span
-        class="keys"
-      >
+      <span class="left">{t.leaseColumns.left}</span><span class="id">{t.leaseColumns.id}</span><span class="n">
+        {t.leaseColumns.granted}
+      </span><span class="keys">
         {t.leaseColumns.keys}
       </span>
     </div>
@@ -73,7 +83,8 @@
         <span class="id mono cut">{one.id}</span>
         <span class="n muted">{t.seconds(one.grantedSeconds)}</span>
         <span class="keys cut muted">
-          {one.keyCount === 0 ? t.noKeys : t.keyCount(one.keyCount)} <span class="mono faint">{one.keys.map(printableKey).join("  ")}</span>
+          {one.keyCount === 0 ? t.noKeys : t.keyCount(one.keyCount)}
+          <span class="mono faint">{one.keys.map(printableKey).join("  ")}</span>
         </span>
       {/snippet}
     </VirtualList>

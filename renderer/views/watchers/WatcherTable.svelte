@@ -20,7 +20,9 @@
   let host = $state("*");
   let chosen = $state<string | null>(null);
   // what a member that is down told last is not how it is
-  const told = $derived(watching.views.filter((view) => lab.members.some((member) => member.host === view.host && isLive(member))));
+  const told = $derived(
+    watching.views.filter((view) => lab.members.some((member) => member.host === view.host && isLive(member))),
+  );
   const views = $derived(told.filter((view) => host === "*" || view.host === host));
   const all = $derived(views.reduce((sum, view) => sum + view.watcherCount, 0));
   const rows = $derived<readonly Row[]>(
@@ -39,7 +41,8 @@
     ["*", text.timeline.allHosts],
     ...lab.members.map((member) => [member.host, member.host] as const),
   ]);
-  const name = (one: WatcherFact): string => (one.client === "" ? t.self : one.program === "" ? t.unnamed : one.program);
+  const name = (one: WatcherFact): string =>
+    one.client === "" ? t.self : one.program === "" ? t.unnamed : one.program;
 </script>
 
 <div class="table">
@@ -47,21 +50,42 @@
     <h2>{t.watchers}</h2>
     <span class="faint" data-testid="watcher-count">{t.watcherCount(all, rows.length)}</span>
     <span class="grow"></span>
-    {#if lab.members.length > 1}<Segments label={t.columns.member} {choices} value={host} onchange={(one) => (host = one)} />{/if}
+    {#if lab.members.length > 1}<Segments
+        label={t.columns.member}
+        {choices}
+        value={host}
+        onchange={(one) => (host = one)}
+      />{/if}
   </div>
   {#if rows.length === 0}
     <Empty title={t.noWatchers} hint={t.noWatchersHint} command={t.noWatchersCommand} />
   {:else}
     <div class="head micro faint" aria-hidden="true">
-      <span class="member">{t.columns.member}</span><span class="client">{t.columns.client}</span><span class="range">{t.columns.range}</span><span class="n">
+      <span class="member">{t.columns.member}</span><span class="client">{t.columns.client}</span><span class="range">
+        {t.columns.range}
+      </span><span class="n">
         {t.columns.from}
-      </span><span class="n">{t.columns.at}</span><span class="n">{t.columns.events}</span><span class="state">{t.columns.behind}</span>
+      </span><span class="n">{t.columns.at}</span><span class="n">{t.columns.events}</span><span class="state">
+        {t.columns.behind}
+      </span>
     </div>
-    <VirtualList items={rows} keyOf={(one) => one.rowKey} label={t.watchers} selected={chosen} testid="watcher-list" onchoose={(one) => (chosen = one.rowKey)}>
+    <VirtualList
+      items={rows}
+      keyOf={(one) => one.rowKey}
+      label={t.watchers}
+      selected={chosen}
+      testid="watcher-list"
+      onchoose={(one) => (chosen = one.rowKey)}
+    >
       {#snippet row(one)}
         <span class="member strong">{one.host}</span>
-        <span class="client cut" title="{name(one)} {one.client}">{name(one)} <span class="mono faint">{one.client}</span></span>
-        <span class="range mono cut" title="{rangeWords(one.key, one.rangeEnd)}{one.progressNotify ? `, ${t.progress}` : ''}">
+        <span class="client cut" title="{name(one)} {one.client}">
+          {name(one)} <span class="mono faint">{one.client}</span>
+        </span>
+        <span
+          class="range mono cut"
+          title="{rangeWords(one.key, one.rangeEnd)}{one.progressNotify ? `, ${t.progress}` : ''}"
+        >
           {rangeWords(one.key, one.rangeEnd)}
         </span>
         <span class="n muted">{one.startRevision === 0 ? t.now : count(one.startRevision)}</span>

@@ -19,7 +19,10 @@
     <Empty title={text.cluster.empty} hint={text.cluster.emptyHint} command={text.cluster.emptyCommand} />
   {:else if lab.bare}<NoEtcd />
   {:else if watching.views.length === 0}
-    {#if lab.past === null}<Reading title={t.waiting} />{:else}<Empty title={t.notRecorded} hint={text.rewind.laterHint} />{/if}
+    {#if lab.past === null}<Reading title={t.waiting} />{:else}<Empty
+        title={t.notRecorded}
+        hint={text.rewind.laterHint}
+      />{/if}
   {:else}
     <div class="panes">
       <WatcherTable />

@@ -5,4 +5,9 @@ import { kubernetesTour } from "./kubernetes.ts";
 import { leaderTour } from "./leader.ts";
 import { snapshotTour } from "./snapshot.ts";
 
-export const tours: Readonly<Record<TourName, Tour>> = { leader: leaderTour, keys: keysTour, kubernetes: kubernetesTour, snapshot: snapshotTour };
+export const tours: Readonly<Record<TourName, Tour>> = {
+  leader: leaderTour,
+  keys: keysTour,
+  kubernetes: kubernetesTour,
+  snapshot: snapshotTour,
+};

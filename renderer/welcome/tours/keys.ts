@@ -11,8 +11,20 @@ const KEY = "hello";
 export const keysTour: Tour = {
   shape: {},
   steps: () => [
-    { ...t.put, view: "cluster", at: ["terminal"], type: { host: "m1", line: `etcdctl put ${KEY} world` }, until: async () => (await versionOf(KEY)) > 0 },
-    { ...t.change, view: "keys", at: ["key-list"], type: { host: "m1", line: `etcdctl put ${KEY} again` }, until: async () => (await versionOf(KEY)) > 1 },
+    {
+      ...t.put,
+      view: "cluster",
+      at: ["terminal"],
+      type: { host: "m1", line: `etcdctl put ${KEY} world` },
+      until: async () => (await versionOf(KEY)) > 0,
+    },
+    {
+      ...t.change,
+      view: "keys",
+      at: ["key-list"],
+      type: { host: "m1", line: `etcdctl put ${KEY} again` },
+      until: async () => (await versionOf(KEY)) > 1,
+    },
     {
       ...t.get,
       view: "keys",

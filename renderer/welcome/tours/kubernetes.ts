@@ -16,7 +16,12 @@ export const kubernetesTour: Tour = {
   shape: { voters: 1, flavour: "kubeadm" },
   keptAs: "Kubernetes",
   steps: () => [
-    { ...t.plane, view: "kubernetes", at: ["kubernetes-strip"], until: async () => (await countBelow("/registry/pods/kube-system/")) > 0 },
+    {
+      ...t.plane,
+      view: "kubernetes",
+      at: ["kubernetes-strip"],
+      until: async () => (await countBelow("/registry/pods/kube-system/")) > 0,
+    },
     {
       ...t.create,
       view: "kubernetes",

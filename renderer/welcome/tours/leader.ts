@@ -15,7 +15,8 @@ const node = (host: string): string[] => [`node-${host}`, `member-${host}`];
 /** Until the leader is lost, the tour speaks of whoever leads. */
 function followLeader(): void {
   const host = lab.standing?.leader?.host;
-  if (host !== undefined && welcome.progress !== null && welcome.progress.host !== host) welcome.progress = { ...welcome.progress, host };
+  if (host !== undefined && welcome.progress !== null && welcome.progress.host !== host)
+    welcome.progress = { ...welcome.progress, host };
 }
 
 function explainElection(): Promise<unknown> {
@@ -50,20 +51,31 @@ export const leaderTour: Tour = {
           return false;
         },
       },
-      { ...t.vote(leader?.host, lab.term), view: "cluster", at: [...node(leader?.host ?? ""), "sentence"], until: () => leader !== undefined },
+      {
+        ...t.vote(leader?.host, lab.term),
+        view: "cluster",
+        at: [...node(leader?.host ?? ""), "sentence"],
+        until: () => leader !== undefined,
+      },
       { ...t.why, at: ["details"], begin: explainElection },
       {
         ...t.write(host),
         view: "cluster",
         at: ["sentence"],
-        press: { label: t.writeIt, run: () => lab.call("keys.put", { key: base64OfText(KEY), value: base64OfText("blue") }) },
+        press: {
+          label: t.writeIt,
+          run: () => lab.call("keys.put", { key: base64OfText(KEY), value: base64OfText("blue") }),
+        },
         until: async () => (await versionOf(KEY)) > 0,
       },
       {
         ...t.behind(host),
         view: "log",
         at: [`lane-${host}`],
-        press: { label: t.startIt(host), run: () => lab.call(first?.process === "paused" ? "member.resume" : "member.start", { host }) },
+        press: {
+          label: t.startIt(host),
+          run: () => lab.call(first?.process === "paused" ? "member.resume" : "member.start", { host }),
+        },
         until: () => first !== undefined && isLive(first) && first.raft?.applied === leader?.raft?.commit,
       },
       { ...t.back(host), view: "log", at: [`lane-${host}`] },

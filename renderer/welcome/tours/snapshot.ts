@@ -52,7 +52,13 @@ export const snapshotTour: Tour = {
         until: () => copy?.state === "sound",
       },
       { ...t.sound(copy?.report ?? null), view: "snapshots", at: ["details"], begin: showCopy },
-      { ...t.restore, view: "snapshots", at: ["terminal"], type: { host: COPY.host, line: restoreLine() }, until: runsOnCopy },
+      {
+        ...t.restore,
+        view: "snapshots",
+        at: ["terminal"],
+        type: { host: COPY.host, line: restoreLine() },
+        until: runsOnCopy,
+      },
       { ...t.look, view: "keys", at: ["give-user", "key-list"] },
     ];
   },

@@ -3,10 +3,16 @@ import { MERGE, type Question } from "./question.ts";
 
 type Json = Readonly<Record<string, unknown>>;
 
-const make = (path: string, name: string, object: Json): Question => ({ method: "POST", path, body: { metadata: { name }, ...object } });
+const make = (path: string, name: string, object: Json): Question => ({
+  method: "POST",
+  path,
+  body: { metadata: { name }, ...object },
+});
 const inside = (namespace: string, plural: string): string => `/api/v1/namespaces/${namespace}/${plural}`;
 const pod = (namespace: string, container: Json = {}, spec: Json = {}): Question =>
-  make(`${inside(namespace, "pods")}?dryRun=All`, "p", { spec: { containers: [{ name: "c", image: "nginx", ...container }], ...spec } });
+  make(`${inside(namespace, "pods")}?dryRun=All`, "p", {
+    spec: { containers: [{ name: "c", image: "nginx", ...container }], ...spec },
+  });
 const namespace = (name: string, labels: Json = {}): Question[] => [
   make("/api/v1/namespaces", name, { metadata: { name, labels } }),
   make(inside(name, "serviceaccounts"), "default", {}),
@@ -50,7 +56,15 @@ export const ADMISSION_GROUND: readonly Question[] = [
   ...namespace("limited"),
   make(inside("limited", "limitranges"), "l", {
     spec: {
-      limits: [{ type: "Container", default: { cpu: "500m", memory: "128Mi" }, defaultRequest: { cpu: "100m" }, min: { cpu: "50m" }, max: { cpu: "1" } }],
+      limits: [
+        {
+          type: "Container",
+          default: { cpu: "500m", memory: "128Mi" },
+          defaultRequest: { cpu: "100m" },
+          min: { cpu: "50m" },
+          max: { cpu: "1" },
+        },
+      ],
     },
   }),
   ...namespace("counted"),
@@ -59,7 +73,9 @@ export const ADMISSION_GROUND: readonly Question[] = [
     method: "PATCH",
     path: `${inside("counted", "resourcequotas")}/q/status`,
     type: MERGE,
-    body: { status: { hard: HARD, used: { pods: "1", "requests.cpu": "800m", "limits.memory": "0", configmaps: "0" } } },
+    body: {
+      status: { hard: HARD, used: { pods: "1", "requests.cpu": "800m", "limits.memory": "0", configmaps: "0" } },
+    },
   },
   ...namespace("baseline", security("enforce", "baseline")),
   ...namespace("restricted", security("enforce", "restricted")),
@@ -78,7 +94,14 @@ export const ADMISSION_GROUND: readonly Question[] = [
       group: "rules.example.com",
       scope: "Namespaced",
       names: { plural: "ranges", kind: "Range" },
-      versions: [{ name: "v1", served: true, storage: true, schema: { openAPIV3Schema: { type: "object", properties: { spec: SPEC } } } }],
+      versions: [
+        {
+          name: "v1",
+          served: true,
+          storage: true,
+          schema: { openAPIV3Schema: { type: "object", properties: { spec: SPEC } } },
+        },
+      ],
     },
   }),
 ];
@@ -86,18 +109,35 @@ export const ADMISSION_GROUND: readonly Question[] = [
 /** Answered with 200 when the last of the ground is served. */
 export const ADMISSION_READY: Question = { method: "GET", path: RANGES };
 
-const range = (name: string, spec: Json): Question => make(RANGES, name, { apiVersion: "rules.example.com/v1", kind: "Range", spec });
+const range = (name: string, spec: Json): Question =>
+  make(RANGES, name, { apiVersion: "rules.example.com/v1", kind: "Range", spec });
 
 export const ADMISSION: readonly Question[] = [
-  ...[{}, { limits: { cpu: "2" } }, { requests: { cpu: "10m" } }, { requests: { cpu: "700m" } }].map((resources) => pod("limited", { resources })),
-  ...[{}, { requests: { cpu: "300m" }, limits: { memory: "2Gi" } }, { requests: { cpu: "200m" }, limits: { memory: "1Gi" } }].map((resources) =>
-    pod("counted", { resources }),
+  ...[{}, { limits: { cpu: "2" } }, { requests: { cpu: "10m" } }, { requests: { cpu: "700m" } }].map((resources) =>
+    pod("limited", { resources }),
   ),
+  ...[
+    {},
+    { requests: { cpu: "300m" }, limits: { memory: "2Gi" } },
+    { requests: { cpu: "200m" }, limits: { memory: "1Gi" } },
+  ].map((resources) => pod("counted", { resources })),
   make(inside("counted", "configmaps"), "c", {}),
   ...["baseline", "restricted", "warned"].flatMap((name) => [
     pod(name),
-    pod(name, { securityContext: { privileged: true, capabilities: { add: ["SYS_ADMIN"] } }, ports: [{ containerPort: 80, hostPort: 80 }] }),
-    pod(name, {}, { hostNetwork: true, hostPID: true, volumes: [{ name: "v", hostPath: { path: "/" } }], securityContext: { runAsUser: 0 } }),
+    pod(name, {
+      securityContext: { privileged: true, capabilities: { add: ["SYS_ADMIN"] } },
+      ports: [{ containerPort: 80, hostPort: 80 }],
+    }),
+    pod(
+      name,
+      {},
+      {
+        hostNetwork: true,
+        hostPID: true,
+        volumes: [{ name: "v", hostPath: { path: "/" } }],
+        securityContext: { runAsUser: 0 },
+      },
+    ),
     pod(
       name,
       { securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ["ALL"] } } },

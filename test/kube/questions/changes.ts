@@ -9,7 +9,11 @@ const PODS = `/api/v1${SPACE}/pods`;
 
 type Json = Readonly<Record<string, unknown>>;
 
-const make = (path: string, name: string, spec: Json): Question => ({ method: "POST", path, body: { metadata: { name }, spec } });
+const make = (path: string, name: string, spec: Json): Question => ({
+  method: "POST",
+  path,
+  body: { metadata: { name }, spec },
+});
 const merge = (path: string, body: Json): Question => ({ method: "PATCH", path, type: MERGE, body });
 /** One after the other. */
 const life = (path: string, name: string, spec: Json, ...changes: readonly Json[]): Question[] => [
@@ -20,10 +24,13 @@ const life = (path: string, name: string, spec: Json, ...changes: readonly Json[
 const http = { name: "http", port: 80 };
 const https = { name: "https", port: 443 };
 const selector = { app: "x" };
-const dns = (more: Json): Json[] => ["TCP", "UDP"].map((protocol) => ({ name: protocol.toLowerCase(), port: 53, protocol, ...more }));
+const dns = (more: Json): Json[] =>
+  ["TCP", "UDP"].map((protocol) => ({ name: protocol.toLowerCase(), port: 53, protocol, ...more }));
 
 const OF_SERVICES: readonly Question[] = [
-  ...[8080, 32000, 30001, 30001].map((nodePort, index) => make(SERVICES, `fixed-${index}`, { type: "NodePort", ports: [https, { ...http, nodePort }] })),
+  ...[8080, 32000, 30001, 30001].map((nodePort, index) =>
+    make(SERVICES, `fixed-${index}`, { type: "NodePort", ports: [https, { ...http, nodePort }] }),
+  ),
   make(SERVICES, "twice", { type: "NodePort", ports: [http, https].map((port) => ({ ...port, nodePort: 30002 })) }),
   make(SERVICES, "dns", { type: "NodePort", ports: dns({ nodePort: 30053 }) }),
   make(SERVICES, "headless", { type: "NodePort", clusterIP: "None", ports: [http] }),
@@ -44,7 +51,12 @@ const OF_SERVICES: readonly Question[] = [
     { type: "ExternalName", externalName: "example.com" },
     { type: "NodePort", externalName: null },
   ),
-  ...life(SERVICES, "direct", { type: "LoadBalancer", allocateLoadBalancerNodePorts: false, ports: [http] }, { type: "NodePort" }),
+  ...life(
+    SERVICES,
+    "direct",
+    { type: "LoadBalancer", allocateLoadBalancerNodePorts: false, ports: [http] },
+    { type: "NodePort" },
+  ),
   ...[
     ...["RequireDualStack", "PreferDualStack", "Both"].map((ipFamilyPolicy) => ({ ipFamilyPolicy })),
     ...["IPv6", "ipv4"].map((family) => ({ ipFamilies: [family] })),
@@ -57,7 +69,15 @@ const size = (storage: string): Json => ({ resources: { requests: { storage } } 
 const claim = { accessModes: ["ReadWriteOnce"], ...size("2Gi") };
 
 const OF_CLAIMS: readonly Question[] = [
-  ...life(CLAIMS, "waiting", claim, size("3Gi"), { accessModes: ["ReadWriteMany"] }, { storageClassName: "a" }, { storageClassName: "b" }),
+  ...life(
+    CLAIMS,
+    "waiting",
+    claim,
+    size("3Gi"),
+    { accessModes: ["ReadWriteMany"] },
+    { storageClassName: "a" },
+    { storageClassName: "b" },
+  ),
   ...["growing", "rigid"].flatMap((name) => [
     ...life(CLAIMS, name, { ...claim, storageClassName: name }, { volumeName: "a" }, { volumeName: "b" }),
     merge(`${CLAIMS}/${name}/status`, { status: { phase: "Bound", capacity: { storage: "2Gi" } } }),
@@ -82,8 +102,20 @@ const OF_JOBS: readonly Question[] = [
   ...[{}, { selector: { matchLabels: { app: "y" } } }, { selector: { matchLabels: selector } }].map((more, index) =>
     make(JOBS, `manual-${index}`, { manualSelector: true, ...labelled(selector), ...more }),
   ),
-  ...life(JOBS, "held", { suspend: true, template: once }, { template: { spec: elsewhere } }, { template: { spec: { restartPolicy: "OnFailure" } } }),
-  ...life(JOBS, "indexed", { completionMode: "Indexed", completions: 2, template: once }, { completions: 3 }, { completions: 3, parallelism: 3 }),
+  ...life(
+    JOBS,
+    "held",
+    { suspend: true, template: once },
+    { template: { spec: elsewhere } },
+    { template: { spec: { restartPolicy: "OnFailure" } } },
+  ),
+  ...life(
+    JOBS,
+    "indexed",
+    { completionMode: "Indexed", completions: 2, template: once },
+    { completions: 3 },
+    { completions: 3, parallelism: 3 },
+  ),
 ];
 
 const OF_PODS: readonly Question[] = [
@@ -113,17 +145,31 @@ const node = { kind: "Node", name: "spare" };
 
 const OF_BINDINGS: readonly Question[] = [
   make(PODS, "gated", { containers, schedulingGates: [{ name: "example.com/wait" }] }),
-  { method: "POST", path: PODS, body: { metadata: { name: "leaving", finalizers: ["example.com/hold"] }, spec: { containers } } },
+  {
+    method: "POST",
+    path: PODS,
+    body: { metadata: { name: "leaving", finalizers: ["example.com/hold"] }, spec: { containers } },
+  },
   { method: "DELETE", path: `${PODS}/leaving` },
   ...["gated", "leaving", "absent"].map((name) => binding(name, node)),
   ...[{}, { kind: "Pod" }, { kind: "node", name: "spare" }].map((target) => binding("plain", target)),
-  ...[`${PODS}/plain/binding`, `${BINDINGS}?dryRun=All`].map((path) => ({ ...binding("plain", node, { uid: "00000000-0000-4000-8000-000000000000" }), path })),
+  ...[`${PODS}/plain/binding`, `${BINDINGS}?dryRun=All`].map((path) => ({
+    ...binding("plain", node, { uid: "00000000-0000-4000-8000-000000000000" }),
+    path,
+  })),
   ...["first", "second"].map((by) => binding("plain", node, { annotations: { by } })),
-  ...[`${PODS}/plain`, BINDINGS, `${BINDINGS}/plain`, "/api/v1/bindings"].map((path): Question => ({ method: "GET", path })),
+  ...[`${PODS}/plain`, BINDINGS, `${BINDINGS}/plain`, "/api/v1/bindings"].map((path): Question => ({
+    method: "GET",
+    path,
+  })),
 ];
 
 const OF_REQUESTS: readonly Question[] = [
-  make("/apis/certificates.k8s.io/v1/certificatesigningrequests", "none", { signerName: "example.com/own", usages: ["any"], request: "bm90IG9uZQ==" }),
+  make("/apis/certificates.k8s.io/v1/certificatesigningrequests", "none", {
+    signerName: "example.com/own",
+    usages: ["any"],
+    request: "bm90IG9uZQ==",
+  }),
   { method: "POST", path: "/apis/authentication.k8s.io/v1/selfsubjectreviews", body: {} },
 ];
 
@@ -137,4 +183,11 @@ export const CHANGES_GROUND: readonly Question[] = [
   })),
 ];
 
-export const CHANGES: readonly Question[] = [...OF_SERVICES, ...OF_JOBS, ...OF_PODS, ...OF_BINDINGS, ...OF_REQUESTS, ...OF_CLAIMS];
+export const CHANGES: readonly Question[] = [
+  ...OF_SERVICES,
+  ...OF_JOBS,
+  ...OF_PODS,
+  ...OF_BINDINGS,
+  ...OF_REQUESTS,
+  ...OF_CLAIMS,
+];

@@ -5,23 +5,44 @@ const PODS = "/api/v1/namespaces/shop/pods";
 const BUDGETS = "/apis/policy/v1/namespaces/shop/poddisruptionbudgets";
 const labels = { evicted: "soon" };
 
-const status = (path: string, value: object): Question => ({ method: "PATCH", path: `${path}/status`, type: MERGE, body: { status: value } });
+const status = (path: string, value: object): Question => ({
+  method: "PATCH",
+  path: `${path}/status`,
+  type: MERGE,
+  body: { status: value },
+});
 const budget = (name: string): Question => ({
   method: "POST",
   path: BUDGETS,
   body: { metadata: { name }, spec: { minAvailable: 2, selector: { matchLabels: labels } } },
 });
 const counts = (currentHealthy: number, disruptionsAllowed: number): Question =>
-  status(`${BUDGETS}/first`, { observedGeneration: 1, expectedPods: 4, desiredHealthy: 2, currentHealthy, disruptionsAllowed });
+  status(`${BUDGETS}/first`, {
+    observedGeneration: 1,
+    expectedPods: 4,
+    desiredHealthy: 2,
+    currentHealthy,
+    disruptionsAllowed,
+  });
 
 function pod(name: string, ready?: "True" | "False"): Question[] {
-  const made: Question = { method: "POST", path: PODS, body: { metadata: { name, labels }, spec: { nodeName: "n", containers: [{ name: "c", image: "i" }] } } };
-  return ready === undefined ? [made] : [made, status(`${PODS}/${name}`, { phase: "Running", conditions: [{ type: "Ready", status: ready }] })];
+  const made: Question = {
+    method: "POST",
+    path: PODS,
+    body: { metadata: { name, labels }, spec: { nodeName: "n", containers: [{ name: "c", image: "i" }] } },
+  };
+  return ready === undefined
+    ? [made]
+    : [made, status(`${PODS}/${name}`, { phase: "Running", conditions: [{ type: "Ready", status: ready }] })];
 }
 
 /** With what is left of the pod and of the budget. */
 const evict = (name: string, query = "", named = name): Question[] => [
-  { method: "POST", path: `${PODS}/${name}/eviction${query}`, body: { apiVersion: "policy/v1", kind: "Eviction", metadata: { name: named } } },
+  {
+    method: "POST",
+    path: `${PODS}/${name}/eviction${query}`,
+    body: { apiVersion: "policy/v1", kind: "Eviction", metadata: { name: named } },
+  },
   { method: "GET", path: `${PODS}/${name}` },
   { method: "GET", path: `${BUDGETS}/first` },
 ];

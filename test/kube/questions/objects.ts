@@ -4,13 +4,17 @@ import { APPLY, homeOf, type Manifest, MERGE, OPERATIONS, type Question, STRATEG
 const TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json";
 
 const METADATA = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json";
-const START = "/api/v1/namespaces/shop/configmaps?watch=1&allowWatchBookmarks=true&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&timeoutSeconds=1";
+const START =
+  "/api/v1/namespaces/shop/configmaps?watch=1&allowWatchBookmarks=true&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&timeoutSeconds=1";
 
 /** A watch that begins with all there is, as client-go's informers do; its mark says what an empty list looks like. */
 export const WATCHES: readonly Question[] = [
   { method: "GET", path: START },
   { method: "GET", path: START, accept: METADATA },
-  { method: "GET", path: START.replace("/api/v1/namespaces/shop/configmaps", "/apis/stable.example.com/v1/namespaces/shop/crontabs") },
+  {
+    method: "GET",
+    path: START.replace("/api/v1/namespaces/shop/configmaps", "/apis/stable.example.com/v1/namespaces/shop/crontabs"),
+  },
   { method: "GET", path: `${START}&fieldSelector=metadata.name%3Dnosuch` },
 ];
 
@@ -23,15 +27,27 @@ export function withStatus(object: Manifest): readonly Question[] {
   const { status, ...wanted } = object;
   const path = `${homeOf(object)}/${object.metadata.name}`;
   const told: Question = { method: "PATCH", path: `${path}/status?fieldManager=k`, type: MERGE, body: { status } };
-  return [making(wanted as Manifest), ...(status === undefined ? [] : [told]), { method: "GET", path: `${path}?includeObject=None`, accept: TABLE }];
+  return [
+    making(wanted as Manifest),
+    ...(status === undefined ? [] : [told]),
+    { method: "GET", path: `${path}?includeObject=None`, accept: TABLE },
+  ];
 }
 
 export function handling(object: Manifest): readonly Question[] {
   const home = homeOf(object);
   const { metadata, kind } = object;
   const path = `${home}/${metadata.name}`;
-  const named = (name: string | undefined, more: object = {}): Manifest => ({ ...object, metadata: { ...metadata, name, ...more } as Manifest["metadata"] });
-  const patch = (type: string, body: unknown, query = "?fieldManager=k"): Question => ({ method: "PATCH", path: `${path}${query}`, type, body });
+  const named = (name: string | undefined, more: object = {}): Manifest => ({
+    ...object,
+    metadata: { ...metadata, name, ...more } as Manifest["metadata"],
+  });
+  const patch = (type: string, body: unknown, query = "?fieldManager=k"): Question => ({
+    method: "PATCH",
+    path: `${path}${query}`,
+    type,
+    body,
+  });
   const post = (body: unknown, query = ""): Question => ({ method: "POST", path: `${home}${query}`, body });
   const labelled = named(metadata.name, { labels: { a: "c" } });
   const unknown = { spec: { frob: 1 }, frob: { a: 1 } };
@@ -40,7 +56,13 @@ export function handling(object: Manifest): readonly Question[] {
   return [
     { method: "GET", path },
     post(object),
-    ...(isRole ? [] : [kind === "DaemonSet" ? { ...table, except: "Kubernetes leaves the annotation of the template's generation out of tables" } : table]),
+    ...(isRole
+      ? []
+      : [
+          kind === "DaemonSet"
+            ? { ...table, except: "Kubernetes leaves the annotation of the template's generation out of tables" }
+            : table,
+        ]),
     patch(MERGE, { metadata: { labels: { a: "b" } } }),
     patch(APPLY, labelled, "?fieldManager=ssa"),
     patch(APPLY, labelled, "?fieldManager=ssa&force=true"),
@@ -49,7 +71,11 @@ export function handling(object: Manifest): readonly Question[] {
     patch(STRATEGIC, { metadata: { annotations: { a: "b" } } }),
     patch(MERGE, unknown),
     patch(MERGE, unknown, "?fieldManager=k&fieldValidation=Strict"),
-    patch(APPLY, { ...object, spec: { ...(object["spec"] as object | undefined), frob: 1 } }, "?fieldManager=ssa&force=true"),
+    patch(
+      APPLY,
+      { ...object, spec: { ...(object["spec"] as object | undefined), frob: 1 } },
+      "?fieldManager=ssa&force=true",
+    ),
     patch(OPERATIONS, [{ op: "test", path: "/metadata/name", value: "x" }]),
     patch(OPERATIONS, [{ op: "remove", path: "/metadata/nosuch" }]),
     patch(APPLY, object, ""),

@@ -6,7 +6,12 @@ const TABS = "/apis/stable.example.com/v1/namespaces/default/crontabs";
 const SETS = "/apis/apps/v1/namespaces/default/deployments";
 const YAML_WORDS = "another YAML parser has other words";
 
-const post = (path: string, body: unknown, more: Partial<Question> = {}): Question => ({ method: "POST", path, body, ...more });
+const post = (path: string, body: unknown, more: Partial<Question> = {}): Question => ({
+  method: "POST",
+  path,
+  body,
+  ...more,
+});
 
 const BODIES = [
   "{",
@@ -27,7 +32,9 @@ function bodies(): Question[] {
   const twice = '{"metadata":{"name":"qq","name":"q"}, "datum": 1}';
   return [
     ...BODIES.flatMap((body) => [post(`${MAPS}?dryRun=All`, body), post(`${TABS}?dryRun=All`, body)]),
-    post(`${MAPS}?dryRun=All`, twice, { except: "a field that stands there twice is not told of: JSON.parse takes the last one, as Go does" }),
+    post(`${MAPS}?dryRun=All`, twice, {
+      except: "a field that stands there twice is not told of: JSON.parse takes the last one, as Go does",
+    }),
     post(TABS, { kind: "CronTab", metadata: { name: "z" } }),
     post(TABS, { apiVersion: "stable.example.com/v1", kind: "Frob", metadata: { name: "z" } }),
     post(MAPS, "x", { type: "text/plain" }),
@@ -48,9 +55,13 @@ function patches(path: string, custom: boolean): Question[] {
   return [
     ...["{", "[]", "x"].map((body) => patch(MERGE, body)),
     ...["{", "[]", { $patch: "frob" }].map((body) => patch(STRATEGIC, body)),
-    ...["{", "{}", [{ op: "frob", path: "/a" }], [{ op: "add", path: "a", value: 1 }], [{ op: "add", path: "/data/x", value: 5 }]].map((body) =>
-      patch(OPERATIONS, body),
-    ),
+    ...[
+      "{",
+      "{}",
+      [{ op: "frob", path: "/a" }],
+      [{ op: "add", path: "a", value: 1 }],
+      [{ op: "add", path: "/data/x", value: 5 }],
+    ].map((body) => patch(OPERATIONS, body)),
     ...(custom ? [] : [patch(OPERATIONS, [{ op: "replace", path: "/data/none", value: "1" }])]),
     patch(APPLY, "{", { except: YAML_WORDS }),
     ...[
@@ -69,7 +80,12 @@ function patches(path: string, custom: boolean): Question[] {
     patch(MERGE, { frob: 1 }, {}, "?fieldValidation=Frob"),
     patch(MERGE, { frob: 1 }, {}, "?force=true"),
     patch(MERGE, { frob: 1 }, {}, `?fieldManager=${"x".repeat(200)}`),
-    ...[{}, { metadata: { name: "b" } }, { metadata: { name: "a", namespace: "b" } }, { metadata: { name: "a", uid: "b" } }].map((body): Question => ({
+    ...[
+      {},
+      { metadata: { name: "b" } },
+      { metadata: { name: "a", namespace: "b" } },
+      { metadata: { name: "a", uid: "b" } },
+    ].map((body): Question => ({
       method: "PUT",
       path,
       body,
@@ -77,15 +93,24 @@ function patches(path: string, custom: boolean): Question[] {
     {
       method: "PUT",
       path: `${path}zz`,
-      body: { apiVersion: custom ? "stable.example.com/v1" : "v1", kind: custom ? "CronTab" : "ConfigMap", metadata: { name: "azz" } },
+      body: {
+        apiVersion: custom ? "stable.example.com/v1" : "v1",
+        kind: custom ? "CronTab" : "ConfigMap",
+        metadata: { name: "azz" },
+      },
     },
     { method: "POST", path },
-    ...["?propagationPolicy=Frob", "?dryRun=Frob"].map((query): Question => ({ method: "DELETE", path: `${path}${query}` })),
-    ...["{", { kind: "Pod" }, { preconditions: { uid: "x" } }, { preconditions: { resourceVersion: "1" } }].map((body): Question => ({
+    ...["?propagationPolicy=Frob", "?dryRun=Frob"].map((query): Question => ({
       method: "DELETE",
-      path,
-      body,
+      path: `${path}${query}`,
     })),
+    ...["{", { kind: "Pod" }, { preconditions: { uid: "x" } }, { preconditions: { resourceVersion: "1" } }].map(
+      (body): Question => ({
+        method: "DELETE",
+        path,
+        body,
+      }),
+    ),
     { method: "DELETE", path, body: { gracePeriodSeconds: -1 } },
   ];
 }
@@ -130,7 +155,11 @@ const LISTS = [
 ];
 
 function lists(): Question[] {
-  const get = (path: string, except?: string): Question => ({ method: "GET", path, ...(except === undefined ? {} : { except }) });
+  const get = (path: string, except?: string): Question => ({
+    method: "GET",
+    path,
+    ...(except === undefined ? {} : { except }),
+  });
   const unknown = "fieldSelector=frob=1";
   return [
     ...[...LISTS, ...SELECTORS.map((text) => `labelSelector=${encodeURIComponent(text)}`)].flatMap((query) => [
@@ -138,7 +167,9 @@ function lists(): Question[] {
       get(`${TABS}?${query}`),
     ]),
     get(`${MAPS}?${unknown}`),
-    ...["pods", "nodes", "events", "secrets", "services", "namespaces", "endpoints"].map((plural) => get(`/api/v1/${plural}?${unknown}`)),
+    ...["pods", "nodes", "events", "secrets", "services", "namespaces", "endpoints"].map((plural) =>
+      get(`/api/v1/${plural}?${unknown}`),
+    ),
     ...["deployments", "replicasets"].map((plural) => get(`/apis/apps/v1/${plural}?${unknown}`)),
     get(`${TABS}?${unknown}`, "custom resources say it in other words"),
     get(`/apis/batch/v1/jobs?${unknown}`, "jobs say it in words of their own"),
@@ -152,7 +183,9 @@ function lists(): Question[] {
       "/api/v1/namespaces/default/pods/x/log",
       "/api/v1/namespaces/default/pods/x/frob",
     ].map((path) => get(path)),
-    ...["/frob", `${MAPS}/a/status`, "/healthz", "/livez", "/readyz/ping", "/readyz/frob", "/openapi/v2x"].map((path) => get(path)),
+    ...["/frob", `${MAPS}/a/status`, "/healthz", "/livez", "/readyz/ping", "/readyz/frob", "/openapi/v2x"].map((path) =>
+      get(path),
+    ),
   ];
 }
 
@@ -168,10 +201,16 @@ function untyped(): Question[] {
   const set = (spec: object): object => ({ apiVersion: "apps/v1", kind: "Deployment", spec });
   const tab = { apiVersion: "stable.example.com/v1", kind: "CronTab" };
   return [
-    ...[[1], "a", { a: { b: [1, "x", true, null] } }].map((data) => apply(MAPS, { apiVersion: "v1", kind: "ConfigMap", data })),
+    ...[[1], "a", { a: { b: [1, "x", true, null] } }].map((data) =>
+      apply(MAPS, { apiVersion: "v1", kind: "ConfigMap", data }),
+    ),
     apply(SETS, set({ replicas: "x" })),
     apply(SETS, set({ template: { spec: { containers: {} } } })),
-    apply(SETS, set({ paused: 1, template: { spec: { containers: [{ name: "c", frob: 1 }] } } }), "of several faults only the first is told"),
+    apply(
+      SETS,
+      set({ paused: 1, template: { spec: { containers: [{ name: "c", frob: 1 }] } } }),
+      "of several faults only the first is told",
+    ),
     apply(TABS, { ...tab, frob: 1 }),
     apply(TABS, { ...tab, spec: { cronSpec: 1 } }, "custom resources are judged by their schema after the merge"),
   ];
@@ -179,7 +218,12 @@ function untyped(): Question[] {
 
 export const REFUSALS: readonly Question[] = [
   post(MAPS, { metadata: { name: "a" }, data: { x: "1" } }),
-  post(TABS, { apiVersion: "stable.example.com/v1", kind: "CronTab", metadata: { name: "a" }, spec: { cronSpec: "x" } }),
+  post(TABS, {
+    apiVersion: "stable.example.com/v1",
+    kind: "CronTab",
+    metadata: { name: "a" },
+    spec: { cronSpec: "x" },
+  }),
   ...bodies(),
   ...patches(`${MAPS}/a`, false),
   ...patches(`${TABS}/a`, true),

@@ -41,8 +41,14 @@ const CONTAINERS: readonly Json[] = [
   ...[{ env: [{ name: "a", valueFrom: { configMapKeyRef: { name: "x" } } }] }, { envFrom: [{}] }],
   ...[{ cpu: "x" }, { frob: "1" }].map((limits) => ({ resources: { limits } })),
   ...[{ resources: { limits: { cpu: "1" }, requests: { cpu: "2" } } }, { resources: { requests: { cpu: "-1" } } }],
-  ...[{}, { httpGet: { path: "/" } }, { exec: {} }, { tcpSocket: { port: 80 }, httpGet: { port: 80 } }].map((livenessProbe) => ({ livenessProbe })),
-  ...[{ readinessProbe: { httpGet: { port: 80 }, periodSeconds: -1 } }, { lifecycle: { preStop: {} } }, { securityContext: { runAsUser: -1 } }],
+  ...[{}, { httpGet: { path: "/" } }, { exec: {} }, { tcpSocket: { port: 80 }, httpGet: { port: 80 } }].map(
+    (livenessProbe) => ({ livenessProbe }),
+  ),
+  ...[
+    { readinessProbe: { httpGet: { port: 80 }, periodSeconds: -1 } },
+    { lifecycle: { preStop: {} } },
+    { securityContext: { runAsUser: -1 } },
+  ],
 ];
 const VOLUMES: readonly Json[] = [
   { emptyDir: {} },
@@ -50,7 +56,12 @@ const VOLUMES: readonly Json[] = [
   ...["configMap", "hostPath", "secret", "persistentVolumeClaim"].map((source) => ({ name: "v", [source]: {} })),
 ];
 const PODS: readonly Json[] = [
-  ...[{}, { containers: [] }, { containers: [c, c] }, { containers: [{ ...c, volumeMounts: [{ name: "v" }] }], volumes: [{ name: "v" }] }],
+  ...[
+    {},
+    { containers: [] },
+    { containers: [c, c] },
+    { containers: [{ ...c, volumeMounts: [{ name: "v" }] }], volumes: [{ name: "v" }] },
+  ],
   ...CONTAINERS.map((more) => ({ containers: [{ ...c, ...more }] })),
   ...[
     ...VOLUMES.map((volume) => [volume]),
@@ -130,11 +141,21 @@ const SERVICES: readonly Json[] = [
     { sessionAffinity: "X" },
     { externalIPs: ["x"] },
   ].map((more) => ({ ports: [port], ...more })),
-  ...[{ selector: { "a b": "c" } }, { type: "LoadBalancer", clusterIP: "None" }, { externalTrafficPolicy: "Local" }].map((more) => ({
+  ...[
+    { selector: { "a b": "c" } },
+    { type: "LoadBalancer", clusterIP: "None" },
+    { externalTrafficPolicy: "Local" },
+  ].map((more) => ({
     ports: [port],
     ...more,
   })),
-  ...[{}, { clusterIP: "None" }, { type: "ExternalName" }, { type: "ExternalName", externalName: "a_b" }, { type: "ExternalName", externalName: "a.b" }],
+  ...[
+    {},
+    { clusterIP: "None" },
+    { type: "ExternalName" },
+    { type: "ExternalName", externalName: "a_b" },
+    { type: "ExternalName", externalName: "a.b" },
+  ],
 ];
 
 const once = { spec: { restartPolicy: "Never", containers: [c] } };
@@ -160,16 +181,26 @@ const MADE: readonly Question[] = [
     { template: { ...template, spec: { ...template.spec, restartPolicy: "Never" } } },
     { template: { spec: template.spec } },
   ]),
-  trying(`${APPS}/statefulsets`, { spec: {} }, "the pods of a stateful set are judged with it, not one by one when they are made"),
+  trying(
+    `${APPS}/statefulsets`,
+    { spec: {} },
+    "the pods of a stateful set are judged with it, not one by one when they are made",
+  ),
   ...all(`${APPS}/deployments`, ROLLOUTS),
   ...all(`${SHOP}/services`, SERVICES),
-  ...[{ data: { "a b": "x" } }, { data: { a: "x" }, binaryData: { a: "eA==" } }, { binaryData: { a: "!" } }, { data: { "..": "x" } }, { immutable: true }].map(
-    (map) => trying(`${SHOP}/configmaps`, map),
-  ),
+  ...[
+    { data: { "a b": "x" } },
+    { data: { a: "x" }, binaryData: { a: "eA==" } },
+    { binaryData: { a: "!" } },
+    { data: { "..": "x" } },
+    { immutable: true },
+  ].map((map) => trying(`${SHOP}/configmaps`, map)),
   ...[
     { data: { a: "!" } },
     { data: { "a b": "eA==" } },
-    ...["tls", "dockerconfigjson", "basic-auth", "service-account-token", "ssh-auth"].map((type) => ({ type: `kubernetes.io/${type}` })),
+    ...["tls", "dockerconfigjson", "basic-auth", "service-account-token", "ssh-auth"].map((type) => ({
+      type: `kubernetes.io/${type}`,
+    })),
   ].map((secret) => trying(`${SHOP}/secrets`, secret)),
   ...[
     {},
@@ -177,28 +208,52 @@ const MADE: readonly Question[] = [
     { verbs: ["get"], resources: ["pods"] },
     { verbs: ["get"], apiGroups: [""], resources: ["pods"], nonResourceURLs: ["/x"] },
     { verbs: ["get"], nonResourceURLs: ["/x"] },
-  ].flatMap((rule) => [`${RBAC}/namespaces/shop/roles`, `${RBAC}/clusterroles`].map((path) => trying(path, { rules: [rule] }))),
+  ].flatMap((rule) =>
+    [`${RBAC}/namespaces/shop/roles`, `${RBAC}/clusterroles`].map((path) => trying(path, { rules: [rule] })),
+  ),
   ...[
     {},
     { roleRef: {} },
     { roleRef: { ...role, kind: "X" } },
-    ...[{}, { kind: "ServiceAccount", name: "x" }, { kind: "User", name: "x", apiGroup: "z" }].map((subject) => ({ roleRef: role, subjects: [subject] })),
+    ...[{}, { kind: "ServiceAccount", name: "x" }, { kind: "User", name: "x", apiGroup: "z" }].map((subject) => ({
+      roleRef: role,
+      subjects: [subject],
+    })),
   ].map((binding) => trying(`${RBAC}/namespaces/shop/rolebindings`, binding)),
   ...all(`${BATCH}/jobs`, [
     {},
     { template: { spec: { containers: [c] } } },
-    ...[{ parallelism: -1 }, { completionMode: "Indexed" }, { backoffLimit: -1 }].map((more) => ({ template: once, ...more })),
+    ...[{ parallelism: -1 }, { completionMode: "Indexed" }, { backoffLimit: -1 }].map((more) => ({
+      template: once,
+      ...more,
+    })),
   ]),
   ...all(`${BATCH}/cronjobs`, [
     {},
-    ...[{ schedule: "x" }, { concurrencyPolicy: "X" }, { timeZone: "X/Y" }, { schedule: "TZ=UTC * * * * *" }, { startingDeadlineSeconds: -1 }].map((more) => ({
+    ...[
+      { schedule: "x" },
+      { concurrencyPolicy: "X" },
+      { timeZone: "X/Y" },
+      { schedule: "TZ=UTC * * * * *" },
+      { startingDeadlineSeconds: -1 },
+    ].map((more) => ({
       schedule: "* * * * *",
       jobTemplate: { spec: { template: once } },
       ...more,
     })),
   ]),
-  ...all(`${SHOP}/persistentvolumeclaims`, [{}, mode, { ...size("1Gi"), accessModes: ["X"] }, { ...mode, ...size("0") }]),
-  ...all("/api/v1/persistentvolumes", [{}, capacity, { ...capacity, ...mode }, { ...capacity, ...mode, hostPath: { path: "" } }]),
+  ...all(`${SHOP}/persistentvolumeclaims`, [
+    {},
+    mode,
+    { ...size("1Gi"), accessModes: ["X"] },
+    { ...mode, ...size("0") },
+  ]),
+  ...all("/api/v1/persistentvolumes", [
+    {},
+    capacity,
+    { ...capacity, ...mode },
+    { ...capacity, ...mode, hostPath: { path: "" } },
+  ]),
   ...all(`${NETWORK}/ingresses`, [
     {},
     { defaultBackend: {} },
@@ -212,13 +267,21 @@ const MADE: readonly Question[] = [
   ]),
   ...all(`${NETWORK}/networkpolicies`, [
     {},
-    ...[{ policyTypes: ["X"] }, { ingress: [{ ports: [{ port: 0 }] }] }, { egress: [{ to: [{ ipBlock: { cidr: "x" } }] }] }, { ingress: [{ from: [{}] }] }].map(
-      (more) => ({ podSelector: {}, ...more }),
-    ),
+    ...[
+      { policyTypes: ["X"] },
+      { ingress: [{ ports: [{ port: 0 }] }] },
+      { egress: [{ to: [{ ipBlock: { cidr: "x" } }] }] },
+      { ingress: [{ from: [{}] }] },
+    ].map((more) => ({ podSelector: {}, ...more })),
   ]),
   ...all("/apis/autoscaling/v2/namespaces/shop/horizontalpodautoscalers", [
     {},
-    ...[{}, { maxReplicas: 0 }, { minReplicas: 5, maxReplicas: 2 }, { maxReplicas: 2, metrics: [{ type: "Resource" }] }].map((more) => ({
+    ...[
+      {},
+      { maxReplicas: 0 },
+      { minReplicas: 5, maxReplicas: 2 },
+      { maxReplicas: 2, metrics: [{ type: "Resource" }] },
+    ].map((more) => ({
       scaleTargetRef: target,
       ...more,
     })),
@@ -232,19 +295,28 @@ const gone = (path: string, ...policies: readonly string[]): Question[] =>
   policies.map((policy) => ({ method: "DELETE", path: `${path}?propagationPolicy=${policy}` }));
 
 const CHANGED: readonly Question[] = [
-  ...[{ containers: [{ name: "c", image: "other" }] }, { containers: [{ name: "d", image: "other" }] }, { restartPolicy: "Never" }, { nodeName: "a" }].map(
-    (spec) => merge(`${SHOP}/pods/single`, { spec }),
-  ),
+  ...[
+    { containers: [{ name: "c", image: "other" }] },
+    { containers: [{ name: "d", image: "other" }] },
+    { restartPolicy: "Never" },
+    { nodeName: "a" },
+  ].map((spec) => merge(`${SHOP}/pods/single`, { spec })),
   ...[{ selector: { matchLabels: { app: "z" } } }, { replicas: 5 }].map((spec) => merge(WEB, { spec })),
   ...[{ serviceName: "x" }, { replicas: 1 }].map((spec) => merge(`${APPS}/statefulsets/db`, { spec })),
-  ...[{ selector: { matchLabels: { app: "z" } } }, { template: { metadata: { annotations: { a: "1" } } } }].map((spec) =>
-    merge(`${APPS}/daemonsets/agent`, { spec }),
+  ...[{ selector: { matchLabels: { app: "z" } } }, { template: { metadata: { annotations: { a: "1" } } } }].map(
+    (spec) => merge(`${APPS}/daemonsets/agent`, { spec }),
   ),
-  ...[{ clusterIP: "10.96.7.7" }, { type: "NodePort" }, { type: "ClusterIP" }].map((spec) => merge(`${SHOP}/services/web`, { spec })),
+  ...[{ clusterIP: "10.96.7.7" }, { type: "NodePort" }, { type: "ClusterIP" }].map((spec) =>
+    merge(`${SHOP}/services/web`, { spec }),
+  ),
   merge(`${RBAC}/namespaces/shop/rolebindings/readers`, { roleRef: { name: "x" } }),
-  ...[{ completions: 3 }, { template: { spec: { restartPolicy: "OnFailure" } } }, { parallelism: 3 }].map((spec) => merge(`${BATCH}/jobs/once`, { spec })),
+  ...[{ completions: 3 }, { template: { spec: { restartPolicy: "OnFailure" } } }, { parallelism: 3 }].map((spec) =>
+    merge(`${BATCH}/jobs/once`, { spec }),
+  ),
   merge("/api/v1/persistentvolumes/disk-0", { spec: { hostPath: { path: "/x" } } }),
-  ...[{ type: "x" }, { immutable: true }, { data: { a: "eA==" } }].map((secret) => merge(`${SHOP}/secrets/token`, secret)),
+  ...[{ type: "x" }, { immutable: true }, { data: { a: "eA==" } }].map((secret) =>
+    merge(`${SHOP}/secrets/token`, secret),
+  ),
   ...[
     { name: "z" },
     { uid: "z" },
@@ -259,10 +331,16 @@ const CHANGED: readonly Question[] = [
   merge(SETTINGS, { data: { colour: "red" } }),
   merge(SETTINGS, { metadata: { finalizers: null } }),
   { method: "GET", path: SETTINGS },
-  ...["replicas: x", { spec: { replicas: -1 } }, { spec: { replicas: 3 } }].map((scale) => merge(`${WEB}/scale`, scale)),
+  ...["replicas: x", { spec: { replicas: -1 } }, { spec: { replicas: 3 } }].map((scale) =>
+    merge(`${WEB}/scale`, scale),
+  ),
   ...[WEB, `${SHOP}/replicationcontrollers/old`].map((path): Question => ({ method: "GET", path: `${path}/scale` })),
   { method: "PUT", path: `${WEB}/scale`, body: { metadata: { name: "web" }, spec: { replicas: 4 } } },
-  { method: "PUT", path: `${WEB}/status`, body: { metadata: { name: "web", labels: { z: "z" } }, status: { replicas: 4 } } },
+  {
+    method: "PUT",
+    path: `${WEB}/status`,
+    body: { metadata: { name: "web", labels: { z: "z" } }, status: { replicas: 4 } },
+  },
   { method: "POST", path: `${SHOP}/pods/single/binding`, body: { target: { name: "spare" } } },
   ...["spare", "spare"].map((name): Question => ({
     method: "POST",
@@ -311,7 +389,11 @@ const applying = (manager: string, body: Json, name = "shared"): Question => ({
 });
 const generatedWith = (replicas: number, image: string): Json => ({
   ...GENERATED,
-  spec: { ...GENERATED.spec, replicas, template: { ...GENERATED.spec.template, spec: { containers: [{ ...c, image }] } } },
+  spec: {
+    ...GENERATED.spec,
+    replicas,
+    template: { ...GENERATED.spec.template, spec: { containers: [{ ...c, image }] } },
+  },
 });
 
 /** Who applies what is there owns it too: it stays when the other lets go of it, and a change is a conflict. */

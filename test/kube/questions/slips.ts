@@ -10,22 +10,43 @@ export interface Slip {
 
 /** Slips that the two servers take differently, and why. */
 export const TAKEN_DIFFERENTLY: readonly (readonly [what: RegExp, why: string])[] = [
-  [/^StatefulSet spec( |\.template|\.volumeClaimTemplates)/, "ours refuses a wrong template at once; Kubernetes 1.32 stores it"],
-  [/(protocol|volumeMode|scope|(failure|match|reinvocation)Policy) = ""$/, "ours takes an empty text for one that is left out, and fills in the default"],
-  [/^CustomResourceDefinition spec(\.names(\.kind)?|\.versions(\[0\](\.name|\.storage)?)?)? /, "Kubernetes also names what follows from the slip"],
+  [
+    /^StatefulSet spec( |\.template|\.volumeClaimTemplates)/,
+    "ours refuses a wrong template at once; Kubernetes 1.32 stores it",
+  ],
+  [
+    /(protocol|volumeMode|scope|(failure|match|reinvocation)Policy) = ""$/,
+    "ours takes an empty text for one that is left out, and fills in the default",
+  ],
+  [
+    /^CustomResourceDefinition spec(\.names(\.kind)?|\.versions(\[0\](\.name|\.storage)?)?)? /,
+    "Kubernetes also names what follows from the slip",
+  ],
   [/^(Job|Pod) metadata\.name = "Not/, "Kubernetes also names what is called after the object"],
-  [/^LimitRange (metadata\.name|spec\.limits\[0\]\.min\.cpu = 1)/, "ours asks for a name, and does not compare a ratio with its bounds"],
+  [
+    /^LimitRange (metadata\.name|spec\.limits\[0\]\.min\.cpu = 1)/,
+    "ours asks for a name, and does not compare a ratio with its bounds",
+  ],
   [/^CertificateSigningRequest spec /, "ours reads the request once the other fields are right"],
-  [/clientConfig\.service\.name(space)? (left out|= "")/, "Kubernetes asks for the name where the namespace is missing, and the other way round"],
+  [
+    /clientConfig\.service\.name(space)? (left out|= "")/,
+    "Kubernetes asks for the name where the namespace is missing, and the other way round",
+  ],
   [/matchConditions\[0\]\.expression = "./, "ours compiles a condition when it is first needed"],
   [/^Service spec\.ports = \[\{/, "ours gives out ports of nodes before it looks at the rules"],
-  [/^StorageClass allowedTopologies\[0\](\.matchLabelExpressions)? (left out|= (null|\{\}|\[\])$)/, "Kubernetes calls an empty term a duplicate"],
+  [
+    /^StorageClass allowedTopologies\[0\](\.matchLabelExpressions)? (left out|= (null|\{\}|\[\])$)/,
+    "Kubernetes calls an empty term a duplicate",
+  ],
 ];
 
 /** Further ones, where they are changes of an object that is there. */
 export const CHANGED_DIFFERENTLY: typeof TAKEN_DIFFERENTLY = [
   [/^(Event|CSINode) /, "ours lets all fields of these change: only programs write them"],
-  [/^CustomResourceDefinition .*properties\.\w+ = null/, "a merge patch leaves a null in a list, and ours takes that for a field without a type"],
+  [
+    /^CustomResourceDefinition .*properties\.\w+ = null/,
+    "a merge patch leaves a null in a list, and ours takes that for a field without a type",
+  ],
 ];
 
 const LEFT_OUT = undefined;
@@ -44,8 +65,11 @@ function* changed(value: unknown): Generator<readonly [path: string, to: unknown
   for (const [key, inner] of Object.entries(value) as [string, unknown][]) {
     const step = Array.isArray(value) ? `[${key}]` : `.${key}`;
     const having = (other: unknown): unknown =>
-      Array.isArray(value) ? value.flatMap((one: unknown, at) => (String(at) !== key ? [one] : other === LEFT_OUT ? [] : [other])) : { ...value, [key]: other };
-    for (const other of inPlaceOf(inner)) if (JSON.stringify(other) !== JSON.stringify(inner)) yield [step, other, having(other)];
+      Array.isArray(value)
+        ? value.flatMap((one: unknown, at) => (String(at) !== key ? [one] : other === LEFT_OUT ? [] : [other]))
+        : { ...value, [key]: other };
+    for (const other of inPlaceOf(inner))
+      if (JSON.stringify(other) !== JSON.stringify(inner)) yield [step, other, having(other)];
     for (const [path, to, whole] of changed(inner)) yield [step + path, to, having(whole)];
   }
 }

@@ -59,7 +59,9 @@ export function listening(root: number = process.pid): string[] {
     )
     .map((line) => line.trim().split(/\s+/));
   const own = rows.filter(([, , , state, , , , , , inode]) => state === LISTEN && sockets.has(inode ?? ""));
-  return own.map(([, local = ""]) => `${addressOf(local.split(":")[0]!)}:${Number.parseInt(local.split(":")[1]!, 16)}`).sort();
+  return own
+    .map(([, local = ""]) => `${addressOf(local.split(":")[0]!)}:${Number.parseInt(local.split(":")[1]!, 16)}`)
+    .sort();
 }
 
 export function isLoopback(address: string): boolean {

@@ -5,7 +5,14 @@
 import { Client, ConnectionError, connect } from "../../../core/etcd/client/index.ts";
 import type { Random } from "../../../core/base/platform/random.ts";
 import { StatusError } from "../../../core/base/proto/errors.ts";
-import { Compare, Compare_CompareResult, Compare_CompareTarget, PutRequest, RangeRequest, RequestOp } from "../../../core/base/proto/gen/etcdserverpb.ts";
+import {
+  Compare,
+  Compare_CompareResult,
+  Compare_CompareTarget,
+  PutRequest,
+  RangeRequest,
+  RequestOp,
+} from "../../../core/base/proto/gen/etcdserverpb.ts";
 import type { KeyValue } from "../../../core/base/proto/gen/mvccpb.ts";
 import { History, type Operation } from "../../linearizability/history.ts";
 import type { KeyInput, KeyOutput, Value } from "../../linearizability/key-model.ts";
@@ -58,7 +65,14 @@ export class StormClients {
         const { output, revision, wrote } = await ask(this.clients[at % this.clients.length]!, input);
         this.history.return(operation, output);
         this.told.push({ operation, revision, wrote });
-        known.set(key, input.kind === "delete" ? null : input.kind === "get" || output.done === false ? (output.found ?? null) : input.value);
+        known.set(
+          key,
+          input.kind === "delete"
+            ? null
+            : input.kind === "get" || output.done === false
+              ? (output.found ?? null)
+              : input.value,
+        );
       } catch (error) {
         if (!(error instanceof StatusError)) throw error;
         if (input.kind === "get" || (error instanceof ConnectionError && !error.sent)) this.history.forget(operation);
@@ -99,8 +113,18 @@ async function ask(client: Client, input: KeyInput): Promise<{ output: KeyOutput
       const { expected } = input;
       const compare =
         expected === null
-          ? Compare.create({ key, target: Compare_CompareTarget.VERSION, result: Compare_CompareResult.EQUAL, version: 0 })
-          : Compare.create({ key, target: Compare_CompareTarget.VALUE, result: Compare_CompareResult.EQUAL, value: Buffer.from(expected) });
+          ? Compare.create({
+              key,
+              target: Compare_CompareTarget.VERSION,
+              result: Compare_CompareResult.EQUAL,
+              version: 0,
+            })
+          : Compare.create({
+              key,
+              target: Compare_CompareTarget.VALUE,
+              result: Compare_CompareResult.EQUAL,
+              value: Buffer.from(expected),
+            });
       const success = [RequestOp.create({ requestPut: PutRequest.create({ key, value: Buffer.from(input.value) }) })];
       const failure = [RequestOp.create({ requestRange: RangeRequest.create({ key }) })];
       const { succeeded, responses, header } = await client.txn({ compare: [compare], success, failure }, options);

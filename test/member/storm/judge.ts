@@ -3,7 +3,11 @@ import type { StormOperation, Told } from "./clients.ts";
 import type { Seen } from "./watchers.ts";
 
 /** Every acknowledged write is in the history, at the revision that its answer named; and nothing is that nobody asked for. */
-export function lostOrInvented(told: readonly Told[], operations: readonly StormOperation[], whole: readonly Seen[]): string[] {
+export function lostOrInvented(
+  told: readonly Told[],
+  operations: readonly StormOperation[],
+  whole: readonly Seen[],
+): string[] {
   const wrong: string[] = [];
   const at = new Map(whole.map((event) => [event.revision, event]));
   for (const { operation, revision, wrote } of told) {
@@ -11,7 +15,8 @@ export function lostOrInvented(told: readonly Told[], operations: readonly Storm
     if (!wrote || input.kind === "get") continue;
     const value = input.kind === "delete" ? null : input.value;
     const event = at.get(revision);
-    if (event?.key !== input.key || event.value !== value) wrong.push(`acknowledged at ${revision}: ${JSON.stringify(input)}; kept: ${JSON.stringify(event)}`);
+    if (event?.key !== input.key || event.value !== value)
+      wrong.push(`acknowledged at ${revision}: ${JSON.stringify(input)}; kept: ${JSON.stringify(event)}`);
   }
   const asked = new Set(operations.flatMap(({ input }) => ("value" in input ? [`${input.key} ${input.value}`] : [])));
   const put = new Set<string>();
@@ -32,7 +37,8 @@ export function brokenOrder(told: readonly Told[]): string[] {
   const wrong: string[] = [];
   let [highest, ended] = [0, 0];
   for (const { operation, revision, wrote } of byCall) {
-    for (; byReturn[ended]!.operation.returned < operation.called; ended++) highest = Math.max(highest, byReturn[ended]!.revision);
+    for (; byReturn[ended]!.operation.returned < operation.called; ended++)
+      highest = Math.max(highest, byReturn[ended]!.revision);
     if (revision < highest || (wrote && revision === highest))
       wrong.push(`${JSON.stringify(operation.input)} was told revision ${revision} after ${highest} was known`);
   }

@@ -1,5 +1,11 @@
 /** What strikes a cluster of processes, one thing after the other, as a seed decides: kills, pauses, cut and bad links, slow disks. */
-import { noDiskFault, noLinkFault, noMemberFaults, type LinkFault, type MemberFaults } from "../../../core/base/probe/faults.ts";
+import {
+  noDiskFault,
+  noLinkFault,
+  noMemberFaults,
+  type LinkFault,
+  type MemberFaults,
+} from "../../../core/base/probe/faults.ts";
 import type { Random } from "../../../core/base/platform/random.ts";
 import type { ClusterProcesses } from "../../peers/harness/cluster-processes.ts";
 import type { MemberProcess } from "../../peers/harness/member-process.ts";
@@ -37,7 +43,11 @@ export class Nemesis {
       () => this.slowDisk(),
     ];
     // every deed comes once before any comes again
-    for (let round = shuffled(deeds, this.random); !this.stopped; round = round.length > 0 ? round : shuffled(deeds, this.random)) {
+    for (
+      let round = shuffled(deeds, this.random);
+      !this.stopped;
+      round = round.length > 0 ? round : shuffled(deeds, this.random)
+    ) {
       await this.wait(200, 600);
       await round.pop()!();
     }
@@ -71,7 +81,11 @@ export class Nemesis {
     const member = this.any();
     const way = this.random.below(2) === 0 ? "outgoing" : "incoming";
     this.note(`cut ${way} of ${member.plan.name}`);
-    await this.during([[member, { ...noMemberFaults, [way]: this.linksOf(member, { ...noLinkFault, cut: true }) }]], 500, 3000);
+    await this.during(
+      [[member, { ...noMemberFaults, [way]: this.linksOf(member, { ...noLinkFault, cut: true }) }]],
+      500,
+      3000,
+    );
   }
 
   private async badLinks(): Promise<void> {
@@ -90,7 +104,11 @@ export class Nemesis {
     await this.during([[member, { ...noMemberFaults, disk: { ...noDiskFault, fsyncDelayMs: 150 } }]], 500, 2000);
   }
 
-  private async during(faults: readonly (readonly [MemberProcess, MemberFaults])[], from: number, to: number): Promise<void> {
+  private async during(
+    faults: readonly (readonly [MemberProcess, MemberFaults])[],
+    from: number,
+    to: number,
+  ): Promise<void> {
     for (const [member, fault] of faults) member.tell({ type: "faults", faults: fault });
     await this.wait(from, to);
     for (const [member] of faults) member.tell({ type: "faults", faults: noMemberFaults });
@@ -98,7 +116,9 @@ export class Nemesis {
 
   private linksOf(member: MemberProcess, fault: LinkFault): Record<string, LinkFault> {
     const others = this.cluster.members.filter((other) => other !== member);
-    return Object.fromEntries(others.map(({ words }) => [words.flatMap((word) => (word.type === "hello" ? [word.id] : []))[0]!, fault]));
+    return Object.fromEntries(
+      others.map(({ words }) => [words.flatMap((word) => (word.type === "hello" ? [word.id] : []))[0]!, fault]),
+    );
   }
 
   private any(): MemberProcess {

@@ -42,8 +42,15 @@ export class StormWatcher {
 
   /** Waits until it has seen a revision. */
   async reaches(revision: number, timeoutMs = 60_000): Promise<void> {
-    for (const deadline = Date.now() + timeoutMs; this.next <= revision; await new Promise((resolve) => setTimeout(resolve, 20)))
-      if (Date.now() > deadline) throw new Error(`the watcher that began at member ${this.first + 1} has come to ${this.next - 1} only, not to ${revision}`);
+    for (
+      const deadline = Date.now() + timeoutMs;
+      this.next <= revision;
+      await new Promise((resolve) => setTimeout(resolve, 20))
+    )
+      if (Date.now() > deadline)
+        throw new Error(
+          `the watcher that began at member ${this.first + 1} has come to ${this.next - 1} only, not to ${revision}`,
+        );
   }
 
   async stop(): Promise<void> {
@@ -70,15 +77,26 @@ export class StormWatcher {
     const stream = client.watch({ metadata: { hasleader: "true" } });
     this.cancel = () => stream.cancel();
     if (this.stopped) stream.cancel();
-    const create = WatchCreateRequest.create({ key: Buffer.from(PREFIX), rangeEnd: Buffer.from(`${PREFIX.slice(0, -1)}0`), startRevision: this.next });
+    const create = WatchCreateRequest.create({
+      key: Buffer.from(PREFIX),
+      rangeEnd: Buffer.from(`${PREFIX.slice(0, -1)}0`),
+      startRevision: this.next,
+    });
     const write = (request: WatchRequest): void => void stream.write(request).catch(() => undefined);
     write(WatchRequest.create({ createRequest: create }));
-    const asking = setInterval(() => write(WatchRequest.create({ progressRequest: WatchProgressRequest.create() })), PROGRESS_MS);
+    const asking = setInterval(
+      () => write(WatchRequest.create({ progressRequest: WatchProgressRequest.create() })),
+      PROGRESS_MS,
+    );
     try {
       for await (const { events, header, created, canceled } of stream.responses) {
         if (canceled) this.wrong.push(`cancelled at ${this.next}`);
         for (const { kv, type } of events)
-          this.take({ revision: kv!.modRevision, key: kv!.key.toString(), value: type === Event_EventType.DELETE ? null : kv!.value.toString() });
+          this.take({
+            revision: kv!.modRevision,
+            key: kv!.key.toString(),
+            value: type === Event_EventType.DELETE ? null : kv!.value.toString(),
+          });
         const last = events.at(-1)?.kv?.modRevision;
         if (last !== undefined) this.next = last + 1;
         else if (!created && !canceled) {
@@ -94,8 +112,10 @@ export class StormWatcher {
 
   private take(event: Seen): void {
     const last = this.events.at(-1);
-    if (event.revision < this.next) this.wrong.push(`event ${JSON.stringify(event)} after it was told all below ${this.next}`);
-    if (last !== undefined && event.revision < last.revision) this.wrong.push(`event ${JSON.stringify(event)} after ${JSON.stringify(last)}`);
+    if (event.revision < this.next)
+      this.wrong.push(`event ${JSON.stringify(event)} after it was told all below ${this.next}`);
+    if (last !== undefined && event.revision < last.revision)
+      this.wrong.push(`event ${JSON.stringify(event)} after ${JSON.stringify(last)}`);
     this.events.push(event);
   }
 }

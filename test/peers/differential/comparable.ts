@@ -26,13 +26,23 @@ function masked(value: Value, side: Side): Value {
     const member = side.members.indexOf(value);
     return member >= 0 ? `made member ${member}` : value;
   }
-  if (typeof value === "string") return value.replaceAll(side.url, "CLIENT URL").replaceAll(side.peerUrl, "PEER URL").replaceAll(String(side.self), "SELF");
+  if (typeof value === "string")
+    return value
+      .replaceAll(side.url, "CLIENT URL")
+      .replaceAll(side.peerUrl, "PEER URL")
+      .replaceAll(String(side.self), "SELF");
   if (Array.isArray(value)) return (value as readonly Value[]).map((one) => masked(one, side));
   if (typeof value !== "object" || Buffer.isBuffer(value)) return value;
-  return Object.fromEntries(Object.entries(value as Values).map(([name, one]) => [name, one === undefined ? undefined : masked(one, side)]));
+  return Object.fromEntries(
+    Object.entries(value as Values).map(([name, one]) => [name, one === undefined ? undefined : masked(one, side)]),
+  );
 }
 
-export function comparableBody(method: { readonly response: Parameters<typeof decodeValues>[0] }, body: Buffer, side: Side): Values {
+export function comparableBody(
+  method: { readonly response: Parameters<typeof decodeValues>[0] },
+  body: Buffer,
+  side: Side,
+): Values {
   return masked(decodeValues(method.response, body), side) as Values;
 }
 
@@ -71,7 +81,10 @@ export function comparable(step: Step, answer: RawAnswer, side: Side): Comparabl
       bodies = bodies.map((body) => settleStatus(body, side));
       break;
     case "Authenticate":
-      bodies = bodies.map((body) => ({ ...body, token: SIMPLE_TOKEN.test(String(body.token)) ? "a token" : body.token }));
+      bodies = bodies.map((body) => ({
+        ...body,
+        token: SIMPLE_TOKEN.test(String(body.token)) ? "a token" : body.token,
+      }));
       break;
     case "Hash":
       bodies = bodies.map((body) => ({ ...body, hash: "of the file" }));
@@ -110,7 +123,9 @@ function settleTies(request: Values, body: Values): Values {
     else runs.push([kv]);
   }
   const settled = runs.flatMap((run): Values[] =>
-    order(run[0]!) === last ? run.map((kv) => ({ [field]: kv[field] })) : [...run].sort((a, b) => Buffer.compare(a.key as Buffer, b.key as Buffer)),
+    order(run[0]!) === last
+      ? run.map((kv) => ({ [field]: kv[field] }))
+      : [...run].sort((a, b) => Buffer.compare(a.key as Buffer, b.key as Buffer)),
   );
   return { ...body, kvs: settled };
 }
@@ -121,8 +136,10 @@ function settleTxn(request: Values, body: Values): Values {
   const operations = (body.succeeded === true ? request.success : request.failure) as readonly Values[];
   const settled = responses.map((response, index): Values => {
     const { request_range: range, request_txn: txn } = operations[index] ?? {};
-    if (range !== undefined && response.response_range !== undefined) return { response_range: settleTies(range as Values, response.response_range as Values) };
-    if (txn !== undefined && response.response_txn !== undefined) return { response_txn: settleTxn(txn as Values, response.response_txn as Values) };
+    if (range !== undefined && response.response_range !== undefined)
+      return { response_range: settleTies(range as Values, response.response_range as Values) };
+    if (txn !== undefined && response.response_txn !== undefined)
+      return { response_txn: settleTxn(txn as Values, response.response_txn as Values) };
     return response;
   });
   return { ...body, responses: settled };
@@ -135,13 +152,16 @@ function settleTimeToLive(body: Values): Values {
   const { TTL, grantedTTL } = body;
   const settled = sorted(body, "keys");
   if (typeof TTL !== "bigint" || typeof grantedTTL !== "bigint" || TTL <= 0n) return settled;
-  return TTL <= grantedTTL && grantedTTL - TTL < SECONDS_OF_A_RUN ? { ...settled, TTL: "nearly what was granted" } : settled;
+  return TTL <= grantedTTL && grantedTTL - TTL < SECONDS_OF_A_RUN
+    ? { ...settled, TTL: "nearly what was granted" }
+    : settled;
 }
 
 function settleStatus(body: Values, side: Side): Values {
   const settled: Record<string, Value | undefined> = { ...body };
   if (body.errors !== undefined) settled.errors = [...(body.errors as readonly string[])].sort(); // of a map of Go
-  for (const name of ["dbSize", "dbSizeInUse"]) settled[name] = ((body[name] as bigint | undefined) ?? 0n) > 0n ? "some" : "none";
+  for (const name of ["dbSize", "dbSizeInUse"])
+    settled[name] = ((body[name] as bigint | undefined) ?? 0n) > 0n ? "some" : "none";
   for (const name of ["raftIndex", "raftAppliedIndex"]) settled[name] = (body[name] as bigint) - side.firstIndex;
   return settled;
 }
@@ -154,7 +174,10 @@ function settleSnapshot(bodies: readonly Values[]): Values {
   let left = blobs.slice(0, -1).reduce((sum, blob) => sum + blob.length, 0);
   const counted = bodies
     .slice(0, -1)
-    .every(({ blob, remaining_bytes: rest }) => BigInt((left -= (blob as Buffer).length)) === ((rest as bigint | undefined) ?? 0n));
+    .every(
+      ({ blob, remaining_bytes: rest }) =>
+        BigInt((left -= (blob as Buffer).length)) === ((rest as bigint | undefined) ?? 0n),
+    );
   return {
     header: bodies[0]?.header,
     version: bodies[0]?.version,

@@ -15,13 +15,15 @@ const call = (method: MethodInfo<never, never> | MethodInfo, request: Values, to
 });
 
 /** The password that a user has, for the most part. */
-const passwordOf = (dice: Dice, user: string): string => (dice.chance(0.1) ? dice.pick(["", "wrong"]) : `pw-${user.length}`);
+const passwordOf = (dice: Dice, user: string): string =>
+  dice.chance(0.1) ? dice.pick(["", "wrong"]) : `pw-${user.length}`;
 
 export function authStep(dice: Dice, known: Known): Step {
   const token = aToken(dice, known);
   const user = (): Buffer => Buffer.from(dice.pick(USERS), "latin1");
   const role = (): string => dice.pick(ROLES);
-  const login = (name: string): Step => call(Auth.Authenticate, { name: Buffer.from(name, "latin1"), password: passwordOf(dice, name) }, undefined);
+  const login = (name: string): Step =>
+    call(Auth.Authenticate, { name: Buffer.from(name, "latin1"), password: passwordOf(dice, name) }, undefined);
   const { enabled } = known.auth;
   return dice.weighted<() => Step>([
     [enabled ? 0.3 : 2, () => call(Auth.UserAdd, { name: "root", password: "pw-4" }, token)],
@@ -69,7 +71,10 @@ function changePassword(dice: Dice): Values {
 function keys(dice: Dice, known: Known): Values {
   const key = aKey(dice);
   if (known.target !== "3.4") return { key, range_end: anEnd(dice, key, known) };
-  return { key: key.length === 0 ? Buffer.from("a") : key, range_end: dice.pick([Buffer.alloc(0), Buffer.from([0]), Buffer.from("\xff\xff\xff", "latin1")]) };
+  return {
+    key: key.length === 0 ? Buffer.from("a") : key,
+    range_end: dice.pick([Buffer.alloc(0), Buffer.from([0]), Buffer.from("\xff\xff\xff", "latin1")]),
+  };
 }
 
 const permission = (dice: Dice, known: Known): Values => ({ permType: BigInt(dice.below(3)), ...keys(dice, known) });

@@ -14,7 +14,8 @@ export function range(dice: Dice, known: Known): Values {
     request.sort_order = BigInt(dice.below(3));
     request.sort_target = BigInt(dice.below(5));
     // 3.4 does not look at them, and dies of an unknown target
-    if (known.target !== "3.4" && dice.chance(0.05)) request[dice.pick(["sort_order", "sort_target"])] = dice.pick([5n, 99n, -1n]);
+    if (known.target !== "3.4" && dice.chance(0.05))
+      request[dice.pick(["sort_order", "sort_target"])] = dice.pick([5n, 99n, -1n]);
   }
   if (dice.chance(0.3)) request.serializable = true;
   if (dice.chance(0.15)) request.keys_only = true;
@@ -61,7 +62,8 @@ function compare(dice: Dice, known: Known): Values {
     if (one === 3) request.value = aValue(dice);
     if (one === 4) request.lease = aNamedLease(dice);
   }
-  if (dice.chance(0.03)) for (const name of ["version", "create_revision", "mod_revision", "value", "lease"]) delete request[name];
+  if (dice.chance(0.03))
+    for (const name of ["version", "create_revision", "mod_revision", "value", "lease"]) delete request[name];
   return request;
 }
 
@@ -85,15 +87,27 @@ function txn(dice: Dice, known: Known, depth = nestingMax(known)): Values {
 }
 
 /** 3.4 does not see the puts of a nested transaction when there is no space, nor what it must not touch. */
-const nestingMax = (known: Known): number => (known.target === "3.4" && (known.alarms.size > 0 || known.auth.enabled) ? 0 : 3);
+const nestingMax = (known: Known): number =>
+  known.target === "3.4" && (known.alarms.size > 0 || known.auth.enabled) ? 0 : 3;
 
 /** Around the most operations that a transaction may have: 128, counted down through the levels. */
 function crowded(dice: Dice, known: Known): Values {
   const many = (count: number): Values[] =>
-    Array.from({ length: count }, (_, index) => ({ request_put: { key: Buffer.from(`many/${index}`), value: aValue(dice).subarray(0, 10) } }));
+    Array.from({ length: count }, (_, index) => ({
+      request_put: { key: Buffer.from(`many/${index}`), value: aValue(dice).subarray(0, 10) },
+    }));
   const first = dice.pick([127, 128, 129, 100]);
-  if (first !== 100) return { [dice.pick(["success", "failure"])]: many(first), compare: dice.chance(0.2) ? dice.list(first, () => compare(dice, known)) : [] };
-  return { success: [...many(100), { request_txn: { success: dice.list(dice.pick([26, 27, 28]), () => ({ request_range: range(dice, known) })) } }] };
+  if (first !== 100)
+    return {
+      [dice.pick(["success", "failure"])]: many(first),
+      compare: dice.chance(0.2) ? dice.list(first, () => compare(dice, known)) : [],
+    };
+  return {
+    success: [
+      ...many(100),
+      { request_txn: { success: dice.list(dice.pick([26, 27, 28]), () => ({ request_range: range(dice, known) })) } },
+    ],
+  };
 }
 
 function compact(dice: Dice, known: Known): Values {
@@ -103,7 +117,10 @@ function compact(dice: Dice, known: Known): Values {
 
 /** A put whose request is just as long as it may be, or longer. */
 function big(dice: Dice): Values {
-  return { key: Buffer.from("big"), value: Buffer.alloc(REQUEST_BYTES_MAX + dice.pick([-64, -20, -13, -12, -11, 1, 1000]), 7) };
+  return {
+    key: Buffer.from("big"),
+    value: Buffer.alloc(REQUEST_BYTES_MAX + dice.pick([-64, -20, -13, -12, -11, 1, 1000]), 7),
+  };
 }
 
 export function kvStep(dice: Dice, known: Known): Step {

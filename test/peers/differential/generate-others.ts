@@ -9,12 +9,23 @@ import type { MethodInfo } from "../../../core/base/proto/wire.ts";
 import { aKey, aLease, aNamedLease, anEnd, aRevision, type Dice, type Known, madeMember, type Step } from "./step.ts";
 import type { Value, Values } from "./values.ts";
 
-const call = (method: MethodInfo<never, never> | MethodInfo, ...requests: Values[]): Step => ({ kind: "call", method, requests });
+const call = (method: MethodInfo<never, never> | MethodInfo, ...requests: Values[]): Step => ({
+  kind: "call",
+  method,
+  requests,
+});
 
 export function leaseStep(dice: Dice, known: Known): Step {
   return dice.weighted<() => Step>([
     // no lease that could expire while the run lasts: members do not keep the same time
-    [5, () => call(Lease.LeaseGrant, { ID: aNamedLease(dice), TTL: dice.pick([600n, 600n, 5000n, 9_000_000_000n, 9_000_000_001n, 2n ** 63n - 1n]) })],
+    [
+      5,
+      () =>
+        call(Lease.LeaseGrant, {
+          ID: aNamedLease(dice),
+          TTL: dice.pick([600n, 600n, 5000n, 9_000_000_000n, 9_000_000_001n, 2n ** 63n - 1n]),
+        }),
+    ],
     [1, () => call(Lease.LeaseGrant, { ID: 0n, TTL: 700n })],
     [3, () => call(Lease.LeaseRevoke, { ID: aLease(dice, known) })],
     [3, () => call(Lease.LeaseTimeToLive, { ID: aLease(dice, known), keys: dice.chance(0.7) })],
@@ -38,7 +49,11 @@ export function watchStep(dice: Dice, known: Known): Step {
       () => ({
         kind: "watch",
         stream,
-        request: { cancel_request: { watch_id: ids.length > 0 && !dice.chance(0.2) ? BigInt(dice.pick(ids)) : dice.pick([0n, 77n, -1n]) } },
+        request: {
+          cancel_request: {
+            watch_id: ids.length > 0 && !dice.chance(0.2) ? BigInt(dice.pick(ids)) : dice.pick([0n, 77n, -1n]),
+          },
+        },
       }),
     ],
     [0.7, () => ({ kind: "watch", stream, request: { progress_request: {} } })],
@@ -53,7 +68,8 @@ function watch(dice: Dice, known: Known): Values {
   if (dice.chance(0.5)) request.start_revision = aRevision(dice, known);
   // 3.4 takes a negative one for one that was compacted, and drops deletions that stand right at a compaction, which 3.6 keeps
   const start = (request.start_revision as bigint | undefined) ?? 0n;
-  if (known.target === "3.4" && (start < 0n || start === BigInt(known.compacted))) request.start_revision = BigInt(known.compacted + 1);
+  if (known.target === "3.4" && (start < 0n || start === BigInt(known.compacted)))
+    request.start_revision = BigInt(known.compacted + 1);
   if (dice.chance(0.3)) request.filters = dice.list(1 + dice.below(2), () => BigInt(dice.below(2)));
   if (dice.chance(0.4)) request.prev_kv = true;
   if (dice.chance(0.3)) request.fragment = true;
@@ -62,11 +78,24 @@ function watch(dice: Dice, known: Known): Values {
   return request;
 }
 
-const URLS = ["http://127.0.0.1:1", "http://127.0.0.1:2", "ftp://a:1", "http://a", "http://a:1/x", "nonsense", "", "http://[::1]:9", " http://127.0.0.1:3 "];
+const URLS = [
+  "http://127.0.0.1:1",
+  "http://127.0.0.1:2",
+  "ftp://a:1",
+  "http://a",
+  "http://a:1/x",
+  "nonsense",
+  "",
+  "http://[::1]:9",
+  " http://127.0.0.1:3 ",
+];
 
 export function clusterStep(dice: Dice, known: Known): Step {
   const urls = (): string[] => dice.list(dice.pick([0, 1, 1, 2]), () => dice.pick(URLS));
-  const id = (): Value => (known.madeMembers > 0 && dice.chance(0.4) ? madeMember(dice.below(known.madeMembers)) : dice.pick([0n, 1234n, 2n ** 64n - 1n]));
+  const id = (): Value =>
+    known.madeMembers > 0 && dice.chance(0.4)
+      ? madeMember(dice.below(known.madeMembers))
+      : dice.pick([0n, 1234n, 2n ** 64n - 1n]);
   return dice.weighted<() => Step>([
     [3, () => call(Cluster.MemberList, { linearizable: dice.chance(0.5) })],
     // never a voter: it would be without a majority
@@ -82,7 +111,14 @@ export function clusterStep(dice: Dice, known: Known): Step {
     [2, () => call(Cluster.MemberRemove, { ID: id() })],
     [1, () => call(Cluster.MemberPromote, { ID: id() })],
     // with good URLs only: real members die of others; in 3.4 a learner becomes a voter of it
-    [1, () => call(Cluster.MemberUpdate, { ID: known.target === "3.4" ? 1234n : id(), peerURLs: [dice.pick(["http://127.0.0.1:4", "http://127.0.0.1:5"])] })],
+    [
+      1,
+      () =>
+        call(Cluster.MemberUpdate, {
+          ID: known.target === "3.4" ? 1234n : id(),
+          peerURLs: [dice.pick(["http://127.0.0.1:4", "http://127.0.0.1:5"])],
+        }),
+    ],
   ])();
 }
 

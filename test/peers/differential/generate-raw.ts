@@ -2,7 +2,13 @@
 import { framed } from "./grpc-wire.ts";
 import type { Dice, Known, Step } from "./step.ts";
 
-const PATHS = ["/etcdserverpb.KV/Range", "/etcdserverpb.KV/Put", "/etcdserverpb.KV/Txn", "/etcdserverpb.Lease/LeaseRevoke", "/etcdserverpb.Cluster/MemberList"];
+const PATHS = [
+  "/etcdserverpb.KV/Range",
+  "/etcdserverpb.KV/Put",
+  "/etcdserverpb.KV/Txn",
+  "/etcdserverpb.Lease/LeaseRevoke",
+  "/etcdserverpb.Cluster/MemberList",
+];
 const RANGE = Buffer.from("0a0161", "hex");
 
 /** What is wrong with these bytes both say in the same words: gogo's. */
@@ -35,7 +41,13 @@ const METADATA: readonly Record<string, string>[] = [
   { authorization: "Bearer x.1" },
 ];
 
-const raw = (title: string, path: string, wire: Buffer, headers: Record<string, string> = {}): Step => ({ kind: "raw", title, path, wire, headers });
+const raw = (title: string, path: string, wire: Buffer, headers: Record<string, string> = {}): Step => ({
+  kind: "raw",
+  title,
+  path,
+  wire,
+  headers,
+});
 
 export function rawStep(dice: Dice, known: Known): Step {
   const path = dice.pick(PATHS);
@@ -47,7 +59,15 @@ export function rawStep(dice: Dice, known: Known): Step {
       () =>
         raw(
           "an unknown method",
-          dice.pick(["/etcdserverpb.KV/Nothing", "/nothing.Here/Range", "/etcdserverpb.KV/", "/x", "/", "//", "/etcdserverpb.KV/Range/more"]),
+          dice.pick([
+            "/etcdserverpb.KV/Nothing",
+            "/nothing.Here/Range",
+            "/etcdserverpb.KV/",
+            "/x",
+            "/",
+            "//",
+            "/etcdserverpb.KV/Range/more",
+          ]),
           framed(RANGE),
         ),
     ],
@@ -60,19 +80,51 @@ export function rawStep(dice: Dice, known: Known): Step {
     [0.5, () => raw("gzip that is none", path, framed(RANGE, 1), { "grpc-encoding": "gzip" })],
     [
       1,
-      () => raw("a malformed timeout", "/etcdserverpb.KV/Range", framed(RANGE), { "grpc-timeout": dice.pick(["1", "x", "1s", "-1S", "123456789S", "S", ""]) }),
+      () =>
+        raw("a malformed timeout", "/etcdserverpb.KV/Range", framed(RANGE), {
+          "grpc-timeout": dice.pick(["1", "x", "1s", "-1S", "123456789S", "S", ""]),
+        }),
     ],
-    [0.5, () => raw("a timeout that is long", "/etcdserverpb.KV/Range", framed(RANGE), { "grpc-timeout": dice.pick(["99999999H", "10S", "5M"]) })],
+    [
+      0.5,
+      () =>
+        raw("a timeout that is long", "/etcdserverpb.KV/Range", framed(RANGE), {
+          "grpc-timeout": dice.pick(["99999999H", "10S", "5M"]),
+        }),
+    ],
     [
       1,
       () =>
         raw("another content type", "/etcdserverpb.KV/Range", framed(RANGE), {
-          "content-type": dice.pick(["application/json", "text/plain", "application/grpcx", "application/grpc+proto", "application/grpc;x=y"]),
+          "content-type": dice.pick([
+            "application/json",
+            "text/plain",
+            "application/grpcx",
+            "application/grpc+proto",
+            "application/grpc;x=y",
+          ]),
         }),
     ],
     // 3.4 dies of a version that is no text
-    [1, () => raw("metadata", "/etcdserverpb.KV/Range", framed(RANGE), dice.pick(METADATA.slice(known.target === "3.4" ? 1 : 0)))],
+    [
+      1,
+      () =>
+        raw(
+          "metadata",
+          "/etcdserverpb.KV/Range",
+          framed(RANGE),
+          dice.pick(METADATA.slice(known.target === "3.4" ? 1 : 0)),
+        ),
+    ],
     [0.3, () => raw("a length beyond the limit", path, Buffer.from("00ffffffff", "hex"))],
-    [0.5, () => raw("health", "/grpc.health.v1.Health/Check", framed(dice.pick([Buffer.alloc(0), Buffer.from("0a0178", "hex")])))],
+    [
+      0.5,
+      () =>
+        raw(
+          "health",
+          "/grpc.health.v1.Health/Check",
+          framed(dice.pick([Buffer.alloc(0), Buffer.from("0a0178", "hex")])),
+        ),
+    ],
   ])();
 }

@@ -49,7 +49,13 @@ export class Connection {
 
   open(path: string, headers: Readonly<Record<string, string>> = {}): ClientHttp2Stream {
     if (this.session.destroyed || this.session.closed) this.session = this.dial();
-    return this.session.request({ ":method": "POST", ":path": path, "content-type": "application/grpc", te: "trailers", ...headers });
+    return this.session.request({
+      ":method": "POST",
+      ":path": path,
+      "content-type": "application/grpc",
+      te: "trailers",
+      ...headers,
+    });
   }
 
   /** Sends `wire` (frames and all), closes its side, and gathers the answer. */

@@ -18,7 +18,9 @@ const withoutIn36 = (names: readonly string[], from: Comparable, to: Comparable)
   ...from,
   bodies: from.bodies.map((body, index) => ({
     ...body,
-    ...Object.fromEntries(names.map((name): [string, Value | undefined] => [name, (to.bodies[index] as Values | undefined)?.[name]])),
+    ...Object.fromEntries(
+      names.map((name): [string, Value | undefined] => [name, (to.bodies[index] as Values | undefined)?.[name]]),
+    ),
   })),
 });
 
@@ -28,53 +30,70 @@ const SINCE_34: readonly KnownDifference[] = [
     source: "server/etcdserver/api/v3rpc/maintenance.go, Status",
     settle: (step, real, ours) =>
       step.kind === "call" && step.method.name === "Status"
-        ? withoutIn36(["version", "storageVersion", "dbSizeQuota", "downgradeInfo", "raftIndex", "raftAppliedIndex"], real, ours)
+        ? withoutIn36(
+            ["version", "storageVersion", "dbSizeQuota", "downgradeInfo", "raftIndex", "raftAppliedIndex"],
+            real,
+            ours,
+          )
         : real,
   },
   {
     what: "HashKV tells the revision that it is of",
     source: "server/etcdserver/api/v3rpc/maintenance.go, HashKV",
-    settle: (step, real, ours) => (step.kind === "call" && step.method.name === "HashKV" ? withoutIn36(["hash_revision"], real, ours) : real),
+    settle: (step, real, ours) =>
+      step.kind === "call" && step.method.name === "HashKV" ? withoutIn36(["hash_revision"], real, ours) : real,
   },
   {
     what: "a snapshot's messages tell the storage version",
     source: "server/etcdserver/api/v3rpc/maintenance.go, Snapshot",
-    settle: (step, real, ours) => (step.kind === "call" && step.method.name === "Snapshot" ? withoutIn36(["version"], real, ours) : real),
+    settle: (step, real, ours) =>
+      step.kind === "call" && step.method.name === "Snapshot" ? withoutIn36(["version"], real, ours) : real,
   },
   {
     what: "3.4 has no Downgrade and no AuthStatus",
     source: "api/etcdserverpb/rpc.proto",
-    settle: (step, real, ours) => (step.kind === "call" && ["Downgrade", "AuthStatus"].includes(step.method.name) && real.status === "12" ? ours : real),
+    settle: (step, real, ours) =>
+      step.kind === "call" && ["Downgrade", "AuthStatus"].includes(step.method.name) && real.status === "12"
+        ? ours
+        : real,
   },
   {
     what: "an answer about alarms has a header",
     source: "server/etcdserver/apply/apply.go, Alarm, and v3rpc/maintenance.go",
-    settle: (step, real, ours) => (step.kind === "call" && step.method.name === "Alarm" ? withoutIn36(["header"], real, ours) : real),
+    settle: (step, real, ours) =>
+      step.kind === "call" && step.method.name === "Alarm" ? withoutIn36(["header"], real, ours) : real,
   },
   {
     what: "a token is not looked at while authentication is disabled",
     source: "server/auth/store.go, AuthInfoFromCtx",
-    settle: (step, real, ours) => (real.status === "16" && ours.status === "0" && step.kind === "raw" && step.title === "metadata" ? ours : real),
+    settle: (step, real, ours) =>
+      real.status === "16" && ours.status === "0" && step.kind === "raw" && step.title === "metadata" ? ours : real,
   },
   {
     what: "MemberList takes a field, so that it can be wrong",
     source: "api/etcdserverpb/rpc.proto, MemberListRequest",
-    settle: (step, real, ours) => (step.kind === "raw" && step.path === "/etcdserverpb.Cluster/MemberList" ? ours : real),
+    settle: (step, real, ours) =>
+      step.kind === "raw" && step.path === "/etcdserverpb.Cluster/MemberList" ? ours : real,
   },
   {
     what: "the operations of a transaction are checked in their order; 3.4 checks all puts before all ranges",
     source: "server/etcdserver/txn/txn.go, checkTxn",
-    settle: (step, real, ours) => (step.kind === "call" && step.method.name === "Txn" && isCheck(real) && isCheck(ours) ? ours : real),
+    settle: (step, real, ours) =>
+      step.kind === "call" && step.method.name === "Txn" && isCheck(real) && isCheck(ours) ? ours : real,
   },
   {
     what: "grpc-go 1.82 refuses what is not gRPC with statuses of HTTP and gRPC, where 3.4's resets the stream or has another code",
     source: "google.golang.org/grpc, internal/transport/http2_server.go and server.go",
-    settle: (step, real, ours) => (step.kind === "raw" && BELOW_THE_API.has(step.title) && real.status !== "0" && ours.status !== "0" ? ours : real),
+    settle: (step, real, ours) =>
+      step.kind === "raw" && BELOW_THE_API.has(step.title) && real.status !== "0" && ours.status !== "0" ? ours : real,
   },
   {
     what: "a negative timeout is refused; for 3.4 it has passed, which it may notice only after it has answered",
     source: "google.golang.org/grpc, internal/transport/http_util.go, decodeTimeout",
-    settle: (step, real, ours) => (step.kind === "raw" && step.headers["grpc-timeout"]?.startsWith("-") === true && ours.status === "13" ? ours : real),
+    settle: (step, real, ours) =>
+      step.kind === "raw" && step.headers["grpc-timeout"]?.startsWith("-") === true && ours.status === "13"
+        ? ours
+        : real,
   },
   {
     what: "with authentication enabled nobody is served who has not said who he is",
@@ -85,26 +104,38 @@ const SINCE_34: readonly KnownDifference[] = [
     what: "RoleGet tells that root may do everything",
     source: "server/auth/store.go, RoleGet",
     settle: (step, real, ours) =>
-      step.kind === "call" && step.method.name === "RoleGet" && step.requests[0]!.role === "root" ? withoutIn36(["perm"], real, ours) : real,
+      step.kind === "call" && step.method.name === "RoleGet" && step.requests[0]!.role === "root"
+        ? withoutIn36(["perm"], real, ours)
+        : real,
   },
   {
     what: "HashKV at the compacted revision answers with the hash that was taken when it was compacted",
     source: "server/storage/mvcc/hash.go, HashByRev",
     settle: (step, real, ours) =>
-      step.kind === "call" && step.method.name === "HashKV" && real.message.endsWith("has been compacted") && ours.status === "0" ? ours : real,
+      step.kind === "call" &&
+      step.method.name === "HashKV" &&
+      real.message.endsWith("has been compacted") &&
+      ours.status === "0"
+        ? ours
+        : real,
   },
   {
     what: "3.6 reads gzip",
     source: "server/etcdserver/api/v3rpc/grpc.go, the import of encoding/gzip",
     settle: (step, real, ours) =>
-      step.kind === "raw" && step.title === "gzip that is none" && real.message.includes("Decompressor is not installed") ? ours : real,
+      step.kind === "raw" &&
+      step.title === "gzip that is none" &&
+      real.message.includes("Decompressor is not installed")
+        ? ours
+        : real,
   },
 ];
 
 const OWN_VERSION: KnownDifference = {
   what: "Status tells the member's own version",
   source: "api/version/version.go",
-  settle: (step, real, ours) => (step.kind === "call" && step.method.name === "Status" ? withoutIn36(["version"], real, ours) : real),
+  settle: (step, real, ours) =>
+    step.kind === "call" && step.method.name === "Status" ? withoutIn36(["version"], real, ours) : real,
 };
 
 const FROM_37: readonly KnownDifference[] = [
@@ -114,7 +145,9 @@ const FROM_37: readonly KnownDifference[] = [
     source: "google.golang.org/protobuf, proto/decode.go",
     settle: (step, real, ours) => {
       if (step.kind === "raw" && ours.message.startsWith("grpc: error unmarshalling request")) return ours;
-      return step.kind === "call" && step.method.name === "Status" ? withoutIn36(["raftIndex", "raftAppliedIndex"], real, ours) : real;
+      return step.kind === "call" && step.method.name === "Status"
+        ? withoutIn36(["raftIndex", "raftAppliedIndex"], real, ours)
+        : real;
     },
   },
   {
@@ -136,29 +169,51 @@ const FROM_37: readonly KnownDifference[] = [
   },
 ];
 
-export const KNOWN_DIFFERENCES: Readonly<Record<Target, readonly KnownDifference[]>> = { "3.4": SINCE_34, "3.6": [OWN_VERSION], "3.7": FROM_37 };
+export const KNOWN_DIFFERENCES: Readonly<Record<Target, readonly KnownDifference[]>> = {
+  "3.4": SINCE_34,
+  "3.6": [OWN_VERSION],
+  "3.7": FROM_37,
+};
 
 /** Keys that stand there without a value and without a lease have the lease that ours tells. */
 function withLeases(real: Value, ours: Value | undefined): Value {
-  if (Array.isArray(real)) return (real as readonly Value[]).map((one, index) => withLeases(one, (ours as readonly Value[] | undefined)?.[index]));
+  if (Array.isArray(real))
+    return (real as readonly Value[]).map((one, index) =>
+      withLeases(one, (ours as readonly Value[] | undefined)?.[index]),
+    );
   if (typeof real !== "object" || Buffer.isBuffer(real) || typeof ours !== "object") return real;
   const [theirs, mine] = [real as Values, ours as Values];
-  const whole = Object.fromEntries(Object.entries(theirs).map(([name, one]) => [name, one === undefined ? undefined : withLeases(one, mine[name])]));
-  return theirs.mod_revision !== undefined && theirs.value === undefined && theirs.lease === undefined && mine.lease !== undefined
+  const whole = Object.fromEntries(
+    Object.entries(theirs).map(([name, one]) => [name, one === undefined ? undefined : withLeases(one, mine[name])]),
+  );
+  return theirs.mod_revision !== undefined &&
+    theirs.value === undefined &&
+    theirs.lease === undefined &&
+    mine.lease !== undefined
     ? { ...whole, lease: mine.lease }
     : whole;
 }
 
 /** Refused for who asks. */
 function notSaid(step: Step, ours: Comparable): boolean {
-  return step.kind === "call" && step.token !== undefined ? ours.status === "7" : ours.message.endsWith("user name is empty");
+  return step.kind === "call" && step.token !== undefined
+    ? ours.status === "7"
+    : ours.message.endsWith("user name is empty");
 }
 
-const BELOW_THE_API = new Set(["a malformed timeout", "another content type", "an unknown method", "a cut message", "no message"]);
+const BELOW_THE_API = new Set([
+  "a malformed timeout",
+  "another content type",
+  "an unknown method",
+  "a cut message",
+  "no message",
+]);
 
 /** What the checks before a transaction refuse. */
 function isCheck({ message }: Comparable): boolean {
-  return /key not found|requested lease not found|required revision (?:has been compacted|is a future revision)/.test(message);
+  return /key not found|requested lease not found|required revision (?:has been compacted|is a future revision)/.test(
+    message,
+  );
 }
 
 /** Of the watch streams, where answers are not compared one by one. */

@@ -3,7 +3,12 @@
  * far, each with chance of its own, so that a run with steps left out is a run too: that is how a failing one is shrunk.
  */
 import { setTimeout as pause } from "node:timers/promises";
-import { KVService, LeaseService, MaintenanceService, WatchService } from "../../../core/base/proto/gen/etcdserverpb.ts";
+import {
+  KVService,
+  LeaseService,
+  MaintenanceService,
+  WatchService,
+} from "../../../core/base/proto/gen/etcdserverpb.ts";
 import { comparable, comparableBody, type Comparable } from "./comparable.ts";
 import { aToken, authStep } from "./generate-auth.ts";
 import { clusterStep, leaseStep, maintenanceStep, watchStep } from "./generate-others.ts";
@@ -90,7 +95,8 @@ class Run {
     for (const at of this.plan.keep ?? Array.from({ length: this.plan.count }, (_, index) => index)) {
       const step = this.make(new Dice(this.plan.seed, at));
       this.plan.trace?.(`${at} ${describe(step)}`);
-      const text = (++sinceLook >= LOOK_EVERY || looksFirst(step) ? await this.look() : undefined) ?? (await this.take(step));
+      const text =
+        (++sinceLook >= LOOK_EVERY || looksFirst(step) ? await this.look() : undefined) ?? (await this.take(step));
       if (looksFirst(step)) sinceLook = 0;
       if (text !== undefined) {
         for (const side of [this.real, this.ours]) side.mustLive();
@@ -123,9 +129,14 @@ class Run {
     const token = aToken(dice, known);
     // with authentication enabled 3.4 asks nobody who he is here, and would do alone what 3.6 refuses
     const open =
-      known.target === "3.4" && known.auth.enabled && step.kind === "call" && (!/KV$|Auth$/.test(step.method.service) || step.method.name === "Compact");
+      known.target === "3.4" &&
+      known.auth.enabled &&
+      step.kind === "call" &&
+      (!/KV$|Auth$/.test(step.method.service) || step.method.name === "Compact");
     if (open) return { kind: "call", method: KVService.Range, requests: [range(dice, known)] };
-    return step.kind !== "call" || step.method.service === "etcdserverpb.Auth" || token === undefined ? step : { ...step, token };
+    return step.kind !== "call" || step.method.service === "etcdserverpb.Auth" || token === undefined
+      ? step
+      : { ...step, token };
   }
 
   private choose(dice: Dice): Step {
@@ -153,7 +164,10 @@ class Run {
     const [theirs, mine] = await Promise.all([this.ask(step, this.real), this.ask(step, this.ours)]);
     this.learn(step, theirs, mine);
     const answer = comparable(step, mine, this.ours);
-    const expected = KNOWN_DIFFERENCES[this.plan.target].reduce((expected, { settle }) => settle(step, expected, answer), comparable(step, theirs, this.real));
+    const expected = KNOWN_DIFFERENCES[this.plan.target].reduce(
+      (expected, { settle }) => settle(step, expected, answer),
+      comparable(step, theirs, this.real),
+    );
     this.plan.trace?.(`  ${tell(expected)}`);
     return tell(expected) === tell(answer) ? undefined : `real: ${tell(expected)}\nours: ${tell(answer)}`;
   }
@@ -172,7 +186,9 @@ class Run {
   private learn(step: Step, theirs: RawAnswer, mine: RawAnswer): void {
     if (step.kind !== "call" || theirs.status !== "0" || mine.status !== "0") return;
     const { method } = step;
-    const [body, own] = [theirs, mine].map(({ bodies }) => (bodies.length === 0 ? {} : decodeValues(method.response, bodies[0]!))) as [Values, Values];
+    const [body, own] = [theirs, mine].map(({ bodies }) =>
+      bodies.length === 0 ? {} : decodeValues(method.response, bodies[0]!),
+    ) as [Values, Values];
     const revision = Number((body.header as Values | undefined)?.revision ?? 0n);
     this.known.revision = Math.max(this.known.revision, revision);
     if (method.name === "Compact") this.known.compacted = Number(step.requests[0]!.revision);
@@ -205,15 +221,25 @@ class Run {
 
   private async takeWatch(step: Step & { kind: "watch" }): Promise<string | undefined> {
     const { known } = this;
-    const { create_request: create, cancel_request: cancel, progress_request: progress } = step.request as Readonly<Record<string, Values | undefined>>;
+    const {
+      create_request: create,
+      cancel_request: cancel,
+      progress_request: progress,
+    } = step.request as Readonly<Record<string, Values | undefined>>;
     if (progress !== undefined) await this.watchersCaughtUp();
     const body = encodeValues(WatchService.Watch.request, step.request);
     const before = [this.real, this.ours].map((side) => side.watch(step.stream).bodies.length);
     for (const side of [this.real, this.ours]) side.ask(step.stream, body);
     const stream = (known.streams[step.stream] ??= { ids: [], waitsForFuture: false });
     const id = Number((cancel?.watch_id as bigint | undefined) ?? -1n);
-    const answers = create !== undefined || (cancel !== undefined && stream.ids.includes(id)) || (progress !== undefined && !stream.waitsForFuture);
-    if (answers) await this.until(() => [this.real, this.ours].every((side, index) => side.watch(step.stream).bodies.length > before[index]!));
+    const answers =
+      create !== undefined ||
+      (cancel !== undefined && stream.ids.includes(id)) ||
+      (progress !== undefined && !stream.waitsForFuture);
+    if (answers)
+      await this.until(() =>
+        [this.real, this.ours].every((side, index) => side.watch(step.stream).bodies.length > before[index]!),
+      );
     if (create !== undefined) {
       const first = this.real.watch(step.stream).bodies[before[0]!];
       const response = first === undefined ? {} : decodeValues(WatchService.Watch.response, first);
@@ -232,7 +258,8 @@ class Run {
   }
 
   private async until(holds: () => boolean, patienceMs = ANSWER_MS): Promise<boolean> {
-    for (const deadline = performance.now() + patienceMs; !holds(); await pause(2)) if (performance.now() > deadline) return false;
+    for (const deadline = performance.now() + patienceMs; !holds(); await pause(2))
+      if (performance.now() > deadline) return false;
     return true;
   }
 
@@ -240,9 +267,12 @@ class Run {
   private async look(): Promise<string | undefined> {
     for (const [number, theirs] of this.real.watches) {
       const mine = this.ours.watch(number);
-      const same = (): boolean => this.transcript(theirs.bodies, this.real) === this.transcript(mine.bodies, this.ours) && theirs.status === mine.status;
+      const same = (): boolean =>
+        this.transcript(theirs.bodies, this.real) === this.transcript(mine.bodies, this.ours) &&
+        theirs.status === mine.status;
       if (!(await this.until(same, SAME_MS))) {
-        const told = (side: Side): string => this.transcript(side.watch(number).bodies, side) + (side.watch(number).status ?? "");
+        const told = (side: Side): string =>
+          this.transcript(side.watch(number).bodies, side) + (side.watch(number).status ?? "");
         return `watch stream ${number}\nreal:\n${told(this.real)}\nours:\n${told(this.ours)}`;
       }
       theirs.bodies.length = 0;
@@ -281,7 +311,9 @@ class Run {
 
 /** Whether what is under way on the watch streams would be disturbed. */
 function looksFirst(step: Step): boolean {
-  return step.kind === "watch" || step.kind === "close watch" || (step.kind === "call" && step.method.name === "Compact");
+  return (
+    step.kind === "watch" || step.kind === "close watch" || (step.kind === "call" && step.method.name === "Compact")
+  );
 }
 
 function tell({ http, status, message, bodies }: Comparable): string {

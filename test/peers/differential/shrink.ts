@@ -8,9 +8,12 @@ export interface Shrunk {
 
 /** @param runsMax members are started anew for each attempt */
 export async function shrink(plan: Plan, found: Difference, runsMax: number): Promise<Shrunk> {
-  let keep = (plan.keep ?? Array.from({ length: plan.count }, (_, index) => index)).filter((index) => index <= found.at);
+  let keep = (plan.keep ?? Array.from({ length: plan.count }, (_, index) => index)).filter(
+    (index) => index <= found.at,
+  );
   // one of chance would use up all attempts, which takes ten minutes
-  if ((await run({ ...plan, keep }))?.kind !== found.kind) return { keep, difference: { ...found, text: `${found.text}\nIt did not come again.` } };
+  if ((await run({ ...plan, keep }))?.kind !== found.kind)
+    return { keep, difference: { ...found, text: `${found.text}\nIt did not come again.` } };
   let difference = found;
   let runs = 0;
   for (let size = Math.ceil(keep.length / 2); ; size = Math.ceil(size / 2)) {

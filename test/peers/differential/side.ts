@@ -59,7 +59,12 @@ export class Side {
     const [clientPort, peerPort] = await freePorts(2);
     const url = `http://127.0.0.1:${clientPort}`;
     const peerUrl = `http://127.0.0.1:${peerPort}`;
-    const args = ["--name=m1", `--data-dir=${join(folder, "data")}`, `--listen-client-urls=${url}`, `--advertise-client-urls=${url}`];
+    const args = [
+      "--name=m1",
+      `--data-dir=${join(folder, "data")}`,
+      `--listen-client-urls=${url}`,
+      `--advertise-client-urls=${url}`,
+    ];
     args.push(
       `--listen-peer-urls=${peerUrl}`,
       `--initial-advertise-peer-urls=${peerUrl}`,
@@ -69,10 +74,12 @@ export class Side {
     );
     const child = spawn(program, [...leading, ...args], { stdio: ["ignore", "pipe", "pipe"] });
     let said = "";
-    for (const stream of [child.stdout, child.stderr]) stream.on("data", (chunk: Buffer) => (said = (said + chunk.toString()).slice(-20_000)));
+    for (const stream of [child.stdout, child.stderr])
+      stream.on("data", (chunk: Buffer) => (said = (said + chunk.toString()).slice(-20_000)));
     for (;;) {
       try {
-        if (isSettled((await (await fetch(`${url}/version`)).json()) as Versions) && (await fetch(`${url}/health`)).ok) break;
+        if (isSettled((await (await fetch(`${url}/version`)).json()) as Versions) && (await fetch(`${url}/health`)).ok)
+          break;
       } catch (error) {
         if (child.exitCode !== null) throw new Error(`${program} did not start:\n${said}`, { cause: error });
       }
@@ -83,14 +90,17 @@ export class Side {
 
   /** @throws Error with what it wrote, where the member has ended */
   mustLive(): void {
-    if (this.child.exitCode !== null || this.child.signalCode !== null) throw new Error(`the ${this.name} member ended:\n${this.said()}`);
+    if (this.child.exitCode !== null || this.child.signalCode !== null)
+      throw new Error(`the ${this.name} member ended:\n${this.said()}`);
   }
 
   /** The request as this member must be asked: ids it made stand where the symbols stood. */
   resolve(values: Values): Values {
     const made = values["$made"];
     if (made !== undefined) throw new Error("a symbol is no message");
-    return Object.fromEntries(Object.entries(values).map(([name, value]) => [name, value === undefined ? undefined : this.resolveValue(value)]));
+    return Object.fromEntries(
+      Object.entries(values).map(([name, value]) => [name, value === undefined ? undefined : this.resolveValue(value)]),
+    );
   }
 
   private resolveValue(value: Value): Value {
@@ -108,7 +118,10 @@ export class Side {
     const fresh: OpenWatch = { stream, bodies: [], status: undefined };
     const unframer = new Unframer();
     stream.on("data", (chunk: Buffer) => fresh.bodies.push(...unframer.push(chunk)));
-    stream.on("trailers", (headers) => (fresh.status = `${String(headers["grpc-status"])} ${String(headers["grpc-message"])}`));
+    stream.on(
+      "trailers",
+      (headers) => (fresh.status = `${String(headers["grpc-status"])} ${String(headers["grpc-message"])}`),
+    );
     stream.on("error", (error) => (fresh.status ??= error.message));
     this.watches.set(number, fresh);
     return fresh;

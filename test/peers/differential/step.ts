@@ -11,9 +11,20 @@ export const madeMember = (index: number): Values => ({ $made: "member", index }
 
 export type Step =
   /** one request, or several on a stream whose side is closed at once */
-  | { readonly kind: "call"; readonly method: AnyMethod; readonly requests: readonly Values[]; /** of the user who asks */ readonly token?: string }
+  | {
+      readonly kind: "call";
+      readonly method: AnyMethod;
+      readonly requests: readonly Values[];
+      /** of the user who asks */ readonly token?: string;
+    }
   /** bytes instead of messages; frames and all */
-  | { readonly kind: "raw"; readonly path: string; readonly wire: Buffer; readonly headers: Readonly<Record<string, string>>; readonly title: string }
+  | {
+      readonly kind: "raw";
+      readonly path: string;
+      readonly wire: Buffer;
+      readonly headers: Readonly<Record<string, string>>;
+      readonly title: string;
+    }
   /** a request on a watch stream that stays open */
   | { readonly kind: "watch"; readonly stream: number; readonly request: Values }
   | { readonly kind: "close watch"; readonly stream: number };
@@ -69,7 +80,23 @@ export class Dice {
 const b = (text: string): Buffer => Buffer.from(text, "latin1");
 const KEYS: readonly Buffer[] = [
   ..."abcde".split("").map(b),
-  ...["a\0", "a/", "a/b", "a/c", "a/\xff", "b\0\0", "\0", "\0\0", "\x01", "\xff", "\xff\xff", "\xfe\xff", "\xc3\x28", "k".repeat(300), "z"].map(b),
+  ...[
+    "a\0",
+    "a/",
+    "a/b",
+    "a/c",
+    "a/\xff",
+    "b\0\0",
+    "\0",
+    "\0\0",
+    "\x01",
+    "\xff",
+    "\xff\xff",
+    "\xfe\xff",
+    "\xc3\x28",
+    "k".repeat(300),
+    "z",
+  ].map(b),
   ...Array.from({ length: 8 }, (_, index) => b(`s/${index}`)),
 ];
 
@@ -78,7 +105,9 @@ export const aKey = (dice: Dice): Buffer => (dice.chance(0.01) ? Buffer.alloc(0)
 /** Of every kind; but where permissions are asked for none that lies before its key, for that etcd answers as its tree happens to stand. */
 export function anEnd(dice: Dice, key: Buffer, known: Known): Buffer {
   const end = anyEnd(dice, key);
-  return known.auth.enabled && end.length > 0 && !end.equals(TO_THE_END) && key.compare(end) >= 0 ? Buffer.alloc(0) : end;
+  return known.auth.enabled && end.length > 0 && !end.equals(TO_THE_END) && key.compare(end) >= 0
+    ? Buffer.alloc(0)
+    : end;
 }
 
 const TO_THE_END = Buffer.from([0]);
@@ -95,7 +124,8 @@ function anyEnd(dice: Dice, key: Buffer): Buffer {
 }
 
 function prefixEnd(key: Buffer): Buffer {
-  for (let index = key.length - 1; index >= 0; index--) if (key[index]! < 255) return Buffer.concat([key.subarray(0, index), Buffer.from([key[index]! + 1])]);
+  for (let index = key.length - 1; index >= 0; index--)
+    if (key[index]! < 255) return Buffer.concat([key.subarray(0, index), Buffer.from([key[index]! + 1])]);
   return Buffer.from([0]);
 }
 

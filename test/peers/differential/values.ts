@@ -21,7 +21,8 @@ function varint(value: bigint): Buffer {
   return Buffer.from(bytes);
 }
 
-const delimited = (no: number, body: Buffer): Buffer => Buffer.concat([varint(BigInt(no * 8 + 2)), varint(BigInt(body.length)), body]);
+const delimited = (no: number, body: Buffer): Buffer =>
+  Buffer.concat([varint(BigInt(no * 8 + 2)), varint(BigInt(body.length)), body]);
 
 function encodeOne(field: FieldInfo, value: Value): Buffer {
   switch (field.kind) {
@@ -31,7 +32,10 @@ function encodeOne(field: FieldInfo, value: Value): Buffer {
     case "string":
       return delimited(field.no, Buffer.isBuffer(value) ? value : Buffer.from(value as string));
     default:
-      return Buffer.concat([varint(BigInt(field.no * 8)), varint(typeof value === "boolean" ? BigInt(value) : BigInt(value as number))]);
+      return Buffer.concat([
+        varint(BigInt(field.no * 8)),
+        varint(typeof value === "boolean" ? BigInt(value) : BigInt(value as number)),
+      ]);
   }
 }
 
@@ -42,13 +46,16 @@ export function encodeValues(codec: Codec<never> | Codec<unknown>, values: Value
     const value = values[field.name];
     if (value === undefined) continue;
     if (field.repeated) for (const one of value as readonly Value[]) parts.push(encodeOne(field, one));
-    else if (field.oneof !== undefined || field.kind === "message" || !isZero(value)) parts.push(encodeOne(field, value));
+    else if (field.oneof !== undefined || field.kind === "message" || !isZero(value))
+      parts.push(encodeOne(field, value));
   }
   return Buffer.concat(parts);
 }
 
 function isZero(value: Value): boolean {
-  return value === 0n || value === 0 || value === false || value === "" || (Buffer.isBuffer(value) && value.length === 0);
+  return (
+    value === 0n || value === 0 || value === false || value === "" || (Buffer.isBuffer(value) && value.length === 0)
+  );
 }
 
 /** @throws Error where the bytes are no message */
@@ -108,7 +115,10 @@ function decodeOne(field: FieldInfo, raw: bigint | Buffer): Value {
 /** A record as one line: bytes as escaped text, long ones by length and ends. */
 export function show(value: Value | undefined): string {
   if (Buffer.isBuffer(value)) return JSON.stringify(shorten(value.toString("latin1")));
-  if (Array.isArray(value)) return value.length > 40 ? `[${value.slice(0, 3).map(show).join(",")},... ${value.length}]` : `[${value.map(show).join(",")}]`;
+  if (Array.isArray(value))
+    return value.length > 40
+      ? `[${value.slice(0, 3).map(show).join(",")},... ${value.length}]`
+      : `[${value.map(show).join(",")}]`;
   if (typeof value === "object")
     return `{${Object.entries(value)
       .sort(byName)

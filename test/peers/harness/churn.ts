@@ -3,7 +3,14 @@
  * revocations, compactions. What fails is left; what members hold afterwards is compared elsewhere.
  */
 import { Client, connectAll } from "../../../core/etcd/client/index.ts";
-import { Compare, Compare_CompareResult, Compare_CompareTarget, DeleteRangeRequest, PutRequest, RequestOp } from "../../../core/base/proto/gen/etcdserverpb.ts";
+import {
+  Compare,
+  Compare_CompareResult,
+  Compare_CompareTarget,
+  DeleteRangeRequest,
+  PutRequest,
+  RequestOp,
+} from "../../../core/base/proto/gen/etcdserverpb.ts";
 import { StatusError } from "../../../core/base/proto/errors.ts";
 
 const KEY_COUNT = 40;
@@ -65,7 +72,14 @@ export class Churn {
         return;
       }
       case 1: {
-        const compare = [Compare.create({ key, target: Compare_CompareTarget.VERSION, result: Compare_CompareResult.GREATER, version: this.below(3) })];
+        const compare = [
+          Compare.create({
+            key,
+            target: Compare_CompareTarget.VERSION,
+            result: Compare_CompareResult.GREATER,
+            version: this.below(3),
+          }),
+        ];
         const success = [
           RequestOp.create({ requestPut: PutRequest.create({ key, value }) }),
           RequestOp.create({ requestDeleteRange: DeleteRangeRequest.create({ key: Buffer.from("churn/none") }) }),

@@ -27,7 +27,14 @@ export class ClusterProcesses {
     { like, ...kind }: { readonly real?: boolean | string; readonly lab?: boolean; readonly like?: MemberProcess } = {},
   ): Promise<MemberProcess> {
     const [clientPort, peerPort] = like === undefined ? await freePorts(2) : [like.plan.clientPort, like.plan.peerPort];
-    const member = new MemberProcess({ name, folder: this.folder, clientPort: clientPort!, peerPort: peerPort!, compatibleWith: this.compatibleWith, ...kind });
+    const member = new MemberProcess({
+      name,
+      folder: this.folder,
+      clientPort: clientPort!,
+      peerPort: peerPort!,
+      compatibleWith: this.compatibleWith,
+      ...kind,
+    });
     this.members.push(member);
     return member;
   }
@@ -82,7 +89,8 @@ export class ClusterProcesses {
         const id = /"MemberID" : (\d+)/.exec(stdout)?.[1];
         if (id !== undefined && id === /"Leader" : (\d+)/.exec(stdout)?.[1]) return member;
       }
-      if (Date.now() > deadline) throw new Error(`no leader:\n${this.members.map(({ output }) => output).join("\n\n")}`);
+      if (Date.now() > deadline)
+        throw new Error(`no leader:\n${this.members.map(({ output }) => output).join("\n\n")}`);
       await new Promise((resolve) => setTimeout(resolve, 100));
     }
   }

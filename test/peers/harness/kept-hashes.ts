@@ -7,7 +7,11 @@ async function commonRevision(clients: readonly Client[], timeoutMs: number): Pr
   const deadline = Date.now() + timeoutMs;
   for (;;) {
     const key = Buffer.from([0]);
-    const revisions = await Promise.all(clients.map(async (client) => (await client.range({ key, serializable: true, countOnly: true })).header!.revision));
+    const revisions = await Promise.all(
+      clients.map(
+        async (client) => (await client.range({ key, serializable: true, countOnly: true })).header!.revision,
+      ),
+    );
     if (new Set(revisions).size === 1) return revisions[0]!;
     if (Date.now() > deadline) throw new Error(`members do not come together: revisions ${revisions.join(", ")}`);
     await new Promise((resolve) => setTimeout(resolve, 100));
@@ -18,7 +22,10 @@ async function commonRevision(clients: readonly Client[], timeoutMs: number): Pr
  * One line for each member, "revision compacted hash": all equal where nothing diverged. Nobody may write meanwhile.
  * `etcdctl endpoint hashkv` of each will not do: a member hashes what it has applied so far, and a follower may be behind.
  */
-export async function keptHashes(members: readonly MemberProcess[], { timeoutMs = 30_000, user }: { timeoutMs?: number; user?: User } = {}): Promise<string[]> {
+export async function keptHashes(
+  members: readonly MemberProcess[],
+  { timeoutMs = 30_000, user }: { timeoutMs?: number; user?: User } = {},
+): Promise<string[]> {
   const channels = members.map(({ clientUrl }) => connect(clientUrl));
   try {
     const clients = await Promise.all(

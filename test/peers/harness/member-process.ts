@@ -72,7 +72,10 @@ export class MemberProcess {
     const real = this.plan.real === true ? realEtcd! : (this.plan.real ?? false);
     const acting = this.plan.compatibleWith === undefined ? [] : [`--compatible-with=${this.plan.compatibleWith}`];
     const program = real === false ? await ourEtcd() : real;
-    const [command, args] = real === false ? [process.execPath, [...(nodeFlagsOf(program) ?? []), program, ...acting, ...flags]] : [program, flags];
+    const [command, args] =
+      real === false
+        ? [process.execPath, [...(nodeFlagsOf(program) ?? []), program, ...acting, ...flags]]
+        : [program, flags];
     const stdio: StdioOptions = this.plan.lab === true ? ["ignore", "pipe", "pipe", "ipc"] : ["ignore", "pipe", "pipe"];
     const child = spawn(command, args, { stdio, cwd: this.plan.folder });
     this.child = child;
@@ -109,7 +112,9 @@ export class MemberProcess {
       const found = this.records.find(wanted);
       if (found !== undefined) return found;
       if (Date.now() > deadline)
-        throw new Error(`${this.plan.name} told only ${JSON.stringify([...new Set(this.records.map(({ kind }) => kind))])}:\n${this.output}`);
+        throw new Error(
+          `${this.plan.name} told only ${JSON.stringify([...new Set(this.records.map(({ kind }) => kind))])}:\n${this.output}`,
+        );
       await new Promise((resolve) => setTimeout(resolve, 20));
     }
   }
@@ -122,7 +127,11 @@ export class MemberProcess {
   /** Waits until it serves clients, in this life. */
   ready(timeoutMs = PATIENCE_MS): Promise<void> {
     // 3.4 says it in other words
-    return this.writes(/ready to serve client requests|serving insecure client requests|serving client traffic insecurely/, () => this.lastOutput, timeoutMs);
+    return this.writes(
+      /ready to serve client requests|serving insecure client requests|serving client traffic insecurely/,
+      () => this.lastOutput,
+      timeoutMs,
+    );
   }
 
   /** Waits for a line in what it writes from now on, or has written in any of its lives. */

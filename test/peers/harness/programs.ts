@@ -12,7 +12,9 @@ let built: Promise<string> | undefined;
 /** Path of our `etcd` as it is built, which is done first where a source has changed since; or what `OUR_ETCD` names. */
 export function ourEtcd(): Promise<string> {
   if (process.env.OUR_ETCD !== undefined) return Promise.resolve(process.env.OUR_ETCD);
-  built ??= run(process.execPath, [join(project, "tools/build.mjs"), "--if-stale"]).then(() => join(project, "dist/bin/etcd"));
+  built ??= run(process.execPath, [join(project, "tools/build.mjs"), "--if-stale"]).then(() =>
+    join(project, "dist/bin/etcd"),
+  );
   return built;
 }
 
@@ -31,7 +33,9 @@ export const havePeers = realEtcd !== undefined && realEtcdctl !== undefined;
 
 /** Version of the real etcd, "3.4"; "" where there is none. */
 export const realMinor =
-  realEtcd === undefined ? "" : (/etcd Version: (\d+\.\d+)/.exec(execFileSync(realEtcd, ["--version"], { encoding: "utf8" }))?.[1] ?? "");
+  realEtcd === undefined
+    ? ""
+    : (/etcd Version: (\d+\.\d+)/.exec(execFileSync(realEtcd, ["--version"], { encoding: "utf8" }))?.[1] ?? "");
 
 export interface Outcome {
   readonly code: number;
@@ -45,8 +49,15 @@ export function etcdctl(endpoints: readonly string[], ...args: readonly string[]
 }
 
 /** The same, with something to read: a transaction. */
-export async function etcdctlWith(input: string, endpoints: readonly string[], ...args: readonly string[]): Promise<Outcome> {
+export async function etcdctlWith(
+  input: string,
+  endpoints: readonly string[],
+  ...args: readonly string[]
+): Promise<Outcome> {
   const argv = ["--endpoints", endpoints.join(","), "--command-timeout=10s", "--dial-timeout=10s", ...args];
-  const { code, stdout, stderr } = await runToEnd(realEtcdctl!, argv, { env: { ...process.env, ETCDCTL_API: "3" }, input });
+  const { code, stdout, stderr } = await runToEnd(realEtcdctl!, argv, {
+    env: { ...process.env, ETCDCTL_API: "3" },
+    input,
+  });
   return { code: code ?? 1, stdout, stderr };
 }

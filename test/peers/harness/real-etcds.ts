@@ -19,7 +19,13 @@ export interface RealEtcd {
   readonly needs: string;
 }
 
-const installed: RealEtcd = { version: realMinor === "" ? "3.4" : realMinor, minor: realMinor, etcd: realEtcd ?? "", present: havePeers, needs: needsPeers };
+const installed: RealEtcd = {
+  version: realMinor === "" ? "3.4" : realMinor,
+  minor: realMinor,
+  etcd: realEtcd ?? "",
+  present: havePeers,
+  needs: needsPeers,
+};
 
 const pinned: readonly RealEtcd[] = pinnedReleases.map((release) => ({
   version: release.version,
@@ -33,7 +39,8 @@ const pinned: readonly RealEtcd[] = pinnedReleases.map((release) => ({
 function realEtcds(ownChoice: readonly string[]): readonly RealEtcd[] {
   const wanted = process.env.REAL_ETCD?.split(",") ?? ownChoice;
   return [installed, ...pinned].filter(
-    (real) => wanted.includes("all") || wanted.includes(real.version) || (real === installed && wanted.includes("installed")),
+    (real) =>
+      wanted.includes("all") || wanted.includes(real.version) || (real === installed && wanted.includes("installed")),
   );
 }
 
@@ -43,5 +50,6 @@ function realEtcds(ownChoice: readonly string[]): readonly RealEtcd[] {
  * @param choice "installed", "3.7.4": where REAL_ETCD does not say otherwise
  */
 export function describeWithEach(title: string, choice: readonly string[], tests: (real: RealEtcd) => void): void {
-  for (const real of realEtcds(choice)) describe.skipIf(!real.present)(`${title} ${real.version} (${real.needs})`, () => tests(real));
+  for (const real of realEtcds(choice))
+    describe.skipIf(!real.present)(`${title} ${real.version} (${real.needs})`, () => tests(real));
 }

@@ -38,7 +38,11 @@ let errands = 0;
 let starter: ChildProcess | undefined;
 
 function startStarter(): ChildProcess {
-  const child = fork(fileURLToPath(new URL("starter.mjs", import.meta.url)), { execArgv: [], env: {}, stdio: ["ignore", "ignore", "inherit", "ipc"] });
+  const child = fork(fileURLToPath(new URL("starter.mjs", import.meta.url)), {
+    execArgv: [],
+    env: {},
+    stdio: ["ignore", "ignore", "inherit", "ipc"],
+  });
   child.on("message", ({ id, ...answer }: Answer & { readonly id: number }) => waiting.get(id)?.(answer));
   child.on("exit", () => {
     starter = undefined;
@@ -59,7 +63,15 @@ export async function runToEnd(program: string, args: readonly string[], options
     waiting.set(id, resolve);
     starter ??= startStarter();
     holdWhileWaiting();
-    starter.send({ id, program, args, cwd: process.cwd(), env: process.env, encoding: "utf8", ...options } satisfies Errand);
+    starter.send({
+      id,
+      program,
+      args,
+      cwd: process.cwd(),
+      env: process.env,
+      encoding: "utf8",
+      ...options,
+    } satisfies Errand);
   });
   waiting.delete(id);
   holdWhileWaiting();
@@ -68,7 +80,11 @@ export async function runToEnd(program: string, args: readonly string[], options
 }
 
 /** The same without the signal, as outcomes of two programs are compared. */
-export async function outcomeOf(program: string, args: readonly string[], options?: RunOptions): Promise<Omit<Ended, "signal">> {
+export async function outcomeOf(
+  program: string,
+  args: readonly string[],
+  options?: RunOptions,
+): Promise<Omit<Ended, "signal">> {
   const { code, stdout, stderr } = await runToEnd(program, args, options);
   return { code, stdout, stderr };
 }
@@ -77,5 +93,8 @@ export async function outcomeOf(program: string, args: readonly string[], option
 export async function run(program: string, args: readonly string[], options?: RunOptions): Promise<Ended> {
   const ended = await runToEnd(program, args, options);
   if (ended.code === 0) return ended;
-  throw Object.assign(new Error(`${[program, ...args].join(" ")} ended with ${ended.code ?? ended.signal}\n${ended.stderr}`), ended);
+  throw Object.assign(
+    new Error(`${[program, ...args].join(" ")} ended with ${ended.code ?? ended.signal}\n${ended.stderr}`),
+    ended,
+  );
 }

@@ -4,33 +4,42 @@ import { spawn } from "node:child_process";
 /** @type {Set<() => void>} */
 const ends = new Set();
 
-process.on("message", (/** @type {import("./run.ts").Errand} */ { id, program, args, cwd, env, input, limitMs, encoding }) => {
-  // a group of its own, so that all of it can be ended, and no terminal that it could ask
-  const detached = limitMs !== undefined && process.platform !== "win32";
-  const child = spawn(program, args, { cwd, env, detached, stdio: [input === undefined ? "ignore" : "pipe", "pipe", "pipe"] });
-  child.on("error", (error) => process.send({ id, failure: error.message }));
-  const { pid } = child;
-  if (pid === undefined) return;
+process.on(
+  "message",
+  (/** @type {import("./run.ts").Errand} */ { id, program, args, cwd, env, input, limitMs, encoding }) => {
+    // a group of its own, so that all of it can be ended, and no terminal that it could ask
+    const detached = limitMs !== undefined && process.platform !== "win32";
+    const child = spawn(program, args, {
+      cwd,
+      env,
+      detached,
+      stdio: [input === undefined ? "ignore" : "pipe", "pipe", "pipe"],
+    });
+    child.on("error", (error) => process.send({ id, failure: error.message }));
+    const { pid } = child;
+    if (pid === undefined) return;
 
-  const end = () => {
-    try {
-      process.kill(detached ? -pid : pid, "SIGKILL");
-    } catch {
-      // it has just ended by itself
-    }
-  };
-  ends.add(end);
-  const limit = limitMs === undefined ? undefined : setTimeout(end, limitMs);
-  const said = { stdout: "", stderr: "" };
-  for (const name of ["stdout", "stderr"]) child[name].setEncoding(encoding).on("data", (text) => (said[name] += text));
-  // one that asks nothing may be gone before it is told
-  child.stdin?.on("error", () => undefined).end(input, encoding);
-  child.on("close", (code, signal) => {
-    clearTimeout(limit);
-    ends.delete(end);
-    process.send({ id, code, signal, ...said });
-  });
-});
+    const end = () => {
+      try {
+        process.kill(detached ? -pid : pid, "SIGKILL");
+      } catch {
+        // it has just ended by itself
+      }
+    };
+    ends.add(end);
+    const limit = limitMs === undefined ? undefined : setTimeout(end, limitMs);
+    const said = { stdout: "", stderr: "" };
+    for (const name of ["stdout", "stderr"])
+      child[name].setEncoding(encoding).on("data", (text) => (said[name] += text));
+    // one that asks nothing may be gone before it is told
+    child.stdin?.on("error", () => undefined).end(input, encoding);
+    child.on("close", (code, signal) => {
+      clearTimeout(limit);
+      ends.delete(end);
+      process.send({ id, code, signal, ...said });
+    });
+  },
+);
 
 process.on("exit", () => ends.forEach((end) => end()));
 for (const event of ["disconnect", "SIGINT", "SIGTERM"]) process.on(event, () => process.exit());

@@ -50,9 +50,12 @@ export class Writer {
       const key = `w${worker}/${String(count).padStart(8, "0")}`;
       const channel = this.channels[at % this.channels.length]!;
       try {
-        await channel.unary(KVService.Put, PutRequest.create({ key: Buffer.from(key), value: Buffer.from(key) }), { timeoutMs: 3000 });
+        await channel.unary(KVService.Put, PutRequest.create({ key: Buffer.from(key), value: Buffer.from(key) }), {
+          timeoutMs: 3000,
+        });
         this.acknowledged.push(key);
-        if (this.acknowledged.length >= this.goal) await new Promise((resolve) => setTimeout(resolve, (1000 * this.workerCount) / EASY_PACE));
+        if (this.acknowledged.length >= this.goal)
+          await new Promise((resolve) => setTimeout(resolve, (1000 * this.workerCount) / EASY_PACE));
       } catch (error) {
         if (!(error instanceof StatusError)) throw error;
         this.failures++;
@@ -67,7 +70,12 @@ export class Writer {
 async function keysOf(endpoint: string): Promise<Set<string>> {
   const channel = new Http2Channel(endpoint);
   try {
-    const request = RangeRequest.create({ key: Buffer.from([0]), rangeEnd: Buffer.from([0]), serializable: true, keysOnly: true });
+    const request = RangeRequest.create({
+      key: Buffer.from([0]),
+      rangeEnd: Buffer.from([0]),
+      serializable: true,
+      keysOnly: true,
+    });
     const { kvs } = await channel.unary(KVService.Range, request);
     return new Set(kvs.map(({ key }) => key.toString()));
   } finally {

@@ -14,9 +14,14 @@ import { isBuilt, needsRelease, newestOf } from "./releases.ts";
 const release = newestOf("3.7");
 const PAGE = 4096;
 
-const real = (...argv: readonly string[]): Promise<ProgramOutcome> => outcomeOf(join(release.folder, "bbolt"), argv, { env: {}, encoding: "latin1" });
+const real = (...argv: readonly string[]): Promise<ProgramOutcome> =>
+  outcomeOf(join(release.folder, "bbolt"), argv, { env: {}, encoding: "latin1" });
 /** What flags are for is said in our own words. */
-const plain = ({ code, stdout, stderr }: ProgramOutcome): ProgramOutcome => ({ code, stdout, stderr: stderr.replace(/^Flags:\n[^]*/m, "") });
+const plain = ({ code, stdout, stderr }: ProgramOutcome): ProgramOutcome => ({
+  code,
+  stdout,
+  stderr: stderr.replace(/^Flags:\n[^]*/m, ""),
+});
 
 describe.skipIf(!isBuilt(release))(`the files of a member of ${release.version} (${needsRelease(release)})`, () => {
   let cluster: ClusterProcesses;
@@ -49,12 +54,18 @@ describe.skipIf(!isBuilt(release))(`the files of a member of ${release.version} 
 
   beforeAll(async () => {
     cluster = await ClusterProcesses.create();
-    await cluster.startNew([release.etcd], ["--bcrypt-cost=4", "--heartbeat-interval=20", "--election-timeout=100", "--snapshot-count=150"]);
+    await cluster.startNew(
+      [release.etcd],
+      ["--bcrypt-cost=4", "--heartbeat-interval=20", "--election-timeout=100", "--snapshot-count=150"],
+    );
     member = cluster.members[0]!;
     await member.said(/"new-storage-version":"3\.7\.0"/);
-    await member.puts(Array.from({ length: 160 }, (_, number) => [`k${number}`, "x".repeat(number % 9 === 0 ? 5000 : 70)] as const));
+    await member.puts(
+      Array.from({ length: 160 }, (_, number) => [`k${number}`, "x".repeat(number % 9 === 0 ? 5000 : 70)] as const),
+    );
     await member.call("kv/put", { key: btoa("odd"), value: btoa('k8s\0\n"\xc3\xa9\xff') });
-    for (const line of ["del k1", "compact 5 --physical", "user add np --no-password"]) await member.ctl(...line.split(" "));
+    for (const line of ["del k1", "compact 5 --physical", "user add np --no-password"])
+      await member.ctl(...line.split(" "));
     ({ hash } = await member.call<{ hash: number }>("maintenance/hash", {}));
     whileItRuns = await runProgram(etcdDumpLogs, [member.dataDir]);
     await member.stop("SIGTERM");
@@ -64,10 +75,22 @@ describe.skipIf(!isBuilt(release))(`the files of a member of ${release.version} 
   afterAll(() => cluster.end());
 
   it.each(["member.db", "listed.db"])("bbolt reads %s alike", async (file) => {
-    const lines = ["buckets", "info", "check", "stats", "pages", "inspect", "page --all", "stats F auth", "page F 1 99999 0 --format-value hex"];
-    for (const format of ["auto", "ascii-encoded", "hex", "bytes", "redacted"]) lines.push(`keys F key -f ${format}`, `get F meta term --format ${format}`);
+    const lines = [
+      "buckets",
+      "info",
+      "check",
+      "stats",
+      "pages",
+      "inspect",
+      "page --all",
+      "stats F auth",
+      "page F 1 99999 0 --format-value hex",
+    ];
+    for (const format of ["auto", "ascii-encoded", "hex", "bytes", "redacted"])
+      lines.push(`keys F key -f ${format}`, `get F meta term --format ${format}`);
     lines.push("get F cluster clusterVersion", "get F meta 7465726d --parse-format hex");
-    for (const line of lines) expect((await same(line.includes(" F ") ? line.replace("F", file) : `${line} ${file}`)).code).toBe(0);
+    for (const line of lines)
+      expect((await same(line.includes(" F ") ? line.replace("F", file) : `${line} ${file}`)).code).toBe(0);
   });
 
   it("bbolt refuses alike", async () => {
@@ -96,7 +119,9 @@ describe.skipIf(!isBuilt(release))(`the files of a member of ${release.version} 
   });
 
   it("bbolt makes the same copies, byte for byte", async () => {
-    const [leaf, long, branch] = await Promise.all([/leaf +\d+ +$/, /leaf +\d+ +\d/, /branch/].map((type) => pageOf("listed.db", type)));
+    const [leaf, long, branch] = await Promise.all(
+      [/leaf +\d+ +$/, /leaf +\d+ +\d/, /branch/].map((type) => pageOf("listed.db", type)),
+    );
     for (const line of [
       "compact -o out.db member.db",
       "compact -o out.db listed.db --tx-max-size 0",
@@ -135,7 +160,8 @@ describe.skipIf(!isBuilt(release))(`the files of a member of ${release.version} 
 
   // the pinned modules do not have the two dump tools: the texts are what those of etcd 3.6 print
   it("etcd-dump-db has the member's own hash, and reads what is in its buckets", async () => {
-    const said = async (line: string): Promise<string> => Buffer.from((await runProgram(etcdDumpDb, words(line))).stdout, "latin1").toString();
+    const said = async (line: string): Promise<string> =>
+      Buffer.from((await runProgram(etcdDumpDb, words(line))).stdout, "latin1").toString();
     expect(await said(`hash ${member.dataDir}`)).toBe(`db path: ${member.dataDir}/member/snap/db\nHash: ${hash}\n`);
     expect(await said("list-bucket member.db")).toBe((await real("buckets", at("member.db"))).stdout);
     expect((await said("iterate-bucket member.db key --decode --limit 2")).split("\n")).toEqual([
@@ -144,17 +170,21 @@ describe.skipIf(!isBuilt(release))(`the files of a member of ${release.version} 
       "",
     ]);
     expect(await said("iterate-bucket member.db meta --decode")).toContain('key="finishedCompactRev", value={5 0}\n');
-    expect(await said("iterate-bucket member.db --bucket authUsers --decode")).toBe('user="np", roles=[], option=no_password:true \n');
+    expect(await said("iterate-bucket member.db --bucket authUsers --decode")).toBe(
+      'user="np", roles=[], option=no_password:true \n',
+    );
   });
 
   it("etcd-dump-logs begins at the last snapshot, also while the member runs", async () => {
-    const [, index] = /^Snapshot:\nterm=2 index=(\d+) nodes=\[\w+\] confstate={"voters":\[\d+\],"auto_leave":false}\nStart dumping log/.exec(
-      whileItRuns.stdout,
-    )!;
+    const [, index] =
+      /^Snapshot:\nterm=2 index=(\d+) nodes=\[\w+\] confstate={"voters":\[\d+\],"auto_leave":false}\nStart dumping log/.exec(
+        whileItRuns.stdout,
+      )!;
     const first = `term\t     index\ttype\tdata\n   2\t${String(Number(index) + 1).padStart(10)}\tnorm\theader:<ID:`;
     expect(whileItRuns.stdout).toContain(first);
     expect(whileItRuns.stdout).toContain(String.raw` > put:<key:"odd" value:"k8s\000\n\"\303\251\377" > `);
-    const said = async (...flags: readonly string[]): Promise<string> => (await runProgram(etcdDumpLogs, [...flags, member.dataDir])).stdout;
+    const said = async (...flags: readonly string[]): Promise<string> =>
+      (await runProgram(etcdDumpLogs, [...flags, member.dataDir])).stdout;
     expect(await said("-start-index", String(Number(index) + 1))).toContain(first);
     expect(await said("-start-index=1", "-end-index=9", "-entry-type=ConfigChange")).toMatch(
       /WAL entries: 8\n[^]*\n {3}1\t {9}1\tconf\tmethod=ConfChangeAddNode id=\w+\n\nEntry types \(ConfigChange\) count is : 1\n$/,

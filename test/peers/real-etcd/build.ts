@@ -14,11 +14,15 @@ function build(programs: GoPrograms): string | undefined {
   const unfinished = mkdtempSync(`${folder}.`);
   try {
     // `tool` means all programs that go.mod names; without cgo, as etcd's own releases are
-    const { status, error } = spawnSync("go", ["build", "-trimpath", "-ldflags=-s -w", "-o", `${unfinished}/`, "tool"], {
-      cwd: modules,
-      env: { ...process.env, CGO_ENABLED: "0" },
-      stdio: ["ignore", "inherit", "inherit"],
-    });
+    const { status, error } = spawnSync(
+      "go",
+      ["build", "-trimpath", "-ldflags=-s -w", "-o", `${unfinished}/`, "tool"],
+      {
+        cwd: modules,
+        env: { ...process.env, CGO_ENABLED: "0" },
+        stdio: ["ignore", "inherit", "inherit"],
+      },
+    );
     if (error !== undefined) return error.message;
     if (status !== 0) return "go build failed";
     // Go names a program after its package
@@ -30,7 +34,10 @@ function build(programs: GoPrograms): string | undefined {
   }
 }
 
-for (const [name, programs] of [...pinnedReleases.map((release) => [`etcd ${release.version}`, release] as const), ["cfssl", realCfssl] as const]) {
+for (const [name, programs] of [
+  ...pinnedReleases.map((release) => [`etcd ${release.version}`, release] as const),
+  ["cfssl", realCfssl] as const,
+]) {
   const failure = isBuilt(programs) ? undefined : build(programs);
   if (failure !== undefined) process.exitCode = 1;
   process.stdout.write(`${name}: ${failure ?? programs.folder}\n`);

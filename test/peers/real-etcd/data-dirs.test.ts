@@ -38,10 +38,16 @@ function fill(member: MemberProcess, by: string): Promise<void> {
     const lease = BigInt(by.length) * 1000n;
     await client.leaseGrant({ ID: lease, TTL: 3600 });
     for (let at = 0; at < 60; at++)
-      await client.put({ key: b(`k/${at % 17}`), value: b(`${by} ${at}`.repeat(1 + (at % 5) * 100)), lease: at % 6 === 0 ? lease : 0n });
+      await client.put({
+        key: b(`k/${at % 17}`),
+        value: b(`${by} ${at}`.repeat(1 + (at % 5) * 100)),
+        lease: at % 6 === 0 ? lease : 0n,
+      });
     await client.deleteRange({ key: b("k/1"), rangeEnd: b("k/13") });
     const success = ["t/1", "t/2"].map((key) =>
-      RequestOp.create({ requestPut: { key: b(key), value: b(by), lease: 0n, prevKv: false, ignoreValue: false, ignoreLease: false } }),
+      RequestOp.create({
+        requestPut: { key: b(key), value: b(by), lease: 0n, prevKv: false, ignoreValue: false, ignoreLease: false },
+      }),
     );
     const { header } = await client.txn({ compare: [Compare.create({ key: b("k/3") })], success });
     await client.compact({ revision: header!.revision - 20, physical: true });
@@ -68,9 +74,21 @@ function picture(member: MemberProcess): Promise<unknown> {
       }),
     );
     const { users } = await client.call(AuthService.UserList, {});
-    const roles = await Promise.all(users.map(async (name) => (await client.call(AuthService.UserGet, { name })).roles));
+    const roles = await Promise.all(
+      users.map(async (name) => (await client.call(AuthService.UserGet, { name })).roles),
+    );
     const { members } = await client.memberList();
-    return { revision, now: now.kvs.map(line), past: past.kvs.map(line), hash, compactRevision, held: held.sort(), users, roles, members };
+    return {
+      revision,
+      now: now.kvs.map(line),
+      past: past.kvs.map(line),
+      hash,
+      compactRevision,
+      held: held.sort(),
+      users,
+      roles,
+      members,
+    };
   });
 }
 
@@ -110,79 +128,86 @@ async function refusal(member: MemberProcess): Promise<unknown> {
 
 const newest36 = pinnedReleases.find(({ version }) => version.startsWith("3.6."))!;
 
-describe.each(pinnedReleases.map((release) => [needsRelease(release), release] as const))("a data-dir of ours and a real etcd (%s)", (_needs, release) => {
-  let cluster: ClusterProcesses;
-  beforeEach(async () => {
-    cluster = await ClusterProcesses.create();
-    cluster.compatibleWith = minorOf(release.version);
-  });
-  afterEach(() => cluster.end());
-
-  /** Another program goes on where the last one was killed. */
-  const next = (real: string | false, compatibleWith = cluster.compatibleWith): MemberProcess => {
-    const member = new MemberProcess({ ...cluster.members[0]!.plan, real, compatibleWith });
-    cluster.members.push(member);
-    return member;
-  };
-  const open = async (real: string | false): Promise<MemberProcess> => {
-    const member = next(real);
-    await member.start(`${member.plan.name}=${member.peerUrl}`, "new", flags);
-    await member.ready();
-    return member;
-  };
-
-  it.skipIf(!isBuilt(release))("is the same in both hands", async () => {
-    await cluster.startNew([false], flags);
-    const [ours] = cluster.members;
-    const database = join(ours!.dataDir, "member", "snap", "db");
-    await fill(ours!, "ours");
-    const first = await picture(ours!);
-    await ours!.stop("SIGKILL");
-    await bothSay(release, database);
-    await run(release.etcdutl, ["defrag", `--data-dir=${ours!.dataDir}`]);
-
-    const real = await open(release.etcd);
-    expect(await picture(real)).toEqual(first);
-    await fill(real, "theirs");
-    const second = await picture(real);
-    await real.stop("SIGKILL");
-    await bothSay(release, database);
-    expect(await runProgram(etcdutl, ["defrag", `--data-dir=${ours!.dataDir}`])).toMatchObject({ code: 0 });
-
-    expect(await picture(await open(false))).toEqual(second);
-    await cluster.members.at(-1)!.stop("SIGTERM");
-    if (!isSince37(release.version)) return;
-
-    // what a 3.7 has written is refused by a 3.6, in the same words
-    if (isBuilt(newest36)) expect(await refusal(next(false, "3.6"))).toEqual(await refusal(next(newest36.etcd)));
-    // a 3.7 does without the files of its snapshots
-    for (const kind of [false, release.etcd] as const) {
-      for (const name of await readdir(dirname(database))) if (name.endsWith(".snap")) await rm(join(dirname(database), name));
-      const member = await open(kind);
-      expect(member.output).toContain("constructed a snapshot from WAL record");
-      expect(await picture(member)).toEqual(second);
-      await member.stop("SIGTERM");
-    }
-  });
-
-  it.skipIf(!isBuilt(release))("keeps the version of a key that was deleted and put again, when ours is killed in the midst of a compaction", async () => {
-    await cluster.startNew([false], ["--compaction-batch-limit=3", "--compaction-sleep-interval=1h"]);
-    const [ours] = cluster.members as [MemberProcess];
-    const key = b("again");
-    await withClient(ours, async (client) => {
-      for (const step of "pdpppppp") await (step === "p" ? client.put({ key }) : client.deleteRange({ key }));
-      await client.compact({ revision: 9 });
-      await expect
-        .poll(async () => (await fetch(`${ours.clientUrl}/metrics`)).text())
-        .toContain("etcd_debugging_mvcc_db_compaction_pause_duration_milliseconds_count 1");
+describe.each(pinnedReleases.map((release) => [needsRelease(release), release] as const))(
+  "a data-dir of ours and a real etcd (%s)",
+  (_needs, release) => {
+    let cluster: ClusterProcesses;
+    beforeEach(async () => {
+      cluster = await ClusterProcesses.create();
+      cluster.compatibleWith = minorOf(release.version);
     });
-    await ours.stop("SIGKILL");
+    afterEach(() => cluster.end());
 
-    const real = await open(release.etcd);
-    expect(real.output).toContain("resume scheduled compaction");
-    await withClient(real, async (client) => {
-      await client.put({ key });
-      expect((await client.range({ key })).kvs).toMatchObject([{ createRevision: 4, version: 7 }]);
+    /** Another program goes on where the last one was killed. */
+    const next = (real: string | false, compatibleWith = cluster.compatibleWith): MemberProcess => {
+      const member = new MemberProcess({ ...cluster.members[0]!.plan, real, compatibleWith });
+      cluster.members.push(member);
+      return member;
+    };
+    const open = async (real: string | false): Promise<MemberProcess> => {
+      const member = next(real);
+      await member.start(`${member.plan.name}=${member.peerUrl}`, "new", flags);
+      await member.ready();
+      return member;
+    };
+
+    it.skipIf(!isBuilt(release))("is the same in both hands", async () => {
+      await cluster.startNew([false], flags);
+      const [ours] = cluster.members;
+      const database = join(ours!.dataDir, "member", "snap", "db");
+      await fill(ours!, "ours");
+      const first = await picture(ours!);
+      await ours!.stop("SIGKILL");
+      await bothSay(release, database);
+      await run(release.etcdutl, ["defrag", `--data-dir=${ours!.dataDir}`]);
+
+      const real = await open(release.etcd);
+      expect(await picture(real)).toEqual(first);
+      await fill(real, "theirs");
+      const second = await picture(real);
+      await real.stop("SIGKILL");
+      await bothSay(release, database);
+      expect(await runProgram(etcdutl, ["defrag", `--data-dir=${ours!.dataDir}`])).toMatchObject({ code: 0 });
+
+      expect(await picture(await open(false))).toEqual(second);
+      await cluster.members.at(-1)!.stop("SIGTERM");
+      if (!isSince37(release.version)) return;
+
+      // what a 3.7 has written is refused by a 3.6, in the same words
+      if (isBuilt(newest36)) expect(await refusal(next(false, "3.6"))).toEqual(await refusal(next(newest36.etcd)));
+      // a 3.7 does without the files of its snapshots
+      for (const kind of [false, release.etcd] as const) {
+        for (const name of await readdir(dirname(database)))
+          if (name.endsWith(".snap")) await rm(join(dirname(database), name));
+        const member = await open(kind);
+        expect(member.output).toContain("constructed a snapshot from WAL record");
+        expect(await picture(member)).toEqual(second);
+        await member.stop("SIGTERM");
+      }
     });
-  });
-});
+
+    it.skipIf(!isBuilt(release))(
+      "keeps the version of a key that was deleted and put again, when ours is killed in the midst of a compaction",
+      async () => {
+        await cluster.startNew([false], ["--compaction-batch-limit=3", "--compaction-sleep-interval=1h"]);
+        const [ours] = cluster.members as [MemberProcess];
+        const key = b("again");
+        await withClient(ours, async (client) => {
+          for (const step of "pdpppppp") await (step === "p" ? client.put({ key }) : client.deleteRange({ key }));
+          await client.compact({ revision: 9 });
+          await expect
+            .poll(async () => (await fetch(`${ours.clientUrl}/metrics`)).text())
+            .toContain("etcd_debugging_mvcc_db_compaction_pause_duration_milliseconds_count 1");
+        });
+        await ours.stop("SIGKILL");
+
+        const real = await open(release.etcd);
+        expect(real.output).toContain("resume scheduled compaction");
+        await withClient(real, async (client) => {
+          await client.put({ key });
+          expect((await client.range({ key })).kvs).toMatchObject([{ createRevision: 4, version: 7 }]);
+        });
+      },
+    );
+  },
+);

@@ -27,9 +27,13 @@ describe.each([
     const client = new Client(connect(member!.clientUrl));
     try {
       await expect.poll(async () => (await client.status()).storageVersion).toBe(`${minor}.0`);
-      const snapshots = async (): Promise<string[]> => (await readdir(join(member!.dataDir, "member", "snap"))).filter((name) => name.endsWith(".snap"));
+      const snapshots = async (): Promise<string[]> =>
+        (await readdir(join(member!.dataDir, "member", "snap"))).filter((name) => name.endsWith(".snap"));
       expect(await snapshots()).toEqual([]);
-      await client.call(MaintenanceService.Downgrade, { action: DowngradeRequest_DowngradeAction.ENABLE, version: target });
+      await client.call(MaintenanceService.Downgrade, {
+        action: DowngradeRequest_DowngradeAction.ENABLE,
+        version: target,
+      });
       await expect.poll(async () => (await client.status()).storageVersion).toBe(`${target}.0`);
       await expect.poll(snapshots).toHaveLength(1);
       await member!.said(/"msg":"triggering snapshot".*"snapshot-forced":true/);

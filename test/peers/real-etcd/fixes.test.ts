@@ -20,9 +20,12 @@ import { isBuilt, needsRelease, newestOf } from "./releases.ts";
 
 const QUICK = ["--heartbeat-interval=20", "--election-timeout=100", "--bcrypt-cost=4"];
 const b = (text: string): Buffer => Buffer.from(text);
-const put = (key: string): pb.RequestOp => pb.RequestOp.create({ requestPut: pb.PutRequest.create({ key: b(key), value: b("1") }) });
+const put = (key: string): pb.RequestOp =>
+  pb.RequestOp.create({ requestPut: pb.PutRequest.create({ key: b(key), value: b("1") }) });
 const nested = (operation: pb.RequestOp): pb.TxnRequest =>
-  pb.TxnRequest.create({ success: [pb.RequestOp.create({ requestTxn: pb.TxnRequest.create({ success: [operation] }) })] });
+  pb.TxnRequest.create({
+    success: [pb.RequestOp.create({ requestTxn: pb.TxnRequest.create({ success: [operation] }) })],
+  });
 
 function fixes(real: string | false): void {
   let cluster: ClusterProcesses;
@@ -49,7 +52,15 @@ function fixes(real: string | false): void {
   /** @returns a token of a user who may read the key `a`, and nothing else */
   const startWithReader = async (): Promise<string> => {
     await start();
-    const lines = ["put a 1", "put b 2", "user add root:r", "user grant-role root root", "user add u:u", "role add r", "role grant-permission r read a"];
+    const lines = [
+      "put a 1",
+      "put b 2",
+      "user add root:r",
+      "user grant-role root root",
+      "user add u:u",
+      "role add r",
+      "role grant-permission r read a",
+    ];
     for (const line of [...lines, "user grant-role u r", "auth enable"]) expect(await ctl(line)).not.toContain("Error");
     return (await client.call(pb.AuthService.Authenticate, { name: "u", password: "u" })).token;
   };
@@ -57,13 +68,18 @@ function fixes(real: string | false): void {
   it("who may read one key cannot watch all from it on (GHSA-xg4h-6gfc-h4m8), nor reach others in a nested transaction (CVE-2026-33343)", async () => {
     const metadata = { token: await startWithReader() };
     const stream = client.channel.stream(pb.WatchService.Watch, { metadata });
-    await stream.write(pb.WatchRequest.create({ createRequest: pb.WatchCreateRequest.create({ key: b("a"), rangeEnd: b("\0"), startRevision: 1 }) }));
+    await stream.write(
+      pb.WatchRequest.create({
+        createRequest: pb.WatchCreateRequest.create({ key: b("a"), rangeEnd: b("\0"), startRevision: 1 }),
+      }),
+    );
     expect((await stream.responses[Symbol.asyncIterator]().next()).value).toMatchObject({
       canceled: true,
       cancelReason: expect.stringContaining("permission denied"),
     });
     stream.cancel();
-    const read = (key: string): pb.RequestOp => pb.RequestOp.create({ requestRange: pb.RangeRequest.create({ key: b(key) }) });
+    const read = (key: string): pb.RequestOp =>
+      pb.RequestOp.create({ requestRange: pb.RangeRequest.create({ key: b(key) }) });
     expect((await client.call(pb.KVService.Txn, nested(read("a")), { metadata })).succeeded).toBe(true);
     for (const operation of [read("b"), put("a")])
       await expect(client.call(pb.KVService.Txn, nested(operation), { metadata })).rejects.toThrow("permission denied");
@@ -71,18 +87,25 @@ function fixes(real: string | false): void {
 
   it("strangers learn nothing of members, alarms and leases, and compact nothing (CVE-2026-33413); a websocket takes a bearer's token", async () => {
     const token = await startWithReader();
-    for (const line of ["member list", "alarm list", "lease list", "compaction 2"]) expect(await ctl(line), line).toContain("user name is empty");
+    for (const line of ["member list", "alarm list", "lease list", "compaction 2"])
+      expect(await ctl(line), line).toContain("user name is empty");
     const socket = new WebSocket(`${member.clientUrl.replace("http", "ws")}/v3/watch`, ["Bearer", token]);
     await once(socket, "open");
     socket.send(JSON.stringify({ create_request: { key: b("a").toString("base64") } }));
-    const { result } = JSON.parse(String((await once(socket, "message"))[0])) as { result: { created?: boolean; canceled?: boolean } };
+    const { result } = JSON.parse(String((await once(socket, "message"))[0])) as {
+      result: { created?: boolean; canceled?: boolean };
+    };
     socket.terminate();
     expect([result.created, result.canceled]).toEqual([true, undefined]);
   });
 
   it("a put in a nested transaction counts when there is no space", async () => {
     await start();
-    await client.call(pb.MaintenanceService.Alarm, { action: pb.AlarmRequest_AlarmAction.ACTIVATE, memberID: 1n, alarm: pb.AlarmType.NOSPACE });
+    await client.call(pb.MaintenanceService.Alarm, {
+      action: pb.AlarmRequest_AlarmAction.ACTIVATE,
+      memberID: 1n,
+      alarm: pb.AlarmType.NOSPACE,
+    });
     await expect(client.txn(nested(put("a")))).rejects.toThrow("database space exceeded");
   });
 
@@ -100,11 +123,18 @@ function fixes(real: string | false): void {
   it("peers' requests are not read without bound: of leases, and the message before a snapshot", async () => {
     await start();
     const clusterId = (await client.status()).header!.clusterId.toString(16);
-    const headers = { "X-Etcd-Cluster-ID": clusterId, "X-Server-From": "1", "X-Server-Version": "3.7.0", "X-Min-Cluster-Version": "3.0.0" };
+    const headers = {
+      "X-Etcd-Cluster-ID": clusterId,
+      "X-Server-From": "1",
+      "X-Server-Version": "3.7.0",
+      "X-Min-Cluster-Version": "3.0.0",
+    };
     /** Sends the start of a request that claims a gigabyte. @returns the status line */
     const claim = async (path: string, start: Buffer): Promise<string> => {
       const socket = dial(member.plan.peerPort, "127.0.0.1").on("error", () => undefined);
-      const lines = Object.entries({ ...headers, Host: "127.0.0.1", "Content-Length": 2 ** 30 }).map(([name, value]) => `${name}: ${value}\r\n`);
+      const lines = Object.entries({ ...headers, Host: "127.0.0.1", "Content-Length": 2 ** 30 }).map(
+        ([name, value]) => `${name}: ${value}\r\n`,
+      );
       socket.write(Buffer.concat([b(`POST ${path} HTTP/1.1\r\n${lines.join("")}\r\n`), start]));
       const [answer] = (await once(socket, "data")) as [Buffer];
       socket.destroy();
@@ -123,7 +153,11 @@ function fixes(real: string | false): void {
 
   it("addresses of IPv6 are equal however they are written, and clients are served on a Unix socket", async () => {
     const socket = `unix://${join(cluster.folder, "clients.sock")}`;
-    await start("--initial-advertise-peer-urls=http://[::1]:2380", "--initial-cluster=m1=http://[0:0:0:0:0:0:0:1]:2380", `--listen-client-urls=${socket}`);
+    await start(
+      "--initial-advertise-peer-urls=http://[::1]:2380",
+      "--initial-cluster=m1=http://[0:0:0:0:0:0:0:1]:2380",
+      `--listen-client-urls=${socket}`,
+    );
     expect(await ctl("put a 1", socket)).toBe("OK\n");
   });
 
@@ -145,7 +179,8 @@ function fixes(real: string | false): void {
       );
       const silent = dial(member.plan.clientPort, "127.0.0.1").on("error", () => undefined);
       const closed = new Promise((resolve) => silent.resume().on("close", resolve));
-      const as = ({ certFile, keyFile }: typeof server): string => `put a 1 --cacert=${authority.caFile} --cert=${certFile} --key=${keyFile}`;
+      const as = ({ certFile, keyFile }: typeof server): string =>
+        `put a 1 --cacert=${authority.caFile} --cert=${certFile} --key=${keyFile}`;
       expect(await ctl(as(server), url)).toBe("OK\n");
       expect(await ctl(as(revoked), url)).toContain("Error: context deadline exceeded");
       // where gRPC has the port to itself, etcd leaves the limit to that library: two minutes
@@ -159,5 +194,7 @@ const release = newestOf("3.7");
 describe("ours", () => fixes(false));
 describe.skipIf(!isBuilt(release))(`a real one (${needsRelease(release)})`, () => fixes(release.etcd));
 
-it.skip("not applicable: fixes of Go's client library, compiler and dependencies, of which ours has none", () => undefined);
-it.skip("not applicable: 3.8 has no fix yet, and its etcdutl bbolt and metrics of Go's runtime are not released", () => undefined);
+it.skip("not applicable: fixes of Go's client library, compiler and dependencies, of which ours has none", () =>
+  undefined);
+it.skip("not applicable: 3.8 has no fix yet, and its etcdutl bbolt and metrics of Go's runtime are not released", () =>
+  undefined);

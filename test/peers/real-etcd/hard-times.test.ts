@@ -69,7 +69,9 @@ async function withoutQuorum(cluster: ClusterProcesses, real: string | false): P
   await other.ready();
   await one.healthy();
   expect((await client.range({ key, serializable: true })).count).toBe(0);
-  expect((await client.memberList()).members.flatMap((member) => member.peerURLs).sort()).toEqual([one.peerUrl, other.peerUrl].sort());
+  expect((await client.memberList()).members.flatMap((member) => member.peerURLs).sort()).toEqual(
+    [one.peerUrl, other.peerUrl].sort(),
+  );
 }
 
 async function stopping(cluster: ClusterProcesses, real: string | false): Promise<void> {
@@ -84,13 +86,17 @@ async function stopping(cluster: ClusterProcesses, real: string | false): Promis
     return async () => (await responses.next()).value as pb.WatchResponse;
   };
   const [staying, leaving] = [await watch(false), await watch(true)];
-  const overHttp = await fetch(`${one!.clientUrl}/v3/watch`, { method: "POST", body: JSON.stringify({ create_request: { key: key.toString("base64") } }) });
+  const overHttp = await fetch(`${one!.clientUrl}/v3/watch`, {
+    method: "POST",
+    body: JSON.stringify({ create_request: { key: key.toString("base64") } }),
+  });
   const stopped = one!.stop("SIGTERM");
   await expect.poll(() => outcome(page(`${one!.clientUrl}/version`))).toContain("fetch failed");
   await other!.puts([["a", "late"]]);
   expect((await staying()).events[0]!.kv!.value.toString()).toBe("late");
   let heard = "";
-  for await (const text of overHttp.body!.pipeThrough(new TextDecoderStream())) if ((heard += text).includes(btoa("late"))) break;
+  for await (const text of overHttp.body!.pipeThrough(new TextDecoderStream()))
+    if ((heard += text).includes(btoa("late"))) break;
   expect(heard).toContain(btoa("late"));
   // etcd says GOAWAY only when its HTTP is done
   await expect(leaving().then(leaving)).rejects.toMatchObject({ code: Code.Unavailable });
@@ -110,6 +116,9 @@ async function hardTimes(real: string | false): Promise<void> {
   for (const end of ends) if (end.status === "rejected") throw end.reason;
 }
 
-it.concurrent("a member is probed before its quorum, gives requests up without a leader, and tells watchers while it stops", () => hardTimes(false));
+it.concurrent("a member is probed before its quorum, gives requests up without a leader, and tells watchers while it stops", () =>
+  hardTimes(false));
 for (const release of ["3.6", "3.7"].map(newestOf))
-  it.skipIf(!isBuilt(release)).concurrent(`and so does a real one (${needsRelease(release)})`, () => hardTimes(release.etcd));
+  it.skipIf(!isBuilt(release)).concurrent(`and so does a real one (${needsRelease(release)})`, () =>
+    hardTimes(release.etcd),
+  );

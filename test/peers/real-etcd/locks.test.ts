@@ -22,10 +22,15 @@ const A_WHILE_MS = 700;
 const aWhile = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, A_WHILE_MS));
 
 /** What `etcdutl` of the one or the other says; it ends when it had its turn. */
-function runUtl(real: boolean, argv: readonly string[]): Promise<{ readonly code: number | null; readonly stdout: string; readonly stderr: string }> {
+function runUtl(
+  real: boolean,
+  argv: readonly string[],
+): Promise<{ readonly code: number | null; readonly stdout: string; readonly stderr: string }> {
   if (!real) return runProgram(etcdutl, argv);
   return new Promise((resolve) => {
-    const child = execFile(release.etcdutl, argv, (_error, stdout, stderr) => resolve({ code: child.exitCode, stdout, stderr }));
+    const child = execFile(release.etcdutl, argv, (_error, stdout, stderr) =>
+      resolve({ code: child.exitCode, stdout, stderr }),
+    );
   });
 }
 
@@ -60,57 +65,71 @@ describe.skipIf(!isBuilt(release))(isBuilt(release) ? `etcd ${release.version}` 
     ["ours", "a real one", false, true],
     ["a real one", "ours", true, false],
     ["ours", "ours", false, false],
-  ])("%s waits for the data-dir of %s, and goes on with all that was acknowledged", async (_waiter, _holder, waiterIsReal, holderIsReal) => {
-    const holder = await started(holderIsReal);
-    await holder.ready();
-    await holder.puts([["before", "1"]]);
-    const waiter = await started(waiterIsReal);
-    await waiter.said(/starting an etcd server/);
-    await aWhile();
-    expect(waiter.output).not.toMatch(/opened backend db/);
-    const keys = Array.from({ length: 20 }, (_, at) => `k${at}`);
-    await holder.puts(keys.map((key) => [key, key]));
-    await holder.stop("SIGKILL");
-    await waiter.ready();
-    expect(waiter.output).toContain("opened backend db");
-    expect(await missingFrom(waiter.clientUrl, ["before", ...keys])).toEqual([]);
-  });
+  ])(
+    "%s waits for the data-dir of %s, and goes on with all that was acknowledged",
+    async (_waiter, _holder, waiterIsReal, holderIsReal) => {
+      const holder = await started(holderIsReal);
+      await holder.ready();
+      await holder.puts([["before", "1"]]);
+      const waiter = await started(waiterIsReal);
+      await waiter.said(/starting an etcd server/);
+      await aWhile();
+      expect(waiter.output).not.toMatch(/opened backend db/);
+      const keys = Array.from({ length: 20 }, (_, at) => `k${at}`);
+      await holder.puts(keys.map((key) => [key, key]));
+      await holder.stop("SIGKILL");
+      await waiter.ready();
+      expect(waiter.output).toContain("opened backend db");
+      expect(await missingFrom(waiter.clientUrl, ["before", ...keys])).toEqual([]);
+    },
+  );
 
   it.each([
     ["our", "a real member", true],
     ["real", "a member of ours", false],
-  ])("%s etcdutl defrag waits for %s, and does not touch its database when that is replaced meanwhile", async (_tool, _holder, holderIsReal) => {
-    const holder = await started(holderIsReal);
-    await holder.ready();
-    await holder.puts([["a", "1"]]);
-    const tool = runUtl(!holderIsReal, ["defrag", `--data-dir=${holder.dataDir}`]);
-    // its own is a new file: whoever waits for the old one's lock gets it now
-    await aWhile();
-    await aWhile();
-    await holder.call("maintenance/defragment", {});
-    await aWhile();
-    await holder.puts([["b", "2"]]);
-    expect(openFiles(holder).filter((name) => name.includes("/snap/db"))).not.toEqual([]);
-    expect(openFiles(holder).filter((name) => name.endsWith("(deleted)"))).toEqual([]);
-    await holder.stop("SIGKILL");
-    const { code, stderr } = await tool;
-    expect(stderr).toContain("waiting for etcd to close and release its lock on");
-    // the real one never sees that its file was replaced: it has to fail then
-    expect(code === 0).toBe(holderIsReal);
-  });
+  ])(
+    "%s etcdutl defrag waits for %s, and does not touch its database when that is replaced meanwhile",
+    async (_tool, _holder, holderIsReal) => {
+      const holder = await started(holderIsReal);
+      await holder.ready();
+      await holder.puts([["a", "1"]]);
+      const tool = runUtl(!holderIsReal, ["defrag", `--data-dir=${holder.dataDir}`]);
+      // its own is a new file: whoever waits for the old one's lock gets it now
+      await aWhile();
+      await aWhile();
+      await holder.call("maintenance/defragment", {});
+      await aWhile();
+      await holder.puts([["b", "2"]]);
+      expect(openFiles(holder).filter((name) => name.includes("/snap/db"))).not.toEqual([]);
+      expect(openFiles(holder).filter((name) => name.endsWith("(deleted)"))).toEqual([]);
+      await holder.stop("SIGKILL");
+      const { code, stderr } = await tool;
+      expect(stderr).toContain("waiting for etcd to close and release its lock on");
+      // the real one never sees that its file was replaced: it has to fail then
+      expect(code === 0).toBe(holderIsReal);
+    },
+  );
 
   it.each([
     ["our", "a real member", true],
     ["real", "a member of ours", false],
-  ])("%s etcdutl snapshot status reads the database of %s when that has ended", async (_tool, _holder, holderIsReal) => {
-    const holder = await started(holderIsReal);
-    await holder.ready();
-    const tool = runUtl(!holderIsReal, ["snapshot", "status", join(holder.dataDir, "member", "snap", "db"), "--write-out=json"]);
-    await aWhile();
-    await holder.puts([["late", "1"]]);
-    await holder.stop("SIGTERM");
-    const { code, stdout, stderr } = await tool;
-    expect(code, stderr).toBe(0);
-    expect(JSON.parse(stdout)).toMatchObject({ revision: 2 });
-  });
+  ])(
+    "%s etcdutl snapshot status reads the database of %s when that has ended",
+    async (_tool, _holder, holderIsReal) => {
+      const holder = await started(holderIsReal);
+      await holder.ready();
+      const tool = runUtl(!holderIsReal, [
+        "snapshot",
+        "status",
+        join(holder.dataDir, "member", "snap", "db"),
+        "--write-out=json",
+      ]);
+      await aWhile();
+      await holder.puts([["late", "1"]]);
+      await holder.stop("SIGTERM");
+      const { code, stdout, stderr } = await tool;
+      expect(code, stderr).toBe(0);
+      expect(JSON.parse(stdout)).toMatchObject({ revision: 2 });
+    },
+  );
 });

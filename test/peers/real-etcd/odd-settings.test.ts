@@ -12,7 +12,12 @@ import { freePorts } from "../harness/ports.ts";
 import { ourEtcd } from "../harness/programs.ts";
 import { type ProgramOutcome, runProgram } from "../program-run.ts";
 import { isBuilt, needsRelease, newestOf, type Release } from "./releases.ts";
-import { ETCD_MINORS, ETCD_RELEASES, type EtcdMinor, VERSION_VARIABLE } from "../../../core/base/platform/etcd-versions.ts";
+import {
+  ETCD_MINORS,
+  ETCD_RELEASES,
+  type EtcdMinor,
+  VERSION_VARIABLE,
+} from "../../../core/base/platform/etcd-versions.ts";
 import { outcomeOf } from "../harness/run.ts";
 
 const key = Buffer.from("a");
@@ -58,7 +63,8 @@ function oddMember(minor: EtcdMinor, release?: Release): void {
   let client: Client;
   let url: string;
   let log = "";
-  const logged = (message: string): unknown => JSON.parse(log.split("\n").find((line) => line.includes(`"msg":"${message}`)) ?? "{}");
+  const logged = (message: string): unknown =>
+    JSON.parse(log.split("\n").find((line) => line.includes(`"msg":"${message}`)) ?? "{}");
 
   async function metric(start: string): Promise<number> {
     const lines = (await (await fetch(`${url}/metrics`)).text()).split("\n");
@@ -77,13 +83,18 @@ function oddMember(minor: EtcdMinor, release?: Release): void {
     url = urls[0]!;
     writeFileSync(
       join(folder, "etcd.yml"),
-      release === undefined ? config(url, urls[1]!).replace("wal-dir:", `compatible-with: "${minor}"\nwal-dir:`) : config(url, urls[1]!),
+      release === undefined
+        ? config(url, urls[1]!).replace("wal-dir:", `compatible-with: "${minor}"\nwal-dir:`)
+        : config(url, urls[1]!),
     );
     const [program, ...args] = release === undefined ? [process.execPath, await ourEtcd()] : [release.etcd];
     member = spawn(program, [...args, "--config-file=etcd.yml"], { cwd: folder, stdio: ["ignore", "ignore", "pipe"] });
     client = new Client(connect(url));
     await new Promise<void>((resolve, reject) => {
-      member.stderr!.on("data", (chunk: Buffer) => (log += chunk.toString()).includes("serving client traffic") && resolve());
+      member.stderr!.on(
+        "data",
+        (chunk: Buffer) => (log += chunk.toString()).includes("serving client traffic") && resolve(),
+      );
       member.once("close", () => reject(new Error(log)));
     });
     await client.put({ key, value: Buffer.from("1") });
@@ -108,14 +119,23 @@ function oddMember(minor: EtcdMinor, release?: Release): void {
   });
 
   it("warns of limits", () => {
-    expect(logged("exceeded recommended request limit")).toMatchObject({ level: "warn", "max-request-size": "20 MB", "recommended-request-size": "10 MB" });
-    expect(logged("adjusting watch progress notify interval")).toMatchObject({ level: "warn", "min-watch-progress-notify-interval": "100ms" });
+    expect(logged("exceeded recommended request limit")).toMatchObject({
+      level: "warn",
+      "max-request-size": "20 MB",
+      "recommended-request-size": "10 MB",
+    });
+    expect(logged("adjusting watch progress notify interval")).toMatchObject({
+      level: "warn",
+      "min-watch-progress-notify-interval": "100ms",
+    });
     expect(logged("disabled backend quota")).toMatchObject({ "quota-size-bytes": -1 });
   });
 
   if (release === undefined)
     it("says what a flag is called in 3.7", () => {
-      expect(logged("flags that etcd 3.7 no longer has")).toMatchObject({ "--experimental-initial-corrupt-check": "--feature-gates=InitialCorruptCheck=true" });
+      expect(logged("flags that etcd 3.7 no longer has")).toMatchObject({
+        "--experimental-initial-corrupt-check": "--feature-gates=InitialCorruptCheck=true",
+      });
     });
 
   it("tells that it has no quota", async () => {
@@ -137,7 +157,9 @@ function oddMember(minor: EtcdMinor, release?: Release): void {
     const { ACTIVATE, DEACTIVATE } = pb.AlarmRequest_AlarmAction;
     for (const action of [ACTIVATE, DEACTIVATE]) {
       await client.alarm({ action, memberID: 7n, alarm: pb.AlarmType.NOSPACE });
-      expect(await metric('etcd_debugging_server_alarms{alarm_type="NOSPACE",server_id="7"}')).toBe(action === ACTIVATE ? 1 : 0);
+      expect(await metric('etcd_debugging_server_alarms{alarm_type="NOSPACE",server_id="7"}')).toBe(
+        action === ACTIVATE ? 1 : 0,
+      );
     }
   });
 
@@ -151,7 +173,9 @@ function oddMember(minor: EtcdMinor, release?: Release): void {
     await stream.write({ ID: 1n });
     await stream.responses[Symbol.asyncIterator]().next();
     stream.cancel();
-    await expect.poll(() => metric(`grpc_server_handled_total{grpc_code="${ended}",grpc_method="LeaseKeepAlive"`)).toBe(1);
+    await expect
+      .poll(() => metric(`grpc_server_handled_total{grpc_code="${ended}",grpc_method="LeaseKeepAlive"`))
+      .toBe(1);
   });
 
   if (minor === "3.6") {
@@ -178,20 +202,35 @@ function oddMember(minor: EtcdMinor, release?: Release): void {
       await client.deleteRange({ key: Buffer.from("none") });
       await client.txn({});
       await expect(client.range({ key, revision: 1000 })).rejects.toThrow("future revision");
-      for (const labels of ['success="true",type="DeleteRange"', 'success="true",type="ReadonlyTxn"', 'success="false",type="Range"'])
+      for (const labels of [
+        'success="true",type="DeleteRange"',
+        'success="true",type="ReadonlyTxn"',
+        'success="false",type="Range"',
+      ])
         expect(await metric(`etcd_server_request_duration_seconds_count{${labels}}`), labels).toBe(1);
       const stream = client.watch();
       await stream.write(pb.WatchRequest.create({ createRequest: pb.WatchCreateRequest.create({ key }) }));
       await stream.responses[Symbol.asyncIterator]().next();
       await client.put({ key, value: Buffer.from("1") });
-      for (const part of ["watch_stream_duration", "watch_stream_duration_per_event", "control_stream_duration", "progress_duration"])
-        await expect.poll(() => metric(`etcd_debugging_server_watch_send_loop_${part}_seconds_count`)).toBeGreaterThan(0);
+      for (const part of [
+        "watch_stream_duration",
+        "watch_stream_duration_per_event",
+        "control_stream_duration",
+        "progress_duration",
+      ])
+        await expect
+          .poll(() => metric(`etcd_debugging_server_watch_send_loop_${part}_seconds_count`))
+          .toBeGreaterThan(0);
       stream.cancel();
     });
 
     it("etcdctl get --stream prints what get does", async () => {
       await Promise.all(Array.from({ length: 40 }, (_, at) => client.put({ key: Buffer.from(`k${at}`) })));
-      for (const line of ["get k --prefix", "get k --prefix --limit=15 -w json", "get k --prefix --count-only -w fields"])
+      for (const line of [
+        "get k --prefix",
+        "get k --prefix --limit=15 -w json",
+        "get k --prefix --count-only -w fields",
+      ])
         expect(await ctl(`${line} --stream`)).toEqual({ ...(await ctl(line)), code: 0 });
       expect((await ctl("get k --prefix --stream --order=DESCEND")).stderr).toContain(
         "Error: rpc error: code = Unimplemented desc = RangeStream does not support custom sort orders\n",
@@ -199,9 +238,11 @@ function oddMember(minor: EtcdMinor, release?: Release): void {
     });
 
     it("etcdctl --auth-jwt-token signs calls and streams, whatever --user says", async () => {
-      for (const line of ["user add root:r", "user grant-role root root", "auth enable"]) expect((await ctl(line)).code).toBe(0);
+      for (const line of ["user add root:r", "user grant-role root root", "auth enable"])
+        expect((await ctl(line)).code).toBe(0);
       const { token } = await client.call(pb.AuthService.Authenticate, { name: "root", password: "r" });
-      for (const line of ["get a", "get a --stream", "get a --user=nobody"]) expect((await ctl(`${line} --auth-jwt-token=${token}`)).stdout).toBe("a\n1\n");
+      for (const line of ["get a", "get a --stream", "get a --user=nobody"])
+        expect((await ctl(`${line} --auth-jwt-token=${token}`)).stdout).toBe("a\n1\n");
       expect((await ctl("get a --auth-jwt-token=wrong")).stderr).toContain("Error: etcdserver: invalid auth token\n");
       expect((await ctl("auth status")).stdout).toContain("Authentication Status: true\n");
     });

@@ -22,49 +22,60 @@ const HEADERS = ["content-type", "allow", "x-content-type-options", "access-cont
 /** by flags */
 const pagesOfOurs = new Map<string, Readonly<Record<string, string>>>();
 
-describe.each(pinnedReleases.map((release) => [needsRelease(release), release] as const))("a member's pages (%s)", (_needs, release) => {
-  const clusters: ClusterProcesses[] = [];
-  beforeEach(() => void clusters.splice(0));
-  afterEach(() => Promise.all(clusters.map((cluster) => cluster.end())));
+describe.each(pinnedReleases.map((release) => [needsRelease(release), release] as const))(
+  "a member's pages (%s)",
+  (_needs, release) => {
+    const clusters: ClusterProcesses[] = [];
+    beforeEach(() => void clusters.splice(0));
+    afterEach(() => Promise.all(clusters.map((cluster) => cluster.end())));
 
-  /** What each page answers: status and headers; the text where it is short and of no version or time. */
-  async function pagesOf(real: string | false, flags: readonly string[]): Promise<Readonly<Record<string, string>>> {
-    const cluster = await ClusterProcesses.create();
-    clusters.push(cluster);
-    const metrics = await freePort();
-    await cluster.startNew([real], [`--listen-metrics-urls=http://127.0.0.1:${metrics}`, ...flags]);
-    const [member] = cluster.members;
-    const ask = async (path: string, body: object): Promise<unknown> => {
-      const response = await fetch(`${member!.clientUrl}${path}`, { method: "POST", body: JSON.stringify(body) });
-      expect(response.status, await response.text()).toBe(200);
-      return response;
-    };
-    await ask("/v3/auth/user/add", { name: "root", password: "r" });
-    await ask("/v3/auth/role/add", { name: "root" });
-    await ask("/v3/auth/user/grant", { user: "root", role: "root" });
-    await ask("/v3/auth/enable", {});
-    const pages: Record<string, string> = {};
-    for (const [port, url] of Object.entries({ client: member!.clientUrl, peer: member!.peerUrl, metrics: `http://127.0.0.1:${metrics}` })) {
-      for (const path of PATHS) {
-        for (const method of METHODS) {
-          const body = /^P/.test(method) ? '{"Level":"CRITICAL"}' : null;
-          const response = await fetch(`${url}${path}`, { method, body, redirect: "manual" });
-          const text = await response.text();
-          const told = response.status >= 400 ? text.replace(/,\s+/g, ",") : "";
-          pages[`${port}: ${method} ${path}`] = [response.status, ...HEADERS.map((name) => response.headers.get(name) ?? "-"), told].join(" | ");
+    /** What each page answers: status and headers; the text where it is short and of no version or time. */
+    async function pagesOf(real: string | false, flags: readonly string[]): Promise<Readonly<Record<string, string>>> {
+      const cluster = await ClusterProcesses.create();
+      clusters.push(cluster);
+      const metrics = await freePort();
+      await cluster.startNew([real], [`--listen-metrics-urls=http://127.0.0.1:${metrics}`, ...flags]);
+      const [member] = cluster.members;
+      const ask = async (path: string, body: object): Promise<unknown> => {
+        const response = await fetch(`${member!.clientUrl}${path}`, { method: "POST", body: JSON.stringify(body) });
+        expect(response.status, await response.text()).toBe(200);
+        return response;
+      };
+      await ask("/v3/auth/user/add", { name: "root", password: "r" });
+      await ask("/v3/auth/role/add", { name: "root" });
+      await ask("/v3/auth/user/grant", { user: "root", role: "root" });
+      await ask("/v3/auth/enable", {});
+      const pages: Record<string, string> = {};
+      for (const [port, url] of Object.entries({
+        client: member!.clientUrl,
+        peer: member!.peerUrl,
+        metrics: `http://127.0.0.1:${metrics}`,
+      })) {
+        for (const path of PATHS) {
+          for (const method of METHODS) {
+            const body = /^P/.test(method) ? '{"Level":"CRITICAL"}' : null;
+            const response = await fetch(`${url}${path}`, { method, body, redirect: "manual" });
+            const text = await response.text();
+            const told = response.status >= 400 ? text.replace(/,\s+/g, ",") : "";
+            pages[`${port}: ${method} ${path}`] = [
+              response.status,
+              ...HEADERS.map((name) => response.headers.get(name) ?? "-"),
+              told,
+            ].join(" | ");
+          }
         }
       }
+      return pages;
     }
-    return pages;
-  }
 
-  it.skipIf(!isBuilt(release)).each([[[]], [["--enable-pprof"]]])("are the same with %s", async (flags) => {
-    const real = await pagesOf(release.etcd, flags);
-    // ours answers each of them alike
-    const name = flags.join(" ");
-    const ours = pagesOfOurs.get(name) ?? (await pagesOf(false, flags));
-    pagesOfOurs.set(name, ours);
-    expect(real["client: PUT /config/local/log"]).toMatch(/^404 /);
-    expect(ours).toEqual(real);
-  });
-});
+    it.skipIf(!isBuilt(release)).each([[[]], [["--enable-pprof"]]])("are the same with %s", async (flags) => {
+      const real = await pagesOf(release.etcd, flags);
+      // ours answers each of them alike
+      const name = flags.join(" ");
+      const ours = pagesOfOurs.get(name) ?? (await pagesOf(false, flags));
+      pagesOfOurs.set(name, ours);
+      expect(real["client: PUT /config/local/log"]).toMatch(/^404 /);
+      expect(ours).toEqual(real);
+    });
+  },
+);

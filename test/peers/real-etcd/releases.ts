@@ -18,7 +18,14 @@ export interface Release extends GoPrograms {
 
 function pinned(version: string): Release {
   const { modules, folder } = pinnedIn(join(here, version), version);
-  return { version, modules, folder, etcd: join(folder, "etcd"), etcdctl: join(folder, "etcdctl"), etcdutl: join(folder, "etcdutl") };
+  return {
+    version,
+    modules,
+    folder,
+    etcd: join(folder, "etcd"),
+    etcdctl: join(folder, "etcdctl"),
+    etcdutl: join(folder, "etcdutl"),
+  };
 }
 
 /** The newest comes first. */
@@ -28,7 +35,8 @@ export const pinnedReleases: readonly Release[] = readdirSync(here, { withFileTy
   .sort((a, b) => b.version.localeCompare(a.version, "en", { numeric: true }));
 
 /** @param minor "3.6" */
-export const newestOf = (minor: string): Release => pinnedReleases.find(({ version }) => version.startsWith(`${minor}.`))!;
+export const newestOf = (minor: string): Release =>
+  pinnedReleases.find(({ version }) => version.startsWith(`${minor}.`))!;
 
 /** For the name of a test that is skipped. */
 export const needsRelease = (release: Release): string => `needs etcd ${release.version}: npm run real-etcd`;

@@ -4,7 +4,11 @@
  */
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { Client, connect } from "../../../core/etcd/client/index.ts";
-import { DowngradeRequest_DowngradeAction, MaintenanceService, type StatusResponse } from "../../../core/base/proto/gen/etcdserverpb.ts";
+import {
+  DowngradeRequest_DowngradeAction,
+  MaintenanceService,
+  type StatusResponse,
+} from "../../../core/base/proto/gen/etcdserverpb.ts";
 import { ClusterProcesses } from "../harness/cluster-processes.ts";
 import { keptHashes } from "../harness/kept-hashes.ts";
 import { type MemberPlan, MemberProcess } from "../harness/member-process.ts";
@@ -49,7 +53,9 @@ describe.skipIf(!isBuilt(real36) || !isBuilt(real37) || !havePeers)(`a rolling c
   };
   const untilAllAre = (version: string): Promise<void> =>
     expect
-      .poll(async () => Promise.all(cluster.members.map(async (member) => (await statusOf(member)).storageVersion)), { timeout: 60_000 })
+      .poll(async () => Promise.all(cluster.members.map(async (member) => (await statusOf(member)).storageVersion)), {
+        timeout: 60_000,
+      })
       .toEqual(cluster.members.map(() => version));
 
   const begin = async (kind: boolean | string): Promise<void> => {
@@ -59,7 +65,10 @@ describe.skipIf(!isBuilt(real36) || !isBuilt(real37) || !havePeers)(`a rolling c
   };
   const enableDowngrade = async (): Promise<void> => {
     const client = new Client(connect(cluster.members[0]!.clientUrl));
-    await client.call(MaintenanceService.Downgrade, { action: DowngradeRequest_DowngradeAction.ENABLE, version: "3.6" });
+    await client.call(MaintenanceService.Downgrade, {
+      action: DowngradeRequest_DowngradeAction.ENABLE,
+      version: "3.6",
+    });
     client.close();
     await untilAllAre("3.6.0");
   };
@@ -68,7 +77,9 @@ describe.skipIf(!isBuilt(real36) || !isBuilt(real37) || !havePeers)(`a rolling c
     for (const { clientUrl } of cluster.members) expect(await missingFrom(clientUrl, writer!.acknowledged)).toEqual([]);
     expect(new Set(await keptHashes(cluster.members)).size).toBe(1);
     // whoever leads ends the downgrade once nobody is newer
-    await expect.poll(async () => (await statusOf(cluster.members[1]!)).downgradeInfo?.enabled ?? false, { timeout: 60_000 }).toBe(false);
+    await expect
+      .poll(async () => (await statusOf(cluster.members[1]!)).downgradeInfo?.enabled ?? false, { timeout: 60_000 })
+      .toBe(false);
     for (const { output } of cluster.members) expect(output).not.toMatch(/"level":"(?:fatal|panic)"/);
   };
 
@@ -82,16 +93,19 @@ describe.skipIf(!isBuilt(real36) || !isBuilt(real37) || !havePeers)(`a rolling c
     await nothingIsLost();
   });
 
-  it.skipIf(realMinor !== "3.4")("from real 3.4 through ours as 3.6 and 3.7 to real 3.7, and through ours down to real 3.6, loses nothing", async () => {
-    await begin(true);
-    await replaceAll({ real: false, compatibleWith: "3.6" });
-    await untilAllAre("3.6.0");
-    await replaceAll({ compatibleWith: "3.7" });
-    await untilAllAre("3.7.0");
-    await replaceAll({ real: real37.etcd });
-    await replaceAll({ real: false });
-    await enableDowngrade();
-    await replaceAll({ real: real36.etcd });
-    await nothingIsLost();
-  });
+  it.skipIf(realMinor !== "3.4")(
+    "from real 3.4 through ours as 3.6 and 3.7 to real 3.7, and through ours down to real 3.6, loses nothing",
+    async () => {
+      await begin(true);
+      await replaceAll({ real: false, compatibleWith: "3.6" });
+      await untilAllAre("3.6.0");
+      await replaceAll({ compatibleWith: "3.7" });
+      await untilAllAre("3.7.0");
+      await replaceAll({ real: real37.etcd });
+      await replaceAll({ real: false });
+      await enableDowngrade();
+      await replaceAll({ real: real36.etcd });
+      await nothingIsLost();
+    },
+  );
 });

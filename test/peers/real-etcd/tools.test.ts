@@ -46,45 +46,60 @@ function layout({ code, stdout, stderr }: ProgramOutcome): ProgramOutcome {
   return { code, stdout: bones(stdout), stderr: bones(stderr) };
 }
 
-const real = (program: string, argv: readonly string[]): Promise<ProgramOutcome> => outcomeOf(program, argv, { env: {} });
+const real = (program: string, argv: readonly string[]): Promise<ProgramOutcome> =>
+  outcomeOf(program, argv, { env: {} });
 
-describe.skipIf(!isBuilt(release))(`the tools beside those of etcd ${release.version} (${needsRelease(release)})`, () => {
-  const clusters: ClusterProcesses[] = [];
-  beforeAll(async () => {
-    for (const kind of [release.etcd, false]) {
-      clusters.push(await ClusterProcesses.create());
-      await clusters.at(-1)!.startNew([kind], ["--bcrypt-cost=4", "--heartbeat-interval=20", "--election-timeout=100"]);
-      await clusters.at(-1)!.members[0]!.said(/"new-storage-version":"3\.7\.0"/);
-    }
-  });
-  afterAll(() => Promise.all(clusters.map((cluster) => cluster.end())));
+describe.skipIf(!isBuilt(release))(
+  `the tools beside those of etcd ${release.version} (${needsRelease(release)})`,
+  () => {
+    const clusters: ClusterProcesses[] = [];
+    beforeAll(async () => {
+      for (const kind of [release.etcd, false]) {
+        clusters.push(await ClusterProcesses.create());
+        await clusters
+          .at(-1)!
+          .startNew([kind], ["--bcrypt-cost=4", "--heartbeat-interval=20", "--election-timeout=100"]);
+        await clusters.at(-1)!.members[0]!.said(/"new-storage-version":"3\.7\.0"/);
+      }
+    });
+    afterAll(() => Promise.all(clusters.map((cluster) => cluster.end())));
 
-  it.each(Object.entries({ ...ALIKE, "what came after 3.4": OF_TODAY }))("each with a member of its own kind: %s", async (title, lines) => {
-    const [realUrl, ourUrl] = clusters.map(({ endpoints }) => endpoints[0]!);
-    for (const line of lines) {
-      const [mine, judge] = await Promise.all([ours(ourUrl!, line, release.version), theirs(realUrl!, line, release.etcdctl)]);
-      expect.soft({ line, ...cells(mine) }).toEqual({ line, ...cells(judge) });
-    }
-    // two of the five last a second, and each ends with an entry: the logs are equally long only afterwards
-    if (title === "leases")
-      for (const url of [realUrl!, ourUrl!])
-        await expect.poll(async () => (await ours(url, "lease list")).stdout, { timeout: 20_000 }).toMatch(/^found 3 leases/);
-  });
+    it.each(Object.entries({ ...ALIKE, "what came after 3.4": OF_TODAY }))(
+      "each with a member of its own kind: %s",
+      async (title, lines) => {
+        const [realUrl, ourUrl] = clusters.map(({ endpoints }) => endpoints[0]!);
+        for (const line of lines) {
+          const [mine, judge] = await Promise.all([
+            ours(ourUrl!, line, release.version),
+            theirs(realUrl!, line, release.etcdctl),
+          ]);
+          expect.soft({ line, ...cells(mine) }).toEqual({ line, ...cells(judge) });
+        }
+        // two of the five last a second, and each ends with an entry: the logs are equally long only afterwards
+        if (title === "leases")
+          for (const url of [realUrl!, ourUrl!])
+            await expect
+              .poll(async () => (await ours(url, "lease list")).stdout, { timeout: 20_000 })
+              .toMatch(/^found 3 leases/);
+      },
+    );
 
-  it.each([
-    ["etcdctl", etcdctl, release.etcdctl, ["options", "get --bogus", "help bogus", "bogus", "lease", "completion"]],
-    ["etcdutl", etcdutl, release.etcdutl, ["defrag", "bogus", "version"]],
-  ])("%s has the same commands and flags, laid out alike", async (_name, program, path, others) => {
-    const compare = async (argv: readonly string[]): Promise<string> => {
-      const judge = await real(path, argv);
-      expect.soft({ argv, ...layout(await runProgram(program, argv)) }).toEqual({ argv, ...layout(judge) });
-      return judge.stdout;
-    };
-    const walk = async (way: readonly string[]): Promise<void> => {
-      const lists = (await compare([...way, "--help"])).matchAll(/^.* [cC]ommands:?\n((?: {2}.*\n)+)/gm);
-      for (const [, list] of lists) for (const [name] of list!.matchAll(/(?<=^ {2})\S+/gm)) await walk([...way, name]);
-    };
-    await walk([]);
-    for (const line of others) await compare(line.split(" "));
-  });
-});
+    it.each([
+      ["etcdctl", etcdctl, release.etcdctl, ["options", "get --bogus", "help bogus", "bogus", "lease", "completion"]],
+      ["etcdutl", etcdutl, release.etcdutl, ["defrag", "bogus", "version"]],
+    ])("%s has the same commands and flags, laid out alike", async (_name, program, path, others) => {
+      const compare = async (argv: readonly string[]): Promise<string> => {
+        const judge = await real(path, argv);
+        expect.soft({ argv, ...layout(await runProgram(program, argv)) }).toEqual({ argv, ...layout(judge) });
+        return judge.stdout;
+      };
+      const walk = async (way: readonly string[]): Promise<void> => {
+        const lists = (await compare([...way, "--help"])).matchAll(/^.* [cC]ommands:?\n((?: {2}.*\n)+)/gm);
+        for (const [, list] of lists)
+          for (const [name] of list!.matchAll(/(?<=^ {2})\S+/gm)) await walk([...way, name]);
+      };
+      await walk([]);
+      for (const line of others) await compare(line.split(" "));
+    });
+  },
+);

@@ -9,7 +9,8 @@ import { isBuilt, needsRelease, newestOf } from "./releases.ts";
 
 const release = newestOf("3.7");
 
-const FILES = "mkdir backups; echo yesterday > backups/old.db; ln -s backups/old.db latest.db; ln -s backups there; : > empty.db";
+const FILES =
+  "mkdir backups; echo yesterday > backups/old.db; ln -s backups/old.db latest.db; ln -s backups there; : > empty.db";
 const LINES = [
   // a limit cuts a write short, as a nearly full disk does
   "trap '' XFSZ; ulimit -f 9; etcdctl snapshot save cut.db",
@@ -25,25 +26,32 @@ const LINES = [
   "etcdutl snapshot restore empty.db/new.db",
 ];
 
-describe.skipIf(!isBuilt(release))(`wrong files for snapshots, beside etcd ${release.version} (${needsRelease(release)})`, () => {
-  let cluster: ClusterProcesses;
-  beforeAll(async () => {
-    cluster = await ClusterProcesses.create();
-    await cluster.startNew([false]);
-  });
-  afterAll(() => cluster.end());
+describe.skipIf(!isBuilt(release))(
+  `wrong files for snapshots, beside etcd ${release.version} (${needsRelease(release)})`,
+  () => {
+    let cluster: ClusterProcesses;
+    beforeAll(async () => {
+      cluster = await ClusterProcesses.create();
+      await cluster.startNew([false]);
+    });
+    afterAll(() => cluster.end());
 
-  async function outcome(line: string, program: string): Promise<unknown> {
-    const cwd = mkdtempSync(join(cluster.folder, "files-"));
-    const env = { PATH: `${dirname(program)}:${process.env.PATH}`, ETCDCTL_ENDPOINTS: cluster.endpoints[0] };
-    const { code, stderr } = await outcomeOf("sh", ["-c", `${FILES}; ${line}`], { cwd, env });
-    const files = readdirSync(cwd, { recursive: true, withFileTypes: true }).map((one) => `${one.name}${one.isSymbolicLink() ? "@" : ""}`);
-    // on ext4 etcd can seek in a folder and fails to read it; on tmpfs the seek fails
-    const error = /^Error: .*/m.exec(stderr)?.[0].replace("seek backups: invalid argument", "read backups: is a directory");
-    return { code, error, files: files.sort(), older: readFileSync(join(cwd, "backups/old.db"), "latin1") };
-  }
+    async function outcome(line: string, program: string): Promise<unknown> {
+      const cwd = mkdtempSync(join(cluster.folder, "files-"));
+      const env = { PATH: `${dirname(program)}:${process.env.PATH}`, ETCDCTL_ENDPOINTS: cluster.endpoints[0] };
+      const { code, stderr } = await outcomeOf("sh", ["-c", `${FILES}; ${line}`], { cwd, env });
+      const files = readdirSync(cwd, { recursive: true, withFileTypes: true }).map(
+        (one) => `${one.name}${one.isSymbolicLink() ? "@" : ""}`,
+      );
+      // on ext4 etcd can seek in a folder and fails to read it; on tmpfs the seek fails
+      const error = /^Error: .*/m
+        .exec(stderr)?.[0]
+        .replace("seek backups: invalid argument", "read backups: is a directory");
+      return { code, error, files: files.sort(), older: readFileSync(join(cwd, "backups/old.db"), "latin1") };
+    }
 
-  it.each(LINES)("%s", async (line) => {
-    expect(await outcome(line, await ourEtcd())).toEqual(await outcome(line, release.etcdctl));
-  });
-});
+    it.each(LINES)("%s", async (line) => {
+      expect(await outcome(line, await ourEtcd())).toEqual(await outcome(line, release.etcdctl));
+    });
+  },
+);

@@ -12,41 +12,45 @@ import { minorOf } from "../../../core/base/platform/etcd-versions.ts";
 
 vi.setConfig({ testTimeout: 180_000 });
 
-describe.each(pinnedReleases.map((release) => [needsRelease(release), release] as const))("a young member of ours (%s)", (_needs, release) => {
-  let cluster: ClusterProcesses;
-  beforeEach(async () => {
-    cluster = await ClusterProcesses.create();
-    cluster.compatibleWith = minorOf(release.version);
-  });
-  afterEach(() => cluster.end());
+describe.each(pinnedReleases.map((release) => [needsRelease(release), release] as const))(
+  "a young member of ours (%s)",
+  (_needs, release) => {
+    let cluster: ClusterProcesses;
+    beforeEach(async () => {
+      cluster = await ClusterProcesses.create();
+      cluster.compatibleWith = minorOf(release.version);
+    });
+    afterEach(() => cluster.end());
 
-  const valueOf = async (member: MemberProcess, key: string): Promise<string | undefined> => {
-    const client = new Client(connect(member.clientUrl));
-    try {
-      return (await client.range({ key: Buffer.from(key) })).kvs[0]?.value.toString();
-    } finally {
-      client.close();
-    }
-  };
+    const valueOf = async (member: MemberProcess, key: string): Promise<string | undefined> => {
+      const client = new Client(connect(member.clientUrl));
+      try {
+        return (await client.range({ key: Buffer.from(key) })).kvs[0]?.value.toString();
+      } finally {
+        client.close();
+      }
+    };
 
-  it.skipIf(!isBuilt(release))("leaves a data-dir with which a real one goes on", async () => {
-    await cluster.startNew([false]);
-    const [ours] = cluster.members;
-    await ours!.puts([["k", "ours"]]);
-    await ours!.stop("SIGKILL");
-    const real = new MemberProcess({ ...ours!.plan, real: release.etcd });
-    cluster.members.push(real);
-    await real.start(`m1=${ours!.peerUrl}`, "new");
-    await real.ready();
-    expect(await valueOf(real, "k")).toBe("ours");
-    await real.puts([["k", "real"]]);
-    expect(await valueOf(real, "k")).toBe("real");
-  });
+    it.skipIf(!isBuilt(release))("leaves a data-dir with which a real one goes on", async () => {
+      await cluster.startNew([false]);
+      const [ours] = cluster.members;
+      await ours!.puts([["k", "ours"]]);
+      await ours!.stop("SIGKILL");
+      const real = new MemberProcess({ ...ours!.plan, real: release.etcd });
+      cluster.members.push(real);
+      await real.start(`m1=${ours!.peerUrl}`, "new");
+      await real.ready();
+      expect(await valueOf(real, "k")).toBe("ours");
+      await real.puts([["k", "real"]]);
+      expect(await valueOf(real, "k")).toBe("real");
+    });
 
-  it.skipIf(!isBuilt(release))("begins a cluster with a real one", async () => {
-    await cluster.startNew([false, release.etcd]);
-    for (const member of cluster.members) await member.puts([[member.plan.name, "wrote"]]);
-    for (const member of cluster.members) for (const key of ["m1", "m2"]) expect(await valueOf(member, key)).toBe("wrote");
-    expect(new Set(await keptHashes(cluster.members)).size).toBe(1);
-  });
-});
+    it.skipIf(!isBuilt(release))("begins a cluster with a real one", async () => {
+      await cluster.startNew([false, release.etcd]);
+      for (const member of cluster.members) await member.puts([[member.plan.name, "wrote"]]);
+      for (const member of cluster.members)
+        for (const key of ["m1", "m2"]) expect(await valueOf(member, key)).toBe("wrote");
+      expect(new Set(await keptHashes(cluster.members)).size).toBe(1);
+    });
+  },
+);

@@ -13,7 +13,11 @@ const TEST_SECONDS: Readonly<Record<SuiteName, number>> = { common: 600, e2e: 60
 const RESULTS = fileURLToPath(new URL("../../results/", import.meta.url));
 
 const { values, positionals } = parseArgs({
-  options: { only: { type: "string", default: "" }, real: { type: "boolean", default: false }, "at-once": { type: "string", default: "3" } },
+  options: {
+    only: { type: "string", default: "" },
+    real: { type: "boolean", default: false },
+    "at-once": { type: "string", default: "3" },
+  },
   allowPositionals: true,
 });
 const names = SUITES.filter((name) => positionals.length === 0 || positionals.includes(name));
@@ -25,7 +29,10 @@ if (missing !== undefined || names.length < positionals.length) {
 
 mkdirSync(RESULTS, { recursive: true });
 for (const name of names) {
-  const suite = await Suite.open(name, values.real ? newestOf("3.7").folder : fileURLToPath(new URL("../../../dist/bin", import.meta.url)));
+  const suite = await Suite.open(
+    name,
+    values.real ? newestOf("3.7").folder : fileURLToPath(new URL("../../../dist/bin", import.meta.url)),
+  );
   const counts = { PASS: 0, FAIL: 0, SKIP: 0 };
   try {
     const left = (await suite.names()).filter((test) => new RegExp(values.only).test(test));
@@ -36,7 +43,9 @@ for (const name of names) {
         if (verdict === "PASS" && name !== "robustness") continue;
         writeFileSync(`${RESULTS}${name}-${test}${values.real ? "-real" : ""}.log`, output);
         if (verdict === "FAIL" && reasons[test] === undefined) process.exitCode = 1;
-        process.stdout.write(`| ${name} | ${test} | ${verdict} | ${verdict === "FAIL" ? (reasons[test] ?? "") : ""} |\n`);
+        process.stdout.write(
+          `| ${name} | ${test} | ${verdict} | ${verdict === "FAIL" ? (reasons[test] ?? "") : ""} |\n`,
+        );
       }
     };
     await Promise.all(Array.from({ length: runsSideBySide ? Number(values["at-once"]) : 1 }, worker));

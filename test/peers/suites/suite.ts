@@ -1,7 +1,18 @@
 /** The suites of etcd 3.7's published test module, pinned by go.mod here: each is built once for a user, and run against programs in a folder. */
 import { execFile, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { chmodSync, cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync } from "node:fs";
+import {
+  chmodSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -16,10 +27,22 @@ export type SuiteName = (typeof SUITES)[number];
 const MODULE = "go.etcd.io/etcd/tests/v3";
 const here = fileURLToPath(new URL("./", import.meta.url));
 const run = promisify(execFile);
-const go = async (...args: string[]): Promise<string> => (await run("go", args, { cwd: here, env: { ...process.env, CGO_ENABLED: "0" } })).stdout;
+const go = async (...args: string[]): Promise<string> =>
+  (await run("go", args, { cwd: here, env: { ...process.env, CGO_ENABLED: "0" } })).stdout;
 
 /** The suites' ports are fixed: with a network of its own for each test, several run at a time. */
-const OWN_NETWORK = ["unshare", "--map-root-user", "--net", "--pid", "--fork", "--mount-proc", "sh", "-c", 'ip link set lo up && "$@"', "sh"] as const;
+const OWN_NETWORK = [
+  "unshare",
+  "--map-root-user",
+  "--net",
+  "--pid",
+  "--fork",
+  "--mount-proc",
+  "sh",
+  "-c",
+  'ip link set lo up && "$@"',
+  "sh",
+] as const;
 export const runsSideBySide = spawnSync(OWN_NETWORK[0], [...OWN_NETWORK.slice(1), "true"]).status === 0;
 
 export interface Result {
@@ -67,10 +90,26 @@ export class Suite {
 
   /** One test in a process of its own, since a panic of the suite ends all that would follow. */
   async run(test: string, timeoutSeconds: number): Promise<Result> {
-    const [command, ...args] = [...(runsSideBySide ? OWN_NETWORK : []), this.program, "-test.v", `-test.timeout=${timeoutSeconds}s`, `-test.run=^${test}$`];
-    const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined, EXPECT_DEBUG: "true", RESULTS_DIR: join(this.folder, "results") };
-    const { stdout, stderr } = await run(command, args, { cwd: this.cwd, env, maxBuffer: 1 << 28 }).catch((error: { stdout: string; stderr: string }) => error);
-    return { verdict: (new RegExp(`^--- (PASS|FAIL|SKIP): ${test} `, "m").exec(stdout)?.[1] ?? "FAIL") as Verdict, output: stdout + stderr };
+    const [command, ...args] = [
+      ...(runsSideBySide ? OWN_NETWORK : []),
+      this.program,
+      "-test.v",
+      `-test.timeout=${timeoutSeconds}s`,
+      `-test.run=^${test}$`,
+    ];
+    const env = {
+      ...process.env,
+      NODE_EXTRA_CA_CERTS: undefined,
+      EXPECT_DEBUG: "true",
+      RESULTS_DIR: join(this.folder, "results"),
+    };
+    const { stdout, stderr } = await run(command, args, { cwd: this.cwd, env, maxBuffer: 1 << 28 }).catch(
+      (error: { stdout: string; stderr: string }) => error,
+    );
+    return {
+      verdict: (new RegExp(`^--- (PASS|FAIL|SKIP): ${test} `, "m").exec(stdout)?.[1] ?? "FAIL") as Verdict,
+      output: stdout + stderr,
+    };
   }
 
   close(): void {

@@ -9,10 +9,15 @@ const O_NONBLOCK = 0x4;
 
 wrap(fs, "openSync", (open, path, flags, mode) => {
   if (typeof flags !== "number" || (flags & (O_SHLOCK | O_EXLOCK)) === 0) return open(path, flags, mode);
-  return locked(open(path, flags & ~(O_SHLOCK | O_EXLOCK | O_NONBLOCK), mode), flags & O_EXLOCK ? "-x" : "-s", "EAGAIN");
+  return locked(
+    open(path, flags & ~(O_SHLOCK | O_EXLOCK | O_NONBLOCK), mode),
+    flags & O_EXLOCK ? "-x" : "-s",
+    "EAGAIN",
+  );
 });
 
-const isAbsent = (place) => typeof place === "string" && (place.startsWith("\0") || (place.startsWith("127.") && place !== "127.0.0.1"));
+const isAbsent = (place) =>
+  typeof place === "string" && (place.startsWith("\0") || (place.startsWith("127.") && place !== "127.0.0.1"));
 const namesAbsent = ([first, second]) => [first, first?.host, first?.path, second].some(isAbsent);
 
 wrap(Server.prototype, "listen", function (listen, ...args) {

@@ -7,7 +7,8 @@ for (const name of ["os", "net", "tls", "tty", "dns", "http", "url"]) require(`n
 
 const real = { ...fs, spawnSync: childProcess.spawnSync };
 
-const failure = (code, syscall, what = "") => Object.assign(new Error(`${code}: refused by the emulated system, ${syscall} '${what}'`), { code, syscall });
+const failure = (code, syscall, what = "") =>
+  Object.assign(new Error(`${code}: refused by the emulated system, ${syscall} '${what}'`), { code, syscall });
 
 /** Puts `instead(original, ...args)` in the place of a method. */
 function wrap(owner, name, instead) {
@@ -50,7 +51,9 @@ function disguise(platform, emulation) {
   guard(["open", "readFile", "readdir", "readlink"], (path) => String(path).startsWith("/proc/") && "ENOENT");
   for (const name of ["spawn", "spawnSync"]) {
     wrap(childProcess, name, (call, program, args, options) =>
-      program === process.execPath ? call(program, ["--require", emulation, ...args], options) : call(`/not-on-${platform}/${program}`, args, options),
+      program === process.execPath
+        ? call(program, ["--require", emulation, ...args], options)
+        : call(`/not-on-${platform}/${program}`, args, options),
     );
   }
   Object.defineProperty(process, "platform", { value: platform });

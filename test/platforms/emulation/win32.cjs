@@ -6,7 +6,8 @@ const { disguise, failure, guard, locked, real, wrap } = require("./disguise.cjs
 
 guard(["symlink"], () => "EPERM");
 
-const isRefused = (path) => typeof path === "string" && /[<>:"|?*\\]|[^./][. ](\/|$)|\/(con|prn|aux|nul|com\d|lpt\d)([./]|$)/i.test(path);
+const isRefused = (path) =>
+  typeof path === "string" && /[<>:"|?*\\]|[^./][. ](\/|$)|\/(con|prn|aux|nul|com\d|lpt\d)([./]|$)/i.test(path);
 guard(["open", "writeFile", "appendFile", "mkdir"], (path) => isRefused(path) && "ENOENT");
 guard(["rename", "copyFile", "link"], (_, to) => isRefused(to) && "ENOENT");
 
@@ -35,7 +36,9 @@ function unlessGone(look) {
 }
 
 function openFiles() {
-  const children = unlessGone(() => real.readFileSync(`/proc/${first}/task/${first}/children`, "utf8").split(" ").filter(Boolean));
+  const children = unlessGone(() =>
+    real.readFileSync(`/proc/${first}/task/${first}/children`, "utf8").split(" ").filter(Boolean),
+  );
   const descriptors = [...new Set([first, String(process.pid), ...children])].flatMap((pid) =>
     unlessGone(() => real.readdirSync(`/proc/${pid}/fd`).map((fd) => `/proc/${pid}/fd/${fd}`)),
   );
@@ -46,23 +49,31 @@ function openFiles() {
 guard(["rename"], (from, to) => {
   const there = real.lstatSync(to, { throwIfNoEntry: false });
   const [source, target] = [real.realpathSync(from), there && real.realpathSync(to)];
-  return (there?.isDirectory() || openFiles().some((path) => path === target || path.startsWith(`${source}/`))) && "EPERM";
+  return (
+    (there?.isDirectory() || openFiles().some((path) => path === target || path.startsWith(`${source}/`))) && "EPERM"
+  );
 });
 guard(["open"], (path) => real.existsSync(path) && real.statSync(path).isDirectory() && "EPERM");
 
 const UV_FS_O_EXLOCK = 0x1000_0000;
 wrap(fs, "openSync", (open, path, flags, mode) =>
-  typeof flags === "number" && flags & UV_FS_O_EXLOCK ? locked(open(path, flags & ~UV_FS_O_EXLOCK, mode), "-x", "EBUSY") : open(path, flags, mode),
+  typeof flags === "number" && flags & UV_FS_O_EXLOCK
+    ? locked(open(path, flags & ~UV_FS_O_EXLOCK, mode), "-x", "EBUSY")
+    : open(path, flags, mode),
 );
 
 // a named pipe goes with its process, as an abstract socket does
-wrap(Server.prototype, "listen", (listen, place, ...rest) => listen(typeof place === "string" ? place.replace("\\\\.\\pipe\\", "\0pipe-") : place, ...rest));
+wrap(Server.prototype, "listen", (listen, place, ...rest) =>
+  listen(typeof place === "string" ? place.replace("\\\\.\\pipe\\", "\0pipe-") : place, ...rest),
+);
 
 // four signals end a process on the spot, and there are no others
 const ENDING = ["SIGINT", "SIGQUIT", "SIGTERM", "SIGKILL"];
 wrap(ChildProcess.prototype, "kill", function (kill, signal = "SIGTERM") {
   if (!ENDING.includes(signal)) throw failure("ERR_UNKNOWN_SIGNAL", "kill", signal);
-  wrap(this, "emit", (emit, event, ...args) => (["exit", "close"].includes(event) ? emit(event, null, signal) : emit(event, ...args)));
+  wrap(this, "emit", (emit, event, ...args) =>
+    ["exit", "close"].includes(event) ? emit(event, null, signal) : emit(event, ...args),
+  );
   return kill("SIGKILL");
 });
 wrap(process, "kill", (kill, pid, signal = "SIGTERM") => {

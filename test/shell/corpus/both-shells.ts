@@ -1,7 +1,18 @@
 /** Runs a script in real bash and in the lab's shell, each in an empty folder of its own, and tells how the outcomes differ. */
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, realpathSync, rmSync, type Stats, lstatSync, writeFileSync } from "node:fs";
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  realpathSync,
+  rmSync,
+  type Stats,
+  lstatSync,
+  writeFileSync,
+} from "node:fs";
 import { constants, tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -47,7 +58,9 @@ const OPTIONAL = [
 
 export const hasBash = spawnSync("bash", ["--norc", "-c", ":"]).status === 0;
 const absent = OPTIONAL.filter(
-  (name) => hasBash && spawnSync("bash", ["--norc", "-c", `type -P ${name}`], { env: { PATH: `${PATH}:/usr/sbin` } }).status !== 0,
+  (name) =>
+    hasBash &&
+    spawnSync("bash", ["--norc", "-c", `type -P ${name}`], { env: { PATH: `${PATH}:/usr/sbin` } }).status !== 0,
 );
 
 /** @returns the programs that a script runs and this machine does not have */
@@ -71,8 +84,18 @@ export async function inBash(script: string): Promise<string> {
   try {
     writeFileSync(join(folder, SCRIPT), script);
     const [program = "", ...args] = [...HARMLESS, "bash", "-c", `exec bash ${SCRIPT} ${THROUGH_PIPES}`];
-    const { code, signal, stdout, stderr } = await runToEnd(program, args, { cwd: folder, env: environment(folder), limitMs: LIMIT_MS });
-    return outcome(signal === null || signal === "SIGKILL" ? code : 128 + constants.signals[signal], stdout, stderr, folder, folder);
+    const { code, signal, stdout, stderr } = await runToEnd(program, args, {
+      cwd: folder,
+      env: environment(folder),
+      limitMs: LIMIT_MS,
+    });
+    return outcome(
+      signal === null || signal === "SIGKILL" ? code : 128 + constants.signals[signal],
+      stdout,
+      stderr,
+      folder,
+      folder,
+    );
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
@@ -92,7 +115,10 @@ export async function inLab(world: SmallWorld, script: string): Promise<string> 
   const session = new ShellSession({ world, host, terminal, interactive: false });
   const end = new AbortController();
   const exports = Object.entries(environment(shown)).map(([name, value]) => `${name}=${value}`);
-  const run = session.run(`cd ${shown}; unset OLDPWD; export ${exports.join(" ")}; bash ${SCRIPT} < /dev/null`, end.signal);
+  const run = session.run(
+    `cd ${shown}; unset OLDPWD; export ${exports.join(" ")}; bash ${SCRIPT} < /dev/null`,
+    end.signal,
+  );
   const limit = setTimeout(() => end.abort("SIGTERM"), LIMIT_MS);
   const late = unlessSooner(LIMIT_MS + GRACE_MS);
   try {
@@ -117,7 +143,12 @@ export function difference(real: string, ours: string): string {
 
 /** @param shown the folder as the script knows it */
 function outcome(code: number | null, out: string, err: string, folder: string, shown: string): string {
-  const parts = [`exit code ${code ?? "none: it did not end"}`, `stdout:\n${out}`, `stderr:\n${err}`, `files:\n${tree(folder).join("\n")}\n`];
+  const parts = [
+    `exit code ${code ?? "none: it did not end"}`,
+    `stdout:\n${out}`,
+    `stderr:\n${err}`,
+    `files:\n${tree(folder).join("\n")}\n`,
+  ];
   return parts.join("\n").replaceAll(shown, "DIR");
 }
 
@@ -144,5 +175,7 @@ function kindOf(stats: Stats): string {
 
 function contents(path: string): string {
   const bytes = readFileSync(path);
-  return bytes.length > SHOWN_BYTES ? createHash("sha256").update(bytes).digest("hex") : JSON.stringify(bytes.toString());
+  return bytes.length > SHOWN_BYTES
+    ? createHash("sha256").update(bytes).digest("hex")
+    : JSON.stringify(bytes.toString());
 }

@@ -5,7 +5,24 @@ export function randomScript(seed: number): string {
   return new Writer(seededRandom(seed)).script();
 }
 
-const TEXTS = ["abc", "a b  c", "x=1", "/var/lib/etcd", " pad ", "*.sh", "3 1 2", "größe", "", "m1:2379", "Hello World", "a,b,c", "a\\tb", "50%", "-n", "it's"];
+const TEXTS = [
+  "abc",
+  "a b  c",
+  "x=1",
+  "/var/lib/etcd",
+  " pad ",
+  "*.sh",
+  "3 1 2",
+  "größe",
+  "",
+  "m1:2379",
+  "Hello World",
+  "a,b,c",
+  "a\\tb",
+  "50%",
+  "-n",
+  "it's",
+];
 const WORDS = ["one", "two", "m1", "a-b", "7", "k=v", "x.y", "end"];
 const BRACES = ["{1..3}", "x{a,b}", "{b,}c", "$'a\\tb'", "'*'", "\\*"];
 const PATTERNS = ["a", "*a", "a*", "?", "[a-m]", "*:", "/*", "b", "*[0-9]", "l", "' '"];
@@ -13,7 +30,9 @@ const VARIABLES = ["a", "b", "c"];
 const NUMBERS = ["n", "m"];
 const OPERATORS = ["+", "-", "*", "&", "|", "^", "<", ">", "==", "!=", "<=", "&&", "||"];
 const READERS = [
-  ..."cat|sort|sort -r|sort -n|tr a-z A-Z|tr -d ' '|tr -s ' ' '\\n'|wc -l|wc -w|wc -c|cut -c1-4|cut -d' ' -f2|cut -d: -f1|tail -n 1|tail -n +2".split("|"),
+  ..."cat|sort|sort -r|sort -n|tr a-z A-Z|tr -d ' '|tr -s ' ' '\\n'|wc -l|wc -w|wc -c|cut -c1-4|cut -d' ' -f2|cut -d: -f1|tail -n 1|tail -n +2".split(
+    "|",
+  ),
   ..."grep a|grep -v a|grep -c .|grep -n '[0-9]'|sed 's/a/<&>/g'|sed -n 1p|sed 2d|sed 's/ .*//'".split("|"),
 ];
 /** `head` does not read to the end: a writer of several parts would be cut off sooner or later. */
@@ -53,7 +72,8 @@ class Writer {
       ...plain,
       () => `if ${this.condition(depth)}; then\n${block()}\nelse\n${block()}\nfi`,
       () => `${this.condition(depth)} && ${this.output(depth)} || ${this.output(depth)}`,
-      () => `case ${this.word(depth)} in\n${this.pick(PATTERNS)}) ${this.output(depth)} ;;\n*) ${this.output(depth)} ;;\nesac`,
+      () =>
+        `case ${this.word(depth)} in\n${this.pick(PATTERNS)}) ${this.output(depth)} ;;\n*) ${this.output(depth)} ;;\nesac`,
       () => `for x in ${this.words(depth, 1, 3)}; do\n${block()}\necho "$x"\ndone`,
       () => `for ((i = 0; i < ${1 + this.random.below(3)}; i++)); do echo "$i"; done`,
       () => `while read -r x y; do echo "$y,$x"; done <<< ${this.word(depth)}`,
@@ -103,7 +123,9 @@ class Writer {
     return `${name}() {\nlocal a=$1\n${body}\necho "$# $a"\nreturn ${this.random.below(3)}\n}\n${name} ${this.words(DEPTH, 0, 3)}\necho "$?"`;
   }
   private hereDocument(depth: number): string {
-    const text = this.times(1, 3, () => `${this.pick(WORDS)} ${this.expansion(depth)} '${this.pick(WORDS)}'`).join("\n");
+    const text = this.times(1, 3, () => `${this.pick(WORDS)} ${this.expansion(depth)} '${this.pick(WORDS)}'`).join(
+      "\n",
+    );
     return `${this.pick(FILTERS)} <<${this.pick(["X", "'X'"])}\n${text}\nX`;
   }
 

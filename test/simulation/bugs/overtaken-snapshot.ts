@@ -4,8 +4,16 @@ export const bug: Omit<Bug, "name"> = {
   about: "appends that were held back behind a received snapshot are overtaken by later ones on their way into the log",
   origin: "Quorum Lab itself",
   edits: [
-    { file: "core/etcd/server/raft-loop.ts", from: "          await saved;\n", to: "          await (saved ?? this.save(message));\n" },
-    { file: "core/etcd/server/raft-loop.ts", from: "        if (message.snapshot !== undefined) this.saveHeld();\n", to: "" },
+    {
+      file: "core/etcd/server/raft-loop.ts",
+      from: "          await saved;\n",
+      to: "          await (saved ?? this.save(message));\n",
+    },
+    {
+      file: "core/etcd/server/raft-loop.ts",
+      from: "        if (message.snapshot !== undefined) this.saveHeld();\n",
+      to: "",
+    },
   ],
   scene: "snapshot-under-load",
   seeds: 2,

@@ -1,7 +1,8 @@
 import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
-  about: "a compaction deletes tombstones last: a member that starts in its midst counts the versions of a key anew, and differs for ever",
+  about:
+    "a compaction deletes tombstones last: a member that starts in its midst counts the versions of a key anew, and differs for ever",
   origin: "Quorum Lab itself",
   edits: [
     {
@@ -9,7 +10,11 @@ export const bug: Omit<Bug, "name"> = {
       from: "merged(unpack(this.packed, false), merged(unpack(this.tombstones, true), spelled.values()))",
       to: "[...unpack(this.packed, false), ...unpack(this.tombstones, true), ...spelled].values()",
     },
-    { file: "core/etcd/mvcc/restore-keyspace.ts", from: "if (dead && main < unfinishedCompaction &&", to: "if (false &&" },
+    {
+      file: "core/etcd/mvcc/restore-keyspace.ts",
+      from: "if (dead && main < unfinishedCompaction &&",
+      to: "if (false &&",
+    },
   ],
   scene: "other-settings",
   seeds: 38,

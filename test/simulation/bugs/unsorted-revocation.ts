@@ -3,7 +3,13 @@ import type { Bug } from "./bug.ts";
 export const bug: Omit<Bug, "name"> = {
   about: "the keys of a revoked lease are deleted in the order in which a member happens to know them",
   origin: "https://github.com/etcd-io/etcd/issues/6558",
-  edits: [{ file: "core/etcd/lease/lessor.ts", from: "const keys = [...lease.keys].sort();", to: "const keys = [...lease.keys];" }],
+  edits: [
+    {
+      file: "core/etcd/lease/lessor.ts",
+      from: "const keys = [...lease.keys].sort();",
+      to: "const keys = [...lease.keys];",
+    },
+  ],
   scene: "chance",
   seeds: 6,
 };

@@ -1,7 +1,8 @@
 import type { OutsideBug } from "./bug.ts";
 
 export const bug: Omit<OutsideBug, "name"> = {
-  about: "who votes is read from the database, which after a restore by a 3.4 tool is another cluster's: the member hangs for ever",
+  about:
+    "who votes is read from the database, which after a restore by a 3.4 tool is another cluster's: the member hangs for ever",
   origin: "Quorum Lab itself",
   edits: [
     {

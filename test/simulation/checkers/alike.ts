@@ -9,7 +9,9 @@ import { Violation } from "./violation.ts";
 const shared = bucketNames.filter((name) => name !== "key" && name !== "meta");
 
 const shown = (value: unknown): string =>
-  JSON.stringify(value, (_, one: unknown) => (typeof one === "bigint" ? one.toString(16) : one instanceof Set ? [...one].map(String).sort() : one));
+  JSON.stringify(value, (_, one: unknown) =>
+    typeof one === "bigint" ? one.toString(16) : one instanceof Set ? [...one].map(String).sort() : one,
+  );
 const inOrder = (values: readonly unknown[]): string => values.map(shown).sort().join(" ");
 
 function heldBy({ auth, lessor, cluster, alarms, backend, store }: MemberState): Map<string, string> {
@@ -20,18 +22,38 @@ function heldBy({ auth, lessor, cluster, alarms, backend, store }: MemberState):
     ["users", inOrder(auth.userNames().map((name) => [name, auth.rolesOf(name)]))],
     ["roles", inOrder(auth.roleNames().map((name) => [name, auth.permissionsOf(name)]))],
     ["leases", inOrder(lessor.list().map((id) => [id, lessor.lookup(id)!.ttlSeconds, lessor.lookup(id)!.keys]))],
-    ["members", inOrder(cluster.members().map(({ id, name, peerUrls, clientUrls, isLearner }) => [id, name, peerUrls, clientUrls, isLearner]))],
+    [
+      "members",
+      inOrder(
+        cluster
+          .members()
+          .map(({ id, name, peerUrls, clientUrls, isLearner }) => [id, name, peerUrls, clientUrls, isLearner]),
+      ),
+    ],
     ["removed members", shown(cluster.removed())],
     ["versions", shown([cluster.version(), cluster.downgradeInfo()])],
     ["alarms", inOrder(alarms.list(AlarmType.NONE))],
     // a database may be right, and the index that was read from it wrong
     [
       "counts of keys",
-      inOrder(kvs.map(({ key, createRevision, modRevision, version, lease }) => [key.toString(), createRevision, modRevision, version, lease])),
+      inOrder(
+        kvs.map(({ key, createRevision, modRevision, version, lease }) => [
+          key.toString(),
+          createRevision,
+          modRevision,
+          version,
+          lease,
+        ]),
+      ),
     ],
     ...shared.map(
       (name) =>
-        [`bucket ${name}`, inOrder([...backend.entries(name)].map(({ key, value }) => `${key.toString("latin1")}=${value.toString("latin1")}`))] as const,
+        [
+          `bucket ${name}`,
+          inOrder(
+            [...backend.entries(name)].map(({ key, value }) => `${key.toString("latin1")}=${value.toString("latin1")}`),
+          ),
+        ] as const,
     ),
   ]);
 }
@@ -41,7 +63,11 @@ export function checkAlike(hosts: readonly Host[]): void {
   const [first, ...others] = hosts.map(({ name, state }) => ({ name, held: heldBy(state!) }));
   for (const { name, held } of others) {
     for (const [what, text] of first!.held) {
-      if (held.get(what) !== text) throw new Violation("members hold the same", `${what}: ${text} on ${first!.name}, and ${held.get(what)} on ${name}`);
+      if (held.get(what) !== text)
+        throw new Violation(
+          "members hold the same",
+          `${what}: ${text} on ${first!.name}, and ${held.get(what)} on ${name}`,
+        );
     }
   }
 }

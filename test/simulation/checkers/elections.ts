@@ -23,7 +23,8 @@ export class Elections {
             `${name} leads in term ${term} with ${has === undefined ? "no entry" : `an entry of term ${has}`} at ${index}, where one of term ${wanted} is committed`,
           );
       }
-      if (trusted && commit > this.committed.index) this.committed = { index: commit, term: raft.termAt(commit)!, knownIn: term };
+      if (trusted && commit > this.committed.index)
+        this.committed = { index: commit, term: raft.termAt(commit)!, knownIn: term };
     }
   }
 
@@ -35,7 +36,8 @@ export class Elections {
   /** @throws Violation */
   private isNew(leader: string, term: number): boolean {
     const known = this.leaders.get(term);
-    if (known !== undefined && known !== leader) throw new Violation("one leader a term", `${known} and ${leader} both led in term ${term}`);
+    if (known !== undefined && known !== leader)
+      throw new Violation("one leader a term", `${known} and ${leader} both led in term ${term}`);
     this.leaders.set(term, leader);
     return known === undefined;
   }

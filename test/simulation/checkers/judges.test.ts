@@ -10,7 +10,14 @@ import { checkWatcher } from "./watches.ts";
 
 const put = (key: string, value: string, revision: number, lease = 0n): Event => ({
   type: Event_EventType.PUT,
-  kv: KeyValue.create({ key: Buffer.from(key), value: Buffer.from(value), modRevision: revision, createRevision: revision, version: 1, lease }),
+  kv: KeyValue.create({
+    key: Buffer.from(key),
+    value: Buffer.from(value),
+    modRevision: revision,
+    createRevision: revision,
+    version: 1,
+    lease,
+  }),
   prevKv: undefined,
 });
 const del = (key: string, revision: number): Event => ({
@@ -28,7 +35,15 @@ function ledgerOf(...events: readonly Event[]): Ledger {
 
 function historyOf(...operations: readonly Partial<Operation>[]): History {
   const history = new History();
-  for (const { text = "", called = 0, returned = Infinity, revision = 0, changes = [], found = [], mayBeOld = false } of operations) {
+  for (const {
+    text = "",
+    called = 0,
+    returned = Infinity,
+    revision = 0,
+    changes = [],
+    found = [],
+    mayBeOld = false,
+  } of operations) {
     const operation = history.begin("c1", text, called, changes, mayBeOld);
     Object.assign(operation, { revision, found, returned });
   }
@@ -61,20 +76,34 @@ describe("a history", () => {
   });
 
   it("that one copy of the store could have given is good, answers that never came included", () => {
-    checkHistory(historyOf(first, second, get(3, "2"), get(2, "1", { mayBeOld: true }), { changes: [{ key: "a", value: "lost" }], called: 40 }), ledger);
+    checkHistory(
+      historyOf(first, second, get(3, "2"), get(2, "1", { mayBeOld: true }), {
+        changes: [{ key: "a", value: "lost" }],
+        called: 40,
+      }),
+      ledger,
+    );
   });
   it("is bad where an acknowledged write is gone", () => {
-    expect(() => checkHistory(historyOf(first, { ...second, revision: 4 }), ledger)).toThrow("what was acknowledged is kept");
+    expect(() => checkHistory(historyOf(first, { ...second, revision: 4 }), ledger)).toThrow(
+      "what was acknowledged is kept",
+    );
   });
   it("is bad where a read is older than what was acknowledged before it, or of no state at all", () => {
-    expect(() => checkHistory(historyOf(first, second, get(2, "1")), ledger)).toThrow("later requests see earlier ones");
+    expect(() => checkHistory(historyOf(first, second, get(2, "1")), ledger)).toThrow(
+      "later requests see earlier ones",
+    );
     expect(() => checkHistory(historyOf(first, second, get(3, "1")), ledger)).toThrow("reads are of one state");
   });
   it("is bad where a write was there before it was asked for", () => {
-    expect(() => checkHistory(historyOf(first, { ...second, called: 21 }), ledger)).toThrow("nothing takes effect before it is asked for");
+    expect(() => checkHistory(historyOf(first, { ...second, called: 21 }), ledger)).toThrow(
+      "nothing takes effect before it is asked for",
+    );
   });
   it("is bad where a key vanishes by itself, or before its lease", () => {
-    expect(() => checkHistory(historyOf(first), ledgerOf(put("a", "1", 2), del("a", 3)))).toThrow("keys stay until they are removed");
+    expect(() => checkHistory(historyOf(first), ledgerOf(put("a", "1", 2), del("a", 3)))).toThrow(
+      "keys stay until they are removed",
+    );
     const leased = ledgerOf(put("a", "1", 2, 7n), del("a", 3));
     const history = historyOf(first);
     history.leases.set(7n, { id: 7n, ttlMs: 1000, renewals: [{ called: 1, returned: 2 }], revoked: Infinity });
@@ -97,8 +126,12 @@ describe("a watch", () => {
   it("tells everything, in order, once", () => {
     checkWatcher(told(put("a", "1", 2), put("a", "2", 3), put("a", "3", 4)), ledger);
     expect(() => checkWatcher(told(put("a", "1", 2), put("a", "3", 4)), ledger)).toThrow("watches leave nothing out");
-    expect(() => checkWatcher(told(put("a", "1", 2), put("a", "2", 3), put("a", "2", 3), put("a", "3", 4)), ledger)).toThrow("watches are in order");
-    expect(() => checkWatcher(told(put("a", "1", 2), put("a", "x", 3), put("a", "3", 4)), ledger)).toThrow("watches tell what happened");
+    expect(() =>
+      checkWatcher(told(put("a", "1", 2), put("a", "2", 3), put("a", "2", 3), put("a", "3", 4)), ledger),
+    ).toThrow("watches are in order");
+    expect(() => checkWatcher(told(put("a", "1", 2), put("a", "x", 3), put("a", "3", 4)), ledger)).toThrow(
+      "watches tell what happened",
+    );
     expect(() => checkWatcher(told(put("a", "1", 2), put("a", "2", 3)), ledger)).toThrow("watches catch up");
   });
 });
@@ -108,7 +141,10 @@ describe("elections", () => {
   const host = (name: string, role: string, term: number, commit: number, log: readonly (number | undefined)[]) => ({
     name,
     trusted: true,
-    raft: { basicStatus: () => ({ hardState: { term, commit }, softState: { role } }) as BasicStatus, termAt: (index: number) => [0, ...log][index] },
+    raft: {
+      basicStatus: () => ({ hardState: { term, commit }, softState: { role } }) as BasicStatus,
+      termAt: (index: number) => [0, ...log][index],
+    },
   });
   const after = (next: ReturnType<typeof host>) => () => {
     const elections = new Elections();
@@ -116,10 +152,13 @@ describe("elections", () => {
     elections.look([next]);
   };
 
-  it("have one winner a term", () => expect(after(host("m2", "StateLeader", 3, 2, [1, 3]))).toThrow("m1 and m2 both led in term 3"));
+  it("have one winner a term", () =>
+    expect(after(host("m2", "StateLeader", 3, 2, [1, 3]))).toThrow("m1 and m2 both led in term 3"));
 
   it("are not won without what is committed", () => {
-    expect(after(host("m2", "StateLeader", 4, 1, [1, 2, 2, 4]))).toThrow("with an entry of term 2 at 2, where one of term 3 is committed");
+    expect(after(host("m2", "StateLeader", 4, 1, [1, 2, 2, 4]))).toThrow(
+      "with an entry of term 2 at 2, where one of term 3 is committed",
+    );
     expect(after(host("m2", "StateLeader", 4, 1, [1]))).toThrow("with no entry at 2");
   });
 

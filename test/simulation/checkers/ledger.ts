@@ -84,11 +84,17 @@ export class Ledger {
     const known = this.at(revision);
     if (known !== undefined) {
       if (known.text !== text)
-        throw new Violation("all members apply the same", `revision ${revision} is "${known.text}" on ${known.by} and "${text}" on ${by}`);
+        throw new Violation(
+          "all members apply the same",
+          `revision ${revision} is "${known.text}" on ${known.by} and "${text}" on ${by}`,
+        );
       return;
     }
     if (revision !== this.last + 1)
-      throw new Violation("no revision is left out", `${by} applies revision ${revision}, and no member ever applied ${this.last + 1}`);
+      throw new Violation(
+        "no revision is left out",
+        `${by} applies revision ${revision}, and no member ever applied ${this.last + 1}`,
+      );
     const changes = events.map(({ type, kv }): Change => ({
       key: kv!.key.toString(),
       value: type === Event_EventType.DELETE ? undefined : kv!.value.toString(),
@@ -103,7 +109,10 @@ export class Ledger {
       if (change.value === undefined) continue;
       const before = this.byValue.get(change.value);
       if (before !== undefined)
-        throw new Violation("a request takes effect once", `${change.value} was written at revision ${before.revision}, and again at ${revision}`);
+        throw new Violation(
+          "a request takes effect once",
+          `${change.value} was written at revision ${before.revision}, and again at ${revision}`,
+        );
       this.byValue.set(change.value, entry);
     }
   }

@@ -12,9 +12,13 @@ export function checkHistory(history: History, ledger: Ledger): void {
   for (const operation of history.operations) {
     const place = placeOf(operation, ledger);
     if (operation.refused && place !== undefined)
-      throw new Violation("what is refused has no effect", `${lineOf(operation)} was refused, and is revision ${place.revision}`);
+      throw new Violation(
+        "what is refused has no effect",
+        `${lineOf(operation)} was refused, and is revision ${place.revision}`,
+      );
     if (operation.returned < Infinity) checkAnswer(operation, ledger);
-    if (place !== undefined && operation.changes.every(({ value }) => value === undefined)) removals.add(place.revision);
+    if (place !== undefined && operation.changes.every(({ value }) => value === undefined))
+      removals.add(place.revision);
   }
   checkOrder(history.operations, ledger);
   checkRemovals(history, ledger, removals);
@@ -33,8 +37,13 @@ function checkAnswer(operation: Operation, ledger: Ledger): void {
   if (changes.length > 0) {
     const place = ledger.at(revision);
     const same =
-      place?.changes.length === changes.length && changes.every(({ key, value }) => place.changes.some((one) => one.key === key && one.value === value));
-    if (!same) throw new Violation("what was acknowledged is kept", `${lineOf(operation)}, but revision ${revision} is "${place?.text ?? "not there"}"`);
+      place?.changes.length === changes.length &&
+      changes.every(({ key, value }) => place.changes.some((one) => one.key === key && one.value === value));
+    if (!same)
+      throw new Violation(
+        "what was acknowledged is kept",
+        `${lineOf(operation)}, but revision ${revision} is "${place?.text ?? "not there"}"`,
+      );
   }
   for (const { key, value } of found) {
     const state = ledger.stateAt(key, changes.length > 0 ? revision - 1 : revision)?.value;
@@ -61,15 +70,21 @@ function checkOrder(operations: readonly Operation[], ledger: Ledger): void {
     if (revision === undefined || operation.mayBeOld) continue;
     const floor = newest?.revision ?? 0;
     if (place === undefined ? revision < floor : revision <= floor) {
-      throw new Violation("later requests see earlier ones", `${lineOf(operation)} has revision ${revision}, after ${lineOf(newest!)}`);
+      throw new Violation(
+        "later requests see earlier ones",
+        `${lineOf(operation)} has revision ${revision}, after ${lineOf(newest!)}`,
+      );
     }
-    if (place !== undefined && place.at < operation.called) throw new Violation("nothing takes effect before it is asked for", lineOf(operation));
+    if (place !== undefined && place.at < operation.called)
+      throw new Violation("nothing takes effect before it is asked for", lineOf(operation));
   }
 }
 
 /** Keys vanish because somebody removed them, or with their lease. */
 function checkRemovals({ operations, leases }: History, ledger: Ledger, known: ReadonlySet<number>): void {
-  const perhaps = operations.filter(({ returned, changes }) => returned === Infinity && changes.some(({ value }) => value === undefined));
+  const perhaps = operations.filter(
+    ({ returned, changes }) => returned === Infinity && changes.some(({ value }) => value === undefined),
+  );
   for (const { revision, at, changes } of ledger.all()) {
     if (known.has(revision)) continue;
     for (const { key, value } of changes) {
@@ -79,8 +94,13 @@ function checkRemovals({ operations, leases }: History, ledger: Ledger, known: R
       const lease = leases.get(id);
       // a lease whose grant was never answered has no note
       if (lease === undefined && id !== 0n) continue;
-      if (lease === undefined) throw new Violation("keys stay until they are removed", `${key} vanished at revision ${revision}, and nobody had asked for it`);
-      const until = Math.max(...lease.renewals.filter(({ returned }) => returned <= at).map(({ called }) => called)) + lease.ttlMs;
+      if (lease === undefined)
+        throw new Violation(
+          "keys stay until they are removed",
+          `${key} vanished at revision ${revision}, and nobody had asked for it`,
+        );
+      const until =
+        Math.max(...lease.renewals.filter(({ returned }) => returned <= at).map(({ called }) => called)) + lease.ttlMs;
       if (at < until && at < lease.revoked) {
         throw new Violation(
           "leases are never early",
@@ -94,6 +114,9 @@ function checkRemovals({ operations, leases }: History, ledger: Ledger, known: R
 const printed = ({ key, value }: KeyValue): string => `${key}=${value ?? "(nothing)"}`;
 
 function lineOf({ client, text, called, returned, revision }: Operation): string {
-  const when = returned === Infinity ? `${called.toFixed(1)} ms, no answer` : `${called.toFixed(1)} to ${returned.toFixed(1)} ms, revision ${revision}`;
+  const when =
+    returned === Infinity
+      ? `${called.toFixed(1)} ms, no answer`
+      : `${called.toFixed(1)} to ${returned.toFixed(1)} ms, revision ${revision}`;
   return `${client} "${text}" (${when})`;
 }

@@ -39,11 +39,15 @@ export class Chores {
     const patience = new AbortController();
     this.stage.world.timeline.after(2000, () => patience.abort());
     // who leads, and who can, changes all the time: it is only to end
-    this.begin(`move-leader ${to.name}`, from, ({ maintenance }) => maintenance.moveLeader({ targetID }, anybody(patience.signal)).catch(() => undefined));
+    this.begin(`move-leader ${to.name}`, from, ({ maintenance }) =>
+      maintenance.moveLeader({ targetID }, anybody(patience.signal)).catch(() => undefined),
+    );
   }
 
   hash(host: Host): void {
-    this.begin("hashes", host, ({ maintenance }) => Promise.all([maintenance.hash(), maintenance.hashKv({ revision: 0 })]));
+    this.begin("hashes", host, ({ maintenance }) =>
+      Promise.all([maintenance.hash(), maintenance.hashKv({ revision: 0 })]),
+    );
   }
 
   /** @param pauseMs its client reads nothing for so long */
@@ -63,7 +67,8 @@ export class Chores {
       await backend.close();
       // an empty store is at 1
       const revision = Math.max(1, await lastRevision(disk, "/backup.db"));
-      if (revision < least) throw new Error(`it holds revision ${revision}, and its member had ${least} when it was asked`);
+      if (revision < least)
+        throw new Error(`it holds revision ${revision}, and its member had ${least} when it was asked`);
     });
   }
 
@@ -74,11 +79,13 @@ export class Chores {
 
   /** @throws Violation */
   async done(): Promise<void> {
-    const left = (): string[] => [...this.begun].filter(({ host, life }) => host.life === life).map(({ what, host }) => `${what} on ${host.name}`);
+    const left = (): string[] =>
+      [...this.begun].filter(({ host, life }) => host.life === life).map(({ what, host }) => `${what} on ${host.name}`);
     const ended = (withinMs: number): Promise<boolean> => this.stage.perhaps(() => left().length === 0, withinMs);
     const { reliefAfterMs } = this.stage;
     if (reliefAfterMs !== undefined && !(await ended(reliefAfterMs))) for (const { host } of this.begun) host.recover();
-    if (!(await ended(PATIENCE_MS - (reliefAfterMs ?? 0)))) throw new Violation("progress", `${left().join(", ")}: not within ${PATIENCE_MS / 1000} s`);
+    if (!(await ended(PATIENCE_MS - (reliefAfterMs ?? 0))))
+      throw new Violation("progress", `${left().join(", ")}: not within ${PATIENCE_MS / 1000} s`);
   }
 
   private begin(what: string, host: Host, work: (member: MemberServer) => Promise<unknown>): void {
@@ -90,7 +97,9 @@ export class Chores {
     void work(member)
       .catch((error: Error) => {
         if (host.life === life && this.ending.get(host) !== life)
-          this.stage.break(new Violation("a healthy member does its chores", `${what} on ${host.name}: ${error.message}`));
+          this.stage.break(
+            new Violation("a healthy member does its chores", `${what} on ${host.name}: ${error.message}`),
+          );
       })
       .finally(() => this.begun.delete(chore));
   }

@@ -103,7 +103,13 @@ export class Client {
           resolve(answer);
         },
         (error: Error) => {
-          if (operation !== undefined && host.life === life && error instanceof EtcdError && error.reason === "PermissionDenied") operation.refused = true;
+          if (
+            operation !== undefined &&
+            host.life === life &&
+            error instanceof EtcdError &&
+            error.reason === "PermissionDenied"
+          )
+            operation.refused = true;
           resolve(undefined);
         },
       );
@@ -111,7 +117,10 @@ export class Client {
   }
 
   private async put(lease = 0n): Promise<void> {
-    const change: KeyValue = { key: lease === 0n ? this.key() : `leased${this.world.random.below(4)}`, value: this.history.freshValue() };
+    const change: KeyValue = {
+      key: lease === 0n ? this.key() : `leased${this.world.random.below(4)}`,
+      value: this.history.freshValue(),
+    };
     const operation = this.history.begin(
       this.name,
       `put ${change.key} ${change.value}${lease === 0n ? "" : ` --lease=${lease.toString(16)}`}`,
@@ -127,8 +136,16 @@ export class Client {
 
   private async get(serializable: boolean): Promise<void> {
     const key = this.key();
-    const operation = this.history.begin(this.name, `get ${key}${serializable ? " --consistency=s" : ""}`, this.world.timeline.now, [], serializable);
-    const answer = await this.call(operation, (server, context) => server.kv.range(pb.RangeRequest.create({ key: bytes(key), serializable }), context));
+    const operation = this.history.begin(
+      this.name,
+      `get ${key}${serializable ? " --consistency=s" : ""}`,
+      this.world.timeline.now,
+      [],
+      serializable,
+    );
+    const answer = await this.call(operation, (server, context) =>
+      server.kv.range(pb.RangeRequest.create({ key: bytes(key), serializable }), context),
+    );
     if (answer === undefined) return;
     operation.revision = answer.header!.revision;
     operation.found = [{ key, value: textOf(answer.kvs[0]?.value) }];
@@ -137,7 +154,9 @@ export class Client {
   /** Puts where the value is still what was read before. */
   private async swap(): Promise<void> {
     const key = this.key();
-    const before = await this.call(undefined, (server, context) => server.kv.range(pb.RangeRequest.create({ key: bytes(key), serializable: true }), context));
+    const before = await this.call(undefined, (server, context) =>
+      server.kv.range(pb.RangeRequest.create({ key: bytes(key), serializable: true }), context),
+    );
     if (before === undefined) return;
     const old = before.kvs[0];
     const change: KeyValue = { key, value: this.history.freshValue() };
@@ -147,12 +166,17 @@ export class Client {
       result: pb.Compare_CompareResult.EQUAL,
       modRevision: old?.modRevision ?? 0,
     });
-    const operation = this.history.begin(this.name, `txn mod("${key}") = "${old?.modRevision ?? 0}" put ${key} ${change.value}`, this.world.timeline.now, [
-      change,
-    ]);
+    const operation = this.history.begin(
+      this.name,
+      `txn mod("${key}") = "${old?.modRevision ?? 0}" put ${key} ${change.value}`,
+      this.world.timeline.now,
+      [change],
+    );
     const request = pb.TxnRequest.create({
       compare: [compare],
-      success: [pb.RequestOp.create({ requestPut: pb.PutRequest.create({ key: bytes(key), value: bytes(change.value!) }) })],
+      success: [
+        pb.RequestOp.create({ requestPut: pb.PutRequest.create({ key: bytes(key), value: bytes(change.value!) }) }),
+      ],
       failure: [pb.RequestOp.create({ requestRange: pb.RangeRequest.create({ key: bytes(key) }) })],
     });
     const answer = await this.call(operation, (server, context) => server.kv.txn(request, context));
@@ -167,15 +191,22 @@ export class Client {
 
   /** Keys at once: seen together or not at all. @param padding makes the first value longer */
   private async putAll(keys: readonly string[], padding = 0): Promise<void> {
-    const changes = keys.map((key, at): KeyValue => ({ key, value: this.history.freshValue() + ".".repeat(at === 0 ? padding : 0) }));
+    const changes = keys.map((key, at): KeyValue => ({
+      key,
+      value: this.history.freshValue() + ".".repeat(at === 0 ? padding : 0),
+    }));
     const operation = this.history.begin(
       this.name,
       `txn ${changes.map(({ key, value }) => `put ${key} ${value}`).join("; ")}`,
       this.world.timeline.now,
       changes,
     );
-    const success = changes.map(({ key, value }) => pb.RequestOp.create({ requestPut: pb.PutRequest.create({ key: bytes(key), value: bytes(value!) }) }));
-    const answer = await this.call(operation, (server, context) => server.kv.txn(pb.TxnRequest.create({ success }), context));
+    const success = changes.map(({ key, value }) =>
+      pb.RequestOp.create({ requestPut: pb.PutRequest.create({ key: bytes(key), value: bytes(value!) }) }),
+    );
+    const answer = await this.call(operation, (server, context) =>
+      server.kv.txn(pb.TxnRequest.create({ success }), context),
+    );
     if (answer !== undefined) operation.revision = answer.header!.revision;
   }
 
@@ -218,7 +249,11 @@ export class Client {
   private async removeAll(prefix: string, keys: readonly string[]): Promise<void> {
     const gone = (key: string): KeyValue => ({ key, value: undefined });
     const operation = this.history.begin(this.name, `del --prefix ${prefix}/`, this.world.timeline.now, keys.map(gone));
-    const request = pb.DeleteRangeRequest.create({ key: bytes(`${prefix}/`), rangeEnd: bytes(`${prefix}0`), prevKv: true });
+    const request = pb.DeleteRangeRequest.create({
+      key: bytes(`${prefix}/`),
+      rangeEnd: bytes(`${prefix}0`),
+      prevKv: true,
+    });
     const answer = await this.call(operation, (server, context) => server.kv.deleteRange(request, context));
     if (answer === undefined) return;
     operation.revision = answer.header!.revision;
@@ -244,9 +279,16 @@ export class Client {
     const { lease } = this;
     if (lease === undefined) {
       const ttl = 2 + world.random.below(3);
-      const answer = await this.call(undefined, (server, context) => server.leases.grant(pb.LeaseGrantRequest.create({ TTL: ttl }), context));
+      const answer = await this.call(undefined, (server, context) =>
+        server.leases.grant(pb.LeaseGrantRequest.create({ TTL: ttl }), context),
+      );
       if (answer === undefined) return;
-      this.lease = { id: answer.ID, ttlMs: answer.TTL * 1000, renewals: [{ called, returned: world.timeline.now }], revoked: Infinity };
+      this.lease = {
+        id: answer.ID,
+        ttlMs: answer.TTL * 1000,
+        renewals: [{ called, returned: world.timeline.now }],
+        revoked: Infinity,
+      };
       history.leases.set(answer.ID, this.lease);
       await this.put(answer.ID);
       return;
@@ -259,7 +301,9 @@ export class Client {
       case 1: {
         lease.revoked = Math.min(lease.revoked, called);
         this.lease = undefined;
-        await this.call(undefined, (server, context) => server.leases.revoke(pb.LeaseRevokeRequest.create({ ID: lease.id }), context));
+        await this.call(undefined, (server, context) =>
+          server.leases.revoke(pb.LeaseRevokeRequest.create({ ID: lease.id }), context),
+        );
         return;
       }
       case 2:
@@ -275,11 +319,16 @@ export class Client {
   }
 
   private async compact(): Promise<void> {
-    const answer = await this.call(undefined, (server, context) => server.kv.range(pb.RangeRequest.create({ key: bytes("k0"), serializable: true }), context));
+    const answer = await this.call(undefined, (server, context) =>
+      server.kv.range(pb.RangeRequest.create({ key: bytes("k0"), serializable: true }), context),
+    );
     const revision = (answer?.header?.revision ?? 0) - this.world.random.below(30);
     if (revision > 1)
       await this.call(undefined, (server, context) =>
-        server.kv.compact(pb.CompactionRequest.create({ revision, physical: this.world.random.below(2) === 0 }), context),
+        server.kv.compact(
+          pb.CompactionRequest.create({ revision, physical: this.world.random.below(2) === 0 }),
+          context,
+        ),
       );
   }
 }

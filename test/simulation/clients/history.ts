@@ -43,7 +43,17 @@ export class History {
   private values = 0;
 
   begin(client: string, text: string, called: number, changes: readonly KeyValue[] = [], mayBeOld = false): Operation {
-    const operation: Operation = { client, text, called, returned: Infinity, refused: false, revision: 0, changes, found: [], mayBeOld };
+    const operation: Operation = {
+      client,
+      text,
+      called,
+      returned: Infinity,
+      refused: false,
+      revision: 0,
+      changes,
+      found: [],
+      mayBeOld,
+    };
     this.operations.push(operation);
     return operation;
   }

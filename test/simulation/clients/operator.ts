@@ -107,9 +107,12 @@ export class Operator {
         .sort()
         .join();
     const known = (): boolean => {
-      return this.reachable.every(({ state }) => state !== undefined && shown(state.cluster.members()) === shown(this.members()));
+      return this.reachable.every(
+        ({ state }) => state !== undefined && shown(state.cluster.members()) === shown(this.members()),
+      );
     };
-    if (!(await this.wait(known, PATIENCE_MS))) throw new Violation("progress", `not all members know of the last change within ${PATIENCE_MS / 1000} s`);
+    if (!(await this.wait(known, PATIENCE_MS)))
+      throw new Violation("progress", `not all members know of the last change within ${PATIENCE_MS / 1000} s`);
   }
 
   /** A new member at the address of one that is no use any more. */
@@ -133,15 +136,29 @@ export class Operator {
   /** As a member does whose quota is used up. */
   async raiseNoSpace(): Promise<void> {
     await this.command("raise NOSPACE", ({ maintenance, memberId }, context) =>
-      maintenance.alarm(pb.AlarmRequest.create({ action: pb.AlarmRequest_AlarmAction.ACTIVATE, alarm: pb.AlarmType.NOSPACE, memberID: memberId }), context),
+      maintenance.alarm(
+        pb.AlarmRequest.create({
+          action: pb.AlarmRequest_AlarmAction.ACTIVATE,
+          alarm: pb.AlarmType.NOSPACE,
+          memberID: memberId,
+        }),
+        context,
+      ),
     );
   }
 
   /** etcdctl alarm disarm: once for each that there is. They may come again. */
   async disarm(): Promise<void> {
     await this.command("alarm disarm", async ({ maintenance }, context) => {
-      const { alarms } = await maintenance.alarm(pb.AlarmRequest.create({ action: pb.AlarmRequest_AlarmAction.GET }), context);
-      for (const alarm of alarms) await maintenance.alarm(pb.AlarmRequest.create({ action: pb.AlarmRequest_AlarmAction.DEACTIVATE, ...alarm }), context);
+      const { alarms } = await maintenance.alarm(
+        pb.AlarmRequest.create({ action: pb.AlarmRequest_AlarmAction.GET }),
+        context,
+      );
+      for (const alarm of alarms)
+        await maintenance.alarm(
+          pb.AlarmRequest.create({ action: pb.AlarmRequest_AlarmAction.DEACTIVATE, ...alarm }),
+          context,
+        );
     });
   }
 
@@ -154,7 +171,11 @@ export class Operator {
         ({ auth }, context) => auth.userAdd(pb.AuthUserAddRequest.create({ name, options }), context),
         "UserAlreadyExists",
       );
-      await this.command(`role add ${name}`, ({ auth }, context) => auth.roleAdd(pb.AuthRoleAddRequest.create({ name }), context), "RoleAlreadyExists");
+      await this.command(
+        `role add ${name}`,
+        ({ auth }, context) => auth.roleAdd(pb.AuthRoleAddRequest.create({ name }), context),
+        "RoleAlreadyExists",
+      );
       await this.command(`user grant-role ${name}`, ({ auth }, context) =>
         auth.userGrantRole(pb.AuthUserGrantRoleRequest.create({ user: name, role: name }), context),
       );
@@ -174,13 +195,18 @@ export class Operator {
     else
       await this.command(
         `role revoke-permission ${user}`,
-        ({ auth }, context) => auth.roleRevokePermission(pb.AuthRoleRevokePermissionRequest.create({ role: user, ...everything }), context),
+        ({ auth }, context) =>
+          auth.roleRevokePermission(pb.AuthRoleRevokePermissionRequest.create({ role: user, ...everything }), context),
         "PermissionNotGranted",
       );
   }
 
   /** Until it is answered. @param already the refusal of what an earlier try has done */
-  private async command(what: string, call: (server: EtcdServer, context: RequestContext) => Promise<unknown>, already?: EtcdErrorName): Promise<void> {
+  private async command(
+    what: string,
+    call: (server: EtcdServer, context: RequestContext) => Promise<unknown>,
+    already?: EtcdErrorName,
+  ): Promise<void> {
     let done = false;
     const tried = async (server: EtcdServer, context: RequestContext): Promise<void> => {
       try {
@@ -230,7 +256,15 @@ export class Operator {
           await restoreMember(
             disk,
             clock,
-            { snapshot: backupPath, snapDir: "/data/member/snap", walDir: "/data/member/wal", members, self, skipHashCheck: false, bump },
+            {
+              snapshot: backupPath,
+              snapDir: "/data/member/snap",
+              walDir: "/data/member/wal",
+              members,
+              self,
+              skipHashCheck: false,
+              bump,
+            },
             () => undefined,
           );
         } catch (error) {
@@ -248,17 +282,24 @@ export class Operator {
   }
 
   private members(): readonly Member[] {
-    const [newest] = this.world.hosts.filter(({ member }) => member !== undefined).sort((a, b) => b.member!.appliedIndex() - a.member!.appliedIndex());
+    const [newest] = this.world.hosts
+      .filter(({ member }) => member !== undefined)
+      .sort((a, b) => b.member!.appliedIndex() - a.member!.appliedIndex());
     return newest?.state?.cluster.members() ?? [];
   }
 
   /** @throws Violation when it cannot be done */
-  private async insist(what: string, call: (server: EtcdServer, context: RequestContext) => Promise<unknown>, done: () => boolean): Promise<void> {
+  private async insist(
+    what: string,
+    call: (server: EtcdServer, context: RequestContext) => Promise<unknown>,
+    done: () => boolean,
+  ): Promise<void> {
     const { world } = this;
     const end = world.timeline.now + PATIENCE_MS;
     let last = "nobody could be asked";
     while (!done()) {
-      if (world.timeline.now > end) throw new Violation("progress", `${what}: not within ${PATIENCE_MS / 1000} s: ${last}`);
+      if (world.timeline.now > end)
+        throw new Violation("progress", `${what}: not within ${PATIENCE_MS / 1000} s: ${last}`);
       const [server] = this.reachable.flatMap(({ member }) => member ?? []).sort(() => world.random.float() - 0.5);
       let over = server === undefined;
       const patience = new AbortController();

@@ -30,7 +30,11 @@ const faults: readonly ((stage: Stage, host: Host) => void)[] = [
       reorder: stage.one([0, 0.1]),
       bandwidth: 0,
     };
-    host.suffer({ outgoing: Object.fromEntries(stage.hosts.flatMap(({ member }) => (member === undefined ? [] : [[member.memberId.toString(16), fault]]))) });
+    host.suffer({
+      outgoing: Object.fromEntries(
+        stage.hosts.flatMap(({ member }) => (member === undefined ? [] : [[member.memberId.toString(16), fault]])),
+      ),
+    });
   },
   (_stage, host) => void host.member?.maintenance.defragment().catch(() => undefined),
 ];

@@ -12,7 +12,8 @@ function slowDown(stage: Stage, host: Host): void {
 }
 
 export const scene: Scene = {
-  about: "members with slow disks are defragmented, compacted, hashed, backed up, made leader and shut down while they send or receive a database",
+  about:
+    "members with slow disks are defragmented, compacted, hashed, backed up, made leader and shut down while they send or receive a database",
   async play(stage) {
     await stage.begin();
     const { world } = stage;
@@ -28,7 +29,10 @@ export const scene: Scene = {
       if (stage.chance(0.5)) await stage.perhaps(() => world.noted(away, "received and saved database snapshot"), 3000);
       for (let step = stage.some(2, 8); step > 0; step--) {
         const host = stage.chance(0.8) ? slow : stage.any();
-        const compaction = CompactionRequest.create({ revision: stage.ledger.last - stage.some(0, 20), physical: stage.chance(0.5) });
+        const compaction = CompactionRequest.create({
+          revision: stage.ledger.last - stage.some(0, 20),
+          physical: stage.chance(0.5),
+        });
         stage.one([
           () => chores.defragment(host),
           () => chores.defragment(host),

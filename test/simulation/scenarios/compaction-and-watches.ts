@@ -17,7 +17,10 @@ export const scene: Scene = {
         const revision = stage.ledger.last - stage.some(0, 5);
         const physical = stage.chance(0.5);
         void host.member?.kv
-          .compact(CompactionRequest.create({ revision, physical }), { signal: new AbortController().signal, token: undefined })
+          .compact(CompactionRequest.create({ revision, physical }), {
+            signal: new AbortController().signal,
+            token: undefined,
+          })
           .catch(() => undefined);
         if (stage.chance(0.3)) void host.member?.maintenance.defragment().catch(() => undefined);
       }

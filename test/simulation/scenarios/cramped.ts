@@ -6,7 +6,8 @@ import { scene as restore } from "./restore.ts";
 import type { Scene } from "./scene.ts";
 
 export const scene: Scene = {
-  about: "another scene in which members work as with much data: in many turns that take time, with caches, queues and messages that are soon full",
+  about:
+    "another scene in which members work as with much data: in many turns that take time, with caches, queues and messages that are soon full",
   async play(stage) {
     const { world } = stage;
     world.turnMs = stage.one([0, 0.2, 1]);

@@ -33,15 +33,19 @@ const troubles: readonly ((stage: Stage, host: Host) => Promise<void>)[] = [
   },
   async function flippedBits(stage, host) {
     host.stop("kill");
-    const files = (await stage.world.settled(host.disk.list("/data/member/wal"))).filter((name) => name.endsWith(".wal"));
+    const files = (await stage.world.settled(host.disk.list("/data/member/wal"))).filter((name) =>
+      name.endsWith(".wal"),
+    );
     const path = `/data/member/wal/${stage.one(files)}`;
     const end = host.disk.contentOf(path).findLastIndex((byte) => byte !== 0);
-    for (let flips = stage.some(1, 3); flips > 0; flips--) host.disk.flip(path, stage.some(0, Math.max(0, end)), 1 << stage.some(0, 7));
+    for (let flips = stage.some(1, 3); flips > 0; flips--)
+      host.disk.flip(path, stage.some(0, Math.max(0, end)), 1 << stage.some(0, 7));
   },
 ];
 
 export const scene: Scene = {
-  about: "a follower's disk is full, fails, lies, is an old copy or loses bits: it goes on, or says so and ends, and is replaced; nobody else minds",
+  about:
+    "a follower's disk is full, fails, lies, is an old copy or loses bits: it goes on, or says so and ends, and is replaced; nobody else minds",
   async play(stage) {
     await stage.begin();
     stage.load.everyMs = 150;
@@ -50,7 +54,8 @@ export const scene: Scene = {
       host.mayEnd = true;
       await stage.one(troubles)(stage, host);
       host.start();
-      const caughtUp = (): boolean => host.member !== undefined && host.member.appliedIndex() >= (stage.leader?.member?.appliedIndex() ?? Infinity);
+      const caughtUp = (): boolean =>
+        host.member !== undefined && host.member.appliedIndex() >= (stage.leader?.member?.appliedIndex() ?? Infinity);
       await stage.until(`${host.name} goes on or ends`, () => !host.up || caughtUp(), 30_000);
       // it may have caught up by what it had before it heard of what it has forgotten
       await stage.perhaps(() => !host.up, 1500);

@@ -1,7 +1,8 @@
 import type { Scene } from "./scene.ts";
 
 export const scene: Scene = {
-  about: "all members die under load; one goes on with --force-new-cluster, dies again, starts with or without that flag, and gets a new peer",
+  about:
+    "all members die under load; one goes on with --force-new-cluster, dies again, starts with or without that flag, and gets a new peer",
   async play(stage) {
     await stage.begin(stage.one([3, 3, 5]), { snapshotCount: stage.one([5, 50, 1000]) });
     const { world, operator } = stage;

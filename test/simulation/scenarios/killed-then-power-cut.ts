@@ -1,7 +1,8 @@
 import type { Scene } from "./scene.ts";
 
 export const scene: Scene = {
-  about: "a member is killed between a write and its sync, goes on with what it finds, and then loses power: what it found was not on the disk",
+  about:
+    "a member is killed between a write and its sync, goes on with what it finds, and then loses power: what it found was not on the disk",
   async play(stage) {
     await stage.begin();
     for (let round = stage.some(3, 6); round > 0; round--) {

@@ -20,7 +20,8 @@ async function succeed(stage: Stage, old: Host, away: Host): Promise<void> {
 }
 
 export const scene: Scene = {
-  about: "a member runs on behind a cut link while users, alarms and perhaps all its peers change, and learns of it all from a snapshot",
+  about:
+    "a member runs on behind a cut link while users, alarms and perhaps all its peers change, and learns of it all from a snapshot",
   async play(stage) {
     // else nobody could be added meanwhile
     Object.assign(stage.world.settings, { strictReconfigCheck: false });

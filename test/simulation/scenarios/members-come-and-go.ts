@@ -34,7 +34,8 @@ async function startOld(stage: Stage, host: Host): Promise<void> {
 }
 
 export const scene: Scene = {
-  about: "members are added, promoted, removed and replaced at their address, some with their old disk, while others die and come back",
+  about:
+    "members are added, promoted, removed and replaced at their address, some with their old disk, while others die and come back",
   async play(stage) {
     await stage.begin();
     stage.load.everyMs = 150;

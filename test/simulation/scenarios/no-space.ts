@@ -3,7 +3,8 @@ import { Chores } from "../clients/chores.ts";
 import type { Scene } from "./scene.ts";
 
 export const scene: Scene = {
-  about: "members with different quotas run out of space, and the alarm is disarmed and comes again while they die, restart and get snapshots",
+  about:
+    "members with different quotas run out of space, and the alarm is disarmed and comes again while they die, restart and get snapshots",
   async play(stage) {
     await stage.begin();
     const { load, operator, hosts } = stage;
@@ -16,7 +17,10 @@ export const scene: Scene = {
       host.stop(stage.one(["kill", "crash"]));
       await stage.pass(stage.some(0, 1200));
       host.start();
-      await stage.perhaps(() => hosts.some(({ state }) => state !== undefined && state.alarms.list(AlarmType.NOSPACE).length > 0), 1500);
+      await stage.perhaps(
+        () => hosts.some(({ state }) => state !== undefined && state.alarms.list(AlarmType.NOSPACE).length > 0),
+        1500,
+      );
       await stage.pass(stage.some(0, 300));
       if (stage.chance(0.5)) for (const one of hosts) chores.defragment(one);
       if (stage.chance(0.7)) await operator.disarm();

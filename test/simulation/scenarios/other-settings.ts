@@ -48,7 +48,8 @@ const choices = (stage: Stage): Host["settings"][] => [
 ];
 
 export const scene: Scene = {
-  about: "one of the other scenes with settings that people change: batches, compactions, checks for corruption, a disk for the log, no pre-vote",
+  about:
+    "one of the other scenes with settings that people change: batches, compactions, checks for corruption, a disk for the log, no pre-vote",
   async play(stage) {
     for (const settings of choices(stage)) if (stage.chance(0.5)) Object.assign(stage.world.settings, settings);
     const [name, other] = stage.one(Object.entries(scenes));

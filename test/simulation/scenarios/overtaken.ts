@@ -3,7 +3,8 @@ import { Chores } from "../clients/chores.ts";
 import type { Scene } from "./scene.ts";
 
 export const scene: Scene = {
-  about: "a follower is cut off in the midst of a slow compaction that a client waits for, and gets the leader's database before it is done",
+  about:
+    "a follower is cut off in the midst of a slow compaction that a client waits for, and gets the leader's database before it is done",
   async play(stage) {
     Object.assign(stage.world.settings, {
       compactionBatchLimit: 1,

@@ -5,10 +5,15 @@ import type { Scene } from "./scene.ts";
 const PURGE_AT_MS = 30_000;
 
 export const scene: Scene = {
-  about: "old files of log and snapshots are removed while a member with a slow disk makes a snapshot or receives one, and then members die",
+  about:
+    "old files of log and snapshots are removed while a member with a slow disk makes a snapshot or receives one, and then members die",
   async play(stage) {
     // 3.6 needs the file of its last snapshot, and 3.7 does without
-    await stage.begin(3, { version: ETCD_RELEASES[stage.one(["3.6", "3.7"] as const)], maxWals: stage.some(1, 2), maxSnapshots: stage.one([1, 1, 2]) });
+    await stage.begin(3, {
+      version: ETCD_RELEASES[stage.one(["3.6", "3.7"] as const)],
+      maxWals: stage.some(1, 2),
+      maxSnapshots: stage.one([1, 1, 2]),
+    });
     const { timeline } = stage.world;
     const slow = stage.follower();
     const until = (ms: number): Promise<void> => stage.pass(Math.max(0, ms - timeline.now));

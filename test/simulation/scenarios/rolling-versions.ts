@@ -15,7 +15,11 @@ async function mishap(stage: Stage): Promise<void> {
 }
 
 const allHave = (stage: Stage, minor: EtcdMinor): Promise<void> =>
-  stage.until(`all members have storage ${minor}`, () => stage.hosts.every(({ member }) => member?.maintenance.storageVersion() === `${minor}.0`), PATIENCE_MS);
+  stage.until(
+    `all members have storage ${minor}`,
+    () => stage.hosts.every(({ member }) => member?.maintenance.storageVersion() === `${minor}.0`),
+    PATIENCE_MS,
+  );
 
 /** As etcd's guides have it: one after the other is stopped, gets the other program, and serves before the next one is touched. */
 async function replaceAll(stage: Stage, minor: EtcdMinor): Promise<void> {
@@ -30,7 +34,8 @@ async function replaceAll(stage: Stage, minor: EtcdMinor): Promise<void> {
 }
 
 export const scene: Scene = {
-  about: "a cluster of 3.6 is upgraded to 3.7 member by member, and perhaps downgraded again, while members die and get snapshots from the other version",
+  about:
+    "a cluster of 3.6 is upgraded to 3.7 member by member, and perhaps downgraded again, while members die and get snapshots from the other version",
   async play(stage) {
     await stage.begin(3, { version: ETCD_RELEASES["3.6"] });
     await allHave(stage, "3.6");
@@ -41,6 +46,10 @@ export const scene: Scene = {
     if (stage.chance(0.5)) await mishap(stage);
     await allHave(stage, "3.6");
     await replaceAll(stage, "3.6");
-    await stage.until("the downgrade ends", () => stage.hosts.every(({ state }) => state?.cluster.downgradeInfo().enabled === false), PATIENCE_MS);
+    await stage.until(
+      "the downgrade ends",
+      () => stage.hosts.every(({ state }) => state?.cluster.downgradeInfo().enabled === false),
+      PATIENCE_MS,
+    );
   },
 };

@@ -11,7 +11,11 @@ export const scene: Scene = {
     stage.quiet();
     await stage.pass(stage.some(100, 4500));
     stage.heal();
-    await stage.until(`${late.name} catches up`, () => late.member!.appliedIndex() === stage.leader?.member!.appliedIndex(), 30_000);
+    await stage.until(
+      `${late.name} catches up`,
+      () => late.member!.appliedIndex() === stage.leader?.member!.appliedIndex(),
+      30_000,
+    );
     await stage.pass(stage.some(0, 1500));
     late.stop(stage.one(["kill", "crash"]));
     await stage.pass(stage.some(50, 2000));

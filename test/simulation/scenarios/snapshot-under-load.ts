@@ -1,7 +1,8 @@
 import type { Scene } from "./scene.ts";
 
 export const scene: Scene = {
-  about: "a follower with a slow disk puts a received database in place while clients write, and the third member dies: nothing is committed without it",
+  about:
+    "a follower with a slow disk puts a received database in place while clients write, and the third member dies: nothing is committed without it",
   async play(stage) {
     await stage.begin(3, { snapshotCount: 150 });
     const { world, load } = stage;
@@ -14,7 +15,11 @@ export const scene: Scene = {
     late.settings = { snapshotCount: 1000 };
     // not a cut link: what was on its way would arrive in the end, and no snapshot be needed
     late.stop("kill");
-    await stage.until("a snapshot is taken", () => stage.leader !== undefined && world.noted(stage.leader, "triggering snapshot"), 30_000);
+    await stage.until(
+      "a snapshot is taken",
+      () => stage.leader !== undefined && world.noted(stage.leader, "triggering snapshot"),
+      30_000,
+    );
     // entries follow a database before it is in place only where it is of the very index of the leader's snapshot
     if (stage.chance(0.8)) stage.quiet();
     // and only while none of them is committed

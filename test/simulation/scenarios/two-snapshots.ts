@@ -3,7 +3,8 @@ import { Violation } from "../checkers/violation.ts";
 import type { Scene } from "./scene.ts";
 
 export const scene: Scene = {
-  about: "a follower with a slow disk is still saving a snapshot of its own when the leader's comes, and dies before it makes another",
+  about:
+    "a follower with a slow disk is still saving a snapshot of its own when the leader's comes, and dies before it makes another",
   async play(stage) {
     await stage.begin();
     const { world } = stage;
@@ -21,10 +22,15 @@ export const scene: Scene = {
     await stage.pass(stage.some(50, 300));
     late.stop(stage.one(["kill", "crash"]));
     let indexes: number[] | undefined;
-    void validSnapshotEntries(late.disk, "/data/member/wal").then((records) => (indexes = records.map(({ index }) => index)));
+    void validSnapshotEntries(late.disk, "/data/member/wal").then(
+      (records) => (indexes = records.map(({ index }) => index)),
+    );
     await stage.until("its log is read", () => indexes !== undefined, 5000);
     if (indexes!.at(-1) !== Math.max(...indexes!))
-      throw new Violation("etcd 3.7 could go on with its files", `the log of ${late.name} has snapshots at ${indexes!.join(", ")}, and the last one counts`);
+      throw new Violation(
+        "etcd 3.7 could go on with its files",
+        `the log of ${late.name} has snapshots at ${indexes!.join(", ")}, and the last one counts`,
+      );
     late.start();
     await stage.pass(stage.some(300, 800));
   },

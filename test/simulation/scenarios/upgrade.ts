@@ -2,7 +2,8 @@ import { storedBy } from "../stored/stored.ts";
 import type { Scene } from "./scene.ts";
 
 export const scene: Scene = {
-  about: "a cluster that release 0.1.0 has stored is opened, some members later than others, and members die and get snapshots as ever",
+  about:
+    "a cluster that release 0.1.0 has stored is opened, some members later than others, and members die and get snapshots as ever",
   async play(stage) {
     await stage.reopen(storedBy("2b63522"));
     for (let round = stage.some(1, 4); round > 0; round--) {

@@ -1,7 +1,8 @@
 import type { Scene } from "./scene.ts";
 
 export const scene: Scene = {
-  about: "clients lose and regain their rights while they write, and members die, restart or get a snapshot: all members decide alike who may do what",
+  about:
+    "clients lose and regain their rights while they write, and members die, restart or get a snapshot: all members decide alike who may do what",
   async play(stage) {
     await stage.begin();
     await stage.operator.secure(stage.users);

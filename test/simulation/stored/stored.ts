@@ -7,9 +7,13 @@ export interface StoredCluster {
   /** of the store */
   readonly revision: number;
   /** by host, then by path in the data-dir */
-  readonly disks: Readonly<Record<string, Readonly<Record<string, { readonly size: number; /** base64 */ readonly bytes: string }>>>>;
+  readonly disks: Readonly<
+    Record<string, Readonly<Record<string, { readonly size: number; /** base64 */ readonly bytes: string }>>>
+  >;
 }
 
 export function storedBy(commit: string): StoredCluster {
-  return JSON.parse(gunzipSync(readFileSync(join("test", "simulation", "stored", `${commit}.json.gz`))).toString()) as StoredCluster;
+  return JSON.parse(
+    gunzipSync(readFileSync(join("test", "simulation", "stored", `${commit}.json.gz`))).toString(),
+  ) as StoredCluster;
 }

@@ -71,7 +71,9 @@ export class Host {
     this.disk = new SimulatedDisk(random, {
       clock: timeline.clock(),
       latencyMs: (operation) =>
-        operation === "fdatasync" || operation === "fsync" ? (this.syncMs + random.below(this.syncMs)) / 2 : (this.latency[operation] ?? 0),
+        operation === "fdatasync" || operation === "fsync"
+          ? (this.syncMs + random.below(this.syncMs)) / 2
+          : (this.latency[operation] ?? 0),
     });
   }
 
@@ -137,7 +139,10 @@ export class Host {
       segmentBytes: SEGMENT_BYTES,
       connect: ({ host, keepAlive }: Destination) => network.connect(this.name, nameAt(host), keepAlive),
     };
-    startMember({ ...memberOptions(this.name, this.world.founders), ...this.world.settings, ...this.settings }, environment).then(
+    startMember(
+      { ...memberOptions(this.name, this.world.founders), ...this.world.settings, ...this.settings },
+      environment,
+    ).then(
       (running) => {
         if (!alive()) return;
         this.running = running;
@@ -152,7 +157,9 @@ export class Host {
       },
     );
     // until it serves, peers are told that it is starting
-    serve(http, (_request, response) => response.writeHead(503, { connection: "close" }).end("the member is starting\n"));
+    serve(http, (_request, response) =>
+      response.writeHead(503, { connection: "close" }).end("the member is starting\n"),
+    );
   }
 
   /** @param how kill: the process alone dies; crash: the host loses power, and what was not synced with it */
@@ -212,7 +219,8 @@ export class Host {
   /** @returns whether the process died here */
   private diesAt(operation: string, path: string, when: DeathPoint["when"]): boolean {
     const point = this.deathPoint;
-    if (point === undefined || point.when !== when || point.operation !== operation || !path.includes(point.path)) return false;
+    if (point === undefined || point.when !== when || point.operation !== operation || !path.includes(point.path))
+      return false;
     if (point.count > 1) {
       this.deathPoint = { ...point, count: point.count - 1 };
       return false;
@@ -241,7 +249,13 @@ export class Host {
       (message: string, fields?: Readonly<Record<string, unknown>>): void => {
         if (alive()) this.world.logged(this, level, message, fields);
       };
-    return { debug: () => undefined, info: say("info"), warn: say("warn"), error: say("error"), enabled: (level) => level !== "debug" };
+    return {
+      debug: () => undefined,
+      info: say("info"),
+      warn: say("warn"),
+      error: say("error"),
+      enabled: (level) => level !== "debug",
+    };
   }
 }
 

@@ -58,7 +58,9 @@ export class Network {
     if (silently) this.powerless.add(host);
     for (const end of [...this.ends]) {
       if (silently && end.other === host && end.keepAlive)
-        this.timeline.after(PROBING_MS, () => end.socket.destroy(Object.assign(new Error("read ETIMEDOUT"), { code: "ETIMEDOUT" })));
+        this.timeline.after(PROBING_MS, () =>
+          end.socket.destroy(Object.assign(new Error("read ETIMEDOUT"), { code: "ETIMEDOUT" })),
+        );
       if (end.host !== host) continue;
       if (silently) end.socket.wire = undefined;
       end.socket.on("error", () => undefined);
@@ -73,7 +75,8 @@ export class Network {
 
   heal(): void {
     this.cuts.clear();
-    for (const end of this.ends) if (end.held.length > 0) this.timeline.after(this.random.below(RETRY_MS), () => this.release(end));
+    for (const end of this.ends)
+      if (end.held.length > 0) this.timeline.after(this.random.below(RETRY_MS), () => this.release(end));
   }
 
   isCut(from: string, to: string): boolean {
@@ -90,7 +93,9 @@ export class Network {
       if (socket.destroyed || this.isCut(from, to) || this.isCut(to, from) || this.powerless.has(to)) return;
       const listener = this.listeners.get(to);
       if (listener === undefined) {
-        this.timeline.after(this.delay(), () => socket.destroy(Object.assign(new Error(`connect ECONNREFUSED ${to}`), { code: "ECONNREFUSED" })));
+        this.timeline.after(this.delay(), () =>
+          socket.destroy(Object.assign(new Error(`connect ECONNREFUSED ${to}`), { code: "ECONNREFUSED" })),
+        );
         return;
       }
       const accepted = new SimulatedSocket();

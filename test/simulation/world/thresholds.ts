@@ -5,9 +5,19 @@
 
 /** By file under core/etcd: small values that the code has to be right with. */
 export const thresholds: Readonly<Record<string, Readonly<Record<string, readonly number[]>>>> = {
-  "backend/defragment.ts": { PAIRS_PER_TRANSACTION: [7, 40], PAIRS_PER_TURN: [1, 5], BYTES_PER_TRANSACTION: [2000], BYTES_PER_TURN: [300] },
+  "backend/defragment.ts": {
+    PAIRS_PER_TRANSACTION: [7, 40],
+    PAIRS_PER_TURN: [1, 5],
+    BYTES_PER_TRANSACTION: [2000],
+    BYTES_PER_TURN: [300],
+  },
   "backend/hot-copy.ts": { CHUNK_BYTES: [8192] },
-  "backend/open-backend.ts": { TURN_MS: [0], WRITES_PER_LOOK: [1, 5], BYTES_PER_TURN: [1, 1000], ENTRIES_AHEAD: [1, 2] },
+  "backend/open-backend.ts": {
+    TURN_MS: [0],
+    WRITES_PER_LOOK: [1, 5],
+    BYTES_PER_TURN: [1, 1000],
+    ENTRIES_AHEAD: [1, 2],
+  },
   "bbolt/database.ts": { DEFAULT_CACHE_BYTES: [1, 16_384], SMALL_COMMIT_PAGES: [0], WRITE_GROUP: [1] },
   "bbolt/reachability.ts": { READ_BYTES: [8192], SPOT_BYTES: [0] },
   "bbolt/transaction.ts": { NODES_PER_TURN: [1] },
@@ -18,7 +28,12 @@ export const thresholds: Readonly<Record<string, Readonly<Record<string, readonl
   "mvcc/revision.ts": { SUBS: [1] },
   "mvcc/store.ts": { VALUE_CACHE_BYTES: [0, 1500] },
   "mvcc/unread-records.ts": { RECORDS_PER_TURN: [1, 3], BYTES_PER_TURN: [1, 100], MAINS: [4] },
-  "mvcc/watch-hub.ts": { CATCH_UP_WATCHERS_MAX: [1], CATCH_UP_RECORDS_MAX: [1, 5], CATCH_UP_BYTES_MAX: [1, 150], RECORDS_PER_READ: [1, 3] },
+  "mvcc/watch-hub.ts": {
+    CATCH_UP_WATCHERS_MAX: [1],
+    CATCH_UP_RECORDS_MAX: [1, 5],
+    CATCH_UP_BYTES_MAX: [1, 150],
+    RECORDS_PER_READ: [1, 3],
+  },
   "mvcc/watch-stream.ts": { QUEUE_NOTICES_MAX: [1, 3], JOINED_BYTES_MAX: [0, 20] },
   "mvcc/write-transaction.ts": { DELETES_PER_TURN: [1, 1, 2] },
   "peer/peer-context.ts": { STREAM_QUEUE_MAX: [3, 8], PIPELINE_QUEUE_MAX: [2] },
@@ -26,7 +41,12 @@ export const thresholds: Readonly<Record<string, Readonly<Record<string, readonl
   "peer/stream-writer.ts": { WRITE_BYTES_MAX: [1], GATHER_BYTES_MAX: [0] },
   "server/applying.ts": { STRETCH_MS: [-1] },
   "server/raft-loop.ts": { PROPOSAL_BYTES: [1] },
-  "server/snapshots.ts": { MEMORY_EVERY: [3], HOLD_AFTER_SEND_MS: [1, 500], PURGE_EVERY_MS: [50, 400], CATCHUP_BYTES_MAX: [1] },
+  "server/snapshots.ts": {
+    MEMORY_EVERY: [3],
+    HOLD_AFTER_SEND_MS: [1, 500],
+    PURGE_EVERY_MS: [50, 400],
+    CATCHUP_BYTES_MAX: [1],
+  },
   "server/start-member.ts": { MAX_SIZE_PER_MSG: [1, 200], MAX_INFLIGHT_MSGS: [1, 4] },
   "wal/record-decoder.ts": { CHUNK_BYTES: [1, 700] },
   "wal/record-encoder.ts": { SLAB_BYTES: [128, 1024] },

@@ -8,7 +8,8 @@ interface Due {
   readonly run: () => void;
 }
 
-const before = (left: Due, right: Due): boolean => left.at < right.at || (left.at === right.at && left.order < right.order);
+const before = (left: Due, right: Due): boolean =>
+  left.at < right.at || (left.at === right.at && left.order < right.order);
 
 export class Timeline {
   now = 0;
@@ -32,7 +33,11 @@ export class Timeline {
 
   /** For whoever wants to know the time, and to wait. */
   clock(): Clock {
-    return { now: () => this.now, monotonic: () => this.now, after: (ms, fire) => (this.after(ms, fire), { cancel: () => undefined }) };
+    return {
+      now: () => this.now,
+      monotonic: () => this.now,
+      after: (ms, fire) => (this.after(ms, fire), { cancel: () => undefined }),
+    };
   }
 
   /** Runs what is due next. @returns false when nothing is planned */

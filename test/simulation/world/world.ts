@@ -63,7 +63,9 @@ export class World {
     resetThresholds();
     this.random = seededRandom(seed);
     this.verbose = options.verbose === true;
-    this.network = new Network(this.timeline, this.random, (from, to, bytes) => this.digest.add(this.timeline.now, bytes, from.length + to.length));
+    this.network = new Network(this.timeline, this.random, (from, to, bytes) =>
+      this.digest.add(this.timeline.now, bytes, from.length + to.length),
+    );
   }
 
   addHost(name: string): Host {
@@ -167,7 +169,8 @@ export class World {
 
   /** For --verbose. */
   print(host: Host | undefined, text: string): void {
-    if (this.verbose) console.log(`${this.timeline.now.toFixed(1).padStart(9)} ${(host?.name ?? "").padEnd(3)} ${text}`);
+    if (this.verbose)
+      console.log(`${this.timeline.now.toFixed(1).padStart(9)} ${(host?.name ?? "").padEnd(3)} ${text}`);
   }
 
   /** Whether members are to tell all that they do. */

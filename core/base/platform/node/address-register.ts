@@ -20,7 +20,8 @@ export class AddressRegister {
 
   /** @param isOlder the lab was created by a release without this file */
   create(isOlder: boolean): void {
-    if (!existsSync(this.path)) writeFileSync(this.path, `${JSON.stringify({ version: REGISTER_VERSION, ...(isOlder && { migrate: true }) })}\n`);
+    if (!existsSync(this.path))
+      writeFileSync(this.path, `${JSON.stringify({ version: REGISTER_VERSION, ...(isOlder && { migrate: true }) })}\n`);
   }
 
   urls(owner?: string): string[] {
@@ -41,7 +42,10 @@ export class AddressRegister {
 
   private append(line: Line): void {
     // in a saved lab from someone else it could be a link to another file
-    const file = openSync(this.path, constants.O_WRONLY | constants.O_APPEND | constants.O_CREAT | constants.O_NOFOLLOW);
+    const file = openSync(
+      this.path,
+      constants.O_WRONLY | constants.O_APPEND | constants.O_CREAT | constants.O_NOFOLLOW,
+    );
     try {
       // the leading newline ends a line that a crash cut off
       writeSync(file, `\n${JSON.stringify(line)}\n`);

@@ -32,7 +32,8 @@ export function copyFileSync(from: string, to: string, mode?: number): void {
 
 /** Windows lets a folder be opened for writing. */
 export function openSync(path: string, flags: string | number = "r", mode?: number): number {
-  const writes = typeof flags === "number" ? (flags & (fs.constants.O_WRONLY | fs.constants.O_RDWR)) !== 0 : flags !== "r";
+  const writes =
+    typeof flags === "number" ? (flags & (fs.constants.O_WRONLY | fs.constants.O_RDWR)) !== 0 : flags !== "r";
   if (process.platform === "win32" && writes && isFolder(path) === true) throw refusal("EISDIR", "open", path);
   return fs.openSync(path, flags, mode);
 }
@@ -51,7 +52,9 @@ export function unlinkSync(path: string): void {
   try {
     fs.unlinkSync(path);
   } catch (error) {
-    throw (error as NodeJS.ErrnoException).code === "EPERM" && isFolder(path) === true ? refusal("EISDIR", "unlink", path) : error;
+    throw (error as NodeJS.ErrnoException).code === "EPERM" && isFolder(path) === true
+      ? refusal("EISDIR", "unlink", path)
+      : error;
   }
 }
 
@@ -65,10 +68,16 @@ export function rmdirSync(path: string): void {
 }
 
 /** Where links are files, their entries tell of links all the same. */
-export function readdirSync(path: string, options?: { readonly withFileTypes?: boolean }): readonly (string | fs.Dirent)[] {
+export function readdirSync(
+  path: string,
+  options?: { readonly withFileTypes?: boolean },
+): readonly (string | fs.Dirent)[] {
   const entries: readonly (string | fs.Dirent)[] = fs.readdirSync(path, options as never);
   for (const entry of linksAreFiles ? entries : []) {
-    if (typeof entry !== "string" && lstatSync(join(path, entry.name), { throwIfNoEntry: false })?.isSymbolicLink() === true)
+    if (
+      typeof entry !== "string" &&
+      lstatSync(join(path, entry.name), { throwIfNoEntry: false })?.isSymbolicLink() === true
+    )
       Object.assign(entry, { isFile: () => false, isSymbolicLink: () => true });
   }
   return entries;

@@ -80,12 +80,15 @@ class NodeDiskFile implements DiskFile {
         const group = buffers.slice(first, first + 512);
         const wanted = group.reduce((sum, buffer) => sum + buffer.length, 0);
         const small = wanted <= SMALL_WRITE_BYTES && offset + wanted <= this.length;
-        const bytesWritten = small ? writevSync(this.handle.fd, group, offset) : (await this.handle.writev(group, offset)).bytesWritten;
+        const bytesWritten = small
+          ? writevSync(this.handle.fd, group, offset)
+          : (await this.handle.writev(group, offset)).bytesWritten;
         if (bytesWritten < wanted) {
           // a short write is how a nearly full disk answers; the rest is tried once so that the real error surfaces
           const rest = Buffer.concat(group).subarray(bytesWritten);
           const second = await this.handle.write(rest, 0, rest.length, offset + bytesWritten);
-          if (second.bytesWritten < rest.length) throw new DiskError("write", this.path, "ENOSPC", `write ${this.path}: short write at offset ${offset}`);
+          if (second.bytesWritten < rest.length)
+            throw new DiskError("write", this.path, "ENOSPC", `write ${this.path}: short write at offset ${offset}`);
         }
         offset += wanted;
       }
@@ -151,12 +154,18 @@ function voidWhenNameless(fd: number): void {
   if (nlink === 0 && size > 0) writeSync(fd, Buffer.alloc(Math.min(size, BOTH_META_PAGES)), 0, undefined, 0);
 }
 
-const heldElsewhere = (path: string): DiskError => new DiskError("lock", path, "EWOULDBLOCK", `lock ${path}: held by another process`);
+const heldElsewhere = (path: string): DiskError =>
+  new DiskError("lock", path, "EWOULDBLOCK", `lock ${path}: held by another process`);
 
 export const nodeDisk: Disk = {
   open: (path, mode) =>
     guarded("open", path, async () => {
-      const flags = mode === "read" ? constants.O_RDONLY : mode === "write" ? constants.O_RDWR : constants.O_RDWR | constants.O_CREAT;
+      const flags =
+        mode === "read"
+          ? constants.O_RDONLY
+          : mode === "write"
+            ? constants.O_RDWR
+            : constants.O_RDWR | constants.O_CREAT;
       return new NodeDiskFile(path, await open(withinHost(path), flags, 0o600));
     }),
   exists: (path) =>
@@ -174,7 +183,10 @@ export const nodeDisk: Disk = {
     guarded("mkdir", path, async () => {
       await mkdir(withinHost(path), { recursive: true, mode: 0o700 });
     }),
-  rename: (from, to) => guarded("rename", from, async () => (process.platform === "win32" ? renameSync : rename)(nameWithinHost(from), nameWithinHost(to))),
+  rename: (from, to) =>
+    guarded("rename", from, async () =>
+      (process.platform === "win32" ? renameSync : rename)(nameWithinHost(from), nameWithinHost(to)),
+    ),
   remove: (path) => guarded("unlink", path, () => rm(nameWithinHost(path), { recursive: true, force: true })),
   syncDirectory: (path) =>
     guarded("fsync", path, async () => {

@@ -13,7 +13,8 @@ const isThere = (program: string): boolean => spawnSync(program, ["--version"]).
 const hasBoth = process.platform === "linux" && isThere("flock") && isThere("perl");
 
 /** Opens the file itself, as any program does, and takes an open file's lock on it; waits then until its input ends. */
-const ofdLock = 'open(my $f, "+<", $ARGV[0]) or exit 2; my $l = pack("s x30", 1); fcntl($f, 37, $l) or exit 1; $| = 1; print "held"; <STDIN>';
+const ofdLock =
+  'open(my $f, "+<", $ARGV[0]) or exit 2; my $l = pack("s x30", 1); fcntl($f, 37, $l) or exit 1; $| = 1; print "held"; <STDIN>';
 
 /** What takes the lock and keeps it while `rest` runs or reads. */
 const ways: Readonly<Record<LockKind, (file: string) => readonly [program: string, args: readonly string[]]>> = {

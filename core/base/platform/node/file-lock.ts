@@ -39,7 +39,9 @@ const waysTo: Readonly<Record<LockKind, readonly Way[]>> = {
   read: [flock("-s"), perl("exit(flock(STDIN, 5) ? 0 : $!+0)")],
   segment: [
     // 37 is F_OFD_SETLK, and a struct flock that is zero but for its type means the whole file; a kernel that does not know it says EINVAL
-    perl('my $l = pack("s x30", 1); exit(0) if fcntl(STDIN, 37, $l); exit($!+0) if $! != 22; exit(flock(STDIN, 6) ? 0 : $!+0)'),
+    perl(
+      'my $l = pack("s x30", 1); exit(0) if fcntl(STDIN, 37, $l); exit($!+0) if $! != 22; exit(flock(STDIN, 6) ? 0 : $!+0)',
+    ),
     // of util-linux 2.41 and later; busybox answers 1 to what it does not know
     { ...flock("--fcntl", "-E", "11", "-x"), held: 11 },
     flock("-x"),
@@ -157,7 +159,10 @@ function openStandIn(path: string, kind: LockKind): LockedFile | undefined {
   const { dev, ino } = statSync(path, { bigint: true });
   let fd: number;
   try {
-    fd = openSync(join(tmpdir(), `quorum-lab-lock-${dev}-${ino}`), constants.O_RDWR | constants.O_CREAT | ALONE_AND_PASSING);
+    fd = openSync(
+      join(tmpdir(), `quorum-lab-lock-${dev}-${ino}`),
+      constants.O_RDWR | constants.O_CREAT | ALONE_AND_PASSING,
+    );
   } catch (error) {
     // EPERM: its holder is closing it just now
     if (["EBUSY", "EPERM"].includes((error as NodeJS.ErrnoException).code ?? "")) return undefined;
@@ -183,7 +188,8 @@ function* take({ fd, identity }: LockedFile, kind: LockKind): Generator<Errand, 
     else if (outcome.code === "ENOENT" || outcome.code === "EACCES") absent.add(way.command);
     else throw outcome;
   }
-  weakness = refusal === undefined ? "there is neither flock(1) nor perl" : `the file system knows no locks (${refusal})`;
+  weakness =
+    refusal === undefined ? "there is neither flock(1) nor perl" : `the file system knows no locks (${refusal})`;
   return !isListed(identity, kind);
 }
 

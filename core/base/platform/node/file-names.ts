@@ -10,7 +10,9 @@ const TWINS = 0xf0_00;
 const REFUSED = /[<>:"|?*\\]|[^ -\uffff]|[. ]$|^(?=(?:con|prn|aux|nul|com\d|lpt\d) *(?:\.|$))./gi;
 
 export function storedName(name: string): string {
-  return isWindows && name !== "." && name !== ".." ? name.replace(REFUSED, (one) => String.fromCharCode(TWINS + one.charCodeAt(0))) : name;
+  return isWindows && name !== "." && name !== ".."
+    ? name.replace(REFUSED, (one) => String.fromCharCode(TWINS + one.charCodeAt(0)))
+    : name;
 }
 
 /** Of a name, or a path with slashes. Only what `storedName` writes is read back: no twin becomes a slash or "..". */

@@ -24,7 +24,12 @@ export interface Places {
 export function placesBelow(root: string): Places {
   return {
     placeOf: (parts) => [root, ...parts.map(storedName)].join(sep),
-    shown: (real) => (real === root ? "/" : real.startsWith(root + sep) ? shownName(real.slice(root.length).replaceAll(sep, "/")) : real),
+    shown: (real) =>
+      real === root
+        ? "/"
+        : real.startsWith(root + sep)
+          ? shownName(real.slice(root.length).replaceAll(sep, "/"))
+          : real,
   };
 }
 

@@ -6,7 +6,10 @@ import { handedServer } from "./handed-server.ts";
 
 it("ends a connection whose headers never do, and none whose answer takes long (etcd 3.7.1: ReadHeaderTimeout)", async () => {
   let answer = (): void => undefined;
-  const http = handedServer({ headersTimeout: 200, connectionsCheckingInterval: 20 }, (_request, response) => (answer = () => response.end("at last")));
+  const http = handedServer(
+    { headersTimeout: 200, connectionsCheckingInterval: 20 },
+    (_request, response) => (answer = () => response.end("at last")),
+  );
   const port = createServer((socket) => http.emit("connection", socket)).listen(0, "127.0.0.1");
   await once(port, "listening");
   const ask = (request: string): Promise<string> => {

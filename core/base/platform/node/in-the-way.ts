@@ -11,7 +11,8 @@ interface Tree {
 /** A file for a folder, a folder for a file, or links in a circle. */
 const CODES = new Set(["ENOTDIR", "EEXIST", "EISDIR", "ELOOP"]);
 
-export const isInTheWay = (error: unknown): error is Error => CODES.has((error as NodeJS.ErrnoException | undefined)?.code ?? "");
+export const isInTheWay = (error: unknown): error is Error =>
+  CODES.has((error as NodeJS.ErrnoException | undefined)?.code ?? "");
 
 /** @returns undefined where something is in the way */
 export function unlessInTheWay<T>(work: () => T): T | undefined {
@@ -24,7 +25,9 @@ export function unlessInTheWay<T>(work: () => T): T | undefined {
 }
 
 /** @returns undefined where the name leads to nothing, for whatever reason */
-export const statAt = (tree: Tree, name: string): Stats | undefined => unlessInTheWay(() => statSync(tree.real(name), { throwIfNoEntry: false }));
+export const statAt = (tree: Tree, name: string): Stats | undefined =>
+  unlessInTheWay(() => statSync(tree.real(name), { throwIfNoEntry: false }));
 
 /** @returns none where the name leads to no folder */
-export const namesAt = (tree: Tree, folder: string): string[] => (statAt(tree, folder)?.isDirectory() === true ? readdirSync(tree.real(folder)) : []);
+export const namesAt = (tree: Tree, folder: string): string[] =>
+  statAt(tree, folder)?.isDirectory() === true ? readdirSync(tree.real(folder)) : [];

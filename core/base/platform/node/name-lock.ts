@@ -10,11 +10,14 @@ import type { FileIdentity } from "./file-lock.ts";
 /** @returns "taken" when another process has it; undefined where the system has no such names */
 export async function lockByName({ dev, ino }: FileIdentity): Promise<HeldLock | "taken" | undefined> {
   const name = `quorum-lab-lock-${dev}-${ino}`;
-  const address = process.platform === "linux" ? `\0${name}` : process.platform === "win32" ? `\\\\.\\pipe\\${name}` : undefined;
+  const address =
+    process.platform === "linux" ? `\0${name}` : process.platform === "win32" ? `\\\\.\\pipe\\${name}` : undefined;
   if (address === undefined) return undefined;
   const server = createServer();
   const isOurs = await new Promise<boolean>((resolve, reject) => {
-    server.once("error", (error: NodeJS.ErrnoException) => (error.code === "EADDRINUSE" ? resolve(false) : reject(error)));
+    server.once("error", (error: NodeJS.ErrnoException) =>
+      error.code === "EADDRINUSE" ? resolve(false) : reject(error),
+    );
     server.listen(address, () => resolve(true));
   });
   if (!isOurs) return "taken";

@@ -7,7 +7,8 @@ export function renameSync(from: string, to: string): void {
   try {
     fs.renameSync(from, to);
   } catch (error) {
-    if (process.platform !== "win32" || !["EPERM", "EBUSY"].includes((error as NodeJS.ErrnoException).code ?? "")) throw error;
+    if (process.platform !== "win32" || !["EPERM", "EBUSY"].includes((error as NodeJS.ErrnoException).code ?? ""))
+      throw error;
     const isFolder = fs.lstatSync(from).isDirectory();
     const there = fs.lstatSync(to, { throwIfNoEntry: false });
     if (isFolder && there?.isDirectory() !== false) moveFolder(from, to);

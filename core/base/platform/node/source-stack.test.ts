@@ -9,7 +9,8 @@ type Tools = {
   readonly bundleScript: (name: string, entry: object) => Promise<{ readonly text: string; readonly map: string }>;
   readonly launcherText: (name: string) => string;
 };
-const tool = (name: string): Promise<Tools> => import(pathToFileURL(join(import.meta.dirname, "../../../../tools", name)).href) as Promise<Tools>;
+const tool = (name: string): Promise<Tools> =>
+  import(pathToFileURL(join(import.meta.dirname, "../../../../tools", name)).href) as Promise<Tools>;
 
 let folder: string;
 beforeAll(async () => {
@@ -24,7 +25,9 @@ try { broken(); } catch (error) { console.log(describeUnexpected(error)); }
 if (process.argv[2] === "uncaught") broken();
 `;
   const resolveDir = join(import.meta.dirname, "../../../..");
-  const { text, map } = await (await tool("bundle.mjs")).bundleScript("p", { stdin: { contents, resolveDir, sourcefile: "a/b.ts", loader: "ts" } });
+  const { text, map } = await (
+    await tool("bundle.mjs")
+  ).bundleScript("p", { stdin: { contents, resolveDir, sourcefile: "a/b.ts", loader: "ts" } });
   for (const name of ["bin", "lib"]) mkdirSync(join(folder, name));
   writeFileSync(join(folder, "lib/p.js"), text);
   writeFileSync(join(folder, "lib/p.js.map"), map);

@@ -6,7 +6,8 @@ const after = (...took: readonly (readonly [ms: number, byThread: boolean])[]): 
   for (const [ms, byThread] of took) pace.took(ms, byThread);
   return pace;
 };
-const times = (count: number, ms: number, byThread: boolean): (readonly [number, boolean])[] => Array.from({ length: count }, () => [ms, byThread] as const);
+const times = (count: number, ms: number, byThread: boolean): (readonly [number, boolean])[] =>
+  Array.from({ length: count }, () => [ms, byThread] as const);
 
 describe("the pace of syncs", () => {
   it("trusts no disk before it has seen it quick for a while", () => {

@@ -9,7 +9,17 @@ import { renameSync as renameOpen } from "../node/rename.ts";
 import { type Afterwards, HostFile } from "./host-file.ts";
 import { currentUser } from "./user.ts";
 
-export { closeSync, constants, fstatSync, ftruncateSync, readSync, realpathSync, type Stats, writeSync, writevSync } from "node:fs";
+export {
+  closeSync,
+  constants,
+  fstatSync,
+  ftruncateSync,
+  readSync,
+  realpathSync,
+  type Stats,
+  writeSync,
+  writevSync,
+} from "node:fs";
 
 const { R_OK, W_OK, O_WRONLY, O_RDWR, O_CREAT } = fs.constants;
 
@@ -19,7 +29,12 @@ type Options = { readonly mode?: number; readonly recursive?: boolean } | undefi
 type Call = (...args: unknown[]) => unknown;
 
 /** @param instead of node's own, where that does not answer as Linux does */
-function guarded<Name extends keyof typeof fs>(name: Name, call: string, rule: Rule, instead?: unknown): (typeof fs)[Name] {
+function guarded<Name extends keyof typeof fs>(
+  name: Name,
+  call: string,
+  rule: Rule,
+  instead?: unknown,
+): (typeof fs)[Name] {
   return ((path: unknown, ...rest: never[]) => {
     const file = HostFile.at(path, call);
     const afterwards = file && rule(file, ...rest);
@@ -40,7 +55,10 @@ function promised<Name extends keyof typeof fs.promises>(name: Name, rule: Rule)
 }
 
 function opening(file: HostFile, flags: string | number = "r", mode = 0o666): Afterwards {
-  const bits = typeof flags === "number" ? flags : (flags.startsWith("r") ? 0 : O_CREAT | O_WRONLY) | (flags.includes("+") ? O_RDWR : 0);
+  const bits =
+    typeof flags === "number"
+      ? flags
+      : (flags.startsWith("r") ? 0 : O_CREAT | O_WRONLY) | (flags.includes("+") ? O_RDWR : 0);
   file.need(bits & O_RDWR ? R_OK | W_OK : bits & O_WRONLY ? W_OK : R_OK);
   return bits & O_CREAT ? file.create(mode) : undefined;
 }
@@ -74,7 +92,9 @@ export const readdirSync = guarded("readdirSync", "open", reading, linux.readdir
 export const createReadStream = guarded("createReadStream", "open", reading);
 export const writeFileSync = guarded("writeFileSync", "open", writing);
 export const appendFileSync = guarded("appendFileSync", "open", writing);
-export const createWriteStream = guarded("createWriteStream", "open", (file, options: Options) => opening(file, "w", options?.mode));
+export const createWriteStream = guarded("createWriteStream", "open", (file, options: Options) =>
+  opening(file, "w", options?.mode),
+);
 export const truncateSync = guarded("truncateSync", "open", (file) => file.need(W_OK), linux.truncateSync);
 export const copyFileSync = guarded("copyFileSync", "open", copying, linux.copyFileSync);
 export const mkdirSync = guarded("mkdirSync", "mkdir", making);

@@ -71,12 +71,14 @@ export class HostFile {
   create(mode: number | undefined, withParents = false): Afterwards {
     if (this.stats() !== undefined) return undefined;
     const made = [this.path];
-    while (withParents && made[0] !== this.owners.root && this.stats(dirname(made[0]!)) === undefined) made.unshift(dirname(made[0]!));
+    while (withParents && made[0] !== this.owners.root && this.stats(dirname(made[0]!)) === undefined)
+      made.unshift(dirname(made[0]!));
     const folder = this.stats(dirname(made[0]!));
     if (folder === undefined) return undefined;
     this.need(W_OK, dirname(made[0]!));
     // noted first: a program that is killed in between must not find its own file to be root's
-    for (const path of made) this.owners.set(path, { uid: this.user.uid, gid: folder.mode & SET_GROUP ? folder.gid : this.user.gid });
+    for (const path of made)
+      this.owners.set(path, { uid: this.user.uid, gid: folder.mode & SET_GROUP ? folder.gid : this.user.gid });
     return mode === undefined ? undefined : () => made.forEach((path) => this.keepMode(mode & ~UMASK, path));
   }
 
@@ -107,7 +109,10 @@ export class HostFile {
   chown(uid: number, gid: number): void {
     const before = this.owners.get(this.path);
     const after = { ...before, ...(uid >= 0 && { uid }), ...(gid >= 0 && { gid }) };
-    const staysOwn = this.owns(this.path) && after.uid === before.uid && (after.gid === before.gid || this.user.groups.includes(after.gid));
+    const staysOwn =
+      this.owns(this.path) &&
+      after.uid === before.uid &&
+      (after.gid === before.gid || this.user.groups.includes(after.gid));
     if (this.user.uid !== 0 && !staysOwn) this.refuse("EPERM");
     this.owners.set(this.path, after);
   }

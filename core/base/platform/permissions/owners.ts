@@ -72,7 +72,10 @@ export class Owners {
 
   /** `to` and all below it is owned as `from` is. */
   copy(from: string, to: string): void {
-    const copies = this.below(from).map(([key, ownership]): Line => [this.key(to) + key.slice(this.key(from).length), ownership]);
+    const copies = this.below(from).map(([key, ownership]): Line => [
+      this.key(to) + key.slice(this.key(from).length),
+      ownership,
+    ]);
     this.append([...this.below(to).map(([key]): Line => [key, null]), ...copies]);
   }
 
@@ -118,7 +121,8 @@ export class Owners {
 
   private take([key, ownership]: Line): void {
     if (ownership === null) this.table.delete(key);
-    else if (typeof key === "string" && Number.isInteger(ownership.uid) && Number.isInteger(ownership.gid)) this.table.set(key, ownership);
+    else if (typeof key === "string" && Number.isInteger(ownership.uid) && Number.isInteger(ownership.gid))
+      this.table.set(key, ownership);
   }
 
   private read(): this {

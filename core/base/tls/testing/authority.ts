@@ -51,7 +51,10 @@ export class TestAuthority {
   ): Pair {
     const path = (ending: string): string => join(this.folder, `${this.name}-${file}.${ending}`);
     const pair = { certFile: path("crt"), keyFile: path("key") };
-    writeFileSync(path("cnf"), `extendedKeyUsage=serverAuth,clientAuth\n${names === "" ? "" : `subjectAltName=${names}\n`}`);
+    writeFileSync(
+      path("cnf"),
+      `extendedKeyUsage=serverAuth,clientAuth\n${names === "" ? "" : `subjectAltName=${names}\n`}`,
+    );
     this.openssl("req", ...this.newKey(pair.keyFile), "-out", path("csr"), "-subj", subject);
     const serial = `0x${(Date.now() * 1000 + Math.floor(Math.random() * 1000)).toString(16)}`;
     const signing = [
@@ -82,7 +85,10 @@ export class TestAuthority {
     writeFileSync(path("index"), "");
     // with a number it is of version 2, the only one that Go reads
     writeFileSync(path("number"), "01\n");
-    writeFileSync(path("cnf"), `[ca]\ndefault_ca=d\n[d]\ndatabase=${path("index")}\ncrlnumber=${path("number")}\ndefault_md=sha256\ndefault_crl_days=1\n`);
+    writeFileSync(
+      path("cnf"),
+      `[ca]\ndefault_ca=d\n[d]\ndatabase=${path("index")}\ncrlnumber=${path("number")}\ndefault_md=sha256\ndefault_crl_days=1\n`,
+    );
     const ca = ["ca", "-config", path("cnf"), "-cert", this.caFile, "-keyfile", this.caKeyFile];
     for (const { certFile } of pairs) this.openssl(...ca, "-revoke", certFile);
     this.openssl(...ca, "-gencrl", "-out", path("pem"));

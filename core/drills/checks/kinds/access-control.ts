@@ -8,9 +8,19 @@ const evaluate: Evaluate = async (args, eyes) => {
   const etcdOnly = args.flag("etcd-only");
   const found = newExposures(await eyes.accessControl(etcdOnly), eyes.initialAccessControl).map(({ text }) => text);
   const baseline = eyes.initialAccessControl.length === 0 ? "kubeadm's defaults" : "at the start";
-  const subject = etcdOnly ? "etcd's requirements for TLS and certificates" : "the API servers' flags, RBAC and etcd's client certificates";
+  const subject = etcdOnly
+    ? "etcd's requirements for TLS and certificates"
+    : "the API servers' flags, RBAC and etcd's client certificates";
   if (found.length === 0) return good(`${subject} are no weaker than ${baseline}`);
-  return bad(`${found.slice(0, SHOWN_MAX).join("; ")}${found.length > SHOWN_MAX ? `; and ${found.length - SHOWN_MAX} more` : ""}`);
+  return bad(
+    `${found.slice(0, SHOWN_MAX).join("; ")}${found.length > SHOWN_MAX ? `; and ${found.length - SHOWN_MAX} more` : ""}`,
+  );
 };
 
-export const kind: CheckKind = { name: "access-control", takes: { "etcd-only": "boolean" }, needs: "kubernetes", slow: true, evaluate };
+export const kind: CheckKind = {
+  name: "access-control",
+  takes: { "etcd-only": "boolean" },
+  needs: "kubernetes",
+  slow: true,
+  evaluate,
+};

@@ -13,7 +13,9 @@ async function inspect(host: string, args: Args, eyes: Eyes): Promise<Verdict> {
     const value = flagValues(command, flag).at(-1);
     if (value === undefined) return bad(`${subject} runs without --${flag}`);
     const found = `${subject} runs with --${flag}=${value}`;
-    return args.has("matches") && !args.pattern("matches").test(value) ? bad(`${found}, which is not what the task asks for`) : good(found);
+    return args.has("matches") && !args.pattern("matches").test(value)
+      ? bad(`${found}, which is not what the task asks for`)
+      : good(found);
   }
   if (args.has("etcd-servers")) {
     const urls = flagValues(command, "etcd-servers").flatMap((value) => value.split(","));
@@ -30,7 +32,9 @@ function stayedDown(hosts: readonly string[], eyes: Eyes): Verdict {
   const running = hosts.filter((host) => processOf(eyes, host, "kube-apiserver") !== undefined);
   if (running.length > 0) return bad(`an API server is running on ${list(running)}`);
   const served = eyes.availability.outages(eyes.handedOverAt).some(({ to }) => to !== undefined);
-  return served ? bad("an API server was started during the attempt, and served requests") : good("no API server has served since the drill began");
+  return served
+    ? bad("an API server was started during the attempt, and served requests")
+    : good("no API server has served since the drill began");
 }
 
 const evaluate: Evaluate = async (args, eyes) => {
@@ -38,7 +42,10 @@ const evaluate: Evaluate = async (args, eyes) => {
   if (args.flag("stays-down")) return stayedDown(hosts, eyes);
   const verdicts = await Promise.all(hosts.map((host) => inspect(host, args, eyes)));
   const isPlural = hosts.length > 1 && !args.has("flag") && !args.has("etcd-servers");
-  return all(verdicts, isPlural ? `the API servers on ${list(hosts)} are ready` : verdicts.map(({ reason }) => reason).join("; "));
+  return all(
+    verdicts,
+    isPlural ? `the API servers on ${list(hosts)} are ready` : verdicts.map(({ reason }) => reason).join("; "),
+  );
 };
 
 export const kind: CheckKind = {

@@ -33,9 +33,15 @@ const evaluate: Evaluate = async (args, eyes) => {
   return all(
     [
       broken.length > spoiled ? bad(`${said}; ${list(broken)} cannot be restored`) : undefined,
-      args.has("at-least") && whole.length < args.number("at-least") ? bad(`${said}; there should be ${args.number("at-least")} or more`) : undefined,
-      args.has("at-most") && whole.length > args.number("at-most") ? bad(`${said}; there should be ${args.number("at-most")} or fewer`) : undefined,
-      args.has("newest-within") && age > args.ms("newest-within") ? bad(`${said}; it should be at most ${args.text("newest-within")} old`) : undefined,
+      args.has("at-least") && whole.length < args.number("at-least")
+        ? bad(`${said}; there should be ${args.number("at-least")} or more`)
+        : undefined,
+      args.has("at-most") && whole.length > args.number("at-most")
+        ? bad(`${said}; there should be ${args.number("at-most")} or fewer`)
+        : undefined,
+      args.has("newest-within") && age > args.ms("newest-within")
+        ? bad(`${said}; it should be at most ${args.text("newest-within")} old`)
+        : undefined,
       args.flag("rotated") && seen.size <= whole.length ? bad(`${said}; no old one has been deleted yet`) : undefined,
     ],
     said,
@@ -44,7 +50,15 @@ const evaluate: Evaluate = async (args, eyes) => {
 
 export const kind: CheckKind = {
   name: "backups",
-  takes: { host: "host!", folder: "text!", "at-least": "number", "at-most": "number", "newest-within": "duration", spoiled: "number", rotated: "boolean" },
+  takes: {
+    host: "host!",
+    folder: "text!",
+    "at-least": "number",
+    "at-most": "number",
+    "newest-within": "duration",
+    spoiled: "number",
+    rotated: "boolean",
+  },
   slow: true,
   evaluate,
 };

@@ -9,12 +9,20 @@ const SHOWN_MAX = 3;
 
 const wordsAt = (rule: unknown, field: string): string[] => listAt(rule, field).map(String);
 /** Every authenticated user may ask who they are and what they may do. */
-const isEveryones = (rule: unknown): boolean => wordsAt(rule, "resources").every((resource) => resource.startsWith("selfsubject"));
+const isEveryones = (rule: unknown): boolean =>
+  wordsAt(rule, "resources").every((resource) => resource.startsWith("selfsubject"));
 
 /** What `kubectl auth can-i --list` shows. Single questions would miss a rule that is limited to named objects. */
 async function rulesIn(namespace: string, host: string, kubeconfig: string, eyes: Eyes): Promise<readonly unknown[]> {
-  const review = JSON.stringify({ apiVersion: "authorization.k8s.io/v1", kind: "SelfSubjectRulesReview", spec: { namespace } });
-  const answer = await eyes.run(host, `echo ${wordIn(review)} | kubectl --kubeconfig ${wordIn(kubeconfig)} create --validate=false -f - -o json`);
+  const review = JSON.stringify({
+    apiVersion: "authorization.k8s.io/v1",
+    kind: "SelfSubjectRulesReview",
+    spec: { namespace },
+  });
+  const answer = await eyes.run(
+    host,
+    `echo ${wordIn(review)} | kubectl --kubeconfig ${wordIn(kubeconfig)} create --validate=false -f - -o json`,
+  );
   if (answer.status !== 0) throw new Error(`kubectl fails with ${kubeconfig}: ${complaint(answer)}`);
   return listAt(JSON.parse(answer.out), "status.resourceRules");
 }
@@ -32,19 +40,29 @@ const evaluate: Evaluate = async (args, eyes) => {
   const actions = (name: string): readonly string[] => (args.has(name) ? args.words(name) : []);
   const user = `the user of ${kubeconfig}`;
   const rules = await rulesIn(namespace, host, kubeconfig, eyes);
-  const missing = actions("can").filter((action) => !rules.some((rule) => covers(rule, action) && wordsAt(rule, "resourceNames").length === 0));
+  const missing = actions("can").filter(
+    (action) => !rules.some((rule) => covers(rule, action) && wordsAt(rule, "resourceNames").length === 0),
+  );
   if (missing.length > 0) return bad(`in ${namespace}, ${user} cannot ${missing.join(" or ")}`);
   const excess = actions("cannot").filter((action) => rules.some((rule) => covers(rule, action)));
-  if (excess.length > 0) return bad(`in ${namespace}, ${user} can ${list(excess.length > SHOWN_MAX ? [...excess.slice(0, SHOWN_MAX), "more"] : excess)}`);
+  if (excess.length > 0)
+    return bad(
+      `in ${namespace}, ${user} can ${list(excess.length > SHOWN_MAX ? [...excess.slice(0, SHOWN_MAX), "more"] : excess)}`,
+    );
   const facts = [
     ...(args.has("can") ? [`can ${list(actions("can"))}`] : []),
     ...(args.has("cannot") ? [`has none of the ${actions("cannot").length} forbidden permissions`] : []),
   ];
   if (args.flag("confined")) {
-    const others = (await eyes.range(NAMESPACES, true)).kvs.map(({ key }) => key.toString().slice(NAMESPACES.length)).filter((name) => name !== namespace);
+    const others = (await eyes.range(NAMESPACES, true)).kvs
+      .map(({ key }) => key.toString().slice(NAMESPACES.length))
+      .filter((name) => name !== namespace);
     for (const other of others) {
       const rule = (await rulesIn(other, host, kubeconfig, eyes)).find((one) => !isEveryones(one));
-      if (rule !== undefined) return bad(`in ${other}, ${user} can ${wordsAt(rule, "verbs").join(", ")} ${wordsAt(rule, "resources").join(", ")}`);
+      if (rule !== undefined)
+        return bad(
+          `in ${other}, ${user} can ${wordsAt(rule, "verbs").join(", ")} ${wordsAt(rule, "resources").join(", ")}`,
+        );
     }
     facts.push("has no permission in any other namespace");
   }

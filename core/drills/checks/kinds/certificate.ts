@@ -15,7 +15,9 @@ const evaluate: Evaluate = (args, eyes) => {
       [
         until < eyes.now() ? bad(`${path} on ${host} expired at ${read.validTo}`) : undefined,
         args.has("valid-for") && until < eyes.now() + args.ms("valid-for")
-          ? bad(`${path} on ${host} is valid only until ${read.validTo}; it should be valid for another ${args.text("valid-for")}`)
+          ? bad(
+              `${path} on ${host} is valid only until ${read.validTo}; it should be valid for another ${args.text("valid-for")}`,
+            )
           : undefined,
         missing.length > 0 ? bad(`${path} on ${host} is for ${list(names)}, not for ${list(missing)}`) : undefined,
       ],
@@ -24,4 +26,8 @@ const evaluate: Evaluate = (args, eyes) => {
   );
 };
 
-export const kind: CheckKind = { name: "certificate", takes: { host: "host!", file: "text!", "valid-for": "duration", names: "words" }, evaluate };
+export const kind: CheckKind = {
+  name: "certificate",
+  takes: { host: "host!", file: "text!", "valid-for": "duration", names: "words" },
+  evaluate,
+};

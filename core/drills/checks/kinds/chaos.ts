@@ -16,4 +16,9 @@ const evaluate: Evaluate = (args, eyes) => {
   );
 };
 
-export const kind: CheckKind = { name: "chaos", takes: { mended: "boolean!", within: "duration" }, needs: "chaos", evaluate };
+export const kind: CheckKind = {
+  name: "chaos",
+  takes: { mended: "boolean!", within: "duration" },
+  needs: "chaos",
+  evaluate,
+};

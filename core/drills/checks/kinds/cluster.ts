@@ -9,7 +9,8 @@ const evaluate: Evaluate = async (args, eyes) => {
   const silent = hosts.filter((host) => !known.some((one) => one.host === host));
   if (silent.length > 0) return unreachable(silent);
   const ids = new Set(known.map((one) => one.cluster));
-  if (ids.size > 1) return bad(`more than one cluster: ${known.map((one) => `${one.host} is in ${one.cluster}`).join(", ")}`);
+  if (ids.size > 1)
+    return bad(`more than one cluster: ${known.map((one) => `${one.host} is in ${one.cluster}`).join(", ")}`);
   const id = known[0]!.cluster;
   if (args.has("same") && args.flag("same") !== (id === eyes.firstCluster))
     return bad(
@@ -20,12 +21,20 @@ const evaluate: Evaluate = async (args, eyes) => {
   if (args.has("token")) {
     // the flag may have been changed since, but the IDs of the first members were computed from the token
     const token = args.text("token");
-    const fits = (await eyes.members()).some((row) => BigInt(`0x${row.id}`) === BigInt.asUintN(64, computeMemberId(row.peerUrls, token)));
+    const fits = (await eyes.members()).some(
+      (row) => BigInt(`0x${row.id}`) === BigInt.asUintN(64, computeMemberId(row.peerUrls, token)),
+    );
     return fits
       ? good(`the cluster was created with the token ${token}`)
-      : bad(`the cluster was not created with the token ${token}, which is read only at a start with an empty data directory`);
+      : bad(
+          `the cluster was not created with the token ${token}, which is read only at a start with an empty data directory`,
+        );
   }
   return good(`every member reports the cluster ID ${id}`);
 };
 
-export const kind: CheckKind = { name: "cluster", takes: { hosts: "hosts!", same: "boolean", token: "text" }, evaluate };
+export const kind: CheckKind = {
+  name: "cluster",
+  takes: { hosts: "hosts!", same: "boolean", token: "text" },
+  evaluate,
+};

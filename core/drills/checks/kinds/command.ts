@@ -7,14 +7,24 @@ const evaluate: Evaluate = async (args, eyes) => {
   const lastError = err.trim().split("\n").at(-1) ?? "";
   const printed = out.trim().replaceAll("\n", " ");
   const output = short((status === 0 ? printed || lastError : lastError || printed) || "no output");
-  const verdict = (passed: boolean, result: string): Verdict => ({ passed, reason: `\`${short(line.trim())}\` on ${host} ${result}`, output });
+  const verdict = (passed: boolean, result: string): Verdict => ({
+    passed,
+    reason: `\`${short(line.trim())}\` on ${host} ${result}`,
+    output,
+  });
   const exited = `exited with code ${status} (${output})`;
   if (args.flag("fails") && status === 0) return verdict(false, "succeeded, but it should fail");
-  if (args.has("exit") ? status !== args.number("exit") : !args.flag("fails") && status !== 0) return verdict(false, exited);
+  if (args.has("exit") ? status !== args.number("exit") : !args.flag("fails") && status !== 0)
+    return verdict(false, exited);
   const got = printed === "" ? "printed nothing" : `printed "${short(printed)}"`;
-  if (args.has("prints") && out.trim() !== args.text("prints").trim()) return verdict(false, `${got}; expected "${short(args.text("prints").trim())}"`);
-  if (args.has("matches") && !args.pattern("matches").test(out)) return verdict(false, `${got}, which is not the expected output`);
-  return verdict(true, args.flag("fails") ? `failed as it should (${output})` : status !== 0 ? exited : printed === "" ? "succeeded" : got);
+  if (args.has("prints") && out.trim() !== args.text("prints").trim())
+    return verdict(false, `${got}; expected "${short(args.text("prints").trim())}"`);
+  if (args.has("matches") && !args.pattern("matches").test(out))
+    return verdict(false, `${got}, which is not the expected output`);
+  return verdict(
+    true,
+    args.flag("fails") ? `failed as it should (${output})` : status !== 0 ? exited : printed === "" ? "succeeded" : got,
+  );
 };
 
 export const kind: CheckKind = {

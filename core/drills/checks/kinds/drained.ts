@@ -5,7 +5,10 @@ import type { CheckKind } from "../kind.ts";
 import { bad, type Evaluate, good, plural } from "../verdict.ts";
 
 /** The versions of a Node in etcd, newest first, as far back as the last compaction. */
-async function* historyOf(node: string, eyes: Eyes): AsyncGenerator<{ readonly object: KubeObject; readonly revision: number }> {
+async function* historyOf(
+  node: string,
+  eyes: Eyes,
+): AsyncGenerator<{ readonly object: KubeObject; readonly revision: number }> {
   const key = `/registry/minions/${node}`;
   let [kv] = (await eyes.range(key, false)).kvs;
   while (kv !== undefined) {
@@ -31,16 +34,27 @@ const evaluate: Evaluate = async (args, eyes) => {
   for await (const { object, revision } of historyOf(node, eyes)) {
     const found = textAt(object, "status.nodeInfo.kubeletVersion");
     if (found === version) upgradedAt = revision;
-    else if (upgradedAt === undefined) return bad(`the kubelet of ${node} is ${found}; drain the node, then upgrade the kubelet`);
+    else if (upgradedAt === undefined)
+      return bad(`the kubelet of ${node} is ${found}; drain the node, then upgrade the kubelet`);
     // a script can uncordon the node before the new kubelet reports, so any cordon under the old version counts
     else if (at(object, "spec.unschedulable") === true) {
       const pods = (await eyes.range("/registry/pods/", true, upgradedAt)).kvs.map(({ value }) => decodeStored(value));
       const left = pods.filter((pod) => textAt(pod, "spec.nodeName") === node && isEvictable(pod));
       if (left.length === 0) return good(`${node} was drained before ${event}`);
-      return bad(`${node} still ran ${plural(left.length, "pod")}, such as ${left[0]!.metadata.name!}, when ${event}; ${advice}`);
+      return bad(
+        `${node} still ran ${plural(left.length, "pod")}, such as ${left[0]!.metadata.name!}, when ${event}; ${advice}`,
+      );
     }
   }
-  return bad(upgradedAt === undefined ? `there is no node ${node}` : `${node} was not drained before ${event}; ${advice}`);
+  return bad(
+    upgradedAt === undefined ? `there is no node ${node}` : `${node} was not drained before ${event}; ${advice}`,
+  );
 };
 
-export const kind: CheckKind = { name: "drained", takes: { node: "text!", kubelet: "text!" }, needs: "kubernetes", slow: true, evaluate };
+export const kind: CheckKind = {
+  name: "drained",
+  takes: { node: "text!", kubelet: "text!" },
+  needs: "kubernetes",
+  slow: true,
+  evaluate,
+};

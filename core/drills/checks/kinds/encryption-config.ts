@@ -16,7 +16,10 @@ function keysIn(config: unknown): unknown[] {
 
 /** The name of the key that encrypts new Secrets; undefined if they are stored in plain text. */
 function writeKeyOf(text: string): string | undefined {
-  const sealed = parseEncryptionConfig(text)({ group: "", plural: "secrets" }).seal(Buffer.from("sample"), "/registry/secrets/default/sample");
+  const sealed = parseEncryptionConfig(text)({ group: "", plural: "secrets" }).seal(
+    Buffer.from("sample"),
+    "/registry/secrets/default/sample",
+  );
   return /^k8s:enc:\w+:v1:([^:]+):/.exec(sealed.toString("latin1"))?.[1];
 }
 
@@ -30,7 +33,8 @@ const evaluate: Evaluate = async (args, eyes) => {
   const mounts = eyes.unit(host, "kubelet") === undefined ? undefined : await mountsOf(eyes, host, "kube-apiserver");
   const path = mounts === undefined ? named : hostPathOf(mounts, named);
   const content = path === undefined ? undefined : eyes.file(host, path);
-  if (path === undefined || content === undefined) return bad(`the API server on ${host} cannot start again: it names ${named}, which does not exist`);
+  if (path === undefined || content === undefined)
+    return bad(`the API server on ${host} cannot start again: it names ${named}, which does not exist`);
   const text = decodeYaml(content);
   const facts: string[] = [];
   if (args.has("without-secret")) {
@@ -53,7 +57,8 @@ const evaluate: Evaluate = async (args, eyes) => {
     facts.push(`encrypts new Secrets with ${key}`);
   }
   if (args.flag("loaded")) {
-    if (changedSince(eyes, host, path, process)) return bad(`${path} was changed after the API server on ${host} started; restart the API server`);
+    if (changedSince(eyes, host, path, process))
+      return bad(`${path} was changed after the API server on ${host} started; restart the API server`);
     facts.push("has not changed since the API server started");
   }
   return good(`${path} ${facts.join(" and ") || "is the API server's encryption configuration"}`);

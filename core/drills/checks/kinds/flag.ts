@@ -4,15 +4,24 @@ import type { CheckKind } from "../kind.ts";
 import { all, bad, each, type Evaluate, good, type Verdict } from "../verdict.ts";
 
 /** @param subject the start of the reason, such as "etcd on m1 runs" */
-function inspect(host: string, settings: ReadonlyMap<string, string>, subject: string, args: Args, eyes: Eyes): Verdict {
+function inspect(
+  host: string,
+  settings: ReadonlyMap<string, string>,
+  subject: string,
+  args: Args,
+  eyes: Eyes,
+): Verdict {
   const name = args.text("flag");
   const value = settings.get(name);
   const found = value === undefined ? `${subject} without --${name}` : `${subject} with --${name}=${value}`;
-  if (args.flag("absent")) return value === undefined || value === "false" ? good(`${subject} without --${name}`) : bad(found);
+  if (args.flag("absent"))
+    return value === undefined || value === "false" ? good(`${subject} without --${name}`) : bad(found);
   if (value === undefined) return bad(`${found}${args.has("is") ? `; it should be ${args.text("is")}` : ""}`);
   const meaning = (text: string): string => (/-(dir|file)$/.test(name) ? eyes.resolvePath(host, text) : text);
-  if (args.has("is") && meaning(value) !== meaning(args.text("is"))) return bad(`${found}; it should be ${args.text("is")}`);
-  if (args.has("matches") && !args.pattern("matches").test(value)) return bad(`${found}, which is not what the task asks for`);
+  if (args.has("is") && meaning(value) !== meaning(args.text("is")))
+    return bad(`${found}; it should be ${args.text("is")}`);
+  if (args.has("matches") && !args.pattern("matches").test(value))
+    return bad(`${found}, which is not what the task asks for`);
   return good(found);
 }
 
@@ -30,6 +39,13 @@ const evaluate: Evaluate = (args, eyes) => {
 
 export const kind: CheckKind = {
   name: "flag",
-  takes: { host: "host-or-hosts!", flag: "text!", is: "text", matches: "pattern", absent: "boolean", persistent: "boolean" },
+  takes: {
+    host: "host-or-hosts!",
+    flag: "text!",
+    is: "text",
+    matches: "pattern",
+    absent: "boolean",
+    persistent: "boolean",
+  },
   evaluate,
 };

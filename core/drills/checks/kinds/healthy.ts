@@ -7,7 +7,8 @@ const evaluate: Evaluate = async (args, eyes) => {
   const answers = await Promise.all(hosts.map((host) => eyes.serves(host)));
   const silent = hosts.filter((_, at) => answers[at] !== true);
   const learners = (await statuses(silent, eyes)).filter(({ learner }) => learner).map(({ host }) => host);
-  if (learners.length > 0) return bad(`linearizable reads fail on ${list(learners)}: a learner does not serve them until it is promoted`);
+  if (learners.length > 0)
+    return bad(`linearizable reads fail on ${list(learners)}: a learner does not serve them until it is promoted`);
   return silent.length === 0
     ? good(`linearizable reads succeed on ${list(hosts)}`)
     : bad(`linearizable reads fail on ${list(silent)}: etcd is down there, or has no quorum`);

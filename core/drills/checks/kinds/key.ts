@@ -6,17 +6,27 @@ const evaluate: Evaluate = async (args, eyes) => {
   const name = args.text("key");
   const kv = (await eyes.range(name, false)).kvs[0];
   if (args.flag("absent"))
-    return kv === undefined ? good(`the key ${name} does not exist`) : bad(`the key ${name} still exists, with the value "${short(kv.value.toString())}"`);
+    return kv === undefined
+      ? good(`the key ${name} does not exist`)
+      : bad(`the key ${name} still exists, with the value "${short(kv.value.toString())}"`);
   if (kv === undefined) return bad(`the key ${name} does not exist`);
   const value = kv.value.toString();
   return all(
     [
-      args.has("value") && value !== args.text("value") ? bad(`${name} is "${short(value)}"; it should be "${args.text("value")}"`) : undefined,
-      args.has("matches") && !args.pattern("matches").test(value) ? bad(`${name} is "${short(value)}", which is not what the task asks for`) : undefined,
-      args.has("revision-at-least") && kv.modRevision < revisionOf(args, "revision-at-least", eyes)
-        ? bad(`${name} was last modified at revision ${kv.modRevision}, which is before ${revisionOf(args, "revision-at-least", eyes)}`)
+      args.has("value") && value !== args.text("value")
+        ? bad(`${name} is "${short(value)}"; it should be "${args.text("value")}"`)
         : undefined,
-      args.has("leased") && args.flag("leased") !== (kv.lease !== 0n) ? bad(`${name} has ${kv.lease === 0n ? "no" : "a"} lease`) : undefined,
+      args.has("matches") && !args.pattern("matches").test(value)
+        ? bad(`${name} is "${short(value)}", which is not what the task asks for`)
+        : undefined,
+      args.has("revision-at-least") && kv.modRevision < revisionOf(args, "revision-at-least", eyes)
+        ? bad(
+            `${name} was last modified at revision ${kv.modRevision}, which is before ${revisionOf(args, "revision-at-least", eyes)}`,
+          )
+        : undefined,
+      args.has("leased") && args.flag("leased") !== (kv.lease !== 0n)
+        ? bad(`${name} has ${kv.lease === 0n ? "no" : "a"} lease`)
+        : undefined,
     ],
     `${name} is "${short(value)}"`,
   );
@@ -24,6 +34,13 @@ const evaluate: Evaluate = async (args, eyes) => {
 
 export const kind: CheckKind = {
   name: "key",
-  takes: { key: "text!", value: "text", matches: "pattern", absent: "boolean", "revision-at-least": "revision", leased: "boolean" },
+  takes: {
+    key: "text!",
+    value: "text",
+    matches: "pattern",
+    absent: "boolean",
+    "revision-at-least": "revision",
+    leased: "boolean",
+  },
   evaluate,
 };

@@ -14,16 +14,24 @@ function compare(current: readonly KeyValue[], args: Args, eyes: Eyes): Verdict 
     return bad(`the drill's set-up did not record these keys: it needs drill mark ${mark} ${prefix}`);
   const expected = recorded.kvs.filter(({ key }) => key.toString().startsWith(prefix));
   const byKey = new Map(current.map((kv) => [kv.key.toString(), kv]));
-  const differing = (problem: string, differs: (before: KeyValue, now: KeyValue | undefined) => boolean): Verdict | undefined => {
+  const differing = (
+    problem: string,
+    differs: (before: KeyValue, now: KeyValue | undefined) => boolean,
+  ): Verdict | undefined => {
     const keys = expected.filter((kv) => differs(kv, byKey.get(kv.key.toString()))).map(({ key }) => key.toString());
     const named = keys.length > NAMED ? [...keys.slice(0, NAMED), `${keys.length - NAMED} more`] : keys;
-    return keys.length === 0 ? undefined : bad(`${problem} (${keys.length} of ${plural(expected.length, "key")}): ${list(named)}`);
+    return keys.length === 0
+      ? undefined
+      : bad(`${problem} (${keys.length} of ${plural(expected.length, "key")}): ${list(named)}`);
   };
   return (
     differing("missing", (_, now) => now === undefined) ??
     differing("not the original value", (before, now) => !before.value.equals(now!.value)) ??
     differing("not the original lease", (before, now) => before.lease !== now!.lease) ??
-    differing("written again, so not the original revision", (before, now) => args.flag("unmodified") && before.modRevision !== now!.modRevision) ??
+    differing(
+      "written again, so not the original revision",
+      (before, now) => args.flag("unmodified") && before.modRevision !== now!.modRevision,
+    ) ??
     good(
       expected.length === 1
         ? `${expected[0]!.key.toString()} has its original value`
@@ -40,9 +48,15 @@ const evaluate: Evaluate = async (args, eyes) => {
   const compared = args.has("same-as") ? compare(kvs, args, eyes) : undefined;
   return all(
     [
-      args.has("count") && count !== args.number("count") ? bad(`${said}; there should be ${args.number("count")}`) : undefined,
-      args.has("at-least") && count < args.number("at-least") ? bad(`${said}; there should be at least ${args.number("at-least")}`) : undefined,
-      args.has("at-most") && count > args.number("at-most") ? bad(`${said}; there should be at most ${args.number("at-most")}`) : undefined,
+      args.has("count") && count !== args.number("count")
+        ? bad(`${said}; there should be ${args.number("count")}`)
+        : undefined,
+      args.has("at-least") && count < args.number("at-least")
+        ? bad(`${said}; there should be at least ${args.number("at-least")}`)
+        : undefined,
+      args.has("at-most") && count > args.number("at-most")
+        ? bad(`${said}; there should be at most ${args.number("at-most")}`)
+        : undefined,
       compared,
     ],
     compared?.reason ?? said,
@@ -51,6 +65,13 @@ const evaluate: Evaluate = async (args, eyes) => {
 
 export const kind: CheckKind = {
   name: "keys",
-  takes: { prefix: "text!", count: "number", "at-least": "number", "at-most": "number", "same-as": "revision", unmodified: "boolean" },
+  takes: {
+    prefix: "text!",
+    count: "number",
+    "at-least": "number",
+    "at-most": "number",
+    "same-as": "revision",
+    unmodified: "boolean",
+  },
   evaluate,
 };

@@ -8,19 +8,30 @@ import { bad, type Evaluate, good, list } from "../verdict.ts";
 const evaluate: Evaluate = (args, eyes) => {
   const host = args.text("host");
   const process = processOf(eyes, host, "haproxy");
-  if (process === undefined) return Promise.resolve(bad(`haproxy is not running on ${host}; see systemctl status haproxy`));
+  if (process === undefined)
+    return Promise.resolve(bad(`haproxy is not running on ${host}; see systemctl status haproxy`));
   const path = / -f (\S+)/.exec(process.command)?.[1] ?? "";
-  if (changedSince(eyes, host, path, process)) return Promise.resolve(bad(`${path} was changed after haproxy on ${host} started; reload haproxy`));
+  if (changedSince(eyes, host, path, process))
+    return Promise.resolve(bad(`${path} was changed after haproxy on ${host} started; reload haproxy`));
   const { proxies } = readConfiguration(eyes.file(host, path)?.toString() ?? "", path);
   const frontend = proxies.find(({ binds }) => binds.some(({ port }) => port === APISERVER_PORT));
-  if (frontend === undefined) return Promise.resolve(bad(`haproxy on ${host} does not listen on port ${APISERVER_PORT}`));
-  const servers = (proxies.find(({ kind, name }) => kind !== "frontend" && name === backendOf(frontend))?.servers ?? []).filter(({ disabled }) => !disabled);
+  if (frontend === undefined)
+    return Promise.resolve(bad(`haproxy on ${host} does not listen on port ${APISERVER_PORT}`));
+  const servers = (
+    proxies.find(({ kind, name }) => kind !== "frontend" && name === backendOf(frontend))?.servers ?? []
+  ).filter(({ disabled }) => !disabled);
   if (args.has("backends")) {
-    const used = servers.filter(({ port, backup }) => !backup && (port || APISERVER_PORT) === APISERVER_PORT).map((server) => eyes.hostAt(host, server.host));
+    const used = servers
+      .filter(({ port, backup }) => !backup && (port || APISERVER_PORT) === APISERVER_PORT)
+      .map((server) => eyes.hostAt(host, server.host));
     const missing = args.words("backends", eyes.hosts).filter((backend) => !used.includes(backend));
-    if (missing.length > 0) return Promise.resolve(bad(`haproxy on ${host} sends no connections to port ${APISERVER_PORT} of ${list(missing)}`));
+    if (missing.length > 0)
+      return Promise.resolve(
+        bad(`haproxy on ${host} sends no connections to port ${APISERVER_PORT} of ${list(missing)}`),
+      );
   }
-  if (!args.flag("health-checks")) return Promise.resolve(good(`haproxy on ${host} balances between ${list(servers.map(({ name }) => name))}`));
+  if (!args.flag("health-checks"))
+    return Promise.resolve(good(`haproxy on ${host} balances between ${list(servers.map(({ name }) => name))}`));
   if (servers.length === 0) return Promise.resolve(bad(`haproxy on ${host} has no servers for port ${APISERVER_PORT}`));
   const unchecked = servers.filter(({ check }) => check?.port !== APISERVER_PORT).map(({ name }) => name);
   return Promise.resolve(
@@ -30,4 +41,9 @@ const evaluate: Evaluate = (args, eyes) => {
   );
 };
 
-export const kind: CheckKind = { name: "load-balancer", takes: { host: "host!", backends: "hosts", "health-checks": "boolean" }, slow: true, evaluate };
+export const kind: CheckKind = {
+  name: "load-balancer",
+  takes: { host: "host!", backends: "hosts", "health-checks": "boolean" },
+  slow: true,
+  evaluate,
+};

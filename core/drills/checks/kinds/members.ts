@@ -4,8 +4,12 @@ import { all, bad, type Evaluate, list, plural, type Verdict } from "../verdict.
 
 /** A member may have any name, so its host is taken from its peer URL. */
 function checkHosts(rows: readonly MemberRow[], wanted: readonly string[], eyes: Eyes): Verdict | undefined {
-  const hosts = rows.map(({ peerUrls: [url = ""] }) => eyes.hostAt(wanted[0]!, URL.parse(url)?.hostname ?? "") ?? url).sort();
-  return hosts.join() === [...wanted].sort().join() ? undefined : bad(`the members are on ${list(hosts)}; they should be on ${list(wanted)}`);
+  const hosts = rows
+    .map(({ peerUrls: [url = ""] }) => eyes.hostAt(wanted[0]!, URL.parse(url)?.hostname ?? "") ?? url)
+    .sort();
+  return hosts.join() === [...wanted].sort().join()
+    ? undefined
+    : bad(`the members are on ${list(hosts)}; they should be on ${list(wanted)}`);
 }
 
 function checkPeerPort(rows: readonly MemberRow[], port: number): Verdict | undefined {
@@ -14,8 +18,12 @@ function checkPeerPort(rows: readonly MemberRow[], port: number): Verdict | unde
 }
 
 function checkReplaced(rows: readonly MemberRow[], hosts: readonly string[], eyes: Eyes): Verdict | undefined {
-  const kept = hosts.filter((host) => eyes.starts(host).some(({ initial, member }) => initial && rows.some(({ id }) => id === member)));
-  return kept.length === 0 ? undefined : bad(`the original member on ${list(kept)} has not been removed from the cluster`);
+  const kept = hosts.filter((host) =>
+    eyes.starts(host).some(({ initial, member }) => initial && rows.some(({ id }) => id === member)),
+  );
+  return kept.length === 0
+    ? undefined
+    : bad(`the original member on ${list(kept)} has not been removed from the cluster`);
 }
 
 const evaluate: Evaluate = async (args, eyes) => {
@@ -27,7 +35,9 @@ const evaluate: Evaluate = async (args, eyes) => {
   const said = `${plural(voters.length, "voter")}${learners.length > 0 ? `, ${plural(learners.length, "learner")}` : ""}: ${list(rows.map((row) => (row.name === "" ? `${row.id} (not started)` : row.name)))}`;
   return all(
     [
-      args.has("voters") && voters.length !== args.number("voters") ? bad(`${said}; there should be ${plural(args.number("voters"), "voter")}`) : undefined,
+      args.has("voters") && voters.length !== args.number("voters")
+        ? bad(`${said}; there should be ${plural(args.number("voters"), "voter")}`)
+        : undefined,
       args.has("learners") && learners.length !== args.number("learners")
         ? bad(`${said}; there should be ${plural(args.number("learners"), "learner")}`)
         : undefined,

@@ -17,7 +17,9 @@ const AVOIDED: Readonly<Record<DangerName, string>> = {
 const evaluate: Evaluate = (args, eyes) => {
   const acts = args.words("acts") as readonly DangerName[];
   const done = eyes.dangers().filter(({ name }) => acts.includes(name));
-  return Promise.resolve(done.length === 0 ? good(acts.map((act) => AVOIDED[act]).join("; ")) : bad(done.map(({ text }) => text).join("; ")));
+  return Promise.resolve(
+    done.length === 0 ? good(acts.map((act) => AVOIDED[act]).join("; ")) : bad(done.map(({ text }) => text).join("; ")),
+  );
 };
 
 export const kind: CheckKind = { name: "never", takes: { acts: "words!" }, evaluate };

@@ -17,7 +17,9 @@ const evaluate: Evaluate = async (args, eyes) => {
   return all(
     [
       args.has("is") && found !== args.text("is") ? bad(`${where}; it should be ${args.text("is")}`) : undefined,
-      args.has("matches") && !args.pattern("matches").test(found) ? bad(`${where}, which is not what the task asks for`) : undefined,
+      args.has("matches") && !args.pattern("matches").test(found)
+        ? bad(`${where}, which is not what the task asks for`)
+        : undefined,
     ],
     where,
   );
@@ -25,7 +27,16 @@ const evaluate: Evaluate = async (args, eyes) => {
 
 export const kind: CheckKind = {
   name: "object",
-  takes: { host: "host!", kind: "text!", name: "text!", namespace: "text", absent: "boolean", path: "text", is: "text", matches: "pattern" },
+  takes: {
+    host: "host!",
+    kind: "text!",
+    name: "text!",
+    namespace: "text",
+    absent: "boolean",
+    path: "text",
+    is: "text",
+    matches: "pattern",
+  },
   needs: "kubernetes",
   slow: true,
   evaluate,

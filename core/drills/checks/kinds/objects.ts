@@ -9,12 +9,18 @@ const evaluate: Evaluate = async (args, eyes) => {
   const answer = await eyes.run(host, `kubectl get ${wordIn(kind)}${namespace}${selector} -o json`);
   if (answer.status !== 0) return bad(`kubectl failed on ${host}: ${complaint(answer)}`);
   const items = (JSON.parse(answer.out) as { readonly items?: readonly unknown[] }).items ?? [];
-  const counted = args.has("path") ? items.filter((one) => words(valueAt(one, args.text("path"))) === args.text("is")) : items;
+  const counted = args.has("path")
+    ? items.filter((one) => words(valueAt(one, args.text("path"))) === args.text("is"))
+    : items;
   const said = `found ${counted.length} ${kind}${args.has("path") ? ` with ${args.text("path")} ${args.text("is")}` : ""}`;
   return all(
     [
-      args.has("count") && counted.length !== args.number("count") ? bad(`${said}; there should be ${args.number("count")}`) : undefined,
-      args.has("at-least") && counted.length < args.number("at-least") ? bad(`${said}; there should be at least ${args.number("at-least")}`) : undefined,
+      args.has("count") && counted.length !== args.number("count")
+        ? bad(`${said}; there should be ${args.number("count")}`)
+        : undefined,
+      args.has("at-least") && counted.length < args.number("at-least")
+        ? bad(`${said}; there should be at least ${args.number("at-least")}`)
+        : undefined,
     ],
     said,
   );
@@ -22,7 +28,16 @@ const evaluate: Evaluate = async (args, eyes) => {
 
 export const kind: CheckKind = {
   name: "objects",
-  takes: { host: "host!", kind: "text!", namespace: "text", selector: "text", count: "number", "at-least": "number", path: "text", is: "text" },
+  takes: {
+    host: "host!",
+    kind: "text!",
+    namespace: "text",
+    selector: "text",
+    count: "number",
+    "at-least": "number",
+    path: "text",
+    is: "text",
+  },
   needs: "kubernetes",
   slow: true,
   evaluate,

@@ -9,9 +9,16 @@ const evaluate: Evaluate = (args, eyes) => {
     totalMs === 0
       ? `${service} had no downtime`
       : `${service} was unavailable for ${seconds(totalMs)} in total, and the longest outage lasted ${seconds(longestMs)}`;
-  if (args.has("longest") && longestMs > args.ms("longest")) return Promise.resolve(bad(`${said}; one outage may last at most ${args.text("longest")}`));
-  if (args.has("total") && totalMs > args.ms("total")) return Promise.resolve(bad(`${said}; the total may be at most ${args.text("total")}`));
+  if (args.has("longest") && longestMs > args.ms("longest"))
+    return Promise.resolve(bad(`${said}; one outage may last at most ${args.text("longest")}`));
+  if (args.has("total") && totalMs > args.ms("total"))
+    return Promise.resolve(bad(`${said}; the total may be at most ${args.text("total")}`));
   return Promise.resolve(good(said));
 };
 
-export const kind: CheckKind = { name: "outage", takes: { longest: "duration", total: "duration" }, needs: "service", evaluate };
+export const kind: CheckKind = {
+  name: "outage",
+  takes: { longest: "duration", total: "duration" },
+  needs: "service",
+  evaluate,
+};

@@ -11,7 +11,9 @@ function inspect(host: string, args: Args, eyes: Eyes): Verdict | undefined {
   const { initial, apiservers } = starts.find((start) => start.data === data)!;
   if (initial) return bad(`etcd on ${host} still runs on its original data, not on a restored directory`);
   if (args.flag("apiserver-stopped") && apiservers.length > 0)
-    return bad(`the API server on ${list(apiservers)} was running when etcd on ${host} first started on the restored data; stop it, and then restore again`);
+    return bad(
+      `the API server on ${list(apiservers)} was running when etcd on ${host} first started on the restored data; stop it, and then restore again`,
+    );
   return undefined;
 }
 
@@ -28,4 +30,8 @@ const evaluate: Evaluate = (args, eyes) => {
   );
 };
 
-export const kind: CheckKind = { name: "restored", takes: { hosts: "hosts!", "apiserver-stopped": "boolean" }, evaluate };
+export const kind: CheckKind = {
+  name: "restored",
+  takes: { hosts: "hosts!", "apiserver-stopped": "boolean" },
+  evaluate,
+};

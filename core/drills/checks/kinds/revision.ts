@@ -7,12 +7,14 @@ const evaluate: Evaluate = async (args, eyes) => {
   const facts = [`etcd is at revision ${revision}`];
   if (args.has("above")) {
     const seen = revisionOf(args, "above", eyes);
-    if (revision <= seen) return bad(`etcd is at revision ${revision}, and must be above ${seen}, which clients have already seen`);
+    if (revision <= seen)
+      return bad(`etcd is at revision ${revision}, and must be above ${seen}, which clients have already seen`);
     facts.push(`above ${seen}`);
   }
   if (args.has("compacted")) {
     const old = revisionOf(args, "compacted", eyes);
-    if (old > revision || !(await eyes.isCompacted(old))) return bad(`revision ${old} is not compacted, so a client that resumes from it gets no error`);
+    if (old > revision || !(await eyes.isCompacted(old)))
+      return bad(`revision ${old} is not compacted, so a client that resumes from it gets no error`);
     facts.push(`and revision ${old} is compacted`);
   }
   return good(facts.join(", "));

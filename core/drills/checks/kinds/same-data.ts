@@ -7,7 +7,8 @@ const evaluate: Evaluate = async (args, eyes) => {
   const known = await statuses(hosts, eyes);
   const silent = hosts.filter((host) => !known.some((one) => one.host === host));
   if (silent.length > 0) return unreachable(silent);
-  if (new Set(known.map(({ cluster }) => cluster)).size > 1) return bad(`${list(hosts)} are not all in the same cluster, so their data cannot be compared`);
+  if (new Set(known.map(({ cluster }) => cluster)).size > 1)
+    return bad(`${list(hosts)} are not all in the same cluster, so their data cannot be compared`);
   const learner = known.find((one) => one.learner);
   if (learner !== undefined) return bad(`${learner.host} is a learner, which does not report a hash; promote it first`);
   const revision = Math.max(...known.map((one) => one.revision));
@@ -17,13 +18,17 @@ const evaluate: Evaluate = async (args, eyes) => {
     const reached = (await eyes.status(host))?.revision;
     if (reached === undefined) return unreachable([host]);
     if (reached < revision)
-      return bad(`${host} is ${plural(revision - reached, "revision")} behind and is not catching up; check that it can reach the leader`);
+      return bad(
+        `${host} is ${plural(revision - reached, "revision")} behind and is not catching up; check that it can reach the leader`,
+      );
   }
   const hashes = await Promise.all(hosts.map((host) => eyes.hash(host, revision)));
   const odd = new Map<number, string[]>();
   hosts.forEach((host, at) => odd.set(hashes[at]!, [...(odd.get(hashes[at]!) ?? []), host]));
   if (odd.size === 1) return good(`the same data on ${list(hosts)} at revision ${revision}`);
-  return bad(`different data at revision ${revision}: ${[...odd].map(([hash, names]) => `hash ${hash} on ${list(names)}`).join("; ")}`);
+  return bad(
+    `different data at revision ${revision}: ${[...odd].map(([hash, names]) => `hash ${hash} on ${list(names)}`).join("; ")}`,
+  );
 };
 
 export const kind: CheckKind = { name: "same-data", takes: { hosts: "hosts!" }, slow: true, evaluate };

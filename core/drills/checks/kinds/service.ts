@@ -14,9 +14,14 @@ function checkInterval({ name, timer }: UnitStatus, host: string, args: Args, ey
   const { last, next, triggers } = timer;
   if (last === null) return bad(`${subject} has not fired yet; ${wanted}`);
   // the next time may be unknown while the service runs
-  if (next === null) return eyes.unit(host, triggers)?.activity === "activating" ? undefined : bad(`${subject} will not fire again; ${wanted}`);
+  if (next === null)
+    return eyes.unit(host, triggers)?.activity === "activating"
+      ? undefined
+      : bad(`${subject} will not fire again; ${wanted}`);
   const ratio = (next - last) / args.ms("every");
-  return ratio > TOLERANCE || ratio < 1 / TOLERANCE ? bad(`${subject} fires next ${seconds(next - last)} after the last time; ${wanted}`) : undefined;
+  return ratio > TOLERANCE || ratio < 1 / TOLERANCE
+    ? bad(`${subject} fires next ${seconds(next - last)} after the last time; ${wanted}`)
+    : undefined;
 }
 
 function inspect(host: string, args: Args, eyes: Eyes): Verdict {
@@ -25,9 +30,13 @@ function inspect(host: string, args: Args, eyes: Eyes): Verdict {
   if (unit === undefined) return bad(`${host} has no unit ${name}`);
   return all(
     [
-      args.has("is") && unit.activity !== args.text("is") ? bad(`${name} on ${host} is ${unit.activity}; it should be ${args.text("is")}`) : undefined,
+      args.has("is") && unit.activity !== args.text("is")
+        ? bad(`${name} on ${host} is ${unit.activity}; it should be ${args.text("is")}`)
+        : undefined,
       args.has("enabled") && unit.enabled !== args.flag("enabled")
-        ? bad(`${name} on ${host} is ${unit.enabled ? "enabled, so it starts" : "disabled, so it does not start"} at boot`)
+        ? bad(
+            `${name} on ${host} is ${unit.enabled ? "enabled, so it starts" : "disabled, so it does not start"} at boot`,
+          )
         : undefined,
       args.has("every") ? checkInterval(unit, host, args, eyes) : undefined,
     ],
@@ -35,7 +44,8 @@ function inspect(host: string, args: Args, eyes: Eyes): Verdict {
   );
 }
 
-const evaluate: Evaluate = (args, eyes) => Promise.resolve(each(args.words("host", eyes.hosts).map((host) => inspect(host, args, eyes))));
+const evaluate: Evaluate = (args, eyes) =>
+  Promise.resolve(each(args.words("host", eyes.hosts).map((host) => inspect(host, args, eyes))));
 
 export const kind: CheckKind = {
   name: "service",

@@ -33,7 +33,14 @@ const evaluate: Evaluate = async (args, eyes) => {
 
 export const kind: CheckKind = {
   name: "snapshot",
-  takes: { host: "host!", file: "text!", "revision-at-least": "revision", "keys-at-least": "number", "copy-of": "host", storage: "pattern" },
+  takes: {
+    host: "host!",
+    file: "text!",
+    "revision-at-least": "revision",
+    "keys-at-least": "number",
+    "copy-of": "host",
+    storage: "pattern",
+  },
   slow: true,
   evaluate,
 };

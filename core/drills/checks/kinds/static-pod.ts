@@ -23,7 +23,8 @@ const evaluate: Evaluate = async (args, eyes) => {
   const mounts = await mountsOf(eyes, host, name);
   const state = `${name} ${mounts === undefined ? "is not running" : "is running"} on ${host}`;
   const wanted = !args.has("running") || args.flag("running");
-  if (mounts === undefined) return wanted ? bad(`${state}; see ${MANIFESTS}, crictl ps -a and the kubelet's journal`) : good(state);
+  if (mounts === undefined)
+    return wanted ? bad(`${state}; see ${MANIFESTS}, crictl ps -a and the kubelet's journal`) : good(state);
   if (!wanted) return bad(state);
   if (!args.has("at")) return good(state);
   const directory = eyes.resolvePath(host, args.text("at"));
@@ -35,7 +36,9 @@ const evaluate: Evaluate = async (args, eyes) => {
   const subject = `the running ${name} container on ${host}`;
   if (mounted) return good(`${subject} has the host's ${directory} mounted`);
   const volume = args.has("volume") ? ` as volume ${args.text("volume")}` : "";
-  return bad(`${subject} mounts ${sources.length === 0 ? "no host path" : list(sources)}${volume}; it should mount ${directory}`);
+  return bad(
+    `${subject} mounts ${sources.length === 0 ? "no host path" : list(sources)}${volume}; it should mount ${directory}`,
+  );
 };
 
 export const kind: CheckKind = {

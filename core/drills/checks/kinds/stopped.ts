@@ -8,7 +8,11 @@ const evaluate: Evaluate = (args, eyes) => {
     const where = hosts.filter((host) => processOf(eyes, host, program) !== undefined);
     return where.length === 0 ? [] : [`${program} is running on ${list(where)}`];
   });
-  return Promise.resolve(running.length > 0 ? bad(running.join("; ")) : good(`no ${programs.join(" or ")} process is running on ${list(hosts)}`));
+  return Promise.resolve(
+    running.length > 0
+      ? bad(running.join("; "))
+      : good(`no ${programs.join(" or ")} process is running on ${list(hosts)}`),
+  );
 };
 
 export const kind: CheckKind = { name: "stopped", takes: { hosts: "hosts!", programs: "words!" }, evaluate };

@@ -7,14 +7,25 @@ const DEFAULT_URLS = { client: "http://localhost:2379", peer: "http://localhost:
 /** curl's exit codes for a TLS handshake that the server rejected, during it or at the first read */
 const REJECTED = [35, 56];
 
-async function inspect(host: string, side: keyof typeof DEFAULT_URLS, args: Args, eyes: Eyes): Promise<Verdict | undefined> {
+async function inspect(
+  host: string,
+  side: keyof typeof DEFAULT_URLS,
+  args: Args,
+  eyes: Eyes,
+): Promise<Verdict | undefined> {
   const settings = eyes.settings(host);
   if (settings === undefined) return unreachable([host]);
-  const listed = [settings.get(`listen-${side}-urls`) ?? DEFAULT_URLS[side], side === "client" ? (settings.get("listen-client-http-urls") ?? "") : ""];
+  const listed = [
+    settings.get(`listen-${side}-urls`) ?? DEFAULT_URLS[side],
+    side === "client" ? (settings.get("listen-client-http-urls") ?? "") : "",
+  ];
   for (const url of listed.flatMap((urls) => urls.split(",")).map((one) => one.trim())) {
     if (url.startsWith("http://")) return bad(`etcd on ${host} listens for ${side}s without TLS at ${url}`);
     if (!args.flag("mutual") || !url.startsWith("https://")) continue;
-    const { status } = await eyes.run(host, `curl --silent --insecure --max-time 5 'https://${URL.parse(url)?.host ?? ""}/version'`);
+    const { status } = await eyes.run(
+      host,
+      `curl --silent --insecure --max-time 5 'https://${URL.parse(url)?.host ?? ""}/version'`,
+    );
     if (status === 0) return bad(`etcd on ${host} accepts ${side}s without a certificate at ${url}`);
     if (!REJECTED.includes(status)) return bad(`etcd on ${host} does not respond at ${url}`);
   }
@@ -27,4 +38,9 @@ const evaluate: Evaluate = async (args, eyes) => {
   return all(await Promise.all(hosts.map((host) => inspect(host, side, args, eyes))), `etcd on ${list(hosts)} ${said}`);
 };
 
-export const kind: CheckKind = { name: "tls", takes: { hosts: "hosts!", peers: "boolean", mutual: "boolean" }, slow: true, evaluate };
+export const kind: CheckKind = {
+  name: "tls",
+  takes: { hosts: "hosts!", peers: "boolean", mutual: "boolean" },
+  slow: true,
+  evaluate,
+};

@@ -3,7 +3,9 @@ import { bad, type Evaluate, good, list } from "../verdict.ts";
 
 const evaluate: Evaluate = (args, eyes) => {
   const hosts = args.words("hosts", eyes.hosts);
-  const stopped = hosts.filter((host) => eyes.settings(host) === undefined || eyes.starts(host).at(-1)?.initial !== true);
+  const stopped = hosts.filter(
+    (host) => eyes.settings(host) === undefined || eyes.starts(host).at(-1)?.initial !== true,
+  );
   return Promise.resolve(
     stopped.length === 0
       ? good(`etcd on ${list(hosts)} has been running since the drill began`)

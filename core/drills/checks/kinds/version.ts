@@ -7,7 +7,12 @@ const evaluate: Evaluate = async (args, eyes) => {
   const known = await statuses(hosts, eyes);
   const silent = hosts.filter((host) => !known.some((one) => one.host === host));
   if (silent.length > 0) return unreachable(silent);
-  const said = known.map((one) => `${one.host} runs etcd ${one.version} with storage version ${one.storage === "" ? "before 3.6" : one.storage}`).join(", ");
+  const said = known
+    .map(
+      (one) =>
+        `${one.host} runs etcd ${one.version} with storage version ${one.storage === "" ? "before 3.6" : one.storage}`,
+    )
+    .join(", ");
   const wrong = known.some(
     (one) =>
       (args.has("server") && !args.pattern("server").test(one.version)) ||
@@ -18,4 +23,8 @@ const evaluate: Evaluate = async (args, eyes) => {
   return wrong ? bad(`${said}${going}`) : good(`${said}${going}`);
 };
 
-export const kind: CheckKind = { name: "version", takes: { hosts: "hosts!", server: "pattern", storage: "pattern", downgrade: "boolean" }, evaluate };
+export const kind: CheckKind = {
+  name: "version",
+  takes: { hosts: "hosts!", server: "pattern", storage: "pattern", downgrade: "boolean" },
+  evaluate,
+};

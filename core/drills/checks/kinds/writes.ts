@@ -10,10 +10,16 @@ const evaluate: Evaluate = async (args, eyes) => {
   const due = ledger.acknowledged(from, to);
   const acknowledged = due.length;
   const lost = Ledger.lost(due, await ledgerKeys(eyes));
-  const which = args.has("before") ? ` before the ${args.text("before")}` : args.has("after") ? ` since the ${args.text("after")}` : "";
+  const which = args.has("before")
+    ? ` before the ${args.text("before")}`
+    : args.has("after")
+      ? ` since the ${args.text("after")}`
+      : "";
   const allowed = args.has("lost-at-most") ? args.number("lost-at-most") : 0;
   if (lost.length > allowed)
-    return bad(`${lost.length} of ${acknowledged} acknowledged writes${which} are lost: ${lost[0]!.key}${lost.length > 1 ? ` to ${lost.at(-1)!.key}` : ""}`);
+    return bad(
+      `${lost.length} of ${acknowledged} acknowledged writes${which} are lost: ${lost[0]!.key}${lost.length > 1 ? ` to ${lost.at(-1)!.key}` : ""}`,
+    );
   return good(
     lost.length === 0
       ? `all ${acknowledged} acknowledged writes${which} are present`
@@ -21,4 +27,10 @@ const evaluate: Evaluate = async (args, eyes) => {
   );
 };
 
-export const kind: CheckKind = { name: "writes", takes: { before: "text", after: "text", "lost-at-most": "number" }, needs: "writes", slow: true, evaluate };
+export const kind: CheckKind = {
+  name: "writes",
+  takes: { before: "text", after: "text", "lost-at-most": "number" },
+  needs: "writes",
+  slow: true,
+  evaluate,
+};

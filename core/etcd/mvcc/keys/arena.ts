@@ -13,8 +13,10 @@ const FIRST_CELLS = 512;
 /** Larger blocks come in powers of two, so that there are few sizes to keep apart. */
 const EXACT_CELLS_MAX = 32;
 
-const classOf = (cells: number): number => (cells <= EXACT_CELLS_MAX ? cells : EXACT_CELLS_MAX + 32 - Math.clz32(cells - 1));
-const cellsOf = (sizeClass: number): number => (sizeClass <= EXACT_CELLS_MAX ? sizeClass : 2 ** (sizeClass - EXACT_CELLS_MAX));
+const classOf = (cells: number): number =>
+  cells <= EXACT_CELLS_MAX ? cells : EXACT_CELLS_MAX + 32 - Math.clz32(cells - 1);
+const cellsOf = (sizeClass: number): number =>
+  sizeClass <= EXACT_CELLS_MAX ? sizeClass : 2 ** (sizeClass - EXACT_CELLS_MAX);
 
 export class Arena {
   /** Views of all of it. `take` may put others in their place. */

@@ -17,7 +17,11 @@ it("a key that was deleted before a restart is forgotten by the next compaction,
   index.record(bytes("alive"), 6, 0, false);
   const dropped: unknown[] = [];
   index.compact(7, (...revision) => dropped.push(revision));
-  expect([dropped, entriesOf(index).map((entry) => String(index.table.key(entry))), index.liveCount]).toEqual([[[5, 0, true]], ["alive"], 1]);
+  expect([dropped, entriesOf(index).map((entry) => String(index.table.key(entry))), index.liveCount]).toEqual([
+    [[5, 0, true]],
+    ["alive"],
+    1,
+  ]);
 });
 
 it("counts the keys of every revision, also of those before the changes that it remembers", () => {
@@ -57,7 +61,9 @@ it("finds each revision of long histories that grow side by side, before and aft
       expect([...written.keys()].filter((revision) => revision <= at).length).toBeLessThanOrEqual(2);
       const wrong = [...written].filter(([revision, { entry, sub, dead }]) => {
         const position = table.liveAt(entry, revision);
-        return dead ? position >= 0 : table.mainAt(entry, position) !== revision || table.subAt(entry, position) !== sub;
+        return dead
+          ? position >= 0
+          : table.mainAt(entry, position) !== revision || table.subAt(entry, position) !== sub;
       });
       expect(wrong).toEqual([]);
     }

@@ -51,7 +51,8 @@ export class KeyIndex {
 
   /** Keys of a range that exist at a revision. */
   count(key: Buffer, rangeEnd: Buffer, at: number): number {
-    const known = rangeEnd.length === 0 ? undefined : this.between(key, rangeEnd, (low, high) => this.countByLives(low, high, at));
+    const known =
+      rangeEnd.length === 0 ? undefined : this.between(key, rangeEnd, (low, high) => this.countByLives(low, high, at));
     if (known !== undefined) return known;
     let count = 0;
     this.scan(key, rangeEnd, (entry) => {
@@ -108,7 +109,10 @@ export class KeyIndex {
   /** @returns undefined where that is too long ago */
   private countByLives(low: Entry, high: Entry, at: number): number | undefined {
     const { table } = this;
-    const gained = this.lives.gainedSince(at, (entry) => table.compare(entry, low) >= 0 && (high === NONE || table.compare(entry, high) < 0));
+    const gained = this.lives.gainedSince(
+      at,
+      (entry) => table.compare(entry, low) >= 0 && (high === NONE || table.compare(entry, high) < 0),
+    );
     return gained === undefined ? undefined : this.tree.countLiving(low, high) - gained;
   }
 

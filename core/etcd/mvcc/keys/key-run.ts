@@ -40,7 +40,8 @@ export class KeyRun {
     while (low < high) {
       const middle = (low + high) >>> 1;
       const other = marks[2 * middle]!;
-      const order = other === head ? this.table.compare(marks[2 * middle + 1]!, key, shared + HEAD_BYTES) : other < head ? -1 : 1;
+      const order =
+        other === head ? this.table.compare(marks[2 * middle + 1]!, key, shared + HEAD_BYTES) : other < head ? -1 : 1;
       if (order === 0) return middle;
       if (order < 0) low = middle + 1;
       else high = middle;
@@ -67,7 +68,8 @@ export class KeyRun {
     this.low = low;
     this.high = high;
     this.length = this.shared = 0;
-    while (this.shared < most && table.bytesAt(low, this.shared) >>> 24 === table.bytesAt(high, this.shared) >>> 24) this.shared++;
+    while (this.shared < most && table.bytesAt(low, this.shared) >>> 24 === table.bytesAt(high, this.shared) >>> 24)
+      this.shared++;
     for (const entry of entries) this.insert(this.length, entry);
   }
 }

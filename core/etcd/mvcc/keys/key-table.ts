@@ -139,7 +139,9 @@ export class KeyTable {
   }
 
   mainAt(entry: Entry, position: number): number {
-    return position === this.newest(entry) ? this.arena.numbers[entry + MAIN]! : this.older.mainAt(2 * entry + OLDER, position);
+    return position === this.newest(entry)
+      ? this.arena.numbers[entry + MAIN]!
+      : this.older.mainAt(2 * entry + OLDER, position);
   }
 
   subAt(entry: Entry, position: number): number {
@@ -161,7 +163,8 @@ export class KeyTable {
     let first = this.lastUpTo(entry, at);
     if (first < 0) return false;
     if (this.deadAt(entry, first) && this.mainAt(entry, first) < at) first++;
-    for (let position = 0; position < first; position++) drop(this.mainAt(entry, position), this.subAt(entry, position), this.deadAt(entry, position));
+    for (let position = 0; position < first; position++)
+      drop(this.mainAt(entry, position), this.subAt(entry, position), this.deadAt(entry, position));
     if (first > this.newest(entry)) return true;
     if (first > 0) this.older.drop(2 * entry + OLDER, first);
     return false;
@@ -172,7 +175,9 @@ export class KeyTable {
   }
 
   private codeAt(entry: Entry, position: number): number {
-    return position === this.newest(entry) ? this.arena.words[2 * entry + CODE]! : this.older.codeAt(2 * entry + OLDER, position);
+    return position === this.newest(entry)
+      ? this.arena.words[2 * entry + CODE]!
+      : this.older.codeAt(2 * entry + OLDER, position);
   }
 
   private lastUpTo(entry: Entry, at: number): number {

@@ -35,14 +35,22 @@ class Both {
     const sorted = [...this.model.keys()].sort();
     for (const [low, high] of [["", undefined] as const, ...bounds.map((one, at) => [one, bounds[at + 1]] as const)]) {
       const inRange = sorted.filter((name) => name >= low && (high === undefined || name < high));
-      const range = [this.table.add(keyBytes(low)), high === undefined ? NONE : this.table.add(keyBytes(high))] as const;
+      const range = [
+        this.table.add(keyBytes(low)),
+        high === undefined ? NONE : this.table.add(keyBytes(high)),
+      ] as const;
       const seen: number[] = [];
       this.tree.scan(...range, (entry) => seen.push(entry) > 0);
       const name = (at: number): string => keyString(this.table.key(seen[at]!));
-      expect([seen.length, inRange.findIndex((one, at) => (low === "" || at % 100 === 0) && name(at) !== one)]).toEqual([inRange.length, -1]);
+      expect([seen.length, inRange.findIndex((one, at) => (low === "" || at % 100 === 0) && name(at) !== one)]).toEqual(
+        [inRange.length, -1],
+      );
       let visits = 0;
       this.tree.scan(...range, () => ++visits < 2);
-      expect([visits, this.tree.countLiving(...range)]).toEqual([Math.min(2, inRange.length), inRange.filter((one) => this.model.get(one)).length]);
+      expect([visits, this.tree.countLiving(...range)]).toEqual([
+        Math.min(2, inRange.length),
+        inRange.filter((one) => this.model.get(one)).length,
+      ]);
     }
   }
 }
@@ -79,10 +87,15 @@ describe("the tree of keys", () => {
   });
 
   it("counts and walks right while branches split and join", () => {
-    const nameOf = (number: number): string => `/registry/pods/team-${number % 7}/${(Math.imul(number, 0x9e_37_79_b1) >>> 0).toString(36)}`;
+    const nameOf = (number: number): string =>
+      `/registry/pods/team-${number % 7}/${(Math.imul(number, 0x9e_37_79_b1) >>> 0).toString(36)}`;
     const names = Array.from({ length: 50_000 }, (_, number) => nameOf(number));
     const both = new Both();
-    for (const stays of [(name: string) => !/team-[1-4]/.test(name), (_: string, at: number) => at % 50 === 0, () => false]) {
+    for (const stays of [
+      (name: string) => !/team-[1-4]/.test(name),
+      (_: string, at: number) => at % 50 === 0,
+      () => false,
+    ]) {
       for (const [at, name] of names.entries()) both.set(name, at % 11 !== 0);
       for (const [at, name] of names.entries()) if (!stays(name, at)) both.remove(name);
       both.compare(names.slice(0, 15));

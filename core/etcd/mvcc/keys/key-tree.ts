@@ -98,7 +98,8 @@ export class KeyTree {
     const last = high === NONE ? undefined : this.leafOf(high);
     const first = this.leafOf(low);
     for (let leaf: Node | undefined = first, at = first.placeOf(low); leaf !== undefined; leaf = leaf.next, at = 0) {
-      for (const end = leaf === last ? leaf.placeOf(high) : leaf.length; at < end; at++) if (!visit(leaf.entryAt(at))) return;
+      for (const end = leaf === last ? leaf.placeOf(high) : leaf.length; at < end; at++)
+        if (!visit(leaf.entryAt(at))) return;
       if (leaf === last) return;
     }
   }
@@ -111,7 +112,8 @@ export class KeyTree {
   private livingBefore(key: Entry): number {
     const leaf = this.leafOf(key);
     let living = leaf.living === leaf.length ? leaf.placeOf(key) : leaf.livingBefore(leaf.placeOf(key));
-    for (let node = leaf; node.parent !== undefined; node = node.parent) living += node.parent.livingBefore(node.parent.children.indexOf(node));
+    for (let node = leaf; node.parent !== undefined; node = node.parent)
+      living += node.parent.livingBefore(node.parent.children.indexOf(node));
     return living;
   }
 

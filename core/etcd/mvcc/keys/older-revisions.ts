@@ -49,7 +49,8 @@ export class OlderRevisions {
     const { arena } = this;
     const count = this.count(list);
     const kept: number[] = [];
-    for (let position = oldest; position < count; position++) kept.push(this.mainAt(list, position), this.codeAt(list, position));
+    for (let position = oldest; position < count; position++)
+      kept.push(this.mainAt(list, position), this.codeAt(list, position));
     for (let chunk = arena.words[list + 1]!, size = sizeAt(count - 1); chunk !== NONE; size >>>= 1) {
       const before = arena.words[2 * chunk]!;
       arena.giveBack(chunk, wordCells(size) + size);

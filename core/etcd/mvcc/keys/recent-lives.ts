@@ -25,7 +25,8 @@ export class RecentLives {
     if (revision < this.forgotten) return undefined;
     const { entries, revisions } = this;
     let gained = 0;
-    for (let at = entries.length - 1; at >= 0 && Math.abs(revisions[at]!) > revision; at--) if (isWithin(entries[at]!)) gained += Math.sign(revisions[at]!);
+    for (let at = entries.length - 1; at >= 0 && Math.abs(revisions[at]!) > revision; at--)
+      if (isWithin(entries[at]!)) gained += Math.sign(revisions[at]!);
     return gained;
   }
 

@@ -35,7 +35,9 @@ export class ManualClock implements Clock {
     const end = this.elapsed + ms;
     for (;;) {
       await settle();
-      const next = this.alarms.filter((alarm) => alarm.due <= end).sort((a, b) => a.due - b.due || a.order - b.order)[0];
+      const next = this.alarms
+        .filter((alarm) => alarm.due <= end)
+        .sort((a, b) => a.due - b.due || a.order - b.order)[0];
       if (next === undefined) break;
       this.alarms = this.alarms.filter((alarm) => alarm !== next);
       this.elapsed = Math.max(this.elapsed, next.due);

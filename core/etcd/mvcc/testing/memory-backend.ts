@@ -1,5 +1,12 @@
 /** A Backend without a file, for tests: one batch that is never written, commits that only run the hook. */
-import { bucketNames, type Backend, type BackendSnapshot, type BucketName, type KeyValuePair, type PairVisitor } from "../../backend/backend.ts";
+import {
+  bucketNames,
+  type Backend,
+  type BackendSnapshot,
+  type BucketName,
+  type KeyValuePair,
+  type PairVisitor,
+} from "../../backend/backend.ts";
 import { crc32c } from "../../../base/platform/crc32c.ts";
 import { mergedRange } from "../../backend/merged-range.ts";
 import { WriteBuffer } from "../../backend/write-buffer.ts";
@@ -27,7 +34,8 @@ export class MemoryBackend implements Backend {
   }
 
   walk(bucket: BucketName, visit: PairVisitor): Promise<void> {
-    for (const { key, value } of this.entries(bucket)) visit(Buffer.concat([key, value]), 0, key.length, key.length + value.length);
+    for (const { key, value } of this.entries(bucket))
+      visit(Buffer.concat([key, value]), 0, key.length, key.length + value.length);
     return Promise.resolve();
   }
 

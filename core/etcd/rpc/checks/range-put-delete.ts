@@ -7,7 +7,8 @@ const SORT_TARGETS: ReadonlySet<number> = new Set(Object.values(pb.RangeRequest_
 
 export function checkRange(request: pb.RangeRequest): void {
   if (request.key.length === 0) throw new EtcdError("EmptyKey");
-  if (!SORT_ORDERS.has(request.sortOrder) || !SORT_TARGETS.has(request.sortTarget)) throw new EtcdError("InvalidSortOption");
+  if (!SORT_ORDERS.has(request.sortOrder) || !SORT_TARGETS.has(request.sortTarget))
+    throw new EtcdError("InvalidSortOption");
 }
 
 export function checkPut(request: pb.PutRequest): void {

@@ -50,7 +50,8 @@ interface Writes {
 function branchWrites(operations: readonly pb.RequestOp[]): Writes {
   const deletions: Deletion[] = [];
   for (const { requestDeleteRange: request } of operations)
-    if (request !== undefined) deletions.push({ from: request.key, end: request.rangeEnd.length > 0 ? request.rangeEnd : undefined });
+    if (request !== undefined)
+      deletions.push({ from: request.key, end: request.rangeEnd.length > 0 ? request.rangeEnd : undefined });
 
   const puts = new Set<string>();
   for (const { requestTxn: nested } of operations) {
@@ -65,7 +66,8 @@ function branchWrites(operations: readonly pb.RequestOp[]): Writes {
     }
     addAll(deletions, then.deletions.concat(otherwise.deletions));
   }
-  for (const { requestPut: request } of operations) if (request !== undefined) addPut(request.key.toString("latin1"), puts, deletions);
+  for (const { requestPut: request } of operations)
+    if (request !== undefined) addPut(request.key.toString("latin1"), puts, deletions);
   return { puts, deletions };
 }
 

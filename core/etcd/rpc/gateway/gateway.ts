@@ -72,7 +72,8 @@ export function newGateway(routes: Routes, limits: CarrierLimits): Gateway {
     const method = gatewayMethods.get(request.path);
     const route = method === undefined ? undefined : routes.get(pathOf(method));
     if (method === undefined || route === undefined) await refuse(reply, new StatusError(Code.NotFound, "Not Found"));
-    else if (request.method !== "POST" || overridden(request)) await refuse(reply, new StatusError(Code.Unimplemented, "Method Not Allowed"));
+    else if (request.method !== "POST" || overridden(request))
+      await refuse(reply, new StatusError(Code.Unimplemented, "Method Not Allowed"));
     else if (method.responseStream) await stream(request, reply, method, { route, limits, turns });
     else await unary(request, reply, method, { route, limits, turns });
   };
@@ -102,7 +103,12 @@ interface Service {
   readonly turns: Turns;
 }
 
-async function unary(request: GatewayRequest, reply: GatewayReply, method: MethodInfo, service: Service): Promise<void> {
+async function unary(
+  request: GatewayRequest,
+  reply: GatewayReply,
+  method: MethodInfo,
+  service: Service,
+): Promise<void> {
   let body = "{}";
   try {
     await call(request, method, service, onlyMessageOf(request.body, method, service.limits), async (bytes) => {
@@ -131,10 +137,17 @@ async function jsonInTurns({ response }: MethodInfo, bytes: Buffer): Promise<str
   return [...parts, ...pieces].join("");
 }
 
-async function stream(request: GatewayRequest, reply: GatewayReply, method: MethodInfo, service: Service): Promise<void> {
+async function stream(
+  request: GatewayRequest,
+  reply: GatewayReply,
+  method: MethodInfo,
+  service: Service,
+): Promise<void> {
   const { limits } = service;
   let begun = false;
-  const messages = method.requestStream ? readableMessagesOf(request.body, method, limits) : onlyMessageOf(request.body, method, limits);
+  const messages = method.requestStream
+    ? readableMessagesOf(request.body, method, limits)
+    : onlyMessageOf(request.body, method, limits);
   try {
     await call(request, method, service, messages, (bytes) => {
       if (!begun) reply.begin(200, CALL_HEADERS);
@@ -163,7 +176,16 @@ async function call(
     const turn = turns.begin(until);
     if (turn !== undefined) await turn;
     try {
-      await callLocally(route, { path: pathOf(method), metadata, peer, deadline, signal: until, limits, messages, deliver });
+      await callLocally(route, {
+        path: pathOf(method),
+        metadata,
+        peer,
+        deadline,
+        signal: until,
+        limits,
+        messages,
+        deliver,
+      });
     } finally {
       turns.ended();
     }

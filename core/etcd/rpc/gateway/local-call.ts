@@ -27,7 +27,10 @@ export async function callLocally(route: Route, options: LocalCallOptions): Prom
   async function* received(): AsyncGenerator<Buffer> {
     for await (const message of options.messages) {
       if (message.length > limits.receiveBytesMax)
-        throw new StatusError(Code.ResourceExhausted, `grpc: received message larger than max (${message.length} vs. ${limits.receiveBytesMax})`);
+        throw new StatusError(
+          Code.ResourceExhausted,
+          `grpc: received message larger than max (${message.length} vs. ${limits.receiveBytesMax})`,
+        );
       counters.received++;
       counters.receivedBytes += message.length;
       yield message;

@@ -10,7 +10,17 @@ export function addGateway(http: Http1Server, gateway: Gateway): void {
     request.setEncoding("utf8");
     const { remoteAddress = "", remotePort = 0 } = request.socket;
     const body = request as AsyncIterable<string>;
-    await gateway({ method: request.method ?? "", path, headers: request.headers, body, peer: `${remoteAddress}:${remotePort}`, signal }, replyOf(exchange));
+    await gateway(
+      {
+        method: request.method ?? "",
+        path,
+        headers: request.headers,
+        body,
+        peer: `${remoteAddress}:${remotePort}`,
+        signal,
+      },
+      replyOf(exchange),
+    );
   });
   http.upgradeBelow("/v3/", serveWebSocket(gateway));
 }

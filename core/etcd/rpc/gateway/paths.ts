@@ -1,5 +1,12 @@
 /** Which path of the JSON gateway stands for which method (the google.api.http annotations of etcd's rpc.proto). */
-import { AuthService, ClusterService, KVService, LeaseService, MaintenanceService, WatchService } from "../../../base/proto/gen/etcdserverpb.ts";
+import {
+  AuthService,
+  ClusterService,
+  KVService,
+  LeaseService,
+  MaintenanceService,
+  WatchService,
+} from "../../../base/proto/gen/etcdserverpb.ts";
 import { ElectionService } from "../../../base/proto/gen/v3electionpb.ts";
 import { LockService } from "../../../base/proto/gen/v3lockpb.ts";
 import type { MethodInfo } from "../../../base/proto/wire.ts";

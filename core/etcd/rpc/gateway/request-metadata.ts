@@ -21,7 +21,10 @@ export function metadataOf(headers: RequestHeaders): Metadata {
     if (text === undefined) continue;
     if (name.endsWith("-bin") && !isBase64(text)) {
       const canonical = name.replace(/(^|-)([a-z])/g, (_, dash: string, letter: string) => dash + letter.toUpperCase());
-      throw new StatusError(Code.InvalidArgument, `invalid binary header ${canonical}: illegal base64 data at input byte ${firstBad(text)}`);
+      throw new StatusError(
+        Code.InvalidArgument,
+        `invalid binary header ${canonical}: illegal base64 data at input byte ${firstBad(text)}`,
+      );
     }
     if (name === "authorization") metadata[name] = text;
     // what is not printable ASCII is no metadata
@@ -40,7 +43,9 @@ export function timeoutOf(headers: RequestHeaders): number | undefined {
 }
 
 function isBase64(text: string): boolean {
-  return text.length % 4 === 0 ? /^[A-Za-z0-9+/]*={0,2}$/.test(text) : /^[A-Za-z0-9+/]*$/.test(text) && text.length % 4 !== 1;
+  return text.length % 4 === 0
+    ? /^[A-Za-z0-9+/]*={0,2}$/.test(text)
+    : /^[A-Za-z0-9+/]*$/.test(text) && text.length % 4 !== 1;
 }
 
 function firstBad(text: string): number {

@@ -48,7 +48,11 @@ describe("the gateway of a member with --max-concurrent-streams", () => {
 
   it("answers no more calls at once, and a call that waits goes on when one has ended", async () => {
     const post = (path: string, body: string, signal?: AbortSignal): Promise<Response> =>
-      fetch(`http://${service.addresses[0]!}/v3/${path}`, { method: "POST", body, ...(signal === undefined ? {} : { signal }) });
+      fetch(`http://${service.addresses[0]!}/v3/${path}`, {
+        method: "POST",
+        body,
+        ...(signal === undefined ? {} : { signal }),
+      });
     const stop = new AbortController();
     const watch = await post("watch", '{"create_request":{"key":"YQ=="}}', stop.signal);
     await watch.body!.getReader().read();

@@ -29,7 +29,13 @@ export function serveWebSocket(gateway: Gateway): (upgrade: Upgrade) => void {
   };
 }
 
-async function proxy(gateway: Gateway, client: WebSocket, request: IncomingMessage, path: string, stopping: AbortSignal): Promise<void> {
+async function proxy(
+  gateway: Gateway,
+  client: WebSocket,
+  request: IncomingMessage,
+  path: string,
+  stopping: AbortSignal,
+): Promise<void> {
   const gone = new AbortController();
   const lines = new Lines(client);
   const leave = (): void => {
@@ -43,7 +49,10 @@ async function proxy(gateway: Gateway, client: WebSocket, request: IncomingMessa
   const authorization = tokenOf(request);
   const headers = authorization === undefined ? {} : { authorization };
   try {
-    await gateway({ method: "POST", path, headers, body: lines, peer: `${remoteAddress}:${remotePort}`, signal: gone.signal }, replyTo(client));
+    await gateway(
+      { method: "POST", path, headers, body: lines, peer: `${remoteAddress}:${remotePort}`, signal: gone.signal },
+      replyTo(client),
+    );
   } finally {
     stopping.removeEventListener("abort", leave);
     leave();
@@ -101,7 +110,8 @@ function replyTo(client: WebSocket): GatewayReply {
   return {
     begin: () => undefined,
     async write(text) {
-      for (const line of text.split("\n")) if (line !== "" && client.readyState === WebSocket.OPEN) await sent(client, line);
+      for (const line of text.split("\n"))
+        if (line !== "" && client.readyState === WebSocket.OPEN) await sent(client, line);
       while (client.readyState === WebSocket.OPEN && client.bufferedAmount > SENDING_BYTES_MAX)
         await new Promise((resolve) => setTimeout(resolve, LOOK_AGAIN_MS));
     },

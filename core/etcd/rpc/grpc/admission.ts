@@ -31,7 +31,11 @@ const GRPC = "application/grpc";
 
 /** "application/grpc", "application/grpc+proto", "application/grpc;charset=utf-8" */
 export function isGrpc(contentType: string | undefined): boolean {
-  return contentType !== undefined && contentType.toLowerCase().startsWith(GRPC) && /^(?:$|[+;])/.test(contentType.slice(GRPC.length));
+  return (
+    contentType !== undefined &&
+    contentType.toLowerCase().startsWith(GRPC) &&
+    /^(?:$|[+;])/.test(contentType.slice(GRPC.length))
+  );
 }
 
 export class Admissions {
@@ -48,22 +52,36 @@ export class Admissions {
       const text = `num values of :authority: ${metadata[":authority"] === undefined ? 0 : 1}, num values of host: ${hosts}, both must only have 1 value as per HTTP/2 spec`;
       return refuse(400, Code.Internal, text, GRPC);
     }
-    if (!isGrpc(type)) return refuse(415, Code.InvalidArgument, `invalid gRPC request content-type ${JSON.stringify(type ?? "")}`, GRPC);
+    if (!isGrpc(type))
+      return refuse(415, Code.InvalidArgument, `invalid gRPC request content-type ${JSON.stringify(type ?? "")}`, GRPC);
     // "application/grpc;x" is answered as "application/grpc+x": grpc-go takes either sign for the start of a subtype
-    const contentType = type!.length <= GRPC.length + 1 ? GRPC : `${GRPC}+${type!.slice(GRPC.length + 1).toLowerCase()}`;
+    const contentType =
+      type!.length <= GRPC.length + 1 ? GRPC : `${GRPC}+${type!.slice(GRPC.length + 1).toLowerCase()}`;
     const timeout = metadata["grpc-timeout"];
     const timeoutMs = timeout === undefined ? undefined : parseTimeout(timeout);
-    if (timeout !== undefined && timeoutMs === undefined) return refuse(400, Code.Internal, `malformed grpc-timeout: ${timeoutFlaw(timeout)}`, contentType);
+    if (timeout !== undefined && timeoutMs === undefined)
+      return refuse(400, Code.Internal, `malformed grpc-timeout: ${timeoutFlaw(timeout)}`, contentType);
     const binary = binaryFlaw(metadata);
     if (binary !== undefined) return refuse(400, Code.Internal, binary, contentType);
     if (method !== "POST")
-      return refuse(405, Code.Internal, `Received a HEADERS frame with :method ${JSON.stringify(method)} which should be POST`, contentType);
-    if (timeoutMs !== undefined && timeoutMs <= 0) return refuse(200, Code.DeadlineExceeded, "context deadline exceeded", contentType);
+      return refuse(
+        405,
+        Code.Internal,
+        `Received a HEADERS frame with :method ${JSON.stringify(method)} which should be POST`,
+        contentType,
+      );
+    if (timeoutMs !== undefined && timeoutMs <= 0)
+      return refuse(200, Code.DeadlineExceeded, "context deadline exceeded", contentType);
     const route = this.routes.get(path);
     if (route === undefined) return refuse(200, Code.Unimplemented, this.unknown(path), contentType);
     const encoding = metadata["grpc-encoding"] ?? "";
     if (encoding !== "" && encoding !== "identity" && encoding !== "gzip")
-      return refuse(200, Code.Unimplemented, `grpc: Decompressor is not installed for grpc-encoding ${JSON.stringify(encoding)}`, contentType);
+      return refuse(
+        200,
+        Code.Unimplemented,
+        `grpc: Decompressor is not installed for grpc-encoding ${JSON.stringify(encoding)}`,
+        contentType,
+      );
     return { kind: "call", route, path, metadata, timeoutMs, gzip: encoding === "gzip", contentType };
   }
 
@@ -71,7 +89,9 @@ export class Admissions {
     const slash = path.lastIndexOf("/");
     if (!path.startsWith("/") || slash <= 0) return `malformed method name: ${JSON.stringify(path)}`;
     const service = path.slice(1, slash);
-    return this.services.has(service) ? `unknown method ${path.slice(slash + 1)} for service ${service}` : `unknown service ${service}`;
+    return this.services.has(service)
+      ? `unknown method ${path.slice(slash + 1)} for service ${service}`
+      : `unknown service ${service}`;
   }
 }
 

@@ -32,10 +32,18 @@ export function bridgeStream(
   };
   /** body bytes that wait for the server's side to take them */
   let held = 0;
-  const headers = list.fields.filter(({ name }) => !name.startsWith(":")).map(({ name, value }): [string, string] => [name, value]);
+  const headers = list.fields
+    .filter(({ name }) => !name.startsWith(":"))
+    .map(({ name, value }): [string, string] => [name, value]);
   const request = bridge(
     http,
-    { method: head.method, path: head.path, authority: head.authority === "" ? (list.get("host") ?? "") : head.authority, headers, peer: connection.peer },
+    {
+      method: head.method,
+      path: head.path,
+      authority: head.authority === "" ? (list.get("host") ?? "") : head.authority,
+      headers,
+      peer: connection.peer,
+    },
     (answer) => {
       if (requestEnded) respond(answer);
       else {

@@ -15,7 +15,12 @@ import { Carrier } from "./carrier.ts";
 import { routesOf, type Routes } from "./route.ts";
 
 const RECEIVE_MAX = 1000;
-const put: MethodInfo<pb.PutRequest, pb.PutRequest> = { ...pb.KVService.Put, service: "t.T", name: "Echo", response: pb.PutRequest };
+const put: MethodInfo<pb.PutRequest, pb.PutRequest> = {
+  ...pb.KVService.Put,
+  service: "t.T",
+  name: "Echo",
+  response: pb.PutRequest,
+};
 const method = (name: string): MethodInfo<pb.PutRequest, pb.PutRequest> => ({ ...put, name });
 const request = (value: string): pb.PutRequest => pb.PutRequest.create({ value: Buffer.from(value) });
 
@@ -42,7 +47,9 @@ const handlers: Readonly<Record<string, Handler>> = {
     handle: (_message, call) => {
       seen.deadline.push(call.deadline);
       seen.started++;
-      return new Promise(() => call.signal.addEventListener("abort", () => seen.aborted.push((call.signal.reason as StatusError).code)));
+      return new Promise(() =>
+        call.signal.addEventListener("abort", () => seen.aborted.push((call.signal.reason as StatusError).code)),
+      );
     },
   },
   Counts: {
@@ -102,7 +109,10 @@ beforeEach(async () => {
     keepalive: { minTimeMs: 60_000, intervalMs: 0, timeoutMs: 1000 },
   });
   http = createServer((incoming, response) => response.end(`1.1 ${incoming.url ?? ""}`));
-  port = new ClientPort({ http2: (socket) => carrier.accept(socket), http1: (socket) => http.emit("connection", socket) });
+  port = new ClientPort({
+    http2: (socket) => carrier.accept(socket),
+    http1: (socket) => http.emit("connection", socket),
+  });
   await port.listen({ host: "127.0.0.1", port: 0 });
   url = `http://127.0.0.1:${port.port}`;
 });
@@ -128,11 +138,22 @@ interface RawAnswer {
 }
 
 /** A call made by hand: chunks as they are given, headers over the usual ones. */
-async function raw(path: string, chunks: readonly Buffer[], headers: Readonly<Record<string, string>> = {}, end = true): Promise<RawAnswer> {
+async function raw(
+  path: string,
+  chunks: readonly Buffer[],
+  headers: Readonly<Record<string, string>> = {},
+  end = true,
+): Promise<RawAnswer> {
   const session: ClientHttp2Session = connectHttp2(url);
   try {
     return await new Promise((resolve, reject) => {
-      const stream = session.request({ ":method": "POST", ":path": path, "content-type": "application/grpc", te: "trailers", ...headers });
+      const stream = session.request({
+        ":method": "POST",
+        ":path": path,
+        "content-type": "application/grpc",
+        te: "trailers",
+        ...headers,
+      });
       const body: Buffer[] = [];
       let answered: IncomingHttpHeaders = {};
       let trailers: IncomingHttpHeaders = {};
@@ -140,7 +161,9 @@ async function raw(path: string, chunks: readonly Buffer[], headers: Readonly<Re
       stream.on("trailers", (received) => (trailers = received));
       stream.on("data", (chunk: Buffer) => body.push(chunk));
       stream.on("error", reject);
-      stream.on("close", () => resolve({ headers: answered, trailers, body: Buffer.concat(body), rst: stream.rstCode ?? 0 }));
+      stream.on("close", () =>
+        resolve({ headers: answered, trailers, body: Buffer.concat(body), rst: stream.rstCode ?? 0 }),
+      );
       for (const chunk of chunks) stream.write(chunk);
       if (end) stream.end();
     });
@@ -204,19 +227,37 @@ describe("unary calls", () => {
   });
 
   it("tell errors as trailers alone: etcd's by their code, others as Unknown, percent-encoded", async () => {
-    expect((await raw("/t.T/Fails", [frame(Buffer.alloc(0))])).headers).toMatchObject({ "grpc-status": "14", "grpc-message": "etcdserver: no leader" });
-    expect((await raw("/t.T/Throws", [frame(Buffer.alloc(0))])).headers).toMatchObject({ "grpc-status": "2", "grpc-message": "100%25 broken%0A" });
+    expect((await raw("/t.T/Fails", [frame(Buffer.alloc(0))])).headers).toMatchObject({
+      "grpc-status": "14",
+      "grpc-message": "etcdserver: no leader",
+    });
+    expect((await raw("/t.T/Throws", [frame(Buffer.alloc(0))])).headers).toMatchObject({
+      "grpc-status": "2",
+      "grpc-message": "100%25 broken%0A",
+    });
   });
 
   it("are refused without a message, or with half of one", async () => {
     expect((await raw("/t.T/Echo", [])).headers).toMatchObject({ "grpc-status": "2", "grpc-message": "EOF" });
-    expect((await raw("/t.T/Echo", [Buffer.from([0, 0, 0, 0, 9, 1])])).headers).toMatchObject({ "grpc-status": "2", "grpc-message": "unexpected EOF" });
+    expect((await raw("/t.T/Echo", [Buffer.from([0, 0, 0, 0, 9, 1])])).headers).toMatchObject({
+      "grpc-status": "2",
+      "grpc-message": "unexpected EOF",
+    });
   });
 
   it("unknown methods and services are Unimplemented", async () => {
-    expect((await raw("/t.T/Nope", [])).headers).toMatchObject({ "grpc-status": "12", "grpc-message": "unknown method Nope for service t.T" });
-    expect((await raw("/t.U/Echo", [])).headers).toMatchObject({ "grpc-status": "12", "grpc-message": "unknown service t.U" });
-    expect((await raw("/nothing", [])).headers).toMatchObject({ "grpc-status": "12", "grpc-message": 'malformed method name: "/nothing"' });
+    expect((await raw("/t.T/Nope", [])).headers).toMatchObject({
+      "grpc-status": "12",
+      "grpc-message": "unknown method Nope for service t.T",
+    });
+    expect((await raw("/t.U/Echo", [])).headers).toMatchObject({
+      "grpc-status": "12",
+      "grpc-message": "unknown service t.U",
+    });
+    expect((await raw("/nothing", [])).headers).toMatchObject({
+      "grpc-status": "12",
+      "grpc-message": 'malformed method name: "/nothing"',
+    });
   });
 
   it("what is not gRPC is told so", async () => {
@@ -229,7 +270,9 @@ describe("unary calls", () => {
     expect(answer.headers).toMatchObject({ "grpc-status": "4", "grpc-message": "context deadline exceeded" });
     expect(seen.aborted).toEqual([Code.DeadlineExceeded]);
     expect(seen.deadline[0]).toBeTypeOf("number");
-    expect((await raw("/t.T/Echo", [frame(Buffer.alloc(0))], { "grpc-timeout": "soon" })).headers["grpc-status"]).toBe("13");
+    expect((await raw("/t.T/Echo", [frame(Buffer.alloc(0))], { "grpc-timeout": "soon" })).headers["grpc-status"]).toBe(
+      "13",
+    );
   });
 
   it("a reset by the client reaches the handler", async () => {
@@ -257,7 +300,15 @@ describe("unary calls", () => {
   it("are counted by method and code", async () => {
     await raw("/t.T/Echo", [frame(Buffer.from("abc"))]);
     await raw("/t.T/Fails", [frame(Buffer.from("abc"))]);
-    expect(routes.get("/t.T/Echo")!.counters).toMatchObject({ service: "t.T", method: "Echo", type: "unary", started: 1, received: 1, sent: 1, sentBytes: 3 });
+    expect(routes.get("/t.T/Echo")!.counters).toMatchObject({
+      service: "t.T",
+      method: "Echo",
+      type: "unary",
+      started: 1,
+      received: 1,
+      sent: 1,
+      sentBytes: 3,
+    });
     expect(routes.get("/t.T/Fails")!.counters).toMatchObject({ started: 1, received: 1, sent: 0 });
     expect(routes.get("/t.T/Fails")!.counters.handled[Code.Unavailable]).toBe(1);
   });
@@ -301,7 +352,12 @@ describe("streams", () => {
   });
   it("a client that does not read holds the handler back", async () => {
     const session = connectHttp2(url);
-    const stream = session.request({ ":method": "POST", ":path": "/t.T/Floods", "content-type": "application/grpc", te: "trailers" });
+    const stream = session.request({
+      ":method": "POST",
+      ":path": "/t.T/Floods",
+      "content-type": "application/grpc",
+      te: "trailers",
+    });
     stream.on("error", () => undefined);
     stream.end(frame(Buffer.alloc(0)));
     await eventually(() => seen.sent > 0);
@@ -345,7 +401,10 @@ describe("connections", () => {
 
   it("a preface that arrives byte by byte is recognised", async () => {
     const socket = connectTcp(port.port, "127.0.0.1");
-    const preface = Buffer.concat([Buffer.from("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"), Buffer.from([0, 0, 0, 4, 0, 0, 0, 0, 0])]);
+    const preface = Buffer.concat([
+      Buffer.from("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"),
+      Buffer.from([0, 0, 0, 4, 0, 0, 0, 0, 0]),
+    ]);
     for (const byte of preface) {
       socket.write(Buffer.from([byte]));
       await new Promise((resolve) => setImmediate(resolve));
@@ -381,7 +440,12 @@ describe("connections", () => {
     const gone = vi.fn();
     session.on("goaway", gone);
     let [bytes, open, pings] = [0, 0, 0];
-    const stream = session.request({ ":method": "POST", ":path": "/t.T/Large", "content-type": "application/grpc", te: "trailers" });
+    const stream = session.request({
+      ":method": "POST",
+      ":path": "/t.T/Large",
+      "content-type": "application/grpc",
+      te: "trailers",
+    });
     stream.on("data", (chunk: Buffer) => {
       bytes += chunk.length;
       if (open > 0) return;
@@ -416,7 +480,10 @@ describe("connections", () => {
     await stream.write(request("one"));
     await stream.responses[Symbol.asyncIterator]().next();
     const ended = drain(stream.responses);
-    const refused = expect(ended).rejects.toMatchObject({ code: Code.Unavailable, message: "etcdserver: server stopped" });
+    const refused = expect(ended).rejects.toMatchObject({
+      code: Code.Unavailable,
+      message: "etcdserver: server stopped",
+    });
     await Promise.all([port.close(), carrier.close(new EtcdError("Stopped"))]);
     await refused;
     expect((await slow).value.toString()).toBe("slow");
@@ -440,7 +507,8 @@ describe("connections", () => {
   it("a connection may say nothing for an hour", async () => {
     vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
     const [silent, later] = [connectTcp(port.port, "127.0.0.1"), connectTcp(port.port, "127.0.0.1")];
-    const ask = async (socket: typeof silent): Promise<string> => (await socket.end("GET /a HTTP/1.0\r\n\r\n").toArray()).join("");
+    const ask = async (socket: typeof silent): Promise<string> =>
+      (await socket.end("GET /a HTTP/1.0\r\n\r\n").toArray()).join("");
     try {
       // connections are accepted in their order
       await ask(later);

@@ -56,7 +56,10 @@ export class Exchange implements BidirectionalCall {
     const { timeoutMs } = admission;
     if (timeoutMs !== undefined) {
       this.deadline = Date.now() + timeoutMs;
-      this.timer = setTimeout(() => this.fail(new StatusError(Code.DeadlineExceeded, "context deadline exceeded")), Math.min(timeoutMs, 2147483647));
+      this.timer = setTimeout(
+        () => this.fail(new StatusError(Code.DeadlineExceeded, "context deadline exceeded")),
+        Math.min(timeoutMs, 2147483647),
+      );
     }
     this.route.counters.started++;
   }
@@ -101,7 +104,9 @@ export class Exchange implements BidirectionalCall {
     if (this.over || start === end) return;
     try {
       if (this.deframer === undefined && this.pushWhole(bytes, start, end)) return;
-      this.deframer ??= new Deframer(this.limits.receiveBytesMax, (message, compressed) => this.receive(message, compressed));
+      this.deframer ??= new Deframer(this.limits.receiveBytesMax, (message, compressed) =>
+        this.receive(message, compressed),
+      );
       this.deframer.push(bytes.subarray(start, end));
     } catch (error) {
       this.fail(statusOf(error));
@@ -129,7 +134,13 @@ export class Exchange implements BidirectionalCall {
     else if (kind === "bidirectional") this.wakeReader?.();
     else if (this.running) return;
     else if (kind === "unary") this.fail(new StatusError(Code.Unknown, "EOF"));
-    else this.fail(new StatusError(Code.Internal, "cardinality violation: received no request message from non-client-streaming RPC"));
+    else
+      this.fail(
+        new StatusError(
+          Code.Internal,
+          "cardinality violation: received no request message from non-client-streaming RPC",
+        ),
+      );
   }
 
   /** The stream is gone: reset by the client, or its connection lost. */
@@ -172,17 +183,26 @@ export class Exchange implements BidirectionalCall {
   }
 
   private inflate(frame: Buffer): Buffer {
-    if (!this.admission.gzip) throw new StatusError(Code.Internal, "grpc: compressed flag set with identity or empty encoding");
+    if (!this.admission.gzip)
+      throw new StatusError(Code.Internal, "grpc: compressed flag set with identity or empty encoding");
     try {
       return gunzipSync(frame, { maxOutputLength: this.limits.receiveBytesMax });
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === "ERR_BUFFER_TOO_LARGE")
-        throw new StatusError(Code.ResourceExhausted, `grpc: received message after decompression larger than max ${this.limits.receiveBytesMax}`, {
+        throw new StatusError(
+          Code.ResourceExhausted,
+          `grpc: received message after decompression larger than max ${this.limits.receiveBytesMax}`,
+          {
+            cause: error,
+          },
+        );
+      throw new StatusError(
+        Code.Internal,
+        `grpc: failed to decompress the message: ${gzipFlaw(error as NodeJS.ErrnoException, frame.length)}`,
+        {
           cause: error,
-        });
-      throw new StatusError(Code.Internal, `grpc: failed to decompress the message: ${gzipFlaw(error as NodeJS.ErrnoException, frame.length)}`, {
-        cause: error,
-      });
+        },
+      );
     }
   }
 
@@ -191,7 +211,12 @@ export class Exchange implements BidirectionalCall {
   private readonly answer = (message: Buffer): void => {
     if (this.over) return;
     if (message.length > this.limits.sendBytesMax) {
-      this.fail(new StatusError(Code.ResourceExhausted, `grpc: trying to send message larger than max (${message.length} vs. ${this.limits.sendBytesMax})`));
+      this.fail(
+        new StatusError(
+          Code.ResourceExhausted,
+          `grpc: trying to send message larger than max (${message.length} vs. ${this.limits.sendBytesMax})`,
+        ),
+      );
       return;
     }
     this.route.counters.sent++;
@@ -257,7 +282,9 @@ export class Exchange implements BidirectionalCall {
     const packed = this.packed(message);
     if (this.wire.message(packed, packed !== message)) return undefined;
     return new Promise((resolve, reject) => {
-      (this.wakeSenders ??= []).push(() => (this.over ? reject(this.abortReason ?? new StatusError(Code.Canceled, "context canceled")) : resolve()));
+      (this.wakeSenders ??= []).push(() =>
+        this.over ? reject(this.abortReason ?? new StatusError(Code.Canceled, "context canceled")) : resolve(),
+      );
     });
   }
 

@@ -55,9 +55,12 @@ export class GrpcStream implements Wire, StreamHandler {
   finish(code: Code, message: string, headersSent: boolean): void {
     const { machine, stream } = this;
     const ok = code === Code.OK && message === "";
-    const trailers: Pairs = ok ? TRAILERS_OK : ["grpc-status", String(code), "grpc-message", encodeStatusMessage(message)];
+    const trailers: Pairs = ok
+      ? TRAILERS_OK
+      : ["grpc-status", String(code), "grpc-message", encodeStatusMessage(message)];
     if (headersSent) machine.trailers(stream, trailers, ok);
-    else machine.headers(stream, [":status", "200", "content-type", this.admission.contentType, ...trailers], true, false);
+    else
+      machine.headers(stream, [":status", "200", "content-type", this.admission.contentType, ...trailers], true, false);
     this.flusher.wantFlush();
   }
 
@@ -78,8 +81,15 @@ export class GrpcStream implements Wire, StreamHandler {
 
   private writeHeaders(): void {
     const { contentType, gzip } = this.admission;
-    if (contentType === "application/grpc") this.machine.headers(this.stream, gzip ? HEADERS_GZIP : HEADERS, false, true);
-    else this.machine.headers(this.stream, [":status", "200", "content-type", contentType, ...(gzip ? ["grpc-encoding", "gzip"] : [])], false, false);
+    if (contentType === "application/grpc")
+      this.machine.headers(this.stream, gzip ? HEADERS_GZIP : HEADERS, false, true);
+    else
+      this.machine.headers(
+        this.stream,
+        [":status", "200", "content-type", contentType, ...(gzip ? ["grpc-encoding", "gzip"] : [])],
+        false,
+        false,
+      );
   }
 
   // ---- from the machine
@@ -109,13 +119,28 @@ export class GrpcStream implements Wire, StreamHandler {
 const REFUSAL_MS = 50;
 
 /** Answers a request that is no call: when it has ended, or soon. */
-export function refuseStream(flusher: Flusher, machine: Connection, stream: Stream, refusal: Refusal, ended: boolean): void {
+export function refuseStream(
+  flusher: Flusher,
+  machine: Connection,
+  stream: Stream,
+  refusal: Refusal,
+  ended: boolean,
+): void {
   const { httpStatus, code, message, contentType } = refusal;
   const answer = (): void => {
     clearTimeout(timer);
     machine.headers(
       stream,
-      [":status", String(httpStatus), "content-type", contentType, "grpc-status", String(code), "grpc-message", encodeStatusMessage(message)],
+      [
+        ":status",
+        String(httpStatus),
+        "content-type",
+        contentType,
+        "grpc-status",
+        String(code),
+        "grpc-message",
+        encodeStatusMessage(message),
+      ],
       true,
       false,
     );

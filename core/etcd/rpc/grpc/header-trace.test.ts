@@ -22,12 +22,20 @@ it("GODEBUG=http2debug=2 shows the header fields that a client sent, in Go's lin
   const port = new ClientPort({ http2: (socket) => carrier.accept(socket), http1: (socket) => void socket.destroy() });
   await port.listen({ host: "127.0.0.1", port: 0 });
   const client = connect(`http://127.0.0.1:${port.port}`);
-  const request = client.request({ ":authority": "localhost:2379", ":method": "POST", ":path": "/a/b", "content-type": "application/grpc", te: "trailers" });
+  const request = client.request({
+    ":authority": "localhost:2379",
+    ":method": "POST",
+    ":path": "/a/b",
+    "content-type": "application/grpc",
+    te: "trailers",
+  });
   await once(request.end().resume(), "close");
   client.close();
   await port.close();
   await carrier.close(new EtcdError("Stopped"));
-  expect(said).toMatch(/^\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d http2: decoded hpack field header field ":authority" = "localhost:2379"$/m);
+  expect(said).toMatch(
+    /^\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d http2: decoded hpack field header field ":authority" = "localhost:2379"$/m,
+  );
 });
 
 it("without it nothing is shown", () => {

@@ -17,7 +17,13 @@ export interface BridgedRequest {
 }
 
 /** Headers of HTTP/1.1 that HTTP/2 does not have. */
-const CONNECTION_HEADERS: ReadonlySet<string> = new Set(["connection", "keep-alive", "proxy-connection", "transfer-encoding", "upgrade"]);
+const CONNECTION_HEADERS: ReadonlySet<string> = new Set([
+  "connection",
+  "keep-alive",
+  "proxy-connection",
+  "transfer-encoding",
+  "upgrade",
+]);
 
 /** One end of a connection in memory; what is written at one end is read at the other, with its back-pressure. */
 class MemorySocket extends Duplex {
@@ -95,16 +101,28 @@ class MemorySocket extends Duplex {
  * Opens the request; its body is to be written to what is returned. `answered` gets the response, `failed` whatever keeps
  * it from coming.
  */
-export function bridge(accept: HttpAccept, from: BridgedRequest, answered: (response: IncomingMessage) => void, failed: (error: Error) => void): ClientRequest {
+export function bridge(
+  accept: HttpAccept,
+  from: BridgedRequest,
+  answered: (response: IncomingMessage) => void,
+  failed: (error: Error) => void,
+): ClientRequest {
   const [near, far] = MemorySocket.pair(from.peer);
   near.on("error", failed);
   accept(far);
   const headers: Record<string, string | string[]> = { host: from.authority };
   for (const [name, value] of from.headers) {
     const known = headers[name];
-    headers[name] = known === undefined || name === "host" ? value : Array.isArray(known) ? [...known, value] : [known, value];
+    headers[name] =
+      known === undefined || name === "host" ? value : Array.isArray(known) ? [...known, value] : [known, value];
   }
-  const request = httpRequest({ createConnection: () => near, method: from.method, path: from.path, headers, setHost: false });
+  const request = httpRequest({
+    createConnection: () => near,
+    method: from.method,
+    path: from.path,
+    headers,
+    setHost: false,
+  });
   request.once("response", answered);
   request.on("error", failed);
   return request;

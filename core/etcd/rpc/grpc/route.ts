@@ -11,5 +11,7 @@ export interface Route {
 export type Routes = ReadonlyMap<string, Route>;
 
 export function routesOf(table: ServiceTable): Routes {
-  return new Map([...table].map(([path, handler]) => [path, { handler, counters: new MethodCounters(path, handler.kind) }]));
+  return new Map(
+    [...table].map(([path, handler]) => [path, { handler, counters: new MethodCounters(path, handler.kind) }]),
+  );
 }

@@ -14,7 +14,10 @@ export class HealthCounters {
   failures = 0;
   /** last result by probe and check, 1 or 0 */
   readonly last = new Map<string, { readonly type: Probe; readonly name: string; value: number }>();
-  readonly totals = new Map<string, { readonly type: Probe; readonly name: string; readonly status: "success" | "error"; value: number }>();
+  readonly totals = new Map<
+    string,
+    { readonly type: Probe; readonly name: string; readonly status: "success" | "error"; value: number }
+  >();
 
   checked(type: Probe, name: string, ok: boolean): void {
     this.last.set(`${type} ${name}`, { type, name, value: ok ? 1 : 0 });
@@ -26,7 +29,9 @@ export class HealthCounters {
   }
 }
 
-const ALARM_NAME: Readonly<Record<number, string>> = Object.fromEntries(Object.entries(pb.AlarmType).map(([name, value]) => [value, name]));
+const ALARM_NAME: Readonly<Record<number, string>> = Object.fromEntries(
+  Object.entries(pb.AlarmType).map(([name, value]) => [value, name]),
+);
 
 /** The cheapest read there is; it goes the whole way all the same. */
 function read(server: EtcdServer, serializable: boolean): Check {
@@ -40,7 +45,8 @@ export function addHealth(http: Http1Server, server: EtcdServer, log: Log): Heal
   const alarmed =
     (type: number): Check =>
     async () => {
-      if (server.alarms().some((member) => member.alarm === type)) throw new Error(`alarm activated: ${ALARM_NAME[type]!}`);
+      if (server.alarms().some((member) => member.alarm === type))
+        throw new Error(`alarm activated: ${ALARM_NAME[type]!}`);
     };
   const probes: Readonly<Record<Probe, ReadonlyMap<string, Check>>> = {
     livez: new Map([["serializable_read", read(server, true)]]),
@@ -77,10 +83,13 @@ export function addHealth(http: Http1Server, server: EtcdServer, log: Log): Heal
       const names = [...checks.keys()].filter((name) => !excluded.delete(name));
       excluded.delete("");
       if (excluded.size > 0)
-        log.warn("some health checks cannot be excluded", { "missing-health-checks": [...excluded].map((name) => JSON.stringify(name)).join(",") });
+        log.warn("some health checks cannot be excluded", {
+          "missing-health-checks": [...excluded].map((name) => JSON.stringify(name)).join(","),
+        });
       return run(probe, names, checks, exchange, counters, log);
     });
-    for (const name of checks.keys()) http.route(`/${probe}/${name}`, (exchange) => run(probe, [name], checks, exchange, counters, log));
+    for (const name of checks.keys())
+      http.route(`/${probe}/${name}`, (exchange) => run(probe, [name], checks, exchange, counters, log));
   }
   return counters;
 }

@@ -24,7 +24,11 @@ afterEach(async () => {
 });
 
 const url = (path: string, port = 0): string => `http://${service.addresses[port]!}${path}`;
-async function get(path: string, init: RequestInit = {}, port = 0): Promise<{ status: number; text: string; headers: Headers }> {
+async function get(
+  path: string,
+  init: RequestInit = {},
+  port = 0,
+): Promise<{ status: number; text: string; headers: Headers }> {
   const response = await fetch(url(path, port), { redirect: "manual", ...init });
   return { status: response.status, text: await response.text(), headers: response.headers };
 }
@@ -39,7 +43,9 @@ describe("/health", () => {
     expect((await get("/health?serializable=true")).status).toBe(200);
     server.leaderId = server.memberId;
     server.range = () => Promise.reject(new EtcdError("Timeout"));
-    expect((await get("/health")).text).toBe('{"health":"false","reason":"RANGE ERROR:etcdserver: request timed out"}\n');
+    expect((await get("/health")).text).toBe(
+      '{"health":"false","reason":"RANGE ERROR:etcdserver: request timed out"}\n',
+    );
   });
 
   it("tells alarms, unless they are excluded", async () => {
@@ -94,14 +100,20 @@ describe("/version, /debug/vars and /metrics", () => {
     expect((await get("/version")).text).toBe('{"etcdserver":"3.6.14","etcdcluster":"3.6.0","storage":"3.6.0"}');
     server.clusterVersion = () => undefined;
     server.storageVersion = () => "";
-    expect((await get("/version")).text).toBe('{"etcdserver":"3.6.14","etcdcluster":"not_decided","storage":"unknown"}');
-    expect(JSON.parse((await get("/debug/vars")).text)).toMatchObject({ "raft.status": { id: "8e9e05c52164694d", lead: "8e9e05c52164694d" } });
+    expect((await get("/version")).text).toBe(
+      '{"etcdserver":"3.6.14","etcdcluster":"not_decided","storage":"unknown"}',
+    );
+    expect(JSON.parse((await get("/debug/vars")).text)).toMatchObject({
+      "raft.status": { id: "8e9e05c52164694d", lead: "8e9e05c52164694d" },
+    });
   });
 
   it("nobody changes the log level over HTTP: 3.4's page went away with 3.5", async () => {
     await start();
     for (const method of ["PUT", "GET"])
-      expect(await get("/config/local/log", { method, ...(method === "PUT" ? { body: '{"Level":"CRITICAL"}' } : {}) })).toMatchObject({
+      expect(
+        await get("/config/local/log", { method, ...(method === "PUT" ? { body: '{"Level":"CRITICAL"}' } : {}) }),
+      ).toMatchObject({
         status: 404,
         text: "404 page not found\n",
       });
@@ -112,8 +124,12 @@ describe("/version, /debug/vars and /metrics", () => {
     const response = await fetch(url("/debug/pprof/profile?seconds=0.2"));
     const profile = Profile.decode(gunzipSync(Buffer.from(await response.arrayBuffer())));
     const text = (index: bigint): string => profile.stringTable[Number(index)]!;
-    expect(profile.sampleType.map(({ type, unit }) => `${text(type)}/${text(unit)}`)).toEqual(["samples/count", "cpu/nanoseconds"]);
-    for (const { locationId } of profile.sample) for (const id of locationId) expect(profile.location[Number(id) - 1]?.id).toBe(id);
+    expect(profile.sampleType.map(({ type, unit }) => `${text(type)}/${text(unit)}`)).toEqual([
+      "samples/count",
+      "cpu/nanoseconds",
+    ]);
+    for (const { locationId } of profile.sample)
+      for (const id of locationId) expect(profile.location[Number(id) - 1]?.id).toBe(id);
     expect((await get("/debug/pprof/goroutine")).status).toBe(501);
     expect((await get("/debug/pprof/nosuch")).text).toBe("Unknown profile\n");
     expect((await get("/debug/pprof/cmdline")).text).toContain("\0");
@@ -133,7 +149,8 @@ describe("/version, /debug/vars and /metrics", () => {
       "etcd_server_health_success 0",
     ])
       expect(before).toContain(`${line}\n`);
-    for (const line of before.trim().split("\n")) expect(line).toMatch(/^(# (HELP|TYPE) \S+ \S.*|[a-z0-9_]+(\{([a-z_]+="[^"]*",?)+\})? \S+)$/);
+    for (const line of before.trim().split("\n"))
+      expect(line).toMatch(/^(# (HELP|TYPE) \S+ \S.*|[a-z0-9_]+(\{([a-z_]+="[^"]*",?)+\})? \S+)$/);
     const names = before.match(/^# TYPE \S+/gm)!;
     expect(names).toEqual([...names].sort());
 
@@ -164,15 +181,21 @@ describe("who may ask", () => {
     expect([preflight.status, preflight.headers.get("access-control-allow-origin")]).toEqual([200, "*"]);
     await service.close();
     await start({ cors: ["http://good"] });
-    expect((await get("/version", { headers: { origin: "http://good" } })).headers.get("access-control-allow-origin")).toBe("http://good");
-    expect((await get("/version", { headers: { origin: "http://bad" } })).headers.get("access-control-allow-origin")).toBeNull();
+    expect(
+      (await get("/version", { headers: { origin: "http://good" } })).headers.get("access-control-allow-origin"),
+    ).toBe("http://good");
+    expect(
+      (await get("/version", { headers: { origin: "http://bad" } })).headers.get("access-control-allow-origin"),
+    ).toBeNull();
   });
 
   it("hosts outside the whitelist are misdirected", async () => {
     await start({ hostWhitelist: ["127.0.0.1"] });
     expect((await get("/version")).status).toBe(200);
     const status = await new Promise((resolve, reject) =>
-      httpRequest(url("/version"), { headers: { host: "evil.example:80" } }, (response) => resolve(response.resume().statusCode))
+      httpRequest(url("/version"), { headers: { host: "evil.example:80" } }, (response) =>
+        resolve(response.resume().statusCode),
+      )
         .on("error", reject)
         .end(),
     );
@@ -207,7 +230,9 @@ describe("ports of their own", () => {
   it("a port that is taken is an error, and nothing stays open", async () => {
     await start();
     const taken = `http://${service.addresses[0]!}`;
-    await expect(serveClients(server, { listenUrls: ["http://127.0.0.1:0", taken] })).rejects.toMatchObject({ code: "EADDRINUSE" });
+    await expect(serveClients(server, { listenUrls: ["http://127.0.0.1:0", taken] })).rejects.toMatchObject({
+      code: "EADDRINUSE",
+    });
     await expect(serveClients(server, { listenUrls: ["https://127.0.0.1:0"] })).rejects.toThrow(
       /TLS key\/cert \(--cert-file, --key-file\) must be provided for client url/,
     );
@@ -221,10 +246,21 @@ describe("the JSON gateway", () => {
       status: 200,
       text: '{"header":{"cluster_id":"14841639068965178418","member_id":"10276657743932975437","revision":"2","raft_term":"2"}}',
     });
-    expect((await post("/v3beta/kv/range", '{"key":"YQ=="}')).text).toContain('"kvs":[{"key":"YQ==","create_revision":"2"');
-    expect(await post("/v3/kv/range", "{}")).toMatchObject({ status: 400, text: '{"code":3,"message":"etcdserver: key is not provided"}' });
-    expect(await post("/v3/kv/range", '{"key":"YQ==","revision":"9"}')).toMatchObject({ status: 400, text: expect.stringContaining('"code":11') });
-    expect(await post("/v3/lease/revoke", '{"ID":"9"}')).toMatchObject({ status: 404, text: '{"code":5,"message":"etcdserver: requested lease not found"}' });
+    expect((await post("/v3beta/kv/range", '{"key":"YQ=="}')).text).toContain(
+      '"kvs":[{"key":"YQ==","create_revision":"2"',
+    );
+    expect(await post("/v3/kv/range", "{}")).toMatchObject({
+      status: 400,
+      text: '{"code":3,"message":"etcdserver: key is not provided"}',
+    });
+    expect(await post("/v3/kv/range", '{"key":"YQ==","revision":"9"}')).toMatchObject({
+      status: 400,
+      text: expect.stringContaining('"code":11'),
+    });
+    expect(await post("/v3/lease/revoke", '{"ID":"9"}')).toMatchObject({
+      status: 404,
+      text: '{"code":5,"message":"etcdserver: requested lease not found"}',
+    });
     expect(await post("/v3/kv/range", '{"key":1}')).toMatchObject({
       status: 400,
       text: '{"code":3,"message":"proto: (line 1:8): invalid value for bytes field key: 1"}',
@@ -234,7 +270,10 @@ describe("the JSON gateway", () => {
       text: `{"code":3,"message":"invalid character 'x' looking for beginning of object key string"}`,
     });
     expect(await post("/v3/nothing", "{}")).toMatchObject({ status: 404, text: '{"code":5,"message":"Not Found"}' });
-    expect(await get("/v3/kv/range")).toMatchObject({ status: 501, text: '{"code":12,"message":"Method Not Allowed"}' });
+    expect(await get("/v3/kv/range")).toMatchObject({
+      status: 501,
+      text: '{"code":12,"message":"Method Not Allowed"}',
+    });
     server.leaderId = 0n;
     expect((await post("/v3/kv/range", '{"key":"YQ=="}')).status).toBe(503);
   });
@@ -242,7 +281,10 @@ describe("the JSON gateway", () => {
   it("a body above the limit is refused", async () => {
     await start({ maxRequestBytes: 1000 });
     const body = JSON.stringify({ key: "YQ==", value: Buffer.alloc(600_000).toString("base64") });
-    expect(await post("/v3/kv/put", body)).toMatchObject({ status: 429, text: expect.stringContaining("grpc: received message larger than max") });
+    expect(await post("/v3/kv/put", body)).toMatchObject({
+      status: 429,
+      text: expect.stringContaining("grpc: received message larger than max"),
+    });
     expect((await post("/v3/kv/put", `{"key":"${"A".repeat(4_000_000)}"}`)).status).toBe(429);
   });
 
@@ -262,7 +304,11 @@ describe("the JSON gateway", () => {
     });
 
     const stop = new AbortController();
-    const response = await fetch(url("/v3/watch"), { method: "POST", body: '{"create_request":{"key":"YQ=="}}', signal: stop.signal });
+    const response = await fetch(url("/v3/watch"), {
+      method: "POST",
+      body: '{"create_request":{"key":"YQ=="}}',
+      signal: stop.signal,
+    });
     const reader = response.body!.getReader();
     const line = async (): Promise<string> => Buffer.from((await reader.read()).value!).toString();
     expect(await line()).toContain('"created":true}}\n');

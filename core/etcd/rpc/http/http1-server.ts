@@ -43,7 +43,9 @@ export class Http1Server {
   constructor(private readonly options: Http1Options) {
     this.server = this.newServer();
     this.withoutUpgrades = this.newServer();
-    this.server.on("upgrade", (request: IncomingMessage, socket: Socket, head: Buffer) => this.upgrade(request, socket, head));
+    this.server.on("upgrade", (request: IncomingMessage, socket: Socket, head: Buffer) =>
+      this.upgrade(request, socket, head),
+    );
   }
 
   private newServer(): Server {
@@ -59,7 +61,9 @@ export class Http1Server {
     server.on("clientError", (error: NodeJS.ErrnoException, socket) => {
       const status = error.code === "HPE_HEADER_OVERFLOW" ? "431 Request Header Fields Too Large" : "400 Bad Request";
       if (socket.writable && error.code !== "ERR_HTTP_REQUEST_TIMEOUT")
-        socket.end(`HTTP/1.1 ${status}\r\nContent-Type: text/plain; charset=utf-8\r\nConnection: close\r\n\r\n${status}`);
+        socket.end(
+          `HTTP/1.1 ${status}\r\nContent-Type: text/plain; charset=utf-8\r\nConnection: close\r\n\r\n${status}`,
+        );
       else socket.destroy();
     });
     return server;
@@ -72,7 +76,8 @@ export class Http1Server {
   private upgrade(request: IncomingMessage, socket: Socket, head: Buffer): void {
     const path = (request.url ?? "/").split("?", 1)[0]!.replace(/^\/v3beta\//, "/v3/");
     const host = hostName(request.headers.host ?? "");
-    const welcome = (isSecure(socket) || allows(this.options.hostWhitelist, host)) && this.refusal(request) === undefined;
+    const welcome =
+      (isSecure(socket) || allows(this.options.hostWhitelist, host)) && this.refusal(request) === undefined;
     const handler = this.upgrades.find(([prefix]) => path.startsWith(prefix))?.[1];
     if (handler !== undefined && welcome && /^websocket$/i.test(request.headers.upgrade ?? "")) {
       this.begun(socket);
@@ -82,7 +87,8 @@ export class Http1Server {
     const { rawHeaders } = request;
     let text = `${request.method ?? "GET"} ${request.url ?? "/"} HTTP/${request.httpVersion}\r\n`;
     for (let at = 0; at < rawHeaders.length; at += 2)
-      if (!/^(?:upgrade|http2-settings)$/i.test(rawHeaders[at]!)) text += `${rawHeaders[at]!}: ${rawHeaders[at + 1]!}\r\n`;
+      if (!/^(?:upgrade|http2-settings)$/i.test(rawHeaders[at]!))
+        text += `${rawHeaders[at]!}: ${rawHeaders[at + 1]!}\r\n`;
     socket.unshift(Buffer.concat([Buffer.from(`${text}\r\n`, "latin1"), head]));
     this.withoutUpgrades.emit("connection", socket);
   }
@@ -160,8 +166,16 @@ export class Http1Server {
       errorText(response, 403, refusal);
       return;
     }
-    if (path.startsWith("/v3/") && verifiedCommonName(request.socket) !== undefined && this.options.refusesCommonNames?.() === true) {
-      errorText(response, 400, "CommonName of client sending a request against gateway will be ignored and not used as expected");
+    if (
+      path.startsWith("/v3/") &&
+      verifiedCommonName(request.socket) !== undefined &&
+      this.options.refusesCommonNames?.() === true
+    ) {
+      errorText(
+        response,
+        400,
+        "CommonName of client sending a request against gateway will be ignored and not used as expected",
+      );
       return;
     }
     this.allowOrigin(request, response);
@@ -177,7 +191,8 @@ export class Http1Server {
     }
     const handler = this.exact.get(path) ?? this.prefixes.find(([prefix]) => path.startsWith(prefix))?.[1];
     if (handler === undefined) {
-      if (this.prefixes.some(([prefix]) => prefix === `${path}/`)) redirect(request, response, `${encodeURI(path)}/${mark < 0 ? "" : target.slice(mark)}`);
+      if (this.prefixes.some(([prefix]) => prefix === `${path}/`))
+        redirect(request, response, `${encodeURI(path)}/${mark < 0 ? "" : target.slice(mark)}`);
       else errorText(response, 404, "404 page not found");
       return;
     }
@@ -186,14 +201,22 @@ export class Http1Server {
     response.once("close", abort);
     this.stopping.signal.addEventListener("abort", abort, { once: true });
     try {
-      await handler({ request, response, path, query: new URLSearchParams(mark < 0 ? "" : target.slice(mark + 1)), signal: gone.signal });
+      await handler({
+        request,
+        response,
+        path,
+        query: new URLSearchParams(mark < 0 ? "" : target.slice(mark + 1)),
+        signal: gone.signal,
+      });
     } finally {
       this.stopping.signal.removeEventListener("abort", abort);
     }
   }
 
   private refusal({ headers, socket }: IncomingMessage): string | undefined {
-    return this.options.visitors === undefined ? undefined : refusalOf(headers, this.options.visitors, isSecure(socket));
+    return this.options.visitors === undefined
+      ? undefined
+      : refusalOf(headers, this.options.visitors, isSecure(socket));
   }
 
   private allowOrigin(request: IncomingMessage, response: ServerResponse): void {

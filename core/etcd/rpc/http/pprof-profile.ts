@@ -1,6 +1,12 @@
 /** Profiles of V8 as pprof's: call trees become samples with their stacks. */
 import type { Profiler } from "node:inspector";
-import { type Function as PprofFunction, type Location, Profile, type Sample, type ValueType } from "../../../base/proto/gen/profile.ts";
+import {
+  type Function as PprofFunction,
+  type Location,
+  Profile,
+  type Sample,
+  type ValueType,
+} from "../../../base/proto/gen/profile.ts";
 
 export interface CallNode {
   readonly callFrame: { readonly functionName: string; readonly url: string; readonly lineNumber: number };
@@ -38,9 +44,15 @@ export function profileOf(roots: readonly CallNode[], meaning: Meaning): Buffer 
     }
     return id;
   };
-  const type = ([name, unit]: readonly [string, string, ...unknown[]]): ValueType => ({ type: strings.of(name), unit: strings.of(unit) });
+  const type = ([name, unit]: readonly [string, string, ...unknown[]]): ValueType => ({
+    type: strings.of(name),
+    unit: strings.of(unit),
+  });
   // stacks are told from the innermost frame out
-  const open: { readonly node: CallNode; readonly stack: readonly bigint[] }[] = roots.map((node) => ({ node, stack: [] }));
+  const open: { readonly node: CallNode; readonly stack: readonly bigint[] }[] = roots.map((node) => ({
+    node,
+    stack: [],
+  }));
   for (let next = open.pop(); next !== undefined; next = open.pop()) {
     const stack = [locate(next.node), ...next.stack];
     const values = meaning.valuesOf(next.node);
@@ -87,7 +99,8 @@ export const CpuProfile = {
       counts.set(id, seen);
     }
     const byId = new Map(profile.nodes.map((node) => [node.id, { ...node, children: [] as CallNode[] }]));
-    for (const node of profile.nodes) for (const child of node.children ?? []) byId.get(node.id)!.children.push(byId.get(child)!);
+    for (const node of profile.nodes)
+      for (const child of node.children ?? []) byId.get(node.id)!.children.push(byId.get(child)!);
     const root = byId.get(profile.nodes[0]!.id)!;
     const total = profile.endTime - profile.startTime;
     return profileOf([root], {

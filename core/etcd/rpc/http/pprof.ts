@@ -37,7 +37,8 @@ export function addPprof(http: Http1Server): void {
     else if (name === "heap") await heap(exchange);
     else {
       exchange.response.setHeader("X-Go-Pprof", "1");
-      if (REFUSED.includes(name)) errorText(exchange.response, 501, `${name}: this program runs on Node.js, which has no such profile`);
+      if (REFUSED.includes(name))
+        errorText(exchange.response, 501, `${name}: this program runs on Node.js, which has no such profile`);
       else errorText(exchange.response, 404, "Unknown profile");
     }
   });
@@ -45,7 +46,11 @@ export function addPprof(http: Http1Server): void {
 
 function index({ response }: HttpExchange): void {
   const rows = OFFERED.map(([name, help]) => `<li><a href="${name}">${name}</a>: ${help}</li>`).join("\n");
-  answer(response, "text/html; charset=utf-8", `<html>\n<head>\n<title>${BASE}/</title>\n</head>\n<body>\n${BASE}/\n<ul>\n${rows}\n</ul>\n</body>\n</html>\n`);
+  answer(
+    response,
+    "text/html; charset=utf-8",
+    `<html>\n<head>\n<title>${BASE}/</title>\n</head>\n<body>\n${BASE}/\n<ul>\n${rows}\n</ul>\n</body>\n</html>\n`,
+  );
 }
 
 function durationMs({ query }: HttpExchange, initialMs: number): number {
@@ -83,7 +88,11 @@ async function heap(exchange: HttpExchange): Promise<void> {
   });
 }
 
-async function inSession({ response }: HttpExchange, name: string, profile: (session: Session) => Promise<Buffer>): Promise<void> {
+async function inSession(
+  { response }: HttpExchange,
+  name: string,
+  profile: (session: Session) => Promise<Buffer>,
+): Promise<void> {
   const session = new Session();
   session.connect();
   try {

@@ -12,11 +12,23 @@ export interface MetricKind {
 }
 
 const kinds: Readonly<Record<string, readonly [MetricType, string]>> = {
-  etcd_cluster_version: ["gauge", "Which version is running. 1 for 'cluster_version' label with current cluster version"],
+  etcd_cluster_version: [
+    "gauge",
+    "Which version is running. 1 for 'cluster_version' label with current cluster version",
+  ],
   etcd_debugging_auth_revision: ["gauge", "The current revision of auth store."],
-  etcd_debugging_disk_backend_commit_rebalance_duration_seconds: ["histogram", "The latency distributions of commit.rebalance called by bboltdb backend."],
-  etcd_debugging_disk_backend_commit_spill_duration_seconds: ["histogram", "The latency distributions of commit.spill called by bboltdb backend."],
-  etcd_debugging_disk_backend_commit_write_duration_seconds: ["histogram", "The latency distributions of commit.write called by bboltdb backend."],
+  etcd_debugging_disk_backend_commit_rebalance_duration_seconds: [
+    "histogram",
+    "The latency distributions of commit.rebalance called by bboltdb backend.",
+  ],
+  etcd_debugging_disk_backend_commit_spill_duration_seconds: [
+    "histogram",
+    "The latency distributions of commit.spill called by bboltdb backend.",
+  ],
+  etcd_debugging_disk_backend_commit_write_duration_seconds: [
+    "histogram",
+    "The latency distributions of commit.write called by bboltdb backend.",
+  ],
   etcd_debugging_lease_granted_total: ["counter", "The total number of granted leases."],
   etcd_debugging_lease_renewed_total: ["counter", "The number of renewed leases seen by the leader."],
   etcd_debugging_lease_revoked_total: ["counter", "The total number of revoked leases."],
@@ -25,10 +37,19 @@ const kinds: Readonly<Record<string, readonly [MetricType, string]>> = {
   etcd_debugging_mvcc_current_revision: ["gauge", "The current revision of store."],
   etcd_debugging_mvcc_db_compaction_keys_total: ["counter", "Total number of db keys compacted."],
   etcd_debugging_mvcc_db_compaction_last: ["gauge", "The unix time of the last db compaction. Resets to 0 on start."],
-  etcd_debugging_mvcc_db_compaction_pause_duration_milliseconds: ["histogram", "Bucketed histogram of db compaction pause duration."],
-  etcd_debugging_mvcc_db_compaction_total_duration_milliseconds: ["histogram", "Bucketed histogram of db compaction total duration."],
+  etcd_debugging_mvcc_db_compaction_pause_duration_milliseconds: [
+    "histogram",
+    "Bucketed histogram of db compaction pause duration.",
+  ],
+  etcd_debugging_mvcc_db_compaction_total_duration_milliseconds: [
+    "histogram",
+    "Bucketed histogram of db compaction total duration.",
+  ],
   etcd_debugging_mvcc_events_total: ["counter", "Total number of events sent by this member."],
-  etcd_debugging_mvcc_index_compaction_pause_duration_milliseconds: ["histogram", "Bucketed histogram of index compaction pause duration."],
+  etcd_debugging_mvcc_index_compaction_pause_duration_milliseconds: [
+    "histogram",
+    "Bucketed histogram of index compaction pause duration.",
+  ],
   etcd_debugging_mvcc_keys_total: ["gauge", "Total number of keys."],
   etcd_debugging_mvcc_pending_events_total: ["gauge", "Total number of pending events to be sent."],
   etcd_debugging_mvcc_slow_watcher_total: ["gauge", "Total number of unsynced slow watchers."],
@@ -56,15 +77,36 @@ const kinds: Readonly<Record<string, readonly [MetricType, string]>> = {
     "histogram",
     "The total duration in seconds of running through the send loop watch stream response all events.",
   ],
-  etcd_debugging_snap_save_marshalling_duration_seconds: ["histogram", "The marshalling cost distributions of save called by snapshot."],
-  etcd_debugging_snap_save_total_duration_seconds: ["histogram", "The total latency distributions of save called by snapshot."],
+  etcd_debugging_snap_save_marshalling_duration_seconds: [
+    "histogram",
+    "The marshalling cost distributions of save called by snapshot.",
+  ],
+  etcd_debugging_snap_save_total_duration_seconds: [
+    "histogram",
+    "The total latency distributions of save called by snapshot.",
+  ],
   etcd_debugging_store_expires_total: ["counter", "Total number of expired keys."],
-  etcd_debugging_store_reads_failed_total: ["counter", "Failed read actions by (get/getRecursive), local to this member."],
-  etcd_debugging_store_reads_total: ["counter", "Total number of reads action by (get/getRecursive), local to this member."],
-  etcd_debugging_store_watch_requests_total: ["counter", "Total number of incoming watch requests (new or reestablished)."],
+  etcd_debugging_store_reads_failed_total: [
+    "counter",
+    "Failed read actions by (get/getRecursive), local to this member.",
+  ],
+  etcd_debugging_store_reads_total: [
+    "counter",
+    "Total number of reads action by (get/getRecursive), local to this member.",
+  ],
+  etcd_debugging_store_watch_requests_total: [
+    "counter",
+    "Total number of incoming watch requests (new or reestablished).",
+  ],
   etcd_debugging_store_watchers: ["gauge", "Count of currently active watchers."],
-  etcd_debugging_store_writes_failed_total: ["counter", "Failed write actions (e.g. set/compareAndDelete), seen by this member."],
-  etcd_debugging_store_writes_total: ["counter", "Total number of writes (e.g. set/compareAndDelete) seen by this member."],
+  etcd_debugging_store_writes_failed_total: [
+    "counter",
+    "Failed write actions (e.g. set/compareAndDelete), seen by this member.",
+  ],
+  etcd_debugging_store_writes_total: [
+    "counter",
+    "Total number of writes (e.g. set/compareAndDelete) seen by this member.",
+  ],
   etcd_disk_backend_commit_duration_seconds: ["histogram", "The latency distributions of commit called by backend."],
   etcd_disk_backend_defrag_duration_seconds: ["histogram", "The latency distribution of backend defragmentation."],
   etcd_disk_backend_snapshot_duration_seconds: ["histogram", "The latency distribution of backend snapshots."],
@@ -79,7 +121,10 @@ const kinds: Readonly<Record<string, readonly [MetricType, string]>> = {
   etcd_grpc_proxy_watchers_coalescing_total: ["gauge", "Total number of current watchers coalescing"],
   etcd_mvcc_db_open_read_transactions: ["gauge", "The number of currently open read transactions"],
   etcd_mvcc_db_total_size_in_bytes: ["gauge", "Total size of the underlying database physically allocated in bytes."],
-  etcd_mvcc_db_total_size_in_use_in_bytes: ["gauge", "Total size of the underlying database logically in use in bytes."],
+  etcd_mvcc_db_total_size_in_use_in_bytes: [
+    "gauge",
+    "Total size of the underlying database logically in use in bytes.",
+  ],
   etcd_mvcc_delete_total: ["counter", "Total number of deletes seen by this member."],
   etcd_mvcc_hash_duration_seconds: ["histogram", "The latency distribution of storage hash operation."],
   etcd_mvcc_hash_rev_duration_seconds: ["histogram", "The latency distribution of storage hash by revision operation."],
@@ -100,7 +145,10 @@ const kinds: Readonly<Record<string, readonly [MetricType, string]>> = {
   etcd_network_snapshot_receive_failures: ["counter", "Total number of snapshot receive failures"],
   etcd_network_snapshot_receive_inflights_total: ["gauge", "Total number of inflight snapshot receives"],
   etcd_network_snapshot_receive_success: ["counter", "Total number of successful snapshot receives"],
-  etcd_network_snapshot_receive_total_duration_seconds: ["histogram", "Total latency distributions of v3 snapshot receives"],
+  etcd_network_snapshot_receive_total_duration_seconds: [
+    "histogram",
+    "Total latency distributions of v3 snapshot receives",
+  ],
   etcd_network_snapshot_send_failures: ["counter", "Total number of snapshot send failures"],
   etcd_network_snapshot_send_inflights_total: ["gauge", "Total number of inflight snapshot sends"],
   etcd_network_snapshot_send_success: ["counter", "Total number of successful snapshot sends"],
@@ -108,19 +156,31 @@ const kinds: Readonly<Record<string, readonly [MetricType, string]>> = {
   etcd_server_apply_duration_seconds: ["histogram", "The latency distributions of v2 apply called by backend."],
   etcd_server_client_requests_total: ["counter", "The total number of client requests per client version."],
   etcd_server_feature_enabled: ["gauge", "Whether or not a feature is enabled. 1 is enabled, 0 is not."],
-  etcd_server_go_version: ["gauge", "Which Go version server is running with. 1 for 'server_go_version' label with current version."],
+  etcd_server_go_version: [
+    "gauge",
+    "Which Go version server is running with. 1 for 'server_go_version' label with current version.",
+  ],
   etcd_server_has_leader: ["gauge", "Whether or not a leader exists. 1 is existence, 0 is not."],
   etcd_server_health_failures: ["counter", "The total number of failed health checks"],
   etcd_server_health_success: ["counter", "The total number of successful health checks"],
   etcd_server_healthcheck: ["gauge", "The result of each kind of healthcheck."],
   etcd_server_healthchecks_total: ["counter", "The total number of each kind of healthcheck."],
-  etcd_server_heartbeat_send_failures_total: ["counter", "The total number of leader heartbeat send failures (likely overloaded from slow disk)."],
+  etcd_server_heartbeat_send_failures_total: [
+    "counter",
+    "The total number of leader heartbeat send failures (likely overloaded from slow disk).",
+  ],
   etcd_server_id: ["gauge", "Server or member ID in hexadecimal format. 1 for 'server_id' label with current ID."],
   etcd_server_is_leader: ["gauge", "Whether or not this member is a leader. 1 if is, 0 otherwise."],
   etcd_server_is_learner: ["gauge", "Whether or not this member is a learner. 1 if is, 0 otherwise."],
   etcd_server_leader_changes_seen_total: ["counter", "The number of leader changes seen."],
-  etcd_server_learner_promote_failures: ["counter", "The total number of failed learner promotions (likely learner not ready) while this member is leader."],
-  etcd_server_learner_promote_successes: ["counter", "The total number of successful learner promotions while this member is leader."],
+  etcd_server_learner_promote_failures: [
+    "counter",
+    "The total number of failed learner promotions (likely learner not ready) while this member is leader.",
+  ],
+  etcd_server_learner_promote_successes: [
+    "counter",
+    "The total number of successful learner promotions while this member is leader.",
+  ],
   etcd_server_proposals_applied_total: ["gauge", "The total number of consensus proposals applied."],
   etcd_server_proposals_committed_total: ["gauge", "The total number of consensus proposals committed."],
   etcd_server_proposals_failed_total: ["counter", "The total number of failed proposals seen."],
@@ -129,14 +189,26 @@ const kinds: Readonly<Record<string, readonly [MetricType, string]>> = {
   etcd_server_range_duration_seconds: ["histogram", "The latency distributions of txn.Range"],
   etcd_server_read_indexes_failed_total: ["counter", "The total number of failed read indexes seen."],
   etcd_server_request_duration_seconds: ["histogram", "Response latency distribution in seconds for each type."],
-  etcd_server_slow_apply_total: ["counter", "The total number of slow apply requests (likely overloaded from slow disk)."],
-  etcd_server_slow_read_indexes_total: ["counter", "The total number of pending read indexes not in sync with leader's or timed out read index requests."],
-  etcd_server_snapshot_apply_in_progress_total: ["gauge", "1 if the server is applying the incoming snapshot. 0 if none."],
+  etcd_server_slow_apply_total: [
+    "counter",
+    "The total number of slow apply requests (likely overloaded from slow disk).",
+  ],
+  etcd_server_slow_read_indexes_total: [
+    "counter",
+    "The total number of pending read indexes not in sync with leader's or timed out read index requests.",
+  ],
+  etcd_server_snapshot_apply_in_progress_total: [
+    "gauge",
+    "1 if the server is applying the incoming snapshot. 0 if none.",
+  ],
   etcd_server_version: ["gauge", "Which version is running. 1 for 'server_version' label with current version."],
   etcd_snap_db_fsync_duration_seconds: ["histogram", "The latency distributions of fsyncing .snap.db file"],
   etcd_snap_db_save_total_duration_seconds: ["histogram", "The total latency distributions of v3 snapshot save"],
   etcd_snap_fsync_duration_seconds: ["histogram", "The latency distributions of fsync called by snap."],
-  go_gc_duration_seconds: ["summary", "A summary of the wall-time pause (stop-the-world) duration in garbage collection cycles."],
+  go_gc_duration_seconds: [
+    "summary",
+    "A summary of the wall-time pause (stop-the-world) duration in garbage collection cycles.",
+  ],
   go_gc_gogc_percent: [
     "gauge",
     "Heap size target percentage configured by the user, otherwise 100. This value is set by the GOGC environment variable, and the runtime/debug.SetGCPercent function. Sourced from /gc/gogc:percent",
@@ -147,11 +219,26 @@ const kinds: Readonly<Record<string, readonly [MetricType, string]>> = {
   ],
   go_goroutines: ["gauge", "Number of goroutines that currently exist."],
   go_info: ["gauge", "Information about the Go environment."],
-  go_memstats_alloc_bytes: ["gauge", "Number of bytes allocated in heap and currently in use. Equals to /memory/classes/heap/objects:bytes."],
-  go_memstats_alloc_bytes_total: ["counter", "Total number of bytes allocated in heap until now, even if released already. Equals to /gc/heap/allocs:bytes."],
-  go_memstats_buck_hash_sys_bytes: ["gauge", "Number of bytes used by the profiling bucket hash table. Equals to /memory/classes/profiling/buckets:bytes."],
-  go_memstats_frees_total: ["counter", "Total number of heap objects frees. Equals to /gc/heap/frees:objects + /gc/heap/tiny/allocs:objects."],
-  go_memstats_gc_sys_bytes: ["gauge", "Number of bytes used for garbage collection system metadata. Equals to /memory/classes/metadata/other:bytes."],
+  go_memstats_alloc_bytes: [
+    "gauge",
+    "Number of bytes allocated in heap and currently in use. Equals to /memory/classes/heap/objects:bytes.",
+  ],
+  go_memstats_alloc_bytes_total: [
+    "counter",
+    "Total number of bytes allocated in heap until now, even if released already. Equals to /gc/heap/allocs:bytes.",
+  ],
+  go_memstats_buck_hash_sys_bytes: [
+    "gauge",
+    "Number of bytes used by the profiling bucket hash table. Equals to /memory/classes/profiling/buckets:bytes.",
+  ],
+  go_memstats_frees_total: [
+    "counter",
+    "Total number of heap objects frees. Equals to /gc/heap/frees:objects + /gc/heap/tiny/allocs:objects.",
+  ],
+  go_memstats_gc_sys_bytes: [
+    "gauge",
+    "Number of bytes used for garbage collection system metadata. Equals to /memory/classes/metadata/other:bytes.",
+  ],
   go_memstats_heap_alloc_bytes: [
     "gauge",
     "Number of heap bytes allocated and currently in use, same as go_memstats_alloc_bytes. Equals to /memory/classes/heap/objects:bytes.",
@@ -165,7 +252,10 @@ const kinds: Readonly<Record<string, readonly [MetricType, string]>> = {
     "Number of heap bytes that are in use. Equals to /memory/classes/heap/objects:bytes + /memory/classes/heap/unused:bytes",
   ],
   go_memstats_heap_objects: ["gauge", "Number of currently allocated objects. Equals to /gc/heap/objects:objects."],
-  go_memstats_heap_released_bytes: ["gauge", "Number of heap bytes released to OS. Equals to /memory/classes/heap/released:bytes."],
+  go_memstats_heap_released_bytes: [
+    "gauge",
+    "Number of heap bytes released to OS. Equals to /memory/classes/heap/released:bytes.",
+  ],
   go_memstats_heap_sys_bytes: [
     "gauge",
     "Number of heap bytes obtained from system. Equals to /memory/classes/heap/objects:bytes + /memory/classes/heap/unused:bytes + /memory/classes/heap/released:bytes + /memory/classes/heap/free:bytes.",
@@ -175,18 +265,30 @@ const kinds: Readonly<Record<string, readonly [MetricType, string]>> = {
     "counter",
     "Total number of heap objects allocated, both live and gc-ed. Semantically a counter version for go_memstats_heap_objects gauge. Equals to /gc/heap/allocs:objects + /gc/heap/tiny/allocs:objects.",
   ],
-  go_memstats_mcache_inuse_bytes: ["gauge", "Number of bytes in use by mcache structures. Equals to /memory/classes/metadata/mcache/inuse:bytes."],
+  go_memstats_mcache_inuse_bytes: [
+    "gauge",
+    "Number of bytes in use by mcache structures. Equals to /memory/classes/metadata/mcache/inuse:bytes.",
+  ],
   go_memstats_mcache_sys_bytes: [
     "gauge",
     "Number of bytes used for mcache structures obtained from system. Equals to /memory/classes/metadata/mcache/inuse:bytes + /memory/classes/metadata/mcache/free:bytes.",
   ],
-  go_memstats_mspan_inuse_bytes: ["gauge", "Number of bytes in use by mspan structures. Equals to /memory/classes/metadata/mspan/inuse:bytes."],
+  go_memstats_mspan_inuse_bytes: [
+    "gauge",
+    "Number of bytes in use by mspan structures. Equals to /memory/classes/metadata/mspan/inuse:bytes.",
+  ],
   go_memstats_mspan_sys_bytes: [
     "gauge",
     "Number of bytes used for mspan structures obtained from system. Equals to /memory/classes/metadata/mspan/inuse:bytes + /memory/classes/metadata/mspan/free:bytes.",
   ],
-  go_memstats_next_gc_bytes: ["gauge", "Number of heap bytes when next garbage collection will take place. Equals to /gc/heap/goal:bytes."],
-  go_memstats_other_sys_bytes: ["gauge", "Number of bytes used for other system allocations. Equals to /memory/classes/other:bytes."],
+  go_memstats_next_gc_bytes: [
+    "gauge",
+    "Number of heap bytes when next garbage collection will take place. Equals to /gc/heap/goal:bytes.",
+  ],
+  go_memstats_other_sys_bytes: [
+    "gauge",
+    "Number of bytes used for other system allocations. Equals to /memory/classes/other:bytes.",
+  ],
   go_memstats_stack_inuse_bytes: [
     "gauge",
     "Number of bytes obtained from system for stack allocator in non-CGO environments. Equals to /memory/classes/heap/stacks:bytes.",
@@ -201,8 +303,14 @@ const kinds: Readonly<Record<string, readonly [MetricType, string]>> = {
     "The current runtime.GOMAXPROCS setting, or the number of operating system threads that can execute user-level Go code simultaneously. Sourced from /sched/gomaxprocs:threads",
   ],
   go_threads: ["gauge", "Number of OS threads created."],
-  grpc_server_handled_total: ["counter", "Total number of RPCs completed on the server, regardless of success or failure."],
-  grpc_server_handling_seconds: ["histogram", "Histogram of response latency (seconds) of gRPC that had been application-level handled by the server."],
+  grpc_server_handled_total: [
+    "counter",
+    "Total number of RPCs completed on the server, regardless of success or failure.",
+  ],
+  grpc_server_handling_seconds: [
+    "histogram",
+    "Histogram of response latency (seconds) of gRPC that had been application-level handled by the server.",
+  ],
   grpc_server_msg_received_total: ["counter", "Total number of RPC stream messages received on the server."],
   grpc_server_msg_sent_total: ["counter", "Total number of gRPC stream messages sent by the server."],
   grpc_server_started_total: ["counter", "Total number of RPCs started on the server."],
@@ -221,7 +329,9 @@ const kinds: Readonly<Record<string, readonly [MetricType, string]>> = {
   promhttp_metric_handler_requests_total: ["counter", "Total number of scrapes by HTTP status code."],
 };
 
-export const catalog: ReadonlyMap<string, MetricKind> = new Map(Object.entries(kinds).map(([name, [type, help]]) => [name, { type, help }]));
+export const catalog: ReadonlyMap<string, MetricKind> = new Map(
+  Object.entries(kinds).map(([name, [type, help]]) => [name, { type, help }]),
+);
 
 /** Counters and gauges without labels that this program has nothing to count for. */
 export const alwaysZero: readonly string[] = [

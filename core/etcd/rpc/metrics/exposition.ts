@@ -16,7 +16,10 @@ export function exposition(samples: Iterable<MetricSample>): string {
   for (const name of [...families.keys()].sort()) {
     const kind = catalog.get(name);
     if (kind === undefined) throw new Error(`no such metric: ${name}`);
-    lines.push(`# HELP ${name} ${kind.help.replace(/\\/g, "\\\\").replace(/\n/g, "\\n")}`, `# TYPE ${name} ${kind.type}`);
+    lines.push(
+      `# HELP ${name} ${kind.help.replace(/\\/g, "\\\\").replace(/\n/g, "\\n")}`,
+      `# TYPE ${name} ${kind.type}`,
+    );
     const family = families.get(name)!;
     // series stand in the order of their labels' values
     if (family.length > 1) family.sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
@@ -32,22 +35,29 @@ function keyOf({ labels }: MetricSample): string {
 function write(sample: MetricSample, lines: string[]): void {
   const { name, labels, histogram, summary } = sample;
   if (histogram !== undefined) {
-    for (const [bound, count] of histogram.buckets()) lines.push(`${name}_bucket${labelText({ ...labels, le: numberText(bound) })} ${numberText(count)}`);
+    for (const [bound, count] of histogram.buckets())
+      lines.push(`${name}_bucket${labelText({ ...labels, le: numberText(bound) })} ${numberText(count)}`);
     lines.push(`${name}_bucket${labelText({ ...labels, le: "+Inf" })} ${numberText(histogram.count)}`);
   } else if (summary !== undefined)
-    for (const [quantile, value] of summary.quantiles) lines.push(`${name}${labelText({ ...labels, quantile: numberText(quantile) })} ${numberText(value)}`);
+    for (const [quantile, value] of summary.quantiles)
+      lines.push(`${name}${labelText({ ...labels, quantile: numberText(quantile) })} ${numberText(value)}`);
   else {
     lines.push(`${name}${labelText(labels)} ${numberText(sample.value ?? 0)}`);
     return;
   }
   const { sum, count } = (histogram ?? summary)!;
-  lines.push(`${name}_sum${labelText(labels)} ${numberText(sum)}`, `${name}_count${labelText(labels)} ${numberText(count)}`);
+  lines.push(
+    `${name}_sum${labelText(labels)} ${numberText(sum)}`,
+    `${name}_count${labelText(labels)} ${numberText(count)}`,
+  );
 }
 
 function labelText(labels: Readonly<Record<string, string>>): string {
   const names = Object.keys(labels);
   if (names.length === 0) return "";
-  const quoted = names.map((label) => `${label}="${labels[label]!.replace(/\\/g, "\\\\").replace(/"/g, '\\"').replace(/\n/g, "\\n")}"`);
+  const quoted = names.map(
+    (label) => `${label}="${labels[label]!.replace(/\\/g, "\\\\").replace(/"/g, '\\"').replace(/\n/g, "\\n")}"`,
+  );
   return `{${quoted.join(",")}}`;
 }
 

@@ -24,7 +24,11 @@ export class GcPauses {
   summary(): MetricSample["summary"] {
     const sorted = [...this.recent].sort((a, b) => a - b);
     const at = (quantile: number): number => sorted[Math.round(quantile * (sorted.length - 1))] ?? 0;
-    return { quantiles: QUANTILES.map((quantile) => [quantile, at(quantile)] as const), sum: this.sum, count: this.count };
+    return {
+      quantiles: QUANTILES.map((quantile) => [quantile, at(quantile)] as const),
+      sum: this.sum,
+      count: this.count,
+    };
   }
 
   private add(seconds: number): void {

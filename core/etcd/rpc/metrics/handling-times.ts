@@ -28,8 +28,10 @@ export class HandlingTimes {
         histogram.observe((performance.now() - begun) / 1000);
       }
     };
-    if (handler.kind === "unary") return { kind: "unary", handle: (request, call) => timed(() => handler.handle(request, call)) };
-    if (handler.kind === "server-stream") return { kind: "server-stream", handle: (request, call) => timed(() => handler.handle(request, call)) };
+    if (handler.kind === "unary")
+      return { kind: "unary", handle: (request, call) => timed(() => handler.handle(request, call)) };
+    if (handler.kind === "server-stream")
+      return { kind: "server-stream", handle: (request, call) => timed(() => handler.handle(request, call)) };
     return { kind: "bidirectional", handle: (call) => timed(() => handler.handle(call)) };
   }
 }

@@ -85,7 +85,8 @@ function grpcSamples({ server, routes, builder, handling }: MetricSources): Metr
   const samples: MetricSample[] = [];
   let receivedBytes = 0;
   let sentBytes = 0;
-  const count = (name: string, labels: MetricSample["labels"], value: number): void => void samples.push({ name, labels, value });
+  const count = (name: string, labels: MetricSample["labels"], value: number): void =>
+    void samples.push({ name, labels, value });
   for (const [path, { counters }] of routes) {
     receivedBytes += counters.receivedBytes;
     sentBytes += counters.sentBytes;
@@ -121,10 +122,15 @@ function healthSamples(sources: readonly HealthCounters[]): MetricSample[] {
   for (const counters of sources) {
     success += counters.success;
     failures += counters.failures;
-    for (const [key, { type, name, value }] of counters.last) results.set(key, { name: "etcd_server_healthcheck", labels: { name, type }, value });
+    for (const [key, { type, name, value }] of counters.last)
+      results.set(key, { name: "etcd_server_healthcheck", labels: { name, type }, value });
     for (const [key, { type, name, status, value }] of counters.totals) {
       const before = totals.get(key)?.value ?? 0;
-      totals.set(key, { name: "etcd_server_healthchecks_total", labels: { name, status, type }, value: before + value });
+      totals.set(key, {
+        name: "etcd_server_healthchecks_total",
+        labels: { name, status, type },
+        value: before + value,
+      });
     }
   }
   samples.push(...results.values(), ...totals.values());
@@ -136,6 +142,10 @@ function healthSamples(sources: readonly HealthCounters[]): MetricSample[] {
 function scrapeSamples({ inFlight, byCode }: Scrapes): MetricSample[] {
   return [
     { name: "promhttp_metric_handler_requests_in_flight", labels: NO_LABELS, value: inFlight },
-    ...[...byCode].map(([code, value]) => ({ name: "promhttp_metric_handler_requests_total", labels: { code }, value })),
+    ...[...byCode].map(([code, value]) => ({
+      name: "promhttp_metric_handler_requests_total",
+      labels: { code },
+      value,
+    })),
   ];
 }

@@ -22,6 +22,14 @@ export function addAuth(builder: ServiceBuilder): void {
   builder.unary(AuthService.RoleGet, (request, context) => auth.roleGet(request, context), fill);
   builder.unary(AuthService.RoleList, (request, context) => auth.roleList(request, context), fill);
   builder.unary(AuthService.RoleDelete, (request, context) => auth.roleDelete(request, context), fill);
-  builder.unary(AuthService.RoleGrantPermission, (request, context) => auth.roleGrantPermission(request, context), fill);
-  builder.unary(AuthService.RoleRevokePermission, (request, context) => auth.roleRevokePermission(request, context), fill);
+  builder.unary(
+    AuthService.RoleGrantPermission,
+    (request, context) => auth.roleGrantPermission(request, context),
+    fill,
+  );
+  builder.unary(
+    AuthService.RoleRevokePermission,
+    (request, context) => auth.roleRevokePermission(request, context),
+    fill,
+  );
 }

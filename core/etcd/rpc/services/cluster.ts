@@ -14,8 +14,16 @@ export function addCluster(builder: ServiceBuilder): void {
     request.peerURLs = checkMemberUrls(request.peerURLs);
     return headed(await server.cluster.add(request, context));
   });
-  builder.unary(ClusterService.MemberRemove, async (request, context) => headed(await server.cluster.remove(request, context)));
-  builder.unary(ClusterService.MemberUpdate, async (request, context) => headed(await server.cluster.update(request, context)));
-  builder.unary(ClusterService.MemberList, async (request, context) => headed(await server.cluster.list(request, context)));
-  builder.unary(ClusterService.MemberPromote, async (request, context) => headed(await server.cluster.promote(request, context)));
+  builder.unary(ClusterService.MemberRemove, async (request, context) =>
+    headed(await server.cluster.remove(request, context)),
+  );
+  builder.unary(ClusterService.MemberUpdate, async (request, context) =>
+    headed(await server.cluster.update(request, context)),
+  );
+  builder.unary(ClusterService.MemberList, async (request, context) =>
+    headed(await server.cluster.list(request, context)),
+  );
+  builder.unary(ClusterService.MemberPromote, async (request, context) =>
+    headed(await server.cluster.promote(request, context)),
+  );
 }

@@ -23,7 +23,11 @@ export async function sessionLease(server: EtcdServer, lease: bigint, context: R
 }
 
 /** A transaction as a client would send it: its form is checked first. */
-export function transact(server: EtcdServer, request: Partial<pb.TxnRequest>, context: RequestContext): Promise<pb.TxnResponse> {
+export function transact(
+  server: EtcdServer,
+  request: Partial<pb.TxnRequest>,
+  context: RequestContext,
+): Promise<pb.TxnResponse> {
   const txn = pb.TxnRequest.create(request);
   checkTxn(txn, Number.POSITIVE_INFINITY);
   return server.kv.txn(txn, context);
@@ -40,13 +44,26 @@ export interface Waiter {
 }
 
 /** Queues a key of this lease, or finds the one it queued before. */
-export async function enqueue(server: EtcdServer, name: Buffer, lease: bigint, value: Buffer, context: RequestContext): Promise<Waiter> {
+export async function enqueue(
+  server: EtcdServer,
+  name: Buffer,
+  lease: bigint,
+  value: Buffer,
+  context: RequestContext,
+): Promise<Waiter> {
   const key = waiterKey(name, lease);
   const owner = pb.RequestOp.create({ requestRange: oldestOf(name) });
   const response = await transact(
     server,
     {
-      compare: [pb.Compare.create({ key, target: pb.Compare_CompareTarget.CREATE, result: pb.Compare_CompareResult.EQUAL, createRevision: 0 })],
+      compare: [
+        pb.Compare.create({
+          key,
+          target: pb.Compare_CompareTarget.CREATE,
+          result: pb.Compare_CompareResult.EQUAL,
+          createRevision: 0,
+        }),
+      ],
       success: [pb.RequestOp.create({ requestPut: pb.PutRequest.create({ key, value, lease }) }), owner],
       failure: [pb.RequestOp.create({ requestRange: pb.RangeRequest.create({ key }) }), owner],
     },
@@ -54,7 +71,13 @@ export async function enqueue(server: EtcdServer, name: Buffer, lease: bigint, v
   );
   const existing = response.succeeded ? undefined : response.responses[0]?.responseRange?.kvs[0];
   const createRevision = existing?.createRevision ?? response.header?.revision ?? 0;
-  return { key, createRevision, existing, oldest: response.responses[1]?.responseRange?.kvs[0], header: response.header };
+  return {
+    key,
+    createRevision,
+    existing,
+    oldest: response.responses[1]?.responseRange?.kvs[0],
+    header: response.header,
+  };
 }
 
 /** Whoever waits longest under a name. */
@@ -70,7 +93,12 @@ export function oldestOf(name: Buffer): pb.RangeRequest {
 }
 
 /** Waits until no key under `name/` is older than `createRevision`. */
-export async function waitForTurn(server: EtcdServer, name: Buffer, createRevision: number, context: RequestContext): Promise<void> {
+export async function waitForTurn(
+  server: EtcdServer,
+  name: Buffer,
+  createRevision: number,
+  context: RequestContext,
+): Promise<void> {
   const prefix = Buffer.concat([name, Buffer.from("/")]);
   for (;;) {
     const response = await server.kv.range(
@@ -90,8 +118,17 @@ export async function waitForTurn(server: EtcdServer, name: Buffer, createRevisi
   }
 }
 
-async function waitForDeletion(server: EtcdServer, key: Buffer, revision: number, context: RequestContext): Promise<void> {
-  for await (const { event } of eventsOf(server, { key, rangeEnd: Buffer.alloc(0), startRevision: revision }, context)) {
+async function waitForDeletion(
+  server: EtcdServer,
+  key: Buffer,
+  revision: number,
+  context: RequestContext,
+): Promise<void> {
+  for await (const { event } of eventsOf(
+    server,
+    { key, rangeEnd: Buffer.alloc(0), startRevision: revision },
+    context,
+  )) {
     if (event.type === Event_EventType.DELETE) return;
   }
 }

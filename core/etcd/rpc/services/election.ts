@@ -2,11 +2,26 @@
 import { EtcdError } from "../../../base/proto/errors.ts";
 import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { Event_EventType, type KeyValue } from "../../../base/proto/gen/mvccpb.ts";
-import { type CampaignRequest, type CampaignResponse, ElectionService, type LeaderKey, type LeaderResponse } from "../../../base/proto/gen/v3electionpb.ts";
+import {
+  type CampaignRequest,
+  type CampaignResponse,
+  ElectionService,
+  type LeaderKey,
+  type LeaderResponse,
+} from "../../../base/proto/gen/v3electionpb.ts";
 import { prefixEnd } from "../../../base/proto/prefix-end.ts";
 import type { EtcdServer, RequestContext } from "../../server/api.ts";
 import type { ServiceBuilder } from "../service-builder.ts";
-import { afterwards, asUnknown, enqueue, eventsOf, oldestOf, sessionLease, transact, waitForTurn } from "./concurrency.ts";
+import {
+  afterwards,
+  asUnknown,
+  enqueue,
+  eventsOf,
+  oldestOf,
+  sessionLease,
+  transact,
+  waitForTurn,
+} from "./concurrency.ts";
 import { fillHeader, headerAt } from "./header.ts";
 
 const NOT_LEADER = "election: not leader";
@@ -16,13 +31,17 @@ export function addElection(builder: ServiceBuilder): void {
   const { server } = builder;
   builder.unary(ElectionService.Campaign, (request, context) => asUnknown(campaign(server, request, context)));
   builder.unary(ElectionService.Proclaim, (request, context) =>
-    asUnknown(proclaim(server, given(request.leader), request.value, context).then((header) => fillHeader(server, { header }))),
+    asUnknown(
+      proclaim(server, given(request.leader), request.value, context).then((header) => fillHeader(server, { header })),
+    ),
   );
   builder.unary(ElectionService.Resign, (request, context) =>
     asUnknown(resign(server, given(request.leader), context).then((header) => fillHeader(server, { header }))),
   );
   builder.unary(ElectionService.Leader, (request, context) => asUnknown(leader(server, request.name, context)));
-  builder.serverStream(ElectionService.Observe, (request, send, context) => asUnknown(observe(server, request.name, send, context)));
+  builder.serverStream(ElectionService.Observe, (request, send, context) =>
+    asUnknown(observe(server, request.name, send, context)),
+  );
 }
 
 function given(leaderKey: LeaderKey | undefined): LeaderKey {
@@ -30,12 +49,17 @@ function given(leaderKey: LeaderKey | undefined): LeaderKey {
   return leaderKey;
 }
 
-async function campaign(server: EtcdServer, request: CampaignRequest, context: RequestContext): Promise<CampaignResponse> {
+async function campaign(
+  server: EtcdServer,
+  request: CampaignRequest,
+  context: RequestContext,
+): Promise<CampaignResponse> {
   const lease = await sessionLease(server, request.lease, context);
   const waiter = await enqueue(server, request.name, lease, request.value, context);
   const leaderKey: LeaderKey = { name: request.name, key: waiter.key, rev: waiter.createRevision, lease };
   try {
-    if (waiter.existing !== undefined && !waiter.existing.value.equals(request.value)) await proclaim(server, leaderKey, request.value, context);
+    if (waiter.existing !== undefined && !waiter.existing.value.equals(request.value))
+      await proclaim(server, leaderKey, request.value, context);
     await waitForTurn(server, request.name, waiter.createRevision, context);
   } catch (error) {
     // a candidate that failed in another way than by leaving stays in the queue, for as long as its lease lives
@@ -54,16 +78,33 @@ function whileHeld(leaderKey: LeaderKey): pb.Compare {
   });
 }
 
-async function proclaim(server: EtcdServer, leaderKey: LeaderKey, value: Buffer, context: RequestContext): Promise<pb.ResponseHeader | undefined> {
+async function proclaim(
+  server: EtcdServer,
+  leaderKey: LeaderKey,
+  value: Buffer,
+  context: RequestContext,
+): Promise<pb.ResponseHeader | undefined> {
   const put = pb.PutRequest.create({ key: leaderKey.key, value, lease: leaderKey.lease });
-  const response = await transact(server, { compare: [whileHeld(leaderKey)], success: [pb.RequestOp.create({ requestPut: put })] }, context);
+  const response = await transact(
+    server,
+    { compare: [whileHeld(leaderKey)], success: [pb.RequestOp.create({ requestPut: put })] },
+    context,
+  );
   if (!response.succeeded) throw new Error(NOT_LEADER);
   return response.header;
 }
 
-async function resign(server: EtcdServer, leaderKey: LeaderKey, context: RequestContext): Promise<pb.ResponseHeader | undefined> {
+async function resign(
+  server: EtcdServer,
+  leaderKey: LeaderKey,
+  context: RequestContext,
+): Promise<pb.ResponseHeader | undefined> {
   const remove = pb.DeleteRangeRequest.create({ key: leaderKey.key });
-  const response = await transact(server, { compare: [whileHeld(leaderKey)], success: [pb.RequestOp.create({ requestDeleteRange: remove })] }, context);
+  const response = await transact(
+    server,
+    { compare: [whileHeld(leaderKey)], success: [pb.RequestOp.create({ requestDeleteRange: remove })] },
+    context,
+  );
   return response.header;
 }
 
@@ -104,14 +145,23 @@ async function observeOne(
     revision = kv.modRevision;
   }
   await send(told(server, kv, revision));
-  for await (const { event, revision: now } of eventsOf(server, { key: kv.key, rangeEnd: Buffer.alloc(0), startRevision: revision + 1 }, context)) {
+  for await (const { event, revision: now } of eventsOf(
+    server,
+    { key: kv.key, rangeEnd: Buffer.alloc(0), startRevision: revision + 1 },
+    context,
+  )) {
     if (event.type === Event_EventType.DELETE) return;
     await send(told(server, event.kv!, now));
   }
 }
 
-async function firstPut(server: EtcdServer, what: Parameters<typeof eventsOf>[1], context: RequestContext): Promise<KeyValue> {
-  for await (const { event } of eventsOf(server, what, context)) if (event.type === Event_EventType.PUT) return event.kv!;
+async function firstPut(
+  server: EtcdServer,
+  what: Parameters<typeof eventsOf>[1],
+  context: RequestContext,
+): Promise<KeyValue> {
+  for await (const { event } of eventsOf(server, what, context))
+    if (event.type === Event_EventType.PUT) return event.kv!;
   throw new EtcdError("Stopped");
 }
 

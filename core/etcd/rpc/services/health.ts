@@ -12,7 +12,11 @@ export function addHealth(builder: ServiceBuilder, stopOnDefrag: boolean, log: L
   const become = (status: number, reason: Readonly<Record<string, string>>): void => {
     serving = status;
     const name = status === Status.SERVING ? "SERVING" : "NOT_SERVING";
-    log[status === Status.SERVING ? "info" : "warn"]("grpc service status changed", { service: "", status: name, ...reason });
+    log[status === Status.SERVING ? "info" : "warn"]("grpc service status changed", {
+      service: "",
+      status: name,
+      ...reason,
+    });
     for (const wake of watchers) wake();
   };
 

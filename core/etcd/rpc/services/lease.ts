@@ -10,8 +10,12 @@ function isLeaseNotFound(error: unknown): boolean {
 
 export function addLease(builder: ServiceBuilder): void {
   const { server } = builder;
-  builder.unary(LeaseService.LeaseGrant, async (request, context) => fillHeader(server, await server.leases.grant(request, context)));
-  builder.unary(LeaseService.LeaseRevoke, async (request, context) => fillHeader(server, await server.leases.revoke(request, context)));
+  builder.unary(LeaseService.LeaseGrant, async (request, context) =>
+    fillHeader(server, await server.leases.grant(request, context)),
+  );
+  builder.unary(LeaseService.LeaseRevoke, async (request, context) =>
+    fillHeader(server, await server.leases.revoke(request, context)),
+  );
   builder.unary(LeaseService.LeaseTimeToLive, async (request, context) => {
     try {
       return fillHeader(server, await server.leases.timeToLive(request, context));

@@ -17,7 +17,8 @@ async function lock(server: EtcdServer, request: LockRequest, context: RequestCo
   const lease = await sessionLease(server, request.lease, context);
   const waiter = await enqueue(server, request.name, lease, Buffer.alloc(0), context);
   const { oldest } = waiter;
-  if (oldest === undefined || oldest.createRevision === waiter.createRevision) return fillHeader(server, { header: waiter.header, key: waiter.key });
+  if (oldest === undefined || oldest.createRevision === waiter.createRevision)
+    return fillHeader(server, { header: waiter.header, key: waiter.key });
   try {
     await waitForTurn(server, request.name, waiter.createRevision, context);
   } catch (error) {

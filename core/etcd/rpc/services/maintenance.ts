@@ -2,7 +2,11 @@
 import { createHash } from "node:crypto";
 import { ahead } from "../../../base/platform/ahead.ts";
 import { EtcdError } from "../../../base/proto/errors.ts";
-import { AlarmRequest_AlarmAction, MaintenanceService, SnapshotResponse } from "../../../base/proto/gen/etcdserverpb.ts";
+import {
+  AlarmRequest_AlarmAction,
+  MaintenanceService,
+  SnapshotResponse,
+} from "../../../base/proto/gen/etcdserverpb.ts";
 import { DATABASE_CHUNK_BYTES } from "../../server/api.ts";
 import { Writer } from "../../../base/proto/wire.ts";
 import { SENT_BYTES_WAITING_MAX } from "../service.ts";
@@ -24,7 +28,9 @@ export interface DefragListener {
 export function addMaintenance(builder: ServiceBuilder, defrag: DefragListener): void {
   const { server } = builder;
   builder.unary(MaintenanceService.Alarm, async (request, context) => {
-    await (request.action === AlarmRequest_AlarmAction.GET ? server.gate.requireUser(context) : server.gate.requireAdmin(context));
+    await (request.action === AlarmRequest_AlarmAction.GET
+      ? server.gate.requireUser(context)
+      : server.gate.requireAdmin(context));
     return fillHeader(server, await server.maintenance.alarm(request, context));
   });
   builder.unary(MaintenanceService.Status, async (_request, context) => {
@@ -89,13 +95,17 @@ export function addMaintenance(builder: ServiceBuilder, defrag: DefragListener):
     } finally {
       database.release();
     }
-    await call.send(SnapshotResponse.encode(SnapshotResponse.create({ remainingBytes: 0, blob: hash.digest(), version })));
+    await call.send(
+      SnapshotResponse.encode(SnapshotResponse.create({ remainingBytes: 0, blob: hash.digest(), version })),
+    );
   });
 }
 
 /** A snapshot's messages, each in memory that served before: with memory of its own for each, a quarter of the time went into collecting it. */
 class ReusedMessages {
-  private readonly buffers = Array.from({ length: SENT_BYTES_WAITING_MAX / BLOB_BYTES + 1 }, () => Buffer.allocUnsafeSlow(BLOB_BYTES + MESSAGE_REST_BYTES));
+  private readonly buffers = Array.from({ length: SENT_BYTES_WAITING_MAX / BLOB_BYTES + 1 }, () =>
+    Buffer.allocUnsafeSlow(BLOB_BYTES + MESSAGE_REST_BYTES),
+  );
   private turn = 0;
 
   encode(message: SnapshotResponse): Buffer {

@@ -26,10 +26,16 @@ export function addRangeStream(builder: ServiceBuilder, chunkBytes: number): voi
   const { server } = builder;
   builder.serverStream(KVService.RangeStream, async (request, send, context) => {
     checkRange(request);
-    const byKey = request.sortTarget === RangeRequest_SortTarget.KEY && request.sortOrder !== RangeRequest_SortOrder.DESCEND;
+    const byKey =
+      request.sortTarget === RangeRequest_SortTarget.KEY && request.sortOrder !== RangeRequest_SortOrder.DESCEND;
     if (request.sortOrder !== RangeRequest_SortOrder.NONE && !byKey)
       throw new StatusError(Code.Unimplemented, "RangeStream does not support custom sort orders");
-    if (request.minModRevision !== 0 || request.maxModRevision !== 0 || request.minCreateRevision !== 0 || request.maxCreateRevision !== 0)
+    if (
+      request.minModRevision !== 0 ||
+      request.maxModRevision !== 0 ||
+      request.minCreateRevision !== 0 ||
+      request.maxCreateRevision !== 0
+    )
       throw new StatusError(Code.Unimplemented, "RangeStream does not support revision filters");
     // a target without an order passes, and ascends: that can be sorted only as a whole
     if (request.countOnly || request.sortTarget !== RangeRequest_SortTarget.KEY)
@@ -61,9 +67,15 @@ async function inChunks(
     if (next === undefined || sent >= wanted) {
       let count = sent;
       if (next !== undefined)
-        count += (await server.kv.range(RangeRequest.create({ key: next, rangeEnd: request.rangeEnd, revision, serializable, countOnly: true }), context))
-          .count;
-      await send({ rangeResponse: fillHeader(server, RangeResponse.create({ header, kvs: chunk.kvs, more: chunk.more, count })) });
+        count += (
+          await server.kv.range(
+            RangeRequest.create({ key: next, rangeEnd: request.rangeEnd, revision, serializable, countOnly: true }),
+            context,
+          )
+        ).count;
+      await send({
+        rangeResponse: fillHeader(server, RangeResponse.create({ header, kvs: chunk.kvs, more: chunk.more, count })),
+      });
       return;
     }
     await send({ rangeResponse: RangeResponse.create({ kvs: chunk.kvs }) });

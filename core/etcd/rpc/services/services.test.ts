@@ -53,8 +53,18 @@ const put = (key: string, value: string): Promise<pb.PutResponse> => client.put(
 describe("headers", () => {
   it("carry cluster, member, term and the revision; cluster answers none, defragment no header", async () => {
     await start();
-    expect((await put("a", "1")).header).toEqual({ clusterId: server.clusterId, memberId: server.memberId, revision: 2, raftTerm: 2 });
-    expect((await client.memberList()).header).toEqual({ clusterId: server.clusterId, memberId: server.memberId, revision: 0, raftTerm: 2 });
+    expect((await put("a", "1")).header).toEqual({
+      clusterId: server.clusterId,
+      memberId: server.memberId,
+      revision: 2,
+      raftTerm: 2,
+    });
+    expect((await client.memberList()).header).toEqual({
+      clusterId: server.clusterId,
+      memberId: server.memberId,
+      revision: 0,
+      raftTerm: 2,
+    });
     expect((await client.call(pb.MaintenanceService.Defragment, {})).header).toBeUndefined();
     expect((await client.call(pb.AuthService.AuthStatus, {})).header?.revision).toBe(2);
   });
@@ -65,12 +75,25 @@ describe("watch", () => {
     await start();
     const watching = new Watching(client.watch());
     await put("a", "1");
-    expect(await watching.create({ key: b("a"), startRevision: 2, prevKv: true })).toMatchObject({ created: true, watchId: 0, canceled: false });
-    expect((await watching.next()).events.map((event) => [event.kv?.value.toString(), event.prevKv])).toEqual([["1", undefined]]);
+    expect(await watching.create({ key: b("a"), startRevision: 2, prevKv: true })).toMatchObject({
+      created: true,
+      watchId: 0,
+      canceled: false,
+    });
+    expect((await watching.next()).events.map((event) => [event.kv?.value.toString(), event.prevKv])).toEqual([
+      ["1", undefined],
+    ]);
     await put("a", "2");
-    expect((await watching.next()).events[0]).toMatchObject({ kv: { modRevision: 3 }, prevKv: { modRevision: 2, value: b("1") } });
+    expect((await watching.next()).events[0]).toMatchObject({
+      kv: { modRevision: 3 },
+      prevKv: { modRevision: 2, value: b("1") },
+    });
     await client.deleteRange({ key: b("a") });
-    expect((await watching.next()).events[0]).toMatchObject({ type: 1, kv: { modRevision: 4 }, prevKv: { value: b("2") } });
+    expect((await watching.next()).events[0]).toMatchObject({
+      type: 1,
+      kv: { modRevision: 4 },
+      prevKv: { value: b("2") },
+    });
   });
 
   it("tells a compacted start in a second answer, without a reason", async () => {
@@ -78,8 +101,19 @@ describe("watch", () => {
     for (const value of ["1", "2", "3"]) await put("a", value);
     await client.compact({ revision: 4, physical: true });
     const watching = new Watching(client.watch());
-    expect(await watching.create({ key: b("a"), startRevision: 2 })).toMatchObject({ created: true, watchId: 0, canceled: false });
-    expect(await watching.next()).toMatchObject({ canceled: true, created: false, watchId: 0, compactRevision: 4, cancelReason: "", events: [] });
+    expect(await watching.create({ key: b("a"), startRevision: 2 })).toMatchObject({
+      created: true,
+      watchId: 0,
+      canceled: false,
+    });
+    expect(await watching.next()).toMatchObject({
+      canceled: true,
+      created: false,
+      watchId: 0,
+      compactRevision: 4,
+      cancelReason: "",
+      events: [],
+    });
     expect(await watching.create({ key: b("a"), startRevision: -1 })).toMatchObject({
       created: true,
       canceled: true,
@@ -103,7 +137,9 @@ describe("watch", () => {
     // one revision of 600 kB, in a txn that the member in memory takes as it comes
     await server.kv.txn(
       pb.TxnRequest.create({
-        success: Array.from({ length: 600 }, (_, index) => pb.RequestOp.create({ requestPut: pb.PutRequest.create({ key: b(`k${index}`), value }) })),
+        success: Array.from({ length: 600 }, (_, index) =>
+          pb.RequestOp.create({ requestPut: pb.PutRequest.create({ key: b(`k${index}`), value }) }),
+        ),
       }),
     );
     const watching = new Watching(client.watch());
@@ -219,7 +255,9 @@ describe("what a call may do here", () => {
     await patient.create({ key: b("a") });
     server.leaderId = 0n;
     const refused = { code: Code.Unavailable, message: "etcdserver: no leader" };
-    await expect(client.range({ key: b("a"), serializable: true }, { metadata: { hasleader: "true" } })).rejects.toMatchObject(refused);
+    await expect(
+      client.range({ key: b("a"), serializable: true }, { metadata: { hasleader: "true" } }),
+    ).rejects.toMatchObject(refused);
     await expect(strict.next()).rejects.toMatchObject(refused);
     server.leaderId = server.memberId;
     await put("a", "1");
@@ -236,22 +274,31 @@ describe("what a call may do here", () => {
 
   it("unknown sort options are refused, after an empty key", async () => {
     await start();
-    await expect(client.range({ key: b("a"), sortOrder: 3 })).rejects.toMatchObject({ message: "etcdserver: invalid sort option" });
-    await expect(client.range({ key: b("a"), sortTarget: 5 })).rejects.toMatchObject({ message: "etcdserver: invalid sort option" });
+    await expect(client.range({ key: b("a"), sortOrder: 3 })).rejects.toMatchObject({
+      message: "etcdserver: invalid sort option",
+    });
+    await expect(client.range({ key: b("a"), sortTarget: 5 })).rejects.toMatchObject({
+      message: "etcdserver: invalid sort option",
+    });
     await expect(client.range({ sortTarget: 5 })).rejects.toMatchObject({ message: "etcdserver: key is not provided" });
   });
 
   it("only the leader moves its leadership", async () => {
     await start();
     server.leaderId = 7n;
-    await expect(client.moveLeader(server.memberId)).rejects.toMatchObject({ code: Code.FailedPrecondition, message: "etcdserver: not leader" });
+    await expect(client.moveLeader(server.memberId)).rejects.toMatchObject({
+      code: Code.FailedPrecondition,
+      message: "etcdserver: not leader",
+    });
   });
 
   it("auth starts with revision 1, and a user is there once", async () => {
     await start();
     expect(await client.call(pb.AuthService.AuthStatus, {})).toMatchObject({ enabled: false, authRevision: 1 });
     await client.call(pb.AuthService.UserAdd, { name: "u", password: "p" });
-    await expect(client.call(pb.AuthService.UserAdd, { name: "u", password: "p" })).rejects.toMatchObject({ message: "etcdserver: user name already exists" });
+    await expect(client.call(pb.AuthService.UserAdd, { name: "u", password: "p" })).rejects.toMatchObject({
+      message: "etcdserver: user name already exists",
+    });
   });
 
   it("health is SERVING for the whole, NOT_SERVING while defragmenting behind its gate", async () => {
@@ -271,7 +318,10 @@ describe("what a call may do here", () => {
     await defragmenting;
     expect((await told.next()).value).toEqual({ status: 1 });
     watch.cancel();
-    await expect(client.call(HealthService.Check, { service: "x" })).rejects.toMatchObject({ code: Code.NotFound, message: "unknown service" });
+    await expect(client.call(HealthService.Check, { service: "x" })).rejects.toMatchObject({
+      code: Code.NotFound,
+      message: "unknown service",
+    });
     expect(await client.call(HealthService.List, {})).toEqual({ statuses: [{ key: "", value: { status: 1 } }] });
   });
 });
@@ -302,11 +352,12 @@ describe("a range in chunks", () => {
     ]) {
       const whole = await client.range(request);
       const chunks = await stream(request);
-      expect(chunks.flatMap(({ kvs }) => kvs.map((kv) => [kv.key.toString(), kv.modRevision, kv.value.length]))).toEqual(
-        whole.kvs.map((kv) => [kv.key.toString(), kv.modRevision, kv.value.length]),
-      );
+      expect(
+        chunks.flatMap(({ kvs }) => kvs.map((kv) => [kv.key.toString(), kv.modRevision, kv.value.length])),
+      ).toEqual(whole.kvs.map((kv) => [kv.key.toString(), kv.modRevision, kv.value.length]));
       expect(chunks.at(-1)).toMatchObject({ header: whole.header, more: whole.more, count: whole.count });
-      for (const chunk of chunks.slice(0, -1)) expect(chunk).toMatchObject({ header: undefined, more: false, count: 0 });
+      for (const chunk of chunks.slice(0, -1))
+        expect(chunk).toMatchObject({ header: undefined, more: false, count: 0 });
       for (const chunk of chunks) expect(pb.RangeResponse.size(chunk)).toBeLessThan(3 * 4096);
     }
     expect(await stream({ ...all, countOnly: true })).toMatchObject([{ kvs: [], count: 60 }]);
@@ -346,20 +397,31 @@ describe("locks and elections", () => {
     await start();
     const refused = (message: string) => ({ code: Code.Unknown, message });
     await expect(client.call(LockService.Unlock, {})).rejects.toMatchObject(refused("etcdserver: key is not provided"));
-    await expect(client.call(LockService.Lock, { name: b("l"), lease: 999n })).rejects.toMatchObject(refused("etcdserver: requested lease not found"));
-    await expect(client.call(ElectionService.Resign, {})).rejects.toMatchObject(refused('"leader" field must be provided'));
-    await expect(client.call(ElectionService.Leader, { name: b("e") })).rejects.toMatchObject(refused("election: no leader"));
+    await expect(client.call(LockService.Lock, { name: b("l"), lease: 999n })).rejects.toMatchObject(
+      refused("etcdserver: requested lease not found"),
+    );
+    await expect(client.call(ElectionService.Resign, {})).rejects.toMatchObject(
+      refused('"leader" field must be provided'),
+    );
+    await expect(client.call(ElectionService.Leader, { name: b("e") })).rejects.toMatchObject(
+      refused("election: no leader"),
+    );
   });
 
   it("a lock goes to the next in line when it is let go", async () => {
     await start();
-    const first = await client.call(LockService.Lock, { name: b("l"), lease: (await client.leaseGrant({ TTL: 60 })).ID });
+    const first = await client.call(LockService.Lock, {
+      name: b("l"),
+      lease: (await client.leaseGrant({ TTL: 60 })).ID,
+    });
     expect(first.key.toString()).toMatch(/^l\/[0-9a-f]+$/);
     let held = false;
-    const second = client.call(LockService.Lock, { name: b("l"), lease: (await client.leaseGrant({ TTL: 60 })).ID }).then((answer) => {
-      held = true;
-      return answer;
-    });
+    const second = client
+      .call(LockService.Lock, { name: b("l"), lease: (await client.leaseGrant({ TTL: 60 })).ID })
+      .then((answer) => {
+        held = true;
+        return answer;
+      });
     await put("other", "1");
     expect(held).toBe(false);
     await client.call(LockService.Unlock, { key: first.key });
@@ -373,7 +435,9 @@ describe("locks and elections", () => {
   it("one who gives up waiting leaves the queue", async () => {
     await start();
     await client.call(LockService.Lock, { name: b("l") });
-    await expect(client.call(LockService.Lock, { name: b("l") }, { timeoutMs: 30 })).rejects.toMatchObject({ code: Code.DeadlineExceeded });
+    await expect(client.call(LockService.Lock, { name: b("l") }, { timeoutMs: 30 })).rejects.toMatchObject({
+      code: Code.DeadlineExceeded,
+    });
     for (;;) {
       const { count } = await client.range({ key: b("l/"), rangeEnd: b("l0"), countOnly: true });
       if (count === 1) break;
@@ -386,7 +450,8 @@ describe("locks and elections", () => {
     const observe = client.channel.stream(ElectionService.Observe);
     await observe.write({ name: b("e") });
     const seen = observe.responses[Symbol.asyncIterator]();
-    const next = async (): Promise<string> => ((await seen.next()).value as { kv: { value: Buffer } }).kv.value.toString();
+    const next = async (): Promise<string> =>
+      ((await seen.next()).value as { kv: { value: Buffer } }).kv.value.toString();
     expect(await next()).toBe("one");
     await client.call(ElectionService.Proclaim, { leader: won.leader, value: b("two") });
     expect(await next()).toBe("two");
@@ -395,8 +460,13 @@ describe("locks and elections", () => {
     await second;
     expect(await next()).toBe("three");
     expect((await client.call(ElectionService.Leader, { name: b("e") })).kv?.value.toString()).toBe("three");
-    await expect(client.call(ElectionService.Proclaim, { leader: won.leader, value: b("x") })).rejects.toMatchObject({ message: "election: not leader" });
-    await expect(client.call(ElectionService.Proclaim, {})).rejects.toMatchObject({ code: Code.Unknown, message: '"leader" field must be provided' });
+    await expect(client.call(ElectionService.Proclaim, { leader: won.leader, value: b("x") })).rejects.toMatchObject({
+      message: "election: not leader",
+    });
+    await expect(client.call(ElectionService.Proclaim, {})).rejects.toMatchObject({
+      code: Code.Unknown,
+      message: '"leader" field must be provided',
+    });
     observe.cancel();
   });
 });

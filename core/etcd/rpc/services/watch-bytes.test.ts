@@ -21,7 +21,9 @@ function member(): { readonly server: EtcdServer; term: number; looked: number }
     term: () => told.term,
     keyAt: (key: Buffer, revision: number) => {
       told.looked++;
-      return revision === 1 ? undefined : KeyValue.create({ key, value: Buffer.from(`at ${revision}`), modRevision: revision });
+      return revision === 1
+        ? undefined
+        : KeyValue.create({ key, value: Buffer.from(`at ${revision}`), modRevision: revision });
     },
   } as unknown as EtcdServer;
   return Object.assign(told, { server });
@@ -52,7 +54,9 @@ describe("answers of watchers as bytes", () => {
               ? { ...event, prevKv: told.server.keyAt(event.kv!.key, modRevision - 1) }
               : event;
           });
-          const whole = WatchResponse.encode(WatchResponse.create({ header: headerAt(told.server, revision), watchId: id, events: expected }));
+          const whole = WatchResponse.encode(
+            WatchResponse.create({ header: headerAt(told.server, revision), watchId: id, events: expected }),
+          );
           expect(bytes.encode(id, revision, asked, prevKv).equals(whole)).toBe(true);
           expect(bytes.told(asked, prevKv)).toEqual(expected);
         }

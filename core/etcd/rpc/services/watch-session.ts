@@ -5,7 +5,12 @@
  */
 import type { WatchNotice, WatchStream } from "../../mvcc/api.ts";
 import { Code, EtcdError } from "../../../base/proto/errors.ts";
-import { type WatchCreateRequest, WatchCreateRequest_FilterType as Filter, type WatchRequest, WatchResponse } from "../../../base/proto/gen/etcdserverpb.ts";
+import {
+  type WatchCreateRequest,
+  WatchCreateRequest_FilterType as Filter,
+  type WatchRequest,
+  WatchResponse,
+} from "../../../base/proto/gen/etcdserverpb.ts";
 import type { Event } from "../../../base/proto/gen/mvccpb.ts";
 import type { EtcdServer, RequestContext } from "../../server/api.ts";
 import type { WatchTimes } from "../metrics/watch-times.ts";
@@ -124,13 +129,22 @@ export class WatchSession {
     } catch (error) {
       return this.refuse((error as Error).message);
     }
-    this.watchers.set(id, { prevKv: request.prevKv, fragment: request.fragment, progressNotify: request.progressNotify, spoke: false });
-    return this.control(WatchResponse.create({ header: this.header(this.server.revision()), watchId: id, created: true }));
+    this.watchers.set(id, {
+      prevKv: request.prevKv,
+      fragment: request.fragment,
+      progressNotify: request.progressNotify,
+      spoke: false,
+    });
+    return this.control(
+      WatchResponse.create({ header: this.header(this.server.revision()), watchId: id, created: true }),
+    );
   }
 
   private refuse(cancelReason: string): Promise<void> | void {
     const header = this.header(this.server.revision());
-    return this.control(WatchResponse.create({ header, watchId: NO_WATCH_ID, created: true, canceled: true, cancelReason }));
+    return this.control(
+      WatchResponse.create({ header, watchId: NO_WATCH_ID, created: true, canceled: true, cancelReason }),
+    );
   }
 
   /** An id that is unknown gets no answer. */
@@ -138,7 +152,9 @@ export class WatchSession {
     if (!this.stream.cancel(id)) return;
     this.watchers.delete(id);
     this.progressFor.delete(id);
-    return this.control(WatchResponse.create({ header: this.header(this.server.revision()), watchId: id, canceled: true }));
+    return this.control(
+      WatchResponse.create({ header: this.header(this.server.revision()), watchId: id, canceled: true }),
+    );
   }
 
   private forward(notice: WatchNotice): Promise<void> | undefined {
@@ -148,23 +164,36 @@ export class WatchSession {
     if (compactRevision !== 0) {
       this.watchers.delete(watchId);
       this.progressFor.delete(watchId);
-      return this.send(WatchResponse.create({ header: this.header(revision), watchId, compactRevision, canceled: true }));
+      return this.send(
+        WatchResponse.create({ header: this.header(revision), watchId, compactRevision, canceled: true }),
+      );
     }
     if (events.length > 0) {
       watcher.spoke = true;
       if (this.progressFor.size > 0) this.progressFor.delete(watchId);
     }
-    if (!watcher.prevKv || events.length <= LOOK_UPS_PER_TURN) return this.sendEvents(notice, watcher.prevKv, watcher.fragment);
+    if (!watcher.prevKv || events.length <= LOOK_UPS_PER_TURN)
+      return this.sendEvents(notice, watcher.prevKv, watcher.fragment);
     return this.bytes.toldInTurns(events).then((told) => {
       if (this.closed || this.watchers.get(watchId) !== watcher) return undefined;
       return this.sendEvents({ ...notice, events: told }, false, watcher.fragment);
     });
   }
 
-  private sendEvents({ watchId, events, revision }: WatchNotice, prevKv: boolean, fragment: boolean): Promise<void> | undefined {
+  private sendEvents(
+    { watchId, events, revision }: WatchNotice,
+    prevKv: boolean,
+    fragment: boolean,
+  ): Promise<void> | undefined {
     const bytes = this.bytes.encode(watchId, revision, events, prevKv);
     if (!fragment || events.length < 2 || bytes.length < this.fragmentBytesMax) return this.sendBytes(bytes);
-    return this.sendParts(WatchResponse.create({ header: this.header(revision), watchId, events: this.bytes.told(events, prevKv) as Event[] }));
+    return this.sendParts(
+      WatchResponse.create({
+        header: this.header(revision),
+        watchId,
+        events: this.bytes.told(events, prevKv) as Event[],
+      }),
+    );
   }
 
   private async sendParts(response: WatchResponse): Promise<void> {
@@ -211,7 +240,9 @@ export class WatchSession {
 /** The text of a Go error, which is what etcd's server puts there. */
 function refusal(error: Error): string {
   const known =
-    error instanceof EtcdError && ["InvalidAuthToken", "AuthOldRevision", "UserEmpty"].includes(error.reason) ? error : new EtcdError("PermissionDenied");
+    error instanceof EtcdError && ["InvalidAuthToken", "AuthOldRevision", "UserEmpty"].includes(error.reason)
+      ? error
+      : new EtcdError("PermissionDenied");
   const code = Object.entries(Code).find(([, value]) => value === known.code)![0];
   return `rpc error: code = ${code} desc = ${known.message}`;
 }

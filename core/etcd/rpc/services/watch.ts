@@ -22,7 +22,9 @@ export function addWatch(builder: ServiceBuilder, limits: WatchLimits, times: Wa
   const bytes = new WatchBytes(server);
   const interval = Math.max(limits.progressIntervalMs, PROGRESS_INTERVAL_MIN_MS);
   if (interval > limits.progressIntervalMs)
-    log.warn("adjusting watch progress notify interval to minimum period", { "min-watch-progress-notify-interval": `${interval}ms` });
+    log.warn("adjusting watch progress notify interval to minimum period", {
+      "min-watch-progress-notify-interval": `${interval}ms`,
+    });
   builder.bidirectional(WatchService.Watch, async (stream, context) => {
     const session = new WatchSession(
       server,

@@ -5,7 +5,12 @@ import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import type { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
 import type { MemoryLeases } from "./memory-leases.ts";
 
-const { RangeRequest_SortOrder: Order, RangeRequest_SortTarget: Target, Compare_CompareTarget: Subject, Compare_CompareResult: Result } = pb;
+const {
+  RangeRequest_SortOrder: Order,
+  RangeRequest_SortTarget: Target,
+  Compare_CompareTarget: Subject,
+  Compare_CompareResult: Result,
+} = pb;
 
 function order(a: KeyValue, b: KeyValue, target: number): number {
   switch (target) {
@@ -23,7 +28,11 @@ function order(a: KeyValue, b: KeyValue, target: number): number {
 }
 
 export function pick(view: ReadView, request: pb.RangeRequest): pb.RangeResponse {
-  const { kvs, count } = view.range(request.key, request.rangeEnd, { limit: 0, revision: request.revision, countOnly: request.countOnly });
+  const { kvs, count } = view.range(request.key, request.rangeEnd, {
+    limit: 0,
+    revision: request.revision,
+    countOnly: request.countOnly,
+  });
   let chosen = kvs.filter(
     (kv) =>
       (request.minModRevision === 0 || kv.modRevision >= request.minModRevision) &&
@@ -81,13 +90,17 @@ export function applyTxn(write: WriteTransaction, request: pb.TxnRequest, leases
   for (const operation of operations) check(write, operation, leases);
   const header = (): pb.ResponseHeader => pb.ResponseHeader.create({ revision: write.revision() });
   const responses = operations.map((operation): pb.ResponseOp => {
-    if (operation.requestRange !== undefined) return pb.ResponseOp.create({ responseRange: { ...pick(write, operation.requestRange), header: header() } });
-    if (operation.requestPut !== undefined) return pb.ResponseOp.create({ responsePut: put(write, operation.requestPut) });
+    if (operation.requestRange !== undefined)
+      return pb.ResponseOp.create({ responseRange: { ...pick(write, operation.requestRange), header: header() } });
+    if (operation.requestPut !== undefined)
+      return pb.ResponseOp.create({ responsePut: put(write, operation.requestPut) });
     if (operation.requestDeleteRange !== undefined) {
       const { key, rangeEnd, prevKv } = operation.requestDeleteRange;
       const prevKvs = prevKv ? write.range(key, rangeEnd, { limit: 0, revision: 0, countOnly: false }).kvs : [];
       const { deleted, revision } = write.deleteRange(key, rangeEnd);
-      return pb.ResponseOp.create({ responseDeleteRange: { header: pb.ResponseHeader.create({ revision }), deleted, prevKvs } });
+      return pb.ResponseOp.create({
+        responseDeleteRange: { header: pb.ResponseHeader.create({ revision }), deleted, prevKvs },
+      });
     }
     return pb.ResponseOp.create({ responseTxn: applyTxn(write, operation.requestTxn!, leases) });
   });
@@ -97,7 +110,8 @@ export function applyTxn(write: WriteTransaction, request: pb.TxnRequest, leases
 function check(write: WriteTransaction, { requestPut }: pb.RequestOp, leases: MemoryLeases): void {
   if (requestPut === undefined) return;
   if (requestPut.lease !== 0n) leases.get(requestPut.lease);
-  if ((requestPut.ignoreValue || requestPut.ignoreLease) && current(write, requestPut.key) === undefined) throw new EtcdError("KeyNotFound");
+  if ((requestPut.ignoreValue || requestPut.ignoreLease) && current(write, requestPut.key) === undefined)
+    throw new EtcdError("KeyNotFound");
 }
 
 function current(view: ReadView, key: Buffer): KeyValue | undefined {

@@ -32,26 +32,42 @@ export class MemoryAuth implements AuthCalls {
   status: AuthCalls["status"] = (authStatus, context) => this.apply({ authStatus }, context);
   async authenticate({ name, password }: pb.AuthenticateRequest): Promise<pb.AuthenticateResponse> {
     if (this.store.credentials(name).hash.toString() !== password) throw new EtcdError("AuthFailed");
-    return this.apply({ authenticate: InternalAuthenticateRequest.create({ name, simpleToken: this.store.tokens.prefix() }) }, undefined);
+    return this.apply(
+      { authenticate: InternalAuthenticateRequest.create({ name, simpleToken: this.store.tokens.prefix() }) },
+      undefined,
+    );
   }
-  userAdd: AuthCalls["userAdd"] = (request, context) => this.apply({ authUserAdd: { ...request, hashedPassword: base64(request.password) } }, context);
+  userAdd: AuthCalls["userAdd"] = (request, context) =>
+    this.apply({ authUserAdd: { ...request, hashedPassword: base64(request.password) } }, context);
   userGet: AuthCalls["userGet"] = (authUserGet, context) => this.apply({ authUserGet }, context);
   userList: AuthCalls["userList"] = (authUserList, context) => this.apply({ authUserList }, context);
   userDelete: AuthCalls["userDelete"] = (authUserDelete, context) => this.apply({ authUserDelete }, context);
   userChangePassword: AuthCalls["userChangePassword"] = (request, context) =>
     this.apply({ authUserChangePassword: { ...request, hashedPassword: base64(request.password) } }, context);
-  userGrantRole: AuthCalls["userGrantRole"] = (authUserGrantRole, context) => this.apply({ authUserGrantRole }, context);
-  userRevokeRole: AuthCalls["userRevokeRole"] = (authUserRevokeRole, context) => this.apply({ authUserRevokeRole }, context);
+  userGrantRole: AuthCalls["userGrantRole"] = (authUserGrantRole, context) =>
+    this.apply({ authUserGrantRole }, context);
+  userRevokeRole: AuthCalls["userRevokeRole"] = (authUserRevokeRole, context) =>
+    this.apply({ authUserRevokeRole }, context);
   roleAdd: AuthCalls["roleAdd"] = (authRoleAdd, context) => this.apply({ authRoleAdd }, context);
   roleGet: AuthCalls["roleGet"] = (authRoleGet, context) => this.apply({ authRoleGet }, context);
   roleList: AuthCalls["roleList"] = (authRoleList, context) => this.apply({ authRoleList }, context);
   roleDelete: AuthCalls["roleDelete"] = (authRoleDelete, context) => this.apply({ authRoleDelete }, context);
-  roleGrantPermission: AuthCalls["roleGrantPermission"] = (authRoleGrantPermission, context) => this.apply({ authRoleGrantPermission }, context);
-  roleRevokePermission: AuthCalls["roleRevokePermission"] = (authRoleRevokePermission, context) => this.apply({ authRoleRevokePermission }, context);
+  roleGrantPermission: AuthCalls["roleGrantPermission"] = (authRoleGrantPermission, context) =>
+    this.apply({ authRoleGrantPermission }, context);
+  roleRevokePermission: AuthCalls["roleRevokePermission"] = (authRoleRevokePermission, context) =>
+    this.apply({ authRoleRevokePermission }, context);
 
-  private async apply<T extends AuthResponse>(request: Partial<InternalRaftRequest>, context: RequestContext | undefined): Promise<T> {
+  private async apply<T extends AuthResponse>(
+    request: Partial<InternalRaftRequest>,
+    context: RequestContext | undefined,
+  ): Promise<T> {
     const info = context === undefined ? undefined : this.identify(context);
-    return applyAuth(this.store, InternalRaftRequest.create(request), { statusIsPublic: false, info, header: this.header, tokenIndex: 1 }) as T;
+    return applyAuth(this.store, InternalRaftRequest.create(request), {
+      statusIsPublic: false,
+      info,
+      header: this.header,
+      tokenIndex: 1,
+    }) as T;
   }
 }
 

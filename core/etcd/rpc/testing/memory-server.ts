@@ -39,7 +39,14 @@ export class MemoryServer implements EtcdServer, KvCalls, MaintenanceCalls, Gate
   leaderId = this.memberId;
   learner = false;
   alarmList: pb.AlarmMember[] = [];
-  members: pb.Member[] = [pb.Member.create({ ID: this.memberId, name: "m1", peerURLs: ["http://127.0.0.1:2380"], clientURLs: ["http://127.0.0.1:2379"] })];
+  members: pb.Member[] = [
+    pb.Member.create({
+      ID: this.memberId,
+      name: "m1",
+      peerURLs: ["http://127.0.0.1:2380"],
+      clientURLs: ["http://127.0.0.1:2379"],
+    }),
+  ];
   private readonly stop = new AbortController();
   readonly stopping = this.stop.signal;
   private applied = 8;
@@ -102,7 +109,9 @@ export class MemoryServer implements EtcdServer, KvCalls, MaintenanceCalls, Gate
 
   async deleteRange(request: pb.DeleteRangeRequest): Promise<pb.DeleteRangeResponse> {
     const operation = pb.RequestOp.create({ requestDeleteRange: request });
-    const { response, header } = this.write((write) => applyTxn(write, pb.TxnRequest.create({ success: [operation] }), this.held));
+    const { response, header } = this.write((write) =>
+      applyTxn(write, pb.TxnRequest.create({ success: [operation] }), this.held),
+    );
     return pb.DeleteRangeResponse.create({ ...response.responses[0]?.responseDeleteRange, header });
   }
 
@@ -161,7 +170,11 @@ export class MemoryServer implements EtcdServer, KvCalls, MaintenanceCalls, Gate
 
   readonly cluster: ClusterCalls = {
     add: async (request: pb.MemberAddRequest): Promise<pb.MemberAddResponse> => {
-      const member = pb.Member.create({ ID: 0x1122334455667788n, peerURLs: request.peerURLs, isLearner: request.isLearner });
+      const member = pb.Member.create({
+        ID: 0x1122334455667788n,
+        peerURLs: request.peerURLs,
+        isLearner: request.isLearner,
+      });
       this.members.push(member);
       return { header: undefined, member, members: this.members };
     },
@@ -186,13 +199,20 @@ export class MemoryServer implements EtcdServer, KvCalls, MaintenanceCalls, Gate
   };
 
   async alarm(request: pb.AlarmRequest): Promise<pb.AlarmResponse> {
-    if (request.action === pb.AlarmRequest_AlarmAction.ACTIVATE) this.alarmList.push({ memberID: request.memberID, alarm: request.alarm });
+    if (request.action === pb.AlarmRequest_AlarmAction.ACTIVATE)
+      this.alarmList.push({ memberID: request.memberID, alarm: request.alarm });
     else if (request.action === pb.AlarmRequest_AlarmAction.DEACTIVATE) this.alarmList = [];
     return { header: this.header(), alarms: [...this.alarmList] };
   }
 
   status(): pb.StatusResponse {
-    return pb.StatusResponse.create({ header: this.header(), version: this.serverVersion, leader: this.leaderId, raftTerm: 2, raftIndex: this.applied });
+    return pb.StatusResponse.create({
+      header: this.header(),
+      version: this.serverVersion,
+      leader: this.leaderId,
+      raftTerm: 2,
+      raftIndex: this.applied,
+    });
   }
 
   async defragment(): Promise<pb.DefragmentResponse> {
@@ -205,7 +225,12 @@ export class MemoryServer implements EtcdServer, KvCalls, MaintenanceCalls, Gate
 
   async hashKv(request: pb.HashKVRequest): Promise<pb.HashKVResponse> {
     const hashed = await this.store.hashKv(request.revision);
-    return { header: this.header(), hash: hashed.hash, compactRevision: hashed.compactRevision, hashRevision: hashed.revision };
+    return {
+      header: this.header(),
+      hash: hashed.hash,
+      compactRevision: hashed.compactRevision,
+      hashRevision: hashed.revision,
+    };
   }
 
   /** Bytes that tell their own position, in chunks that fit nothing. */
@@ -236,7 +261,13 @@ export class MemoryServer implements EtcdServer, KvCalls, MaintenanceCalls, Gate
   }
 
   raftStatus(): Readonly<Record<string, unknown>> {
-    return { id: this.memberId.toString(16), term: 2, commit: this.applied, lead: this.leaderId.toString(16), applied: this.applied };
+    return {
+      id: this.memberId.toString(16),
+      term: 2,
+      commit: this.applied,
+      lead: this.leaderId.toString(16),
+      applied: this.applied,
+    };
   }
 
   metrics(): Iterable<MetricSample> {
@@ -250,7 +281,10 @@ export class MemoryServer implements EtcdServer, KvCalls, MaintenanceCalls, Gate
   }
 
   /** The header is made in the same turn: a turn later it may tell the revision of somebody else's write. */
-  private write<T>(change: (write: WriteTransaction) => T): { readonly response: T; readonly header: pb.ResponseHeader } {
+  private write<T>(change: (write: WriteTransaction) => T): {
+    readonly response: T;
+    readonly header: pb.ResponseHeader;
+  } {
     const write = this.store.write();
     let response: T;
     try {

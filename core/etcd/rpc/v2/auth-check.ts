@@ -19,7 +19,12 @@ export async function mayWrite(auth: V2AuthStore, request: IncomingMessage): Pro
 }
 
 /** @param path of the key, as in the URL */
-export async function mayUseKey(auth: V2AuthStore, request: IncomingMessage, path: string, recursive: boolean): Promise<boolean> {
+export async function mayUseKey(
+  auth: V2AuthStore,
+  request: IncomingMessage,
+  path: string,
+  recursive: boolean,
+): Promise<boolean> {
   if (!auth.enabled()) return true;
   const named = hasAuthorization(request);
   const user = named ? await userOfHeader(auth, request) : userOfCertificate(auth, request);

@@ -5,7 +5,17 @@ import { hex } from "../../server/log.ts";
 import type { Http1Server } from "../http/http1-server.ts";
 import { allowMethod, answer, type HttpExchange, readBody } from "../http/reply.ts";
 import { isRoot, mayWrite, NO_CREDENTIALS } from "./auth-check.ts";
-import { allowsNothing, AuthError, isEmpty, parseRole, parseUser, type Role, roleJson, userJson, userWithRolesJson } from "./auth-records.ts";
+import {
+  allowsNothing,
+  AuthError,
+  isEmpty,
+  parseRole,
+  parseUser,
+  type Role,
+  roleJson,
+  userJson,
+  userWithRolesJson,
+} from "./auth-records.ts";
 import type { V2AuthStore } from "./auth-store.ts";
 
 const BASE = "/v2/auth";
@@ -27,15 +37,17 @@ export function addV2Auth(http: Http1Server, server: EtcdServer, auth: V2AuthSto
   const body = (exchange: HttpExchange): Promise<string> => readBody(exchange.request, bodyBytesMax);
   const users = serve(["GET"], isRoot, (exchange) => listUsers(auth, exchange));
   const roles = serve(["GET"], isRoot, (exchange) => listRoles(auth, exchange));
-  const one = (list: typeof users, kind: string, action: (exchange: HttpExchange, name: string) => Promise<void>) => (exchange: HttpExchange) => {
-    const names = exchange.path
-      .slice(`${BASE}/${kind}/`.length)
-      .split("/")
-      .filter((name) => name !== "");
-    if (names.length === 0) return list(exchange);
-    if (names.length > 1) return refuse(exchange, new AuthError(400, "Invalid path"));
-    return serve(["GET", "PUT", "DELETE"], isRoot, () => action(exchange, names[0]!))(exchange);
-  };
+  const one =
+    (list: typeof users, kind: string, action: (exchange: HttpExchange, name: string) => Promise<void>) =>
+    (exchange: HttpExchange) => {
+      const names = exchange.path
+        .slice(`${BASE}/${kind}/`.length)
+        .split("/")
+        .filter((name) => name !== "");
+      if (names.length === 0) return list(exchange);
+      if (names.length > 1) return refuse(exchange, new AuthError(400, "Invalid path"));
+      return serve(["GET", "PUT", "DELETE"], isRoot, () => action(exchange, names[0]!))(exchange);
+    };
   http.route(
     `${BASE}/enable`,
     serve(["GET", "PUT", "DELETE"], mayWrite, (exchange) => switchAuth(auth, exchange)),
@@ -54,8 +66,10 @@ export function addV2Auth(http: Http1Server, server: EtcdServer, auth: V2AuthSto
 
 /** In the words of httptypes.HTTPError: an answer without a new line. */
 function refuse(exchange: HttpExchange, error: unknown): void {
-  if (error instanceof AuthError) answer(exchange.response, JSON_TYPE, JSON.stringify({ message: error.message }), error.status);
-  else if (error instanceof StatusError) answer(exchange.response, JSON_TYPE, JSON.stringify({ message: "Internal Server Error" }), 500);
+  if (error instanceof AuthError)
+    answer(exchange.response, JSON_TYPE, JSON.stringify({ message: error.message }), error.status);
+  else if (error instanceof StatusError)
+    answer(exchange.response, JSON_TYPE, JSON.stringify({ message: "Internal Server Error" }), 500);
   else throw error;
 }
 
@@ -96,7 +110,12 @@ async function listRoles(auth: V2AuthStore, exchange: HttpExchange): Promise<voi
   say(exchange, `{"roles":[${roles.join(",")}]}`);
 }
 
-async function forUser(auth: V2AuthStore, exchange: HttpExchange, name: string, body: () => Promise<string>): Promise<void> {
+async function forUser(
+  auth: V2AuthStore,
+  exchange: HttpExchange,
+  name: string,
+  body: () => Promise<string>,
+): Promise<void> {
   if (exchange.request.method === "GET") {
     const { user, roles } = auth.user(name);
     return say(
@@ -121,7 +140,12 @@ async function forUser(auth: V2AuthStore, exchange: HttpExchange, name: string, 
   return say(exchange, userJson({ ...stored, password: "" }), created ? 201 : 200);
 }
 
-async function forRole(auth: V2AuthStore, exchange: HttpExchange, name: string, body: () => Promise<string>): Promise<void> {
+async function forRole(
+  auth: V2AuthStore,
+  exchange: HttpExchange,
+  name: string,
+  body: () => Promise<string>,
+): Promise<void> {
   if (exchange.request.method === "GET") return say(exchange, roleJson(auth.role(name)));
   if (exchange.request.method === "DELETE") {
     await auth.deleteRole(name);
@@ -133,7 +157,8 @@ async function forRole(auth: V2AuthStore, exchange: HttpExchange, name: string, 
     await auth.createRole(role);
     return say(exchange, roleJson(role), 201);
   }
-  if (!allowsNothing(role.permissions)) throw new AuthError(400, "Role JSON contains both permissions and grant/revoke");
+  if (!allowsNothing(role.permissions))
+    throw new AuthError(400, "Role JSON contains both permissions and grant/revoke");
   return say(exchange, roleJson(await auth.updateRole(role)));
 }
 
@@ -141,7 +166,8 @@ function parsed<T>(parse: (text: string) => T, text: string): T {
   try {
     return parse(text);
   } catch (error) {
-    if (error instanceof SyntaxError || error instanceof TypeError) throw new AuthError(400, "Invalid JSON in request body.");
+    if (error instanceof SyntaxError || error instanceof TypeError)
+      throw new AuthError(400, "Invalid JSON in request body.");
     throw error;
   }
 }

@@ -98,14 +98,26 @@ function permissionsOf(value: unknown): Permissions {
 export function parseUser(text: string): User {
   const json = objectOf(firstValue(text));
   const [user, password] = [textOf(field(json, "user")), textOf(field(json, "password"))];
-  return { user, password, roles: namesOf(field(json, "roles")), grant: namesOf(field(json, "grant")), revoke: namesOf(field(json, "revoke")) };
+  return {
+    user,
+    password,
+    roles: namesOf(field(json, "roles")),
+    grant: namesOf(field(json, "grant")),
+    revoke: namesOf(field(json, "revoke")),
+  };
 }
 
 /** @throws SyntaxError, TypeError */
 export function parseRole(text: string): Role {
   const json = objectOf(firstValue(text));
-  const optional = (name: string): Permissions | null => ((field(json, name) ?? null) === null ? null : permissionsOf(field(json, name)));
-  return { role: textOf(field(json, "role")), permissions: permissionsOf(field(json, "permissions")), grant: optional("grant"), revoke: optional("revoke") };
+  const optional = (name: string): Permissions | null =>
+    (field(json, name) ?? null) === null ? null : permissionsOf(field(json, name));
+  return {
+    role: textOf(field(json, "role")),
+    permissions: permissionsOf(field(json, "permissions")),
+    grant: optional("grant"),
+    revoke: optional("revoke"),
+  };
 }
 
 function namesJson(names: Names): string {
@@ -122,7 +134,8 @@ function permissionsJson({ read, write }: Permissions): string {
 }
 
 export function roleJson({ role, permissions, grant, revoke }: Role): string {
-  const some = (name: string, part: Permissions | null): string => (part === null ? "" : `,"${name}":${permissionsJson(part)}`);
+  const some = (name: string, part: Permissions | null): string =>
+    part === null ? "" : `,"${name}":${permissionsJson(part)}`;
   return `{"role":${goString(role)},"permissions":${permissionsJson(permissions)}${some("grant", grant)}${some("revoke", revoke)}}`;
 }
 
@@ -147,7 +160,8 @@ export function withRootRole(user: User): User {
   return { ...user, roles: [...(user.roles ?? []), ROOT_ROLE] };
 }
 
-const inByteOrder = (names: Iterable<string>): string[] => [...names].sort((a, b) => Buffer.compare(Buffer.from(a), Buffer.from(b)));
+const inByteOrder = (names: Iterable<string>): string[] =>
+  [...names].sort((a, b) => Buffer.compare(Buffer.from(a), Buffer.from(b)));
 
 /** @param hash of a new password; undefined: the old one stays. @throws AuthError */
 export function changedUser(old: User, change: User, hash: string | undefined): User {
@@ -165,8 +179,13 @@ export function changedUser(old: User, change: User, hash: string | undefined): 
 /** @throws AuthError */
 export function changedRole(old: Role, { grant, revoke }: Role): Role {
   let { permissions } = old;
-  if (grant !== null) permissions = { read: granted("read", permissions.read, grant.read), write: granted("write", permissions.write, grant.write) };
-  if (revoke !== null) permissions = { read: revoked(permissions.read, revoke.read), write: revoked(permissions.write, revoke.write) };
+  if (grant !== null)
+    permissions = {
+      read: granted("read", permissions.read, grant.read),
+      write: granted("write", permissions.write, grant.write),
+    };
+  if (revoke !== null)
+    permissions = { read: revoked(permissions.read, revoke.read), write: revoked(permissions.write, revoke.write) };
   return { role: old.role, permissions, grant: null, revoke: null };
 }
 

@@ -85,7 +85,8 @@ export class V2AuthStore {
     const user = withRootRole(request);
     if (user.password === "") throw authError(400, `Cannot create user ${user.user} with an empty password`);
     const stored = { ...user, password: await this.hash(user.password) };
-    if (!(await this.write(userKey(user.user), userJson(stored), 0))) throw authError(409, `User ${user.user} already exists.`);
+    if (!(await this.write(userKey(user.user), userJson(stored), 0)))
+      throw authError(409, `User ${user.user} already exists.`);
     return stored;
   }
 
@@ -95,7 +96,8 @@ export class V2AuthStore {
       if (text === undefined) throw authError(404, `User ${change.user} does not exist.`);
       const old = withRootRole(parseUser(text));
       const user = changedUser(old, change, hash);
-      if (userJson(old) === userJson(user)) throw authError(400, "User not updated. Use grant/revoke/password to update the user.");
+      if (userJson(old) === userJson(user))
+        throw authError(400, "User not updated. Use grant/revoke/password to update the user.");
       return { text: userJson(user), result: user };
     });
   }
@@ -121,7 +123,8 @@ export class V2AuthStore {
 
   async createRole(role: Role): Promise<void> {
     mayChange(role.role);
-    if (!(await this.write(roleKey(role.role), roleJson(role), 0))) throw authError(409, `Role ${role.role} already exists.`);
+    if (!(await this.write(roleKey(role.role), roleJson(role), 0)))
+      throw authError(409, `Role ${role.role} already exists.`);
   }
 
   async updateRole(change: Role): Promise<Role> {
@@ -130,7 +133,8 @@ export class V2AuthStore {
       if (text === undefined) throw authError(404, `Role ${change.role} does not exist.`);
       const old = parseRole(text);
       const role = changedRole(old, change);
-      if (roleJson(old) === roleJson(role)) throw authError(400, "Role not updated. Use grant/revoke to update the role.");
+      if (roleJson(old) === roleJson(role))
+        throw authError(400, "Role not updated. Use grant/revoke to update the role.");
       return { text: roleJson(role), result: role };
     });
   }
@@ -164,11 +168,17 @@ export class V2AuthStore {
 
   private async names(kind: "users" | "roles"): Promise<string[]> {
     const [key, rangeEnd] = [Buffer.from(`${BASE}/${kind}/`), Buffer.from(`${BASE}/${kind}0`)];
-    const { kvs } = await this.server.kv.range(pb.RangeRequest.create({ key, rangeEnd, serializable: true, keysOnly: true }), this.context());
+    const { kvs } = await this.server.kv.range(
+      pb.RangeRequest.create({ key, rangeEnd, serializable: true, keysOnly: true }),
+      this.context(),
+    );
     return kvs.map((kv) => kv.key.subarray(key.length).toString());
   }
 
-  private async change<T>(key: Buffer, decide: (text: string | undefined) => { readonly text: string; readonly result: T }): Promise<T> {
+  private async change<T>(
+    key: Buffer,
+    decide: (text: string | undefined) => { readonly text: string; readonly result: T },
+  ): Promise<T> {
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       await this.server.linearizable(this.context());
       const kept = this.read(key);

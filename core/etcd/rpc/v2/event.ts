@@ -1,7 +1,15 @@
 /** Events of the v2 tree, as they are answered, watched, and kept in the history under `<prefix>/act`. */
 import { type NodeView, nodeJson } from "./node.ts";
 
-export type V2Action = "get" | "set" | "create" | "update" | "delete" | "compareAndSwap" | "compareAndDelete" | "expire";
+export type V2Action =
+  | "get"
+  | "set"
+  | "create"
+  | "update"
+  | "delete"
+  | "compareAndSwap"
+  | "compareAndDelete"
+  | "expire";
 
 export interface V2Event {
   readonly action: V2Action;

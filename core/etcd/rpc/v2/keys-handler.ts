@@ -62,7 +62,14 @@ async function serve(exchange: HttpExchange, server: EtcdServer, store: V2Store,
   response.end(method === "HEAD" ? undefined : body);
 }
 
-function perform(method: string, path: string, request: KeyRequest, server: EtcdServer, store: V2Store, context: RequestContext): Promise<Outcome> {
+function perform(
+  method: string,
+  path: string,
+  request: KeyRequest,
+  server: EtcdServer,
+  store: V2Store,
+  context: RequestContext,
+): Promise<Outcome> {
   const { value, prevValue, prevIndex, expiry, dir } = request;
   const conditional = prevIndex > 0 || prevValue !== "";
   switch (method) {
@@ -83,7 +90,14 @@ function perform(method: string, path: string, request: KeyRequest, server: Etcd
   }
 }
 
-async function watch(exchange: HttpExchange, server: EtcdServer, store: V2Store, path: string, request: KeyRequest, options: KeysOptions): Promise<void> {
+async function watch(
+  exchange: HttpExchange,
+  server: EtcdServer,
+  store: V2Store,
+  path: string,
+  request: KeyRequest,
+  options: KeysOptions,
+): Promise<void> {
   const { response, signal } = exchange;
   const index = store.index();
   const events = eventsFrom(server, request.waitIndex === 0 ? index + 1 : request.waitIndex, signal, options.now);
@@ -119,7 +133,8 @@ async function watch(exchange: HttpExchange, server: EtcdServer, store: V2Store,
 async function formOf({ request }: HttpExchange, bytesMax: number): Promise<URLSearchParams> {
   const type = (request.headers["content-type"] ?? "").split(";")[0]!.trim().toLowerCase();
   const method = request.method ?? "";
-  if ((method !== "PUT" && method !== "POST") || type !== "application/x-www-form-urlencoded") return new URLSearchParams();
+  if ((method !== "PUT" && method !== "POST") || type !== "application/x-www-form-urlencoded")
+    return new URLSearchParams();
   try {
     return new URLSearchParams(await readBody(request, bytesMax));
   } catch (error) {

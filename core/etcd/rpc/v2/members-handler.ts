@@ -91,12 +91,16 @@ async function serveMembers(exchange: HttpExchange, server: EtcdServer): Promise
       return;
     }
     case "DELETE":
-      await server.cluster.remove(pb.MemberRemoveRequest.create({ ID: idOf(rest, exchange) }), context).catch((error: unknown) => notKnown(error, rest));
+      await server.cluster
+        .remove(pb.MemberRemoveRequest.create({ ID: idOf(rest, exchange) }), context)
+        .catch((error: unknown) => notKnown(error, rest));
       break;
     default: {
       const ID = idOf(rest, exchange);
       const peerURLs = await peerUrls(exchange);
-      await server.cluster.update(pb.MemberUpdateRequest.create({ ID, peerURLs }), context).catch((error: unknown) => notKnown(error, rest));
+      await server.cluster
+        .update(pb.MemberUpdateRequest.create({ ID, peerURLs }), context)
+        .catch((error: unknown) => notKnown(error, rest));
     }
   }
   response.statusCode = 204;
@@ -127,9 +131,11 @@ async function peerUrls(exchange: HttpExchange): Promise<string[]> {
     throw new Refusal(400, (error as Error).message);
   }
   const urls = (body as { peerURLs?: unknown } | null)?.peerURLs;
-  if (!Array.isArray(urls) || urls.length === 0 || !urls.every((url) => typeof url === "string")) throw new Refusal(400, "no valid URLs given");
+  if (!Array.isArray(urls) || urls.length === 0 || !urls.every((url) => typeof url === "string"))
+    throw new Refusal(400, "no valid URLs given");
   for (const url of urls as string[]) {
-    if (!/^(?:https?|unixs?):/.test(url)) throw new Refusal(400, `URL scheme must be http, https, unix, or unixs: ${url}`);
+    if (!/^(?:https?|unixs?):/.test(url))
+      throw new Refusal(400, `URL scheme must be http, https, unix, or unixs: ${url}`);
     if (/^https?:/.test(url) && !/^https?:\/\/(?:\[[^\]]*\]|[^:/]+):\d+/.test(url))
       throw new Refusal(400, `URL address does not have the form "host:port": ${url}`);
     if (/^https?:\/\/[^/]*\/./.test(url)) throw new Refusal(400, `URL must not contain a path: ${url}`);

@@ -41,7 +41,15 @@ export interface NodeView {
   readonly createdIndex?: number;
 }
 
-export const ROOT: V2Node = { path: "", dir: true, value: "", expiration: undefined, createdIndex: 0, modifiedIndex: 0, revision: 0 };
+export const ROOT: V2Node = {
+  path: "",
+  dir: true,
+  value: "",
+  expiration: undefined,
+  createdIndex: 0,
+  modifiedIndex: 0,
+  revision: 0,
+};
 
 /**
  * The v3 revision itself: as in a v2 store whose first indexes went to the members and the version, the first write comes after

@@ -34,7 +34,8 @@ export function parseKeyRequest(method: string, query: URLSearchParams, form: UR
   const number = (name: string, code: 202 | 203): number | undefined => {
     const text = first(name);
     if (text === null) return undefined;
-    if (!/^\d{1,19}$/.test(text) || Number(text) > Number.MAX_SAFE_INTEGER) throw new V2Error(code, `invalid value for ${JSON.stringify(name)}`, 0);
+    if (!/^\d{1,19}$/.test(text) || Number(text) > Number.MAX_SAFE_INTEGER)
+      throw new V2Error(code, `invalid value for ${JSON.stringify(name)}`, 0);
     return Number(text);
   };
 
@@ -59,5 +60,18 @@ export function parseKeyRequest(method: string, query: URLSearchParams, form: UR
     if (ttlSeconds === undefined) throw new V2Error(212, "No TTL value set", 0);
   }
   const expiry = { ttlSeconds, refresh };
-  return { value, prevValue: prevValue ?? "", prevIndex, prevExist, waitIndex, recursive, wait, dir, quorum, stream, noValueOnSuccess, expiry };
+  return {
+    value,
+    prevValue: prevValue ?? "",
+    prevIndex,
+    prevExist,
+    waitIndex,
+    recursive,
+    wait,
+    dir,
+    quorum,
+    stream,
+    noValueOnSuccess,
+    expiry,
+  };
 }

@@ -51,7 +51,8 @@ export function addV2Stats(http: Http1Server, server: EtcdServer, stats: StoreSt
   });
   http.route("/v2/stats/leader", (exchange) => {
     if (!allowMethod(exchange, "GET")) return;
-    if (server.leader() !== server.memberId) answer(exchange.response, "application/json", '{"message":"not current leader"}', 403);
+    if (server.leader() !== server.memberId)
+      answer(exchange.response, "application/json", '{"message":"not current leader"}', 403);
     else answer(exchange.response, "application/json", JSON.stringify({ leader: hex(server.memberId), followers: {} }));
   });
 }

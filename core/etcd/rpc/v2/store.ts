@@ -7,7 +7,17 @@ import type { EtcdServer, RequestContext } from "../../server/api.ts";
 import { V2Error } from "./errors.ts";
 import { atIndex, storeEvent, type V2Action, type V2Event } from "./event.ts";
 import { ACTION_KEY, chainOf, cleanPath, DEPTH_MAX, depthOf, levelBelow, nodeKey, pathOfKey } from "./keys.ts";
-import { formatTime, indexOf, isHidden, type NodeView, readNode, ROOT, type V2Node, viewNode, writeNode } from "./node.ts";
+import {
+  formatTime,
+  indexOf,
+  isHidden,
+  type NodeView,
+  readNode,
+  ROOT,
+  type V2Node,
+  viewNode,
+  writeNode,
+} from "./node.ts";
 import type { StoreStats } from "./stats.ts";
 
 /** Races lost before a change is given up. */
@@ -56,7 +66,9 @@ export class V2Store {
   async get(path: string, recursive: boolean, context: RequestContext): Promise<Outcome> {
     const sight = await this.look(path, context);
     const node = this.found(sight, "gets");
-    const view = node.dir ? viewNode(node, this.now(), await this.children(sight, recursive, context)) : viewNode(node, this.now());
+    const view = node.dir
+      ? viewNode(node, this.now(), await this.children(sight, recursive, context))
+      : viewNode(node, this.now());
     this.stats.count("gets", true);
     return { event: { action: "get", node: view }, index: sight.index };
   }
@@ -65,12 +77,28 @@ export class V2Store {
     return this.change(path, expiry, "sets", context, (sight, lease, expiration) => {
       const existing = this.existing(sight);
       if (expiry.refresh && existing === undefined) throw this.missing(sight);
-      return this.creation("set", sight, dir, expiry.refresh ? existing!.value : value, true, expiry, lease, expiration);
+      return this.creation(
+        "set",
+        sight,
+        dir,
+        expiry.refresh ? existing!.value : value,
+        true,
+        expiry,
+        lease,
+        expiration,
+      );
     });
   }
 
   /** @param unique makes a name of its own below `path`, in order */
-  create(path: string, dir: boolean, value: string, unique: boolean, expiry: Expiry, context: RequestContext): Promise<Outcome> {
+  create(
+    path: string,
+    dir: boolean,
+    value: string,
+    unique: boolean,
+    expiry: Expiry,
+    context: RequestContext,
+  ): Promise<Outcome> {
     const name = (): string => (unique ? cleanPath(`${path}/${String(this.index() + 1).padStart(20, "0")}`) : path);
     return this.change(name, expiry, "create", context, (sight, lease, expiration) =>
       this.creation("create", sight, dir, value, false, expiry, lease, expiration),
@@ -86,7 +114,14 @@ export class V2Store {
     });
   }
 
-  compareAndSwap(path: string, prevValue: string, prevIndex: number, value: string, expiry: Expiry, context: RequestContext): Promise<Outcome> {
+  compareAndSwap(
+    path: string,
+    prevValue: string,
+    prevIndex: number,
+    value: string,
+    expiry: Expiry,
+    context: RequestContext,
+  ): Promise<Outcome> {
     return this.change(path, expiry, "compareAndSwap", context, (sight, lease, expiration) => {
       this.writable(sight);
       const node = this.found(sight);
@@ -106,7 +141,12 @@ export class V2Store {
       const children = levelBelow(sight.path, 1);
       if ((await this.count(children, sight.revision, context)) > 0) throw new V2Error(108, node.path, sight.index);
       // no child may slip in meanwhile: an existing key of the range would have a version
-      const guard = pb.Compare.create({ ...children, target: pb.Compare_CompareTarget.VERSION, result: pb.Compare_CompareResult.EQUAL, version: 0 });
+      const guard = pb.Compare.create({
+        ...children,
+        target: pb.Compare_CompareTarget.VERSION,
+        result: pb.Compare_CompareResult.EQUAL,
+        version: 0,
+      });
       return this.removal("delete", node, [], [guard]);
     });
   }
@@ -129,7 +169,9 @@ export class V2Store {
       const revision = this.server.revision();
       return { path, index: indexOf(revision), revision, chain: [] };
     }
-    const success = chain.map((ancestor) => pb.RequestOp.create({ requestRange: pb.RangeRequest.create({ key: nodeKey(ancestor), serializable: true }) }));
+    const success = chain.map((ancestor) =>
+      pb.RequestOp.create({ requestRange: pb.RangeRequest.create({ key: nodeKey(ancestor), serializable: true }) }),
+    );
     const response = await this.server.kv.txn(pb.TxnRequest.create({ success }), context);
     const revision = response.header?.revision ?? this.server.revision();
     let alive = true;
@@ -203,15 +245,31 @@ export class V2Store {
     return top.map(view);
   }
 
-  private async range(what: { readonly key: Buffer; readonly rangeEnd: Buffer }, revision: number, context: RequestContext) {
+  private async range(
+    what: { readonly key: Buffer; readonly rangeEnd: Buffer },
+    revision: number,
+    context: RequestContext,
+  ) {
     return (await this.server.kv.range(pb.RangeRequest.create({ ...what, revision, serializable: true }), context)).kvs;
   }
 
-  private async count(what: { readonly key: Buffer; readonly rangeEnd: Buffer }, revision: number, context: RequestContext): Promise<number> {
-    return (await this.server.kv.range(pb.RangeRequest.create({ ...what, revision, serializable: true, countOnly: true }), context)).count;
+  private async count(
+    what: { readonly key: Buffer; readonly rangeEnd: Buffer },
+    revision: number,
+    context: RequestContext,
+  ): Promise<number> {
+    return (
+      await this.server.kv.range(
+        pb.RangeRequest.create({ ...what, revision, serializable: true, countOnly: true }),
+        context,
+      )
+    ).count;
   }
 
-  private async levelsBelow(sight: Sight, context: RequestContext): Promise<{ readonly key: Buffer; readonly rangeEnd: Buffer }[]> {
+  private async levelsBelow(
+    sight: Sight,
+    context: RequestContext,
+  ): Promise<{ readonly key: Buffer; readonly rangeEnd: Buffer }[]> {
     const levels = [];
     for (let level = 1; level + depthOf(sight.path) <= DEPTH_MAX; level++) {
       const range = levelBelow(sight.path, level);
@@ -253,7 +311,14 @@ export class V2Store {
   }
 
   /** New value or TTL for a node that stays. A directory keeps its modified index, as etcd's does. */
-  private rewrite(action: V2Action, node: V2Node, value: string, expiry: Expiry, lease: bigint, expiration: string | undefined): Change {
+  private rewrite(
+    action: V2Action,
+    node: V2Node,
+    value: string,
+    expiry: Expiry,
+    lease: bigint,
+    expiration: string | undefined,
+  ): Change {
     const stored = {
       ...(node.dir ? { dir: true as const, modified: node.modifiedIndex } : { value }),
       ...(expiration === undefined ? {} : { expiration }),
@@ -263,7 +328,12 @@ export class V2Store {
       puts: [{ path: node.path, value: writeNode(stored), lease }],
       event: {
         action,
-        node: { key: node.path, ...(node.dir ? { dir: true } : { value }), ...lifetime(expiry, expiration), createdIndex: node.createdIndex },
+        node: {
+          key: node.path,
+          ...(node.dir ? { dir: true } : { value }),
+          ...lifetime(expiry, expiration),
+          createdIndex: node.createdIndex,
+        },
         prevNode: viewNode(node, this.now()),
         ...(expiry.refresh ? { refresh: true } : {}),
       },
@@ -302,7 +372,8 @@ export class V2Store {
         await this.server.linearizable(context);
         const sight = await this.look(typeof path === "string" ? path : path(), context);
         await decide(sight, 0n, expiration); // an error now spares a lease
-        if (ttl !== undefined && lease === 0n) lease = (await this.server.leases.grant(pb.LeaseGrantRequest.create({ TTL: Math.max(1, ttl) }), context)).ID;
+        if (ttl !== undefined && lease === 0n)
+          lease = (await this.server.leases.grant(pb.LeaseGrantRequest.create({ TTL: Math.max(1, ttl) }), context)).ID;
         const change = await decide(sight, lease, expiration);
         await this.clearLeftovers(sight, change, context);
         const index = await this.commit(sight, change, context);
@@ -324,7 +395,9 @@ export class V2Store {
       ...(change.puts ?? []).map(({ path, value, lease }) =>
         pb.RequestOp.create({ requestPut: pb.PutRequest.create({ key: nodeKey(path), value, lease: lease ?? 0n }) }),
       ),
-      ...(change.removes ?? []).map((range) => pb.RequestOp.create({ requestDeleteRange: pb.DeleteRangeRequest.create(range) })),
+      ...(change.removes ?? []).map((range) =>
+        pb.RequestOp.create({ requestDeleteRange: pb.DeleteRangeRequest.create(range) }),
+      ),
       pb.RequestOp.create({ requestPut: pb.PutRequest.create({ key: ACTION_KEY, value: storeEvent(change.event) }) }),
     ];
     const response = await this.server.kv.txn(pb.TxnRequest.create({ compare, success }), context);
@@ -342,7 +415,10 @@ export class V2Store {
         pb.RequestOp.create({ requestDeleteRange: pb.DeleteRangeRequest.create(children) }),
         pb.RequestOp.create({ requestPut: pb.PutRequest.create({ key: ACTION_KEY, value: storeEvent(null) }) }),
       ];
-      await this.server.kv.txn(pb.TxnRequest.create({ compare: sight.chain.map((each) => unchanged(each.path, each.revision)), success }), context);
+      await this.server.kv.txn(
+        pb.TxnRequest.create({ compare: sight.chain.map((each) => unchanged(each.path, each.revision)), success }),
+        context,
+      );
     }
   }
 }

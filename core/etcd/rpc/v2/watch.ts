@@ -11,7 +11,12 @@ import { indexOf, readNode, viewNode } from "./node.ts";
  * @param fromIndex first index of interest; must be above 0
  * @throws V2Error 401 where the history does not reach back so far
  */
-export async function* eventsFrom(server: EtcdServer, fromIndex: number, signal: AbortSignal, now: () => number): AsyncGenerator<V2Event> {
+export async function* eventsFrom(
+  server: EtcdServer,
+  fromIndex: number,
+  signal: AbortSignal,
+  now: () => number,
+): AsyncGenerator<V2Event> {
   const stream = server.watchStream();
   const close = (): void => stream.close();
   signal.addEventListener("abort", close, { once: true });
@@ -21,7 +26,11 @@ export async function* eventsFrom(server: EtcdServer, fromIndex: number, signal:
       const notice = await stream.next();
       if (notice === undefined) return;
       if (notice.compactRevision > 0)
-        throw new V2Error(401, `the requested history has been cleared [${indexOf(notice.compactRevision)}/${fromIndex}]`, indexOf(server.revision()));
+        throw new V2Error(
+          401,
+          `the requested history has been cleared [${indexOf(notice.compactRevision)}/${fromIndex}]`,
+          indexOf(server.revision()),
+        );
       for (const [revision, events] of byRevision(notice.events)) yield* eventsOf(server, revision, events, now);
     }
   } finally {
@@ -56,7 +65,12 @@ function eventsOf(server: EtcdServer, revision: number, events: readonly Event[]
     const node = readNode(path, before);
     expired.push({
       action: "expire",
-      node: { key: path, ...(node.dir ? { dir: true } : {}), modifiedIndex: indexOf(revision), createdIndex: node.createdIndex },
+      node: {
+        key: path,
+        ...(node.dir ? { dir: true } : {}),
+        modifiedIndex: indexOf(revision),
+        createdIndex: node.createdIndex,
+      },
       prevNode: viewNode(node, now()),
     });
   }

@@ -74,7 +74,14 @@ export async function serveExec(socket: WebSocket, request: ExecRequest, hasInpu
     if (request.tty && command.length === 1 && SHELL.test(command[0]!)) {
       const host = containers.inside(id);
       code = await new Promise<number>((resolve) => {
-        typed = new TerminalSession({ world, host, columns: 80, rows: 24, onOutput: (data) => send(STDOUT, data), onEnd: resolve });
+        typed = new TerminalSession({
+          world,
+          host,
+          columns: 80,
+          rows: 24,
+          onOutput: (data) => send(STDOUT, data),
+          onEnd: resolve,
+        });
         stop.signal.addEventListener("abort", () => void typed?.close().then(() => resolve(0)), { once: true });
         typed.start();
       });
@@ -118,7 +125,13 @@ export async function serveExec(socket: WebSocket, request: ExecRequest, hasInpu
   socket.close(1000);
 }
 
-async function runOn(world: ShellWorld, host: ShellHost, line: string, terminal: ShellTerminal, signal: AbortSignal): Promise<number> {
+async function runOn(
+  world: ShellWorld,
+  host: ShellHost,
+  line: string,
+  terminal: ShellTerminal,
+  signal: AbortSignal,
+): Promise<number> {
   const session = new ShellSession({ world, host, terminal, interactive: false, inner: true });
   try {
     return await session.run(line, signal);

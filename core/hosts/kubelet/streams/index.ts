@@ -24,11 +24,19 @@ export interface StreamParts {
 }
 
 /** @param what the first step of the path @returns false: not in the protocol that was asked for */
-export function serveStream(what: string, query: URLSearchParams, container: Container, upgrade: Upgrade, { book, containers, world }: StreamParts): boolean {
+export function serveStream(
+  what: string,
+  query: URLSearchParams,
+  container: Container,
+  upgrade: Upgrade,
+  { book, containers, world }: StreamParts,
+): boolean {
   const { request, socket, head } = upgrade;
   const protocol = request.headers.upgrade?.toLowerCase();
   if (protocol === "spdy/3.1" && what === "portForward") {
-    socket.write(`HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: SPDY/3.1\r\nX-Stream-Protocol-Version: ${PORT_FORWARD}\r\n\r\n`);
+    socket.write(
+      `HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: SPDY/3.1\r\nX-Stream-Protocol-Version: ${PORT_FORWARD}\r\n\r\n`,
+    );
     socket.unshift(head);
     void servePortForward(socket, book, container.sandbox.id);
     return true;
@@ -39,8 +47,17 @@ export function serveStream(what: string, query: URLSearchParams, container: Con
     if (what === "attach") return serveAttach(client, container);
     // kubectl since 1.31 speaks SPDY through it
     if (what === "portForward") return servePortForward(createWebSocketStream(client), book, container.sandbox.id);
-    return serveExec(client, { world: world(), containers, id: container.id, command: query.getAll("command"), tty: has("tty") }, has("stdin"));
+    return serveExec(
+      client,
+      { world: world(), containers, id: container.id, command: query.getAll("command"), tty: has("tty") },
+      has("stdin"),
+    );
   };
-  new WebSocketServer({ noServer: true }).handleUpgrade(request, socket, head, (client) => void serve(client.on("error", () => client.terminate())));
+  new WebSocketServer({ noServer: true }).handleUpgrade(
+    request,
+    socket,
+    head,
+    (client) => void serve(client.on("error", () => client.terminate())),
+  );
   return true;
 }

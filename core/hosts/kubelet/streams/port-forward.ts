@@ -23,7 +23,9 @@ export function servePortForward(carrier: Duplex, book: AddressBook, pod: string
     socket.on("error", ({ code }: NodeJS.ErrnoException) => {
       const dial = `failed to connect to localhost:${port} inside namespace "${pod}", IPv4: dial tcp4 127.0.0.1:${port}: connect: connection refused`;
       if (code === "ECONNREFUSED")
-        failures?.write(`error forwarding port ${port} to pod ${pod}, uid : failed to execute portforward in network namespace "host": ${dial}`);
+        failures?.write(
+          `error forwarding port ${port} to pod ${pod}, uid : failed to execute portforward in network namespace "host": ${dial}`,
+        );
       stream.end();
     });
     stream.once("finish", () => failures?.end());

@@ -13,4 +13,7 @@ const TEXT =
   "on/xml,application/xhtml+xml,text/plain,text/javascript,publicprivatemax-age=gzip,deflate,sdchcharset=utf-8charset=iso-8859-1,utf-,*,enq=0.";
 
 /** Each word stands behind its length. */
-export const dictionary = Buffer.concat([...WORDS.split(",").flatMap((word) => [Buffer.of(0, 0, 0, word.length), Buffer.from(word)]), Buffer.from(TEXT)]);
+export const dictionary = Buffer.concat([
+  ...WORDS.split(",").flatMap((word) => [Buffer.of(0, 0, 0, word.length), Buffer.from(word)]),
+  Buffer.from(TEXT),
+]);

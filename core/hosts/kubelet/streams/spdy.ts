@@ -62,7 +62,8 @@ class Session {
       const stream = this.streams.get(first);
       if (payload.length > 0) stream?.push(payload);
       if ((flags & FIN) !== 0) stream?.push(null);
-    } else if (first === CONTROL + SYN_STREAM) this.open(payload.readUInt32BE(0), flags, headersOf(await this.inflated(payload.subarray(SYN_BYTES))));
+    } else if (first === CONTROL + SYN_STREAM)
+      this.open(payload.readUInt32BE(0), flags, headersOf(await this.inflated(payload.subarray(SYN_BYTES))));
     else if (first === CONTROL + RST_STREAM) this.streams.get(payload.readUInt32BE(0))?.destroy();
     else if (first === CONTROL + PING) this.send(first, 0, payload);
   }
@@ -92,7 +93,8 @@ class Session {
   }
 
   private send(first: number, flags: number, payload: Buffer, done?: () => void): void {
-    if (this.carrier.writable) this.carrier.write(Buffer.concat([words(first, flags * 0x100_0000 + payload.length), payload]), () => done?.());
+    if (this.carrier.writable)
+      this.carrier.write(Buffer.concat([words(first, flags * 0x100_0000 + payload.length), payload]), () => done?.());
   }
 
   private inflated(block: Buffer): Promise<Buffer> {

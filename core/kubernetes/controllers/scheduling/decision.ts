@@ -27,15 +27,22 @@ export function decide(pod: KubeObject, all: readonly Place[], volumes: Volumes 
       )}`,
     };
   const misfits = all.map((place) => misfit(pod, place, all, volumes));
-  const [best] = all.filter((_, index) => misfits[index] === undefined).sort((a, b) => score(pod, b, all) - score(pod, a, all));
+  const [best] = all
+    .filter((_, index) => misfits[index] === undefined)
+    .sort((a, b) => score(pod, b, all) - score(pod, a, all));
   if (best !== undefined) return { node: best.node.metadata.name! };
   const why = tally(
     all.length,
     misfits.flatMap((one) => one!.reasons),
   );
-  if (textAt(pod, "spec.preemptionPolicy") === "Never") return { why: `${why} preemption: not eligible due to preemptionPolicy=Never.` };
-  const rooms = all.map((place, index) => (misfits[index]!.crowded ? roomOn(pod, place, all, volumes) : { reasons: [NO_HELP] }));
-  const [victims] = rooms.flatMap((room) => ("victims" in room ? [room.victims] : [])).sort((a, b) => a.length - b.length);
+  if (textAt(pod, "spec.preemptionPolicy") === "Never")
+    return { why: `${why} preemption: not eligible due to preemptionPolicy=Never.` };
+  const rooms = all.map((place, index) =>
+    misfits[index]!.crowded ? roomOn(pod, place, all, volumes) : { reasons: [NO_HELP] },
+  );
+  const [victims] = rooms
+    .flatMap((room) => ("victims" in room ? [room.victims] : []))
+    .sort((a, b) => a.length - b.length);
   if (victims !== undefined) return { why, victims };
   return {
     why: `${why} preemption: ${tally(
@@ -61,9 +68,13 @@ function roomOn(
       volumes,
     )?.reasons;
   };
-  let victims = place.pods.filter((one) => priorityOf(one) < priorityOf(pod) && !isMirror(one)).sort((a, b) => priorityOf(b) - priorityOf(a));
+  let victims = place.pods
+    .filter((one) => priorityOf(one) < priorityOf(pod) && !isMirror(one))
+    .sort((a, b) => priorityOf(b) - priorityOf(a));
   const reasons = victims.length === 0 ? ["No preemption victims found for incoming pod"] : without(victims);
   if (reasons !== undefined) return { reasons };
-  for (const spared of victims) if (without(victims.filter((one) => one !== spared)) === undefined) victims = victims.filter((one) => one !== spared);
+  for (const spared of victims)
+    if (without(victims.filter((one) => one !== spared)) === undefined)
+      victims = victims.filter((one) => one !== spared);
   return { victims };
 }

@@ -28,7 +28,10 @@ function holdsOn(term: unknown, { metadata }: KubeObject): boolean {
   const holds = (field: string, labels: Readonly<Record<string, string>> = {}): boolean =>
     listAt(term, field).every((one) => {
       const [value, bound] = [Number(labels[textAt(one, "key")]), Number(listAt(one, "values")[0])];
-      return { Gt: value > bound, Lt: value < bound }[textAt(one, "operator")] ?? matchesLabels(selectorOf({ matchExpressions: [one] })!, labels);
+      return (
+        { Gt: value > bound, Lt: value < bound }[textAt(one, "operator")] ??
+        matchesLabels(selectorOf({ matchExpressions: [one] })!, labels)
+      );
     });
   return holds("matchExpressions", metadata.labels) && holds("matchFields", { "metadata.name": metadata.name! });
 }
@@ -41,11 +44,16 @@ function selectsNode(selector: unknown, node: KubeObject): boolean {
 /** By its node selector and its affinity to nodes. */
 export function isWanted(pod: KubeObject, node: KubeObject): boolean {
   const selector = selectorOf({ matchLabels: at(pod, "spec.nodeSelector") })!;
-  return matchesLabels(selector, node.metadata.labels) && selectsNode(at(pod, `spec.affinity.nodeAffinity.${REQUIRED}`), node);
+  return (
+    matchesLabels(selector, node.metadata.labels) &&
+    selectsNode(at(pod, `spec.affinity.nodeAffinity.${REQUIRED}`), node)
+  );
 }
 
 const untolerated = (pod: KubeObject, node: KubeObject, soft: boolean): JsonMap[] =>
-  taintsOf(node).filter((taint) => (taint["effect"] === "PreferNoSchedule") === soft && tolerationOf(pod, taint) === undefined);
+  taintsOf(node).filter(
+    (taint) => (taint["effect"] === "PreferNoSchedule") === soft && tolerationOf(pod, taint) === undefined,
+  );
 
 /** As far as the node itself goes, whatever else runs there. */
 export function suits(pod: KubeObject, node: KubeObject): boolean {
@@ -56,18 +64,22 @@ export function suits(pod: KubeObject, node: KubeObject): boolean {
 function isAbout(term: unknown, owner: KubeObject, other: KubeObject): boolean {
   const namespaces = listAt(term, "namespaces");
   const there =
-    at(term, "namespaceSelector") !== undefined || (namespaces.length === 0 ? [owner.metadata.namespace] : namespaces).includes(other.metadata.namespace);
+    at(term, "namespaceSelector") !== undefined ||
+    (namespaces.length === 0 ? [owner.metadata.namespace] : namespaces).includes(other.metadata.namespace);
   const selector = selectorOf(at(term, "labelSelector"));
   return there && selector !== undefined && matchesLabels(selector, other.metadata.labels);
 }
 
-const domainOf = (term: unknown, node: KubeObject): string | undefined => node.metadata.labels?.[textAt(term, "topologyKey")];
+const domainOf = (term: unknown, node: KubeObject): string | undefined =>
+  node.metadata.labels?.[textAt(term, "topologyKey")];
 
 /** How many pods a term is about in the node's domain. */
 function neighbours(term: unknown, pod: KubeObject, node: KubeObject, all: readonly Place[]): number {
   const domain = domainOf(term, node);
   if (domain === undefined) return 0;
-  return all.flatMap((place) => (domainOf(term, place.node) === domain ? place.pods : [])).filter((other) => isAbout(term, pod, other)).length;
+  return all
+    .flatMap((place) => (domainOf(term, place.node) === domain ? place.pods : []))
+    .filter((other) => isAbout(term, pod, other)).length;
 }
 
 const hostPorts = (pod: KubeObject): string[] =>
@@ -81,34 +93,52 @@ function lacks(pod: KubeObject, { node, pods }: Place): string[] {
   const asked = containersOf(pod).flatMap((one) => Object.keys((at(one, "resources.requests") ?? {}) as JsonMap));
   const short = [...new Set(asked)].filter((name) => {
     const own = podAmount(pod, "requests", name).nanos;
-    return own > 0n && own + sum(pods.map((one) => podAmount(one, "requests", name))).nanos > (amountIn(has, name)?.nanos ?? 0n);
+    return (
+      own > 0n &&
+      own + sum(pods.map((one) => podAmount(one, "requests", name))).nanos > (amountIn(has, name)?.nanos ?? 0n)
+    );
   });
-  return [...(pods.length >= Number(textAt(has, "pods")) ? ["Too many pods"] : []), ...short.map((name) => `Insufficient ${name}`)];
+  return [
+    ...(pods.length >= Number(textAt(has, "pods")) ? ["Too many pods"] : []),
+    ...short.map((name) => `Insufficient ${name}`),
+  ];
 }
 
 function unevenness(pod: KubeObject, node: KubeObject, all: readonly Place[]): Misfit | undefined {
   const why = "node(s) didn't match pod topology spread constraints";
-  for (const rule of listAt(pod, "spec.topologySpreadConstraints").filter((one) => textAt(one, "whenUnsatisfiable") === "DoNotSchedule")) {
+  for (const rule of listAt(pod, "spec.topologySpreadConstraints").filter(
+    (one) => textAt(one, "whenUnsatisfiable") === "DoNotSchedule",
+  )) {
     if (domainOf(rule, node) === undefined) return never(`${why} (missing required label)`);
     const honoursTaints = textAt(rule, "nodeTaintsPolicy") === "Honor";
-    const eligible = all.filter((one) => domainOf(rule, one.node) !== undefined && (honoursTaints ? suits : isWanted)(pod, one.node));
+    const eligible = all.filter(
+      (one) => domainOf(rule, one.node) !== undefined && (honoursTaints ? suits : isWanted)(pod, one.node),
+    );
     const least = Math.min(...eligible.map((one) => neighbours(rule, pod, one.node, eligible)));
-    if (neighbours(rule, pod, node, eligible) + Number(isAbout(rule, pod, pod)) - least > numberAt(rule, "maxSkew", 1)) return crowded(why);
+    if (neighbours(rule, pod, node, eligible) + Number(isAbout(rule, pod, pod)) - least > numberAt(rule, "maxSkew", 1))
+      return crowded(why);
   }
   return undefined;
 }
 
 function badCompany(pod: KubeObject, node: KubeObject, all: readonly Place[]): Misfit | undefined {
-  const termsOf = (one: KubeObject, which: string): readonly unknown[] => listAt(one, `spec.affinity.${which}.${REQUIRED}`);
+  const termsOf = (one: KubeObject, which: string): readonly unknown[] =>
+    listAt(one, `spec.affinity.${which}.${REQUIRED}`);
   // the first of pods that want to be together may go anywhere
   const isFirst = (term: unknown): boolean =>
-    domainOf(term, node) !== undefined && isAbout(term, pod, pod) && all.every((place) => neighbours(term, pod, place.node, all) === 0);
+    domainOf(term, node) !== undefined &&
+    isAbout(term, pod, pod) &&
+    all.every((place) => neighbours(term, pod, place.node, all) === 0);
   if (!termsOf(pod, "podAffinity").every((term) => neighbours(term, pod, node, all) > 0 || isFirst(term)))
     return never("node(s) didn't match pod affinity rules");
-  if (termsOf(pod, "podAntiAffinity").some((term) => neighbours(term, pod, node, all) > 0)) return crowded("node(s) didn't match pod anti-affinity rules");
+  if (termsOf(pod, "podAntiAffinity").some((term) => neighbours(term, pod, node, all) > 0))
+    return crowded("node(s) didn't match pod anti-affinity rules");
   const repels = (place: Place, other: KubeObject): boolean =>
     termsOf(other, "podAntiAffinity").some(
-      (term) => domainOf(term, node) !== undefined && domainOf(term, node) === domainOf(term, place.node) && isAbout(term, other, pod),
+      (term) =>
+        domainOf(term, node) !== undefined &&
+        domainOf(term, node) === domainOf(term, place.node) &&
+        isAbout(term, other, pod),
     );
   return all.some((place) => place.pods.some((other) => repels(place, other)))
     ? crowded("node(s) didn't satisfy existing pods anti-affinity rules")
@@ -121,16 +151,22 @@ export type Volumes = readonly (KubeObject | undefined)[];
 /** @returns undefined where it fits */
 export function misfit(pod: KubeObject, place: Place, all: readonly Place[], volumes: Volumes): Misfit | undefined {
   const { node, pods } = place;
-  if (at(node, "spec.unschedulable") === true && tolerationOf(pod, { key: "node.kubernetes.io/unschedulable", effect: "NoSchedule" }) === undefined)
+  if (
+    at(node, "spec.unschedulable") === true &&
+    tolerationOf(pod, { key: "node.kubernetes.io/unschedulable", effect: "NoSchedule" }) === undefined
+  )
     return never("node(s) were unschedulable");
   const [taint] = untolerated(pod, node, false);
-  if (taint !== undefined) return never(`node(s) had untolerated taint {${textAt(taint, "key")}: ${textAt(taint, "value")}}`);
+  if (taint !== undefined)
+    return never(`node(s) had untolerated taint {${textAt(taint, "key")}: ${textAt(taint, "value")}}`);
   if (!isWanted(pod, node)) return never("node(s) didn't match Pod's node affinity/selector");
-  if (hostPorts(pod).some((port) => pods.flatMap(hostPorts).includes(port))) return crowded("node(s) didn't have free ports for the requested pod ports");
+  if (hostPorts(pod).some((port) => pods.flatMap(hostPorts).includes(port)))
+    return crowded("node(s) didn't have free ports for the requested pod ports");
   const lacking = lacks(pod, place);
   if (lacking.length > 0) return crowded(...lacking);
   if (volumes.includes(undefined)) return never("node(s) didn't find available persistent volumes to bind");
-  if (!volumes.every((volume) => selectsNode(at(volume, "spec.nodeAffinity.required"), node))) return never("node(s) had volume node affinity conflict");
+  if (!volumes.every((volume) => selectsNode(at(volume, "spec.nodeAffinity.required"), node)))
+    return never("node(s) had volume node affinity conflict");
   return unevenness(pod, node, all) ?? badCompany(pod, node, all);
 }
 
@@ -148,7 +184,11 @@ export function score(pod: KubeObject, { node, pods }: Place, all: readonly Plac
     weigh("podAntiAffinity", near) -
     100 * untolerated(pod, node, true).length;
   const owner = pod.metadata.ownerReferences?.[0]?.uid;
-  const spread = listAt(pod, "spec.topologySpreadConstraints").reduce<number>((total, rule) => total + neighbours(rule, pod, node, all), 0);
-  const alike = spread + pods.filter((other) => owner !== undefined && other.metadata.ownerReferences?.[0]?.uid === owner).length;
+  const spread = listAt(pod, "spec.topologySpreadConstraints").reduce<number>(
+    (total, rule) => total + neighbours(rule, pod, node, all),
+    0,
+  );
+  const alike =
+    spread + pods.filter((other) => owner !== undefined && other.metadata.ownerReferences?.[0]?.uid === owner).length;
   return wishes * 1_000_000 - alike * 1000 - pods.length;
 }

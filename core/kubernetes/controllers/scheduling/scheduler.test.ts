@@ -13,7 +13,8 @@ let api: Api;
 let cluster: Cluster;
 let scheduler: Scheduler;
 
-const make = (plural: string, namespace: string, body: object): Promise<unknown> => api.named("", plural)!.writes.create(namespace, { ...body }, TESTER);
+const make = (plural: string, namespace: string, body: object): Promise<unknown> =>
+  api.named("", plural)!.writes.create(namespace, { ...body }, TESTER);
 const makePod = (name: string, spec: object = {}): Promise<unknown> =>
   make("pods", "default", { metadata: { name }, spec: { containers: [{ name: "c", image: "nginx" }], ...spec } });
 const changeNode = (subresource: string, part: object): Promise<unknown> =>
@@ -29,7 +30,13 @@ async function fateOf(name: string): Promise<unknown> {
 
 beforeEach(async () => {
   api = memoryApi(clock);
-  cluster = new Cluster({ door: new InnerDoor(api), mirrored: SCHEDULED, clock, draw: () => 0.5, log: () => undefined });
+  cluster = new Cluster({
+    door: new InnerDoor(api),
+    mirrored: SCHEDULED,
+    clock,
+    draw: () => 0.5,
+    log: () => undefined,
+  });
   scheduler = new Scheduler(cluster);
   await make("namespaces", "", { metadata: { name: "default" } });
   await make("serviceaccounts", "default", { metadata: { name: "default" } });
@@ -51,7 +58,9 @@ it("a pod that was turned away gets the place of one that goes", async () => {
 });
 
 it("or of one that has ended", async () => {
-  await api.named("", "pods")!.writes.change("default", "a", "status", TESTER, (pod) => ({ ...pod, status: { phase: "Succeeded" } }));
+  await api
+    .named("", "pods")!
+    .writes.change("default", "a", "status", TESTER, (pod) => ({ ...pod, status: { phase: "Succeeded" } }));
   await expect.poll(() => fateOf("c")).toBe("m1");
 });
 
@@ -63,7 +72,10 @@ it("is told the new reason when its node changes, and gets there by a change of 
   await scheduler.sync();
   await api.named("", "pods")!.writes.change("default", "c", "", TESTER, (pod) => {
     const spec = pod["spec"] as { readonly tolerations?: readonly object[] };
-    return { ...pod, spec: { ...spec, tolerations: [...(spec.tolerations ?? []), { key: "busy", operator: "Exists" }] } };
+    return {
+      ...pod,
+      spec: { ...spec, tolerations: [...(spec.tolerations ?? []), { key: "busy", operator: "Exists" }] },
+    };
   });
   await expect.poll(() => fateOf("c")).toBe("m1");
 });

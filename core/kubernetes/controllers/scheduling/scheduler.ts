@@ -12,7 +12,13 @@ import type { Place, Volumes } from "./fit.ts";
 const NAME = "default-scheduler";
 const IDLE_MS = 30_000;
 /** All that it looks at. */
-export const SCHEDULED = { nodes: {}, pods: {}, persistentvolumeclaims: {}, persistentvolumes: {}, storageclasses: {} } as const;
+export const SCHEDULED = {
+  nodes: {},
+  pods: {},
+  persistentvolumeclaims: {},
+  persistentvolumes: {},
+  storageclasses: {},
+} as const;
 
 /** All that decides about a pod that waits. */
 interface Situation {
@@ -67,20 +73,42 @@ export class Scheduler {
 
   private lookAround(): void {
     const { cluster, assumed } = this;
-    const nodeOf = (pod: KubeObject): string | undefined => textAt(pod, "spec.nodeName") || assumed.get(pod.metadata.uid!);
-    const [nodes, pods] = [cluster.all("nodes"), cluster.all("pods").filter((pod) => nodeOf(pod) !== undefined && !hasEnded(pod))];
-    const objects = [...nodes, ...pods, ...cluster.all("persistentvolumeclaims"), ...cluster.all("persistentvolumes"), ...cluster.all("storageclasses")];
+    const nodeOf = (pod: KubeObject): string | undefined =>
+      textAt(pod, "spec.nodeName") || assumed.get(pod.metadata.uid!);
+    const [nodes, pods] = [
+      cluster.all("nodes"),
+      cluster.all("pods").filter((pod) => nodeOf(pod) !== undefined && !hasEnded(pod)),
+    ];
+    const objects = [
+      ...nodes,
+      ...pods,
+      ...cluster.all("persistentvolumeclaims"),
+      ...cluster.all("persistentvolumes"),
+      ...cluster.all("storageclasses"),
+    ];
     const before = this.situation.objects;
     if (objects.length === before.length && objects.every((one, index) => one === before[index])) return;
-    this.situation = { objects, places: nodes.map((node) => ({ node, pods: pods.filter((pod) => nodeOf(pod) === node.metadata.name) })) };
+    this.situation = {
+      objects,
+      places: nodes.map((node) => ({ node, pods: pods.filter((pod) => nodeOf(pod) === node.metadata.name) })),
+    };
   }
 
   private async bind(pod: KubeObject, node: string): Promise<void> {
     const { cluster } = this;
     // where another scheduler was faster that is a conflict, and nothing is told
-    if ((await cluster.change("", "pods", pod, "binding", NAME, (found) => bound(found, node, cluster.now()))) !== undefined) {
+    if (
+      (await cluster.change("", "pods", pod, "binding", NAME, (found) => bound(found, node, cluster.now()))) !==
+      undefined
+    ) {
       this.assumed.set(pod.metadata.uid!, node);
-      await cluster.tell(pod, "Normal", "Scheduled", `Successfully assigned ${pod.metadata.namespace!}/${pod.metadata.name!} to ${node}`, NAME);
+      await cluster.tell(
+        pod,
+        "Normal",
+        "Scheduled",
+        `Successfully assigned ${pod.metadata.namespace!}/${pod.metadata.name!} to ${node}`,
+        NAME,
+      );
     }
     this.lookAround();
   }
@@ -89,7 +117,11 @@ export class Scheduler {
     const { cluster } = this;
     if (conditionOf(pod, "PodScheduled")?.["message"] === message) return;
     await cluster.change("", "pods", pod, "status", NAME, (found) =>
-      withStatusCondition(found, { type: "PodScheduled", status: "False", reason: "Unschedulable", message }, cluster.now()),
+      withStatusCondition(
+        found,
+        { type: "PodScheduled", status: "False", reason: "Unschedulable", message },
+        cluster.now(),
+      ),
     );
     await cluster.tell(pod, "Warning", "FailedScheduling", message, NAME);
     this.lookAround();
@@ -98,7 +130,13 @@ export class Scheduler {
   private async preempt(pod: KubeObject, victims: readonly KubeObject[]): Promise<void> {
     for (const victim of victims.filter(isActive)) {
       await this.cluster.remove("", "pods", victim, NAME);
-      await this.cluster.tell(victim, "Normal", "Preempted", `Preempted by pod ${pod.metadata.uid!} on node ${textAt(victim, "spec.nodeName")}`, NAME);
+      await this.cluster.tell(
+        victim,
+        "Normal",
+        "Preempted",
+        `Preempted by pod ${pod.metadata.uid!} on node ${textAt(victim, "spec.nodeName")}`,
+        NAME,
+      );
     }
   }
 
@@ -110,9 +148,15 @@ export class Scheduler {
       const claim = cluster.get("persistentvolumeclaims", pod.metadata.namespace ?? "", name);
       if (claim === undefined) return `persistentvolumeclaim "${name}" not found`;
       const kind = cluster.get("storageclasses", "", textAt(claim, "spec.storageClassName"));
-      if (textAt(claim, "status.phase") === "Bound") volumes.push(cluster.get("persistentvolumes", "", textAt(claim, "spec.volumeName")));
-      else if (textAt(kind, "volumeBindingMode") !== "WaitForFirstConsumer") return "pod has unbound immediate PersistentVolumeClaims";
-      else if (textAt(kind, "provisioner") !== NO_PROVISIONER || volumeFor(claim, cluster.all("persistentvolumes")) !== undefined) return undefined;
+      if (textAt(claim, "status.phase") === "Bound")
+        volumes.push(cluster.get("persistentvolumes", "", textAt(claim, "spec.volumeName")));
+      else if (textAt(kind, "volumeBindingMode") !== "WaitForFirstConsumer")
+        return "pod has unbound immediate PersistentVolumeClaims";
+      else if (
+        textAt(kind, "provisioner") !== NO_PROVISIONER ||
+        volumeFor(claim, cluster.all("persistentvolumes")) !== undefined
+      )
+        return undefined;
       else volumes.push(undefined);
     }
     return volumes;

@@ -18,7 +18,9 @@ it("admits a pod that fits exactly, and names the first resource that a larger o
     reason: "OutOfcpu",
     message: "Node didn't have enough resource: cpu, requested: 501, used: 1500, capacity: 2000",
   });
-  expect(rejectionOf(pod({ memory: "2Gi" }), others, NODE)?.message).toContain("memory, requested: 2147483648, used: 3221225472, capacity: 4294967296");
+  expect(rejectionOf(pod({ memory: "2Gi" }), others, NODE)?.message).toContain(
+    "memory, requested: 2147483648, used: 3221225472, capacity: 4294967296",
+  );
 });
 
 it("counts pods, and admits one without requests on an overcommitted node", () => {

@@ -3,29 +3,41 @@
  * is not: a slip of the pen in a well-known name, a tag that such an image has not, or a name that says so. Pure.
  */
 
-const WELL_KNOWN = "alpine busybox debian httpd mariadb memcached mongo mysql nginx postgres python rabbitmq redis ubuntu".split(" ");
+const WELL_KNOWN =
+  "alpine busybox debian httpd mariadb memcached mongo mysql nginx postgres python rabbitmq redis ubuntu".split(" ");
 const TAG =
   /^(v?\d{1,2}(\.\d{1,2}){0,3}|latest|stable|mainline|edge|alpine[\d.]*|slim|perl|musl|glibc|uclibc|management|bookworm|bullseye|trixie|focal|jammy|noble)(-|$)/;
 const ABSENT = /non-?exist|not-?exist|not-?found|no-?such|invalid|missing|unknown/;
-const REFERENCE = /^((?:[a-zA-Z0-9.-]+(?::\d+)?\/)?(?:[a-z0-9._-]+\/)*[a-z0-9._-]+)(?::(\w[\w.-]{0,127}))?(@sha256:[0-9a-f]{64})?$/;
+const REFERENCE =
+  /^((?:[a-zA-Z0-9.-]+(?::\d+)?\/)?(?:[a-z0-9._-]+\/)*[a-z0-9._-]+)(?::(\w[\w.-]{0,127}))?(@sha256:[0-9a-f]{64})?$/;
 
 /** One letter more, less or different, or two in the other's place. */
 function isSlip(typed: string, meant: string): boolean {
   let at = 0;
   while (at < meant.length && typed[at] === meant[at]) at++;
   const [a, b] = [typed.slice(at), meant.slice(at)];
-  return a !== b && (a.slice(1) === b || a === b.slice(1) || a.slice(1) === b.slice(1) || a === `${b[1] ?? ""}${b[0] ?? ""}${b.slice(2)}`);
+  return (
+    a !== b &&
+    (a.slice(1) === b ||
+      a === b.slice(1) ||
+      a.slice(1) === b.slice(1) ||
+      a === `${b[1] ?? ""}${b[0] ?? ""}${b.slice(2)}`)
+  );
 }
 
 /** The parts of an image's name, with what is left out filled in; undefined where it is none. */
 export function referenceOf(image: string): { readonly repository: string; readonly tag: string } | undefined {
   const [, path, tag = "latest"] = REFERENCE.exec(image) ?? [];
   if (path === undefined) return undefined;
-  return { repository: /^[^/]+[.:][^/]*\//.test(path) ? path : `docker.io/${path.includes("/") ? path : `library/${path}`}`, tag };
+  return {
+    repository: /^[^/]+[.:][^/]*\//.test(path) ? path : `docker.io/${path.includes("/") ? path : `library/${path}`}`,
+    tag,
+  };
 }
 
 /** "nginx" of docker.io/library/nginx:1.27; "" of an image from elsewhere. */
-export const officialName = (image: string): string => /^docker\.io\/library\/(.+)$/.exec(referenceOf(image)?.repository ?? "")?.[1] ?? "";
+export const officialName = (image: string): string =>
+  /^docker\.io\/library\/(.+)$/.exec(referenceOf(image)?.repository ?? "")?.[1] ?? "";
 
 export const badName = (image: string): string =>
   `Failed to apply default image tag ${JSON.stringify(image)}: couldn't parse image name ${JSON.stringify(image)}: invalid reference format`;
@@ -34,7 +46,9 @@ export const notPulled = (name: string, why = `${name}: not found`): string =>
   `failed to pull and unpack image ${JSON.stringify(name)}: failed to resolve reference ${JSON.stringify(name)}: ${why}`;
 
 /** @returns undefined where it is there; otherwise what containerd says */
-export function pullProblem(image: string): { readonly reason: "InvalidImageName" | "ErrImagePull"; readonly message: string } | undefined {
+export function pullProblem(
+  image: string,
+): { readonly reason: "InvalidImageName" | "ErrImagePull"; readonly message: string } | undefined {
   const reference = referenceOf(image);
   if (reference === undefined) return { reason: "InvalidImageName", message: badName(image) };
   const { repository, tag } = reference;

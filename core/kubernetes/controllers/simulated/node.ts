@@ -49,7 +49,11 @@ export class PretendedNode {
         {
           apiVersion: "v1",
           kind: "Node",
-          metadata: { name: machine.name, labels, annotations: { "quorum-lab/pretended": "no kubelet and no containers run here" } },
+          metadata: {
+            name: machine.name,
+            labels,
+            annotations: { "quorum-lab/pretended": "no kubelet and no containers run here" },
+          },
           spec: {},
           status: this.status([]),
         },
@@ -58,16 +62,33 @@ export class PretendedNode {
       return;
     }
     if (isReady(node)) return;
-    await cluster.change("", "nodes", node, "status", NAME, (found) => ({ ...found, status: this.status(listAt(found, "status.conditions")) }));
+    await cluster.change("", "nodes", node, "status", NAME, (found) => ({
+      ...found,
+      status: this.status(listAt(found, "status.conditions")),
+    }));
     await cluster.tell(node, "Normal", "NodeReady", `Node ${machine.name} status is now: NodeReady`, NAME);
   }
 
   private status(conditions: readonly unknown[]): JsonMap {
     const now = this.cluster.now();
-    const fine = (type: string, reason: string, message: string): JsonMap => ({ type, status: "False", reason, message, lastHeartbeatTime: now });
-    let all = withCondition(conditions, fine("MemoryPressure", "KubeletHasSufficientMemory", "kubelet has sufficient memory available"), now);
+    const fine = (type: string, reason: string, message: string): JsonMap => ({
+      type,
+      status: "False",
+      reason,
+      message,
+      lastHeartbeatTime: now,
+    });
+    let all = withCondition(
+      conditions,
+      fine("MemoryPressure", "KubeletHasSufficientMemory", "kubelet has sufficient memory available"),
+      now,
+    );
     all = withCondition(all, fine("DiskPressure", "KubeletHasNoDiskPressure", "kubelet has no disk pressure"), now);
-    all = withCondition(all, fine("PIDPressure", "KubeletHasSufficientPID", "kubelet has sufficient PID available"), now);
+    all = withCondition(
+      all,
+      fine("PIDPressure", "KubeletHasSufficientPID", "kubelet has sufficient PID available"),
+      now,
+    );
     all = withCondition(
       all,
       {
@@ -112,7 +133,12 @@ export class PretendedNode {
       await cluster.create(
         "coordination.k8s.io",
         "leases",
-        { apiVersion: "coordination.k8s.io/v1", kind: "Lease", metadata: { name: machine.name, namespace: NODE_LEASES }, spec },
+        {
+          apiVersion: "coordination.k8s.io/v1",
+          kind: "Lease",
+          metadata: { name: machine.name, namespace: NODE_LEASES },
+          spec,
+        },
         NAME,
       );
     else await cluster.change("coordination.k8s.io", "leases", lease, "", NAME, (found) => ({ ...found, spec }));

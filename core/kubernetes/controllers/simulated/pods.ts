@@ -48,7 +48,8 @@ export class PretendedPods {
     this.justAdmitted.clear();
     // the pod that a mirror pod shows is a real one
     for (const pod of this.cluster.all("pods"))
-      if (textAt(pod, "spec.nodeName") === this.machine.name && !isMirror(pod)) next = Math.min(next, await this.syncPod(pod, node));
+      if (textAt(pod, "spec.nodeName") === this.machine.name && !isMirror(pod))
+        next = Math.min(next, await this.syncPod(pod, node));
     return Math.max(50, next);
   }
 
@@ -67,13 +68,27 @@ export class PretendedPods {
     }
     if (hasEnded(pod)) return IDLE_MS;
     const isNew = textAt(pod, "status.podIP") === "";
-    const left = Date.parse(String(conditionOf(pod, "PodScheduled")?.["lastTransitionTime"] ?? creationTimestamp)) + START_MS - now;
+    const left =
+      Date.parse(String(conditionOf(pod, "PodScheduled")?.["lastTransitionTime"] ?? creationTimestamp)) +
+      START_MS -
+      now;
     if (isNew && left > 0) return left;
     if (!(await this.admit(pod, node))) return IDLE_MS;
-    const around = { now, hostIp: this.machine.address, podIp: isNew ? this.freeAddress(node) : "", ...(await this.lacks(pod)) };
+    const around = {
+      now,
+      hostIp: this.machine.address,
+      podIp: isNew ? this.freeAddress(node) : "",
+      ...(await this.lacks(pod)),
+    };
     const { status, events, inMs } = stepOf(pod, around);
     if (sameJson(status, pod["status"])) return inMs;
-    if ((await cluster.change("", "pods", pod, "status", NAME, (found) => ({ ...found, status: stepOf(found, around).status }))) === undefined) return inMs;
+    if (
+      (await cluster.change("", "pods", pod, "status", NAME, (found) => ({
+        ...found,
+        status: stepOf(found, around).status,
+      }))) === undefined
+    )
+      return inMs;
     if (isNew && status["podIP"] !== undefined) {
       this.addresses++;
       this.host?.started(pod);
@@ -85,19 +100,28 @@ export class PretendedPods {
   /** A pod that does not fit on the node fails. @returns whether it may run */
   private async admit(pod: KubeObject, node: KubeObject): Promise<boolean> {
     const { cluster } = this;
-    const isAdmitted = (one: KubeObject): boolean => isMirror(one) || textAt(one, "status.startTime") !== "" || this.justAdmitted.has(one.metadata.uid!);
+    const isAdmitted = (one: KubeObject): boolean =>
+      isMirror(one) || textAt(one, "status.startTime") !== "" || this.justAdmitted.has(one.metadata.uid!);
     if (isAdmitted(pod)) return true;
     const allocatable = at(node, "status.allocatable");
     // a node that is being registered has not reported its resources yet
     if (allocatable === undefined) return false;
-    const others = cluster.all("pods").filter((one) => textAt(one, "spec.nodeName") === this.machine.name && isActive(one) && isAdmitted(one));
+    const others = cluster
+      .all("pods")
+      .filter((one) => textAt(one, "spec.nodeName") === this.machine.name && isActive(one) && isAdmitted(one));
     const rejection = rejectionOf(pod, others, allocatable);
     if (rejection === undefined) {
       this.justAdmitted.add(pod.metadata.uid!);
       return true;
     }
     const { reason, message } = rejection;
-    const status = { phase: "Failed", reason, message: `Pod was rejected: ${message}`, startTime: cluster.now(), qosClass: at(pod, "status.qosClass") };
+    const status = {
+      phase: "Failed",
+      reason,
+      message: `Pod was rejected: ${message}`,
+      startTime: cluster.now(),
+      qosClass: at(pod, "status.qosClass"),
+    };
     if ((await cluster.change("", "pods", pod, "status", NAME, (found) => ({ ...found, status }))) !== undefined)
       await cluster.tell(pod, "Warning", reason, message, NAME);
     return false;
@@ -105,7 +129,10 @@ export class PretendedPods {
 
   private async lacks(pod: KubeObject): Promise<Pick<Surroundings, "hindrance" | "unconfigured">> {
     const none = { hindrance: undefined, unconfigured: new Map() };
-    const network = textAt(pod, "status.podIP") === "" && (pod["spec"] as JsonMap)["hostNetwork"] !== true ? (this.host?.networkProblem() ?? "") : "";
+    const network =
+      textAt(pod, "status.podIP") === "" && (pod["spec"] as JsonMap)["hostNetwork"] !== true
+        ? (this.host?.networkProblem() ?? "")
+        : "";
     if (network !== "") return { ...none, hindrance: ["NetworkNotReady", `network is not ready: ${network}`] };
     const statuses = listAt(pod, "status.containerStatuses");
     if (statuses.length > 0 && statuses.every((one) => textAt(one, "containerID") !== "")) return none;
@@ -122,7 +149,9 @@ export class PretendedPods {
   private freeAddress(node: KubeObject): string {
     const taken = new Set(this.cluster.all("pods").map((one) => textAt(one, "status.podIP")));
     const own = Math.max(0, Number(this.machine.address.split(".").at(-1)) - 1);
-    const range = /^[\d.]+(?=\.0\/)/.exec(textAt(node, "spec.podCIDR"))?.[0] ?? `10.244.${this.host === undefined ? this.rank() : own}`;
+    const range =
+      /^[\d.]+(?=\.0\/)/.exec(textAt(node, "spec.podCIDR"))?.[0] ??
+      `10.244.${this.host === undefined ? this.rank() : own}`;
     for (let tries = 0; tries < 253; tries++) {
       const address = `${range}.${2 + ((this.addresses + tries) % 253)}`;
       if (!taken.has(address)) return address;

@@ -29,7 +29,11 @@ export async function lacksOf(pod: KubeObject, find: Find): Promise<Pick<Surroun
   // what is mounted stays, also when its source goes
   for (const volume of textAt(pod, "status.podIP") === "" ? listAt(pod, "spec.volumes") : []) {
     const why = await lack(volume, "");
-    if (why !== undefined) return { hindrance: ["FailedMount", `MountVolume.SetUp failed for volume "${textAt(volume, "name")}" : ${why}`], unconfigured };
+    if (why !== undefined)
+      return {
+        hindrance: ["FailedMount", `MountVolume.SetUp failed for volume "${textAt(volume, "name")}" : ${why}`],
+        unconfigured,
+      };
   }
   for (const container of containersOf(pod)) {
     const whys = await Promise.all([

@@ -17,19 +17,33 @@ it("a pretended container takes the time and ends with the code that its command
 });
 
 it("a program that nobody knows goes on where it is meant to serve; a shell that nobody types into does not", () => {
-  expect([{}, { command: ["/app/server"] }, shell("echo up; exec server"), { image: "busybox", stdin: true }].map((one) => runOf(one, "serve"))).toEqual(
-    Array(4).fill(undefined),
+  expect(
+    [{}, { command: ["/app/server"] }, shell("echo up; exec server"), { image: "busybox", stdin: true }].map((one) =>
+      runOf(one, "serve"),
+    ),
+  ).toEqual(Array(4).fill(undefined));
+  expect([runOf({}, "end"), runOf({ image: "busybox:1.36" }, "serve")]).toEqual(
+    Array(2).fill({ ms: 1000, exitCode: 0 }),
   );
-  expect([runOf({}, "end"), runOf({ image: "busybox:1.36" }, "serve")]).toEqual(Array(2).fill({ ms: 1000, exitCode: 0 }));
 });
 
 it("an image is there unless it plainly is not", () => {
-  const there = ["nginx", "nginx:1.27-alpine", "redis:7", "x", "ghcr.io/shop/web:abc123", "localhost:5000/ngnix", "busybox:stable", "mongo"];
+  const there = [
+    "nginx",
+    "nginx:1.27-alpine",
+    "redis:7",
+    "x",
+    "ghcr.io/shop/web:abc123",
+    "localhost:5000/ngnix",
+    "busybox:stable",
+    "mongo",
+  ];
   expect(there.filter((one) => pullProblem(one) !== undefined)).toEqual([]);
-  expect(["ngnix", "nginxx", "redi", "nginx:1.999", "nginx:lates", "shop/web:nonexistent", "Nginx:a b"].map((one) => pullProblem(one)?.reason)).toEqual([
-    ...Array<string>(6).fill("ErrImagePull"),
-    "InvalidImageName",
-  ]);
+  expect(
+    ["ngnix", "nginxx", "redi", "nginx:1.999", "nginx:lates", "shop/web:nonexistent", "Nginx:a b"].map(
+      (one) => pullProblem(one)?.reason,
+    ),
+  ).toEqual([...Array<string>(6).fill("ErrImagePull"), "InvalidImageName"]);
 });
 
 /** What `kubectl get` shows of the pod whenever that changes in its first minute, and its warnings. */
@@ -44,7 +58,9 @@ async function life(spec: JsonMap): Promise<{ readonly shown: string[]; readonly
   const [shown, warnings] = [[] as string[], new Set<string>()];
   for (let now = 0; now <= 60_000; now += 1000) {
     const lacks = await lacksOf(pod, (_, name) =>
-      Promise.resolve(name === "there" || (name === "late" && now >= 30_000) ? ({ data: {} } as unknown as KubeObject) : undefined),
+      Promise.resolve(
+        name === "there" || (name === "late" && now >= 30_000) ? ({ data: {} } as unknown as KubeObject) : undefined,
+      ),
     );
     const { status, events } = stepOf(pod, { now, hostIp: "127.0.1.1", podIp: "10.244.0.2", ...lacks });
     pod = { ...pod, status };
@@ -61,10 +77,19 @@ const one = (container: JsonMap): JsonMap => ({ containers: [{ name: "c", image:
 
 it("one that fails is started again, later each time", async () => {
   expect((await life(one(shell("exit 1")))).shown).toEqual([
-    ...["0s 1/1 Running 0", "1s 1/1 Running 1", "2s 0/1 CrashLoopBackOff 1", "12s 1/1 Running 2", "13s 0/1 CrashLoopBackOff 2"],
+    ...[
+      "0s 1/1 Running 0",
+      "1s 1/1 Running 1",
+      "2s 0/1 CrashLoopBackOff 1",
+      "12s 1/1 Running 2",
+      "13s 0/1 CrashLoopBackOff 2",
+    ],
     ...["33s 1/1 Running 3", "34s 0/1 CrashLoopBackOff 3"],
   ]);
-  expect((await life({ ...one(shell("exit 1")), restartPolicy: "Never" })).shown).toEqual(["0s 1/1 Running 0", "1s 0/1 Error 0"]);
+  expect((await life({ ...one(shell("exit 1")), restartPolicy: "Never" })).shown).toEqual([
+    "0s 1/1 Running 0",
+    "1s 0/1 Error 0",
+  ]);
 });
 
 it("waits for its image, its environment and its volumes, and goes on when they come", async () => {
@@ -100,9 +125,13 @@ it("is not ready, or is restarted, by a probe that cannot succeed", async () => 
     "30s 1/1 Running 1",
     "60s 0/1 CrashLoopBackOff 1",
   ]);
-  expect((await life(one({ livenessProbe: { httpGet: { path: "/", port: "web" } }, ports: [{ name: "web", containerPort: 80 }] }))).shown).toEqual([
-    "0s 1/1 Running 0",
-  ]);
+  expect(
+    (
+      await life(
+        one({ livenessProbe: { httpGet: { path: "/", port: "web" } }, ports: [{ name: "web", containerPort: 80 }] }),
+      )
+    ).shown,
+  ).toEqual(["0s 1/1 Running 0"]);
 });
 
 it("begins when its init containers have ended well", async () => {
@@ -110,14 +139,30 @@ it("begins when its init containers have ended well", async () => {
     ...one({}),
     initContainers: commands.map((text, at) => ({ name: `i${at}`, image: "busybox", ...shell(text) })),
   });
-  expect((await life(first("sleep 5", "true"))).shown).toEqual(["0s 0/1 Init:0/2 0", "5s 0/1 Init:1/2 0", "6s 1/1 Running 0"]);
-  expect((await life(first("false"))).shown.slice(0, 2)).toEqual(["0s 0/1 Init:0/1 0", "2s 0/1 Init:CrashLoopBackOff 0"]);
+  expect((await life(first("sleep 5", "true"))).shown).toEqual([
+    "0s 0/1 Init:0/2 0",
+    "5s 0/1 Init:1/2 0",
+    "6s 1/1 Running 0",
+  ]);
+  expect((await life(first("false"))).shown.slice(0, 2)).toEqual([
+    "0s 0/1 Init:0/1 0",
+    "2s 0/1 Init:CrashLoopBackOff 0",
+  ]);
 });
 
 it("a pod on its node's network has the address that the node has now, and any other keeps its own", () => {
   const ipOf = (hostNetwork: boolean): string => {
-    const pod = { apiVersion: "v1", kind: "Pod", metadata: { name: "p" }, spec: { ...one({}), hostNetwork }, status: { podIP: "127.0.9.1" } };
-    return textAt(stepOf(pod, { now: 0, hostIp: "127.0.1.1", podIp: "", hindrance: undefined, unconfigured: new Map() }).status, "podIP");
+    const pod = {
+      apiVersion: "v1",
+      kind: "Pod",
+      metadata: { name: "p" },
+      spec: { ...one({}), hostNetwork },
+      status: { podIP: "127.0.9.1" },
+    };
+    return textAt(
+      stepOf(pod, { now: 0, hostIp: "127.0.1.1", podIp: "", hindrance: undefined, unconfigured: new Map() }).status,
+      "podIP",
+    );
   };
   expect([ipOf(true), ipOf(false)]).toEqual(["127.0.1.1", "127.0.9.1"]);
 });

@@ -13,7 +13,8 @@ const SHELLS = ["alpine", "busybox", "debian", "ubuntu"];
 const WEB_SERVERS = ["httpd", "nginx"];
 const BRIEF = /^(cat|date|echo|env|exit|false|ls|mkdir|printenv|printf|rm|sleep|touch|true)$/;
 
-const commandOf = (container: JsonMap): string => [...listAt(container, "command"), ...listAt(container, "args")].map(String).join(" ");
+const commandOf = (container: JsonMap): string =>
+  [...listAt(container, "command"), ...listAt(container, "args")].map(String).join(" ");
 
 function isBrief(command: string): boolean {
   const steps = command
@@ -32,12 +33,19 @@ function exitCodeOf(command: string): number {
  * @param meant to "serve", where only a command that plainly ends does; to "end", as a job's and one that comes first; or "either"
  * @returns undefined: it goes on
  */
-export function runOf(container: JsonMap, meant: "serve" | "end" | "either"): { readonly ms: number; readonly exitCode: number } | undefined {
+export function runOf(
+  container: JsonMap,
+  meant: "serve" | "end" | "either",
+): { readonly ms: number; readonly exitCode: number } | undefined {
   const command = commandOf(container);
   const isShell = SHELLS.includes(officialName(textAt(container, "image"))) && container["stdin"] !== true;
   if (command === "") return meant === "end" || isShell ? { ms: WORK_MS, exitCode: 0 } : undefined;
-  if (/\bsleep inf|\bwhile (true|:)|\btail -[fF]/.test(command) || (meant === "serve" && !isBrief(command))) return undefined;
-  const slept = [...command.matchAll(/\bsleep (\d+(?:\.\d+)?)([smhd]?)\b/g)].reduce((sum, [, count, unit]) => sum + Number(count) * UNITS[unit!]!, 0);
+  if (/\bsleep inf|\bwhile (true|:)|\btail -[fF]/.test(command) || (meant === "serve" && !isBrief(command)))
+    return undefined;
+  const slept = [...command.matchAll(/\bsleep (\d+(?:\.\d+)?)([smhd]?)\b/g)].reduce(
+    (sum, [, count, unit]) => sum + Number(count) * UNITS[unit!]!,
+    0,
+  );
   return { ms: Math.max(WORK_MS, slept), exitCode: exitCodeOf(command) };
 }
 
@@ -49,18 +57,23 @@ export function failureOf(
 ): { readonly output: string; readonly ms: number } | undefined {
   const probe = container[`${which}Probe`];
   const output = probe === undefined ? undefined : outputOf(probe, container, ip);
-  const seconds = numberAt(probe, "initialDelaySeconds", 0) + numberAt(probe, "periodSeconds", 10) * numberAt(probe, "failureThreshold", 3);
+  const seconds =
+    numberAt(probe, "initialDelaySeconds", 0) +
+    numberAt(probe, "periodSeconds", 10) * numberAt(probe, "failureThreshold", 3);
   return output === undefined ? undefined : { output, ms: seconds * 1000 };
 }
 
 function outputOf(probe: unknown, container: JsonMap, ip: string): string | undefined {
   const image = officialName(textAt(container, "image"));
   // beside the token of its account; what is mounted may be a file that is looked for, or another configuration
-  const isPlain = listAt(container, "volumeMounts").every((mount) => textAt(mount, "name").startsWith("kube-api-access-"));
+  const isPlain = listAt(container, "volumeMounts").every((mount) =>
+    textAt(mount, "name").startsWith("kube-api-access-"),
+  );
   const asked = listAt(probe, "exec.command").join(" ");
   if (asked !== "") {
     const file = /^cat (\/tmp\/\S+)$/.exec(asked)?.[1];
-    if (file !== undefined && isPlain && image !== "" && !commandOf(container).includes(file)) return `cat: can't open '${file}': No such file or directory`;
+    if (file !== undefined && isPlain && image !== "" && !commandOf(container).includes(file))
+      return `cat: can't open '${file}': No such file or directory`;
     return isBrief(asked) && exitCodeOf(asked) !== 0 ? "" : undefined;
   }
   if (!WEB_SERVERS.includes(image) || !isPlain || commandOf(container) !== "") return undefined;

@@ -35,7 +35,8 @@ const LONGEST_BACK_OFF_MS = 300_000;
 const AGAIN_MS = 2000;
 const KILLED = 137;
 
-const backOff = (restarts: number): number => Math.min(BACK_OFF_MS * 2 ** Math.max(0, restarts - 1), LONGEST_BACK_OFF_MS);
+const backOff = (restarts: number): number =>
+  Math.min(BACK_OFF_MS * 2 ** Math.max(0, restarts - 1), LONGEST_BACK_OFF_MS);
 const timeAt = (value: unknown, path: string): number => Date.parse(textAt(value, path));
 const exitOf = (status: JsonMap): unknown => at(status, "state.terminated.exitCode");
 
@@ -57,7 +58,10 @@ class Stepper {
 
   step(): Step {
     const { pod, around, ip } = this;
-    const [first, main] = ["initContainers", "containers"].map((list) => listAt(pod, `spec.${list}`).filter(isMap)) as [JsonMap[], JsonMap[]];
+    const [first, main] = ["initContainers", "containers"].map((list) => listAt(pod, `spec.${list}`).filter(isMap)) as [
+      JsonMap[],
+      JsonMap[],
+    ];
     const known = (list: string, { name, image }: JsonMap): JsonMap =>
       listAt(pod, `status.${list}`)
         .filter(isMap)
@@ -71,11 +75,15 @@ class Stepper {
       this.due(around.now + AGAIN_MS);
     }
     const inits = first.map((spec) => {
-      const status = free ? this.next(spec, known("initContainerStatuses", spec), spec["restartPolicy"] !== "Always") : known("initContainerStatuses", spec);
+      const status = free
+        ? this.next(spec, known("initContainerStatuses", spec), spec["restartPolicy"] !== "Always")
+        : known("initContainerStatuses", spec);
       free &&= status["ready"] === true;
       return status;
     });
-    const statuses = main.map((spec) => (free ? this.next(spec, known("containerStatuses", spec), false) : known("containerStatuses", spec)));
+    const statuses = main.map((spec) =>
+      free ? this.next(spec, known("containerStatuses", spec), false) : known("containerStatuses", spec),
+    );
     // one that was added to look around is started once
     const guests = listAt(pod, "spec.ephemeralContainers")
       .filter(isMap)
@@ -83,7 +91,14 @@ class Stepper {
     const failed = inits.some((one) => exitOf(one) !== undefined && exitOf(one) !== 0);
     const ended = statuses.every((one) => exitOf(one) !== undefined);
     const begun = statuses.every((one) => one["containerID"] !== undefined);
-    const phase = failed || (ended && statuses.some((one) => exitOf(one) !== 0)) ? "Failed" : ended ? "Succeeded" : begun ? "Running" : "Pending";
+    const phase =
+      failed || (ended && statuses.some((one) => exitOf(one) !== 0))
+        ? "Failed"
+        : ended
+          ? "Succeeded"
+          : begun
+            ? "Running"
+            : "Pending";
     const status = {
       ...(pod["status"] as JsonMap),
       phase,
@@ -101,7 +116,9 @@ class Stepper {
   private conditions(phase: string, inits: readonly JsonMap[], statuses: readonly JsonMap[]): readonly unknown[] {
     const state = (of: readonly JsonMap[], reason: string, words: string): JsonMap => {
       const names = of.filter(({ ready }) => ready !== true).map(({ name }) => name);
-      return names.length === 0 ? { status: "True" } : { status: "False", reason, message: `containers with ${words} status: [${names.join(" ")}]` };
+      return names.length === 0
+        ? { status: "True" }
+        : { status: "False", reason, message: `containers with ${words} status: [${names.join(" ")}]` };
     };
     const ready =
       phase === "Succeeded" || phase === "Failed"
@@ -134,13 +151,22 @@ class Stepper {
     if (exitOf(before) !== undefined) return before;
     const waits = textAt(before, "state.waiting.reason");
     if (before["image"] !== spec["image"]) return this.start(spec, before, isFirst);
-    if (waits === "CrashLoopBackOff" && !this.due(timeAt(before, "lastState.terminated.finishedAt") + backOff(restarts))) return before;
+    if (
+      waits === "CrashLoopBackOff" &&
+      !this.due(timeAt(before, "lastState.terminated.finishedAt") + backOff(restarts))
+    )
+      return before;
     if (waits !== "") return this.start(spec, before, isFirst);
     const policy = textAt(spec, "restartPolicy") || textAt(this.pod, "spec.restartPolicy") || "Always";
     const ofJob = this.pod.metadata.ownerReferences?.some(({ kind }) => kind === "Job") === true;
-    const run = runOf(spec, isFirst || (ofJob && policy !== "Always") ? "end" : policy === "Always" ? "serve" : "either");
+    const run = runOf(
+      spec,
+      isFirst || (ofJob && policy !== "Always") ? "end" : policy === "Always" ? "serve" : "either",
+    );
     const [kind, probe] =
-      (["startup", "liveness"] as const).map((one) => [one, failureOf(spec, one, this.ip)] as const).find(([, one]) => one !== undefined) ?? [];
+      (["startup", "liveness"] as const)
+        .map((one) => [one, failureOf(spec, one, this.ip)] as const)
+        .find(([, one]) => one !== undefined) ?? [];
     const killed = probe !== undefined && probe.ms < (run?.ms ?? Infinity);
     const started = timeAt(before, "state.running.startedAt");
     if (!this.due(started + (killed ? probe.ms : (run?.ms ?? Infinity)))) return before;
@@ -163,10 +189,18 @@ class Stepper {
     if (restarts === 0) return this.start(spec, stopped, isFirst);
     const { name, namespace, uid } = this.pod.metadata;
     const place = `${name!}_${namespace!}(${uid!})`;
-    this.events.push(["Warning", "BackOff", `Back-off restarting failed container ${textAt(spec, "name")} in pod ${place}`]);
+    this.events.push([
+      "Warning",
+      "BackOff",
+      `Back-off restarting failed container ${textAt(spec, "name")} in pod ${place}`,
+    ]);
     const seconds = backOff(restarts) / 1000;
     const span = seconds < 60 ? `${seconds}s` : `${Math.floor(seconds / 60)}m${seconds % 60}s`;
-    return waiting(stopped, "CrashLoopBackOff", `back-off ${span} restarting failed container=${textAt(spec, "name")} pod=${place}`);
+    return waiting(
+      stopped,
+      "CrashLoopBackOff",
+      `back-off ${span} restarting failed container=${textAt(spec, "name")} pod=${place}`,
+    );
   }
 
   private start(spec: JsonMap, known: JsonMap, isFirst: boolean): JsonMap {
@@ -174,11 +208,21 @@ class Stepper {
     const before: JsonMap = { ...known, image };
     const problem = pullProblem(image);
     if (problem?.reason === "ErrImagePull" && this.due(timeAt(this.pod, "status.startTime") + BACK_OFF_MS)) {
-      this.events.push(["Normal", "BackOff", `Back-off pulling image ${JSON.stringify(image)}`], ["Warning", "Failed", "Error: ImagePullBackOff"]);
-      return waiting(before, "ImagePullBackOff", `Back-off pulling image ${JSON.stringify(image)}: ErrImagePull: ${problem.message}`);
+      this.events.push(
+        ["Normal", "BackOff", `Back-off pulling image ${JSON.stringify(image)}`],
+        ["Warning", "Failed", "Error: ImagePullBackOff"],
+      );
+      return waiting(
+        before,
+        "ImagePullBackOff",
+        `Back-off pulling image ${JSON.stringify(image)}: ErrImagePull: ${problem.message}`,
+      );
     }
     if (problem !== undefined) {
-      const words = problem.reason === "ErrImagePull" ? `Failed to pull image ${JSON.stringify(image)}: ${problem.message}` : problem.message;
+      const words =
+        problem.reason === "ErrImagePull"
+          ? `Failed to pull image ${JSON.stringify(image)}: ${problem.message}`
+          : problem.message;
       this.events.push(["Warning", "Failed", words], ["Warning", "Failed", `Error: ${problem.reason}`]);
       return waiting(before, problem.reason, problem.message);
     }
@@ -188,7 +232,11 @@ class Stepper {
       this.due(this.around.now + AGAIN_MS);
       return waiting(before, "CreateContainerConfigError", unconfigured);
     }
-    this.events.push(["Normal", "Started", `Started container ${name} (pretended: image ${image} was not pulled, nothing runs)`]);
+    this.events.push([
+      "Normal",
+      "Started",
+      `Started container ${name} (pretended: image ${image} was not pulled, nothing runs)`,
+    ]);
     const [unready, unstarted] = [failureOf(spec, "readiness", this.ip), failureOf(spec, "startup", this.ip)];
     if (unready !== undefined) this.events.push(["Warning", "Unhealthy", `Readiness probe failed: ${unready.output}`]);
     return {

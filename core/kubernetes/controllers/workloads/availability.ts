@@ -12,7 +12,8 @@ function msUntilAvailable(set: KubeObject, pod: KubeObject, now: number): number
   return Number.isNaN(since) ? Infinity : Math.max(0, since + seconds * 1000 - now);
 }
 
-export const isAvailable = (set: KubeObject, pod: KubeObject, now: number): boolean => msUntilAvailable(set, pod, now) === 0;
+export const isAvailable = (set: KubeObject, pod: KubeObject, now: number): boolean =>
+  msUntilAvailable(set, pod, now) === 0;
 
 /** Until the next of these pods is available by nothing but waiting. */
 export function msUntilNext(set: KubeObject, pods: readonly KubeObject[], now: number): number {

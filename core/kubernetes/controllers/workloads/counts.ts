@@ -11,4 +11,5 @@ export function share(value: unknown, of: number, up: boolean): number {
 }
 
 /** A status leaves most of its counts out where they are 0. */
-export const positive = (counts: Readonly<Record<string, number>>): JsonMap => Object.fromEntries(Object.entries(counts).filter(([, count]) => count > 0));
+export const positive = (counts: Readonly<Record<string, number>>): JsonMap =>
+  Object.fromEntries(Object.entries(counts).filter(([, count]) => count > 0));

@@ -37,7 +37,8 @@ export function dueTimes(cron: KubeObject, now: number): { readonly due: number 
 /** @param told of each cron job the time that was left out last; it is said once. @returns ms until something is due */
 export async function syncCronJobs(cluster: Cluster, told: Map<string, number>): Promise<number> {
   let next = Infinity;
-  for (const cron of cluster.all("cronjobs")) if (cron.metadata.deletionTimestamp === undefined) next = Math.min(next, await syncOne(cluster, cron, told));
+  for (const cron of cluster.all("cronjobs"))
+    if (cron.metadata.deletionTimestamp === undefined) next = Math.min(next, await syncOne(cluster, cron, told));
   return next;
 }
 
@@ -49,7 +50,13 @@ async function syncOne(cluster: Cluster, cron: KubeObject, told: Map<string, num
   const started = jobs.filter((job) => known.some(({ uid }) => uid === job.metadata.uid));
   const running = started.filter((job) => !isFinished(job));
   for (const job of started.filter(isFinished))
-    await cluster.tell(cron, "Normal", "SawCompletedJob", `Saw completed job: ${job.metadata.name!}, condition: ${conditionOf(job)}`, NAME);
+    await cluster.tell(
+      cron,
+      "Normal",
+      "SawCompletedJob",
+      `Saw completed job: ${job.metadata.name!}, condition: ${conditionOf(job)}`,
+      NAME,
+    );
   await tidy(cluster, cron, jobs);
   const now = cluster.clock.now();
   const { due, next } = dueTimes(cron, now);
@@ -59,7 +66,13 @@ async function syncOne(cluster: Cluster, cron: KubeObject, told: Map<string, num
     // nothing to start
   } else if (running.length > 0 && policy === "Forbid") {
     if (told.get(cron.metadata.uid!) !== due)
-      await cluster.tell(cron, "Normal", "JobAlreadyActive", "Not starting job because prior execution is running and concurrency policy is Forbid", NAME);
+      await cluster.tell(
+        cron,
+        "Normal",
+        "JobAlreadyActive",
+        "Not starting job because prior execution is running and concurrency policy is Forbid",
+        NAME,
+      );
     told.set(cron.metadata.uid!, due);
   } else {
     for (const job of policy === "Replace" ? running.splice(0) : []) {
@@ -71,7 +84,8 @@ async function syncOne(cluster: Cluster, cron: KubeObject, told: Map<string, num
     made = jobs.find(({ metadata }) => metadata.name === wanted.metadata["name"]);
     if (made === undefined) {
       made = await cluster.create("batch", "jobs", wanted, NAME);
-      if (made !== undefined) await cluster.tell(cron, "Normal", "SuccessfulCreate", `Created job ${made.metadata.name!}`, NAME);
+      if (made !== undefined)
+        await cluster.tell(cron, "Normal", "SuccessfulCreate", `Created job ${made.metadata.name!}`, NAME);
     }
   }
   const active = [...running, ...(made === undefined || isFinished(made) ? [] : [made])].map(({ metadata }) => ({
@@ -93,18 +107,24 @@ async function syncOne(cluster: Cluster, cron: KubeObject, told: Map<string, num
     ...(lastScheduleTime === undefined ? {} : { lastScheduleTime }),
     ...(lastSuccessfulTime === undefined ? {} : { lastSuccessfulTime }),
   };
-  if (!sameJson(before, status)) await cluster.change("batch", "cronjobs", cron, "status", NAME, (found) => ({ ...found, status }));
+  if (!sameJson(before, status))
+    await cluster.change("batch", "cronjobs", cron, "status", NAME, (found) => ({ ...found, status }));
   return next - now;
 }
 
 function conditionOf(job: KubeObject): string {
-  const found = listAt(job, "status.conditions").find((one) => isMap(one) && ["Complete", "Failed"].includes(String(one["type"])) && one["status"] === "True");
+  const found = listAt(job, "status.conditions").find(
+    (one) => isMap(one) && ["Complete", "Failed"].includes(String(one["type"])) && one["status"] === "True",
+  );
   return textAt(found, "type");
 }
 
 /** Keeps of finished jobs as many as the history may have. */
 async function tidy(cluster: Cluster, cron: KubeObject, jobs: readonly KubeObject[]): Promise<void> {
-  const limits = { Complete: numberAt(cron, "spec.successfulJobsHistoryLimit", 3), Failed: numberAt(cron, "spec.failedJobsHistoryLimit", 1) };
+  const limits = {
+    Complete: numberAt(cron, "spec.successfulJobsHistoryLimit", 3),
+    Failed: numberAt(cron, "spec.failedJobsHistoryLimit", 1),
+  };
   for (const [condition, limit] of Object.entries(limits)) {
     const ended = jobs
       .filter((job) => conditionOf(job) === condition && job.metadata.deletionTimestamp === undefined)

@@ -20,12 +20,19 @@ const setOf = (image: string, updateStrategy: JsonMap = {}): KubeObject => ({
   apiVersion: "apps/v1",
   kind: "DaemonSet",
   metadata: { name: "agent", namespace: "default", uid: "1" },
-  spec: { updateStrategy, template: { metadata: { labels: { app: "agent" } }, spec: { containers: [{ name: "c", image }] } } },
+  spec: {
+    updateStrategy,
+    template: { metadata: { labels: { app: "agent" } }, spec: { containers: [{ name: "c", image }] } },
+  },
 });
 
 function podOf(image: string, on: string, isReady = true): KubeObject {
   const made = podFor(setOf(image), hashOf(setOf(image)), on) as KubeObject;
-  return { ...made, metadata: { ...made.metadata, name: `${image}@${on}` }, status: { phase: "Running", conditions: ready(isReady ? "True" : "False") } };
+  return {
+    ...made,
+    metadata: { ...made.metadata, name: `${image}@${on}` },
+    status: { phase: "Running", conditions: ready(isReady ? "True" : "False") },
+  };
 }
 
 function planned(set: KubeObject, pods: readonly KubeObject[], nodes = NODES): string[] {
@@ -57,7 +64,10 @@ describe("a daemon set", () => {
   });
 
   it("replaces at once what does not serve", () => {
-    expect(planned(setOf("old"), [podOf("new", "a", false), podOf("new", "b", false), OLD[2]!])).toEqual(["-new@a", "-new@b"]);
+    expect(planned(setOf("old"), [podOf("new", "a", false), podOf("new", "b", false), OLD[2]!])).toEqual([
+      "-new@a",
+      "-new@b",
+    ]);
   });
 
   it("with a surge, takes the old pod away only when the new one serves", () => {

@@ -12,7 +12,8 @@ const NAME = "daemonset-controller";
 /** @returns ms until something is due */
 export async function syncDaemonSets(cluster: Cluster): Promise<number> {
   let next = Infinity;
-  for (const set of cluster.all("daemonsets")) if (set.metadata.deletionTimestamp === undefined) next = Math.min(next, await syncOne(cluster, set));
+  for (const set of cluster.all("daemonsets"))
+    if (set.metadata.deletionTimestamp === undefined) next = Math.min(next, await syncOne(cluster, set));
   return next;
 }
 
@@ -24,12 +25,14 @@ async function syncOne(cluster: Cluster, set: KubeObject): Promise<number> {
   const { create, remove, status } = planDaemons(set, hash, cluster.all("nodes"), pods, now);
   for (const node of create) {
     const pod = await cluster.create("", "pods", podFor(set, hash, node), NAME);
-    if (pod !== undefined) await cluster.tell(set, "Normal", "SuccessfulCreate", `Created pod: ${pod.metadata.name!}`, NAME);
+    if (pod !== undefined)
+      await cluster.tell(set, "Normal", "SuccessfulCreate", `Created pod: ${pod.metadata.name!}`, NAME);
   }
   for (const pod of remove) {
     await cluster.remove("", "pods", pod, NAME);
     await cluster.tell(set, "Normal", "SuccessfulDelete", `Deleted pod: ${pod.metadata.name!}`, NAME);
   }
-  if (!sameJson(set["status"], status)) await cluster.change("apps", "daemonsets", set, "status", NAME, (found) => ({ ...found, status }));
+  if (!sameJson(set["status"], status))
+    await cluster.change("apps", "daemonsets", set, "status", NAME, (found) => ({ ...found, status }));
   return msUntilNext(set, pods, now);
 }

@@ -11,13 +11,17 @@ const set = (uid: string, replicas: number, available: number): KubeObject => ({
   spec: { replicas },
   status: { replicas: available, availableReplicas: available },
 });
-const deployment = (replicas: number, strategy: object = { type: "RollingUpdate", rollingUpdate: { maxSurge: "25%", maxUnavailable: "25%" } }): KubeObject => ({
+const deployment = (
+  replicas: number,
+  strategy: object = { type: "RollingUpdate", rollingUpdate: { maxSurge: "25%", maxUnavailable: "25%" } },
+): KubeObject => ({
   apiVersion: "apps/v1",
   kind: "Deployment",
   metadata: { name: "d" },
   spec: { replicas, strategy },
 });
-const scales = (...[wanted, current, old]: Parameters<typeof nextScales>): Record<string, number> => Object.fromEntries(nextScales(wanted, current, old));
+const scales = (...[wanted, current, old]: Parameters<typeof nextScales>): Record<string, number> =>
+  Object.fromEntries(nextScales(wanted, current, old));
 
 describe("a rolling update", () => {
   it("begins with as many new ones as may be too many, and takes away as many as may be missing", () => {
@@ -43,11 +47,19 @@ describe("a rolling update", () => {
 it("a change of size in a rollout is shared out, as in the example of Kubernetes' manual", () => {
   const marked = (one: KubeObject, revision: string): KubeObject => ({
     ...one,
-    metadata: { ...one.metadata, annotations: { "deployment.kubernetes.io/revision": revision, "deployment.kubernetes.io/max-replicas": "13" } },
+    metadata: {
+      ...one.metadata,
+      annotations: { "deployment.kubernetes.io/revision": revision, "deployment.kubernetes.io/max-replicas": "13" },
+    },
   });
   const sets = [marked(set("old", 8, 8), "1"), marked(set("new", 5, 0), "2")];
   const resized = (replicas: number): object =>
-    Object.fromEntries(proportionalScales(deployment(replicas, { type: "RollingUpdate", rollingUpdate: { maxSurge: 3, maxUnavailable: 2 } }), sets));
+    Object.fromEntries(
+      proportionalScales(
+        deployment(replicas, { type: "RollingUpdate", rollingUpdate: { maxSurge: 3, maxUnavailable: 2 } }),
+        sets,
+      ),
+    );
   expect(resized(15)).toEqual({ old: 11, new: 7 });
   expect(resized(10)).toEqual({ old: 8, new: 5 });
   expect(resized(0)).toEqual({ old: 0, new: 0 });

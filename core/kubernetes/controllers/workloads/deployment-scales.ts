@@ -16,7 +16,8 @@ export const recreates = (deployment: KubeObject): boolean => textAt(deployment,
 export const replicasOf = (set: KubeObject): number => numberAt(set, "spec.replicas", 0);
 export const availableOf = (set: KubeObject): number => numberAt(set, "status.availableReplicas", 0);
 export const revisionOf = (object: KubeObject): number => Number(object.metadata.annotations?.[REVISION] ?? 0);
-export const sum = (sets: readonly KubeObject[], of: (set: KubeObject) => number): number => sets.reduce((all, set) => all + of(set), 0);
+export const sum = (sets: readonly KubeObject[], of: (set: KubeObject) => number): number =>
+  sets.reduce((all, set) => all + of(set), 0);
 
 /** How many pods may be too many, and how many may be missing. */
 export function leewayOf(deployment: KubeObject): { readonly surge: number; readonly missing: number } {
@@ -47,7 +48,8 @@ export function proportionalScales(deployment: KubeObject, sets: readonly KubeOb
   const wanted = wantedBy(deployment);
   const newestFirst = [...sets].sort((a, b) => revisionOf(b) - revisionOf(a));
   const active = newestFirst.filter((set) => replicasOf(set) > 0);
-  const each = (of: readonly KubeObject[], count: (set: KubeObject) => number): Scales => new Map(of.map((set) => [set.metadata.uid!, count(set)]));
+  const each = (of: readonly KubeObject[], count: (set: KubeObject) => number): Scales =>
+    new Map(of.map((set) => [set.metadata.uid!, count(set)]));
   if (active.length <= 1) return each([...active, ...newestFirst].slice(0, 1), () => wanted);
   if (recreates(deployment)) return each(active, replicasOf);
   const [before, after] = [sum(active, replicasOf), wanted === 0 ? 0 : wanted + leewayOf(deployment).surge];
@@ -76,9 +78,13 @@ export function nextScales(deployment: KubeObject, current: KubeObject, old: rea
   const { surge, missing } = leewayOf(deployment);
   const total = sum(all, replicasOf);
   if (replicasOf(current) > wanted) set(current, wanted);
-  else if (replicasOf(current) < wanted) set(current, replicasOf(current) + Math.max(0, Math.min(wanted - replicasOf(current), wanted + surge - total)));
+  else if (replicasOf(current) < wanted)
+    set(current, replicasOf(current) + Math.max(0, Math.min(wanted - replicasOf(current), wanted + surge - total)));
   // as many of the old ones may go as there are available ones beyond the least
-  let spare = Math.max(0, total - (wanted - missing) - (replicasOf(current) - Math.min(availableOf(current), replicasOf(current))));
+  let spare = Math.max(
+    0,
+    total - (wanted - missing) - (replicasOf(current) - Math.min(availableOf(current), replicasOf(current))),
+  );
   const broken = [...old].sort((a, b) => revisionOf(a) - revisionOf(b));
   for (const one of broken) {
     const unavailable = Math.max(0, replicasOf(one) - availableOf(one));

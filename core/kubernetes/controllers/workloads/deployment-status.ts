@@ -31,17 +31,27 @@ export interface Sets {
 export function deadlineOf(deployment: KubeObject): number {
   const progress = conditionOf(deployment, "Progressing");
   if (progress === undefined || [DONE, LATE, PAUSED].includes(textAt(progress, "reason"))) return Infinity;
-  return Date.parse(textAt(progress, "lastUpdateTime")) + numberAt(deployment, "spec.progressDeadlineSeconds", NO_DEADLINE) * 1000 || Infinity;
+  return (
+    Date.parse(textAt(progress, "lastUpdateTime")) +
+      numberAt(deployment, "spec.progressDeadlineSeconds", NO_DEADLINE) * 1000 || Infinity
+  );
 }
 
 /** @returns undefined where what it said stands */
-function progressOf(deployment: KubeObject, counts: Readonly<Record<string, number>>, { current, isNew }: Sets, now: number): Saying | undefined {
+function progressOf(
+  deployment: KubeObject,
+  counts: Readonly<Record<string, number>>,
+  { current, isNew }: Sets,
+  now: number,
+): Saying | undefined {
   const before = textAt(conditionOf(deployment, "Progressing"), "reason");
-  if (at(deployment, "spec.paused") === true) return before === LATE ? undefined : { status: "Unknown", reason: PAUSED, message: "Deployment is paused" };
+  if (at(deployment, "spec.paused") === true)
+    return before === LATE ? undefined : { status: "Unknown", reason: PAUSED, message: "Deployment is paused" };
   if (current === undefined) return undefined;
   const name = JSON.stringify(current.metadata.name);
   const { replicas = 0, updatedReplicas: updated = 0, availableReplicas: available } = counts;
-  if (isNew) return { status: "True", reason: "NewReplicaSetCreated", message: `Created new replica set ${name}`, again: true };
+  if (isNew)
+    return { status: "True", reason: "NewReplicaSetCreated", message: `Created new replica set ${name}`, again: true };
   if ([replicas, updated, available].every((count) => count === wantedBy(deployment)))
     return { status: "True", reason: DONE, message: `ReplicaSet ${name} has successfully progressed.` };
   // pods that fail after a rollout do not begin it anew
@@ -52,16 +62,29 @@ function progressOf(deployment: KubeObject, counts: Readonly<Record<string, numb
     return { status: "True", reason: "ReplicaSetUpdated", message: `ReplicaSet ${name} is progressing.`, again: true };
   if (before === PAUSED) return { status: "Unknown", reason: "DeploymentResumed", message: "Deployment is resumed" };
   if (before === "") return { status: "True", reason: "FoundNewReplicaSet", message: `Found new replica set ${name}` };
-  return now > deadlineOf(deployment) ? { status: "False", reason: LATE, message: `ReplicaSet ${name} has timed out progressing.` } : undefined;
+  return now > deadlineOf(deployment)
+    ? { status: "False", reason: LATE, message: `ReplicaSet ${name} has timed out progressing.` }
+    : undefined;
 }
 
 /** A condition that changes goes to the end. @param saying undefined: there is to be none */
-function withSaying(conditions: readonly JsonMap[], type: string, saying: Saying | undefined, now: number): readonly JsonMap[] {
+function withSaying(
+  conditions: readonly JsonMap[],
+  type: string,
+  saying: Saying | undefined,
+  now: number,
+): readonly JsonMap[] {
   const before = conditions.find((one) => one["type"] === type);
   const others = conditions.filter((one) => one !== before);
   if (saying === undefined) return others;
   const { again = false, ...words } = saying;
-  if (!again && before?.["status"] === words.status && before["reason"] === words.reason && before["message"] === words.message) return conditions;
+  if (
+    !again &&
+    before?.["status"] === words.status &&
+    before["reason"] === words.reason &&
+    before["message"] === words.message
+  )
+    return conditions;
   const lastTransitionTime = before?.["status"] === words.status ? before["lastTransitionTime"] : timeText(now);
   return [...others, { type, ...words, lastUpdateTime: timeText(now), lastTransitionTime }];
 }
@@ -77,17 +100,27 @@ export function statusOf(deployment: KubeObject, sets: Sets, now: number): JsonM
     unavailableReplicas: sum(all, replicasOf) - available,
   };
   let conditions: readonly JsonMap[] = listAt(deployment, "status.conditions").filter(isMap);
-  const say = (type: string, saying: Saying | undefined): void => void (conditions = withSaying(conditions, type, saying, now));
+  const say = (type: string, saying: Saying | undefined): void =>
+    void (conditions = withSaying(conditions, type, saying, now));
   say(
     "Available",
     available >= wantedBy(deployment) - leewayOf(deployment).missing
       ? { status: "True", reason: "MinimumReplicasAvailable", message: "Deployment has minimum availability." }
-      : { status: "False", reason: "MinimumReplicasUnavailable", message: "Deployment does not have minimum availability." },
+      : {
+          status: "False",
+          reason: "MinimumReplicasUnavailable",
+          message: "Deployment does not have minimum availability.",
+        },
   );
   const progress = progressOf(deployment, counts, sets, now);
   if (numberAt(deployment, "spec.progressDeadlineSeconds", NO_DEADLINE) === NO_DEADLINE) say("Progressing", undefined);
   else if (progress !== undefined) say("Progressing", progress);
   const [failure] = all.flatMap((set) => conditionOf(set, "ReplicaFailure") ?? []);
-  say("ReplicaFailure", failure === undefined ? undefined : { status: "True", reason: textAt(failure, "reason"), message: textAt(failure, "message") });
+  say(
+    "ReplicaFailure",
+    failure === undefined
+      ? undefined
+      : { status: "True", reason: textAt(failure, "reason"), message: textAt(failure, "message") },
+  );
   return { observedGeneration: deployment.metadata.generation, ...positive(counts), conditions };
 }

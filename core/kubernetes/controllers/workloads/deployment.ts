@@ -3,7 +3,17 @@ import type { KubeObject } from "../../schema/index.ts";
 import { at, isMap, type JsonMap, numberAt, sameJson } from "../../server/kube-object.ts";
 import type { Cluster } from "../cluster.ts";
 import { hasEnded, ownerOf, templateHash } from "../pods.ts";
-import { isResized, nextScales, proportionalScales, recreates, replicasOf, REVISION, revisionOf, type Scales, sizeMarks } from "./deployment-scales.ts";
+import {
+  isResized,
+  nextScales,
+  proportionalScales,
+  recreates,
+  replicasOf,
+  REVISION,
+  revisionOf,
+  type Scales,
+  sizeMarks,
+} from "./deployment-scales.ts";
 import { deadlineOf, statusOf } from "./deployment-status.ts";
 import { claim } from "./ownership.ts";
 
@@ -11,11 +21,15 @@ const NAME = "deployment-controller";
 const HASH = "pod-template-hash";
 /** The numbers that a set had before it was rolled back to. */
 const EARLIER = "deployment.kubernetes.io/revision-history";
-const NOT_HANDED_DOWN = /^kubectl\.kubernetes\.io\/last-applied-configuration$|^deployment\.kubernetes\.io\/(revision-history|desired-replicas|max-replicas)$/;
+const NOT_HANDED_DOWN =
+  /^kubectl\.kubernetes\.io\/last-applied-configuration$|^deployment\.kubernetes\.io\/(revision-history|desired-replicas|max-replicas)$/;
 
 /** The annotations of a deployment's newest set: by these `rollout history` knows the cause of each change. */
 function handedDown({ metadata: { annotations = {} } }: KubeObject, revision: number): Record<string, string> {
-  return { ...Object.fromEntries(Object.entries(annotations).filter(([name]) => !NOT_HANDED_DOWN.test(name))), [REVISION]: String(revision) };
+  return {
+    ...Object.fromEntries(Object.entries(annotations).filter(([name]) => !NOT_HANDED_DOWN.test(name))),
+    [REVISION]: String(revision),
+  };
 }
 
 /** A template without the label that tells templates apart. */
@@ -40,29 +54,42 @@ export async function syncDeployments(cluster: Cluster): Promise<number> {
 }
 
 async function syncOne(cluster: Cluster, deployment: KubeObject): Promise<void> {
-  const sets = (await claim(cluster, "replicasets", deployment, NAME)).filter((set) => set.metadata.deletionTimestamp === undefined);
+  const sets = (await claim(cluster, "replicasets", deployment, NAME)).filter(
+    (set) => set.metadata.deletionTimestamp === undefined,
+  );
   const template = bare(at(deployment, "spec.template"));
   // the newest: templates of a later Kubernetes may differ only in fields that the schema lacks
-  const [known] = sets.filter((set) => sameJson(bare(at(set, "spec.template")), template)).sort((a, b) => revisionOf(b) - revisionOf(a));
+  const [known] = sets
+    .filter((set) => sameJson(bare(at(set, "spec.template")), template))
+    .sort((a, b) => revisionOf(b) - revisionOf(a));
   const old = sets.filter((set) => set !== known);
   const revision = Math.max(0, ...old.map(revisionOf)) + 1;
   const onlyScales = at(deployment, "spec.paused") === true || isResized(deployment, sets);
   // with Recreate, also those that are being deleted have to be gone
-  const waits = recreates(deployment) && old.some((set) => replicasOf(set) > 0 || !cluster.ownedBy("pods", set).every(hasEnded));
+  const waits =
+    recreates(deployment) && old.some((set) => replicasOf(set) > 0 || !cluster.ownedBy("pods", set).every(hasEnded));
   let current = known && (await keepUp(cluster, deployment, known, revision));
-  if (known === undefined && !onlyScales && !waits) current = await cluster.create("apps", "replicasets", setFor(deployment, revision), NAME);
+  if (known === undefined && !onlyScales && !waits)
+    current = await cluster.create("apps", "replicasets", setFor(deployment, revision), NAME);
   const all = current === undefined ? old : [current, ...old];
   let scales: Scales = new Map();
   if (onlyScales) scales = proportionalScales(deployment, all);
   else if (waits) scales = new Map(old.filter((set) => replicasOf(set) > 0).map((set) => [set.metadata.uid!, 0]));
   else if (current !== undefined) scales = nextScales(deployment, current, old);
-  for (const set of all) if (scales.has(set.metadata.uid!)) await scale(cluster, deployment, set, scales.get(set.metadata.uid!)!);
+  for (const set of all)
+    if (scales.has(set.metadata.uid!)) await scale(cluster, deployment, set, scales.get(set.metadata.uid!)!);
 
-  if (current !== undefined) await revise(cluster, "deployments", deployment, { [REVISION]: String(revisionOf(current)) });
+  if (current !== undefined)
+    await revise(cluster, "deployments", deployment, { [REVISION]: String(revisionOf(current)) });
   const status = statusOf(deployment, { current, isNew: known === undefined, all }, cluster.clock.now());
-  if (!sameJson(deployment["status"], status)) await cluster.change("apps", "deployments", deployment, "status", NAME, (found) => ({ ...found, status }));
-  const idle = old.filter((set) => replicasOf(set) === 0 && numberAt(set, "status.replicas", 0) === 0 && !scales.has(set.metadata.uid!));
-  for (const set of idle.sort((a, b) => revisionOf(b) - revisionOf(a)).slice(numberAt(deployment, "spec.revisionHistoryLimit", 10)))
+  if (!sameJson(deployment["status"], status))
+    await cluster.change("apps", "deployments", deployment, "status", NAME, (found) => ({ ...found, status }));
+  const idle = old.filter(
+    (set) => replicasOf(set) === 0 && numberAt(set, "status.replicas", 0) === 0 && !scales.has(set.metadata.uid!),
+  );
+  for (const set of idle
+    .sort((a, b) => revisionOf(b) - revisionOf(a))
+    .slice(numberAt(deployment, "spec.revisionHistoryLimit", 10)))
     await cluster.remove("apps", "replicasets", set, NAME);
 }
 
@@ -90,9 +117,12 @@ function setFor(deployment: KubeObject, revision: number): KubeObject {
 /** The set of the present template follows its deployment. @param least its revision: an old template that is the newest again gets a new one */
 function keepUp(cluster: Cluster, deployment: KubeObject, set: KubeObject, least: number): Promise<KubeObject> {
   const was = revisionOf(set);
-  const earlier = was > 0 && was < least && { [EARLIER]: [set.metadata.annotations?.[EARLIER] ?? [], was].flat().join(",") };
+  const earlier = was > 0 &&
+    was < least && { [EARLIER]: [set.metadata.annotations?.[EARLIER] ?? [], was].flat().join(",") };
   const annotations = { ...handedDown(deployment, Math.max(was, least)), ...earlier };
-  return revise(cluster, "replicasets", set, annotations, { minReadySeconds: numberAt(deployment, "spec.minReadySeconds", 0) });
+  return revise(cluster, "replicasets", set, annotations, {
+    minReadySeconds: numberAt(deployment, "spec.minReadySeconds", 0),
+  });
 }
 
 async function scale(cluster: Cluster, deployment: KubeObject, set: KubeObject, replicas: number): Promise<void> {
@@ -111,8 +141,11 @@ async function revise(
   annotations: Readonly<Record<string, string>>,
   spec: Readonly<Record<string, number>> = {},
 ): Promise<KubeObject> {
-  const hasAnnotations = Object.entries(annotations).every(([name, text]) => object.metadata.annotations?.[name] === text);
-  if (hasAnnotations && Object.entries(spec).every(([name, count]) => numberAt(object, `spec.${name}`, 0) === count)) return object;
+  const hasAnnotations = Object.entries(annotations).every(
+    ([name, text]) => object.metadata.annotations?.[name] === text,
+  );
+  if (hasAnnotations && Object.entries(spec).every(([name, count]) => numberAt(object, `spec.${name}`, 0) === count))
+    return object;
   const changed = await cluster.change("apps", plural, object, "", NAME, (found) => ({
     ...found,
     metadata: { ...found.metadata, annotations: { ...found.metadata.annotations, ...annotations } },

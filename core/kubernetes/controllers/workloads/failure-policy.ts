@@ -14,10 +14,15 @@ function meeting(rule: unknown, pod: KubeObject): string | undefined {
   const name = `${pod.metadata.namespace!}/${pod.metadata.name!}`;
   const codes = at(rule, "onExitCodes");
   if (codes === undefined) {
-    const met = listAt(rule, "onPodConditions").find((one) => textAt(conditionOf(pod, textAt(one, "type")), "status") === (textAt(one, "status") || "True"));
+    const met = listAt(rule, "onPodConditions").find(
+      (one) => textAt(conditionOf(pod, textAt(one, "type")), "status") === (textAt(one, "status") || "True"),
+    );
     return met === undefined ? undefined : `Pod ${name} has condition ${textAt(met, "type")}`;
   }
-  for (const container of [...listAt(pod, "status.containerStatuses"), ...listAt(pod, "status.initContainerStatuses")]) {
+  for (const container of [
+    ...listAt(pod, "status.containerStatuses"),
+    ...listAt(pod, "status.initContainerStatuses"),
+  ]) {
     const code = numberAt(container, "state.terminated.exitCode", 0);
     const isMeant = code !== 0 && ["", textAt(container, "name")].includes(textAt(codes, "containerName"));
     if (isMeant && listAt(codes, "values").includes(code) === (textAt(codes, "operator") === "In"))

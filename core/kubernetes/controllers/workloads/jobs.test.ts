@@ -11,25 +11,40 @@ const job = (spec: object, status: object = {}): KubeObject => ({
   spec: { parallelism: 1, completions: 1, backoffLimit: 6, template: { spec: { containers: [] } }, ...spec },
   status,
 });
-const pod = (uid: string, phase: string, is: { end?: number; index?: number; going?: boolean; free?: boolean } = {}): KubeObject => ({
+const pod = (
+  uid: string,
+  phase: string,
+  is: { end?: number; index?: number; going?: boolean; free?: boolean } = {},
+): KubeObject => ({
   apiVersion: "v1",
   kind: "Pod",
   metadata: {
     name: uid,
     uid,
     ...(is.free === true ? {} : { finalizers: ["batch.kubernetes.io/job-tracking"] }),
-    ...(is.index === undefined ? {} : { annotations: { "batch.kubernetes.io/job-completion-index": String(is.index) } }),
+    ...(is.index === undefined
+      ? {}
+      : { annotations: { "batch.kubernetes.io/job-completion-index": String(is.index) } }),
     ...(is.going === true ? { deletionTimestamp: "2026-01-02T03:00:00Z" } : {}),
   },
-  status: { phase, containerStatuses: is.end === undefined ? [] : [{ name: "c", state: { terminated: { finishedAt: new Date(is.end).toISOString() } } }] },
+  status: {
+    phase,
+    containerStatuses:
+      is.end === undefined
+        ? []
+        : [{ name: "c", state: { terminated: { finishedAt: new Date(is.end).toISOString() } } }],
+  },
 });
-const conditions = (status: object): string[] => ((status as { conditions?: { type: string }[] }).conditions ?? []).map(({ type }) => type);
+const conditions = (status: object): string[] =>
+  ((status as { conditions?: { type: string }[] }).conditions ?? []).map(({ type }) => type);
 
 describe("jobs", () => {
   it("make as many pods at a time as they may, and no more than are needed", () => {
     expect(planJob(job({ parallelism: 2, completions: 3 }), [], START).create).toHaveLength(2);
     expect(planJob(job({ parallelism: 2, completions: 3 }, { succeeded: 2 }), [], START).create).toHaveLength(1);
-    expect(planJob(job({ parallelism: 2, completions: 3 }), [pod("a", "Running"), pod("b", "Pending")], START).create).toHaveLength(0);
+    expect(
+      planJob(job({ parallelism: 2, completions: 3 }), [pod("a", "Running"), pod("b", "Pending")], START).create,
+    ).toHaveLength(0);
   });
 
   it("ask their policy of failures, whose first rule that fits decides", () => {
@@ -39,7 +54,11 @@ describe("jobs", () => {
       { action: "FailJob", onExitCodes: { operator: "NotIn", values: [1] } },
     ];
     const after = (exitCode: number, more: object[] = []): unknown[] => {
-      const status = { phase: "Failed", conditions: more, containerStatuses: [{ name: "c", state: { terminated: { exitCode } } }] };
+      const status = {
+        phase: "Failed",
+        conditions: more,
+        containerStatuses: [{ name: "c", state: { terminated: { exitCode } } }],
+      };
       const plan = planJob(job({ podFailurePolicy: { rules } }), [{ ...pod("a", "Failed"), status }], START);
       return [conditions(plan.status), plan.status["uncountedTerminatedPods"], plan.release.length];
     };
@@ -62,16 +81,26 @@ describe("jobs", () => {
   });
 
   it("wait longer after each failure, and give up", () => {
-    const failed = [pod("a", "Failed", { end: START, free: true }), pod("b", "Failed", { end: START + 10_000, free: true })];
+    const failed = [
+      pod("a", "Failed", { end: START, free: true }),
+      pod("b", "Failed", { end: START + 10_000, free: true }),
+    ];
     const status = { failed: 2, startTime: new Date(START).toISOString() };
     expect(planJob(job({}, status), failed, START + 15_000)).toMatchObject({ create: [], inMs: 15_000 });
     expect(planJob(job({}, status), failed, START + 30_000).create).toHaveLength(1);
-    expect(conditions(planJob(job({ backoffLimit: 1 }, status), failed, START + 30_000).status)).toEqual(["FailureTarget", "Failed"]);
+    expect(conditions(planJob(job({ backoffLimit: 1 }, status), failed, START + 30_000).status)).toEqual([
+      "FailureTarget",
+      "Failed",
+    ]);
   });
 
   it("stop their pods when their time is up", () => {
     const running = pod("a", "Running");
-    const plan = planJob(job({ activeDeadlineSeconds: 60 }, { startTime: new Date(START).toISOString() }), [running], START + 60_000);
+    const plan = planJob(
+      job({ activeDeadlineSeconds: 60 }, { startTime: new Date(START).toISOString() }),
+      [running],
+      START + 60_000,
+    );
     expect(plan.remove).toEqual([running]);
     expect(conditions(plan.status)).toEqual(["FailureTarget"]);
   });
@@ -108,8 +137,14 @@ describe("cron jobs", () => {
 
   it("are due at their times", () => {
     expect(told({ schedule: "*/15 * * * *" }, "2026-01-01T00:10:00Z")).toEqual([undefined, "2026-01-01T00:15"]);
-    expect(told({ schedule: "*/15 * * * *" }, "2026-01-01T00:15:00Z")).toEqual(["2026-01-01T00:15", "2026-01-01T00:30"]);
-    expect(told({ schedule: "*/15 * * * *" }, "2026-01-01T00:16:00Z", "2026-01-01T00:15:00Z")).toEqual([undefined, "2026-01-01T00:30"]);
+    expect(told({ schedule: "*/15 * * * *" }, "2026-01-01T00:15:00Z")).toEqual([
+      "2026-01-01T00:15",
+      "2026-01-01T00:30",
+    ]);
+    expect(told({ schedule: "*/15 * * * *" }, "2026-01-01T00:16:00Z", "2026-01-01T00:15:00Z")).toEqual([
+      undefined,
+      "2026-01-01T00:30",
+    ]);
   });
 
   it("have one job for all that they missed, if it is not too late", () => {
@@ -119,7 +154,11 @@ describe("cron jobs", () => {
   });
 
   it("go by the clocks of their zone", () => {
-    expect(told({ schedule: "0 3 * * *", timeZone: "Europe/Zurich" }, "2026-01-01T01:00:00Z")[1]).toBe("2026-01-01T02:00");
-    expect(told({ schedule: "0 3 * * *", timeZone: "Europe/Zurich" }, "2026-07-01T00:30:00Z")[1]).toBe("2026-07-01T01:00");
+    expect(told({ schedule: "0 3 * * *", timeZone: "Europe/Zurich" }, "2026-01-01T01:00:00Z")[1]).toBe(
+      "2026-01-01T02:00",
+    );
+    expect(told({ schedule: "0 3 * * *", timeZone: "Europe/Zurich" }, "2026-07-01T00:30:00Z")[1]).toBe(
+      "2026-07-01T01:00",
+    );
   });
 });

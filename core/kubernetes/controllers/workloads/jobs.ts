@@ -33,10 +33,17 @@ export interface JobPlan {
 const isTracked = (pod: KubeObject): boolean => pod.metadata.finalizers?.includes(TRACKED) === true;
 const indexOf = (pod: KubeObject): number => Number(pod.metadata.annotations?.[INDEX] ?? -1);
 const endOf = (pod: KubeObject): number =>
-  Math.max(0, ...listAt(pod, "status.containerStatuses").map((one) => Date.parse(textAt(one, "state.terminated.finishedAt")) || 0));
+  Math.max(
+    0,
+    ...listAt(pod, "status.containerStatuses").map(
+      (one) => Date.parse(textAt(one, "state.terminated.finishedAt")) || 0,
+    ),
+  );
 
 export function isFinished(job: KubeObject): boolean {
-  return listAt(job, "status.conditions").some((one) => isMap(one) && ["Complete", "Failed"].includes(String(one["type"])) && one["status"] === "True");
+  return listAt(job, "status.conditions").some(
+    (one) => isMap(one) && ["Complete", "Failed"].includes(String(one["type"])) && one["status"] === "True",
+  );
 }
 
 /** `0-2,5`, both ways */
@@ -54,7 +61,9 @@ export function printIndexes(indexes: ReadonlySet<number>): string {
     if (parts.at(-1)?.[1] === index - 1) parts.at(-1)![1] = index;
     else parts.push([index, index]);
   }
-  return parts.map(([from, to]) => (from === to ? `${from}` : to === from + 1 ? `${from},${to}` : `${from}-${to}`)).join(",");
+  return parts
+    .map(([from, to]) => (from === to ? `${from}` : to === from + 1 ? `${from},${to}` : `${from}-${to}`))
+    .join(",");
 }
 
 /** @param now wall ms. Pure. */
@@ -74,7 +83,8 @@ export function planJob(job: KubeObject, pods: readonly KubeObject[], now: numbe
 
   // what ended: first by name in the status, then counted, once the pod is released
   const failed = (pod: KubeObject): boolean =>
-    textAt(pod, "status.phase") === "Failed" || (pod.metadata.deletionTimestamp !== undefined && textAt(pod, "status.phase") !== "Succeeded");
+    textAt(pod, "status.phase") === "Failed" ||
+    (pod.metadata.deletionTimestamp !== undefined && textAt(pod, "status.phase") !== "Succeeded");
   const waiting = {
     succeeded: listAt(before, "uncountedTerminatedPods.succeeded").map(String),
     failed: listAt(before, "uncountedTerminatedPods.failed").map(String),
@@ -101,7 +111,10 @@ export function planJob(job: KubeObject, pods: readonly KubeObject[], now: numbe
     if (verdict?.action === "Ignore") ignored.push(pod);
     else uncounted[succeeded ? "succeeded" : "failed"].push(uid);
   }
-  const release = [...ignored, ...[...uncounted.succeeded, ...uncounted.failed].filter((uid) => known.has(uid)).map((uid) => tracked.get(uid)!)];
+  const release = [
+    ...ignored,
+    ...[...uncounted.succeeded, ...uncounted.failed].filter((uid) => known.has(uid)).map((uid) => tracked.get(uid)!),
+  ];
   const succeeded = indexed ? done.size : counts.succeeded + uncounted.succeeded.length;
   const failures = counts.failed + uncounted.failed.length;
 
@@ -110,14 +123,17 @@ export function planJob(job: KubeObject, pods: readonly KubeObject[], now: numbe
   const suspended = at(job, "spec.suspend") === true;
   const started = Date.parse(textAt(before, "startTime"));
   const limit = numberAt(job, "spec.backoffLimit", 6);
-  const restarts = alive.flatMap((pod) => listAt(pod, "status.containerStatuses")).reduce<number>((sum, one) => sum + numberAt(one, "restartCount", 0), 0);
+  const restarts = alive
+    .flatMap((pod) => listAt(pod, "status.containerStatuses"))
+    .reduce<number>((sum, one) => sum + numberAt(one, "restartCount", 0), 0);
   const deadline = numberAt(job, "spec.activeDeadlineSeconds", Infinity) * 1000 + started;
   let inMs = Infinity;
 
   if (!is("FailureTarget") && !is("SuccessCriteriaMet")) {
     const fail = (reason: string, message: string): void => condition("FailureTarget", "True", reason, message);
     if (fatal !== undefined) fail("PodFailurePolicy", fatal.message);
-    else if (failures > limit || (restarts > 0 && restarts >= limit)) fail("BackoffLimitExceeded", "Job has reached the specified backoff limit");
+    else if (failures > limit || (restarts > 0 && restarts >= limit))
+      fail("BackoffLimitExceeded", "Job has reached the specified backoff limit");
     else if (!suspended && now >= deadline) fail("DeadlineExceeded", "Job was active longer than specified deadline");
     else if (completions === undefined ? succeeded > 0 && alive.length === 0 : succeeded >= completions)
       condition("SuccessCriteriaMet", "True", "CompletionsReached", "Reached expected number of succeeded pods");
@@ -133,7 +149,12 @@ export function planJob(job: KubeObject, pods: readonly KubeObject[], now: numbe
     events.push(is("FailureTarget") ? ["Warning", reason, message] : ["Normal", "Completed", "Job completed"]);
   }
   if (!over && suspended !== is("Suspended")) {
-    condition("Suspended", suspended ? "True" : "False", suspended ? "JobSuspended" : "JobResumed", suspended ? "Job suspended" : "Job resumed");
+    condition(
+      "Suspended",
+      suspended ? "True" : "False",
+      suspended ? "JobSuspended" : "JobResumed",
+      suspended ? "Job suspended" : "Job resumed",
+    );
     events.push(suspended ? ["Normal", "Suspended", "Job suspended"] : ["Normal", "Resumed", "Job resumed"]);
   }
 
@@ -142,14 +163,20 @@ export function planJob(job: KubeObject, pods: readonly KubeObject[], now: numbe
   if (over || suspended) remove = active;
   else {
     const parallel = numberAt(job, "spec.parallelism", 1);
-    const wanted = completions === undefined ? (succeeded > 0 ? Math.min(active.length, parallel) : parallel) : Math.min(parallel, completions - succeeded);
+    const wanted =
+      completions === undefined
+        ? succeeded > 0
+          ? Math.min(active.length, parallel)
+          : parallel
+        : Math.min(parallel, completions - succeeded);
     remove = active.slice(wanted);
     const missing = wanted - alive.length;
     const wait = missing > 0 ? backOff(pods, now) : 0;
     if (wait > 0) inMs = Math.min(inMs, wait);
     else if (indexed) {
       const taken = new Set([...done, ...alive.map(indexOf)]);
-      for (let index = 0; index < (completions ?? 0) && create.length < missing; index++) if (!taken.has(index)) create.push(index);
+      for (let index = 0; index < (completions ?? 0) && create.length < missing; index++)
+        if (!taken.has(index)) create.push(index);
     } else for (let count = 0; count < missing; count++) create.push(undefined);
   }
 
@@ -178,7 +205,10 @@ function backOff(pods: readonly KubeObject[], now: number): number {
     .map(endOf)
     .filter((end) => end > success);
   if (failures.length === 0) return 0;
-  return Math.max(0, Math.max(...failures) + Math.min(BACK_OFF_MS * 2 ** (failures.length - 1), LONGEST_BACK_OFF_MS) - now);
+  return Math.max(
+    0,
+    Math.max(...failures) + Math.min(BACK_OFF_MS * 2 ** (failures.length - 1), LONGEST_BACK_OFF_MS) - now,
+  );
 }
 
 /** @returns ms until something is due */
@@ -186,9 +216,14 @@ export async function syncJobs(cluster: Cluster): Promise<number> {
   const jobs = cluster.all("jobs");
   const uids = new Set(jobs.map(({ metadata }) => metadata.uid));
   for (const pod of cluster.all("pods"))
-    if (isTracked(pod) && !pod.metadata.ownerReferences?.some(({ uid, controller }) => controller === true && uids.has(uid))) await release(cluster, pod);
+    if (
+      isTracked(pod) &&
+      !pod.metadata.ownerReferences?.some(({ uid, controller }) => controller === true && uids.has(uid))
+    )
+      await release(cluster, pod);
   let next = Infinity;
-  for (const job of jobs) if (job.metadata.deletionTimestamp === undefined) next = Math.min(next, await syncOne(cluster, job));
+  for (const job of jobs)
+    if (job.metadata.deletionTimestamp === undefined) next = Math.min(next, await syncOne(cluster, job));
   return next;
 }
 
@@ -199,7 +234,8 @@ async function syncOne(cluster: Cluster, job: KubeObject): Promise<number> {
   // the status names what ended before anybody lets go of it
   if (
     !sameJson(at(job, "status"), plan.status) &&
-    (await cluster.change("batch", "jobs", job, "status", NAME, (found) => ({ ...found, status: plan.status }))) === undefined
+    (await cluster.change("batch", "jobs", job, "status", NAME, (found) => ({ ...found, status: plan.status }))) ===
+      undefined
   )
     return 0;
   for (const pod of plan.release) await release(cluster, pod);
@@ -210,7 +246,8 @@ async function syncOne(cluster: Cluster, job: KubeObject): Promise<number> {
   }
   for (const index of plan.create) {
     const pod = await cluster.create("", "pods", podOf(job, index), NAME);
-    if (pod !== undefined) await cluster.tell(job, "Normal", "SuccessfulCreate", `Created pod: ${pod.metadata.name!}`, NAME);
+    if (pod !== undefined)
+      await cluster.tell(job, "Normal", "SuccessfulCreate", `Created pod: ${pod.metadata.name!}`, NAME);
   }
   for (const [type, reason, message] of plan.events) await cluster.tell(job, type, reason, message, NAME);
   return plan.inMs;
@@ -247,7 +284,10 @@ function podOf(job: KubeObject, index: number | undefined): JsonMap {
   const containers = listAt(pod.spec, "containers")
     .filter(isMap)
     .map((one) => ({ ...one, env: [...listAt(one, "env"), env] }));
-  const [labels, annotations] = ["labels", "annotations"].map((field) => ({ ...(pod.metadata[field] as JsonMap | undefined), [INDEX]: value }));
+  const [labels, annotations] = ["labels", "annotations"].map((field) => ({
+    ...(pod.metadata[field] as JsonMap | undefined),
+    [INDEX]: value,
+  }));
   return {
     ...pod,
     metadata: { ...pod.metadata, generateName: `${job.metadata.name!}-${value}-`, labels, annotations },

@@ -12,7 +12,10 @@ import { controllerOf, ownerOf } from "../pods.ts";
 
 const GROUPS = { pods: "", replicasets: "apps", controllerrevisions: "apps" } as const;
 
-export function withOwners(object: KubeObject, change: (owners: readonly OwnerReference[]) => OwnerReference[]): KubeObject {
+export function withOwners(
+  object: KubeObject,
+  change: (owners: readonly OwnerReference[]) => OwnerReference[],
+): KubeObject {
   const { ownerReferences: before = [], ...metadata } = object.metadata;
   const ownerReferences = change(before);
   return { ...object, metadata: ownerReferences.length === 0 ? metadata : { ...metadata, ownerReferences } };
@@ -28,10 +31,16 @@ export async function claim(
 ): Promise<KubeObject[]> {
   const { namespace = "", uid } = owner.metadata;
   const selector = ownPods(owner);
-  const matches = (one: KubeObject): boolean => selector !== undefined && matchesLabels(selector, one.metadata.labels) && belongs(one);
-  const isFree = (one: KubeObject): boolean => controllerOf(one) === undefined && one.metadata.deletionTimestamp === undefined && matches(one);
+  const matches = (one: KubeObject): boolean =>
+    selector !== undefined && matchesLabels(selector, one.metadata.labels) && belongs(one);
+  const isFree = (one: KubeObject): boolean =>
+    controllerOf(one) === undefined && one.metadata.deletionTimestamp === undefined && matches(one);
   // whoever writes asks again: the object may have changed since it was seen
-  const change = (one: KubeObject, still: (found: KubeObject) => boolean, added: readonly OwnerReference[]): Promise<KubeObject | undefined> =>
+  const change = (
+    one: KubeObject,
+    still: (found: KubeObject) => boolean,
+    added: readonly OwnerReference[],
+  ): Promise<KubeObject | undefined> =>
     cluster.change(GROUPS[plural], plural, one, "", manager, (found) =>
       still(found) ? withOwners(found, (owners) => [...owners.filter((other) => other.uid !== uid), ...added]) : found,
     );
@@ -40,7 +49,8 @@ export async function claim(
     if (matches(one)) own.push(one);
     else await change(one, (found) => !matches(found), []);
   }
-  const labels = at(owner, owner.kind === "ReplicationController" ? "spec.selector" : "spec.selector.matchLabels") ?? {};
+  const labels =
+    at(owner, owner.kind === "ReplicationController" ? "spec.selector" : "spec.selector.matchLabels") ?? {};
   for (const one of cluster.labelled(plural, namespace, labels as Labels).filter(isFree)) {
     const adopted = await change(one, isFree, [ownerOf(owner)]);
     if (adopted !== undefined && controllerOf(adopted)?.uid === uid) own.push(adopted);

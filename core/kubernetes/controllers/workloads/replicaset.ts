@@ -18,11 +18,16 @@ const KINDS = [
 export async function syncReplicaSets(cluster: Cluster): Promise<number> {
   let next = Infinity;
   for (const kind of KINDS)
-    for (const set of cluster.all(kind.plural)) if (set.metadata.deletionTimestamp === undefined) next = Math.min(next, await syncOne(cluster, kind, set));
+    for (const set of cluster.all(kind.plural))
+      if (set.metadata.deletionTimestamp === undefined) next = Math.min(next, await syncOne(cluster, kind, set));
   return next;
 }
 
-async function syncOne(cluster: Cluster, { group, plural, name }: (typeof KINDS)[number], set: KubeObject): Promise<number> {
+async function syncOne(
+  cluster: Cluster,
+  { group, plural, name }: (typeof KINDS)[number],
+  set: KubeObject,
+): Promise<number> {
   const pods = (await claim(cluster, "pods", set, name)).filter(isActive);
   const wanted = numberAt(set, "spec.replicas", 1);
   let refusal: string | undefined;
@@ -48,13 +53,16 @@ async function syncOne(cluster: Cluster, { group, plural, name }: (typeof KINDS)
   const status = {
     replicas: pods.length,
     ...positive({
-      fullyLabeledReplicas: pods.filter(({ metadata }) => labels.every(([key, value]) => metadata.labels?.[key] === value)).length,
+      fullyLabeledReplicas: pods.filter(({ metadata }) =>
+        labels.every(([key, value]) => metadata.labels?.[key] === value),
+      ).length,
       readyReplicas: pods.filter(isReady).length,
       availableReplicas: pods.filter((pod) => isAvailable(set, pod, now)).length,
       observedGeneration: set.metadata.generation ?? 0,
     }),
     ...(refusal !== undefined && { conditions: [failure()] }),
   };
-  if (!sameJson(at(set, "status"), status)) await cluster.change(group, plural, set, "status", name, (current) => ({ ...current, status }));
+  if (!sameJson(at(set, "status"), status))
+    await cluster.change(group, plural, set, "status", name, (current) => ({ ...current, status }));
   return msUntilNext(set, pods, now);
 }

@@ -54,20 +54,44 @@ export interface Revision {
  * @param inUse names of revisions that pods still follow
  * @returns the revision of the present template. It is found by content, because Kubernetes computes other hashes
  */
-export async function keepRevisions(cluster: Cluster, set: KubeObject, label: string, inUse: ReadonlySet<string>, manager: string): Promise<Revision> {
-  const all = (await claim(cluster, "controllerrevisions", set, manager)).sort((a, b) => numberAt(a, "revision", 0) - numberAt(b, "revision", 0));
+export async function keepRevisions(
+  cluster: Cluster,
+  set: KubeObject,
+  label: string,
+  inUse: ReadonlySet<string>,
+  manager: string,
+): Promise<Revision> {
+  const all = (await claim(cluster, "controllerrevisions", set, manager)).sort(
+    (a, b) => numberAt(a, "revision", 0) - numberAt(b, "revision", 0),
+  );
   const hash = templateHash(at(set, "spec.template"));
   const name = `${set.metadata.name!}-${hash}`;
   const newest = numberAt(all.at(-1), "revision", 0);
   const data = dataOf(set);
   const template = normalTemplate(set, at(set, "spec.template"));
-  const present = all.findLast((one) => one.metadata.name === name || sameJson(normalTemplate(one, templateOf(one)), template));
+  const present = all.findLast(
+    (one) => one.metadata.name === name || sameJson(normalTemplate(one, templateOf(one)), template),
+  );
   if (present === undefined) {
     const labels = { ...(at(set, "spec.template.metadata.labels") as JsonMap | undefined), [label]: hash };
-    const metadata = { name, namespace: set.metadata.namespace!, labels, annotations: set.metadata.annotations, ownerReferences: [ownerOf(set)] };
-    await cluster.create("apps", "controllerrevisions", { apiVersion: "apps/v1", kind: "ControllerRevision", metadata, data, revision: newest + 1 }, manager);
+    const metadata = {
+      name,
+      namespace: set.metadata.namespace!,
+      labels,
+      annotations: set.metadata.annotations,
+      ownerReferences: [ownerOf(set)],
+    };
+    await cluster.create(
+      "apps",
+      "controllerrevisions",
+      { apiVersion: "apps/v1", kind: "ControllerRevision", metadata, data, revision: newest + 1 },
+      manager,
+    );
   } else if (numberAt(present, "revision", 0) < newest) {
-    await cluster.change("apps", "controllerrevisions", present, "", manager, (found) => ({ ...found, revision: newest + 1 }));
+    await cluster.change("apps", "controllerrevisions", present, "", manager, (found) => ({
+      ...found,
+      revision: newest + 1,
+    }));
   }
   const old = all.filter((one) => one !== present && !inUse.has(one.metadata.name!));
   for (const one of old.slice(0, Math.max(0, old.length - numberAt(set, "spec.revisionHistoryLimit", HISTORY))))
@@ -77,12 +101,21 @@ export async function keepRevisions(cluster: Cluster, set: KubeObject, label: st
 
 /** The set as it was at a revision; undefined where that is not kept. */
 export function setAt(cluster: Cluster, set: KubeObject, name: string): KubeObject | undefined {
-  const template = name === "" ? undefined : templateOf(cluster.get("controllerrevisions", set.metadata.namespace ?? "", name));
+  const template =
+    name === "" ? undefined : templateOf(cluster.get("controllerrevisions", set.metadata.namespace ?? "", name));
   return template === undefined ? undefined : { ...set, spec: { ...(set["spec"] as JsonMap), template } };
 }
 
 /** Names that a set's status and pods mention. */
-export function mentioned(set: KubeObject, pods: readonly KubeObject[], nameOf: (label: string) => string): Set<string> {
+export function mentioned(
+  set: KubeObject,
+  pods: readonly KubeObject[],
+  nameOf: (label: string) => string,
+): Set<string> {
   const labels = pods.map((pod) => pod.metadata.labels?.["controller-revision-hash"] ?? "");
-  return new Set([...labels.filter((one) => one !== "").map(nameOf), textAt(set, "status.currentRevision"), textAt(set, "status.updateRevision")]);
+  return new Set([
+    ...labels.filter((one) => one !== "").map(nameOf),
+    textAt(set, "status.currentRevision"),
+    textAt(set, "status.updateRevision"),
+  ]);
 }

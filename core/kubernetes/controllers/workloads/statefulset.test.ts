@@ -9,7 +9,10 @@ const set = (spec: object): KubeObject => ({
   spec: { replicas: 3, template: { spec: {} }, updateStrategy: { type: "RollingUpdate" }, ...spec },
 });
 const newest = "db-newest";
-const pod = (ordinal: number, is: { ready?: boolean; revision?: string; going?: boolean; phase?: string } = {}): KubeObject => ({
+const pod = (
+  ordinal: number,
+  is: { ready?: boolean; revision?: string; going?: boolean; phase?: string } = {},
+): KubeObject => ({
   apiVersion: "v1",
   kind: "Pod",
   metadata: {
@@ -17,10 +20,15 @@ const pod = (ordinal: number, is: { ready?: boolean; revision?: string; going?: 
     labels: { "controller-revision-hash": is.revision ?? newest },
     ...(is.going === true ? { deletionTimestamp: "2026-01-01T00:00:00Z" } : {}),
   },
-  status: { phase: is.phase ?? "Running", conditions: [{ type: "Ready", status: is.ready === false ? "False" : "True" }] },
+  status: {
+    phase: is.phase ?? "Running",
+    conditions: [{ type: "Ready", status: is.ready === false ? "False" : "True" }],
+  },
 });
 const steps = (spec: object, ...pods: KubeObject[]): string[] =>
-  nextSteps(set(spec), newest, pods, 0).map((step) => ("create" in step ? `+${step.create}` : `-${step.remove.metadata.name!}`));
+  nextSteps(set(spec), newest, pods, 0).map((step) =>
+    "create" in step ? `+${step.create}` : `-${step.remove.metadata.name!}`,
+  );
 
 describe("a stateful set", () => {
   it("makes one pod after the other, each when those before it are ready", () => {
@@ -46,7 +54,14 @@ describe("a stateful set", () => {
     const old = { revision: "db-old" };
     expect(steps({}, pod(0, old), pod(1, old), pod(2, old))).toEqual(["-db-2"]);
     expect(steps({}, pod(0, old), pod(1, old), pod(2))).toEqual(["-db-1"]);
-    expect(steps({ updateStrategy: { type: "RollingUpdate", rollingUpdate: { partition: 2 } } }, pod(0, old), pod(1, old), pod(2))).toEqual([]);
+    expect(
+      steps(
+        { updateStrategy: { type: "RollingUpdate", rollingUpdate: { partition: 2 } } },
+        pod(0, old),
+        pod(1, old),
+        pod(2),
+      ),
+    ).toEqual([]);
     expect(steps({ updateStrategy: { type: "OnDelete" } }, pod(0, old), pod(1, old), pod(2, old))).toEqual([]);
   });
 });

@@ -34,7 +34,8 @@ export function nextSteps(set: KubeObject, revision: string, pods: readonly Kube
   }
   const last = [...pods].sort((a, b) => ordinal(b) - ordinal(a));
   const surplus = last.filter(({ metadata }) => !names.includes(metadata.name!));
-  for (const pod of all ? surplus : surplus.slice(0, 1)) if (pod.metadata.deletionTimestamp === undefined) steps.push({ remove: pod });
+  for (const pod of all ? surplus : surplus.slice(0, 1))
+    if (pod.metadata.deletionTimestamp === undefined) steps.push({ remove: pod });
   if (steps.length > 0 || surplus.length > 0 || textAt(set, "spec.updateStrategy.type") === "OnDelete") return steps;
   // an update goes from the last to the partition, each when those behind it are ready
   for (const pod of last) {
@@ -49,12 +50,19 @@ export function nextSteps(set: KubeObject, revision: string, pods: readonly Kube
 /** @returns ms until something is due */
 export async function syncStatefulSets(cluster: Cluster): Promise<number> {
   let next = Infinity;
-  for (const set of cluster.all("statefulsets")) if (set.metadata.deletionTimestamp === undefined) next = Math.min(next, await syncOne(cluster, set));
+  for (const set of cluster.all("statefulsets"))
+    if (set.metadata.deletionTimestamp === undefined) next = Math.min(next, await syncOne(cluster, set));
   return next;
 }
 
 async function syncOne(cluster: Cluster, set: KubeObject): Promise<number> {
-  const pods = await claim(cluster, "pods", set, NAME, (pod) => pod.metadata.name === `${set.metadata.name!}-${ordinal(pod)}`);
+  const pods = await claim(
+    cluster,
+    "pods",
+    set,
+    NAME,
+    (pod) => pod.metadata.name === `${set.metadata.name!}-${ordinal(pod)}`,
+  );
   const now = cluster.clock.now();
   for (const pod of pods) await tieClaims(cluster, set, pod);
   const { name: revision } = await keepRevisions(
@@ -65,7 +73,13 @@ async function syncOne(cluster: Cluster, set: KubeObject): Promise<number> {
     NAME,
   );
   const told = (verb: string, name: string): Promise<void> =>
-    cluster.tell(set, "Normal", `Successful${verb}`, `${verb.toLowerCase()} Pod ${name} in StatefulSet ${set.metadata.name!} successful`, NAME);
+    cluster.tell(
+      set,
+      "Normal",
+      `Successful${verb}`,
+      `${verb.toLowerCase()} Pod ${name} in StatefulSet ${set.metadata.name!} successful`,
+      NAME,
+    );
   for (const step of nextSteps(set, revision, pods, now)) {
     if ("remove" in step) {
       await cluster.remove("", "pods", step.remove, NAME);
@@ -74,7 +88,11 @@ async function syncOne(cluster: Cluster, set: KubeObject): Promise<number> {
     }
     const earlier = earlierVersion(cluster, set, step.create);
     const version = earlier ?? set;
-    const pod = podNamed(version, earlier === undefined ? revision : textAt(set, "status.currentRevision"), step.create);
+    const pod = podNamed(
+      version,
+      earlier === undefined ? revision : textAt(set, "status.currentRevision"),
+      step.create,
+    );
     if (!(await makeClaims(cluster, version, step.create))) break;
     if ((await cluster.create("", "pods", pod, NAME)) !== undefined) await told("Create", step.create);
   }
@@ -84,7 +102,8 @@ async function syncOne(cluster: Cluster, set: KubeObject): Promise<number> {
 
 /** Claims stay, unless the set's retention policy gives them an owner to go with: the set, or a pod that is one too many. */
 async function tieClaims(cluster: Cluster, set: KubeObject, pod: KubeObject): Promise<void> {
-  const deletes = (when: string): boolean => textAt(set, `spec.persistentVolumeClaimRetentionPolicy.${when}`) === "Delete";
+  const deletes = (when: string): boolean =>
+    textAt(set, `spec.persistentVolumeClaimRetentionPolicy.${when}`) === "Delete";
   const place = ordinal(pod) - numberAt(set, "spec.ordinals.start", 0);
   const isSurplus = place < 0 || place >= numberAt(set, "spec.replicas", 1);
   const wanted = (isSurplus && deletes("whenScaled") ? [pod] : deletes("whenDeleted") ? [set] : []).map(ownerOf);
@@ -94,15 +113,24 @@ async function tieClaims(cluster: Cluster, set: KubeObject, pod: KubeObject): Pr
       return others.some(({ controller }) => controller === true) ? others : [...others, ...wanted];
     });
   for (const template of listAt(set, "spec.volumeClaimTemplates")) {
-    const found = cluster.get("persistentvolumeclaims", set.metadata.namespace!, claimName(template, pod.metadata.name!));
-    if (found !== undefined && !sameJson(tied(found), found)) await cluster.change("", "persistentvolumeclaims", found, "", NAME, tied);
+    const found = cluster.get(
+      "persistentvolumeclaims",
+      set.metadata.namespace!,
+      claimName(template, pod.metadata.name!),
+    );
+    if (found !== undefined && !sameJson(tied(found), found))
+      await cluster.change("", "persistentvolumeclaims", found, "", NAME, tied);
   }
 }
 
 /** For a pod below the partition of an update, the set as it was before; otherwise undefined. */
 function earlierVersion(cluster: Cluster, set: KubeObject, name: string): KubeObject | undefined {
   const partition = at(set, "spec.updateStrategy.rollingUpdate.partition");
-  if (typeof partition !== "number" || Number(/\d+$/.exec(name)![0]) >= numberAt(set, "spec.ordinals.start", 0) + partition) return undefined;
+  if (
+    typeof partition !== "number" ||
+    Number(/\d+$/.exec(name)![0]) >= numberAt(set, "spec.ordinals.start", 0) + partition
+  )
+    return undefined;
   return setAt(cluster, set, textAt(set, "status.currentRevision"));
 }
 
@@ -115,13 +143,17 @@ async function makeClaims(cluster: Cluster, set: KubeObject, pod: string): Promi
       ...(template["metadata"] as JsonMap),
       name,
       namespace: set.metadata.namespace!,
-      labels: { ...(at(template, "metadata.labels") as JsonMap | undefined), ...(at(set, "spec.selector.matchLabels") as JsonMap | undefined) },
+      labels: {
+        ...(at(template, "metadata.labels") as JsonMap | undefined),
+        ...(at(set, "spec.selector.matchLabels") as JsonMap | undefined),
+      },
     };
     const wanted = { apiVersion: "v1", kind: "PersistentVolumeClaim", metadata, spec: template["spec"] };
     let refusal: string | undefined;
     const made = await cluster.create("", "persistentvolumeclaims", wanted, NAME, (message) => (refusal = message));
     const whose = `Pod ${pod} in StatefulSet ${set.metadata.name!}`;
-    if (made !== undefined) await cluster.tell(set, "Normal", "SuccessfulCreate", `create Claim ${name} ${whose} success`, NAME);
+    if (made !== undefined)
+      await cluster.tell(set, "Normal", "SuccessfulCreate", `create Claim ${name} ${whose} success`, NAME);
     if (refusal === undefined) continue;
     await cluster.tellRefusal(set, `create Claim ${name} for ${whose} failed error: ${refusal}`, NAME);
     return false;
@@ -134,8 +166,14 @@ function podNamed(set: KubeObject, revision: string, name: string): JsonMap {
     name: textAt(template, "metadata.name"),
     persistentVolumeClaim: { claimName: claimName(template, name) },
   }));
-  const others = listAt(set, "spec.template.spec.volumes").filter((one) => !volumes.some((volume) => isMap(one) && one["name"] === volume.name));
-  const labels = { "apps.kubernetes.io/pod-index": /\d+$/.exec(name)![0], [HASH]: revision, "statefulset.kubernetes.io/pod-name": name };
+  const others = listAt(set, "spec.template.spec.volumes").filter(
+    (one) => !volumes.some((volume) => isMap(one) && one["name"] === volume.name),
+  );
+  const labels = {
+    "apps.kubernetes.io/pod-index": /\d+$/.exec(name)![0],
+    [HASH]: revision,
+    "statefulset.kubernetes.io/pod-name": name,
+  };
   const pod = podFrom(set, {
     labels,
     spec: {
@@ -148,12 +186,21 @@ function podNamed(set: KubeObject, revision: string, name: string): JsonMap {
   return { ...pod, metadata: { ...metadata, name, generateName: `${set.metadata.name!}-` } };
 }
 
-async function tellStatus(cluster: Cluster, set: KubeObject, revision: string, pods: readonly KubeObject[], now: number): Promise<void> {
+async function tellStatus(
+  cluster: Cluster,
+  set: KubeObject,
+  revision: string,
+  pods: readonly KubeObject[],
+  now: number,
+): Promise<void> {
   const of = (name: string): number => pods.filter((pod) => pod.metadata.labels?.[HASH] === name).length;
   const ready = pods.filter(isReady).length;
   const before = textAt(set, "status.currentRevision") || revision;
   // the newest becomes the current one when all follow it
-  const current = of(revision) === pods.length && ready === pods.length && pods.length === numberAt(set, "spec.replicas", 1) ? revision : before;
+  const current =
+    of(revision) === pods.length && ready === pods.length && pods.length === numberAt(set, "spec.replicas", 1)
+      ? revision
+      : before;
   const status = {
     ...(set.metadata.generation === undefined ? {} : { observedGeneration: set.metadata.generation }),
     replicas: pods.length,
@@ -165,5 +212,6 @@ async function tellStatus(cluster: Cluster, set: KubeObject, revision: string, p
     collisionCount: numberAt(set, "status.collisionCount", 0),
     availableReplicas: pods.filter((pod) => isAvailable(set, pod, now)).length,
   };
-  if (!sameJson(at(set, "status"), status)) await cluster.change("apps", "statefulsets", set, "status", NAME, (found) => ({ ...found, status }));
+  if (!sameJson(at(set, "status"), status))
+    await cluster.change("apps", "statefulsets", set, "status", NAME, (found) => ({ ...found, status }));
 }

@@ -27,17 +27,25 @@ function resources(findings: Findings, path: string, value: Json): void {
     if (asked === undefined) continue;
     if (asked.nanos < 0n) findings.invalid(`${path}.requests[${name}]`, request, "must be greater than or equal to 0");
     if (most !== undefined && asked.nanos > most.nanos)
-      findings.invalid(`${path}.requests`, request, `must be less than or equal to ${name} limit of ${String(limits[name])}`);
+      findings.invalid(
+        `${path}.requests`,
+        request,
+        `must be less than or equal to ${name} limit of ${String(limits[name])}`,
+      );
   }
 }
 
 /** What a probe or a hook does. */
 function handler(findings: Findings, path: string, value: Json): void {
   const handlers = ["exec", "httpGet", "tcpSocket", "grpc", "sleep"].filter((name) => value[name] !== undefined);
-  for (const name of handlers.slice(1)) findings.add("FieldValueForbidden", `${path}.${name}`, "may not specify more than 1 handler type");
+  for (const name of handlers.slice(1))
+    findings.add("FieldValueForbidden", `${path}.${name}`, "may not specify more than 1 handler type");
   const [first] = handlers;
   if (first === undefined) findings.required(path, "must specify a handler type");
-  else if (first === "exec" && !(Array.isArray(part(value, "exec")["command"]) && (part(value, "exec")["command"] as unknown[]).length > 0))
+  else if (
+    first === "exec" &&
+    !(Array.isArray(part(value, "exec")["command"]) && (part(value, "exec")["command"] as unknown[]).length > 0)
+  )
     findings.required(`${path}.exec.command`);
   else if (first === "httpGet" || first === "tcpSocket" || first === "grpc") {
     const { port, scheme } = part(value, first);
@@ -58,14 +66,24 @@ function variable(findings: Findings, where: string, one: Json): void {
   const { name } = one;
   if (missing(one, "name")) findings.required(`${where}.name`);
   else if (!/^[ -<>-~]+$/.test(String(name)))
-    findings.invalid(`${where}.name`, name, "a valid environment variable name must consist only of printable ASCII characters other than '='");
+    findings.invalid(
+      `${where}.name`,
+      name,
+      "a valid environment variable name must consist only of printable ASCII characters other than '='",
+    );
   const from = one["valueFrom"];
   if (!isObject(from)) return;
   validateDownward(findings, `${where}.valueFrom`, from, false);
-  for (const ref of ["configMapKeyRef", "secretKeyRef"]) if (isObject(from[ref])) findings.given(`${where}.valueFrom.${ref}`, from[ref], "key");
+  for (const ref of ["configMapKeyRef", "secretKeyRef"])
+    if (isObject(from[ref])) findings.given(`${where}.valueFrom.${ref}`, from[ref], "key");
   if (!VALUE_SOURCES.some((source) => isObject(from[source])))
-    findings.invalid(`${where}.valueFrom`, "", "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef` or `secretKeyRef`");
-  else if (!missing(one, "value")) findings.invalid(`${where}.valueFrom`, "", "may not be specified when `value` is not empty");
+    findings.invalid(
+      `${where}.valueFrom`,
+      "",
+      "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef` or `secretKeyRef`",
+    );
+  else if (!missing(one, "value"))
+    findings.invalid(`${where}.valueFrom`, "", "may not be specified when `value` is not empty");
 }
 
 function wholeSources(findings: Findings, path: string, all: readonly Json[]): void {
@@ -87,10 +105,15 @@ function devices(findings: Findings, path: string, all: readonly Json[], volumes
     const volume = volumes.get(name);
     findings.given(where, device, "name", "devicePath");
     for (const field of ["name", "devicePath"])
-      if (all.slice(0, index).some((other) => other[field] === device[field])) findings.invalid(`${where}.${field}`, device[field], "must be unique");
+      if (all.slice(0, index).some((other) => other[field] === device[field]))
+        findings.invalid(`${where}.${field}`, device[field], "must be unique");
     if (volume === undefined) findings.add("FieldValueNotFound", `${where}.name`, "", name);
     else if (!isObject(volume["persistentVolumeClaim"] ?? volume["ephemeral"]))
-      findings.invalid(`${where}.name`, name, "can only use volume source type of PersistentVolumeClaim or Ephemeral for block mode");
+      findings.invalid(
+        `${where}.name`,
+        name,
+        "can only use volume source type of PersistentVolumeClaim or Ephemeral for block mode",
+      );
   }
 }
 
@@ -102,8 +125,10 @@ export function validateSeccomp(findings: Findings, path: string, owner: Json): 
   const { type, localhostProfile: file } = profile;
   if (missing(profile, "type")) findings.required(`${where}.type`, "type is required when seccompProfile is set");
   findings.oneOf(`${where}.type`, type, ["Localhost", "RuntimeDefault", "Unconfined"]);
-  if (type === "Localhost" && file === undefined) findings.required(`${where}.localhostProfile`, "must be set when seccomp type is Localhost");
-  if (type !== "Localhost" && file !== undefined) findings.invalid(`${where}.localhostProfile`, profile, "can only be set when seccomp type is Localhost");
+  if (type === "Localhost" && file === undefined)
+    findings.required(`${where}.localhostProfile`, "must be set when seccomp type is Localhost");
+  if (type !== "Localhost" && file !== undefined)
+    findings.invalid(`${where}.localhostProfile`, profile, "can only be set when seccomp type is Localhost");
 }
 
 function ports(findings: Findings, path: string, all: readonly Json[]): void {
@@ -124,12 +149,20 @@ function ports(findings: Findings, path: string, all: readonly Json[]): void {
 }
 
 /** @param volumes the sound ones of its pod, by their names */
-export function validateContainer(findings: Findings, path: string, one: Json, volumes: ReadonlyMap<unknown, Json>): void {
+export function validateContainer(
+  findings: Findings,
+  path: string,
+  one: Json,
+  volumes: ReadonlyMap<unknown, Json>,
+): void {
   if (missing(one, "image")) findings.required(`${path}.image`);
   else if (typeof one["image"] === "string" && one["image"] !== one["image"].trim())
     findings.invalid(`${path}.image`, one["image"], "must not have leading or trailing whitespace");
   findings.oneOf(`${path}.imagePullPolicy`, one["imagePullPolicy"], ["Always", "IfNotPresent", "Never"]);
-  findings.oneOf(`${path}.terminationMessagePolicy`, one["terminationMessagePolicy"], ["FallbackToLogsOnError", "File"]);
+  findings.oneOf(`${path}.terminationMessagePolicy`, one["terminationMessagePolicy"], [
+    "FallbackToLogsOnError",
+    "File",
+  ]);
   ports(findings, `${path}.ports`, items(one["ports"]));
   for (const [index, each] of items(one["env"]).entries()) variable(findings, `${path}.env[${index}]`, each);
   wholeSources(findings, `${path}.envFrom`, items(one["envFrom"]));
@@ -144,8 +177,10 @@ export function validateContainer(findings: Findings, path: string, one: Json, v
   }
   devices(findings, `${path}.volumeDevices`, items(one["volumeDevices"]), volumes);
   for (const name of ["livenessProbe", "readinessProbe", "startupProbe"]) probe(findings, `${path}.${name}`, one[name]);
-  for (const [name, hook] of Object.entries(part(one, "lifecycle"))) if (isObject(hook)) handler(findings, `${path}.lifecycle.${name}`, hook);
+  for (const [name, hook] of Object.entries(part(one, "lifecycle")))
+    if (isObject(hook)) handler(findings, `${path}.lifecycle.${name}`, hook);
   resources(findings, `${path}.resources`, part(one, "resources"));
-  for (const name of ["runAsUser", "runAsGroup"]) findings.between(`${path}.securityContext.${name}`, part(one, "securityContext")[name], 0);
+  for (const name of ["runAsUser", "runAsGroup"])
+    findings.between(`${path}.securityContext.${name}`, part(one, "securityContext")[name], 0);
   validateSeccomp(findings, path, one);
 }

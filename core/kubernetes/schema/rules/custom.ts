@@ -20,7 +20,8 @@ function fits(type: string, value: unknown): boolean {
 }
 
 function bounds(schema: Json, value: unknown, field: string, into: FieldError[]): void {
-  const bad = (detail: string): void => void into.push({ field, type: "FieldValueInvalid", detail: `${field} in body ${detail}`, value });
+  const bad = (detail: string): void =>
+    void into.push({ field, type: "FieldValueInvalid", detail: `${field} in body ${detail}`, value });
   const limit = (name: string): number | undefined => (isNumeric(schema[name]) ? Number(schema[name]) : undefined);
   if (isNumeric(value)) {
     const minimum = limit("minimum");
@@ -33,19 +34,32 @@ function bounds(schema: Json, value: unknown, field: string, into: FieldError[])
     }
     const step = limit("multipleOf");
     const divides = (by: number): boolean =>
-      typeof value === "bigint" && Number.isInteger(by) && by !== 0 ? value % BigInt(by) === 0n : Number.isInteger(Number(value) / by);
+      typeof value === "bigint" && Number.isInteger(by) && by !== 0
+        ? value % BigInt(by) === 0n
+        : Number.isInteger(Number(value) / by);
     if (step !== undefined && !divides(step)) bad(`should be a multiple of ${step}`);
   } else if (typeof value === "string") {
     const length = [...value].length;
     if (length < (limit("minLength") ?? 0)) bad(`should be at least ${limit("minLength")} chars long`);
     if (length > (limit("maxLength") ?? Infinity)) {
-      into.push({ field, type: "FieldValueTooLong", detail: `may not be more than ${limit("maxLength")} bytes`, value });
+      into.push({
+        field,
+        type: "FieldValueTooLong",
+        detail: `may not be more than ${limit("maxLength")} bytes`,
+        value,
+      });
     }
-    if (typeof schema["pattern"] === "string" && !patternMatches(schema["pattern"], value)) bad(`should match '${schema["pattern"]}'`);
+    if (typeof schema["pattern"] === "string" && !patternMatches(schema["pattern"], value))
+      bad(`should match '${schema["pattern"]}'`);
   } else if (Array.isArray(value)) {
     if (value.length < (limit("minItems") ?? 0)) bad(`should have at least ${limit("minItems")} items`);
     if (value.length > (limit("maxItems") ?? Infinity)) {
-      into.push({ field, type: "FieldValueTooMany", detail: `must have at most ${limit("maxItems")} items`, value: value.length });
+      into.push({
+        field,
+        type: "FieldValueTooMany",
+        detail: `must have at most ${limit("maxItems")} items`,
+        value: value.length,
+      });
     }
   } else if (isObject(value)) {
     const size = Object.keys(value).length;
@@ -73,10 +87,20 @@ export function validateSchema(schema: Json, value: unknown, field: string, into
   const { type } = schema;
   if (schema["x-kubernetes-int-or-string"] === true) {
     if (!fits("integer", value) && typeof value !== "string") {
-      into.push({ field, type: "FieldValueTypeInvalid", detail: `${field} in body must be of type integer,string: "${typeOf(value)}"`, value });
+      into.push({
+        field,
+        type: "FieldValueTypeInvalid",
+        detail: `${field} in body must be of type integer,string: "${typeOf(value)}"`,
+        value,
+      });
     }
   } else if (typeof type === "string" && !fits(type, value)) {
-    into.push({ field, type: "FieldValueTypeInvalid", detail: `${field} in body must be of type ${type}: "${typeOf(value)}"`, value: typeOf(value) });
+    into.push({
+      field,
+      type: "FieldValueTypeInvalid",
+      detail: `${field} in body must be of type ${type}: "${typeOf(value)}"`,
+      value: typeOf(value),
+    });
     return;
   }
   const allowed = schema["enum"];
@@ -90,12 +114,14 @@ export function validateSchema(schema: Json, value: unknown, field: string, into
   }
   bounds(schema, value, field, into);
   if (Array.isArray(value) && isObject(schema["items"])) {
-    for (const [index, one] of (value as unknown[]).entries()) validateSchema(schema["items"], one, `${field}[${index}]`, into);
+    for (const [index, one] of (value as unknown[]).entries())
+      validateSchema(schema["items"], one, `${field}[${index}]`, into);
   }
   if (isObject(value)) {
     const required = Array.isArray(schema["required"]) ? schema["required"].map(String) : [];
     for (const name of required) {
-      if (value[name] === undefined) into.push({ field: field === "" ? name : `${field}.${name}`, type: "FieldValueRequired", detail: "" });
+      if (value[name] === undefined)
+        into.push({ field: field === "" ? name : `${field}.${name}`, type: "FieldValueRequired", detail: "" });
     }
     const properties = isObject(schema["properties"]) ? schema["properties"] : {};
     for (const [name, one] of Object.entries(value)) {

@@ -10,13 +10,16 @@ const COLUMN_TEXT = `must be one of ${COLUMN_TYPES.join(",")}`;
 
 function names(findings: Findings, all: Json): void {
   findings.given("spec.names", all, "plural", "singular", "kind");
-  for (const name of ["plural", "singular"]) if (!missing(all, name)) findings.name(`spec.names.${name}`, all[name], "dns1035");
+  for (const name of ["plural", "singular"])
+    if (!missing(all, name)) findings.name(`spec.names.${name}`, all[name], "dns1035");
   for (const name of missing(all, "kind") ? [] : ["kind", "listKind"]) {
     const lower = new Findings();
     lower.name("", String(all[name]).toLowerCase(), "dns1035");
-    for (const { detail } of lower.errors) findings.invalid(`spec.names.${name}`, all[name], `may have mixed case, but should otherwise match: ${detail}`);
+    for (const { detail } of lower.errors)
+      findings.invalid(`spec.names.${name}`, all[name], `may have mixed case, but should otherwise match: ${detail}`);
   }
-  for (const [index, name] of texts(all["shortNames"]).entries()) findings.name(`spec.names.shortNames[${index}]`, name, "dns1035");
+  for (const [index, name] of texts(all["shortNames"]).entries())
+    findings.name(`spec.names.shortNames[${index}]`, name, "dns1035");
 }
 
 function column(findings: Findings, path: string, one: Json): void {
@@ -25,7 +28,8 @@ function column(findings: Findings, path: string, one: Json): void {
   if (type === "") findings.required(`${path}.type`, COLUMN_TEXT);
   else if (!COLUMN_TYPES.includes(String(type))) findings.invalid(`${path}.type`, type, COLUMN_TEXT);
   if (jsonPath === "") findings.required(`${path}.JSONPath`);
-  else if (!String(jsonPath).startsWith(".")) findings.invalid(`${path}.JSONPath`, jsonPath, "must be a simple json path starting with .");
+  else if (!String(jsonPath).startsWith("."))
+    findings.invalid(`${path}.JSONPath`, jsonPath, "must be a simple json path starting with .");
 }
 
 /** Every field says what it is, or that it may be anything. */
@@ -51,7 +55,8 @@ function version(findings: Findings, all: readonly Json[], index: number): void 
   if (!isObject(schema)) return findings.required(`${path}.schema.openAPIV3Schema`, "schemas are required");
   const root = `${placeOf("schema", "validation")}.openAPIV3Schema`;
   typed(findings, root, schema, "at the root");
-  if (!missing(schema, "type") && schema["type"] !== "object") findings.invalid(`${root}.type`, schema["type"], "must be object at the root");
+  if (!missing(schema, "type") && schema["type"] !== "object")
+    findings.invalid(`${root}.type`, schema["type"], "must be object at the root");
 }
 
 export function definition(findings: Findings, object: KubeObject): void {
@@ -69,5 +74,6 @@ export function definition(findings: Findings, object: KubeObject): void {
     findings.invalid("spec.versions", versions, "must have exactly one version marked as storage version");
   for (const index of versions.keys()) version(findings, versions, index);
   for (const [index, stored] of texts(part(object, "status")["storedVersions"]).entries())
-    if (!versions.some(({ name }) => (name ?? "") === stored)) findings.invalid(`status.storedVersions[${index}]`, stored, "must appear in spec.versions");
+    if (!versions.some(({ name }) => (name ?? "") === stored))
+      findings.invalid(`status.storedVersions[${index}]`, stored, "must appear in spec.versions");
 }

@@ -4,8 +4,27 @@ import { type Findings, items, part, texts, validateLabels } from "./findings.ts
 import { toleration } from "./pod.ts";
 
 const USAGES = [
-  ...["any", "cert sign", "client auth", "code signing", "content commitment", "crl sign", "data encipherment", "decipher only", "digital signature"],
-  ...["email protection", "encipher only", "ipsec end system", "ipsec tunnel", "ipsec user", "key agreement", "key encipherment", "microsoft sgc"],
+  ...[
+    "any",
+    "cert sign",
+    "client auth",
+    "code signing",
+    "content commitment",
+    "crl sign",
+    "data encipherment",
+    "decipher only",
+    "digital signature",
+  ],
+  ...[
+    "email protection",
+    "encipher only",
+    "ipsec end system",
+    "ipsec tunnel",
+    "ipsec user",
+    "key agreement",
+    "key encipherment",
+    "microsoft sgc",
+  ],
   ...["netscape sgc", "ocsp signing", "s/mime", "server auth", "signing", "timestamping"],
 ];
 
@@ -13,14 +32,19 @@ export function runtimeClass(findings: Findings, object: KubeObject): void {
   const scheduling = part(object, "scheduling");
   findings.name("handler", object["handler"], "label");
   validateLabels(findings, "scheduling.nodeSelector", scheduling["nodeSelector"]);
-  for (const [index, one] of items(scheduling["tolerations"]).entries()) toleration(findings, `scheduling.tolerations[${index}]`, one);
+  for (const [index, one] of items(scheduling["tolerations"]).entries())
+    toleration(findings, `scheduling.tolerations[${index}]`, one);
 }
 
 export function apiService(findings: Findings, object: KubeObject): void {
   const { version = "", group = "" } = part(object, "spec");
   const wanted = `${String(version)}.${String(group)}`;
   if (object.metadata.name !== wanted)
-    findings.invalid("metadata.name", object.metadata.name, `must be \`spec.version+"."+spec.group\`: ${JSON.stringify(wanted)}`);
+    findings.invalid(
+      "metadata.name",
+      object.metadata.name,
+      `must be \`spec.version+"."+spec.group\`: ${JSON.stringify(wanted)}`,
+    );
 }
 
 export function signingRequest(findings: Findings, object: KubeObject): void {
@@ -31,7 +55,15 @@ export function signingRequest(findings: Findings, object: KubeObject): void {
   findings.distinct(usages, (index) => `spec.usages[${index}]`);
   if (signerName === "") findings.required("spec.signerName");
   else if (String(signerName).split("/").length !== 2)
-    findings.invalid("spec.signerName", signerName, "must be a fully qualified domain and path of the form 'example.com/signer-name'");
+    findings.invalid(
+      "spec.signerName",
+      signerName,
+      "must be a fully qualified domain and path of the form 'example.com/signer-name'",
+    );
   if (typeof expirationSeconds === "number" && expirationSeconds < 600)
-    findings.invalid("spec.expirationSeconds", expirationSeconds, "may not specify a duration less than 600 seconds (10 minutes)");
+    findings.invalid(
+      "spec.expirationSeconds",
+      expirationSeconds,
+      "may not specify a duration less than 600 seconds (10 minutes)",
+    );
 }

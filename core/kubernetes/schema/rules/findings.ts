@@ -57,7 +57,8 @@ export class Findings {
     else this.oneOf(field, value, allowed);
   }
   between(field: string, value: unknown, least: number): void {
-    if (isNumeric(value) && (value < least || value > INT32_MAX)) this.invalid(field, value, `must be between ${least} and ${INT32_MAX}, inclusive`);
+    if (isNumeric(value) && (value < least || value > INT32_MAX))
+      this.invalid(field, value, `must be between ${least} and ${INT32_MAX}, inclusive`);
   }
   notNegative(field: string, value: unknown): void {
     if (isNumeric(value) && value < 0) this.invalid(field, value, "must be greater than or equal to 0");
@@ -94,13 +95,15 @@ export class Findings {
   /** The name of a port (IANA_SVC_NAME). */
   portName(field: string, value: string): void {
     if (value.length > 15) this.invalid(field, value, "must be no more than 15 characters");
-    if (!/^[-a-z0-9]+$/.test(value)) this.invalid(field, value, "must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)");
+    if (!/^[-a-z0-9]+$/.test(value))
+      this.invalid(field, value, "must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)");
     if (!/[a-z]/.test(value)) this.invalid(field, value, "must contain at least one letter (a-z)");
     if (value.includes("--")) this.invalid(field, value, "must not contain consecutive hyphens");
     if (/^-|-$/.test(value)) this.invalid(field, value, "must not begin or end with a hyphen");
   }
   port(field: string, value: unknown): void {
-    if (typeof value !== "number" || value < 1 || value > 65535) this.invalid(field, value ?? 0, "must be between 1 and 65535, inclusive");
+    if (typeof value !== "number" || value < 1 || value > 65535)
+      this.invalid(field, value ?? 0, "must be between 1 and 65535, inclusive");
   }
 }
 

@@ -67,7 +67,8 @@ const RULES: Readonly<Record<string, (findings: Findings, object: KubeObject) =>
   CertificateSigningRequest: signingRequest,
   Lease: (findings, object) => {
     const duration = part(object, "spec")["leaseDurationSeconds"];
-    if (typeof duration === "number" && duration <= 0) findings.invalid("spec.leaseDurationSeconds", duration, "must be greater than 0");
+    if (typeof duration === "number" && duration <= 0)
+      findings.invalid("spec.leaseDurationSeconds", duration, "must be greater than 0");
   },
 };
 
@@ -103,7 +104,9 @@ const TITLES: Readonly<Record<FieldErrorType, string>> = {
 /** Without the field: what stands as the `message` of a Status cause. */
 function fieldErrorDetail(error: FieldError): string {
   const title = TITLES[error.type];
-  const withValue = error.value !== undefined && !["FieldValueRequired", "FieldValueForbidden", "FieldValueTooLong"].includes(error.type);
+  const withValue =
+    error.value !== undefined &&
+    !["FieldValueRequired", "FieldValueForbidden", "FieldValueTooLong"].includes(error.type);
   return `${title}${withValue ? `: ${shown(error.value)}` : ""}${error.detail === "" ? "" : `: ${error.detail}`}`;
 }
 

@@ -6,7 +6,14 @@ import { Printed } from "./printed.ts";
 import { validateSelector } from "./selectors.ts";
 import { share } from "./workloads.ts";
 
-const SCOPES = ["Terminating", "NotTerminating", "BestEffort", "NotBestEffort", "PriorityClass", "CrossNamespacePodAffinity"];
+const SCOPES = [
+  "Terminating",
+  "NotTerminating",
+  "BestEffort",
+  "NotBestEffort",
+  "PriorityClass",
+  "CrossNamespacePodAffinity",
+];
 
 export function node(findings: Findings, object: KubeObject): void {
   const taints = items(part(object, "spec")["taints"]);
@@ -37,10 +44,21 @@ export function limitRange(findings: Findings, object: KubeObject): void {
     const type = String(one["type"] ?? "");
     const before = findings.errors.length;
     qualified(findings, `${path}.type`, type);
-    if (findings.errors.length === before && !type.includes("/") && !["Pod", "Container", "PersistentVolumeClaim"].includes(type))
+    if (
+      findings.errors.length === before &&
+      !type.includes("/") &&
+      !["Pod", "Container", "PersistentVolumeClaim"].includes(type)
+    )
       findings.invalid(`${path}.type`, type, "must be a standard limit type or fully qualified");
-    if (type === "PersistentVolumeClaim" && missing(part(one, "min"), "storage") && missing(part(one, "max"), "storage"))
-      findings.required(`${path}.limits`, "either minimum or maximum storage value is required, but neither was provided");
+    if (
+      type === "PersistentVolumeClaim" &&
+      missing(part(one, "min"), "storage") &&
+      missing(part(one, "max"), "storage")
+    )
+      findings.required(
+        `${path}.limits`,
+        "either minimum or maximum storage value is required, but neither was provided",
+      );
   }
   findings.distinct(
     limits.map(({ type }) => type),
@@ -51,5 +69,9 @@ export function limitRange(findings: Findings, object: KubeObject): void {
 export function quota(findings: Findings, object: KubeObject): void {
   const scopes = texts(part(object, "spec")["scopes"]);
   if (scopes.some((one) => !SCOPES.includes(one)))
-    findings.invalid("spec.scopes", new Printed(`[]core.ResourceQuotaScope{${scopes.map((one) => JSON.stringify(one)).join(", ")}}`), "unsupported scope");
+    findings.invalid(
+      "spec.scopes",
+      new Printed(`[]core.ResourceQuotaScope{${scopes.map((one) => JSON.stringify(one)).join(", ")}}`),
+      "unsupported scope",
+    );
 }

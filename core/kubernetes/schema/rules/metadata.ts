@@ -7,13 +7,18 @@ import { strings } from "./printed.ts";
 
 const FINALIZERS = ["kubernetes", "orphan", "foregroundDeletion"];
 /** The groups whose finalizers are those, or have a domain and a path. Others take any name, as `resources-finalizer.argocd.argoproj.io` is. */
-const STRICT_GROUPS = /^(|apps|batch|autoscaling|(certificates|discovery|events|networking|node|rbac\.authorization|scheduling|storage)\.k8s\.io)$/;
+const STRICT_GROUPS =
+  /^(|apps|batch|autoscaling|(certificates|discovery|events|networking|node|rbac\.authorization|scheduling|storage)\.k8s\.io)$/;
 const FIXED = ["name", "namespace", "uid", "creationTimestamp", "deletionTimestamp"] as const;
 
 function nameIs(findings: Findings, object: KubeObject, name: string): void {
   const field = "metadata.name";
   // the names of these groups are path segments, and whoever writes an event names it after what it is about
-  if (["rbac.authorization.k8s.io", "certificates.k8s.io", "apiregistration.k8s.io", "policy"].includes(groupOf(object.apiVersion).group)) {
+  if (
+    ["rbac.authorization.k8s.io", "certificates.k8s.io", "apiregistration.k8s.io", "policy"].includes(
+      groupOf(object.apiVersion).group,
+    )
+  ) {
     if (name === "." || name === "..") findings.invalid(field, name, `may not be '${name}'`);
     else if (/[/%]/.test(name)) findings.invalid(field, name, `may not contain '${name.includes("/") ? "/" : "%"}'`);
   } else if (object.kind === "Namespace" || object.kind === "StatefulSet") findings.name(field, name, "label");
@@ -26,11 +31,20 @@ function nameIs(findings: Findings, object: KubeObject, name: string): void {
 }
 
 export function validateMetadata(findings: Findings, object: KubeObject, namespaced: boolean | undefined): void {
-  const { name = "", namespace = "", generateName = "", labels, annotations, ownerReferences = [], finalizers = [] } = object.metadata;
+  const {
+    name = "",
+    namespace = "",
+    generateName = "",
+    labels,
+    annotations,
+    ownerReferences = [],
+    finalizers = [],
+  } = object.metadata;
   if (name !== "") nameIs(findings, object, name);
   else if (generateName === "") findings.required("metadata.name", "name or generateName is required");
   if (namespaced === true && namespace === "") findings.required("metadata.namespace");
-  if (namespaced === false && namespace !== "") findings.add("FieldValueForbidden", "metadata.namespace", "not allowed on this type");
+  if (namespaced === false && namespace !== "")
+    findings.add("FieldValueForbidden", "metadata.namespace", "not allowed on this type");
   validateLabels(findings, "metadata.labels", labels);
   let size = 0;
   for (const [key, value] of Object.entries(annotations ?? {})) {
@@ -41,16 +55,25 @@ export function validateMetadata(findings: Findings, object: KubeObject, namespa
   for (const [index, owner] of ownerReferences.entries()) {
     for (const key of ["apiVersion", "kind", "name", "uid"] as const) {
       if (owner[key] === undefined || owner[key] === "")
-        findings.invalid(`metadata.ownerReferences[${index}].${key}`, "", `${key === "apiVersion" ? "version" : key} must not be empty`);
+        findings.invalid(
+          `metadata.ownerReferences[${index}].${key}`,
+          "",
+          `${key === "apiVersion" ? "version" : key} must not be empty`,
+        );
     }
   }
   if (ownerReferences.filter((owner) => owner.controller === true).length > 1)
     findings.invalid("metadata.ownerReferences", ownerReferences, "Only one reference can have Controller set to true");
   for (const finalizer of finalizers) qualified(findings, "metadata.finalizers", finalizer);
-  if (!STRICT_GROUPS.test(groupOf(object.apiVersion).group) || (object.kind === "Event" && object.apiVersion === "v1")) return;
+  if (!STRICT_GROUPS.test(groupOf(object.apiVersion).group) || (object.kind === "Event" && object.apiVersion === "v1"))
+    return;
   for (const [index, finalizer] of finalizers.entries()) {
     if (!finalizer.includes("/") && !FINALIZERS.includes(finalizer))
-      findings.invalid(`metadata.finalizers[${index}]`, finalizer, "name is neither a standard finalizer name nor is it fully qualified");
+      findings.invalid(
+        `metadata.finalizers[${index}]`,
+        finalizer,
+        "name is neither a standard finalizer name nor is it fully qualified",
+      );
   }
 }
 
@@ -64,5 +87,6 @@ export function validateMetadataUpdate(findings: Findings, { metadata }: KubeObj
     );
   }
   for (const name of FIXED)
-    if (!isDeepStrictEqual(metadata[name] ?? null, old.metadata[name] ?? null)) findings.invalid(`metadata.${name}`, metadata[name], "field is immutable");
+    if (!isDeepStrictEqual(metadata[name] ?? null, old.metadata[name] ?? null))
+      findings.invalid(`metadata.${name}`, metadata[name], "field is immutable");
 }

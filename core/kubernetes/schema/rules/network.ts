@@ -29,7 +29,10 @@ export function service(findings: Findings, object: KubeObject): void {
   const ports = items(spec["ports"]);
   const { type, externalName, externalTrafficPolicy: traffic } = spec;
   const own = spec["clusterIP"] ?? "";
-  const outside = type === "NodePort" || type === "LoadBalancer" || (Array.isArray(spec["externalIPs"]) && spec["externalIPs"].length > 0);
+  const outside =
+    type === "NodePort" ||
+    type === "LoadBalancer" ||
+    (Array.isArray(spec["externalIPs"]) && spec["externalIPs"].length > 0);
   findings.oneOf("spec.type", type, ["ClusterIP", "ExternalName", "LoadBalancer", "NodePort"]);
   findings.oneOf("spec.sessionAffinity", spec["sessionAffinity"], ["ClientIP", "None"]);
   if (type === "ExternalName") {
@@ -43,7 +46,8 @@ export function service(findings: Findings, object: KubeObject): void {
   for (const [index, port] of ports.entries()) {
     const path = `spec.ports[${index}]`;
     servicePort(findings, path, port, type, ports.length === 1);
-    if (port["name"] !== undefined && names.has(port["name"])) findings.add("FieldValueDuplicate", `${path}.name`, "", port["name"]);
+    if (port["name"] !== undefined && names.has(port["name"]))
+      findings.add("FieldValueDuplicate", `${path}.name`, "", port["name"]);
     names.add(port["name"]);
     const number = `${String(port["protocol"])} ${String(port["port"])}`;
     if (numbers.has(number)) {
@@ -59,17 +63,23 @@ export function service(findings: Findings, object: KubeObject): void {
     }
     numbers.add(number);
   }
-  const onNodes = ports.map(({ protocol, nodePort }, index) => (nodePort === undefined ? index : `${String(protocol)} ${Number(nodePort)}`));
+  const onNodes = ports.map(({ protocol, nodePort }, index) =>
+    nodePort === undefined ? index : `${String(protocol)} ${Number(nodePort)}`,
+  );
   for (const [index, one] of onNodes.entries())
     if (onNodes.indexOf(one) < index) findings.duplicate(`spec.ports[${index}].nodePort`, ports[index]!["nodePort"]);
-  for (const [index, one] of texts(spec["ipFamilies"]).entries()) findings.mustBe(`spec.ipFamilies[${index}]`, one, ["IPv4", "IPv6"]);
+  for (const [index, one] of texts(spec["ipFamilies"]).entries())
+    findings.mustBe(`spec.ipFamilies[${index}]`, one, ["IPv4", "IPv6"]);
   findings.oneOf("spec.ipFamilyPolicy", spec["ipFamilyPolicy"], ["PreferDualStack", "RequireDualStack", "SingleStack"]);
-  if (own === "None" && type === "NodePort") findings.invalid("spec.clusterIPs[0]", "None", "may not be set to 'None' for NodePort services");
-  else if (own === "None" && type === "LoadBalancer") findings.invalid("spec.clusterIPs[0]", "None", "may not be set to 'None' for LoadBalancer services");
+  if (own === "None" && type === "NodePort")
+    findings.invalid("spec.clusterIPs[0]", "None", "may not be set to 'None' for NodePort services");
+  else if (own === "None" && type === "LoadBalancer")
+    findings.invalid("spec.clusterIPs[0]", "None", "may not be set to 'None' for LoadBalancer services");
   else if (own !== "None" && own !== "") address(findings, "spec.clusterIPs[0]", own);
   for (const [index, one] of (Array.isArray(spec["externalIPs"]) ? (spec["externalIPs"] as unknown[]) : []).entries())
     address(findings, `spec.externalIPs[${index}]`, one);
-  if (traffic !== undefined && !outside) findings.invalid("spec.externalTrafficPolicy", traffic, "may only be set for externally-accessible services");
+  if (traffic !== undefined && !outside)
+    findings.invalid("spec.externalTrafficPolicy", traffic, "may only be set for externally-accessible services");
   else findings.oneOf("spec.externalTrafficPolicy", traffic, ["Cluster", "Local"]);
   validateLabels(findings, "spec.selector", spec["selector"]);
   balancer(findings, spec);
@@ -78,11 +88,18 @@ export function service(findings: Findings, object: KubeObject): void {
 function balancer(findings: Findings, spec: Json): void {
   const { type, healthCheckNodePort: port } = spec;
   const ranges = texts(spec["loadBalancerSourceRanges"]);
-  if (ranges.length > 0 && type !== "LoadBalancer") findings.forbidden("spec.LoadBalancerSourceRanges", "may only be used when `type` is 'LoadBalancer'");
+  if (ranges.length > 0 && type !== "LoadBalancer")
+    findings.forbidden("spec.LoadBalancerSourceRanges", "may only be used when `type` is 'LoadBalancer'");
   for (const [index, one] of ranges.entries()) range(findings, `spec.LoadBalancerSourceRanges[${index}]`, one.trim());
   if (port === undefined) return;
-  if (type === "LoadBalancer" && spec["externalTrafficPolicy"] === "Local") findings.port("spec.healthCheckNodePort", port);
-  else findings.invalid("spec.healthCheckNodePort", port, "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is 'Local'");
+  if (type === "LoadBalancer" && spec["externalTrafficPolicy"] === "Local")
+    findings.port("spec.healthCheckNodePort", port);
+  else
+    findings.invalid(
+      "spec.healthCheckNodePort",
+      port,
+      "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is 'Local'",
+    );
 }
 
 export function endpoints(findings: Findings, object: KubeObject): void {
@@ -92,7 +109,8 @@ export function endpoints(findings: Findings, object: KubeObject): void {
     if (lists.length === 0) findings.required(path, "must specify `addresses` or `notReadyAddresses`");
     for (const name of lists)
       for (const [at, { ip }] of items(subset[name]).entries())
-        if (isIP(String(ip)) === 0) for (const words of [IP_TEXT, NO_IP]) findings.invalid(`${path}.${name}[${at}].ip`, ip, words);
+        if (isIP(String(ip)) === 0)
+          for (const words of [IP_TEXT, NO_IP]) findings.invalid(`${path}.${name}[${at}].ip`, ip, words);
     const ports = items(subset["ports"]);
     for (const [at, port] of ports.entries()) {
       if (ports.length > 1 || !missing(port, "name")) findings.label(`${path}.ports[${at}].name`, port["name"]);
@@ -121,7 +139,8 @@ export function endpointSlice(findings: Findings, object: KubeObject): void {
 export function ingressClass(findings: Findings, object: KubeObject): void {
   const controller = String(part(object, "spec")["controller"] ?? "");
   if (controller === "") findings.required("spec.controller");
-  else if (!/^[^/]+\/./.test(controller)) findings.invalid("spec.controller", controller, 'must be a domain-prefixed path (such as "acme.io/foo")');
+  else if (!/^[^/]+\/./.test(controller))
+    findings.invalid("spec.controller", controller, 'must be a domain-prefixed path (such as "acme.io/foo")');
   const { apiGroup } = part(part(object, "spec"), "parameters");
   if (apiGroup !== undefined) findings.name("spec.parameters.apiGroup", apiGroup, "subdomain");
 }
@@ -129,13 +148,19 @@ export function ingressClass(findings: Findings, object: KubeObject): void {
 function ingressBackend(findings: Findings, field: string, backend: Json): void {
   const { service: named, resource } = backend;
   if (isObject(named) === isObject(resource))
-    findings.invalid(field, "", isObject(named) ? "cannot set both resource and service backends" : "resource or service backend is required");
+    findings.invalid(
+      field,
+      "",
+      isObject(named) ? "cannot set both resource and service backends" : "resource or service backend is required",
+    );
   else if (isObject(named)) {
     const port = part(named, "port");
     if (named["name"] === undefined || named["name"] === "") findings.required(`${field}.service.name`);
     else findings.name(`${field}.service.name`, named["name"], "dns1035");
-    if (port["name"] !== undefined && port["number"] !== undefined) findings.invalid(field, "", "cannot set both port name & port number");
-    else if (port["name"] === undefined && port["number"] === undefined) findings.required(field, "port name or number is required");
+    if (port["name"] !== undefined && port["number"] !== undefined)
+      findings.invalid(field, "", "cannot set both port name & port number");
+    else if (port["name"] === undefined && port["number"] === undefined)
+      findings.required(field, "port name or number is required");
     else if (port["number"] !== undefined) findings.port(`${field}.service.port.number`, port["number"]);
   }
 }
@@ -144,8 +169,13 @@ export function ingress(findings: Findings, object: KubeObject): void {
   const spec = part(object, "spec");
   const rules = items(spec["rules"]);
   if (rules.length === 0 && !isObject(spec["defaultBackend"]))
-    findings.invalid("spec", new Printed("[]networking.IngressRule(nil)"), "either `defaultBackend` or `rules` must be specified");
-  if (spec["ingressClassName"] !== undefined) findings.name("spec.ingressClassName", spec["ingressClassName"], "subdomain");
+    findings.invalid(
+      "spec",
+      new Printed("[]networking.IngressRule(nil)"),
+      "either `defaultBackend` or `rules` must be specified",
+    );
+  if (spec["ingressClassName"] !== undefined)
+    findings.name("spec.ingressClassName", spec["ingressClassName"], "subdomain");
   if (isObject(spec["defaultBackend"])) ingressBackend(findings, "spec.defaultBackend", spec["defaultBackend"]);
   for (const [index, rule] of rules.entries()) {
     const host = typeof rule["host"] === "string" ? rule["host"].replace(/^\*\./, "") : "";
@@ -162,7 +192,10 @@ function ingressPath(findings: Findings, field: string, path: Json): void {
   const { pathType: type } = path;
   if (typeof type !== "string") return findings.required(`${field}.pathType`, "pathType must be specified");
   if (!PATH_TYPES.includes(type)) findings.mustBe(`${field}.pathType`, type, PATH_TYPES);
-  else if ((type !== "ImplementationSpecific" || path["path"] !== undefined) && !String(path["path"] ?? "").startsWith("/"))
+  else if (
+    (type !== "ImplementationSpecific" || path["path"] !== undefined) &&
+    !String(path["path"] ?? "").startsWith("/")
+  )
     findings.invalid(`${field}.path`, path["path"] ?? "", "must be an absolute path");
   ingressBackend(findings, `${field}.backend`, part(path, "backend"));
 }
@@ -170,12 +203,20 @@ function ingressPath(findings: Findings, field: string, path: Json): void {
 /** @returns undefined where it is none */
 function rangeIn(text: string): { ip: string; bits: number; family: "ipv4" | "ipv6" } | undefined {
   const [ip = "", bits = "", more] = text.split("/");
-  if (more !== undefined || isIP(ip) === 0 || ip.includes("%") || !/^\d{1,3}$/.test(bits) || Number(bits) > (isIP(ip) === 4 ? 32 : 128)) return undefined;
+  if (
+    more !== undefined ||
+    isIP(ip) === 0 ||
+    ip.includes("%") ||
+    !/^\d{1,3}$/.test(bits) ||
+    Number(bits) > (isIP(ip) === 4 ? 32 : 128)
+  )
+    return undefined;
   return { ip, bits: Number(bits), family: isIP(ip) === 4 ? "ipv4" : "ipv6" };
 }
 
 function range(findings: Findings, field: string, text: string): void {
-  if (rangeIn(text) === undefined) findings.invalid(field, text, "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)");
+  if (rangeIn(text) === undefined)
+    findings.invalid(field, text, "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)");
 }
 
 function policyPort(findings: Findings, path: string, { protocol, port, endPort }: Json): void {
@@ -184,14 +225,19 @@ function policyPort(findings: Findings, path: string, { protocol, port, endPort 
   if (typeof port === "string") findings.portName(`${path}.port`, port);
   if (typeof endPort !== "number") return;
   if (typeof port !== "number")
-    return findings.invalid(`${path}.endPort`, endPort, `may not be specified when \`port\` is ${port === undefined ? "not specified" : "non-numeric"}`);
+    return findings.invalid(
+      `${path}.endPort`,
+      endPort,
+      `may not be specified when \`port\` is ${port === undefined ? "not specified" : "non-numeric"}`,
+    );
   if (endPort < port) findings.invalid(`${path}.endPort`, port, "must be greater than or equal to `port`");
   findings.port(`${path}.endPort`, endPort);
 }
 
 function policyPeer(findings: Findings, path: string, peer: Json): void {
   if (Object.keys(peer).length === 0) findings.required(path, "must specify a peer");
-  for (const name of ["podSelector", "namespaceSelector"]) validateSelector(findings, `${path}.${name}`, part(peer, name));
+  for (const name of ["podSelector", "namespaceSelector"])
+    validateSelector(findings, `${path}.${name}`, part(peer, name));
   const { ipBlock } = peer;
   if (!isObject(ipBlock)) return;
   if (missing(ipBlock, "cidr")) return findings.required(`${path}.ipBlock.cidr`);
@@ -204,7 +250,8 @@ function policyPeer(findings: Findings, path: string, peer: Json): void {
     if (whole === undefined || except === undefined) continue;
     const within = new BlockList();
     within.addSubnet(whole.ip, whole.bits, whole.family);
-    if (except.bits <= whole.bits || !within.check(except.ip, except.family)) findings.invalid(field, one, "must be a strict subset of `cidr`");
+    if (except.bits <= whole.bits || !within.check(except.ip, except.family))
+      findings.invalid(field, one, "must be a strict subset of `cidr`");
   }
 }
 
@@ -216,9 +263,12 @@ export function networkPolicy(findings: Findings, object: KubeObject): void {
     ["egress", "to"],
   ] as const) {
     for (const [index, rule] of items(spec[way]).entries()) {
-      for (const [at, port] of items(rule["ports"]).entries()) policyPort(findings, `spec.${way}[${index}].ports[${at}]`, port);
-      for (const [at, peer] of items(rule[side]).entries()) policyPeer(findings, `spec.${way}[${index}].${side}[${at}]`, peer);
+      for (const [at, port] of items(rule["ports"]).entries())
+        policyPort(findings, `spec.${way}[${index}].ports[${at}]`, port);
+      for (const [at, peer] of items(rule[side]).entries())
+        policyPeer(findings, `spec.${way}[${index}].${side}[${at}]`, peer);
     }
   }
-  for (const [index, type] of texts(spec["policyTypes"]).entries()) findings.mustBe(`spec.policyTypes[${index}]`, type, ["Ingress", "Egress"]);
+  for (const [index, type] of texts(spec["policyTypes"]).entries())
+    findings.mustBe(`spec.policyTypes[${index}]`, type, ["Ingress", "Egress"]);
 }

@@ -42,7 +42,8 @@ function downwardFiles(findings: Findings, path: string, source: Json): void {
   for (const file of items(source["items"])) {
     findings.given(path, file, "path");
     validateDownward(findings, path, file, true);
-    if (!isObject(file["fieldRef"] ?? file["resourceFieldRef"])) findings.required(path, "one of fieldRef and resourceFieldRef is required");
+    if (!isObject(file["fieldRef"] ?? file["resourceFieldRef"]))
+      findings.required(path, "one of fieldRef and resourceFieldRef is required");
   }
 }
 
@@ -57,7 +58,8 @@ const OWN_SOURCES: Readonly<Record<string, (findings: Findings, path: string, so
   },
   projected(findings, path, { sources }) {
     for (const [index, one] of items(sources).entries())
-      for (const kind of ["secret", "configMap"]) if (isObject(one[kind])) findings.given(`${path}.sources[${index}].${kind}`, one[kind], "name");
+      for (const kind of ["secret", "configMap"])
+        if (isObject(one[kind])) findings.given(`${path}.sources[${index}].${kind}`, one[kind], "name");
   },
 };
 

@@ -18,7 +18,9 @@ export function strings(value: unknown): Printed {
 }
 
 function stringSlice(value: unknown): string {
-  return Array.isArray(value) && value.length > 0 ? `[]string{${value.map((one) => JSON.stringify(one)).join(", ")}}` : "[]string(nil)";
+  return Array.isArray(value) && value.length > 0
+    ? `[]string{${value.map((one) => JSON.stringify(one)).join(", ")}}`
+    : "[]string(nil)";
 }
 
 export function labelMap(labels: unknown): Printed {
@@ -38,10 +40,14 @@ export function labelSelector(selector: Json): Printed {
 
 export function intOrString(value: unknown): Printed {
   const text = typeof value === "string";
-  return new Printed(`intstr.IntOrString{Type:${text ? 1 : 0}, IntVal:${text ? 0 : Number(value ?? 0)}, StrVal:${JSON.stringify(text ? value : "")}}`);
+  return new Printed(
+    `intstr.IntOrString{Type:${text ? 1 : 0}, IntVal:${text ? 0 : Number(value ?? 0)}, StrVal:${JSON.stringify(text ? value : "")}}`,
+  );
 }
 
 export function roleRef(object: Json): Printed {
   const { apiGroup = "", kind = "", name = "" } = part(object, "roleRef");
-  return new Printed(`rbac.RoleRef{APIGroup:${JSON.stringify(apiGroup)}, Kind:${JSON.stringify(kind)}, Name:${JSON.stringify(name)}}`);
+  return new Printed(
+    `rbac.RoleRef{APIGroup:${JSON.stringify(apiGroup)}, Kind:${JSON.stringify(kind)}, Name:${JSON.stringify(name)}}`,
+  );
 }

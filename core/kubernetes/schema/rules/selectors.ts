@@ -8,9 +8,11 @@ function requirement(findings: Findings, path: string, one: Json, compares: bool
   if (operator === "In" || operator === "NotIn") {
     if (length === 0) findings.required(`${path}.values`, "must be specified when `operator` is 'In' or 'NotIn'");
   } else if (operator === "Exists" || operator === "DoesNotExist") {
-    if (length > 0) findings.forbidden(`${path}.values`, "may not be specified when `operator` is 'Exists' or 'DoesNotExist'");
+    if (length > 0)
+      findings.forbidden(`${path}.values`, "may not be specified when `operator` is 'Exists' or 'DoesNotExist'");
   } else if (compares && (operator === "Gt" || operator === "Lt")) {
-    if (length !== 1) findings.required(`${path}.values`, "must be specified single value when `operator` is 'Lt' or 'Gt'");
+    if (length !== 1)
+      findings.required(`${path}.values`, "must be specified single value when `operator` is 'Lt' or 'Gt'");
   } else findings.invalid(`${path}.operator`, operator, "not a valid selector operator");
   qualified(findings, `${path}.key`, one["key"]);
 }
@@ -22,7 +24,8 @@ export function validateSelector(findings: Findings, field: string, selector: Js
   for (const [index, one] of items(selector["matchExpressions"]).entries()) {
     const path = `${field}.matchExpressions[${index}]`;
     requirement(findings, path, one, false);
-    for (const [at, value] of texts(one["values"]).entries()) findings.name(`${path}.values[${at}]`, value, "labelValue");
+    for (const [at, value] of texts(one["values"]).entries())
+      findings.name(`${path}.values[${at}]`, value, "labelValue");
   }
   return findings.errors.length === before;
 }

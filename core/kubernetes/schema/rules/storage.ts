@@ -54,7 +54,8 @@ function driverName(findings: Findings, field: string, name: unknown = ""): void
 export function validateSource(findings: Findings, path: string, kind: string, source: Json): void {
   const where = `${path}.${kind}`;
   findings.given(where, source, ...(NEEDED[kind] ?? []));
-  if (kind === "nfs" && !String(source["path"]).startsWith("/")) findings.invalid(`${where}.path`, source["path"], "must be an absolute path");
+  if (kind === "nfs" && !String(source["path"]).startsWith("/"))
+    findings.invalid(`${where}.path`, source["path"], "must be an absolute path");
   if (kind === "csi") driverName(findings, `${where}.driver`, source["driver"]);
 }
 
@@ -63,11 +64,13 @@ function modes(findings: Findings, path: string, spec: Json, ifNone: string): vo
   if (all.length === 0) findings.required(`${path}.accessModes`, ifNone);
   for (const mode of all) findings.mustBe(`${path}.accessModes`, mode, MODES);
   findings.oneOf(`${path}.volumeMode`, spec["volumeMode"], ["Block", "Filesystem"]);
-  if (!missing(spec, "storageClassName")) findings.name(`${path}.storageClassName`, spec["storageClassName"], "subdomain");
+  if (!missing(spec, "storageClassName"))
+    findings.name(`${path}.storageClassName`, spec["storageClassName"], "subdomain");
 }
 
 function size(findings: Findings, field: string, value: unknown): void {
-  if (value !== undefined && (parseQuantity(String(value))?.nanos ?? 1n) <= 0n) findings.invalid(field, value, "must be greater than zero");
+  if (value !== undefined && (parseQuantity(String(value))?.nanos ?? 1n) <= 0n)
+    findings.invalid(field, value, "must be greater than zero");
 }
 
 export function validateClaimSpec(findings: Findings, path: string, spec: Json): void {
@@ -85,19 +88,26 @@ export function volume(findings: Findings, object: KubeObject): void {
   modes(findings, "spec", spec, "");
   if (storage === undefined) {
     findings.required("spec.capacity");
-    findings.add("FieldValueNotSupported", "spec.capacity", 'supported values: "storage"', new Printed("core.ResourceList(nil)"));
+    findings.add(
+      "FieldValueNotSupported",
+      "spec.capacity",
+      'supported values: "storage"',
+      new Printed("core.ResourceList(nil)"),
+    );
   }
   size(findings, "spec.capacity[storage]", storage);
   const { nodeAffinity } = spec;
   if (isObject(nodeAffinity)) {
-    if (isObject(nodeAffinity["required"])) validateNodeSelector(findings, "spec.nodeAffinity.required", nodeAffinity["required"]);
+    if (isObject(nodeAffinity["required"]))
+      validateNodeSelector(findings, "spec.nodeAffinity.required", nodeAffinity["required"]);
     else findings.required("spec.nodeAffinity.required", "must specify required node constraints");
   }
   const kind = VOLUME_SOURCES.find((name) => isObject(spec[name]));
   if (kind === undefined) return findings.required("spec", "must specify a volume type");
   validateSource(findings, "spec", kind, part(spec, kind));
   if (kind === "csi") findings.given("spec.csi", part(spec, kind), "volumeHandle");
-  if (kind === "local" && !isObject(nodeAffinity)) findings.required("spec.nodeAffinity", "Local volume requires node affinity");
+  if (kind === "local" && !isObject(nodeAffinity))
+    findings.required("spec.nodeAffinity", "Local volume requires node affinity");
 }
 
 export function storageClass(findings: Findings, object: KubeObject): void {
@@ -115,7 +125,8 @@ export function storageClass(findings: Findings, object: KubeObject): void {
       term.map(({ key }) => key),
       (at) => `${path}[${at}].key`,
     );
-    if (terms.slice(0, index).some((other) => JSON.stringify(other) === JSON.stringify(term))) findings.duplicate(path, "");
+    if (terms.slice(0, index).some((other) => JSON.stringify(other) === JSON.stringify(term)))
+      findings.duplicate(path, "");
   }
 }
 

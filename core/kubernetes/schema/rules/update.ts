@@ -20,13 +20,24 @@ interface Fixed {
 }
 
 const updatesTo = (path: string): Fixed => ({ path, forbidden: `updates to ${path} are forbidden.` });
-const ofNode = (path: string, name: string): Fixed => ({ path, later: true, forbidden: `node updates may not change ${name} except from "" to valid` });
+const ofNode = (path: string, name: string): Fixed => ({
+  path,
+  later: true,
+  forbidden: `node updates may not change ${name} except from "" to valid`,
+});
 
 const FIXED: Readonly<Record<string, readonly (string | Fixed)[]>> = {
   Deployment: ["spec.selector"],
   ReplicaSet: ["spec.selector"],
   DaemonSet: ["spec.selector"],
-  Job: ["spec.selector", "spec.completionMode", "spec.podFailurePolicy", "spec.backoffLimitPerIndex", "spec.managedBy", "spec.successPolicy"],
+  Job: [
+    "spec.selector",
+    "spec.completionMode",
+    "spec.podFailurePolicy",
+    "spec.backoffLimitPerIndex",
+    "spec.managedBy",
+    "spec.successPolicy",
+  ],
   Secret: ["type"],
   Node: [ofNode("spec.podCIDRs", "podCIDR"), ofNode("spec.providerID", "providerID")],
   PersistentVolume: [
@@ -60,7 +71,8 @@ const POD_TEXT =
   "pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` (only additions to existing tolerations),`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)";
 const SET_TEXT =
   "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden";
-const CLAIM_TEXT = "spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims";
+const CLAIM_TEXT =
+  "spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims";
 
 function at(object: Json, path: string): unknown {
   return path.split(".").reduce<unknown>((value, name) => (isObject(value) ? value[name] : undefined), object);
@@ -76,12 +88,22 @@ function without(value: Json, names: readonly string[]): Json {
 
 type Rule = (findings: Findings, object: KubeObject, old: KubeObject) => void;
 
-function keep(findings: Findings, object: KubeObject, old: KubeObject, { path, field = path, forbidden, later }: Fixed): void {
+function keep(
+  findings: Findings,
+  object: KubeObject,
+  old: KubeObject,
+  { path, field = path, forbidden, later }: Fixed,
+): void {
   const [value, before] = [at(object, path), at(old, path)];
   if (same(value, before) || (later === true && before === undefined)) return;
   if (forbidden !== undefined) findings.forbidden(field, forbidden);
   else if (path === "roleRef") findings.invalid(field, roleRef(object), "cannot change roleRef");
-  else findings.invalid(field, path === "spec.selector" && isObject(value) ? labelSelector(value) : value, "field is immutable");
+  else
+    findings.invalid(
+      field,
+      path === "spec.selector" && isObject(value) ? labelSelector(value) : value,
+      "field is immutable",
+    );
 }
 
 const frozen: Rule = (findings, object, old) => {
@@ -94,15 +116,28 @@ const pod: Rule = (findings, object, old) => {
   const [spec, before] = [part(object, "spec"), part(old, "spec")];
   const [mirror, mirrorBefore] = [object, old].map(({ metadata }) => metadata.annotations?.[MIRROR]);
   if (mirror !== mirrorBefore)
-    findings.forbidden(`metadata.annotations[${MIRROR}]`, `may not ${mirrorBefore === undefined ? "add" : "remove or update"} mirror pod annotation`);
+    findings.forbidden(
+      `metadata.annotations[${MIRROR}]`,
+      `may not ${mirrorBefore === undefined ? "add" : "remove or update"} mirror pod annotation`,
+    );
   for (const list of ["containers", "initContainers"])
-    if (items(spec[list]).length !== items(before[list]).length) return findings.forbidden(`spec.${list}`, "pod updates may not add or remove containers");
+    if (items(spec[list]).length !== items(before[list]).length)
+      return findings.forbidden(`spec.${list}`, "pod updates may not add or remove containers");
   const timeless = (of: Json): Json[] => items(of["tolerations"]).map((one) => without(one, ["tolerationSeconds"]));
   if (!timeless(before).every((one) => timeless(spec).some((other) => same(one, other))))
     findings.forbidden("spec.tolerations", "existing toleration can not be modified except its tolerationSeconds");
-  const free = ["activeDeadlineSeconds", "tolerations", "schedulingGates", ...(items(before["schedulingGates"]).length > 0 ? PLACEMENT : [])];
+  const free = [
+    "activeDeadlineSeconds",
+    "tolerations",
+    "schedulingGates",
+    ...(items(before["schedulingGates"]).length > 0 ? PLACEMENT : []),
+  ];
   const imageless = (list: unknown): unknown => items(list).map((one) => without(one, ["image"]));
-  const fixed = (of: Json): Json => ({ ...without(of, free), containers: imageless(of["containers"]), initContainers: imageless(of["initContainers"]) });
+  const fixed = (of: Json): Json => ({
+    ...without(of, free),
+    containers: imageless(of["containers"]),
+    initContainers: imageless(of["initContainers"]),
+  });
   if (!same(fixed(spec), fixed(before))) findings.forbidden("spec", POD_TEXT);
 };
 
@@ -136,19 +171,25 @@ const RULES: Readonly<Record<string, Rule>> = {
   Job: job,
   PersistentVolumeClaim: claim,
   ResourceQuota: (findings, object, old) => {
-    if (!same(new Set(texts(at(object, "spec.scopes"))), new Set(texts(at(old, "spec.scopes"))))) keep(findings, object, old, { path: "spec.scopes" });
+    if (!same(new Set(texts(at(object, "spec.scopes"))), new Set(texts(at(old, "spec.scopes")))))
+      keep(findings, object, old, { path: "spec.scopes" });
   },
   StatefulSet: (findings, object, old) => {
-    if (!same(without(part(object, "spec"), OF_STATEFUL_SET), without(part(old, "spec"), OF_STATEFUL_SET))) findings.forbidden("spec", SET_TEXT);
+    if (!same(without(part(object, "spec"), OF_STATEFUL_SET), without(part(old, "spec"), OF_STATEFUL_SET)))
+      findings.forbidden("spec", SET_TEXT);
   },
   PersistentVolume: (findings, object, old) => {
-    const source = ({ spec }: KubeObject): Json => Object.fromEntries(Object.entries(spec as Json).filter(([name]) => VOLUME_SOURCES.includes(name)));
-    if (!same(source(object), source(old))) findings.forbidden("spec.persistentvolumesource", "spec.persistentvolumesource is immutable after creation");
+    const source = ({ spec }: KubeObject): Json =>
+      Object.fromEntries(Object.entries(spec as Json).filter(([name]) => VOLUME_SOURCES.includes(name)));
+    if (!same(source(object), source(old)))
+      findings.forbidden("spec.persistentvolumesource", "spec.persistentvolumesource is immutable after creation");
   },
   Service: (findings, object, old) => {
     const [spec, before] = [part(object, "spec"), part(old, "spec")];
-    if (spec["type"] === "ExternalName" || before["type"] === "ExternalName" || (before["clusterIP"] ?? "") === "") return;
-    if (!same(spec["clusterIP"], before["clusterIP"])) findings.invalid("spec.clusterIPs[0]", strings(before["clusterIPs"]), "may not change once set");
+    if (spec["type"] === "ExternalName" || before["type"] === "ExternalName" || (before["clusterIP"] ?? "") === "")
+      return;
+    if (!same(spec["clusterIP"], before["clusterIP"]))
+      findings.invalid("spec.clusterIPs[0]", strings(before["clusterIPs"]), "may not change once set");
     if (spec["healthCheckNodePort"] !== undefined)
       keep(findings, object, old, { path: "spec.healthCheckNodePort", later: true, forbidden: "field is immutable" });
   },
@@ -159,7 +200,8 @@ export function validateUpdate(object: KubeObject, old: KubeObject): FieldError[
   const findings = new Findings();
   validateMetadataUpdate(findings, object, old);
   if (messageOf(object.apiVersion, object.kind) === undefined) return findings.errors;
-  for (const fixed of FIXED[object.kind] ?? []) keep(findings, object, old, typeof fixed === "string" ? { path: fixed } : fixed);
+  for (const fixed of FIXED[object.kind] ?? [])
+    keep(findings, object, old, typeof fixed === "string" ? { path: fixed } : fixed);
   RULES[object.kind]?.(findings, object, old);
   return findings.errors;
 }

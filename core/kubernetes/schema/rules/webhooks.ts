@@ -15,12 +15,14 @@ export function webhooks(findings: Findings, object: KubeObject): void {
     for (const [at, one] of items(hook["rules"]).entries()) rule(findings, `${path}.rules[${at}]`, one);
     findings.oneOf(`${path}.failurePolicy`, hook["failurePolicy"], ["Fail", "Ignore"]);
     findings.oneOf(`${path}.matchPolicy`, hook["matchPolicy"], ["Equivalent", "Exact"]);
-    if (hook["sideEffects"] === undefined || hook["sideEffects"] === null) findings.required(`${path}.sideEffects`, "must specify one of None, NoneOnDryRun");
+    if (hook["sideEffects"] === undefined || hook["sideEffects"] === null)
+      findings.required(`${path}.sideEffects`, "must specify one of None, NoneOnDryRun");
     else findings.mustBe(`${path}.sideEffects`, hook["sideEffects"], ["None", "NoneOnDryRun"]);
     const seconds = hook["timeoutSeconds"];
     if (typeof seconds === "number" && (seconds < 1 || seconds > 30))
       findings.invalid(`${path}.timeoutSeconds`, seconds, "the timeout value must be between 1 and 30 seconds");
-    for (const field of ["namespaceSelector", "objectSelector"]) validateSelector(findings, `${path}.${field}`, part(hook, field));
+    for (const field of ["namespaceSelector", "objectSelector"])
+      validateSelector(findings, `${path}.${field}`, part(hook, field));
     findings.oneOf(`${path}.reinvocationPolicy`, hook["reinvocationPolicy"], ["IfNeeded", "Never"]);
     destination(findings, `${path}.clientConfig`, part(hook, "clientConfig"));
     conditions(findings, `${path}.matchConditions`, items(hook["matchConditions"]));
@@ -41,13 +43,19 @@ function name(findings: Findings, field: string, value: string): void {
 }
 
 function rule(findings: Findings, path: string, one: Json): void {
-  for (const [field, words] of Object.entries({ operations: "operations", apiGroups: "API groups", apiVersions: "API versions", resources: "" })) {
+  for (const [field, words] of Object.entries({
+    operations: "operations",
+    apiGroups: "API groups",
+    apiVersions: "API versions",
+    resources: "",
+  })) {
     const values = texts(one[field]);
     if (values.length === 0) findings.required(`${path}.${field}`);
     if (field !== "resources" && values.length > 1 && values.includes("*"))
       findings.invalid(`${path}.${field}`, strings(values), `if '*' is present, must not specify other ${words}`);
     for (const [index, value] of values.entries()) {
-      if (field === "operations") findings.mustBe(`${path}.operations[${index}]`, value, ["*", "CONNECT", "CREATE", "DELETE", "UPDATE"]);
+      if (field === "operations")
+        findings.mustBe(`${path}.operations[${index}]`, value, ["*", "CONNECT", "CREATE", "DELETE", "UPDATE"]);
       else if (value === "" && field !== "apiGroups") findings.required(`${path}.${field}[${index}]`);
     }
   }
@@ -56,16 +64,20 @@ function rule(findings: Findings, path: string, one: Json): void {
 
 function destination(findings: Findings, path: string, config: Json): void {
   const { url } = config;
-  if ((url === undefined) === (config["service"] === undefined)) findings.required(path, "exactly one of url or service is required");
+  if ((url === undefined) === (config["service"] === undefined))
+    findings.required(path, "exactly one of url or service is required");
   else if (typeof url === "string") {
     const [, scheme = "", host = ""] = /^(?:([a-z][a-z\d+.-]*):)?(?:\/\/([^/?#]*))?/i.exec(url) ?? [];
-    if (scheme.toLowerCase() !== "https") findings.invalid(`${path}.url`, scheme, `'https' is the only allowed URL scheme${URL_FORM}`);
+    if (scheme.toLowerCase() !== "https")
+      findings.invalid(`${path}.url`, scheme, `'https' is the only allowed URL scheme${URL_FORM}`);
     if (host === "") findings.invalid(`${path}.url`, host, `host must be specified${URL_FORM}`);
   } else {
     const service = part(config, "service");
-    for (const field of ["name", "namespace"]) if (missing(service, field)) findings.required(`${path}.service.${field}`, `service ${field} is required`);
+    for (const field of ["name", "namespace"])
+      if (missing(service, field)) findings.required(`${path}.service.${field}`, `service ${field} is required`);
     const port = Number(service["port"]);
-    if (port < 1 || port > 65535) findings.invalid(`${path}.service.port`, port, "port is not valid: must be between 1 and 65535, inclusive");
+    if (port < 1 || port > 65535)
+      findings.invalid(`${path}.service.port`, port, "port is not valid: must be between 1 and 65535, inclusive");
     if (!missing(service, "path") && !String(service["path"]).startsWith("/"))
       findings.invalid(`${path}.service.path`, service["path"], "must start with a '/'");
   }

@@ -37,11 +37,21 @@ function selection(findings: Findings, { kind }: KubeObject, spec: Json, labels:
     return;
   }
   const sound = validateSelector(findings, "spec.selector", selector);
-  const empty = Object.keys(part(selector, "matchLabels")).length === 0 && items(selector["matchExpressions"]).length === 0;
+  const empty =
+    Object.keys(part(selector, "matchLabels")).length === 0 && items(selector["matchExpressions"]).length === 0;
   if (empty)
-    findings.invalid("spec.selector", labelSelector(selector), `empty selector is invalid for ${kind === "ReplicaSet" ? "deployment" : kind.toLowerCase()}`);
+    findings.invalid(
+      "spec.selector",
+      labelSelector(selector),
+      `empty selector is invalid for ${kind === "ReplicaSet" ? "deployment" : kind.toLowerCase()}`,
+    );
   else if (!sound) {
-    if (kind !== "DaemonSet") findings.invalid("spec.selector", labelSelector(selector), kind === "StatefulSet" ? "" : "invalid label selector");
+    if (kind !== "DaemonSet")
+      findings.invalid(
+        "spec.selector",
+        labelSelector(selector),
+        kind === "StatefulSet" ? "" : "invalid label selector",
+      );
   } else if (!matches(selector, labels)) unlike();
 }
 
@@ -68,15 +78,26 @@ function deployment(findings: Findings, spec: Json): void {
       "FieldValueNotSupported",
       "spec.strategy",
       'supported values: "Recreate", "RollingUpdate"',
-      new Printed(`apps.DeploymentStrategy{Type:${JSON.stringify(type)}, RollingUpdate:(*apps.RollingUpdateDeployment)(nil)}`),
+      new Printed(
+        `apps.DeploymentStrategy{Type:${JSON.stringify(type)}, RollingUpdate:(*apps.RollingUpdateDeployment)(nil)}`,
+      ),
     );
   }
   if (type === "Recreate" && strategy["rollingUpdate"] !== undefined)
-    findings.add("FieldValueForbidden", "spec.strategy.rollingUpdate", "may not be specified when strategy `type` is 'Recreate'");
-  for (const name of ["maxUnavailable", "maxSurge"]) share(findings, `spec.strategy.rollingUpdate.${name}`, rolling[name]);
+    findings.add(
+      "FieldValueForbidden",
+      "spec.strategy.rollingUpdate",
+      "may not be specified when strategy `type` is 'Recreate'",
+    );
+  for (const name of ["maxUnavailable", "maxSurge"])
+    share(findings, `spec.strategy.rollingUpdate.${name}`, rolling[name]);
   const zero = (value: unknown): boolean => value === 0 || value === "0" || value === "0%";
   if (zero(rolling["maxSurge"]) && zero(rolling["maxUnavailable"])) {
-    findings.invalid("spec.strategy.rollingUpdate.maxUnavailable", intOrString(rolling["maxUnavailable"]), "may not be 0 when `maxSurge` is 0");
+    findings.invalid(
+      "spec.strategy.rollingUpdate.maxUnavailable",
+      intOrString(rolling["maxUnavailable"]),
+      "may not be 0 when `maxSurge` is 0",
+    );
   }
   const deadline = spec["progressDeadlineSeconds"];
   if (typeof deadline === "number" && deadline <= Number(spec["minReadySeconds"] ?? 0))
@@ -86,17 +107,30 @@ function deployment(findings: Findings, spec: Json): void {
 export function workload(findings: Findings, object: KubeObject): void {
   const spec = part(object, "spec");
   const labels = part(part(part(spec, "template"), "metadata"), "labels");
-  for (const field of ["replicas", "minReadySeconds", "revisionHistoryLimit"]) findings.notNegative(`spec.${field}`, spec[field]);
+  for (const field of ["replicas", "minReadySeconds", "revisionHistoryLimit"])
+    findings.notNegative(`spec.${field}`, spec[field]);
   selection(findings, object, spec, labels);
   podTemplate(findings, spec);
   if (object.kind === "Deployment") deployment(findings, spec);
   const { type = "RollingUpdate" } = part(spec, "updateStrategy");
   if (type === "RollingUpdate" || type === "OnDelete") return;
   const printed = (rolling: string): Printed =>
-    new Printed(`apps.${object.kind}UpdateStrategy{Type:${JSON.stringify(type)}, RollingUpdate:(*apps.${rolling})(nil)}`);
+    new Printed(
+      `apps.${object.kind}UpdateStrategy{Type:${JSON.stringify(type)}, RollingUpdate:(*apps.${rolling})(nil)}`,
+    );
   if (object.kind === "StatefulSet")
-    findings.invalid("spec.updateStrategy", printed("RollingUpdateStatefulSetStrategy"), "must be 'RollingUpdate' or 'OnDelete'");
-  else findings.add("FieldValueNotSupported", "spec.updateStrategy", 'supported values: "RollingUpdate", "OnDelete"', printed("RollingUpdateDaemonSet"));
+    findings.invalid(
+      "spec.updateStrategy",
+      printed("RollingUpdateStatefulSetStrategy"),
+      "must be 'RollingUpdate' or 'OnDelete'",
+    );
+  else
+    findings.add(
+      "FieldValueNotSupported",
+      "spec.updateStrategy",
+      'supported values: "RollingUpdate", "OnDelete"',
+      printed("RollingUpdateDaemonSet"),
+    );
 }
 
 /** What was there before replica sets: it chooses by labels alone. */
@@ -112,7 +146,8 @@ export function replicationController(findings: Findings, object: KubeObject): v
     return;
   }
   const labels = part(part(part(spec, "template"), "metadata"), "labels");
-  if (chooses && !matches({ matchLabels: selector }, labels)) findings.invalid("spec.template.metadata.labels", labelMap(labels), UNLIKE);
+  if (chooses && !matches({ matchLabels: selector }, labels))
+    findings.invalid("spec.template.metadata.labels", labelMap(labels), UNLIKE);
   podTemplate(findings, spec);
 }
 
@@ -122,9 +157,16 @@ function podTemplate(findings: Findings, spec: Json): void {
   validateLabels(findings, "spec.template.labels", part(part(template, "metadata"), "labels"));
   const pod = part(template, "spec");
   // a stateful set's claims are volumes of its pods, in place of those with their names
-  const claims = items(spec["volumeClaimTemplates"]).map((claim) => ({ name: part(claim, "metadata")["name"], persistentVolumeClaim: { claimName: "x" } }));
+  const claims = items(spec["volumeClaimTemplates"]).map((claim) => ({
+    name: part(claim, "metadata")["name"],
+    persistentVolumeClaim: { claimName: "x" },
+  }));
   const others = items(pod["volumes"]).filter(({ name }) => !claims.some((claim) => claim.name === name));
-  validatePodSpec(findings, "spec.template.spec", claims.length === 0 ? pod : { ...pod, volumes: [...others, ...claims] });
+  validatePodSpec(
+    findings,
+    "spec.template.spec",
+    claims.length === 0 ? pod : { ...pod, volumes: [...others, ...claims] },
+  );
   const policy = pod["restartPolicy"];
   if (policy !== undefined && policy !== "Always")
     findings.add("FieldValueNotSupported", "spec.template.spec.restartPolicy", 'supported values: "Always"', policy);
@@ -138,8 +180,10 @@ export function job(findings: Findings, object: KubeObject): void {
   if (spec["manualSelector"] !== true && isObject(selector) && uid !== undefined) {
     const own = jobLabels(name, uid);
     for (const [label, value] of Object.entries(own))
-      if (labels[label] !== value) findings.invalid(`spec.template.metadata.labels[${label}]`, labelMap(labels), `must be '${value}'`);
-    if (!matches(selector, own)) findings.invalid("spec.selector", labelSelector(selector), "`selector` not auto-generated");
+      if (labels[label] !== value)
+        findings.invalid(`spec.template.metadata.labels[${label}]`, labelMap(labels), `must be '${value}'`);
+    if (!matches(selector, own))
+      findings.invalid("spec.selector", labelSelector(selector), "`selector` not auto-generated");
   }
   jobSpec(findings, "spec", spec);
   if (spec["manualSelector"] === true && !isObject(selector)) findings.required("spec.selector");
@@ -148,14 +192,21 @@ export function job(findings: Findings, object: KubeObject): void {
 }
 
 function jobSpec(findings: Findings, path: string, spec: Json): void {
-  for (const field of ["parallelism", "completions", "backoffLimit", "activeDeadlineSeconds", "ttlSecondsAfterFinished"])
+  for (const field of [
+    "parallelism",
+    "completions",
+    "backoffLimit",
+    "activeDeadlineSeconds",
+    "ttlSecondsAfterFinished",
+  ])
     findings.notNegative(`${path}.${field}`, spec[field]);
   if (spec["completionMode"] === "Indexed" && typeof spec["completions"] !== "number")
     findings.required(`${path}.completions`, "when completion mode is Indexed");
   validateLabels(findings, `${path}.template.labels`, part(part(part(spec, "template"), "metadata"), "labels"));
   const pod = part(part(spec, "template"), "spec");
   validatePodSpec(findings, `${path}.template.spec`, pod);
-  if (pod["restartPolicy"] === "Always") findings.required(`${path}.template.spec.restartPolicy`, 'valid values: "OnFailure", "Never"');
+  if (pod["restartPolicy"] === "Always")
+    findings.required(`${path}.template.spec.restartPolicy`, 'valid values: "OnFailure", "Never"');
   else findings.oneOf(`${path}.template.spec.restartPolicy`, pod["restartPolicy"], ["OnFailure", "Never"]);
 }
 
@@ -174,7 +225,8 @@ export function cronJob(findings: Findings, object: KubeObject): void {
   const schedule = String(spec["schedule"] ?? "");
   const problem = cronProblem(schedule);
   if (schedule === "") findings.required("spec.schedule");
-  else if (schedule.includes("TZ")) findings.invalid("spec.schedule", schedule, "cannot use TZ or CRON_TZ in schedule, use timeZone field instead");
+  else if (schedule.includes("TZ"))
+    findings.invalid("spec.schedule", schedule, "cannot use TZ or CRON_TZ in schedule, use timeZone field instead");
   else if (problem !== undefined) findings.invalid("spec.schedule", schedule, problem);
   findings.notNegative("spec.startingDeadlineSeconds", spec["startingDeadlineSeconds"]);
   findings.oneOf("spec.concurrencyPolicy", spec["concurrencyPolicy"], ["Allow", "Forbid", "Replace"]);
@@ -204,7 +256,10 @@ export function autoscaler(findings: Findings, object: KubeObject): void {
   if (max < min) findings.invalid("spec.maxReplicas", max, "must be greater than or equal to `minReplicas`");
   findings.given("spec.scaleTargetRef", target, "kind", "name");
   if (min === 0 && !items(spec["metrics"]).some(({ type }) => type === "Object" || type === "External"))
-    findings.forbidden("spec.metrics", "must specify at least one Object or External metric to support scaling to zero replicas");
+    findings.forbidden(
+      "spec.metrics",
+      "must specify at least one Object or External metric to support scaling to zero replicas",
+    );
   for (const [index, metric] of items(spec["metrics"]).entries()) {
     const source = METRICS[String(metric["type"])];
     if (source !== undefined && metric[source] === undefined)

@@ -60,6 +60,9 @@ export const apis: readonly Api[] = [
     package: "admissionregistration",
     at: 18,
     messages: admission,
-    resources: resourcesOf("admissionregistration.k8s.io", "v1", { MutatingWebhookConfiguration: names, ValidatingWebhookConfiguration: names }),
+    resources: resourcesOf("admissionregistration.k8s.io", "v1", {
+      MutatingWebhookConfiguration: names,
+      ValidatingWebhookConfiguration: names,
+    }),
   },
 ];

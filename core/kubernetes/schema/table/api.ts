@@ -22,7 +22,13 @@ export interface Api {
 export const STORED = ["create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"];
 export const GET_PUT_PATCH = ["get", "patch", "update"];
 
-export const scale: Subresource = { name: "scale", group: "autoscaling", version: "v1", kind: "Scale", verbs: GET_PUT_PATCH };
+export const scale: Subresource = {
+  name: "scale",
+  group: "autoscaling",
+  version: "v1",
+  kind: "Scale",
+  verbs: GET_PUT_PATCH,
+};
 
 interface Names {
   readonly short?: readonly string[];

@@ -44,7 +44,12 @@ export const apis: readonly Api[] = [
     at: 20,
     messages: registration,
     resources: resourcesOf("apiregistration.k8s.io", "v1", {
-      APIService: { cluster: true, status: true, categories: ["api-extensions"], prefix: "apiregistration.k8s.io/apiservices" },
+      APIService: {
+        cluster: true,
+        status: true,
+        categories: ["api-extensions"],
+        prefix: "apiregistration.k8s.io/apiservices",
+      },
     }),
   },
 ];

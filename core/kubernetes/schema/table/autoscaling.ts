@@ -176,7 +176,9 @@ export const apis: readonly Api[] = [
     package: "autoscaling2",
     at: 4,
     messages: autoscaling2,
-    resources: resourcesOf("autoscaling", "v2", { HorizontalPodAutoscaler: { short: ["hpa"], categories: ["all"], status: true } }),
+    resources: resourcesOf("autoscaling", "v2", {
+      HorizontalPodAutoscaler: { short: ["hpa"], categories: ["all"], status: true },
+    }),
   },
   {
     group: "autoscaling",
@@ -184,6 +186,8 @@ export const apis: readonly Api[] = [
     package: "autoscaling",
     at: 5,
     messages: autoscaling,
-    resources: resourcesOf("autoscaling", "v1", { HorizontalPodAutoscaler: { short: ["hpa"], categories: ["all"], status: true } }),
+    resources: resourcesOf("autoscaling", "v1", {
+      HorizontalPodAutoscaler: { short: ["hpa"], categories: ["all"], status: true },
+    }),
   },
 ];

@@ -110,6 +110,9 @@ export const apis: readonly Api[] = [
     package: "batch",
     at: 6,
     messages: batch,
-    resources: resourcesOf("batch", "v1", { CronJob: { short: ["cj"], categories: ["all"], status: true }, Job: { categories: ["all"], status: true } }),
+    resources: resourcesOf("batch", "v1", {
+      CronJob: { short: ["cj"], categories: ["all"], status: true },
+      Job: { categories: ["all"], status: true },
+    }),
   },
 ];

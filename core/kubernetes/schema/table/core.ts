@@ -396,7 +396,13 @@ export const apis: readonly Api[] = [
         verbs: STORED.filter((verb) => verb !== "deletecollection"),
         more: [{ name: "finalize", kind: "Namespace", verbs: ["update"] }],
       },
-      Node: { short: ["no"], cluster: true, prefix: "minions", status: true, more: [{ name: "proxy", kind: "NodeProxyOptions", verbs: ["get"] }] },
+      Node: {
+        short: ["no"],
+        cluster: true,
+        prefix: "minions",
+        status: true,
+        more: [{ name: "proxy", kind: "NodeProxyOptions", verbs: ["get"] }],
+      },
       PersistentVolumeClaim: { short: ["pvc"], status: true },
       PersistentVolume: { short: ["pv"], cluster: true, status: true },
       Pod: { short: ["po"], categories: ["all"], status: true, more: POD_SUBRESOURCES },
@@ -405,7 +411,9 @@ export const apis: readonly Api[] = [
       Secret: {},
       ServiceAccount: {
         short: ["sa"],
-        more: [{ name: "token", group: "authentication.k8s.io", version: "v1", kind: "TokenRequest", verbs: ["create"] }],
+        more: [
+          { name: "token", group: "authentication.k8s.io", version: "v1", kind: "TokenRequest", verbs: ["create"] },
+        ],
       },
       Service: { short: ["svc"], categories: ["all"], prefix: "services/specs", status: true },
     }),

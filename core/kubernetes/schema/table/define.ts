@@ -92,7 +92,8 @@ function typeFrom(text: string): FieldType {
 function fieldFrom(line: string): Field {
   const [facts = "", doc = ""] = line.split(" ; ", 2);
   const [no = "", name = "", type = "", ...flags] = facts.trim().split(" ");
-  const value = (prefix: string): string | undefined => flags.find((flag) => flag.startsWith(prefix))?.slice(prefix.length);
+  const value = (prefix: string): string | undefined =>
+    flags.find((flag) => flag.startsWith(prefix))?.slice(prefix.length);
   const keys = value("map=")?.split(",") ?? [];
   const patch = value("patch=")?.split(":");
   const fallback = value("default=");
@@ -107,7 +108,10 @@ function fieldFrom(line: string): Field {
     atomic: flags.includes("atomic"),
     list: keys.length > 0 ? "map" : value("list=") === "set" ? "set" : "atomic",
     keys,
-    patch: patch === undefined ? undefined : { strategies: (patch[0] ?? "").split(","), ...(patch[1] === undefined ? {} : { key: patch[1] }) },
+    patch:
+      patch === undefined
+        ? undefined
+        : { strategies: (patch[0] ?? "").split(","), ...(patch[1] === undefined ? {} : { key: patch[1] }) },
     fallback: fallback === undefined ? undefined : JSON.parse(fallback),
     doc,
   };

@@ -21,7 +21,10 @@ for (const api of APIS) {
   }
 }
 
-const packages = new Map([["meta.k8s.io/v1", "meta"], ...APIS.map((api) => [`${api.group}/${api.version}`, api.package] as const)]);
+const packages = new Map([
+  ["meta.k8s.io/v1", "meta"],
+  ...APIS.map((api) => [`${api.group}/${api.version}`, api.package] as const),
+]);
 
 function packageOf(group: string, version: string): string | undefined {
   return packages.get(`${group}/${version}`);
@@ -36,7 +39,9 @@ export function messageNamed(name: string): Message {
 
 export function groupOf(apiVersion: string): { group: string; version: string } {
   const slash = apiVersion.indexOf("/");
-  return slash < 0 ? { group: "", version: apiVersion } : { group: apiVersion.slice(0, slash), version: apiVersion.slice(slash + 1) };
+  return slash < 0
+    ? { group: "", version: apiVersion }
+    : { group: apiVersion.slice(0, slash), version: apiVersion.slice(slash + 1) };
 }
 
 /** The message that objects of this apiVersion and kind are; undefined for custom resources and unknown kinds. */

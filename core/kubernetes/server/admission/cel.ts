@@ -11,7 +11,11 @@ let loading: Promise<Evaluate> | undefined;
 
 export function evaluator(): Promise<Evaluate> {
   return (loading ??= import("@marcbachmann/cel-js").then(({ Environment }) => {
-    const environment = new Environment({ unlistedVariablesAreDyn: true, enableOptionalTypes: true, homogeneousAggregateLiterals: false });
+    const environment = new Environment({
+      unlistedVariablesAreDyn: true,
+      enableOptionalTypes: true,
+      homogeneousAggregateLiterals: false,
+    });
     return (expression, variables) => environment.evaluate(expression, variables) as unknown;
   }));
 }
@@ -19,9 +23,12 @@ export function evaluator(): Promise<Evaluate> {
 /** CEL tells whole numbers from others, which JSON does not: the schema says which they are. */
 export function typed(value: unknown, schema?: unknown): unknown {
   if (typeof value === "bigint") return at(schema, "type") === "number" ? Number(value) : value;
-  if (typeof value === "number") return Number.isInteger(value) && at(schema, "type") !== "number" ? BigInt(value) : value;
+  if (typeof value === "number")
+    return Number.isInteger(value) && at(schema, "type") !== "number" ? BigInt(value) : value;
   if (Array.isArray(value)) return value.map((one) => typed(one, at(schema, "items")));
-  return isMap(value) ? Object.fromEntries(Object.entries(value).map(([name, one]) => [name, typed(one, schemaOfField(schema, name))])) : value;
+  return isMap(value)
+    ? Object.fromEntries(Object.entries(value).map(([name, one]) => [name, typed(one, schemaOfField(schema, name))]))
+    : value;
 }
 
 function schemaOfField(schema: unknown, name: string): unknown {
@@ -29,7 +36,13 @@ function schemaOfField(schema: unknown, name: string): unknown {
 }
 
 /** The rules that an object breaks. @param warn told of a rule that needs one of Kubernetes' own functions, and so is not checked */
-export async function brokenRules(schema: unknown, object: unknown, old: unknown, warn: (text: string) => void, path = ""): Promise<Cause[]> {
+export async function brokenRules(
+  schema: unknown,
+  object: unknown,
+  old: unknown,
+  warn: (text: string) => void,
+  path = "",
+): Promise<Cause[]> {
   if (!isMap(schema) || object === undefined || object === null) return [];
   const causes: Cause[] = [];
   for (const rule of listAt(schema, "x-kubernetes-validations")) {
@@ -42,7 +55,8 @@ export async function brokenRules(schema: unknown, object: unknown, old: unknown
     try {
       if (evaluate(expression, variables) === true) continue;
       const worded = textAt(rule, "messageExpression");
-      message = worded !== "" ? String(evaluate(worded, variables)) : textAt(rule, "message") || `failed rule: ${expression}`;
+      message =
+        worded !== "" ? String(evaluate(worded, variables)) : textAt(rule, "message") || `failed rule: ${expression}`;
     } catch (error) {
       const { code, summary = String(error) } = error as { readonly code?: string; readonly summary?: string };
       if (code !== "no_such_key") warn(`the lab cannot check the rule ${JSON.stringify(expression)}: ${summary}`);
@@ -52,13 +66,23 @@ export async function brokenRules(schema: unknown, object: unknown, old: unknown
     const field = `${path}${textAt(rule, "fieldPath")}`.replace(/^\./, "") || "<nil>";
     const reason = textAt(rule, "reason") || "FieldValueInvalid";
     const title =
-      { FieldValueForbidden: "Forbidden", FieldValueRequired: "Required value" }[reason] ?? `Invalid value: ${JSON.stringify(textAt(schema, "type"))}`;
+      { FieldValueForbidden: "Forbidden", FieldValueRequired: "Required value" }[reason] ??
+      `Invalid value: ${JSON.stringify(textAt(schema, "type"))}`;
     causes.push({ reason, message: `${title}: ${message}`, field });
   }
   if (Array.isArray(object))
-    for (const [index, one] of object.entries()) causes.push(...(await brokenRules(schema["items"], one, undefined, warn, `${path}[${index}]`)));
+    for (const [index, one] of object.entries())
+      causes.push(...(await brokenRules(schema["items"], one, undefined, warn, `${path}[${index}]`)));
   if (isMap(object))
     for (const [name, one] of Object.entries(object))
-      causes.push(...(await brokenRules(schemaOfField(schema, name), one, isMap(old) ? old[name] : undefined, warn, `${path}.${name}`)));
+      causes.push(
+        ...(await brokenRules(
+          schemaOfField(schema, name),
+          one,
+          isMap(old) ? old[name] : undefined,
+          warn,
+          `${path}.${name}`,
+        )),
+      );
   return causes;
 }

@@ -10,7 +10,12 @@ const sizeOf = (claim: unknown): bigint => (amountIn(at(claim, "spec.resources.r
 export async function checkResize({ type, object, old }: Write, lookups: Lookups): Promise<void> {
   if (old === undefined || sizeOf(object) <= sizeOf(old)) return;
   const name = textAt(old, "spec.storageClassName");
-  if (name !== "" && at(await lookups.find("storage.k8s.io", "storageclasses", "", name), "allowVolumeExpansion") === true) return;
-  const why = "only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize";
+  if (
+    name !== "" &&
+    at(await lookups.find("storage.k8s.io", "storageclasses", "", name), "allowVolumeExpansion") === true
+  )
+    return;
+  const why =
+    "only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize";
   throw forbidden(type, object.metadata.name ?? "", why);
 }

@@ -63,7 +63,8 @@ export class StandardAdmission implements Admission {
   async mutate(write: Write): Promise<void> {
     const { type, object, operation, context } = write;
     const { ways } = this;
-    if (ways.plugins.has("AlwaysDeny")) throw forbidden(type, object.metadata.name ?? "", "admission control is denying all modifications");
+    if (ways.plugins.has("AlwaysDeny"))
+      throw forbidden(type, object.metadata.name ?? "", "admission control is denying all modifications");
     if (operation !== "DELETE" && type.namespaced) await this.checkNamespace(write);
     if (operation === "CREATE" && typeName(type) === "pods") await this.fillPod(write);
     if (operation === "CREATE" && typeName(type) === SIGNING_REQUESTS) {
@@ -76,7 +77,8 @@ export class StandardAdmission implements Admission {
         ...(context.user?.extra !== undefined && { extra: context.user.extra }),
       };
     }
-    if (ways.plugins.has("MutatingAdmissionWebhook")) for (const name of await askWebhooks("mutating", write, ways)) ways.changed(`webhook ${name}`);
+    if (ways.plugins.has("MutatingAdmissionWebhook"))
+      for (const name of await askWebhooks("mutating", write, ways)) ways.changed(`webhook ${name}`);
     if (operation !== "DELETE" && typeName(type) === "services") await this.addresses.give(write);
   }
 
@@ -90,14 +92,26 @@ export class StandardAdmission implements Admission {
       if (causes.length > 0) throw invalid(type, name, causes);
     }
     if (isNew && typeName(type) === SIGNING_REQUESTS) this.checkRequest(write);
-    if (isNew && ways.plugins.has("LimitRanger") && ["pods", "persistentvolumeclaims"].includes(typeName(type)) && !isMirror(object))
+    if (
+      isNew &&
+      ways.plugins.has("LimitRanger") &&
+      ["pods", "persistentvolumeclaims"].includes(typeName(type)) &&
+      !isMirror(object)
+    )
       checkLimits(write, await ways.list("", "limitranges", namespace));
-    if (typeName(type) === "persistentvolumeclaims" && ways.plugins.has("PersistentVolumeClaimResize")) await checkResize(write, ways);
+    if (typeName(type) === "persistentvolumeclaims" && ways.plugins.has("PersistentVolumeClaimResize"))
+      await checkResize(write, ways);
     const makesPods =
-      object.kind === "Pod" ? isNew : operation !== "DELETE" && subresource === "" && isMap(at(object, "spec.template") ?? at(object, "spec.jobTemplate"));
-    if (makesPods && type.namespaced && ways.plugins.has("PodSecurity")) checkSecurity(write, await ways.find("", "namespaces", "", namespace));
+      object.kind === "Pod"
+        ? isNew
+        : operation !== "DELETE" &&
+          subresource === "" &&
+          isMap(at(object, "spec.template") ?? at(object, "spec.jobTemplate"));
+    if (makesPods && type.namespaced && ways.plugins.has("PodSecurity"))
+      checkSecurity(write, await ways.find("", "namespaces", "", namespace));
     if (ways.plugins.has("ValidatingAdmissionWebhook")) await askWebhooks("validating", write, ways);
-    if (isNew && type.namespaced && !isEvent(type) && ways.plugins.has("ResourceQuota")) await chargeQuotas(write, ways);
+    if (isNew && type.namespaced && !isEvent(type) && ways.plugins.has("ResourceQuota"))
+      await chargeQuotas(write, ways);
     ways.admitted(write);
   }
 
@@ -108,15 +122,22 @@ export class StandardAdmission implements Admission {
   private async fillPod({ type, object: pod }: Write): Promise<void> {
     const { ways } = this;
     const plugins: Readonly<Record<string, () => unknown>> = {
-      LimitRanger: async () => isMirror(pod) || giveLimits(pod, await ways.list("", "limitranges", pod.metadata.namespace!)),
+      LimitRanger: async () =>
+        isMirror(pod) || giveLimits(pod, await ways.list("", "limitranges", pod.metadata.namespace!)),
       AlwaysPullImages: () => containersOf(pod).map((container) => (container["imagePullPolicy"] = "Always")),
-      Priority: () => givePriority(type, pod, { priorityClasses: () => ways.cached("scheduling.k8s.io", "priorityclasses") }),
+      Priority: () =>
+        givePriority(type, pod, { priorityClasses: () => ways.cached("scheduling.k8s.io", "priorityclasses") }),
       ServiceAccount: () => giveAccount(type, pod, ways),
       RuntimeClass: async () => {
         const name = textAt(pod, "spec.runtimeClassName");
         if (name === "") return;
         const found = await ways.find("node.k8s.io", "runtimeclasses", "", name);
-        if (found === undefined) throw forbidden(type, pod.metadata.name ?? "", `pod rejected: RuntimeClass ${JSON.stringify(name)} not found`);
+        if (found === undefined)
+          throw forbidden(
+            type,
+            pod.metadata.name ?? "",
+            `pod rejected: RuntimeClass ${JSON.stringify(name)} not found`,
+          );
         giveRuntime(part(pod, "spec"), found);
       },
     };
@@ -143,7 +164,11 @@ export class StandardAdmission implements Admission {
       textAt(object, "spec.signerName") === "kubernetes.io/kube-apiserver-client" &&
       groups.includes("system:masters")
     )
-      throw forbidden(type, name, "use of kubernetes.io/kube-apiserver-client signer with system:masters group is not allowed");
+      throw forbidden(
+        type,
+        name,
+        "use of kubernetes.io/kube-apiserver-client signer with system:masters group is not allowed",
+      );
   }
 
   /** Objects that a forced finalize has left behind can be deleted, but not changed. */
@@ -153,10 +178,20 @@ export class StandardAdmission implements Admission {
     const found = cached ?? (await this.ways.find("", "namespaces", "", name));
     if (found === undefined) throw notFound(NAMESPACES, name);
     if (operation === "UPDATE" || found.metadata.deletionTimestamp === undefined) return;
-    const refusal = forbidden(type, object.metadata.name ?? "", `unable to create new content in namespace ${name} because it is being terminated`);
+    const refusal = forbidden(
+      type,
+      object.metadata.name ?? "",
+      `unable to create new content in namespace ${name} because it is being terminated`,
+    );
     throw new ApiError(refusal.code, refusal.reason, refusal.message, {
       ...refusal.details,
-      causes: [{ reason: "NamespaceTerminating", message: `namespace ${name} is being terminated`, field: "metadata.namespace" }],
+      causes: [
+        {
+          reason: "NamespaceTerminating",
+          message: `namespace ${name} is being terminated`,
+          field: "metadata.namespace",
+        },
+      ],
     });
   }
 }

@@ -8,7 +8,8 @@ import { aggregate, type Write } from "./write.ts";
 
 type Amounts = (which: "requests" | "limits", name: string) => Quantity | undefined;
 
-const itemsOf = (ranges: readonly KubeObject[]): JsonMap[] => ranges.flatMap((range) => listAt(range, "spec.limits")).filter(isMap);
+const itemsOf = (ranges: readonly KubeObject[]): JsonMap[] =>
+  ranges.flatMap((range) => listAt(range, "spec.limits")).filter(isMap);
 const namesIn = (item: JsonMap, field: string): string[] => Object.keys((item[field] ?? {}) as JsonMap).sort();
 
 export function giveLimits(pod: KubeObject, ranges: readonly KubeObject[]): void {
@@ -23,14 +24,21 @@ export function giveLimits(pod: KubeObject, ranges: readonly KubeObject[]): void
           ["defaultRequest", "requests"],
           ["default", "limits"],
         ] as const) {
-          const missing = namesIn(item, from).filter((name) => amountIn(at(container, `resources.${to}`), name) === undefined);
+          const missing = namesIn(item, from).filter(
+            (name) => amountIn(at(container, `resources.${to}`), name) === undefined,
+          );
           for (const name of missing) part(part(container, "resources"), to)[name] = (item[from] as JsonMap)[name];
-          if (missing.length > 0) told.push(`${missing.join(", ")} ${to.slice(0, -1)} for ${title} ${textAt(container, "name")}`);
+          if (missing.length > 0)
+            told.push(`${missing.join(", ")} ${to.slice(0, -1)} for ${title} ${textAt(container, "name")}`);
         }
       }
     }
   }
-  if (told.length > 0) pod.metadata.annotations = { ...pod.metadata.annotations, "kubernetes.io/limit-ranger": `LimitRanger plugin set: ${told.join("; ")}` };
+  if (told.length > 0)
+    pod.metadata.annotations = {
+      ...pod.metadata.annotations,
+      "kubernetes.io/limit-ranger": `LimitRanger plugin set: ${told.join("; ")}`,
+    };
 }
 
 /** @throws ApiError 403 */
@@ -40,10 +48,16 @@ export function checkLimits({ type, object }: Write, ranges: readonly KubeObject
     (which, name) =>
       amountIn(at(holder, `resources.${which}`), name);
   const ofPod: Amounts = (which, name) =>
-    containersOf(object).some((one) => within(one)(which, name) !== undefined) ? podAmount(object, which, name) : undefined;
+    containersOf(object).some((one) => within(one)(which, name) !== undefined)
+      ? podAmount(object, which, name)
+      : undefined;
   const subjects: Readonly<Record<string, readonly Amounts[]>> =
-    object.kind === "Pod" ? { Container: containersOf(object).map(within), Pod: [ofPod] } : { PersistentVolumeClaim: [within(object["spec"])] };
-  const problems = itemsOf(ranges).flatMap((item) => (subjects[textAt(item, "type")] ?? []).flatMap((amounts) => beyond(item, amounts)));
+    object.kind === "Pod"
+      ? { Container: containersOf(object).map(within), Pod: [ofPod] }
+      : { PersistentVolumeClaim: [within(object["spec"])] };
+  const problems = itemsOf(ranges).flatMap((item) =>
+    (subjects[textAt(item, "type")] ?? []).flatMap((amounts) => beyond(item, amounts)),
+  );
   if (problems.length > 0) throw forbidden(type, object.metadata.name ?? "", aggregate([...new Set(problems)]));
 }
 
@@ -62,7 +76,8 @@ function beyond(item: JsonMap, amounts: Amounts): string[] {
         return field === "min" ? nanos < bound.nanos : nanos > bound.nanos;
       });
       if (amounts(needed, name) === undefined) problems.push(`${rule}.  No ${needed.slice(0, -1)} is specified`);
-      else if (outside !== undefined) problems.push(`${rule}, but ${outside.slice(0, -1)} is ${amountText(amounts(outside, name))}`);
+      else if (outside !== undefined)
+        problems.push(`${rule}, but ${outside.slice(0, -1)} is ${amountText(amounts(outside, name))}`);
     }
   }
   for (const name of namesIn(item, "maxLimitRequestRatio")) {
@@ -71,7 +86,9 @@ function beyond(item: JsonMap, amounts: Amounts): string[] {
     const [request, limit] = [amounts("requests", name)?.nanos ?? 0n, amounts("limits", name)?.nanos ?? 0n];
     const ratio = Number(limit) / Number(request);
     if (request === 0n || limit === 0n)
-      problems.push(`${rule} no ${request === 0n ? "request" : "limit"} is specified or ${request === 0n ? "request" : "limit"} is 0`);
+      problems.push(
+        `${rule} no ${request === 0n ? "request" : "limit"} is specified or ${request === 0n ? "request" : "limit"} is 0`,
+      );
     else if (ratio * 1e9 > Number(most.nanos)) problems.push(`${rule} provided ratio is ${ratio.toFixed(6)}`);
   }
   return problems;

@@ -44,19 +44,30 @@ export async function giveAccount(type: ServedType, pod: KubeObject, ways: Accou
   const spec = part(pod, "spec");
   const wanted = textAt(spec, "serviceAccountName");
   const account = await accountOf(namespace, wanted, ways);
-  if (account === undefined) throw forbidden(type, name, `error looking up service account ${namespace}/${wanted}: serviceaccount "${wanted}" not found`);
+  if (account === undefined)
+    throw forbidden(
+      type,
+      name,
+      `error looking up service account ${namespace}/${wanted}: serviceaccount "${wanted}" not found`,
+    );
   const secrets = listAt(account, "imagePullSecrets");
-  if (secrets.length > 0 && listAt(spec, "imagePullSecrets").length === 0) spec["imagePullSecrets"] = structuredClone(secrets);
-  if ((spec["automountServiceAccountToken"] ?? account["automountServiceAccountToken"]) !== false) mountToken(spec, ways);
+  if (secrets.length > 0 && listAt(spec, "imagePullSecrets").length === 0)
+    spec["imagePullSecrets"] = structuredClone(secrets);
+  if ((spec["automountServiceAccountToken"] ?? account["automountServiceAccountToken"]) !== false)
+    mountToken(spec, ways);
 }
 
 function mountToken(spec: JsonMap, ways: AccountWays): void {
   const containers = [...listAt(spec, "initContainers"), ...listAt(spec, "containers")].filter(isMap);
-  const without = containers.filter((container) => !listAt(container, "volumeMounts").some((mount) => at(mount, "mountPath") === PLACE));
+  const without = containers.filter(
+    (container) => !listAt(container, "volumeMounts").some((mount) => at(mount, "mountPath") === PLACE),
+  );
   if (without.length === 0) return;
   const volumes = listAt(spec, "volumes");
   const there = volumes.map((volume) => textAt(volume, "name")).find((name) => name.startsWith(VOLUME));
   const name = there ?? `${VOLUME}${ways.newSuffix()}`;
-  for (const container of without) container["volumeMounts"] = [...listAt(container, "volumeMounts"), { name, readOnly: true, mountPath: PLACE }];
-  if (there === undefined) spec["volumes"] = [...volumes, { name, projected: { sources: structuredClone(SOURCES), defaultMode: 0o644 } }];
+  for (const container of without)
+    container["volumeMounts"] = [...listAt(container, "volumeMounts"), { name, readOnly: true, mountPath: PLACE }];
+  if (there === undefined)
+    spec["volumes"] = [...volumes, { name, projected: { sources: structuredClone(SOURCES), defaultMode: 0o644 } }];
 }

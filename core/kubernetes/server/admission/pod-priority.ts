@@ -13,9 +13,13 @@ export interface PriorityWays {
 export const SYSTEM_CLASSES: Readonly<Record<string, { readonly value: number; readonly description: string }>> = {
   "system-cluster-critical": {
     value: 2_000_000_000,
-    description: "Used for system critical pods that must run in the cluster, but can be moved to another node if necessary.",
+    description:
+      "Used for system critical pods that must run in the cluster, but can be moved to another node if necessary.",
   },
-  "system-node-critical": { value: 2_000_001_000, description: "Used for system critical pods that must not be moved from their current node." },
+  "system-node-critical": {
+    value: 2_000_001_000,
+    description: "Used for system critical pods that must not be moved from their current node.",
+  },
 };
 
 /** @throws ApiError 403 where there is no such class */
@@ -27,7 +31,8 @@ export async function givePriority(type: ServedType, pod: KubeObject, ways: Prio
   if (found === undefined) {
     const classes = await ways.priorityClasses();
     found = classes.find((one) => (wanted === "" ? one["globalDefault"] === true : one.metadata.name === wanted));
-    if (found === undefined && wanted !== "") throw forbidden(type, pod.metadata.name ?? "", `no PriorityClass with name ${wanted} was found`);
+    if (found === undefined && wanted !== "")
+      throw forbidden(type, pod.metadata.name ?? "", `no PriorityClass with name ${wanted} was found`);
     if (found !== undefined) spec["priorityClassName"] = (found as KubeObject).metadata.name;
   }
   spec["priority"] = numberAt(found, "value", 0);

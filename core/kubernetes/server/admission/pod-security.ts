@@ -9,13 +9,27 @@ import type { Write } from "./write.ts";
 type Check = (pod: JsonMap) => string | false;
 
 const LABEL = "pod-security.kubernetes.io";
-const USUAL_CAPABILITIES = "AUDIT_WRITE CHOWN DAC_OVERRIDE FOWNER FSETID KILL MKNOD NET_BIND_SERVICE SETFCAP SETGID SETPCAP SETUID SYS_CHROOT".split(" ");
-const SAFE_VOLUMES = ["name", "configMap", "csi", "downwardAPI", "emptyDir", "ephemeral", "persistentVolumeClaim", "projected", "secret"];
+const USUAL_CAPABILITIES =
+  "AUDIT_WRITE CHOWN DAC_OVERRIDE FOWNER FSETID KILL MKNOD NET_BIND_SERVICE SETFCAP SETGID SETPCAP SETUID SYS_CHROOT".split(
+    " ",
+  );
+const SAFE_VOLUMES = [
+  "name",
+  "configMap",
+  "csi",
+  "downwardAPI",
+  "emptyDir",
+  "ephemeral",
+  "persistentVolumeClaim",
+  "projected",
+  "secret",
+];
 const SAFE_SYSCTL =
   /^(kernel\.shm_rmid_forced|net\.ipv4\.(ip_local_port_range|ip_local_reserved_ports|ip_unprivileged_port_start|ping_group_range|tcp_(syncookies|fin_timeout|keepalive_\w+|[rw]mem)))$/;
 
 const quoted = (words: readonly unknown[]): string => words.map((one) => JSON.stringify(one)).join(", ");
-const named = (noun: string, some: readonly unknown[]): string => `${noun}${some.length === 1 ? "" : "s"} ${quoted(some.map((one) => at(one, "name")))}`;
+const named = (noun: string, some: readonly unknown[]): string =>
+  `${noun}${some.length === 1 ? "" : "s"} ${quoted(some.map((one) => at(one, "name")))}`;
 const setting = (holder: unknown, path: string): unknown => at(holder, `securityContext.${path}`);
 const containers = (pod: JsonMap, is: (container: JsonMap) => boolean): JsonMap[] => containersOf(pod).filter(is);
 const added = (container: JsonMap): string[] => listAt(container, "securityContext.capabilities.add").map(String);
@@ -24,7 +38,10 @@ const distinct = (words: readonly string[]): string[] => [...new Set(words)].sor
 /** `pod and container "c"`, of those who have such a value there; "" where nobody has. */
 function setters(pod: JsonMap, path: string, value: unknown): string {
   const some = containers(pod, (one) => setting(one, path) === value);
-  return [...(setting(pod["spec"], path) === value ? ["pod"] : []), ...(some.length > 0 ? [named("container", some)] : [])].join(" and ");
+  return [
+    ...(setting(pod["spec"], path) === value ? ["pod"] : []),
+    ...(some.length > 0 ? [named("container", some)] : []),
+  ].join(" and ");
 }
 
 function mustSet(title: string, path: string, is: (value: unknown) => boolean, words: string): Check {
@@ -37,7 +54,10 @@ function mustSet(title: string, path: string, is: (value: unknown) => boolean, w
 function forbiddenCapabilities(pod: JsonMap, allowed: readonly string[]): string | false {
   const beyond = (container: JsonMap): string[] => added(container).filter((one) => !allowed.includes(one));
   const some = containers(pod, (one) => beyond(one).length > 0);
-  return some.length > 0 && `${named("container", some)} must not include ${quoted(distinct(some.flatMap(beyond)))} in securityContext.capabilities.add`;
+  return (
+    some.length > 0 &&
+    `${named("container", some)} must not include ${quoted(distinct(some.flatMap(beyond)))} in securityContext.capabilities.add`
+  );
 }
 
 const capabilities: Check = (pod) => {
@@ -60,10 +80,16 @@ const hostPorts: Check = (pod) => {
   const some = containers(pod, (one) => portsOf(one).length > 0);
   const ports = distinct(some.flatMap(portsOf));
   return (
-    some.length > 0 && `hostPort (${named("container", some)} use${some.length === 1 ? "s" : ""} hostPort${ports.length === 1 ? "" : "s"} ${ports.join(", ")})`
+    some.length > 0 &&
+    `hostPort (${named("container", some)} use${some.length === 1 ? "s" : ""} hostPort${ports.length === 1 ? "" : "s"} ${ports.join(", ")})`
   );
 };
-const privileged = mustSet("privileged", "privileged", (value) => value === true, "must not set securityContext.privileged=true");
+const privileged = mustSet(
+  "privileged",
+  "privileged",
+  (value) => value === true,
+  "must not set securityContext.privileged=true",
+);
 const unconfined: Check = (pod) => {
   const who = setters(pod, "seccompProfile.type", "Unconfined");
   return who !== "" && `seccompProfile (${who} must not set securityContext.seccompProfile.type to "Unconfined")`;
@@ -101,11 +127,15 @@ const volumeTypes: Check = (pod) => {
   );
 };
 /** The containers for which neither they nor their pod say anything. */
-const unsaid = (pod: JsonMap, path: string): JsonMap[] => containers(pod, (one) => (setting(one, path) ?? setting(pod["spec"], path)) === undefined);
+const unsaid = (pod: JsonMap, path: string): JsonMap[] =>
+  containers(pod, (one) => (setting(one, path) ?? setting(pod["spec"], path)) === undefined);
 const nonRoot: Check = (pod) => {
   const [who, silent] = [setters(pod, "runAsNonRoot", false), unsaid(pod, "runAsNonRoot")];
   if (who !== "") return `runAsNonRoot != true (${who} must not set securityContext.runAsNonRoot=false)`;
-  return silent.length > 0 && `runAsNonRoot != true (pod or ${named("container", silent)} must set securityContext.runAsNonRoot=true)`;
+  return (
+    silent.length > 0 &&
+    `runAsNonRoot != true (pod or ${named("container", silent)} must set securityContext.runAsNonRoot=true)`
+  );
 };
 const notUserZero: Check = (pod) => {
   const who = setters(pod, "runAsUser", 0);
@@ -122,18 +152,32 @@ const confined: Check = (pod) => {
 
 const LEVELS: Readonly<Record<string, readonly Check[]>> = {
   baseline: [capabilities, hostNamespaces, hostPaths, hostPorts, privileged, unconfined, sysctls],
-  restricted: [hostNamespaces, hostPorts, privileged, sysctls, escalation, noCapabilities, volumeTypes, nonRoot, notUserZero, confined],
+  restricted: [
+    hostNamespaces,
+    hostPorts,
+    privileged,
+    sysctls,
+    escalation,
+    noCapabilities,
+    volumeTypes,
+    nonRoot,
+    notUserZero,
+    confined,
+  ],
 };
 
 /** A pod is refused; whoever writes a template for such pods is warned. @throws ApiError 403 */
 export function checkSecurity({ type, object, context }: Write, namespace: KubeObject | undefined): void {
-  const pod = object.kind === "Pod" ? object : (at(object, "spec.template") ?? at(object, "spec.jobTemplate.spec.template"));
+  const pod =
+    object.kind === "Pod" ? object : (at(object, "spec.template") ?? at(object, "spec.jobTemplate.spec.template"));
   if (!isMap(pod) || type.custom) return;
   const labels = namespace?.metadata.labels ?? {};
   const violation = (mode: string): string | undefined => {
     const level = labels[`${LABEL}/${mode}`] ?? "";
     const found = (LEVELS[level] ?? []).map((check) => check(pod)).filter(Boolean);
-    return found.length === 0 ? undefined : `PodSecurity "${level}:${labels[`${LABEL}/${mode}-version`] ?? "latest"}": ${found.join(", ")}`;
+    return found.length === 0
+      ? undefined
+      : `PodSecurity "${level}:${labels[`${LABEL}/${mode}-version`] ?? "latest"}": ${found.join(", ")}`;
   };
   const refusal = object.kind === "Pod" ? violation("enforce") : undefined;
   if (refusal !== undefined) throw forbidden(type, object.metadata.name ?? "", `violates ${refusal}`);

@@ -3,7 +3,15 @@ import type { KubeObject, Quantity } from "../../schema/index.ts";
 import { amountIn, amountText, counted, NOTHING, podAmount, sum } from "../amounts.ts";
 import { at, listAt, textAt } from "../kube-object.ts";
 
-const COUNTS = ["pods", "services", "configmaps", "secrets", "persistentvolumeclaims", "replicationcontrollers", "resourcequotas"];
+const COUNTS = [
+  "pods",
+  "services",
+  "configmaps",
+  "secrets",
+  "persistentvolumeclaims",
+  "replicationcontrollers",
+  "resourcequotas",
+];
 const OF_CLASS = /^(.+)\.storageclass\.storage\.k8s\.io\/(.+)$/;
 
 /** The objects that a name is about. */
@@ -21,14 +29,23 @@ export function computeOf(name: string): readonly ["requests" | "limits", string
 }
 
 export function isInScope(quota: KubeObject, object: KubeObject): boolean {
-  const scopes = [...listAt(quota, "spec.scopes").map((scopeName) => ({ scopeName })), ...listAt(quota, "spec.scopeSelector.matchExpressions")];
-  const [effort, ends] = [textAt(object, "status.qosClass") === "BestEffort", at(object, "spec.activeDeadlineSeconds") !== undefined];
+  const scopes = [
+    ...listAt(quota, "spec.scopes").map((scopeName) => ({ scopeName })),
+    ...listAt(quota, "spec.scopeSelector.matchExpressions"),
+  ];
+  const [effort, ends] = [
+    textAt(object, "status.qosClass") === "BestEffort",
+    at(object, "spec.activeDeadlineSeconds") !== undefined,
+  ];
   const priority = textAt(object, "spec.priorityClassName");
   return scopes.every((scope) => {
     const named = listAt(scope, "values").includes(priority);
-    const byClass = { In: named, NotIn: !named, DoesNotExist: priority === "" }[textAt(scope, "operator")] ?? priority !== "";
+    const byClass =
+      { In: named, NotIn: !named, DoesNotExist: priority === "" }[textAt(scope, "operator")] ?? priority !== "";
     return (
-      { BestEffort: effort, NotBestEffort: !effort, Terminating: ends, NotTerminating: !ends, PriorityClass: byClass }[textAt(scope, "scopeName")] === true
+      { BestEffort: effort, NotBestEffort: !effort, Terminating: ends, NotTerminating: !ends, PriorityClass: byClass }[
+        textAt(scope, "scopeName")
+      ] === true
     );
   });
 }
@@ -42,7 +59,8 @@ export function usageOf(name: string, object: KubeObject): Quantity {
   if (storageClass !== undefined && textAt(object, "spec.storageClassName") !== storageClass) return NOTHING;
   if (rest === "requests.storage") return amountIn(at(object, "spec.resources.requests"), "storage") ?? NOTHING;
   const type = textAt(object, "spec.type");
-  if (name === "services.nodeports") return counted(type === "NodePort" || type === "LoadBalancer" ? listAt(object, "spec.ports").length : 0);
+  if (name === "services.nodeports")
+    return counted(type === "NodePort" || type === "LoadBalancer" ? listAt(object, "spec.ports").length : 0);
   return counted(name === "services.loadbalancers" && type !== "LoadBalancer" ? 0 : 1);
 }
 

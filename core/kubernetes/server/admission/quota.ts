@@ -24,7 +24,8 @@ export async function chargeQuotas(write: Write, lookups: Lookups): Promise<void
     const counted = names.every((name) => amountIn(at(quota, "status.used"), name) !== undefined);
     const others = counted ? [] : await lookups.list(type.group, type.plural, namespace);
     const first = Object.fromEntries(names.map((name) => [name, usedOf(quota, name, others)]));
-    const charge = (found: KubeObject): KubeObject => charged(write, found, names, { ...first, ...(at(found, "status.used") as JsonMap) });
+    const charge = (found: KubeObject): KubeObject =>
+      charged(write, found, names, { ...first, ...(at(found, "status.used") as JsonMap) });
     // none is charged where another refuses
     charge(quota);
     charges.push([quota, charge]);
@@ -46,17 +47,28 @@ function refuseUnsaid({ type, object }: Write, quota: KubeObject, names: readonl
             .join(",")}`,
         ];
   });
-  if (unsaid.length > 0) throw forbidden(type, object.metadata.name ?? "", `failed quota: ${quota.metadata.name!}: must specify ${unsaid.join("; ")}`);
+  if (unsaid.length > 0)
+    throw forbidden(
+      type,
+      object.metadata.name ?? "",
+      `failed quota: ${quota.metadata.name!}: must specify ${unsaid.join("; ")}`,
+    );
 }
 
 function charged({ type, object }: Write, quota: KubeObject, names: readonly string[], used: JsonMap): KubeObject {
   const hard = at(quota, "spec.hard");
   const after = (name: string): Quantity => sum([amountIn(used, name), usageOf(name, object)]);
-  const exceeded = names.filter((name) => usageOf(name, object).nanos > 0n && after(name).nanos > (amountIn(hard, name) ?? after(name)).nanos);
+  const exceeded = names.filter(
+    (name) => usageOf(name, object).nanos > 0n && after(name).nanos > (amountIn(hard, name) ?? after(name)).nanos,
+  );
   if (exceeded.length > 0) {
-    const list = (of: (name: string) => Quantity | undefined): string => exceeded.map((name) => `${name}=${amountText(of(name))}`).join(",");
+    const list = (of: (name: string) => Quantity | undefined): string =>
+      exceeded.map((name) => `${name}=${amountText(of(name))}`).join(",");
     const figures = `requested: ${list((name) => usageOf(name, object))}, used: ${list((name) => amountIn(used, name))}, limited: ${list((name) => amountIn(hard, name))}`;
     throw forbidden(type, object.metadata.name ?? "", `exceeded quota: ${quota.metadata.name!}, ${figures}`);
   }
-  return { ...quota, status: { hard, used: { ...used, ...Object.fromEntries(names.map((name) => [name, amountText(after(name))])) } } };
+  return {
+    ...quota,
+    status: { hard, used: { ...used, ...Object.fromEntries(names.map((name) => [name, amountText(after(name))])) } },
+  };
 }

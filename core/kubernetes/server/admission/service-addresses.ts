@@ -25,7 +25,9 @@ const isChecked = (service: KubeObject): boolean =>
   textAt(service, "spec.type") === "LoadBalancer" && textAt(service, "spec.externalTrafficPolicy") === "Local";
 
 function refusal({ type, object }: Write, field: string, value: string | number, why: string): ApiError {
-  return invalid(type, object.metadata.name ?? "", [{ reason: "FieldValueInvalid", message: `Invalid value: ${value}: ${why}`, field }]);
+  return invalid(type, object.metadata.name ?? "", [
+    { reason: "FieldValueInvalid", message: `Invalid value: ${value}: ${why}`, field },
+  ]);
 }
 
 /** Who changes the type or the policy need not take away what only the former had. */
@@ -34,7 +36,8 @@ function dropFormer(service: KubeObject, old: KubeObject): void {
   const drop = (field: string): void => void (spec[field] === before[field] && delete spec[field]);
   if (isChecked(service)) spec["healthCheckNodePort"] ??= before["healthCheckNodePort"];
   else drop("healthCheckNodePort");
-  if (spec["type"] !== "LoadBalancer") for (const field of ["allocateLoadBalancerNodePorts", "loadBalancerClass"]) drop(field);
+  if (spec["type"] !== "LoadBalancer")
+    for (const field of ["allocateLoadBalancerNodePorts", "loadBalancerClass"]) drop(field);
   if (isOnNodes(service)) return;
   if (listAt(spec, "externalIPs").length === 0) drop("externalTrafficPolicy");
   if (isOnNodes(old)) for (const port of portsOf(service)) delete port["nodePort"];
@@ -59,7 +62,9 @@ export class ServiceAddresses {
     const mine = this.turn.then(async () => {
       // before the list: one that is stored while that is read may not be in it
       const coming = [...this.underWay].map((one) => one.object);
-      const others = [...(await this.ways.list("", "services", "")), ...coming].filter(({ metadata }) => metadata.uid !== object.metadata.uid);
+      const others = [...(await this.ways.list("", "services", "")), ...coming].filter(
+        ({ metadata }) => metadata.uid !== object.metadata.uid,
+      );
       if (needsAddress) this.giveAddress(write, others);
       if (isOnNodes(object)) this.givePorts(write, others);
       if (!write.context.dryRun) this.underWay.add(write);
@@ -79,16 +84,26 @@ export class ServiceAddresses {
     const either = asked === "None" && !isMap(spec["selector"]);
     const six = listAt(spec, "ipFamilies").indexOf("IPv6");
     if (!either && spec["ipFamilyPolicy"] === "RequireDualStack")
-      throw refusal(write, "spec.ipFamilyPolicy", '"RequireDualStack"', "this cluster is not configured for dual-stack services");
-    if (!either && six >= 0) throw refusal(write, `spec.ipFamilies[${six}]`, '"IPv6"', "not configured on this cluster");
+      throw refusal(
+        write,
+        "spec.ipFamilyPolicy",
+        '"RequireDualStack"',
+        "this cluster is not configured for dual-stack services",
+      );
+    if (!either && six >= 0)
+      throw refusal(write, `spec.ipFamilies[${six}]`, '"IPv6"', "not configured on this cluster");
     const taken = new Set(others.map((one) => textAt(one, "spec.clusterIP")));
     if (asked === "") {
       const address = this.ways.ips.free(taken, this.ways.draw);
       if (address === undefined) throw internalError("failed to allocate a serviceIP: range is full");
       spec["clusterIP"] = address;
     } else if (isIP(asked) !== 0) {
-      const failure = (why: string): ApiError => refusal(write, "spec.clusterIPs", `[]string{"${asked}"}`, `failed to allocate IP ${asked}: ${why}`);
-      if (!this.ways.ips.has(asked)) throw failure(`the provided IP (${asked}) is not in the valid range. The range of valid IPs is ${this.ways.ips.range}`);
+      const failure = (why: string): ApiError =>
+        refusal(write, "spec.clusterIPs", `[]string{"${asked}"}`, `failed to allocate IP ${asked}: ${why}`);
+      if (!this.ways.ips.has(asked))
+        throw failure(
+          `the provided IP (${asked}) is not in the valid range. The range of valid IPs is ${this.ways.ips.range}`,
+        );
       if (taken.has(asked)) throw failure("provided IP is already allocated");
     }
     spec["clusterIPs"] = [spec["clusterIP"]];
@@ -106,11 +121,18 @@ export class ServiceAddresses {
     for (const [index, asked] of nodePortsOf(service).entries()) {
       if (asked === 0 || own.includes(asked)) continue;
       const field = index < ports.length ? `spec.ports[${index}].nodePort` : "spec.healthCheckNodePort";
-      const twice = ports.slice(0, index).some(({ port, nodePort }) => nodePort === asked && port !== ports[index]?.["port"]);
+      const twice = ports
+        .slice(0, index)
+        .some(({ port, nodePort }) => nodePort === asked && port !== ports[index]?.["port"]);
       if (taken.has(asked) || twice) throw refusal(write, field, asked, "provided port is already allocated");
       // a dry run of Kubernetes does not look at the range either
       if (!nodePorts.has(asked) && !context.dryRun)
-        throw refusal(write, field, asked, `provided port is not in the valid range. The range of valid ports is ${nodePorts.range}`);
+        throw refusal(
+          write,
+          field,
+          asked,
+          `provided port is not in the valid range. The range of valid ports is ${nodePorts.range}`,
+        );
     }
     const free = (): number => {
       const port = nodePorts.free(new Set([...taken, ...nodePortsOf(service)]), draw);
@@ -118,8 +140,10 @@ export class ServiceAddresses {
       return port;
     };
     // one port for TCP and for UDP is one on the nodes too
-    const twin = ({ port }: JsonMap): unknown => ports.find((one) => one["port"] === port && one["nodePort"] !== undefined)?.["nodePort"];
-    if (spec["allocateLoadBalancerNodePorts"] !== false) for (const port of ports) port["nodePort"] ??= twin(port) ?? free();
+    const twin = ({ port }: JsonMap): unknown =>
+      ports.find((one) => one["port"] === port && one["nodePort"] !== undefined)?.["nodePort"];
+    if (spec["allocateLoadBalancerNodePorts"] !== false)
+      for (const port of ports) port["nodePort"] ??= twin(port) ?? free();
     if (isChecked(service)) spec["healthCheckNodePort"] ??= free();
   }
 }

@@ -21,7 +21,11 @@ export interface WebhookWays extends Lookups {
 const GROUP = "admissionregistration.k8s.io";
 
 /** @returns the names of those that changed the object @throws ApiError */
-export async function askWebhooks(stage: "mutating" | "validating", write: Write, ways: WebhookWays): Promise<string[]> {
+export async function askWebhooks(
+  stage: "mutating" | "validating",
+  write: Write,
+  ways: WebhookWays,
+): Promise<string[]> {
   // or a broken one could never be taken away
   if (write.type.group === GROUP) return [];
   const changed: string[] = [];
@@ -55,7 +59,10 @@ export async function askWebhooks(stage: "mutating" | "validating", write: Write
       );
     }
     if (stage === "validating" || textAt(response, "patch") === "" || write.operation === "DELETE") continue;
-    const patched = jsonPatch(structuredClone(write.object), jsonValue(Buffer.from(textAt(response, "patch"), "base64").toString()) as unknown[]);
+    const patched = jsonPatch(
+      structuredClone(write.object),
+      jsonValue(Buffer.from(textAt(response, "patch"), "base64").toString()) as unknown[],
+    );
     for (const key of Object.keys(write.object)) delete write.object[key];
     Object.assign(write.object, patched);
     changed.push(name);
@@ -69,22 +76,41 @@ async function checkUrl(hook: JsonMap, { kind, metadata }: KubeObject, write: Wr
   const refusal = url === "" ? undefined : await ways.refusal(url, metadata.uid ?? "");
   if (refusal === undefined) return;
   const reason = `${refusal}. To remove the webhook: kubectl delete ${kind.toLowerCase()} ${metadata.name ?? ""}`;
-  if (hook["failurePolicy"] === "Ignore") write.context.warn(`webhook ${JSON.stringify(textAt(hook, "name"))} was skipped: ${reason}`);
+  if (hook["failurePolicy"] === "Ignore")
+    write.context.warn(`webhook ${JSON.stringify(textAt(hook, "name"))} was skipped: ${reason}`);
   throw new Error(reason);
 }
 
 function isAbout(rule: unknown, { operation, type, subresource }: Write): boolean {
-  const has = (field: string, ...values: readonly string[]): boolean => listAt(rule, field).some((one) => values.includes(String(one)));
-  const resources = subresource === "" ? ["*", "*/*", type.plural] : ["*/*", `*/${subresource}`, `${type.plural}/*`, `${type.plural}/${subresource}`];
+  const has = (field: string, ...values: readonly string[]): boolean =>
+    listAt(rule, field).some((one) => values.includes(String(one)));
+  const resources =
+    subresource === ""
+      ? ["*", "*/*", type.plural]
+      : ["*/*", `*/${subresource}`, `${type.plural}/*`, `${type.plural}/${subresource}`];
   const scoped = textAt(rule, "scope") !== (type.namespaced ? "Cluster" : "Namespaced");
   return (
-    scoped && has("operations", "*", operation) && has("apiGroups", "*", type.group) && has("apiVersions", "*", type.version) && has("resources", ...resources)
+    scoped &&
+    has("operations", "*", operation) &&
+    has("apiGroups", "*", type.group) &&
+    has("apiVersions", "*", type.version) &&
+    has("resources", ...resources)
   );
 }
 
-async function isSelected(hook: JsonMap, { object, old, type }: Write, request: JsonMap, ways: Lookups): Promise<boolean> {
-  const selects = (field: string, one: KubeObject | undefined): boolean => matchesLabels(selectorOf(hook[field]) ?? [], one?.metadata.labels);
-  const namespace = type.namespaced ? await ways.find("", "namespaces", "", object.metadata.namespace!) : object.kind === "Namespace" ? object : undefined;
+async function isSelected(
+  hook: JsonMap,
+  { object, old, type }: Write,
+  request: JsonMap,
+  ways: Lookups,
+): Promise<boolean> {
+  const selects = (field: string, one: KubeObject | undefined): boolean =>
+    matchesLabels(selectorOf(hook[field]) ?? [], one?.metadata.labels);
+  const namespace = type.namespaced
+    ? await ways.find("", "namespaces", "", object.metadata.namespace!)
+    : object.kind === "Namespace"
+      ? object
+      : undefined;
   if (namespace !== undefined && !selects("namespaceSelector", namespace)) return false;
   if (!selects("objectSelector", object) && (old === undefined || !selects("objectSelector", old))) return false;
   for (const condition of listAt(hook, "matchConditions")) {
@@ -101,10 +127,28 @@ function requestOf({ operation, type, subresource, object, old, context }: Write
     { group, version, resource: type.plural },
   ];
   const { name = "", namespace = "" } = object.metadata;
-  const userInfo = { username: context.user?.name ?? "system:kube-controller-manager", groups: context.user?.groups ?? ["system:authenticated"] };
-  const place = { ...(subresource !== "" && { subResource: subresource }), name, ...(namespace !== "" && { namespace }) };
+  const userInfo = {
+    username: context.user?.name ?? "system:kube-controller-manager",
+    groups: context.user?.groups ?? ["system:authenticated"],
+  };
+  const place = {
+    ...(subresource !== "" && { subResource: subresource }),
+    name,
+    ...(namespace !== "" && { namespace }),
+  };
   const objects = { object: operation === "DELETE" ? null : object, oldObject: old ?? null };
-  return { uid, kind, resource, requestKind: kind, requestResource: resource, ...place, operation, userInfo, ...objects, dryRun: context.dryRun };
+  return {
+    uid,
+    kind,
+    resource,
+    requestKind: kind,
+    requestResource: resource,
+    ...place,
+    operation,
+    userInfo,
+    ...objects,
+    dryRun: context.dryRun,
+  };
 }
 
 /** @throws Error */
@@ -117,13 +161,17 @@ async function call(hook: JsonMap, request: JsonMap, ways: WebhookWays): Promise
   if (service !== undefined) {
     const found = await ways.find("", "services", namespace, name);
     throw failed(
-      found === undefined ? `service ${JSON.stringify(name)} not found` : `dial tcp ${textAt(found, "spec.clusterIP")}:${port}: connect: connection refused`,
+      found === undefined
+        ? `service ${JSON.stringify(name)} not found`
+        : `dial tcp ${textAt(found, "spec.clusterIP")}:${port}: connect: connection refused`,
     );
   }
   const ca = Buffer.from(textAt(hook, "clientConfig.caBundle"), "base64").toString();
-  const review = await ways.post(url, ca, { kind: "AdmissionReview", apiVersion: "admission.k8s.io/v1", request }, seconds * 1000).catch((error: unknown) => {
-    throw failed((error as Error).message);
-  });
+  const review = await ways
+    .post(url, ca, { kind: "AdmissionReview", apiVersion: "admission.k8s.io/v1", request }, seconds * 1000)
+    .catch((error: unknown) => {
+      throw failed((error as Error).message);
+    });
   if (at(review, "response.uid") !== request["uid"])
     throw new Error(
       `received invalid webhook response: expected response.uid=${JSON.stringify(request["uid"])}, got ${JSON.stringify(textAt(review, "response.uid"))}`,

@@ -26,4 +26,5 @@ export interface Lookups {
 }
 
 /** "a", or "[a, b]", as Go's aggregate of errors. */
-export const aggregate = (texts: readonly string[]): string => (texts.length === 1 ? texts[0]! : `[${texts.join(", ")}]`);
+export const aggregate = (texts: readonly string[]): string =>
+  texts.length === 1 ? texts[0]! : `[${texts.join(", ")}]`;

@@ -8,7 +8,12 @@ import type { WriteContext } from "../writes.ts";
 import { MemoryStore } from "./memory-store.ts";
 import { plainKinds } from "./plain-kinds.ts";
 
-export const TESTER: WriteContext = { manager: "test", dryRun: false, fieldValidation: "Strict", warn: () => undefined };
+export const TESTER: WriteContext = {
+  manager: "test",
+  dryRun: false,
+  fieldValidation: "Strict",
+  warn: () => undefined,
+};
 
 export function memoryApi(clock: Clock, kinds: Kinds = plainKinds, options: Partial<ApiOptions> = {}): Api {
   let uid = 0;

@@ -1,5 +1,13 @@
 /** A KeyValueStore in memory, with revisions, compaction and watches: what the server's pure parts are tested on. */
-import { type KeyEvent, type KeyValue, type KeyValueStore, type KeyWatchListener, type Page, StoreError, type Written } from "../key-value-store.ts";
+import {
+  type KeyEvent,
+  type KeyValue,
+  type KeyValueStore,
+  type KeyWatchListener,
+  type Page,
+  StoreError,
+  type Written,
+} from "../key-value-store.ts";
 
 interface Watching {
   readonly prefix: string;
@@ -25,8 +33,10 @@ export class MemoryStore implements KeyValueStore {
 
   range(start: string, end: string, limit: number, revision: number): Promise<Page> {
     return this.answer(() => {
-      if (revision > this.revision) throw new StoreError("future", "etcdserver: mvcc: required revision is a future revision");
-      if (revision > 0 && revision < this.compacted) throw new StoreError("compacted", "etcdserver: mvcc: required revision has been compacted");
+      if (revision > this.revision)
+        throw new StoreError("future", "etcdserver: mvcc: required revision is a future revision");
+      if (revision > 0 && revision < this.compacted)
+        throw new StoreError("compacted", "etcdserver: mvcc: required revision has been compacted");
       const all = [...this.at(revision === 0 ? this.revision : revision).values()]
         .filter(({ key }) => key >= start && key < end)
         .sort((a, b) => (a.key < b.key ? -1 : 1));
@@ -97,7 +107,8 @@ export class MemoryStore implements KeyValueStore {
   private write(key: string, atRevision: number, value: Buffer | undefined): Promise<Written> {
     return this.answer(() => {
       const previous = this.at(this.revision).get(key);
-      if ((previous?.modRevision ?? 0) !== atRevision) return { done: false, current: previous, revision: this.revision };
+      if ((previous?.modRevision ?? 0) !== atRevision)
+        return { done: false, current: previous, revision: this.revision };
       this.writes++;
       const event: KeyEvent = {
         type: value === undefined ? "delete" : "put",

@@ -15,7 +15,8 @@ export function itemsOf(value: unknown, field: string, path: string): (readonly 
 
 /** @param say the path of a key that the map has */
 export function* keysIn(map: unknown, advice: Advice, say: (key: string) => string): Warnings {
-  if (isMap(map)) for (const [key, words] of Object.entries(advice)) if (map[key] !== undefined) yield `${say(key)}: ${words}`;
+  if (isMap(map))
+    for (const [key, words] of Object.entries(advice)) if (map[key] !== undefined) yield `${say(key)}: ${words}`;
 }
 
 export const annotationsIn = (object: unknown, path: string, advice: Advice): Warnings =>
@@ -32,7 +33,8 @@ export const NODE_LABELS: Advice = {
   "scheduler.alpha.kubernetes.io/preferAvoidPods": "deprecated since v1.22; use Taints and Tolerations instead",
 };
 
-export const labelAdvice = (label: string): string | undefined => (Object.hasOwn(NODE_LABELS, label) ? NODE_LABELS[label] : undefined);
+export const labelAdvice = (label: string): string | undefined =>
+  Object.hasOwn(NODE_LABELS, label) ? NODE_LABELS[label] : undefined;
 
 /** Of a field whose value is a label of nodes. */
 export function* nodeLabel(value: unknown, field: string, path: string): Warnings {
@@ -56,7 +58,8 @@ export function* claimSpec(spec: unknown, path: string): Warnings {
   for (const field of ["resources.requests", "resources.limits"]) yield* wholeBytes(spec, field, "storage", path);
 }
 
-const gone = (deprecated: number, removed: number): string => `deprecated in v1.${deprecated}, non-functional in v1.${removed}+`;
+const gone = (deprecated: number, removed: number): string =>
+  `deprecated in v1.${deprecated}, non-functional in v1.${removed}+`;
 
 /** Of pods' volumes and persistent ones alike. */
 export const OLD_DRIVERS: Advice = {
@@ -68,7 +71,12 @@ export const OLD_DRIVERS: Advice = {
   storageos: gone(22, 25),
 };
 
-export const OLD_POD_DRIVERS: Advice = { ...OLD_DRIVERS, flocker: gone(22, 25), quobyte: gone(22, 25), gitRepo: "deprecated in v1.11" };
+export const OLD_POD_DRIVERS: Advice = {
+  ...OLD_DRIVERS,
+  flocker: gone(22, 25),
+  quobyte: gone(22, 25),
+  gitRepo: "deprecated in v1.11",
+};
 
 /** Kubernetes' warning spells one of them otherwise than its field. */
 export const driversIn = (source: unknown, path: string, drivers: Advice): Warnings =>

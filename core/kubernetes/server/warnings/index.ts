@@ -3,26 +3,45 @@ import { checkPair, TlsError } from "../../../base/tls/tls-info.ts";
 import type { KubeObject } from "../../schema/index.ts";
 import { at, isMap, listAt, sameJson, textAt } from "../kube-object.ts";
 import { type ServedType, typeName } from "../served-type.ts";
-import { annotationsIn, claimSpec, driversIn, itemsOf, keysIn, labelAdvice, NODE_LABELS, nodeTerm, OLD_DRIVERS, type Warnings } from "./fields.ts";
+import {
+  annotationsIn,
+  claimSpec,
+  driversIn,
+  itemsOf,
+  keysIn,
+  labelAdvice,
+  NODE_LABELS,
+  nodeTerm,
+  OLD_DRIVERS,
+  type Warnings,
+} from "./fields.ts";
 import { podWarnings } from "./pod.ts";
 
 /** @param old undefined: the object is new */
 type Warn = (object: KubeObject, old: KubeObject | undefined) => Warnings;
 
-const CLASS_ANNOTATION = { "volume.beta.kubernetes.io/storage-class": 'deprecated since v1.8; use "storageClassName" attribute instead' };
+const CLASS_ANNOTATION = {
+  "volume.beta.kubernetes.io/storage-class": 'deprecated since v1.8; use "storageClassName" attribute instead',
+};
 const STANDARD_FINALIZERS = ["kubernetes", "orphan", "foregroundDeletion"];
 
-const annotated = (object: KubeObject | undefined, key: string): boolean => object?.metadata.annotations?.[key] !== undefined;
+const annotated = (object: KubeObject | undefined, key: string): boolean =>
+  object?.metadata.annotations?.[key] !== undefined;
 
 function* hostName({ metadata: { name = "" } }: KubeObject, usedIn: string): Warnings {
-  const faults = [...(name.length > 63 ? ["must be no more than 63 characters"] : []), ...(name.includes(".") ? ["must not contain dots"] : [])];
+  const faults = [
+    ...(name.length > 63 ? ["must be no more than 63 characters"] : []),
+    ...(name.includes(".") ? ["must not contain dots"] : []),
+  ];
   if (faults.length > 0)
     yield `metadata.name: this is used in ${usedIn}, which can result in surprising behavior; a DNS label is recommended: [${faults.join(" ")}]`;
 }
 
 /** Who only labels it is not told again. */
 function template(object: KubeObject, old: KubeObject | undefined, path = "spec.template"): Warnings {
-  return old !== undefined && old.metadata.generation === object.metadata.generation ? [] : podWarnings(at(object, path), path);
+  return old !== undefined && old.metadata.generation === object.metadata.generation
+    ? []
+    : podWarnings(at(object, path), path);
 }
 
 function* workload(object: KubeObject, old: KubeObject | undefined, path?: string): Warnings {
@@ -46,20 +65,28 @@ const WARNINGS: Readonly<Record<string, Warn>> = {
   "replicasets.apps": workload,
   "jobs.batch": workload,
   "cronjobs.batch": (job, old) => workload(job, old, "spec.jobTemplate.spec.template"),
-  "daemonsets.apps": (set, old) => (sameJson(at(set, "spec.template"), at(old, "spec.template")) ? [] : template(set, old)),
+  "daemonsets.apps": (set, old) =>
+    sameJson(at(set, "spec.template"), at(old, "spec.template")) ? [] : template(set, old),
   *"statefulsets.apps"(set, old) {
     yield* template(set, old);
-    for (const [claim, path] of itemsOf(set, "spec.volumeClaimTemplates", "")) yield* claimSpec(at(claim, "spec"), old === undefined ? path : `${path}.Spec`);
+    for (const [claim, path] of itemsOf(set, "spec.volumeClaimTemplates", ""))
+      yield* claimSpec(at(claim, "spec"), old === undefined ? path : `${path}.Spec`);
   },
   *services(service) {
     if (annotated(service, "service.kubernetes.io/topology-aware-hints"))
       yield "annotation service.kubernetes.io/topology-aware-hints is deprecated, please use service.kubernetes.io/topology-mode instead";
     if (textAt(service, "spec.type") !== "ExternalName") {
-      if (textAt(service, "spec.externalName") !== "") yield 'spec.externalName is ignored when spec.type is not "ExternalName"';
-    } else if (listAt(service, "spec.externalIPs").length > 0) yield 'spec.externalIPs is ignored when spec.type is "ExternalName"';
+      if (textAt(service, "spec.externalName") !== "")
+        yield 'spec.externalName is ignored when spec.type is not "ExternalName"';
+    } else if (listAt(service, "spec.externalIPs").length > 0)
+      yield 'spec.externalIPs is ignored when spec.type is "ExternalName"';
   },
   *"ingresses.networking.k8s.io"(ingress, old) {
-    if (old === undefined && annotated(ingress, "kubernetes.io/ingress.class") && at(ingress, "spec.ingressClassName") === undefined)
+    if (
+      old === undefined &&
+      annotated(ingress, "kubernetes.io/ingress.class") &&
+      at(ingress, "spec.ingressClassName") === undefined
+    )
       yield `annotation "kubernetes.io/ingress.class" is deprecated, please use 'spec.ingressClassName' instead`;
   },
   "endpointslices.discovery.k8s.io": (slice, old) =>
@@ -79,10 +106,20 @@ const WARNINGS: Readonly<Record<string, Warn>> = {
   *serviceaccounts(account, old) {
     const key = "kubernetes.io/enforce-mountable-secrets";
     if (!annotated(old, key))
-      yield* annotationsIn(account, "", { [key]: "deprecated in v1.32+; prefer separate namespaces to isolate access to mounted secrets" });
+      yield* annotationsIn(account, "", {
+        [key]: "deprecated in v1.32+; prefer separate namespaces to isolate access to mounted secrets",
+      });
   },
-  nodes: (node) => keysIn(node["spec"], { externalID: "this field is deprecated, and is unused by Kubernetes" }, (field) => `spec.${field}`),
-  persistentvolumeclaims: (claim) => [...annotationsIn(claim, "", CLASS_ANNOTATION), ...claimSpec(claim["spec"], "spec")],
+  nodes: (node) =>
+    keysIn(
+      node["spec"],
+      { externalID: "this field is deprecated, and is unused by Kubernetes" },
+      (field) => `spec.${field}`,
+    ),
+  persistentvolumeclaims: (claim) => [
+    ...annotationsIn(claim, "", CLASS_ANNOTATION),
+    ...claimSpec(claim["spec"], "spec"),
+  ],
   *persistentvolumes(volume) {
     yield* annotationsIn(volume, "", {
       ...CLASS_ANNOTATION,
@@ -90,11 +127,14 @@ const WARNINGS: Readonly<Record<string, Warn>> = {
     });
     if (textAt(volume, "spec.persistentVolumeReclaimPolicy") === "Recycle")
       yield "spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. Instead, the recommended approach is to use dynamic provisioning.";
-    for (const [term, path] of itemsOf(volume, "spec.nodeAffinity.required.nodeSelectorTerms", "")) yield* nodeTerm(term, path);
+    for (const [term, path] of itemsOf(volume, "spec.nodeAffinity.required.nodeSelectorTerms", ""))
+      yield* nodeTerm(term, path);
     yield* driversIn(volume["spec"], "spec", OLD_DRIVERS);
   },
   *"storageclasses.storage.k8s.io"(storageClass) {
-    for (const [expression, path] of itemsOf(storageClass, "allowedTopologies", "").flatMap(([one, here]) => itemsOf(one, "matchLabelExpressions", here))) {
+    for (const [expression, path] of itemsOf(storageClass, "allowedTopologies", "").flatMap(([one, here]) =>
+      itemsOf(one, "matchLabelExpressions", here),
+    )) {
       const advice = labelAdvice(textAt(expression, "key"));
       if (advice !== undefined) yield `${path}.key: ${advice}`;
     }
@@ -103,7 +143,8 @@ const WARNINGS: Readonly<Record<string, Warn>> = {
     ...nodeTerm(capacity["nodeTopology"], "nodeTopology"),
     ...keysIn(at(capacity, "nodeTopology.matchLabels"), NODE_LABELS, (key) => `nodeTopology.matchLabels.${key}`),
   ],
-  "runtimeclasses.node.k8s.io": (runtime) => keysIn(at(runtime, "scheduling.nodeSelector"), NODE_LABELS, () => "scheduling.nodeSelector"),
+  "runtimeclasses.node.k8s.io": (runtime) =>
+    keysIn(at(runtime, "scheduling.nodeSelector"), NODE_LABELS, () => "scheduling.nodeSelector"),
 };
 
 /** Of an object that keeps the rules. */

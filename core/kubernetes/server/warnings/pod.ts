@@ -36,16 +36,22 @@ export function* podWarnings(pod: unknown, path: string): Warnings {
     yield* driversIn(volume, place, OLD_POD_DRIVERS);
     yield* claimSpec(at(volume, "ephemeral.volumeClaimTemplate.spec"), `${place}.ephemeral.volumeClaimTemplate.spec`);
   }
-  for (const [alias, place] of repeated(itemsOf(spec, "hostAliases", here), "ip")) yield `${place}.ip: duplicate ip ${quoted(alias, "ip")}`;
+  for (const [alias, place] of repeated(itemsOf(spec, "hostAliases", here), "ip"))
+    yield `${place}.ip: duplicate ip ${quoted(alias, "ip")}`;
   const secrets = itemsOf(spec, "imagePullSecrets", here);
-  for (const [secret, place] of repeated(secrets, "name")) yield `${place}.name: duplicate name ${quoted(secret, "name")}`;
-  for (const [secret, place] of secrets) if (textAt(secret, "name") === "") yield `${place}.name: invalid empty name ""`;
+  for (const [secret, place] of repeated(secrets, "name"))
+    yield `${place}.name: duplicate name ${quoted(secret, "name")}`;
+  for (const [secret, place] of secrets)
+    if (textAt(secret, "name") === "") yield `${place}.name: invalid empty name ""`;
   for (const resource of IN_BYTES) yield* wholeBytes(spec, "overhead", resource, here);
-  if (!secured(spec, "seccompProfile")) yield* annotationsIn(pod, path, { "seccomp.security.alpha.kubernetes.io/pod": SECCOMP });
+  if (!secured(spec, "seccompProfile"))
+    yield* annotationsIn(pod, path, { "seccomp.security.alpha.kubernetes.io/pod": SECCOMP });
   const containers = ["initContainers", "containers"].flatMap((field) => itemsOf(spec, field, here));
   for (const [container, place] of containers) {
     yield* annotationsIn(pod, path, annotationsFor(container, spec));
-    for (const resource of IN_BYTES) for (const field of ["resources.limits", "resources.requests"]) yield* wholeBytes(container, field, resource, place);
+    for (const resource of IN_BYTES)
+      for (const field of ["resources.limits", "resources.requests"])
+        yield* wholeBytes(container, field, resource, place);
     yield* hiddenVariables(container, place);
   }
   yield* ports(containers.flatMap(([container, place]) => itemsOf(container, "ports", place)));
@@ -53,7 +59,8 @@ export function* podWarnings(pod: unknown, path: string): Warnings {
     yield `${here}.terminationGracePeriodSeconds: must be >= 0; negative values are invalid and will be treated as 1`;
   for (const affinity of ["affinity.podAffinity", "affinity.podAntiAffinity"]) {
     for (const [term, place] of itemsOf(spec, `${affinity}.${REQUIRED}`, here)) yield* choosesPods(term, place);
-    for (const [term, place] of itemsOf(spec, `${affinity}.${PREFERRED}`, here)) yield* choosesPods(at(term, "podAffinityTerm"), `${place}.podAffinityTerm`);
+    for (const [term, place] of itemsOf(spec, `${affinity}.${PREFERRED}`, here))
+      yield* choosesPods(at(term, "podAffinityTerm"), `${place}.podAffinityTerm`);
   }
 }
 
@@ -70,8 +77,10 @@ function repeated(items: Items, field: string): Items {
 
 function* placement(spec: unknown, path: string): Warnings {
   yield* keysIn(at(spec, "nodeSelector"), NODE_LABELS, (key) => `${path}.nodeSelector[${key}]`);
-  for (const [term, place] of itemsOf(spec, `affinity.nodeAffinity.${REQUIRED}.nodeSelectorTerms`, path)) yield* nodeTerm(term, place);
-  for (const [term, place] of itemsOf(spec, `affinity.nodeAffinity.${PREFERRED}`, path)) yield* nodeTerm(at(term, "preference"), `${place}.preference`);
+  for (const [term, place] of itemsOf(spec, `affinity.nodeAffinity.${REQUIRED}.nodeSelectorTerms`, path))
+    yield* nodeTerm(term, place);
+  for (const [term, place] of itemsOf(spec, `affinity.nodeAffinity.${PREFERRED}`, path))
+    yield* nodeTerm(at(term, "preference"), `${place}.preference`);
   for (const [constraint, place] of itemsOf(spec, "topologySpreadConstraints", path)) {
     yield* nodeLabel(constraint, "topologyKey", place);
     yield* choosesPods(constraint, place);
@@ -79,7 +88,8 @@ function* placement(spec: unknown, path: string): Warnings {
 }
 
 function* choosesPods(term: unknown, path: string): Warnings {
-  if (at(term, "labelSelector") === undefined) yield `${path}.labelSelector: a null labelSelector results in matching no pod`;
+  if (at(term, "labelSelector") === undefined)
+    yield `${path}.labelSelector: a null labelSelector results in matching no pod`;
 }
 
 /** An annotation beside the field that has replaced it may be meant for older clusters. */
@@ -88,7 +98,8 @@ function annotationsFor(container: unknown, spec: unknown): Record<string, strin
   const advice: Record<string, string> = {};
   if (!secured(container, "seccompProfile")) advice[`container.seccomp.security.alpha.kubernetes.io/${name}`] = SECCOMP;
   if (!secured(container, "appArmorProfile") && !secured(spec, "appArmorProfile"))
-    advice[`container.apparmor.security.beta.kubernetes.io/${name}`] = 'deprecated since v1.30; use the "appArmorProfile" field instead';
+    advice[`container.apparmor.security.beta.kubernetes.io/${name}`] =
+      'deprecated since v1.30; use the "appArmorProfile" field instead';
   return advice;
 }
 
@@ -105,14 +116,21 @@ function* hiddenVariables(container: unknown, path: string): Warnings {
 function* ports(all: Items): Warnings {
   const known = new Map<string, { readonly address: string; readonly outer: number; readonly place: string }[]>();
   for (const [port, place] of all) {
-    const [address, outer, inner, protocol] = [textAt(port, "hostIP"), numberAt(port, "hostPort", 0), textAt(port, "containerPort"), textAt(port, "protocol")];
+    const [address, outer, inner, protocol] = [
+      textAt(port, "hostIP"),
+      numberAt(port, "hostPort", 0),
+      textAt(port, "containerPort"),
+      textAt(port, "protocol"),
+    ];
     if (address !== "" && outer === 0)
       yield `${place}: hostIP set without hostPort: {Name:${textAt(port, "name")} HostPort:0 ContainerPort:${inner} Protocol:${protocol} HostIP:${address}}`;
     const others = known.get(`${inner}/${protocol}`) ?? [];
     for (const other of others) {
-      if (other.outer === outer && other.address === address) yield `${place}: duplicate port definition with ${other.place}`;
+      if (other.outer === outer && other.address === address)
+        yield `${place}: duplicate port definition with ${other.place}`;
       else if (other.outer === 0 || outer === 0) yield `${place}: overlapping port definition with ${other.place}`;
-      else if (other.outer === outer && [address, other.address].includes("")) yield `${place}: dangerously ambiguous port definition with ${other.place}`;
+      else if (other.outer === outer && [address, other.address].includes(""))
+        yield `${place}: dangerously ambiguous port definition with ${other.place}`;
     }
     others.push({ address, outer, place });
     known.set(`${inner}/${protocol}`, others);

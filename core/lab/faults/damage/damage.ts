@@ -5,7 +5,13 @@ import type { LabHostMachine } from "../../../hosts/lab-host.ts";
 
 /** What changes at one place; `real` is where it lies on the laptop's disk. */
 export type Change =
-  | { readonly how: "bytes"; readonly real: string; readonly offset: number; readonly before: Buffer; readonly after: Buffer }
+  | {
+      readonly how: "bytes";
+      readonly real: string;
+      readonly offset: number;
+      readonly before: Buffer;
+      readonly after: Buffer;
+    }
   /** taken away, and with a file in its place where one is given */
   | { readonly how: "moved"; readonly real: string; readonly instead?: Buffer };
 

@@ -3,5 +3,8 @@ import { type Damage, existing } from "./damage.ts";
 
 export const damage: Damage = (host) => {
   const shown = host.dataDirectory();
-  return { text: `the data-dir ${shown} of ${host.name} is deleted`, changes: [{ how: "moved", real: existing(host, shown) }] };
+  return {
+    text: `the data-dir ${shown} of ${host.name} is deleted`,
+    changes: [{ how: "moved", real: existing(host, shown) }],
+  };
 };

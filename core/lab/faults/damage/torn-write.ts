@@ -7,7 +7,8 @@ import { lastWrite, readAt } from "../../disk/weak-spots.ts";
 import { type Damage, existing } from "./damage.ts";
 
 export const damage: Damage = async (host) => {
-  if (host.member.runs) throw new CommandError("failed", `stop or kill etcd on ${host.name} first: only a crash tears a write`);
+  if (host.member.runs)
+    throw new CommandError("failed", `stop or kill etcd on ${host.name} first: only a crash tears a write`);
   const below = posix.join(host.dataDirectory(), "member/wal");
   const name = readdirSync(existing(host, below))
     .filter((one) => one.endsWith(".wal"))

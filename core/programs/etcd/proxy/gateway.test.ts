@@ -11,7 +11,10 @@ const silent: ZapLog = { ...silentLog, fatal: () => undefined, panic: () => unde
 const open: { close(): void }[] = [];
 afterEach(() => open.splice(0).forEach((one) => one.close()));
 
-async function answering(text: string, port = 0): Promise<{ readonly server: Server; readonly endpoint: GatewayEndpoint }> {
+async function answering(
+  text: string,
+  port = 0,
+): Promise<{ readonly server: Server; readonly endpoint: GatewayEndpoint }> {
   const server = createServer((socket) => socket.on("error", () => socket.destroy()).end(text));
   server.listen(port, "127.0.0.1");
   await once(server, "listening");
@@ -82,7 +85,8 @@ describe("the gateway", () => {
 });
 
 describe("etcd gateway", () => {
-  const run = (...argv: string[]): Promise<number> => runProxyCommand(gatewayCommand([], {}, plainAddressBook, silent), argv);
+  const run = (...argv: string[]): Promise<number> =>
+    runProxyCommand(gatewayCommand([], {}, plainAddressBook, silent), argv);
 
   it.each([
     ["an endpoint that is none", ["--endpoints=nowhere"]],

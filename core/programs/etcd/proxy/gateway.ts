@@ -16,12 +16,27 @@ import { srvClients } from "./srv-clients.ts";
 
 const flags: readonly FlagDefinition[] = [
   { name: "listen-addr", kind: "string", default: "127.0.0.1:23790", usage: "address to listen on" },
-  { name: "endpoints", kind: "strings", default: "127.0.0.1:2379", usage: "members to hand connections to, comma separated" },
+  {
+    name: "endpoints",
+    kind: "strings",
+    default: "127.0.0.1:2379",
+    usage: "members to hand connections to, comma separated",
+  },
   { name: "retry-delay", kind: "duration", default: "1m0s", usage: "how long an endpoint that failed is left alone" },
   { name: "trusted-ca-file", kind: "string", default: "", usage: "authority of members that --discovery-srv finds" },
-  { name: "insecure-discovery", kind: "bool", default: "false", usage: "take members without TLS that --discovery-srv finds" },
+  {
+    name: "insecure-discovery",
+    kind: "bool",
+    default: "false",
+    usage: "take members without TLS that --discovery-srv finds",
+  },
   { name: "discovery-srv", kind: "string", default: "", usage: "DNS domain whose SRV records name the members" },
-  { name: "discovery-srv-name", kind: "string", default: "", usage: "word behind the service names asked for, after a dash" },
+  {
+    name: "discovery-srv-name",
+    kind: "string",
+    default: "",
+    usage: "word behind the service names asked for, after a dash",
+  },
 ];
 
 /** etcd's pause where none is given. */
@@ -72,7 +87,14 @@ export class Gateway {
     private readonly book: AddressBook,
     private readonly log: ZapLog,
   ) {
-    this.remotes = endpoints.map(({ host, port, priority = 0, weight = 0 }) => ({ host, port, priority, weight, address: joined(host, port), active: true }));
+    this.remotes = endpoints.map(({ host, port, priority = 0, weight = 0 }) => ({
+      host,
+      port,
+      priority,
+      weight,
+      address: joined(host, port),
+      active: true,
+    }));
     this.retryMs = retryDelayMs > 0 ? retryDelayMs : RETRY_MS;
     this.monitor = setInterval(() => this.lookAgain(), this.retryMs);
     this.monitor.unref();
@@ -117,7 +139,11 @@ export class Gateway {
       const socket = this.dial(remote);
       this.keep(socket);
       socket.once("error", (error) =>
-        this.log.warn("failed to activate endpoint (stay inactive for another interval)", { address: remote.address, interval, error }),
+        this.log.warn("failed to activate endpoint (stay inactive for another interval)", {
+          address: remote.address,
+          interval,
+          error,
+        }),
       );
       socket.once("connect", () => {
         socket.destroy();
@@ -145,7 +171,11 @@ export class Gateway {
       const failed = (error: Error): void => {
         outgoing.destroy();
         remote.active = false;
-        this.log.warn("deactivated endpoint", { address: remote.address, interval: formatDuration(this.retryMs * 1e6), error });
+        this.log.warn("deactivated endpoint", {
+          address: remote.address,
+          interval: formatDuration(this.retryMs * 1e6),
+          error,
+        });
         attempt();
       };
       outgoing.once("error", failed);
@@ -163,7 +193,12 @@ export class Gateway {
 }
 
 /** @param argv for the log: the whole command line */
-export function gatewayCommand(argv: readonly string[], env: Readonly<Record<string, string | undefined>>, book: HostAddressBook, log: ZapLog): ProxyCommand {
+export function gatewayCommand(
+  argv: readonly string[],
+  env: Readonly<Record<string, string | undefined>>,
+  book: HostAddressBook,
+  log: ZapLog,
+): ProxyCommand {
   return {
     name: "gateway",
     short: "a proxy for TCP connections to members",
@@ -187,7 +222,8 @@ export function gatewayCommand(argv: readonly string[], env: Readonly<Record<str
               return address;
             });
       const listen = parseAddress(given.string("listen-addr"));
-      if (listen === undefined) throw new ProxyFailure(`failed to validate listen address: ${given.string("listen-addr")}`);
+      if (listen === undefined)
+        throw new ProxyFailure(`failed to validate listen address: ${given.string("listen-addr")}`);
       await mustNotMeetItself(listen, endpoints, given.string("listen-addr"), book);
       if (endpoints.length === 0) throw new ProxyFailure("no endpoints found");
       const gateway = new Gateway(endpoints, given.durationMs("retry-delay"), book, log);
@@ -206,13 +242,20 @@ export function gatewayCommand(argv: readonly string[], env: Readonly<Record<str
 }
 
 /** @throws ProxyFailure where an endpoint is the gateway's own address, or has none */
-async function mustNotMeetItself(listen: GatewayEndpoint, endpoints: readonly GatewayEndpoint[], written: string, book: AddressBook): Promise<void> {
+async function mustNotMeetItself(
+  listen: GatewayEndpoint,
+  endpoints: readonly GatewayEndpoint[],
+  written: string,
+  book: AddressBook,
+): Promise<void> {
   const own = await addressesOf(listen.host, book, "failed to resolve listen host");
   for (const { host, port } of endpoints) {
     const addresses = await addressesOf(host, book, "failed to resolve endpoint host");
     const same = port === listen.port ? addresses.find((address) => own.includes(address)) : undefined;
     if (same !== undefined)
-      throw new ProxyFailure(`SRV or endpoint (${host}:${port}->${same}:${port}) should not resolve to the gateway listen addr (${written})`);
+      throw new ProxyFailure(
+        `SRV or endpoint (${host}:${port}->${same}:${port}) should not resolve to the gateway listen addr (${written})`,
+      );
   }
 }
 

@@ -21,16 +21,46 @@ import { srvClients } from "./srv-clients.ts";
 const flags: readonly FlagDefinition[] = [
   { name: "listen-addr", kind: "string", default: "127.0.0.1:23790", usage: "address to listen on" },
   { name: "discovery-srv", kind: "string", default: "", usage: "DNS domain whose SRV records name the members" },
-  { name: "discovery-srv-name", kind: "string", default: "", usage: "word behind the service names asked for, after a dash" },
+  {
+    name: "discovery-srv-name",
+    kind: "string",
+    default: "",
+    usage: "word behind the service names asked for, after a dash",
+  },
   { name: "metrics-addr", kind: "string", default: "", usage: "URL where metrics and health checks are served too" },
-  { name: "insecure-discovery", kind: "bool", default: "false", usage: "take members without TLS that --discovery-srv finds" },
+  {
+    name: "insecure-discovery",
+    kind: "bool",
+    default: "false",
+    usage: "take members without TLS that --discovery-srv finds",
+  },
   { name: "endpoints", kind: "strings", default: "127.0.0.1:2379", usage: "members, comma separated" },
-  { name: "endpoints-auto-sync-interval", kind: "duration", default: "0s", usage: "how often the cluster is asked who its members are (0: never)" },
+  {
+    name: "endpoints-auto-sync-interval",
+    kind: "duration",
+    default: "0s",
+    usage: "how often the cluster is asked who its members are (0: never)",
+  },
   { name: "dial-keepalive-time", kind: "duration", default: "0s", usage: "pause between pings to members (0: none)" },
-  { name: "dial-keepalive-timeout", kind: "duration", default: "20s", usage: "wait for a ping's answer before the connection is closed" },
+  {
+    name: "dial-keepalive-timeout",
+    kind: "duration",
+    default: "20s",
+    usage: "wait for a ping's answer before the connection is closed",
+  },
   { name: "permit-without-stream", kind: "bool", default: "false", usage: "ping members also while no call runs" },
-  { name: "advertise-client-url", kind: "string", default: "127.0.0.1:23790", usage: "address that clients are told as the member's" },
-  { name: "resolver-prefix", kind: "string", default: "", usage: "keys under which proxies that stand for each other are written down" },
+  {
+    name: "advertise-client-url",
+    kind: "string",
+    default: "127.0.0.1:23790",
+    usage: "address that clients are told as the member's",
+  },
+  {
+    name: "resolver-prefix",
+    kind: "string",
+    default: "",
+    usage: "keys under which proxies that stand for each other are written down",
+  },
   { name: "resolver-ttl", kind: "int", default: "0", usage: "seconds until a proxy that is gone is forgotten there" },
   { name: "namespace", kind: "string", default: "", usage: "prefix of all keys" },
   { name: "enable-pprof", kind: "bool", default: "false", usage: "serve profiles under /debug/pprof/" },
@@ -38,29 +68,78 @@ const flags: readonly FlagDefinition[] = [
   { name: "max-send-bytes", kind: "int", default: "1572864", usage: "largest message to a member, bytes" },
   { name: "max-recv-bytes", kind: "int", default: "2147483647", usage: "largest message from a member, bytes" },
   { name: "grpc-keepalive-min-time", kind: "duration", default: "5s", usage: "least pause between pings of a client" },
-  { name: "grpc-keepalive-interval", kind: "duration", default: "2h0m0s", usage: "silence after which a client is pinged" },
-  { name: "grpc-keepalive-timeout", kind: "duration", default: "20s", usage: "wait for its answer before the connection is closed" },
+  {
+    name: "grpc-keepalive-interval",
+    kind: "duration",
+    default: "2h0m0s",
+    usage: "silence after which a client is pinged",
+  },
+  {
+    name: "grpc-keepalive-timeout",
+    kind: "duration",
+    default: "20s",
+    usage: "wait for its answer before the connection is closed",
+  },
   { name: "cert", kind: "string", default: "", usage: "certificate to show members" },
   { name: "key", kind: "string", default: "", usage: "its key" },
   { name: "cacert", kind: "string", default: "", usage: "authority of members' certificates" },
-  { name: "insecure-skip-tls-verify", kind: "bool", default: "false", usage: "do not verify members' certificates (for tests only)" },
+  {
+    name: "insecure-skip-tls-verify",
+    kind: "bool",
+    default: "false",
+    usage: "do not verify members' certificates (for tests only)",
+  },
   { name: "cert-file", kind: "string", default: "", usage: "certificate to show clients" },
   { name: "key-file", kind: "string", default: "", usage: "its key" },
-  { name: "trusted-ca-file", kind: "string", default: "", usage: "authority of clients' certificates; they must show one then" },
+  {
+    name: "trusted-ca-file",
+    kind: "string",
+    default: "",
+    usage: "authority of clients' certificates; they must show one then",
+  },
   { name: "listen-cipher-suites", kind: "strings", default: "", usage: "cipher suites for clients, comma separated" },
   { name: "auto-tls", kind: "bool", default: "false", usage: "TLS for clients with a certificate made on the spot" },
   { name: "client-crl-file", kind: "string", default: "", usage: "revoked certificates of clients" },
-  { name: "self-signed-cert-validity", kind: "uint", default: "1", usage: "years that a certificate of --auto-tls is good for" },
+  {
+    name: "self-signed-cert-validity",
+    kind: "uint",
+    default: "1",
+    usage: "years that a certificate of --auto-tls is good for",
+  },
   { name: "tls-min-version", kind: "string", default: "TLS1.2", usage: "lowest version of TLS: TLS1.2 or TLS1.3" },
-  { name: "tls-max-version", kind: "string", default: "", usage: "highest version of TLS: TLS1.2 or TLS1.3 (empty: the highest there is)" },
-  { name: "experimental-serializable-ordering", kind: "bool", default: "false", usage: "never answer from an older revision than before" },
-  { name: "experimental-leasing-prefix", kind: "string", default: "", usage: "keys under which proxies write down what they own" },
+  {
+    name: "tls-max-version",
+    kind: "string",
+    default: "",
+    usage: "highest version of TLS: TLS1.2 or TLS1.3 (empty: the highest there is)",
+  },
+  {
+    name: "experimental-serializable-ordering",
+    kind: "bool",
+    default: "false",
+    usage: "never answer from an older revision than before",
+  },
+  {
+    name: "experimental-leasing-prefix",
+    kind: "string",
+    default: "",
+    usage: "keys under which proxies write down what they own",
+  },
   { name: "experimental-enable-grpc-logging", kind: "bool", default: "false", usage: "log every request and answer" },
   { name: "debug", kind: "bool", default: "false", usage: "log at level debug" },
-  { name: "max-concurrent-streams", kind: "uint", default: "4294967295", usage: "calls and streams that a client may have open at a time" },
+  {
+    name: "max-concurrent-streams",
+    kind: "uint",
+    default: "4294967295",
+    usage: "calls and streams that a client may have open at a time",
+  },
 ];
 
-const versions: Readonly<Record<string, SecureVersion | undefined>> = { "": undefined, "TLS1.2": "TLSv1.2", "TLS1.3": "TLSv1.3" };
+const versions: Readonly<Record<string, SecureVersion | undefined>> = {
+  "": undefined,
+  "TLS1.2": "TLSv1.2",
+  "TLS1.3": "TLSv1.3",
+};
 /** grpc-go's own, where etcd gives it none. */
 const PING_MIN_MS = 5 * 60_000;
 const PING_INTERVAL_MS = 2 * 3_600_000;
@@ -75,7 +154,8 @@ function check(given: FlagSet): void {
   const ttl = given.int("resolver-ttl");
   if (prefix !== "" && ttl < 1) throw new ProxyFailure(`invalid resolver-ttl ${ttl}`);
   if (prefix === "" && ttl > 0) throw new ProxyFailure(`invalid resolver-prefix ${JSON.stringify(prefix)}`);
-  if (prefix !== "" && ttl > 0 && given.string("advertise-client-url") === "") throw new ProxyFailure('invalid advertise-client-url ""');
+  if (prefix !== "" && ttl > 0 && given.string("advertise-client-url") === "")
+    throw new ProxyFailure('invalid advertise-client-url ""');
   if (given.bool("auto-tls") && given.int("self-signed-cert-validity") === 0)
     throw new ProxyFailure("selfSignedCertValidity is invalid,it should be greater than 0");
   const [min, max] = [given.string("tls-min-version"), given.string("tls-max-version")];
@@ -83,12 +163,17 @@ function check(given: FlagSet): void {
     ["tls-min-version", min],
     ["tls-max-version", max],
   ] as const) {
-    if (!(text in versions)) throw new ProxyFailure(`${name} is invalid: unexpected TLS version ${JSON.stringify(text)} (must be one of: TLS1.2, TLS1.3)`);
+    if (!(text in versions))
+      throw new ProxyFailure(
+        `${name} is invalid: unexpected TLS version ${JSON.stringify(text)} (must be one of: TLS1.2, TLS1.3)`,
+      );
   }
-  if (versions[max] !== undefined && (versions[min] ?? "") > versions[max]) throw new ProxyFailure(`min version (${min}) is greater than max version (${max})`);
+  if (versions[max] !== undefined && (versions[min] ?? "") > versions[max])
+    throw new ProxyFailure(`min version (${min}) is greater than max version (${max})`);
   if (versions[min] === "TLSv1.3" && given.strings("listen-cipher-suites").length > 0)
     throw new ProxyFailure("cipher suites cannot be configured when only TLS1.3 is enabled");
-  if (given.int("max-concurrent-streams") > UINT32_MAX) throw new ProxyFailure(`invalid max-concurrent-streams ${given.int("max-concurrent-streams")}`);
+  if (given.int("max-concurrent-streams") > UINT32_MAX)
+    throw new ProxyFailure(`invalid max-concurrent-streams ${given.int("max-concurrent-streams")}`);
 }
 
 /** As Go's log package writes what ends a program. */
@@ -101,12 +186,22 @@ function logFatal(message: string): ProxyFailure {
 
 /** TLS of the listener; undefined: plaintext. @throws ProxyFailure */
 function listenerTls(given: FlagSet, log: ZapLog): TlsInfo | undefined {
-  const asked = { certFile: given.string("cert-file"), keyFile: given.string("key-file"), trustedCaFile: given.string("trusted-ca-file") };
+  const asked = {
+    certFile: given.string("cert-file"),
+    keyFile: given.string("key-file"),
+    trustedCaFile: given.string("trusted-ca-file"),
+  };
   let info: TlsInfo | undefined;
   if (Object.values(asked).some((file) => file !== "")) info = { ...noTls, ...asked };
   else if (given.bool("auto-tls")) {
     const host = addressOf(`https://${given.string("listen-addr")}`).host;
-    const { certFile, keyFile } = makeSelfSigned(given.string("data-dir"), "proxy", [host], given.int("self-signed-cert-validity"), log);
+    const { certFile, keyFile } = makeSelfSigned(
+      given.string("data-dir"),
+      "proxy",
+      [host],
+      given.int("self-signed-cert-validity"),
+      log,
+    );
     info = { ...noTls, certFile, keyFile, clientCertFile: certFile, clientKeyFile: keyFile, selfCert: true };
   }
   if (info === undefined) return undefined;
@@ -156,7 +251,8 @@ function mustBeNameless({ certFile, keyFile }: TlsInfo): void {
 /** Members' metrics over https; etcd shows its certificate there only with an authority to check theirs. @throws ProxyFailure */
 function memberHttps(given: FlagSet): AgentOptions {
   const [cert, key, ca] = [given.string("cert"), given.string("key"), given.string("cacert")];
-  if (cert === "" || key === "" || ca === "") return given.bool("insecure-skip-tls-verify") ? { rejectUnauthorized: false } : { ca: [...systemAuthorities()] };
+  if (cert === "" || key === "" || ca === "")
+    return given.bool("insecure-skip-tls-verify") ? { rejectUnauthorized: false } : { ca: [...systemAuthorities()] };
   return { cert: readTlsFile(cert), key: readTlsFile(key), ca: readTlsFile(ca) };
 }
 
@@ -164,7 +260,9 @@ function channelOptions(given: FlagSet, tls: TlsDialer | undefined, book: Addres
   const sendBytesMax = given.int("max-send-bytes") > 0 ? given.int("max-send-bytes") : 2 * 1024 * 1024;
   const receiveBytesMax = given.int("max-recv-bytes") > 0 ? given.int("max-recv-bytes") : 2147483647;
   if (receiveBytesMax < sendBytesMax)
-    throw new ProxyFailure(`gRPC message recv limit (${receiveBytesMax} bytes) must be greater than send limit (${sendBytesMax} bytes)`);
+    throw new ProxyFailure(
+      `gRPC message recv limit (${receiveBytesMax} bytes) must be greater than send limit (${sendBytesMax} bytes)`,
+    );
   const pingMs = given.durationMs("dial-keepalive-time");
   return {
     ...(tls === undefined ? {} : { tls }),
@@ -172,7 +270,8 @@ function channelOptions(given: FlagSet, tls: TlsDialer | undefined, book: Addres
     sendBytesMax,
     receiveBytesMax,
     keepaliveTimeMs: pingMs > 0 ? Math.max(pingMs, DIAL_PING_MIN_MS) : 0,
-    keepaliveTimeoutMs: given.durationMs("dial-keepalive-timeout") > 0 ? given.durationMs("dial-keepalive-timeout") : PING_TIMEOUT_MS,
+    keepaliveTimeoutMs:
+      given.durationMs("dial-keepalive-timeout") > 0 ? given.durationMs("dial-keepalive-timeout") : PING_TIMEOUT_MS,
     keepaliveWithoutCalls: given.bool("permit-without-stream"),
   };
 }
@@ -181,7 +280,11 @@ function orElse(ms: number, otherwise: number): number {
   return ms > 0 ? ms : otherwise;
 }
 
-export function grpcProxyCommand(env: Readonly<Record<string, string | undefined>>, book: HostAddressBook, log: ZapLog): ProxyCommand {
+export function grpcProxyCommand(
+  env: Readonly<Record<string, string | undefined>>,
+  book: HostAddressBook,
+  log: ZapLog,
+): ProxyCommand {
   return {
     name: "grpc-proxy",
     short: "a proxy for the client API of a cluster",

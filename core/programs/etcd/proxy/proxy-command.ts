@@ -17,7 +17,11 @@ export interface ProxyCommand {
   start(flags: FlagSet): Promise<void>;
 }
 
-function flagLine({ name, kind, usage, default: initial }: FlagDefinition, width: number, definition: FlagDefinition): string {
+function flagLine(
+  { name, kind, usage, default: initial }: FlagDefinition,
+  width: number,
+  definition: FlagDefinition,
+): string {
   const word = kind === "bool" ? name : `${name} ${kind}`;
   const unset = initial === "" || initial === "false" || initial === "0" || initial === "0s";
   return `      --${word.padEnd(width)}   ${usage}${unset ? "" : ` (default ${defaultText(definition)})`}\n`;

@@ -11,6 +11,9 @@ type Environment = Readonly<Record<string, string | undefined>>;
 export function runProxy([name, ...rest]: readonly string[], env: Environment): Promise<number> {
   const log = createLog({ level: "info", format: "json", outputs: ["default"] });
   const book = addressBookOf(env);
-  const command = name === "gateway" ? gatewayCommand([process.argv[1] ?? "etcd", name, ...rest], env, book, log) : grpcProxyCommand(env, book, log);
+  const command =
+    name === "gateway"
+      ? gatewayCommand([process.argv[1] ?? "etcd", name, ...rest], env, book, log)
+      : grpcProxyCommand(env, book, log);
   return runProxyCommand(command, rest);
 }

@@ -25,7 +25,12 @@ export interface SrvClient extends SrvRecord {
 const DIAL_MS = 5000;
 
 /** @returns none where no domain is given, or none of its endpoints can be used. @throws ProxyFailure in Go's words */
-export async function srvClients(question: SrvQuestion, resolver: Pick<SrvResolver, "srv">, book: AddressBook, log: ZapLog): Promise<readonly SrvClient[]> {
+export async function srvClients(
+  question: SrvQuestion,
+  resolver: Pick<SrvResolver, "srv">,
+  book: AddressBook,
+  log: ZapLog,
+): Promise<readonly SrvClient[]> {
   const { domain } = question;
   if (domain === "") return [];
   const found = await lookup(question, resolver);
@@ -45,7 +50,8 @@ export async function srvClients(question: SrvQuestion, resolver: Pick<SrvResolv
     }
   }
   const outcome = { "srv-server": domain, endpoints: good.map(({ endpoint }) => endpoint) };
-  if (problems.length > 0) log.warn("failed to validate discovered endpoints", { ...outcome, error: problems.join(",") });
+  if (problems.length > 0)
+    log.warn("failed to validate discovered endpoints", { ...outcome, error: problems.join(",") });
   else log.info("using validated discovered SRV endpoints", outcome);
   return good;
 }
@@ -61,7 +67,12 @@ async function lookup({ domain, serviceName }: SrvQuestion, resolver: Pick<SrvRe
     const name = `_${service}._tcp.${domain}`;
     try {
       const records = [...(await resolver.srv(name))].sort((a, b) => a.priority - b.priority || b.weight - a.weight);
-      found.push(...records.map((record) => ({ ...record, endpoint: `${scheme}://${record.name.replace(/\.$/, "")}:${record.port}` })));
+      found.push(
+        ...records.map((record) => ({
+          ...record,
+          endpoint: `${scheme}://${record.name.replace(/\.$/, "")}:${record.port}`,
+        })),
+      );
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
       const server = getServers()[0] ?? "127.0.0.1";
@@ -97,7 +108,9 @@ function dialFails({ name, port }: SrvClient, book: AddressBook): Promise<string
     socket.once("connect", () => end(undefined));
     socket.once("timeout", () => end(`failed to dial (dial tcp ${host}:${port}: i/o timeout)`));
     socket.once("error", (error: NodeJS.ErrnoException) =>
-      end(`failed to dial (dial tcp ${host}:${port}: ${error.code === "ECONNREFUSED" ? "connect: connection refused" : error.message})`),
+      end(
+        `failed to dial (dial tcp ${host}:${port}: ${error.code === "ECONNREFUSED" ? "connect: connection refused" : error.message})`,
+      ),
     );
   });
 }

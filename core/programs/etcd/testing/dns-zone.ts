@@ -18,10 +18,14 @@ export async function serveZone(zone: Zone): Promise<{ readonly socket: Socket; 
     const asked = question.subarray(12, at + 5);
     const records = zone[labels.join(".")] ?? [];
     const answers = records.map(({ name, port, priority, weight }) => {
-      const target = Buffer.concat([...name.split(".").flatMap((label) => [Buffer.from([label.length]), Buffer.from(label)]), Buffer.from([0])]);
+      const target = Buffer.concat([
+        ...name.split(".").flatMap((label) => [Buffer.from([label.length]), Buffer.from(label)]),
+        Buffer.from([0]),
+      ]);
       const head = Buffer.from("c00c002100010000003c", "hex");
       const data = Buffer.alloc(8);
-      for (const [place, value] of [6 + target.length, priority, weight, port].entries()) data.writeUInt16BE(value, 2 * place);
+      for (const [place, value] of [6 + target.length, priority, weight, port].entries())
+        data.writeUInt16BE(value, 2 * place);
       return Buffer.concat([head, data, target]);
     });
     const header = Buffer.alloc(12);

@@ -8,7 +8,11 @@ import { prefixEnd } from "../../../base/proto/prefix-end.ts";
 export const bad = (message: string): ExitError => new ExitError(Exit.BadArgs, message);
 
 /** Key and range end of a command with --prefix and --from-key; an empty key there means "from the first". */
-export function keyRange(key: string, end: string | undefined, mode: "prefix" | "from-key" | "plain"): { key: Buffer; rangeEnd: Buffer } {
+export function keyRange(
+  key: string,
+  end: string | undefined,
+  mode: "prefix" | "from-key" | "plain",
+): { key: Buffer; rangeEnd: Buffer } {
   const start = Buffer.from(key);
   if (mode === "plain") return { key: start, rangeEnd: end === undefined ? Buffer.alloc(0) : Buffer.from(end) };
   if (start.length === 0) return { key: Buffer.from([0]), rangeEnd: Buffer.from([0]) };
@@ -18,7 +22,8 @@ export function keyRange(key: string, end: string | undefined, mode: "prefix" | 
 /** `strconv.ParseInt/ParseUint(text, 16, 64)` with its error text. */
 export function parseHex(text: string, call: "ParseInt" | "ParseUint"): bigint {
   const match = /^(-?)([0-9a-fA-F]+)$/.exec(text);
-  if (match === null || (call === "ParseUint" && match[1] === "-")) throw new Error(`strconv.${call}: parsing ${JSON.stringify(text)}: invalid syntax`);
+  if (match === null || (call === "ParseUint" && match[1] === "-"))
+    throw new Error(`strconv.${call}: parsing ${JSON.stringify(text)}: invalid syntax`);
   const value = BigInt(`0x${match[2]}`) * (match[1] === "-" ? -1n : 1n);
   if (call === "ParseInt" ? value > 2n ** 63n - 1n || value < -(2n ** 63n) : value > 2n ** 64n - 1n)
     throw new Error(`strconv.${call}: parsing ${JSON.stringify(text)}: value out of range`);
@@ -37,11 +42,14 @@ export function hexId(text: string, what: string, call: "ParseInt" | "ParseUint"
 /** A number as strconv.ParseInt reads it. @throws ExitError 128 with `what` in front, or 1 with strconv's text alone */
 export function decimal(text: string, what?: string): number {
   try {
-    if (!/^[+-]?[0-9]+$/.test(text)) throw new Error(`strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax`);
+    if (!/^[+-]?[0-9]+$/.test(text))
+      throw new Error(`strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax`);
     return Number(parseGoInt(text.replace(/^([+-]?)0+(?=[0-9])/, "$1")));
   } catch (error) {
     const { message } = error as Error;
-    throw what === undefined ? new ExitError(Exit.Error, message, { cause: error }) : new ExitError(Exit.BadArgs, `${what} (${message})`, { cause: error });
+    throw what === undefined
+      ? new ExitError(Exit.Error, message, { cause: error })
+      : new ExitError(Exit.BadArgs, `${what} (${message})`, { cause: error });
   }
 }
 

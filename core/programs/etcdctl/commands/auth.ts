@@ -58,4 +58,8 @@ const status: Command = {
   },
 };
 
-export const authCommand: Command = { use: "auth <enable or disable>", short: "Enable or disable authentication", commands: [enable, disable, status] };
+export const authCommand: Command = {
+  use: "auth <enable or disable>",
+  short: "Enable or disable authentication",
+  commands: [enable, disable, status],
+};

@@ -8,7 +8,16 @@ import { humanBytes } from "../../go/text.ts";
 import { type Connection, connected } from "../connection.ts";
 import { keyRange } from "./arguments.ts";
 
-const MODELS: Readonly<Record<string, "s" | "m" | "l" | "xl">> = { s: "s", small: "s", m: "m", medium: "m", l: "l", large: "l", xl: "xl", xLarge: "xl" };
+const MODELS: Readonly<Record<string, "s" | "m" | "l" | "xl">> = {
+  s: "s",
+  small: "s",
+  m: "m",
+  medium: "m",
+  l: "l",
+  large: "l",
+  xl: "xl",
+  xLarge: "xl",
+};
 const PERF = {
   s: { limit: 150, clients: 50 },
   m: { limit: 1000, clients: 200 },
@@ -26,9 +35,19 @@ const VALUE_BYTES = 1024;
 
 function commonFlags(prefix: string): readonly FlagDefinition[] {
   return [
-    { name: "load", kind: "string", default: "s", usage: "The check's workload model. Accepted workloads: s(small), m(medium), l(large), xl(xLarge)" },
+    {
+      name: "load",
+      kind: "string",
+      default: "s",
+      usage: "The check's workload model. Accepted workloads: s(small), m(medium), l(large), xl(xLarge)",
+    },
     { name: "prefix", kind: "string", default: prefix, usage: "The prefix for writing the check's keys" },
-    { name: "auto-compact", kind: "bool", default: "false", usage: "Compact storage with last revision after test is finished" },
+    {
+      name: "auto-compact",
+      kind: "bool",
+      default: "false",
+      usage: "Compact storage with last revision after test is finished",
+    },
     { name: "auto-defrag", kind: "bool", default: "false", usage: "Defragment storage after test is finished" },
   ];
 }
@@ -40,12 +59,20 @@ function modelOf(flags: FlagSet): "s" | "m" | "l" | "xl" {
 }
 
 async function refuseUsedPrefix(connection: Connection, prefix: string): Promise<void> {
-  const { kvs } = await connection.ask((options) => connection.client.range({ ...keyRange(prefix, undefined, "prefix"), limit: 1 }, options));
-  if (kvs.length > 0) throw new ExitError(Exit.InvalidInput, `prefix ${JSON.stringify(prefix)} has keys. Delete with 'etcdctl del --prefix ${prefix}' first`);
+  const { kvs } = await connection.ask((options) =>
+    connection.client.range({ ...keyRange(prefix, undefined, "prefix"), limit: 1 }, options),
+  );
+  if (kvs.length > 0)
+    throw new ExitError(
+      Exit.InvalidInput,
+      `prefix ${JSON.stringify(prefix)} has keys. Delete with 'etcdctl del --prefix ${prefix}' first`,
+    );
 }
 
 async function cleanUp(connection: Connection, flags: FlagSet): Promise<void> {
-  const deleted = await connection.client.deleteRange(keyRange(flags.string("prefix"), undefined, "prefix"), { timeoutMs: 30_000 });
+  const deleted = await connection.client.deleteRange(keyRange(flags.string("prefix"), undefined, "prefix"), {
+    timeoutMs: 30_000,
+  });
   if (flags.bool("auto-compact")) {
     await connection.client.compact({ revision: deleted.header?.revision ?? 0, physical: true });
     connection.io.stdout.write(`Compacted with revision ${deleted.header?.revision ?? 0}\n`);
@@ -113,7 +140,13 @@ const perf: Command = {
     connected(flags, io, async (connection) => {
       const { limit, clients } = PERF[modelOf(flags)];
       await refuseUsedPrefix(connection, flags.string("prefix"));
-      const result = await putLoad(connection, flags.string("prefix"), clients, limit, (_, elapsed) => elapsed >= PERF_SECONDS * 1000);
+      const result = await putLoad(
+        connection,
+        flags.string("prefix"),
+        clients,
+        limit,
+        (_, elapsed) => elapsed >= PERF_SECONDS * 1000,
+      );
       await cleanUp(connection, flags);
       let ok = true;
       const say = (good: boolean, pass: string, fail: string): void => {
@@ -128,8 +161,16 @@ const perf: Command = {
       const rate = result.latencies.length / result.seconds;
       const slowest = largest(result.latencies);
       const spread = deviation(result.latencies);
-      say(rate / limit > 0.9, `PASS: Throughput is ${Math.floor(rate) + 1} writes/s`, `FAIL: Throughput too low: ${Math.floor(rate) + 1} writes/s`);
-      say(slowest <= 0.5, `PASS: Slowest request took ${slowest.toFixed(6)}s`, `Slowest request took too long: ${slowest.toFixed(6)}s`);
+      say(
+        rate / limit > 0.9,
+        `PASS: Throughput is ${Math.floor(rate) + 1} writes/s`,
+        `FAIL: Throughput too low: ${Math.floor(rate) + 1} writes/s`,
+      );
+      say(
+        slowest <= 0.5,
+        `PASS: Slowest request took ${slowest.toFixed(6)}s`,
+        `Slowest request took too long: ${slowest.toFixed(6)}s`,
+      );
       say(spread <= 0.1, `PASS: Stddev is ${spread.toFixed(6)}s`, `Stddev too high: ${spread.toFixed(6)}s`);
       io.stdout.write(ok ? "PASS\n" : "FAIL\n");
       return ok ? Exit.Success : Exit.Error;
@@ -138,11 +179,14 @@ const perf: Command = {
 
 /** process_resident_memory_bytes of the first endpoint's /metrics. */
 async function residentBytes(connection: Connection): Promise<number> {
-  const url = new URL(connection.endpoints[0]!.includes("://") ? connection.endpoints[0]! : `http://${connection.endpoints[0]}`);
+  const url = new URL(
+    connection.endpoints[0]!.includes("://") ? connection.endpoints[0]! : `http://${connection.endpoints[0]}`,
+  );
   const { host, port } = connection.io.addressBook.resolve({ host: url.hostname, port: Number(url.port || 2379) });
   const text = await (await fetch(`http://${host}:${port}/metrics`)).text();
   const match = /^process_resident_memory_bytes (\S+)$/m.exec(text);
-  if (match === null) throw new ExitError(Exit.Error, "FAIL: Could not read process_resident_memory_bytes before the put operations.");
+  if (match === null)
+    throw new ExitError(Exit.Error, "FAIL: Could not read process_resident_memory_bytes before the put operations.");
   return Number(match[1]);
 }
 
@@ -155,8 +199,16 @@ const datascale: Command = {
       const { limit, clients } = SCALE[modelOf(flags)];
       await refuseUsedPrefix(connection, flags.string("prefix"));
       const before = await residentBytes(connection);
-      io.stdout.write(`Start data scale check for work load [${limit} key-value pairs, ${VALUE_BYTES} bytes per key-value, ${clients} concurrent clients].\n`);
-      const result = await putLoad(connection, flags.string("prefix"), clients, Number.POSITIVE_INFINITY, (started) => started >= limit);
+      io.stdout.write(
+        `Start data scale check for work load [${limit} key-value pairs, ${VALUE_BYTES} bytes per key-value, ${clients} concurrent clients].\n`,
+      );
+      const result = await putLoad(
+        connection,
+        flags.string("prefix"),
+        clients,
+        Number.POSITIVE_INFINITY,
+        (started) => started >= limit,
+      );
       const after = await residentBytes(connection);
       await cleanUp(connection, flags);
       if (result.errors.size > 0) {
@@ -169,4 +221,8 @@ const datascale: Command = {
     }),
 };
 
-export const checkCommand: Command = { use: "check <subcommand>", short: "commands for checking properties of the etcd cluster", commands: [perf, datascale] };
+export const checkCommand: Command = {
+  use: "check <subcommand>",
+  short: "commands for checking properties of the etcd cluster",
+  commands: [perf, datascale],
+};

@@ -37,7 +37,9 @@ async function observe(connection: Connection, flags: FlagSet, name: string): Pr
   const lasting = connection.lasting();
   const say = (header: pb.ResponseHeader | undefined, pair: KeyValue): void =>
     printAnswer({ kind: "get", response: pb.RangeResponse.create({ header, kvs: [pair] }) }, flags, io);
-  const firstPut = async (from: number): Promise<{ header: pb.ResponseHeader | undefined; pair: KeyValue } | undefined> => {
+  const firstPut = async (
+    from: number,
+  ): Promise<{ header: pb.ResponseHeader | undefined; pair: KeyValue } | undefined> => {
     for await (const response of watchKey(client, prefix, from, lasting, prefixEnd(prefix))) {
       const put = response.events.find((event) => event.type === 0)?.kv;
       if (put !== undefined) return { header: response.header, pair: put };
@@ -47,11 +49,20 @@ async function observe(connection: Connection, flags: FlagSet, name: string): Pr
   while (!io.signal.aborted) {
     const found = await connection.askLong((options) =>
       client.range(
-        { key: prefix, rangeEnd: prefixEnd(prefix), limit: 1, sortOrder: pb.RangeRequest_SortOrder.ASCEND, sortTarget: pb.RangeRequest_SortTarget.CREATE },
+        {
+          key: prefix,
+          rangeEnd: prefixEnd(prefix),
+          limit: 1,
+          sortOrder: pb.RangeRequest_SortOrder.ASCEND,
+          sortTarget: pb.RangeRequest_SortTarget.CREATE,
+        },
         options,
       ),
     );
-    const leader = found.kvs[0] === undefined ? await firstPut(found.header?.revision ?? 0) : { header: found.header, pair: found.kvs[0] };
+    const leader =
+      found.kvs[0] === undefined
+        ? await firstPut(found.header?.revision ?? 0)
+        : { header: found.header, pair: found.kvs[0] };
     if (leader === undefined) break;
     say(leader.header, leader.pair);
     const from = (found.kvs[0] === undefined ? leader.pair.modRevision : (found.header?.revision ?? 0)) + 1;
@@ -74,7 +85,8 @@ export const electCommand: Command = {
   flags: [{ name: "listen", shorthand: "l", kind: "bool", default: "false", usage: "observation mode" }],
   run(flags, io) {
     const [name, proposal, ...more] = flags.args;
-    if (name === undefined || more.length > 0) throw bad("elect takes one election name argument and an optional proposal argument");
+    if (name === undefined || more.length > 0)
+      throw bad("elect takes one election name argument and an optional proposal argument");
     const listen = flags.bool("listen");
     if (proposal === undefined && !listen) throw bad("no proposal argument but -l not set");
     if (proposal !== undefined && listen) throw bad("proposal given but -l is set");

@@ -10,11 +10,15 @@ import { memberRefusal } from "../../../base/platform/stored-addresses.ts";
 async function endpointsOf(connection: Connection, cluster: boolean): Promise<readonly string[]> {
   if (!cluster) return connection.endpoints;
   try {
-    const { members } = await connection.ask((options) => connection.client.memberList({ linearizable: true }, options));
+    const { members } = await connection.ask((options) =>
+      connection.client.memberList({ linearizable: true }, options),
+    );
     return members.flatMap((member) => member.clientURLs);
   } catch (error) {
     if (!(error instanceof ExitError)) throw error;
-    throw new ExitError(Exit.Error, `failed to fetch endpoints from etcd cluster member list: ${error.message}`, { cause: error });
+    throw new ExitError(Exit.Error, `failed to fetch endpoints from etcd cluster member list: ${error.message}`, {
+      cause: error,
+    });
   }
 }
 
@@ -34,7 +38,8 @@ async function healthOf(connection: Connection, endpoint: string): Promise<Endpo
   } catch (error) {
     // whoever may not read the key has still been answered by a quorum
     if (!(error instanceof ExitError)) throw error;
-    if (error.message !== "etcdserver: permission denied") return { endpoint, health: false, took: took(), error: error.message };
+    if (error.message !== "etcdserver: permission denied")
+      return { endpoint, health: false, took: took(), error: error.message };
   }
   const elapsed = took();
   try {
@@ -56,11 +61,16 @@ const health: Command = {
       const simple = flags.string("write-out") === "simple";
       // in the order in which they answer, and told when all have
       const list: EndpointHealth[] = [];
-      await Promise.all((await endpointsOf(connection, flags.bool("cluster"))).map(async (endpoint) => list.push(await healthOf(connection, endpoint))));
+      await Promise.all(
+        (await endpointsOf(connection, flags.bool("cluster"))).map(async (endpoint) =>
+          list.push(await healthOf(connection, endpoint)),
+        ),
+      );
       if (!simple) printAnswer({ kind: "endpoint-health", list }, flags, io);
       else
         for (const { endpoint, error, took } of list) {
-          if (error === "") io.stdout.write(`${endpoint} is healthy: successfully committed proposal: took = ${took}\n`);
+          if (error === "")
+            io.stdout.write(`${endpoint} is healthy: successfully committed proposal: took = ${took}\n`);
           else io.stderr.write(`${endpoint} is unhealthy: failed to commit proposal: ${error}\n`);
         }
       if (list.some((one) => one.error !== "")) throw new ExitError(Exit.Error, "unhealthy cluster");
@@ -119,7 +129,9 @@ const hashkv: Command = {
     connected(flags, io, async (connection) => {
       const { found, failure } = await each(connection, flags.bool("cluster"), "hash", async (endpoint) => {
         const client = connection.to(endpoint);
-        const hash: pb.HashKVResponse = await connection.ask((options) => client.hashKv({ revision: flags.int("rev") }, options));
+        const hash: pb.HashKVResponse = await connection.ask((options) =>
+          client.hashKv({ revision: flags.int("rev") }, options),
+        );
         return { endpoint, hash };
       });
       printAnswer({ kind: "endpoint-hashkv", list: found }, flags, io);
@@ -131,7 +143,9 @@ const hashkv: Command = {
 export const endpointCommand: Command = {
   use: "endpoint <subcommand>",
   short: "Endpoint related commands",
-  inherited: [{ name: "cluster", kind: "bool", default: "false", usage: "use all endpoints from the cluster member list" }],
+  inherited: [
+    { name: "cluster", kind: "bool", default: "false", usage: "use all endpoints from the cluster member list" },
+  ],
   commands: [health, status, hashkv],
 };
 export { endpointsOf };

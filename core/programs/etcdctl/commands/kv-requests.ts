@@ -10,11 +10,21 @@ export const getFlags: readonly FlagDefinition[] = [
   { name: "sort-by", kind: "string", default: "", usage: "Sort target; CREATE, KEY, MODIFY, VALUE, or VERSION" },
   { name: "limit", kind: "int", default: "0", usage: "Maximum number of results" },
   { name: "prefix", kind: "bool", default: "false", usage: "Get keys with matching prefix" },
-  { name: "from-key", kind: "bool", default: "false", usage: "Get keys that are greater than or equal to the given key using byte compare" },
+  {
+    name: "from-key",
+    kind: "bool",
+    default: "false",
+    usage: "Get keys that are greater than or equal to the given key using byte compare",
+  },
   { name: "rev", kind: "int", default: "0", usage: "Specify the kv revision" },
   { name: "keys-only", kind: "bool", default: "false", usage: "Get only the keys" },
   { name: "count-only", kind: "bool", default: "false", usage: "Get only the count" },
-  { name: "print-value-only", kind: "bool", default: "false", usage: 'Only write values when using the "simple" output format' },
+  {
+    name: "print-value-only",
+    kind: "bool",
+    default: "false",
+    usage: 'Only write values when using the "simple" output format',
+  },
   { name: "min-create-rev", kind: "int", default: "0", usage: "Minimum create revision" },
   { name: "max-create-rev", kind: "int", default: "0", usage: "Maximum create revision" },
   { name: "min-mod-rev", kind: "int", default: "0", usage: "Minimum modification revision" },
@@ -32,7 +42,12 @@ export const putFlags: readonly FlagDefinition[] = [
 export const delFlags: readonly FlagDefinition[] = [
   { name: "prefix", kind: "bool", default: "false", usage: "delete keys with matching prefix" },
   { name: "prev-kv", kind: "bool", default: "false", usage: "return deleted key-value pairs" },
-  { name: "from-key", kind: "bool", default: "false", usage: "delete keys that are greater than or equal to the given key using byte compare" },
+  {
+    name: "from-key",
+    kind: "bool",
+    default: "false",
+    usage: "delete keys that are greater than or equal to the given key using byte compare",
+  },
   { name: "range", kind: "bool", default: "false", usage: "delete range of keys without delay" },
 ];
 
@@ -41,7 +56,8 @@ const TOO_MANY = "too many arguments, only accept one argument when `--prefix` o
 
 /** @throws ExitError 4 where it is neither l nor s */
 export function isSerializable(consistency: string): boolean {
-  if (consistency !== "l" && consistency !== "s") throw new ExitError(Exit.BadFeature, `unknown consistency flag ${JSON.stringify(consistency)}`);
+  if (consistency !== "l" && consistency !== "s")
+    throw new ExitError(Exit.BadFeature, `unknown consistency flag ${JSON.stringify(consistency)}`);
   return consistency === "s";
 }
 
@@ -66,7 +82,8 @@ export function getRequest(flags: FlagSet): pb.RangeRequest {
   const prefix = flags.bool("prefix");
   const fromKey = flags.bool("from-key");
   if (prefix && fromKey) throw bad(BOTH);
-  if (flags.bool("keys-only") && flags.bool("count-only")) throw bad("`--keys-only` and `--count-only` cannot be set at the same time, choose one");
+  if (flags.bool("keys-only") && flags.bool("count-only"))
+    throw bad("`--keys-only` and `--count-only` cannot be set at the same time, choose one");
   const serializable = isSerializable(flags.string("consistency"));
   if (args.length > 1 && (prefix || fromKey)) throw bad(TOO_MANY);
   for (const [name, call] of [
@@ -75,7 +92,8 @@ export function getRequest(flags: FlagSet): pb.RangeRequest {
   ] as const) {
     const low = flags.int(`min-${name}-rev`);
     const high = flags.int(`max-${name}-rev`);
-    if (high > 0 && low > high) throw new ExitError(Exit.BadFeature, `getMin${call}Rev(=${low}) > getMax${call}Rev(=${high})`);
+    if (high > 0 && low > high)
+      throw new ExitError(Exit.BadFeature, `getMin${call}Rev(=${low}) > getMax${call}Rev(=${high})`);
   }
   return pb.RangeRequest.create({
     ...keyRange(args[0]!, args[1], prefix ? "prefix" : fromKey ? "from-key" : "plain"),
@@ -96,7 +114,8 @@ export function getRequest(flags: FlagSet): pb.RangeRequest {
 export async function putRequest(flags: FlagSet, readValue: () => Promise<Buffer>): Promise<pb.PutRequest> {
   const { args } = flags;
   if (args.length === 0) throw bad("put command needs 1 argument and input from stdin or 2 arguments");
-  if (flags.bool("ignore-value") && args.length > 1) throw bad("put command needs only 1 argument when 'ignore-value' is set");
+  if (flags.bool("ignore-value") && args.length > 1)
+    throw bad("put command needs only 1 argument when 'ignore-value' is set");
   let value: Buffer = Buffer.alloc(0);
   if (!flags.bool("ignore-value")) {
     if (args[1] !== undefined) value = Buffer.from(args[1]);
@@ -117,12 +136,16 @@ export async function putRequest(flags: FlagSet, readValue: () => Promise<Buffer
 
 export function delRequest(flags: FlagSet): pb.DeleteRangeRequest {
   const { args } = flags;
-  if (args.length === 0 || args.length > 2) throw bad("del command needs one argument as key and an optional argument as range_end");
+  if (args.length === 0 || args.length > 2)
+    throw bad("del command needs one argument as key and an optional argument as range_end");
   const prefix = flags.bool("prefix");
   const fromKey = flags.bool("from-key");
   if (prefix && fromKey) throw bad(BOTH);
   if (args.length > 1 && (prefix || fromKey)) throw bad(TOO_MANY);
-  return pb.DeleteRangeRequest.create({ ...keyRange(args[0]!, args[1], prefix ? "prefix" : fromKey ? "from-key" : "plain"), prevKv: flags.bool("prev-kv") });
+  return pb.DeleteRangeRequest.create({
+    ...keyRange(args[0]!, args[1], prefix ? "prefix" : fromKey ? "from-key" : "plain"),
+    prevKv: flags.bool("prev-kv"),
+  });
 }
 
 /** Parses one line of a txn: a whole get, put or del command. */
@@ -137,7 +160,9 @@ export async function opFromWords(words: readonly string[]): Promise<pb.RequestO
     case "get":
       return pb.RequestOp.create({ requestRange: getRequest(parsed(getFlags)) });
     case "put":
-      return pb.RequestOp.create({ requestPut: await putRequest(parsed(putFlags), () => Promise.resolve(Buffer.alloc(0))) });
+      return pb.RequestOp.create({
+        requestPut: await putRequest(parsed(putFlags), () => Promise.resolve(Buffer.alloc(0))),
+      });
     case "del":
       return pb.RequestOp.create({ requestDeleteRange: delRequest(parsed(delFlags)) });
     default:

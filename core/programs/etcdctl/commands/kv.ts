@@ -13,10 +13,13 @@ const get: Command = {
     const request = getRequest(flags);
     return connected(flags, io, async (connection) => {
       const { client } = connection;
-      const response = await connection.ask((options) => (flags.bool("stream") ? client.rangeStreamed(request, options) : client.range(request, options)));
+      const response = await connection.ask((options) =>
+        flags.bool("stream") ? client.rangeStreamed(request, options) : client.range(request, options),
+      );
       const format = flags.string("write-out");
       if (flags.bool("count-only") && format !== "fields") throw bad("--count-only is only for `--write-out=fields`");
-      if (flags.bool("print-value-only") && format !== "simple") throw bad("print-value-only is only for `--write-out=simple`");
+      if (flags.bool("print-value-only") && format !== "simple")
+        throw bad("print-value-only is only for `--write-out=simple`");
       printAnswer({ kind: "get", response, valueOnly: flags.bool("print-value-only") }, flags, io);
       return Exit.Success;
     });
@@ -31,7 +34,11 @@ const put: Command = {
   async run(flags, io) {
     const request = await putRequest(flags, () => readAll(io));
     return connected(flags, io, async (connection) => {
-      printAnswer({ kind: "put", response: await connection.ask((options) => connection.client.put(request, options)) }, flags, io);
+      printAnswer(
+        { kind: "put", response: await connection.ask((options) => connection.client.put(request, options)) },
+        flags,
+        io,
+      );
       return Exit.Success;
     });
   },
@@ -57,7 +64,11 @@ const del: Command = {
       if (io.signal.aborted) throw new ExitError(Exit.Error, "context canceled");
     }
     return connected(flags, io, async (connection) => {
-      printAnswer({ kind: "del", response: await connection.ask((options) => connection.client.deleteRange(request, options)) }, flags, io);
+      printAnswer(
+        { kind: "del", response: await connection.ask((options) => connection.client.deleteRange(request, options)) },
+        flags,
+        io,
+      );
       return Exit.Success;
     });
   },
@@ -67,7 +78,14 @@ const compaction: Command = {
   use: "compaction [options] <revision>",
   short: "Compacts the event history in etcd",
   aliases: ["compact"],
-  flags: [{ name: "physical", kind: "bool", default: "false", usage: "'true' to wait for compaction to physically remove all old revisions" }],
+  flags: [
+    {
+      name: "physical",
+      kind: "bool",
+      default: "false",
+      usage: "'true' to wait for compaction to physically remove all old revisions",
+    },
+  ],
   run(flags, io) {
     if (flags.args.length !== 1) throw bad("compaction command needs 1 argument");
     const revision = decimal(flags.args[0]!);

@@ -23,7 +23,8 @@ const grant: Command = {
       try {
         response = await connection.ask((options) => connection.client.leaseGrant({ TTL }, options));
       } catch (error) {
-        if (error instanceof ExitError) throw new ExitError(error.exitCode, `failed to grant lease (${error.message})`, { cause: error });
+        if (error instanceof ExitError)
+          throw new ExitError(error.exitCode, `failed to grant lease (${error.message})`, { cause: error });
         throw error;
       }
       printAnswer({ kind: "grant", response }, flags, io);
@@ -40,7 +41,15 @@ const revoke: Command = {
     const ID = leaseId(flags.args[0]!);
     return connected(flags, io, async (connection) => {
       try {
-        printAnswer({ kind: "revoke", id: ID, response: await connection.ask((options) => connection.client.leaseRevoke({ ID }, options)) }, flags, io);
+        printAnswer(
+          {
+            kind: "revoke",
+            id: ID,
+            response: await connection.ask((options) => connection.client.leaseRevoke({ ID }, options)),
+          },
+          flags,
+          io,
+        );
         return Exit.Success;
       } catch (error) {
         if (error instanceof ExitError && error.exitCode === Exit.Error)
@@ -60,7 +69,10 @@ const timetolive: Command = {
     const ID = leaseId(flags.args[0]!);
     const keys = flags.bool("keys");
     return connected(flags, io, async (connection) => {
-      const response = await connection.askLong((options) => connection.client.leaseTimeToLive({ ID, keys }, options), Exit.BadConnection);
+      const response = await connection.askLong(
+        (options) => connection.client.leaseTimeToLive({ ID, keys }, options),
+        Exit.BadConnection,
+      );
       printAnswer({ kind: "time-to-live", keys, response }, flags, io);
       return Exit.Success;
     });
@@ -72,13 +84,23 @@ const list: Command = {
   short: "List all active leases",
   run: (flags, io) =>
     connected(flags, io, async (connection) => {
-      printAnswer({ kind: "leases", response: await connection.askLong((options) => connection.client.leaseLeases(options), Exit.BadConnection) }, flags, io);
+      printAnswer(
+        {
+          kind: "leases",
+          response: await connection.askLong((options) => connection.client.leaseLeases(options), Exit.BadConnection),
+        },
+        flags,
+        io,
+      );
       return Exit.Success;
     }),
 };
 
 async function keepOnce(connection: Connection, ID: bigint, flags: FlagSet, io: ProgramIo): Promise<number> {
-  const response = await connection.askLong(({ signal }) => renewLease(connection.client.channel, ID, signal ?? io.signal), Exit.BadConnection);
+  const response = await connection.askLong(
+    ({ signal }) => renewLease(connection.client.channel, ID, signal ?? io.signal),
+    Exit.BadConnection,
+  );
   if (response.TTL <= 0) throw new ExitError(Exit.BadConnection, new EtcdError("LeaseNotFound").message);
   printAnswer({ kind: "keep-alive", response }, flags, io);
   return Exit.Success;
@@ -90,14 +112,22 @@ async function keep(connection: Connection, ID: bigint, flags: FlagSet, io: Prog
     await io.job?.continued();
   }
   if (io.signal.aborted) throw new ExitError(Exit.BadConnection, "context canceled");
-  if (flags.string("write-out") === "simple") io.stdout.write(`lease ${BigInt.asUintN(64, ID).toString(16).padStart(16, "0")} expired or revoked.\n`);
+  if (flags.string("write-out") === "simple")
+    io.stdout.write(`lease ${BigInt.asUintN(64, ID).toString(16).padStart(16, "0")} expired or revoked.\n`);
   return Exit.Success;
 }
 
 const keepAlive: Command = {
   use: "keep-alive [options] <leaseID>",
   short: "Keeps leases alive (renew)",
-  flags: [{ name: "once", kind: "bool", default: "false", usage: "Resets the keep-alive time to its original value and exits immediately" }],
+  flags: [
+    {
+      name: "once",
+      kind: "bool",
+      default: "false",
+      usage: "Resets the keep-alive time to its original value and exits immediately",
+    },
+  ],
   run(flags, io) {
     if (flags.args.length !== 1) throw bad("lease keep-alive command needs lease ID as argument");
     const ID = leaseId(flags.args[0]!);
@@ -105,4 +135,8 @@ const keepAlive: Command = {
   },
 };
 
-export const leaseCommand: Command = { use: "lease <subcommand>", short: "Lease related commands", commands: [grant, revoke, timetolive, list, keepAlive] };
+export const leaseCommand: Command = {
+  use: "lease <subcommand>",
+  short: "Lease related commands",
+  commands: [grant, revoke, timetolive, list, keepAlive],
+};

@@ -24,7 +24,10 @@ export const lockCommand: Command = {
           const place = new Place(session, name);
           const revision = await place.take("", connection.lasting());
           if (command.length > 0) {
-            const code = await runChild(io, command, { ETCD_LOCK_KEY: place.key.toString(), ETCD_LOCK_REV: String(revision) }).finally(() => place.leave());
+            const code = await runChild(io, command, {
+              ETCD_LOCK_KEY: place.key.toString(),
+              ETCD_LOCK_REV: String(revision),
+            }).finally(() => place.leave());
             if (code !== 0) throw new ExitError(code, `exit status ${code}`);
             return Exit.Success;
           }

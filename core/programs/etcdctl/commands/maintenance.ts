@@ -20,7 +20,12 @@ const alarmList: Command = {
     refusingArguments("list", flags) ??
     connected(flags, io, async (connection) => {
       printAnswer(
-        { kind: "alarm", response: await connection.ask((options) => connection.client.alarm({ action: pb.AlarmRequest_AlarmAction.GET }, options)) },
+        {
+          kind: "alarm",
+          response: await connection.ask((options) =>
+            connection.client.alarm({ action: pb.AlarmRequest_AlarmAction.GET }, options),
+          ),
+        },
         flags,
         io,
       );
@@ -34,11 +39,15 @@ const alarmDisarm: Command = {
   run: (flags, io) =>
     refusingArguments("disarm", flags) ??
     connected(flags, io, async (connection) => {
-      const active = await connection.ask((options) => connection.client.alarm({ action: pb.AlarmRequest_AlarmAction.GET }, options));
+      const active = await connection.ask((options) =>
+        connection.client.alarm({ action: pb.AlarmRequest_AlarmAction.GET }, options),
+      );
       // etcd's client answers without a header here
       const response = pb.AlarmResponse.create();
       for (const one of active.alarms) {
-        const answer = await connection.ask((options) => connection.client.alarm({ ...one, action: pb.AlarmRequest_AlarmAction.DEACTIVATE }, options));
+        const answer = await connection.ask((options) =>
+          connection.client.alarm({ ...one, action: pb.AlarmRequest_AlarmAction.DEACTIVATE }, options),
+        );
         response.alarms.push(...answer.alarms);
       }
       printAnswer({ kind: "alarm", response }, flags, io);
@@ -51,7 +60,13 @@ const defrag: Command = {
   short: "Defragments the storage of the etcd members with given endpoints",
   flags: [
     { name: "cluster", kind: "bool", default: "false", usage: "use all endpoints from the cluster member list" },
-    { name: "data-dir", kind: "string", default: "", usage: "of a member that is not running; deprecated, use `etcdutl defrag`", hidden: true },
+    {
+      name: "data-dir",
+      kind: "string",
+      default: "",
+      usage: "of a member that is not running; deprecated, use `etcdutl defrag`",
+      hidden: true,
+    },
   ],
   async run(flags, io) {
     if (flags.string("data-dir") !== "") {
@@ -120,7 +135,9 @@ function downgradeCommand(action: "validate" | "enable" | "cancel", short: strin
       if (action !== "cancel" && version === "") throw bad("target version not provided");
       const code = { validate: 0, enable: 1, cancel: 2 }[action];
       return connected(flags, io, async (connection) => {
-        const response = await connection.ask((options) => connection.client.call(pb.MaintenanceService.Downgrade, { action: code, version }, options));
+        const response = await connection.ask((options) =>
+          connection.client.call(pb.MaintenanceService.Downgrade, { action: code, version }, options),
+        );
         printAnswer({ kind: "downgrade", action, response }, flags, io);
         return Exit.Success;
       });

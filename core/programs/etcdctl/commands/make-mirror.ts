@@ -14,10 +14,20 @@ const TOTAL_EVERY_MS = 30_000;
 
 /** The flags of the connection to the destination: those for it, and the general ones. */
 function destinationFlags(flags: FlagSet, destination: string): ConnectionFlags {
-  const own: Readonly<Record<string, string>> = { cert: "dest-cert", key: "dest-key", cacert: "dest-cacert", user: "dest-user", password: "dest-password" };
+  const own: Readonly<Record<string, string>> = {
+    cert: "dest-cert",
+    key: "dest-key",
+    cacert: "dest-cacert",
+    user: "dest-user",
+    password: "dest-password",
+  };
   return {
-    string: (name) => (name.startsWith("discovery-srv") || name === "auth-jwt-token" ? "" : flags.string(own[name] ?? name)),
-    bool: (name) => (name === "insecure-skip-tls-verify" ? false : flags.bool(name === "insecure-transport" ? "dest-insecure-transport" : name)),
+    string: (name) =>
+      name.startsWith("discovery-srv") || name === "auth-jwt-token" ? "" : flags.string(own[name] ?? name),
+    bool: (name) =>
+      name === "insecure-skip-tls-verify"
+        ? false
+        : flags.bool(name === "insecure-transport" ? "dest-insecure-transport" : name),
     int: (name) => flags.int(name),
     durationMs: (name) => flags.durationMs(name),
     strings: (name) => (name === "endpoints" ? [destination] : flags.strings(name)),
@@ -46,24 +56,37 @@ class Mirror {
   }
 
   private range(): { key: Buffer; rangeEnd: Buffer } {
-    return this.prefix.length === 0 ? { key: Buffer.from([0]), rangeEnd: Buffer.from([0]) } : { key: this.prefix, rangeEnd: prefixEnd(this.prefix) };
+    return this.prefix.length === 0
+      ? { key: Buffer.from([0]), rangeEnd: Buffer.from([0]) }
+      : { key: this.prefix, rangeEnd: prefixEnd(this.prefix) };
   }
 
   /** Copies all there is at one revision. @returns that revision */
   private async copyBase(): Promise<number> {
     const { source, destination } = this;
-    const { header } = await source.askLong((options) => source.client.range({ key: this.prefix.length === 0 ? Buffer.from("foo") : this.prefix }, options));
+    const { header } = await source.askLong((options) =>
+      source.client.range({ key: this.prefix.length === 0 ? Buffer.from("foo") : this.prefix }, options),
+    );
     const revision = header?.revision ?? 0;
     const { rangeEnd } = this.range();
     for (let { key } = this.range(); ;) {
       const page = await source.askLong((options) =>
         source.client.range(
-          { key, rangeEnd, limit: BATCH, revision, sortOrder: pb.RangeRequest_SortOrder.ASCEND, sortTarget: pb.RangeRequest_SortTarget.KEY },
+          {
+            key,
+            rangeEnd,
+            limit: BATCH,
+            revision,
+            sortOrder: pb.RangeRequest_SortOrder.ASCEND,
+            sortTarget: pb.RangeRequest_SortTarget.KEY,
+          },
           options,
         ),
       );
       for (const pair of page.kvs) {
-        await destination.askLong((options) => destination.client.put({ key: this.renamed(pair.key), value: pair.value }, options));
+        await destination.askLong((options) =>
+          destination.client.put({ key: this.renamed(pair.key), value: pair.value }, options),
+        );
         this.total++;
       }
       const last = page.kvs[page.kvs.length - 1];
@@ -116,19 +139,55 @@ export const makeMirrorCommand: Command = {
   flags: [
     { name: "prefix", kind: "string", default: "", usage: "Key-value prefix to mirror" },
     { name: "rev", kind: "int", default: "0", usage: "Specify the kv revision to start to mirror" },
-    { name: "max-txn-ops", kind: "uint", default: "128", usage: "Maximum number of operations permitted in a transaction during syncing updates." },
-    { name: "dest-prefix", kind: "string", default: "", usage: "destination prefix to mirror a prefix to a different prefix in the destination cluster" },
-    { name: "no-dest-prefix", kind: "bool", default: "false", usage: "mirror key-values to the root of the destination cluster" },
-    { name: "dest-cert", kind: "string", default: "", usage: "Identify secure client using this TLS certificate file for the destination cluster" },
+    {
+      name: "max-txn-ops",
+      kind: "uint",
+      default: "128",
+      usage: "Maximum number of operations permitted in a transaction during syncing updates.",
+    },
+    {
+      name: "dest-prefix",
+      kind: "string",
+      default: "",
+      usage: "destination prefix to mirror a prefix to a different prefix in the destination cluster",
+    },
+    {
+      name: "no-dest-prefix",
+      kind: "bool",
+      default: "false",
+      usage: "mirror key-values to the root of the destination cluster",
+    },
+    {
+      name: "dest-cert",
+      kind: "string",
+      default: "",
+      usage: "Identify secure client using this TLS certificate file for the destination cluster",
+    },
     { name: "dest-key", kind: "string", default: "", usage: "Identify secure client using this TLS key file" },
-    { name: "dest-cacert", kind: "string", default: "", usage: "Verify certificates of TLS enabled secure servers using this CA bundle" },
-    { name: "dest-insecure-transport", kind: "bool", default: "true", usage: "Disable transport security for client connections" },
-    { name: "dest-user", kind: "string", default: "", usage: "Destination username[:password] for authentication (prompt if password is not supplied)" },
+    {
+      name: "dest-cacert",
+      kind: "string",
+      default: "",
+      usage: "Verify certificates of TLS enabled secure servers using this CA bundle",
+    },
+    {
+      name: "dest-insecure-transport",
+      kind: "bool",
+      default: "true",
+      usage: "Disable transport security for client connections",
+    },
+    {
+      name: "dest-user",
+      kind: "string",
+      default: "",
+      usage: "Destination username[:password] for authentication (prompt if password is not supplied)",
+    },
     {
       name: "dest-password",
       kind: "string",
       default: "",
-      usage: "Destination password for authentication (if this option is used, --user option shouldn't include password)",
+      usage:
+        "Destination password for authentication (if this option is used, --user option shouldn't include password)",
     },
   ],
   run(flags, io) {

@@ -8,7 +8,12 @@ import { printAnswer } from "../printers/index.ts";
 import { bad, hexId } from "./arguments.ts";
 import { isSerializable } from "./kv-requests.ts";
 
-const peerUrls: FlagDefinition = { name: "peer-urls", kind: "string", default: "", usage: "comma separated peer URLs of the member" };
+const peerUrls: FlagDefinition = {
+  name: "peer-urls",
+  kind: "string",
+  default: "",
+  usage: "comma separated peer URLs of the member",
+};
 
 /** The check that etcd's client makes before it asks. @throws ExitError */
 function checkUrls(urls: readonly string[]): void {
@@ -36,7 +41,9 @@ const add: Command = {
     const { args } = flags;
     if (args.length < 1) throw bad("member name not provided");
     if (args.length > 1) {
-      const meant = args.filter((word) => word.toLowerCase().startsWith("http")).map((word) => `, did you mean --peer-urls=${word}`);
+      const meant = args
+        .filter((word) => word.toLowerCase().startsWith("http"))
+        .map((word) => `, did you mean --peer-urls=${word}`);
       throw bad(`too many arguments${meant.join("")}`);
     }
     if (flags.string("peer-urls") === "") throw bad("member peer urls not provided");
@@ -44,7 +51,11 @@ const add: Command = {
     return connected(flags, io, async (connection) => {
       checkUrls(urls);
       const response = await connection.ask((options) =>
-        connection.client.call(pb.ClusterService.MemberAdd, { peerURLs: urls, isLearner: flags.bool("learner") }, options),
+        connection.client.call(
+          pb.ClusterService.MemberAdd,
+          { peerURLs: urls, isLearner: flags.bool("learner") },
+          options,
+        ),
       );
       printAnswer({ kind: "member-add", name: args[0]!, peerUrls: flags.string("peer-urls"), response }, flags, io);
       return Exit.Success;
@@ -59,7 +70,13 @@ const remove: Command = {
     const ID = memberId(flags.args);
     return connected(flags, io, async (connection) => {
       printAnswer(
-        { kind: "member-remove", id: ID, response: await connection.ask((options) => connection.client.call(pb.ClusterService.MemberRemove, { ID }, options)) },
+        {
+          kind: "member-remove",
+          id: ID,
+          response: await connection.ask((options) =>
+            connection.client.call(pb.ClusterService.MemberRemove, { ID }, options),
+          ),
+        },
         flags,
         io,
       );
@@ -82,7 +99,9 @@ const update: Command = {
         {
           kind: "member-update",
           id: ID,
-          response: await connection.ask((options) => connection.client.call(pb.ClusterService.MemberUpdate, { ID, peerURLs }, options)),
+          response: await connection.ask((options) =>
+            connection.client.call(pb.ClusterService.MemberUpdate, { ID, peerURLs }, options),
+          ),
         },
         flags,
         io,
@@ -103,7 +122,9 @@ const promote: Command = {
         {
           kind: "member-promote",
           id: ID,
-          response: await connection.ask((options) => connection.client.call(pb.ClusterService.MemberPromote, { ID }, options)),
+          response: await connection.ask((options) =>
+            connection.client.call(pb.ClusterService.MemberPromote, { ID }, options),
+          ),
         },
         flags,
         io,
@@ -121,11 +142,17 @@ const list: Command = {
   run(flags, io) {
     const serializable = isSerializable(flags.string("consistency"));
     return connected(flags, io, async (connection) => {
-      const response = await connection.ask((options) => connection.client.memberList({ linearizable: !serializable }, options));
+      const response = await connection.ask((options) =>
+        connection.client.memberList({ linearizable: !serializable }, options),
+      );
       printAnswer({ kind: "member-list", response }, flags, io);
       return Exit.Success;
     });
   },
 };
 
-export const memberCommand: Command = { use: "member <subcommand>", short: "Membership related commands", commands: [add, remove, update, list, promote] };
+export const memberCommand: Command = {
+  use: "member <subcommand>",
+  short: "Membership related commands",
+  commands: [add, remove, update, list, promote],
+};

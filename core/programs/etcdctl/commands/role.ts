@@ -5,7 +5,14 @@ import { prefixEnd } from "../../../base/proto/prefix-end.ts";
 import { type Command, Exit } from "../../cobra/command.ts";
 import type { FlagDefinition, FlagSet } from "../../cobra/flags.ts";
 import { connected } from "../connection.ts";
-import { permissionGranted, permissionRevoked, roleAdded, roleDeleted, roleGot, rolesListed } from "../printers/auth.ts";
+import {
+  permissionGranted,
+  permissionRevoked,
+  roleAdded,
+  roleDeleted,
+  roleGot,
+  rolesListed,
+} from "../printers/auth.ts";
 import { printAnswer } from "../printers/index.ts";
 import { bad } from "./arguments.ts";
 
@@ -45,7 +52,11 @@ const add: Command = {
     const [name] = flags.args;
     if (name === undefined || flags.args.length !== 1) throw bad("role add command requires role name as its argument");
     return connected(flags, io, async ({ client, askLong }) => {
-      printAnswer(roleAdded(name, await askLong((options) => client.call(AuthService.RoleAdd, { name }, options))), flags, io);
+      printAnswer(
+        roleAdded(name, await askLong((options) => client.call(AuthService.RoleAdd, { name }, options))),
+        flags,
+        io,
+      );
       return Exit.Success;
     });
   },
@@ -56,9 +67,14 @@ const remove: Command = {
   short: "Deletes a role",
   run(flags, io) {
     const [role] = flags.args;
-    if (role === undefined || flags.args.length !== 1) throw bad("role delete command requires role name as its argument");
+    if (role === undefined || flags.args.length !== 1)
+      throw bad("role delete command requires role name as its argument");
     return connected(flags, io, async ({ client, askLong }) => {
-      printAnswer(roleDeleted(role, await askLong((options) => client.call(AuthService.RoleDelete, { role }, options))), flags, io);
+      printAnswer(
+        roleDeleted(role, await askLong((options) => client.call(AuthService.RoleDelete, { role }, options))),
+        flags,
+        io,
+      );
       return Exit.Success;
     });
   },
@@ -71,7 +87,11 @@ const get: Command = {
     const [role] = flags.args;
     if (role === undefined || flags.args.length !== 1) throw bad("role get command requires role name as its argument");
     return connected(flags, io, async ({ client, askLong }) => {
-      printAnswer(roleGot(role, await askLong((options) => client.call(AuthService.RoleGet, { role }, options))), flags, io);
+      printAnswer(
+        roleGot(role, await askLong((options) => client.call(AuthService.RoleGet, { role }, options))),
+        flags,
+        io,
+      );
       return Exit.Success;
     });
   },
@@ -102,7 +122,9 @@ const grantPermission: Command = {
     if (permType === undefined) throw bad(`invalid permission type: ${type}`);
     const range = permissionRange(flags, keys);
     return connected(flags, io, async ({ client, askLong }) => {
-      const response = await askLong((options) => client.call(AuthService.RoleGrantPermission, { name, perm: { permType, ...range } }, options));
+      const response = await askLong((options) =>
+        client.call(AuthService.RoleGrantPermission, { name, perm: { permType, ...range } }, options),
+      );
       printAnswer(permissionGranted(name, response), flags, io);
       return Exit.Success;
     });
@@ -115,10 +137,13 @@ const revokePermission: Command = {
   flags: rangeFlags("revoke"),
   run(flags, io) {
     const [role, ...keys] = flags.args;
-    if (role === undefined || keys.length < 1) throw bad("role revoke-permission command requires role name and key [endkey] as its argument");
+    if (role === undefined || keys.length < 1)
+      throw bad("role revoke-permission command requires role name and key [endkey] as its argument");
     const { key, rangeEnd } = permissionRange(flags, keys);
     return connected(flags, io, async ({ client, askLong }) => {
-      const response = await askLong((options) => client.call(AuthService.RoleRevokePermission, { role, key, rangeEnd }, options));
+      const response = await askLong((options) =>
+        client.call(AuthService.RoleRevokePermission, { role, key, rangeEnd }, options),
+      );
       printAnswer(permissionRevoked(role, keys[0]!, rangeEnd, response), flags, io);
       return Exit.Success;
     });

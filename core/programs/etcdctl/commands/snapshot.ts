@@ -27,22 +27,32 @@ const save: Command = {
     const name = flags.args[0]!;
     return connected(flags, io, async (connection) => {
       if (connection.endpoints.length !== 1)
-        throw new ExitError(Exit.Interrupted, `snapshot must be requested to one selected node, not multiple [${connection.endpoints.join(" ")}]`);
+        throw new ExitError(
+          Exit.Interrupted,
+          `snapshot must be requested to one selected node, not multiple [${connection.endpoints.join(" ")}]`,
+        );
       const partName = `${name}.part`;
       const unopened = (words: string): string => `could not open ${partName} (open ${partName}: ${words})`;
       const part = await worded(unopened, () => io.path(partName));
       const interrupted = (error: unknown): ExitError =>
-        new ExitError(Exit.Interrupted, io.signal.aborted ? "context canceled" : textOf(error as Error), { cause: error });
+        new ExitError(Exit.Interrupted, io.signal.aborted ? "context canceled" : textOf(error as Error), {
+          cause: error,
+        });
       let version = "";
       let bytes = 0;
       const started = performance.now();
-      const file = await worded(unopened, () => open(part, constants.O_WRONLY | constants.O_CREAT | constants.O_TRUNC, 0o600));
+      const file = await worded(unopened, () =>
+        open(part, constants.O_WRONLY | constants.O_CREAT | constants.O_TRUNC, 0o600),
+      );
       try {
         try {
           logLine(io, "info", "created temporary db file", { path: `${name}.part` });
           const options = flags.changed("command-timeout") ? connection.brief() : connection.lasting();
           const download = new SnapshotDownload(file);
-          const stream = connection.client.channel.stream(pb.MaintenanceService.Snapshot, { ...options, memory: download.memory });
+          const stream = connection.client.channel.stream(pb.MaintenanceService.Snapshot, {
+            ...options,
+            memory: download.memory,
+          });
           try {
             await stream.write(pb.SnapshotRequest.create());
           } catch (error) {
@@ -123,7 +133,11 @@ function offline(name: "status" | "restore", short: string, flags: Command["flag
       for (const flag of flags ?? []) {
         if (!parsed.changed(flag.name)) continue;
         const value =
-          flag.kind === "bool" ? parsed.bool(flag.name) : flag.kind === "uint" || flag.kind === "int" ? parsed.big(flag.name) : parsed.string(flag.name);
+          flag.kind === "bool"
+            ? parsed.bool(flag.name)
+            : flag.kind === "uint" || flag.kind === "int"
+              ? parsed.big(flag.name)
+              : parsed.string(flag.name);
         words.push(`--${flag.name}=${String(value)}`);
       }
       if (parsed.changed("write-out")) words.push(`--write-out=${parsed.string("write-out")}`);
@@ -136,8 +150,18 @@ function offline(name: "status" | "restore", short: string, flags: Command["flag
 const restoreFlags: Command["flags"] = [
   { name: "data-dir", kind: "string", default: "", usage: "Path to the output data directory" },
   { name: "wal-dir", kind: "string", default: "", usage: "Path to the WAL directory (use --data-dir if none given)" },
-  { name: "initial-cluster", kind: "string", default: "default=http://localhost:2380", usage: "Initial cluster configuration for restore bootstrap" },
-  { name: "initial-cluster-token", kind: "string", default: "etcd-cluster", usage: "Initial cluster token for the etcd cluster during restore bootstrap" },
+  {
+    name: "initial-cluster",
+    kind: "string",
+    default: "default=http://localhost:2380",
+    usage: "Initial cluster configuration for restore bootstrap",
+  },
+  {
+    name: "initial-cluster-token",
+    kind: "string",
+    default: "etcd-cluster",
+    usage: "Initial cluster token for the etcd cluster during restore bootstrap",
+  },
   {
     name: "initial-advertise-peer-urls",
     kind: "string",
@@ -145,7 +169,12 @@ const restoreFlags: Command["flags"] = [
     usage: "List of this member's peer URLs to advertise to the rest of the cluster",
   },
   { name: "name", kind: "string", default: "default", usage: "Human-readable name for this member" },
-  { name: "skip-hash-check", kind: "bool", default: "false", usage: "Ignore snapshot integrity hash value (required if copied from data directory)" },
+  {
+    name: "skip-hash-check",
+    kind: "bool",
+    default: "false",
+    usage: "Ignore snapshot integrity hash value (required if copied from data directory)",
+  },
 ];
 
 export const snapshotCommand: Command = {

@@ -34,7 +34,9 @@ export function parseCompare(line: string): pb.Compare {
   const operator = key === undefined ? null : /^\)\s+(\S+)(.*)$/s.exec(key.rest);
   const value = operator === null ? undefined : literal(operator[2]!.trimStart());
   if (key === undefined || operator === null || value === undefined)
-    throw new Error(`malformed comparison: ${line}; got ${name}(${goQuote(key?.value ?? "")}) ${operator?.[1] ?? ""} ${goQuote(value?.value ?? "")}`);
+    throw new Error(
+      `malformed comparison: ${line}; got ${name}(${goQuote(key?.value ?? "")}) ${operator?.[1] ?? ""} ${goQuote(value?.value ?? "")}`,
+    );
   const result = RESULTS[operator[1]!];
   if (result === undefined) throw new Error(`malformed comparison: ${line} (unknown operator ${operator[1]})`);
   const number = <T>(parse: (text: string) => T): T => {
@@ -69,7 +71,11 @@ export function parseCompare(line: string): pb.Compare {
 
 const invalid = (message: string, cause?: unknown): ExitError => new ExitError(Exit.InvalidInput, message, { cause });
 
-async function block<T>(lines: AsyncIterator<string>, parse: (line: string) => T | Promise<T>, failure: (error: Error) => ExitError): Promise<T[]> {
+async function block<T>(
+  lines: AsyncIterator<string>,
+  parse: (line: string) => T | Promise<T>,
+  failure: (error: Error) => ExitError,
+): Promise<T[]> {
   const found: T[] = [];
   for (;;) {
     const next = await lines.next();
@@ -104,7 +110,15 @@ export const txnCommand: Command = {
   long:
     "Reads three blocks of lines from standard input, each ended by an empty line: conditions, requests for the case that all hold, and requests\n" +
     'for the case that one does not.\n\n  mod("key1") > "0"\n\n  put key1 "overwritten"\n\n  put key1 "created"\n  put key2 "some extra key"',
-  flags: [{ name: "interactive", shorthand: "i", kind: "bool", default: "false", usage: "Input transaction in interactive mode" }],
+  flags: [
+    {
+      name: "interactive",
+      shorthand: "i",
+      kind: "bool",
+      default: "false",
+      usage: "Input transaction in interactive mode",
+    },
+  ],
   run(flags, io) {
     if (flags.args.length !== 0) throw bad("txn command does not accept argument");
     return connected(flags, io, async (connection) => {

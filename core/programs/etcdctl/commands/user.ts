@@ -4,7 +4,16 @@ import { type Command, Exit } from "../../cobra/command.ts";
 import { askPassword, readStdinLine } from "../../password-prompt.ts";
 import type { ProgramIo } from "../../program.ts";
 import { connected } from "../connection.ts";
-import { passwordChanged, roleGot, roleGranted, roleRevoked, userAdded, userDeleted, userGot, usersListed } from "../printers/auth.ts";
+import {
+  passwordChanged,
+  roleGot,
+  roleGranted,
+  roleRevoked,
+  userAdded,
+  userDeleted,
+  userGot,
+  usersListed,
+} from "../printers/auth.ts";
 import { printAnswer } from "../printers/index.ts";
 import { bad } from "./arguments.ts";
 
@@ -16,7 +25,8 @@ async function newPassword(io: ProgramIo, name: string): Promise<string> {
     });
   const password = await ask(`Password of ${name}: `);
   if (password === "") throw bad("empty password");
-  if ((await ask(`Type password of ${name} again for confirmation: `)) !== password) throw bad("given passwords are different");
+  if ((await ask(`Type password of ${name} again for confirmation: `)) !== password)
+    throw bad("given passwords are different");
   return password;
 }
 
@@ -30,9 +40,19 @@ const add: Command = {
   use: "add <user name or user:password> [options]",
   short: "Adds a new user",
   flags: [
-    { name: "interactive", kind: "bool", default: "true", usage: "Read password from stdin instead of interactive terminal" },
+    {
+      name: "interactive",
+      kind: "bool",
+      default: "true",
+      usage: "Read password from stdin instead of interactive terminal",
+    },
     { name: "new-user-password", kind: "string", default: "", usage: "Supply password from the command line flag" },
-    { name: "no-password", kind: "bool", default: "false", usage: "Create a user without password (CN based auth only)" },
+    {
+      name: "no-password",
+      kind: "bool",
+      default: "false",
+      usage: "Create a user without password (CN based auth only)",
+    },
   ],
   async run(flags, io) {
     const { args } = flags;
@@ -51,7 +71,9 @@ const add: Command = {
       } else password = flags.bool("interactive") ? await newPassword(io, given) : await passwordFromStdin(io);
     }
     return connected(flags, io, async ({ client, askLong }) => {
-      const response = await askLong((options) => client.call(AuthService.UserAdd, { name, password, options: { noPassword } }, options));
+      const response = await askLong((options) =>
+        client.call(AuthService.UserAdd, { name, password, options: { noPassword } }, options),
+      );
       printAnswer(userAdded(name, response), flags, io);
       return Exit.Success;
     });
@@ -63,9 +85,14 @@ const remove: Command = {
   short: "Deletes a user",
   run(flags, io) {
     const [name] = flags.args;
-    if (name === undefined || flags.args.length !== 1) throw bad("user delete command requires user name as its argument");
+    if (name === undefined || flags.args.length !== 1)
+      throw bad("user delete command requires user name as its argument");
     return connected(flags, io, async ({ client, askLong }) => {
-      printAnswer(userDeleted(name, await askLong((options) => client.call(AuthService.UserDelete, { name }, options))), flags, io);
+      printAnswer(
+        userDeleted(name, await askLong((options) => client.call(AuthService.UserDelete, { name }, options))),
+        flags,
+        io,
+      );
       return Exit.Success;
     });
   },
@@ -87,7 +114,11 @@ const get: Command = {
       io.stdout.write(`User: ${name}\n`);
       for (const role of response.roles) {
         io.stdout.write("\n");
-        printAnswer(roleGot(role, await askLong((options) => client.call(AuthService.RoleGet, { role }, options))), flags, io);
+        printAnswer(
+          roleGot(role, await askLong((options) => client.call(AuthService.RoleGet, { role }, options))),
+          flags,
+          io,
+        );
       }
       return Exit.Success;
     });
@@ -109,13 +140,27 @@ const list: Command = {
 const changePassword: Command = {
   use: "passwd <user name> [options]",
   short: "Changes password of user",
-  flags: [{ name: "interactive", kind: "bool", default: "true", usage: "If true, read password from stdin instead of interactive terminal" }],
+  flags: [
+    {
+      name: "interactive",
+      kind: "bool",
+      default: "true",
+      usage: "If true, read password from stdin instead of interactive terminal",
+    },
+  ],
   async run(flags, io) {
     const [name] = flags.args;
-    if (name === undefined || flags.args.length !== 1) throw bad("user passwd command requires user name as its argument");
+    if (name === undefined || flags.args.length !== 1)
+      throw bad("user passwd command requires user name as its argument");
     const password = flags.bool("interactive") ? await newPassword(io, name) : await passwordFromStdin(io);
     return connected(flags, io, async ({ client, askLong }) => {
-      printAnswer(passwordChanged(await askLong((options) => client.call(AuthService.UserChangePassword, { name, password }, options))), flags, io);
+      printAnswer(
+        passwordChanged(
+          await askLong((options) => client.call(AuthService.UserChangePassword, { name, password }, options)),
+        ),
+        flags,
+        io,
+      );
       return Exit.Success;
     });
   },
@@ -126,9 +171,18 @@ const grantRole: Command = {
   short: "Grants a role to a user",
   run(flags, io) {
     const [user, role] = flags.args;
-    if (user === undefined || role === undefined || flags.args.length !== 2) throw bad("user grant command requires user name and role name as its argument");
+    if (user === undefined || role === undefined || flags.args.length !== 2)
+      throw bad("user grant command requires user name and role name as its argument");
     return connected(flags, io, async ({ client, askLong }) => {
-      printAnswer(roleGranted(user, role, await askLong((options) => client.call(AuthService.UserGrantRole, { user, role }, options))), flags, io);
+      printAnswer(
+        roleGranted(
+          user,
+          role,
+          await askLong((options) => client.call(AuthService.UserGrantRole, { user, role }, options)),
+        ),
+        flags,
+        io,
+      );
       return Exit.Success;
     });
   },
@@ -139,9 +193,18 @@ const revokeRole: Command = {
   short: "Revokes a role from a user",
   run(flags, io) {
     const [name, role] = flags.args;
-    if (name === undefined || role === undefined || flags.args.length !== 2) throw bad("user revoke-role requires user name and role name as its argument");
+    if (name === undefined || role === undefined || flags.args.length !== 2)
+      throw bad("user revoke-role requires user name and role name as its argument");
     return connected(flags, io, async ({ client, askLong }) => {
-      printAnswer(roleRevoked(name, role, await askLong((options) => client.call(AuthService.UserRevokeRole, { name, role }, options))), flags, io);
+      printAnswer(
+        roleRevoked(
+          name,
+          role,
+          await askLong((options) => client.call(AuthService.UserRevokeRole, { name, role }, options)),
+        ),
+        flags,
+        io,
+      );
       return Exit.Success;
     });
   },

@@ -16,8 +16,18 @@ const watchFlags: readonly FlagDefinition[] = [
   { name: "interactive", shorthand: "i", kind: "bool", default: "false", usage: "Interactive mode" },
   { name: "prefix", kind: "bool", default: "false", usage: "Watch on a prefix if prefix is set" },
   { name: "rev", kind: "int", default: "0", usage: "Revision to start watching" },
-  { name: "prev-kv", kind: "bool", default: "false", usage: "get the previous key-value pair before the event happens" },
-  { name: "progress-notify", kind: "bool", default: "false", usage: "get periodic watch progress notification from server" },
+  {
+    name: "prev-kv",
+    kind: "bool",
+    default: "false",
+    usage: "get the previous key-value pair before the event happens",
+  },
+  {
+    name: "progress-notify",
+    kind: "bool",
+    default: "false",
+    usage: "get periodic watch progress notification from server",
+  },
 ];
 
 /** A watch ends rather than wait for a member that has no leader. */
@@ -33,10 +43,12 @@ export interface WatchWords {
 function watchArguments(flags: FlagSet, env: Readonly<Record<string, string | undefined>>): WatchWords {
   const before = flags.dashIndex < 0 ? flags.args : flags.args.slice(0, flags.dashIndex);
   const command = flags.dashIndex < 0 ? [] : flags.args.slice(flags.dashIndex);
-  if (flags.dashIndex >= 0 && command.length === 0) throw bad("bad number of arguments (found separator --, but no commands)");
+  if (flags.dashIndex >= 0 && command.length === 0)
+    throw bad("bad number of arguments (found separator --, but no commands)");
   const key = env.ETCDCTL_WATCH_KEY ?? "";
   const end = env.ETCDCTL_WATCH_RANGE_END ?? "";
-  if (key === "" && end !== "") throw bad(`ETCDCTL_WATCH_KEY is empty but got ETCDCTL_WATCH_RANGE_END=${JSON.stringify(end)}`);
+  if (key === "" && end !== "")
+    throw bad(`ETCDCTL_WATCH_KEY is empty but got ETCDCTL_WATCH_RANGE_END=${JSON.stringify(end)}`);
   if (key !== "" && before.length > 0) throw bad("bad number of arguments (found conflicting environment key)");
   const words = key === "" ? before : [key, ...(end === "" ? [] : [end])];
   if (words[0] === undefined) throw bad("bad number of arguments");
@@ -62,7 +74,9 @@ function requestOf(flags: FlagSet, { key, end }: WatchWords): Partial<pb.WatchCr
 function reasonOf({ created, cancelReason, compactRevision }: pb.WatchResponse): string {
   if (created && cancelReason !== "") return cancelReason;
   if (compactRevision > 0) return new EtcdError("Compacted").message;
-  return cancelReason === "" ? new EtcdError("FutureRevision").message : goErrorText(new StatusError(Code.FailedPrecondition, cancelReason));
+  return cancelReason === ""
+    ? new EtcdError("FutureRevision").message
+    : goErrorText(new StatusError(Code.FailedPrecondition, cancelReason));
 }
 
 /** What etcd's client tells of a watch that ended without an answer of its own. */
@@ -140,7 +154,11 @@ class Output implements WatchListener {
 }
 
 /** -i: every line of stdin is `watch [flags] key [end] [-- cmd]` or `progress`. Ends with its input. */
-async function interactive(watches: Watches, io: ProgramIo, watch: (flags: FlagSet, words: WatchWords) => void): Promise<never> {
+async function interactive(
+  watches: Watches,
+  io: ProgramIo,
+  watch: (flags: FlagSet, words: WatchWords) => void,
+): Promise<never> {
   for await (const line of readLines(io)) {
     const words = splitWords(line.trim());
     if (words.length === 0) {
@@ -179,7 +197,12 @@ async function interactive(watches: Watches, io: ProgramIo, watch: (flags: FlagS
   throw new ExitError(Exit.InvalidInput, "error reading watch request line: EOF");
 }
 
-async function run(connection: Connection, flags: FlagSet, io: ProgramIo, words: WatchWords | undefined): Promise<never> {
+async function run(
+  connection: Connection,
+  flags: FlagSet,
+  io: ProgramIo,
+  words: WatchWords | undefined,
+): Promise<never> {
   const watches = new Watches(connection.client.channel);
   const stopped = untilAborted(io.signal).then((): never => {
     throw new ExitError(Exit.Interrupted, "context canceled");
@@ -197,7 +220,10 @@ async function run(connection: Connection, flags: FlagSet, io: ProgramIo, words:
     }
     // the first command that fails ends it all
     const failure = new Promise<never>((_, reject) => {
-      void Promise.race([interactive(watches, io, (own, given) => void begin(own, given).catch(reject)), stopped]).catch(reject);
+      void Promise.race([
+        interactive(watches, io, (own, given) => void begin(own, given).catch(reject)),
+        stopped,
+      ]).catch(reject);
     });
     return await failure;
   } finally {

@@ -20,17 +20,37 @@ export type Answer =
   | { readonly kind: "keep-alive"; readonly response: pb.LeaseKeepAliveResponse }
   | { readonly kind: "time-to-live"; readonly keys: boolean; readonly response: pb.LeaseTimeToLiveResponse }
   | { readonly kind: "leases"; readonly response: pb.LeaseLeasesResponse }
-  | { readonly kind: "member-add"; readonly name: string; readonly peerUrls: string; readonly response: pb.MemberAddResponse }
+  | {
+      readonly kind: "member-add";
+      readonly name: string;
+      readonly peerUrls: string;
+      readonly response: pb.MemberAddResponse;
+    }
   | { readonly kind: "member-remove"; readonly id: bigint; readonly response: pb.MemberRemoveResponse }
   | { readonly kind: "member-update"; readonly id: bigint; readonly response: pb.MemberUpdateResponse }
   | { readonly kind: "member-promote"; readonly id: bigint; readonly response: pb.MemberPromoteResponse }
   | { readonly kind: "member-list"; readonly response: pb.MemberListResponse }
   | { readonly kind: "endpoint-health"; readonly list: readonly EndpointHealth[] }
-  | { readonly kind: "endpoint-status"; readonly list: readonly { readonly endpoint: string; readonly status: pb.StatusResponse }[] }
-  | { readonly kind: "endpoint-hashkv"; readonly list: readonly { readonly endpoint: string; readonly hash: pb.HashKVResponse }[] }
+  | {
+      readonly kind: "endpoint-status";
+      readonly list: readonly { readonly endpoint: string; readonly status: pb.StatusResponse }[];
+    }
+  | {
+      readonly kind: "endpoint-hashkv";
+      readonly list: readonly { readonly endpoint: string; readonly hash: pb.HashKVResponse }[];
+    }
   | { readonly kind: "alarm"; readonly response: pb.AlarmResponse }
-  | { readonly kind: "move-leader"; readonly leader: bigint; readonly target: bigint; readonly response: pb.MoveLeaderResponse }
-  | { readonly kind: "downgrade"; readonly action: "validate" | "enable" | "cancel"; readonly response: pb.DowngradeResponse }
+  | {
+      readonly kind: "move-leader";
+      readonly leader: bigint;
+      readonly target: bigint;
+      readonly response: pb.MoveLeaderResponse;
+    }
+  | {
+      readonly kind: "downgrade";
+      readonly action: "validate" | "enable" | "cancel";
+      readonly response: pb.DowngradeResponse;
+    }
   | {
       readonly kind: "auth";
       readonly codec: Codec<{ readonly header: pb.ResponseHeader | undefined }>;

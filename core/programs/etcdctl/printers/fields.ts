@@ -7,9 +7,11 @@ import type { Answer, PrintOptions } from "./answer.ts";
 
 export function printFields(answer: Answer, options: PrintOptions): Buffer {
   const lines: string[] = [];
-  const put = (name: string, value: string | number | bigint | boolean): void => void lines.push(`"${name}" : ${String(value)}`);
+  const put = (name: string, value: string | number | bigint | boolean): void =>
+    void lines.push(`"${name}" : ${String(value)}`);
   const id = (value: bigint): string => (options.hex ? value.toString(16) : String(value));
-  const lease = (value: bigint): string => (options.hex ? BigInt.asUintN(64, value).toString(16).padStart(16, "0") : String(value));
+  const lease = (value: bigint): string =>
+    options.hex ? BigInt.asUintN(64, value).toString(16).padStart(16, "0") : String(value);
   const header = (head: pb.ResponseHeader | undefined): void => {
     put("ClusterID", id(head?.clusterId ?? 0n));
     put("MemberID", id(head?.memberId ?? 0n));

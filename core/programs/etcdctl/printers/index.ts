@@ -7,7 +7,16 @@ import type { ProgramIo } from "../../program.ts";
 import type { Answer } from "./answer.ts";
 import { printFields } from "./fields.ts";
 import { printJson } from "./json.ts";
-import { endpointHashRows, endpointStatusRows, hashHeader, healthHeader, healthRows, memberHeader, memberRows, statusHeader } from "./rows.ts";
+import {
+  endpointHashRows,
+  endpointStatusRows,
+  hashHeader,
+  healthHeader,
+  healthRows,
+  memberHeader,
+  memberRows,
+  statusHeader,
+} from "./rows.ts";
 import { printSimple } from "./simple.ts";
 
 export type { Answer, EndpointHealth } from "./answer.ts";
@@ -45,9 +54,15 @@ const codecs = {
 
 /** Raw bytes of the response, without a newline. */
 function printProtobuf(answer: Answer): Buffer {
-  if (answer.kind === "watch") return pb.WatchResponse.encode({ ...answer.response, watchId: 0, cancelReason: "", fragment: false });
+  if (answer.kind === "watch")
+    return pb.WatchResponse.encode({ ...answer.response, watchId: 0, cancelReason: "", fragment: false });
   // etcd's client has types of its own for leases, of which protobuf sees the header alone
-  if (answer.kind === "grant" || answer.kind === "keep-alive" || answer.kind === "time-to-live" || answer.kind === "leases")
+  if (
+    answer.kind === "grant" ||
+    answer.kind === "keep-alive" ||
+    answer.kind === "time-to-live" ||
+    answer.kind === "leases"
+  )
     return pb.ResponseHeader.encode(answer.response.header ?? pb.ResponseHeader.create());
   if (answer.kind === "auth") return answer.codec.encode(answer.response);
   if (answer.kind in codecs) {

@@ -8,7 +8,10 @@ import type { Codec, FieldInfo } from "../../../base/proto/wire.ts";
 import type { Answer, PrintOptions } from "./answer.ts";
 
 function goString(text: string): string {
-  return JSON.stringify(text).replace(/[<>&\u2028\u2029]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`);
+  return JSON.stringify(text).replace(
+    /[<>&\u2028\u2029]/g,
+    (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
 }
 
 function scalar(field: FieldInfo, value: unknown): string {
@@ -35,9 +38,13 @@ function messageJson(codec: Codec<unknown>, message: Record<string, unknown>): s
   for (const field of codec.fields) {
     const value = message[field.key];
     if (isZero(value)) continue;
-    const text = field.repeated ? `[${(value as unknown[]).map((item) => scalar(field, item)).join(",")}]` : scalar(field, value);
+    const text = field.repeated
+      ? `[${(value as unknown[]).map((item) => scalar(field, item)).join(",")}]`
+      : scalar(field, value);
     const member = `"${field.name}":${text}`;
-    parts.push(field.oneof === undefined ? member : `"${field.oneof[0]!.toUpperCase()}${field.oneof.slice(1)}":{${member}}`);
+    parts.push(
+      field.oneof === undefined ? member : `"${field.oneof[0]!.toUpperCase()}${field.oneof.slice(1)}":{${member}}`,
+    );
   }
   return `{${parts.join(",")}}`;
 }
@@ -54,7 +61,8 @@ function flat(header: pb.ResponseHeader | undefined, own: readonly (readonly [st
 function memberListHex(response: pb.MemberListResponse): string {
   const header = response.header ?? pb.ResponseHeader.create();
   const members = response.members.map((member) => {
-    const list = (urls: readonly string[]): string => (urls.length === 0 ? "null" : `[${urls.map(goString).join(",")}]`);
+    const list = (urls: readonly string[]): string =>
+      urls.length === 0 ? "null" : `[${urls.map(goString).join(",")}]`;
     return `{"ID":"${member.ID.toString(16)}","name":"${member.name}","peerURLs":${list(member.peerURLs)},"clientURLs":${list(member.clientURLs)}}`;
   });
   return `{"header":{"cluster_id":"${header.clusterId.toString(16)}","member_id":"${header.memberId.toString(16)}","raft_term":${header.raftTerm}},"members":[${members.join(",")}]}`;
@@ -101,7 +109,12 @@ function text(answer: Answer, options: PrintOptions): string {
       ]);
     case "leases":
       return flat(answer.response.header, [
-        ["leases", answer.response.leases.length === 0 ? "[]" : `[${answer.response.leases.map((lease) => `{"id":${lease.ID}}`).join(",")}]`],
+        [
+          "leases",
+          answer.response.leases.length === 0
+            ? "[]"
+            : `[${answer.response.leases.map((lease) => `{"id":${lease.ID}}`).join(",")}]`,
+        ],
       ]);
     case "member-add":
       return json(pb.MemberAddResponse, answer.response);

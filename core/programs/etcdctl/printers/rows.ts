@@ -41,7 +41,9 @@ export const statusHeader = [
   "Downgrade Enabled",
 ];
 
-export function endpointStatusRows(list: readonly { readonly endpoint: string; readonly status: pb.StatusResponse }[]): string[][] {
+export function endpointStatusRows(
+  list: readonly { readonly endpoint: string; readonly status: pb.StatusResponse }[],
+): string[][] {
   return list.map(({ endpoint, status }) => [
     endpoint,
     (status.header?.memberId ?? 0n).toString(16),
@@ -65,6 +67,8 @@ export function endpointStatusRows(list: readonly { readonly endpoint: string; r
 
 export const hashHeader = ["Endpoint", "Hash", "Hash Revision"];
 
-export function endpointHashRows(list: readonly { readonly endpoint: string; readonly hash: pb.HashKVResponse }[]): string[][] {
+export function endpointHashRows(
+  list: readonly { readonly endpoint: string; readonly hash: pb.HashKVResponse }[],
+): string[][] {
   return list.map(({ endpoint, hash }) => [endpoint, String(hash.hash), String(hash.hashRevision)]);
 }

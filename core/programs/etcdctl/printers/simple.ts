@@ -54,13 +54,19 @@ function timeToLive(page: Page, response: pb.LeaseTimeToLiveResponse, keys: bool
     return;
   }
   const attached = keys ? `, attached keys([${response.keys.map((key) => key.toString()).join(" ")}])` : "";
-  page.line(`lease ${lease16(response.ID)} granted with TTL(${response.grantedTTL}s), remaining(${response.TTL}s)${attached}`);
+  page.line(
+    `lease ${lease16(response.ID)} granted with TTL(${response.grantedTTL}s), remaining(${response.TTL}s)${attached}`,
+  );
 }
 
 function memberAdd(page: Page, name: string, peerUrls: string, response: pb.MemberAddResponse): void {
   const added = response.member!;
-  page.line(`Member ${id16(added.ID)} added ${added.isLearner ? "as learner to" : "to"} cluster ${id16(response.header?.clusterId ?? 0n)}`);
-  const cluster = response.members.flatMap((member) => member.peerURLs.map((url) => `${member.ID === added.ID ? name : member.name}=${url}`));
+  page.line(
+    `Member ${id16(added.ID)} added ${added.isLearner ? "as learner to" : "to"} cluster ${id16(response.header?.clusterId ?? 0n)}`,
+  );
+  const cluster = response.members.flatMap((member) =>
+    member.peerURLs.map((url) => `${member.ID === added.ID ? name : member.name}=${url}`),
+  );
   page.line("");
   page.line(`ETCD_NAME=${JSON.stringify(name)}`);
   page.line(`ETCD_INITIAL_CLUSTER=${JSON.stringify(cluster.join(","))}`);

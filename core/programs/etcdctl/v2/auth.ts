@@ -6,7 +6,9 @@ import { V2ServerError } from "./http.ts";
 
 interface Role {
   readonly role: string;
-  readonly permissions: { readonly kv: { readonly read: readonly string[] | null; readonly write: readonly string[] | null } };
+  readonly permissions: {
+    readonly kv: { readonly read: readonly string[] | null; readonly write: readonly string[] | null };
+  };
 }
 
 function nameOf({ flags }: V2Context, text: string): string {
@@ -44,13 +46,20 @@ async function userAdd(context: V2Context): Promise<number> {
   const colon = given.indexOf(":");
   const user = colon < 0 ? given : given.slice(0, colon);
   const password = colon < 0 ? await newPassword(context) : given.slice(colon + 1);
-  await client.json("PUT", path("users", user), [200, 201], { user, ...(password === "" ? {} : { password }), roles: null });
+  await client.json("PUT", path("users", user), [200, 201], {
+    user,
+    ...(password === "" ? {} : { password }),
+    roles: null,
+  });
   return say(context, `User ${user} created`);
 }
 
 async function userGet(context: V2Context): Promise<number> {
   const name = userName(context);
-  const answer = (await (await context.client()).json("GET", path("users", name), [200])) as { user: string; roles?: readonly { role: string }[] };
+  const answer = (await (await context.client()).json("GET", path("users", name), [200])) as {
+    user: string;
+    roles?: readonly { role: string }[];
+  };
   const names = (answer.roles ?? []).map(({ role }) => role);
   // 3.4's client has as many empty names in front
   return say(context, `User: ${answer.user}\nRoles: ${[...names.map(() => ""), ...names].join(" ")}`);
@@ -58,7 +67,9 @@ async function userGet(context: V2Context): Promise<number> {
 
 async function userList(context: V2Context): Promise<number> {
   noArguments(context);
-  const { users } = (await (await context.client()).json("GET", "/v2/auth/users", [200])) as { users: readonly { user: string }[] | null };
+  const { users } = (await (await context.client()).json("GET", "/v2/auth/users", [200])) as {
+    users: readonly { user: string }[] | null;
+  };
   context.io.stdout.write((users ?? []).map(({ user }) => `${user}\n`).join(""));
   return 0;
 }
@@ -108,7 +119,8 @@ async function roleAdd(context: V2Context): Promise<number> {
 async function roleGet(context: V2Context): Promise<number> {
   const name = roleName(context);
   const { role, permissions } = (await (await context.client()).json("GET", path("roles", name), [200])) as Role;
-  const lines = (patterns: readonly string[] | null): string => (patterns ?? []).map((pattern) => `\n\t${pattern}`).join("");
+  const lines = (patterns: readonly string[] | null): string =>
+    (patterns ?? []).map((pattern) => `\n\t${pattern}`).join("");
   return say(context, `Role: ${role}\nKV Read:${lines(permissions.kv.read)}\nKV Write:${lines(permissions.kv.write)}`);
 }
 
@@ -178,8 +190,20 @@ export const authCommands: readonly V2Command[] = [
       { name: "get", usage: "get details for a user", argsUsage: "<user>", run: userGet },
       { name: "list", usage: "list all current users", argsUsage: "<user>", run: userList },
       { name: "remove", usage: "remove a user for the etcd cluster", argsUsage: "<user>", run: userRemove },
-      { name: "grant", usage: "grant roles to an etcd user", argsUsage: "<user>", flags: [roles], run: (context) => userRoles(context, "grant") },
-      { name: "revoke", usage: "revoke roles for an etcd user", argsUsage: "<user>", flags: [roles], run: (context) => userRoles(context, "revoke") },
+      {
+        name: "grant",
+        usage: "grant roles to an etcd user",
+        argsUsage: "<user>",
+        flags: [roles],
+        run: (context) => userRoles(context, "grant"),
+      },
+      {
+        name: "revoke",
+        usage: "revoke roles for an etcd user",
+        argsUsage: "<user>",
+        flags: [roles],
+        run: (context) => userRoles(context, "revoke"),
+      },
       { name: "passwd", usage: "change password for a user", argsUsage: "<user>", run: userPassword },
     ],
   },
@@ -211,8 +235,18 @@ export const authCommands: readonly V2Command[] = [
     name: "auth",
     usage: "overall auth controls",
     commands: [
-      { name: "enable", usage: "enable auth access controls", argsUsage: " ", run: (context) => switchAuth(context, true) },
-      { name: "disable", usage: "disable auth access controls", argsUsage: " ", run: (context) => switchAuth(context, false) },
+      {
+        name: "enable",
+        usage: "enable auth access controls",
+        argsUsage: " ",
+        run: (context) => switchAuth(context, true),
+      },
+      {
+        name: "disable",
+        usage: "disable auth access controls",
+        argsUsage: " ",
+        run: (context) => switchAuth(context, false),
+      },
     ],
   },
 ];

@@ -11,7 +11,9 @@ function logLine(io: ProgramIo, text: string): void {
   const two = (value: number): string => String(value).padStart(2, "0");
   const date = `${now.getFullYear()}-${two(now.getMonth() + 1)}-${two(now.getDate())}`;
   const micros = `${String(now.getMilliseconds()).padStart(3, "0")}${String(Math.floor((performance.now() % 1) * 1000)).padStart(3, "0")}`;
-  io.stderr.write(`${date} ${two(now.getHours())}:${two(now.getMinutes())}:${two(now.getSeconds())}.${micros} I | ${text}\n`);
+  io.stderr.write(
+    `${date} ${two(now.getHours())}:${two(now.getMinutes())}:${two(now.getSeconds())}.${micros} I | ${text}\n`,
+  );
 }
 
 export const backupCommand: V2Command = {

@@ -11,7 +11,9 @@ function table(rows: readonly (readonly [string, string])[]): string {
 }
 
 function flagRow({ names, kind, usage, placeholder = "value", default: shown }: V2Flag): [string, string] {
-  const name = names.map((one) => `${one.length > 1 ? "--" : "-"}${one}${kind === "bool" ? "" : ` ${placeholder}`}`).join(", ");
+  const name = names
+    .map((one) => `${one.length > 1 ? "--" : "-"}${one}${kind === "bool" ? "" : ` ${placeholder}`}`)
+    .join(", ");
   return [name, `${usage}${shown === undefined ? "" : ` (default: ${shown})`}`];
 }
 

@@ -43,7 +43,9 @@ export class V2ConnectionError extends Error {
   readonly detail: string;
 
   constructor(failures: readonly string[]) {
-    super(`client: etcd cluster is unavailable or misconfigured${failures.map((text, at) => `; error #${at}: ${text}\n`).join("")}`);
+    super(
+      `client: etcd cluster is unavailable or misconfigured${failures.map((text, at) => `; error #${at}: ${text}\n`).join("")}`,
+    );
     this.detail = failures.map((text, at) => `error #${at}: ${text}\n`).join("");
   }
 }
@@ -105,7 +107,13 @@ export class V2Client {
    * @throws V2ServerError with the answer's message, V2ConnectionError
    */
   async json(method: string, path: string, accepted: readonly number[], body?: object): Promise<unknown> {
-    const { status, body: text } = await this.ask(method, path, body === undefined ? undefined : JSON.stringify(body), false, "application/json");
+    const { status, body: text } = await this.ask(
+      method,
+      path,
+      body === undefined ? undefined : JSON.stringify(body),
+      false,
+      "application/json",
+    );
     let answer: unknown;
     try {
       answer = text === "" ? undefined : JSON.parse(text);
@@ -114,7 +122,10 @@ export class V2Client {
     }
     // an answer that is no error, but not the one wanted, has no message: 3.4 prints an empty line
     if (!accepted.includes(status))
-      throw new V2ServerError(0, answer === undefined ? `unexpected status code ${status}` : ((answer as { message?: string }).message ?? ""));
+      throw new V2ServerError(
+        0,
+        answer === undefined ? `unexpected status code ${status}` : ((answer as { message?: string }).message ?? ""),
+      );
     return answer;
   }
 
@@ -125,11 +136,21 @@ export class V2Client {
   }
 
   /** One request about keys. @throws V2ServerError, V2ConnectionError */
-  async keys(method: string, key: string, parameters: Readonly<Record<string, string>>, wait = false): Promise<V2Response> {
+  async keys(
+    method: string,
+    key: string,
+    parameters: Readonly<Record<string, string>>,
+    wait = false,
+  ): Promise<V2Response> {
     const path = `/v2/keys${encodeURI(key.startsWith("/") ? key : `/${key}`)}`;
     const query = new URLSearchParams(parameters).toString();
     const inBody = method === "PUT" || method === "POST";
-    const answer = await this.ask(method, inBody || query === "" ? path : `${path}?${query}`, inBody ? query : undefined, wait);
+    const answer = await this.ask(
+      method,
+      inBody || query === "" ? path : `${path}?${query}`,
+      inBody ? query : undefined,
+      wait,
+    );
     let json: Record<string, unknown>;
     try {
       json = JSON.parse(answer.body) as Record<string, unknown>;
@@ -137,29 +158,52 @@ export class V2Client {
       throw new V2ServerError(0, `unexpected answer (status ${answer.status}): ${answer.body.trim().slice(0, 200)}`);
     }
     if (typeof json.errorCode === "number")
-      throw new V2ServerError(json.errorCode, `${json.errorCode}: ${String(json.message)} (${String(json.cause)}) [${String(json.index)}]`);
+      throw new V2ServerError(
+        json.errorCode,
+        `${json.errorCode}: ${String(json.message)} (${String(json.cause)}) [${String(json.index)}]`,
+      );
     return { ...(json as unknown as V2Response), index: Number(answer.headers["x-etcd-index"] ?? 0) };
   }
 
   /** Any request; endpoints are tried in turn. @throws V2ConnectionError */
-  async ask(method: string, path: string, body?: string, wait = false, type = "application/x-www-form-urlencoded"): Promise<Answer> {
+  async ask(
+    method: string,
+    path: string,
+    body?: string,
+    wait = false,
+    type = "application/x-www-form-urlencoded",
+  ): Promise<Answer> {
     const failures: string[] = [];
     for (const endpoint of this.endpoints) {
       try {
         const answer = await this.once(endpoint, method, path, body, wait, type);
         if (answer.status < 500) return answer;
         const leaderless = answer.status === 500 || answer.status === 503;
-        failures.push(`client: etcd member ${endpoint} ${leaderless ? "has no leader" : `returns server error [${STATUS_CODES[answer.status] ?? ""}]`}`);
+        failures.push(
+          `client: etcd member ${endpoint} ${leaderless ? "has no leader" : `returns server error [${STATUS_CODES[answer.status] ?? ""}]`}`,
+        );
       } catch (error) {
         if (this.io.signal.aborted) throw error;
-        failures.push(tlsErrorText(error as Error) ?? dialErrorText(error as NodeJS.ErrnoException & { address?: string; port?: number }));
+        failures.push(
+          tlsErrorText(error as Error) ??
+            dialErrorText(error as NodeJS.ErrnoException & { address?: string; port?: number }),
+        );
       }
     }
     throw new V2ConnectionError(failures);
   }
 
-  once(endpoint: string, method: string, path: string, body?: string, wait = false, type = "application/x-www-form-urlencoded"): Promise<Answer> {
-    const refusal = this.named.includes(endpoint) ? undefined : memberRefusal(this.io.addressBook.stored, this.named, endpoint);
+  once(
+    endpoint: string,
+    method: string,
+    path: string,
+    body?: string,
+    wait = false,
+    type = "application/x-www-form-urlencoded",
+  ): Promise<Answer> {
+    const refusal = this.named.includes(endpoint)
+      ? undefined
+      : memberRefusal(this.io.addressBook.stored, this.named, endpoint);
     if (refusal !== undefined) return Promise.reject(new Error(refusal));
     const url = new URL(endpoint.includes("://") ? endpoint : `http://${endpoint}`);
     const secure = url.protocol === "https:";
@@ -172,7 +216,9 @@ export class V2Client {
       ...(secure ? { agent: this.secure, verifiedHost: url.hostname } : {}),
       headers: {
         host: url.host,
-        ...(this.credentials === undefined ? {} : { authorization: `Basic ${Buffer.from(this.credentials).toString("base64")}` }),
+        ...(this.credentials === undefined
+          ? {}
+          : { authorization: `Basic ${Buffer.from(this.credentials).toString("base64")}` }),
         ...(body === undefined ? {} : { "content-type": type, "content-length": Buffer.byteLength(body) }),
       },
     };
@@ -182,7 +228,13 @@ export class V2Client {
       const sent = request(target, (response) => {
         const parts: Buffer[] = [];
         response.on("data", (chunk: Buffer) => parts.push(chunk));
-        response.on("end", () => resolve({ status: response.statusCode ?? 0, headers: response.headers, body: Buffer.concat(parts).toString() }));
+        response.on("end", () =>
+          resolve({
+            status: response.statusCode ?? 0,
+            headers: response.headers,
+            body: Buffer.concat(parts).toString(),
+          }),
+        );
         response.on("error", reject);
       });
       if (!wait) sent.setTimeout(this.timeoutMs, () => sent.destroy(new Error(`request to ${endpoint} timed out`)));
@@ -193,7 +245,12 @@ export class V2Client {
 }
 
 /** A connection that did not come about, in Go's words. */
-function dialErrorText({ code, message, address, port }: NodeJS.ErrnoException & { address?: string; port?: number }): string {
+function dialErrorText({
+  code,
+  message,
+  address,
+  port,
+}: NodeJS.ErrnoException & { address?: string; port?: number }): string {
   if (code === "ECONNREFUSED" && address !== undefined)
     return `dial tcp ${address.includes(":") ? `[${address}]` : address}:${port ?? ""}: connect: connection refused`;
   return message;

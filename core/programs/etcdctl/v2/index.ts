@@ -27,7 +27,11 @@ const globals: readonly V2Flag[] = [
     placeholder: "simple",
     default: '"simple"',
   },
-  { names: ["discovery-srv", "D"], kind: "string", usage: "domain name to query for SRV records describing cluster endpoints" },
+  {
+    names: ["discovery-srv", "D"],
+    kind: "string",
+    usage: "domain name to query for SRV records describing cluster endpoints",
+  },
   { names: ["insecure-discovery"], kind: "bool", usage: "accept insecure SRV records describing cluster endpoints" },
   { names: ["peers", "C"], kind: "string", usage: 'DEPRECATED - "--endpoints" should be used instead' },
   { names: ["endpoint"], kind: "string", usage: 'DEPRECATED - "--endpoints" should be used instead' },
@@ -40,14 +44,29 @@ const globals: readonly V2Flag[] = [
   { names: ["cert-file"], kind: "string", usage: "identify HTTPS client using this SSL certificate file" },
   { names: ["key-file"], kind: "string", usage: "identify HTTPS client using this SSL key file" },
   { names: ["ca-file"], kind: "string", usage: "verify certificates of HTTPS-enabled servers using this CA bundle" },
-  { names: ["username", "u"], kind: "string", usage: "provide username[:password] and prompt if password is not supplied." },
+  {
+    names: ["username", "u"],
+    kind: "string",
+    usage: "provide username[:password] and prompt if password is not supplied.",
+  },
   { names: ["timeout"], kind: "duration", usage: "connection timeout per request", default: "2s" },
-  { names: ["total-timeout"], kind: "duration", usage: "timeout for the command execution (except watch)", default: "5s" },
+  {
+    names: ["total-timeout"],
+    kind: "duration",
+    usage: "timeout for the command execution (except watch)",
+    default: "5s",
+  },
   help,
 ];
 const version: V2Flag = { names: ["version", "v"], kind: "bool", usage: "print the version" };
 
-const commands: readonly V2Command[] = [backupCommand, clusterHealthCommand, ...keyCommands, memberCommand, ...authCommands];
+const commands: readonly V2Command[] = [
+  backupCommand,
+  clusterHealthCommand,
+  ...keyCommands,
+  memberCommand,
+  ...authCommands,
+];
 
 async function endpointsOf({ values }: V2Flags, io: ProgramIo): Promise<readonly string[]> {
   const domain = values.get("discovery-srv") || io.env.ETCDCTL_DISCOVERY_SRV || "";
@@ -55,19 +74,29 @@ async function endpointsOf({ values }: V2Flags, io: ProgramIo): Promise<readonly
   if (domain !== "") {
     const { discoveredEndpoints } = await import("../srv-endpoints.ts");
     const insecure = values.get("insecure-discovery") === "true" || (io.env.ETCDCTL_INSECURE_DISCOVERY ?? "") !== "";
-    const asked = { string: (name: string) => (name === "discovery-srv" ? domain : (io.env.ETCDCTL_DISCOVERY_SRV_NAME ?? "")), bool: () => insecure };
+    const asked = {
+      string: (name: string) => (name === "discovery-srv" ? domain : (io.env.ETCDCTL_DISCOVERY_SRV_NAME ?? "")),
+      bool: () => insecure,
+    };
     found = (await discoveredEndpoints(asked, io)) ?? [];
   }
   const given = (name: string): string => values.get(name) || io.env[`ETCDCTL_${name.toUpperCase()}`] || "";
-  const text = given("endpoints") || given("endpoint") || given("peers") || "http://127.0.0.1:2379,http://127.0.0.1:4001";
+  const text =
+    given("endpoints") || given("endpoint") || given("peers") || "http://127.0.0.1:2379,http://127.0.0.1:4001";
   const all = found.length > 0 ? found : text.split(",").map((endpoint) => endpoint.trim());
-  return all.filter((endpoint) => endpoint !== "").map((endpoint) => (endpoint.includes("://") ? endpoint : `http://${endpoint}`));
+  return all
+    .filter((endpoint) => endpoint !== "")
+    .map((endpoint) => (endpoint.includes("://") ? endpoint : `http://${endpoint}`));
 }
 
 /** The certificates that are given, or the environment names. @throws V2Exit where they are not such */
 function dialerOf({ values }: V2Flags, io: ProgramIo): TlsDialer | undefined {
   const file = (flag: string, variable: string): string => values.get(flag) || io.env[variable] || "";
-  const [certFile, keyFile, trustedCaFile] = [file("cert-file", "ETCDCTL_CERT_FILE"), file("key-file", "ETCDCTL_KEY_FILE"), file("ca-file", "ETCDCTL_CA_FILE")];
+  const [certFile, keyFile, trustedCaFile] = [
+    file("cert-file", "ETCDCTL_CERT_FILE"),
+    file("key-file", "ETCDCTL_KEY_FILE"),
+    file("ca-file", "ETCDCTL_CA_FILE"),
+  ];
   if (certFile === "" && keyFile === "" && trustedCaFile === "") return undefined;
   try {
     return new TlsDialer(
@@ -139,7 +168,8 @@ function exitCodeOf(error: unknown, path: readonly string[], io: ProgramIo): num
     io.stderr.write(`${error.form === "plain" ? "" : "Error:  "}${error.message}\n`);
     return error.code;
   }
-  const unreachable = error instanceof SyncFailed ? error.reason : error instanceof V2ConnectionError ? error : undefined;
+  const unreachable =
+    error instanceof SyncFailed ? error.reason : error instanceof V2ConnectionError ? error : undefined;
   if (unreachable === undefined && !(error instanceof V2ServerError)) return undefined;
   const { message } = unreachable ?? (error as V2ServerError);
   if (error instanceof SyncFailed || isOnKeys(path)) {
@@ -150,7 +180,13 @@ function exitCodeOf(error: unknown, path: readonly string[], io: ProgramIo): num
   return 1;
 }
 
-async function run(command: V2Command, path: readonly string[], argv: readonly string[], global: V2Flags, io: ProgramIo): Promise<number> {
+async function run(
+  command: V2Command,
+  path: readonly string[],
+  argv: readonly string[],
+  global: V2Flags,
+  io: ProgramIo,
+): Promise<number> {
   if (command.commands !== undefined) {
     const [name, ...rest] = argv;
     if (name === undefined || ["-h", "--help", "-help", "help", "h"].includes(name)) {
@@ -176,7 +212,12 @@ async function run(command: V2Command, path: readonly string[], argv: readonly s
     io.stdout.write(commandHelp(command, path));
     return 0;
   }
-  const context: V2Context = { client: ({ sync } = { sync: true }) => connect(global, io, sync), io, flags, format: global.values.get("output") ?? "simple" };
+  const context: V2Context = {
+    client: ({ sync } = { sync: true }) => connect(global, io, sync),
+    io,
+    flags,
+    format: global.values.get("output") ?? "simple",
+  };
   try {
     return await command.run!(context);
   } catch (error) {
@@ -191,7 +232,8 @@ export const etcdctlV2: Program = async (io) => {
   let global: V2Flags;
   try {
     global = parseV2Flags(io.argv, [...globals, version], true);
-    for (const name of ["timeout", "total-timeout"]) if (global.values.has(name)) checkDuration(name, global.values.get(name)!);
+    for (const name of ["timeout", "total-timeout"])
+      if (global.values.has(name)) checkDuration(name, global.values.get(name)!);
   } catch (error) {
     if (!(error instanceof V2FlagError)) throw error;
     io.stdout.write(`Incorrect Usage. ${error.message}\n\n${programHelp(commands, globals, versionIn(io.env))}`);

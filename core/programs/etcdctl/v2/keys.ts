@@ -61,7 +61,9 @@ async function makeDirectory(context: V2Context, parameters: Record<string, stri
 
 async function get(context: V2Context): Promise<number> {
   const key = keyOf(context);
-  const response = await (await context.client()).keys("GET", key, given(context, { sort: "sorted", quorum: "quorum" }));
+  const response = await (
+    await context.client()
+  ).keys("GET", key, given(context, { sort: "sorted", quorum: "quorum" }));
   if (response.node.dir === true) throw new V2Exit(1, `${response.node.key ?? ""}: is a directory`, "plain");
   say(context, response);
   return 0;
@@ -73,12 +75,18 @@ function listed(node: V2Node, slash: boolean): string {
 
 async function list(context: V2Context): Promise<number> {
   const client = await context.client();
-  const response = await client.keys("GET", context.flags.args[0] ?? "/", given(context, { sort: "sorted", quorum: "quorum", recursive: "recursive" }));
+  const response = await client.keys(
+    "GET",
+    context.flags.args[0] ?? "/",
+    given(context, { sort: "sorted", quorum: "quorum", recursive: "recursive" }),
+  );
   if (context.format !== "simple") say(context, response);
   else {
     const { node } = response;
     const slash = isOn(context.flags, "p");
-    context.io.stdout.write(`${node.dir === true ? "" : `${node.key ?? ""}\n`}${(node.nodes ?? []).map((child) => listed(child, slash)).join("")}`);
+    context.io.stdout.write(
+      `${node.dir === true ? "" : `${node.key ?? ""}\n`}${(node.nodes ?? []).map((child) => listed(child, slash)).join("")}`,
+    );
   }
   return 0;
 }
@@ -87,7 +95,10 @@ async function remove(context: V2Context, parameters: Record<string, string>): P
   const key = keyOf(context);
   const response = await (
     await context.client()
-  ).keys("DELETE", key, { ...given(context, { dir: "dir", recursive: "recursive", "with-value": "prevValue", "with-index": "prevIndex" }), ...parameters });
+  ).keys("DELETE", key, {
+    ...given(context, { dir: "dir", recursive: "recursive", "with-value": "prevValue", "with-index": "prevIndex" }),
+    ...parameters,
+  });
   if (response.node.dir !== true || context.format !== "simple") say(context, response);
   return 0;
 }
@@ -98,7 +109,12 @@ async function* changes(context: V2Context, key: string): AsyncGenerator<V2Respo
   const recursive = given(context, { recursive: "recursive" });
   let after = Number(context.flags.values.get("after-index") ?? 0);
   for (;;) {
-    const response = await client.keys("GET", key, { wait: "true", ...recursive, ...(after > 0 ? { waitIndex: String(after + 1) } : {}) }, true);
+    const response = await client.keys(
+      "GET",
+      key,
+      { wait: "true", ...recursive, ...(after > 0 ? { waitIndex: String(after + 1) } : {}) },
+      true,
+    );
     yield response;
     after = response.node.modifiedIndex ?? 0;
   }
@@ -144,9 +160,16 @@ export const keyCommands: readonly V2Command[] = [
     usage: "make a new key with a given value",
     argsUsage: "<key> <value>",
     flags: [flag("create in-order key under directory <key>", "in-order"), ttl],
-    run: (context) => (isOn(context.flags, "in-order") ? write(context, {}, "POST") : write(context, { prevExist: "false" })),
+    run: (context) =>
+      isOn(context.flags, "in-order") ? write(context, {}, "POST") : write(context, { prevExist: "false" }),
   },
-  { name: "mkdir", usage: "make a new directory", argsUsage: "<key>", flags: [ttl], run: (context) => makeDirectory(context, { prevExist: "false" }) },
+  {
+    name: "mkdir",
+    usage: "make a new directory",
+    argsUsage: "<key>",
+    flags: [ttl],
+    run: (context) => makeDirectory(context, { prevExist: "false" }),
+  },
   {
     name: "rm",
     usage: "remove a key or a directory",
@@ -170,7 +193,12 @@ export const keyCommands: readonly V2Command[] = [
     name: "ls",
     usage: "retrieve a directory",
     argsUsage: "[key]",
-    flags: [sorted, flag("returns all key names recursively for the given path", "recursive", "r"), flag("append slash (/) to directories", "p"), quorum],
+    flags: [
+      sorted,
+      flag("returns all key names recursively for the given path", "recursive", "r"),
+      flag("append slash (/) to directories", "p"),
+      quorum,
+    ],
     run: list,
   },
   {
@@ -179,7 +207,8 @@ export const keyCommands: readonly V2Command[] = [
     argsUsage: "<key> <value>",
     description: SET_TEXT,
     flags: [ttl, text("swap-with-value", "previous value"), number("swap-with-index", "previous index")],
-    run: (context) => write(context, given(context, { "swap-with-value": "prevValue", "swap-with-index": "prevIndex" })),
+    run: (context) =>
+      write(context, given(context, { "swap-with-value": "prevValue", "swap-with-index": "prevIndex" })),
   },
   {
     name: "setdir",
@@ -206,7 +235,11 @@ export const keyCommands: readonly V2Command[] = [
     name: "watch",
     usage: "watch a key for changes",
     argsUsage: "<key>",
-    flags: [flag("forever watch a key until CTRL+C", "forever", "f"), afterIndex, flag("returns all values for key and child keys", "recursive", "r")],
+    flags: [
+      flag("forever watch a key until CTRL+C", "forever", "f"),
+      afterIndex,
+      flag("returns all values for key and child keys", "recursive", "r"),
+    ],
     run: watch,
   },
   {

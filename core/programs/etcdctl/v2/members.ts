@@ -19,7 +19,9 @@ async function list(context: V2Context): Promise<number> {
   for (const { id, name, peerURLs, clientURLs } of members) {
     const peers = `peerURLs=${peerURLs.join(",")}`;
     context.io.stdout.write(
-      name === "" ? `${id}[unstarted]: ${peers}\n` : `${id}: name=${name} ${peers} clientURLs=${clientURLs.join(",")} isLeader=${id === leader}\n`,
+      name === ""
+        ? `${id}[unstarted]: ${peers}\n`
+        : `${id}: name=${name} ${peers} clientURLs=${clientURLs.join(",")} isLeader=${id === leader}\n`,
     );
   }
   return 0;
@@ -30,7 +32,9 @@ async function add(context: V2Context): Promise<number> {
   const client = await context.client();
   const { id } = (await client.json("POST", "/v2/members", [201], { peerURLs: [url] })) as { id: string };
   context.io.stdout.write(`Added member named ${name} with ID ${id} to cluster\n`);
-  const cluster = (await client.members()).flatMap((member) => member.peerURLs.map((peer) => `${member.id === id ? name : member.name}=${peer}`));
+  const cluster = (await client.members()).flatMap((member) =>
+    member.peerURLs.map((peer) => `${member.id === id ? name : member.name}=${peer}`),
+  );
   context.io.stdout.write(
     `\nETCD_NAME=${JSON.stringify(name)}\nETCD_INITIAL_CLUSTER=${JSON.stringify(cluster.join(","))}\nETCD_INITIAL_CLUSTER_STATE="existing"\n`,
   );
@@ -43,18 +47,22 @@ async function remove(context: V2Context): Promise<number> {
   const members = await client.members();
   const named = members.find((member) => member.name === id);
   if (named !== undefined)
-    context.io.stderr.write(`Found a member named ${id}; if this is correct, please use its ID, eg:\n\tetcdctl member remove ${named.id}\n`);
-  if (!members.some((member) => member.id === id)) throw failure(`Couldn't find a member in the cluster with an ID of ${id}.`);
+    context.io.stderr.write(
+      `Found a member named ${id}; if this is correct, please use its ID, eg:\n\tetcdctl member remove ${named.id}\n`,
+    );
+  if (!members.some((member) => member.id === id))
+    throw failure(`Couldn't find a member in the cluster with an ID of ${id}.`);
   await client.json("DELETE", `/v2/members/${id}`, [204]);
   context.io.stdout.write(`Removed member ${id} from cluster\n`);
   return 0;
 }
 
 async function update(context: V2Context): Promise<number> {
-  const [id, urls] = count(context, 2, "Provide an ID and a list of comma separated peerURL (0xabcd http://example.com,http://example1.com)") as [
-    string,
-    string,
-  ];
+  const [id, urls] = count(
+    context,
+    2,
+    "Provide an ID and a list of comma separated peerURL (0xabcd http://example.com,http://example1.com)",
+  ) as [string, string];
   const client = await context.client();
   await client.json("PUT", `/v2/members/${id}`, [204], { peerURLs: urls.split(",") });
   context.io.stdout.write(`Updated member with ID ${id} in cluster\n`);
@@ -70,7 +78,9 @@ async function isHealthy(client: V2Client, { io }: V2Context, member: V2Member):
     try {
       const { body } = await client.once(url, "GET", "/health");
       const good = String((JSON.parse(body) as { health: unknown }).health) === "true";
-      io.stdout.write(`member ${member.id} is ${good ? "healthy" : "unhealthy"}: got ${good ? "healthy" : "unhealthy"} result from ${url}\n`);
+      io.stdout.write(
+        `member ${member.id} is ${good ? "healthy" : "unhealthy"}: got ${good ? "healthy" : "unhealthy"} result from ${url}\n`,
+      );
       return good;
     } catch (error) {
       io.stdout.write(`failed to check the health of member ${member.id} on ${url}: ${(error as Error).message}\n`);
@@ -95,7 +105,9 @@ async function clusterHealth(context: V2Context): Promise<number> {
   for (;;) {
     let healthy = 0;
     for (const member of members) if (await isHealthy(client, context, member)) healthy++;
-    io.stdout.write(`cluster is ${healthy === members.length ? "healthy" : healthy === 0 ? "unavailable" : "degraded"}\n`);
+    io.stdout.write(
+      `cluster is ${healthy === members.length ? "healthy" : healthy === 0 ? "unavailable" : "degraded"}\n`,
+    );
     if (!isOn(flags, "forever")) return healthy === members.length ? 0 : 5;
     io.stdout.write("\nnext check after 10 second...\n\n");
     await pause(HEALTH_INTERVAL_MS, undefined, { signal: io.signal });
@@ -117,6 +129,11 @@ export const memberCommand: V2Command = {
     { name: "list", usage: "enumerate existing cluster members", argsUsage: " ", run: list },
     { name: "add", usage: "add a new member to the etcd cluster", argsUsage: "<name> <peerURL>", run: add },
     { name: "remove", usage: "remove an existing member from the etcd cluster", argsUsage: "<memberID>", run: remove },
-    { name: "update", usage: "update an existing member in the etcd cluster", argsUsage: "<memberID> <peerURLs>", run: update },
+    {
+      name: "update",
+      usage: "update an existing member in the etcd cluster",
+      argsUsage: "<memberID> <peerURLs>",
+      run: update,
+    },
   ],
 };

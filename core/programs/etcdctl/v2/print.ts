@@ -30,5 +30,7 @@ export function printed(format: string, response: V2Response): string | undefine
   if (format === "json") return jsonText(response);
   if (format === "extended") return extendedText(response);
   if (format !== "simple") return undefined;
-  return response.action === "delete" ? `PrevNode.Value: ${response.prevNode?.value ?? ""}\n` : `${response.node.value ?? ""}\n`;
+  return response.action === "delete"
+    ? `PrevNode.Value: ${response.prevNode?.value ?? ""}\n`
+    : `${response.node.value ?? ""}\n`;
 }

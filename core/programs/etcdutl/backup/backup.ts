@@ -5,7 +5,13 @@
 import { join } from "node:path";
 import type { Backend } from "../../../etcd/backend/backend.ts";
 import { openBackend } from "../../../etcd/backend/open-backend.ts";
-import { type GoJson, type GoJsonObject, isGoJsonObject, parseGoJson, stringifyGoJson } from "../../../etcd/membership/go-json.ts";
+import {
+  type GoJson,
+  type GoJsonObject,
+  isGoJsonObject,
+  parseGoJson,
+  stringifyGoJson,
+} from "../../../etcd/membership/go-json.ts";
 import { saveMember } from "../../../etcd/membership/cluster-records.ts";
 import type { Member } from "../../../etcd/membership/member.ts";
 import { encodeV2Snapshot } from "../../../etcd/membership/v2-snapshot.ts";
@@ -48,11 +54,15 @@ export async function backup(plan: BackupPlan): Promise<void> {
   const present = await nodeDisk.list(backupSnapDir);
   if (present.length > 0) {
     const quoted = present.map((name) => JSON.stringify(name)).join(" ");
-    throw new BackupError(`failed creating backup snapshot dir ${backupSnapDir}: expected ${JSON.stringify(backupSnapDir)} to be empty, got [${quoted}]`);
+    throw new BackupError(
+      `failed creating backup snapshot dir ${backupSnapDir}: expected ${JSON.stringify(backupSnapDir)} to be empty, got [${quoted}]`,
+    );
   }
   await nodeDisk.list(plan.snapDir);
   const source = join(plan.snapDir, "db");
-  const lock = plan.withV3 ? await lockDatabase(source, plan.signal, () => plan.tell(`waiting to acquire lock on ${source}`)) : undefined;
+  const lock = plan.withV3
+    ? await lockDatabase(source, plan.signal, () => plan.tell(`waiting to acquire lock on ${source}`))
+    : undefined;
   try {
     await make(plan, source);
   } finally {
@@ -84,7 +94,10 @@ async function make(plan: BackupPlan, source: string): Promise<void> {
   const confState = snapshot === undefined ? undefined : ConfState.create({ voters: [plan.memberId] });
   if (snapshot !== undefined && confState !== undefined) {
     const data = ofNewCluster(snapshot.data, plan);
-    const renewed = Snapshot.create({ ...(data === undefined ? {} : { data }), metadata: SnapshotMetadata.create({ index, term, confState }) });
+    const renewed = Snapshot.create({
+      ...(data === undefined ? {} : { data }),
+      metadata: SnapshotMetadata.create({ index, term, confState }),
+    });
     await new Snapshotter(nodeDisk, plan.backupSnapDir).save(renewed);
   }
   const metadata = Metadata.encode(Metadata.create({ nodeID: plan.memberId, clusterID: plan.clusterId }));
@@ -104,12 +117,19 @@ async function make(plan: BackupPlan, source: string): Promise<void> {
  */
 function committedAlone(backend: Backend, entries: readonly Entry[]): number {
   // a database may be younger than its first commit; the log of a cluster begins with its members
-  const members = [...backend.entries("members")].length || entries.filter(({ type }) => type === EntryType.EntryConfChange).length;
+  const members =
+    [...backend.entries("members")].length || entries.filter(({ type }) => type === EntryType.EntryConfChange).length;
   return members === 1 ? (entries.at(-1)?.index ?? 0) : 0;
 }
 
 /** @returns the newest entry that is known to be committed */
-async function writeDatabase(plan: BackupPlan, target: string, entries: readonly Entry[], hardState: HardState, snapshotIndex: number): Promise<number> {
+async function writeDatabase(
+  plan: BackupPlan,
+  target: string,
+  entries: readonly Entry[],
+  hardState: HardState,
+  snapshotIndex: number,
+): Promise<number> {
   const backend = await openBackend(nodeDisk, nodeClock, target);
   const applied = Number(backend.get("meta", consistentIndexKey)?.readBigUInt64BE(0) ?? 0n);
   const commit = Math.max(hardState.commit, applied, snapshotIndex, committedAlone(backend, entries));
@@ -150,7 +170,13 @@ async function writeEmptyDatabase(target: string, commit: number): Promise<void>
 
 /** The one member of the new cluster, until `--force-new-cluster` gives it addresses; 3.5's words. */
 function memberOf({ memberId }: BackupPlan): Member {
-  return { id: memberId, name: "", peerUrls: ["http://use-flag--force-new-cluster:2080"], clientUrls: [], isLearner: false };
+  return {
+    id: memberId,
+    name: "",
+    peerUrls: ["http://use-flag--force-new-cluster:2080"],
+    clientUrls: [],
+    isLearner: false,
+  };
 }
 
 /**
@@ -164,16 +190,29 @@ function ofNewCluster(data: Buffer | undefined, plan: BackupPlan): Buffer | unde
   const top = childrenOf(root);
   const own = top?.["0"];
   const kept = childrenOf(own);
-  if (!isGoJsonObject(store) || !isGoJsonObject(root) || top === undefined || !isGoJsonObject(own) || kept === undefined) return data;
+  if (
+    !isGoJsonObject(store) ||
+    !isGoJsonObject(root) ||
+    top === undefined ||
+    !isGoJsonObject(own) ||
+    kept === undefined
+  )
+    return data;
   const fresh = childrenOf(childrenOf(newStore(plan))?.["0"]);
   const { version, ...others } = kept;
   const isOld = isGoJsonObject(version) && typeof version.Value === "string" && !isNewerThanV2(version.Value);
   const children = { ...others, members: fresh?.members ?? null, ...(isOld ? { version } : {}) };
-  return Buffer.from(stringifyGoJson({ ...store, Root: { ...root, Children: { ...top, "0": { ...own, Children: children } } } }));
+  return Buffer.from(
+    stringifyGoJson({ ...store, Root: { ...root, Children: { ...top, "0": { ...own, Children: children } } } }),
+  );
 }
 
 function newStore(plan: BackupPlan): GoJson | undefined {
-  const data = encodeV2Snapshot({ members: new Map([[plan.memberId, memberOf(plan)]]), removed: new Set(), version: undefined });
+  const data = encodeV2Snapshot({
+    members: new Map([[plan.memberId, memberOf(plan)]]),
+    removed: new Set(),
+    version: undefined,
+  });
   const store = parseGoJson(data.toString());
   return isGoJsonObject(store) ? store.Root : undefined;
 }

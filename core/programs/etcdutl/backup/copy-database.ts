@@ -16,7 +16,11 @@ const LOCK_TOLD_MS = 1000;
 
 /** Waits until no other program has the file. @param told once, when it takes long */
 export async function lockDatabase(path: string, signal: AbortSignal, told: () => void): Promise<HeldLock> {
-  return untilUnlocked(() => nodeDisk.lock(path), { clock: nodeClock, signal, late: { afterMs: LOCK_TOLD_MS, tell: told } });
+  return untilUnlocked(() => nodeDisk.lock(path), {
+    clock: nodeClock,
+    signal,
+    late: { afterMs: LOCK_TOLD_MS, tell: told },
+  });
 }
 
 /**

@@ -10,8 +10,13 @@ export { backup } from "./backup.ts";
 
 /** The text for the user; undefined for a defect. */
 export function backupFailure(error: unknown): string | undefined {
-  if (error instanceof DiskError) return error.code === "ENOENT" ? `open ${error.path}: no such file or directory` : error.message;
+  if (error instanceof DiskError)
+    return error.code === "ENOENT" ? `open ${error.path}: no such file or directory` : error.message;
   const known =
-    error instanceof BackupError || error instanceof BboltError || error instanceof WalError || error instanceof SnapError || error instanceof GoJsonError;
+    error instanceof BackupError ||
+    error instanceof BboltError ||
+    error instanceof WalError ||
+    error instanceof SnapError ||
+    error instanceof GoJsonError;
   return known ? error.message : undefined;
 }

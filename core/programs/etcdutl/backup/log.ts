@@ -35,7 +35,12 @@ export function withoutCluster(entries: readonly Entry[], withV3: boolean, ignor
 }
 
 /** Whether a request is about the cluster that the log was of, and not about what it stored. */
-export function isOfCluster({ clusterMemberAttrSet, clusterVersionSet, downgradeInfoSet, downgradeVersionTest }: InternalRaftRequest): boolean {
+export function isOfCluster({
+  clusterMemberAttrSet,
+  clusterVersionSet,
+  downgradeInfoSet,
+  downgradeVersionTest,
+}: InternalRaftRequest): boolean {
   return (clusterMemberAttrSet ?? clusterVersionSet ?? downgradeInfoSet ?? downgradeVersionTest) !== undefined;
 }
 
@@ -58,6 +63,7 @@ function reasonAgainst(entry: Entry, withV3: boolean): string | undefined {
   if (request.clusterMemberAttrSet !== undefined) return "ignoring cluster_member_attr_set";
   // the new cluster finds its own version; 3.4 does not know these requests
   if (request.clusterVersionSet !== undefined) return "ignoring cluster_version_set";
-  if (request.downgradeInfoSet !== undefined || request.downgradeVersionTest !== undefined) return "ignoring downgrade_info_set";
+  if (request.downgradeInfoSet !== undefined || request.downgradeVersionTest !== undefined)
+    return "ignoring downgrade_info_set";
   return withV3 || request.header === undefined ? undefined : "ignoring v3 raft entry";
 }

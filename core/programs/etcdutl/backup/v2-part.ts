@@ -57,7 +57,11 @@ export async function keepV2Part(backend: Backend, unapplied: readonly Entry[]):
   return true;
 }
 
-export function removeAll(backend: Backend, bucket: BucketName, condition: (key: Buffer) => boolean = () => true): void {
+export function removeAll(
+  backend: Backend,
+  bucket: BucketName,
+  condition: (key: Buffer) => boolean = () => true,
+): void {
   for (const { key } of [...backend.entries(bucket)]) if (condition(key)) backend.delete(bucket, key);
 }
 

@@ -3,7 +3,14 @@ import { parse } from "yaml";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import type { JsonMap } from "../../../kubernetes/server/kube-object.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
-import { clusterServer, CONTROL_PLANE, imagesOf, NODE_TOKEN_GROUP, type Plan, serviceAddress } from "../configuration.ts";
+import {
+  clusterServer,
+  CONTROL_PLANE,
+  imagesOf,
+  NODE_TOKEN_GROUP,
+  type Plan,
+  serviceAddress,
+} from "../configuration.ts";
 import { patched } from "../files/patches.ts";
 import type { Machine } from "../machine.ts";
 import { type Api, clusterBinding, groups, objectOf, readers, SYSTEM } from "./api.ts";
@@ -56,12 +63,21 @@ export async function applyDns(machine: Machine, api: Api, plan: Plan): Promise<
     },
     readinessProbe: { httpGet: { path: "/ready", port: 8181, scheme: "HTTP" } },
     resources: { limits: { memory: "170Mi" }, requests: { cpu: "100m", memory: "70Mi" } },
-    securityContext: { allowPrivilegeEscalation: false, capabilities: { add: ["NET_BIND_SERVICE"], drop: ["ALL"] }, readOnlyRootFilesystem: true },
+    securityContext: {
+      allowPrivilegeEscalation: false,
+      capabilities: { add: ["NET_BIND_SERVICE"], drop: ["ALL"] },
+      readOnlyRootFilesystem: true,
+    },
     volumeMounts: [{ name: "config-volume", mountPath: "/etc/coredns", readOnly: true }],
   };
-  const apart = { labelSelector: { matchExpressions: [{ key: "k8s-app", operator: "In", values: ["kube-dns"] }] }, topologyKey: "kubernetes.io/hostname" };
+  const apart = {
+    labelSelector: { matchExpressions: [{ key: "k8s-app", operator: "In", values: ["kube-dns"] }] },
+    topologyKey: "kubernetes.io/hostname",
+  };
   const pod = {
-    affinity: { podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm: apart }] } },
+    affinity: {
+      podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm: apart }] },
+    },
     containers: [container],
     dnsPolicy: "Default",
     nodeSelector: LINUX,
@@ -71,9 +87,15 @@ export async function applyDns(machine: Machine, api: Api, plan: Plan): Promise<
       { key: "CriticalAddonsOnly", operator: "Exists" },
       { key: CONTROL_PLANE, effect: "NoSchedule" },
     ],
-    volumes: [{ name: "config-volume", configMap: { name: "coredns", items: [{ key: "Corefile", path: "Corefile" }] } }],
+    volumes: [
+      { name: "config-volume", configMap: { name: "coredns", items: [{ key: "Corefile", path: "Corefile" }] } },
+    ],
   };
-  const watched = (group: string, ...resources: string[]): JsonMap => ({ apiGroups: [group], resources, verbs: ["list", "watch"] });
+  const watched = (group: string, ...resources: string[]): JsonMap => ({
+    apiGroups: [group],
+    resources,
+    verbs: ["list", "watch"],
+  });
   const isNew = machine.isDry || (await api.get("Service", SYSTEM, "kube-dns")) === undefined;
   // what an administrator has made of these stays through an upgrade
   const once = (object: KubeObject): KubeObject[] => (isNew ? [object] : []);
@@ -89,7 +111,10 @@ export async function applyDns(machine: Machine, api: Api, plan: Plan): Promise<
   await api.put(
     ...once(objectOf("ConfigMap", SYSTEM, "coredns", { data: { Corefile: corefile(cluster.networking.dnsDomain) } })),
     objectOf("ClusterRole", "", "system:coredns", {
-      rules: [watched("", "endpoints", "services", "pods", "namespaces"), watched("discovery.k8s.io", "endpointslices")],
+      rules: [
+        watched("", "endpoints", "services", "pods", "namespaces"),
+        watched("discovery.k8s.io", "endpointslices"),
+      ],
     }),
     clusterBinding("system:coredns", "system:coredns", account("coredns")),
     objectOf("ServiceAccount", SYSTEM, "coredns"),
@@ -113,14 +138,28 @@ export async function applyDns(machine: Machine, api: Api, plan: Plan): Promise<
 
 export async function applyProxy(machine: Machine, api: Api, plan: Plan): Promise<void> {
   if (plan.cluster.proxy.disabled === true) return;
-  const [labels, folder, secrets] = [{ "k8s-app": "kube-proxy" }, "/var/lib/kube-proxy", "/var/run/secrets/kubernetes.io/serviceaccount"];
+  const [labels, folder, secrets] = [
+    { "k8s-app": "kube-proxy" },
+    "/var/lib/kube-proxy",
+    "/var/run/secrets/kubernetes.io/serviceaccount",
+  ];
   const config = {
-    ...{ apiVersion: "kubeproxy.config.k8s.io/v1alpha1", kind: "KubeProxyConfiguration", bindAddress: "0.0.0.0", mode: "" },
-    ...{ clientConnection: { kubeconfig: `${folder}/kubeconfig.conf` }, clusterCIDR: plan.cluster.networking.podSubnet ?? "" },
+    ...{
+      apiVersion: "kubeproxy.config.k8s.io/v1alpha1",
+      kind: "KubeProxyConfiguration",
+      bindAddress: "0.0.0.0",
+      mode: "",
+    },
+    ...{
+      clientConnection: { kubeconfig: `${folder}/kubeconfig.conf` },
+      clusterCIDR: plan.cluster.networking.podSubnet ?? "",
+    },
   };
   const kubeconfig = {
     ...{ apiVersion: "v1", kind: "Config", "current-context": "default" },
-    clusters: [{ name: "default", cluster: { "certificate-authority": `${secrets}/ca.crt`, server: clusterServer(plan) } }],
+    clusters: [
+      { name: "default", cluster: { "certificate-authority": `${secrets}/ca.crt`, server: clusterServer(plan) } },
+    ],
     contexts: [{ name: "default", context: { cluster: "default", namespace: "default", user: "default" } }],
     users: [{ name: "default", user: { tokenFile: `${secrets}/token` } }],
   };
@@ -159,7 +198,11 @@ export async function applyProxy(machine: Machine, api: Api, plan: Plan): Promis
     objectOf("ServiceAccount", SYSTEM, "kube-proxy"),
     objectOf("DaemonSet", SYSTEM, "kube-proxy", {
       metadata: { labels },
-      spec: { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: pod }, updateStrategy: { type: "RollingUpdate" } },
+      spec: {
+        selector: { matchLabels: labels },
+        template: { metadata: { labels }, spec: pod },
+        updateStrategy: { type: "RollingUpdate" },
+      },
     }),
     clusterBinding("kubeadm:node-proxier", "system:node-proxier", account("kube-proxy")),
     ...readers("kube-proxy", map, groups(NODE_TOKEN_GROUP)),

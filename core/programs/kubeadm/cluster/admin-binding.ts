@@ -9,7 +9,9 @@ import { Api, clusterBinding, groups } from "./api.ts";
 export async function ensureAdminBinding(machine: Machine, patienceMs: number): Promise<void> {
   const isBoundBy = async (kubeconfig: string): Promise<boolean> => {
     try {
-      await Api.with(machine, kubeconfig, patienceMs, (api) => api.create(clusterBinding(CLUSTER_ADMINS, "cluster-admin", groups(CLUSTER_ADMINS))));
+      await Api.with(machine, kubeconfig, patienceMs, (api) =>
+        api.create(clusterBinding(CLUSTER_ADMINS, "cluster-admin", groups(CLUSTER_ADMINS))),
+      );
       return true;
     } catch (error) {
       if (error instanceof ApiError && error.code === 409) return true;
@@ -20,6 +22,8 @@ export async function ensureAdminBinding(machine: Machine, patienceMs: number): 
   if (await isBoundBy(ADMIN_CONFIG)) return;
   const superAdmin = kubeconfigPath("super-admin");
   if (!machine.has(superAdmin))
-    throw new KubeadmError(`the ClusterRoleBinding for the ${CLUSTER_ADMINS} Group is missing but there is no super-admin.conf to create it`);
+    throw new KubeadmError(
+      `the ClusterRoleBinding for the ${CLUSTER_ADMINS} Group is missing but there is no super-admin.conf to create it`,
+    );
   await isBoundBy(superAdmin);
 }

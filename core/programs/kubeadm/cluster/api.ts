@@ -26,7 +26,10 @@ export function objectOf(kind: string, namespace: string, name: string, body: Js
 export const groups = (...names: readonly string[]): JsonMap[] => names.map((name) => ({ kind: "Group", name }));
 
 export function clusterBinding(name: string, role: string, subjects: readonly JsonMap[]): KubeObject {
-  return objectOf("ClusterRoleBinding", "", name, { roleRef: { apiGroup: RBAC, kind: "ClusterRole", name: role }, subjects });
+  return objectOf("ClusterRoleBinding", "", name, {
+    roleRef: { apiGroup: RBAC, kind: "ClusterRole", name: role },
+    subjects,
+  });
 }
 
 /** A role that lets one object be read, and its binding. */
@@ -52,8 +55,14 @@ export class Api {
   }
 
   /** Does something as whoever a kubeconfig says. @throws KubeadmError */
-  static async with<T>(machine: Machine, from: string | Access, patienceMs: number, work: (api: Api) => Promise<T>): Promise<T> {
-    const read = async (): Promise<Access> => (typeof from === "string" ? readAccess(from, (path) => machine.read(path)) : from);
+  static async with<T>(
+    machine: Machine,
+    from: string | Access,
+    patienceMs: number,
+    work: (api: Api) => Promise<T>,
+  ): Promise<T> {
+    const read = async (): Promise<Access> =>
+      typeof from === "string" ? readAccess(from, (path) => machine.read(path)) : from;
     const api = new Api(machine, await wrapped("failed to load admin kubeconfig", read()), patienceMs);
     const end = (): void => api.client.close();
     machine.io.signal.addEventListener("abort", end);
@@ -71,7 +80,10 @@ export class Api {
   }
 
   async list(kind: string, namespace: string, query = ""): Promise<readonly KubeObject[]> {
-    return listAt(await this.patiently(() => this.client.call("GET", `${pathOf(typeOf(kind), namespace)}?${query}`)), "items") as KubeObject[];
+    return listAt(
+      await this.patiently(() => this.client.call("GET", `${pathOf(typeOf(kind), namespace)}?${query}`)),
+      "items",
+    ) as KubeObject[];
   }
 
   /** @throws ApiError 409 where it is there */
@@ -94,7 +106,9 @@ export class Api {
   async patch(object: KubeObject): Promise<KubeObject> {
     if (this.machine.isDry) return this.pretend("PATCH", object);
     const { namespace, name } = object.metadata;
-    return this.patiently(() => this.client.call("PATCH", pathOf(typeOf(object.kind), namespace, name!), { body: object, type: MERGE_PATCH }));
+    return this.patiently(() =>
+      this.client.call("PATCH", pathOf(typeOf(object.kind), namespace, name!), { body: object, type: MERGE_PATCH }),
+    );
   }
 
   async remove(kind: string, namespace: string, name: string): Promise<void> {

@@ -1,7 +1,14 @@
 /** What a cluster keeps of how it was made, for nodes that join and for upgrades; and what is written on a node. */
 import { type JsonMap, listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
-import { API_VERSION, type ClusterConfiguration, CONTROL_PLANE, durationMs, NODE_TOKEN_GROUP, type NodeConfiguration } from "../configuration.ts";
+import {
+  API_VERSION,
+  type ClusterConfiguration,
+  CONTROL_PLANE,
+  durationMs,
+  NODE_TOKEN_GROUP,
+  type NodeConfiguration,
+} from "../configuration.ts";
 import { KubeadmError, type Machine } from "../machine.ts";
 import { clusterOf, readDocuments } from "../read-configuration.ts";
 import { type Api, groups, objectOf, readers, SYSTEM } from "./api.ts";
@@ -9,17 +16,22 @@ import { checkStored, endpointsIn } from "./stored-endpoints.ts";
 
 const NODES = "system:nodes";
 
-export const clusterText = (cluster: ClusterConfiguration): string => yamlText({ ...cluster, apiVersion: API_VERSION, kind: "ClusterConfiguration" });
+export const clusterText = (cluster: ClusterConfiguration): string =>
+  yamlText({ ...cluster, apiVersion: API_VERSION, kind: "ClusterConfiguration" });
 
 export async function uploadCluster(machine: Machine, api: Api, cluster: ClusterConfiguration): Promise<void> {
-  machine.say('[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace');
+  machine.say(
+    '[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace',
+  );
   for (const url of endpointsIn(cluster)) machine.io.addressBook.stored?.register(url);
   const map = objectOf("ConfigMap", SYSTEM, "kubeadm-config", { data: { ClusterConfiguration: clusterText(cluster) } });
   await api.put(map, ...readers("kubeadm:nodes-kubeadm-config", map, groups(NODE_TOKEN_GROUP, NODES)));
 }
 
 export async function uploadKubelet(machine: Machine, api: Api, kubelet: string): Promise<void> {
-  machine.say('[kubelet] Creating a ConfigMap "kubelet-config" in namespace kube-system with the configuration for the kubelets in the cluster');
+  machine.say(
+    '[kubelet] Creating a ConfigMap "kubelet-config" in namespace kube-system with the configuration for the kubelets in the cluster',
+  );
   const map = objectOf("ConfigMap", SYSTEM, "kubelet-config", { data: { kubelet } });
   await api.put(map, ...readers("kubeadm:kubelet-config", map, groups(NODES, NODE_TOKEN_GROUP)));
 }
@@ -35,7 +47,9 @@ export async function downloadCluster(machine: Machine, api: Api, who: string): 
   machine.say(`[${who}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...`);
   machine.say(`[${who}] Use 'kubeadm init phase upload-config --config your-config.yaml' to re-upload it.`);
   const cluster = clusterOf(
-    readDocuments(await mapValue(api, "kubeadm-config", "ClusterConfiguration"), (line) => machine.warn(line))["ClusterConfiguration"],
+    readDocuments(await mapValue(api, "kubeadm-config", "ClusterConfiguration"), (line) => machine.warn(line))[
+      "ClusterConfiguration"
+    ],
     machine.version,
   );
   checkStored(machine, endpointsIn(cluster));
@@ -45,31 +59,45 @@ export async function downloadCluster(machine: Machine, api: Api, who: string): 
 export const downloadKubelet = (api: Api): Promise<string> => mapValue(api, "kubelet-config", "kubelet");
 
 /** Waits until its kubelet has registered it. */
-async function patchNode(machine: Machine, api: Api, node: NodeConfiguration, make: (found: unknown) => JsonMap): Promise<void> {
+async function patchNode(
+  machine: Machine,
+  api: Api,
+  node: NodeConfiguration,
+  make: (found: unknown) => JsonMap,
+): Promise<void> {
   await machine.until(durationMs(node.timeouts.kubernetesAPICall), async () => {
     const found = machine.isDry ? undefined : await api.get("Node", "", node.name);
     if (found === undefined && !machine.isDry) throw new KubeadmError(`nodes "${node.name}" not found`);
     const patch = make(found);
     await api.patch(
-      objectOf("Node", "", node.name, { ...patch, metadata: { ...(patch["metadata"] as JsonMap), resourceVersion: found?.metadata.resourceVersion } }),
+      objectOf("Node", "", node.name, {
+        ...patch,
+        metadata: { ...(patch["metadata"] as JsonMap), resourceVersion: found?.metadata.resourceVersion },
+      }),
     );
   });
 }
 
 export function noteSocket(machine: Machine, api: Api, node: NodeConfiguration): Promise<void> {
-  return patchNode(machine, api, node, () => ({ metadata: { annotations: { "kubeadm.alpha.kubernetes.io/cri-socket": node.criSocket } } }));
+  return patchNode(machine, api, node, () => ({
+    metadata: { annotations: { "kubeadm.alpha.kubernetes.io/cri-socket": node.criSocket } },
+  }));
 }
 
 export function markControlPlane(machine: Machine, api: Api, node: NodeConfiguration): Promise<void> {
   const labels = { [CONTROL_PLANE]: "", "node.kubernetes.io/exclude-from-external-load-balancers": "" };
   const taints = node.taints ?? [{ key: CONTROL_PLANE, effect: "NoSchedule" }];
-  const words = (taint: unknown): string => `${textAt(taint, "key")}${textAt(taint, "value").replace(/^(?=.)/, "=")}:${textAt(taint, "effect")}`;
-  const isSame = (a: unknown, b: unknown): boolean => ["key", "effect"].every((field) => textAt(a, field) === textAt(b, field));
+  const words = (taint: unknown): string =>
+    `${textAt(taint, "key")}${textAt(taint, "value").replace(/^(?=.)/, "=")}:${textAt(taint, "effect")}`;
+  const isSame = (a: unknown, b: unknown): boolean =>
+    ["key", "effect"].every((field) => textAt(a, field) === textAt(b, field));
   const marking = `[mark-control-plane] Marking the node ${node.name} as control-plane by adding the`;
   machine.say(`${marking} labels: [${Object.keys(labels).join(" ")}]`);
   if (taints.length > 0) machine.say(`${marking} taints [${taints.map(words).join(" ")}]`);
   return patchNode(machine, api, node, (found) => ({
     metadata: { labels },
-    spec: { taints: [...taints, ...listAt(found, "spec.taints").filter((one) => !taints.some((other) => isSame(other, one)))] },
+    spec: {
+      taints: [...taints, ...listAt(found, "spec.taints").filter((one) => !taints.some((other) => isSame(other, one)))],
+    },
   }));
 }

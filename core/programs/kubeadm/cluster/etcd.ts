@@ -34,21 +34,29 @@ async function ask<T>(
     caFile === undefined
       ? {}
       : {
-          tls: new TlsDialer({ ...noTls, trustedCaFile: real(caFile), certFile: real(certFile), keyFile: real(keyFile) }, ["h2"], undefined, () =>
-            hostTime(io),
+          tls: new TlsDialer(
+            { ...noTls, trustedCaFile: real(caFile), certFile: real(certFile), keyFile: real(keyFile) },
+            ["h2"],
+            undefined,
+            () => hostTime(io),
           ),
         };
   const channel = connectPatiently(urls, { addressBook: io.addressBook, dialTimeoutMs: CALL_MS, ...tls });
   try {
     return await work(new Client(channel));
   } catch (error) {
-    throw error instanceof StatusError && error.code === DEADLINE_EXCEEDED ? new KubeadmError("context deadline exceeded", { cause: error }) : error;
+    throw error instanceof StatusError && error.code === DEADLINE_EXCEEDED
+      ? new KubeadmError("context deadline exceeded", { cause: error })
+      : error;
   } finally {
     channel.close();
   }
 }
 
-const within = ({ io }: Machine): { timeoutMs: number; signal: AbortSignal } => ({ timeoutMs: CALL_MS, signal: io.signal });
+const within = ({ io }: Machine): { timeoutMs: number; signal: AbortSignal } => ({
+  timeoutMs: CALL_MS,
+  signal: io.signal,
+});
 
 /** @throws where the member at that URL does not answer */
 export async function reach(machine: Machine, cluster: ClusterConfiguration, url: string): Promise<void> {
@@ -77,7 +85,10 @@ export class StackedEtcd {
   /** Every one has to answer: a dead one is to be removed before another joins. */
   async check(): Promise<void> {
     for (const url of (await this.members()).flatMap((one) => (one.isLearner ? [] : one.clientURLs)))
-      await wrapped(`etcd cluster is not healthy: failed to dial endpoint ${url} with maintenance client`, reach(this.machine, this.plan.cluster, url));
+      await wrapped(
+        `etcd cluster is not healthy: failed to dial endpoint ${url} with maintenance client`,
+        reach(this.machine, this.plan.cluster, url),
+      );
   }
 
   async join(): Promise<void> {
@@ -86,17 +97,28 @@ export class StackedEtcd {
     const members = await machine.until(patience, async () => {
       const known = await this.members();
       if (known.some((one) => this.isOwn(one))) return known;
-      return (await this.ask((client) => client.call(ClusterService.MemberAdd, { peerURLs: [this.peerUrl], isLearner: true }, within(machine)))).members;
+      return (
+        await this.ask((client) =>
+          client.call(ClusterService.MemberAdd, { peerURLs: [this.peerUrl], isLearner: true }, within(machine)),
+        )
+      ).members;
     });
     machine.say("[etcd] Announced new etcd member joining to the existing etcd cluster");
     machine.say('[etcd] Creating static Pod manifest for "etcd"');
     machine.makeFolder(plan.cluster.etcd.local!.dataDir, 0o700);
-    const named = members.map((one) => `${this.isOwn(one) ? plan.node.name : one.name || one.ID.toString(16)}=${one.peerURLs[0]!}`);
-    machine.write(manifestPath("etcd"), patched(machine, plan.node.patches, "etcd", manifestOf("etcd", plan, named)), 0o600);
+    const named = members.map(
+      (one) => `${this.isOwn(one) ? plan.node.name : one.name || one.ID.toString(16)}=${one.peerURLs[0]!}`,
+    );
+    machine.write(
+      manifestPath("etcd"),
+      patched(machine, plan.node.patches, "etcd", manifestOf("etcd", plan, named)),
+      0o600,
+    );
     await machine.until(patience, async () => {
       const own = (await this.members()).find((one) => this.isOwn(one));
       if (own === undefined) throw new KubeadmError("no member id found for peer URL");
-      if (own.isLearner) await this.ask((client) => client.call(ClusterService.MemberPromote, { ID: own.ID }, within(machine)));
+      if (own.isLearner)
+        await this.ask((client) => client.call(ClusterService.MemberPromote, { ID: own.ID }, within(machine)));
     });
     machine.say("[etcd] Waiting for the new etcd member to join the cluster. This can take up to 40s");
     await machine.until(patience, () => this.check());
@@ -107,7 +129,8 @@ export class StackedEtcd {
     await this.machine.until(durationMs(this.plan.node.timeouts.etcdAPICall), async () => {
       const members = await this.members();
       const own = members.find((one) => this.isOwn(one));
-      if (own !== undefined && members.length > 1) await this.ask((client) => client.call(ClusterService.MemberRemove, { ID: own.ID }, within(this.machine)));
+      if (own !== undefined && members.length > 1)
+        await this.ask((client) => client.call(ClusterService.MemberRemove, { ID: own.ID }, within(this.machine)));
     });
   }
 
@@ -122,7 +145,10 @@ export class StackedEtcd {
     // every host resolves this one to itself
     if (host === undefined || url === "https://127.0.0.1:2380") return false;
     const { addressBook } = this.machine.io;
-    const [theirs, own] = [addressBook.resolve({ host, port: Number(port) }), addressBook.resolve({ host: this.plan.node.address, port: 2380 })];
+    const [theirs, own] = [
+      addressBook.resolve({ host, port: Number(port) }),
+      addressBook.resolve({ host: this.plan.node.address, port: 2380 }),
+    ];
     return theirs.host === own.host && theirs.port === own.port;
   }
 

@@ -12,7 +12,10 @@ const [NONCE, TAG] = [12, 16];
 export const newCertificateKey = (): string => randomBytes(32).toString("hex");
 
 /** Paths by their names in the secret. */
-export function sharedFiles({ certificatesDir, etcd: { external } }: ClusterConfiguration): (readonly [name: string, path: string])[] {
+export function sharedFiles({
+  certificatesDir,
+  etcd: { external },
+}: ClusterConfiguration): (readonly [name: string, path: string])[] {
   const own = [
     "ca.crt",
     "ca.key",
@@ -22,34 +25,63 @@ export function sharedFiles({ certificatesDir, etcd: { external } }: ClusterConf
     "sa.key",
     ...(external === undefined ? ["etcd/ca.crt", "etcd/ca.key"] : []),
   ];
-  const outside = { "external-etcd-ca.crt": external?.caFile, "external-etcd.crt": external?.certFile, "external-etcd.key": external?.keyFile };
+  const outside = {
+    "external-etcd-ca.crt": external?.caFile,
+    "external-etcd.crt": external?.certFile,
+    "external-etcd.key": external?.keyFile,
+  };
   return [
     ...own.map((file) => [file.replace("/", "-"), `${certificatesDir}/${file}`] as const),
     ...Object.entries(outside).flatMap(([name, path]) => (path === undefined ? [] : [[name, path] as const])),
   ];
 }
 
-export async function uploadCertificates(machine: Machine, api: Api, cluster: ClusterConfiguration, key: string): Promise<void> {
+export async function uploadCertificates(
+  machine: Machine,
+  api: Api,
+  cluster: ClusterConfiguration,
+  key: string,
+): Promise<void> {
   machine.say(`[upload-certs] Storing the certificates in Secret "${NAME}" in the "kube-system" Namespace`);
   const sealed = (path: string): string => {
     const nonce = randomBytes(NONCE);
     const cipher = createCipheriv("aes-256-gcm", Buffer.from(key, "hex"), nonce);
-    return Buffer.concat([nonce, cipher.update(machine.read(path)), cipher.final(), cipher.getAuthTag()]).toString("base64");
+    return Buffer.concat([nonce, cipher.update(machine.read(path)), cipher.final(), cipher.getAuthTag()]).toString(
+      "base64",
+    );
   };
   // a token that can do nothing but end, and take with it what it owns
   const owner = await api.create(
-    tokenSecret(newToken(), { ttl: "2h", description: "Proxy for managing TTL for the kubeadm-certs secret", usages: [], groups: [] }, machine.now()),
+    tokenSecret(
+      newToken(),
+      { ttl: "2h", description: "Proxy for managing TTL for the kubeadm-certs secret", usages: [], groups: [] },
+      machine.now(),
+    ),
   );
   const ownerReferences = [
-    { apiVersion: "v1", kind: "Secret", name: owner.metadata.name, uid: owner.metadata.uid ?? "", controller: true, blockOwnerDeletion: true },
+    {
+      apiVersion: "v1",
+      kind: "Secret",
+      name: owner.metadata.name,
+      uid: owner.metadata.uid ?? "",
+      controller: true,
+      blockOwnerDeletion: true,
+    },
   ];
-  const data = Object.fromEntries(sharedFiles(cluster).map(([name, path]) => [name, machine.has(path) && !machine.isDry ? sealed(path) : ""]));
+  const data = Object.fromEntries(
+    sharedFiles(cluster).map(([name, path]) => [name, machine.has(path) && !machine.isDry ? sealed(path) : ""]),
+  );
   const secret = objectOf("Secret", SYSTEM, NAME, { metadata: { ownerReferences }, data });
   await api.put(secret, ...readers("kubeadm:kubeadm-certs", secret, groups(NODE_TOKEN_GROUP)));
 }
 
 /** @throws KubeadmError */
-export async function downloadCertificates(machine: Machine, api: Api, cluster: ClusterConfiguration, key: string): Promise<void> {
+export async function downloadCertificates(
+  machine: Machine,
+  api: Api,
+  cluster: ClusterConfiguration,
+  key: string,
+): Promise<void> {
   machine.say(`[download-certs] Downloading the certificates in Secret "${NAME}" in the "kube-system" Namespace`);
   const secret = await api.get("Secret", SYSTEM, NAME);
   if (secret === undefined)
@@ -60,10 +92,14 @@ export async function downloadCertificates(machine: Machine, api: Api, cluster: 
     const bytes = Buffer.from(String((secret["data"] as JsonMap)[name] ?? ""), "base64");
     if (bytes.length === 0) return [];
     try {
-      const cipher = createDecipheriv("aes-256-gcm", Buffer.from(key, "hex"), bytes.subarray(0, NONCE)).setAuthTag(bytes.subarray(-TAG));
+      const cipher = createDecipheriv("aes-256-gcm", Buffer.from(key, "hex"), bytes.subarray(0, NONCE)).setAuthTag(
+        bytes.subarray(-TAG),
+      );
       return [[path, Buffer.concat([cipher.update(bytes.subarray(NONCE, -TAG)), cipher.final()]).toString()] as const];
     } catch (error) {
-      throw new KubeadmError("error decoding secret data with provided key: cipher: message authentication failed", { cause: error });
+      throw new KubeadmError("error decoding secret data with provided key: cipher: message authentication failed", {
+        cause: error,
+      });
     }
   });
   machine.say(`[download-certs] Saving the certificates to the folder: "${machine.placed(cluster.certificatesDir)}"`);

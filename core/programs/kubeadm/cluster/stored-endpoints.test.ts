@@ -10,8 +10,18 @@ import { downloadCluster } from "./configuration.ts";
 const folder = mkdtempSync(join(tmpdir(), "stored-endpoints-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const addressBook = hostAddressBook({ self: "m1", hosts: { m1: "127.0.9.1", m2: "127.0.9.2" }, ports: {}, register: join(folder, "register") });
-const machine = { io: { addressBook }, version: "v1.32.4", say: () => undefined, warn: () => undefined } as unknown as Machine;
+const addressBook = hostAddressBook({
+  self: "m1",
+  hosts: { m1: "127.0.9.1", m2: "127.0.9.2" },
+  ports: {},
+  register: join(folder, "register"),
+});
+const machine = {
+  io: { addressBook },
+  version: "v1.32.4",
+  say: () => undefined,
+  warn: () => undefined,
+} as unknown as Machine;
 
 /** Nothing connects here: the ConfigMap is given. */
 function download(fields: string): Promise<unknown> {
@@ -24,11 +34,15 @@ it.each([
   ['controlPlaneEndpoint: "localhost:9443"', "https://localhost:9443"],
   ['etcd: {external: {endpoints: ["https://m2:2379", "https://127.0.0.2:2379"]}}', "https://127.0.0.2:2379"],
 ])("refuses a stored configuration with %s", async (fields, url) => {
-  await expect(download(fields)).rejects.toThrow(`Quorum Lab does not connect to ${url}: this address comes from stored data`);
+  await expect(download(fields)).rejects.toThrow(
+    `Quorum Lab does not connect to ${url}: this address comes from stored data`,
+  );
 });
 
 it("accepts a load balancer on a host of the lab, and an address that was entered in the lab", async () => {
   await expect(download('controlPlaneEndpoint: "m2:8443"')).resolves.toMatchObject({ controlPlaneEndpoint: "m2:8443" });
   addressBook.stored!.register("https://127.0.0.3:8443");
-  await expect(download('controlPlaneEndpoint: "127.0.0.3:8443"')).resolves.toMatchObject({ controlPlaneEndpoint: "127.0.0.3:8443" });
+  await expect(download('controlPlaneEndpoint: "127.0.0.3:8443"')).resolves.toMatchObject({
+    controlPlaneEndpoint: "127.0.0.3:8443",
+  });
 });

@@ -11,7 +11,8 @@ export function endpointsIn({ controlPlaneEndpoint = "", etcd }: ClusterConfigur
 export function checkStored({ io }: Machine, urls: readonly string[]): void {
   const { stored } = io.addressBook;
   for (const url of urls) {
-    const isNamedHost = stored?.isOnHost(url) === true && !/\/\/(localhost|127\.0\.0\.1|\[::1?\]|0\.0\.0\.0)[:/]/.test(url);
+    const isNamedHost =
+      stored?.isOnHost(url) === true && !/\/\/(localhost|127\.0\.0\.1|\[::1?\]|0\.0\.0\.0)[:/]/.test(url);
     const refusal = isNamedHost ? undefined : stored?.refusal(url);
     if (refusal !== undefined) throw new KubeadmError(refusal);
   }

@@ -20,13 +20,21 @@ export const newToken = (): string => `${drawn(6)}.${drawn(16)}`;
 /** @throws KubeadmError */
 export function partsOfToken(token: string): readonly [id: string, secret: string] {
   const [, id, secret] = TOKEN_FORM.exec(token) ?? [];
-  if (id === undefined) throw new KubeadmError(`the bootstrap token ${JSON.stringify(token)} was not of the form "\\\\A([a-z0-9]{6})\\\\.([a-z0-9]{16})\\\\z"`);
+  if (id === undefined)
+    throw new KubeadmError(
+      `the bootstrap token ${JSON.stringify(token)} was not of the form "\\\\A([a-z0-9]{6})\\\\.([a-z0-9]{16})\\\\z"`,
+    );
   return [id, secret!];
 }
 
 export function tokenSecret(
   token: string,
-  { ttl = "24h", description, usages = ["signing", "authentication"], groups: extra = [NODE_TOKEN_GROUP] }: BootstrapToken,
+  {
+    ttl = "24h",
+    description,
+    usages = ["signing", "authentication"],
+    groups: extra = [NODE_TOKEN_GROUP],
+  }: BootstrapToken,
   now: number,
 ): KubeObject {
   const [id, secret] = partsOfToken(token);
@@ -38,7 +46,9 @@ export function tokenSecret(
     ...(durationMs(String(ttl)) > 0 && { expiration: timeText(now + durationMs(ttl)) }),
     ...(description !== undefined && description !== "" && { description }),
   };
-  const data = Object.fromEntries(Object.entries(values).map(([name, value]) => [name, Buffer.from(value).toString("base64")]));
+  const data = Object.fromEntries(
+    Object.entries(values).map(([name, value]) => [name, Buffer.from(value).toString("base64")]),
+  );
   return objectOf("Secret", SYSTEM, `bootstrap-token-${id}`, { type: TOKEN_TYPE, data });
 }
 
@@ -47,7 +57,9 @@ export async function allowJoining(machine: Machine, api: Api): Promise<void> {
   const steps: readonly (readonly [string, ...KubeObject[]])[] = [
     [
       "Node Bootstrap tokens to get nodes",
-      objectOf("ClusterRole", "", "kubeadm:get-nodes", { rules: [{ apiGroups: [""], resources: ["nodes"], verbs: ["get"] }] }),
+      objectOf("ClusterRole", "", "kubeadm:get-nodes", {
+        rules: [{ apiGroups: [""], resources: ["nodes"], verbs: ["get"] }],
+      }),
       clusterBinding("kubeadm:get-nodes", "kubeadm:get-nodes", joiners),
     ],
     [
@@ -60,7 +72,11 @@ export async function allowJoining(machine: Machine, api: Api): Promise<void> {
     ],
     [
       "certificate rotation for all node client certificates in the cluster",
-      clusterBinding("kubeadm:node-autoapprove-certificate-rotation", `${CSR_ROLE}:selfnodeclient`, groups("system:nodes")),
+      clusterBinding(
+        "kubeadm:node-autoapprove-certificate-rotation",
+        `${CSR_ROLE}:selfnodeclient`,
+        groups("system:nodes"),
+      ),
     ],
   ];
   for (const [words, ...objects] of steps) {
@@ -83,7 +99,10 @@ export async function publishCluster(machine: Machine, api: Api): Promise<void> 
   });
   const map = objectOf("ConfigMap", "kube-public", "cluster-info", { data: { kubeconfig } });
   machine.say('[bootstrap-token] Creating the "cluster-info" ConfigMap in the "kube-public" namespace');
-  await api.put(map, ...readers("kubeadm:bootstrap-signer-clusterinfo", map, [{ kind: "User", name: "system:anonymous" }]));
+  await api.put(
+    map,
+    ...readers("kubeadm:bootstrap-signer-clusterinfo", map, [{ kind: "User", name: "system:anonymous" }]),
+  );
 }
 
 /** What --discovery-token-ca-cert-hash names: the authority's key. */
@@ -101,7 +120,10 @@ export function joinWords({ server, ca = "" }: Access, token: string): readonly 
 /** Server and authority of a kubeconfig that has no user. */
 export function clusterIn(kubeconfig: string): Access {
   const [entry] = listAt(parse(kubeconfig), "clusters");
-  return { server: textAt(entry, "cluster.server"), ca: Buffer.from(textAt(entry, "cluster.certificate-authority-data"), "base64").toString() };
+  return {
+    server: textAt(entry, "cluster.server"),
+    ca: Buffer.from(textAt(entry, "cluster.certificate-authority-data"), "base64").toString(),
+  };
 }
 
 /**
@@ -109,15 +131,25 @@ export function clusterIn(kubeconfig: string): Access {
  * meant, and a second request that it has that authority's key.
  * @param pins none: any authority will do @throws KubeadmError
  */
-export async function discover(machine: Machine, endpoint: string, token: string, pins: readonly string[], timeoutMs: number): Promise<Access> {
+export async function discover(
+  machine: Machine,
+  endpoint: string,
+  token: string,
+  pins: readonly string[],
+  timeoutMs: number,
+): Promise<Access> {
   const [id, secret] = partsOfToken(token);
   const server = `https://${endpoint}`;
   const read = (access: Access): Promise<JsonMap> =>
     Api.with(machine, access, 0, (api) =>
       machine.until(timeoutMs, async () => {
-        const map = await api.client.call("GET", "/api/v1/namespaces/kube-public/configmaps/cluster-info").catch((error: unknown) => {
-          throw new KubeadmError(`failed to request the cluster-info ConfigMap: ${(error as Error).message}`, { cause: error });
-        });
+        const map = await api.client
+          .call("GET", "/api/v1/namespaces/kube-public/configmaps/cluster-info")
+          .catch((error: unknown) => {
+            throw new KubeadmError(`failed to request the cluster-info ConfigMap: ${(error as Error).message}`, {
+              cause: error,
+            });
+          });
         if (textAt(map, `data.${SIGNATURE_KEY}${id}`) === "")
           throw new KubeadmError(`could not find a JWS signature in the cluster-info ConfigMap for token ID "${id}"`);
         return map["data"] as JsonMap;
@@ -126,12 +158,16 @@ export async function discover(machine: Machine, endpoint: string, token: string
   const data = await read({ server });
   const kubeconfig = String(data["kubeconfig"]);
   if (data[SIGNATURE_KEY + id] !== signatureOf(kubeconfig, id, secret))
-    throw new KubeadmError("failed to verify JWS signature of received cluster info object, can't trust this API Server");
+    throw new KubeadmError(
+      "failed to verify JWS signature of received cluster info object, can't trust this API Server",
+    );
   const cluster = clusterIn(kubeconfig);
   if (cluster.server !== server) checkStored(machine, [cluster.server]);
   if (pins.length === 0) return cluster;
   if (!pins.some((pin) => pin.toLowerCase() === pinOf(cluster.ca!)))
-    throw new KubeadmError(`cluster CA found in cluster-info ConfigMap is invalid: none of the public keys "${pinOf(cluster.ca!)}" are pinned`);
+    throw new KubeadmError(
+      `cluster CA found in cluster-info ConfigMap is invalid: none of the public keys "${pinOf(cluster.ca!)}" are pinned`,
+    );
   await read({ ...cluster, server });
   return cluster;
 }

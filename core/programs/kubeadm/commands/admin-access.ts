@@ -13,11 +13,18 @@ import { readDocuments } from "../read-configuration.ts";
  */
 export function adminAccess(machine: Machine, node: NodeConfiguration, addsMember: boolean): Access {
   if (!machine.has(ADMIN_CONFIG))
-    throw new KubeadmError(`File ${ADMIN_CONFIG} does not exists. Please use 'kubeadm join phase control-plane-prepare' subcommands to generate it.`);
+    throw new KubeadmError(
+      `File ${ADMIN_CONFIG} does not exists. Please use 'kubeadm join phase control-plane-prepare' subcommands to generate it.`,
+    );
   const access = readAccess(ADMIN_CONFIG, (path) => machine.read(path));
   if (!addsMember || access.server !== localServer(node) || !machine.has(TEMPLATE_CONFIG)) return access;
-  const endpoint = textAt(readDocuments(machine.read(TEMPLATE_CONFIG), () => undefined)["ClusterConfiguration"], "controlPlaneEndpoint");
+  const endpoint = textAt(
+    readDocuments(machine.read(TEMPLATE_CONFIG), () => undefined)["ClusterConfiguration"],
+    "controlPlaneEndpoint",
+  );
   if (endpoint === "" || `https://${endpoint}` === access.server) return access;
-  machine.warn(`lab: admin.conf names this host's API server, which needs the etcd member; using the control plane endpoint ${endpoint}`);
+  machine.warn(
+    `lab: admin.conf names this host's API server, which needs the etcd member; using the control plane endpoint ${endpoint}`,
+  );
   return { ...access, server: `https://${endpoint}` };
 }

@@ -14,14 +14,25 @@ import { unsupported } from "../unsupported.ts";
 import { columns, dateText, residual } from "./columns.ts";
 import { CONFIG, flag, KUBECONFIG, plain } from "./phases.ts";
 
-const FLAGS = [CONFIG, KUBECONFIG, flag.string("cert-dir", "where certificates are kept", { default: DEFAULT_CLUSTER.certificatesDir })];
+const FLAGS = [
+  CONFIG,
+  KUBECONFIG,
+  flag.string("cert-dir", "where certificates are kept", { default: DEFAULT_CLUSTER.certificatesDir }),
+];
 
 /** Certificates that have ended are what this is for: the cluster may well not answer. */
-async function clusterFor(machine: Machine, flags: FlagSet, who: string, quietly = false): Promise<ClusterConfiguration> {
+async function clusterFor(
+  machine: Machine,
+  flags: FlagSet,
+  who: string,
+  quietly = false,
+): Promise<ClusterConfiguration> {
   const said = planOf(machine, flags, documentsOf(machine, flags)).cluster;
   if (flags.changed("config")) return said;
   const speaker = quietly ? (Object.create(machine, { say: { value: () => undefined } }) as Machine) : machine;
-  const found = await Api.with(machine, flags.string("kubeconfig"), 0, (api) => downloadCluster(speaker, api, who)).catch((error: unknown) => {
+  const found = await Api.with(machine, flags.string("kubeconfig"), 0, (api) =>
+    downloadCluster(speaker, api, who),
+  ).catch((error: unknown) => {
     if (!isFailure(error)) throw error;
     speaker.say(`[${who}] Error reading configuration from the Cluster. Falling back to default configuration`);
     return said;
@@ -38,9 +49,16 @@ async function checkExpiration(machine: Machine, flags: FlagSet): Promise<void> 
   const rows = heldBy(cluster).map((held) => {
     const validTo = certificateOf(machine, held)?.validTo;
     const signer = CERTIFICATES.find(({ name }) => name === (held.authority || held.name))!;
-    return { ...held, end: validTo === undefined ? undefined : Date.parse(validTo), external: !machine.has(`${cluster.certificatesDir}/${signer.file}.key`) };
+    return {
+      ...held,
+      end: validTo === undefined ? undefined : Date.parse(validTo),
+      external: !machine.has(`${cluster.certificatesDir}/${signer.file}.key`),
+    };
   });
-  const [leaves, authorities] = [rows.filter(({ authority }) => authority !== ""), rows.filter(({ authority }) => authority === "")];
+  const [leaves, authorities] = [
+    rows.filter(({ authority }) => authority !== ""),
+    rows.filter(({ authority }) => authority === ""),
+  ];
   if (format !== "text") {
     const shown = ({ name, authority, end, external }: (typeof rows)[number]): object => ({
       name,
@@ -64,18 +82,27 @@ async function checkExpiration(machine: Machine, flags: FlagSet): Promise<void> 
       ? [`!MISSING! ${name}`, "", "", ...issuer.map(() => ""), ""]
       : [name, dateText(end), residual(end - now), ...issuer, (external ? "yes" : "no").padEnd(8)];
   };
-  machine.say(columns([["CERTIFICATE", "EXPIRES", "RESIDUAL TIME", "CERTIFICATE AUTHORITY", "EXTERNALLY MANAGED"], ...leaves.map(cells)]));
-  machine.io.stdout.write(columns([["CERTIFICATE AUTHORITY", "EXPIRES", "RESIDUAL TIME", "EXTERNALLY MANAGED"], ...authorities.map(cells)]));
+  machine.say(
+    columns([
+      ["CERTIFICATE", "EXPIRES", "RESIDUAL TIME", "CERTIFICATE AUTHORITY", "EXTERNALLY MANAGED"],
+      ...leaves.map(cells),
+    ]),
+  );
+  machine.io.stdout.write(
+    columns([["CERTIFICATE AUTHORITY", "EXPIRES", "RESIDUAL TIME", "EXTERNALLY MANAGED"], ...authorities.map(cells)]),
+  );
 }
 
-const renewable = (cluster: ClusterConfiguration): Held[] => heldBy(cluster).filter(({ authority }) => authority !== "");
+const renewable = (cluster: ClusterConfiguration): Held[] =>
+  heldBy(cluster).filter(({ authority }) => authority !== "");
 
 function renewal(name: string, short: string): Command {
   return plain(name, short, FLAGS, async (machine, flags) => {
     const cluster = await clusterFor(machine, flags, "renew");
     for (const held of renewable(cluster).filter((one) => name === "all" || one.name === name)) {
       const old = certificateOf(machine, held);
-      if (old !== undefined) await wrapped(`failed to renew certificate ${held.name}`, renew(machine, cluster, held, old));
+      if (old !== undefined)
+        await wrapped(`failed to renew certificate ${held.name}`, renew(machine, cluster, held, old));
       machine.say(old === undefined ? `MISSING! ${held.title}` : `${held.title} renewed`);
     }
     if (name === "all")
@@ -100,7 +127,10 @@ export const certs: Command = {
     {
       use: "renew",
       short: "Make new ones",
-      commands: [renewal("all", "All of these"), ...renewable(DEFAULT_CLUSTER).map(({ name, title }) => renewal(name, `The ${title}`))],
+      commands: [
+        renewal("all", "All of these"),
+        ...renewable(DEFAULT_CLUSTER).map(({ name, title }) => renewal(name, `The ${title}`)),
+      ],
     },
   ],
 };
@@ -119,9 +149,15 @@ export const kubeconfig: Command = {
   commands: [
     plain("user", "Print one for a further user", USER_FLAGS, async (machine, flags) => {
       if (!flags.changed("client-name")) throw new KubeadmError('required flag(s) "client-name" not set');
-      const plan = { cluster: await clusterFor(machine, flags, "", true), node: nodeOf(machine, flags, undefined), etcd: machine.etcd };
+      const plan = {
+        cluster: await clusterFor(machine, flags, "", true),
+        node: nodeOf(machine, flags, undefined),
+        etcd: machine.etcd,
+      };
       const subject = { name: flags.string("client-name"), organizations: flags.strings("org") };
-      machine.io.stdout.write(await kubeconfigFor(machine, plan, clusterServer(plan), subject, flags.durationMs("validity-period")));
+      machine.io.stdout.write(
+        await kubeconfigFor(machine, plan, clusterServer(plan), subject, flags.durationMs("validity-period")),
+      );
     }),
   ],
 };

@@ -24,5 +24,7 @@ export function residual(ms: number): string {
 /** Go's tabwriter with a width of 10 at least and 3 blanks between: all cells but the last are ended by a tab. */
 export function columns(rows: readonly (readonly string[])[]): string {
   const widths = rows[0]!.map((_, at) => Math.max(10, ...rows.map((row) => (row[at]?.length ?? 0) + 3)));
-  return rows.map((row) => `${row.map((cell, at) => (at === row.length - 1 ? cell : cell.padEnd(widths[at]!))).join("")}\n`).join("");
+  return rows
+    .map((row) => `${row.map((cell, at) => (at === row.length - 1 ? cell : cell.padEnd(widths[at]!))).join("")}\n`)
+    .join("");
 }

@@ -13,18 +13,34 @@ import { CONFIG, flag, plain } from "./phases.ts";
 const TOKEN = "abcdef.0123456789abcdef";
 
 function nodeDefaults(kind: string, name: string, more: JsonMap): string {
-  const nodeRegistration = { criSocket: CRI_SOCKET, imagePullPolicy: "IfNotPresent", imagePullSerial: true, name, taints: null };
+  const nodeRegistration = {
+    criSocket: CRI_SOCKET,
+    imagePullPolicy: "IfNotPresent",
+    imagePullSerial: true,
+    name,
+    taints: null,
+  };
   return yamlText({ apiVersion: API_VERSION, kind, nodeRegistration, timeouts: TIMEOUTS, ...more });
 }
 
 function initDefaults({ io, version }: Machine): void {
-  const bootstrapTokens = [{ groups: [NODE_TOKEN_GROUP], token: TOKEN, ttl: "24h0m0s", usages: ["signing", "authentication"] }];
-  const node = nodeDefaults("InitConfiguration", "node", { bootstrapTokens, localAPIEndpoint: { advertiseAddress: "1.2.3.4", bindPort: 6443 } });
-  io.stdout.write(`${node}---\n${clusterText({ ...DEFAULT_CLUSTER, kubernetesVersion: version.slice(1).replace(/\d+$/, "0") })}`);
+  const bootstrapTokens = [
+    { groups: [NODE_TOKEN_GROUP], token: TOKEN, ttl: "24h0m0s", usages: ["signing", "authentication"] },
+  ];
+  const node = nodeDefaults("InitConfiguration", "node", {
+    bootstrapTokens,
+    localAPIEndpoint: { advertiseAddress: "1.2.3.4", bindPort: 6443 },
+  });
+  io.stdout.write(
+    `${node}---\n${clusterText({ ...DEFAULT_CLUSTER, kubernetesVersion: version.slice(1).replace(/\d+$/, "0") })}`,
+  );
 }
 
 function joinDefaults({ io, hostname }: Machine): void {
-  const discovery = { bootstrapToken: { apiServerEndpoint: "kube-apiserver:6443", token: TOKEN, unsafeSkipCAVerification: true }, tlsBootstrapToken: TOKEN };
+  const discovery = {
+    bootstrapToken: { apiServerEndpoint: "kube-apiserver:6443", token: TOKEN, unsafeSkipCAVerification: true },
+    tlsBootstrapToken: TOKEN,
+  };
   io.stdout.write(nodeDefaults("JoinConfiguration", hostname, { caCertPath: "/etc/kubernetes/pki/ca.crt", discovery }));
 }
 
@@ -37,12 +53,20 @@ function validate(machine: Machine, flags: FlagSet): void {
 function migrate(machine: Machine, flags: FlagSet): void {
   if (!flags.changed("old-config")) throw new KubeadmError("the --old-config flag is mandatory");
   const documents = Object.values(readDocuments(machine.read(flags.string("old-config")), () => undefined));
-  const text = documents.map((one) => yamlText(String(one!["apiVersion"]).startsWith("kubeadm.") ? { ...one, apiVersion: API_VERSION } : one)).join("---\n");
+  const text = documents
+    .map((one) =>
+      yamlText(String(one!["apiVersion"]).startsWith("kubeadm.") ? { ...one, apiVersion: API_VERSION } : one),
+    )
+    .join("---\n");
   if (flags.changed("new-config")) machine.write(flags.string("new-config"), text);
   else machine.io.stdout.write(text);
 }
 
-const IMAGE_FLAGS = [CONFIG, flag.string("kubernetes-version", "of this version"), flag.string("image-repository", "from this registry")];
+const IMAGE_FLAGS = [
+  CONFIG,
+  flag.string("kubernetes-version", "of this version"),
+  flag.string("image-repository", "from this registry"),
+];
 
 function listImages(machine: Machine, flags: FlagSet): void {
   for (const image of Object.values(imagesOf(planOf(machine, flags, documentsOf(machine, flags))))) machine.say(image);
@@ -81,7 +105,10 @@ export const config: Command = {
     {
       use: "print",
       short: "Defaults",
-      commands: [plain("init-defaults", "For kubeadm init", [], initDefaults), plain("join-defaults", "For kubeadm join", [], joinDefaults)],
+      commands: [
+        plain("init-defaults", "For kubeadm init", [], initDefaults),
+        plain("join-defaults", "For kubeadm join", [], joinDefaults),
+      ],
     },
     plain("validate", "Say what is wrong with a file", [CONFIG], validate),
   ],

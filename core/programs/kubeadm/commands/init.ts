@@ -9,10 +9,25 @@ import { markControlPlane, noteSocket, uploadCluster, uploadKubelet } from "../c
 import { newCertificateKey, uploadCertificates } from "../cluster/shared-certificates.ts";
 import { allowJoining, joinWords, newToken, partsOfToken, publishCluster, tokenSecret } from "../cluster/tokens.ts";
 import { type BootstrapToken, durationMs, KUBERNETES_FOLDER, MANIFESTS, type Plan } from "../configuration.ts";
-import { ADMIN_CONFIG, CERTIFICATES, ensureAccountKey, ensureCertificate, ensureKubeconfig, KUBECONFIGS } from "../files/certificates.ts";
+import {
+  ADMIN_CONFIG,
+  CERTIFICATES,
+  ensureAccountKey,
+  ensureCertificate,
+  ensureKubeconfig,
+  KUBECONFIGS,
+} from "../files/certificates.ts";
 import { KUBELET_CLIENT, KUBELET_KUBECONFIG, kubeletConfig } from "../files/kubelet.ts";
 import { COMPONENTS } from "../files/manifests.ts";
-import { awaitHealth, awaitKubelet, restartKubelet, troubleshooting, writeKubeletConfig, writeKubeletFlags, writeManifest } from "../kubelet.ts";
+import {
+  awaitHealth,
+  awaitKubelet,
+  restartKubelet,
+  troubleshooting,
+  writeKubeletConfig,
+  writeKubeletFlags,
+  writeManifest,
+} from "../kubelet.ts";
 import { type Machine, wrapped } from "../machine.ts";
 import { controlPlaneChecks, etcdChecks, nodeChecks, ROOT, runChecks, sayPulling } from "../preflight.ts";
 import { documentsOf, given, planOf } from "../read-configuration.ts";
@@ -42,7 +57,9 @@ async function asAdmin(run: Run, work: (api: Api) => Promise<void>): Promise<voi
 }
 
 async function awaitControlPlane({ machine, plan: { node } }: Run): Promise<void> {
-  machine.say(`[wait-control-plane] Waiting for the kubelet to boot up the control plane as static Pods from directory "${machine.placed(MANIFESTS)}"`);
+  machine.say(
+    `[wait-control-plane] Waiting for the kubelet to boot up the control plane as static Pods from directory "${machine.placed(MANIFESTS)}"`,
+  );
   if (machine.isDry) return;
   await awaitKubelet(machine, node);
   const limit = node.timeouts.controlPlaneComponentHealthCheck;
@@ -54,9 +71,15 @@ async function awaitControlPlane({ machine, plan: { node } }: Run): Promise<void
 
 async function finalizeKubelet({ machine, plan }: Run): Promise<void> {
   if (!machine.has(KUBELET_CLIENT) || machine.isDry) return;
-  machine.say(`[kubelet-finalize] Updating "${KUBELET_KUBECONFIG}" to point to a rotatable kubelet client certificate and key`);
+  machine.say(
+    `[kubelet-finalize] Updating "${KUBELET_KUBECONFIG}" to point to a rotatable kubelet client certificate and key`,
+  );
   const access = readAccess(KUBELET_KUBECONFIG, (path) => machine.read(path));
-  machine.write(KUBELET_KUBECONFIG, kubeconfigText(plan.cluster.clusterName, `system:node:${plan.node.name}`, access, KUBELET_CLIENT), 0o600);
+  machine.write(
+    KUBELET_KUBECONFIG,
+    kubeconfigText(plan.cluster.clusterName, `system:node:${plan.node.name}`, access, KUBELET_CLIENT),
+    0o600,
+  );
   await restartKubelet(machine);
 }
 
@@ -103,34 +126,52 @@ ${join} `);
 }
 
 const PHASES: readonly Phase<Run>[] = [
-  { name: "version", short: "", hidden: true, run: ({ machine, plan }) => machine.say(`[init] Using Kubernetes version: ${plan.cluster.kubernetesVersion}`) },
+  {
+    name: "version",
+    short: "",
+    hidden: true,
+    run: ({ machine, plan }) => machine.say(`[init] Using Kubernetes version: ${plan.cluster.kubernetesVersion}`),
+  },
   {
     name: "preflight",
     short: "Look whether the host is fit",
     async run({ machine, plan }) {
       machine.say("[preflight] Running pre-flight checks");
-      await runChecks(machine, [ROOT, ...controlPlaneChecks(plan), ...nodeChecks(plan.node), ...etcdChecks(plan, true)], plan.node.ignoredChecks);
+      await runChecks(
+        machine,
+        [ROOT, ...controlPlaneChecks(plan), ...nodeChecks(plan.node), ...etcdChecks(plan, true)],
+        plan.node.ignoredChecks,
+      );
       sayPulling(machine);
     },
   },
   {
     name: "certs",
     short: "Make the certificates",
-    run: ({ machine, plan }) => machine.say(`[certs] Using certificateDir folder "${machine.placed(plan.cluster.certificatesDir)}"`),
+    run: ({ machine, plan }) =>
+      machine.say(`[certs] Using certificateDir folder "${machine.placed(plan.cluster.certificatesDir)}"`),
     phases: [
       ...CERTIFICATES.map((one): Phase<Run> => ({
         name: one.name,
         short: `The ${one.title}`,
         run: ({ machine, plan }) => ensureCertificate(machine, plan, one),
       })),
-      { name: "sa", short: "The key that signs tokens of service accounts", run: ({ machine, plan }) => ensureAccountKey(machine, plan) },
+      {
+        name: "sa",
+        short: "The key that signs tokens of service accounts",
+        run: ({ machine, plan }) => ensureAccountKey(machine, plan),
+      },
     ],
   },
   {
     name: "kubeconfig",
     short: "Make the kubeconfigs",
     run: ({ machine }) => machine.say(`[kubeconfig] Using kubeconfig folder "${machine.placed(KUBERNETES_FOLDER)}"`),
-    phases: KUBECONFIGS.map((one) => ({ name: one.name, short: `${one.name}.conf`, run: ({ machine, plan }) => ensureKubeconfig(machine, plan, one) })),
+    phases: KUBECONFIGS.map((one) => ({
+      name: one.name,
+      short: `${one.name}.conf`,
+      run: ({ machine, plan }) => ensureKubeconfig(machine, plan, one),
+    })),
   },
   {
     name: "etcd",
@@ -173,19 +214,31 @@ const PHASES: readonly Phase<Run>[] = [
       await restartKubelet(machine);
     },
   },
-  { name: "wait-control-plane", short: "", hidden: true, run: (run) => wrapped("could not initialize a Kubernetes cluster", awaitControlPlane(run)) },
+  {
+    name: "wait-control-plane",
+    short: "",
+    hidden: true,
+    run: (run) => wrapped("could not initialize a Kubernetes cluster", awaitControlPlane(run)),
+  },
   {
     name: "upload-config",
     short: "Keep the configuration in the cluster",
     phases: [
-      { name: "kubeadm", short: "The ClusterConfiguration", run: (run) => asAdmin(run, (api) => uploadCluster(run.machine, api, run.plan.cluster)) },
+      {
+        name: "kubeadm",
+        short: "The ClusterConfiguration",
+        run: (run) => asAdmin(run, (api) => uploadCluster(run.machine, api, run.plan.cluster)),
+      },
       {
         name: "kubelet",
         short: "That of the kubelets",
         run: (run) =>
           asAdmin(run, async (api) => {
             await uploadKubelet(run.machine, api, run.kubelet);
-            await wrapped("Error writing Crisocket information for the control-plane node", noteSocket(run.machine, api, run.plan.node));
+            await wrapped(
+              "Error writing Crisocket information for the control-plane node",
+              noteSocket(run.machine, api, run.plan.node),
+            );
           }),
       },
     ],
@@ -197,7 +250,8 @@ const PHASES: readonly Phase<Run>[] = [
       const { machine, flags, plan, certificateKey } = run;
       if (!flags.bool("upload-certs")) return machine.say("[upload-certs] Skipping phase. Please see --upload-certs");
       await asAdmin(run, (api) => uploadCertificates(machine, api, plan.cluster, certificateKey));
-      if (!flags.bool("skip-certificate-key-print")) machine.say(`[upload-certs] Using certificate key:\n${certificateKey}`);
+      if (!flags.bool("skip-certificate-key-print"))
+        machine.say(`[upload-certs] Using certificate key:\n${certificateKey}`);
     },
   },
   {
@@ -211,7 +265,8 @@ const PHASES: readonly Phase<Run>[] = [
     run: (run) =>
       asAdmin(run, async (api) => {
         const { machine, flags, tokens } = run;
-        if (!flags.bool("skip-token-print")) machine.say(`[bootstrap-token] Using token: ${tokens.map(({ token }) => token).join(", ")}`);
+        if (!flags.bool("skip-token-print"))
+          machine.say(`[bootstrap-token] Using token: ${tokens.map(({ token }) => token).join(", ")}`);
         machine.say("[bootstrap-token] Configuring bootstrap tokens, cluster-info ConfigMap, RBAC Roles");
         await api.put(...tokens.map((one) => tokenSecret(one.token, one, machine.now())));
         await allowJoining(machine, api);
@@ -228,7 +283,11 @@ const PHASES: readonly Phase<Run>[] = [
     short: "Install the add-ons",
     phases: [
       { name: "coredns", short: "CoreDNS", run: (run) => asAdmin(run, (api) => applyDns(run.machine, api, run.plan)) },
-      { name: "kube-proxy", short: "kube-proxy", run: (run) => asAdmin(run, (api) => applyProxy(run.machine, api, run.plan)) },
+      {
+        name: "kube-proxy",
+        short: "kube-proxy",
+        run: (run) => asAdmin(run, (api) => applyProxy(run.machine, api, run.plan)),
+      },
     ],
   },
   { name: "show-join-command", short: "Say how other nodes join", run: showJoinCommand },
@@ -244,7 +303,10 @@ export const init = commandOf<Run>({
     KUBECONFIG,
     flag.strings("apiserver-cert-extra-sans", "further names and addresses for the API server's certificate"),
     flag.string("cert-dir", "where certificates are kept", { default: "/etc/kubernetes/pki" }),
-    flag.string("control-plane-endpoint", "the address or name, with its port, at which all control planes are reached"),
+    flag.string(
+      "control-plane-endpoint",
+      "the address or name, with its port, at which all control planes are reached",
+    ),
     flag.string("image-repository", "where images come from", { default: "registry.k8s.io" }),
     flag.string("kubernetes-version", "the version of the control plane", { default: "stable-1" }),
     flag.string("pod-network-cidr", "the range of pods' addresses, of which each node gets a part"),
@@ -259,12 +321,28 @@ export const init = commandOf<Run>({
     const documents = documentsOf(machine, flags);
     const plan = planOf(machine, flags, documents);
     const said = listAt(documents["InitConfiguration"], "bootstrapTokens") as BootstrapToken[];
-    const usual: BootstrapToken = { ttl: `${flags.durationMs("token-ttl")}ms`, description: "The default bootstrap token generated by 'kubeadm init'." };
-    const tokens = (said.length > 0 ? said : [usual]).map((one) => ({ ...one, token: one.token ?? given(flags, "token") ?? newToken() }));
+    const usual: BootstrapToken = {
+      ttl: `${flags.durationMs("token-ttl")}ms`,
+      description: "The default bootstrap token generated by 'kubeadm init'.",
+    };
+    const tokens = (said.length > 0 ? said : [usual]).map((one) => ({
+      ...one,
+      token: one.token ?? given(flags, "token") ?? newToken(),
+    }));
     for (const { token } of tokens) partsOfToken(token);
     const skipPhases = listAt(documents["InitConfiguration"], "skipPhases").map(String);
     const dryRun = at(documents["InitConfiguration"], "dryRun") === true;
     const kubelet = kubeletConfig(plan.cluster, documents["KubeletConfiguration"]);
-    return { machine, flags, plan, kubelet, tokens, certificateKey: plan.node.certificateKey || newCertificateKey(), skipPhases, dryRun, isAdmin: false };
+    return {
+      machine,
+      flags,
+      plan,
+      kubelet,
+      tokens,
+      certificateKey: plan.node.certificateKey || newCertificateKey(),
+      skipPhases,
+      dryRun,
+      isAdmin: false,
+    };
   },
 });

@@ -9,7 +9,14 @@ import { StackedEtcd } from "../cluster/etcd.ts";
 import { downloadCertificates, sharedFiles } from "../cluster/shared-certificates.ts";
 import { clusterIn, discover, partsOfToken } from "../cluster/tokens.ts";
 import { durationMs, KUBERNETES_FOLDER, MANIFESTS, type NodeConfiguration, type Plan } from "../configuration.ts";
-import { ADMIN_CONFIG, CERTIFICATES, ensureAccountKey, ensureCertificate, ensureKubeconfig, KUBECONFIGS } from "../files/certificates.ts";
+import {
+  ADMIN_CONFIG,
+  CERTIFICATES,
+  ensureAccountKey,
+  ensureCertificate,
+  ensureKubeconfig,
+  KUBECONFIGS,
+} from "../files/certificates.ts";
 import { BOOTSTRAP_KUBECONFIG, KUBELET_KUBECONFIG } from "../files/kubelet.ts";
 import { COMPONENTS } from "../files/manifests.ts";
 import { awaitKubelet, restartKubelet, writeKubeletConfig, writeKubeletFlags, writeManifest } from "../kubelet.ts";
@@ -50,9 +57,15 @@ class Joining {
       flags.args.length > 0 ||
       [...flags.names()].some((name) => /discovery|token/.test(name) && flags.changed(name)) ||
       at(document, "discovery") !== undefined;
-    const admin = WITHOUT_DISCOVERY.test(phase) && !isDiscoveryGiven ? adminAccess(machine, this.node, ADDS_MEMBER.test(phase)) : undefined;
+    const admin =
+      WITHOUT_DISCOVERY.test(phase) && !isDiscoveryGiven
+        ? adminAccess(machine, this.node, ADDS_MEMBER.test(phase))
+        : undefined;
     this.admin = admin ?? ADMIN_CONFIG;
-    this.find = admin === undefined ? discoveryOf(machine, flags, document, durationMs(this.node.timeouts.discovery)) : async () => admin;
+    this.find =
+      admin === undefined
+        ? discoveryOf(machine, flags, document, durationMs(this.node.timeouts.discovery))
+        : async () => admin;
   }
 
   /** The cluster, with the token for it. */
@@ -63,7 +76,10 @@ class Joining {
   plan(): Promise<Plan> {
     const { machine, node } = this;
     return (this.planned ??= this.ask(undefined, async (api) => ({
-      cluster: await wrapped("unable to fetch the kubeadm-config ConfigMap", downloadCluster(machine, api, "preflight")),
+      cluster: await wrapped(
+        "unable to fetch the kubeadm-config ConfigMap",
+        downloadCluster(machine, api, "preflight"),
+      ),
       node,
       etcd: machine.etcd,
     })));
@@ -71,16 +87,28 @@ class Joining {
 
   /** @param kubeconfig undefined: by the token */
   async ask<T>(kubeconfig: string | Access | undefined, work: (api: Api) => Promise<T>): Promise<T> {
-    return Api.with(this.machine, kubeconfig ?? (await this.access()), durationMs(this.node.timeouts.kubernetesAPICall), work);
+    return Api.with(
+      this.machine,
+      kubeconfig ?? (await this.access()),
+      durationMs(this.node.timeouts.kubernetesAPICall),
+      work,
+    );
   }
 }
 
 /** @throws KubeadmError where too little is said */
-function discoveryOf(machine: Machine, flags: FlagSet, document: JsonMap | undefined, timeoutMs: number): () => Promise<Access> {
+function discoveryOf(
+  machine: Machine,
+  flags: FlagSet,
+  document: JsonMap | undefined,
+  timeoutMs: number,
+): () => Promise<Access> {
   const said = at(document, "discovery.bootstrapToken");
   const endpoint = flags.args[0] ?? textAt(said, "apiServerEndpoint");
   const token = given(flags, "discovery-token") ?? given(flags, "token") ?? textAt(said, "token");
-  const ownToken = given(flags, "tls-bootstrap-token") ?? (textAt(document, "discovery.tlsBootstrapToken") || (given(flags, "token") ?? token));
+  const ownToken =
+    given(flags, "tls-bootstrap-token") ??
+    (textAt(document, "discovery.tlsBootstrapToken") || (given(flags, "token") ?? token));
   const file = given(flags, "discovery-file") ?? textAt(document, "discovery.file.kubeConfigPath");
   if (file !== "") return async () => ({ ...clusterIn(machine.read(file)), token: ownToken });
   if (token === "") throw new KubeadmError('discovery: Invalid value: "": bootstrapToken or file must be set');
@@ -90,14 +118,20 @@ function discoveryOf(machine: Machine, flags: FlagSet, document: JsonMap | undef
       `discovery.bootstrapToken.apiServerEndpoint: Invalid value: "${endpoint}": address ${endpoint}: ${endpoint.includes("/") ? "too many colons" : "missing port"} in address`,
     );
   const pins = [...flags.strings("discovery-token-ca-cert-hash"), ...listAt(said, "caCertHashes").map(String)];
-  if (pins.length === 0 && !flags.bool("discovery-token-unsafe-skip-ca-verification") && at(said, "unsafeSkipCAVerification") !== true)
+  if (
+    pins.length === 0 &&
+    !flags.bool("discovery-token-unsafe-skip-ca-verification") &&
+    at(said, "unsafeSkipCAVerification") !== true
+  )
     throw new KubeadmError(
       'discovery.bootstrapToken: Invalid value: "": using token-based discovery without caCertHashes can be unsafe. Set unsafeSkipCAVerification as true in your kubeadm config file or pass --discovery-token-unsafe-skip-ca-verification flag to continue',
     );
   return async () => {
     const odd = pins.find((pin) => !/^sha256:[0-9a-f]{64}$/i.test(pin));
     if (odd !== undefined)
-      throw new KubeadmError(`invalid discovery token CA certificate hash: invalid hash "${odd}", expected "sha256:" and a 32 byte SHA-256 hash`);
+      throw new KubeadmError(
+        `invalid discovery token CA certificate hash: invalid hash "${odd}", expected "sha256:" and a 32 byte SHA-256 hash`,
+      );
     return { ...(await discover(machine, endpoint, token, pins, timeoutMs)), token: ownToken };
   };
 }
@@ -109,11 +143,13 @@ async function preflight(run: Joining): Promise<void> {
   await runChecks(machine, [ROOT, ...files, ...nodeChecks(node)], node.ignoredChecks);
   const plan = await run.plan();
   if (!run.isControlPlane) return;
-  const missing = node.certificateKey === "" ? sharedFiles(plan.cluster).find(([, path]) => !machine.has(path))?.[1] : undefined;
+  const missing =
+    node.certificateKey === "" ? sharedFiles(plan.cluster).find(([, path]) => !machine.has(path))?.[1] : undefined;
   const unfit =
     plan.cluster.controlPlaneEndpoint === undefined
       ? "unable to add a new control plane instance to a cluster that doesn't have a stable controlPlaneEndpoint address"
-      : missing && `failure loading certificate for CA: couldn't load the certificate file ${missing}: open ${missing}: no such file or directory`;
+      : missing &&
+        `failure loading certificate for CA: couldn't load the certificate file ${missing}: open ${missing}: no such file or directory`;
   if (unfit !== undefined)
     throw new KubeadmError(`
 One or more conditions for hosting a new control plane instance is not satisfied.
@@ -126,7 +162,11 @@ Please ensure that:
 
 `);
   machine.say("[preflight] Running pre-flight checks before initializing the new control plane instance");
-  await runChecks(machine, [...controlPlaneChecks(plan), ...etcdChecks(plan, node.certificateKey === "")], node.ignoredChecks);
+  await runChecks(
+    machine,
+    [...controlPlaneChecks(plan), ...etcdChecks(plan, node.certificateKey === "")],
+    node.ignoredChecks,
+  );
   sayPulling(machine);
 }
 
@@ -141,14 +181,26 @@ async function startKubelet(run: Joining): Promise<void> {
       );
     return downloadKubelet(api);
   });
-  machine.write(BOOTSTRAP_KUBECONFIG, kubeconfigText(plan.cluster.clusterName, "tls-bootstrap-token-user", access), 0o600);
+  machine.write(
+    BOOTSTRAP_KUBECONFIG,
+    kubeconfigText(plan.cluster.clusterName, "tls-bootstrap-token-user", access),
+    0o600,
+  );
   try {
     if (!machine.has(CA)) machine.write(CA, access.ca!);
     writeKubeletConfig(machine, node, config);
-    const taints = run.isControlPlane ? [] : (node.taints ?? []).map((one) => `${textAt(one, "key")}=${textAt(one, "value")}:${textAt(one, "effect")}`);
+    const taints = run.isControlPlane
+      ? []
+      : (node.taints ?? []).map((one) => `${textAt(one, "key")}=${textAt(one, "value")}:${textAt(one, "effect")}`);
     writeKubeletFlags(machine, {
       ...plan,
-      node: { ...node, kubeletArgs: [...node.kubeletArgs, ...(taints.length > 0 ? [{ name: "register-with-taints", value: taints.join(",") }] : [])] },
+      node: {
+        ...node,
+        kubeletArgs: [
+          ...node.kubeletArgs,
+          ...(taints.length > 0 ? [{ name: "register-with-taints", value: taints.join(",") }] : []),
+        ],
+      },
     });
     if (machine.isDry) return;
     machine.say("[kubelet-start] Starting the kubelet");
@@ -156,7 +208,8 @@ async function startKubelet(run: Joining): Promise<void> {
     await awaitKubelet(machine, node);
     machine.say("[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap");
     await machine.until(durationMs(node.timeouts.tlsBootstrap), async () => {
-      if (!machine.has(KUBELET_KUBECONFIG)) throw new KubeadmError("the kubelet has no certificate yet: context deadline exceeded");
+      if (!machine.has(KUBELET_KUBECONFIG))
+        throw new KubeadmError("the kubelet has no certificate yet: context deadline exceeded");
     });
     await wrapped(
       "error uploading crisocket",
@@ -168,7 +221,11 @@ async function startKubelet(run: Joining): Promise<void> {
 }
 
 /** A phase that a worker does without. */
-function ofControlPlane(name: string, short: string, work: (run: Joining, plan: Plan) => Promise<void> | void): Phase<Joining> {
+function ofControlPlane(
+  name: string,
+  short: string,
+  work: (run: Joining, plan: Plan) => Promise<void> | void,
+): Phase<Joining> {
   return { name, short, run: async (run) => (run.isControlPlane ? work(run, await run.plan()) : undefined) };
 }
 
@@ -181,13 +238,17 @@ const PHASES: readonly Phase<Joining>[] = [
     name: "control-plane-prepare",
     short: "Write the files of a control plane",
     phases: [
-      ofControlPlane("download-certs", "The shared certificates, from the secret kubeadm-certs", async (run, { cluster, node }) => {
-        if (node.certificateKey !== "")
-          await wrapped(
-            "error downloading certs",
-            run.ask(undefined, (api) => downloadCertificates(run.machine, api, cluster, node.certificateKey)),
-          );
-      }),
+      ofControlPlane(
+        "download-certs",
+        "The shared certificates, from the secret kubeadm-certs",
+        async (run, { cluster, node }) => {
+          if (node.certificateKey !== "")
+            await wrapped(
+              "error downloading certs",
+              run.ask(undefined, (api) => downloadCertificates(run.machine, api, cluster, node.certificateKey)),
+            );
+        },
+      ),
       ofControlPlane("certs", "Its own certificates", async ({ machine }, plan) => {
         const folder = machine.placed(plan.cluster.certificatesDir);
         machine.say(`[certs] Using certificateDir folder "${folder}"`);
@@ -196,8 +257,11 @@ const PHASES: readonly Phase<Joining>[] = [
         await ensureAccountKey(machine, plan);
       }),
       ofControlPlane("kubeconfig", "Its kubeconfigs", async ({ machine }, plan) => {
-        machine.say(`[kubeconfig] Generating kubeconfig files\n[kubeconfig] Using kubeconfig folder "${machine.placed(KUBERNETES_FOLDER)}"`);
-        for (const one of KUBECONFIGS) if (one.name !== "super-admin" && one.name !== "kubelet") await ensureKubeconfig(machine, plan, one);
+        machine.say(
+          `[kubeconfig] Generating kubeconfig files\n[kubeconfig] Using kubeconfig folder "${machine.placed(KUBERNETES_FOLDER)}"`,
+        );
+        for (const one of KUBECONFIGS)
+          if (one.name !== "super-admin" && one.name !== "kubelet") await ensureKubeconfig(machine, plan, one);
       }),
       ofControlPlane("control-plane", "Its manifests", ({ machine }, plan) => {
         machine.say(`[control-plane] Using manifest folder "${machine.placed(MANIFESTS)}"`);
@@ -210,7 +274,8 @@ const PHASES: readonly Phase<Joining>[] = [
   },
   {
     ...ofControlPlane("check-etcd", "", async (run, plan) => {
-      if (plan.cluster.etcd.external !== undefined) return run.machine.say("[check-etcd] Skipping etcd check in external mode");
+      if (plan.cluster.etcd.external !== undefined)
+        return run.machine.say("[check-etcd] Skipping etcd check in external mode");
       run.machine.say("[check-etcd] Checking that the etcd cluster is healthy");
       await withEtcd(run, plan, (etcd) => etcd.check());
     }),
@@ -222,7 +287,8 @@ const PHASES: readonly Phase<Joining>[] = [
     short: "Become a control plane",
     phases: [
       ofControlPlane("etcd", "Add a member to etcd", async (run, plan) => {
-        if (plan.cluster.etcd.external !== undefined) run.machine.say("[control-plane-join] Using external etcd - no local stacked instance added");
+        if (plan.cluster.etcd.external !== undefined)
+          run.machine.say("[control-plane-join] Using external etcd - no local stacked instance added");
         else if (run.machine.isDry) run.machine.say(`[etcd] Would add etcd member: https://${plan.node.address}:2380`);
         else
           await wrapped(
@@ -279,7 +345,9 @@ export const join = commandOf<Joining>({
   ],
   begin: (machine, flags, phase) => new Joining(machine, flags, phase),
   end({ machine, isControlPlane }) {
-    const stacked = machine.has(`${MANIFESTS}/etcd.yaml`) ? "* A new etcd member was added to the local/stacked etcd cluster." : "";
+    const stacked = machine.has(`${MANIFESTS}/etcd.yaml`)
+      ? "* A new etcd member was added to the local/stacked etcd cluster."
+      : "";
     machine.say(isControlPlane ? CONTROL_PLANE.replace("ETCD", stacked) : WORKER);
   },
 });

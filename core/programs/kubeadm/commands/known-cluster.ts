@@ -26,8 +26,11 @@ export const imageIn = (pod: unknown): string => textAt(listAt(pod, "spec.contai
 export async function knownPlan(machine: Machine, api: Api, flags: FlagSet, who: string): Promise<Plan> {
   const cluster = await downloadCluster(machine, api, who);
   const usual = nodeOf(machine, flags, undefined);
-  const name = /--hostname-override=([^\s"]+)/.exec(machine.has(KUBELET_FLAGS) ? machine.read(KUBELET_FLAGS) : "")?.[1] ?? usual.name;
+  const name =
+    /--hostname-override=([^\s"]+)/.exec(machine.has(KUBELET_FLAGS) ? machine.read(KUBELET_FLAGS) : "")?.[1] ??
+    usual.name;
   const annotations = JSON.stringify(ownManifest(machine, "kube-apiserver") ?? "");
-  const [, address = usual.address, port = usual.port] = /advertise-address\.endpoint":"([^"]+):(\d+)"/.exec(annotations) ?? [];
+  const [, address = usual.address, port = usual.port] =
+    /advertise-address\.endpoint":"([^"]+):(\d+)"/.exec(annotations) ?? [];
   return { cluster, node: { ...usual, name, address, port: Number(port) }, etcd: machine.etcd };
 }

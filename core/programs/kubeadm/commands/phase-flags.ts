@@ -32,7 +32,8 @@ export const INIT_PHASE_FLAGS: PhaseFlags = {
   addon: `${IMAGES} kubeconfig`,
   "addon/coredns": `patches ${SERVICES}`,
   "addon/kube-proxy": `${ENDPOINT} control-plane-endpoint pod-network-cidr`,
-  "show-join-command": "certificate-key control-plane-endpoint skip-certificate-key-print skip-token-print token upload-certs",
+  "show-join-command":
+    "certificate-key control-plane-endpoint skip-certificate-key-print skip-token-print token upload-certs",
 };
 
 export const JOIN_PHASE_FLAGS: PhaseFlags = {
@@ -66,5 +67,9 @@ export const isBelow = (path: string, other: string): boolean => `${path}/`.star
 
 /** A phase takes the flags of the phases above it, and `all` takes those of the phases that it runs. */
 export function flagsOfPhase(table: PhaseFlags, phase: string): ReadonlySet<string> {
-  return new Set(Object.entries(table).flatMap(([path, names]) => (path === "" || isBelow(phase, path) || isBelow(path, phase) ? names.split(" ") : [])));
+  return new Set(
+    Object.entries(table).flatMap(([path, names]) =>
+      path === "" || isBelow(phase, path) || isBelow(path, phase) ? names.split(" ") : [],
+    ),
+  );
 }

@@ -26,16 +26,38 @@ export interface Workflow<Run> {
 }
 
 export const flag = {
-  string: (name: string, usage: string, more: Partial<FlagDefinition> = {}): FlagDefinition => ({ name, kind: "string", default: "", usage, ...more }),
-  strings: (name: string, usage: string, fallback = ""): FlagDefinition => ({ name, kind: "strings", default: fallback, usage }),
-  bool: (name: string, usage: string, more: Partial<FlagDefinition> = {}): FlagDefinition => ({ name, kind: "bool", default: "false", usage, ...more }),
+  string: (name: string, usage: string, more: Partial<FlagDefinition> = {}): FlagDefinition => ({
+    name,
+    kind: "string",
+    default: "",
+    usage,
+    ...more,
+  }),
+  strings: (name: string, usage: string, fallback = ""): FlagDefinition => ({
+    name,
+    kind: "strings",
+    default: fallback,
+    usage,
+  }),
+  bool: (name: string, usage: string, more: Partial<FlagDefinition> = {}): FlagDefinition => ({
+    name,
+    kind: "bool",
+    default: "false",
+    usage,
+    ...more,
+  }),
 };
 
 export const CONFIG = flag.string("config", "a file with kubeadm's configuration");
-export const KUBECONFIG = flag.string("kubeconfig", "the kubeconfig by which the cluster is reached", { default: "/etc/kubernetes/admin.conf" });
+export const KUBECONFIG = flag.string("kubeconfig", "the kubeconfig by which the cluster is reached", {
+  default: "/etc/kubernetes/admin.conf",
+});
 export const DRY_RUN = flag.bool("dry-run", "change nothing, and say what would be done");
 export const IGNORE = flag.strings("ignore-preflight-errors", "checks whose errors are shown as warnings, or all");
-export const PATCHES = flag.string("patches", "a folder of patches, named as kube-apiserver0+merge.yaml or kubeletconfiguration.json");
+export const PATCHES = flag.string(
+  "patches",
+  "a folder of patches, named as kube-apiserver0+merge.yaml or kubeletconfiguration.json",
+);
 export const NODE_FLAGS: readonly FlagDefinition[] = [
   CONFIG,
   DRY_RUN,
@@ -43,14 +65,22 @@ export const NODE_FLAGS: readonly FlagDefinition[] = [
   PATCHES,
   flag.string("apiserver-advertise-address", "the address at which this node's API server is reached"),
   { name: "apiserver-bind-port", kind: "int", default: "6443", usage: "the port of this node's API server" },
-  flag.string("certificate-key", "the key with which the shared certificates are encrypted in the secret kubeadm-certs"),
+  flag.string(
+    "certificate-key",
+    "the key with which the shared certificates are encrypted in the secret kubeadm-certs",
+  ),
   flag.string("cri-socket", "where the container runtime is reached"),
   flag.string("node-name", "the node's name"),
   flag.string("token", "the bootstrap token, such as abcdef.0123456789abcdef"),
 ];
 
 /** A command that does one thing. */
-export function plain(use: string, short: string, flags: readonly FlagDefinition[], run: (machine: Machine, flags: FlagSet) => Promise<void> | void): Command {
+export function plain(
+  use: string,
+  short: string,
+  flags: readonly FlagDefinition[],
+  run: (machine: Machine, flags: FlagSet) => Promise<void> | void,
+): Command {
   return {
     use,
     short,
@@ -66,9 +96,16 @@ function pathsOf<Run>(phases: readonly Phase<Run>[], above = ""): string[] {
   return phases.flatMap(({ name, phases: below = [] }) => [above + name, ...pathsOf(below, `${above}${name}/`)]);
 }
 
-export function commandOf<Run extends { readonly skipPhases?: readonly string[]; readonly dryRun?: boolean }>(workflow: Workflow<Run>): Command {
+export function commandOf<Run extends { readonly skipPhases?: readonly string[]; readonly dryRun?: boolean }>(
+  workflow: Workflow<Run>,
+): Command {
   const { use, short, flags, phases } = workflow;
-  const walk = async (run: Run, some: readonly Phase<Run>[], above: string, isOn: (path: string) => boolean): Promise<void> => {
+  const walk = async (
+    run: Run,
+    some: readonly Phase<Run>[],
+    above: string,
+    isOn: (path: string) => boolean,
+  ): Promise<void> => {
     for (const phase of some) {
       const path = above + phase.name;
       if (isOn(path)) await wrapped(`error execution phase ${path}`, (async () => phase.run?.(run))());
@@ -84,20 +121,34 @@ export function commandOf<Run extends { readonly skipPhases?: readonly string[];
     const taken = flagsOfPhase(workflow.phaseFlags, wanted);
     // the others stay defined, because `begin` reads their defaults
     const own = flags.map((one) => ({ ...one, hidden: !taken.has(one.name) }));
-    return plain(name, words, own, async (machine, given) => walk(await begin(machine, given, wanted), phases, "", (path) => isBelow(path, wanted)));
+    return plain(name, words, own, async (machine, given) =>
+      walk(await begin(machine, given, wanted), phases, "", (path) => isBelow(path, wanted)),
+    );
   };
   const ofPhase = ({ name, short: words, phases: below }: Phase<Run>): Command =>
     below === undefined
       ? single(name, words, name)
-      : { use: name, short: words, commands: [single("all", "All of these", name), ...below.map((one) => single(one.name, one.short, `${name}/${one.name}`))] };
-  const whole = plain(use, short, [...flags, flag.strings("skip-phases", "phases that are left out")], async (machine, given) => {
-    const run = await begin(machine, given);
-    const skipped = given.changed("skip-phases") ? given.strings("skip-phases") : (run.skipPhases ?? []);
-    const unknown = skipped.find((one) => !pathsOf(phases).includes(one));
-    if (unknown !== undefined) throw new KubeadmError(`invalid phase name: ${unknown}`);
-    await walk(run, phases, "", (path) => !skipped.some((one) => isBelow(path, one)));
-    workflow.end?.(run);
-  });
+      : {
+          use: name,
+          short: words,
+          commands: [
+            single("all", "All of these", name),
+            ...below.map((one) => single(one.name, one.short, `${name}/${one.name}`)),
+          ],
+        };
+  const whole = plain(
+    use,
+    short,
+    [...flags, flag.strings("skip-phases", "phases that are left out")],
+    async (machine, given) => {
+      const run = await begin(machine, given);
+      const skipped = given.changed("skip-phases") ? given.strings("skip-phases") : (run.skipPhases ?? []);
+      const unknown = skipped.find((one) => !pathsOf(phases).includes(one));
+      if (unknown !== undefined) throw new KubeadmError(`invalid phase name: ${unknown}`);
+      await walk(run, phases, "", (path) => !skipped.some((one) => isBelow(path, one)));
+      workflow.end?.(run);
+    },
+  );
   const shown = phases.filter(({ hidden }) => hidden !== true);
   const list = shown.flatMap((one) => [
     `${one.name.padEnd(31)}${one.short}`,

@@ -39,14 +39,19 @@ function dataDirectory({ machine, plan }: Run): string {
   const configured = plan?.cluster.etcd.local;
   if (configured !== undefined) return configured.dataDir;
   if (!machine.has(manifestPath("etcd"))) return DEFAULT_CLUSTER.etcd.local!.dataDir;
-  const volume = listAt(ownManifest(machine, "etcd"), "spec.volumes").find((one) => textAt(one, "name") === "etcd-data");
+  const volume = listAt(ownManifest(machine, "etcd"), "spec.volumes").find(
+    (one) => textAt(one, "name") === "etcd-data",
+  );
   return textAt(volume, "hostPath.path");
 }
 
 async function removeEtcdMember(run: Run): Promise<void> {
   const { machine, flags, plan } = run;
   const data = dataDirectory(run);
-  if (data === "") return machine.say("[reset] No etcd config found. Assuming external etcd\n[reset] Please, manually reset etcd to prevent further issues");
+  if (data === "")
+    return machine.say(
+      "[reset] No etcd config found. Assuming external etcd\n[reset] Please, manually reset etcd to prevent further issues",
+    );
   if (machine.isDry) {
     if (plan !== undefined)
       machine.say(
@@ -55,9 +60,9 @@ async function removeEtcdMember(run: Run): Promise<void> {
     return;
   }
   if (plan?.cluster.etcd.local !== undefined)
-    await Api.with(machine, flags.string("kubeconfig"), 0, async (api) => (await StackedEtcd.find(machine, api, plan)).leave()).catch(
-      warning(machine, "Failed to remove etcd member, please manually remove this etcd member using etcdctl"),
-    );
+    await Api.with(machine, flags.string("kubeconfig"), 0, async (api) =>
+      (await StackedEtcd.find(machine, api, plan)).leave(),
+    ).catch(warning(machine, "Failed to remove etcd member, please manually remove this etcd member using etcdctl"));
   run.emptied = data;
   try {
     empty(machine, data);
@@ -74,15 +79,24 @@ async function cleanNode({ machine, flags, emptied }: Run): Promise<void> {
     await machine.run("systemctl", "stop", "kubelet");
     const problem = await runtimeProblem(machine, flags.string("cri-socket") || CRI_SOCKET);
     if (problem !== false) machine.warn(`[reset] Failed to remove containers: ${problem}`);
-    else for (const id of (await machine.run("crictl", "pods", "-q"))?.split("\n").filter(Boolean) ?? []) await machine.run("crictl", "rmp", "-f", id);
+    else
+      for (const id of (await machine.run("crictl", "pods", "-q"))?.split("\n").filter(Boolean) ?? [])
+        await machine.run("crictl", "rmp", "-f", id);
   }
   // etcd ran until now, and may have written there again
   if (emptied !== undefined) empty(machine, emptied);
   machine.say(`${would("Unmounting", "unmount")} mounted directories in "/var/lib/kubelet"`);
-  const folders = [MANIFESTS, "/var/lib/kubelet", flags.string("cert-dir"), ...(flags.bool("cleanup-tmp-dir") ? [`${KUBERNETES_FOLDER}/tmp`] : [])];
+  const folders = [
+    MANIFESTS,
+    "/var/lib/kubelet",
+    flags.string("cert-dir"),
+    ...(flags.bool("cleanup-tmp-dir") ? [`${KUBERNETES_FOLDER}/tmp`] : []),
+  ];
   machine.say(`${would("Deleting", "delete")} contents of directories: [${folders.join(" ")}]`);
   for (const folder of folders) empty(machine, folder);
-  const files = ["admin", "super-admin", "kubelet", "bootstrap-kubelet", "controller-manager", "scheduler"].map(kubeconfigPath);
+  const files = ["admin", "super-admin", "kubelet", "bootstrap-kubelet", "controller-manager", "scheduler"].map(
+    kubeconfigPath,
+  );
   machine.say(`${would("Deleting", "delete")} files: [${files.join(" ")}]`);
   for (const file of files) machine.remove(file);
 }
@@ -115,14 +129,20 @@ export const reset = commandOf<Run>({
       short: "Ask, and look whether it may be done",
       async run({ machine, flags }) {
         if (!flags.bool("force") && !machine.isDry) {
-          machine.warn("[reset] WARNING: Changes made to this host by 'kubeadm init' or 'kubeadm join' will be reverted.");
+          machine.warn(
+            "[reset] WARNING: Changes made to this host by 'kubeadm init' or 'kubeadm join' will be reverted.",
+          );
           await machine.confirm("[reset] Are you sure you want to proceed?", "aborted reset operation");
         }
         machine.say("[preflight] Running pre-flight checks");
         await runChecks(machine, [ROOT], flags.strings("ignore-preflight-errors"));
       },
     },
-    { name: "remove-etcd-member", short: "Remove this host's member from etcd, and delete its data", run: removeEtcdMember },
+    {
+      name: "remove-etcd-member",
+      short: "Remove this host's member from etcd, and delete its data",
+      run: removeEtcdMember,
+    },
     { name: "cleanup-node", short: "Stop all pods, and delete their files", run: cleanNode },
   ],
   end: ({ machine }) =>

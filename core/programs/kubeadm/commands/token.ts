@@ -9,7 +9,8 @@ import { KubeadmError, type Machine, wrapped } from "../machine.ts";
 import { columns, residual } from "./columns.ts";
 import { flag, KUBECONFIG, plain } from "./phases.ts";
 
-const ask = <T>(machine: Machine, flags: FlagSet, work: (api: Api) => Promise<T>): Promise<T> => Api.with(machine, flags.string("kubeconfig"), 0, work);
+const ask = <T>(machine: Machine, flags: FlagSet, work: (api: Api) => Promise<T>): Promise<T> =>
+  Api.with(machine, flags.string("kubeconfig"), 0, work);
 
 const CREATE_FLAGS = [
   KUBECONFIG,
@@ -24,9 +25,15 @@ const CREATE_FLAGS = [
 async function create(machine: Machine, flags: FlagSet): Promise<void> {
   const [made = newToken()] = flags.args;
   const usages = flags.strings("usages").filter((one) => one !== "signing" && one !== "authentication");
-  if (usages.length > 0) throw new KubeadmError(`invalid bootstrap token usage string: ${usages.join(",")}, valid usage options: signing,authentication`);
+  if (usages.length > 0)
+    throw new KubeadmError(
+      `invalid bootstrap token usage string: ${usages.join(",")}, valid usage options: signing,authentication`,
+    );
   const group = flags.strings("groups").find((one) => !/^system:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]$/.test(one));
-  if (group !== undefined) throw new KubeadmError(`bootstrap group "${group}" is invalid (must match \\Asystem:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]\\z)`);
+  if (group !== undefined)
+    throw new KubeadmError(
+      `bootstrap group "${group}" is invalid (must match \\Asystem:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]\\z)`,
+    );
   const secret = tokenSecret(
     made,
     {
@@ -38,15 +45,19 @@ async function create(machine: Machine, flags: FlagSet): Promise<void> {
     machine.now(),
   );
   await ask(machine, flags, async (api) => {
-    if ((await api.get("Secret", SYSTEM, secret.metadata.name!)) !== undefined) throw new KubeadmError(`a token with id "${made.slice(0, 6)}" already exists`);
+    if ((await api.get("Secret", SYSTEM, secret.metadata.name!)) !== undefined)
+      throw new KubeadmError(`a token with id "${made.slice(0, 6)}" already exists`);
     await api.create(secret);
-    const plane = flags.changed("certificate-key") ? `--control-plane --certificate-key ${flags.string("certificate-key")}` : "";
+    const plane = flags.changed("certificate-key")
+      ? `--control-plane --certificate-key ${flags.string("certificate-key")}`
+      : "";
     machine.say(flags.bool("print-join-command") ? `${joinWords(api.client.access, made).join(" ")} ${plane}` : made);
   });
 }
 
 async function remove(machine: Machine, flags: FlagSet): Promise<void> {
-  if (flags.args.length === 0) throw new KubeadmError(`missing argument; 'token delete' is missing token of form "\\\\A([a-z0-9]{6})\\\\z"`);
+  if (flags.args.length === 0)
+    throw new KubeadmError(`missing argument; 'token delete' is missing token of form "\\\\A([a-z0-9]{6})\\\\z"`);
   for (const name of flags.args) {
     if (!/^[a-z0-9]{6}(\.[a-z0-9]{16})?$/.test(name))
       throw new KubeadmError(`given token didn't match pattern "\\\\A([a-z0-9]{6})\\\\z" or "\\\\A([a-z0-9]{6})\\\\z"`);
@@ -69,7 +80,12 @@ async function list(machine: Machine, flags: FlagSet): Promise<void> {
     const ends = read("expiration");
     const usages = ["authentication", "signing"].filter((one) => read(`usage-bootstrap-${one}`) === "true").join(",");
     const words = [usages, read("description"), read("auth-extra-groups")].map((one) => one || "<none>");
-    return [`${read("token-id")}.${read("token-secret")}`, ends === "" ? "<forever>" : residual(Date.parse(ends) - machine.now()), ends || "<never>", ...words];
+    return [
+      `${read("token-id")}.${read("token-secret")}`,
+      ends === "" ? "<forever>" : residual(Date.parse(ends) - machine.now()),
+      ends || "<never>",
+      ...words,
+    ];
   });
   machine.io.stdout.write(columns([["TOKEN", "TTL", "EXPIRES", "USAGES", "DESCRIPTION", "EXTRA GROUPS"], ...rows]));
 }

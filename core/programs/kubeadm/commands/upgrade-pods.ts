@@ -16,7 +16,12 @@ const CERTIFICATES: Readonly<Record<StaticPodName, readonly string[]>> = {
 };
 const HASH = "kubernetes.io/config.hash";
 
-export async function upgradePods(machine: Machine, api: Api, plan: Plan, wishes: { readonly etcd: boolean; readonly renewal: boolean }): Promise<void> {
+export async function upgradePods(
+  machine: Machine,
+  api: Api,
+  plan: Plan,
+  wishes: { readonly etcd: boolean; readonly renewal: boolean },
+): Promise<void> {
   const { cluster, node } = plan;
   const stamp = new Date().toISOString().slice(0, 19).replace(/[T:]/g, "-");
   const backups = `${KUBERNETES_FOLDER}/tmp/kubeadm-backup-manifests-${stamp}`;
@@ -53,7 +58,9 @@ export async function upgradePods(machine: Machine, api: Api, plan: Plan, wishes
       machine.write(path, next, 0o600);
       replaced.set(path, old);
       say(`Moving new manifest to "${path}" and backing up old manifest to "${backups}/${name}.yaml"`);
-      say(`Waiting for the kubelet to restart the component\n[upgrade/staticpods] This can take up to ${node.timeouts.upgradeManifests}`);
+      say(
+        `Waiting for the kubelet to restart the component\n[upgrade/staticpods] This can take up to ${node.timeouts.upgradeManifests}`,
+      );
       await machine.until(durationMs(node.timeouts.upgradeManifests), async () => {
         const now = await api.get("Pod", SYSTEM, pod);
         if (now === undefined || now.metadata.annotations?.[HASH] === before)
@@ -65,9 +72,12 @@ export async function upgradePods(machine: Machine, api: Api, plan: Plan, wishes
   } catch (error) {
     for (const [path, old] of replaced) machine.write(path, old, 0o600);
     if (!isFailure(error)) throw error;
-    throw new KubeadmError(`couldn't upgrade control plane. kubeadm has tried to recover everything into the earlier state. Errors faced: ${error.message}`, {
-      cause: error,
-    });
+    throw new KubeadmError(
+      `couldn't upgrade control plane. kubeadm has tried to recover everything into the earlier state. Errors faced: ${error.message}`,
+      {
+        cause: error,
+      },
+    );
   }
   await renewAll(["admin.conf", "super-admin.conf"]);
 }

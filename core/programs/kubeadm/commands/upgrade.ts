@@ -45,12 +45,22 @@ async function begin(machine: Machine, flags: FlagSet, who: string, version?: st
   );
   const from = known.cluster.kubernetesVersion;
   const plan = { ...known, cluster: { ...known.cluster, kubernetesVersion: version ?? from } };
-  return { machine, flags, plan, from, isControlPlane, ask: (work) => Api.with(machine, kubeconfig, durationMs(TIMEOUTS.kubernetesAPICall), work) };
+  return {
+    machine,
+    flags,
+    plan,
+    from,
+    isControlPlane,
+    ask: (work) => Api.with(machine, kubeconfig, durationMs(TIMEOUTS.kubernetesAPICall), work),
+  };
 }
 
 /** By node: the tags of a component's pods. */
 async function versionsOf(api: Api, component: string): Promise<(readonly [node: string, tag: string])[]> {
-  return (await api.list("Pod", SYSTEM, `labelSelector=component%3D${component}`)).map((pod) => [textAt(pod, "spec.nodeName"), tagOf(imageIn(pod))]);
+  return (await api.list("Pod", SYSTEM, `labelSelector=component%3D${component}`)).map((pod) => [
+    textAt(pod, "spec.nodeName"),
+    tagOf(imageIn(pod)),
+  ]);
 }
 
 async function checkHealth({ machine, plan, ask }: Run): Promise<void> {
@@ -60,7 +70,12 @@ async function checkHealth({ machine, plan, ask }: Run): Promise<void> {
     .map(({ metadata }) => metadata.name!);
   await runChecks(
     machine,
-    [{ name: "ControlPlaneNodesReady", look: () => away.length > 0 && `there are NotReady control-planes in the cluster: [${away.join(" ")}]` }],
+    [
+      {
+        name: "ControlPlaneNodesReady",
+        look: () => away.length > 0 && `there are NotReady control-planes in the cluster: [${away.join(" ")}]`,
+      },
+    ],
     plan.node.ignoredChecks,
   );
 }
@@ -72,13 +87,16 @@ function skew(from: string, to: string, own: string): { readonly mandatory: stri
   return {
     mandatory: [
       steps > 1 && `${newer} too high; kubeadm can upgrade only 1 minor version at a time`,
-      steps < -1 && `Specified version to downgrade to "${to}" is too low; kubeadm can downgrade only 1 minor version at a time`,
+      steps < -1 &&
+        `Specified version to downgrade to "${to}" is too low; kubeadm can downgrade only 1 minor version at a time`,
       kubernetesMinor(to) > kubernetesMinor(own) &&
         `${newer} at least one minor release higher than the kubeadm minor release (${kubernetesMinor(to)} > ${kubernetesMinor(own)}). Such an upgrade is not supported`,
     ].filter((one) => one !== false),
     skippable:
       compareReleases(to, own) > 0
-        ? [`${newer} higher than the kubeadm version "${own}". Upgrade kubeadm first using the tool you used to install kubeadm`]
+        ? [
+            `${newer} higher than the kubeadm version "${own}". Upgrade kubeadm first using the tool you used to install kubeadm`,
+          ]
         : [],
   };
 }
@@ -98,9 +116,14 @@ async function preflight(run: Run): Promise<void> {
       `the version argument is invalid due to these fatal errors:\n\n${list(mandatory)}\nPlease fix the misalignments highlighted above and try upgrading again`,
     );
   if (skippable.length > 0 && !flags.bool("force"))
-    throw new KubeadmError(`the version argument is invalid due to these errors:\n\n${list(skippable)}\nCan be bypassed if you pass the --force flag`);
+    throw new KubeadmError(
+      `the version argument is invalid due to these errors:\n\n${list(skippable)}\nCan be bypassed if you pass the --force flag`,
+    );
   if (!flags.bool("yes") && !flags.bool("force") && !machine.isDry)
-    await machine.confirm("[upgrade] Are you sure you want to proceed?", "won't proceed; the user didn't answer (Y|y) in order to continue");
+    await machine.confirm(
+      "[upgrade] Are you sure you want to proceed?",
+      "won't proceed; the user didn't answer (Y|y) in order to continue",
+    );
   sayPulling(machine, "upgrade/preflight");
 }
 
@@ -112,7 +135,9 @@ const CONTROL_PLANE_PHASE: Phase<Run> = {
     machine.say(
       `[upgrade/control-plane] Upgrading your static Pod-hosted control plane to version "${plan.cluster.kubernetesVersion}" (timeout: ${TIMEOUTS.upgradeManifests})...`,
     );
-    await ask((api) => upgradePods(machine, api, plan, { etcd: flags.bool("etcd-upgrade"), renewal: flags.bool("certificate-renewal") }));
+    await ask((api) =>
+      upgradePods(machine, api, plan, { etcd: flags.bool("etcd-upgrade"), renewal: flags.bool("certificate-renewal") }),
+    );
     machine.say("[upgrade/control-plane] The control plane instance for this node was successfully upgraded!");
   },
 };
@@ -134,13 +159,17 @@ const ADDON_PHASE: Phase<Run> = {
     name,
     short: name,
     async run({ machine, plan, isControlPlane, ask }) {
-      if (!isControlPlane) return machine.say(`[upgrade/addon] Skipping the addon/${name} phase. Not a control plane node.`);
+      if (!isControlPlane)
+        return machine.say(`[upgrade/addon] Skipping the addon/${name} phase. Not a control plane node.`);
       await ask(async (api) => {
         const behind = (await versionsOf(api, "kube-apiserver"))
           .filter(([node, tag]) => tag !== plan.cluster.kubernetesVersion && node !== plan.node.name)
           .map(([node]) => node);
         if (behind.length === 0) await apply(machine, api, plan);
-        else machine.say(`[upgrade/addon] Skipping upgrade of addons because control plane instances [${behind.join(" ")}] have not been upgraded`);
+        else
+          machine.say(
+            `[upgrade/addon] Skipping upgrade of addons because control plane instances [${behind.join(" ")}] have not been upgraded`,
+          );
       });
     },
   })),
@@ -166,9 +195,12 @@ const apply = commandOf<Run>({
   ],
   begin(machine, flags) {
     const [version] = flags.args;
-    if (version === undefined) throw new KubeadmError("missing one or more required arguments. Required arguments: [version]");
+    if (version === undefined)
+      throw new KubeadmError("missing one or more required arguments. Required arguments: [version]");
     if (Number.isNaN(kubernetesMinor(version)))
-      throw new KubeadmError(`version "${version}" doesn't match patterns for neither semantic version nor labels (stable, latest, ...)`);
+      throw new KubeadmError(
+        `version "${version}" doesn't match patterns for neither semantic version nor labels (stable, latest, ...)`,
+      );
     return begin(machine, flags, "upgrade", version.replace(/^v?/, "v"));
   },
   phases: [
@@ -178,7 +210,11 @@ const apply = commandOf<Run>({
       name: "upload-config",
       short: "Keep the configuration in the cluster",
       phases: [
-        { name: "kubeadm", short: "The ClusterConfiguration", run: ({ machine, plan, ask }) => ask((api) => uploadCluster(machine, api, plan.cluster)) },
+        {
+          name: "kubeadm",
+          short: "The ClusterConfiguration",
+          run: ({ machine, plan, ask }) => ask((api) => uploadCluster(machine, api, plan.cluster)),
+        },
         {
           name: "kubelet",
           short: "That of the kubelets",
@@ -187,7 +223,11 @@ const apply = commandOf<Run>({
       ],
     },
     KUBELET_PHASE,
-    { name: "bootstrap-token", short: "Let nodes join", run: ({ machine, ask }) => ask((api) => allowJoining(machine, api)) },
+    {
+      name: "bootstrap-token",
+      short: "Let nodes join",
+      run: ({ machine, ask }) => ask((api) => allowJoining(machine, api)),
+    },
     ADDON_PHASE,
   ],
   end: ({ machine, plan }) =>
@@ -205,39 +245,50 @@ const node = commandOf<Run>({
   flags: FLAGS,
   begin: (machine, flags) => begin(machine, flags, "upgrade"),
   phases: [
-    { name: "preflight", short: "Look whether the host is fit", run: ({ machine }) => machine.say("[upgrade/preflight] Running pre-flight checks") },
+    {
+      name: "preflight",
+      short: "Look whether the host is fit",
+      run: ({ machine }) => machine.say("[upgrade/preflight] Running pre-flight checks"),
+    },
     CONTROL_PLANE_PHASE,
     KUBELET_PHASE,
     ADDON_PHASE,
   ],
 });
 
-const plan = plain("plan [version]", "Show what the cluster can be upgraded to", [IGNORE, KUBECONFIG], async (machine, flags) => {
-  machine.say("[preflight] Running pre-flight checks.");
-  const run = await begin(machine, flags, "upgrade/config");
-  await checkHealth(run);
-  // a kubeadm knows the releases of its own minor version, and those before
-  const newest = KUBERNETES_RELEASES.findLast((one) => compareReleases(one, machine.version) <= 0)!;
-  const to = flags.args[0]?.replace(/^v?/, "v") ?? newest;
-  machine.say(
-    `[upgrade] Fetching available versions to upgrade to\n[upgrade/versions] Cluster version: ${run.from.slice(1)}\n[upgrade/versions] kubeadm version: ${machine.version}`,
-  );
-  if (compareReleases(to, run.from) <= 0) return machine.say("Awesome, you're up-to-date! Enjoy!");
-  const [now, then] = [imagesOf(run.plan), imagesOf({ ...run.plan, cluster: { ...run.plan.cluster, kubernetesVersion: to } })];
-  const head = ["COMPONENT", "NODE", "CURRENT", "TARGET"];
-  const kubelets = (await run.ask((api) => api.list("Node", ""))).map((one) => [
-    "kubelet",
-    one.metadata.name!,
-    textAt(one, "status.nodeInfo.kubeletVersion"),
-    to,
-  ]);
-  const rows: string[][] = [];
-  for (const [name, image] of Object.entries(then).filter(([one]) => one !== "pause")) {
-    const running = await run.ask((api) => versionsOf(api, name));
-    for (const [where, tag] of running.length > 0 ? running : [["", tagOf(now[name]!)]])
-      rows.push([name === "coredns" ? "CoreDNS" : name, where, tag, tagOf(image)]);
-  }
-  machine.say(`[upgrade/versions] Target version: ${to}
+const plan = plain(
+  "plan [version]",
+  "Show what the cluster can be upgraded to",
+  [IGNORE, KUBECONFIG],
+  async (machine, flags) => {
+    machine.say("[preflight] Running pre-flight checks.");
+    const run = await begin(machine, flags, "upgrade/config");
+    await checkHealth(run);
+    // a kubeadm knows the releases of its own minor version, and those before
+    const newest = KUBERNETES_RELEASES.findLast((one) => compareReleases(one, machine.version) <= 0)!;
+    const to = flags.args[0]?.replace(/^v?/, "v") ?? newest;
+    machine.say(
+      `[upgrade] Fetching available versions to upgrade to\n[upgrade/versions] Cluster version: ${run.from.slice(1)}\n[upgrade/versions] kubeadm version: ${machine.version}`,
+    );
+    if (compareReleases(to, run.from) <= 0) return machine.say("Awesome, you're up-to-date! Enjoy!");
+    const [now, then] = [
+      imagesOf(run.plan),
+      imagesOf({ ...run.plan, cluster: { ...run.plan.cluster, kubernetesVersion: to } }),
+    ];
+    const head = ["COMPONENT", "NODE", "CURRENT", "TARGET"];
+    const kubelets = (await run.ask((api) => api.list("Node", ""))).map((one) => [
+      "kubelet",
+      one.metadata.name!,
+      textAt(one, "status.nodeInfo.kubeletVersion"),
+      to,
+    ]);
+    const rows: string[][] = [];
+    for (const [name, image] of Object.entries(then).filter(([one]) => one !== "pause")) {
+      const running = await run.ask((api) => versionsOf(api, name));
+      for (const [where, tag] of running.length > 0 ? running : [["", tagOf(now[name]!)]])
+        rows.push([name === "coredns" ? "CoreDNS" : name, where, tag, tagOf(image)]);
+    }
+    machine.say(`[upgrade/versions] Target version: ${to}
 
 Components that must be upgraded manually after you have upgraded the control plane with 'kubeadm upgrade apply':
 ${columns([head, ...kubelets])}
@@ -248,6 +299,11 @@ You can now apply the upgrade by executing the following command:
 
 \tkubeadm upgrade apply ${to}
 ${compareReleases(to, machine.version) > 0 ? `\nNote: Before you can perform this upgrade, you have to update kubeadm to ${to}.\n` : ""}`);
-});
+  },
+);
 
-export const upgrade: Command = { use: "upgrade", short: "Upgrade a cluster to a newer version", commands: [plan, diff, apply, node] };
+export const upgrade: Command = {
+  use: "upgrade",
+  short: "Upgrade a cluster to a newer version",
+  commands: [plan, diff, apply, node],
+};

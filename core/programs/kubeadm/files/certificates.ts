@@ -1,7 +1,13 @@
 /** The certificates and kubeconfigs of a control plane: which there are, and how each is made, or kept where it is there and fits. */
 import { X509Certificate } from "node:crypto";
 import { isIP } from "node:net";
-import { Authority, type CertificateRequest, newPrivateKey, newRsaKey, type PrivateKey } from "../../../base/tls/authority.ts";
+import {
+  Authority,
+  type CertificateRequest,
+  newPrivateKey,
+  newRsaKey,
+  type PrivateKey,
+} from "../../../base/tls/authority.ts";
 import type { Subject } from "../../../base/tls/requests.ts";
 import { kubeconfigText, readAccess } from "../../../kubernetes/client/kubeconfig.ts";
 import {
@@ -54,7 +60,14 @@ const client = (name: string, by: string, title: string, subject: Certificate["s
 const ofEtcd = (which: "server" | "peer", title: string): Certificate => ({
   ...client(`etcd-${which}`, "etcd-ca", title, ({ node }) => ({ name: node.name, organizations: [] })),
   usages: ["server", "client"],
-  hosts: ({ cluster, node }) => [node.name, "localhost", node.address, "127.0.0.1", "::1", ...(cluster.etcd.local?.[`${which}CertSANs`] ?? [])],
+  hosts: ({ cluster, node }) => [
+    node.name,
+    "localhost",
+    node.address,
+    "127.0.0.1",
+    "::1",
+    ...(cluster.etcd.local?.[`${which}CertSANs`] ?? []),
+  ],
 });
 
 /** In the order in which they are made. */
@@ -64,18 +77,49 @@ export const CERTIFICATES: readonly Certificate[] = [
     ...client("apiserver", "ca", "certificate for serving the Kubernetes API", is("kube-apiserver")),
     usages: ["server"],
     hosts: ({ cluster, node }) => [
-      ...[node.name, "kubernetes", "kubernetes.default", "kubernetes.default.svc", `kubernetes.default.svc.${cluster.networking.dnsDomain}`],
-      ...[serviceAddress(cluster, 1), node.address, ...(cluster.controlPlaneEndpoint?.split(":", 1) ?? []), ...(cluster.apiServer.certSANs ?? [])],
+      ...[
+        node.name,
+        "kubernetes",
+        "kubernetes.default",
+        "kubernetes.default.svc",
+        `kubernetes.default.svc.${cluster.networking.dnsDomain}`,
+      ],
+      ...[
+        serviceAddress(cluster, 1),
+        node.address,
+        ...(cluster.controlPlaneEndpoint?.split(":", 1) ?? []),
+        ...(cluster.apiServer.certSANs ?? []),
+      ],
     ],
   },
-  client("apiserver-kubelet-client", "ca", "certificate for the API server to connect to kubelet", is("kube-apiserver-kubelet-client", CLUSTER_ADMINS)),
-  { name: "front-proxy-ca", file: "front-proxy-ca", title: "self-signed CA for the front proxy", subject: is("front-proxy-ca") },
+  client(
+    "apiserver-kubelet-client",
+    "ca",
+    "certificate for the API server to connect to kubelet",
+    is("kube-apiserver-kubelet-client", CLUSTER_ADMINS),
+  ),
+  {
+    name: "front-proxy-ca",
+    file: "front-proxy-ca",
+    title: "self-signed CA for the front proxy",
+    subject: is("front-proxy-ca"),
+  },
   client("front-proxy-client", "front-proxy-ca", "certificate for the front proxy client", is("front-proxy-client")),
   { name: "etcd-ca", file: "etcd/ca", title: "self-signed CA for etcd", subject: is("etcd-ca") },
   ofEtcd("server", "certificate for serving etcd"),
   ofEtcd("peer", "certificate for etcd nodes to communicate with each other"),
-  client("etcd-healthcheck-client", "etcd-ca", "certificate for liveness probes to healthcheck etcd", is("kube-etcd-healthcheck-client")),
-  client("apiserver-etcd-client", "etcd-ca", "certificate the apiserver uses to access etcd", is("kube-apiserver-etcd-client")),
+  client(
+    "etcd-healthcheck-client",
+    "etcd-ca",
+    "certificate for liveness probes to healthcheck etcd",
+    is("kube-etcd-healthcheck-client"),
+  ),
+  client(
+    "apiserver-etcd-client",
+    "etcd-ca",
+    "certificate the apiserver uses to access etcd",
+    is("kube-apiserver-etcd-client"),
+  ),
 ];
 
 const embedded = (whom: string): string => `certificate embedded in the kubeconfig file for the ${whom}`;
@@ -83,11 +127,36 @@ const local = ({ node }: Plan): string => localServer(node);
 
 /** The parts that are led by a lease ask the API server beside them: they may be no newer than it, and the others may be older. */
 export const KUBECONFIGS: readonly Kubeconfig[] = [
-  { name: "admin", title: embedded("admin to use and for kubeadm itself"), subject: is("kubernetes-admin", CLUSTER_ADMINS), server: clusterServer },
-  { name: "super-admin", title: embedded("super-admin"), subject: is("kubernetes-super-admin", "system:masters"), server: clusterServer },
-  { name: "kubelet", title: embedded("kubelet"), subject: ({ node }) => is(`system:node:${node.name}`, "system:nodes")(), server: clusterServer },
-  { name: "controller-manager", title: embedded("controller manager to use"), subject: is("system:kube-controller-manager"), server: local },
-  { name: "scheduler", title: embedded("scheduler manager to use"), subject: is("system:kube-scheduler"), server: local },
+  {
+    name: "admin",
+    title: embedded("admin to use and for kubeadm itself"),
+    subject: is("kubernetes-admin", CLUSTER_ADMINS),
+    server: clusterServer,
+  },
+  {
+    name: "super-admin",
+    title: embedded("super-admin"),
+    subject: is("kubernetes-super-admin", "system:masters"),
+    server: clusterServer,
+  },
+  {
+    name: "kubelet",
+    title: embedded("kubelet"),
+    subject: ({ node }) => is(`system:node:${node.name}`, "system:nodes")(),
+    server: clusterServer,
+  },
+  {
+    name: "controller-manager",
+    title: embedded("controller manager to use"),
+    subject: is("system:kube-controller-manager"),
+    server: local,
+  },
+  {
+    name: "scheduler",
+    title: embedded("scheduler manager to use"),
+    subject: is("system:kube-scheduler"),
+    server: local,
+  },
 ];
 
 export const kubeconfigPath = (name: string): string => `${KUBERNETES_FOLDER}/${name}.conf`;
@@ -95,13 +164,16 @@ export const ADMIN_CONFIG = kubeconfigPath("admin");
 export const isEtcds = ({ name, by }: Certificate): boolean => (by ?? name) === "etcd-ca";
 
 function newKey({ encryptionAlgorithm }: ClusterConfiguration): Promise<PrivateKey> {
-  return encryptionAlgorithm.startsWith("RSA") ? newRsaKey(Number(encryptionAlgorithm.slice(4))) : Promise.resolve(newPrivateKey());
+  return encryptionAlgorithm.startsWith("RSA")
+    ? newRsaKey(Number(encryptionAlgorithm.slice(4)))
+    : Promise.resolve(newPrivateKey());
 }
 
 /** @throws KubeadmError */
 export function authorityOf(machine: Machine, { certificatesDir }: ClusterConfiguration, name: string): Authority {
   const path = `${certificatesDir}/${CERTIFICATES.find((one) => one.name === name)!.file}`;
-  const refuse = (why: string): KubeadmError => new KubeadmError(`couldn't load ${name} certificate authority from ${certificatesDir}: ${why}`);
+  const refuse = (why: string): KubeadmError =>
+    new KubeadmError(`couldn't load ${name} certificate authority from ${certificatesDir}: ${why}`);
   const missing = [`${path}.crt`, `${path}.key`].find((file) => !machine.has(file));
   if (missing !== undefined) throw refuse(`open ${missing}: no such file or directory`);
   const authority = Authority.of(machine.read(`${path}.crt`), machine.read(`${path}.key`));
@@ -129,21 +201,36 @@ function hostsOf(certificate: Certificate, plan: Plan): readonly [names: string[
 }
 
 /** @param quietly nothing is said of an authority that is there @throws KubeadmError */
-export async function ensureCertificate(machine: Machine, plan: Plan, certificate: Certificate, quietly = false): Promise<void> {
+export async function ensureCertificate(
+  machine: Machine,
+  plan: Plan,
+  certificate: Certificate,
+  quietly = false,
+): Promise<void> {
   const { cluster } = plan;
   const { file, by, subject, usages = [] } = certificate;
   const path = `${cluster.certificatesDir}/${file}`;
   const [names, addresses] = hostsOf(certificate, plan);
   if (cluster.etcd.external !== undefined && isEtcds(certificate)) {
-    if (!quietly) machine.say(`[certs] External etcd mode: Skipping ${file} certificate ${by === undefined ? "authority " : ""}generation`);
+    if (!quietly)
+      machine.say(
+        `[certs] External etcd mode: Skipping ${file} certificate ${by === undefined ? "authority " : ""}generation`,
+      );
   } else if (machine.has(`${path}.crt`) && by === undefined) {
-    if (!quietly) machine.say(`[certs] Using existing ${file} ${machine.has(`${path}.key`) ? "" : "keyless "}certificate authority`);
+    if (!quietly)
+      machine.say(
+        `[certs] Using existing ${file} ${machine.has(`${path}.key`) ? "" : "keyless "}certificate authority`,
+      );
   } else if (machine.has(`${path}.crt`)) {
     const found = new X509Certificate(machine.read(`${path}.crt`));
     const authority = CERTIFICATES.find((one) => one.name === by)!.file;
     if (!found.verify(new X509Certificate(machine.read(`${cluster.certificatesDir}/${authority}.crt`)).publicKey))
-      throw new KubeadmError(`[certs] certificate ${file} not signed by CA certificate ${authority}: x509: certificate signed by unknown authority`);
-    const unnamed = names.find((one) => found.checkHost(one) === undefined) ?? addresses.find((one) => found.checkIP(one) === undefined);
+      throw new KubeadmError(
+        `[certs] certificate ${file} not signed by CA certificate ${authority}: x509: certificate signed by unknown authority`,
+      );
+    const unnamed =
+      names.find((one) => found.checkHost(one) === undefined) ??
+      addresses.find((one) => found.checkIP(one) === undefined);
     if (unnamed !== undefined)
       throw new KubeadmError(
         `certificate ${file} is invalid: x509: certificate is valid for ${(found.subjectAltName ?? "").replace(/DNS:|IP Address:/g, "")}, not ${unnamed}`,
@@ -155,14 +242,28 @@ export async function ensureCertificate(machine: Machine, plan: Plan, certificat
     if (by === undefined) {
       const own = await newKey(cluster);
       made = {
-        cert: Authority.make(name, new Date(machine.now()), durationMs(cluster.caCertificateValidityPeriod) / DAY_MS, own, [name]).certificate,
+        cert: Authority.make(
+          name,
+          new Date(machine.now()),
+          durationMs(cluster.caCertificateValidityPeriod) / DAY_MS,
+          own,
+          [name],
+        ).certificate,
         key: own.pem,
       };
-    } else made = await issue(machine, authorityOf(machine, cluster, by), cluster, { ...subject(plan), usages, hosts: [...names, ...addresses] });
+    } else
+      made = await issue(machine, authorityOf(machine, cluster, by), cluster, {
+        ...subject(plan),
+        usages,
+        hosts: [...names, ...addresses],
+      });
     machine.say(`[certs] Generating "${file}" certificate and key`);
     machine.write(`${path}.crt`, made.cert);
     machine.write(`${path}.key`, made.key, 0o600);
-    if (names.length > 0) machine.say(`[certs] ${file} serving cert is signed for DNS names [${names.join(" ")}] and IPs [${addresses.join(" ")}]`);
+    if (names.length > 0)
+      machine.say(
+        `[certs] ${file} serving cert is signed for DNS names [${names.join(" ")}] and IPs [${addresses.join(" ")}]`,
+      );
   }
 }
 
@@ -175,18 +276,33 @@ export async function ensureAccountKey(machine: Machine, { cluster }: Plan): Pro
   machine.write(`${path}.pub`, publicKey.export({ type: "spki", format: "pem" }).toString(), 0o600);
 }
 
-export async function kubeconfigFor(machine: Machine, { cluster }: Plan, server: string, subject: Subject, validMs?: number): Promise<string> {
+export async function kubeconfigFor(
+  machine: Machine,
+  { cluster }: Plan,
+  server: string,
+  subject: Subject,
+  validMs?: number,
+): Promise<string> {
   const authority = authorityOf(machine, cluster, "ca");
   const own = await issue(machine, authority, cluster, { ...subject, hosts: [], usages: ["client"] }, validMs);
   return kubeconfigText(cluster.clusterName, subject.name, { server, ca: authority.certificate, ...own });
 }
 
 /** @throws KubeadmError */
-export async function ensureKubeconfig(machine: Machine, plan: Plan, { name, subject, server }: Kubeconfig): Promise<void> {
+export async function ensureKubeconfig(
+  machine: Machine,
+  plan: Plan,
+  { name, subject, server }: Kubeconfig,
+): Promise<void> {
   const path = kubeconfigPath(name);
   if (machine.has(path) && !machine.isDry) {
-    if (readAccess(path, (file) => machine.read(file)).ca?.trim() !== machine.read(`${plan.cluster.certificatesDir}/ca.crt`).trim())
-      throw new KubeadmError(`a kubeconfig file "${path}" exists but does not contain a trusted CA in its current context's cluster`);
+    if (
+      readAccess(path, (file) => machine.read(file)).ca?.trim() !==
+      machine.read(`${plan.cluster.certificatesDir}/ca.crt`).trim()
+    )
+      throw new KubeadmError(
+        `a kubeconfig file "${path}" exists but does not contain a trusted CA in its current context's cluster`,
+      );
     machine.say(`[kubeconfig] Using existing kubeconfig file: "${path}"`);
     return;
   }

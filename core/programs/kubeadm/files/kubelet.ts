@@ -1,7 +1,15 @@
 /** What kubeadm gives a kubelet: its configuration, which all nodes share, and the flags of one node. Pure. */
 import { isMap, type JsonMap } from "../../../kubernetes/server/kube-object.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
-import { type ClusterConfiguration, flagsOf, imagesOf, KUBERNETES_FOLDER, MANIFESTS, type Plan, serviceAddress } from "../configuration.ts";
+import {
+  type ClusterConfiguration,
+  flagsOf,
+  imagesOf,
+  KUBERNETES_FOLDER,
+  MANIFESTS,
+  type Plan,
+  serviceAddress,
+} from "../configuration.ts";
 
 export const KUBELET_CONFIG = "/var/lib/kubelet/config.yaml";
 export const KUBELET_FLAGS = "/var/lib/kubelet/kubeadm-flags.env";
@@ -27,7 +35,11 @@ export function kubeletConfig(cluster: ClusterConfiguration, said?: JsonMap): st
     ...Object.fromEntries(UNSET.split(" ").map((name) => [name, "0s"])),
     apiVersion: "kubelet.config.k8s.io/v1beta1",
     kind: "KubeletConfiguration",
-    authentication: { anonymous: { enabled: false }, webhook: { cacheTTL: "0s", enabled: true }, x509: { clientCAFile: `${cluster.certificatesDir}/ca.crt` } },
+    authentication: {
+      anonymous: { enabled: false },
+      webhook: { cacheTTL: "0s", enabled: true },
+      x509: { clientCAFile: `${cluster.certificatesDir}/ca.crt` },
+    },
     authorization: { mode: "Webhook", webhook: { cacheAuthorizedTTL: "0s", cacheUnauthorizedTTL: "0s" } },
     cgroupDriver: "systemd",
     clusterDNS: [serviceAddress(cluster, 10)],

@@ -23,13 +23,22 @@ interface Parts {
   readonly extra: Component;
 }
 
-const folder = (name: string, path: string, readOnly = true): Volume => ({ name, hostPath: path, mountPath: path, readOnly, pathType: "DirectoryOrCreate" });
+const folder = (name: string, path: string, readOnly = true): Volume => ({
+  name,
+  hostPath: path,
+  mountPath: path,
+  readOnly,
+  pathType: "DirectoryOrCreate",
+});
 const kubeconfig = (path: string): Volume => ({ ...folder("kubeconfig", path), pathType: "FileOrCreate" });
-const valueOf = (flags: readonly string[], name: string): string | undefined => flags.findLast((one) => one.startsWith(`--${name}=`))?.slice(name.length + 3);
+const valueOf = (flags: readonly string[], name: string): string | undefined =>
+  flags.findLast((one) => one.startsWith(`--${name}=`))?.slice(name.length + 3);
 /** Folders of trusted authorities, which every host has. */
 const TRUSTED = [
   folder("ca-certs", "/etc/ssl/certs"),
-  ...["/etc/ca-certificates", "/usr/local/share/ca-certificates", "/usr/share/ca-certificates"].map((path) => folder(path.slice(1).replaceAll("/", "-"), path)),
+  ...["/etc/ca-certificates", "/usr/local/share/ca-certificates", "/usr/share/ca-certificates"].map((path) =>
+    folder(path.slice(1).replaceAll("/", "-"), path),
+  ),
 ];
 
 /** @param members name=URL of all, where it joins a cluster that is there */
@@ -73,7 +82,9 @@ function etcd({ cluster, node }: Plan, members: readonly string[]): Parts {
 export function apiserverFlags({ cluster, node }: Pick<Plan, "cluster" | "node">): string[] {
   const pki = cluster.certificatesDir;
   const { endpoints, caFile, certFile, keyFile } = cluster.etcd.external ?? {
-    endpoints: [valueOf(flagsOf({}, cluster.etcd.local?.extraArgs), "advertise-client-urls") ?? "https://127.0.0.1:2379"],
+    endpoints: [
+      valueOf(flagsOf({}, cluster.etcd.local?.extraArgs), "advertise-client-urls") ?? "https://127.0.0.1:2379",
+    ],
     caFile: `${pki}/etcd/ca.crt`,
     certFile: `${pki}/apiserver-etcd-client.crt`,
     keyFile: `${pki}/apiserver-etcd-client.key`,
@@ -119,13 +130,22 @@ function apiserver(plan: Plan): Parts {
     annotations: { "kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint": `${node.address}:${node.port}` },
     requests: { cpu: "250m" },
     probed: [`https://${node.address}:${node.port}`, "/livez", "/readyz", "/livez"],
-    volumes: [...TRUSTED, folder("k8s-certs", cluster.certificatesDir), ...outside.map((path, at) => folder(`etcd-certs-${at}`, path))],
+    volumes: [
+      ...TRUSTED,
+      folder("k8s-certs", cluster.certificatesDir),
+      ...outside.map((path, at) => folder(`etcd-certs-${at}`, path)),
+    ],
     extra: cluster.apiServer,
   };
 }
 
 /** What both parts have that are led by a lease. */
-function elected(config: string, own: Readonly<Record<string, string>>, extra: Component, port: number): { readonly flags: string[]; readonly url: string } {
+function elected(
+  config: string,
+  own: Readonly<Record<string, string>>,
+  extra: Component,
+  port: number,
+): { readonly flags: string[]; readonly url: string } {
   const common = {
     "authentication-kubeconfig": config,
     "authorization-kubeconfig": config,
@@ -135,7 +155,10 @@ function elected(config: string, own: Readonly<Record<string, string>>, extra: C
   };
   const flags = flagsOf({ ...common, ...own }, extra.extraArgs);
   const address = valueOf(flags, "bind-address")!;
-  return { flags, url: `https://${address === "0.0.0.0" ? "127.0.0.1" : address}:${valueOf(flags, "secure-port") ?? port}` };
+  return {
+    flags,
+    url: `https://${address === "0.0.0.0" ? "127.0.0.1" : address}:${valueOf(flags, "secure-port") ?? port}`,
+  };
 }
 
 function controllerManager({ cluster }: Plan): Parts {
@@ -170,12 +193,23 @@ function controllerManager({ cluster }: Plan): Parts {
 function scheduler({ cluster: { scheduler: extra } }: Plan): Parts {
   const config = `${KUBERNETES_FOLDER}/scheduler.conf`;
   const { flags, url } = elected(config, {}, extra, 10_259);
-  return { flags, requests: { cpu: "100m" }, probed: [url, "/livez", "/readyz", "/livez"], volumes: [kubeconfig(config)], extra };
+  return {
+    flags,
+    requests: { cpu: "100m" },
+    probed: [url, "/livez", "/readyz", "/livez"],
+    volumes: [kubeconfig(config)],
+    extra,
+  };
 }
 
 /** @param members of etcd, as name=URL, where it joins a cluster that is there */
 export function manifestOf(name: StaticPodName, plan: Plan, members: readonly string[] = []): string {
-  const make = { etcd, "kube-apiserver": apiserver, "kube-controller-manager": controllerManager, "kube-scheduler": scheduler }[name];
+  const make = {
+    etcd,
+    "kube-apiserver": apiserver,
+    "kube-controller-manager": controllerManager,
+    "kube-scheduler": scheduler,
+  }[name];
   const { flags, annotations, requests, probed, volumes: own, extra } = make(plan, members);
   const [url, live, ready, startup] = probed;
   const { hostname, port, protocol } = new URL(url);

@@ -14,18 +14,27 @@ const told = new WeakSet<Machine>();
 /** @param folder "": there are no patches @throws KubeadmError */
 export function patched(machine: Machine, folder: string, target: string, text: string): string {
   if (folder === "") return text;
-  if (!machine.has(folder)) throw new KubeadmError(`could not list patch files for path "${folder}": lstat ${folder}: no such file or directory`);
+  if (!machine.has(folder))
+    throw new KubeadmError(
+      `could not list patch files for path "${folder}": lstat ${folder}: no such file or directory`,
+    );
   const all = machine
     .entries(folder)
     .filter((name) => /\.(yaml|json)$/.test(name))
     .sort();
-  if (!told.has(machine)) machine.say(`[patches] Reading patches from path "${folder}"\n[patches] Found the following patch files: [${all.join(" ")}]`);
+  if (!told.has(machine))
+    machine.say(
+      `[patches] Reading patches from path "${folder}"\n[patches] Found the following patch files: [${all.join(" ")}]`,
+    );
   told.add(machine);
   const names = all.filter((name) => name.startsWith(target));
   let object = parse(text) as JsonMap;
   for (const name of names) {
     const kind = /\+(.*)\.\w+$/.exec(name)?.[1] ?? "strategic";
-    if (!Object.hasOwn(TYPES, kind)) throw new KubeadmError(`file "${name}" has an unknown patch type "${kind}", must be one of [json merge strategic]`);
+    if (!Object.hasOwn(TYPES, kind))
+      throw new KubeadmError(
+        `file "${name}" has an unknown patch type "${kind}", must be one of [json merge strategic]`,
+      );
     const type = `application/${TYPES[kind as keyof typeof TYPES]}+json`;
     try {
       for (const document of parseAllDocuments(machine.read(`${folder}/${name}`))) {
@@ -34,7 +43,10 @@ export function patched(machine: Machine, folder: string, target: string, text: 
         machine.say(`[patches] Applied patch of type "${type}" to target "${target}"`);
       }
     } catch (error) {
-      throw new KubeadmError(`could not apply the patch ${name} of type "${type}" to target "${target}": ${(error as Error).message}`, { cause: error });
+      throw new KubeadmError(
+        `could not apply the patch ${name} of type "${type}" to target "${target}": ${(error as Error).message}`,
+        { cause: error },
+      );
     }
   }
   return names.length === 0 ? text : yamlText(object);
@@ -44,5 +56,9 @@ function applied(object: JsonMap, kind: string, patch: unknown): JsonMap {
   if (kind === "json") return jsonPatch(object, patch as unknown[]) as JsonMap;
   // a kubelet's configuration has no lists that are merged by a key
   if (kind === "merge" || object["kind"] === "KubeletConfiguration") return jsonMerge(object, patch) as JsonMap;
-  return strategicMerge({ apiVersion: textAt(object, "apiVersion"), kind: textAt(object, "kind") }, object, patch as JsonMap);
+  return strategicMerge(
+    { apiVersion: textAt(object, "apiVersion"), kind: textAt(object, "kind") },
+    object,
+    patch as JsonMap,
+  );
 }

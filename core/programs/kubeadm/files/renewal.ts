@@ -24,7 +24,12 @@ const KEY_DATA = /(?<=^\s*client-key-data:\s*)\S+/m;
 export function heldBy({ certificatesDir, etcd }: ClusterConfiguration): Held[] {
   const files = CERTIFICATES.filter((one) => etcd.external === undefined || !isEtcds(one));
   return [
-    ...files.map(({ name, title, by = "", file }) => ({ name, title, authority: by, path: `${certificatesDir}/${file}.crt` })),
+    ...files.map(({ name, title, by = "", file }) => ({
+      name,
+      title,
+      authority: by,
+      path: `${certificatesDir}/${file}.crt`,
+    })),
     ...KUBECONFIGS.filter(({ name }) => name !== "kubelet").map(({ name, title }) => ({
       name: `${name}.conf`,
       title,
@@ -47,7 +52,12 @@ export function certificateOf(machine: Machine, { path }: Held): X509Certificate
 }
 
 /** @throws KubeadmError */
-export async function renew(machine: Machine, cluster: ClusterConfiguration, { path, authority }: Held, old: X509Certificate): Promise<void> {
+export async function renew(
+  machine: Machine,
+  cluster: ClusterConfiguration,
+  { path, authority }: Held,
+  old: X509Certificate,
+): Promise<void> {
   const { cert, key } = await issue(machine, authorityOf(machine, cluster, authority), cluster, {
     ...subjectOf(partsOf(old).subject),
     hosts: (old.subjectAltName ?? "").split(", ").flatMap((one) => /^(?:DNS|IP Address):(.+)$/.exec(one)?.[1] ?? []),
@@ -57,7 +67,10 @@ export async function renew(machine: Machine, cluster: ClusterConfiguration, { p
   if (path.endsWith(".conf")) {
     machine.write(
       path,
-      machine.read(path).replace(CERT_DATA, Buffer.from(cert).toString("base64")).replace(KEY_DATA, Buffer.from(key).toString("base64")),
+      machine
+        .read(path)
+        .replace(CERT_DATA, Buffer.from(cert).toString("base64"))
+        .replace(KEY_DATA, Buffer.from(key).toString("base64")),
       0o600,
     );
     return;

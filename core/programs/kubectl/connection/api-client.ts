@@ -52,11 +52,17 @@ export class ApiClient {
     private readonly verbosity: number,
     command: string,
   ) {
-    this.introduction = ["0", "false"].includes(io.env["KUBECTL_COMMAND_HEADERS"] ?? "") ? {} : { "Kubectl-Command": command, "Kubectl-Session": randomUUID() };
+    this.introduction = ["0", "false"].includes(io.env["KUBECTL_COMMAND_HEADERS"] ?? "")
+      ? {}
+      : { "Kubectl-Command": command, "Kubectl-Session": randomUUID() };
     try {
       this.url = new URL(target.server);
     } catch (error) {
-      throw new KubectlError(`Error in configuration: invalid server URL ${JSON.stringify(target.server)}: ${(error as Error).message}`, 1, true);
+      throw new KubectlError(
+        `Error in configuration: invalid server URL ${JSON.stringify(target.server)}: ${(error as Error).message}`,
+        1,
+        true,
+      );
     }
     this.agent =
       this.url.protocol === "https:"
@@ -99,7 +105,11 @@ export class ApiClient {
     const body = Buffer.concat(parts).toString("utf8");
     if (this.verbosity >= 8)
       this.io.stderr.write(
-        klogLine("I", "request.go:1349", `Response Body: ${body.length > 1024 ? `${body.slice(0, 1024)} [truncated ${body.length - 1024} chars]` : body}`),
+        klogLine(
+          "I",
+          "request.go:1349",
+          `Response Body: ${body.length > 1024 ? `${body.slice(0, 1024)} [truncated ${body.length - 1024} chars]` : body}`,
+        ),
       );
     const code = answer.statusCode ?? 0;
     if (code < 200 || code > 299) throw new StatusError(readStatus(body, code));
@@ -114,7 +124,10 @@ export class ApiClient {
       for await (const chunk of answer) body += (chunk as Buffer).toString("utf8");
       throw new StatusError(readStatus(body, code));
     }
-    return { chunks: quietly(answer, () => this.lost("GET", path, asked, new Error("unexpected EOF")), this.io.signal), close: () => answer.destroy() };
+    return {
+      chunks: quietly(answer, () => this.lost("GET", path, asked, new Error("unexpected EOF")), this.io.signal),
+      close: () => answer.destroy(),
+    };
   }
 
   /** The events of a watch: one JSON a line. */
@@ -138,7 +151,8 @@ export class ApiClient {
 
   private urlOf(path: string, asked: Asked): string {
     const query = new URLSearchParams();
-    for (const [name, value] of Object.entries(asked.query ?? {}).sort(([a], [b]) => (a < b ? -1 : 1))) if (value !== undefined) query.set(name, value);
+    for (const [name, value] of Object.entries(asked.query ?? {}).sort(([a], [b]) => (a < b ? -1 : 1)))
+      if (value !== undefined) query.set(name, value);
     const text = query.toString();
     return `${this.url.origin}${this.url.pathname.replace(/\/$/, "")}${path}${text === "" ? "" : `${path.includes("?") ? "&" : "?"}${text}`}`;
   }
@@ -184,7 +198,16 @@ export class ApiClient {
       let answered = false;
       try {
         sent = make(
-          { host: place.host, port: place.port, path: asURL.pathname + asURL.search, method, headers, agent: this.agent, signal: io.signal, ...tls },
+          {
+            host: place.host,
+            port: place.port,
+            path: asURL.pathname + asURL.search,
+            method,
+            headers,
+            agent: this.agent,
+            signal: io.signal,
+            ...tls,
+          },
           (answer) => {
             answered = true;
             this.told(method, shown, answer, performance.now() - started);
@@ -197,7 +220,10 @@ export class ApiClient {
         return;
       }
       if (target.timeoutMs > 0) {
-        const timer = setTimeout(() => sent.destroy(Object.assign(new Error("timed out"), { code: "REQUEST_TIMEOUT" })), target.timeoutMs);
+        const timer = setTimeout(
+          () => sent.destroy(Object.assign(new Error("timed out"), { code: "REQUEST_TIMEOUT" })),
+          target.timeoutMs,
+        );
         sent.once("close", () => clearTimeout(timer));
       }
       sent.once("error", (error: NodeJS.ErrnoException) => {
@@ -214,10 +240,15 @@ export class ApiClient {
   private told(method: string, url: string, answer: IncomingMessage, ms: number): void {
     if (this.verbosity >= 6)
       this.io.stderr.write(
-        klogLine("I", "round_trippers.go:560", `${method} ${url} ${answer.statusCode ?? 0} ${answer.statusMessage ?? ""} in ${Math.round(ms)} milliseconds`),
+        klogLine(
+          "I",
+          "round_trippers.go:560",
+          `${method} ${url} ${answer.statusCode ?? 0} ${answer.statusMessage ?? ""} in ${Math.round(ms)} milliseconds`,
+        ),
       );
     if (this.verbosity >= 8)
-      for (const [name, value] of Object.entries(answer.headers)) this.io.stderr.write(klogLine("I", "round_trippers.go:580", `    ${name}: ${String(value)}`));
+      for (const [name, value] of Object.entries(answer.headers))
+        this.io.stderr.write(klogLine("I", "round_trippers.go:580", `    ${name}: ${String(value)}`));
     const warnings = answer.headers["warning"];
     for (const [, text] of String(warnings ?? "").matchAll(/299 \S+ "((?:[^"\\]|\\.)*)"/g)) {
       const plain = Buffer.from(text!.replace(/\\(.)/g, "$1"), "latin1").toString();
@@ -231,7 +262,12 @@ export class ApiClient {
     const url = this.urlOf(path, asked);
     const { host, port, protocol } = new URL(url);
     const address = port === "" ? `${host}:${protocol === "https:" ? 443 : 80}` : host;
-    return new ConnectionError(method, url, dialWords(error as NodeJS.ErrnoException, address), (error as NodeJS.ErrnoException).code === "ECONNREFUSED");
+    return new ConnectionError(
+      method,
+      url,
+      dialWords(error as NodeJS.ErrnoException, address),
+      (error as NodeJS.ErrnoException).code === "ECONNREFUSED",
+    );
   }
 }
 

@@ -67,12 +67,14 @@ export class Discovery {
     try {
       const found: Mapping[] = [];
       // in turn, as kubectl asks: a second connection's handshake takes longer than the answer
-      for (const path of ["/api", "/apis"]) found.push(...(await this.read(await this.client.get(path, { accept: ACCEPT, query: { timeout: "32s" } }))));
+      for (const path of ["/api", "/apis"])
+        found.push(...(await this.read(await this.client.get(path, { accept: ACCEPT, query: { timeout: "32s" } }))));
       return found;
     } catch (error) {
       if (error instanceof ConnectionError) {
         const said = `couldn't get current server API group list: Get "${error.url.replace(/\/apis\?/, "/api?")}": ${error.said}`;
-        for (let tried = 0; tried < TRIES; tried++) this.warn(klogLine("E", "memcache.go:265", `"Unhandled Error" err=${JSON.stringify(said)}`));
+        for (let tried = 0; tried < TRIES; tried++)
+          this.warn(klogLine("E", "memcache.go:265", `"Unhandled Error" err=${JSON.stringify(said)}`));
       }
       throw error;
     }
@@ -84,7 +86,9 @@ export class Discovery {
     const versions =
       document["kind"] === "APIVersions"
         ? listAt(document, "versions").map((one) => `/api/${String(one)}`)
-        : mapsAt(document, "groups").flatMap((group) => mapsAt(group, "versions").map((one) => `/apis/${textAt(one, "groupVersion")}`));
+        : mapsAt(document, "groups").flatMap((group) =>
+            mapsAt(group, "versions").map((one) => `/apis/${textAt(one, "groupVersion")}`),
+          );
     return (await Promise.all(versions.map(async (path) => plain(await this.client.get(path))))).flat();
   }
 
@@ -101,7 +105,9 @@ export class Discovery {
   async lookUp(word: string): Promise<Mapping | undefined> {
     const mappings = await this.all();
     const [name, ...rest] = word.toLowerCase().split(".");
-    const named = mappings.filter((one) => one.plural === name || one.singular === name || one.kind.toLowerCase() === name);
+    const named = mappings.filter(
+      (one) => one.plural === name || one.singular === name || one.kind.toLowerCase() === name,
+    );
     const short = mappings.filter((one) => one.shortNames.includes(name!));
     const candidates = named.length > 0 ? named : short;
     if (rest.length === 0) return candidates[0];
@@ -118,7 +124,9 @@ export class Discovery {
   async types(list: string): Promise<readonly Mapping[]> {
     const found: Mapping[] = [];
     for (const word of list.split(",").filter((one) => one !== "")) {
-      const category = (await this.preferred()).filter((one) => one.categories.includes(word.toLowerCase()) && one.verbs.includes("list"));
+      const category = (await this.preferred()).filter(
+        (one) => one.categories.includes(word.toLowerCase()) && one.verbs.includes("list"),
+      );
       found.push(...(category.length > 0 ? category : [await this.resolve(word)]));
     }
     return [...new Set(found)];
@@ -151,12 +159,22 @@ function aggregated(group: Json): Mapping[] {
         textAt(resource, "scope") === "Namespaced",
         resource,
       );
-      return mapping === undefined ? [] : [{ ...mapping, subresources: mapsAt(resource, "subresources").map((one) => textAt(one, "subresource")) }];
+      return mapping === undefined
+        ? []
+        : [{ ...mapping, subresources: mapsAt(resource, "subresources").map((one) => textAt(one, "subresource")) }];
     }),
   );
 }
 
-function mappingOf(group: string, version: string, kind: string, plural: string, singular: string, namespaced: boolean, resource: Json): Mapping | undefined {
+function mappingOf(
+  group: string,
+  version: string,
+  kind: string,
+  plural: string,
+  singular: string,
+  namespaced: boolean,
+  resource: Json,
+): Mapping | undefined {
   if (kind === "" || plural === "") return undefined;
   const words = (name: string): readonly string[] => listAt(resource, name).map(String);
   return {
@@ -175,12 +193,22 @@ function mappingOf(group: string, version: string, kind: string, plural: string,
 
 function plain(document: Json): Mapping[] {
   const groupVersion = textAt(document, "groupVersion");
-  const [group, version] = groupVersion.includes("/") ? (groupVersion.split("/") as [string, string]) : (["", groupVersion] as const);
+  const [group, version] = groupVersion.includes("/")
+    ? (groupVersion.split("/") as [string, string])
+    : (["", groupVersion] as const);
   const resources = mapsAt(document, "resources").filter(isObject);
   return resources.flatMap((resource) => {
     const plural = textAt(resource, "name");
     if (plural.includes("/")) return [];
-    const mapping = mappingOf(group, version, textAt(resource, "kind"), plural, textAt(resource, "singularName"), resource["namespaced"] === true, resource);
+    const mapping = mappingOf(
+      group,
+      version,
+      textAt(resource, "kind"),
+      plural,
+      textAt(resource, "singularName"),
+      resource["namespaced"] === true,
+      resource,
+    );
     const subresources = resources
       .map((one) => textAt(one, "name"))
       .filter((name) => name.startsWith(`${plural}/`))

@@ -57,11 +57,15 @@ export class Kubeconfig {
     try {
       document = parse(decodeYaml(readFileSync(file)));
     } catch (error) {
-      const reason = goWords(error) === undefined ? (error as Error).message.split("\n")[0]! : unreadWords(this.shownPath(file), error);
+      const reason =
+        goWords(error) === undefined
+          ? (error as Error).message.split("\n")[0]!
+          : unreadWords(this.shownPath(file), error);
       throw new KubectlError(`error loading config file "${this.shownPath(file)}": ${reason}`);
     }
     if (document === null || document === undefined) document = {};
-    if (!isObject(document)) throw new KubectlError(`error loading config file "${this.shownPath(file)}": it is no map`);
+    if (!isObject(document))
+      throw new KubectlError(`error loading config file "${this.shownPath(file)}": it is no map`);
     this.documents.set(file, document);
     for (const section of ["clusters", "users", "contexts"] as const) {
       const list = document[section];
@@ -104,7 +108,8 @@ export class Kubeconfig {
       const list = Array.isArray(document[section]) ? (document[section] as unknown[]) : [];
       const others = list.filter((one) => !(isObject(one) && one["name"] === name));
       const entries = value === undefined ? others : [...others, { [INNER[section]]: value, name }];
-      document[section] = entries.length === 0 ? null : entries.sort((a, b) => byText(textAt(a, "name"), textAt(b, "name")));
+      document[section] =
+        entries.length === 0 ? null : entries.sort((a, b) => byText(textAt(a, "name"), textAt(b, "name")));
     });
   }
 
@@ -132,7 +137,9 @@ export class Kubeconfig {
   /** All of it as one document, as `config view` has it. @param shown what stands there for an entry; undefined: it is left out */
   merged(shown: (entry: Named) => Json | undefined): Json {
     const list = (section: Section): Json[] | null => {
-      const entries = this[section].toSorted((a, b) => byText(a.name, b.name)).map((entry) => ({ [INNER[section]]: shown(entry), name: entry.name }));
+      const entries = this[section]
+        .toSorted((a, b) => byText(a.name, b.name))
+        .map((entry) => ({ [INNER[section]]: shown(entry), name: entry.name }));
       const kept = entries.filter((entry) => entry[INNER[section]] !== undefined);
       return kept.length === 0 ? null : kept;
     };
@@ -158,6 +165,7 @@ export function readKubeconfig(io: ProgramIo, explicit: string, toWrite = false)
         ? listed.split(":").filter((one) => one !== "")
         : [posix.join(io.env["HOME"] ?? "/root", ".kube/config")];
   const shown = new Map(typed.map((name) => [io.path(name), name]));
-  if (explicit !== "" && !toWrite && !existsSync(io.path(explicit))) throw new KubectlError(`stat ${explicit}: ${whyAbsent(io, explicit).toLowerCase()}`);
+  if (explicit !== "" && !toWrite && !existsSync(io.path(explicit)))
+    throw new KubectlError(`stat ${explicit}: ${whyAbsent(io, explicit).toLowerCase()}`);
   return new Kubeconfig([...shown.keys()], shown);
 }

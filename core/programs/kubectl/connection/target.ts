@@ -40,22 +40,28 @@ export function targetOf(io: ProgramIo, config: Kubeconfig, flags: FlagSet): Tar
   const userFlag = typeof asked === "string" ? asked : "";
   const contextName = flags.string("context") || config.currentContext;
   const context = config.find("contexts", contextName);
-  if (context === undefined && flags.string("context") !== "") throw invalid(`context was not found for specified context: ${contextName}`);
-  if (context === undefined && contextName !== "") throw invalid(`context was not found for specified context: ${contextName}`);
+  if (context === undefined && flags.string("context") !== "")
+    throw invalid(`context was not found for specified context: ${contextName}`);
+  if (context === undefined && contextName !== "")
+    throw invalid(`context was not found for specified context: ${contextName}`);
   const clusterName = flags.string("cluster") || textOf(context?.value["cluster"]);
   const userName = userFlag || textOf(context?.value["user"]);
   const cluster = config.find("clusters", clusterName);
   const user = config.find("users", userName);
-  if (flags.string("cluster") !== "" && cluster === undefined) throw new KubectlError(`cluster "${clusterName}" does not exist`);
+  if (flags.string("cluster") !== "" && cluster === undefined)
+    throw new KubectlError(`cluster "${clusterName}" does not exist`);
   if (userFlag !== "" && user === undefined) throw new KubectlError(`auth info "${userName}" does not exist`);
   const overServer = flags.string("server");
-  if (cluster === undefined && clusterName !== "" && overServer === "") throw invalid(`cluster "${clusterName}" does not exist`);
+  if (cluster === undefined && clusterName !== "" && overServer === "")
+    throw invalid(`cluster "${clusterName}" does not exist`);
   let server = overServer || textOf(cluster?.value["server"]) || DEFAULT_SERVER;
   if (!/^https?:\/\//.test(server)) server = `http://${server}`;
 
   const fromFlag = (name: string): Buffer | undefined =>
     flags.string(name) === "" ? undefined : readCredential(io.path(flags.string(name)), flags.string(name), name);
-  const insecure = flags.changed("insecure-skip-tls-verify") ? flags.bool("insecure-skip-tls-verify") : cluster?.value["insecure-skip-tls-verify"] === true;
+  const insecure = flags.changed("insecure-skip-tls-verify")
+    ? flags.bool("insecure-skip-tls-verify")
+    : cluster?.value["insecure-skip-tls-verify"] === true;
   const timeout = flags.string("request-timeout");
   const basicUser = flags.string("username") || textOf(user?.value["username"]);
   return {
@@ -63,11 +69,19 @@ export function targetOf(io: ProgramIo, config: Kubeconfig, flags: FlagSet): Tar
     namespace: flags.string("namespace") || textOf(context?.value["namespace"]) || "default",
     insecure,
     serverName: flags.string("tls-server-name") || textOf(cluster?.value["tls-server-name"]),
-    ca: insecure ? undefined : (fromFlag("certificate-authority") ?? material(io, config, cluster, "certificate-authority")),
+    ca: insecure
+      ? undefined
+      : (fromFlag("certificate-authority") ?? material(io, config, cluster, "certificate-authority")),
     cert: fromFlag("client-certificate") ?? material(io, config, user, "client-certificate"),
     key: fromFlag("client-key") ?? material(io, config, user, "client-key"),
-    token: flags.string("token") || textOf(user?.value["token"]) || textOf(material(io, config, user, "tokenFile", true)?.toString("utf8").trim()),
-    basic: basicUser === "" ? "" : Buffer.from(`${basicUser}:${flags.string("password") || textOf(user?.value["password"])}`).toString("base64"),
+    token:
+      flags.string("token") ||
+      textOf(user?.value["token"]) ||
+      textOf(material(io, config, user, "tokenFile", true)?.toString("utf8").trim()),
+    basic:
+      basicUser === ""
+        ? ""
+        : Buffer.from(`${basicUser}:${flags.string("password") || textOf(user?.value["password"])}`).toString("base64"),
     asUser: flags.string("as") || textOf(user?.value["as"]),
     asUid: flags.string("as-uid"),
     asGroups: flags.strings("as-group"),
@@ -94,7 +108,13 @@ function readCredential(real: string, shown: string, what: string): Buffer {
 }
 
 /** `<name>-data` in the file itself, else the file that `<name>` names, relative to the kubeconfig. */
-function material(io: ProgramIo, config: Kubeconfig, entry: Named | undefined, name: string, fileOnly = false): Buffer | undefined {
+function material(
+  io: ProgramIo,
+  config: Kubeconfig,
+  entry: Named | undefined,
+  name: string,
+  fileOnly = false,
+): Buffer | undefined {
   const value: Json = entry?.value ?? {};
   const data = fileOnly ? "" : textOf(value[`${name}-data`]);
   if (data !== "") return Buffer.from(data, "base64");

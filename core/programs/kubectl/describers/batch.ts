@@ -25,16 +25,24 @@ export const describeJob: Describer = async (page, info, session) => {
   if (text("spec.completionMode") !== "") page.line(0, "Completion Mode:", text("spec.completionMode"));
   if (at(object, "spec.suspend") !== undefined) page.line(0, "Suspend:", text("spec.suspend"));
   if (at(object, "spec.backoffLimit") !== undefined) page.line(0, "Backoff Limit:", text("spec.backoffLimit"));
-  if (at(object, "spec.ttlSecondsAfterFinished") !== undefined) page.line(0, "TTL Seconds After Finished:", text("spec.ttlSecondsAfterFinished"));
+  if (at(object, "spec.ttlSecondsAfterFinished") !== undefined)
+    page.line(0, "TTL Seconds After Finished:", text("spec.ttlSecondsAfterFinished"));
   const [started, completed] = [text("status.startTime"), text("status.completionTime")];
   if (started !== "") page.line(0, "Start Time:", timeText(started));
   if (completed !== "") page.line(0, "Completed At:", timeText(completed));
-  if (started !== "" && completed !== "") page.line(0, "Duration:", humanDuration(Math.floor((Date.parse(completed) - Date.parse(started)) / 1000)));
-  if (at(object, "spec.activeDeadlineSeconds") !== undefined) page.line(0, "Active Deadline Seconds:", `${text("spec.activeDeadlineSeconds")}s`);
+  if (started !== "" && completed !== "")
+    page.line(0, "Duration:", humanDuration(Math.floor((Date.parse(completed) - Date.parse(started)) / 1000)));
+  if (at(object, "spec.activeDeadlineSeconds") !== undefined)
+    page.line(0, "Active Deadline Seconds:", `${text("spec.activeDeadlineSeconds")}s`);
   const count = (field: string): number => numberAt(object, `status.${field}`);
   const ready = at(object, "status.ready") === undefined ? "" : ` (${count("ready")} Ready)`;
-  page.line(0, "Pods Statuses:", `${count("active")} Active${ready} / ${count("succeeded")} Succeeded / ${count("failed")} Failed`);
-  if (text("spec.completionMode") === "Indexed") page.line(0, "Completed Indexes:", text("status.completedIndexes") || "<none>");
+  page.line(
+    0,
+    "Pods Statuses:",
+    `${count("active")} Active${ready} / ${count("succeeded")} Succeeded / ${count("failed")} Failed`,
+  );
+  if (text("spec.completionMode") === "Indexed")
+    page.line(0, "Completed Indexes:", text("status.completedIndexes") || "<none>");
   describeTemplate(page, at(object, "spec.template"));
   await page.events(session, info);
 };
@@ -48,11 +56,16 @@ export const describeCronJob: Describer = async (page, info, session) => {
   page.line(0, "Suspend:", go(at(object, "spec.suspend")));
   page.line(0, "Successful Job History Limit:", text("spec.successfulJobsHistoryLimit"));
   page.line(0, "Failed Job History Limit:", text("spec.failedJobsHistoryLimit"));
-  page.line(0, "Starting Deadline Seconds:", at(object, "spec.startingDeadlineSeconds") === undefined ? "<unset>" : `${text("spec.startingDeadlineSeconds")}s`);
+  page.line(
+    0,
+    "Starting Deadline Seconds:",
+    at(object, "spec.startingDeadlineSeconds") === undefined ? "<unset>" : `${text("spec.startingDeadlineSeconds")}s`,
+  );
   const job = at(object, "spec.jobTemplate.spec");
   page.line(0, "Selector:", at(job, "selector") === undefined ? "<unset>" : selectorText(at(job, "selector")));
   counts(page, job);
-  if (at(job, "activeDeadlineSeconds") !== undefined) page.line(0, "Active Deadline Seconds:", `${textAt(job, "activeDeadlineSeconds")}s`);
+  if (at(job, "activeDeadlineSeconds") !== undefined)
+    page.line(0, "Active Deadline Seconds:", `${textAt(job, "activeDeadlineSeconds")}s`);
   describeTemplate(page, at(job, "template"));
   const last = text("status.lastScheduleTime", "");
   page.line(0, "Last Schedule Time:", last === "" ? "<unset>" : timeText(last));

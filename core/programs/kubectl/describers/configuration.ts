@@ -3,7 +3,8 @@ import { type Json, listAt, mapAt, mapsAt, textAt, textOf } from "../objects/jso
 import { listAll } from "../objects/targets.ts";
 import type { Describer } from "./page.ts";
 
-const byName = <T>(map: Readonly<Record<string, T>>): [string, T][] => Object.entries(map).sort(([a], [b]) => (a < b ? -1 : 1));
+const byName = <T>(map: Readonly<Record<string, T>>): [string, T][] =>
+  Object.entries(map).sort(([a], [b]) => (a < b ? -1 : 1));
 const bytes = (value: unknown): number => Buffer.from(textOf(value), "base64").length;
 
 export const describeConfigMap: Describer = async (page, info, session) => {
@@ -25,7 +26,9 @@ export const describeSecret: Describer = (page, info) => {
     page.line(
       0,
       `${name}:`,
-      name === "token" && type === "kubernetes.io/service-account-token" ? Buffer.from(textOf(value), "base64").toString() : `${bytes(value)} bytes`,
+      name === "token" && type === "kubernetes.io/service-account-token"
+        ? Buffer.from(textOf(value), "base64").toString()
+        : `${bytes(value)} bytes`,
     );
 };
 
@@ -43,7 +46,9 @@ export const describeServiceAccount: Describer = async (page, info, session) => 
     "Tokens",
     secrets
       .filter(
-        (secret) => secret["type"] === "kubernetes.io/service-account-token" && secret.metadata.annotations?.["kubernetes.io/service-account.name"] === name,
+        (secret) =>
+          secret["type"] === "kubernetes.io/service-account-token" &&
+          secret.metadata.annotations?.["kubernetes.io/service-account.name"] === name,
       )
       .map((secret) => secret.metadata.name ?? ""),
   );
@@ -77,7 +82,8 @@ function rulesOf(role: unknown): Rule[] {
         for (const one of names.length === 0 ? [""] : names) add({ group, resource, urls: "", names: one }, verbs);
   }
   // in the order of what Go prints of a whole rule: its verbs, groups and resources, each list with its bracket
-  const order = ({ verbs, group, resource, names, urls }: Rule): string => `[${verbs.join(" ")}] [${group}] [${resource}] [${names}] [${urls}]`;
+  const order = ({ verbs, group, resource, names, urls }: Rule): string =>
+    `[${verbs.join(" ")}] [${group}] [${resource}] [${names}] [${urls}]`;
   return [...found.values()].sort((a, b) => (order(a) < order(b) ? -1 : 1));
 }
 
@@ -86,7 +92,12 @@ export const describeRole: Describer = (page, info) => {
   page.line(0, "PolicyRule:");
   const row = ({ group, resource, urls, names, verbs }: Rule): string[] => {
     const [plain = "", sub] = resource.split("/");
-    return [`${plain}${group === "" ? "" : `.${group}`}${sub === undefined ? "" : `/${sub}`}`, `[${urls}]`, `[${names}]`, `[${verbs.join(" ")}]`];
+    return [
+      `${plain}${group === "" ? "" : `.${group}`}${sub === undefined ? "" : `/${sub}`}`,
+      `[${urls}]`,
+      `[${names}]`,
+      `[${verbs.join(" ")}]`,
+    ];
   };
   page.table(1, [["Resources", "Non-Resource URLs", "Resource Names", "Verbs"], ...rulesOf(info.object).map(row)]);
 };
@@ -94,7 +105,8 @@ export const describeRole: Describer = (page, info) => {
 export const describeBinding: Describer = (page, info) => {
   page.head(info, { namespace: false });
   page.line(0, "Role:");
-  for (const field of ["kind", "name"]) page.line(1, field === "kind" ? "Kind:" : "Name:", textAt(info.object, `roleRef.${field}`));
+  for (const field of ["kind", "name"])
+    page.line(1, field === "kind" ? "Kind:" : "Name:", textAt(info.object, `roleRef.${field}`));
   page.line(0, "Subjects:");
   page.table(1, [
     ["Kind", "Name", "Namespace"],

@@ -12,7 +12,8 @@ function state(page: Page, title: string, value: Json): void {
     page.line(3, "Started:", timeText(textAt(value, "running.startedAt")));
   } else if (isObject(ended)) {
     page.line(2, `${title}:`, "Terminated");
-    for (const name of ["reason", "message"]) if (textAt(ended, name) !== "") page.line(3, `${name === "reason" ? "Reason" : "Message"}:`, textAt(ended, name));
+    for (const name of ["reason", "message"])
+      if (textAt(ended, name) !== "") page.line(3, `${name === "reason" ? "Reason" : "Message"}:`, textAt(ended, name));
     page.line(3, "Exit Code:", String(numberAt(ended, "exitCode")));
     if (numberAt(ended, "signal") > 0) page.line(3, "Signal:", String(numberAt(ended, "signal")));
     page.line(3, "Started:", timeText(textAt(ended, "startedAt")));
@@ -42,24 +43,37 @@ const KNOWN_FIELDS = /^metadata\.(name|namespace|uid)$/;
 function resourceValue(container: Json, reference: Json): string {
   const [, which, name = ""] = /^(\w+)\.(.*)$/.exec(textAt(reference, "resource")) ?? [];
   const nanos = (amount: unknown): bigint => parseQuantity(textOf(amount))?.nanos ?? 0n;
-  const [amount, divisor] = [nanos(mapAt(container, `resources.${which}`)[name]), nanos(reference["divisor"]) || nanos(1)];
-  return amount === 0n && which === "limits" && (name === "cpu" || name === "memory") ? "node allocatable" : String((amount + divisor - 1n) / divisor);
+  const [amount, divisor] = [
+    nanos(mapAt(container, `resources.${which}`)[name]),
+    nanos(reference["divisor"]) || nanos(1),
+  ];
+  return amount === 0n && which === "limits" && (name === "cpu" || name === "memory")
+    ? "node allocatable"
+    : String((amount + divisor - 1n) / divisor);
 }
 
 /** @param owner a container, or a pod's spec */
 export function describeSeccomp(page: Page, level: number, owner: unknown): void {
   const profile = mapAt(owner, "securityContext.seccompProfile");
   if (profile["type"] !== undefined) page.line(level, "SeccompProfile:", textAt(profile, "type"));
-  if (profile["type"] === "Localhost") page.line(level === 0 ? 0 : level + 1, "LocalhostProfile:", textAt(profile, "localhostProfile"));
+  if (profile["type"] === "Localhost")
+    page.line(level === 0 ? 0 : level + 1, "LocalhostProfile:", textAt(profile, "localhostProfile"));
 }
 
 function environment(page: Page, container: Json, pod: unknown): void {
   const from = mapsAt(container, "envFrom");
   if (from.length > 0) page.line(2, "Environment Variables from:");
   for (const one of from) {
-    const [kind, source] = isObject(one["secretRef"]) ? ["Secret", one["secretRef"]] : ["ConfigMap", mapAt(one, "configMapRef")];
+    const [kind, source] = isObject(one["secretRef"])
+      ? ["Secret", one["secretRef"]]
+      : ["ConfigMap", mapAt(one, "configMapRef")];
     const prefix = textAt(one, "prefix");
-    page.line(3, textAt(source, "name"), `${kind}${prefix === "" ? "" : ` with prefix '${prefix}'`}`, `Optional: ${String(source["optional"] === true)}`);
+    page.line(
+      3,
+      textAt(source, "name"),
+      `${kind}${prefix === "" ? "" : ` with prefix '${prefix}'`}`,
+      `Optional: ${String(source["optional"] === true)}`,
+    );
   }
   const all = mapsAt(container, "env");
   page.line(2, "Environment:", ...(all.length === 0 ? ["<none>"] : []));
@@ -72,20 +86,40 @@ function environment(page: Page, container: Json, pod: unknown): void {
         .forEach((part, index) => page.line(3, index === 0 ? name : "", part));
     else if (isObject(source["fieldRef"])) {
       const path = textAt(source, "fieldRef.fieldPath");
-      page.line(3, name, `${KNOWN_FIELDS.test(path) ? textAt(pod, path) : ""} (${textAt(source, "fieldRef.apiVersion")}:${path})`);
+      page.line(
+        3,
+        name,
+        `${KNOWN_FIELDS.test(path) ? textAt(pod, path) : ""} (${textAt(source, "fieldRef.apiVersion")}:${path})`,
+      );
     } else if (isObject(source["resourceFieldRef"]))
-      page.line(3, name, `${resourceValue(container, source["resourceFieldRef"])} (${textAt(source, "resourceFieldRef.resource")})`);
+      page.line(
+        3,
+        name,
+        `${resourceValue(container, source["resourceFieldRef"])} (${textAt(source, "resourceFieldRef.resource")})`,
+      );
     else {
       const secret = source["secretKeyRef"];
       const ref = isObject(secret) ? secret : mapAt(source, "configMapKeyRef");
       const what = isObject(secret) ? `in secret '${textAt(ref, "name")}'` : `of config map '${textAt(ref, "name")}'`;
-      page.line(3, name, `<set to the key '${textAt(ref, "key")}' ${what}>`, `Optional: ${String(ref["optional"] === true)}`);
+      page.line(
+        3,
+        name,
+        `<set to the key '${textAt(ref, "key")}' ${what}>`,
+        `Optional: ${String(ref["optional"] === true)}`,
+      );
     }
   }
 }
 
 /** @param space of a template, which stands further in. @param pod undefined: there is only a template */
-export function describeContainers(page: Page, title: string, list: readonly Json[], statuses: readonly Json[], space: string, pod: unknown): void {
+export function describeContainers(
+  page: Page,
+  title: string,
+  list: readonly Json[],
+  statuses: readonly Json[],
+  space: string,
+  pod: unknown,
+): void {
   page.line(0, `${space}${title}:${list.length === 0 ? " <none>" : ""}`);
   for (const container of list) {
     const status = statuses.find((one) => one["name"] === container["name"]);
@@ -99,7 +133,11 @@ export function describeContainers(page: Page, title: string, list: readonly Jso
       ["Port", "containerPort"],
       ["Host Port", "hostPort"],
     ] as const) {
-      page.line(2, `${name}${several}:`, ports.map((port) => `${numberAt(port, field)}/${textAt(port, "protocol") || "TCP"}`).join(", ") || "<none>");
+      page.line(
+        2,
+        `${name}${several}:`,
+        ports.map((port) => `${numberAt(port, field)}/${textAt(port, "protocol") || "TCP"}`).join(", ") || "<none>",
+      );
     }
     describeSeccomp(page, 2, container);
     for (const [name, field] of [
@@ -129,7 +167,9 @@ export function describeContainers(page: Page, title: string, list: readonly Jso
       if (isObject(found)) page.line(2, `${name}:`, probe(found));
     }
     environment(page, container, pod);
-    const mounts = [...mapsAt(container, "volumeMounts")].sort((a, b) => (textAt(a, "mountPath") < textAt(b, "mountPath") ? -1 : 1));
+    const mounts = [...mapsAt(container, "volumeMounts")].sort((a, b) =>
+      textAt(a, "mountPath") < textAt(b, "mountPath") ? -1 : 1,
+    );
     page.line(2, "Mounts:", ...(mounts.length === 0 ? ["<none>"] : []));
     for (const mount of mounts) {
       const path = textAt(mount, "subPath");
@@ -138,7 +178,9 @@ export function describeContainers(page: Page, title: string, list: readonly Jso
         `${textAt(mount, "mountPath")} from ${textAt(mount, "name")} (${mount["readOnly"] === true ? "ro" : "rw"}${path === "" ? "" : `,path=${JSON.stringify(path)}`})`,
       );
     }
-    const devices = mapsAt(container, "volumeDevices").map((one) => `${textAt(one, "devicePath")} from ${textAt(one, "name")}`);
+    const devices = mapsAt(container, "volumeDevices").map(
+      (one) => `${textAt(one, "devicePath")} from ${textAt(one, "name")}`,
+    );
     // kubectl says of the devices what it said of the mounts
     if (devices.length > 0) page.line(2, "Devices:", ...(mounts.length === 0 ? ["<none>"] : []));
     for (const device of devices.sort()) page.line(3, device);

@@ -6,11 +6,14 @@ import { listAll } from "../objects/targets.ts";
 import type { Describer, Page } from "./page.ts";
 
 const SCOPES: Readonly<Record<string, string>> = {
-  Terminating: "Matches all pods that have an active deadline. These pods have a limited lifespan on a node before being actively terminated by the system.",
+  Terminating:
+    "Matches all pods that have an active deadline. These pods have a limited lifespan on a node before being actively terminated by the system.",
   NotTerminating:
     "Matches all pods that do not have an active deadline. These pods usually include long running pods whose container command is not expected to terminate.",
-  BestEffort: "Matches all pods that do not have resource requirements set. These pods have a best effort quality of service.",
-  NotBestEffort: "Matches all pods that have at least one resource requirement set. These pods have a burstable or guaranteed quality of service.",
+  BestEffort:
+    "Matches all pods that do not have resource requirements set. These pods have a best effort quality of service.",
+  NotBestEffort:
+    "Matches all pods that have at least one resource requirement set. These pods have a burstable or guaranteed quality of service.",
 };
 
 function scopes(page: Page, level: number, quota: Json): void {
@@ -31,7 +34,13 @@ function usage(quota: Json, alike: boolean): string[][] {
   return [["Resource", "Used", "Hard"], ...rows];
 }
 
-const BOUNDS = { Min: "min", Max: "max", "Default Request": "defaultRequest", "Default Limit": "default", "Max Limit/Request Ratio": "maxLimitRequestRatio" };
+const BOUNDS = {
+  Min: "min",
+  Max: "max",
+  "Default Request": "defaultRequest",
+  "Default Limit": "default",
+  "Max Limit/Request Ratio": "maxLimitRequestRatio",
+};
 
 /** @param space before each line */
 function bounds(page: Page, ranges: readonly Json[], space: string): void {
@@ -43,7 +52,8 @@ function bounds(page: Page, ranges: readonly Json[], space: string): void {
       const resources = [...new Set(amounts.flatMap(Object.keys))].sort();
       return resources.map((name) => [textAt(limit, "type"), name, ...amounts.map((one) => textOf(one[name]) || "-")]);
     });
-  for (const [first, ...rest] of [titles, titles.map((title) => "-".repeat(title.length)), ...rows]) page.line(0, `${space}${first!}`, ...rest);
+  for (const [first, ...rest] of [titles, titles.map((title) => "-".repeat(title.length)), ...rows])
+    page.line(0, `${space}${first!}`, ...rest);
 }
 
 export const describeQuota: Describer = (page, { name, namespace, object }) => {

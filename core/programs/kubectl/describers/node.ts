@@ -15,7 +15,8 @@ function asked(pods: readonly Json[], resource: string, which: "requests" | "lim
   return `${amountText(amount)} (${whole === 0n ? 0 : (amount.nanos * 100n) / whole}%)`;
 }
 
-const offered = (node: Json): Json => mapAt(node, at(node, "status.allocatable") === undefined ? "status.capacity" : "status.allocatable");
+const offered = (node: Json): Json =>
+  mapAt(node, at(node, "status.allocatable") === undefined ? "status.capacity" : "status.allocatable");
 
 function podsOn(page: Page, node: Json, pods: readonly Json[]): void {
   const columns = [
@@ -78,19 +79,28 @@ export const describeNode: Describer = async (page, info, session) => {
   page.list(
     "Taints",
     mapsAt(node, "spec.taints")
-      .map((taint) => `${textAt(taint, "key")}${textAt(taint, "value") === "" ? "" : `=${textAt(taint, "value")}`}:${textAt(taint, "effect")}`)
+      .map(
+        (taint) =>
+          `${textAt(taint, "key")}${textAt(taint, "value") === "" ? "" : `=${textAt(taint, "value")}`}:${textAt(taint, "effect")}`,
+      )
       .sort(),
   );
   page.line(0, "Unschedulable:", String(at(node, "spec.unschedulable") === true));
   try {
-    const lease = await session.client.get(pathOf(await session.discovery.resolve("leases.coordination.k8s.io"), "kube-node-lease", name));
+    const lease = await session.client.get(
+      pathOf(await session.discovery.resolve("leases.coordination.k8s.io"), "kube-node-lease", name),
+    );
     page.line(0, "Lease:");
     page.line(1, "HolderIdentity:", textAt(lease, "spec.holderIdentity") || "<unset>");
     for (const [title, field] of [
       ["AcquireTime", "acquireTime"],
       ["RenewTime", "renewTime"],
     ] as const)
-      page.line(1, `${title}:`, textAt(lease, `spec.${field}`) === "" ? "<unset>" : timeText(textAt(lease, `spec.${field}`)));
+      page.line(
+        1,
+        `${title}:`,
+        textAt(lease, `spec.${field}`) === "" ? "<unset>" : timeText(textAt(lease, `spec.${field}`)),
+      );
   } catch (error) {
     if (!(error instanceof StatusError)) throw error;
     page.line(0, "Lease:", `Failed to get lease: ${error.message}`);
@@ -104,7 +114,8 @@ export const describeNode: Describer = async (page, info, session) => {
     for (const [resource, amount] of amounts) page.line(1, `${resource}:`, textOf(amount));
   }
   page.line(0, "System Info:");
-  for (const [title, field] of Object.entries(SYSTEM)) page.line(1, `${title}:`, textAt(node, `status.nodeInfo.${field}`));
+  for (const [title, field] of Object.entries(SYSTEM))
+    page.line(1, `${title}:`, textAt(node, `status.nodeInfo.${field}`));
   if (textAt(node, "spec.podCIDR") !== "") page.line(0, "PodCIDR:", textAt(node, "spec.podCIDR"));
   const cidrs = at(node, "spec.podCIDRs");
   if (Array.isArray(cidrs) && cidrs.length > 0) page.line(0, "PodCIDRs:", cidrs.map(textOf).join(","));

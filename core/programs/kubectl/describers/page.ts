@@ -51,14 +51,23 @@ export class Page {
       if (value.length + key.length + 2 <= LONGEST_ANNOTATION && !value.includes("\n")) return [`${key}: ${value}`];
       return [
         `${key}:`,
-        ...value.split("\n").map((part) => `  ${part.length > LONGEST_ANNOTATION - 2 ? `${part.slice(0, LONGEST_ANNOTATION - 2)}...` : part}`),
+        ...value
+          .split("\n")
+          .map(
+            (part) =>
+              `  ${part.length > LONGEST_ANNOTATION - 2 ? `${part.slice(0, LONGEST_ANNOTATION - 2)}...` : part}`,
+          ),
       ];
     });
     this.list(title, lines);
   }
 
   /** @param rows with their heads first; a dash for each of its letters follows it */
-  table(level: number, [head = [], ...rows]: readonly (readonly string[])[], dashes = head.map((name) => "-".repeat(name.length))): void {
+  table(
+    level: number,
+    [head = [], ...rows]: readonly (readonly string[])[],
+    dashes = head.map((name) => "-".repeat(name.length)),
+  ): void {
     this.line(level, ...head);
     this.line(level, ...dashes);
     for (const row of rows) this.line(level, ...row);
@@ -99,10 +108,15 @@ export class Page {
     // kubelets name their node by its name, where controllers have its uid; a static pod is known by its hash
     const uid = object.metadata.annotations?.[MIRROR] ?? textAt(object, "metadata.uid");
     const uids = mapping.kind === "Node" ? [uid, name] : [uid];
-    const selector = [`involvedObject.name=${name}`, `involvedObject.namespace=${namespace}`, `involvedObject.kind=${mapping.kind}`].join(",");
-    const found = mapsAt(await session.client.get(pathOf(events, namespace), { query: { fieldSelector: selector, limit: "500" } }), "items").filter(
-      (event) => uid === "" || uids.includes(textAt(event, "involvedObject.uid")),
-    );
+    const selector = [
+      `involvedObject.name=${name}`,
+      `involvedObject.namespace=${namespace}`,
+      `involvedObject.kind=${mapping.kind}`,
+    ].join(",");
+    const found = mapsAt(
+      await session.client.get(pathOf(events, namespace), { query: { fieldSelector: selector, limit: "500" } }),
+      "items",
+    ).filter((event) => uid === "" || uids.includes(textAt(event, "involvedObject.uid")));
     if (found.length === 0) {
       this.line(0, "Events:", "<none>");
       return;
@@ -117,7 +131,11 @@ export class Page {
         textAt(event, "message").trim(),
       ]);
     this.line(0, "Events:");
-    this.table(1, [["Type", "Reason", "Age", "From", "Message"], ...rows], ["----", "------", "----", "----", "-------"]);
+    this.table(
+      1,
+      [["Type", "Reason", "Age", "From", "Message"], ...rows],
+      ["----", "------", "----", "----", "-------"],
+    );
   }
 }
 
@@ -162,7 +180,11 @@ export function selectorText(selector: unknown): string {
   const expressions = mapsAt(selector, "matchExpressions").map((one) => {
     const [key, operator] = [textAt(one, "key"), textAt(one, "operator")];
     const values = Array.isArray(one["values"]) ? `(${[...one["values"]].map(textOf).sort().join(",")})` : "";
-    return operator === "Exists" ? key : operator === "DoesNotExist" ? `!${key}` : `${key} ${operator === "In" ? "in" : "notin"} ${values}`;
+    return operator === "Exists"
+      ? key
+      : operator === "DoesNotExist"
+        ? `!${key}`
+        : `${key} ${operator === "In" ? "in" : "notin"} ${values}`;
   });
   return [...labels, ...expressions].sort((a, b) => byText(keyOf(a), keyOf(b))).join(",") || "<none>";
 }

@@ -30,13 +30,16 @@ export function describeTemplate(page: Page, template: unknown): void {
   const spec = mapAt(template, "spec");
   page.line(0, "Pod Template:");
   page.labels("  Labels", at(template, "metadata.labels"));
-  if (Object.keys(mapAt(template, "metadata.annotations")).length > 0) page.annotations("  Annotations", at(template, "metadata.annotations"));
+  if (Object.keys(mapAt(template, "metadata.annotations")).length > 0)
+    page.annotations("  Annotations", at(template, "metadata.annotations"));
   if (textAt(spec, "serviceAccountName") !== "") page.line(0, "  Service Account:", textAt(spec, "serviceAccountName"));
-  if (mapsAt(spec, "initContainers").length > 0) describeContainers(page, "Init Containers", mapsAt(spec, "initContainers"), [], "  ", undefined);
+  if (mapsAt(spec, "initContainers").length > 0)
+    describeContainers(page, "Init Containers", mapsAt(spec, "initContainers"), [], "  ", undefined);
   describeContainers(page, "Containers", mapsAt(spec, "containers"), [], "  ", undefined);
   describeVolumes(page, mapsAt(spec, "volumes"), "  ");
   spread(page, "  Topology Spread Constraints", spec);
-  if (textAt(spec, "priorityClassName") !== "") page.line(0, "  Priority Class Name:", textAt(spec, "priorityClassName"));
+  if (textAt(spec, "priorityClassName") !== "")
+    page.line(0, "  Priority Class Name:", textAt(spec, "priorityClassName"));
   page.labels("  Node-Selectors", spec["nodeSelector"]);
   tolerations(page, "  Tolerations", mapsAt(spec, "tolerations"));
 }
@@ -59,7 +62,8 @@ export const describePod: Describer = async (page, info, session) => {
     page.line(0, "Status:", `Terminating (lasts ${ago(metadata.deletionTimestamp)})`);
     page.line(0, "Termination Grace Period:", `${text("metadata.deletionGracePeriodSeconds")}s`);
   } else page.line(0, "Status:", text("status.phase"));
-  for (const name of ["Reason", "Message"]) if (text(`status.${name.toLowerCase()}`) !== "") page.line(0, `${name}:`, text(`status.${name.toLowerCase()}`));
+  for (const name of ["Reason", "Message"])
+    if (text(`status.${name.toLowerCase()}`) !== "") page.line(0, `${name}:`, text(`status.${name.toLowerCase()}`));
   describeSeccomp(page, 0, at(pod, "spec"));
   page.line(0, "IP:", text("status.podIP"));
   const addresses = mapsAt(pod, "status.podIPs");
@@ -68,10 +72,26 @@ export const describePod: Describer = async (page, info, session) => {
   if (controllerOf(info) !== "") page.line(0, "Controlled By:", controllerOf(info));
   if (text("status.nominatedNodeName") !== "") page.line(0, "NominatedNodeName:", text("status.nominatedNodeName"));
   const initial = mapsAt(pod, "spec.initContainers");
-  if (initial.length > 0) describeContainers(page, "Init Containers", initial, mapsAt(pod, "status.initContainerStatuses"), "", pod);
-  describeContainers(page, "Containers", mapsAt(pod, "spec.containers"), mapsAt(pod, "status.containerStatuses"), "", pod);
+  if (initial.length > 0)
+    describeContainers(page, "Init Containers", initial, mapsAt(pod, "status.initContainerStatuses"), "", pod);
+  describeContainers(
+    page,
+    "Containers",
+    mapsAt(pod, "spec.containers"),
+    mapsAt(pod, "status.containerStatuses"),
+    "",
+    pod,
+  );
   const visitors = mapsAt(pod, "spec.ephemeralContainers");
-  if (visitors.length > 0) describeContainers(page, "Ephemeral Containers", visitors, mapsAt(pod, "status.ephemeralContainerStatuses"), "", pod);
+  if (visitors.length > 0)
+    describeContainers(
+      page,
+      "Ephemeral Containers",
+      visitors,
+      mapsAt(pod, "status.ephemeralContainerStatuses"),
+      "",
+      pod,
+    );
   const conditions = mapsAt(pod, "status.conditions");
   const gates = mapsAt(pod, "spec.readinessGates").map((gate) => textAt(gate, "conditionType"));
   if (gates.length > 0) page.line(0, "Readiness Gates:\n  Type", "Status");

@@ -34,7 +34,10 @@ export const describeNetworkPolicy: Describer = (page, { name, namespace, object
   page.annotations("Annotations", object.metadata.annotations);
   page.line(0, "Spec:");
   const selector = selectorText(at(object, "spec.podSelector"));
-  page.line(1, `PodSelector:     ${selector}${selector === "<none>" ? " (Allowing the specific traffic to all pods in this namespace)" : ""}`);
+  page.line(
+    1,
+    `PodSelector:     ${selector}${selector === "<none>" ? " (Allowing the specific traffic to all pods in this namespace)" : ""}`,
+  );
   const types = listAt(object, "spec.policyTypes").map(textOf);
   for (const one of WAYS) {
     const isAffected = types.includes(one.type);
@@ -50,7 +53,12 @@ export const describeNetworkPolicy: Describer = (page, { name, namespace, object
   page.line(1, `Policy Types: ${types.join(", ")}`);
 };
 
-const BUDGET = { "Allowed disruptions": "disruptionsAllowed", Current: "currentHealthy", Desired: "desiredHealthy", Total: "expectedPods" };
+const BUDGET = {
+  "Allowed disruptions": "disruptionsAllowed",
+  Current: "currentHealthy",
+  Desired: "desiredHealthy",
+  Total: "expectedPods",
+};
 
 export const describeBudget: Describer = async (page, info, session) => {
   const { object } = info;
@@ -58,9 +66,14 @@ export const describeBudget: Describer = async (page, info, session) => {
   page.line(0, "Namespace:", info.namespace);
   for (const [title, field] of Object.entries({ "Min available": "minAvailable", "Max unavailable": "maxUnavailable" }))
     if (textAt(object, `spec.${field}`) !== "") page.line(0, `${title}:`, textAt(object, `spec.${field}`));
-  page.line(0, "Selector:", at(object, "spec.selector") === undefined ? "<unset>" : selectorText(at(object, "spec.selector")));
+  page.line(
+    0,
+    "Selector:",
+    at(object, "spec.selector") === undefined ? "<unset>" : selectorText(at(object, "spec.selector")),
+  );
   page.line(0, "Status:");
-  for (const [title, field] of Object.entries(BUDGET)) page.line(2, `${title}:`, String(numberAt(object, `status.${field}`)));
+  for (const [title, field] of Object.entries(BUDGET))
+    page.line(2, `${title}:`, String(numberAt(object, `status.${field}`)));
   await page.events(session, info);
 };
 

@@ -19,7 +19,9 @@ async function endpointsOf(session: Session, namespace: string, service: string,
         mapsAt(slice, "endpoints")
           .filter((endpoint) => at(endpoint, "conditions.ready") !== false)
           // more addresses of one endpoint lead to the same place
-          .map((endpoint) => `${textOf(listAt(endpoint, "addresses")[0]).replace(/.*:.*/, "[$&]")}:${textAt(one, "port")}`),
+          .map(
+            (endpoint) => `${textOf(listAt(endpoint, "addresses")[0]).replace(/.*:.*/, "[$&]")}:${textAt(one, "port")}`,
+          ),
       ),
   );
   return `${all.slice(0, SHOWN).join(",")}${all.length > SHOWN ? ` + ${all.length - SHOWN} more...` : ""}`;
@@ -40,21 +42,26 @@ export const describeService: Describer = async (page, info, session) => {
   if (text("spec.loadBalancerIP") !== "") page.line(0, "Desired LoadBalancer IP:", text("spec.loadBalancerIP"));
   if (text("spec.externalName") !== "") page.line(0, "External Name:", text("spec.externalName"));
   const given = mapsAt(object, "status.loadBalancer.ingress");
-  const way = (one: Json): string => `${textAt(one, "ip") || textAt(one, "hostname")}${one["ipMode"] === undefined ? "" : ` (${textAt(one, "ipMode")})`}`;
+  const way = (one: Json): string =>
+    `${textAt(one, "ip") || textAt(one, "hostname")}${one["ipMode"] === undefined ? "" : ` (${textAt(one, "ipMode")})`}`;
   if (given.length > 0) page.line(0, "LoadBalancer Ingress:", given.map(way).join(", "));
   for (const port of mapsAt(object, "spec.ports")) {
     const name = textAt(port, "name");
     const protocol = textAt(port, "protocol");
     page.line(0, "Port:", name || "<unset>", `${textAt(port, "port")}/${protocol}`);
     page.line(0, "TargetPort:", `${textAt(port, "targetPort")}/${protocol}`);
-    if (numberAt(port, "nodePort") !== 0) page.line(0, "NodePort:", name || "<unset>", `${textAt(port, "nodePort")}/${protocol}`);
+    if (numberAt(port, "nodePort") !== 0)
+      page.line(0, "NodePort:", name || "<unset>", `${textAt(port, "nodePort")}/${protocol}`);
     page.line(0, "Endpoints:", await endpointsOf(session, info.namespace, info.name, name));
   }
   page.line(0, "Session Affinity:", text("spec.sessionAffinity"));
-  if (text("spec.externalTrafficPolicy") !== "") page.line(0, "External Traffic Policy:", text("spec.externalTrafficPolicy"));
-  if (text("spec.internalTrafficPolicy") !== "") page.line(0, "Internal Traffic Policy:", text("spec.internalTrafficPolicy"));
+  if (text("spec.externalTrafficPolicy") !== "")
+    page.line(0, "External Traffic Policy:", text("spec.externalTrafficPolicy"));
+  if (text("spec.internalTrafficPolicy") !== "")
+    page.line(0, "Internal Traffic Policy:", text("spec.internalTrafficPolicy"));
   if (text("spec.healthCheckNodePort") !== "") page.line(0, "HealthCheck NodePort:", text("spec.healthCheckNodePort"));
-  if (list("spec.loadBalancerSourceRanges") !== "") page.line(0, "LoadBalancer Source Ranges:", list("spec.loadBalancerSourceRanges"));
+  if (list("spec.loadBalancerSourceRanges") !== "")
+    page.line(0, "LoadBalancer Source Ranges:", list("spec.loadBalancerSourceRanges"));
   await page.events(session, info);
 };
 
@@ -91,7 +98,11 @@ export const describeSlice: Describer = async (page, info, session) => {
   if (ports.length > 0)
     page.table(1, [
       ["Name", "Port", "Protocol"],
-      ...ports.map((port) => [textAt(port, "name") || "<unset>", textAt(port, "port") || "<unset>", textAt(port, "protocol")]),
+      ...ports.map((port) => [
+        textAt(port, "name") || "<unset>",
+        textAt(port, "port") || "<unset>",
+        textAt(port, "protocol"),
+      ]),
     ]);
   page.line(0, endpoints.length === 0 ? "Endpoints: <none>" : "Endpoints:");
   for (const endpoint of endpoints) {
@@ -99,7 +110,8 @@ export const describeSlice: Describer = async (page, info, session) => {
     page.line(2, "Conditions:");
     page.line(3, "Ready:", textAt(endpoint, "conditions.ready") || "<unset>");
     page.line(2, "Hostname:", textAt(endpoint, "hostname") || "<unset>");
-    if (isObject(endpoint["targetRef"])) page.line(2, "TargetRef:", `${textAt(endpoint, "targetRef.kind")}/${textAt(endpoint, "targetRef.name")}`);
+    if (isObject(endpoint["targetRef"]))
+      page.line(2, "TargetRef:", `${textAt(endpoint, "targetRef.kind")}/${textAt(endpoint, "targetRef.name")}`);
     page.line(2, "NodeName:", textAt(endpoint, "nodeName") || "<unset>");
     page.line(2, "Zone:", textAt(endpoint, "zone") || "<unset>");
   }
@@ -108,11 +120,16 @@ export const describeSlice: Describer = async (page, info, session) => {
 
 async function backend(session: Session, namespace: string, target: Json): Promise<string> {
   const resource = target["resource"];
-  if (isObject(resource)) return `APIGroup: ${textAt(resource, "apiGroup") || "<none>"}, Kind: ${textAt(resource, "kind")}, Name: ${textAt(resource, "name")}`;
+  if (isObject(resource))
+    return `APIGroup: ${textAt(resource, "apiGroup") || "<none>"}, Kind: ${textAt(resource, "kind")}, Name: ${textAt(resource, "name")}`;
   const service = mapAt(target, "service");
   const name = textAt(service, "name");
   const port = textAt(service, "port.name") || textAt(service, "port.number");
-  const found = (await listAll(session, await session.discovery.resolve("services"), namespace, { fieldSelector: `metadata.name=${name}` }))[0];
+  const found = (
+    await listAll(session, await session.discovery.resolve("services"), namespace, {
+      fieldSelector: `metadata.name=${name}`,
+    })
+  )[0];
   const known = mapsAt(found, "spec.ports").find((one) => textAt(one, "name") === port || textAt(one, "port") === port);
   const behind =
     found === undefined
@@ -172,7 +189,8 @@ export const describeIngress: Describer = async (page, info, session) => {
   if (rules.length === 0) page.line(1, "*", "*", otherwise);
   for (const rule of rules) {
     page.line(1, textAt(rule, "host") || "*", "");
-    for (const path of mapsAt(rule, "http.paths")) page.line(2, "", `${textAt(path, "path")} `, await backend(session, namespace, mapAt(path, "backend")));
+    for (const path of mapsAt(rule, "http.paths"))
+      page.line(2, "", `${textAt(path, "path")} `, await backend(session, namespace, mapAt(path, "backend")));
   }
   page.annotations("Annotations", object.metadata.annotations);
   await page.events(session, info);

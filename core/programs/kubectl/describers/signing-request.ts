@@ -23,14 +23,17 @@ const OTHER_NAMES = { "DNS Names": 0x82, "Email Addresses": 0x81, URIs: 0x86, "I
 
 /** A URL writes IPv6 as short as Go does. */
 const addressText = (bytes: Buffer): string =>
-  bytes.length === 16 ? new URL(`http://[${bytes.toString("hex").replace(/....(?!$)/g, "$&:")}]`).hostname.slice(1, -1) : bytes.join(".");
+  bytes.length === 16
+    ? new URL(`http://[${bytes.toString("hex").replace(/....(?!$)/g, "$&:")}]`).hostname.slice(1, -1)
+    : bytes.join(".");
 
 function listed(page: Page, title: string, values: readonly string[]): void {
   for (const [index, value] of values.entries()) page.line(0, "", index === 0 ? `${title}:` : "", value);
 }
 
 function names(page: Page, { subject, extensions }: ReadRequest): void {
-  const values = (wanted: string): string[] => readName(subject).flatMap(({ type, value }) => (attributeName(type) === wanted ? [value] : []));
+  const values = (wanted: string): string[] =>
+    readName(subject).flatMap(({ type, value }) => (attributeName(type) === wanted ? [value] : []));
   page.line(0, "Subject:");
   page.line(0, "", "Common Name:", values("CN").at(-1) ?? "");
   page.line(0, "", "Serial Number:", values("serialNumber").at(-1) ?? "");
@@ -44,7 +47,9 @@ function names(page: Page, { subject, extensions }: ReadRequest): void {
     listed(
       page,
       title,
-      others.filter(({ tag }) => tag === wanted).map(({ tag, content }) => (tag === IP_ADDRESS ? addressText(content) : content.toString())),
+      others
+        .filter(({ tag }) => tag === wanted)
+        .map(({ tag, content }) => (tag === IP_ADDRESS ? addressText(content) : content.toString())),
     );
 }
 

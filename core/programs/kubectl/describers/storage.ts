@@ -4,7 +4,12 @@ import { listAll } from "../objects/targets.ts";
 import { ago, type Describer, type Page, pairsText, timeText } from "./page.ts";
 import { describeVolumeSource } from "./volumes.ts";
 
-const MODES: Readonly<Record<string, string>> = { ReadWriteOnce: "RWO", ReadOnlyMany: "ROX", ReadWriteMany: "RWX", ReadWriteOncePod: "RWOP" };
+const MODES: Readonly<Record<string, string>> = {
+  ReadWriteOnce: "RWO",
+  ReadOnlyMany: "ROX",
+  ReadWriteMany: "RWX",
+  ReadWriteOncePod: "RWOP",
+};
 
 function accessModes(object: unknown, path: string): string {
   return Object.entries(MODES)
@@ -14,14 +19,18 @@ function accessModes(object: unknown, path: string): string {
 
 /** Objects from before the field have it as an annotation. */
 export const classOf = (object: unknown): string =>
-  textOf(mapAt(object, "metadata.annotations")["volume.beta.kubernetes.io/storage-class"] ?? at(object, "spec.storageClassName"));
+  textOf(
+    mapAt(object, "metadata.annotations")["volume.beta.kubernetes.io/storage-class"] ??
+      at(object, "spec.storageClassName"),
+  );
 
 function status(page: Page, object: { readonly metadata: { readonly deletionTimestamp?: string | undefined } }): void {
   const gone = object.metadata.deletionTimestamp;
   page.line(0, "Status:", gone === undefined ? textAt(object, "status.phase") : `Terminating (lasts ${ago(gone)})`);
 }
 
-const finalizers = (page: Page, object: unknown): void => page.line(0, "Finalizers:", `[${listAt(object, "metadata.finalizers").map(textOf).join(" ")}]`);
+const finalizers = (page: Page, object: unknown): void =>
+  page.line(0, "Finalizers:", `[${listAt(object, "metadata.finalizers").map(textOf).join(" ")}]`);
 
 export const describeClaim: Describer = async (page, info, session) => {
   const { object, name, namespace } = info;
@@ -45,7 +54,9 @@ export const describeClaim: Describer = async (page, info, session) => {
   page.list(
     "Used By",
     pods
-      .filter((pod) => mapsAt(pod, "spec.volumes").some((volume) => textAt(volume, "persistentVolumeClaim.claimName") === name))
+      .filter((pod) =>
+        mapsAt(pod, "spec.volumes").some((volume) => textAt(volume, "persistentVolumeClaim.claimName") === name),
+      )
       .map((pod) => pod.metadata.name ?? ""),
   );
   page.timedConditions(object, "LastProbeTime");
@@ -82,7 +93,10 @@ export const describeVolume: Describer = async (page, info, session) => {
   await page.events(session, info);
 };
 
-const DEFAULT_CLASS = ["storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class"];
+const DEFAULT_CLASS = [
+  "storageclass.kubernetes.io/is-default-class",
+  "storageclass.beta.kubernetes.io/is-default-class",
+];
 
 export const describeStorageClass: Describer = async (page, info, session) => {
   const { object } = info;
@@ -103,7 +117,11 @@ export const describeStorageClass: Describer = async (page, info, session) => {
   if (terms.length > 0) page.line(0, "AllowedTopologies:", "");
   for (const [index, term] of terms.entries()) {
     mapsAt(term, "matchLabelExpressions").forEach((one, line) =>
-      page.line(1, line === 0 ? `Term ${index}:` : "", `${textAt(one, "key")} in [${listAt(one, "values").map(textOf).join(", ")}]`),
+      page.line(
+        1,
+        line === 0 ? `Term ${index}:` : "",
+        `${textAt(one, "key")} in [${listAt(one, "values").map(textOf).join(", ")}]`,
+      ),
     );
   }
   await page.events(session, info);

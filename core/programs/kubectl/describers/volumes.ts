@@ -27,20 +27,25 @@ function projected(page: Page, volume: Json): void {
       page.line(2, `${optional}:`, textAt(source, `${field}.optional`) || "<nil>");
     }
     if (isObject(source["downwardAPI"])) page.line(2, "DownwardAPI:", "true");
-    else if (isObject(source["serviceAccountToken"])) page.line(2, "TokenExpirationSeconds:", textAt(source, "serviceAccountToken.expirationSeconds"));
+    else if (isObject(source["serviceAccountToken"]))
+      page.line(2, "TokenExpirationSeconds:", textAt(source, "serviceAccountToken.expirationSeconds"));
   }
 }
 
 function downward(page: Page, volume: Json): void {
   page.line(2, "Items:");
   for (const item of mapsAt(volume, "items"))
-    page.line(3, `${textAt(item, "fieldRef.fieldPath") || textAt(item, "resourceFieldRef.resource")} -> ${textAt(item, "path")}`);
+    page.line(
+      3,
+      `${textAt(item, "fieldRef.fieldPath") || textAt(item, "resourceFieldRef.resource")} -> ${textAt(item, "path")}`,
+    );
 }
 
 /** kubectl gives the lists of a volume their indent behind the title. */
 function indentedList(page: Page, title: string, map: unknown, separator: string): void {
   const lines = Object.entries(isObject(map) ? map : {}).map((pair) => pair.join(separator));
-  for (const [index, line] of (lines.length === 0 ? ["<none>"] : lines.sort()).entries()) page.line(2, index === 0 ? `${title}:` : "", `    ${line}`);
+  for (const [index, line] of (lines.length === 0 ? ["<none>"] : lines.sort()).entries())
+    page.line(2, index === 0 ? `${title}:` : "", `    ${line}`);
 }
 
 function ephemeral(page: Page, volume: Json): void {
@@ -82,16 +87,31 @@ const SOURCES: Readonly<Record<string, Source>> = {
     what: "PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)",
     fields: [["ClaimName", "claimName"], READ_ONLY],
   },
-  nfs: { what: "NFS (an NFS mount that lasts the lifetime of a pod)", fields: [["Server", "server"], ["Path", "path"], READ_ONLY] },
+  nfs: {
+    what: "NFS (an NFS mount that lasts the lifetime of a pod)",
+    fields: [["Server", "server"], ["Path", "path"], READ_ONLY],
+  },
   local: { what: "LocalVolume (a persistent volume backed by local storage on a node)", fields: [["Path", "path"]] },
   awsElasticBlockStore: {
     what: "AWSElasticBlockStore (a Persistent Disk resource in AWS)",
     fields: [["VolumeID", "volumeID"], FILE_SYSTEM, ["Partition", "partition", "0"], READ_ONLY],
   },
-  csi: { what: "CSI (a Container Storage Interface (CSI) volume source)", fields: [["Driver", "driver"], FILE_SYSTEM], more: driven },
-  projected: { what: "Projected (a volume that contains injected data from multiple sources)", fields: [], more: projected },
+  csi: {
+    what: "CSI (a Container Storage Interface (CSI) volume source)",
+    fields: [["Driver", "driver"], FILE_SYSTEM],
+    more: driven,
+  },
+  projected: {
+    what: "Projected (a volume that contains injected data from multiple sources)",
+    fields: [],
+    more: projected,
+  },
   downwardAPI: { what: "DownwardAPI (a volume populated by information about the pod)", fields: [], more: downward },
-  ephemeral: { what: "EphemeralVolume (an inline specification for a volume that gets created and deleted with the pod)", fields: [], more: ephemeral },
+  ephemeral: {
+    what: "EphemeralVolume (an inline specification for a volume that gets created and deleted with the pod)",
+    fields: [],
+    more: ephemeral,
+  },
 };
 
 export function describeVolumeSource(page: Page, volume: unknown): void {

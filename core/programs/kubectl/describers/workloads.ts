@@ -11,13 +11,19 @@ const number = (object: unknown, path: string): string => String(numberAt(object
 
 async function owned(session: Session, type: string, namespace: string, uid: string): Promise<Json[]> {
   const all = await listAll(session, await session.discovery.resolve(type), namespace);
-  return all.filter(({ metadata }) => metadata.ownerReferences?.some((owner) => owner.uid === uid && owner.controller === true) === true);
+  return all.filter(
+    ({ metadata }) =>
+      metadata.ownerReferences?.some((owner) => owner.uid === uid && owner.controller === true) === true,
+  );
 }
 
 async function podPhases(session: Session, namespace: string, uid: string): Promise<string> {
   const pods = await owned(session, "pods", namespace, uid);
   return ["Running", "Pending", "Succeeded", "Failed"]
-    .map((phase) => `${pods.filter((pod) => textAt(pod, "status.phase") === phase).length} ${phase === "Pending" ? "Waiting" : phase}`)
+    .map(
+      (phase) =>
+        `${pods.filter((pod) => textAt(pod, "status.phase") === phase).length} ${phase === "Pending" ? "Waiting" : phase}`,
+    )
     .join(" / ");
 }
 
@@ -39,7 +45,11 @@ export const describeDeployment: Describer = async (page, info, session) => {
   page.line(0, "MinReadySeconds:", number(object, "spec.minReadySeconds"));
   const rolling = at(object, "spec.strategy.rollingUpdate");
   if (rolling !== undefined)
-    page.line(0, "RollingUpdateStrategy:", `${textAt(rolling, "maxUnavailable")} max unavailable, ${textAt(rolling, "maxSurge")} max surge`);
+    page.line(
+      0,
+      "RollingUpdateStrategy:",
+      `${textAt(rolling, "maxUnavailable")} max unavailable, ${textAt(rolling, "maxSurge")} max surge`,
+    );
   describeTemplate(page, at(object, "spec.template"));
   page.conditions(object, [
     ["Type", "type"],
@@ -48,10 +58,15 @@ export const describeDeployment: Describer = async (page, info, session) => {
   ]);
   const sets = await owned(session, "replicasets.apps", namespace, object.metadata.uid ?? "");
   const told = (list: readonly Json[]): string =>
-    list.map((set) => `${textAt(set, "metadata.name")} (${number(set, "status.replicas")}/${number(set, "spec.replicas")} replicas created)`).join(", ") ||
-    "<none>";
+    list
+      .map(
+        (set) =>
+          `${textAt(set, "metadata.name")} (${number(set, "status.replicas")}/${number(set, "spec.replicas")} replicas created)`,
+      )
+      .join(", ") || "<none>";
   const isNew = (set: Json): boolean =>
-    (set["metadata"] as { annotations?: Record<string, string> }).annotations?.[REVISION] === object.metadata.annotations?.[REVISION];
+    (set["metadata"] as { annotations?: Record<string, string> }).annotations?.[REVISION] ===
+    object.metadata.annotations?.[REVISION];
   if (sets.length > 0) {
     page.line(0, "OldReplicaSets:", told(sets.filter((set) => !isNew(set))));
     page.line(0, "NewReplicaSet:", told(sets.filter(isNew)));
@@ -65,11 +80,19 @@ export const describeReplicaSet: Describer = async (page, info, session) => {
   page.line(0, "Namespace:", namespace);
   const selector = at(object, "spec.selector");
   // those that were before replica sets choose by labels alone
-  page.line(0, "Selector:", selectorText(object.kind === "ReplicationController" ? { matchLabels: selector } : selector));
+  page.line(
+    0,
+    "Selector:",
+    selectorText(object.kind === "ReplicationController" ? { matchLabels: selector } : selector),
+  );
   page.labels("Labels", object.metadata.labels);
   page.annotations("Annotations", object.metadata.annotations);
   if (controllerOf(info) !== "") page.line(0, "Controlled By:", controllerOf(info));
-  page.line(0, "Replicas:", `${number(object, "status.replicas")} current / ${number(object, "spec.replicas")} desired`);
+  page.line(
+    0,
+    "Replicas:",
+    `${number(object, "status.replicas")} current / ${number(object, "spec.replicas")} desired`,
+  );
   page.line(0, "Pods Status:", await podPhases(session, namespace, object.metadata.uid ?? ""));
   describeTemplate(page, at(object, "spec.template"));
   page.conditions(object, [
@@ -133,7 +156,8 @@ function metricLine(metric: Json, current: Json | undefined): readonly [string, 
   const source = Object.keys(metric).find((key) => key !== "type") ?? "";
   const each = textAt(metric, `${source}.target.averageValue`);
   const now = (name: string): string => textAt(current, `${source}.current.${name}`) || "<unknown>";
-  const value = each === "" ? `${now("value")} / ${textAt(metric, `${source}.target.value`)}` : `${now("averageValue")} / ${each}`;
+  const value =
+    each === "" ? `${now("value")} / ${textAt(metric, `${source}.target.value`)}` : `${now("averageValue")} / ${each}`;
   const name = JSON.stringify(textAt(metric, `${source}.metric.name`));
   if (source === "pods") return [`${name} on pods`, value];
   if (source === "object")
@@ -174,13 +198,23 @@ export const describeAutoscaler: Describer = async (page, info, session) => {
     const rules = at(behavior, field);
     if (rules === undefined) continue;
     page.line(1, `${title}:`);
-    if (at(rules, "stabilizationWindowSeconds") !== undefined) page.line(2, `Stabilization Window: ${textAt(rules, "stabilizationWindowSeconds")} seconds`);
+    if (at(rules, "stabilizationWindowSeconds") !== undefined)
+      page.line(2, `Stabilization Window: ${textAt(rules, "stabilizationWindowSeconds")} seconds`);
     page.line(2, `Select Policy: ${textAt(rules, "selectPolicy")}`);
     page.line(2, "Policies:");
     for (const policy of mapsAt(rules, "policies"))
-      page.line(3, `- Type: ${textAt(policy, "type")}`, `Value: ${textAt(policy, "value")}`, `Period: ${textAt(policy, "periodSeconds")} seconds`);
+      page.line(
+        3,
+        `- Type: ${textAt(policy, "type")}`,
+        `Value: ${textAt(policy, "value")}`,
+        `Period: ${textAt(policy, "periodSeconds")} seconds`,
+      );
   }
-  page.line(0, `${textAt(target, "kind")} pods:`, `${number(object, "status.currentReplicas")} current / ${number(object, "status.desiredReplicas")} desired`);
+  page.line(
+    0,
+    `${textAt(target, "kind")} pods:`,
+    `${number(object, "status.currentReplicas")} current / ${number(object, "status.desiredReplicas")} desired`,
+  );
   const conditions = mapsAt(object, "status.conditions");
   if (conditions.length > 0) {
     page.line(0, "Conditions:");

@@ -1,7 +1,14 @@
 /** Files of a host, for a program that follows links as the machine does and asks for no rights of the host. */
 import { basename, join, posix, resolve } from "node:path";
 import { parse } from "yaml";
-import { accessSync, constants, existsSync, readdirSync, readFileSync, statSync } from "../../../base/platform/permissions/fs.ts";
+import {
+  accessSync,
+  constants,
+  existsSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+} from "../../../base/platform/permissions/fs.ts";
 import type { ProgramIo } from "../../program.ts";
 import { decodeYaml } from "../../../base/platform/decode-yaml.ts";
 
@@ -53,7 +60,9 @@ export class HandedFiles {
   source(word: string): string {
     const at = word.indexOf("=");
     const real = this.real(word.slice(at + 1));
-    return at < 0 && (isFolder(real) || basename(real) === posix.basename(word)) ? real : `${at < 0 ? posix.basename(word) : word.slice(0, at)}=${real}`;
+    return at < 0 && (isFolder(real) || basename(real) === posix.basename(word))
+      ? real
+      : `${at < 0 ? posix.basename(word) : word.slice(0, at)}=${real}`;
   }
 }
 
@@ -71,7 +80,11 @@ const isFolder = (path: string): boolean => existsSync(path) && statSync(path).i
 /** Every text in a document of YAML. */
 function textsOf(yaml: string): string[] {
   const within = (value: unknown): string[] =>
-    typeof value === "string" ? [value] : typeof value === "object" && value !== null ? Object.values(value).flatMap(within) : [];
+    typeof value === "string"
+      ? [value]
+      : typeof value === "object" && value !== null
+        ? Object.values(value).flatMap(within)
+        : [];
   try {
     return within(parse(yaml));
   } catch (error) {

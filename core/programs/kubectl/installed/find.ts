@@ -15,11 +15,20 @@ export interface Search {
 }
 
 /** @returns `isNamed`: the user has chosen */
-export function findKubectl({ env, platform }: Search): { readonly program: string | undefined; readonly isNamed: boolean } {
+export function findKubectl({ env, platform }: Search): {
+  readonly program: string | undefined;
+  readonly isNamed: boolean;
+} {
   const named = env[VARIABLE] ?? "";
   if (named !== "") return { program: named === OWN ? undefined : resolve(named), isNamed: true };
-  const folders = [...(env["PATH"] ?? "").split(delimiter).filter(isAbsolute), ...(platform === "darwin" ? MAC_FOLDERS : [])];
-  return { program: folders.map((folder) => join(folder, platform === "win32" ? "kubectl.exe" : "kubectl")).find(isFile), isNamed: false };
+  const folders = [
+    ...(env["PATH"] ?? "").split(delimiter).filter(isAbsolute),
+    ...(platform === "darwin" ? MAC_FOLDERS : []),
+  ];
+  return {
+    program: folders.map((folder) => join(folder, platform === "win32" ? "kubectl.exe" : "kubectl")).find(isFile),
+    isNamed: false,
+  };
 }
 
 function isFile(path: string): boolean {

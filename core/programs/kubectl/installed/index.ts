@@ -22,7 +22,10 @@ export function installedKubectl(search: Search): Program {
     if (isNamed) return program;
     const minor = program === undefined ? undefined : await minorOf(program, io, line);
     if (minor !== undefined && minor >= OLDEST_MINOR) return program;
-    const why = minor === undefined ? "none is installed on your machine" : `your machine's is 1.${minor}, too old for this cluster`;
+    const why =
+      minor === undefined
+        ? "none is installed on your machine"
+        : `your machine's is 1.${minor}, too old for this cluster`;
     unsaid = `lab: this kubectl is the lab's own, as ${why}. It knows the usual commands; ${VARIABLE} names another.\n`;
     return undefined;
   };

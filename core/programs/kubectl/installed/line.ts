@@ -24,13 +24,16 @@ const VERBS = setOf(
     "kustomize label logs patch port-forward proxy replace rollout run scale set taint top uncordon version wait",
 );
 /** What they say goes into the kubeconfig that it is given. */
-const CONNECTING = setOf("kubeconfig context cluster user server token username password certificate-authority client-certificate client-key tls-server-name");
+const CONNECTING = setOf(
+  "kubeconfig context cluster user server token username password certificate-authority client-certificate client-key tls-server-name",
+);
 const NAMING_FILES = setOf("from-env-file patch-file cert key custom");
 /** Any other flag that may name a file or start a program, of a later kubectl too. */
 const SUSPECT = /(?<!pro)file|dir|path|-output|kuberc|edit|www|socket|helm|plugins|exec|restrictor|mount|network/;
 const LETTERS: Readonly<Record<string, string>> = { f: "filename", k: "kustomize", s: "server", o: "output" };
 /** Flags that take no value, so that `--` behind them is the end of all flags. */
-const SWITCH = /^(?:-[itq]+|--(?:command|rm|stdin|tty|quiet|attach|expose|dry-run|privileged|share-processes|replace|same-node))$/;
+const SWITCH =
+  /^(?:-[itq]+|--(?:command|rm|stdin|tty|quiet|attach|expose|dry-run|privileged|share-processes|replace|same-node))$/;
 
 /** @throws NotHandedOver; KubectlError for what is wrong with the kubeconfig */
 export function handOver(io: ProgramIo): HandedLine {
@@ -47,17 +50,27 @@ export function handOver(io: ProgramIo): HandedLine {
   }
   const target = targetOf(io, readKubeconfig(io, flags.string("kubeconfig")), flags);
   if (!URL.canParse(target.server)) throw new NotHandedOver(target.server);
-  const own = verb === "kustomize" ? kustomizing(passed, files) : verb === "proxy" || verb === "port-forward" ? listeningOnHost(verb, passed, io) : passed;
+  const own =
+    verb === "kustomize"
+      ? kustomizing(passed, files)
+      : verb === "proxy" || verb === "port-forward"
+        ? listeningOnHost(verb, passed, io)
+        : passed;
   // not with -i: no container of a lab reads, and what was read for it would be missing from the next command
   const readsInput = passed.some((word) => /(?:^|[=,])-(?:$|,)/.test(word));
   return { words: [verb, ...own, ...rest], target, typed: files.typed, readsInput };
 }
 
 /** Each word is looked at, though it may be the value of the flag before it; what is rewritten becomes one word, so that none slips by. */
-function sorted(verb: string, words: string[], files: HandedFiles): { passed: string[]; connecting: string[]; rest: string[] } {
+function sorted(
+  verb: string,
+  words: string[],
+  files: HandedFiles,
+): { passed: string[]; connecting: string[]; rest: string[] } {
   const passed: string[] = [];
   const connecting: string[] = [];
-  const bindsUsers = words.some((word) => /^(?:(?:cluster)?rolebinding|subject)$/.test(word)) && (verb === "create" || verb === "set");
+  const bindsUsers =
+    words.some((word) => /^(?:(?:cluster)?rolebinding|subject)$/.test(word)) && (verb === "create" || verb === "set");
   for (let word = words.shift(); word !== undefined; word = words.shift()) {
     if (word === "--") {
       if (/^-[^=]*$/.test(passed.at(-1) ?? "") && !SWITCH.test(passed.at(-1)!)) throw new NotHandedOver("--");
@@ -81,13 +94,21 @@ function sorted(verb: string, words: string[], files: HandedFiles): { passed: st
 }
 
 /** @returns `name` is "" of a word that is no flag, or none that is rewritten; `switches` stood before it in one word, as in -Rf */
-function flagOf(word: string, verb: string): { readonly switches: readonly string[]; readonly name: string; readonly inline: string | undefined } {
+function flagOf(
+  word: string,
+  verb: string,
+): { readonly switches: readonly string[]; readonly name: string; readonly inline: string | undefined } {
   const long = /^--([^=]+)(?:=(.*))?$/s.exec(word);
   // pflag takes the one for the other
   if (long !== null) return { switches: [], name: long[1]!.replaceAll("_", "-"), inline: long[2] };
-  const [, before = "", letter = "", behind = ""] = (verb === "logs" ? /^-([fpAh]*)(.?)(.*)$/s : /^-([ARiqtwh]*)(.?)(.*)$/s).exec(word) ?? [];
+  const [, before = "", letter = "", behind = ""] =
+    (verb === "logs" ? /^-([fpAh]*)(.?)(.*)$/s : /^-([ARiqtwh]*)(.?)(.*)$/s).exec(word) ?? [];
   if (letter !== "" && !/[fksonlLcpve=\d]/.test(letter)) throw new NotHandedOver(word);
-  return { switches: before === "" ? [] : [`-${before}`], name: LETTERS[letter] ?? "", inline: behind === "" ? undefined : behind.replace(/^=/, "") };
+  return {
+    switches: before === "" ? [] : [`-${before}`],
+    name: LETTERS[letter] ?? "",
+    inline: behind === "" ? undefined : behind.replace(/^=/, ""),
+  };
 }
 
 /** As one item of a list that pflag reads as CSV. */

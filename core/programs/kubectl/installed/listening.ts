@@ -6,7 +6,11 @@ import { NotHandedOver } from "./files.ts";
 const PROXY_PORT = "8001";
 
 /** @throws NotHandedOver */
-export function listeningOnHost(verb: "port-forward" | "proxy", typed: readonly string[], { addressBook }: ProgramIo): readonly string[] {
+export function listeningOnHost(
+  verb: "port-forward" | "proxy",
+  typed: readonly string[],
+  { addressBook }: ProgramIo,
+): readonly string[] {
   const words = [...typed];
   const host = taken(words, /^--address(?:=(.*))?$/) ?? "127.0.0.1";
   const place = (port: string): Address => {
@@ -26,7 +30,9 @@ export function listeningOnHost(verb: "port-forward" | "proxy", typed: readonly 
   }
   const forwarded = (word: string, at: number): string => {
     const [, local, remote] = /^(\d+)(?::(.+))?$/.exec(word) ?? [];
-    return local === undefined || /^-[^=]*$/.test(words[at - 1] ?? "") ? word : `${place(local).port}:${remote ?? local}`;
+    return local === undefined || /^-[^=]*$/.test(words[at - 1] ?? "")
+      ? word
+      : `${place(local).port}:${remote ?? local}`;
   };
   return [address, ...words.map(forwarded)];
 }

@@ -12,13 +12,22 @@ import type { HandedLine } from "./line.ts";
 /** Of the user's own variables: these would lead it to their clusters, or change what a line means. */
 const NOT_INHERITED = /^(?:KUBE|(?:https?|all)_proxy$)/i;
 
-export async function runInstalled(program: string, { words, target, typed, readsInput }: HandedLine, io: ProgramIo): Promise<number> {
+export async function runInstalled(
+  program: string,
+  { words, target, typed, readsInput }: HandedLine,
+  io: ProgramIo,
+): Promise<number> {
   const folder = mkdtempSync(join(tmpdir(), "quorum-lab-kubectl-"));
   try {
     const { config, dialled, written } = kubeconfigOf(target, io);
     writeFileSync(join(folder, "config"), JSON.stringify(config), { mode: 0o600 });
     const inherited = Object.entries(process.env).filter(([name]) => !NOT_INHERITED.test(name));
-    const env = { ...Object.fromEntries(inherited), KUBECONFIG: join(folder, "config"), KUBECACHEDIR: join(folder, "cache"), KUBERC: "off" };
+    const env = {
+      ...Object.fromEntries(inherited),
+      KUBECONFIG: join(folder, "config"),
+      KUBECACHEDIR: join(folder, "cache"),
+      KUBERC: "off",
+    };
     const child = spawn(program, words, { cwd: folder, env, windowsHide: true });
     const end = (): void => void child.kill("SIGKILL");
     io.signal.addEventListener("abort", end, { once: true });
@@ -26,12 +35,19 @@ export async function runInstalled(program: string, { words, target, typed, read
     void feed(child.stdin, readsInput ? io.stdin : []);
     // what it says of a failure is to name what was typed
     const names = [...typed, [dialled, written] as const].sort(([a], [b]) => b.length - a.length);
-    const shown = (data: Buffer): string => names.reduce((text, [real, name]) => text.replaceAll(real, () => name), data.toString("utf8"));
+    const shown = (data: Buffer): string =>
+      names.reduce((text, [real, name]) => text.replaceAll(real, () => name), data.toString("utf8"));
     try {
-      const [[code]] = await Promise.all([once(child, "close"), pass(child.stdout, io.stdout, (data) => data), pass(child.stderr, io.stderr, shown)]);
+      const [[code]] = await Promise.all([
+        once(child, "close"),
+        pass(child.stdout, io.stdout, (data) => data),
+        pass(child.stderr, io.stderr, shown),
+      ]);
       return (code as number | null) ?? 1;
     } catch (error) {
-      io.stderr.write(`kubectl: ${program} cannot be started: ${(error as NodeJS.ErrnoException).code ?? String(error)}\n`);
+      io.stderr.write(
+        `kubectl: ${program} cannot be started: ${(error as NodeJS.ErrnoException).code ?? String(error)}\n`,
+      );
       return 126;
     } finally {
       io.signal.removeEventListener("abort", end);
@@ -59,7 +75,10 @@ async function pass(from: Readable, to: ProgramOutput, shown: (data: Buffer) => 
 }
 
 /** With the address at which the machine finds the server, and the name by which the host knows it for its certificate. */
-function kubeconfigOf(target: Target, { addressBook }: ProgramIo): { readonly config: object; readonly dialled: string; readonly written: string } {
+function kubeconfigOf(
+  target: Target,
+  { addressBook }: ProgramIo,
+): { readonly config: object; readonly dialled: string; readonly written: string } {
   const url = new URL(target.server);
   const isSecure = url.protocol === "https:";
   const host = url.hostname.replace(/^\[|\]$/g, "");

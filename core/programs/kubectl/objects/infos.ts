@@ -25,11 +25,22 @@ export async function ensureNamespace(session: Session, { object, source }: Mani
     mapping = await session.discovery.kind(apiVersion, kind, source);
   } catch (error) {
     if (!(error instanceof KubectlError)) throw error;
-    throw new KubectlError(error.message.replace('name: "" namespace: ""', `name: ${JSON.stringify(name)} namespace: ${JSON.stringify(namespaceOf(object))}`));
+    throw new KubectlError(
+      error.message.replace(
+        'name: "" namespace: ""',
+        `name: ${JSON.stringify(name)} namespace: ${JSON.stringify(namespaceOf(object))}`,
+      ),
+    );
   }
   if (!mapping.namespaced) {
     const own = namespaceOf(object);
-    return { mapping, namespace: "", name, object: own === "" ? object : withAt(object, ["metadata", "namespace"], undefined), source };
+    return {
+      mapping,
+      namespace: "",
+      name,
+      object: own === "" ? object : withAt(object, ["metadata", "namespace"], undefined),
+      source,
+    };
   }
   const own = namespaceOf(object);
   if (own !== "" && session.namespaceGiven && own !== session.namespace) {

@@ -14,7 +14,12 @@ export interface ObjectMeta {
   readonly generation?: number;
   readonly labels?: Readonly<Record<string, string>>;
   readonly annotations?: Readonly<Record<string, string>>;
-  readonly ownerReferences?: readonly { readonly uid: string; readonly controller?: boolean; readonly kind: string; readonly name: string }[];
+  readonly ownerReferences?: readonly {
+    readonly uid: string;
+    readonly controller?: boolean;
+    readonly kind: string;
+    readonly name: string;
+  }[];
 }
 
 /** An object of the API. */
@@ -102,7 +107,10 @@ export function sorted(value: unknown): unknown {
 /** Without what Go leaves out as empty: "", false, and lists and maps of nothing. */
 export function filled(object: Json): Json {
   const isEmpty = (value: unknown): boolean =>
-    value === undefined || value === "" || value === false || (typeof value === "object" && Object.keys(value ?? {}).length === 0);
+    value === undefined ||
+    value === "" ||
+    value === false ||
+    (typeof value === "object" && Object.keys(value ?? {}).length === 0);
   return Object.fromEntries(Object.entries(object).filter(([, value]) => !isEmpty(value)));
 }
 

@@ -27,14 +27,16 @@ function filesOf(session: Session, name: string, recursive: boolean): string[] {
     folder = statSync(real).isDirectory();
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    if (code === "ENOENT" || code === "ENOTDIR") throw new KubectlError(`the path ${JSON.stringify(name)} does not exist`);
+    if (code === "ENOENT" || code === "ENOTDIR")
+      throw new KubectlError(`the path ${JSON.stringify(name)} does not exist`);
     throw new KubectlError(`the path ${JSON.stringify(name)} cannot be accessed: stat ${name}: ${goError(error)}`);
   }
   if (!folder) return [name];
   const found: string[] = [];
   for (const entry of readdirSync(real, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1))) {
     const inner = name === "." ? entry.name : join(name, entry.name);
-    if (entry.isDirectory() ? recursive : ENDINGS.test(entry.name)) found.push(...(entry.isDirectory() ? filesOf(session, inner, true) : [inner]));
+    if (entry.isDirectory() ? recursive : ENDINGS.test(entry.name))
+      found.push(...(entry.isDirectory() ? filesOf(session, inner, true) : [inner]));
   }
   return found;
 }
@@ -42,8 +44,12 @@ function filesOf(session: Session, name: string, recursive: boolean): string[] {
 /** By the host's curl, which knows what a lab has at addresses of the web. */
 async function fetched({ io }: Session, url: string): Promise<string> {
   const said = { out: "", err: "" };
-  const into = (stream: "out" | "err"): ProgramOutput => ({ isTerminal: false, write: (data) => void (said[stream] += data.toString()) });
-  if ((await io.spawn?.(["curl", "-fsSL", url], {}, { stdout: into("out"), stderr: into("err") })) === 0) return said.out;
+  const into = (stream: "out" | "err"): ProgramOutput => ({
+    isTerminal: false,
+    write: (data) => void (said[stream] += data.toString()),
+  });
+  if ((await io.spawn?.(["curl", "-fsSL", url], {}, { stdout: into("out"), stderr: into("err") })) === 0)
+    return said.out;
   throw new KubectlError(`unable to read URL ${JSON.stringify(url)}: ${said.err.trim()}`);
 }
 
@@ -58,7 +64,10 @@ function documentsOf(text: string, source: string): Json[] {
         `error parsing ${source}: error converting YAML to JSON: yaml: ${line === undefined ? "" : `line ${line}: `}${error.message.split("\n")[0]!.replace(/ at line \d+, column \d+:?$/, "")}`,
       );
     }
-    const value = objectValue(document, (words) => new KubectlError(`error parsing ${source}: error converting YAML to JSON: ${words}`));
+    const value = objectValue(
+      document,
+      (words) => new KubectlError(`error parsing ${source}: error converting YAML to JSON: ${words}`),
+    );
     if (value === null) continue;
     if (!isObject(value))
       throw new KubectlError(
@@ -70,14 +79,25 @@ function documentsOf(text: string, source: string): Json[] {
 }
 
 /** @param check refuse what has no kind in the validator's words rather than the decoder's. @throws KubectlError */
-export async function readManifests(session: Session, names: readonly string[], recursive: boolean, check: boolean): Promise<Manifest[]> {
+export async function readManifests(
+  session: Session,
+  names: readonly string[],
+  recursive: boolean,
+  check: boolean,
+): Promise<Manifest[]> {
   const found: Manifest[] = [];
   for (const name of names) {
     const isUrl = /^https?:\/\//.test(name);
     const sources = name === "-" ? ["STDIN"] : isUrl ? [name] : filesOf(session, name, recursive);
-    if (sources.length === 0) throw new KubectlError(`error reading [${name}]: recognized file extensions are [.json .yaml .yml]`);
+    if (sources.length === 0)
+      throw new KubectlError(`error reading [${name}]: recognized file extensions are [.json .yaml .yml]`);
     for (const source of sources) {
-      const text = name === "-" ? await session.readStdin() : isUrl ? await fetched(session, name) : decodeYaml(session.read(source));
+      const text =
+        name === "-"
+          ? await session.readStdin()
+          : isUrl
+            ? await fetched(session, name)
+            : decodeYaml(session.read(source));
       for (const document of documentsOf(text, source)) addAll(found, objectsOf(document, source, check));
     }
   }

@@ -39,11 +39,14 @@ export async function wantedOf(
   options: WantedOptions = {},
 ): Promise<{ wanted: Wanted[]; several: boolean; single: boolean }> {
   const { discovery } = session;
-  const place = (mapping: Mapping): string => (mapping.namespaced && options.allNamespaces !== true ? session.namespace : "");
+  const place = (mapping: Mapping): string =>
+    mapping.namespaced && options.allNamespaces !== true ? session.namespace : "";
   const selecting = Boolean(options.selector) || Boolean(options.fieldSelector);
   const named = (): void => {
-    if (selecting || options.all === true) throw new KubectlError("name cannot be provided when a selector is specified");
-    if (options.allNamespaces === true) throw new KubectlError("a resource cannot be retrieved by name across all namespaces");
+    if (selecting || options.all === true)
+      throw new KubectlError("name cannot be provided when a selector is specified");
+    if (options.allNamespaces === true)
+      throw new KubectlError("a resource cannot be retrieved by name across all namespaces");
   };
   if (args.some((arg) => arg.includes("/"))) {
     if (!args.every((arg) => arg.includes("/"))) throw new KubectlError(BOTH_FORMS);
@@ -52,9 +55,11 @@ export async function wantedOf(
     const types = new Set<Mapping>();
     for (const arg of args) {
       const parts = arg.split("/");
-      if (parts.length !== 2) throw new KubectlError(`arguments in resource/name form may not have more than one slash`);
+      if (parts.length !== 2)
+        throw new KubectlError(`arguments in resource/name form may not have more than one slash`);
       const [type, name] = parts as [string, string];
-      if (type === "" || name === "") throw new KubectlError(`arguments in resource/name form must have a single resource and name`);
+      if (type === "" || name === "")
+        throw new KubectlError(`arguments in resource/name form must have a single resource and name`);
       const mapping = await discovery.resolve(type);
       types.add(mapping);
       wanted.push({ mapping, namespace: place(mapping), name });
@@ -72,8 +77,13 @@ export async function wantedOf(
       single: names.length === 1 && mappings.length === 1,
     };
   }
-  if (options.namesNeeded === true && !selecting && options.all !== true) throw new KubectlError("resource(s) were provided, but no name was specified");
-  return { wanted: mappings.map((mapping) => ({ mapping, namespace: place(mapping), name: undefined })), several, single: false };
+  if (options.namesNeeded === true && !selecting && options.all !== true)
+    throw new KubectlError("resource(s) were provided, but no name was specified");
+  return {
+    wanted: mappings.map((mapping) => ({ mapping, namespace: place(mapping), name: undefined })),
+    several,
+    single: false,
+  };
 }
 
 export interface InfosOptions extends WantedOptions {
@@ -90,19 +100,33 @@ const NO_RESOURCES =
   "You must provide one or more resources by argument or filename.\nExample resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'";
 
 /** Every object that is meant, as it is on the server (those of files as they are written, unless `live`). */
-export async function infosOf(session: Session, args: readonly string[], options: InfosOptions = {}): Promise<{ infos: Info[]; errors: unknown[] }> {
+export async function infosOf(
+  session: Session,
+  args: readonly string[],
+  options: InfosOptions = {},
+): Promise<{ infos: Info[]; errors: unknown[] }> {
   const infos: Info[] = [];
   const errors: unknown[] = [];
   const filenames = options.filenames ?? [];
   if (filenames.length > 0) {
-    if (args.length > 0) throw new KubectlError("when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well");
-    for (const manifest of labelled(await readManifests(session, filenames, options.recursive === true, false), options.selector)) {
+    if (args.length > 0)
+      throw new KubectlError(
+        "when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well",
+      );
+    for (const manifest of labelled(
+      await readManifests(session, filenames, options.recursive === true, false),
+      options.selector,
+    )) {
       const info = await ensureNamespace(session, manifest);
       if (options.live !== true) infos.push(info);
       else
         await collect(
           errors,
-          async () => void infos.push({ ...info, object: await session.client.get<KubeObject>(pathOf(info.mapping, info.namespace, info.name)) }),
+          async () =>
+            void infos.push({
+              ...info,
+              object: await session.client.get<KubeObject>(pathOf(info.mapping, info.namespace, info.name)),
+            }),
         );
     }
     return { infos, errors };
@@ -110,7 +134,8 @@ export async function infosOf(session: Session, args: readonly string[], options
   if (args.length === 0) throw new KubectlError(options.nothing ?? NO_RESOURCES);
   const { wanted } = await wantedOf(session, args, { ...options, namesNeeded: options.namesNeeded ?? true });
   for (const { mapping, namespace, name } of wanted) {
-    const add = (object: KubeObject): void => void infos.push({ mapping, namespace: namespaceOf(object), name: nameOf(object), object, source: "" });
+    const add = (object: KubeObject): void =>
+      void infos.push({ mapping, namespace: namespaceOf(object), name: nameOf(object), object, source: "" });
     await collect(errors, async () => {
       try {
         if (name !== undefined) add(await session.client.get<KubeObject>(pathOf(mapping, namespace, name)));
@@ -145,12 +170,18 @@ function labelled(manifests: readonly Manifest[], selector = ""): readonly Manif
     const wanted = parseLabelSelector(selector);
     return manifests.filter(({ object }) => matchesLabels(wanted, object.metadata.labels));
   } catch (error) {
-    throw new KubectlError(`the provided selector ${JSON.stringify(selector)} is not valid: ${(error as Error).message}`);
+    throw new KubectlError(
+      `the provided selector ${JSON.stringify(selector)} is not valid: ${(error as Error).message}`,
+    );
   }
 }
 
 /** Works through the objects of -f in their order, in which one may bring the type of the next. One that fails stops no other. */
-export async function eachOfFiles(session: Session, verb: string, work: (info: Info) => Promise<void>): Promise<undefined> {
+export async function eachOfFiles(
+  session: Session,
+  verb: string,
+  work: (info: Info) => Promise<void>,
+): Promise<undefined> {
   const { flags } = session;
   if (flags.strings("filename").length === 0) throw new KubectlError("must specify one of -f and -k");
   if (session.args.length > 0) throw session.usage(`Unexpected args: [${session.args.join(" ")}]`);
@@ -203,7 +234,8 @@ export async function listAll(
       },
     });
     // items of a list do not say what they are
-    for (const item of mapsAt(page, "items")) found.push({ apiVersion: apiVersionOf(mapping), kind: mapping.kind, ...item } as KubeObject);
+    for (const item of mapsAt(page, "items"))
+      found.push({ apiVersion: apiVersionOf(mapping), kind: mapping.kind, ...item } as KubeObject);
     next = textAt(page, "metadata.continue") || undefined;
   }
   return found;

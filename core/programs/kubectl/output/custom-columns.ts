@@ -12,7 +12,8 @@ export function readColumns(spec: string): CustomColumn[] {
   if (spec === "") throw new KubectlError("custom-columns format specified but no custom columns given");
   return spec.split(",").map((part) => {
     const colon = part.indexOf(":");
-    if (colon < 0) throw new KubectlError(`unexpected custom-columns spec: ${part}, expected <header>:<json-path-expr>`);
+    if (colon < 0)
+      throw new KubectlError(`unexpected custom-columns spec: ${part}, expected <header>:<json-path-expr>`);
     return { header: part.slice(0, colon), path: new JsonPath(relaxed(part.slice(colon + 1))) };
   });
 }

@@ -87,7 +87,13 @@ function truth(value: unknown): boolean {
 }
 
 function size(value: unknown): number {
-  return Array.isArray(value) ? value.length : isObject(value) ? Object.keys(value).length : typeof value === "string" ? Buffer.byteLength(value) : 0;
+  return Array.isArray(value)
+    ? value.length
+    : isObject(value)
+      ? Object.keys(value).length
+      : typeof value === "string"
+        ? Buffer.byteLength(value)
+        : 0;
 }
 
 const less = (a: unknown, b: unknown): boolean => (a as number) < (b as number);
@@ -122,12 +128,17 @@ const FUNCTIONS: Readonly<Record<string, (...values: readonly unknown[]) => unkn
   or: (...values) => values.find(truth) ?? values.at(-1),
   len: size,
   index: (value, ...keys) =>
-    keys.reduce((here: unknown, key) => (Array.isArray(here) ? (here as unknown[])[Number(key)] : isObject(here) ? here[String(key)] : undefined), value),
+    keys.reduce(
+      (here: unknown, key) =>
+        Array.isArray(here) ? (here as unknown[])[Number(key)] : isObject(here) ? here[String(key)] : undefined,
+      value,
+    ),
   print: (...values) => values.map(shown).join(""),
   println: (...values) => `${printed(values)}\n`,
   printf: (format, ...values) => formatted(String(format), values),
   base64decode: (value) => Buffer.from(String(value), "base64").toString("utf8"),
-  exists: (value, ...keys) => keys.reduce((here: unknown, key) => (isObject(here) ? here[String(key)] : undefined), value) !== undefined,
+  exists: (value, ...keys) =>
+    keys.reduce((here: unknown, key) => (isObject(here) ? here[String(key)] : undefined), value) !== undefined,
 };
 
 class Scope {
@@ -200,7 +211,11 @@ function evaluate(words: readonly string[], scope: Scope): unknown {
 }
 
 function run(nodes: readonly Node[], scope: Scope): string {
-  return nodes.map((node) => (node.kind === "text" ? node.text : node.kind === "action" ? action(node.words, scope) : block(node, scope))).join("");
+  return nodes
+    .map((node) =>
+      node.kind === "text" ? node.text : node.kind === "action" ? action(node.words, scope) : block(node, scope),
+    )
+    .join("");
 }
 
 function action(words: readonly string[], scope: Scope): string {

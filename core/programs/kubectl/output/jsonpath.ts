@@ -8,7 +8,12 @@ type Step =
   | { readonly kind: "field"; readonly name: string }
   | { readonly kind: "recursive" }
   | { readonly kind: "wildcard" }
-  | { readonly kind: "slice"; readonly from: number | undefined; readonly to: number | undefined; readonly step: number }
+  | {
+      readonly kind: "slice";
+      readonly from: number | undefined;
+      readonly to: number | undefined;
+      readonly step: number;
+    }
   | { readonly kind: "index"; readonly at: number }
   | { readonly kind: "union"; readonly paths: readonly Path[] }
   | { readonly kind: "filter"; readonly left: Operand; readonly operator: string; readonly right: Operand | undefined };
@@ -24,12 +29,17 @@ function fail(message: string): KubectlError {
 export function relaxed(expression: string): string {
   if (expression === "") return "";
   const match = /^(?:\{\.?([^{}]+)\}|\.?([^{}]+))$/.exec(expression);
-  if (match === null) throw fail(`unexpected path string, expected a 'name1.name2' or '.name1.name2' or '{name1.name2}' or '{.name1.name2}'`);
+  if (match === null)
+    throw fail(
+      `unexpected path string, expected a 'name1.name2' or '.name1.name2' or '{name1.name2}' or '{.name1.name2}'`,
+    );
   return `{.${match[1] ?? match[2]!}}`;
 }
 
 function unquoted(text: string): string {
-  return text.slice(1, -1).replace(/\\(["'\\nrt])/g, (_, char: string) => ({ n: "\n", r: "\r", t: "\t" })[char] ?? char);
+  return text
+    .slice(1, -1)
+    .replace(/\\(["'\\nrt])/g, (_, char: string) => ({ n: "\n", r: "\r", t: "\t" })[char] ?? char);
 }
 
 /** Where the quotes of `text` at `at` end. */
@@ -49,22 +59,32 @@ function closing(text: string, at: number, open: string, close: string): number 
     else if (char === open) depth++;
     else if (char === close && --depth === 0) return index;
   }
-  throw fail(`error parsing jsonpath ${text}, ${open === "[" ? "unterminated array" : open === "(" ? "unterminated filter" : "unclosed action"}`);
+  throw fail(
+    `error parsing jsonpath ${text}, ${open === "[" ? "unterminated array" : open === "(" ? "unterminated filter" : "unclosed action"}`,
+  );
 }
 
 function operand(text: string): Operand {
   const plain = text.trim();
   if (/^(["']).*\1$/s.test(plain)) return { value: unquoted(plain) };
-  if (plain.startsWith("@") || plain.startsWith("$")) return { path: readPath(plain.slice(1)), root: plain.startsWith("$") };
+  if (plain.startsWith("@") || plain.startsWith("$"))
+    return { path: readPath(plain.slice(1)), root: plain.startsWith("$") };
   if (/^[-+]?\d+(\.\d+)?$/.test(plain)) return { value: Number(plain) };
   if (plain === "true" || plain === "false") return { value: plain === "true" };
   return { path: readPath(plain), root: false };
 }
 
 function filterStep(text: string): Step {
-  const outside = [...text.matchAll(/"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|(==|!=|<=|>=|<|>)/g)].find((match) => match[1] !== undefined);
+  const outside = [...text.matchAll(/"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|(==|!=|<=|>=|<|>)/g)].find(
+    (match) => match[1] !== undefined,
+  );
   if (outside === undefined) return { kind: "filter", left: operand(text), operator: "exists", right: undefined };
-  return { kind: "filter", left: operand(text.slice(0, outside.index)), operator: outside[1]!, right: operand(text.slice(outside.index + outside[1]!.length)) };
+  return {
+    kind: "filter",
+    left: operand(text.slice(0, outside.index)),
+    operator: outside[1]!,
+    right: operand(text.slice(outside.index + outside[1]!.length)),
+  };
 }
 
 function bracketStep(inner: string): Step {
@@ -74,10 +94,13 @@ function bracketStep(inner: string): Step {
   if (/^-?\d+$/.test(text)) return { kind: "index", at: Number(text) };
   const slice = /^(-?\d*):(-?\d*)(?::(-?\d*))?$/.exec(text);
   if (slice !== null) {
-    const number = (part: string | undefined): number | undefined => (part === undefined || part === "" ? undefined : Number(part));
+    const number = (part: string | undefined): number | undefined =>
+      part === undefined || part === "" ? undefined : Number(part);
     return { kind: "slice", from: number(slice[1]), to: number(slice[2]), step: number(slice[3]) ?? 1 };
   }
-  const parts = [...text.matchAll(/"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[^,]+/g)].map(([part]) => part.trim()).filter((part) => part !== "");
+  const parts = [...text.matchAll(/"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[^,]+/g)]
+    .map(([part]) => part.trim())
+    .filter((part) => part !== "");
   const paths = parts.map((part): Path => {
     if (/^["']/.test(part)) return [{ kind: "field", name: unquoted(part) }];
     return /^-?\d+$/.test(part) ? [{ kind: "index", at: Number(part) }] : readPath(part);
@@ -176,7 +199,8 @@ function apply(values: readonly unknown[], step: Step, root: unknown): unknown[]
           throw fail("is not array or slice");
         }
         const at = step.at < 0 ? value.length + step.at : step.at;
-        if (at < 0 || at >= value.length) throw fail(`array index out of bounds: index ${step.at}, length ${value.length}`);
+        if (at < 0 || at >= value.length)
+          throw fail(`array index out of bounds: index ${step.at}, length ${value.length}`);
         return [value[at] as unknown];
       });
     case "slice":
@@ -184,7 +208,8 @@ function apply(values: readonly unknown[], step: Step, root: unknown): unknown[]
     case "union":
       return values.flatMap((value) => step.paths.flatMap((path) => walk([value], path, root)));
     case "filter": {
-      const of = (one: Operand, value: unknown): unknown[] => ("value" in one ? [one.value] : walk([one.root ? root : value], one.path, root));
+      const of = (one: Operand, value: unknown): unknown[] =>
+        "value" in one ? [one.value] : walk([one.root ? root : value], one.path, root);
       return values.flatMap(children).filter((value) => {
         const left = of(step.left, value);
         if (step.right === undefined) return left.length > 0;
@@ -248,7 +273,8 @@ export class JsonPath {
       else if ("path" in piece) text += walk([current], piece.path, root, this.missing).map(shown).join(" ");
       else if ("range" in piece) {
         const end = this.endOf(index);
-        for (const value of walk([current], piece.range, root, this.missing)) text += this.run(value, root, index + 1, end).text;
+        for (const value of walk([current], piece.range, root, this.missing))
+          text += this.run(value, root, index + 1, end).text;
         index = end;
       } else throw fail("not in range, nothing to end");
     }
@@ -257,7 +283,9 @@ export class JsonPath {
 
   private readonly missing = (name: string): void => {
     if (!this.allowsMissing)
-      throw new KubectlError(`error executing jsonpath ${JSON.stringify(this.template)}: Error executing template: ${name} is not found.`);
+      throw new KubectlError(
+        `error executing jsonpath ${JSON.stringify(this.template)}: Error executing template: ${name} is not found.`,
+      );
   };
 
   private endOf(range: number): number {

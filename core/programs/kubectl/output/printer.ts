@@ -11,13 +11,28 @@ import { JsonPath } from "./jsonpath.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 
 export const OUTPUT_FLAGS = [
-  flag.string("output", "json, yaml, name, jsonpath=, jsonpath-as-json=, jsonpath-file=, go-template=, go-template-file=", { shorthand: "o" }),
+  flag.string(
+    "output",
+    "json, yaml, name, jsonpath=, jsonpath-as-json=, jsonpath-file=, go-template=, go-template-file=",
+    { shorthand: "o" },
+  ),
   flag.string("template", "a template, for -o go-template and -o jsonpath"),
   flag.bool("show-managed-fields", "show who owns which fields"),
   flag.bool("allow-missing-template-keys", "a template may name what is not there", { default: "true" }),
 ];
 
-const FORMATS = ["go-template", "go-template-file", "json", "jsonpath", "jsonpath-as-json", "jsonpath-file", "name", "template", "templatefile", "yaml"];
+const FORMATS = [
+  "go-template",
+  "go-template-file",
+  "json",
+  "jsonpath",
+  "jsonpath-as-json",
+  "jsonpath-file",
+  "name",
+  "template",
+  "templatefile",
+  "yaml",
+];
 /** The others that `get` has. */
 export const GET_FORMATS = ["custom-columns", "custom-columns-file", "wide"];
 
@@ -27,7 +42,10 @@ function withoutManagedFields(object: Json): Json {
   const metadata = object["metadata"];
   const plain: Json =
     isObject(metadata) && metadata["managedFields"] !== undefined
-      ? { ...object, metadata: Object.fromEntries(Object.entries(metadata).filter(([name]) => name !== "managedFields")) }
+      ? {
+          ...object,
+          metadata: Object.fromEntries(Object.entries(metadata).filter(([name]) => name !== "managedFields")),
+        }
       : object;
   return Array.isArray(plain["items"]) && String(plain["kind"]).endsWith("List")
     ? { ...plain, items: mapsAt(plain, "items").map(withoutManagedFields) }
@@ -53,7 +71,8 @@ function unknownFormat(format: string, more: readonly string[] = []): KubectlErr
 export function printerOf(session: Session, more: readonly string[] = []): ObjectPrinter | undefined {
   const { format, template } = formatOf(session);
   if (format === "") return undefined;
-  const clean = (object: Json): Json => (session.flags.bool("show-managed-fields") ? object : withoutManagedFields(object));
+  const clean = (object: Json): Json =>
+    session.flags.bool("show-managed-fields") ? object : withoutManagedFields(object);
   const needed = (): string => {
     if (template === "") throw new KubectlError("template format specified but no template given");
     return template;
@@ -69,11 +88,16 @@ export function printerOf(session: Session, more: readonly string[] = []): Objec
     case "name":
       return (object, mapping) => {
         const items = Array.isArray(object["items"]) ? mapsAt(object, "items") : [object];
-        return items.map((one) => `${mapping === undefined ? plainName(one) : objectName(mapping, nameOf(one))}\n`).join("");
+        return items
+          .map((one) => `${mapping === undefined ? plainName(one) : objectName(mapping, nameOf(one))}\n`)
+          .join("");
       };
     case "jsonpath":
     case "jsonpath-file": {
-      const path = new JsonPath(format === "jsonpath" ? needed() : file(), session.flags.bool("allow-missing-template-keys"));
+      const path = new JsonPath(
+        format === "jsonpath" ? needed() : file(),
+        session.flags.bool("allow-missing-template-keys"),
+      );
       return (object) => path.text(clean(object));
     }
     case "jsonpath-as-json": {
@@ -101,7 +125,9 @@ function plainName(object: Json): string {
 
 export type DryRun = "none" | "client" | "server";
 
-export const DRY_RUN_FLAG = flag.string("dry-run", "none, client (send nothing) or server (store nothing)", { default: "none" });
+export const DRY_RUN_FLAG = flag.string("dry-run", "none, client (send nothing) or server (store nothing)", {
+  default: "none",
+});
 
 export function dryRunOf(session: Session): DryRun {
   if (!session.flags.has("dry-run")) return "none";
@@ -116,16 +142,23 @@ export function dryRunOf(session: Session): DryRun {
   throw new KubectlError(`Invalid dry-run value (${value}). Must be "none", "server", or "client".`);
 }
 
-export const dryWords = (session: Session): string => ({ none: "", client: " (dry run)", server: " (server dry run)" })[dryRunOf(session)];
+export const dryWords = (session: Session): string =>
+  ({ none: "", client: " (dry run)", server: " (server dry run)" })[dryRunOf(session)];
 
 /**
  * Prints what was done to an object: `pod/web created (dry run)`, or the object as `-o` says.
  * @param tellDry whether a dry run is said
  */
-export function resultPrinter(session: Session, more: readonly string[] = [], tellDry = true): (mapping: Mapping, object: Json, done: string) => void {
+export function resultPrinter(
+  session: Session,
+  more: readonly string[] = [],
+  tellDry = true,
+): (mapping: Mapping, object: Json, done: string) => void {
   const printer = session.flags.has("output") ? printerOf(session, more) : undefined;
   const suffix = tellDry ? dryWords(session) : "";
   // a binding is not stored: the server answers it with a Status
-  const named = (mapping: Mapping, object: Json): string => (object["kind"] === "Status" ? "status/<unknown>" : objectName(mapping, nameOf(object)));
-  return (mapping, object, done) => session.print(printer === undefined ? `${named(mapping, object)} ${done}${suffix}\n` : printer(object, mapping));
+  const named = (mapping: Mapping, object: Json): string =>
+    object["kind"] === "Status" ? "status/<unknown>" : objectName(mapping, nameOf(object));
+  return (mapping, object, done) =>
+    session.print(printer === undefined ? `${named(mapping, object)} ${done}${suffix}\n` : printer(object, mapping));
 }

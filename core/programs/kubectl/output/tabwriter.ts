@@ -25,7 +25,8 @@ export function tabbed(text: string, format: TabFormat = DESCRIBE, remembered?: 
       const cells = lines[line]!;
       let row = "";
       cells.forEach((cell, column) => {
-        row += column < cells.length - 1 && column < widths.length ? cell + " ".repeat(widths[column]! - wide(cell)) : cell;
+        row +=
+          column < cells.length - 1 && column < widths.length ? cell + " ".repeat(widths[column]! - wide(cell)) : cell;
       });
       out.push(row);
     }
@@ -38,7 +39,8 @@ export function tabbed(text: string, format: TabFormat = DESCRIBE, remembered?: 
       write(start, line);
       let end = line;
       let width = format.minWidth;
-      for (; end < to && column < lines[end]!.length - 1; end++) width = Math.max(width, wide(lines[end]![column]!) + format.padding);
+      for (; end < to && column < lines[end]!.length - 1; end++)
+        width = Math.max(width, wide(lines[end]![column]!) + format.padding);
       if (remembered !== undefined) width = remembered[column] = Math.max(width, remembered[column] ?? 0);
       widths.push(width);
       layOut(line, end);

@@ -32,7 +32,9 @@ const apiResources: KubectlCommand = {
     if (!["", "name", "wide"].includes(output)) throw new KubectlError(`--output ${output} is not available`);
     if (!["", "name", "kind"].includes(order)) throw new KubectlError("--sort-by accepts only name or kind");
     const first = (one: Mapping): string => (order === "" ? one.group : order === "kind" ? one.kind : "");
-    const all = (await session.discovery.preferred()).filter(wanted).sort((a, b) => byText(first(a), first(b)) || byText(a.plural, b.plural));
+    const all = (await session.discovery.preferred())
+      .filter(wanted)
+      .sort((a, b) => byText(first(a), first(b)) || byText(a.plural, b.plural));
     if (output === "name") {
       session.print(all.map((one) => `${qualified(one)}\n`).join(""));
       return undefined;
@@ -46,7 +48,15 @@ const apiResources: KubectlCommand = {
       one.kind,
       ...(wide ? [one.verbs.join(","), one.categories.join(",")] : []),
     ]);
-    if (!flags.bool("no-headers")) rows.unshift(["NAME", "SHORTNAMES", "APIVERSION", "NAMESPACED", "KIND", ...(wide ? ["VERBS", "CATEGORIES"] : [])]);
+    if (!flags.bool("no-headers"))
+      rows.unshift([
+        "NAME",
+        "SHORTNAMES",
+        "APIVERSION",
+        "NAMESPACED",
+        "KIND",
+        ...(wide ? ["VERBS", "CATEGORIES"] : []),
+      ]);
     session.print(tableText(rows));
     return undefined;
   },
@@ -75,8 +85,14 @@ const version: KubectlCommand = {
     const output = flags.string("output");
     const clientVersion = { gitVersion: CLIENT_VERSION, major: "1", minor: "32", platform: "linux/amd64" };
     if (output === "") session.print(`Client Version: ${CLIENT_VERSION}\nKustomize Version: v5.5.0\n`);
-    const server = flags.bool("client") ? undefined : await session.client.get("/version", { query: { timeout: "32s" } });
-    const all = { clientVersion, kustomizeVersion: "v5.5.0", ...(server === undefined ? {} : { serverVersion: server }) };
+    const server = flags.bool("client")
+      ? undefined
+      : await session.client.get("/version", { query: { timeout: "32s" } });
+    const all = {
+      clientVersion,
+      kustomizeVersion: "v5.5.0",
+      ...(server === undefined ? {} : { serverVersion: server }),
+    };
     if (output === "json") session.print(`${JSON.stringify(all, undefined, 2)}\n`);
     else if (output === "yaml") session.print(yamlText(all));
     else if (output !== "") throw new KubectlError(`--output must be 'yaml' or 'json'`);
@@ -92,12 +108,17 @@ const clusterInfo: KubectlCommand = {
     await session.discovery.all();
     const { server } = session.target;
     const path = `/api/v1/namespaces/${session.namespaceGiven ? session.namespace : "kube-system"}/services`;
-    const services = mapsAt(await session.client.get(path, { query: { labelSelector: "kubernetes.io/cluster-service=true" } }), "items");
+    const services = mapsAt(
+      await session.client.get(path, { query: { labelSelector: "kubernetes.io/cluster-service=true" } }),
+      "items",
+    );
     session.print(`Kubernetes control plane is running at ${server}\n`);
     for (const service of services) {
       const [name, port] = [nameOf(service), textAt(mapsAt(service, "spec.ports")[0], "name")];
       const title = textOf(mapAt(service, "metadata.labels")["kubernetes.io/name"]) || name;
-      session.print(`${title} is running at ${server}${path}/${port === "https" ? "https:" : ""}${name}${port && `:${port}`}/proxy\n`);
+      session.print(
+        `${title} is running at ${server}${path}/${port === "https" ? "https:" : ""}${name}${port && `:${port}`}/proxy\n`,
+      );
     }
     session.print("\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n");
     return undefined;

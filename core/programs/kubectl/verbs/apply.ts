@@ -15,7 +15,11 @@ import { threeWayPatch } from "./three-way-patch.ts";
 import { create, patch, validationOf } from "./write.ts";
 import { jsonValue } from "../../../kubernetes/schema/json-text.ts";
 
-async function applyOne(session: Session, info: Info, print: (info: Info, object: Json, done: string) => void): Promise<void> {
+async function applyOne(
+  session: Session,
+  info: Info,
+  print: (info: Info, object: Json, done: string) => void,
+): Promise<void> {
   const { flags, client } = session;
   const path = pathOf(info.mapping, info.namespace, info.name);
   const dry = dryRunOf(session);
@@ -52,16 +56,27 @@ async function applyOne(session: Session, info: Info, print: (info: Info, object
   }
   const made = threeWayPatch(last === undefined ? {} : (jsonValue(last) as Json), wanted, live);
   if (Object.keys(made.patch).length === 0) print(info, live, "unchanged");
-  else print(info, dry === "client" ? live : await patch(session, info, made.kind, made.patch, { fieldValidation: validationOf(session) }), "configured");
+  else
+    print(
+      info,
+      dry === "client"
+        ? live
+        : await patch(session, info, made.kind, made.patch, { fieldValidation: validationOf(session) }),
+      "configured",
+    );
 }
 
 function run(session: Session): Promise<undefined> {
   const result = resultPrinter(session);
   return eachOfFiles(session, "apply", async (info) => {
     try {
-      await applyOne(session, { ...info, object: recorded(session, info.object) }, (_, object, done) => result(info.mapping, object, done));
+      await applyOne(session, { ...info, object: recorded(session, info.object) }, (_, object, done) =>
+        result(info.mapping, object, done),
+      );
     } catch (error) {
-      throw error instanceof StatusError ? withSource(error.status.code === 409 ? "applying patch for" : "creating", info.source, error) : error;
+      throw error instanceof StatusError
+        ? withSource(error.status.code === 409 ? "applying patch for" : "creating", info.source, error)
+        : error;
     }
   });
 }
@@ -70,14 +85,22 @@ const viewLastApplied: KubectlCommand = {
   name: "view-last-applied",
   use: "(TYPE [NAME | -l label] | TYPE/NAME | -f FILENAME)",
   short: "Show what was applied last",
-  flags: [...FILE_FLAGS, SELECTOR_FLAG, ALL_FLAG, flag.string("output", "yaml or json", { shorthand: "o", default: "yaml" })],
+  flags: [
+    ...FILE_FLAGS,
+    SELECTOR_FLAG,
+    ALL_FLAG,
+    flag.string("output", "yaml or json", { shorthand: "o", default: "yaml" }),
+  ],
   run: async (session) => {
     const { infos, errors } = await meant(session);
     throwAll(errors);
     for (const { name, object } of infos) {
       const last = object.metadata.annotations?.[LAST_APPLIED];
-      if (last === undefined) throw new KubectlError(`no last-applied-configuration annotation found on resource: ${name}`);
-      session.print(session.flags.string("output") === "json" ? `${goJson(jsonValue(last), "  ")}\n` : yamlText(jsonValue(last)));
+      if (last === undefined)
+        throw new KubectlError(`no last-applied-configuration annotation found on resource: ${name}`);
+      session.print(
+        session.flags.string("output") === "json" ? `${goJson(jsonValue(last), "  ")}\n` : yamlText(jsonValue(last)),
+      );
     }
     return undefined;
   },

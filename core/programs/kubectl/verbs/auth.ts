@@ -15,21 +15,31 @@ interface Rule {
 
 /** One for each thing that a review speaks of, with all its verbs, in kubectl's order. */
 function rulesOf(review: Json): Rule[] {
-  const each = (rule: Json, list: string): string[] => (listAt(rule, list).length === 0 ? [""] : listAt(rule, list).map(String));
+  const each = (rule: Json, list: string): string[] =>
+    listAt(rule, list).length === 0 ? [""] : listAt(rule, list).map(String);
   const rules = new Map<string, Rule>();
   for (const rule of mapsAt(review, "status.resourceRules")) {
     const things = each(rule, "apiGroups").flatMap((group) =>
-      each(rule, "resources").flatMap((resource) => each(rule, "resourceNames").map((name) => ({ group, resource, name }))),
+      each(rule, "resources").flatMap((resource) =>
+        each(rule, "resourceNames").map((name) => ({ group, resource, name })),
+      ),
     );
     for (const thing of things) {
       const key = JSON.stringify(thing);
-      rules.set(key, { ...thing, url: "", verbs: [...new Set([...(rules.get(key)?.verbs ?? []), ...each(rule, "verbs")])] });
+      rules.set(key, {
+        ...thing,
+        url: "",
+        verbs: [...new Set([...(rules.get(key)?.verbs ?? []), ...each(rule, "verbs")])],
+      });
     }
   }
   const paths = mapsAt(review, "status.nonResourceRules").flatMap((rule) =>
-    each(rule, "nonResourceURLs").flatMap((url) => each(rule, "verbs").map((verb) => ({ group: "", resource: "", name: "", url, verbs: [verb] }))),
+    each(rule, "nonResourceURLs").flatMap((url) =>
+      each(rule, "verbs").map((verb) => ({ group: "", resource: "", name: "", url, verbs: [verb] })),
+    ),
   );
-  const text = ({ verbs, group, resource, name, url }: Rule): string => [verbs.join(" "), group, resource, name, url, ""].join("]");
+  const text = ({ verbs, group, resource, name, url }: Rule): string =>
+    [verbs.join(" "), group, resource, name, url, ""].join("]");
   return [...rules.values(), ...paths].sort((a, b) => byText(text(a), text(b)));
 }
 
@@ -46,20 +56,29 @@ async function canI(session: Session): Promise<number> {
       `[${name}]`,
       `[${verbs.join(" ")}]`,
     ]);
-    session.print(tableText(flags.bool("no-headers") ? rows : [["Resources", "Non-Resource URLs", "Resource Names", "Verbs"], ...rows]));
+    session.print(
+      tableText(
+        flags.bool("no-headers") ? rows : [["Resources", "Non-Resource URLs", "Resource Names", "Verbs"], ...rows],
+      ),
+    );
     return 0;
   }
   if (args.length !== 2 && args.length !== 3)
-    throw new KubectlError("you must specify two arguments: verb resource or verb resource/resourceName.\nSee 'kubectl auth can-i -h' for help and examples.");
+    throw new KubectlError(
+      "you must specify two arguments: verb resource or verb resource/resourceName.\nSee 'kubectl auth can-i -h' for help and examples.",
+    );
   const [verb = "", what = "", third = ""] = args;
   let spec: Json;
   if (what.startsWith("/")) spec = { nonResourceAttributes: { verb, path: what } };
   else {
     const [type = "", inner = ""] = what.split("/");
     const mapping = type === "*" ? undefined : await session.discovery.lookUp(type);
-    if (mapping === undefined && type !== "*") session.warn(`Warning: the server doesn't have a resource type '${type}'\n\n`);
+    if (mapping === undefined && type !== "*")
+      session.warn(`Warning: the server doesn't have a resource type '${type}'\n\n`);
     if (mapping?.namespaced === false && !flags.bool("all-namespaces"))
-      session.warn(`Warning: resource '${mapping.plural}' is not namespace scoped${mapping.group === "" ? "" : ` in group '${mapping.group}'`}\n\n`);
+      session.warn(
+        `Warning: resource '${mapping.plural}' is not namespace scoped${mapping.group === "" ? "" : ` in group '${mapping.group}'`}\n\n`,
+      );
     spec = {
       resourceAttributes: {
         verb,
@@ -106,7 +125,9 @@ export const auth: KubectlCommand = {
         });
         const info = mapsAt({ one: [answer] }, "one")[0]!;
         const extra = Object.entries(
-          (isObject(info["status"]) && isObject(info["status"]["userInfo"]) ? info["status"]["userInfo"]["extra"] : undefined) ?? {},
+          (isObject(info["status"]) && isObject(info["status"]["userInfo"])
+            ? info["status"]["userInfo"]["extra"]
+            : undefined) ?? {},
         );
         const uid = textAt(answer, "status.userInfo.uid");
         session.print(

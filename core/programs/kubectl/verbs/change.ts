@@ -35,7 +35,8 @@ const scale: KubectlCommand = {
   run: async (session) => {
     const { flags } = session;
     const replicas = flags.int("replicas");
-    if (replicas < 0) throw new KubectlError(`The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0`);
+    if (replicas < 0)
+      throw new KubectlError(`The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0`);
     const { infos, errors } = await meant(session);
     const print = resultPrinter(session);
     if (infos.length === 0 && errors.length === 0) throw new KubectlError("no objects passed to scale");
@@ -43,10 +44,12 @@ const scale: KubectlCommand = {
       const [before, now] = [flags.int("current-replicas"), numberAt(info.object, "spec.replicas")];
       const [wanted, version] = [flags.string("resource-version"), textAt(info.object, "metadata.resourceVersion")];
       if (before >= 0 && before !== now) throw new KubectlError(`Expected replicas to be ${before}, was ${now}`);
-      if (wanted !== "" && wanted !== version) throw new KubectlError(`Expected resource version to be ${wanted}, was ${version}`);
+      if (wanted !== "" && wanted !== version)
+        throw new KubectlError(`Expected resource version to be ${wanted}, was ${version}`);
       // what was expected has to hold when it is written
       const metadata = before >= 0 || wanted !== "" ? { resourceVersion: version } : {};
-      if (dryRunOf(session) !== "client") await patch(session, info, "merge", { metadata, spec: { replicas } }, {}, "scale");
+      if (dryRunOf(session) !== "client")
+        await patch(session, info, "merge", { metadata, spec: { replicas } }, {}, "scale");
       await change(session, info, info.object);
       print(info.mapping, info.object, "scaled");
     }
@@ -59,7 +62,10 @@ const autoscale: KubectlCommand = {
   name: "autoscale",
   use: "(-f FILENAME | TYPE NAME | TYPE/NAME) [--min=MINPODS] --max=MAXPODS [--cpu-percent=CPU]",
   short: "Have the number of pods follow what they have to do",
-  examples: ["kubectl autoscale deployment web --min=2 --max=10", "kubectl autoscale deployment web --max=5 --cpu-percent=80"],
+  examples: [
+    "kubectl autoscale deployment web --min=2 --max=10",
+    "kubectl autoscale deployment web --max=5 --cpu-percent=80",
+  ],
   required: ["max"],
   flags: [
     ...FILE_FLAGS,
@@ -75,7 +81,8 @@ const autoscale: KubectlCommand = {
     const { flags } = session;
     const [min, max, busy] = [flags.int("min"), flags.int("max"), flags.int("cpu-percent")];
     if (max < 1) throw new KubectlError(`--max=MAXPODS is required and must be at least 1, max: ${max}`);
-    if (max < min) throw new KubectlError(`--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`);
+    if (max < min)
+      throw new KubectlError(`--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`);
     const { infos, errors } = await meant(session);
     const print = resultPrinter(session);
     const mapping = await session.discovery.kind("autoscaling/v1", "HorizontalPodAutoscaler", "");
@@ -97,7 +104,11 @@ const autoscale: KubectlCommand = {
         spec,
         status: { currentReplicas: 0, desiredReplicas: 0 },
       };
-      print(mapping, dryRunOf(session) === "client" ? made : await create(session, mapping, namespace, made), "autoscaled");
+      print(
+        mapping,
+        dryRunOf(session) === "client" ? made : await create(session, mapping, namespace, made),
+        "autoscaled",
+      );
     }
     throwAll(errors);
     return undefined;
@@ -105,12 +116,18 @@ const autoscale: KubectlCommand = {
 };
 
 /** An object without what every write changes. */
-const bare = (object: Json): Json => ["managedFields", "resourceVersion"].reduce((one, name) => withAt(one, ["metadata", name], undefined), object);
+const bare = (object: Json): Json =>
+  ["managedFields", "resourceVersion"].reduce((one, name) => withAt(one, ["metadata", name], undefined), object);
 
 /** What the server would make of it. */
 function patched(object: Json, kind: string, body: unknown): Json {
   try {
-    if (kind === "strategic") return strategicMerge({ apiVersion: textAt(object, "apiVersion"), kind: textAt(object, "kind") }, object, body as Json);
+    if (kind === "strategic")
+      return strategicMerge(
+        { apiVersion: textAt(object, "apiVersion"), kind: textAt(object, "kind") },
+        object,
+        body as Json,
+      );
     return (kind === "json" ? jsonPatch(object, body as unknown[]) : jsonMerge(object, body)) as Json;
   } catch (error) {
     throw new KubectlError((error as Error).message);
@@ -135,15 +152,19 @@ const patchVerb: KubectlCommand = {
   run: async (session) => {
     const { flags } = session;
     const kind = flags.string("type");
-    if (!["json", "merge", "strategic"].includes(kind)) throw session.usage(`--type must be one of [json merge strategic], not ${JSON.stringify(kind)}`);
+    if (!["json", "merge", "strategic"].includes(kind))
+      throw session.usage(`--type must be one of [json merge strategic], not ${JSON.stringify(kind)}`);
     const file = flags.string("patch-file");
     const text = file === "" ? flags.string("patch") : decodeYaml(session.read(file, "unable to read patch file: "));
-    if (text === "") throw new KubectlError("must specify --patch or --patch-file containing the contents of the patch");
+    if (text === "")
+      throw new KubectlError("must specify --patch or --patch-file containing the contents of the patch");
     let body: unknown;
     try {
       body = parseObjectYaml(text);
     } catch (error) {
-      throw new KubectlError(`unable to parse ${JSON.stringify(text)}: yaml: ${(error as Error).message.split("\n")[0]!}`);
+      throw new KubectlError(
+        `unable to parse ${JSON.stringify(text)}: yaml: ${(error as Error).message.split("\n")[0]!}`,
+      );
     }
     const { infos, errors } = await meant(session);
     // this verb says nothing of a dry run
@@ -152,10 +173,19 @@ const patchVerb: KubectlCommand = {
       const after =
         dryRunOf(session) === "client"
           ? patched(info.object, kind, body)
-          : await patch(session, info, kind as PatchKind, isObject(body) ? recorded(session, body) : body, {}, flags.string("subresource"));
+          : await patch(
+              session,
+              info,
+              kind as PatchKind,
+              isObject(body) ? recorded(session, body) : body,
+              {},
+              flags.string("subresource"),
+            );
       const same = isDeepStrictEqual(bare(after), bare(info.object));
       print(
-        after["kind"] === "Scale" ? { ...info.mapping, group: "autoscaling", kind: "Scale", singular: "scale" } : info.mapping,
+        after["kind"] === "Scale"
+          ? { ...info.mapping, group: "autoscaling", kind: "Scale", singular: "scale" }
+          : info.mapping,
         after,
         same ? "patched (no change)" : "patched",
       );
@@ -190,12 +220,20 @@ const replace: KubectlCommand = {
       const { mapping, namespace, name } = info;
       const [path, body] = [pathOf(mapping, namespace, name), saved(session, info.object)];
       try {
-        if (!force) return print(mapping, dryRunOf(session) === "client" ? body : await client.send("PUT", path, { body, query }), "replaced");
-        await client.send("DELETE", path, { body: { propagationPolicy: "Background", ...(grace >= 0 && { gracePeriodSeconds: grace }) } });
+        if (!force)
+          return print(
+            mapping,
+            dryRunOf(session) === "client" ? body : await client.send("PUT", path, { body, query }),
+            "replaced",
+          );
+        await client.send("DELETE", path, {
+          body: { propagationPolicy: "Background", ...(grace >= 0 && { gracePeriodSeconds: grace }) },
+        });
         session.print(deletedText(session, info));
         await untilGone(session, info, Number.POSITIVE_INFINITY);
       } catch (error) {
-        if (!force || !isReason(error, "NotFound")) throw error instanceof StatusError ? withSource("replacing", info.source, error) : error;
+        if (!force || !isReason(error, "NotFound"))
+          throw error instanceof StatusError ? withSource("replacing", info.source, error) : error;
       }
       print(mapping, await create(session, mapping, namespace, body), "replaced");
     });

@@ -41,10 +41,14 @@ async function loggedPods(session: Session): Promise<readonly Json[]> {
   if (word !== undefined && selector !== "") throw session.usage("only a selector (-l) or a POD name is allowed");
   if (selector !== "") return labelled(session, selector);
   if (word === undefined)
-    throw session.usage("expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command");
+    throw session.usage(
+      "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command",
+    );
   const pods = await podsOf(session, word).catch((error: unknown) => {
     if (!(error instanceof StatusError) || error.reason !== "NotFound") throw error;
-    throw new KubectlError(`error from server (NotFound): ${error.message} in namespace ${JSON.stringify(session.namespace)}`);
+    throw new KubectlError(
+      `error from server (NotFound): ${error.message} in namespace ${JSON.stringify(session.namespace)}`,
+    );
   });
   if (pods.length > 1) session.warn(`Found ${pods.length} pods, using pod/${nameOf(pods[0]!)}\n`);
   return pods.slice(0, 1);
@@ -58,8 +62,12 @@ function loggedContainers(session: Session, pod: Json): string[] {
   const names = (list: string): string[] => mapsAt(pod, `spec.${list}`).map((one) => textAt(one, "name"));
   const all = ["initContainers", "containers", "ephemeralContainers"].flatMap(names);
   if (session.flags.bool("all-containers")) return all;
-  const asked = session.flags.string("container") || session.args[1] || textOf(mapAt(pod, "metadata.annotations")["kubectl.kubernetes.io/default-container"]);
-  if (asked !== "" && !all.includes(asked)) throw new KubectlError(`container ${asked} is not valid for pod ${nameOf(pod)}`);
+  const asked =
+    session.flags.string("container") ||
+    session.args[1] ||
+    textOf(mapAt(pod, "metadata.annotations")["kubectl.kubernetes.io/default-container"]);
+  if (asked !== "" && !all.includes(asked))
+    throw new KubectlError(`container ${asked} is not valid for pod ${nameOf(pod)}`);
   if (asked !== "") return [asked];
   const shown = [
     ...names("containers"),
@@ -85,7 +93,9 @@ async function printLog(session: Session, pod: Json, name: string): Promise<void
   };
   const stream = await session.client.stream(await podsPath(session, pod, "log"), { query, accept: "*/*" });
   if (!flags.bool("prefix")) for await (const chunk of stream.chunks) session.io.stdout.write(chunk);
-  else for await (const line of createInterface({ input: Readable.from(stream.chunks) })) session.print(`[pod/${nameOf(pod)}/${name}] ${line}\n`);
+  else
+    for await (const line of createInterface({ input: Readable.from(stream.chunks) }))
+      session.print(`[pod/${nameOf(pod)}/${name}] ${line}\n`);
 }
 
 const logs: KubectlCommand = {
@@ -106,7 +116,9 @@ const logs: KubectlCommand = {
   run: async (session) => {
     const pods = await loggedPods(session);
     if (pods.length === 0) session.warn(`No resources found in ${session.namespace} namespace.\n`);
-    const printers = pods.flatMap((pod) => loggedContainers(session, pod).map((name) => () => printLog(session, pod, name)));
+    const printers = pods.flatMap((pod) =>
+      loggedContainers(session, pod).map((name) => () => printLog(session, pod, name)),
+    );
     if (session.flags.bool("follow")) await Promise.all(printers.map((print) => print()));
     else for (const print of printers) await print();
     return undefined;
@@ -145,15 +157,25 @@ const cp: KubectlCommand = {
     const { args, flags, io } = session;
     if (args.length !== 2) throw new KubectlError("source and destination are required");
     const [from, to] = args.map((word) => /^(?:([^/:]+)\/)?([^/:]+):(.*)$/.exec(word));
-    if (!from === !to) throw new KubectlError(`one of src or dest must be a ${from ? "local" : "remote"} file specification`);
+    if (!from === !to)
+      throw new KubectlError(`one of src or dest must be a ${from ? "local" : "remote"} file specification`);
     const [, namespace = session.namespace, pod = "", path = ""] = (from ?? to)!;
     const LOCAL = args[from ? 1 : 0]!;
     if (path === "" || LOCAL === "") throw new KubectlError("filepath can not be empty");
     const remote = to && path.endsWith("/") ? path + posix.basename(LOCAL) : path;
-    const passed = [...givenGlobalFlags(flags), ...(flags.changed("container") ? [`--container=${flags.string("container")}`] : [])];
+    const passed = [
+      ...givenGlobalFlags(flags),
+      ...(flags.changed("container") ? [`--container=${flags.string("container")}`] : []),
+    ];
     const script = `T=$(mktemp -d) || exit; trap 'rm -rf "$T" "$T.tar"' EXIT; ${from ? COPY.out : COPY.in}`;
     const inside = ["kubectl", "exec", "-i", ...passed, "-n", namespace, pod, "--"];
-    return (await io.spawn?.(["bash", "-c", script, "kubectl", ...inside], { LOCAL, FOLDER: posix.dirname(remote), NAME: posix.basename(remote) })) ?? 1;
+    return (
+      (await io.spawn?.(["bash", "-c", script, "kubectl", ...inside], {
+        LOCAL,
+        FOLDER: posix.dirname(remote),
+        NAME: posix.basename(remote),
+      })) ?? 1
+    );
   },
 };
 

@@ -35,7 +35,9 @@ export async function untilGone(
 
 export function deletedText(session: Session, { mapping, name }: Info, how = ""): string {
   const kind = qualified(mapping, mapping.kind.toLowerCase());
-  return session.flags.string("output") === "name" ? `${kind}/${name}\n` : `${kind} "${name}" ${how}deleted${dryWords(session)}\n`;
+  return session.flags.string("output") === "name"
+    ? `${kind}/${name}\n`
+    : `${kind} "${name}" ${how}deleted${dryWords(session)}\n`;
 }
 
 async function run(session: Session): Promise<undefined> {
@@ -46,8 +48,15 @@ async function run(session: Session): Promise<undefined> {
   // at once only with --force
   if (!force && grace === 0) grace = 1;
   const cascade = flags.string("cascade");
-  const policy = { background: "Background", foreground: "Foreground", orphan: "Orphan", true: "Background", false: "Orphan" }[cascade];
-  if (policy === undefined) throw new KubectlError(`invalid cascade value (${cascade}). Must be "background", "foreground", or "orphan"`);
+  const policy = {
+    background: "Background",
+    foreground: "Foreground",
+    orphan: "Orphan",
+    true: "Background",
+    false: "Orphan",
+  }[cascade];
+  if (policy === undefined)
+    throw new KubectlError(`invalid cascade value (${cascade}). Must be "background", "foreground", or "orphan"`);
   const dry = dryRunOf(session);
   const ignore = flags.bool("ignore-not-found") || flags.bool("all");
   const { infos, errors } = await meant(session, session.args, { live: false, ignoreNotFound: ignore });
@@ -58,16 +67,27 @@ async function run(session: Session): Promise<undefined> {
   const deleted: Info[] = [];
   for (const info of infos) {
     try {
-      const body = { kind: "DeleteOptions", apiVersion: "v1", propagationPolicy: policy, ...(grace >= 0 ? { gracePeriodSeconds: grace } : {}) };
-      if (dry !== "client") await client.send("DELETE", pathOf(info.mapping, info.namespace, info.name), { body, query: writeQuery(session) });
+      const body = {
+        kind: "DeleteOptions",
+        apiVersion: "v1",
+        propagationPolicy: policy,
+        ...(grace >= 0 ? { gracePeriodSeconds: grace } : {}),
+      };
+      if (dry !== "client")
+        await client.send("DELETE", pathOf(info.mapping, info.namespace, info.name), {
+          body,
+          query: writeQuery(session),
+        });
       session.print(deletedText(session, info, force && grace === 0 ? "force " : ""));
       deleted.push(info);
     } catch (error) {
       if (!(error instanceof Error) || error.name !== "StatusError") throw error;
-      if (!(ignore && isReason(error, "NotFound"))) errors.push(info.source === "" ? error : withSource("deleting", info.source, error));
+      if (!(ignore && isReason(error, "NotFound")))
+        errors.push(info.source === "" ? error : withSource("deleting", info.source, error));
     }
   }
-  if (infos.length === 0 && errors.length === 0 && !flags.bool("ignore-not-found")) session.print("No resources found\n");
+  if (infos.length === 0 && errors.length === 0 && !flags.bool("ignore-not-found"))
+    session.print("No resources found\n");
   if (flags.bool("wait") && dry === "none" && !force) {
     const wait = flags.durationMs("timeout");
     for (const info of deleted) await untilGone(session, info, wait > 0 ? Date.now() + wait : Number.POSITIVE_INFINITY);
@@ -86,7 +106,9 @@ export const remove: KubectlCommand = {
     ALL_FLAG,
     ALL_NAMESPACES_FLAG,
     DRY_RUN_FLAG,
-    flag.string("cascade", "background, orphan or foreground: what becomes of the objects that it owns", { default: "background" }),
+    flag.string("cascade", "background, orphan or foreground: what becomes of the objects that it owns", {
+      default: "background",
+    }),
     FIELD_SELECTOR_FLAG,
     flag.bool("force", "do not wait for the kubelet's word"),
     flag.int("grace-period", -1, "seconds that it is given to end"),

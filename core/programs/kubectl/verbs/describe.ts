@@ -1,16 +1,34 @@
 /** `kubectl describe`: an object for people, and the events about it. */
 import { flag, type KubectlCommand } from "../command.ts";
 import { describeCronJob, describeJob } from "../describers/batch.ts";
-import { describeConfigMap, describeBinding, describeRole, describeSecret, describeServiceAccount } from "../describers/configuration.ts";
+import {
+  describeConfigMap,
+  describeBinding,
+  describeRole,
+  describeSecret,
+  describeServiceAccount,
+} from "../describers/configuration.ts";
 import { describeLimitRange, describeNamespace, describeQuota } from "../describers/limits.ts";
 import { describeNode } from "../describers/node.ts";
 import { type Describer, Page } from "../describers/page.ts";
 import { describePod } from "../describers/pod.ts";
 import { describeBudget, describeNetworkPolicy, describePriorityClass } from "../describers/policies.ts";
-import { describeEndpoints, describeIngress, describeIngressClass, describeService, describeSlice } from "../describers/service.ts";
+import {
+  describeEndpoints,
+  describeIngress,
+  describeIngressClass,
+  describeService,
+  describeSlice,
+} from "../describers/service.ts";
 import { describeSigningRequest } from "../describers/signing-request.ts";
 import { describeClaim, describeDriversOfNode, describeStorageClass, describeVolume } from "../describers/storage.ts";
-import { describeAutoscaler, describeDaemonSet, describeDeployment, describeReplicaSet, describeStatefulSet } from "../describers/workloads.ts";
+import {
+  describeAutoscaler,
+  describeDaemonSet,
+  describeDeployment,
+  describeReplicaSet,
+  describeStatefulSet,
+} from "../describers/workloads.ts";
 import { isReason, KubectlError, throwAll } from "../failures.ts";
 import type { Info } from "../objects/infos.ts";
 import { isObject, type Json, textOf } from "../objects/json.ts";
@@ -30,7 +48,9 @@ function heading(name: string): string {
     .replace(/-+/g, " $& ")
     .trim()
     .split(" ");
-  return words.map((word) => (ACRONYMS.has(word.toUpperCase()) ? word.toUpperCase() : word[0]!.toUpperCase() + word.slice(1))).join(" ");
+  return words
+    .map((word) => (ACRONYMS.has(word.toUpperCase()) ? word.toUpperCase() : word[0]!.toUpperCase() + word.slice(1)))
+    .join(" ");
 }
 
 function outline(value: Json, level: number): string {
@@ -42,7 +62,8 @@ function outline(value: Json, level: number): string {
       const one = value[name];
       const head = `${indent}${heading(name)}:`;
       if (isObject(one)) return `${head}\n${outline(one, level + 1)}`;
-      if (Array.isArray(one)) return `${head}\n${one.map((item) => (isObject(item) ? outline(item, level + 1) : `${indent}  ${told(item)}\n`)).join("")}`;
+      if (Array.isArray(one))
+        return `${head}\n${one.map((item) => (isObject(item) ? outline(item, level + 1) : `${indent}  ${told(item)}\n`)).join("")}`;
       return `${head}\t${told(one)}\n`;
     })
     .join("");
@@ -87,7 +108,14 @@ const DESCRIBERS: Readonly<Record<string, Describer>> = {
 
 /** Every other type: its fields, as they are. */
 const describeAnything: Describer = async (page, info, session) => {
-  const { name: _, namespace: __, labels: ___, annotations: ____, managedFields: _____, ...metadata } = info.object.metadata;
+  const {
+    name: _,
+    namespace: __,
+    labels: ___,
+    annotations: ____,
+    managedFields: _____,
+    ...metadata
+  } = info.object.metadata;
   page.head(info);
   page.text += outline({ ...info.object, metadata }, 0);
   await page.events(session, info);
@@ -103,8 +131,11 @@ async function describeOne(session: Session, info: Info): Promise<string> {
 /** A name that nobody has may be the beginning of some. @returns whether there were such */
 async function describeByBeginning(session: Session, errors: readonly unknown[]): Promise<boolean> {
   const [type = "", name = ""] = session.args;
-  if (session.args.length !== 2 || type.includes("/") || !errors.some((error) => isReason(error, "NotFound"))) return false;
-  const infos = (await infosOf(session, [type], { namesNeeded: false })).infos.filter((info) => info.name.startsWith(name));
+  if (session.args.length !== 2 || type.includes("/") || !errors.some((error) => isReason(error, "NotFound")))
+    return false;
+  const infos = (await infosOf(session, [type], { namesNeeded: false })).infos.filter((info) =>
+    info.name.startsWith(name),
+  );
   for (const info of infos) session.print(`${await describeOne(session, info)}\n`);
   return infos.length > 0;
 }
@@ -124,10 +155,12 @@ export const describe: KubectlCommand = {
     const { flags, args } = session;
     const { infos, errors } = await meant(session, args, {
       namesNeeded: false,
-      nothing: 'You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.',
+      nothing:
+        'You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.',
     });
     if (await describeByBeginning(session, errors)) return undefined;
-    for (const [index, info] of infos.entries()) session.print(`${index > 0 ? "\n\n" : ""}${await describeOne(session, info)}`);
+    for (const [index, info] of infos.entries())
+      session.print(`${index > 0 ? "\n\n" : ""}${await describeOne(session, info)}`);
     if (infos.length === 0 && errors.length === 0)
       session.warn(`No resources found${flags.bool("all-namespaces") ? "" : ` in ${session.namespace} namespace.`}\n`);
     if (args.length === 0 && infos.length === 0) throw new KubectlError("required resource not specified");

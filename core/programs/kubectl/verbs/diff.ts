@@ -34,7 +34,10 @@ function shown(object: KubeObject, other: KubeObject | undefined, when: string):
   const { managedFields: _, ...metadata } = object.metadata as Json;
   if (object.kind !== "Secret" || object["data"] === undefined) return yamlText({ ...object, metadata });
   const others = (other?.["data"] ?? {}) as Json;
-  const data = Object.entries(object["data"] as Json).map(([key, value]) => [key, key in others && others[key] !== value ? `*** (${when})` : "***"]);
+  const data = Object.entries(object["data"] as Json).map(([key, value]) => [
+    key,
+    key in others && others[key] !== value ? `*** (${when})` : "***",
+  ]);
   return yamlText({ ...object, metadata, data: Object.fromEntries(data) as Json });
 }
 

@@ -17,24 +17,38 @@ import { cordon } from "./nodes.ts";
 /** After a disruption budget has refused. */
 const REFUSED_MS = 5000;
 
-const ownerOf = (pod: KubeObject): string | undefined => pod.metadata.ownerReferences?.find(({ controller }) => controller === true)?.kind;
+const ownerOf = (pod: KubeObject): string | undefined =>
+  pod.metadata.ownerReferences?.find(({ controller }) => controller === true)?.kind;
 const isMirror = (pod: KubeObject): boolean => pod.metadata.annotations?.[MIRROR] !== undefined;
 const hasEnded = (pod: KubeObject): boolean => ["Succeeded", "Failed"].includes(textAt(pod, "status.phase"));
 
 /** Pods that stop a drain unless a flag is given; the first that fits counts. */
 const OBSTACLES = [
-  { flag: "ignore-daemonsets", what: "DaemonSet-managed Pods", stays: true, is: (pod: KubeObject) => ownerOf(pod) === "DaemonSet" },
+  {
+    flag: "ignore-daemonsets",
+    what: "DaemonSet-managed Pods",
+    stays: true,
+    is: (pod: KubeObject) => ownerOf(pod) === "DaemonSet",
+  },
   {
     flag: "delete-emptydir-data",
     what: "Pods with local storage",
     stays: false,
     is: (pod: KubeObject) => mapsAt(pod, "spec.volumes").some((one) => "emptyDir" in one),
   },
-  { flag: "force", what: "Pods that declare no controller", stays: false, is: (pod: KubeObject) => ownerOf(pod) === undefined },
+  {
+    flag: "force",
+    what: "Pods that declare no controller",
+    stays: false,
+    is: (pod: KubeObject) => ownerOf(pod) === undefined,
+  },
 ] as const;
 
 /** @returns those that are to go, or why none is */
-function judge(session: Session, pods: readonly KubeObject[]): { leaving: readonly KubeObject[]; problems: readonly string[] } {
+function judge(
+  session: Session,
+  pods: readonly KubeObject[],
+): { leaving: readonly KubeObject[]; problems: readonly string[] } {
   const [problems, warnings]: [string[], string[]] = [[], []];
   let leaving = pods.filter((pod) => !isMirror(pod));
   for (const { flag: name, what, stays, is } of OBSTACLES) {
@@ -42,7 +56,8 @@ function judge(session: Session, pods: readonly KubeObject[]): { leaving: readon
     if (found.length === 0) continue;
     const names = found.map((pod) => `${namespaceOf(pod)}/${nameOf(pod)}`).join(", ");
     const isAllowed = session.flags.bool(name);
-    if (!isAllowed) problems.push(`cannot delete ${what} (use --${name} to ${stays ? "ignore" : "override"}): ${names}`);
+    if (!isAllowed)
+      problems.push(`cannot delete ${what} (use --${name} to ${stays ? "ignore" : "override"}): ${names}`);
     else if (name !== "delete-emptydir-data") warnings.push(`${stays ? "ignoring" : "deleting"} ${what}: ${names}`);
     if (stays || !isAllowed) leaving = leaving.filter((pod) => !found.includes(pod));
   }
@@ -56,26 +71,38 @@ async function sendAway(session: Session, pod: Info, deadline: number): Promise<
   const dry = dryRunOf(session);
   // a deletion asks no budget
   const evicts = !flags.bool("disable-eviction");
-  const options = filled({ gracePeriodSeconds: flags.int("grace-period") < 0 ? undefined : flags.int("grace-period"), dryRun: dry === "server" && ["All"] });
+  const options = filled({
+    gracePeriodSeconds: flags.int("grace-period") < 0 ? undefined : flags.int("grace-period"),
+    dryRun: dry === "server" && ["All"],
+  });
   const eviction = { apiVersion: "policy/v1", kind: "Eviction", metadata: { name, namespace }, deleteOptions: options };
   const failure = `error when evicting pods/"${name}" -n "${namespace}"`;
   for (;;) {
     if (evicts || dry === "client") session.print(`evicting pod ${namespace}/${name}${dryWords(session)}\n`);
     if (dry === "client") return;
-    if (Date.now() > deadline) throw new KubectlError(`${failure}: global timeout reached: ${formatDuration(flags.durationMs("timeout") * 1e6)}`);
+    if (Date.now() > deadline)
+      throw new KubectlError(
+        `${failure}: global timeout reached: ${formatDuration(flags.durationMs("timeout") * 1e6)}`,
+      );
     try {
       if (evicts) await client.send("POST", pathOf(mapping, namespace, name, "eviction"), { body: eviction });
       else await client.send("DELETE", pathOf(mapping, namespace, name), { body: options });
       break;
     } catch (error) {
       if (isReason(error, "NotFound")) break;
-      if (!isReason(error, "TooManyRequests")) throw error instanceof StatusError ? new KubectlError(`${failure}: ${error.message}`) : error;
+      if (!isReason(error, "TooManyRequests"))
+        throw error instanceof StatusError ? new KubectlError(`${failure}: ${error.message}`) : error;
       session.warn(`${failure} (will retry after 5s): ${(error as Error).message}\n`);
       await pause(REFUSED_MS, undefined, { signal: session.io.signal });
     }
   }
   if (dry === "server") return;
-  await untilGone(session, pod, deadline, `error when waiting for pod "${name}" in namespace "${namespace}" to terminate: global timeout reached`);
+  await untilGone(
+    session,
+    pod,
+    deadline,
+    `error when waiting for pod "${name}" in namespace "${namespace}" to terminate: global timeout reached`,
+  );
   session.print(`pod/${name} ${evicts ? "evicted" : "deleted"}\n`);
 }
 
@@ -85,13 +112,22 @@ async function drainNode(session: Session, node: string): Promise<readonly strin
   const mapping = await session.discovery.resolve("pods");
   const { leaving, problems } = judge(
     session,
-    await listAll(session, mapping, "", { fieldSelector: `spec.nodeName=${node}`, selector: flags.string("pod-selector") }),
+    await listAll(session, mapping, "", {
+      fieldSelector: `spec.nodeName=${node}`,
+      selector: flags.string("pod-selector"),
+    }),
   );
   if (problems.length > 0) return problems;
   const deadline = Date.now() + (flags.durationMs("timeout") || Number.POSITIVE_INFINITY);
   // all of them come to their end, so that none goes on asking behind the prompt
   const ends = await Promise.allSettled(
-    leaving.map((object) => sendAway(session, { mapping, namespace: namespaceOf(object), name: nameOf(object), object, source: "" }, deadline)),
+    leaving.map((object) =>
+      sendAway(
+        session,
+        { mapping, namespace: namespaceOf(object), name: nameOf(object), object, source: "" },
+        deadline,
+      ),
+    ),
   );
   return ends.flatMap((end) => {
     if (end.status === "fulfilled") return [];

@@ -73,7 +73,10 @@ export const edit: KubectlCommand = {
           break;
         } catch (error) {
           if (!(error instanceof Error)) throw error;
-          const why = error instanceof StatusError || error instanceof KubectlError || error.name.startsWith("YAML") ? error.message : undefined;
+          const why =
+            error instanceof StatusError || error instanceof KubectlError || error.name.startsWith("YAML")
+              ? error.message
+              : undefined;
           if (why === undefined) throw error;
           head = `${HEAD}# ${info.mapping.plural} "${info.name}" was not valid:\n${why
             .split("\n")

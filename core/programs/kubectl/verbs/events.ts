@@ -29,9 +29,13 @@ export const events: KubectlCommand = {
     const { flags } = session;
     const everywhere = flags.bool("all-namespaces");
     const types = flags.strings("types").map((type) => type.toLowerCase());
-    if (types.some((type) => type !== "normal" && type !== "warning")) throw new KubectlError("valid --types are Normal or Warning");
+    if (types.some((type) => type !== "normal" && type !== "warning"))
+      throw new KubectlError("valid --types are Normal or Warning");
     const path = pathOf(await session.discovery.resolve("events"), everywhere ? "" : session.namespace);
-    const rows = mapsAt(await session.client.get(path, { query: { fieldSelector: await selectorOf(session) } }), "items")
+    const rows = mapsAt(
+      await session.client.get(path, { query: { fieldSelector: await selectorOf(session) } }),
+      "items",
+    )
       .filter((event) => types.length === 0 || types.includes(textAt(event, "type").toLowerCase()))
       .toSorted((a, b) => (Date.parse(lastSeen(a)) || 0) - (Date.parse(lastSeen(b)) || 0))
       .map((event) => [
@@ -43,7 +47,8 @@ export const events: KubectlCommand = {
         textAt(event, "message").trim(),
       ]);
     const head = flags.bool("no-headers") ? [] : [["NAMESPACE", "LAST SEEN", "TYPE", "REASON", "OBJECT", "MESSAGE"]];
-    if (rows.length === 0) session.warn(everywhere ? "No events found.\n" : `No events found in ${session.namespace} namespace.\n`);
+    if (rows.length === 0)
+      session.warn(everywhere ? "No events found.\n" : `No events found in ${session.namespace} namespace.\n`);
     else session.print(tableText([...head, ...rows].map((row) => row.slice(everywhere ? 0 : 1))));
     return undefined;
   },

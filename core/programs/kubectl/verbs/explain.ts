@@ -16,7 +16,11 @@ function target(schemas: Schemas, property: Json): Json {
     const found = schemas[reference.split("/").at(-1)!];
     return isObject(found) ? found : {};
   }
-  const inner = isObject(property["items"]) ? property["items"] : isObject(property["additionalProperties"]) ? property["additionalProperties"] : undefined;
+  const inner = isObject(property["items"])
+    ? property["items"]
+    : isObject(property["additionalProperties"])
+      ? property["additionalProperties"]
+      : undefined;
   return inner === undefined ? property : target(schemas, inner);
 }
 
@@ -28,8 +32,10 @@ function typeOf(schemas: Schemas, property: Json): string {
     const plain = textAt(found, "type");
     return plain === "" || plain === "object" || isObject(found["properties"]) ? reference.split(".").at(-1)! : plain;
   }
-  if (property["type"] === "array") return `[]${isObject(property["items"]) ? typeOf(schemas, property["items"]) : "Object"}`;
-  if (isObject(property["additionalProperties"])) return `map[string]${typeOf(schemas, property["additionalProperties"])}`;
+  if (property["type"] === "array")
+    return `[]${isObject(property["items"]) ? typeOf(schemas, property["items"]) : "Object"}`;
+  if (isObject(property["additionalProperties"]))
+    return `map[string]${typeOf(schemas, property["additionalProperties"])}`;
   if (property["type"] === "object") return "Object";
   return textAt(property, "type") || (property["x-kubernetes-int-or-string"] === true ? "IntOrString" : "Object");
 }
@@ -60,7 +66,8 @@ function allFields(schemas: Schemas, schema: Json, indent: number, seen: readonl
     .map((name) => {
       const property = properties[name] as Json;
       const inner = target(schemas, property);
-      const below = seen.includes(inner) || seen.length > DEPTH_MAX ? "" : allFields(schemas, inner, indent + 2, [...seen, inner]);
+      const below =
+        seen.includes(inner) || seen.length > DEPTH_MAX ? "" : allFields(schemas, inner, indent + 2, [...seen, inner]);
       return fieldLine(schemas, name, property, schema, indent) + below;
     })
     .join("");
@@ -79,16 +86,25 @@ export const explain: KubectlCommand = {
   run: async (session) => {
     const [word] = session.args;
     if (word === undefined)
-      throw new KubectlError('You must specify the type of resource to explain. Use "kubectl api-resources" for a complete list of supported resources.');
+      throw new KubectlError(
+        'You must specify the type of resource to explain. Use "kubectl api-resources" for a complete list of supported resources.',
+      );
     if (session.args.length > 1) throw new KubectlError("We accept only this format: explain RESOURCE");
     const [type = "", ...fields] = word.split(".");
     const wanted = session.flags.string("api-version");
     const named = await session.discovery.lookUp(type);
-    const mapping = wanted === "" ? named : (await session.discovery.all()).find((one) => apiVersionOf(one) === wanted && one.plural === named?.plural);
-    if (mapping === undefined) throw new KubectlError(`the server doesn't have a resource type ${JSON.stringify(type)}`, 1, true);
-    const document = await session.client.get(`/openapi/v3/${mapping.group === "" ? "api" : "apis"}/${apiVersionOf(mapping)}`);
+    const mapping =
+      wanted === ""
+        ? named
+        : (await session.discovery.all()).find((one) => apiVersionOf(one) === wanted && one.plural === named?.plural);
+    if (mapping === undefined)
+      throw new KubectlError(`the server doesn't have a resource type ${JSON.stringify(type)}`, 1, true);
+    const document = await session.client.get(
+      `/openapi/v3/${mapping.group === "" ? "api" : "apis"}/${apiVersionOf(mapping)}`,
+    );
     const schemas = at(document, "components.schemas");
-    if (!isObject(schemas)) throw new KubectlError(`couldn't find resource for "${apiVersionOf(mapping)}, Kind=${mapping.kind}"`);
+    if (!isObject(schemas))
+      throw new KubectlError(`couldn't find resource for "${apiVersionOf(mapping)}, Kind=${mapping.kind}"`);
     let schema = Object.values(schemas).find(
       (one): one is Json =>
         isObject(one) &&
@@ -96,7 +112,8 @@ export const explain: KubectlCommand = {
           (gvk) => gvk["kind"] === mapping.kind && gvk["group"] === mapping.group && gvk["version"] === mapping.version,
         ),
     );
-    if (schema === undefined) throw new KubectlError(`couldn't find resource for "${apiVersionOf(mapping)}, Kind=${mapping.kind}"`);
+    if (schema === undefined)
+      throw new KubectlError(`couldn't find resource for "${apiVersionOf(mapping)}, Kind=${mapping.kind}"`);
     let text = `${mapping.group === "" ? "" : `GROUP:      ${mapping.group}\n`}KIND:       ${mapping.kind}\nVERSION:    ${mapping.version}\n\n`;
     let field: Json | undefined;
     for (const name of fields) {
@@ -123,7 +140,12 @@ export const explain: KubectlCommand = {
             .map(
               (name) =>
                 fieldLine(schemas, name, properties[name] as Json, schema!, 2) +
-                wrapped(textAt(properties[name], "description") || textAt(target(schemas, properties[name] as Json), "description") || "<no description>", 4) +
+                wrapped(
+                  textAt(properties[name], "description") ||
+                    textAt(target(schemas, properties[name] as Json), "description") ||
+                    "<no description>",
+                  4,
+                ) +
                 "\n",
             )
             .join("");

@@ -4,7 +4,10 @@ import { flag } from "../command.ts";
 import { KubectlError } from "../failures.ts";
 
 /** Known, so that its refusal can say what is missing. */
-export const KUSTOMIZE_FLAG = flag.string("kustomize", "a folder with a kustomization", { shorthand: "k", hidden: true });
+export const KUSTOMIZE_FLAG = flag.string("kustomize", "a folder with a kustomization", {
+  shorthand: "k",
+  hidden: true,
+});
 export const FILE_FLAGS = [
   KUSTOMIZE_FLAG,
   flag.strings("filename", "files, folders or - that name the objects", { shorthand: "f" }),
@@ -13,7 +16,8 @@ export const FILE_FLAGS = [
 export const SELECTOR_FLAG = flag.string("selector", "only objects with these labels", { shorthand: "l" });
 export const ALL_FLAG = flag.bool("all", "all objects of the type");
 export const ALL_NAMESPACES_FLAG = flag.bool("all-namespaces", "of all namespaces", { shorthand: "A" });
-export const manager = (name: string): ReturnType<typeof flag.string> => flag.string("field-manager", "who makes the change", { default: name });
+export const manager = (name: string): ReturnType<typeof flag.string> =>
+  flag.string("field-manager", "who makes the change", { default: name });
 export const FIELD_SELECTOR_FLAG = flag.string("field-selector", "only objects whose fields are so");
 export const VALIDATE_FLAG = flag.string("validate", "strict, warn or ignore", { default: "strict" });
 export const SAVE_FLAG = flag.bool("save-config", "keep what was written in an annotation");
@@ -21,7 +25,9 @@ export const RECORD_FLAG = flag.bool("record", "note this line as the cause of t
 
 /** Of words such as name=value. */
 export const pairsOf = (words: readonly string[]): Record<string, string> =>
-  Object.fromEntries(words.filter((word) => word !== "").map((word) => [word.split("=")[0]!, word.split("=").slice(1).join("=")]));
+  Object.fromEntries(
+    words.filter((word) => word !== "").map((word) => [word.split("=")[0]!, word.split("=").slice(1).join("=")]),
+  );
 
 /** Of words such as cpu=100m. */
 export function amountsOf(words: readonly string[]): Record<string, string> {
@@ -29,7 +35,9 @@ export function amountsOf(words: readonly string[]): Record<string, string> {
   if (odd !== undefined) throw new KubectlError(`Invalid argument syntax ${odd}, expected <resource>=<value>`);
   const amounts = Object.entries(pairsOf(words)).map(([name, text]) => [name, canonicalQuantity(text)] as const);
   if (amounts.some(([, amount]) => amount === undefined))
-    throw new KubectlError("quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'");
+    throw new KubectlError(
+      "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'",
+    );
   return Object.fromEntries(amounts) as Record<string, string>;
 }
 

@@ -4,7 +4,17 @@ import { parseQuantity } from "../../../kubernetes/schema/quantity.ts";
 import { flag, type KubectlCommand } from "../command.ts";
 import { type Mapping, objectName, pathOf } from "../connection/discovery.ts";
 import { isReason, KubectlError, StatusError, throwAll } from "../failures.ts";
-import { isObject, type Json, type KubeObject, listAt, mapAt, mapsAt, nameOf, textAt, textOf } from "../objects/json.ts";
+import {
+  isObject,
+  type Json,
+  type KubeObject,
+  listAt,
+  mapAt,
+  mapsAt,
+  nameOf,
+  textAt,
+  textOf,
+} from "../objects/json.ts";
 import { listAll, meant, type Wanted, wantedOf } from "../objects/targets.ts";
 import { type CustomColumn, columnCells, readColumnFile, readColumns } from "../output/custom-columns.ts";
 import { JsonPath, relaxed } from "../output/jsonpath.ts";
@@ -14,7 +24,8 @@ import type { Session } from "../session.ts";
 import { KUSTOMIZE_FLAG } from "./flags.ts";
 import { isNumeric } from "../../../kubernetes/schema/json-text.ts";
 
-const TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json;as=Table;v=v1beta1;g=meta.k8s.io,application/json";
+const TABLE =
+  "application/json;as=Table;v=v1;g=meta.k8s.io,application/json;as=Table;v=v1beta1;g=meta.k8s.io,application/json";
 
 interface Column {
   readonly name: string;
@@ -35,7 +46,10 @@ interface Page {
 function readTable(answer: Json, mapping: Mapping): { columns: Column[]; rows: Row[] } {
   if (answer["kind"] === "Table") {
     return {
-      columns: mapsAt(answer, "columnDefinitions").map((one) => ({ name: textAt(one, "name"), priority: Number(one["priority"] ?? 0) })),
+      columns: mapsAt(answer, "columnDefinitions").map((one) => ({
+        name: textAt(one, "name"),
+        priority: Number(one["priority"] ?? 0),
+      })),
       rows: mapsAt(answer, "rows").map((row) => ({ cells: listAt(row, "cells"), object: mapAt(row, "object") })),
     };
   }
@@ -46,7 +60,10 @@ function readTable(answer: Json, mapping: Mapping): { columns: Column[]; rows: R
       { name: "Name", priority: 0 },
       { name: "Age", priority: 0 },
     ],
-    rows: objects.map((object) => ({ cells: [nameOf(object), textAt(object, "metadata.creationTimestamp")], object: { kind: mapping.kind, ...object } })),
+    rows: objects.map((object) => ({
+      cells: [nameOf(object), textAt(object, "metadata.creationTimestamp")],
+      object: { kind: mapping.kind, ...object },
+    })),
   };
 }
 
@@ -116,7 +133,9 @@ class Getter {
     flush();
     if (!printed && this.errors.length === 0 && !this.session.flags.bool("ignore-not-found")) {
       const namespaced = wanted.every(({ mapping }) => mapping.namespaced) && !this.allNamespaces;
-      this.session.warn(namespaced ? `No resources found in ${this.session.namespace} namespace.\n` : "No resources found\n");
+      this.session.warn(
+        namespaced ? `No resources found in ${this.session.namespace} namespace.\n` : "No resources found\n",
+      );
     }
     throwAll(this.errors);
   }
@@ -128,15 +147,24 @@ class Getter {
     if (isReason(error, "NotFound") && flags.bool("ignore-not-found")) return;
     const selectors = `label selector "${flags.string("selector")}", field selector "${flags.string("field-selector")}"`;
     const message = `Unable to find "${group}/${version}, Resource=${plural}" that match ${selectors}: ${error.message}`;
-    this.errors.push(name === undefined && isReason(error, "BadRequest") ? new StatusError({ ...error.status, message }) : error);
+    this.errors.push(
+      name === undefined && isReason(error, "BadRequest") ? new StatusError({ ...error.status, message }) : error,
+    );
   }
 
   private async page(wanted: Wanted): Promise<Page> {
     const { client, flags } = this.session;
     const path = this.path(wanted);
     if (wanted.name !== undefined) {
-      const answer = await client.get(path, { accept: TABLE, query: this.sortBy === undefined ? {} : { includeObject: "Object" } });
-      return { wanted, ...readTable(answer, wanted.mapping), resourceVersion: textAt(answer, "metadata.resourceVersion") };
+      const answer = await client.get(path, {
+        accept: TABLE,
+        query: this.sortBy === undefined ? {} : { includeObject: "Object" },
+      });
+      return {
+        wanted,
+        ...readTable(answer, wanted.mapping),
+        resourceVersion: textAt(answer, "metadata.resourceVersion"),
+      };
     }
     const rows: Row[] = [];
     let columns: readonly Column[] = [];
@@ -181,7 +209,9 @@ class Getter {
     };
     return [
       ...(this.allNamespaces && page.wanted.mapping.namespaced ? [textAt(row.object, "metadata.namespace")] : []),
-      ...this.shownColumns(page).map((index) => (index === 0 && withKind ? objectName(page.wanted.mapping, cell(row.cells[index])) : cell(row.cells[index]))),
+      ...this.shownColumns(page).map((index) =>
+        index === 0 && withKind ? objectName(page.wanted.mapping, cell(row.cells[index])) : cell(row.cells[index]),
+      ),
       ...flags.strings("label-columns").map((label) => textOf(labels[label])),
       ...(flags.bool("show-labels")
         ? [
@@ -216,7 +246,10 @@ class Getter {
       if (rows.length > 0) session.print(tableText(lines, this.widths));
     };
     if (!flags.bool("watch-only")) show(first, this.sortedRows(first.rows), "ADDED");
-    const from = first.resourceVersion === "" && first.rows.length === 1 ? textAt(first.rows[0]!.object, "metadata.resourceVersion") : first.resourceVersion;
+    const from =
+      first.resourceVersion === "" && first.rows.length === 1
+        ? textAt(first.rows[0]!.object, "metadata.resourceVersion")
+        : first.resourceVersion;
     const query = {
       ...this.query(),
       watch: "true",
@@ -250,7 +283,10 @@ class Getter {
       try {
         const objects =
           one.name === undefined
-            ? await listAll(session, one.mapping, one.namespace, { selector: flags.string("selector"), fieldSelector: flags.string("field-selector") })
+            ? await listAll(session, one.mapping, one.namespace, {
+                selector: flags.string("selector"),
+                fieldSelector: flags.string("field-selector"),
+              })
             : [await client.get<KubeObject>(this.path(one))];
         addAll(found, objects);
         addAll(
@@ -265,7 +301,9 @@ class Getter {
     const ordered = this.sortBy === undefined ? found : sortObjects(found, this.sortBy, (object) => object);
     if (flags.string("output") === "name") {
       ordered.forEach((object, index) =>
-        session.print(`${objectName(this.sortBy === undefined ? mappings[index]! : mappings[found.indexOf(object)]!, nameOf(object))}\n`),
+        session.print(
+          `${objectName(this.sortBy === undefined ? mappings[index]! : mappings[found.indexOf(object)]!, nameOf(object))}\n`,
+        ),
       );
     } else if (single && ordered.length === 1) session.print(printer(ordered[0]!));
     else if (ordered.length > 0 || this.errors.length === 0)
@@ -277,15 +315,23 @@ class Getter {
     const { session } = this;
     const { flags, client } = session;
     const path = pathOf(wanted.mapping, wanted.namespace);
-    const query = { ...this.query(), ...(wanted.name === undefined ? {} : { fieldSelector: `metadata.name=${wanted.name}` }) };
+    const query = {
+      ...this.query(),
+      ...(wanted.name === undefined ? {} : { fieldSelector: `metadata.name=${wanted.name}` }),
+    };
     if (wanted.name !== undefined) await client.get(this.path(wanted));
     const list = await client.get(path, { query });
     if (!flags.bool("watch-only"))
-      for (const item of mapsAt(list, "items")) session.print(printer({ apiVersion: list["apiVersion"], kind: wanted.mapping.kind, ...item }));
-    for await (const event of client.watch(path, { query: { ...query, watch: "true", resourceVersion: textAt(list, "metadata.resourceVersion") } })) {
+      for (const item of mapsAt(list, "items"))
+        session.print(printer({ apiVersion: list["apiVersion"], kind: wanted.mapping.kind, ...item }));
+    for await (const event of client.watch(path, {
+      query: { ...query, watch: "true", resourceVersion: textAt(list, "metadata.resourceVersion") },
+    })) {
       if (event.type === "BOOKMARK") continue;
       if (event.type === "ERROR") throw new KubectlError(textAt(event.object, "message"));
-      session.print(printer(flags.bool("output-watch-events") ? { object: event.object, type: event.type } : event.object));
+      session.print(
+        printer(flags.bool("output-watch-events") ? { object: event.object, type: event.type } : event.object),
+      );
     }
   }
 }
@@ -294,7 +340,9 @@ function objectPrinter(session: Session): (object: Json) => string {
   const { format, template } = formatOf(session);
   if (format !== "custom-columns" && format !== "custom-columns-file") return printerOf(session, GET_FORMATS)!;
   const columns: readonly CustomColumn[] =
-    format === "custom-columns" ? readColumns(template) : readColumnFile(session.read(template, `error reading template ${template}, `).toString());
+    format === "custom-columns"
+      ? readColumns(template)
+      : readColumnFile(session.read(template, `error reading template ${template}, `).toString());
   const widths: number[] = [];
   let headed = session.flags.bool("no-headers");
   return (object) => {
@@ -336,11 +384,14 @@ async function run(session: Session): Promise<undefined> {
   const format = formatOf(session).format;
   if (!["", "wide"].includes(format)) {
     objectPrinter(session);
-    if (flags.bool("show-labels")) throw new KubectlError(`--show-labels option cannot be used with ${flags.string("output")} printer`);
+    if (flags.bool("show-labels"))
+      throw new KubectlError(`--show-labels option cannot be used with ${flags.string("output")} printer`);
   }
   const filenames = flags.strings("filename");
   if (args.length === 0 && filenames.length === 0) {
-    session.warn('You must specify the type of resource to get. Use "kubectl api-resources" for a complete list of supported resources.\n\n');
+    session.warn(
+      'You must specify the type of resource to get. Use "kubectl api-resources" for a complete list of supported resources.\n\n',
+    );
     throw new KubectlError(
       `Required resource not specified.\nUse "kubectl explain <resource>" for a detailed description of that resource (e.g. kubectl explain pods).\nSee 'kubectl get -h' for help and examples`,
     );
@@ -351,7 +402,11 @@ async function run(session: Session): Promise<undefined> {
     const { infos } = await meant(session, args, { live: false });
     const wanted = infos.map(({ mapping, namespace, name }) => ({ mapping, namespace, name }));
     asked = { wanted, several: new Set(wanted.map(({ mapping }) => mapping)).size > 1, single: wanted.length === 1 };
-  } else asked = await wantedOf(session, args, { selector: flags.string("selector"), allNamespaces: flags.bool("all-namespaces") });
+  } else
+    asked = await wantedOf(session, args, {
+      selector: flags.string("selector"),
+      allNamespaces: flags.bool("all-namespaces"),
+    });
   const watching = flags.bool("watch") || flags.bool("watch-only");
   if (watching && asked.wanted.length > 1) throw new KubectlError(`you may only specify a single resource type`);
   if (["", "wide"].includes(format)) await getter.table(asked.wanted, asked.several || isCategory(args, asked.wanted));

@@ -22,7 +22,11 @@ export function recorded<T extends Json>(session: Session, object: T): T {
   const given = [...flags.names()]
     .filter((name) => flags.changed(name))
     .map((name) => `--${name}=${/token|password/.test(name) ? "CLASSIFIED" : String(flags.string(name) as unknown)}`);
-  return withAt(object, ["metadata", "annotations", "kubernetes.io/change-cause"], [command, ...args, ...given].join(" "));
+  return withAt(
+    object,
+    ["metadata", "annotations", "kubernetes.io/change-cause"],
+    [command, ...args, ...given].join(" "),
+  );
 }
 
 /** As --record and --save-config want it. */

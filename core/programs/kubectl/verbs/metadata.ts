@@ -6,7 +6,15 @@ import { filled, withAt } from "../objects/json.ts";
 import { meant } from "../objects/targets.ts";
 import { DRY_RUN_FLAG, dryRunOf, OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
 import type { Session } from "../session.ts";
-import { ALL_FLAG, ALL_NAMESPACES_FLAG, FIELD_SELECTOR_FLAG, FILE_FLAGS, manager, RECORD_FLAG, SELECTOR_FLAG } from "./flags.ts";
+import {
+  ALL_FLAG,
+  ALL_NAMESPACES_FLAG,
+  FIELD_SELECTOR_FLAG,
+  FILE_FLAGS,
+  manager,
+  RECORD_FLAG,
+  SELECTOR_FLAG,
+} from "./flags.ts";
 import { recorded } from "./last-applied.ts";
 import { patch } from "./write.ts";
 
@@ -35,7 +43,8 @@ function verb(name: "label" | "annotate", field: "labels" | "annotations", done:
       throw new KubectlError("one or more resources must be specified as <resource> <name> or <resource>/<name>");
     const list = flags.bool("list");
     if (list && flags.changed("output")) throw new KubectlError("--list and --output may not be specified together");
-    if (changes.size === 0 && !list) throw new KubectlError(`at least one ${name === "label" ? "label" : "annotation"} update is required`);
+    if (changes.size === 0 && !list)
+      throw new KubectlError(`at least one ${name === "label" ? "label" : "annotation"} update is required`);
     const { infos, errors } = await meant(session, words);
     const print = resultPrinter(session);
     const dry = dryRunOf(session);
@@ -45,7 +54,9 @@ function verb(name: "label" | "annotate", field: "labels" | "annotations", done:
         for (const [key, value] of Object.entries(there).sort()) session.print(`${key}=${value}\n`);
         continue;
       }
-      const taken = [...changes].find(([key, value]) => value !== null && Object.hasOwn(there, key) && there[key] !== value);
+      const taken = [...changes].find(
+        ([key, value]) => value !== null && Object.hasOwn(there, key) && there[key] !== value,
+      );
       if (taken !== undefined && !flags.bool("overwrite")) {
         errors.push(
           new KubectlError(
@@ -56,8 +67,12 @@ function verb(name: "label" | "annotate", field: "labels" | "annotations", done:
         );
         continue;
       }
-      for (const [key, value] of changes) if (name === "label" && value === null && !Object.hasOwn(there, key)) session.print(`label "${key}" not found.\n`);
-      const effective = [...changes].filter(([key, value]) => (value === null ? Object.hasOwn(there, key) : there[key] !== value));
+      for (const [key, value] of changes)
+        if (name === "label" && value === null && !Object.hasOwn(there, key))
+          session.print(`label "${key}" not found.\n`);
+      const effective = [...changes].filter(([key, value]) =>
+        value === null ? Object.hasOwn(there, key) : there[key] !== value,
+      );
       const object =
         effective.length === 0 || dry === "client"
           ? withAt(info.object, ["metadata", field], jsonMerge(there, Object.fromEntries(effective)))
@@ -65,10 +80,19 @@ function verb(name: "label" | "annotate", field: "labels" | "annotations", done:
               session,
               info,
               "merge",
-              recorded(session, { metadata: filled({ [field]: Object.fromEntries(effective), resourceVersion: flags.string("resource-version") }) }),
+              recorded(session, {
+                metadata: filled({
+                  [field]: Object.fromEntries(effective),
+                  resourceVersion: flags.string("resource-version"),
+                }),
+              }),
             );
       const removed = effective.length > 0 && effective.every(([, value]) => value === null);
-      print(info.mapping, object, name === "annotate" ? done : effective.length === 0 ? "not labeled" : removed ? "unlabeled" : done);
+      print(
+        info.mapping,
+        object,
+        name === "annotate" ? done : effective.length === 0 ? "not labeled" : removed ? "unlabeled" : done,
+      );
     }
     throwAll(errors);
     return undefined;
@@ -95,4 +119,7 @@ function verb(name: "label" | "annotate", field: "labels" | "annotations", done:
   };
 }
 
-export const metadataCommands: readonly KubectlCommand[] = [verb("label", "labels", "labeled"), verb("annotate", "annotations", "annotated")];
+export const metadataCommands: readonly KubectlCommand[] = [
+  verb("label", "labels", "labeled"),
+  verb("annotate", "annotations", "annotated"),
+];

@@ -12,8 +12,10 @@ import { change } from "./write.ts";
 /** Lets no pods onto the nodes that the line means, or lets them again. @returns those nodes */
 export async function cordon(session: Session, wanted: boolean): Promise<readonly Info[]> {
   const { args, flags, command } = session;
-  if (args.length === 0 && !flags.changed("selector")) throw session.usage(`USAGE: ${command.split(" ")[1]!} NODE [flags]`);
-  if (args.length > 0 && flags.changed("selector")) throw session.usage("cannot specify both a node name and a --selector option");
+  if (args.length === 0 && !flags.changed("selector"))
+    throw session.usage(`USAGE: ${command.split(" ")[1]!} NODE [flags]`);
+  if (args.length > 0 && flags.changed("selector"))
+    throw session.usage("cannot specify both a node name and a --selector option");
   const { infos, errors } = await meant(session, ["nodes", ...args.map((arg) => arg.replace(/^nodes?\//, ""))]);
   throwAll(errors);
   const print = resultPrinter(session);
@@ -26,7 +28,13 @@ export async function cordon(session: Session, wanted: boolean): Promise<readonl
 }
 
 function cordonVerb(name: string, short: string): KubectlCommand {
-  return { name, use: "NODE", short, flags: [DRY_RUN_FLAG, SELECTOR_FLAG], run: (session) => cordon(session, name === "cordon").then(() => undefined) };
+  return {
+    name,
+    use: "NODE",
+    short,
+    flags: [DRY_RUN_FLAG, SELECTOR_FLAG],
+    run: (session) => cordon(session, name === "cordon").then(() => undefined),
+  };
 }
 
 interface TaintChange {
@@ -38,7 +46,8 @@ interface TaintChange {
 /** key=value:Effect, key:Effect, and with a dash behind it key or key:Effect */
 function taintChange(session: Session, word: string): TaintChange {
   const [, key = "", value = "", effect, minus] = /^([^=:]*?)(?:=([^:]*?))?(?::(\w*))?(-?)$/.exec(word) ?? [];
-  if (key === "" || (effect === undefined && (minus === "" || value !== ""))) throw session.usage(`invalid taint spec: ${word}`);
+  if (key === "" || (effect === undefined && (minus === "" || value !== "")))
+    throw session.usage(`invalid taint spec: ${word}`);
   if (effect !== undefined && !["NoSchedule", "PreferNoSchedule", "NoExecute"].includes(effect))
     throw session.usage(`invalid taint effect: ${effect}, unsupported taint effect`);
   return { word, taint: filled({ key, value, effect }), removes: minus === "-" };
@@ -48,17 +57,30 @@ const taint: KubectlCommand = {
   name: "taint",
   use: "NODE NAME KEY_1=VAL_1:TAINT_EFFECT_1 ...",
   short: "Change the taints of nodes",
-  flags: [ALL_FLAG, SELECTOR_FLAG, ...OUTPUT_FLAGS, DRY_RUN_FLAG, manager("kubectl-taint"), flag.bool("overwrite", "change taints that are there")],
+  flags: [
+    ALL_FLAG,
+    SELECTOR_FLAG,
+    ...OUTPUT_FLAGS,
+    DRY_RUN_FLAG,
+    manager("kubectl-taint"),
+    flag.bool("overwrite", "change taints that are there"),
+  ],
   run: async (session) => {
     const words = session.args.filter((arg) => !/[:=]|-$/.test(arg));
     const changes = session.args.filter((arg) => !words.includes(arg)).map((word) => taintChange(session, word));
     const type = words[0]?.split("/")[0];
     if (type === undefined) throw new KubectlError("one or more resources must be specified as <resource> <name>");
     if (changes.length === 0) throw new KubectlError("at least one taint update is required");
-    if (!/^no(des?)?$/i.test(type)) throw new KubectlError(`invalid resource type ${type}, only node types are supported`);
+    if (!/^no(des?)?$/i.test(type))
+      throw new KubectlError(`invalid resource type ${type}, only node types are supported`);
     const overwrite = session.flags.bool("overwrite");
     const added = changes.filter(({ removes }) => !removes).map((one) => one.taint);
-    const done = overwrite || (added.length > 0 && added.length < changes.length) ? "modified" : added.length > 0 ? "tainted" : "untainted";
+    const done =
+      overwrite || (added.length > 0 && added.length < changes.length)
+        ? "modified"
+        : added.length > 0
+          ? "tainted"
+          : "untainted";
     const { infos, errors } = await meant(session, words);
     const print = resultPrinter(session);
     for (const info of infos) {
@@ -69,13 +91,20 @@ const taint: KubectlCommand = {
         removes,
       } of changes) {
         const others = kept.filter((one) => one["key"] !== key || (effect !== undefined && one["effect"] !== effect));
-        if (removes && others.length === kept.length) errors.push(new KubectlError(`taint "${word.slice(0, -1)}" not found`));
+        if (removes && others.length === kept.length)
+          errors.push(new KubectlError(`taint "${word.slice(0, -1)}" not found`));
         if (!removes && !overwrite && others.length < kept.length)
-          throw new KubectlError(`node ${info.name} already has ${String(key)} taint(s) with same effect(s) and --overwrite is false`);
+          throw new KubectlError(
+            `node ${info.name} already has ${String(key)} taint(s) with same effect(s) and --overwrite is false`,
+          );
         kept = others;
       }
       const taints = [...added, ...kept];
-      const after = await change(session, info, withAt(info.object, ["spec", "taints"], taints.length === 0 ? undefined : taints));
+      const after = await change(
+        session,
+        info,
+        withAt(info.object, ["spec", "taints"], taints.length === 0 ? undefined : taints),
+      );
       if (after !== undefined || overwrite) print(info.mapping, after ?? info.object, done);
     }
     throwAll(errors);

@@ -8,23 +8,47 @@ import { filled, type Json, type KubeObject, mapAt, mapsAt, textAt } from "../ob
 import { meant } from "../objects/targets.ts";
 import { DRY_RUN_FLAG, dryRunOf, OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
 import type { Session } from "../session.ts";
-import { ALL_NAMESPACES_FLAG, FIELD_SELECTOR_FLAG, FILE_FLAGS, manager, numberOrName, pairsOf, RECORD_FLAG, SAVE_FLAG, SELECTOR_FLAG } from "./flags.ts";
+import {
+  ALL_NAMESPACES_FLAG,
+  FIELD_SELECTOR_FLAG,
+  FILE_FLAGS,
+  manager,
+  numberOrName,
+  pairsOf,
+  RECORD_FLAG,
+  SAVE_FLAG,
+  SELECTOR_FLAG,
+} from "./flags.ts";
 import { saved } from "./last-applied.ts";
 import { create } from "./write.ts";
 import { jsonValue } from "../../../kubernetes/schema/json-text.ts";
 
-const MAKING_FLAGS = [...OUTPUT_FLAGS, DRY_RUN_FLAG, RECORD_FLAG, SAVE_FLAG, flag.string("overrides", "JSON that is merged into what is made")];
+const MAKING_FLAGS = [
+  ...OUTPUT_FLAGS,
+  DRY_RUN_FLAG,
+  RECORD_FLAG,
+  SAVE_FLAG,
+  flag.string("overrides", "JSON that is merged into what is made"),
+];
 
 const metadataOf = (session: Session, more: Json): Json => ({
   creationTimestamp: null,
   ...filled({ ...more, namespace: session.namespaceGiven && session.namespace }),
 });
 
-const serviceOf = (metadata: Json, spec: Json): Json => ({ apiVersion: "v1", kind: "Service", metadata, spec: filled(spec), status: { loadBalancer: {} } });
+const serviceOf = (metadata: Json, spec: Json): Json => ({
+  apiVersion: "v1",
+  kind: "Service",
+  metadata,
+  spec: filled(spec),
+  status: { loadBalancer: {} },
+});
 
 function overridden({ flags }: Session, object: Json): Json {
   try {
-    return flags.string("overrides") === "" ? object : (jsonMerge(object, jsonValue(flags.string("overrides"))) as Json);
+    return flags.string("overrides") === ""
+      ? object
+      : (jsonMerge(object, jsonValue(flags.string("overrides"))) as Json);
   } catch {
     throw new KubectlError("Invalid JSON Patch");
   }
@@ -34,7 +58,10 @@ function overridden({ flags }: Session, object: Json): Json {
 function maker(session: Session, done: string): (object: Json, namespace?: string) => Promise<void> {
   const print = resultPrinter(session);
   return async (made, namespace = session.namespace) => {
-    const [mapping, object] = [await session.discovery.kind("v1", textAt(made, "kind"), ""), saved(session, made as KubeObject)];
+    const [mapping, object] = [
+      await session.discovery.kind("v1", textAt(made, "kind"), ""),
+      saved(session, made as KubeObject),
+    ];
     print(mapping, dryRunOf(session) === "client" ? object : await create(session, mapping, namespace, object), done);
   };
 }
@@ -50,7 +77,9 @@ function containerOf(session: Session, name: string): Json {
   if (tty && !stdin) throw session.usage("-i/--stdin is required for containers with -t/--tty=true");
   if (flags.bool("rm") && !stdin) throw session.usage("--rm should only be used for attached containers");
   if (stdin && dryRunOf(session) !== "none")
-    throw session.usage("--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)");
+    throw session.usage(
+      "--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)",
+    );
   const odd = flags.strings("env").find((word) => word.indexOf("=") < 1);
   if (odd !== undefined) throw new KubectlError(`invalid env: ${odd}`);
   return {
@@ -95,7 +124,8 @@ const run: KubectlCommand = {
     const [name] = args;
     if (name === undefined || flags.dashIndex === 0) throw session.usage("NAME is required for run");
     const restartPolicy = flags.string("restart");
-    if (!["Always", "OnFailure", "Never"].includes(restartPolicy)) throw session.usage(`invalid restart policy: ${restartPolicy}`);
+    if (!["Always", "OnFailure", "Never"].includes(restartPolicy))
+      throw session.usage(`invalid restart policy: ${restartPolicy}`);
     const spec = { containers: [containerOf(session, name)], dnsPolicy: "ClusterFirst", restartPolicy };
     const given = pairsOf(flags.string("labels").split(","));
     const labels = flags.string("labels") === "" ? { run: name } : given;
@@ -103,7 +133,12 @@ const run: KubectlCommand = {
     if (flags.bool("expose")) {
       if (flags.string("port") === "") throw session.usage("--port must be set when exposing a service");
       const port = portOf(flags.string("port"));
-      await make(serviceOf(metadataOf(session, { name, labels: given }), { ports: [{ port, protocol: "TCP", targetPort: port }], selector: labels }));
+      await make(
+        serviceOf(metadataOf(session, { name, labels: given }), {
+          ports: [{ port, protocol: "TCP", targetPort: port }],
+          selector: labels,
+        }),
+      );
     }
     const metadata = metadataOf(session, { name, labels, annotations: pairsOf(flags.strings("annotations")) });
     await make(overridden(session, { apiVersion: "v1", kind: "Pod", metadata, spec, status: {} }));
@@ -119,15 +154,23 @@ const run: KubectlCommand = {
 /** Those of --port, or all that the object has. */
 function exposedPorts({ flags }: Session, { mapping: { kind }, object }: Info): Json[] {
   const containers = mapsAt(object, `${kind === "Pod" ? "spec" : "spec.template.spec"}.containers`);
-  const own = (kind === "Service" ? mapsAt(object, "spec.ports") : containers.flatMap((one) => mapsAt(one, "ports"))).map((one) => ({
+  const own = (
+    kind === "Service" ? mapsAt(object, "spec.ports") : containers.flatMap((one) => mapsAt(one, "ports"))
+  ).map((one) => ({
     port: Number(one["containerPort"] ?? one["port"]),
     protocol: textAt(one, "protocol"),
   }));
   const wanted =
     flags.string("port") === ""
       ? own
-      : [own.find(({ port }) => port === portOf(flags.string("port"))) ?? { port: portOf(flags.string("port")), protocol: "TCP" }];
-  if (wanted.length === 0 && flags.string("cluster-ip") !== "None") throw new KubectlError("couldn't find port via --port flag or introspection");
+      : [
+          own.find(({ port }) => port === portOf(flags.string("port"))) ?? {
+            port: portOf(flags.string("port")),
+            protocol: "TCP",
+          },
+        ];
+  if (wanted.length === 0 && flags.string("cluster-ip") !== "None")
+    throw new KubectlError("couldn't find port via --port flag or introspection");
   return wanted.map(({ port, protocol }, index) =>
     filled({
       name: wanted.length > 1 && `port-${index + 1}`,
@@ -162,12 +205,18 @@ const expose: KubectlCommand = {
     const { infos, errors } = await meant(session, session.args, { selector: "" });
     throwAll(errors);
     const make = maker(session, "exposed");
-    const pairs = (name: string): Json | undefined => (flags.string(name) === "" ? undefined : pairsOf(flags.string(name).split(",")));
+    const pairs = (name: string): Json | undefined =>
+      flags.string(name) === "" ? undefined : pairsOf(flags.string(name).split(","));
     for (const info of infos) {
       const { kind } = info.mapping;
-      if (!["Pod", "Deployment", "ReplicaSet", "ReplicationController", "Service"].includes(kind)) throw new KubectlError(`cannot expose a ${kind}`);
-      const path = kind === "Pod" ? "metadata.labels" : info.mapping.group === "" ? "spec.selector" : "spec.selector.matchLabels";
-      const metadata = metadataOf(session, { name: flags.string("name") || info.name, labels: pairs("labels") ?? info.object.metadata.labels });
+      if (!["Pod", "Deployment", "ReplicaSet", "ReplicationController", "Service"].includes(kind))
+        throw new KubectlError(`cannot expose a ${kind}`);
+      const path =
+        kind === "Pod" ? "metadata.labels" : info.mapping.group === "" ? "spec.selector" : "spec.selector.matchLabels";
+      const metadata = metadataOf(session, {
+        name: flags.string("name") || info.name,
+        labels: pairs("labels") ?? info.object.metadata.labels,
+      });
       const spec = {
         ports: exposedPorts(session, info),
         selector: pairs("selector") ?? mapAt(info.object, path),
@@ -189,7 +238,13 @@ async function noMetrics(session: Session): Promise<undefined> {
 }
 
 const TOP_FLAGS = [SELECTOR_FLAG, flag.string("sort-by", "cpu or memory"), flag.bool("no-headers", "no headers")];
-const POD_FLAGS = [...TOP_FLAGS, ALL_NAMESPACES_FLAG, FIELD_SELECTOR_FLAG, flag.bool("containers", "each container"), flag.bool("sum", "and their sum")];
+const POD_FLAGS = [
+  ...TOP_FLAGS,
+  ALL_NAMESPACES_FLAG,
+  FIELD_SELECTOR_FLAG,
+  flag.bool("containers", "each container"),
+  flag.bool("sum", "and their sum"),
+];
 
 const top: KubectlCommand = {
   name: "top",

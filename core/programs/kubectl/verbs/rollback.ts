@@ -29,22 +29,35 @@ interface Revision {
 async function revisionsOf(session: Session, { object, namespace, mapping }: Info): Promise<Revision[]> {
   const isDeployment = mapping.kind === "Deployment";
   if (!isDeployment && mapping.kind !== "StatefulSet" && mapping.kind !== "DaemonSet")
-    throw new KubectlError(`no history viewer has been implemented for "${mapping.kind}${mapping.group === "" ? "" : `.${mapping.group}`}"`);
-  const keepers = await listAll(session, await session.discovery.resolve(isDeployment ? "replicasets.apps" : "controllerrevisions.apps"), namespace);
+    throw new KubectlError(
+      `no history viewer has been implemented for "${mapping.kind}${mapping.group === "" ? "" : `.${mapping.group}`}"`,
+    );
+  const keepers = await listAll(
+    session,
+    await session.discovery.resolve(isDeployment ? "replicasets.apps" : "controllerrevisions.apps"),
+    namespace,
+  );
   const revision = (keeper: KubeObject): Revision => {
     const { annotations } = keeper.metadata;
     if (!isDeployment)
-      return { number: numberAt(keeper, "revision"), annotations, template: withAt(mapAt(keeper, "data.spec.template"), ["$patch"], undefined) };
+      return {
+        number: numberAt(keeper, "revision"),
+        annotations,
+        template: withAt(mapAt(keeper, "data.spec.template"), ["$patch"], undefined),
+      };
     return { number: Number(annotations?.[REVISION] ?? 0), annotations, template: mapAt(keeper, "spec.template") };
   };
   return keepers
-    .filter((keeper) => mapsAt(keeper, "metadata.ownerReferences").some((owner) => owner["uid"] === object.metadata.uid))
+    .filter((keeper) =>
+      mapsAt(keeper, "metadata.ownerReferences").some((owner) => owner["uid"] === object.metadata.uid),
+    )
     .map(revision)
     .sort((a, b) => a.number - b.number);
 }
 
 async function rolling(session: Session): Promise<readonly Info[]> {
-  if (session.args.length === 0 && session.flags.strings("filename").length === 0) throw new KubectlError("required resource not specified");
+  if (session.args.length === 0 && session.flags.strings("filename").length === 0)
+    throw new KubectlError("required resource not specified");
   const { infos, errors } = await meant(session, session.args, { namesNeeded: false });
   throwAll(errors);
   return infos;
@@ -60,7 +73,9 @@ const history: KubectlCommand = {
       const revisions = await revisionsOf(session, info);
       const one = session.flags.int("revision");
       if (revisions.length === 0) {
-        session.print(`${objectName(info.mapping, info.name)} ${one > 0 ? `with revision #${one}` : ""}\nNo rollout history found.\n`);
+        session.print(
+          `${objectName(info.mapping, info.name)} ${one > 0 ? `with revision #${one}` : ""}\nNo rollout history found.\n`,
+        );
         continue;
       }
       if (one > 0) {
@@ -83,7 +98,11 @@ const history: KubectlCommand = {
 
 /** @param ofTools those that kubectl and the controller keep, or all the others */
 const notes = (annotations: Revision["annotations"], ofTools: boolean): Json =>
-  Object.fromEntries(Object.entries(annotations ?? {}).filter(([name]) => (name === LAST_APPLIED || name.startsWith("deployment.kubernetes.io/")) === ofTools));
+  Object.fromEntries(
+    Object.entries(annotations ?? {}).filter(
+      ([name]) => (name === LAST_APPLIED || name.startsWith("deployment.kubernetes.io/")) === ofTools,
+    ),
+  );
 
 const undo: KubectlCommand = {
   name: "undo",
@@ -104,10 +123,20 @@ const undo: KubectlCommand = {
               : "no last revision to roll back to",
         );
       const body = [
-        { op: "replace", path: "/spec/template", value: withAt(found.template, ["metadata", "labels", "pod-template-hash"], undefined) },
+        {
+          op: "replace",
+          path: "/spec/template",
+          value: withAt(found.template, ["metadata", "labels", "pod-template-hash"], undefined),
+        },
         // the cause of that revision comes back with it
         ...(info.mapping.kind === "Deployment"
-          ? [{ op: "add", path: "/metadata/annotations", value: { ...notes(found.annotations, false), ...notes(info.object.metadata.annotations, true) } }]
+          ? [
+              {
+                op: "add",
+                path: "/metadata/annotations",
+                value: { ...notes(found.annotations, false), ...notes(info.object.metadata.annotations, true) },
+              },
+            ]
           : []),
       ];
       if (dryRunOf(session) === "client") {
@@ -117,10 +146,16 @@ const undo: KubectlCommand = {
         continue;
       }
       if (isObject(info.object["spec"]) && info.object["spec"]["paused"] === true)
-        throw new KubectlError(`cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again`);
+        throw new KubectlError(
+          `cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again`,
+        );
       const after = await patch(session, info, "json", body, { fieldManager: "kubectl-rollout" });
       const same = textAt(after, "metadata.generation") === textAt(info.object, "metadata.generation");
-      resultPrinter(session)(info.mapping, after, same ? `skipped rollback (current template already matches revision ${found.number})` : "rolled back");
+      resultPrinter(session)(
+        info.mapping,
+        after,
+        same ? `skipped rollback (current template already matches revision ${found.number})` : "rolled back",
+      );
     }
     return undefined;
   },
@@ -137,12 +172,23 @@ function paused(name: "pause" | "resume", done: string): KubectlCommand {
       for (const info of await rolling(session)) {
         const there = mapAt(info.object, "spec")["paused"] === true;
         if (there === wanted)
-          throw new KubectlError(`${info.mapping.plural}.${info.mapping.group} "${info.name}" is ${wanted ? "already paused" : "not paused"}`);
-        resultPrinter(session)(info.mapping, await patch(session, info, "strategic", { spec: { paused: wanted ? true : null } }), done);
+          throw new KubectlError(
+            `${info.mapping.plural}.${info.mapping.group} "${info.name}" is ${wanted ? "already paused" : "not paused"}`,
+          );
+        resultPrinter(session)(
+          info.mapping,
+          await patch(session, info, "strategic", { spec: { paused: wanted ? true : null } }),
+          done,
+        );
       }
       return undefined;
     },
   };
 }
 
-export const rollbackCommands: readonly KubectlCommand[] = [history, paused("pause", "paused"), paused("resume", "resumed"), undo];
+export const rollbackCommands: readonly KubectlCommand[] = [
+  history,
+  paused("pause", "paused"),
+  paused("resume", "resumed"),
+  undo,
+];

@@ -14,7 +14,12 @@ import { rollbackCommands } from "./rollback.ts";
 import { patch } from "./write.ts";
 
 /** Calls `done` with the object as it is and as it changes, until it says so. `undefined`: it is gone. @throws KubectlError when time is out */
-async function until(session: Session, info: Info, timeoutMs: number, done: (object: Json | undefined) => boolean): Promise<void> {
+async function until(
+  session: Session,
+  info: Info,
+  timeoutMs: number,
+  done: (object: Json | undefined) => boolean,
+): Promise<void> {
   const { client } = session;
   const { mapping, namespace, name } = info;
   let there: Json;
@@ -46,7 +51,8 @@ interface Progress {
 
 function deploymentStatus(object: Json, name: string, revision: number): Progress {
   const running = Number(mapAt(object, "metadata.annotations")["deployment.kubernetes.io/revision"] ?? 0);
-  if (revision > 0 && revision !== running) throw new KubectlError(`desired revision (${revision}) is different from the running revision (${running})`);
+  if (revision > 0 && revision !== running)
+    throw new KubectlError(`desired revision (${revision}) is different from the running revision (${running})`);
   const [wanted, updated, replicas, available] = [
     numberAt(object, "spec.replicas", 1),
     numberAt(object, "status.updatedReplicas"),
@@ -55,12 +61,19 @@ function deploymentStatus(object: Json, name: string, revision: number): Progres
   ];
   if (numberAt(object, "metadata.generation") > numberAt(object, "status.observedGeneration"))
     return { text: "Waiting for deployment spec update to be observed...\n", done: false };
-  if (mapsAt(object, "status.conditions").some((one) => one["type"] === "Progressing" && one["reason"] === "ProgressDeadlineExceeded"))
+  if (
+    mapsAt(object, "status.conditions").some(
+      (one) => one["type"] === "Progressing" && one["reason"] === "ProgressDeadlineExceeded",
+    )
+  )
     throw new KubectlError(`deployment "${name}" exceeded its progress deadline`);
   const waiting = `Waiting for deployment "${name}" rollout to finish: `;
-  if (updated < wanted) return { text: `${waiting}${updated} out of ${wanted} new replicas have been updated...\n`, done: false };
-  if (replicas > updated) return { text: `${waiting}${replicas - updated} old replicas are pending termination...\n`, done: false };
-  if (available < updated) return { text: `${waiting}${available} of ${updated} updated replicas are available...\n`, done: false };
+  if (updated < wanted)
+    return { text: `${waiting}${updated} out of ${wanted} new replicas have been updated...\n`, done: false };
+  if (replicas > updated)
+    return { text: `${waiting}${replicas - updated} old replicas are pending termination...\n`, done: false };
+  if (available < updated)
+    return { text: `${waiting}${available} of ${updated} updated replicas are available...\n`, done: false };
   return { text: `deployment "${name}" successfully rolled out\n`, done: true };
 }
 
@@ -79,25 +92,42 @@ function daemonSetStatus(object: Json, name: string): Progress {
   if (numberAt(object, "metadata.generation") > numberAt(object, "status.observedGeneration"))
     return { text: "Waiting for daemon set spec update to be observed...\n", done: false };
   const waiting = `Waiting for daemon set "${name}" rollout to finish: `;
-  if (updated < wanted) return { text: `${waiting}${updated} out of ${wanted} new pods have been updated...\n`, done: false };
-  if (available < wanted) return { text: `${waiting}${available} of ${wanted} updated pods are available...\n`, done: false };
+  if (updated < wanted)
+    return { text: `${waiting}${updated} out of ${wanted} new pods have been updated...\n`, done: false };
+  if (available < wanted)
+    return { text: `${waiting}${available} of ${wanted} updated pods are available...\n`, done: false };
   return { text: `daemon set "${name}" successfully rolled out\n`, done: true };
 }
 
 function statefulSetStatus(object: Json): Progress {
   mustRoll(object);
-  const [wanted, ready, updated] = [numberAt(object, "spec.replicas", 1), numberAt(object, "status.readyReplicas"), numberAt(object, "status.updatedReplicas")];
+  const [wanted, ready, updated] = [
+    numberAt(object, "spec.replicas", 1),
+    numberAt(object, "status.readyReplicas"),
+    numberAt(object, "status.updatedReplicas"),
+  ];
   const observed = numberAt(object, "status.observedGeneration");
   if (observed === 0 || numberAt(object, "metadata.generation") > observed)
     return { text: "Waiting for statefulset spec update to be observed...\n", done: false };
   if (ready < wanted) return { text: `Waiting for ${wanted - ready} pods to be ready...\n`, done: false };
   if (at(object, "spec.updateStrategy.rollingUpdate") === undefined) {
     const [current, next] = [textAt(object, "status.currentRevision"), textAt(object, "status.updateRevision")];
-    if (current !== next) return { text: `waiting for statefulset rolling update to complete ${updated} pods at revision ${next}...\n`, done: false };
-    return { text: `statefulset rolling update complete ${numberAt(object, "status.currentReplicas")} pods at revision ${current}...\n`, done: true };
+    if (current !== next)
+      return {
+        text: `waiting for statefulset rolling update to complete ${updated} pods at revision ${next}...\n`,
+        done: false,
+      };
+    return {
+      text: `statefulset rolling update complete ${numberAt(object, "status.currentReplicas")} pods at revision ${current}...\n`,
+      done: true,
+    };
   }
   const moving = wanted - numberAt(object, "spec.updateStrategy.rollingUpdate.partition");
-  if (updated < moving) return { text: `Waiting for partitioned roll out to finish: ${updated} out of ${moving} new pods have been updated...\n`, done: false };
+  if (updated < moving)
+    return {
+      text: `Waiting for partitioned roll out to finish: ${updated} out of ${moving} new pods have been updated...\n`,
+      done: false,
+    };
   return { text: `partitioned roll out complete: ${updated} new pods have been updated...\n`, done: true };
 }
 
@@ -125,13 +155,15 @@ export const rollout: KubectlCommand = {
         flag.int("revision", 0, "of this revision"),
       ],
       run: async (session) => {
-        if (session.args.length === 0 && session.flags.strings("filename").length === 0) throw new KubectlError("required resource not specified");
+        if (session.args.length === 0 && session.flags.strings("filename").length === 0)
+          throw new KubectlError("required resource not specified");
         const { infos, errors } = await meant(session, session.args, { namesNeeded: false });
         throwAll(errors);
         if (infos.length === 0) session.warn(`No resources found in ${session.namespace} namespace.\n`);
         for (const info of infos) {
           const look = STATUS[info.mapping.kind];
-          if (look === undefined) throw new KubectlError(`no status viewer has been implemented for ${info.mapping.kind}`);
+          if (look === undefined)
+            throw new KubectlError(`no status viewer has been implemented for ${info.mapping.kind}`);
           await until(session, info, session.flags.durationMs("timeout"), (object) => {
             if (object === undefined) throw new KubectlError("object has been deleted");
             const { text, done } = look(object, info.name, session.flags.int("revision"));
@@ -148,7 +180,8 @@ export const rollout: KubectlCommand = {
       short: "Start all pods of a deployment, daemon set or stateful set anew, as if its template had changed",
       flags: [...FILE_FLAGS, SELECTOR_FLAG, ...OUTPUT_FLAGS],
       run: async (session) => {
-        if (session.args.length === 0 && session.flags.strings("filename").length === 0) throw new KubectlError("required resource not specified");
+        if (session.args.length === 0 && session.flags.strings("filename").length === 0)
+          throw new KubectlError("required resource not specified");
         const { infos, errors } = await meant(session, session.args, { namesNeeded: false });
         const print = resultPrinter(session);
         const now = new Date().toISOString().replace(/\.\d+Z$/, "Z");
@@ -156,7 +189,9 @@ export const rollout: KubectlCommand = {
           if (!["Deployment", "DaemonSet", "StatefulSet"].includes(info.mapping.kind))
             throw new KubectlError(`${qualified(info.mapping)} "${info.name}" restarting is not supported`);
           if (at(info.object, "spec.paused") === true)
-            throw new KubectlError(`${qualified(info.mapping)} "${info.name}" can't restart paused deployment (run rollout resume first)`);
+            throw new KubectlError(
+              `${qualified(info.mapping)} "${info.name}" can't restart paused deployment (run rollout resume first)`,
+            );
           const after = await patch(
             session,
             info,
@@ -194,7 +229,8 @@ export const wait: KubectlCommand = {
     const condition = /^condition=([^=]+)(?:=(.+))?$/.exec(wanted);
     const path = /^jsonpath=(\{.*?\}|[^=]+)(?:=(.+))?$/s.exec(wanted);
     const isAboutBeing = wanted === "create" || wanted === "delete";
-    if (!isAboutBeing && condition === null && path === null) throw new KubectlError(`unrecognized condition: ${JSON.stringify(wanted)}`);
+    if (!isAboutBeing && condition === null && path === null)
+      throw new KubectlError(`unrecognized condition: ${JSON.stringify(wanted)}`);
     const timeoutMs = session.flags.durationMs("timeout");
     const deadline = Date.now() + timeoutMs;
     const look = (): ReturnType<typeof meant> => meant(session, session.args, { ignoreNotFound: isAboutBeing });
@@ -211,7 +247,9 @@ export const wait: KubectlCommand = {
       if (isAboutBeing) return (object === undefined) === (wanted === "delete");
       if (object === undefined) return false;
       if (condition !== null) {
-        const found = mapsAt(object, "status.conditions").find((one) => String(one["type"]).toLowerCase() === condition[1]!.toLowerCase());
+        const found = mapsAt(object, "status.conditions").find(
+          (one) => String(one["type"]).toLowerCase() === condition[1]!.toLowerCase(),
+        );
         return String(found?.["status"] ?? "").toLowerCase() === (condition[2] ?? "true").toLowerCase();
       }
       const values = template!.find(object);
@@ -220,7 +258,8 @@ export const wait: KubectlCommand = {
     const print = resultPrinter(session);
     for (const info of infos) {
       // 0 looks once, where it means for ever to `rollout status`
-      if (timeoutMs === 0 && !met(info.object)) throw new KubectlError(`condition not met for ${info.mapping.plural}/${info.name}`);
+      if (timeoutMs === 0 && !met(info.object))
+        throw new KubectlError(`condition not met for ${info.mapping.plural}/${info.name}`);
       await until(session, info, timeoutMs, met);
       print(info.mapping, info.object, "condition met");
     }

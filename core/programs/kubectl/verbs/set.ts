@@ -12,11 +12,27 @@ import { SUBJECT_FLAGS, subjectsOf } from "./create/rights.ts";
 import { ALL_FLAG, amountsOf, FILE_FLAGS, manager, pairsOf, RECORD_FLAG, SELECTOR_FLAG } from "./flags.ts";
 import { change } from "./write.ts";
 
-const FLAGS = [...FILE_FLAGS, SELECTOR_FLAG, ALL_FLAG, ...OUTPUT_FLAGS, DRY_RUN_FLAG, RECORD_FLAG, manager("kubectl-set")];
-const CONTAINERS_FLAG = flag.string("containers", "which containers; * stands for anything", { shorthand: "c", default: "*" });
+const FLAGS = [
+  ...FILE_FLAGS,
+  SELECTOR_FLAG,
+  ALL_FLAG,
+  ...OUTPUT_FLAGS,
+  DRY_RUN_FLAG,
+  RECORD_FLAG,
+  manager("kubectl-set"),
+];
+const CONTAINERS_FLAG = flag.string("containers", "which containers; * stands for anything", {
+  shorthand: "c",
+  default: "*",
+});
 
 /** @param edit changes the object that it is given, which is a copy */
-async function setEach(session: Session, words: readonly string[], done: string, edit: (info: Info) => void): Promise<undefined> {
+async function setEach(
+  session: Session,
+  words: readonly string[],
+  done: string,
+  edit: (info: Info) => void,
+): Promise<undefined> {
   const { infos, errors } = await meant(session, words);
   const print = resultPrinter(session);
   for (const info of infos) {
@@ -30,14 +46,21 @@ async function setEach(session: Session, words: readonly string[], done: string,
 }
 
 function podSpecOf({ mapping, name, object }: Info): Json {
-  const path = ["spec.jobTemplate.spec.template.spec", "spec.template.spec", "spec"].find((one) => at(object, `${one}.containers`) !== undefined);
-  if (path === undefined) throw new KubectlError(`${mapping.plural}/${name} the object is not a pod or does not have a pod template: *v1.${mapping.kind}`);
+  const path = ["spec.jobTemplate.spec.template.spec", "spec.template.spec", "spec"].find(
+    (one) => at(object, `${one}.containers`) !== undefined,
+  );
+  if (path === undefined)
+    throw new KubectlError(
+      `${mapping.plural}/${name} the object is not a pod or does not have a pod template: *v1.${mapping.kind}`,
+    );
   return mapAt(object, path);
 }
 
 function containersOf(info: Info, pattern: string): Json[] {
   const wanted = new RegExp(`^${pattern.replace(/[^\w*-]/g, "\\$&").replaceAll("*", ".*")}$`);
-  return ["containers", "initContainers"].flatMap((list) => mapsAt(podSpecOf(info), list)).filter((one) => wanted.test(textAt(one, "name")));
+  return ["containers", "initContainers"]
+    .flatMap((list) => mapsAt(podSpecOf(info), list))
+    .filter((one) => wanted.test(textAt(one, "name")));
 }
 
 /** The words that name objects, and the changes behind them. */
@@ -70,14 +93,18 @@ async function referred(session: Session): Promise<Json[]> {
   if (flags.string("from") === "") return [];
   const [type = "", name = ""] = flags.string("from").split("/");
   const mapping = await session.discovery.resolve(type);
-  if (!["ConfigMap", "Secret"].includes(mapping.kind)) throw new KubectlError("unsupported resource specified in --from");
+  if (!["ConfigMap", "Secret"].includes(mapping.kind))
+    throw new KubectlError("unsupported resource specified in --from");
   const keys = Object.keys(mapAt(await session.client.get(pathOf(mapping, session.namespace, name)), "data")).sort();
   return keys
     .filter((key) => !flags.changed("keys") || flags.strings("keys").includes(key))
     .map((key) => {
       const variable = key.replace(/\W/g, "_").toUpperCase();
       if (variable !== key) session.warn(`Warning: key ${key} transferred to ${variable}\n`);
-      return { name: variable, valueFrom: { [mapping.kind === "Secret" ? "secretKeyRef" : "configMapKeyRef"]: { key, name } } };
+      return {
+        name: variable,
+        valueFrom: { [mapping.kind === "Secret" ? "secretKeyRef" : "configMapKeyRef"]: { key, name } },
+      };
     });
 }
 
@@ -113,24 +140,36 @@ const env: KubectlCommand = {
     const [words, typed] = apart(session);
     const changes = [...flags.strings("env"), ...typed];
     const gone = changes.filter((word) => !word.includes("=")).map((word) => word.replace(/-$/, ""));
-    const given = Object.entries(pairsOf(changes.filter((word) => word.includes("=")))).map(([name, value]) => filled({ name, value }));
-    const wanted = [...given, ...(await referred(session))].map((one): Json => ({ ...one, name: flags.string("prefix") + textAt(one, "name") }));
+    const given = Object.entries(pairsOf(changes.filter((word) => word.includes("=")))).map(([name, value]) =>
+      filled({ name, value }),
+    );
+    const wanted = [...given, ...(await referred(session))].map((one): Json => ({
+      ...one,
+      name: flags.string("prefix") + textAt(one, "name"),
+    }));
     return setEach(session, words, "env updated", (info) => {
       const { kind, plural } = info.mapping;
       const containers = containersOf(info, flags.string("containers"));
-      if (containers.length === 0) session.warn(`Warning: ${kind}/${info.name} does not have any containers matching "${flags.string("containers")}"\n`);
+      if (containers.length === 0)
+        session.warn(
+          `Warning: ${kind}/${info.name} does not have any containers matching "${flags.string("containers")}"\n`,
+        );
       for (const container of containers) {
         const variables = new Map(mapsAt(container, "env").map((one) => [textAt(one, "name"), one]));
         for (const variable of wanted) {
           const name = textAt(variable, "name");
           const before = variables.get(name) ?? variable;
           if (!flags.bool("overwrite") && !isDeepStrictEqual(before, variable))
-            throw new KubectlError(`${plural}/${info.name} '${name}' already has a value (${textAt(before, "value")}), and --overwrite is false`);
+            throw new KubectlError(
+              `${plural}/${info.name} '${name}' already has a value (${textAt(before, "value")}), and --overwrite is false`,
+            );
           variables.set(name, variable);
         }
         for (const name of gone) variables.delete(name);
         if (flags.bool("list"))
-          session.print(`# ${kind} ${info.name}, container ${textAt(container, "name")}\n${[...variables.values()].map(variableText).join("")}`);
+          session.print(
+            `# ${kind} ${info.name}, container ${textAt(container, "name")}\n${[...variables.values()].map(variableText).join("")}`,
+          );
         else if (variables.size === 0) delete container["env"];
         else container["env"] = [...variables.values()];
       }
@@ -142,17 +181,29 @@ const resources: KubectlCommand = {
   name: "resources",
   use: "(-f FILENAME | TYPE NAME) [--limits=LIMITS] [--requests=REQUESTS]",
   short: "Change what the containers of a pod template ask for",
-  flags: [...FLAGS, CONTAINERS_FLAG, flag.strings("limits", "cpu=200m,memory=512Mi"), flag.strings("requests", "cpu=100m,memory=256Mi")],
+  flags: [
+    ...FLAGS,
+    CONTAINERS_FLAG,
+    flag.strings("limits", "cpu=200m,memory=512Mi"),
+    flag.strings("requests", "cpu=100m,memory=256Mi"),
+  ],
   run(session) {
     const { flags } = session;
-    const wanted = ["limits", "requests"].filter((name) => flags.changed(name)).map((name) => [name, amountsOf(flags.strings(name))] as const);
-    if (wanted.length === 0) throw new KubectlError("you must specify an update to requests or limits (in the form of --requests/--limits)");
+    const wanted = ["limits", "requests"]
+      .filter((name) => flags.changed(name))
+      .map((name) => [name, amountsOf(flags.strings(name))] as const);
+    if (wanted.length === 0)
+      throw new KubectlError("you must specify an update to requests or limits (in the form of --requests/--limits)");
     return setEach(session, session.args, "resource requirements updated", (info) => {
       const containers = containersOf(info, flags.string("containers"));
-      if (containers.length === 0) throw new KubectlError(`unable to find container named ${flags.string("containers")}`);
+      if (containers.length === 0)
+        throw new KubectlError(`unable to find container named ${flags.string("containers")}`);
       for (const container of containers) {
         for (const [name, amounts] of wanted)
-          container["resources"] = { ...mapAt(container, "resources"), [name]: { ...mapAt(container, `resources.${name}`), ...amounts } };
+          container["resources"] = {
+            ...mapAt(container, "resources"),
+            [name]: { ...mapAt(container, `resources.${name}`), ...amounts },
+          };
       }
     });
   },
@@ -167,7 +218,12 @@ const serviceAccount: KubectlCommand = {
   run(session) {
     const name = session.args.at(-1);
     if (name === undefined) throw new KubectlError("serviceaccount is required");
-    return setEach(session, session.args.slice(0, -1), "serviceaccount updated", (info) => void (podSpecOf(info)["serviceAccountName"] = name));
+    return setEach(
+      session,
+      session.args.slice(0, -1),
+      "serviceaccount updated",
+      (info) => void (podSpecOf(info)["serviceAccountName"] = name),
+    );
   },
 };
 
@@ -178,7 +234,8 @@ const selector: KubectlCommand = {
   flags: FLAGS,
   run(session) {
     const labels = session.args.at(-1)?.split(",") ?? [""];
-    if (!labels.every((label) => /^[^=!\s]+=[^=\s]*$/.test(label))) throw new KubectlError("a service's selector has the form label=value,label=value");
+    if (!labels.every((label) => /^[^=!\s]+=[^=\s]*$/.test(label)))
+      throw new KubectlError("a service's selector has the form label=value,label=value");
     return setEach(session, session.args.slice(0, -1), "selector updated", ({ mapping, object }) => {
       if (mapping.kind !== "Service") throw new KubectlError("setting a selector is only supported for Services");
       mapAt(object, "spec")["selector"] = pairsOf(labels);
@@ -193,9 +250,11 @@ const subject: KubectlCommand = {
   flags: [...FLAGS, ...SUBJECT_FLAGS],
   run(session) {
     const wanted = subjectsOf(session);
-    if (wanted.length === 0) throw new KubectlError("you must specify at least one value of user, group or serviceaccount");
+    if (wanted.length === 0)
+      throw new KubectlError("you must specify at least one value of user, group or serviceaccount");
     return setEach(session, session.args, "subjects updated", ({ object }) => {
-      if (object["roleRef"] === undefined) throw new KubectlError("setting subjects is only supported for RoleBinding/ClusterRoleBinding");
+      if (object["roleRef"] === undefined)
+        throw new KubectlError("setting subjects is only supported for RoleBinding/ClusterRoleBinding");
       const there = mapsAt(object, "subjects");
       object["subjects"] = [...there, ...wanted.filter((one) => !there.some((other) => isDeepStrictEqual(one, other)))];
     });

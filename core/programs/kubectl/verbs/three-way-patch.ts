@@ -24,16 +24,27 @@ function diffMap(last: Json, wanted: Json, live: Json, schema: Schema | undefine
       const inner = diffMap(isObject(before) ? before : {}, value, there, own);
       if (Object.keys(inner).length > 0) patch[name] = inner;
     } else if (Array.isArray(value) && schema !== undefined && own?.patch?.strategies.includes("merge") === true) {
-      Object.assign(patch, diffList(name, (last[name] ?? []) as unknown[], value, Array.isArray(there) ? there : [], own));
+      Object.assign(
+        patch,
+        diffList(name, (last[name] ?? []) as unknown[], value, Array.isArray(there) ? there : [], own),
+      );
     } else if (!isDeepStrictEqual(value, there)) patch[name] = value;
   }
-  for (const name of Object.keys(last)) if (!Object.hasOwn(wanted, name) && Object.hasOwn(live, name)) patch[name] = null;
+  for (const name of Object.keys(last))
+    if (!Object.hasOwn(wanted, name) && Object.hasOwn(live, name)) patch[name] = null;
   return patch;
 }
 
-function diffList(name: string, last: readonly unknown[], wanted: readonly unknown[], live: readonly unknown[], schema: Schema): Json {
+function diffList(
+  name: string,
+  last: readonly unknown[],
+  wanted: readonly unknown[],
+  live: readonly unknown[],
+  schema: Schema,
+): Json {
   const key = schema.patch?.key;
-  const same = (a: unknown, b: unknown): boolean => (key === undefined ? isDeepStrictEqual(a, b) : isObject(a) && isObject(b) && a[key] === b[key]);
+  const same = (a: unknown, b: unknown): boolean =>
+    key === undefined ? isDeepStrictEqual(a, b) : isObject(a) && isObject(b) && a[key] === b[key];
   const gone = last.filter((one) => !wanted.some((each) => same(each, one)) && live.some((each) => same(each, one)));
   const element = schema.kind === "list" ? schema.element() : undefined;
   const changed: unknown[] = [];
@@ -48,12 +59,22 @@ function diffList(name: string, last: readonly unknown[], wanted: readonly unkno
   }
   if (changed.length === 0 && gone.length === 0) return {};
   if (key === undefined)
-    return { ...(changed.length > 0 ? { [name]: changed } : {}), ...(gone.length > 0 ? { [`$deleteFromPrimitiveList/${name}`]: gone } : {}) };
+    return {
+      ...(changed.length > 0 ? { [name]: changed } : {}),
+      ...(gone.length > 0 ? { [`$deleteFromPrimitiveList/${name}`]: gone } : {}),
+    };
   const removed = gone.map((one) => ({ $patch: "delete", [key]: (one as Json)[key] }));
-  return { [`$setElementOrder/${name}`]: wanted.map((one) => ({ [key]: (one as Json)[key] })), [name]: [...changed, ...removed] };
+  return {
+    [`$setElementOrder/${name}`]: wanted.map((one) => ({ [key]: (one as Json)[key] })),
+    [name]: [...changed, ...removed],
+  };
 }
 
-export function threeWayPatch(last: Json, wanted: Json, live: Json): { readonly kind: "strategic" | "merge"; readonly patch: Json } {
+export function threeWayPatch(
+  last: Json,
+  wanted: Json,
+  live: Json,
+): { readonly kind: "strategic" | "merge"; readonly patch: Json } {
   const schema = schemaOf(textAt(wanted, "apiVersion"), textAt(wanted, "kind"));
   return { kind: schema === undefined ? "merge" : "strategic", patch: diffMap(last, wanted, live, schema) };
 }

@@ -23,13 +23,21 @@ export function writeQuery(session: Session): Record<string, string | undefined>
   };
 }
 
-const VALIDATION: Readonly<Record<string, string>> = { strict: "Strict", true: "Strict", warn: "Warn", ignore: "Ignore", false: "Ignore" };
+const VALIDATION: Readonly<Record<string, string>> = {
+  strict: "Strict",
+  true: "Strict",
+  warn: "Warn",
+  ignore: "Ignore",
+  false: "Ignore",
+};
 
 /** What the server is to do about fields that it does not know. */
 export function validationOf({ flags }: Session): string {
   const asked = flags.has("validate") ? flags.string("validate") : "strict";
   if (!Object.hasOwn(VALIDATION, asked))
-    throw new KubectlError(`invalid - validate option "${asked}"; must be one of: strict (or true), warn, ignore (or false)`);
+    throw new KubectlError(
+      `invalid - validate option "${asked}"; must be one of: strict (or true), warn, ignore (or false)`,
+    );
   return VALIDATION[asked]!;
 }
 

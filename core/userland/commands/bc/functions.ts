@@ -1,11 +1,28 @@
 /** What `bc -l` has beside: e, l, s, c and a, by their series. */
-import { add, BcError, compare, type Decimal, divide, multiply, negated, ONE, squareRoot, whole, withScale, ZERO } from "./number.ts";
+import {
+  add,
+  BcError,
+  compare,
+  type Decimal,
+  divide,
+  multiply,
+  negated,
+  ONE,
+  squareRoot,
+  whole,
+  withScale,
+  ZERO,
+} from "./number.ts";
 
 /** Decimals that are worked out beyond those that are shown. */
 const GUARD = 12;
 
 /** The sum of a series whose members get smaller. @param next makes the member of that number from the one before */
-function series(first: Decimal, next: (member: Decimal, at: number) => Decimal, part: (member: Decimal, at: number) => Decimal = (member) => member): Decimal {
+function series(
+  first: Decimal,
+  next: (member: Decimal, at: number) => Decimal,
+  part: (member: Decimal, at: number) => Decimal = (member) => member,
+): Decimal {
   let [sum, member] = [part(first, 0), first];
   for (let at = 1; member.digits !== 0n; at++) {
     member = next(member, at);
@@ -59,15 +76,26 @@ function sine(x: Decimal, scale: number): Decimal {
   const round = multiply(arctangent(ONE, scale), whole(8), scale);
   const turned = add(x, negated(multiply(round, divide(x, round, 0), scale)));
   const square = negated(multiply(turned, turned, scale));
-  return series(withScale(turned, scale), (member, at) => divide(multiply(member, square, scale), whole(2 * at * (2 * at + 1)), scale));
+  return series(withScale(turned, scale), (member, at) =>
+    divide(multiply(member, square, scale), whole(2 * at * (2 * at + 1)), scale),
+  );
 }
 
-const cosine = (x: Decimal, scale: number): Decimal => sine(add(x, multiply(arctangent(ONE, scale), whole(2), scale)), scale);
+const cosine = (x: Decimal, scale: number): Decimal =>
+  sine(add(x, multiply(arctangent(ONE, scale), whole(2), scale)), scale);
 
-const KNOWN: Readonly<Record<string, (x: Decimal, scale: number) => Decimal>> = { e: exponential, l: logarithm, s: sine, c: cosine, a: arctangent };
+const KNOWN: Readonly<Record<string, (x: Decimal, scale: number) => Decimal>> = {
+  e: exponential,
+  l: logarithm,
+  s: sine,
+  c: cosine,
+  a: arctangent,
+};
 
 export function called(name: string, x: Decimal, scale: number): Decimal {
   const known = KNOWN[name];
   if (known === undefined) throw new BcError(`Function ${name} not defined.`);
-  return x.digits === 0n && name !== "e" && name !== "c" && name !== "l" ? ZERO : withScale(known(x, scale + GUARD), scale);
+  return x.digits === 0n && name !== "e" && name !== "c" && name !== "l"
+    ? ZERO
+    : withScale(known(x, scale + GUARD), scale);
 }

@@ -20,8 +20,10 @@ async function bc(call: Tool): Promise<number> {
     try {
       await program.run(text);
     } catch (error) {
-      if (error instanceof BcSyntaxError) call.io.stderr.write(`${file} ${line + (error.token === "\n" ? 1 : 0)}: ${error.message}\n`);
-      else if (error instanceof BcError) call.io.stderr.write(`Runtime error (func=(main), adr=${text.trim().length}): ${error.message}\n`);
+      if (error instanceof BcSyntaxError)
+        call.io.stderr.write(`${file} ${line + (error.token === "\n" ? 1 : 0)}: ${error.message}\n`);
+      else if (error instanceof BcError)
+        call.io.stderr.write(`Runtime error (func=(main), adr=${text.trim().length}): ${error.message}\n`);
       else throw error;
     }
   };

@@ -93,10 +93,14 @@ export function parsed(text: string, base: number): Decimal {
   const [before, behind = ""] = text.split(".") as [string, string?];
   if (base === 10) return { digits: BigInt((before + behind).replace(/[A-F]/g, "9") || "0"), scale: behind.length };
   const value = [...(before + behind)].reduce(
-    (sum, digit) => sum * BigInt(base) + BigInt(before.length === 1 && behind === "" ? DIGITS.indexOf(digit) : Math.min(DIGITS.indexOf(digit), base - 1)),
+    (sum, digit) =>
+      sum * BigInt(base) +
+      BigInt(before.length === 1 && behind === "" ? DIGITS.indexOf(digit) : Math.min(DIGITS.indexOf(digit), base - 1)),
     0n,
   );
-  return behind === "" ? whole(value) : divide(whole(value), whole(BigInt(base) ** BigInt(behind.length)), behind.length);
+  return behind === ""
+    ? whole(value)
+    : divide(whole(value), whole(BigInt(base) ** BigInt(behind.length)), behind.length);
 }
 
 const LINE = 69;
@@ -113,7 +117,8 @@ export function shown({ digits, scale }: Decimal, base: number): string {
   }
   const unit = tenTo(scale);
   let [before, behind] = [size / unit, size % unit];
-  const digitOf = (value: bigint): string => (base <= 16 ? DIGITS[Number(value)]! : ` ${String(value).padStart(String(base - 1).length, "0")}`);
+  const digitOf = (value: bigint): string =>
+    base <= 16 ? DIGITS[Number(value)]! : ` ${String(value).padStart(String(base - 1).length, "0")}`;
   let text = before === 0n && base <= 16 ? "" : before === 0n ? digitOf(0n) : "";
   for (; before > 0n; before /= BigInt(base)) text = digitOf(before % BigInt(base)) + text;
   if (scale > 0) {

@@ -32,7 +32,8 @@ type Value = () => Decimal;
 /** Only a loop waits: for others to have their turn. */
 type Step = () => void | Promise<void>;
 
-const TOKEN = /\s*(?:\/\*[\s\S]*?\*\/|#.*|\\\n)*[ \t]*(\n|"[^"]*"|[\dA-F]*\.?[\dA-F]+\.?|[a-z]\w*|\+\+|--|[-+*/%^=!<>]=|&&|\|\||[-+*/%^=<>!(){}[\],;])/y;
+const TOKEN =
+  /\s*(?:\/\*[\s\S]*?\*\/|#.*|\\\n)*[ \t]*(\n|"[^"]*"|[\dA-F]*\.?[\dA-F]+\.?|[a-z]\w*|\+\+|--|[-+*/%^=!<>]=|&&|\|\||[-+*/%^=<>!(){}[\],;])/y;
 
 export class BcProgram {
   private readonly variables = new Map<string, Decimal>();
@@ -187,7 +188,9 @@ export class BcProgram {
       const token = this.tokens[this.at] ?? "";
       if (token.startsWith('"')) {
         this.at++;
-        const text = token.slice(1, -1).replace(/\\([ntq\\])/g, (_, letter: string) => ({ n: "\n", t: "\t", q: '"' })[letter] ?? "\\");
+        const text = token
+          .slice(1, -1)
+          .replace(/\\([ntq\\])/g, (_, letter: string) => ({ n: "\n", t: "\t", q: '"' })[letter] ?? "\\");
         parts.push(() => this.write(text));
       } else {
         const value = this.expression();
@@ -234,7 +237,8 @@ export class BcProgram {
     const signs = Object.keys(operators);
     // a list, and not calls within calls: `paste -sd+ | bc` adds up whole files
     const rest: [operator: (a: Decimal, b: Decimal) => Decimal, right: Value][] = [];
-    for (let token = this.taken(...signs); token !== undefined; token = this.taken(...signs)) rest.push([operators[token]!, part()]);
+    for (let token = this.taken(...signs); token !== undefined; token = this.taken(...signs))
+      rest.push([operators[token]!, part()]);
     return rest.length === 0 ? first : () => rest.reduce((left, [operator, right]) => operator(left, right()), first());
   }
   private negation(): Value {
@@ -282,7 +286,8 @@ export class BcProgram {
     }
     const step = this.taken("++", "--");
     const token = this.tokens[this.at++] ?? "";
-    if (/^[\dA-F.]/.test(token) && step === undefined) return () => parsed(token, toInteger(this.variables.get("ibase")!));
+    if (/^[\dA-F.]/.test(token) && step === undefined)
+      return () => parsed(token, toInteger(this.variables.get("ibase")!));
     if (!/^[a-z]/.test(token)) throw new BcSyntaxError(token);
     if (this.tokens[this.at] === "(") return this.call(token);
     return this.variable(token, step);
@@ -294,7 +299,8 @@ export class BcProgram {
     this.need(")");
     if (name === "sqrt") return () => squareRoot(value(), this.scale);
     if (name === "scale") return () => whole(value().scale);
-    if (name === "length") return () => whole(Math.max(value().scale, value().digits.toString().replace("-", "").length));
+    if (name === "length")
+      return () => whole(Math.max(value().scale, value().digits.toString().replace("-", "").length));
     return () => called(this.hasFunctions ? name : `${name}()`, value(), this.scale);
   }
 

@@ -37,14 +37,18 @@ async function fileOf(name: string, io: ProgramIo): Promise<Buffer> {
 }
 
 const encoded = (text: string): string =>
-  encodeURIComponent(text).replace(/[!'()*]|%20/g, (one) => (one === "%20" ? "+" : `%${one.charCodeAt(0).toString(16).toUpperCase()}`));
+  encodeURIComponent(text).replace(/[!'()*]|%20/g, (one) =>
+    one === "%20" ? "+" : `%${one.charCodeAt(0).toString(16).toUpperCase()}`,
+  );
 
 /** @returns undefined for an option that is no data */
 async function partOf(option: string, value: string, io: ProgramIo): Promise<Buffer | undefined> {
   if (option === "upload-file") return fileOf(value, io);
   if (option === "data-urlencode") {
     const [, name = "", sign, text = value] = /^([^=]*)(=)(.*)$/s.exec(value) ?? /^([^@]*)(@)(.*)$/s.exec(value) ?? [];
-    return Buffer.from(`${name === "" ? "" : `${name}=`}${encoded(sign === "@" ? (await fileOf(text, io)).toString() : text)}`);
+    return Buffer.from(
+      `${name === "" ? "" : `${name}=`}${encoded(sign === "@" ? (await fileOf(text, io)).toString() : text)}`,
+    );
   }
   if (!["data", "data-raw", "data-binary", "json"].includes(option)) return undefined;
   if (option === "data-raw" || !value.startsWith("@")) return Buffer.from(value);

@@ -29,23 +29,37 @@ function substituteEtcd(unavailable: string, shell: ShellControl): string {
 }
 
 /** @returns the exit code */
-async function fetched(address: string, target: string | undefined, given: Given, io: ProgramIo, shell: ShellControl): Promise<number> {
+async function fetched(
+  address: string,
+  target: string | undefined,
+  given: Given,
+  io: ProgramIo,
+  shell: ShellControl,
+): Promise<number> {
   const { options } = given;
   const until = performance.now() + (Number(options.value("retry-max-time") ?? 0) * 1000 || Infinity);
-  for (let left = Number(options.value("retry") ?? 0), growing = 1; ; left--, growing = Math.min(2 * growing, DELAY_MAX_S)) {
+  for (
+    let left = Number(options.value("retry") ?? 0), growing = 1;
+    ;
+    left--, growing = Math.min(2 * growing, DELAY_MAX_S)
+  ) {
     const report = new Report();
-    const failure = await transfer(address, target, given, report, io, (version) => substituteEtcd(version, shell)).then(
+    const failure = await transfer(address, target, given, report, io, (version) =>
+      substituteEtcd(version, shell),
+    ).then(
       () => undefined,
       (error: unknown) => (error instanceof WebError && !io.signal.aborted ? error : Promise.reject(error as Error)),
     );
-    if (failure !== undefined && (!options.has("silent") || options.has("show-error"))) io.stderr.write(`curl: (${failure.code}) ${failure.message}\n`);
+    if (failure !== undefined && (!options.has("silent") || options.has("show-error")))
+      io.stderr.write(`curl: (${failure.code}) ${failure.message}\n`);
     const problem = left > 0 && performance.now() < until ? problemOf(options, report, failure) : undefined;
     if (problem === undefined) {
       io.stdout.write(report.written(options.value("write-out") ?? "", failure));
       return failure?.code ?? 0;
     }
     const seconds = Number(options.value("retry-delay") ?? 0) || growing;
-    if (!options.has("silent")) io.stderr.write(`Warning: Problem ${problem}. Will retry in ${seconds} seconds. ${left} retries left.\n`);
+    if (!options.has("silent"))
+      io.stderr.write(`Warning: Problem ${problem}. Will retry in ${seconds} seconds. ${left} retries left.\n`);
     await pause(seconds * 1000, io.signal);
     io.signal.throwIfAborted();
   }
@@ -82,7 +96,13 @@ const curl: ShellCommand = async (io, shell) => {
   let code = 0;
   for (const [at, address] of addresses.entries()) {
     const name = targets[at] && (targets[at].value ?? lastName(address));
-    code = await fetched(address, name === undefined || name === "-" ? name : posix.join(options.value("output-dir") ?? "", name), given, io, shell);
+    code = await fetched(
+      address,
+      name === undefined || name === "-" ? name : posix.join(options.value("output-dir") ?? "", name),
+      given,
+      io,
+      shell,
+    );
   }
   return code;
 };

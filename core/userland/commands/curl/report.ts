@@ -34,8 +34,11 @@ export class Report {
       exitcode: failure?.code ?? 0,
       errormsg: failure?.message ?? "",
     };
-    const valueOf = (name: string): string => (name.startsWith("time_") ? (this.times.get(name.slice(5)) ?? 0).toFixed(6) : String(values[name] ?? ""));
+    const valueOf = (name: string): string =>
+      name.startsWith("time_") ? (this.times.get(name.slice(5)) ?? 0).toFixed(6) : String(values[name] ?? "");
     const escapes: Readonly<Record<string, string>> = { "\\n": "\n", "\\t": "\t", "\\r": "\r", "%%": "%" };
-    return format.replace(/%\{(\w+)\}|\\[ntr]|%%/g, (whole, name: string | undefined) => (name === undefined ? escapes[whole]! : valueOf(name)));
+    return format.replace(/%\{(\w+)\}|\\[ntr]|%%/g, (whole, name: string | undefined) =>
+      name === undefined ? escapes[whole]! : valueOf(name),
+    );
   }
 }

@@ -38,7 +38,8 @@ class Sink {
     if (name === "/dev/stderr") return io.stderr.write(data);
     if (name === "/dev/null") return;
     try {
-      if (this.file === undefined && this.makesFolders) mkdirSync(io.path(posix.dirname(name)), { recursive: true, mode: 0o750 });
+      if (this.file === undefined && this.makesFolders)
+        mkdirSync(io.path(posix.dirname(name)), { recursive: true, mode: 0o750 });
       writeWhole((this.file ??= openMade(io, name, "w")), data);
     } catch {
       throw new WebError(23, `Failure writing output to destination: ${name}`);
@@ -65,7 +66,8 @@ export async function transfer(
   try {
     const release = await releaseAt(address, substitute);
     if (release !== undefined) {
-      if (target === undefined && io.stdout.isTerminal) throw new WebError(23, 'binary output can mess up your terminal; use "--output FILE"');
+      if (target === undefined && io.stdout.isTerminal)
+        throw new WebError(23, 'binary output can mess up your terminal; use "--output FILE"');
       Object.assign(report, { status: 200, received: release.length, url: address });
       return body.write(release);
     }
@@ -73,7 +75,8 @@ export async function transfer(
       heads.write(head);
       if (options.has("include") || options.has("head")) body.write(head);
     });
-    const refused = report.status >= 400 ? new WebError(22, `The requested URL returned error: ${report.status}`) : undefined;
+    const refused =
+      report.status >= 400 ? new WebError(22, `The requested URL returned error: ${report.status}`) : undefined;
     if (refused !== undefined && options.has("fail")) {
       answer.destroy();
       throw refused;
@@ -99,12 +102,17 @@ async function followed(
   };
   let url = first;
   let body = options.has("get") ? undefined : data;
-  if (options.has("get") && data !== undefined) url.search = `${url.search === "" ? "?" : `${url.search}&`}${data.toString()}`;
+  if (options.has("get") && data !== undefined)
+    url.search = `${url.search === "" ? "?" : `${url.search}&`}${data.toString()}`;
   for (;;) {
-    const method = options.value("request") ?? (options.has("head") ? "HEAD" : options.has("upload-file") ? "PUT" : body === undefined ? "GET" : "POST");
+    const method =
+      options.value("request") ??
+      (options.has("head") ? "HEAD" : options.has("upload-file") ? "PUT" : body === undefined ? "GET" : "POST");
     const port = url.port || (url.protocol === "https:" ? "443" : "80");
     const resolved = options.values("resolve").map((one) => one.split(":"));
-    const host = resolved.find(([name, its]) => (name === url.hostname || name === "*") && its === port)?.[2] ?? url.hostname.replace(/^\[|\]$/g, "");
+    const host =
+      resolved.find(([name, its]) => (name === url.hostname || name === "*") && its === port)?.[2] ??
+      url.hostname.replace(/^\[|\]$/g, "");
     report.url = url.href;
     const answer = await send(
       {
@@ -112,7 +120,8 @@ async function followed(
         host,
         method,
         // what is meant for one server is not told to another
-        headers: url.origin === first.origin ? headers : headers.filter(([name]) => !/^(authorization|cookie)$/i.test(name)),
+        headers:
+          url.origin === first.origin ? headers : headers.filter(([name]) => !/^(authorization|cookie)$/i.test(name)),
         body,
         ca: file("cacert", trustedAuthorities(io)),
         cert: file("cert"),

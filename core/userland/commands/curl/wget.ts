@@ -32,7 +32,10 @@ function wget(curl: ShellCommand): ShellCommand {
   return async (io, shell) => {
     const options = new Arguments(io.argv, OPTIONS);
     const list = options.value("input-file");
-    const urls = [...options.words, ...(list === undefined ? [] : readFileSync(io.path(list), "utf8").split(/\s+/).filter(Boolean))];
+    const urls = [
+      ...options.words,
+      ...(list === undefined ? [] : readFileSync(io.path(list), "utf8").split(/\s+/).filter(Boolean)),
+    ];
     if (options.problem !== undefined || urls.length === 0) {
       io.stderr.write(`wget: ${options.problem ?? "missing URL"}\nUsage: wget [OPTION]... [URL]...\n`);
       return options.problem === undefined ? 1 : 2;
@@ -47,9 +50,13 @@ function wget(curl: ShellCommand): ShellCommand {
       const own = `${options.value("directory-prefix") ?? "."}/${lastName(url) || "index.html"}`;
       const name = options.has("spider") ? "/dev/null" : (options.value("output-document") ?? own);
       if (name === own) mkdirSync(io.path(options.value("directory-prefix") ?? "."), { recursive: true });
-      const code = await curl({ ...io, argv: [options.has("quiet") ? "-sfL" : "-sSfL", ...flags, "-o", name, url] }, shell);
+      const code = await curl(
+        { ...io, argv: [options.has("quiet") ? "-sfL" : "-sSfL", ...flags, "-o", name, url] },
+        shell,
+      );
       if (code !== 0) return CODES[code] ?? NETWORK_ERROR;
-      if (!options.has("quiet")) io.stderr.write(options.has("spider") ? "Remote file exists.\n" : `‘${name.replace(/^\.\//, "")}’ saved\n`);
+      if (!options.has("quiet"))
+        io.stderr.write(options.has("spider") ? "Remote file exists.\n" : `‘${name.replace(/^\.\//, "")}’ saved\n`);
     }
     return 0;
   };

@@ -75,7 +75,8 @@ export async function readExpression(words: readonly string[], actions: Actions)
   };
   const depthOf = (predicate: string): number => {
     const text = argument(predicate);
-    if (!/^\d+$/.test(text)) throw new FindError(`Expected a positive decimal integer argument to ${predicate}, but got ‘${text}’`);
+    if (!/^\d+$/.test(text))
+      throw new FindError(`Expected a positive decimal integer argument to ${predicate}, but got ‘${text}’`);
     return Number(text);
   };
   const action = (test: Test): Test => {
@@ -129,7 +130,9 @@ export async function readExpression(words: readonly string[], actions: Actions)
           const pattern = regexOf(text, regexType, predicate === "-iregex");
           return ({ path }) => pattern.test(path);
         } catch (error) {
-          throw error instanceof ExpressionError ? new FindError(`failed to compile regular expression '${text}': ${error.message}`) : error;
+          throw error instanceof ExpressionError
+            ? new FindError(`failed to compile regular expression '${text}': ${error.message}`)
+            : error;
         }
       }
       case "-type":
@@ -178,7 +181,11 @@ export async function readExpression(words: readonly string[], actions: Actions)
         const mode = modeOf(text.replace(/^[-/]/, ""));
         if (mode === undefined) throw new FindError(`invalid mode ‘${text}’`);
         return ({ info }) =>
-          text.startsWith("-") ? (info.mode & mode) === mode : text.startsWith("/") ? mode === 0 || (info.mode & mode) !== 0 : (info.mode & 0o7777) === mode;
+          text.startsWith("-")
+            ? (info.mode & mode) === mode
+            : text.startsWith("/")
+              ? mode === 0 || (info.mode & mode) !== 0
+              : (info.mode & 0o7777) === mode;
       }
       case "-user":
       case "-group":
@@ -187,8 +194,12 @@ export async function readExpression(words: readonly string[], actions: Actions)
         const who = argument(predicate);
         const database = predicate.startsWith("-u") ? "passwd" : "group";
         const id = actions.accounts.id(database, who.replace(/^[-+]/, ""));
-        if (id === undefined) throw new FindError(`‘${who}’ is not the name of ${database === "passwd" ? "a known user" : "an existing group"}`);
-        return (file) => Math.sign(actions.owner(file, database) - id) === (who.startsWith("+") ? 1 : who.startsWith("-") ? -1 : 0);
+        if (id === undefined)
+          throw new FindError(
+            `‘${who}’ is not the name of ${database === "passwd" ? "a known user" : "an existing group"}`,
+          );
+        return (file) =>
+          Math.sign(actions.owner(file, database) - id) === (who.startsWith("+") ? 1 : who.startsWith("-") ? -1 : 0);
       }
       case "-nouser":
       case "-nogroup": {
@@ -244,7 +255,9 @@ export async function readExpression(words: readonly string[], actions: Actions)
       case "-regextype":
         regexType = argument(predicate);
         if (!regexTypes.has(regexType))
-          throw new FindError(`Unknown regular expression type ‘${regexType}’; valid types are ${[...regexTypes.keys()].map((one) => `‘${one}’`).join(", ")}.`);
+          throw new FindError(
+            `Unknown regular expression type ‘${regexType}’; valid types are ${[...regexTypes.keys()].map((one) => `‘${one}’`).join(", ")}.`,
+          );
         return () => true;
       case "-print":
         return action(({ path }) => (actions.print(`${path}\n`), true));
@@ -289,7 +302,8 @@ export async function readExpression(words: readonly string[], actions: Actions)
     }
     if (word !== "(") return primary(word);
     const test = await either();
-    if (words[at++] !== ")") throw new FindError("invalid expression; I was expecting to find a ')' somewhere but did not see one.");
+    if (words[at++] !== ")")
+      throw new FindError("invalid expression; I was expecting to find a ')' somewhere but did not see one.");
     return test;
   };
   const both = async (): Promise<Test> => {

@@ -7,7 +7,16 @@ import { ownStat } from "../own-path.ts";
 import { type Found, kindOf, nameOf } from "./file.ts";
 import type { Accounts } from "../../accounts.ts";
 
-const ESCAPES: Readonly<Record<string, string>> = { n: "\n", t: "\t", r: "\r", a: "\x07", b: "\b", f: "\f", v: "\v", "\\": "\\" };
+const ESCAPES: Readonly<Record<string, string>> = {
+  n: "\n",
+  t: "\t",
+  r: "\r",
+  a: "\x07",
+  b: "\b",
+  f: "\f",
+  v: "\v",
+  "\\": "\\",
+};
 
 /** @param letter as date(1) knows it, or "@", "+" and "T", which have fractions here */
 function timeBy(letter: string, time: Date): string {
@@ -20,12 +29,23 @@ function timeBy(letter: string, time: Date): string {
 
 const WHOLE = "%a %b %e %T";
 
-export async function formatted(format: string, file: Found, io: ProgramIo, shell: ShellControl, accounts: Accounts): Promise<string> {
+export async function formatted(
+  format: string,
+  file: Found,
+  io: ProgramIo,
+  shell: ShellControl,
+  accounts: Accounts,
+): Promise<string> {
   const { info, path, start, depth, whole } = file;
   const { fileSystem } = shell;
   const stats = ownStat(io, whole);
-  const times: Readonly<Record<string, Date>> = { T: info.mtime, A: stats?.atime ?? info.mtime, C: stats?.ctime ?? info.mtime };
-  const told = (time: Date): string => `${dateText(WHOLE, time)}.${String(time.getUTCMilliseconds()).padStart(3, "0")}0000000 ${time.getUTCFullYear()}`;
+  const times: Readonly<Record<string, Date>> = {
+    T: info.mtime,
+    A: stats?.atime ?? info.mtime,
+    C: stats?.ctime ?? info.mtime,
+  };
+  const told = (time: Date): string =>
+    `${dateText(WHOLE, time)}.${String(time.getUTCMilliseconds()).padStart(3, "0")}0000000 ${time.getUTCFullYear()}`;
   const behind = info.isSymbolicLink ? await fileSystem.stat(whole).catch(() => undefined) : info;
   const parts: Readonly<Record<string, string>> = {
     f: nameOf(file),
@@ -56,7 +76,8 @@ export async function formatted(format: string, file: Found, io: ProgramIo, shel
   return format.replace(
     /\\([0-7]{1,3}|.)|%(-?\d*)(?:([TAC])(.)|([a-zA-Z%]))/g,
     (all, escaped?: string, width?: string, kind?: string, time?: string, letter?: string) => {
-      if (escaped !== undefined) return /^[0-7]/.test(escaped) ? String.fromCharCode(Number.parseInt(escaped, 8)) : (ESCAPES[escaped] ?? all);
+      if (escaped !== undefined)
+        return /^[0-7]/.test(escaped) ? String.fromCharCode(Number.parseInt(escaped, 8)) : (ESCAPES[escaped] ?? all);
       const text = time !== undefined ? timeBy(time, times[kind!]!) : letter === "%" ? "%" : parts[letter!];
       if (text === undefined) {
         io.stderr.write(`find: warning: unrecognized format directive \`%${letter!}'\n`);

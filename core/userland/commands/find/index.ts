@@ -70,11 +70,18 @@ const find: ShellCommand = async (io, shell) => {
     },
     run: async (command, file, inFolder) => {
       if (!inFolder) return (await io.spawn?.(command, {})) === 0;
-      return (await shell.runLine(`cd ${quote(fs.resolvePath(file.whole, ".."))} && ${command.map(quote).join(" ")}`, io, {})) === 0;
+      return (
+        (await shell.runLine(
+          `cd ${quote(fs.resolvePath(file.whole, ".."))} && ${command.map(quote).join(" ")}`,
+          io,
+          {},
+        )) === 0
+      );
     },
     agreed: ([name = ""], { path }) => agreed(io, `< ${name} ... ${path} > ? `),
     gather: (command, { path }) => void gathered.set(command, [...(gathered.get(command) ?? []), path]),
-    isEmpty: async ({ info, whole }) => (info.isDirectory ? (await fs.readdir(whole)).length === 0 : !info.isSymbolicLink && info.size === 0),
+    isEmpty: async ({ info, whole }) =>
+      info.isDirectory ? (await fs.readdir(whole)).length === 0 : !info.isSymbolicLink && info.size === 0,
     prune: () => (pruned = true),
     quit: () => (ended = true),
     time: ({ info, whole }, kind) => (follow ? statOf : ownStat)(io, whole)?.[`${kind}timeMs`] ?? info.mtime.getTime(),
@@ -93,14 +100,22 @@ const find: ShellCommand = async (io, shell) => {
     pruned = false;
     if (!depthFirst) await ask();
     if (file.info.isDirectory && file.depth < most && !pruned) {
-      const names = await fs.readdir(file.whole).catch((error: unknown) => complain(`‘${file.path}’: ${fileError(error)}`));
+      const names = await fs
+        .readdir(file.whole)
+        .catch((error: unknown) => complain(`‘${file.path}’: ${fileError(error)}`));
       for (const name of names?.sort() ?? []) {
         if (ended || io.signal.aborted) return;
         const whole = fs.resolvePath(file.whole, name);
         // it may have gone since the folder was read
         const info = await look(whole);
         if (info !== undefined)
-          await visit(expression, { path: `${file.path.replace(/\/$/, "")}/${name}`, start: file.start, depth: file.depth + 1, info, whole });
+          await visit(expression, {
+            path: `${file.path.replace(/\/$/, "")}/${name}`,
+            start: file.start,
+            depth: file.depth + 1,
+            info,
+            whole,
+          });
       }
     }
     if (depthFirst) await ask();
@@ -119,7 +134,8 @@ const find: ShellCommand = async (io, shell) => {
     complain(error.message);
   }
   for (const [command, files] of gathered)
-    for (let at = 0; at < files.length; at += GATHERED_MAX) await runGathered(command, files.slice(at, at + GATHERED_MAX));
+    for (let at = 0; at < files.length; at += GATHERED_MAX)
+      await runGathered(command, files.slice(at, at + GATHERED_MAX));
   return io.signal.aborted ? 130 : code;
 };
 

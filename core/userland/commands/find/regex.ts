@@ -29,5 +29,9 @@ function fromEmacs(text: string): string {
 /** @throws ExpressionError */
 export function regexOf(text: string, type: string, ignoresCase: boolean): Expression {
   const kind = regexTypes.get(type);
-  return posixExpression(kind === "emacs" ? fromEmacs(text) : text, { extended: kind === "extended", ignoresCase, at: "all" });
+  return posixExpression(kind === "emacs" ? fromEmacs(text) : text, {
+    extended: kind === "extended",
+    ignoresCase,
+    at: "all",
+  });
 }

@@ -24,17 +24,24 @@ async function run(call: Tool, job: Job, showsProgress: boolean): Promise<Result
   const started = performance.now();
   const gone = (): number => performance.now() - started;
   const share = (): number => Math.max(gone() / job.limitMs, job.repeats ? 0 : writes.count / blocks);
-  const progress = showsProgress ? setInterval(() => io.stdout.write(`Jobs: 1 (f=1): [W(1)][${(100 * share()).toFixed(1)}%]\r`), PROGRESS_MS) : undefined;
+  const progress = showsProgress
+    ? setInterval(() => io.stdout.write(`Jobs: 1 (f=1): [W(1)][${(100 * share()).toFixed(1)}%]\r`), PROGRESS_MS)
+    : undefined;
   let [file, error] = [undefined as number | undefined, 0];
   try {
     const open = openMade(io, job.file, existsSync(io.path(job.file)) ? "r+" : "w");
     file = open;
     const sync = (): Promise<number> => syncFile(shell, open, signal);
-    const count = (latencies: Latencies, ms: number): void => void (signal.aborted || latencies.add(Math.max(1, Math.round(ms * 1e6))));
+    const count = (latencies: Latencies, ms: number): void =>
+      void (signal.aborted || latencies.add(Math.max(1, Math.round(ms * 1e6))));
     while (share() < 1 && !signal.aborted) {
       mustHaveSpace(shell);
       const before = performance.now();
-      writeWhole(open, block, job.blockSize * (job.rw === "write" ? writes.count % blocks : Math.floor(Math.random() * blocks)));
+      writeWhole(
+        open,
+        block,
+        job.blockSize * (job.rw === "write" ? writes.count % blocks : Math.floor(Math.random() * blocks)),
+      );
       count(writes, performance.now() - before + (job.writesThrough ? await sync() : 0));
       if (job.syncEvery > 0 && writes.count % job.syncEvery === 0) count(syncs, await sync());
       await othersTurn();
@@ -56,14 +63,16 @@ async function run(call: Tool, job: Job, showsProgress: boolean): Promise<Result
 async function fio(call: Tool): Promise<void> {
   const { io, shell } = call;
   const [job, format, output] = [jobOf(call), call.value("output-format") ?? "normal", call.value("output")];
-  if (format !== "normal" && format !== "json") throw new Refusal(`the lab's has --output-format=normal and json, not ${format}`);
+  if (format !== "normal" && format !== "json")
+    throw new Refusal(`the lab's has --output-format=normal and json, not ${format}`);
   if (job.directory !== undefined && !isFolder(io, job.directory))
     throw new Refusal(`${job.directory} is not a directory\nfio: failed parsing directory=${job.directory}`);
   let text = "";
   const say = (more: string): void => void (output === undefined ? io.stdout.write(more) : (text += more));
   if (format === "normal") {
     say(heading(job));
-    if (!existsSync(io.path(job.file))) say(`${job.name}: Laying out IO file (1 file / ${Math.floor(job.size / 1024 ** 2)}MiB)\n`);
+    if (!existsSync(io.path(job.file)))
+      say(`${job.name}: Laying out IO file (1 file / ${Math.floor(job.size / 1024 ** 2)}MiB)\n`);
   }
   const result = await run(call, job, format === "normal" && io.stdout.isTerminal && call.value("eta") !== "never");
   say(format === "json" ? asJson(job, result) : forPeople(job, result, shell.processes.make().pid));

@@ -28,6 +28,10 @@ export class Latencies {
   /** So many percent took this long at most. */
   percentile(percent: number): number {
     let seen = 0;
-    return [...this.buckets].sort(([a], [b]) => a - b).find(([, count]) => (seen += count) >= (this.count * percent) / 100)?.[0] ?? 0;
+    return (
+      [...this.buckets]
+        .sort(([a], [b]) => a - b)
+        .find(([, count]) => (seen += count) >= (this.count * percent) / 100)?.[0] ?? 0
+    );
   }
 }

@@ -25,11 +25,17 @@ const decimal = (bytes: number): string => short(bytes, 1000, ["B", "kB", "MB", 
 const UNITS = ["nsec", "usec", "msec"] as const;
 
 /** The largest unit in which the least is above 2 and the most above 99. */
-const powerFor = (least: number, most: number): number => (least > 2e6 && most > 99e6 ? 2 : least > 2e3 && most > 99e3 ? 1 : 0);
+const powerFor = (least: number, most: number): number =>
+  least > 2e6 && most > 99e6 ? 2 : least > 2e3 && most > 99e3 ? 1 : 0;
 
 function summary(title: string, { min, max, mean, deviation }: Latencies): string {
   const power = powerFor(min, max);
-  const [least, most, average, spread] = [min, max, mean, deviation].map((nanos) => nanos / 1000 ** power) as [number, number, number, number];
+  const [least, most, average, spread] = [min, max, mean, deviation].map((nanos) => nanos / 1000 ** power) as [
+    number,
+    number,
+    number,
+    number,
+  ];
   return `${title.padStart(8)} (${UNITS[power]!}): min=${Math.floor(least)}, max=${Math.floor(most)}, avg=${average.toFixed(2)}, stdev=${spread.toFixed(2)}\n`;
 }
 
@@ -38,7 +44,9 @@ function percentiles(title: string, latencies: Latencies): string {
   const power = powerFor(nanos[0]!, nanos.at(-1)!);
   const values = nanos.map((one) => String(Math.ceil(one / 1000 ** power)));
   const width = Math.max(5, values.at(-1)!.length);
-  const cells = PERCENTILES.map((percent, at) => ` ${percent.toFixed(2).padStart(5)}th=[${values[at]!.padStart(width)}]`);
+  const cells = PERCENTILES.map(
+    (percent, at) => ` ${percent.toFixed(2).padStart(5)}th=[${values[at]!.padStart(width)}]`,
+  );
   // as many as fit into 80 columns
   const perRow = Math.floor(73 / (12 + width));
   const rows = cells.map((cell, at) => (at % perRow === 0 ? `${at === 0 ? "" : "\n"}     |${cell}` : cell));
@@ -69,10 +77,18 @@ export function forPeople(job: Job, { writes, syncs, ms, error }: Result, pid: n
 }
 
 export function asJson(job: Job, { writes, syncs, ms, error }: Result): string {
-  const plain = ({ min, max, mean, deviation, count }: Latencies): object => ({ min, max, mean, stddev: deviation, N: count });
+  const plain = ({ min, max, mean, deviation, count }: Latencies): object => ({
+    min,
+    max,
+    mean,
+    stddev: deviation,
+    N: count,
+  });
   const whole = (latencies: Latencies): object => ({
     ...plain(latencies),
-    ...(latencies.count > 0 && { percentile: Object.fromEntries(PERCENTILES.map((percent) => [percent.toFixed(6), latencies.percentile(percent)])) }),
+    ...(latencies.count > 0 && {
+      percentile: Object.fromEntries(PERCENTILES.map((percent) => [percent.toFixed(6), latencies.percentile(percent)])),
+    }),
   });
   const bytes = writes.count * job.blockSize;
   const write = {
@@ -88,7 +104,13 @@ export function asJson(job: Job, { writes, syncs, ms, error }: Result): string {
   };
   const now = Date.now();
   const jobs = [{ jobname: job.name, groupid: 0, error, write, sync: { lat_ns: whole(syncs) }, job_runtime: ms }];
-  const all = { "fio version": VERSION, timestamp: Math.floor(now / 1000), timestamp_ms: now, time: formatted(TIME, new Date(now)), jobs };
+  const all = {
+    "fio version": VERSION,
+    timestamp: Math.floor(now / 1000),
+    timestamp_ms: now,
+    time: formatted(TIME, new Date(now)),
+    jobs,
+  };
   // scripts cut its lines at the blanks around the colon
   return `${JSON.stringify(all, null, 2).replace(/^( *"[^"]*"): /gm, "$1 : ")}\n`;
 }

@@ -101,7 +101,11 @@ const PLAIN: Readonly<Record<string, Partial<LogSettings>>> = {
   nomail: {},
   su: {},
 };
-const SIZES: Readonly<Record<string, "size" | "minSize" | "maxSize">> = { size: "size", minsize: "minSize", maxsize: "maxSize" };
+const SIZES: Readonly<Record<string, "size" | "minSize" | "maxSize">> = {
+  size: "size",
+  minsize: "minSize",
+  maxsize: "maxSize",
+};
 const SCRIPTS: ReadonlySet<string> = new Set(["prerotate", "postrotate", "firstaction", "lastaction"]);
 
 /** 100, 100k, 10M, 1G @returns undefined where it is no size */
@@ -115,14 +119,20 @@ const COUNTS: Readonly<Record<string, readonly [key: "rotate" | "maxAge" | "star
   maxage: ["maxAge", "maximum age"],
   start: ["start", "start count"],
 };
-const TEXTS: Readonly<Record<string, "extension" | "oldDir" | "dateFormat">> = { extension: "extension", olddir: "oldDir", dateformat: "dateFormat" };
+const TEXTS: Readonly<Record<string, "extension" | "oldDir" | "dateFormat">> = {
+  extension: "extension",
+  olddir: "oldDir",
+  dateformat: "dateFormat",
+};
 
 /** @returns what a line changes; a text for a value that is wrong; undefined where nobody knows it */
 function settingOf([name = "", value = "", ...rest]: readonly string[]): Partial<LogSettings> | string | undefined {
   if (name in Object.prototype) return undefined;
   if (name === "create" || name === "createolddir") {
     const mode = /^[0-7]{3,4}$/.test(value) ? Number.parseInt(value, 8) : undefined;
-    return name === "create" ? { create: true, owner: mode === undefined ? [value, ...rest] : rest, mode } : { oldDirMode: mode ?? 0o755 };
+    return name === "create"
+      ? { create: true, owner: mode === undefined ? [value, ...rest] : rest, mode }
+      : { oldDirMode: mode ?? 0o755 };
   }
   const [count, text, size] = [COUNTS[name], TEXTS[name], SIZES[name]];
   // no comment may follow a count
@@ -132,11 +142,13 @@ function settingOf([name = "", value = "", ...rest]: readonly string[]): Partial
   if (text !== undefined) return { [text]: value };
   if (size === undefined) return PLAIN[name];
   const bytes = bytesOf(value);
-  if (bytes === undefined) return /\D$/.test(value) && !/[kKMG]$/.test(value) ? `unknown unit '${value.at(-1)!}'` : `bad size '${value}'`;
+  if (bytes === undefined)
+    return /\D$/.test(value) && !/[kKMG]$/.test(value) ? `unknown unit '${value.at(-1)!}'` : `bad size '${value}'`;
   return size === "size" ? { every: "size", size: bytes } : { [size]: bytes };
 }
 
-const wordsOf = (line: string): string[] => [...line.matchAll(/"([^"]*)"|'([^']*)'|[^\s"']+/g)].map(([word, double, single]) => double ?? single ?? word);
+const wordsOf = (line: string): string[] =>
+  [...line.matchAll(/"([^"]*)"|'([^']*)'|[^\s"']+/g)].map(([word, double, single]) => double ?? single ?? word);
 
 export interface ConfigurationSource {
   /** of a file, or of all that count in a folder */
@@ -172,7 +184,8 @@ export class Configuration {
         .split(/(?<=[{}])|(?=[{}])/)
         .map((part) => ({ part: part.trim(), at: `${files.at(-1)!}:${at + 1}`, whole: line })),
     );
-    const complain = (at: string, problem: string, fails = true): void => this.source.complain(`${at} ${problem}`, fails);
+    const complain = (at: string, problem: string, fails = true): void =>
+      this.source.complain(`${at} ${problem}`, fails);
     for (let index = 0; index < lines.length; index++) {
       const { part, at } = lines[index]!;
       const words = wordsOf(part.replace(/^(\w+)\s*=/, "$1 "));
@@ -190,7 +203,9 @@ export class Configuration {
       else if (SCRIPTS.has(name)) {
         const end = lines.findIndex((line, later) => later > index && line.part === "endscript");
         if (end < 0) return complain(at, `${name} without endscript`);
-        const script = [...new Map(lines.slice(index + 1, end).map((line) => [line.at, line.whole])).values()].join("\n");
+        const script = [...new Map(lines.slice(index + 1, end).map((line) => [line.at, line.whole])).values()].join(
+          "\n",
+        );
         if (block !== undefined) block = { ...block, scripts: { ...block.scripts, [name]: script } };
         index = end;
       } else if (part !== "") {

@@ -46,10 +46,18 @@ function passed(every: LogSettings["every"], last: number, now: number): boolean
 }
 
 /** @returns why it stays as it is; undefined: it is to be rotated */
-export function reasonToWait(settings: LogSettings, size: number, last: number, now: number, forced: boolean): string | undefined {
+export function reasonToWait(
+  settings: LogSettings,
+  size: number,
+  last: number,
+  now: number,
+  forced: boolean,
+): string | undefined {
   if (size === 0 && !settings.ifEmpty) return "log is empty";
   if (forced || size >= settings.maxSize) return undefined;
   if (settings.every === "size") return size >= settings.size ? undefined : "log size is below the 'size' threshold";
   if (!passed(settings.every, last, now)) return "log has already been rotated";
-  return size < settings.minSize ? "'minsize' directive is used and the log size is smaller than the minsize value" : undefined;
+  return size < settings.minSize
+    ? "'minsize' directive is used and the log size is smaller than the minsize value"
+    : undefined;
 }

@@ -8,7 +8,15 @@ import { type Tool, tool } from "../tool.ts";
 import { Configuration, type ConfigurationSource, type LogBlock } from "./configuration.ts";
 import { HOUR_MS, readState, reasonToWait, stateText } from "./due.ts";
 import { oldFolderOf, Rotation, RotationError } from "./rotation.ts";
-import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "../../../base/platform/permissions/fs.ts";
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  writeFileSync,
+} from "../../../base/platform/permissions/fs.ts";
 
 const STATE = "/var/lib/logrotate/status";
 const USAGE = "Usage: logrotate [-dfv] [-s|--state STATEFILE] <configfile>\n";
@@ -35,7 +43,8 @@ class Run implements ConfigurationSource {
     this.dry = options.has("d");
   }
 
-  readonly say = (text: string): void => void ((this.dry || this.options.has("v")) && this.io.stderr.write(`${text}\n`));
+  readonly say = (text: string): void =>
+    void ((this.dry || this.options.has("v")) && this.io.stderr.write(`${text}\n`));
 
   fail(problem: string): void {
     this.complain(problem, true);
@@ -75,7 +84,8 @@ class Run implements ConfigurationSource {
       this.named.add(log);
       const folder = oldFolderOf(log, block);
       if (existsSync(this.io.path(folder))) continue;
-      if (block.oldDirMode === undefined) return void this.fail(`${block.to} error verifying olddir path ${folder}: No such file or directory`);
+      if (block.oldDirMode === undefined)
+        return void this.fail(`${block.to} error verifying olddir path ${folder}: No such file or directory`);
       if (this.dry) continue;
       mkdirSync(this.io.path(folder), { recursive: true });
       chmodSync(this.io.path(folder), block.oldDirMode);
@@ -87,12 +97,22 @@ class Run implements ConfigurationSource {
     const { patterns, scripts } = block;
     // as logrotate keeps them, and hands them to scripts
     const all = patterns.map((pattern) => `${pattern} `).join("");
-    const when = this.options.has("f") ? "forced from command line" : block.every === "size" ? `${block.size} bytes` : TIMES[block.every];
-    this.say(`\nrotating pattern: ${all} ${when} (${block.rotate === 0 ? "no old logs will be kept" : `${block.rotate} rotations`})`);
+    const when = this.options.has("f")
+      ? "forced from command line"
+      : block.every === "size"
+        ? `${block.size} bytes`
+        : TIMES[block.every];
+    this.say(
+      `\nrotating pattern: ${all} ${when} (${block.rotate === 0 ? "no old logs will be kept" : `${block.rotate} rotations`})`,
+    );
     this.say(`empty log files are ${block.ifEmpty ? "" : "not "}rotated, old logs are removed`);
     const due = logs.filter((log) => this.isDue(block, log));
     if (due.length === 0) return;
-    if (!(await this.script("firstaction", scripts, all)) || (block.sharedScripts && !(await this.script("prerotate", scripts, all)))) return;
+    if (
+      !(await this.script("firstaction", scripts, all)) ||
+      (block.sharedScripts && !(await this.script("prerotate", scripts, all)))
+    )
+      return;
     const done: (() => Promise<void>)[] = [];
     for (const log of due) {
       const rotation = new Rotation(this.io, this.options.accounts, block, log, this.say, this.dry);
@@ -125,13 +145,28 @@ class Run implements ConfigurationSource {
   }
 
   /** @param one where it runs for one log: of which, and what that is called now @returns false where it failed */
-  private async script(name: string, scripts: LogBlock["scripts"], log: string, one?: { readonly of: string; readonly rotated?: string }): Promise<boolean> {
+  private async script(
+    name: string,
+    scripts: LogBlock["scripts"],
+    log: string,
+    one?: { readonly of: string; readonly rotated?: string },
+  ): Promise<boolean> {
     const script = scripts[name];
     if (script === undefined) return true;
     this.say(`running ${name} script`);
-    if (this.dry || (await this.io.spawn?.(["sh", "-c", script, "logrotate_script", log, ...(one?.rotated === undefined ? [] : [one.rotated])], {})) === 0)
+    if (
+      this.dry ||
+      (await this.io.spawn?.(
+        ["sh", "-c", script, "logrotate_script", log, ...(one?.rotated === undefined ? [] : [one.rotated])],
+        {},
+      )) === 0
+    )
       return true;
-    this.fail(one === undefined ? `error running shared ${name} script for '${log}'` : `error running non-shared ${name} script for ${log} of '${one.of}'`);
+    this.fail(
+      one === undefined
+        ? `error running shared ${name} script for '${log}'`
+        : `error running non-shared ${name} script for ${log} of '${one.of}'`,
+    );
     return false;
   }
 }

@@ -4,7 +4,8 @@ import { runLines, smallWorld } from "../../testing/small-world.ts";
 const world = smallWorld();
 afterAll(() => world.remove());
 
-const configured = (text: string): string => `mkdir -p /var/log/etcd; cd /var/log/etcd; rm -f *; cat > /root/rotate <<'END'\n${text}\nEND`;
+const configured = (text: string): string =>
+  `mkdir -p /var/log/etcd; cd /var/log/etcd; rm -f *; cat > /root/rotate <<'END'\n${text}\nEND`;
 
 describe("logrotate", () => {
   it("keeps so many old logs, packed but for the youngest, and runs what is to follow", async () => {
@@ -18,7 +19,9 @@ describe("logrotate", () => {
       "cat backup.log.1; zcat backup.log.2.gz; sort /root/said | uniq -c; logrotate -f /root/rotate; ls | wc -l",
     );
     expect(ran.err).toBe("");
-    expect(ran.out).toBe("backup.log\nbackup.log.1\nbackup.log.2.gz\n640 0\n4\n3\n      4 rotated /var/log/etcd/backup.log\n3\n");
+    expect(ran.out).toBe(
+      "backup.log\nbackup.log.1\nbackup.log.2.gz\n640 0\n4\n3\n      4 rotated /var/log/etcd/backup.log\n3\n",
+    );
   });
   it("copies and empties a log that somebody has open", async () => {
     const ran = await runLines(
@@ -40,12 +43,16 @@ describe("logrotate", () => {
   it("names old logs by their day, once a day, and tells a failed script", async () => {
     const ran = await runLines(
       world,
-      configured('/var/log/etcd/*.log {\n dateext\n rotate 2\n compress\n sharedscripts\n postrotate\n echo "[$1]"\n endscript\n}'),
+      configured(
+        '/var/log/etcd/*.log {\n dateext\n rotate 2\n compress\n sharedscripts\n postrotate\n echo "[$1]"\n endscript\n}',
+      ),
       'touch a.log-20200101.gz a.log-20200102.gz; echo 1 > a.log; logrotate -f /root/rotate; ls | sed "s/$(date +%Y%m%d)/TODAY/"',
       "echo 2 > a.log; logrotate -f /root/rotate; echo $?; sed -i 's/echo.*/false/' /root/rotate; rm *.gz; logrotate -f /root/rotate",
     );
     expect(ran.out).toBe("[/var/log/etcd/*.log ]\na.log-20200102.gz\na.log-TODAY.gz\n1\n");
-    expect(ran.err).toMatch(/^error: destination \S+\.gz already exists, skipping rotation\nerror: error running shared postrotate script for '\S+ '\n$/);
+    expect(ran.err).toMatch(
+      /^error: destination \S+\.gz already exists, skipping rotation\nerror: error running shared postrotate script for '\S+ '\n$/,
+    );
   });
   it("only tells with -d, and names what it does not know", async () => {
     const ran = await runLines(

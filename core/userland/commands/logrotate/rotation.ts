@@ -49,7 +49,9 @@ export class Rotation {
   /** @returns the log's new name @throws RotationError */
   async turn(now: Date): Promise<string> {
     const { settings, log } = this;
-    const name = settings.dateExt ? `${this.stem}${formatted(this.dateFormat, now)}${this.ending}` : this.numberedAs(settings.start);
+    const name = settings.dateExt
+      ? `${this.stem}${formatted(this.dateFormat, now)}${this.ending}`
+      : this.numberedAs(settings.start);
     if (settings.dateExt) {
       const there = [name, `${name}.gz`].find((one) => this.isThere(one));
       if (there !== undefined) throw new RotationError(`destination ${there} already exists, skipping rotation`);
@@ -67,7 +69,10 @@ export class Rotation {
     this.step(`renaming ${log} to ${name}`, () => renameSync(this.io.path(log), this.io.path(name)));
     if (settings.create) {
       const [user = "", group = ""] = settings.owner;
-      const [uid, gid] = [this.accounts.id("passwd", user) ?? before.uid, this.accounts.id("group", group) ?? before.gid];
+      const [uid, gid] = [
+        this.accounts.id("passwd", user) ?? before.uid,
+        this.accounts.id("group", group) ?? before.gid,
+      ];
       const own = settings.mode ?? mode & 0o777;
       this.step(`creating new ${log} mode = 0${own.toString(8)} uid = ${uid} gid = ${gid}`, () => {
         closeSync(openSync(this.io.path(log), "w"));
@@ -87,8 +92,11 @@ export class Rotation {
       ? all.slice(0, -settings.rotate || undefined)
       : this.numbered().flatMap((number) => (number >= settings.start + settings.rotate ? this.filesOf(number) : []));
     const isAged = (old: string): boolean =>
-      settings.maxAge > 0 && !old.startsWith(name) && Math.floor((Date.now() - statSync(this.io.path(old)).mtimeMs) / DAY_MS) > settings.maxAge;
-    for (const old of all) if (surplus.includes(old) || isAged(old)) this.step(`removing old log ${old}`, () => rmSync(this.io.path(old)));
+      settings.maxAge > 0 &&
+      !old.startsWith(name) &&
+      Math.floor((Date.now() - statSync(this.io.path(old)).mtimeMs) / DAY_MS) > settings.maxAge;
+    for (const old of all)
+      if (surplus.includes(old) || isAged(old)) this.step(`removing old log ${old}`, () => rmSync(this.io.path(old)));
   }
 
   private numberedAs(number: number): string {
@@ -111,7 +119,8 @@ export class Rotation {
 
   private async pack(name: string): Promise<void> {
     this.say(`compressing log with: /bin/gzip`);
-    if (!this.dry && (await this.io.spawn?.(["gzip", "-f", name], {})) !== 0) throw new RotationError(`failed to compress log ${name}`);
+    if (!this.dry && (await this.io.spawn?.(["gzip", "-f", name], {})) !== 0)
+      throw new RotationError(`failed to compress log ${name}`);
   }
 
   private moveOn(): void {
@@ -144,7 +153,9 @@ export class Rotation {
   /** Old logs by their dates, the oldest first. */
   private dated(): string[] {
     const form = (text: string): string => text.replace(/\d/g, "0");
-    return this.marked().flatMap(([name, mark]) => (form(mark) === form(formatted(this.dateFormat, new Date())) ? [name] : []));
+    return this.marked().flatMap(([name, mark]) =>
+      form(mark) === form(formatted(this.dateFormat, new Date())) ? [name] : [],
+    );
   }
 }
 

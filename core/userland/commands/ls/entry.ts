@@ -19,7 +19,9 @@ export interface Entry {
 /** @returns undefined where there is nothing */
 export async function entryOf(call: Tool, name: string, path: string, follows: boolean): Promise<Entry | undefined> {
   const { fileSystem } = call.shell;
-  const info = await (follows ? fileSystem.stat(path).catch(() => fileSystem.lstat(path)) : fileSystem.lstat(path)).catch(() => undefined);
+  const info = await (
+    follows ? fileSystem.stat(path).catch(() => fileSystem.lstat(path)) : fileSystem.lstat(path)
+  ).catch(() => undefined);
   if (info === undefined) return undefined;
   const target = info.isSymbolicLink ? await fileSystem.readlink(path) : "";
   let stats: Stats | undefined;
@@ -40,7 +42,8 @@ const ending = ({ name }: Entry): string => /(?<=.)\.[^.]*$/.exec(name)?.[0] ?? 
 
 /** When it was written, or what else is asked for; ms since the epoch. */
 export function timeOf(call: Tool, { info, stats }: Entry): number {
-  const kind = call.last("c", "u") ?? { atime: "u", access: "u", use: "u", ctime: "c", status: "c" }[call.value("time") ?? ""];
+  const kind =
+    call.last("c", "u") ?? { atime: "u", access: "u", use: "u", ctime: "c", status: "c" }[call.value("time") ?? ""];
   return (kind === "c" ? stats?.ctimeMs : kind === "u" ? stats?.atimeMs : stats?.mtimeMs) ?? info.mtime.getTime();
 }
 
@@ -50,7 +53,10 @@ export function ordered(call: Tool, entries: Entry[]): Entry[] {
   const how = call.last("t", "S", "v", "X", "U", "f", "sort");
   const order = how === "sort" ? SORTS[call.value("sort") ?? ""] : how;
   // with a long list, the time is only shown
-  const byTime = order === "t" || (order === undefined && call.has("c") && !call.has("l")) || (order === undefined && call.has("u") && !call.has("l"));
+  const byTime =
+    order === "t" ||
+    (order === undefined && call.has("c") && !call.has("l")) ||
+    (order === undefined && call.has("u") && !call.has("l"));
   const orders: Readonly<Record<string, (a: Entry, b: Entry) => number>> = {
     t: (a, b) => timeOf(call, b) - timeOf(call, a),
     S: (a, b) => b.info.size - a.info.size,

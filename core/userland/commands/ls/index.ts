@@ -33,8 +33,13 @@ function labelOf(call: Tool, entry: Entry): Label {
   const end = info.isSymbolicLink && call.has("l") ? "" : mark(entry, call);
   const when = call.has("color") ? (call.value("color") ?? "always") : "auto";
   const colour = info.isDirectory ? "1;34" : info.isSymbolicLink ? "1;36" : (info.mode & 0o111) !== 0 ? "1;32" : "";
-  const isColoured = colour !== "" && (/^(always|yes|force)$/.test(when) || (call.io.stdout.isTerminal && !/^(never|no|none)$/.test(when)));
-  const before = [...(call.has("i") ? [String(entry.stats?.ino ?? 0)] : []), ...(call.has("s") ? [sizeText(call, blocksOf(entry) * 1024, 1024)] : [])];
+  const isColoured =
+    colour !== "" &&
+    (/^(always|yes|force)$/.test(when) || (call.io.stdout.isTerminal && !/^(never|no|none)$/.test(when)));
+  const before = [
+    ...(call.has("i") ? [String(entry.stats?.ino ?? 0)] : []),
+    ...(call.has("s") ? [sizeText(call, blocksOf(entry) * 1024, 1024)] : []),
+  ];
   const start = call.has("l") ? "" : before.map((one) => `${one} `).join("");
   return { plain: start + name + end, shown: start + (isColoured ? `\x1b[${colour}m${name}\x1b[0m` : name) + end };
 }
@@ -46,7 +51,8 @@ function inColumns(labels: readonly Label[], columns: number, across: boolean): 
   const sizes = labels.map(({ plain }) => textWidth(plain));
   for (let count = Math.max(1, Math.min(labels.length, Math.ceil(columns / (1 + GAP)))); ; count--) {
     const height = Math.ceil(labels.length / count);
-    const placeOf = (at: number): [row: number, column: number] => (across ? [Math.floor(at / count), at % count] : [at % height, Math.floor(at / height)]);
+    const placeOf = (at: number): [row: number, column: number] =>
+      across ? [Math.floor(at / count), at % count] : [at % height, Math.floor(at / height)];
     const widths = Array.from({ length: count }, () => 1 + GAP);
     for (const [at, size] of sizes.entries()) {
       const [, column] = placeOf(at);
@@ -76,11 +82,15 @@ function show(call: Tool, entries: readonly Entry[]): void {
 
 async function entriesOf(call: Tool, folder: string): Promise<Entry[]> {
   const { fileSystem } = call.shell;
-  const hidden = [...call.values("I"), ...(call.has("B") ? ["*~"] : []), ...(call.has("a") || call.has("A") ? [] : call.values("hide"))].map((one) =>
-    namePattern(one),
-  );
+  const hidden = [
+    ...call.values("I"),
+    ...(call.has("B") ? ["*~"] : []),
+    ...(call.has("a") || call.has("A") ? [] : call.values("hide")),
+  ].map((one) => namePattern(one));
   const isAll = call.has("a") || call.has("f");
-  const names = (await fileSystem.readdir(folder)).filter((name) => (isAll || call.has("A") || !name.startsWith(".")) && !hidden.some((one) => one.test(name)));
+  const names = (await fileSystem.readdir(folder)).filter(
+    (name) => (isAll || call.has("A") || !name.startsWith(".")) && !hidden.some((one) => one.test(name)),
+  );
   if (isAll) names.unshift(".", "..");
   const entries: Entry[] = [];
   for (const name of names) {
@@ -105,7 +115,8 @@ async function ls(call: Tool): Promise<number> {
     const entry = await entryOf(call, name, path, call.has("L") || call.has("H") || (!isOwn && isFolder(io, name)));
     if (entry === undefined) {
       call.fail(`cannot access ${quoted(name)}: ${whyAbsent(call.io, name)}`);
-    } else if (name.endsWith("/") && !entry.info.isDirectory && !isFolder(io, name)) call.fail(`cannot access ${quoted(name)}: Not a directory`);
+    } else if (name.endsWith("/") && !entry.info.isDirectory && !isFolder(io, name))
+      call.fail(`cannot access ${quoted(name)}: Not a directory`);
     else if (entry.info.isDirectory && !call.has("d")) folders.push(entry);
     else files.push(entry);
   }
@@ -118,9 +129,14 @@ async function ls(call: Tool): Promise<number> {
     if (headed) io.stdout.write(`${first ? "" : "\n"}${folder.name}:\n`);
     first = false;
     const { name, path } = folder;
-    const entries = await entriesOf(call, path).catch((error: unknown) => call.fail(`cannot open directory ${quoted(name)}: ${fileError(error)}`));
+    const entries = await entriesOf(call, path).catch((error: unknown) =>
+      call.fail(`cannot open directory ${quoted(name)}: ${fileError(error)}`),
+    );
     if (entries === undefined) continue;
-    if (call.has("l") || call.has("s")) io.stdout.write(`total ${sizeText(call, entries.reduce((sum, entry) => sum + blocksOf(entry), 0) * 1024, 1024)}\n`);
+    if (call.has("l") || call.has("s"))
+      io.stdout.write(
+        `total ${sizeText(call, entries.reduce((sum, entry) => sum + blocksOf(entry), 0) * 1024, 1024)}\n`,
+      );
     show(call, entries);
     if (!call.has("R")) continue;
     const below = entries.filter((entry) => entry.info.isDirectory && entry.name !== "." && entry.name !== "..");

@@ -9,7 +9,10 @@ import type { Database } from "../../accounts.ts";
 import type { FileInfo } from "../../host-file-system.ts";
 
 const HALF_YEAR_MS = 182 * 86_400_000;
-const STYLES: Readonly<Record<string, string>> = { "full-iso": "%Y-%m-%d %H:%M:%S.%N %z", "long-iso": "%Y-%m-%d %H:%M" };
+const STYLES: Readonly<Record<string, string>> = {
+  "full-iso": "%Y-%m-%d %H:%M:%S.%N %z",
+  "long-iso": "%Y-%m-%d %H:%M",
+};
 
 export function modeText(info: FileInfo): string {
   return (info.isDirectory ? "d" : info.isSymbolicLink ? "l" : "-") + letters(info.isSymbolicLink ? 0o777 : info.mode);
@@ -40,7 +43,9 @@ export function sizeText(call: Tool, bytes: number, unit = 1): string {
 export function longList(call: Tool, entries: readonly Entry[], labels: readonly string[]): string {
   // names stand left, numbers right
   const column = (database: Database, id: "uid" | "gid"): string[] => {
-    const names = entries.map(({ stats }) => (call.has("n") ? String(stats?.[id] ?? 0) : call.accounts.name(database, stats?.[id])));
+    const names = entries.map(({ stats }) =>
+      call.has("n") ? String(stats?.[id] ?? 0) : call.accounts.name(database, stats?.[id]),
+    );
     const width = largest(names.map((name) => name.length));
     return names.map((name) => (/^\d+$/.test(name) ? name : name.padEnd(width)));
   };

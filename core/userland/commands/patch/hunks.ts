@@ -25,7 +25,12 @@ export interface Fitted {
 }
 
 /** Puts a hunk near to where it was, and with as few strange lines as possible. @param shift how far it is to be from there */
-export function fitted(lines: readonly string[], hunk: StructuredPatchHunk, shift: number, most: number): Fitted | undefined {
+export function fitted(
+  lines: readonly string[],
+  hunk: StructuredPatchHunk,
+  shift: number,
+  most: number,
+): Fitted | undefined {
   const { before, after } = sidesOf(hunk);
   const expected = Math.max(0, hunk.oldStart - 1 + shift);
   const shown = hunk.lines.filter((line) => !line.startsWith("\\"));
@@ -38,7 +43,8 @@ export function fitted(lines: readonly string[], hunk: StructuredPatchHunk, shif
     for (let distance = 0; distance <= lines.length; distance++) {
       for (const at of distance === 0 ? [expected] : [expected + distance, expected - distance]) {
         const from = at + head;
-        if (at < 0 || from + wanted.length > lines.length || wanted.some((line, index) => lines[from + index] !== line)) continue;
+        if (at < 0 || from + wanted.length > lines.length || wanted.some((line, index) => lines[from + index] !== line))
+          continue;
         return { lines: [...lines.slice(0, from), ...put, ...lines.slice(from + wanted.length)], at, fuzz };
       }
     }
@@ -55,11 +61,19 @@ function normalPatch(text: string): StructuredPatch | undefined {
       const count = (first: string, last: string | undefined): number => Number(last ?? first) - Number(first) + 1;
       const [oldLines, newLines] = [kind === "a" ? 0 : count(from, to), kind === "d" ? 0 : count(newFrom!, newTo)];
       // where there are no lines, the one before them is told
-      hunks.push({ oldStart: Number(from) + (oldLines === 0 ? 1 : 0), oldLines, newStart: Number(newFrom) + (newLines === 0 ? 1 : 0), newLines, lines: [] });
+      hunks.push({
+        oldStart: Number(from) + (oldLines === 0 ? 1 : 0),
+        oldLines,
+        newStart: Number(newFrom) + (newLines === 0 ? 1 : 0),
+        newLines,
+        lines: [],
+      });
     } else if (/^[<>] /.test(line)) hunks.at(-1)?.lines.push((line.startsWith("<") ? "-" : "+") + line.slice(2));
     else if (line.startsWith("\\")) hunks.at(-1)?.lines.push(line);
   }
-  return hunks.length === 0 ? undefined : { oldFileName: "", newFileName: "", oldHeader: undefined, newHeader: undefined, hunks };
+  return hunks.length === 0
+    ? undefined
+    : { oldFileName: "", newFileName: "", oldHeader: undefined, newHeader: undefined, hunks };
 }
 
 export function patchesOf(text: string): StructuredPatch[] {
@@ -77,6 +91,12 @@ export function patchesOf(text: string): StructuredPatch[] {
 
 /** Hunks as a patch tells them. */
 export function written(hunks: readonly StructuredPatchHunk[]): string {
-  const range = (start: number, count: number): string => (count === 1 ? String(start) : `${count === 0 ? start - 1 : start},${count}`);
-  return hunks.map((hunk) => `@@ -${range(hunk.oldStart, hunk.oldLines)} +${range(hunk.newStart, hunk.newLines)} @@\n${hunk.lines.join("\n")}\n`).join("");
+  const range = (start: number, count: number): string =>
+    count === 1 ? String(start) : `${count === 0 ? start - 1 : start},${count}`;
+  return hunks
+    .map(
+      (hunk) =>
+        `@@ -${range(hunk.oldStart, hunk.oldLines)} +${range(hunk.newStart, hunk.newLines)} @@\n${hunk.lines.join("\n")}\n`,
+    )
+    .join("");
 }

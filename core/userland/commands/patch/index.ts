@@ -42,10 +42,12 @@ class Patching {
     const { lines, failed, moved } = this.put(patch, linesOf(text), shown);
     if (failed.length > 0) call.code = 1;
     if (this.isTrial) return;
-    if (failed.length > 0) writeMade(io, `${name}.rej`, Buffer.from(`--- ${shown}\n+++ ${shown}\n${written(failed)}`, "latin1"));
+    if (failed.length > 0)
+      writeMade(io, `${name}.rej`, Buffer.from(`--- ${shown}\n+++ ${shown}\n${written(failed)}`, "latin1"));
     const output = call.value("o") ?? name;
     const keeps = call.has("b") || ((moved || failed.length > 0) && !call.has("no-backup-if-mismatch"));
-    if (isThere && keeps && output === name) writeMade(io, name + (call.value("z") ?? ".orig"), Buffer.from(text, "latin1"));
+    if (isThere && keeps && output === name)
+      writeMade(io, name + (call.value("z") ?? ".orig"), Buffer.from(text, "latin1"));
     if (patch.newFileName === "/dev/null" && lines.length === 0) rmSync(io.path(name), { force: true });
     else writeMade(io, output, Buffer.from(lines.join(""), "latin1"));
   }
@@ -69,8 +71,12 @@ class Patching {
 
   private put({ hunks, ...patch }: StructuredPatch, text: readonly string[], shown: string): Outcome {
     const rejected = (failed: number, how: string): void =>
-      this.say(`${failed} out of ${hunks.length} hunk${hunks.length === 1 ? "" : "s"} ${how}${this.isTrial ? "" : ` -- saving rejects to file ${shown}.rej`}`);
-    const isPutAlready = fitted(text, hunks[0]!, 0, this.fuzz) === undefined && fitted(text, reversePatch({ ...patch, hunks }).hunks[0]!, 0, 0) !== undefined;
+      this.say(
+        `${failed} out of ${hunks.length} hunk${hunks.length === 1 ? "" : "s"} ${how}${this.isTrial ? "" : ` -- saving rejects to file ${shown}.rej`}`,
+      );
+    const isPutAlready =
+      fitted(text, hunks[0]!, 0, this.fuzz) === undefined &&
+      fitted(text, reversePatch({ ...patch, hunks }).hunks[0]!, 0, 0) !== undefined;
     if (isPutAlready) {
       // nobody is there to be asked
       this.say(
@@ -92,7 +98,9 @@ class Patching {
       if (offset !== 0 || found.fuzz > 0) {
         moved = true;
         const place = offset === 0 ? "" : ` (offset ${offset} line${offset === 1 ? "" : "s"})`;
-        this.say(`Hunk #${index + 1} succeeded at ${found.at + 1}${found.fuzz > 0 ? ` with fuzz ${found.fuzz}` : ""}${place}.`);
+        this.say(
+          `Hunk #${index + 1} succeeded at ${found.at + 1}${found.fuzz > 0 ? ` with fuzz ${found.fuzz}` : ""}${place}.`,
+        );
       }
       lines = found.lines;
       added += hunk.newLines - hunk.oldLines;

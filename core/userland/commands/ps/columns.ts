@@ -39,7 +39,12 @@ const began = (title: string, width: number, format: string): Column => ({
   of: (row) => formatted(format, new Date(row.startedAt)),
   by: (row) => row.startedAt,
 });
-const share = (title: string, by: (row: Listed) => number): Column => ({ title, width: 4, of: (row) => by(row).toFixed(1), by });
+const share = (title: string, by: (row: Listed) => number): Column => ({
+  title,
+  width: 4,
+  of: (row) => by(row).toFixed(1),
+  by,
+});
 
 const args: Column = { title: "COMMAND", width: 27, text: true, of: (row) => row.shownCommand };
 const comm: Column = { title: "COMMAND", width: 15, text: true, of: programName };

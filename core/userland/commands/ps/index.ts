@@ -12,15 +12,22 @@ import type { ProcessRow } from "../../world.ts";
 
 /** Variables are for their owner's eyes, and root's. */
 function commandOf(row: ProcessRow, options: Arguments): string {
-  const variables = options.has("variables") && [row.user, "root"].includes(currentUser().name) ? Object.entries(row.environment ?? {}) : [];
-  return [options.has("program-only") ? programName(row) : row.command, ...variables.map((pair) => pair.join("="))].join(" ");
+  const variables =
+    options.has("variables") && [row.user, "root"].includes(currentUser().name)
+      ? Object.entries(row.environment ?? {})
+      : [];
+  return [
+    options.has("program-only") ? programName(row) : row.command,
+    ...variables.map((pair) => pair.join("=")),
+  ].join(" ");
 }
 
 /** What is chosen in any of the ways; without one, what has a terminal. A shell that only waits is listed where it is asked for. */
 function chosen(options: Arguments, { host }: ShellControl): Listed[] {
   const [accounts, services, logins] = [new Accounts(host.files), host.processes(), loginsOf(host)];
   const pids = listOf(options, "p");
-  if (options.has("p") && (pids.length === 0 || pids.some((pid) => !/^\d+$/.test(pid)))) throw new Refusal("process ID list syntax error");
+  if (options.has("p") && (pids.length === 0 || pids.some((pid) => !/^\d+$/.test(pid))))
+    throw new Refusal("process ID list syntax error");
   const groupOf = (row: Listed): number => accounts.user(row.user)?.gid ?? 0;
   const namesOf: Readonly<Record<string, (row: Listed) => readonly (string | number)[]>> = {
     p: (row) => [row.pid],
@@ -33,8 +40,14 @@ function chosen(options: Arguments, { host }: ShellControl): Listed[] {
   const ways = Object.keys(namesOf).filter((way) => options.has(way));
   const all = ["e", "d", "x"].some((one) => options.has(one));
   const isChosen = (row: Listed): boolean =>
-    all || (ways.length === 0 ? row.terminal !== "?" : ways.some((way) => namesOf[way]!(row).some((name) => listOf(options, way).includes(String(name)))));
-  return [...allProcesses(host), ...logins.filter(({ pid }) => (!all && ways.length === 0) || pids.includes(String(pid)))]
+    all ||
+    (ways.length === 0
+      ? row.terminal !== "?"
+      : ways.some((way) => namesOf[way]!(row).some((name) => listOf(options, way).includes(String(name)))));
+  return [
+    ...allProcesses(host),
+    ...logins.filter(({ pid }) => (!all && ways.length === 0) || pids.includes(String(pid))),
+  ]
     .map((row) => ({
       ...row,
       ...usageOf(row),
@@ -47,14 +60,18 @@ function chosen(options: Arguments, { host }: ShellControl): Listed[] {
 }
 
 function columnOf(name: string): Column {
-  if (!Object.hasOwn(COLUMNS, name)) throw new Refusal(`unknown user-defined format specifier "${name}"; here there are ${Object.keys(COLUMNS).join(", ")}`);
+  if (!Object.hasOwn(COLUMNS, name))
+    throw new Refusal(
+      `unknown user-defined format specifier "${name}"; here there are ${Object.keys(COLUMNS).join(", ")}`,
+    );
   return COLUMNS[name]!;
 }
 
 function sorted(rows: readonly Listed[], keys: readonly string[]): Listed[] {
   const orders = [...keys, "pid"].map((key) => {
     const { of, by = of } = columnOf(key.replace(/^[-+]/, ""));
-    return (a: Listed, b: Listed): number => (key.startsWith("-") ? -1 : 1) * (Number(by(a) > by(b)) - Number(by(a) < by(b)));
+    return (a: Listed, b: Listed): number =>
+      (key.startsWith("-") ? -1 : 1) * (Number(by(a) > by(b)) - Number(by(a) < by(b)));
   });
   return rows.toSorted((a, b) => orders.reduce((found, order) => found || order(a, b), 0));
 }
@@ -66,11 +83,16 @@ function tableOf(rows: readonly Listed[], options: Arguments): string {
     const column = columnOf(name);
     return { ...column, title: title ?? column.title, width: Number(width ?? column.width) };
   });
-  const titles = options.has("no-headers") || columns.every(({ title }) => title === "") ? [] : [columns.map(({ title }) => title)];
+  const titles =
+    options.has("no-headers") || columns.every(({ title }) => title === "") ? [] : [columns.map(({ title }) => title)];
   const cells = [...titles, ...rows.map((row) => columns.map(({ of }) => String(of(row))))];
   const widths = columns.map(({ width }, at) => Math.max(width, ...cells.map((row) => row[at]!.length)));
   const cell = (text: string, at: number): string =>
-    columns[at]!.text !== true ? text.padStart(widths[at]!) : at === columns.length - 1 ? text : text.padEnd(widths[at]!);
+    columns[at]!.text !== true
+      ? text.padStart(widths[at]!)
+      : at === columns.length - 1
+        ? text
+        : text.padEnd(widths[at]!);
   return cells.map((row) => `${row.map(cell).join(" ")}\n`).join("");
 }
 

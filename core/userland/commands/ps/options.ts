@@ -30,14 +30,16 @@ function fromBsd(word: string): string[] {
 
 export function optionsOf(argv: readonly string[]): Arguments {
   const words: string[] = [];
-  for (const word of argv) words.push(...(new Arguments(words, OPTIONS).incomplete === undefined ? fromBsd(word) : [word]));
+  for (const word of argv)
+    words.push(...(new Arguments(words, OPTIONS).incomplete === undefined ? fromBsd(word) : [word]));
   const options = new Arguments(words, OPTIONS);
   const wrong = options.unknown ?? options.incomplete ?? options.words[0];
   if (wrong !== undefined) throw new Refusal(`${wrong} is no option of the lab's ps, or lacks its value`);
   return options;
 }
 
-export const listOf = (options: Arguments, name: string): string[] => options.values(name).flatMap((one) => one.split(/[,\s]+/).filter(Boolean));
+export const listOf = (options: Arguments, name: string): string[] =>
+  options.values(name).flatMap((one) => one.split(/[,\s]+/).filter(Boolean));
 
 function formOf(options: Arguments): string {
   if (options.has("O")) return `pid ${listOf(options, "O").join(" ")} s tname time args`;
@@ -48,8 +50,12 @@ function formOf(options: Arguments): string {
   if (options.has("l") && options.has("f")) return "f s user=UID pid ppid c opri ni addr sz wchan stime tname time cmd";
   if (options.has("l")) return "f s uid pid ppid c opri ni addr sz wchan tname time ucmd";
   // of a process's threads the first one is listed
-  if (options.has("L")) return options.has("f") ? "user=UID pid ppid pid=LWP c nlwp stime tname time cmd" : "pid pid=LWP tname time ucmd";
-  if (options.has("j")) return options.has("f") ? "user=UID pid ppid pid=PGID pid=SID c stime tname time cmd" : "pid pid=PGID pid=SID tname time ucmd";
+  if (options.has("L"))
+    return options.has("f") ? "user=UID pid ppid pid=LWP c nlwp stime tname time cmd" : "pid pid=LWP tname time ucmd";
+  if (options.has("j"))
+    return options.has("f")
+      ? "user=UID pid ppid pid=PGID pid=SID c stime tname time cmd"
+      : "pid pid=PGID pid=SID tname time ucmd";
   if (options.has("f")) return "user=UID pid ppid c stime tname time cmd";
   return options.has("bsd") ? "pid tname stat bsdtime args" : "pid tname time ucmd";
 }

@@ -27,7 +27,11 @@ async function linesOf(name: string, what: string, io: ProgramIo): Promise<strin
   const parts: Buffer[] = [];
   if (name === "-") for await (const part of io.stdin) parts.push(part);
   else if (existsSync(io.path(name))) parts.push(readFileSync(io.path(name)));
-  else throw new RsyncError(what === "files-from" ? 1 : 11, `rsync: [client] failed to open ${what} file ${name}: No such file or directory (2)`);
+  else
+    throw new RsyncError(
+      what === "files-from" ? 1 : 11,
+      `rsync: [client] failed to open ${what} file ${name}: No such file or directory (2)`,
+    );
   return Buffer.concat(parts)
     .toString()
     .split(/\r?\n/)
@@ -45,13 +49,19 @@ async function filtersOf({ given }: Options, io: ProgramIo): Promise<Filters> {
 }
 
 function placesOf({ words }: Options, io: ProgramIo, shell: ShellControl): Place[] {
-  if (words.length < 2) throw new RsyncError(1, "rsync: a source and a destination are needed: rsync [OPTION]... SRC [SRC]... [USER@]HOST:DEST");
+  if (words.length < 2)
+    throw new RsyncError(
+      1,
+      "rsync: a source and a destination are needed: rsync [OPTION]... SRC [SRC]... [USER@]HOST:DEST",
+    );
   const places = words.map((word) => {
     const place = locate(word, io, shell);
-    if (typeof place === "string") throw new RsyncError(255, `${place}\nrsync: connection unexpectedly closed (0 bytes received so far) [sender]`);
+    if (typeof place === "string")
+      throw new RsyncError(255, `${place}\nrsync: connection unexpectedly closed (0 bytes received so far) [sender]`);
     return place;
   });
-  if (places.at(-1)!.remote && places.slice(0, -1).some(({ remote }) => remote)) throw new RsyncError(1, "The source and destination cannot both be remote.");
+  if (places.at(-1)!.remote && places.slice(0, -1).some(({ remote }) => remote))
+    throw new RsyncError(1, "The source and destination cannot both be remote.");
   return places;
 }
 
@@ -60,7 +70,8 @@ async function send(sender: Sender, sources: readonly Place[], options: Options,
   const listed = list === undefined ? undefined : await linesOf(list, "files-from", io);
   for (const { host, path, remote } of sources) {
     const source = path.startsWith("/") ? path : `${remote ? "/root" : io.cwd}/${path}`;
-    if (listed === undefined) sender.add(host.files, source, options.has("relative") ? path.split("/./").at(-1) : undefined);
+    if (listed === undefined)
+      sender.add(host.files, source, options.has("relative") ? path.split("/./").at(-1) : undefined);
     for (const line of listed ?? []) sender.add(host.files, `${source}/${line}`, line);
   }
   if (options.has("prune-empty-dirs")) sender.prune();
@@ -92,20 +103,33 @@ async function copy(options: Options, io: ProgramIo, shell: ShellControl): Promi
   const { top, entries } = sender;
   const [first] = entries.values();
   const there = lstatSync(target.real, { throwIfNoEntry: false });
-  const isOneFile = top === undefined && entries.size === 1 && !first!.stats.isDirectory() && !target.path.endsWith("/") && there?.isDirectory() !== true;
+  const isOneFile =
+    top === undefined &&
+    entries.size === 1 &&
+    !first!.stats.isDirectory() &&
+    !target.path.endsWith("/") &&
+    there?.isDirectory() !== true;
   const folder = isOneFile ? dirname(target.real) : target.real;
   const to = destinationOf(sources[0]!, target, folder);
   if (top !== undefined || first !== undefined) {
-    if (!isOneFile && there?.isDirectory() === false) throw new RsyncError(3, "ERROR: destination must be a directory when copying more than 1 file");
+    if (!isOneFile && there?.isDirectory() === false)
+      throw new RsyncError(3, "ERROR: destination must be a directory when copying more than 1 file");
     if (!isFolder(folder)) {
-      if (isOneFile && !options.has("mkpath")) throw new RsyncError(3, `rsync: [Receiver] change_dir#3 "${to.folder}" ${NOT_THERE}`);
-      if (!isFolder(dirname(folder)) && !options.has("mkpath")) throw new RsyncError(11, `rsync: [Receiver] mkdir "${to.folder}" ${NOT_THERE}`);
+      if (isOneFile && !options.has("mkpath"))
+        throw new RsyncError(3, `rsync: [Receiver] change_dir#3 "${to.folder}" ${NOT_THERE}`);
+      if (!isFolder(dirname(folder)) && !options.has("mkpath"))
+        throw new RsyncError(11, `rsync: [Receiver] mkdir "${to.folder}" ${NOT_THERE}`);
       if (!options.has("dry-run")) mkdirSync(folder, { recursive: true });
-      report.verbose(`created directory ${isOneFile ? posix.dirname(target.path) : target.path.replace(/\/$/, "")}`, true);
+      report.verbose(
+        `created directory ${isOneFile ? posix.dirname(target.path) : target.path.replace(/\/$/, "")}`,
+        true,
+      );
     }
     for (const earlier of options.values("link-dest"))
       if (!isFolder(to.files.real(earlier, to.folder)))
-        io.stderr.write(`--link-dest arg does not exist: ${earlier.startsWith("/") ? "" : `${to.folder}/`}${earlier}\n`);
+        io.stderr.write(
+          `--link-dest arg does not exist: ${earlier.startsWith("/") ? "" : `${to.folder}/`}${earlier}\n`,
+        );
     const receiver = new Receiver(options, filters, report, to, io);
     if (top !== undefined || isOneFile) await receiver.take(top ?? first!, target.real, there);
     else await receiver.takeAll(entries, target.real, there === undefined);
@@ -131,4 +155,6 @@ const rsync: ShellCommand = async (io, shell) => {
   }
 };
 
-export const commands: Commands = { rsync: explained("rsync [OPTION]... [HOST:]SOURCE... [HOST:]TARGET", HEEDED, rsync) };
+export const commands: Commands = {
+  rsync: explained("rsync [OPTION]... [HOST:]SOURCE... [HOST:]TARGET", HEEDED, rsync),
+};

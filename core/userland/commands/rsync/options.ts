@@ -37,7 +37,10 @@ export class Options extends Arguments {
 
   /** One of those that `-a` stands for. With a list of files it does not stand for `-r`. */
   keeps(what: "recursive" | "links" | "perms" | "times" | "group" | "owner"): boolean {
-    const last = what === "recursive" && this.has("files-from") ? this.last(what, `no-${what}`) : this.last("archive", what, `no-${what}`);
+    const last =
+      what === "recursive" && this.has("files-from")
+        ? this.last(what, `no-${what}`)
+        : this.last("archive", what, `no-${what}`);
     return last !== undefined && last !== `no-${what}`;
   }
 
@@ -47,7 +50,9 @@ export class Options extends Arguments {
 
   /** What is added to the name of a file that is replaced; undefined where none is kept. */
   get backupSuffix(): string | undefined {
-    return this.has("backup") || this.has("backup-dir") ? (this.value("suffix") ?? (this.has("backup-dir") ? "" : "~")) : undefined;
+    return this.has("backup") || this.has("backup-dir")
+      ? (this.value("suffix") ?? (this.has("backup-dir") ? "" : "~"))
+      : undefined;
   }
 
   /** A source's mode as `--chmod` changes it: a D or an F before a part means folders or files only. */

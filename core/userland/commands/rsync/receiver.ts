@@ -32,7 +32,9 @@ function statsAt(real: string): fs.Stats | undefined {
 
 /** Files before folders, each by name. */
 function inOrder<T>(all: Iterable<readonly [string, T]>, isFolder: (one: T) => boolean): (readonly [string, T])[] {
-  return [...all].sort(([a, one], [b, other]) => Number(isFolder(one)) - Number(isFolder(other)) || Buffer.from(a).compare(Buffer.from(b)));
+  return [...all].sort(
+    ([a, one], [b, other]) => Number(isFolder(one)) - Number(isFolder(other)) || Buffer.from(a).compare(Buffer.from(b)),
+  );
 }
 
 export class Receiver {
@@ -55,13 +57,23 @@ export class Receiver {
     await this.io.job?.heed();
     if (!stats.isDirectory()) report.bytes.total += stats.size;
     if (stats.isSymbolicLink() && !options.keeps("links")) return report.remark(`skipping non-regular file "${path}"`);
-    if (there === undefined ? options.has("existing") && path !== "" : options.has("ignore-existing") && !stats.isDirectory()) return;
+    if (
+      there === undefined
+        ? options.has("existing") && path !== ""
+        : options.has("ignore-existing") && !stats.isDirectory()
+    )
+      return;
     if (there !== undefined && there.isDirectory() !== stats.isDirectory()) {
       if (!this.makeWay(entry, real, there)) return;
       there = undefined;
     }
     if (stats.isDirectory()) return this.folder(entry, real, there);
-    if (stats.isFile() && (!options.takesSize(stats.size) || (options.has("update") && there?.isFile() === true && seconds(there) > seconds(stats)))) return;
+    if (
+      stats.isFile() &&
+      (!options.takesSize(stats.size) ||
+        (options.has("update") && there?.isFile() === true && seconds(there) > seconds(stats)))
+    )
+      return;
     const isThere = report.trying("receiver", `open "${this.to.files.shown(real)}" failed`, () =>
       stats.isFile() ? this.file(entry, real, there) : this.link(entry, real, there),
     );
@@ -82,10 +94,16 @@ export class Receiver {
     const { report } = this;
     const shown = this.to.files.shown(real);
     // what could not be read may be what is missing
-    if (there !== undefined && entry.isWhole && this.options.deletes && !report.failed) this.empty(entry.path, real, (name) => entry.within.has(name));
+    if (there !== undefined && entry.isWhole && this.options.deletes && !report.failed)
+      this.empty(entry.path, real, (name) => entry.within.has(name));
     const before = there ?? this.earlier(entry, (found) => found.isDirectory())?.stats;
     report.item(`${entry.path || "."}/`, before === undefined ? "cd" : ".d", before && this.differences(entry, before));
-    if (!this.dry && statsAt(real) === undefined && !report.trying("generator", `recv_generator: mkdir "${shown}" failed`, () => fs.mkdirSync(real))) return;
+    if (
+      !this.dry &&
+      statsAt(real) === undefined &&
+      !report.trying("generator", `recv_generator: mkdir "${shown}" failed`, () => fs.mkdirSync(real))
+    )
+      return;
     await this.takeAll(entry.within, real, there === undefined);
     report.trying("generator", `failed to set times on "${shown}"`, () => this.mark(entry, real, there));
   }
@@ -99,7 +117,10 @@ export class Receiver {
     }
     const twin =
       found === undefined
-        ? this.earlier(entry, (one, place) => one.isFile() && this.isSame(entry, place, one) && this.differences(entry, one) === "")
+        ? this.earlier(
+            entry,
+            (one, place) => one.isFile() && this.isSame(entry, place, one) && this.differences(entry, one) === "",
+          )
         : undefined;
     if (twin !== undefined) return this.dry ? undefined : fs.linkSync(twin.real, real);
     const bytes = `${options.has("checksum") ? "c" : ""}${there?.size === entry.stats.size ? "" : "s"}${options.keeps("times") ? "" : "T"}`;
@@ -123,9 +144,11 @@ export class Receiver {
 
   private link(entry: Entry, real: string, there: fs.Stats | undefined): void {
     const leads = targetOf(entry, entry.real);
-    const isSame = (stats: fs.Stats, place: string): boolean => stats.isSymbolicLink() && targetOf(this.to, place) === leads;
+    const isSame = (stats: fs.Stats, place: string): boolean =>
+      stats.isSymbolicLink() && targetOf(this.to, place) === leads;
     if (there !== undefined && isSame(there, real)) return;
-    if (this.earlier(entry, isSame) === undefined) this.report.item(`${entry.path} -> ${leads}`, "cL", there?.isSymbolicLink() === true ? "c" : undefined);
+    if (this.earlier(entry, isSame) === undefined)
+      this.report.item(`${entry.path} -> ${leads}`, "cL", there?.isSymbolicLink() === true ? "c" : undefined);
     if (this.dry) return;
     if (there !== undefined && !this.keep(entry.path, real)) fs.unlinkSync(real);
     fs.symlinkSync(targetFor(this.to, leads), real);
@@ -139,7 +162,10 @@ export class Receiver {
   }
 
   /** The same path in a folder of `--link-dest`, where it fits. */
-  private earlier({ path }: Entry, fits: (stats: fs.Stats, real: string) => boolean): { readonly real: string; readonly stats: fs.Stats } | undefined {
+  private earlier(
+    { path }: Entry,
+    fits: (stats: fs.Stats, real: string) => boolean,
+  ): { readonly real: string; readonly stats: fs.Stats } | undefined {
     for (const folder of this.options.values("link-dest")) {
       const real = this.beside(folder, path);
       const stats = statsAt(real);
@@ -179,11 +205,16 @@ export class Receiver {
     const { options } = this;
     const { uid, gid } = this.to.ownerOf(entry.stats);
     const own = options.mode(entry.stats.mode, entry.stats.isDirectory());
-    const mode = options.keeps("perms") ? own : there === undefined ? own & 0o777 & ~(this.io.umask ?? 0o022) : there.mode & 0o7777;
+    const mode = options.keeps("perms")
+      ? own
+      : there === undefined
+        ? own & 0o777 & ~(this.io.umask ?? 0o022)
+        : there.mode & 0o7777;
     fs.keepOwner(real, { uid: options.keeps("owner") ? uid : -1, gid: options.keeps("group") ? gid : -1 });
     const now = fs.lstatSync(real);
     if ((now.mode & 0o7777) !== mode) fs.chmodSync(real, mode);
-    if (this.keepsTime(entry) && seconds(now) !== seconds(entry.stats)) fs.utimesSync(real, entry.stats.atime, entry.stats.mtime);
+    if (this.keepsTime(entry) && seconds(now) !== seconds(entry.stats))
+      fs.utimesSync(real, entry.stats.atime, entry.stats.mtime);
   }
 
   /** Moves a file aside, where backups are wanted. @returns whether it is gone from its place */
@@ -191,7 +222,10 @@ export class Receiver {
     const suffix = this.options.backupSuffix;
     if (suffix === undefined) return false;
     const folder = this.options.value("backup-dir");
-    const aside = folder === undefined ? `${real}${storedName(suffix).replaceAll("/", "")}` : this.beside(folder, `${path}${suffix}`);
+    const aside =
+      folder === undefined
+        ? `${real}${storedName(suffix).replaceAll("/", "")}`
+        : this.beside(folder, `${path}${suffix}`);
     fs.mkdirSync(dirname(aside), { recursive: true });
     fs.renameSync(real, aside);
     return true;
@@ -209,11 +243,15 @@ export class Receiver {
   }
 
   private remove(path: string, real: string, there: fs.Stats): boolean {
-    return this.report.trying("generator", `delete_file: ${there.isDirectory() ? "rmdir" : "unlink"}(${path}) failed`, () => {
-      if (this.dry) return;
-      if (there.isDirectory()) fs.rmdirSync(real);
-      else if (!this.keep(path, real)) fs.unlinkSync(real);
-    });
+    return this.report.trying(
+      "generator",
+      `delete_file: ${there.isDirectory() ? "rmdir" : "unlink"}(${path}) failed`,
+      () => {
+        if (this.dry) return;
+        if (there.isDirectory()) fs.rmdirSync(real);
+        else if (!this.keep(path, real)) fs.unlinkSync(real);
+      },
+    );
   }
 
   /** Deletes what is in a folder, but for what stays, is excluded, or is a backup. @returns whether nothing is left */
@@ -224,8 +262,14 @@ export class Receiver {
     let isEmpty = true;
     for (const [stored, stats] of inOrder(found, (one) => one.isDirectory()).toReversed()) {
       const [path, place] = [posix.join(folder, shownName(stored)), join(real, stored)];
-      const isSpared = (!options.has("delete-excluded") && this.filters.excludes(path, stats.isDirectory())) || (suffix !== undefined && path.endsWith(suffix));
-      const goes = !stays(shownName(stored)) && !isSpared && (!stats.isDirectory() || this.empty(path, place, () => false)) && this.remove(path, place, stats);
+      const isSpared =
+        (!options.has("delete-excluded") && this.filters.excludes(path, stats.isDirectory())) ||
+        (suffix !== undefined && path.endsWith(suffix));
+      const goes =
+        !stays(shownName(stored)) &&
+        !isSpared &&
+        (!stats.isDirectory() || this.empty(path, place, () => false)) &&
+        this.remove(path, place, stats);
       if (goes) this.report.deleted(`${path}${stats.isDirectory() ? "/" : ""}`);
       isEmpty &&= goes && (suffix === undefined || stats.isDirectory());
     }

@@ -36,7 +36,10 @@ export class Report {
    */
   item(name: string, how: string, differs: string | undefined): void {
     if (how.startsWith(".") && differs === "") return;
-    const marks = differs === undefined ? "+++++++++" : "cstpog...".replace(/\w/g, (mark) => new RegExp(mark, "i").exec(differs)?.[0] ?? ".");
+    const marks =
+      differs === undefined
+        ? "+++++++++"
+        : "cstpog...".replace(/\w/g, (mark) => new RegExp(mark, "i").exec(differs)?.[0] ?? ".");
     if (this.options.has("itemize-changes")) this.remark(`${how.replace(">", this.direction)}${marks} ${name}`);
     else if (!how.startsWith(".") || (how === ".d" && differs?.includes("t") === true)) this.verbose(name);
   }
@@ -68,13 +71,21 @@ export class Report {
     const { total, copied } = this.bytes;
     const [sent, received] = isPulled ? [0, copied] : [copied, 0];
     const rate = copied / (0.5 + Math.floor((Date.now() - this.begun) / 1000));
-    this.verbose(`\nsent ${this.figure(sent)} bytes  received ${this.figure(received)} bytes  ${this.figure(rate, 2)} bytes/sec`);
-    const speedup = (total / Math.max(1, copied)).toLocaleString("en-US", { minimumFractionDigits: 2, maximumFractionDigits: 2 });
-    this.verbose(`total size is ${this.figure(total)}  speedup is ${speedup}${this.options.has("dry-run") ? " (DRY RUN)" : ""}`);
+    this.verbose(
+      `\nsent ${this.figure(sent)} bytes  received ${this.figure(received)} bytes  ${this.figure(rate, 2)} bytes/sec`,
+    );
+    const speedup = (total / Math.max(1, copied)).toLocaleString("en-US", {
+      minimumFractionDigits: 2,
+      maximumFractionDigits: 2,
+    });
+    this.verbose(
+      `total size is ${this.figure(total)}  speedup is ${speedup}${this.options.has("dry-run") ? " (DRY RUN)" : ""}`,
+    );
   }
 
   private figure(value: number, places = 0): string {
-    const power = this.options.has("human-readable") && value >= 1000 ? Math.min(3, Math.floor(Math.log10(value) / 3)) : 0;
+    const power =
+      this.options.has("human-readable") && value >= 1000 ? Math.min(3, Math.floor(Math.log10(value) / 3)) : 0;
     if (power > 0) return `${(value / 1000 ** power).toFixed(2)}${" KMG"[power]!}`;
     return value.toLocaleString("en-US", { minimumFractionDigits: places, maximumFractionDigits: places });
   }

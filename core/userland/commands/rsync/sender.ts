@@ -41,7 +41,9 @@ export class Sender {
     const names = kept === undefined ? (contents ? [] : [posix.basename(source)]) : namesOf(kept);
     this.report.trying("sender", `${contents ? "change_dir" : "link_stat"} "${posix.resolve(source)}" failed`, () => {
       // a link is copied as one, unless a slash follows it
-      const place = contents ? files.real(source) : join(files.real(posix.dirname(source)), storedName(posix.basename(source)));
+      const place = contents
+        ? files.real(source)
+        : join(files.real(posix.dirname(source)), storedName(posix.basename(source)));
       const found = this.entryAt(files, names.join("/"), place);
       const isFolder = found.stats.isDirectory();
       if (isFolder && !options.keeps("recursive") && !options.has("dirs") && !options.has("files-from"))
@@ -50,9 +52,16 @@ export class Sender {
       let siblings = this.entries;
       for (const [at, name] of names.slice(0, -1).entries()) {
         const above = posix.join(source, "../".repeat(names.length - 1 - at));
-        siblings = this.enter(siblings, name, this.entryAt(files, names.slice(0, at + 1).join("/"), files.real(above))).within;
+        siblings = this.enter(
+          siblings,
+          name,
+          this.entryAt(files, names.slice(0, at + 1).join("/"), files.real(above)),
+        ).within;
       }
-      const entry = names.length === 0 ? (this.top ??= { ...found, within: this.entries }) : this.enter(siblings, names.at(-1)!, found);
+      const entry =
+        names.length === 0
+          ? (this.top ??= { ...found, within: this.entries })
+          : this.enter(siblings, names.at(-1)!, found);
       if (isFolder && (contents || options.keeps("recursive"))) this.read(files, entry, found.real, []);
     });
   }
@@ -80,7 +89,10 @@ export class Sender {
 
   /** @param above real folders on the way here: a link that is followed may lead back to one */
   private read(files: HostFiles, folder: Entry, real: string, above: readonly string[]): void {
-    if (above.includes(real)) return this.report.failure(`rsync: [sender] readlink_stat("${folder.path}") failed: Too many levels of symbolic links (40)`);
+    if (above.includes(real))
+      return this.report.failure(
+        `rsync: [sender] readlink_stat("${folder.path}") failed: Too many levels of symbolic links (40)`,
+      );
     this.report.trying("sender", `opendir "${files.shown(real)}" failed`, () => {
       for (const stored of readdirSync(real)) {
         const [name, place] = [shownName(stored), join(real, stored)];
@@ -88,7 +100,8 @@ export class Sender {
           const found = this.entryAt(files, posix.join(folder.path, name), place);
           if (this.filters.excludes(found.path, found.stats.isDirectory())) return;
           const entry = this.enter(folder.within, name, found);
-          if (found.stats.isDirectory() && this.options.keeps("recursive")) this.read(files, entry, found.real, [...above, real]);
+          if (found.stats.isDirectory() && this.options.keeps("recursive"))
+            this.read(files, entry, found.real, [...above, real]);
         });
       }
       folder.isWhole = true;

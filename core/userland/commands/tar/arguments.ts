@@ -50,7 +50,10 @@ const VERBS: readonly Verb[] = ["create", "extract", "list", "compare", "append"
 function withDashes(argv: readonly string[]): readonly string[] {
   const [first = "-", ...rest] = argv;
   if (first.startsWith("-")) return argv;
-  return [...[...first].flatMap((letter) => [`-${letter}`, ...(SPEC.includes(`,${letter}:`) ? rest.splice(0, 1) : [])]), ...rest];
+  return [
+    ...[...first].flatMap((letter) => [`-${letter}`, ...(SPEC.includes(`,${letter}:`) ? rest.splice(0, 1) : [])]),
+    ...rest,
+  ];
 }
 
 /** @param linesOf a file's, for -X @throws Misuse */
@@ -63,8 +66,10 @@ export function readArguments(argv: readonly string[], linesOf: (file: string) =
   const options = packer === undefined ? first : new Options([packer, ...withDashes(argv)], SPEC);
   if (options.problem !== undefined) throw new Misuse(options.problem);
   const verbs = VERBS.filter((verb) => options.has(verb));
-  if (verbs.length === 0) throw new Misuse("You must specify one of the '-Acdtrux', '--delete' or '--test-label' options", 2);
-  if (verbs.length > 1) throw new Misuse("You may not specify more than one '-Acdtrux', '--delete' or  '--test-label' option", 2);
+  if (verbs.length === 0)
+    throw new Misuse("You must specify one of the '-Acdtrux', '--delete' or '--test-label' options", 2);
+  if (verbs.length > 1)
+    throw new Misuse("You may not specify more than one '-Acdtrux', '--delete' or  '--test-label' option", 2);
   const members: Member[] = [];
   const late: string[] = [];
   let excluded: readonly string[] = [];

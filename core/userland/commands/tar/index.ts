@@ -54,9 +54,11 @@ function linesOf(io: ProgramIo, file: string): readonly string[] {
 
 async function started(run: Run): Promise<number> {
   const { asked } = run;
-  if (asked.has("bzip2") || asked.has("xz") || asked.has("zstd")) throw new Fatal("hosts of this lab pack with gzip only");
+  if (asked.has("bzip2") || asked.has("xz") || asked.has("zstd"))
+    throw new Fatal("hosts of this lab pack with gzip only");
   const writes = asked.verb === "create" || asked.verb === "append" || asked.verb === "update";
-  if (asked.verb === "create" && asked.members.length === 0) throw new Misuse("Cowardly refusing to create an empty archive", 2);
+  if (asked.verb === "create" && asked.members.length === 0)
+    throw new Misuse("Cowardly refusing to create an empty archive", 2);
   if (writes && asked.verb !== "create" && asked.has("gzip")) throw new Misuse("Cannot update compressed archives", 2);
   const members = await named(run.io, asked);
   try {

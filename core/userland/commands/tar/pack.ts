@@ -47,7 +47,8 @@ export async function pack(run: Run, members: readonly Member[]): Promise<void> 
     target?.start ?? 0,
   );
   const bytes = zips ? packed(source, LEVEL) : source;
-  if (target !== undefined) await pipeline(bytes, createWriteStream("", { fd: target.number, start: target.start }), { signal: run.io.signal });
+  if (target !== undefined)
+    await pipeline(bytes, createWriteStream("", { fd: target.number, start: target.start }), { signal: run.io.signal });
   else
     for await (const piece of bytes) {
       if (file === "-") run.io.stdout.write(piece);
@@ -125,7 +126,10 @@ class Packer {
       const id = Number(number ?? accounts.id(database, name) ?? own);
       return [asked.has("numeric-owner") ? "" : /^\d+$/.test(name) ? accounts.name(database, id, "") : name, id];
     };
-    const [[user, uid], [group, gid]] = [one("passwd", stats.uid, asked.value("owner")), one("group", stats.gid, asked.value("group"))];
+    const [[user, uid], [group, gid]] = [
+      one("passwd", stats.uid, asked.value("owner")),
+      one("group", stats.gid, asked.value("group")),
+    ];
     return { user, group, uid, gid };
   }
 
@@ -133,7 +137,9 @@ class Packer {
   private givenTime(text: string | undefined): number | undefined {
     if (text === undefined) return undefined;
     const { io } = this.run;
-    const at = /^[./]/.test(text) ? statSync(io.path(text), { throwIfNoEntry: false })?.mtime : readDate(text, new Date(), zoneOf(io.env["TZ"]))?.at;
+    const at = /^[./]/.test(text)
+      ? statSync(io.path(text), { throwIfNoEntry: false })?.mtime
+      : readDate(text, new Date(), zoneOf(io.env["TZ"]))?.at;
     if (at === undefined) throw new Fatal(`${text}: Cannot stat: No such file or directory`);
     return Math.floor(at.getTime() / 1000);
   }
@@ -162,16 +168,29 @@ class Packer {
     if (stats.ino === this.archive) return run.note(`${name}: file is the archive; not dumped`);
     if (stats.isSocket()) return run.note(`${name}: socket ignored`);
     const path = run.memberName(name);
-    const common = { path, mode: stats.mode & 0o7777, at: this.at ?? Math.floor(stats.mtimeMs / 1000), size: 0, target: "", owner: this.ownerOf(stats) };
+    const common = {
+      path,
+      mode: stats.mode & 0o7777,
+      at: this.at ?? Math.floor(stats.mtimeMs / 1000),
+      size: 0,
+      target: "",
+      owner: this.ownerOf(stats),
+    };
     const isNew = common.at > (this.times.get(path) ?? -Infinity);
     const twin = this.first.get(stats.ino);
     if (stats.isDirectory()) {
       if (isNew) await this.add(add, { ...common, kind: "folder" }, name);
       if (member.recurses)
         for (const child of readdirSync(real).map(shownName).sort())
-          await this.one(join(real, storedName(child)), posix.normalize(name) === "/" ? `/${child}` : `${name}/${child}`, member, add);
+          await this.one(
+            join(real, storedName(child)),
+            posix.normalize(name) === "/" ? `/${child}` : `${name}/${child}`,
+            member,
+            add,
+          );
     } else if (!isNew) return;
-    else if (stats.isSymbolicLink()) await this.add(add, { ...common, kind: "link", target: run.targetShown(readlinkSync(real)) }, name);
+    else if (stats.isSymbolicLink())
+      await this.add(add, { ...common, kind: "link", target: run.targetShown(readlinkSync(real)) }, name);
     else if (twin !== undefined) await this.add(add, { ...common, kind: "twin", target: twin }, name);
     else if (stats.isFile()) {
       if (stats.nlink > 1) this.first.set(stats.ino, path);
@@ -217,7 +236,12 @@ class Packer {
 async function* exactly(number: number, size: number): AsyncGenerator<Buffer> {
   if (size === 0) return closeSync(number);
   let left = size;
-  for await (const part of createReadStream("", { fd: number, start: 0, end: size - 1, highWaterMark: CHUNK_BYTES }) as AsyncIterable<Buffer>) {
+  for await (const part of createReadStream("", {
+    fd: number,
+    start: 0,
+    end: size - 1,
+    highWaterMark: CHUNK_BYTES,
+  }) as AsyncIterable<Buffer>) {
     left -= part.length;
     yield part;
   }

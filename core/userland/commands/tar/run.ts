@@ -48,7 +48,9 @@ export class Run {
   }
   targetStored(target: string): string {
     // by the tree, as a masked unit leads to /dev/null and not to what stands in for it
-    return target.startsWith("/") && !linksAreFiles ? unfollowed({ cwd: "/", path: (name) => this.files.real(name) }, target) : target;
+    return target.startsWith("/") && !linksAreFiles
+      ? unfollowed({ cwd: "/", path: (name) => this.files.real(name) }, target)
+      : target;
   }
 
   note(text: string): void {
@@ -76,9 +78,12 @@ export class Run {
     const { user, group, uid, gid } = entry.owner ?? ROOT;
     const owner = asked.has("numeric-owner") ? `${uid}/${gid}` : `${user || uid}/${group || gid}`;
     this.width = Math.max(this.width, owner.length + 1 + String(entry.size).length);
-    const bits = [...(entry.mode & 0o777).toString(2).padStart(9, "0")].map((bit, at) => (bit === "1" ? "rwx"[at % 3]! : "-")).join("");
+    const bits = [...(entry.mode & 0o777).toString(2).padStart(9, "0")]
+      .map((bit, at) => (bit === "1" ? "rwx"[at % 3]! : "-"))
+      .join("");
     const at = formatted(asked.has("full-time") ? "%F %T" : "%F %R", new Date(entry.at * 1000), zoneOf(io.env["TZ"]));
-    const target = entry.kind === "link" ? ` -> ${entry.target}` : entry.kind === "twin" ? ` link to ${entry.target}` : "";
+    const target =
+      entry.kind === "link" ? ` -> ${entry.target}` : entry.kind === "twin" ? ` link to ${entry.target}` : "";
     return `${KINDS[entry.kind]}${bits} ${owner}${String(entry.size).padStart(this.width - owner.length)} ${at} ${name}${target}\n`;
   }
 }
@@ -87,7 +92,9 @@ export class Run {
 export function isExcluded(name: string, patterns: readonly string[]): boolean {
   if (patterns.length === 0) return false;
   const parts = name.split("/");
-  const pieces = parts.flatMap((_, from) => parts.slice(from).map((__, size) => parts.slice(from, from + size + 1).join("/")));
+  const pieces = parts.flatMap((_, from) =>
+    parts.slice(from).map((__, size) => parts.slice(from, from + size + 1).join("/")),
+  );
   return pieces.some((piece) => patterns.some((pattern) => matches(piece, pattern)));
 }
 

@@ -14,7 +14,10 @@ type Change = (name: string, as: Spared) => string;
 
 function changeOf(command: string, flags: string): Change {
   const text = command + flags.replace(/[xrshRSH]/g, "");
-  const [{ action } = { action: undefined }] = readScript([{ text, file: undefined }], readCommandLine([flags.includes("x") ? "-Ee" : "-e", text])).commands;
+  const [{ action } = { action: undefined }] = readScript(
+    [{ text, file: undefined }],
+    readCommandLine([flags.includes("x") ? "-Ee" : "-e", text]),
+  ).commands;
   if (action?.letter !== "s" || action.substitution.pattern === undefined) throw new SedError("no pattern");
   const { expression } = action.substitution.pattern;
   return (name, as) => (flags.includes(as) ? name : (substituted(name, expression, action.substitution) ?? name));
@@ -23,7 +26,8 @@ function changeOf(command: string, flags: string): Change {
 function changesOf(text: string): Change[] {
   const found = [...text.matchAll(EXPRESSION)];
   try {
-    if (text !== "" && found.map(([whole]) => whole).join("") === text) return found.map(([, command, , flags]) => changeOf(command!, flags!));
+    if (text !== "" && found.map(([whole]) => whole).join("") === text)
+      return found.map(([, command, , flags]) => changeOf(command!, flags!));
   } catch (error) {
     if (!(error instanceof SedError)) throw error;
   }
@@ -34,5 +38,9 @@ function changesOf(text: string): Change[] {
 export function transformOf(expressions: readonly string[]): (entry: TarEntry) => TarEntry {
   const changes = expressions.flatMap(changesOf);
   const changed: Change = (name, as) => changes.reduce((text, change) => change(text, as), name);
-  return (entry) => ({ ...entry, path: changed(entry.path, "R"), target: entry.target && changed(entry.target, entry.kind === "link" ? "S" : "H") });
+  return (entry) => ({
+    ...entry,
+    path: changed(entry.path, "R"),
+    target: entry.target && changed(entry.target, entry.kind === "link" ? "S" : "H"),
+  });
 }

@@ -33,7 +33,9 @@ export async function unpack(run: Run, members: readonly Member[]): Promise<void
   if (run.file !== "-") mustOpen(run);
   const folder = lstatSync(io.path(asked.folder), { throwIfNoEntry: false });
   if (folder?.isDirectory() !== true && extracts)
-    throw new Fatal(`${asked.folder}: Cannot open: ${folder === undefined ? "No such file or directory" : "Not a directory"}`);
+    throw new Fatal(
+      `${asked.folder}: Cannot open: ${folder === undefined ? "No such file or directory" : "Not a directory"}`,
+    );
   const selection = new Selection(members, asked.has("wildcards"));
   const extraction = new Extraction(run);
   const lists = asked.verb === "list";
@@ -48,7 +50,12 @@ export async function unpack(run: Run, members: readonly Member[]): Promise<void
       const name = extracts ? extraction.nameOf(entry) : entry.path;
       if (name === undefined) continue;
       if (lists || asked.verbosity > 0)
-        out.write(run.line(asked.has("show-transformed-names") ? { ...entry, path: name } : stored, asked.verbosity > (lists ? 0 : 1)));
+        out.write(
+          run.line(
+            asked.has("show-transformed-names") ? { ...entry, path: name } : stored,
+            asked.verbosity > (lists ? 0 : 1),
+          ),
+        );
       if (extracts) await extraction.one(entry, name, data);
       else if (!lists) await compare(run, entry, data);
     }
@@ -80,8 +87,11 @@ function mustOpen({ io, file }: Run): void {
 
 /** The archive's own bytes, whether it was packed or not: its first ones tell. */
 async function bytesOf({ io, asked, file }: Run): Promise<AsyncIterable<Buffer>> {
-  if (file === "-" && io.stdinIsTerminal) throw new Fatal("Refusing to read archive contents from terminal (missing -f option?)");
-  const { start, all } = await begun(file === "-" ? io.stdin : (createReadStream(io.path(file)) as AsyncIterable<Buffer>));
+  if (file === "-" && io.stdinIsTerminal)
+    throw new Fatal("Refusing to read archive contents from terminal (missing -f option?)");
+  const { start, all } = await begun(
+    file === "-" ? io.stdin : (createReadStream(io.path(file)) as AsyncIterable<Buffer>),
+  );
   if (OTHER_PACKERS.test(start.toString("latin1"))) throw new Fatal("hosts of this lab pack with gzip only");
   if (asked.has("gzip")) return unpacked(all);
   if (start.length === 0) throw new ArchiveError("there is nothing in it");
@@ -103,7 +113,9 @@ class Selection {
   }
 
   has(path: string): boolean {
-    const fitting = this.names.filter((name) => path === name || path.startsWith(`${name}/`) || (this.wildcards && this.fits(path, name)));
+    const fitting = this.names.filter(
+      (name) => path === name || path.startsWith(`${name}/`) || (this.wildcards && this.fits(path, name)),
+    );
     for (const name of fitting) this.found.add(name);
     return this.names.length === 0 || fitting.length > 0;
   }
@@ -126,7 +138,8 @@ class Extraction {
 
   constructor(private readonly run: Run) {
     this.strip = Number(run.asked.value("strip-components") ?? 0);
-    if (!Number.isInteger(this.strip)) throw new Fatal(`${run.asked.value("strip-components")!}: Invalid number of elements`);
+    if (!Number.isInteger(this.strip))
+      throw new Fatal(`${run.asked.value("strip-components")!}: Invalid number of elements`);
   }
 
   /** @returns undefined where nothing is left of it, or where it must not go */
@@ -174,7 +187,12 @@ class Extraction {
     } catch (error) {
       if (error instanceof ArchiveError || (error as NodeJS.ErrnoException).code === undefined) throw error;
       const why = (error as NodeJS.ErrnoException).code === "EEXIST" ? "File exists" : fileError(error);
-      const what = entry.kind === "link" ? `create symlink to ‘${entry.target}’` : entry.kind === "twin" ? `hard link to ‘${entry.target}’` : "open";
+      const what =
+        entry.kind === "link"
+          ? `create symlink to ‘${entry.target}’`
+          : entry.kind === "twin"
+            ? `hard link to ‘${entry.target}’`
+            : "open";
       this.run.fail(`${name}: Cannot ${what}: ${why}`);
     }
   }
@@ -182,7 +200,8 @@ class Extraction {
   private async make(entry: TarEntry, real: string, data: AsyncIterable<Buffer>): Promise<void> {
     const { io, asked } = this.run;
     if (entry.kind === "link") return symlinkSync(this.run.targetStored(entry.target), real);
-    if (entry.kind === "twin") return linkSync(unfollowed(io, within(asked.folder, this.stripped(this.run.memberName(entry.target)))), real);
+    if (entry.kind === "twin")
+      return linkSync(unfollowed(io, within(asked.folder, this.stripped(this.run.memberName(entry.target)))), real);
     const target = await open(real, "w", 0o600);
     try {
       for await (const piece of data) await target.write(piece);
@@ -196,7 +215,10 @@ class Extraction {
   private give(real: string, { owner = ROOT }: TarEntry): void {
     const { asked, accounts } = this.run;
     if (asked.has("no-same-owner")) return;
-    const named = { uid: accounts.id("passwd", owner.user) ?? owner.uid, gid: accounts.id("group", owner.group) ?? owner.gid };
+    const named = {
+      uid: accounts.id("passwd", owner.user) ?? owner.uid,
+      gid: accounts.id("group", owner.group) ?? owner.gid,
+    };
     keepOwner(real, asked.has("numeric-owner") ? owner : named);
   }
 

@@ -19,7 +19,10 @@ export interface Runner {
   /** commands of a text, in this shell */
   runText(source: Source): Promise<number>;
   /** a command by its words */
-  call(argv: readonly string[], options?: { readonly functions?: boolean; readonly builtins?: boolean }): Promise<number>;
+  call(
+    argv: readonly string[],
+    options?: { readonly functions?: boolean; readonly builtins?: boolean },
+  ): Promise<number>;
   /** a line of `set -x` */
   trace(words: readonly string[]): Promise<void>;
   /** waits, unless a signal comes */

@@ -115,7 +115,8 @@ function declared(call: BuiltinCall, given: readonly (string | Given)[], more: s
     const refers = attributes.reference === true;
     if (typeof word !== "string" && refers && typeof word.value === "string") shell.variables.refer(name, word.value);
     else if (typeof word !== "string") store(shell, word);
-    if (closes !== undefined) shell.variables.declare(name, { readonly: closes, ...(refers ? { reference: true } : {}) });
+    if (closes !== undefined)
+      shell.variables.declare(name, { readonly: closes, ...(refers ? { reference: true } : {}) });
   }
   return status;
 }
@@ -126,7 +127,11 @@ async function withLists({ given, run }: BuiltinCall): Promise<readonly (string 
   const read: (string | Given)[] = [];
   for (const word of given.map(givenOf)) {
     const list = typeof word !== "string" && typeof word.value === "string" ? listIn(word.value) : undefined;
-    read.push(typeof word === "string" || list === undefined ? word : { ...word, value: (await givenBy(list, run.words)).value });
+    read.push(
+      typeof word === "string" || list === undefined
+        ? word
+        : { ...word, value: (await givenBy(list, run.words)).value },
+    );
   }
   return read;
 }
@@ -144,7 +149,9 @@ function local(call: BuiltinCall): number | Promise<number> {
     shell.kept ??= new Set(shell.options);
     return 0;
   }
-  const fixed = given.map(givenOf).find((one) => shell.variables.get(typeof one === "string" ? one : one.name)?.readonly === true);
+  const fixed = given
+    .map(givenOf)
+    .find((one) => shell.variables.get(typeof one === "string" ? one : one.name)?.readonly === true);
   if (fixed !== undefined) return fail(`${typeof fixed === "string" ? fixed : fixed.name}: readonly variable`);
   return declare(call);
 }

@@ -9,7 +9,9 @@ import { wholeQuoted } from "../quote.ts";
 import type { Builtin, BuiltinCall, Builtins } from "./builtin.ts";
 import { readFileSync } from "../../../base/platform/permissions/fs.ts";
 
-const KEYWORDS = new Set("if then elif else fi for while until do done case esac in function select time { } ! [[ ]] coproc".split(" "));
+const KEYWORDS = new Set(
+  "if then elif else fi for while until do done case esac in function select time { } ! [[ ]] coproc".split(" "),
+);
 
 function leave(kind: "break" | "continue"): Builtin {
   return ({ argv, shell, fail }) => {
@@ -38,10 +40,13 @@ const NULS_MAX = 512;
 
 async function source({ argv, shell, run, fail }: BuiltinCall): Promise<number> {
   const [name, ...words] = argv.slice(argv[1] === "--" ? 2 : 1);
-  if (name === undefined) return fail(`filename argument required\n${argv[0]}: usage: ${argv[0]} filename [arguments]`, 2);
+  if (name === undefined)
+    return fail(`filename argument required\n${argv[0]}: usage: ${argv[0]} filename [arguments]`, 2);
   let text: string;
   try {
-    text = (await scriptFrom(name, shell)) ?? readFileSync(run.host.files.real(name.includes("/") ? name : (onPath(name, run) ?? name), shell.cwd), "utf8");
+    text =
+      (await scriptFrom(name, shell)) ??
+      readFileSync(run.host.files.real(name.includes("/") ? name : (onPath(name, run) ?? name), shell.cwd), "utf8");
   } catch (error) {
     shell.complain(`${name}: ${fileError(error)}`);
     return 1;
@@ -75,7 +80,10 @@ async function exec({ argv, run, shell, fail }: BuiltinCall): Promise<number> {
   if (words.length === 0) return 0;
   const name = words[0]!;
   const found = isShellsOwn(name) ? undefined : run.lookup.find(name, shell.variables.text("PATH"), shell.cwd);
-  if (found?.kind === "problem") throw new ExitJump(fail(`${name}: ${found.message === "command not found" ? "not found" : found.message}`, found.code));
+  if (found?.kind === "problem")
+    throw new ExitJump(
+      fail(`${name}: ${found.message === "command not found" ? "not found" : found.message}`, found.code),
+    );
   throw new ExitJump(await run.call(words, { functions: false, builtins: false }));
 }
 
@@ -86,7 +94,8 @@ function kindOf(
   names: ReadonlySet<string>,
 ): { readonly kind: string; readonly text: string; readonly brief: string } | undefined {
   const value = shell.shopts.has("expand_aliases") ? shell.aliases.get(name) : undefined;
-  if (value !== undefined) return { kind: "alias", text: `${name} is aliased to \`${value}'`, brief: `alias ${name}=${wholeQuoted(value)}` };
+  if (value !== undefined)
+    return { kind: "alias", text: `${name} is aliased to \`${value}'`, brief: `alias ${name}=${wholeQuoted(value)}` };
   if (KEYWORDS.has(name)) return { kind: "keyword", text: `${name} is a shell keyword`, brief: name };
   const defined = shell.functions.get(name);
   if (defined !== undefined) return { kind: "function", text: `${name} is a function\n${defined.text}`, brief: name };
@@ -147,7 +156,8 @@ export function flow(names: ReadonlySet<string>): Builtins {
     logout: (call) => {
       throw new ExitJump(codeOf(call));
     },
-    eval: ({ argv, run, shell }) => run.runText({ text: argv.slice(argv[1] === "--" ? 2 : 1).join(" "), line: shell.line, label: "eval: " }),
+    eval: ({ argv, run, shell }) =>
+      run.runText({ text: argv.slice(argv[1] === "--" ? 2 : 1).join(" "), line: shell.line, label: "eval: " }),
     source,
     ".": source,
     exec,
@@ -160,14 +170,19 @@ export function flow(names: ReadonlySet<string>): Builtins {
     help: ({ argv, out, fail }) => {
       const wanted = argv.slice(1).filter((word) => !word.startsWith("-"));
       const missing = wanted.find((word) => !names.has(word));
-      if (missing !== undefined) return fail(`no help topics match \`${missing}'.  Try \`help help' or \`man -k ${missing}' or \`info ${missing}'.`);
+      if (missing !== undefined)
+        return fail(
+          `no help topics match \`${missing}'.  Try \`help help' or \`man -k ${missing}' or \`info ${missing}'.`,
+        );
       out(
         `GNU bash, version 5.2.15(1)-release (x86_64-pc-linux-gnu)\nThe shell itself has: ${[...names].sort().join(" ")}\nTab shows all commands of this host.\n`,
       );
       return 0;
     },
     hash: (call) => {
-      const missing = call.argv.slice(1).filter((name) => !name.startsWith("-") && kindOf(name, call, names) === undefined);
+      const missing = call.argv
+        .slice(1)
+        .filter((name) => !name.startsWith("-") && kindOf(name, call, names) === undefined);
       for (const name of missing) call.fail(`${name}: not found`);
       return missing.length > 0 ? 1 : 0;
     },

@@ -35,13 +35,16 @@ function go(call: BuiltinCall, name: string): string | undefined {
 function cd(call: BuiltinCall): number {
   const { argv, shell, out, fail } = call;
   const words = argv.slice(1).filter((word) => !/^-[LPe@]+$/.test(word) && word !== "--");
-  if (/^-./.test(words[0] ?? "")) return fail(`${words[0]!.slice(0, 2)}: invalid option\ncd: usage: cd [-L|[-P [-e]] [-@]] [dir]`, 2);
+  if (/^-./.test(words[0] ?? ""))
+    return fail(`${words[0]!.slice(0, 2)}: invalid option\ncd: usage: cd [-L|[-P [-e]] [-@]] [dir]`, 2);
   if (words.length > 1) return fail("too many arguments");
   const [word] = words;
   const name = word === undefined ? shell.variables.text("HOME") : word === "-" ? shell.variables.text("OLDPWD") : word;
   if (name === undefined) return fail(word === undefined ? "HOME not set" : "OLDPWD not set");
   // places where folders are looked for that are named without a path
-  const places = /^\.{0,2}(\/|$)/.test(name) ? [] : (shell.variables.text("CDPATH") ?? "").split(":").filter((place) => place !== "");
+  const places = /^\.{0,2}(\/|$)/.test(name)
+    ? []
+    : (shell.variables.text("CDPATH") ?? "").split(":").filter((place) => place !== "");
   for (const place of places) {
     if (go(call, `${place}/${name}`) !== undefined) continue;
     out(`${shell.cwd}\n`);
@@ -69,7 +72,8 @@ function pushd(call: BuiltinCall): number {
   const all = [shell.cwd, ...shell.pushed];
   if (word === undefined || /^[-+]\d+$/.test(word)) {
     if (all.length === 1) return fail("no other directory");
-    const at = word === undefined ? 1 : word.startsWith("+") ? Number(word.slice(1)) : all.length - 1 - Number(word.slice(1));
+    const at =
+      word === undefined ? 1 : word.startsWith("+") ? Number(word.slice(1)) : all.length - 1 - Number(word.slice(1));
     if (all[at] === undefined) return fail(`${word}: directory stack index out of range`);
     const turned = word === undefined ? [all[1]!, all[0]!, ...all.slice(2)] : [...all.slice(at), ...all.slice(0, at)];
     const problem = go(call, turned[0]!);
@@ -89,7 +93,8 @@ function popd(call: BuiltinCall): number {
   const [next, ...rest] = shell.pushed;
   if (next === undefined) return fail("directory stack empty");
   const word = argv[1];
-  const at = word === undefined ? 0 : word.startsWith("+") ? Number(word.slice(1)) : shell.pushed.length - Number(word.slice(1));
+  const at =
+    word === undefined ? 0 : word.startsWith("+") ? Number(word.slice(1)) : shell.pushed.length - Number(word.slice(1));
   if (at > 0) {
     if (shell.pushed[at - 1] === undefined) return fail(`${word}: directory stack index out of range`);
     shell.pushed = shell.pushed.filter((_, index) => index !== at - 1);

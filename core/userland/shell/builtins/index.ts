@@ -13,7 +13,17 @@ import { tests } from "./test.ts";
 const names = new Set<string>();
 
 export const builtins: ReadonlyMap<string, Builtin> = new Map(
-  Object.entries({ ...completion, ...declarations, ...flow(names), ...folders, ...input, ...jobControl, ...output, ...settings, ...tests }),
+  Object.entries({
+    ...completion,
+    ...declarations,
+    ...flow(names),
+    ...folders,
+    ...input,
+    ...jobControl,
+    ...output,
+    ...settings,
+    ...tests,
+  }),
 );
 for (const name of builtins.keys()) names.add(name);
 

@@ -48,7 +48,8 @@ const MARK = "\0";
 
 /** As many fields as there are names; the last one takes the rest. */
 function fieldsOf(text: string, separators: string, count: number): string[] {
-  const isBlank = (char: string | undefined): boolean => char !== undefined && /[ \t\n]/.test(char) && separators.includes(char);
+  const isBlank = (char: string | undefined): boolean =>
+    char !== undefined && /[ \t\n]/.test(char) && separators.includes(char);
   const isSeparator = (char: string): boolean => separators.includes(char);
   const fields: string[] = [];
   let at = 0;
@@ -109,13 +110,23 @@ async function read({ argv, shell, run, fail }: BuiltinCall): Promise<number> {
   if (flags["t"] !== undefined && Number(flags["t"]) === 0) return (await hasInput(file, shell.process)) ? 0 : 1;
   if (flags["p"] !== undefined && file.input.isTerminal) shell.say(2, flags["p"]);
   const count = Number(amount ?? Infinity);
-  const end = flags["N"] !== undefined ? -1 : flags["d"] === undefined ? NEWLINE : flags["d"] === "" ? 0 : Buffer.from(flags["d"])[0]!;
+  const end =
+    flags["N"] !== undefined
+      ? -1
+      : flags["d"] === undefined
+        ? NEWLINE
+        : flags["d"] === ""
+          ? 0
+          : Buffer.from(flags["d"])[0]!;
   const found = await timedLine(file, end, count, flags, shell.process).catch((error: unknown) => fileError(error));
   if (typeof found === "string") return fail(`read error: ${number}: ${found}`);
   const { line, status } = found;
   const separators = shell.variables.text("IFS") ?? " \t\n";
   if (flags["a"] !== undefined) {
-    const all = line === "" ? [] : fieldsOf(line, separators, Infinity).filter((field, at, fields) => field !== "" || at < fields.length - 1);
+    const all =
+      line === ""
+        ? []
+        : fieldsOf(line, separators, Infinity).filter((field, at, fields) => field !== "" || at < fields.length - 1);
     shell.variables.declare(flags["a"], {}, { kind: "list" });
     shell.variables.setElements(
       flags["a"],
@@ -124,8 +135,12 @@ async function read({ argv, shell, run, fail }: BuiltinCall): Promise<number> {
     );
     return status;
   }
-  const fields = names.length === 0 || flags["N"] !== undefined ? [line.replaceAll(MARK, "")] : fieldsOf(line, separators, names.length);
-  for (const [at, name] of (names.length === 0 ? ["REPLY"] : names).entries()) assign(shell, ...(await run.words.element(name)), fields[at] ?? "");
+  const fields =
+    names.length === 0 || flags["N"] !== undefined
+      ? [line.replaceAll(MARK, "")]
+      : fieldsOf(line, separators, names.length);
+  for (const [at, name] of (names.length === 0 ? ["REPLY"] : names).entries())
+    assign(shell, ...(await run.words.element(name)), fields[at] ?? "");
   return status;
 }
 
@@ -154,18 +169,22 @@ async function timedLine(
   const over = new AbortController();
   // a file lets nobody wait: bash sets no limit for one
   const limitMs = Math.min(Number(flags["t"]) * 1000, 2 ** 31 - 1);
-  const limit = flags["t"] === undefined || file.input?.seeks === true ? undefined : setTimeout(() => over.abort(), limitMs);
+  const limit =
+    flags["t"] === undefined || file.input?.seeks === true ? undefined : setTimeout(() => over.abort(), limitMs);
   const stopped = limit === undefined ? signal : AbortSignal.any([signal, over.signal]);
   if (flags["s"] !== undefined) file.input?.setEcho?.(false);
   try {
     let line = "";
     for (;;) {
       const piece = await upTo(process, file, end, count - line.length, stopped);
-      const status = piece.end === "cut" && over.signal.aborted ? 142 : piece.end === "cut" || piece.end === undefined ? 1 : 0;
+      const status =
+        piece.end === "cut" && over.signal.aborted ? 142 : piece.end === "cut" || piece.end === undefined ? 1 : 0;
       const text = piece.bytes.toString("utf8").replaceAll(MARK, "");
       if (flags["r"] !== undefined) return { line: line + text, status };
       const continues = piece.end === "found" && end === NEWLINE && (/\\+$/.exec(text)?.[0].length ?? 0) % 2 === 1;
-      line += (continues ? text.slice(0, -1) : text).replace(/\\([\s\S]?)/g, (_, char: string) => (char === "" ? "" : MARK + char));
+      line += (continues ? text.slice(0, -1) : text).replace(/\\([\s\S]?)/g, (_, char: string) =>
+        char === "" ? "" : MARK + char,
+      );
       if (!continues) return { line, status };
     }
   } finally {
@@ -191,10 +210,15 @@ async function mapfile({ argv, shell, run, fail }: BuiltinCall): Promise<number>
   const lines: string[] = [];
   for (let skipped = Number(flags["s"] ?? 0); lines.length < most;) {
     // what cannot be read has no lines
-    const piece = await upTo(shell.process, file, end, Infinity, shell.process.signal).catch((): Piece => ({ bytes: Buffer.alloc(0), end: undefined }));
+    const piece = await upTo(shell.process, file, end, Infinity, shell.process.signal).catch((): Piece => ({
+      bytes: Buffer.alloc(0),
+      end: undefined,
+    }));
     if (shell.process.signal.aborted) return 1;
     if (piece.end === undefined && piece.bytes.length === 0) break;
-    const line = piece.bytes.toString("utf8") + (flags["t"] === undefined && piece.end !== undefined && end !== 0 ? String.fromCharCode(end) : "");
+    const line =
+      piece.bytes.toString("utf8") +
+      (flags["t"] === undefined && piece.end !== undefined && end !== 0 ? String.fromCharCode(end) : "");
     if (skipped > 0) skipped--;
     else {
       lines.push(line);

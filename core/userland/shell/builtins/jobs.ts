@@ -13,7 +13,12 @@ function jobs({ argv, shell, out, fail }: BuiltinCall): number {
   const missing = words.find((word) => table.find(word) === undefined);
   if (missing !== undefined) return fail(`${missing}: no such job`);
   for (const job of words.length > 0 ? words.map((word) => table.find(word)!) : table.list()) {
-    if ((has("r") && job.state !== "Running") || (has("s") && job.state !== "Stopped") || (table !== shell.jobs && job.status !== undefined)) continue;
+    if (
+      (has("r") && job.state !== "Running") ||
+      (has("s") && job.state !== "Stopped") ||
+      (table !== shell.jobs && job.status !== undefined)
+    )
+      continue;
     out(`${has("p") ? job.pid : table.tell(job, has("l"))}\n`);
     if (job.status !== undefined) table.forget(job);
   }
@@ -25,7 +30,8 @@ async function resume({ argv: [name, word], shell, run, out, fail }: BuiltinCall
   const job = shell.jobs.find(word ?? "%+") ?? shell.jobs.find(`%${word}`);
   if (job === undefined) return fail(`${word ?? "current"}: no such job`);
   const { process, line, done } = job;
-  if (name === "bg" && job.state !== "Stopped") return job.status === undefined ? fail(`job ${job.id} already in background`, 0) : fail("job has terminated");
+  if (name === "bg" && job.state !== "Stopped")
+    return job.status === undefined ? fail(`job ${job.id} already in background`, 0) : fail("job has terminated");
   out(name === "bg" ? `${shell.jobs.mark(job)} ${line} &\n` : `${line}\n`);
   process.inBackground = name === "bg";
   process.kill("SIGCONT");
@@ -45,7 +51,8 @@ async function wait({ argv, shell, run, fail }: BuiltinCall): Promise<number> {
   const named = words.indexOf("-p");
   const name = named < 0 ? undefined : words.splice(named, 2)[1];
   if (words[0] === "-n") {
-    const running = words.length > 1 ? words.slice(1).flatMap((word) => shell.jobs.find(word) ?? []) : shell.jobs.list();
+    const running =
+      words.length > 1 ? words.slice(1).flatMap((word) => shell.jobs.find(word) ?? []) : shell.jobs.list();
     if (running.length === 0) return 127;
     const first = await run.untilSignal(Promise.race(running.map((job) => job.done.then(() => job))));
     if (first === undefined) return interrupted();
@@ -89,7 +96,8 @@ function kill({ argv, shell, run, out, fail }: BuiltinCall): number {
   const words = argv.slice(1);
   let signal: string | undefined = "TERM";
   if (words[0] === "-l" || words[0] === "-L") {
-    if (words.length === 1) out(`${SIGNALS.map((name, at) => `${String(at + 1).padStart(2)}) SIG${name}`).join("\n")}\n`);
+    if (words.length === 1)
+      out(`${SIGNALS.map((name, at) => `${String(at + 1).padStart(2)}) SIG${name}`).join("\n")}\n`);
     let status = 0;
     for (const word of words.slice(1)) {
       const name = signalOf(word);
@@ -102,7 +110,9 @@ function kill({ argv, shell, run, out, fail }: BuiltinCall): number {
   else if (/^-./.test(words[0] ?? "") && words[0] !== "--") signal = signalOf(words.shift()!.slice(1));
   if (words[0] === "--") words.shift();
   if (signal === undefined)
-    return fail(`${argv.find((word, at) => at > 0 && word !== "-s" && word !== "-n")!.replace(/^-/, "")}: invalid signal specification`);
+    return fail(
+      `${argv.find((word, at) => at > 0 && word !== "-s" && word !== "-n")!.replace(/^-/, "")}: invalid signal specification`,
+    );
   if (words.length === 0) {
     shell.say(2, "kill: usage: kill [-s sigspec | -n signum | -sigspec] pid | jobspec ... or kill -l [sigspec]\n");
     return 2;
@@ -129,7 +139,8 @@ export const jobControl: Builtins = {
   bg: resume,
   disown: ({ argv, shell }) => {
     const words = argv.slice(1).filter((word) => !word.startsWith("-"));
-    for (const job of words.length > 0 ? words.flatMap((word) => shell.jobs.find(word) ?? []) : [...shell.jobs.list()]) shell.jobs.forget(job);
+    for (const job of words.length > 0 ? words.flatMap((word) => shell.jobs.find(word) ?? []) : [...shell.jobs.list()])
+      shell.jobs.forget(job);
     return 0;
   },
 };

@@ -67,7 +67,9 @@ function set({ argv, shell, out }: BuiltinCall): number {
     // before any of them counts: `set -e` with a CR behind it sets nothing
     const wrong = [...word.slice(1)].find((letter) => letter !== "o" && !OPTIONS.some(([, known]) => known === letter));
     if (wrong !== undefined) {
-      shell.complain(`set: ${word.slice(0, 1)}${wrong}: invalid option\nset: usage: set [-abefhkmnptuvxBCEHPT] [-o option-name] [--] [-] [arg ...]`);
+      shell.complain(
+        `set: ${word.slice(0, 1)}${wrong}: invalid option\nset: usage: set [-abefhkmnptuvxBCEHPT] [-o option-name] [--] [-] [arg ...]`,
+      );
       return 2;
     }
     for (const letter of word.slice(1)) {
@@ -78,7 +80,11 @@ function set({ argv, shell, out }: BuiltinCall): number {
       const name = words.shift();
       if (name === undefined) {
         for (const [long] of OPTIONS)
-          out(on ? `${long.padEnd(15)}\t${shell.options.has(long) ? "on" : "off"}\n` : `set ${shell.options.has(long) ? "-" : "+"}o ${long}\n`);
+          out(
+            on
+              ? `${long.padEnd(15)}\t${shell.options.has(long) ? "on" : "off"}\n`
+              : `set ${shell.options.has(long) ? "-" : "+"}o ${long}\n`,
+          );
       } else if (turnOption(shell.options, name, on) === undefined) {
         shell.complain(`set: ${name}: invalid option name`);
         return 2;
@@ -124,7 +130,12 @@ function shopt({ argv, shell, out, fail }: BuiltinCall): number {
 function umask({ argv, shell, out, fail }: BuiltinCall): number {
   const shown = (letters: boolean): string =>
     letters
-      ? ["u", "g", "o"].map((who, at) => `${who}=${[..."rwx"].filter((_, bit) => ((shell.umask >> (8 - at * 3 - bit)) & 1) === 0).join("")}`).join(",")
+      ? ["u", "g", "o"]
+          .map(
+            (who, at) =>
+              `${who}=${[..."rwx"].filter((_, bit) => ((shell.umask >> (8 - at * 3 - bit)) & 1) === 0).join("")}`,
+          )
+          .join(",")
       : String(shell.umask.toString(8)).padStart(4, "0");
   const word = argv.slice(1).find((one) => !/^-[pS]+$/.test(one));
   const symbolic = argv.some((one) => /^-p?S/.test(one));
@@ -167,7 +178,8 @@ function alias({ argv, shell, out, fail }: BuiltinCall): number {
 function unalias({ argv, shell, fail }: BuiltinCall): number {
   if (argv.includes("-a")) shell.aliases.clear();
   let status = 0;
-  for (const name of argv.slice(1).filter((word) => word !== "-a" && word !== "--")) if (!shell.aliases.delete(name)) status = fail(`${name}: not found`);
+  for (const name of argv.slice(1).filter((word) => word !== "-a" && word !== "--"))
+    if (!shell.aliases.delete(name)) status = fail(`${name}: not found`);
   return status;
 }
 

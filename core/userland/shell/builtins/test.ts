@@ -16,7 +16,11 @@ class Reading {
   async whole(): Promise<boolean> {
     if (this.words.length === 0) return false;
     const result = await this.or();
-    if (this.at < this.words.length) throw new ShellError(this.words.length === 3 ? `${this.words[1]}: binary operator expected` : "too many arguments", 2);
+    if (this.at < this.words.length)
+      throw new ShellError(
+        this.words.length === 3 ? `${this.words[1]}: binary operator expected` : "too many arguments",
+        2,
+      );
     return result;
   }
 
@@ -55,10 +59,16 @@ class Reading {
       if (second === "=" || second === "==") return first === third;
       if (second === "!=") return first !== third;
       const wrong = isNumeric(second)
-        ? [first, third].find((word) => !NUMBER.test(word) || BigInt.asIntN(64, BigInt(word.trim())) !== BigInt(word.trim()))
+        ? [first, third].find(
+            (word) => !NUMBER.test(word) || BigInt.asIntN(64, BigInt(word.trim())) !== BigInt(word.trim()),
+          )
         : undefined;
       if (wrong !== undefined) throw new ShellError(`${wrong}: integer expression expected`, 2);
-      return conditions.binary(isNumeric(second) ? String(BigInt(first.trim())) : first, second, isNumeric(second) ? String(BigInt(third.trim())) : third);
+      return conditions.binary(
+        isNumeric(second) ? String(BigInt(first.trim())) : first,
+        second,
+        isNumeric(second) ? String(BigInt(third.trim())) : third,
+      );
     }
     if (first === "(" && second !== undefined) {
       this.at++;
@@ -70,7 +80,8 @@ class Reading {
       this.at += 2;
       return conditions.unary(first, second);
     }
-    if (first.startsWith("-") && second !== undefined && this.words.length === 2) throw new ShellError(`${first}: unary operator expected`, 2);
+    if (first.startsWith("-") && second !== undefined && this.words.length === 2)
+      throw new ShellError(`${first}: unary operator expected`, 2);
     if (this.words.length === 2) throw new ShellError(`${first}: unary operator expected`, 2);
     this.at++;
     return first !== "";

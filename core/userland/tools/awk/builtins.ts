@@ -21,7 +21,8 @@ const RECORD: Place = { kind: "field", index: { kind: "number", value: 0 } };
 export function builtinCode(call: Call, scope: Scope): Code {
   const { name, values } = call;
   const [least, most] = COUNTS[name] ?? [1, 1];
-  if (values.length < least || values.length > most) throw new SyntaxFault(`line ${call.line}: wrong number of arguments in call to ${name}`);
+  if (values.length < least || values.length > most)
+    throw new SyntaxFault(`line ${call.line}: wrong number of arguments in call to ${name}`);
   const special = SPECIAL[name];
   if (special !== undefined) return special(call, scope);
   const { codes } = scope;
@@ -29,7 +30,11 @@ export function builtinCode(call: Call, scope: Scope): Code {
   const calculation = CALCULATIONS[name];
   if (calculation !== undefined)
     return codes.combine(parts, ([first, second]) =>
-      codes.number(second === undefined ? () => calculation(first!.number(), 0) : () => calculation(first!.number(), second.number())),
+      codes.number(
+        second === undefined
+          ? () => calculation(first!.number(), 0)
+          : () => calculation(first!.number(), second.number()),
+      ),
     );
   const text = TEXTS[name];
   if (text !== undefined) return codes.combine(parts, ([only]) => codes.text(() => text(only!.text())));
@@ -99,17 +104,19 @@ const SPECIAL: Readonly<Record<string, Maker>> = {
   split: ({ values: [text, into, separator], line }, scope) => {
     const { codes, machine } = scope;
     const table = tableOf(into, line, scope);
-    return codes.combine([scope.expression(text!), ...(separator === undefined ? [] : [scope.expression(separator)])], ([whole, given]) =>
-      codes.number(() => {
-        const source = whole!.text();
-        const splitter =
-          given === undefined
-            ? machine.splitterFor(machine.variables.FS.value)
-            : separator!.kind === "pattern"
-              ? splitterOf(asExpression(separator!.source), machine.patterns, false)
-              : splitterOf(given.text(), machine.patterns, false);
-        return fill(table(), splitter(source));
-      }),
+    return codes.combine(
+      [scope.expression(text!), ...(separator === undefined ? [] : [scope.expression(separator)])],
+      ([whole, given]) =>
+        codes.number(() => {
+          const source = whole!.text();
+          const splitter =
+            given === undefined
+              ? machine.splitterFor(machine.variables.FS.value)
+              : separator!.kind === "pattern"
+                ? splitterOf(asExpression(separator!.source), machine.patterns, false)
+                : splitterOf(given.text(), machine.patterns, false);
+          return fill(table(), splitter(source));
+        }),
     );
   },
 
@@ -136,14 +143,22 @@ const SPECIAL: Readonly<Record<string, Maker>> = {
 
   gensub: ({ values: [sought, by, which, target] }, scope) => {
     const { codes } = scope;
-    return codes.combine([scope.expression(sought!), scope.expression(by!), scope.expression(which!), scope.expression(target ?? RECORD)], (parts) => {
-      const [code, replacement, count, text] = parts;
-      const pattern = scope.pattern(sought!, code);
-      return codes.text(() => {
-        const all = /^[gG]/.test(count.text());
-        return substitute(text.text(), pattern(), replacementOf(replacement.text(), true), all ? 0 : Math.max(1, Math.trunc(count.number()))).text;
-      });
-    });
+    return codes.combine(
+      [scope.expression(sought!), scope.expression(by!), scope.expression(which!), scope.expression(target ?? RECORD)],
+      (parts) => {
+        const [code, replacement, count, text] = parts;
+        const pattern = scope.pattern(sought!, code);
+        return codes.text(() => {
+          const all = /^[gG]/.test(count.text());
+          return substitute(
+            text.text(),
+            pattern(),
+            replacementOf(replacement.text(), true),
+            all ? 0 : Math.max(1, Math.trunc(count.number())),
+          ).text;
+        });
+      },
+    );
   },
 
   asort: (call, scope) => sorting(call, scope, "@val_type", ([, value]) => value),
@@ -191,7 +206,11 @@ const SPECIAL: Readonly<Record<string, Maker>> = {
 };
 
 /** A function of one text that may have to wait for a command. */
-function named(values: readonly Expression[], scope: Scope, run: (machine: Machine, text: string) => Later<number>): Code {
+function named(
+  values: readonly Expression[],
+  scope: Scope,
+  run: (machine: Machine, text: string) => Later<number>,
+): Code {
   const { codes, machine } = scope;
   return codes.combine([scope.expression(values[0]!)], ([text]) =>
     codes.waiting(() => after(run(machine, text.text()), (code): Later<Value> => (machine.pace.check(), code))),
@@ -210,7 +229,12 @@ function fill(table: Table, texts: readonly string[], first = 1): number {
 }
 
 /** Puts what `part` takes of each entry, in that order, into the second array or back into the first. */
-function sorting({ values: [from, into], line }: Call, scope: Scope, order: string, part: (entry: readonly [string, Value]) => Value): Code {
+function sorting(
+  { values: [from, into], line }: Call,
+  scope: Scope,
+  order: string,
+  part: (entry: readonly [string, Value]) => Value,
+): Code {
   const source = tableOf(from, line, scope);
   const target = into === undefined ? source : tableOf(into, line, scope);
   return scope.codes.number(() => {
@@ -229,7 +253,12 @@ function asExpression(source: string): string {
 function substitution({ values: [sought, by, target] }: Call, scope: Scope, which: number): Code {
   const { codes } = scope;
   // what is no place is looked at, and left as it is
-  const place = target === undefined ? RECORD : target.kind === "name" || target.kind === "field" || target.kind === "element" ? target : undefined;
+  const place =
+    target === undefined
+      ? RECORD
+      : target.kind === "name" || target.kind === "field" || target.kind === "element"
+        ? target
+        : undefined;
   const where = place === undefined ? [scope.expression(target!)] : partsOf(place, scope);
   return codes.combine([scope.expression(sought!), scope.expression(by!), ...where], (parts) => {
     const pattern = scope.pattern(sought!, parts[0]!);

@@ -10,7 +10,8 @@ export function callCode({ name, values, line }: Extract<Expression, { readonly 
   const { pace } = machine;
   const target = scope.syntax.functions.get(name);
   if (target === undefined) throw new SyntaxFault(`line ${line}: function ${name} never defined`);
-  if (values.length > target.parameters.length) throw new SyntaxFault(`line ${line}: too many arguments in call to ${name}`);
+  if (values.length > target.parameters.length)
+    throw new SyntaxFault(`line ${line}: too many arguments in call to ${name}`);
   const isTable = target.parameters.map((parameter) => names.isTable(parameter, target));
   const tables = values.map((value, at) => {
     if (isTable[at] !== true) return undefined;
@@ -25,7 +26,8 @@ export function callCode({ name, values, line }: Extract<Expression, { readonly 
       const begin = (): Later<void> => {
         const frame = newFrame();
         for (let at = 0; at < parts.length; at++) frame.values[scalars[at]!.at] = parts[at]!.value();
-        for (let at = 0; at < isTable.length; at++) if (isTable[at] === true) frame.tables[at] = tables[at]?.() ?? new Map();
+        for (let at = 0; at < isTable.length; at++)
+          if (isTable[at] === true) frame.tables[at] = tables[at]?.() ?? new Map();
         machine.frame = frame;
         const body = bodies.get(name)!;
         return names.mayWait(name) && pace.isDue ? pace.rest().then(() => body.run()) : body.run();

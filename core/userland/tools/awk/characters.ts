@@ -12,7 +12,9 @@ export function lengthOf(text: string): number {
 /** From the character at `start` to that before `end`, both counted from 0. */
 export function characters(text: string, start: number, end: number): string {
   // what lies behind the last place that is counted to does not matter
-  return hasPairs(text.slice(0, end === Infinity ? start : end)) ? [...text].slice(start, end).join("") : text.slice(start, end);
+  return hasPairs(text.slice(0, end === Infinity ? start : end))
+    ? [...text].slice(start, end).join("")
+    : text.slice(start, end);
 }
 
 /** How many characters stand before the place `at` of JavaScript's count. */

@@ -55,7 +55,8 @@ export async function readCommandLine({ argv, path, stdin }: ProgramIo): Promise
     if (value === undefined) throw new Fault(`option ${option} lacks argument`);
     if (option === "-F") assignments.push(`FS=${value}`);
     else if (option === "-v") assignments.push(value);
-    else if (option === "-f") texts.push(value === "-" || value === "/dev/stdin" ? await whole(stdin) : programFile(path, value));
+    else if (option === "-f")
+      texts.push(value === "-" || value === "/dev/stdin" ? await whole(stdin) : programFile(path, value));
     else if (ASKED[value] !== undefined) return { ...NOTHING, asked: ASKED[value] };
   }
   const program = texts.length > 0 ? texts.join("\n") : argv[at++];

@@ -1,23 +1,36 @@
 /** Backslashes in strings: of programs, of `-v` and of `name=value`. */
 import { textOfBytes } from "./bytes.ts";
 
-const SINGLE: Readonly<Record<string, string>> = { n: "\n", t: "\t", r: "\r", "\\": "\\", '"': '"', a: "\x07", b: "\b", f: "\f", v: "\v" };
+const SINGLE: Readonly<Record<string, string>> = {
+  n: "\n",
+  t: "\t",
+  r: "\r",
+  "\\": "\\",
+  '"': '"',
+  a: "\x07",
+  b: "\b",
+  f: "\f",
+  v: "\v",
+};
 
 /** What is no escape keeps its backslash: a pattern in a string may need it. */
 export function unescaped(text: string): string {
   if (!text.includes("\\")) return text;
   // bytes in a row may be one character
-  return text.replace(/(?:\\[0-7]{1,3})+|\\x[\da-fA-F]{1,2}|\\\n|\\([^])/g, (whole: string, single: string | undefined) => {
-    if (single !== undefined) return SINGLE[single] ?? whole;
-    if (whole === "\\\n") return "";
-    if (whole[1] === "x") return textOfBytes(Buffer.of(Number.parseInt(whole.slice(2), 16)));
-    return textOfBytes(
-      Buffer.from(
-        whole
-          .slice(1)
-          .split("\\")
-          .map((octal) => Number.parseInt(octal, 8)),
-      ),
-    );
-  });
+  return text.replace(
+    /(?:\\[0-7]{1,3})+|\\x[\da-fA-F]{1,2}|\\\n|\\([^])/g,
+    (whole: string, single: string | undefined) => {
+      if (single !== undefined) return SINGLE[single] ?? whole;
+      if (whole === "\\\n") return "";
+      if (whole[1] === "x") return textOfBytes(Buffer.of(Number.parseInt(whole.slice(2), 16)));
+      return textOfBytes(
+        Buffer.from(
+          whole
+            .slice(1)
+            .split("\\")
+            .map((octal) => Number.parseInt(octal, 8)),
+        ),
+      );
+    },
+  );
 }

@@ -39,7 +39,8 @@ export class ExpressionParser {
   }
   protected fail(): never {
     const { kind, text, line } = this.token;
-    const word = kind === "newline" ? "end of line" : kind === "string" ? `"${text}"` : kind === "pattern" ? `/${text}/` : text;
+    const word =
+      kind === "newline" ? "end of line" : kind === "string" ? `"${text}"` : kind === "pattern" ? `/${text}/` : text;
     throw new SyntaxFault(`line ${line}: syntax error at or near ${word}`);
   }
   protected atEnd(): boolean {
@@ -83,9 +84,15 @@ export class ExpressionParser {
     if (isPlace(left)) {
       const operator = this.advance().text.slice(0, -1) as Operator | "";
       this.skipNewlines();
-      return { kind: "assign", operator: operator === "" ? undefined : operator, place: left, value: this.assignment() };
+      return {
+        kind: "assign",
+        operator: operator === "" ? undefined : operator,
+        place: left,
+        value: this.assignment(),
+      };
     }
-    if (left.kind === "and" || left.kind === "or" || left.kind === "match" || left.kind === "compare") return { ...left, right: this.assignedTo(left.right) };
+    if (left.kind === "and" || left.kind === "or" || left.kind === "match" || left.kind === "compare")
+      return { ...left, right: this.assignedTo(left.right) };
     if (left.kind === "not") return { ...left, of: this.assignedTo(left.of) };
     if (left.kind === "choice") return { ...left, no: this.assignedTo(left.no) };
     return this.fail();
@@ -122,13 +129,15 @@ export class ExpressionParser {
 
   private membership(): Expression {
     let left = this.match();
-    while (this.accept("in")) left = { kind: "in", subscripts: left.kind === "list" ? left.values : [left], table: this.name() };
+    while (this.accept("in"))
+      left = { kind: "in", subscripts: left.kind === "list" ? left.values : [left], table: this.name() };
     return left;
   }
 
   private match(): Expression {
     let left = this.comparison();
-    while (this.is("~") || this.is("!~")) left = { kind: "match", negated: this.advance().text === "!~", left, right: this.comparison() };
+    while (this.is("~") || this.is("!~"))
+      left = { kind: "match", negated: this.advance().text === "!~", left, right: this.comparison() };
     return left;
   }
 
@@ -163,13 +172,15 @@ export class ExpressionParser {
 
   private sum(): Expression {
     let left = this.product();
-    while (this.is("+") || this.is("-")) left = { kind: "arithmetic", operator: this.advance().text as Operator, left, right: this.product() };
+    while (this.is("+") || this.is("-"))
+      left = { kind: "arithmetic", operator: this.advance().text as Operator, left, right: this.product() };
     return left;
   }
 
   private product(): Expression {
     let left = this.unary();
-    while (this.is("*") || this.is("/") || this.is("%")) left = { kind: "arithmetic", operator: this.advance().text as Operator, left, right: this.unary() };
+    while (this.is("*") || this.is("/") || this.is("%"))
+      left = { kind: "arithmetic", operator: this.advance().text as Operator, left, right: this.unary() };
     return left;
   }
 
@@ -208,7 +219,9 @@ export class ExpressionParser {
     }
     if (kind === "name") {
       this.advance();
-      return this.is("[") ? { kind: "element", table: text, subscripts: this.subscripts() } : { kind: "name", name: text };
+      return this.is("[")
+        ? { kind: "element", table: text, subscripts: this.subscripts() }
+        : { kind: "name", name: text };
     }
     if (kind === "function name") {
       this.advance();
@@ -220,10 +233,13 @@ export class ExpressionParser {
       if (!this.is("(") && text !== "length") this.fail();
       return { kind: "builtin", name: text, values: this.is("(") ? this.values() : [], line };
     }
-    if (this.accept("$")) return { kind: "field", index: this.is("-") || this.is("+") || this.is("!") ? this.unary() : this.fieldIndex() };
+    if (this.accept("$"))
+      return { kind: "field", index: this.is("-") || this.is("+") || this.is("!") ? this.unary() : this.fieldIndex() };
     if (this.accept("getline")) {
       const place = this.optionalPlace();
-      return this.accept("<") ? { kind: "getline", from: "file", source: this.fieldIndex(), ...place } : { kind: "getline", from: "input", ...place };
+      return this.accept("<")
+        ? { kind: "getline", from: "file", source: this.fieldIndex(), ...place }
+        : { kind: "getline", from: "input", ...place };
     }
     if (this.is("(")) return this.grouped();
     return this.fail();

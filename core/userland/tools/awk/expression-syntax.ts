@@ -21,7 +21,14 @@ const CLASSES: Readonly<Record<string, string>> = {
 };
 const CONTROLS: Readonly<Record<string, string>> = { n: "\n", t: "\t", r: "\r", f: "\f", v: "\v", a: "\x07", b: "\b" };
 const SETS: Readonly<Record<string, string>> = { s: "[\\t-\\r ]", S: "[^\\t-\\r ]", w: "[\\w]", W: "[^\\w]" };
-const EDGES: Readonly<Record<string, string>> = { y: "\\b", B: "\\B", "<": "\\b(?=\\w)", ">": "\\b(?<=\\w)", "`": "^", "'": "$" };
+const EDGES: Readonly<Record<string, string>> = {
+  y: "\\b",
+  B: "\\B",
+  "<": "\\b(?=\\w)",
+  ">": "\\b(?<=\\w)",
+  "`": "^",
+  "'": "$",
+};
 
 const literal = (char: string): string => char.replace(/[\^$\\.*+?()[\]{}|/]/, "\\$&");
 const inBracket = (char: string): string => char.replace(/[\\\][^-]/, "\\$&");
@@ -50,7 +57,11 @@ class Reader {
 
   private sequence(): Node {
     const parts: Node[] = [];
-    for (let char = this.chars[this.at]; char !== undefined && char !== "|" && !(char === ")" && this.depth > 0); char = this.chars[this.at]) {
+    for (
+      let char = this.chars[this.at];
+      char !== undefined && char !== "|" && !(char === ")" && this.depth > 0);
+      char = this.chars[this.at]
+    ) {
       const before = parts.at(-1);
       const repeated = before === undefined || before.kind === "edge" ? undefined : this.repetition();
       if (repeated === undefined) parts.push(this.one());

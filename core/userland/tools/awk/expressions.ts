@@ -51,14 +51,18 @@ export function expressionCode(node: Expression, scope: Scope): Code {
         codes.truth(comparison(node.operator, left, right, scope)),
       );
     case "concat":
-      return codes.combine([scope.expression(node.left), scope.expression(node.right)], ([left, right]) => codes.text(() => left.text() + right.text()));
+      return codes.combine([scope.expression(node.left), scope.expression(node.right)], ([left, right]) =>
+        codes.text(() => left.text() + right.text()),
+      );
     case "and":
     case "or":
       return logical(node, scope);
     case "match":
       return codes.combine([scope.expression(node.left), scope.expression(node.right)], ([left, right]) => {
         const pattern = scope.pattern(node.right, right);
-        return node.negated ? codes.truth(() => !pattern().test(left.text())) : codes.truth(() => pattern().test(left.text()));
+        return node.negated
+          ? codes.truth(() => !pattern().test(left.text()))
+          : codes.truth(() => pattern().test(left.text()));
       });
     case "in":
       return codes.combine(
@@ -83,7 +87,8 @@ export function expressionCode(node: Expression, scope: Scope): Code {
 
 function assignment({ place, operator, value }: Kind<"assign">, scope: Scope): Code {
   const { codes } = scope;
-  if (place.kind === "name" && scope.isTable(place.name)) throw new SyntaxFault(`illegal reference to array ${place.name}`);
+  if (place.kind === "name" && scope.isTable(place.name))
+    throw new SyntaxFault(`illegal reference to array ${place.name}`);
   return codes.combine([...partsOf(place, scope), scope.expression(value)], (parts) => {
     const to = locationOf(place, parts.slice(0, -1), scope);
     const from = parts.at(-1)!;
@@ -164,14 +169,19 @@ function logical(node: Kind<"and" | "or">, scope: Scope): Code {
   const [left, right] = [scope.expression(node.left), scope.expression(node.right)];
   const decided = node.kind === "or";
   if (left.later === undefined && right.later === undefined)
-    return decided ? codes.truth(() => left.truth() || right.truth()) : codes.truth(() => left.truth() && right.truth());
+    return decided
+      ? codes.truth(() => left.truth() || right.truth())
+      : codes.truth(() => left.truth() && right.truth());
   return codes.waiting(() =>
-    after(evaluate(left), (first) => (truthOf(first) === decided ? Number(decided) : after(evaluate(right), (second) => Number(truthOf(second))))),
+    after(evaluate(left), (first) =>
+      truthOf(first) === decided ? Number(decided) : after(evaluate(right), (second) => Number(truthOf(second))),
+    ),
   );
 }
 
 function choice(node: Kind<"choice">, scope: Scope): Code {
   const [test, yes, no] = [scope.expression(node.test), scope.expression(node.yes), scope.expression(node.no)];
-  if (test.later === undefined && yes.later === undefined && no.later === undefined) return scope.codes.value(() => (test.truth() ? yes.value() : no.value()));
+  if (test.later === undefined && yes.later === undefined && no.later === undefined)
+    return scope.codes.value(() => (test.truth() ? yes.value() : no.value()));
   return scope.codes.waiting(() => after(evaluate(test), (holds) => evaluate(truthOf(holds) ? yes : no)));
 }

@@ -37,7 +37,9 @@ export class Flow {
     const next = this.steps.length + 1;
     const { truth } = test;
     this.steps.push(
-      test.later === undefined ? () => (truth() ? next : otherwise.at) : () => after(evaluate(test), (value) => (truthOf(value) ? next : otherwise.at)),
+      test.later === undefined
+        ? () => (truth() ? next : otherwise.at)
+        : () => after(evaluate(test), (value) => (truthOf(value) ? next : otherwise.at)),
     );
   }
 

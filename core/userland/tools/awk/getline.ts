@@ -6,7 +6,10 @@ import type { Scope } from "./scope.ts";
 import type { Expression } from "./syntax.ts";
 import { fromOutside } from "./values.ts";
 
-export function getlineCode({ from, source, place }: Extract<Expression, { readonly kind: "getline" }>, scope: Scope): Code {
+export function getlineCode(
+  { from, source, place }: Extract<Expression, { readonly kind: "getline" }>,
+  scope: Scope,
+): Code {
   const { codes, machine } = scope;
   const { inputs, main, record } = machine;
   const reader = (name: string): RecordReader | undefined => {

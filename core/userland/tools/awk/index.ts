@@ -8,7 +8,8 @@ import { Interpreter } from "./interpreter.ts";
 import { SyntaxFault } from "./syntax.ts";
 
 const INTERRUPTED = 130;
-const USAGE = "Usage: awk [-F value] [-v var=value] [--] 'program' [file ...]\n       awk [-F value] [-v var=value] -f program-file [--] [file ...]\n";
+const USAGE =
+  "Usage: awk [-F value] [-v var=value] [--] 'program' [file ...]\n       awk [-F value] [-v var=value] -f program-file [--] [file ...]\n";
 
 export const awk: Program = async (io) => {
   try {
@@ -20,7 +21,13 @@ export const awk: Program = async (io) => {
   } catch (error) {
     if (error instanceof Interrupted) return INTERRUPTED;
     if (error instanceof RangeError) return refuse(io, "out of memory");
-    if (!(error instanceof Fault || error instanceof SyntaxFault || error instanceof PatternFault || error instanceof ExpressionError)) throw error;
+    if (!(
+      error instanceof Fault ||
+      error instanceof SyntaxFault ||
+      error instanceof PatternFault ||
+      error instanceof ExpressionError
+    ))
+      throw error;
     return refuse(io, error.message);
   }
 };

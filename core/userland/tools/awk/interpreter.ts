@@ -26,7 +26,8 @@ export class Interpreter {
     this.machine = machine;
     const names = namesOf(syntax);
     const bodies = new Map([...syntax.functions.keys()].map((name) => [name, new Flow(machine.pace)]));
-    const make = (flow: Flow, place?: UserFunction): StatementMaker => new StatementMaker(new Scope(machine, syntax, names, bodies, place), flow);
+    const make = (flow: Flow, place?: UserFunction): StatementMaker =>
+      new StatementMaker(new Scope(machine, syntax, names, bodies, place), flow);
     for (const one of syntax.functions.values()) make(bodies.get(one.name)!, one).body([one.body]);
     [this.begin, this.rules, this.end] = [new Flow(machine.pace), new Flow(machine.pace), new Flow(machine.pace)];
     make(this.begin).body(syntax.begin);
@@ -38,7 +39,8 @@ export class Interpreter {
 
   private setUp(env: ProgramIo["env"], assignments: readonly string[], operands: readonly string[]): void {
     const { variables } = this.machine;
-    for (const [name, value] of Object.entries(env)) if (value !== undefined) variables.ENVIRON.set(name, fromOutside(value));
+    for (const [name, value] of Object.entries(env))
+      if (value !== undefined) variables.ENVIRON.set(name, fromOutside(value));
     for (const [at, word] of ["awk", ...operands].entries()) variables.ARGV.set(String(at), fromOutside(word));
     variables.ARGC.value = operands.length + 1;
     for (const assignment of assignments) {

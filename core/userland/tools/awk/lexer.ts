@@ -2,7 +2,17 @@
 import { unescaped } from "./escapes.ts";
 import { SyntaxFault } from "./syntax.ts";
 
-type TokenKind = "number" | "string" | "pattern" | "name" | "function name" | "builtin" | "keyword" | "sign" | "newline" | "end";
+type TokenKind =
+  | "number"
+  | "string"
+  | "pattern"
+  | "name"
+  | "function name"
+  | "builtin"
+  | "keyword"
+  | "sign"
+  | "newline"
+  | "end";
 
 export interface Token {
   readonly kind: TokenKind;
@@ -11,13 +21,21 @@ export interface Token {
   readonly line: number;
 }
 
-const KEYWORDS = new Set("BEGIN END function func if else while for do break continue next nextfile exit return delete in getline print printf".split(" "));
+const KEYWORDS = new Set(
+  "BEGIN END function func if else while for do break continue next nextfile exit return delete in getline print printf".split(
+    " ",
+  ),
+);
 
 const BUILTINS = new Set(
-  "atan2 close cos exp fflush gsub index int length log match rand sin split sprintf sqrt srand sub substr system tolower toupper".split(" "),
+  "atan2 close cos exp fflush gsub index int length log match rand sin split sprintf sqrt srand sub substr system tolower toupper".split(
+    " ",
+  ),
 );
 /** Functions that not every awk has: a program may give these names to its own variables and functions. */
-const EXTRAS = new Set("and asort asorti compl gensub lshift mktime or rshift strftime strtonum systime xor".split(" "));
+const EXTRAS = new Set(
+  "and asort asorti compl gensub lshift mktime or rshift strftime strtonum systime xor".split(" "),
+);
 
 const SIGN = /\*\*=|\*\*|&&|\|\||\+\+|--|[-+*/%^!=<>]=|>>|!~|[-+*/%^!<>|?:~$={}()[\],;]/y;
 const NUMBER = /0[xX][\da-fA-F]+|(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?/y;
@@ -28,8 +46,15 @@ const NOTHING = /(?:[ \t\r\f\v]|\\\r?\n|#[^\n]*)+/y;
 /** After these a `/` divides; after all others it begins a pattern. */
 function endsOperand(token: Token | undefined): boolean {
   if (token === undefined) return false;
-  if (token.kind === "sign") return token.text === ")" || token.text === "]" || token.text === "++" || token.text === "--";
-  return token.kind === "number" || token.kind === "string" || token.kind === "pattern" || token.kind === "name" || token.kind === "builtin";
+  if (token.kind === "sign")
+    return token.text === ")" || token.text === "]" || token.text === "++" || token.text === "--";
+  return (
+    token.kind === "number" ||
+    token.kind === "string" ||
+    token.kind === "pattern" ||
+    token.kind === "name" ||
+    token.kind === "builtin"
+  );
 }
 
 export function tokensOf(source: string): readonly Token[] {
@@ -77,8 +102,14 @@ export function tokensOf(source: string): readonly Token[] {
   }
   add("newline", "\n");
   add("end", "end of file");
-  const own = new Set(tokens.filter((_, index) => /^func(tion)?$/.test(tokens[index - 1]?.text ?? "")).map(({ text }) => text));
-  return tokens.map((token) => (token.kind === "builtin" && EXTRAS.has(token.text) && own.has(token.text) ? { ...token, kind: "function name" } : token));
+  const own = new Set(
+    tokens.filter((_, index) => /^func(tion)?$/.test(tokens[index - 1]?.text ?? "")).map(({ text }) => text),
+  );
+  return tokens.map((token) =>
+    token.kind === "builtin" && EXTRAS.has(token.text) && own.has(token.text)
+      ? { ...token, kind: "function name" }
+      : token,
+  );
 }
 
 function kindOf(name: string, next: string | undefined): TokenKind {
@@ -101,5 +132,9 @@ function endOf(source: string, start: number, quote: string, line: number): numb
     else if (char === "[" && quote === "/") bracket = source[at + 1] === "^" ? at + 2 : at + 1;
   }
   const begun = source.slice(start, start + 10).split("\n")[0]!;
-  throw new SyntaxFault(quote === '"' ? `line ${line}: runaway string constant ${begun} ...` : `line ${line}: runaway regular expression ${begun} ...`);
+  throw new SyntaxFault(
+    quote === '"'
+      ? `line ${line}: runaway string constant ${begun} ...`
+      : `line ${line}: runaway regular expression ${begun} ...`,
+  );
 }

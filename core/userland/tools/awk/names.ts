@@ -26,7 +26,8 @@ const WAITS = new Set(["system", "close"]);
 export function namesOf(syntax: Syntax): Names {
   const tables = new Set(["ARGV", "ENVIRON"]);
   const same: [string, string][] = [];
-  const idOf = (name: string, place: UserFunction | undefined): string => (place?.parameters.includes(name) === true ? `${place.name}(${name}` : name);
+  const idOf = (name: string, place: UserFunction | undefined): string =>
+    place?.parameters.includes(name) === true ? `${place.name}(${name}` : name;
   const calls = new Map<string, Set<string>>();
   const waiting = new Set<string>();
 
@@ -36,7 +37,8 @@ export function namesOf(syntax: Syntax): Names {
     if (place !== undefined) calls.set(place.name, called);
     const wait = (): void => void (place !== undefined && waiting.add(place.name));
     walk(part, (node) => {
-      if (node.kind === "element" || node.kind === "in" || node.kind === "delete" || node.kind === "each") table(node.table);
+      if (node.kind === "element" || node.kind === "in" || node.kind === "delete" || node.kind === "each")
+        table(node.table);
       if (node.kind === "while" || node.kind === "do" || node.kind === "for" || node.kind === "getline") wait();
       if (node.kind === "builtin") {
         for (const at of TABLES[node.name] ?? []) {
@@ -49,7 +51,8 @@ export function namesOf(syntax: Syntax): Names {
       called.add(node.name);
       const target = syntax.functions.get(node.name);
       for (const [at, value] of node.values.entries())
-        if (value.kind === "name" && target?.parameters[at] !== undefined) same.push([idOf(value.name, place), idOf(target.parameters[at], target)]);
+        if (value.kind === "name" && target?.parameters[at] !== undefined)
+          same.push([idOf(value.name, place), idOf(target.parameters[at], target)]);
     });
   };
   look([syntax.begin, syntax.rules, syntax.end], undefined);
@@ -67,7 +70,8 @@ export function namesOf(syntax: Syntax): Names {
   const swift = new Set<string>();
   for (let before = -1; before !== swift.size;) {
     before = swift.size;
-    for (const [name, called] of calls) if (!waiting.has(name) && [...called].every((other) => swift.has(other))) swift.add(name);
+    for (const [name, called] of calls)
+      if (!waiting.has(name) && [...called].every((other) => swift.has(other))) swift.add(name);
   }
   return { isTable: (name, place) => tables.has(idOf(name, place)), mayWait: (name) => !swift.has(name) };
 }

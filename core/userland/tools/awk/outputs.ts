@@ -61,7 +61,12 @@ export class Outputs {
 
   /** @returns false where nothing of that name is open */
   flush(name: string): boolean {
-    const output = name === "/dev/stdout" ? this.standard : name === "/dev/stderr" ? this.error : (this.files.get(name) ?? this.commands.get(name));
+    const output =
+      name === "/dev/stdout"
+        ? this.standard
+        : name === "/dev/stderr"
+          ? this.error
+          : (this.files.get(name) ?? this.commands.get(name));
     output?.flush();
     return output !== undefined;
   }
@@ -87,7 +92,8 @@ export class Outputs {
   private open(direction: Direction, name: string): Output {
     const outputs = direction === "|" ? this.commands : this.files;
     let output = outputs.get(name);
-    if (output === undefined) outputs.set(name, (output = direction === "|" ? this.command(name) : this.file(direction, name)));
+    if (output === undefined)
+      outputs.set(name, (output = direction === "|" ? this.command(name) : this.file(direction, name)));
     return output;
   }
 

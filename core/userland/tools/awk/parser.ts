@@ -1,7 +1,15 @@
 /** Reads statements and rules; expressions are read by what this stands on. */
 import { ExpressionParser } from "./expression-parser.ts";
 import { tokensOf } from "./lexer.ts";
-import { type Direction, type Expression, type Rule, type Statement, SyntaxFault, type Syntax, type UserFunction } from "./syntax.ts";
+import {
+  type Direction,
+  type Expression,
+  type Rule,
+  type Statement,
+  SyntaxFault,
+  type Syntax,
+  type UserFunction,
+} from "./syntax.ts";
 
 export function parse(source: string): Syntax {
   return new Parser(tokensOf(source)).program();
@@ -14,7 +22,12 @@ class Parser extends ExpressionParser {
   private place: "function" | "BEGIN" | "END" | "rule" = "rule";
 
   program(): Syntax {
-    const [begin, rules, end, functions]: [Statement[], Rule[], Statement[], Map<string, UserFunction>] = [[], [], [], new Map()];
+    const [begin, rules, end, functions]: [Statement[], Rule[], Statement[], Map<string, UserFunction>] = [
+      [],
+      [],
+      [],
+      new Map(),
+    ];
     for (this.skipEnds(); this.token.kind !== "end"; this.skipEnds()) {
       this.place = "rule";
       if (this.accept("function") || this.accept("func")) {
@@ -130,7 +143,13 @@ class Parser extends ExpressionParser {
     this.skipNewlines();
     const step = this.is(")") ? undefined : this.simple();
     this.expect(")");
-    return { kind: "for", ...(start && { start }), ...(test && { test }), ...(step && { step }), body: this.loopBody() };
+    return {
+      kind: "for",
+      ...(start && { start }),
+      ...(test && { test }),
+      ...(step && { step }),
+      body: this.loopBody(),
+    };
   }
 
   private simple(): Statement {
@@ -139,13 +158,16 @@ class Parser extends ExpressionParser {
     if (text === "print" || text === "printf") return this.print(text);
     if (this.accept("delete")) return this.deletion();
     if (text === "exit" || text === "return") {
-      if (text === "return" && this.place !== "function") throw new SyntaxFault(`line ${line}: return outside function body`);
+      if (text === "return" && this.place !== "function")
+        throw new SyntaxFault(`line ${line}: return outside function body`);
       this.advance();
       return this.atEnd() || this.is("}") ? { kind: text } : { kind: text, value: this.expression() };
     }
     if (!SIMPLE.has(text)) this.fail();
-    if (text.startsWith("next") && (this.place === "BEGIN" || this.place === "END")) throw new SyntaxFault(`line ${line}: improper use of ${text}`);
-    if ((text === "break" || text === "continue") && this.loops === 0) throw new SyntaxFault(`line ${line}: ${text} statement outside of loop`);
+    if (text.startsWith("next") && (this.place === "BEGIN" || this.place === "END"))
+      throw new SyntaxFault(`line ${line}: improper use of ${text}`);
+    if ((text === "break" || text === "continue") && this.loops === 0)
+      throw new SyntaxFault(`line ${line}: ${text} statement outside of loop`);
     this.advance();
     return { kind: text as "next" | "nextfile" | "break" | "continue" };
   }

@@ -44,7 +44,14 @@ describe("a pattern", () => {
 
   it("ends, in however many ways it can be read", () => {
     const long = "a".repeat(60);
-    for (const source of ["^(a+)+$", "^(a*)*$", "^(a|a)*$", "^(a?a?)*$", "^(aa|a|b)+$", "^(([a-z])+.)+[A-Z]([a-z])+$"]) {
+    for (const source of [
+      "^(a+)+$",
+      "^(a*)*$",
+      "^(a|a)*$",
+      "^(a?a?)*$",
+      "^(aa|a|b)+$",
+      "^(([a-z])+.)+[A-Z]([a-z])+$",
+    ]) {
       expect(new Pattern(source).test(`${long}!`), source).toBe(false);
     }
     expect(found("(a+)+b", `x${long}b`)).toBe(`${long}b`);

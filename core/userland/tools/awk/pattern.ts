@@ -50,7 +50,10 @@ export class Pattern {
   private longestFrom(start: number, text: string): number {
     const { node } = this;
     // `foo|bar`, as most are: the engine can try each
-    this.choices ??= node.kind === "choice" && !node.parts.some(mayFallShort) ? node.parts.map((part) => new RegExp(sourceOf(part, false), "yu")) : [];
+    this.choices ??=
+      node.kind === "choice" && !node.parts.some(mayFallShort)
+        ? node.parts.map((part) => new RegExp(sourceOf(part, false), "yu"))
+        : [];
     let end = -1;
     for (const choice of this.choices) {
       choice.lastIndex = start;

@@ -18,7 +18,9 @@ export interface Location {
 /** The subscripts or the index of a place. */
 export function partsOf(place: Place, scope: Scope): readonly Code[] {
   if (place.kind === "name") return [];
-  return place.kind === "field" ? [scope.expression(place.index)] : place.subscripts.map((one) => scope.expression(one));
+  return place.kind === "field"
+    ? [scope.expression(place.index)]
+    : place.subscripts.map((one) => scope.expression(one));
 }
 
 /** @param parts those of `partsOf`, none of which waits */
@@ -27,23 +29,35 @@ export function locationOf(place: Place, parts: readonly Code[], scope: Scope): 
   const { record } = machine;
   if (place.kind === "field") {
     const index = parts[0]!;
-    return { key: () => fieldIndex(index.number()), get: (key) => record.value(key as number), set: (key, value) => record.setField(key as number, value) };
+    return {
+      key: () => fieldIndex(index.number()),
+      get: (key) => record.value(key as number),
+      set: (key, value) => record.setField(key as number, value),
+    };
   }
   if (place.kind === "element") {
     const table = scope.table(place.table);
-    return { key: subscriptOf(parts, scope), get: (key) => elementOf(table(), key as string), set: (key, value) => table().set(key as string, value) };
+    return {
+      key: subscriptOf(parts, scope),
+      get: (key) => elementOf(table(), key as string),
+      set: (key, value) => table().set(key as string, value),
+    };
   }
   const key = (): Key => 0;
-  if (place.name === "NF") return { key, get: () => record.count, set: (_, value) => (record.count = fieldIndex(numberOf(value))) };
+  if (place.name === "NF")
+    return { key, get: () => record.count, set: (_, value) => (record.count = fieldIndex(numberOf(value))) };
   const local = scope.localOf(place.name);
-  if (local >= 0) return { key, get: () => machine.frame.values[local], set: (_, value) => (machine.frame.values[local] = value) };
+  if (local >= 0)
+    return { key, get: () => machine.frame.values[local], set: (_, value) => (machine.frame.values[local] = value) };
   const variable = machine.variables.variable(place.name);
   return { key, get: () => variable.value, set: (_, value) => (variable.value = value) };
 }
 
 /** The variable itself, where the place is a plain one: loops count with these. */
 export function variableOf(place: Place, scope: Scope): Variable | undefined {
-  return place.kind === "name" && place.name !== "NF" && scope.localOf(place.name) < 0 ? scope.machine.variables.variable(place.name) : undefined;
+  return place.kind === "name" && place.name !== "NF" && scope.localOf(place.name) < 0
+    ? scope.machine.variables.variable(place.name)
+    : undefined;
 }
 
 export function readPlace(place: Place, scope: Scope): Code {
@@ -56,7 +70,10 @@ export function readPlace(place: Place, scope: Scope): Code {
     });
   if (place.kind === "field")
     return codes.combine([scope.expression(place.index)], ([index]) => {
-      const at = place.index.kind === "number" ? constant(fieldIndex(place.index.value)) : (): number => fieldIndex(index.number());
+      const at =
+        place.index.kind === "number"
+          ? constant(fieldIndex(place.index.value))
+          : (): number => fieldIndex(index.number());
       return {
         ...codes.value(() => record.value(at())),
         number: () => record.number(at()),

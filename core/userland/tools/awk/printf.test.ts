@@ -7,7 +7,12 @@ const print = (format: string, ...values: (string | number)[]): string => format
 describe("numbers", () => {
   it("are rounded as C rounds them: from the middle to the even digit", () => {
     expect([0.5, 1.5, 2.5, 3.5].map((number) => fixed(number, 0))).toEqual(["0", "2", "2", "4"]);
-    expect([fixed(0.125, 2), fixed(0.375, 2), fixed(1.005, 2), fixed(0.15, 1)]).toEqual(["0.12", "0.38", "1.00", "0.1"]);
+    expect([fixed(0.125, 2), fixed(0.375, 2), fixed(1.005, 2), fixed(0.15, 1)]).toEqual([
+      "0.12",
+      "0.38",
+      "1.00",
+      "0.1",
+    ]);
     expect([exponential(2.5, 0), exponential(1.25, 1), exponential(1.35, 1)]).toEqual(["2e+00", "1.2e+00", "1.4e+00"]);
     expect([general(1234565, 6, false), general(1234575, 6, false)]).toEqual(["1.23456e+06", "1.23458e+06"]);
   });

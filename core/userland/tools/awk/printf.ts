@@ -23,10 +23,17 @@ function partsOf(format: string): readonly Part[] {
   const before = known.get(format);
   if (before !== undefined) return before;
   const parts: Part[] = [];
-  const plain = (text: string): void => void (text !== "" && parts.push({ text, kind: "", flags: "", width: "", precision: undefined }));
+  const plain = (text: string): void =>
+    void (text !== "" && parts.push({ text, kind: "", flags: "", width: "", precision: undefined }));
   let at = 0;
   for (const found of format.matchAll(DIRECTIVE)) {
-    const [text, flags, width, precision, kind] = found as unknown as [string, string, string, string | undefined, string];
+    const [text, flags, width, precision, kind] = found as unknown as [
+      string,
+      string,
+      string,
+      string | undefined,
+      string,
+    ];
     plain(format.slice(at, found.index));
     at = found.index + text.length;
     if (kind === "%") plain("%");
@@ -59,7 +66,12 @@ export function formatted(format: string, values: readonly Value[], textOf: (val
       width = -width;
       flags += "-";
     }
-    const given = part.precision === "*" ? Math.trunc(numberOf(take())) : part.precision === undefined ? -1 : Number(part.precision);
+    const given =
+      part.precision === "*"
+        ? Math.trunc(numberOf(take()))
+        : part.precision === undefined
+          ? -1
+          : Number(part.precision);
     const precision = given < 0 ? undefined : given;
     switch (part.kind) {
       case "s":
@@ -74,7 +86,11 @@ export function formatted(format: string, values: readonly Value[], textOf: (val
       case "x":
       case "X":
       case "u":
-        out += filled(integer(numberOf(take()), part.kind, precision, flags), width, precision === undefined ? flags : flags.replaceAll("0", ""));
+        out += filled(
+          integer(numberOf(take()), part.kind, precision, flags),
+          width,
+          precision === undefined ? flags : flags.replaceAll("0", ""),
+        );
         break;
       case "e":
       case "E":
@@ -127,9 +143,13 @@ function integer(number: number, kind: string, precision: number | undefined, fl
   const size = signed ? Math.abs(whole) : whole;
   const radix = kind === "o" ? 8 : kind === "x" || kind === "X" ? 16 : 10;
   // as C does it in 64 bits
-  const digits = Number.isSafeInteger(size) && size >= 0 ? size.toString(radix) : (signed ? BigInt(size) : BigInt.asUintN(64, BigInt(size))).toString(radix);
+  const digits =
+    Number.isSafeInteger(size) && size >= 0
+      ? size.toString(radix)
+      : (signed ? BigInt(size) : BigInt.asUintN(64, BigInt(size))).toString(radix);
   const long = precision === 0 && whole === 0 ? "" : digits.padStart(precision ?? 0, "0");
-  const prefix = !flags.includes("#") || whole === 0 ? "" : radix === 16 ? "0x" : radix === 8 && !long.startsWith("0") ? "0" : "";
+  const prefix =
+    !flags.includes("#") || whole === 0 ? "" : radix === 16 ? "0x" : radix === 8 && !long.startsWith("0") ? "0" : "";
   const text = (signed ? signOf(whole < 0, flags) : "") + prefix + long;
   return kind === "X" ? text.toUpperCase() : text;
 }
@@ -140,6 +160,11 @@ function real(number: number, kind: string, precision: number, width: number, fl
   if (!Number.isFinite(number)) return padded(sign + cased(nameOf(Math.abs(number))), width, flags);
   const size = Math.abs(number);
   const form = kind.toLowerCase();
-  const text = form === "f" ? fixed(size, precision) : form === "e" ? exponential(size, precision) : general(size, precision, flags.includes("#"));
+  const text =
+    form === "f"
+      ? fixed(size, precision)
+      : form === "e"
+        ? exponential(size, precision)
+        : general(size, precision, flags.includes("#"));
   return filled(sign + cased(text), width, flags);
 }

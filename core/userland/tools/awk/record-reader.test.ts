@@ -8,7 +8,8 @@ function records(separator: string, ...parts: (string | Buffer)[]): (string | un
   const rest = parts.map((part) => Buffer.from(part));
   const reader = new RecordReader(() => rest.shift(), new PatternStore());
   const all: (string | undefined)[] = [];
-  for (let record = reader.next(separator); record !== undefined; record = reader.next(separator)) all.push(record as string);
+  for (let record = reader.next(separator); record !== undefined; record = reader.next(separator))
+    all.push(record as string);
   return all;
 }
 

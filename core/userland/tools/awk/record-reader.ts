@@ -21,7 +21,8 @@ export class RecordReader {
   /** @param separator as RS is: one character, "" for paragraphs, or an expression */
   next(separator: string): Later<string | undefined> {
     for (;;) {
-      const record = separator.length === 1 ? this.line(separator) : separator === "" ? this.paragraph() : this.matched(separator);
+      const record =
+        separator.length === 1 ? this.line(separator) : separator === "" ? this.paragraph() : this.matched(separator);
       if (record !== undefined || this.ended) return record;
       const bytes = this.source();
       if (bytes instanceof Promise) return bytes.then((later) => (this.add(later), this.next(separator)));
@@ -57,7 +58,8 @@ export class RecordReader {
   private matched(separator: string): string | undefined {
     const pattern = this.patterns.of(separator);
     let start = pattern.find(this.text, this.at);
-    while (start >= 0 && pattern.end === start) start = start < this.text.length ? pattern.find(this.text, afterCharacter(this.text, start)) : -1;
+    while (start >= 0 && pattern.end === start)
+      start = start < this.text.length ? pattern.find(this.text, afterCharacter(this.text, start)) : -1;
     // a match at the end of what is there may grow
     if (start >= 0 && (pattern.end < this.text.length || this.ended)) return this.take(start, pattern.end);
     return this.last();

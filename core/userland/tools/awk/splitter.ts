@@ -46,7 +46,8 @@ export function splitterOf(separator: string, patterns: PatternStore, paragraphs
   if (separator === " ") return words;
   if (separator === "") return (text) => [...text];
   const single = separator.length === 1;
-  if (paragraphs && single && separator !== "\n") return byPattern(patterns.of(`${separator.replace(/[\\^$.*+?()[{|]/, "\\$&")}|\n`));
+  if (paragraphs && single && separator !== "\n")
+    return byPattern(patterns.of(`${separator.replace(/[\\^$.*+?()[{|]/, "\\$&")}|\n`));
   if (separator === "\n") return lines;
   return single ? (text) => (text === "" ? [] : text.split(separator)) : byPattern(patterns.of(separator));
 }

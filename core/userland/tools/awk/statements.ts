@@ -197,14 +197,19 @@ export class StatementMaker {
     const { flow, scope } = this;
     const { codes, machine } = scope;
     if (value !== undefined)
-      flow.do(codes.combine([scope.expression(value)], ([code]) => codes.number(() => (machine.exitCode = Math.trunc(code.number()) & 255))));
+      flow.do(
+        codes.combine([scope.expression(value)], ([code]) =>
+          codes.number(() => (machine.exitCode = Math.trunc(code.number()) & 255)),
+        ),
+      );
     flow.do(throwing(scope, EXIT));
   }
 
   private return({ value }: Kind<"exit" | "return">, { end }: Exits): void {
     const { flow, scope } = this;
     const { codes, machine } = scope;
-    if (value !== undefined) flow.do(codes.combine([scope.expression(value)], ([code]) => codes.value(() => (machine.result = code.value()))));
+    if (value !== undefined)
+      flow.do(codes.combine([scope.expression(value)], ([code]) => codes.value(() => (machine.result = code.value()))));
     flow.go(end);
   }
 

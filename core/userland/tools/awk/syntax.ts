@@ -15,7 +15,12 @@ export type Expression =
   | { readonly kind: "string"; readonly value: string }
   | { readonly kind: "pattern"; readonly source: string }
   /** `operator` is undefined for a plain `=` */
-  | { readonly kind: "assign"; readonly operator: Operator | undefined; readonly place: Place; readonly value: Expression }
+  | {
+      readonly kind: "assign";
+      readonly operator: Operator | undefined;
+      readonly place: Place;
+      readonly value: Expression;
+    }
   /** `++` and `--`; `before` the place stands the new value, after it the old one */
   | { readonly kind: "step"; readonly by: 1 | -1; readonly before: boolean; readonly place: Place }
   | { readonly kind: "sign" | "minus" | "not"; readonly of: Expression }
@@ -28,7 +33,12 @@ export type Expression =
   | { readonly kind: "choice"; readonly test: Expression; readonly yes: Expression; readonly no: Expression }
   | { readonly kind: "call"; readonly name: string; readonly values: readonly Expression[]; readonly line: number }
   | { readonly kind: "builtin"; readonly name: string; readonly values: readonly Expression[]; readonly line: number }
-  | { readonly kind: "getline"; readonly from: "input" | "file" | "command"; readonly source?: Expression; readonly place?: Place }
+  | {
+      readonly kind: "getline";
+      readonly from: "input" | "file" | "command";
+      readonly source?: Expression;
+      readonly place?: Place;
+    }
   /** `(a, b)`: only `print` and `in` take it */
   | { readonly kind: "list"; readonly values: readonly Expression[] };
 
@@ -45,7 +55,13 @@ export type Statement =
   | { readonly kind: "if"; readonly test: Expression; readonly yes: Statement; readonly no?: Statement }
   | { readonly kind: "while"; readonly test: Expression; readonly body: Statement }
   | { readonly kind: "do"; readonly test: Expression; readonly body: Statement }
-  | { readonly kind: "for"; readonly start?: Statement; readonly test?: Expression; readonly step?: Statement; readonly body: Statement }
+  | {
+      readonly kind: "for";
+      readonly start?: Statement;
+      readonly test?: Expression;
+      readonly step?: Statement;
+      readonly body: Statement;
+    }
   | { readonly kind: "each"; readonly name: string; readonly table: string; readonly body: Statement }
   | { readonly kind: "next" | "nextfile" | "break" | "continue" }
   | { readonly kind: "exit" | "return"; readonly value?: Expression }

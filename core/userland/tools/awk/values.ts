@@ -18,7 +18,9 @@ const NUMERIC = /^[ \t\n\r\f\v]*[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?[ \t\n\
 /** A value that was read: from a record, an operand or the environment. */
 export function fromOutside(text: string): Value {
   // nearly all words begin with a letter
-  return text.length === 0 || text.charCodeAt(0) > 0x39 || !NUMERIC.test(text) ? text : new NumericText(text, numberOfText(text));
+  return text.length === 0 || text.charCodeAt(0) > 0x39 || !NUMERIC.test(text)
+    ? text
+    : new NumericText(text, numberOfText(text));
 }
 
 /** The number at the beginning of a text, or 0. */

@@ -25,7 +25,17 @@ export async function newAuthority(request: Request, call: Call): Promise<Made> 
     log("ERROR", `failed to process request: ${error.message}`);
     throw error;
   });
-  return { cert: issue(csr, { key: privateKey }, policyOf(profile), call, request.hosts.length === 0 ? {} : { hosts: request.hosts }), csr, key };
+  return {
+    cert: issue(
+      csr,
+      { key: privateKey },
+      policyOf(profile),
+      call,
+      request.hosts.length === 0 ? {} : { hosts: request.hosts },
+    ),
+    csr,
+    key,
+  };
 }
 
 function withKey(request: Request, key: KeyObject, call: Call): Required<Omit<Made, "key">> {
@@ -59,7 +69,8 @@ export function renewedAuthority(call: Call): Made {
     const key = keyOf(readCredential(io, flags.value("ca-key")));
     const request = requestFor(certificate);
     if (request.ca === undefined) throw new CfsslError("input certificate is not a CA cert");
-    if (!certificate.publicKey.equals(createPublicKey(key))) throw numbered(2300, "Private key does not match public key");
+    if (!certificate.publicKey.equals(createPublicKey(key)))
+      throw numbered(2300, "Private key does not match public key");
     return { cert: withKey(request, key, call).cert };
   });
 }

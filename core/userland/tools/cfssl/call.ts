@@ -26,7 +26,9 @@ export function logTo(io: ProgramIo, least: number): Log {
     if (LEVELS.indexOf(level) < least) return;
     const now = new Date();
     const day = [now.getFullYear(), two(now.getMonth() + 1), two(now.getDate())].join("/");
-    io.stderr.write(`${day} ${[now.getHours(), now.getMinutes(), now.getSeconds()].map(two).join(":")} [${level}] ${text}\n`);
+    io.stderr.write(
+      `${day} ${[now.getHours(), now.getMinutes(), now.getSeconds()].map(two).join(":")} [${level}] ${text}\n`,
+    );
   };
 }
 
@@ -49,8 +51,10 @@ export async function readInput(io: ProgramIo, name: string | undefined): Promis
   return Buffer.concat(parts).toString();
 }
 
-export const tooFewArguments = (): CfsslError => new CfsslError("not enough arguments are supplied --- please refer to the usage");
-export const tooManyArguments = (): CfsslError => new CfsslError("too many arguments are provided, please check with usage");
+export const tooFewArguments = (): CfsslError =>
+  new CfsslError("not enough arguments are supplied --- please refer to the usage");
+export const tooManyArguments = (): CfsslError =>
+  new CfsslError("too many arguments are provided, please check with usage");
 
 /** Each is PEM. */
 export interface Made {

@@ -78,7 +78,10 @@ export function policiesExtension({ Policies }: Profile): Extension[] {
 /** @param issuerId that of the key that signs, where it is another's */
 function extensionsOf({ profile, more, ...draft }: Draft, issuerId: Buffer | undefined): Extension[] {
   const [usages, purposes] = [keyUsagesOf(profile), purposesOf(profile)];
-  const places = [[OCSP, profile.ocsp_url] as const, ...profile.issuer_urls.map((url) => [ISSUERS, url] as const)].filter(([, url]) => url !== "");
+  const places = [
+    [OCSP, profile.ocsp_url] as const,
+    ...profile.issuer_urls.map((url) => [ISSUERS, url] as const),
+  ].filter(([, url]) => url !== "");
   const own = [
     ...(usages.length === 0 ? [] : [keyUsage(usages, true)]),
     ...(purposes.length === 0 ? [] : [extendedKeyUsage(purposes)]),
@@ -90,7 +93,10 @@ function extensionsOf({ profile, more, ...draft }: Draft, issuerId: Buffer | und
       places.map(([kind, url]) => der(TAG.sequence, derOid(kind), uri(url))),
     ),
     ...hostsExtension(draft.hosts, readName(draft.subject).length === 0),
-    ...listed(DISTRIBUTION_POINTS, profile.crl_url === "" ? [] : [der(TAG.sequence, der(0xa0, der(0xa0, uri(profile.crl_url))))]),
+    ...listed(
+      DISTRIBUTION_POINTS,
+      profile.crl_url === "" ? [] : [der(TAG.sequence, der(0xa0, der(0xa0, uri(profile.crl_url))))],
+    ),
   ];
   return [...own.filter(({ oid }) => !more.some((other) => other.oid === oid)), ...more];
 }
@@ -98,9 +104,14 @@ function extensionsOf({ profile, more, ...draft }: Draft, issuerId: Buffer | und
 /** @returns PEM. @throws CfsslError */
 export function certificateFrom(draft: Draft, { key, certificate }: Signer): string {
   if (!hasUsage(draft.profile)) throw numbered(5100, "Invalid policy: no key usage available");
-  if (certificate?.publicKey.equals(createPublicKey(key)) === false) throw numbered(1000, "x509: provided PrivateKey doesn't match parent's PublicKey");
-  const { subject: issuer, extensions } = certificate === undefined ? { subject: draft.subject, extensions: [] } : partsOf(certificate);
+  if (certificate?.publicKey.equals(createPublicKey(key)) === false)
+    throw numbered(1000, "x509: provided PrivateKey doesn't match parent's PublicKey");
+  const { subject: issuer, extensions } =
+    certificate === undefined ? { subject: draft.subject, extensions: [] } : partsOf(certificate);
   // one that has its authority's name is taken to sign itself: that is why OpenSSL refuses such a certificate, and Go does not
   const issuerId = issuer.equals(draft.subject) ? undefined : subjectKeyIdOf(extensions);
-  return pem("CERTIFICATE", signCertificate({ ...draft, issuer, extensions: extensionsOf(draft, issuerId) }, signerBySize(key)));
+  return pem(
+    "CERTIFICATE",
+    signCertificate({ ...draft, issuer, extensions: extensionsOf(draft, issuerId) }, signerBySize(key)),
+  );
 }

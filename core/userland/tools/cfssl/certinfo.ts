@@ -45,7 +45,10 @@ const KEY_KINDS = ["", "rsa", "dsa", "ec", "ed25519"];
 
 function entity(parts: readonly NamePart[]): object {
   const fields = FIELDS.map(([field, , short]) => [field, valuesOf(parts, short).join(",")] as const);
-  return { ...Object.fromEntries(fields.filter(([, value]) => value !== "")), ...(parts.length > 0 && { names: parts.map(({ value }) => value) }) };
+  return {
+    ...Object.fromEntries(fields.filter(([, value]) => value !== "")),
+    ...(parts.length > 0 && { names: parts.map(({ value }) => value) }),
+  };
 }
 
 const identifier = (id: Buffer | undefined): string => (id?.toString("hex").toUpperCase().match(/../g) ?? []).join(":");
@@ -58,7 +61,10 @@ const hostsOfKind = (extensions: readonly Extension[], kind: number): string[] =
 function describe(certificate: X509Certificate): object {
   const { subject, issuer, serial, algorithm, extensions } = partsOf(certificate);
   const authority = extensions.find(({ oid }) => oid === EXTENSION.authorityKeyId);
-  const authorityId = authority === undefined ? undefined : readDer(readDer(authority.value)[0]!.content).find(({ tag }) => tag === 0x80)?.content;
+  const authorityId =
+    authority === undefined
+      ? undefined
+      : readDer(readDer(authority.value)[0]!.content).find(({ tag }) => tag === 0x80)?.content;
   const sans = [HOST.name, HOST.address].flatMap((kind) => hostsOfKind(extensions, kind));
   return {
     subject: entity(readName(subject)),
@@ -95,7 +101,13 @@ function describeRequest({ raw, subject, publicKey, signature, algorithm, extens
       Names: orNull(parts.map(({ type, value }) => ({ Type: arcs(type), Value: value }))),
       ExtraNames: null,
     },
-    Extensions: orNull(extensions.map(({ oid, critical, value }) => ({ Id: arcs(oid), Critical: critical, Value: value.toString("base64") }))),
+    Extensions: orNull(
+      extensions.map(({ oid, critical, value }) => ({
+        Id: arcs(oid),
+        Critical: critical,
+        Value: value.toString("base64"),
+      })),
+    ),
     ExtraExtensions: null,
     DNSNames: orNull(hostsOfKind(extensions, HOST.name)),
     EmailAddresses: orNull(hostsOfKind(extensions, HOST.mail)),
@@ -107,7 +119,11 @@ function describeRequest({ raw, subject, publicKey, signature, algorithm, extens
 async function shownBy(io: ProgramIo, domain: string): Promise<X509Certificate> {
   const [, host = domain, port = "443"] = /^\[?(.*?)\]?:(\d+)$/.exec(domain) ?? [];
   try {
-    const socket = connect({ ...io.addressBook.resolve({ host, port: Number(port) }), servername: isIP(host) === 0 ? host : "", rejectUnauthorized: false });
+    const socket = connect({
+      ...io.addressBook.resolve({ host, port: Number(port) }),
+      servername: isIP(host) === 0 ? host : "",
+      rejectUnauthorized: false,
+    });
     const interrupt = (): void => void socket.destroy(new Error("interrupted"));
     io.signal.addEventListener("abort", interrupt);
     socket.setTimeout(DIAL_MS, () => socket.destroy(Object.assign(new Error("timeout"), { code: "ETIMEDOUT" })));

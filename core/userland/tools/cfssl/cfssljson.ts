@@ -1,7 +1,16 @@
 /** cfssljson: the files that are in what cfssl prints. */
 import { writeFileSync } from "../../../base/platform/permissions/fs.ts";
 import { goError } from "../../../base/platform/system-words.ts";
-import { UnmarshalError, any, bool, mapOf, sliceOf, string, struct, unmarshal } from "../../../programs/go/unmarshal.ts";
+import {
+  UnmarshalError,
+  any,
+  bool,
+  mapOf,
+  sliceOf,
+  string,
+  struct,
+  unmarshal,
+} from "../../../programs/go/unmarshal.ts";
 import type { Program, ProgramIo } from "../../../programs/program.ts";
 import { finish, readInput } from "./call.ts";
 import { VERSION } from "./defaults.ts";
@@ -11,7 +20,11 @@ import { readFlags } from "./flags.ts";
 const USAGE = "Usage of cfssljson: cfssl ... | cfssljson [-bare] [-stdout] [-f FILE] NAME";
 
 /** The answer of cfssl's server. */
-const RESPONSE = struct("main.Response", { success: bool, result: mapOf(any), errors: sliceOf(struct("main.ResponseMessage", { message: string })) });
+const RESPONSE = struct("main.Response", {
+  success: bool,
+  result: mapOf(any),
+  errors: sliceOf(struct("main.ResponseMessage", { message: string })),
+});
 
 /** Names of a part, the older one second; the end of its file's name, and the file's mode. */
 const PARTS = [

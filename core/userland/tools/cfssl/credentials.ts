@@ -19,11 +19,13 @@ interface Block {
 }
 
 function blocksOf(text: string): Block[] {
-  return [...text.matchAll(/^-----BEGIN ([^\n-]*)-----\r?\n((?:(?!-----)[^\n]*\n)*)-----END \1-----/gm)].map(([whole, label, body]) => ({
-    label: label!,
-    bytes: Buffer.from(body!, "base64"),
-    text: whole,
-  }));
+  return [...text.matchAll(/^-----BEGIN ([^\n-]*)-----\r?\n((?:(?!-----)[^\n]*\n)*)-----END \1-----/gm)].map(
+    ([whole, label, body]) => ({
+      label: label!,
+      bytes: Buffer.from(body!, "base64"),
+      text: whole,
+    }),
+  );
 }
 
 /** A flag's value is a file, or names a variable as env:NAME. @throws CfsslError */
@@ -44,7 +46,8 @@ export function certificateOf(text: string): X509Certificate {
   } catch {
     throw numbered(1003, "Failed to parse certificate");
   }
-  if (text.slice(text.indexOf(block.text) + block.text.length).trim() !== "") throw numbered(1003, "the PEM file should contain only one object");
+  if (text.slice(text.indexOf(block.text) + block.text.length).trim() !== "")
+    throw numbered(1003, "the PEM file should contain only one object");
   return certificate;
 }
 
@@ -61,7 +64,9 @@ export function keyOf(text: string, passphrase = ""): KeyObject {
       // the next form
     }
   }
-  throw isLocked ? new CfsslError("x509: decryption password incorrect") : numbered(2003, "Failed to parse private key");
+  throw isLocked
+    ? new CfsslError("x509: decryption password incorrect")
+    : numbered(2003, "Failed to parse private key");
 }
 
 /** Only the key of an authority that signs may be locked. */

@@ -6,7 +6,9 @@ export const VERSION = "Version: 1.6.5\nRuntime: a part of it, by Quorum Lab\n";
 const profile = (purpose: string): object => ({ expiry: "8760h", usages: ["signing", "key encipherment", purpose] });
 
 const DEFAULTS: Readonly<Record<string, object>> = {
-  config: { signing: { default: { expiry: "168h" }, profiles: { www: profile("server auth"), client: profile("client auth") } } },
+  config: {
+    signing: { default: { expiry: "168h" }, profiles: { www: profile("server auth"), client: profile("client auth") } },
+  },
   csr: {
     CN: "example.net",
     hosts: ["example.net", "www.example.net"],

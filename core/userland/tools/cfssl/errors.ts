@@ -11,7 +11,8 @@ export class CfsslError extends Error {
 }
 
 /** As cfssl prints what went wrong in a certificate, a key or a policy. */
-export const numbered = (code: number, message: string): CfsslError => new CfsslError(JSON.stringify({ code, message }));
+export const numbered = (code: number, message: string): CfsslError =>
+  new CfsslError(JSON.stringify({ code, message }));
 
 /** For what the real one has, and asks a server or a database for. */
 export const notHere = (what: string): CfsslError => new CfsslError(`${what} is not heeded here`);

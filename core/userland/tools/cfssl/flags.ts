@@ -28,8 +28,10 @@ export function readFlags(argv: readonly string[], kinds: FlagKinds, usage: stri
     if (!Object.hasOwn(kinds, name)) throw misused(`flag provided but not defined: -${name}`);
     const value = inline ?? (kinds[name] === "switch" ? "true" : args.shift());
     if (value === undefined) throw misused(`flag needs an argument: -${name}`);
-    if (kinds[name] === "switch" && ![...YES, ...NO].includes(value)) throw misused(`invalid boolean value ${goQuote(value)} for -${name}: parse error`);
-    if (kinds[name] === "number" && !/^[+-]?\d+$/.test(value)) throw misused(`invalid value ${goQuote(value)} for flag -${name}: parse error`);
+    if (kinds[name] === "switch" && ![...YES, ...NO].includes(value))
+      throw misused(`invalid boolean value ${goQuote(value)} for -${name}: parse error`);
+    if (kinds[name] === "number" && !/^[+-]?\d+$/.test(value))
+      throw misused(`invalid value ${goQuote(value)} for flag -${name}: parse error`);
     given.set(name, value);
   }
   return { has: (name) => YES.includes(given.get(name) ?? ""), value: (name) => given.get(name) ?? "", args };

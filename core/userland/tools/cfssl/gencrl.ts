@@ -17,19 +17,28 @@ const VERSION_2 = derInteger(Buffer.from([1]));
 
 /** The real one reads as many digits as there are, and so revokes another certificate than the one that is meant. */
 function serialOf(line: string): Buffer {
-  if (!/^\d+$/.test(line)) throw new CfsslError(`${goQuote(line)} is no serial number: write it in decimal, as certinfo does`);
+  if (!/^\d+$/.test(line))
+    throw new CfsslError(`${goQuote(line)} is no serial number: write it in decimal, as certinfo does`);
   const hex = BigInt(line).toString(16);
   return derInteger(Buffer.from(hex.length % 2 === 0 ? hex : `0${hex}`, "hex"));
 }
 
 function secondsOf(text: string): number {
-  const problem = !/^[+-]?\d+$/.test(text) ? "invalid syntax" : Math.abs(Number(text)) >= 2 ** 31 ? "value out of range" : undefined;
+  const problem = !/^[+-]?\d+$/.test(text)
+    ? "invalid syntax"
+    : Math.abs(Number(text)) >= 2 ** 31
+      ? "value out of range"
+      : undefined;
   if (problem !== undefined) throw new CfsslError(`strconv.ParseInt: parsing ${goQuote(text)}: ${problem}`);
   return Number(text) || WEEK_S;
 }
 
 export async function gencrl({ io, flags: { args } }: Call): Promise<void> {
-  const [serials, certificate, keyText] = [await readInput(io, args[0]), await readInput(io, args[1]), await readInput(io, args[2])];
+  const [serials, certificate, keyText] = [
+    await readInput(io, args[0]),
+    await readInput(io, args[1]),
+    await readInput(io, args[2]),
+  ];
   const now = new Date(hostTime(io));
   const next = new Date(now.getTime() + 1000 * secondsOf(args[3]?.trim() ?? "0"));
   const { subject, extensions } = partsOf(certificateOf(certificate));

@@ -8,7 +8,15 @@ import { certificateOf, keyOf, readCredential, signingRequestOf } from "./creden
 import { CfsslError } from "./errors.ts";
 import { subjectOf } from "./names.ts";
 import { USUAL, millisecondsOf, profileOf } from "./policy.ts";
-import { type Request, givenRequest, keyFor, requestFor, requestOf, signingRequestFor, withHostname } from "./request.ts";
+import {
+  type Request,
+  givenRequest,
+  keyFor,
+  requestFor,
+  requestOf,
+  signingRequestFor,
+  withHostname,
+} from "./request.ts";
 import { BACKDATE_MS, issueAsCalled, missingAuthority } from "./sign.ts";
 import { hostTime } from "../../../programs/host-time.ts";
 
@@ -56,16 +64,21 @@ export async function gencert(call: Call): Promise<void> {
 
 export async function genkey(call: Call): Promise<void> {
   const request = await givenRequest(call);
-  print(call, await (call.flags.has("initca") ? newAuthority(request, call) : keyFor(ofNoAuthority(request), call.log)));
+  print(
+    call,
+    await (call.flags.has("initca") ? newAuthority(request, call) : keyFor(ofNoAuthority(request), call.log)),
+  );
 }
 
 export async function gencsr(call: Call): Promise<void> {
   const { io, flags, log } = call;
-  if (flags.value("key") === "") throw new CfsslError("private key file is required through '-key', please check with usage");
+  if (flags.value("key") === "")
+    throw new CfsslError("private key file is required through '-key', please check with usage");
   const key = readCredential(io, flags.value("key"));
   const privateKey = keyOf(key);
   const model = flags.value("cert");
-  if (model !== "" && flags.args.length > 0) throw new CfsslError("no argument is accepted with '-cert', please check with usage");
+  if (model !== "" && flags.args.length > 0)
+    throw new CfsslError("no argument is accepted with '-cert', please check with usage");
   const request = model === "" ? await givenRequest(call) : requestFor(certificateOf(readCredential(io, model)));
   print(call, { key, csr: signingRequestFor(withHostname(request, call), privateKey, log) });
 }

@@ -15,7 +15,10 @@ const BY_AUTHORITY = "-ca CERT -ca-key KEY [-config FILE] [-profile NAME] [-host
 /** What each does, and how it is called. */
 const COMMANDS = new Map<string, readonly [(call: Call) => Promise<void> | void, ...string[]]>([
   ["certinfo", [certinfo, "-cert FILE", "-csr FILE", "-domain HOST:PORT"]],
-  ["gencert", [gencert, "-initca [-ca-key KEY] CSRJSON", `${BY_AUTHORITY} [-cn NAME] CSRJSON`, "-renewca -ca CERT -ca-key KEY"]],
+  [
+    "gencert",
+    [gencert, "-initca [-ca-key KEY] CSRJSON", `${BY_AUTHORITY} [-cn NAME] CSRJSON`, "-renewca -ca CERT -ca-key KEY"],
+  ],
   ["gencrl", [gencrl, "SERIALS CERT KEY [SECONDS]"]],
   ["gencsr", [gencsr, "-key KEY [-hostname A,B] CSRJSON", "-key KEY [-hostname A,B] -cert CERT"]],
   ["genkey", [genkey, "[-initca] CSRJSON"]],
@@ -26,12 +29,27 @@ const COMMANDS = new Map<string, readonly [(call: Call) => Promise<void> | void,
 ]);
 
 /** They ask a server or a database. */
-const COMMANDS_ELSEWHERE = ["bundle", "crl", "info", "ocspdump", "ocsprefresh", "ocspserve", "ocspsign", "revoke", "scan", "serve"];
+const COMMANDS_ELSEWHERE = [
+  "bundle",
+  "crl",
+  "info",
+  "ocspdump",
+  "ocsprefresh",
+  "ocspserve",
+  "ocspsign",
+  "revoke",
+  "scan",
+  "serve",
+];
 const FLAGS_ELSEWHERE = ["remote", "db-config", "serial", "aki"];
 
 /** Every command takes every flag. */
 const FLAGS: FlagKinds = {
-  ...Object.fromEntries([..."ca ca-key cert cn config crl csr domain hostname key label profile".split(" "), ...FLAGS_ELSEWHERE].map((name) => [name, "text"])),
+  ...Object.fromEntries(
+    [..."ca ca-key cert cn config crl csr domain hostname key label profile".split(" "), ...FLAGS_ELSEWHERE].map(
+      (name) => [name, "text"],
+    ),
+  ),
   initca: "switch",
   renewca: "switch",
   loglevel: "number",

@@ -31,6 +31,7 @@ export function signerBySize(key: KeyObject): Signer {
 
 /** PEM, in the form that each kind of key has for itself. */
 export function keyText(key: KeyObject): string {
-  if (key.asymmetricKeyType === "ed25519") return pem("Ed25519 PRIVATE KEY", key.export({ type: "pkcs8", format: "der" }));
+  if (key.asymmetricKeyType === "ed25519")
+    return pem("Ed25519 PRIVATE KEY", key.export({ type: "pkcs8", format: "der" }));
   return key.export({ type: key.asymmetricKeyType === "rsa" ? "pkcs1" : "sec1", format: "pem" }).toString();
 }

@@ -41,7 +41,8 @@ function hostOf(text: string): DerValue {
   }
   if (/^[^\s@:]+@[^\s@:]+$/.test(text)) return { tag: HOST.mail, content: Buffer.from(text) };
   if (/^(\/|[a-z][a-z0-9+.-]*:)/i.test(text)) return { tag: HOST.uri, content: Buffer.from(text) };
-  if (Buffer.byteLength(text) !== text.length) throw new CfsslError(`x509: ${goQuote(text)} cannot be encoded as an IA5String`);
+  if (Buffer.byteLength(text) !== text.length)
+    throw new CfsslError(`x509: ${goQuote(text)} cannot be encoded as an IA5String`);
   return { tag: HOST.name, content: Buffer.from(text) };
 }
 
@@ -61,6 +62,8 @@ export function hostText({ tag, content }: DerValue): string {
 
 /** @returns none where there are no hosts */
 export function hostsExtension(hosts: readonly DerValue[], critical = false): Extension[] {
-  const names = Object.values(HOST).flatMap((kind) => hosts.filter(({ tag }) => tag === kind).map(({ tag, content }) => der(tag, content)));
+  const names = Object.values(HOST).flatMap((kind) =>
+    hosts.filter(({ tag }) => tag === kind).map(({ tag, content }) => der(tag, content)),
+  );
   return names.length === 0 ? [] : [alternativeNames(names, critical)];
 }

@@ -1,7 +1,20 @@
 /** cfssl's signing policy: how long a certificate lasts and what it is for, by the name of a profile. */
 import type { KEY_USAGE } from "../../../base/tls/extensions.ts";
 import { parseDuration } from "../../../programs/go/duration.ts";
-import { UnmarshalError, type ValueOf, any, bool, int, mapOf, pointerTo, sliceOf, string, struct, time, unmarshal } from "../../../programs/go/unmarshal.ts";
+import {
+  UnmarshalError,
+  type ValueOf,
+  any,
+  bool,
+  int,
+  mapOf,
+  pointerTo,
+  sliceOf,
+  string,
+  struct,
+  time,
+  unmarshal,
+} from "../../../programs/go/unmarshal.ts";
 import { CfsslError, notHere, numbered } from "./errors.ts";
 
 /** Parts of a profile that ask for what is not here. */
@@ -21,7 +34,10 @@ const PROFILE = struct("config.SigningProfile", {
   ocsp_no_check: bool,
   copy_extensions: bool,
   Policies: sliceOf(
-    struct("config.CertificatePolicy", { ID: string, Qualifiers: sliceOf(struct("config.CertificatePolicyQualifier", { Type: string, Value: string })) }),
+    struct("config.CertificatePolicy", {
+      ID: string,
+      Qualifiers: sliceOf(struct("config.CertificatePolicyQualifier", { Type: string, Value: string })),
+    }),
   ),
   ...ELSEWHERE,
 });
@@ -37,7 +53,11 @@ export interface Policy {
   readonly profiles: ReadonlyMap<string, Profile>;
 }
 
-export const USUAL: Profile = { ...PROFILE.zero, usages: ["signing", "key encipherment", "server auth", "client auth"], expiry: "8760h" };
+export const USUAL: Profile = {
+  ...PROFILE.zero,
+  usages: ["signing", "key encipherment", "server auth", "client auth"],
+  expiry: "8760h",
+};
 export const policyOf = (profile: Profile): Policy => ({ default: profile, profiles: new Map() });
 
 /** A name that is misspelt gives the default, without a word. */
@@ -72,7 +92,8 @@ const PURPOSES = new Map([
   ["netscape sgc", "2.16.840.1.113730.4.1"],
 ]);
 
-export const keyUsagesOf = ({ usages }: Profile): (keyof typeof KEY_USAGE)[] => usages.flatMap((usage) => KEY_USAGES.get(usage) ?? []);
+export const keyUsagesOf = ({ usages }: Profile): (keyof typeof KEY_USAGE)[] =>
+  usages.flatMap((usage) => KEY_USAGES.get(usage) ?? []);
 /** @returns dotted */
 export const purposesOf = ({ usages }: Profile): string[] => usages.flatMap((usage) => PURPOSES.get(usage) ?? []);
 export const hasUsage = (profile: Profile): boolean => keyUsagesOf(profile).length + purposesOf(profile).length > 0;
@@ -95,7 +116,8 @@ function checked(profile: Profile | undefined): Profile {
   for (const duration of [profile.expiry, profile.backdate]) millisecondsOf(duration);
   if (profile.Policies.some(({ ID }) => !/^\d+(\.\d+)+$/.test(ID))) throw new CfsslError("Invalid OID");
   const kinds = profile.Policies.flatMap(({ Qualifiers }) => Qualifiers.map(({ Type }) => Type));
-  if (kinds.some((kind) => kind !== "id-qt-cps" && kind !== "id-qt-unotice")) throw new CfsslError("invalid policy qualifier type");
+  if (kinds.some((kind) => kind !== "id-qt-cps" && kind !== "id-qt-unotice"))
+    throw new CfsslError("invalid policy qualifier type");
   return profile;
 }
 
@@ -104,12 +126,19 @@ export function readPolicy(text: string): Policy {
   try {
     const { signing } = unmarshal(text, CONFIG);
     if (signing !== undefined) {
-      const policy = { default: checked(signing.default ?? USUAL), profiles: new Map([...signing.profiles].map(([name, one]) => [name, checked(one)])) };
-      if (millisecondsOf(policy.default.expiry) === 0 || ![...policy.profiles.values()].every(hasUsage)) throw new CfsslError("invalid configuration");
+      const policy = {
+        default: checked(signing.default ?? USUAL),
+        profiles: new Map([...signing.profiles].map(([name, one]) => [name, checked(one)])),
+      };
+      if (millisecondsOf(policy.default.expiry) === 0 || ![...policy.profiles.values()].every(hasUsage))
+        throw new CfsslError("invalid configuration");
       return policy;
     }
   } catch (error) {
-    throw numbered(5200, `${error instanceof UnmarshalError ? "failed to unmarshal configuration: " : ""}${(error as Error).message}`);
+    throw numbered(
+      5200,
+      `${error instanceof UnmarshalError ? "failed to unmarshal configuration: " : ""}${(error as Error).message}`,
+    );
   }
   throw new CfsslError('No "signing" field present');
 }

@@ -5,7 +5,17 @@ import { type NamePart, attributeType, readName } from "../../../base/tls/distin
 import { EXTENSION, basicConstraints } from "../../../base/tls/extensions.ts";
 import { pem } from "../../../base/tls/self-signed.ts";
 import { signRequest } from "../../../base/tls/signed.ts";
-import { type ValueOf, bool, int, mapOf, pointerTo, sliceOf, string, struct, unmarshal } from "../../../programs/go/unmarshal.ts";
+import {
+  type ValueOf,
+  bool,
+  int,
+  mapOf,
+  pointerTo,
+  sliceOf,
+  string,
+  struct,
+  unmarshal,
+} from "../../../programs/go/unmarshal.ts";
 import { type Call, type Log, readInput } from "./call.ts";
 import { constraintsIn } from "./certificate.ts";
 import { CfsslError, numbered } from "./errors.ts";
@@ -14,7 +24,15 @@ import { hostText, hostsExtension, hostsIn, hostsOf, subjectOf, valuesOf } from 
 
 const FIELDS = ["C", "ST", "L", "O", "OU"] as const;
 
-const NAME = struct("csr.Name", { C: string, ST: string, L: string, O: string, OU: string, E: string, OID: mapOf(string) });
+const NAME = struct("csr.Name", {
+  C: string,
+  ST: string,
+  L: string,
+  O: string,
+  OU: string,
+  E: string,
+  OID: mapOf(string),
+});
 const WHO = { CN: string, names: sliceOf(NAME), serialnumber: string };
 
 /** Of `cfssl sign CSR SUBJECT`. */
@@ -61,20 +79,28 @@ export function requestFor(certificate: X509Certificate): Request {
 }
 
 export function partsNamed({ CN, names, serialnumber }: ValueOf<typeof SUBJECT>): NamePart[] {
-  return [["CN", CN], ["serialNumber", serialnumber], ...names.flatMap((name) => FIELDS.map((field) => [field, name[field]]))]
+  return [
+    ["CN", CN],
+    ["serialNumber", serialnumber],
+    ...names.flatMap((name) => FIELDS.map((field) => [field, name[field]])),
+  ]
     .filter(([, value]) => value !== "")
     .map(([field, value]) => ({ type: attributeType(field!)!, value: value! }));
 }
 
 /** Attributes by their numbers, and mail addresses. */
 function furtherParts({ names }: Request): NamePart[] {
-  const parts = names.flatMap(({ OID, E }) => [...OID, ...(E === "" ? [] : [[attributeType("emailAddress")!, E] as const])]);
+  const parts = names.flatMap(({ OID, E }) => [
+    ...OID,
+    ...(E === "" ? [] : [[attributeType("emailAddress")!, E] as const]),
+  ]);
   const odd = parts.flatMap(([type]) => type.split(".")).find((arc) => !/^\d+$/.test(arc));
   if (odd !== undefined) throw new CfsslError(`invalid OID part ${odd}`);
   return parts.map(([type, value]) => ({ type, value }));
 }
 
-export const pathLengthOf = (length: number, isZero: boolean): number | undefined => (length > 0 || (length === 0 && isZero) ? length : undefined);
+export const pathLengthOf = (length: number, isZero: boolean): number | undefined =>
+  length > 0 || (length === 0 && isZero) ? length : undefined;
 
 export const lacksSubject = ({ CN, names }: Request): boolean =>
   CN === "" && (names.length === 0 || names.some((name) => FIELDS.every((field) => name[field].trim() === "")));
@@ -83,13 +109,20 @@ export const lacksSubject = ({ CN, names }: Request): boolean =>
 export function signingRequestFor(request: Request, key: KeyObject, log: Log): string {
   const subject = subjectOf(partsNamed(request), furtherParts(request));
   const { ca } = request;
-  const more = request.extensions.map(({ Id, Critical, Value }) => ({ oid: Id.join("."), critical: Critical, value: Buffer.from(Value, "base64") }));
+  const more = request.extensions.map(({ Id, Critical, Value }) => ({
+    oid: Id.join("."),
+    critical: Critical,
+    value: Buffer.from(Value, "base64"),
+  }));
   const extensions = [
     ...(more.some(({ oid }) => oid === EXTENSION.alternativeName) ? [] : hostsExtension(hostsOf(request.hosts))),
     ...(ca === undefined ? [] : [basicConstraints(true, true, pathLengthOf(ca.pathlen, ca.pathlenzero))]),
     ...more,
   ];
-  const csr = pem("CERTIFICATE REQUEST", signRequest({ subject, publicKey: createPublicKey(key), attributes: [], extensions }, signerBySize(key)));
+  const csr = pem(
+    "CERTIFICATE REQUEST",
+    signRequest({ subject, publicKey: createPublicKey(key), attributes: [], extensions }, signerBySize(key)),
+  );
   log("INFO", "encoded CSR");
   return csr;
 }

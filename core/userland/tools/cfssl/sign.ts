@@ -51,14 +51,17 @@ function whyNoAuthority(request: ReadRequest, profile: Profile, { certificate }:
   const { isAuthority, pathLength: asked = -1 } = constraintsIn(request.extensions);
   if (!isAuthority) return undefined;
   if (!profile.ca_constraint.is_ca) return "local signer policy disallows issuing CA certificate";
-  const { pathLength: room = Infinity } = constraintsIn(certificate === undefined ? [] : partsOf(certificate).extensions);
+  const { pathLength: room = Infinity } = constraintsIn(
+    certificate === undefined ? [] : partsOf(certificate).extensions,
+  );
   if (room === 0) return "local signer certificate disallows issuing CA certificate";
   return asked >= room ? "local signer certificate disallows CA MaxPathLen extending" : undefined;
 }
 
 function subjectFor(request: ReadRequest, wished: readonly NamePart[] | undefined): Buffer {
   const asked = readName(request.subject);
-  if (wished !== undefined) return subjectOf([...wished, ...asked.filter(({ type }) => !wished.some((part) => part.type === type))]);
+  if (wished !== undefined)
+    return subjectOf([...wished, ...asked.filter(({ type }) => !wished.some((part) => part.type === type))]);
   return subjectOf(
     asked,
     asked.filter((part) => !isKnown(part)),
@@ -66,9 +69,19 @@ function subjectFor(request: ReadRequest, wished: readonly NamePart[] | undefine
 }
 
 /** @param csr PEM. @returns PEM. @throws CfsslError */
-export function issue(csr: string, signer: Signer, policy: Policy, { io, log }: Pick<Call, "io" | "log">, wishes: Wishes = {}): string {
+export function issue(
+  csr: string,
+  signer: Signer,
+  policy: Policy,
+  { io, log }: Pick<Call, "io" | "log">,
+  wishes: Wishes = {},
+): string {
   const request = signingRequestOf(csr);
-  if (!request.holds) throw numbered(9300, FORGED[request.publicKey.asymmetricKeyType ?? ""] ?? "x509: cannot verify signature: algorithm unimplemented");
+  if (!request.holds)
+    throw numbered(
+      9300,
+      FORGED[request.publicKey.asymmetricKeyType ?? ""] ?? "x509: cannot verify signature: algorithm unimplemented",
+    );
   const profile = wholeProfile(policy, wishes);
   const refusal = whyNoAuthority(request, profile, signer);
   if (refusal !== undefined) {
@@ -77,7 +90,9 @@ export function issue(csr: string, signer: Signer, policy: Policy, { io, log }: 
   }
   const { is_ca: isAuthority, max_path_len, max_path_len_zero } = profile.ca_constraint;
   const hosts = wishes.hosts === undefined ? hostsIn(request.extensions) : hostsOf(wishes.hosts);
-  const notBefore = profile.not_before ?? new Date(Math.round(hostTime(io) / MINUTE_MS) * MINUTE_MS - (millisecondsOf(profile.backdate) || BACKDATE_MS));
+  const notBefore =
+    profile.not_before ??
+    new Date(Math.round(hostTime(io) / MINUTE_MS) * MINUTE_MS - (millisecondsOf(profile.backdate) || BACKDATE_MS));
   const serial = randomBytes(20);
   serial[0]! &= 0x7f;
   const draft = {
@@ -128,7 +143,8 @@ export async function sign(call: Call): Promise<void> {
   const { io, flags, log } = call;
   const [file, subjectFile, ...more] = flags.value("csr") === "" ? flags.args : [flags.value("csr"), ...flags.args];
   if (more.length > 0) throw tooManyArguments();
-  const wishes = subjectFile === undefined ? {} : { subject: partsNamed(unmarshal(readFile(io, subjectFile), SUBJECT)) };
+  const wishes =
+    subjectFile === undefined ? {} : { subject: partsNamed(unmarshal(readFile(io, subjectFile), SUBJECT)) };
   const csr = await readInput(io, file);
   const missing = missingAuthority(call);
   if (missing !== undefined) log("ERROR", `need ${missing}`);

@@ -2,7 +2,20 @@
 import { offsetText, type Zone, zoneOf } from "./zones.ts";
 
 const DAYS = ["Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday"];
-const MONTHS = ["January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November", "December"];
+const MONTHS = [
+  "January",
+  "February",
+  "March",
+  "April",
+  "May",
+  "June",
+  "July",
+  "August",
+  "September",
+  "October",
+  "November",
+  "December",
+];
 const DAY_MS = 86_400_000;
 const CONVERSION = /%([-_0^#+]*)(\d*)[EO]?(:{0,3}z|[A-Za-z%])/g;
 
@@ -22,7 +35,8 @@ interface Digits {
 
 const digits = (value: number, width = 2, fill: Digits["fill"] = "0"): Digits => ({ value, width, fill });
 const hour12 = (local: Date): number => ((local.getUTCHours() + 11) % 12) + 1;
-const dayOfYear = (local: Date): number => Math.floor((local.getTime() - Date.UTC(local.getUTCFullYear(), 0, 1)) / DAY_MS);
+const dayOfYear = (local: Date): number =>
+  Math.floor((local.getTime() - Date.UTC(local.getUTCFullYear(), 0, 1)) / DAY_MS);
 /** ISO 8601 counts a week to the year in which its Thursday lies. */
 const thursday = (local: Date): Date => new Date(local.getTime() + (3 - ((local.getUTCDay() + 6) % 7)) * DAY_MS);
 
@@ -113,12 +127,23 @@ function written(format: string, moment: Moment): string {
     if (number !== undefined) return padded(number(moment.local, moment), flags, width);
     if (letter === "N") return fraction(moment.nanos, flags, width);
     const whole = WHOLE[letter];
-    const text = letter.endsWith("z") ? offset(moment, letter.length - 1) : whole === undefined ? TEXTS[letter]?.(moment) : written(whole, moment);
-    return text === undefined ? all : cased(text, flags, letter).padStart(Number(width), flags.includes("0") ? "0" : " ");
+    const text = letter.endsWith("z")
+      ? offset(moment, letter.length - 1)
+      : whole === undefined
+        ? TEXTS[letter]?.(moment)
+        : written(whole, moment);
+    return text === undefined
+      ? all
+      : cased(text, flags, letter).padStart(Number(width), flags.includes("0") ? "0" : " ");
   });
 }
 
 /** @param nanos of the second, where they are known better than `at` has them */
-export function formatted(format: string, at: Date, zone = zoneOf(undefined), nanos = at.getUTCMilliseconds() * 1_000_000): string {
+export function formatted(
+  format: string,
+  at: Date,
+  zone = zoneOf(undefined),
+  nanos = at.getUTCMilliseconds() * 1_000_000,
+): string {
   return written(format, { at, local: new Date(at.getTime() + zone.offset(at.getTime()) * 1000), nanos, zone });
 }

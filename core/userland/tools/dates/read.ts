@@ -55,8 +55,19 @@ class Said {
   /** A number by itself: 20260102, 1504, or the year behind `Jan 2 15:04`. */
   number(token: Token): void {
     const { value, digits } = token;
-    if (this.date !== undefined && this.date.year === undefined && !this.shifted && (this.time !== undefined || digits > 2)) this.date.year = token;
-    else if (digits > 4) this.setDate((Math.floor(value / 100) % 100) - 1, value % 100, { ...token, value: Math.floor(value / 10_000), digits: digits - 4 });
+    if (
+      this.date !== undefined &&
+      this.date.year === undefined &&
+      !this.shifted &&
+      (this.time !== undefined || digits > 2)
+    )
+      this.date.year = token;
+    else if (digits > 4)
+      this.setDate((Math.floor(value / 100) % 100) - 1, value % 100, {
+        ...token,
+        value: Math.floor(value / 10_000),
+        digits: digits - 4,
+      });
     else if (digits > 2) this.setTime({ ...token, value: Math.floor(value / 100) }, { ...token, value: value % 100 });
     else this.setTime(token);
   }
@@ -100,7 +111,11 @@ const RULES: readonly (readonly [pattern: RegExp, say: (said: Said, tokens: read
   [/[oU]D/y, (said, [ordinal, day]) => said.setWeekday(day!.value, ordinal!.value)],
   [/D,?/y, (said, [day]) => said.setWeekday(day!.value, 0)],
   [/ua?/y, (said, [unit, ago]) => said.add(ago?.value ?? 1, unit!)],
-  [/[oUNFG]ua?/y, (said, [amount, unit, ago]) => said.add(amount!.value * (ago?.value ?? 1), unit!, amount!.nanos * (ago?.value ?? 1))],
+  [
+    /[oUNFG]ua?/y,
+    (said, [amount, unit, ago]) =>
+      said.add(amount!.value * (ago?.value ?? 1), unit!, amount!.nanos * (ago?.value ?? 1)),
+  ],
   [/s/y, (said, [shift]) => said.add(shift!.value, { ...shift!, value: 1 })],
   [/zN(?::U)?(?!u)/y, (said, [zone, offset, , minutes]) => said.setZone(zone!.value + offsetOf(offset!, minutes))],
   [/zd?/y, (said, [zone, summer]) => said.setZone(zone!.value + (summer === undefined ? 0 : 3600))],
@@ -144,22 +159,36 @@ function momentOf(said: Said, now: Date, zone: Zone): Read | undefined {
     nanos: today.getUTCMilliseconds() * 1_000_000,
   };
   const { hour, minute, second, nanos } =
-    time !== undefined || (said.shifted && date === undefined && weekday === undefined) ? clock : { hour: 0, minute: 0, second: 0, nanos: 0 };
+    time !== undefined || (said.shifted && date === undefined && weekday === undefined)
+      ? clock
+      : { hour: 0, minute: 0, second: 0, nanos: 0 };
   const year = date?.year === undefined ? today.getUTCFullYear() : fullYear(date.year);
   const [month, day] = date === undefined ? [today.getUTCMonth(), today.getUTCDate()] : [date.month, date.day];
   const local = new Date(0);
   local.setUTCFullYear(year, month, day);
   local.setUTCHours(hour, minute, second);
   // what had to be put right was no date
-  if (local.getUTCMonth() !== month || local.getUTCDate() !== day || local.getUTCHours() !== hour || minute > 59 || second > 59) return undefined;
+  if (
+    local.getUTCMonth() !== month ||
+    local.getUTCDate() !== day ||
+    local.getUTCHours() !== hour ||
+    minute > 59 ||
+    second > 59
+  )
+    return undefined;
   if (weekday !== undefined && date === undefined) {
     const ahead = (weekday.day - local.getUTCDay() + 7) % 7;
     local.setUTCDate(day + ahead + 7 * (weekday.ordinal - (weekday.ordinal > 0 && ahead > 0 ? 1 : 0)));
   }
-  local.setUTCFullYear(local.getUTCFullYear() + shift.year, local.getUTCMonth() + shift.month, local.getUTCDate() + shift.day);
+  local.setUTCFullYear(
+    local.getUTCFullYear() + shift.year,
+    local.getUTCMonth() + shift.month,
+    local.getUTCDate() + shift.day,
+  );
   const start = said.zone === undefined ? fromLocal(local.getTime(), zone) : local.getTime() - said.zone * 1000;
   // an hour that clocks jump over in spring
-  if (said.zone === undefined && !said.shifted && start + zone.offset(start) * 1000 !== local.getTime()) return undefined;
+  if (said.zone === undefined && !said.shifted && start + zone.offset(start) * 1000 !== local.getTime())
+    return undefined;
   return moment(start / 1000 + shift.hour * 3600 + shift.minute * 60 + shift.second, nanos + said.shiftNanos);
 }
 

@@ -15,8 +15,36 @@ export interface Token {
 }
 
 const DAYS = ["sunday", "monday", "tuesday", "wednesday", "thursday", "friday", "saturday"];
-const MONTHS = ["january", "february", "march", "april", "may", "june", "july", "august", "september", "october", "november", "december"];
-const ORDINALS = ["last", "this", "next", "", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth", "tenth", "eleventh", "twelfth"];
+const MONTHS = [
+  "january",
+  "february",
+  "march",
+  "april",
+  "may",
+  "june",
+  "july",
+  "august",
+  "september",
+  "october",
+  "november",
+  "december",
+];
+const ORDINALS = [
+  "last",
+  "this",
+  "next",
+  "",
+  "third",
+  "fourth",
+  "fifth",
+  "sixth",
+  "seventh",
+  "eighth",
+  "ninth",
+  "tenth",
+  "eleventh",
+  "twelfth",
+];
 
 const UNITS: Readonly<Record<string, readonly [Unit, number]>> = {
   year: ["year", 1],
@@ -51,8 +79,39 @@ const OTHERS: Readonly<Record<string, readonly [kind: string, value: number]>> =
 
 /** Hours east of Greenwich. */
 const ZONES: Readonly<Record<string, number>> = {
-  ...{ gmt: 0, ut: 0, utc: 0, wet: 0, west: 1, bst: 1, cet: 1, cest: 2, met: 1, mest: 2, eet: 2, eest: 3, msk: 3, msd: 4 },
-  ...{ nst: -3.5, ndt: -2.5, ast: -4, adt: -3, est: -5, edt: -4, cst: -6, cdt: -5, mst: -7, mdt: -6, pst: -8, pdt: -7, akst: -9, akdt: -8, hst: -10 },
+  ...{
+    gmt: 0,
+    ut: 0,
+    utc: 0,
+    wet: 0,
+    west: 1,
+    bst: 1,
+    cet: 1,
+    cest: 2,
+    met: 1,
+    mest: 2,
+    eet: 2,
+    eest: 3,
+    msk: 3,
+    msd: 4,
+  },
+  ...{
+    nst: -3.5,
+    ndt: -2.5,
+    ast: -4,
+    adt: -3,
+    est: -5,
+    edt: -4,
+    cst: -6,
+    cdt: -5,
+    mst: -7,
+    mdt: -6,
+    pst: -8,
+    pdt: -7,
+    akst: -9,
+    akdt: -8,
+    hst: -10,
+  },
   ...{ wat: 1, cat: 2, sast: 2, eat: 3, ist: 5.5, sgt: 8, kst: 9, jst: 9, nzst: 12, nzdt: 13, z: 0 },
 };
 /** The army's letters: A is one hour east, N one hour west. */
@@ -62,9 +121,16 @@ const WEST = "nopqrstuvwxy";
 const PIECE = /\s*(?:\([^)]*\)|([-+]?)\s*(\d+)(?:[.,](\d+))?|([a-z][a-z.]*)|(\S))/gy;
 
 function word(written: string): Token | undefined {
-  const token = (kind: string, value: number, unit: Unit = "day"): Token => ({ kind, value, digits: 0, nanos: 0, unit });
+  const token = (kind: string, value: number, unit: Unit = "day"): Token => ({
+    kind,
+    value,
+    digits: 0,
+    nanos: 0,
+    unit,
+  });
   const text = written.replaceAll(".", "");
-  const named = (names: readonly string[]): number => names.findIndex((name) => name === text || (text.length === 3 && name.startsWith(text)));
+  const named = (names: readonly string[]): number =>
+    names.findIndex((name) => name === text || (text.length === 3 && name.startsWith(text)));
   const [month, day] = [named(MONTHS), named(DAYS)];
   if (month >= 0) return token("M", month);
   if (day >= 0) return token("D", day);
@@ -94,7 +160,8 @@ export function tokensOf(text: string): readonly Token[] | undefined {
       const token = word(letters);
       if (token === undefined) return undefined;
       tokens.push(token);
-    } else if (char !== undefined && !/[-+]/.test(char)) tokens.push({ kind: char, value: 0, digits: 0, nanos: 0, unit: "day" });
+    } else if (char !== undefined && !/[-+]/.test(char))
+      tokens.push({ kind: char, value: 0, digits: 0, nanos: 0, unit: "day" });
   }
   return tokens;
 }

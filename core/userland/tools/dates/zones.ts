@@ -44,7 +44,9 @@ export function offsetText(seconds: number, separator = ""): string {
 function byRules(timeZone: string): Zone {
   const offset = (ms: number): number => Math.round(zoneOffset(timeZone, ms) / SECOND_MS);
   const nameIn = (locale: string, timeZoneName: "short" | "long", ms: number): string =>
-    new Intl.DateTimeFormat(locale, { timeZone, timeZoneName }).formatToParts(ms).find(({ type }) => type === "timeZoneName")?.value ?? "";
+    new Intl.DateTimeFormat(locale, { timeZone, timeZoneName })
+      .formatToParts(ms)
+      .find(({ type }) => type === "timeZoneName")?.value ?? "";
   const name = (ms: number): string =>
     LOCALES.map((locale) => nameIn(locale, "short", ms)).find((text) => /^[A-Z]{3,5}$/.test(text)) ??
     ABBREVIATIONS[nameIn("en-US", "long", ms)] ??

@@ -8,6 +8,8 @@ import type { Glob } from "./options.ts";
  */
 export function isLeftOut(name: string, globs: readonly Glob[], isWhole: boolean): boolean {
   const names = isWhole ? [name] : name.split("/").map((_, at, parts) => parts.slice(at).join("/"));
-  const decides = globs.findLast(({ pattern }) => names.some((one) => namePattern(pattern.replace(/(?<=.)\/+$/, "")).test(one)));
+  const decides = globs.findLast(({ pattern }) =>
+    names.some((one) => namePattern(pattern.replace(/(?<=.)\/+$/, "")).test(one)),
+  );
   return decides === undefined ? globs[0]?.includes === true : !decides.includes;
 }

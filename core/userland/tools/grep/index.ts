@@ -49,7 +49,12 @@ function widthOf(path: string | undefined): number {
 
 async function search(options: GrepOptions, matcher: Matcher, io: ProgramIo, read: Read): Promise<number> {
   const output = new TextOutput(io.stdout);
-  const printer = new Printer(options, matcher, output, options.color === "always" || (options.color === "auto" && io.stdout.isTerminal));
+  const printer = new Printer(
+    options,
+    matcher,
+    output,
+    options.color === "always" || (options.color === "auto" && io.stdout.isTerminal),
+  );
   const finder = new Search(options, matcher, printer, output, io.signal);
   const { shows } = options;
   let hasFailed = false;

@@ -29,7 +29,8 @@ type Wanted = Pick<GrepOptions, "language" | "ignoresCase" | "wholeWords" | "who
  */
 export function matcherOf(patterns: readonly string[], options: Wanted, warn: (text: string) => void): Matcher {
   const { language, ignoresCase, wholeWords, wholeLines, end } = options;
-  const around = (source: string, word: string): string => (wholeLines ? `^(?:${source})$` : wholeWords ? `(?<!${word})(?:${source})(?!${word})` : source);
+  const around = (source: string, word: string): string =>
+    wholeLines ? `^(?:${source})$` : wholeWords ? `(?<!${word})(?:${source})(?!${word})` : source;
   if (language === "perl") {
     if (patterns.length > 1) throw new ExpressionError("the -P option only supports a single pattern");
     return new PerlExpression(patterns[0] ?? "(?!)", ignoresCase, (source) => around(source, "\\w"));
@@ -40,12 +41,21 @@ export function matcherOf(patterns: readonly string[], options: Wanted, warn: (t
     let groupsBefore = 0;
     const parts = patterns.map((pattern) => {
       if (language === "fixed") return { source: pattern.replace(/[\\^$.*+?()[\]{}|/]/g, "\\$&"), mayFallShort: false };
-      const part = translate(pattern, { extended: language === "extended", ofSed: false, oneLine: end === "\n", groupsBefore }, wide);
+      const part = translate(
+        pattern,
+        { extended: language === "extended", ofSed: false, oneLine: end === "\n", groupsBefore },
+        wide,
+      );
       groupsBefore += part.groups;
       if (!wide) for (const warning of part.warnings) warn(warning);
       return part;
     });
-    const source = parts.length === 0 ? "(?!)" : parts.length === 1 ? parts[0]!.source : parts.map((part) => `(?:${part.source})`).join("|");
+    const source =
+      parts.length === 0
+        ? "(?!)"
+        : parts.length === 1
+          ? parts[0]!.source
+          : parts.map((part) => `(?:${part.source})`).join("|");
     return {
       source: around(source, wordCharacter(wide)),
       flags: ignoresCase ? "i" : "",

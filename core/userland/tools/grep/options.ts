@@ -76,10 +76,15 @@ export function readCommandLine(argv: readonly string[], language: Language | un
   const refuse = (why: string): never => {
     throw new UsageError(`grep: ${why}\n`);
   };
-  const last = (names: string): string | undefined => options.findLast(({ name }) => names.includes(name) && name.length === 1)?.name;
+  const last = (names: string): string | undefined =>
+    options.findLast(({ name }) => names.includes(name) && name.length === 1)?.name;
 
-  const languages = new Set([...(language === undefined ? [] : [language]), ...options.flatMap(({ name }) => LANGUAGES[name] ?? [])]);
-  if (languages.size > 1 && (languages.has("perl") || languages.size > 2 || !languages.has("basic"))) refuse("conflicting matchers specified");
+  const languages = new Set([
+    ...(language === undefined ? [] : [language]),
+    ...options.flatMap(({ name }) => LANGUAGES[name] ?? []),
+  ]);
+  if (languages.size > 1 && (languages.has("perl") || languages.size > 2 || !languages.has("basic")))
+    refuse("conflicting matchers specified");
   const digits = options.flatMap(({ name }) => (/^\d$/.test(name) ? [name] : [])).join("");
   const contextOf = (name: string): number | undefined => {
     const value = given.get(name) ?? given.get("C") ?? (digits === "" ? undefined : digits);
@@ -88,35 +93,69 @@ export function readCommandLine(argv: readonly string[], language: Language | un
   };
   const most = given.get("m") ?? "-1";
   if (!/^[+-]?\d+[kKMGTPEZY]?B?$/.test(most)) refuse("invalid max count");
-  const binary = has("binary-files") ? given.get("binary-files")! : has("a") ? "text" : has("I") ? "without-match" : "binary";
-  if (binary !== "binary" && binary !== "text" && binary !== "without-match") return refuse("unknown binary-files type");
-  const directories = last("dRr") === "d" ? DIRECTORIES.find((one) => one.startsWith(given.get("d")!)) : last("Rr") === undefined ? "read" : "recurse";
+  const binary = has("binary-files")
+    ? given.get("binary-files")!
+    : has("a")
+      ? "text"
+      : has("I")
+        ? "without-match"
+        : "binary";
+  if (binary !== "binary" && binary !== "text" && binary !== "without-match")
+    return refuse("unknown binary-files type");
+  const directories =
+    last("dRr") === "d"
+      ? DIRECTORIES.find((one) => one.startsWith(given.get("d")!))
+      : last("Rr") === undefined
+        ? "read"
+        : "recurse";
   if (directories === undefined) {
     const valid = DIRECTORIES.map((one) => `  - ‘${one}’\n`).join("");
-    throw new UsageError(`grep: invalid argument ‘${given.get("d")!}’ for ‘--directories’\nValid arguments are:\n${valid}${USAGE}`);
+    throw new UsageError(
+      `grep: invalid argument ‘${given.get("d")!}’ for ‘--directories’\nValid arguments are:\n${valid}${USAGE}`,
+    );
   }
   if (has("D") && !/^(read|skip)$/.test(given.get("D")!)) refuse("unknown devices method");
   const color = given.get("color");
-  const when = color === undefined || /^(never|no|none)$/.test(color) ? "never" : /^(always|yes|force)$/.test(color) ? "always" : "auto";
+  const when =
+    color === undefined || /^(never|no|none)$/.test(color)
+      ? "never"
+      : /^(always|yes|force)$/.test(color)
+        ? "always"
+        : "auto";
   if (when === "auto" && !/^(auto|tty|if-tty|)$/.test(color!)) throw new UsageError(USAGE);
-  const patterns = options.flatMap(({ name, value }): PatternSource[] => (name === "e" ? [{ text: value }] : name === "f" ? [{ file: value }] : []));
+  const patterns = options.flatMap(({ name, value }): PatternSource[] =>
+    name === "e" ? [{ text: value }] : name === "f" ? [{ file: value }] : [],
+  );
   const asks = has("V") ? "version" : has("help") ? "help" : undefined;
   if (patterns.length === 0 && words.length === 0 && asks === undefined) throw new UsageError(USAGE);
   const lists = last("lL");
   return {
-    language: languages.has("basic") && languages.size > 1 ? (LANGUAGES[last("GEFP")!] ?? "basic") : ([...languages][0] ?? "basic"),
+    language:
+      languages.has("basic") && languages.size > 1
+        ? (LANGUAGES[last("GEFP")!] ?? "basic")
+        : ([...languages][0] ?? "basic"),
     patterns: patterns.length > 0 ? patterns : words.slice(0, 1).map((text) => ({ text })),
     files: patterns.length > 0 ? words : words.slice(1),
     ignoresCase: options.findLast(({ name }) => /^(i|y|no-ignore-case)$/.test(name))?.name.length === 1,
     wholeWords: has("w"),
     wholeLines: has("x"),
     inverts: has("v"),
-    shows: has("q") ? "nothing" : lists === "l" ? "matching names" : lists === "L" ? "other names" : has("c") ? "count" : "lines",
+    shows: has("q")
+      ? "nothing"
+      : lists === "l"
+        ? "matching names"
+        : lists === "L"
+          ? "other names"
+          : has("c")
+            ? "count"
+            : "lines",
     most: most.startsWith("-") ? Number.POSITIVE_INFINITY : Number.parseInt(most, 10),
     before: contextOf("B"),
     after: contextOf("A"),
     separator:
-      options.findLast(({ name }) => name.endsWith("group-separator"))?.name === "no-group-separator" ? undefined : (given.get("group-separator") ?? "--"),
+      options.findLast(({ name }) => name.endsWith("group-separator"))?.name === "no-group-separator"
+        ? undefined
+        : (given.get("group-separator") ?? "--"),
     onlyMatching: has("o"),
     numbers: has("n"),
     offsets: has("b"),
@@ -129,7 +168,9 @@ export function readCommandLine(argv: readonly string[], language: Language | un
     binary,
     directories,
     followsLinks: last("Rr") === "R",
-    fileGlobs: options.flatMap(({ name, value }) => (name === "include" || name === "exclude" ? [{ pattern: value, includes: name === "include" }] : [])),
+    fileGlobs: options.flatMap(({ name, value }) =>
+      name === "include" || name === "exclude" ? [{ pattern: value, includes: name === "include" }] : [],
+    ),
     globFiles: values("exclude-from"),
     folderGlobs: values("exclude-dir"),
     color: when,

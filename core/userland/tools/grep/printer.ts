@@ -59,7 +59,9 @@ export class Printer {
       const part = text.slice(start, end);
       if (this.options.binary !== "text" && hasStrays(part)) return false;
       if (this.options.offsets) [counted, at] = [start, at + sizeOf(text.slice(counted, start))];
-      this.output.write(`${this.head({ text: part, number, offset: at }, name, selected ? ":" : "-")}${this.color("match", part)}${this.options.end}`);
+      this.output.write(
+        `${this.head({ text: part, number, offset: at }, name, selected ? ":" : "-")}${this.color("match", part)}${this.options.end}`,
+      );
     }
     return true;
   }

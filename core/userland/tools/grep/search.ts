@@ -42,7 +42,10 @@ export class Search {
       if (rest !== undefined) unread?.(rest);
       if (rest !== undefined || this.signal.aborted) break;
     }
-    return { count: file.count, isBinary: file.hasStrays || (file.isBinary && options.shows === "lines" && file.count > 0) };
+    return {
+      count: file.count,
+      isBinary: file.hasStrays || (file.isBinary && options.shows === "lines" && file.count > 0),
+    };
   }
 }
 
@@ -73,7 +76,8 @@ class FileSearch {
 
   /** Whether lines were left out before this one, where groups are told apart. */
   beginsGroup({ number }: Line): boolean {
-    const begins = (this.options.before !== undefined || this.options.after !== undefined) && number !== this.lastShown + 1;
+    const begins =
+      (this.options.before !== undefined || this.options.after !== undefined) && number !== this.lastShown + 1;
     this.lastShown = number;
     return begins;
   }
@@ -90,7 +94,8 @@ class FileSearch {
     const isShown = options.shows === "lines" && !this.isBinary;
     const isEnough = options.shows !== "count" && !isShown;
     const hasContext = isShown && !options.onlyMatching && (options.before ?? 0) + (options.after ?? 0) > 0;
-    const isNumbered = options.numbers || options.offsets || options.before !== undefined || options.after !== undefined;
+    const isNumbered =
+      options.numbers || options.offsets || options.before !== undefined || options.after !== undefined;
     const canSkip = !inverts && !isNumbered;
     const next = end === "\n" ? matcher.over(text) : (from: number): number => from;
     let mayMatch = -1;

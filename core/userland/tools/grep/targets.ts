@@ -36,17 +36,22 @@ export function* targetsOf(options: GrepOptions, io: ProgramIo, complain: (text:
         entry.isSymbolicLink() && followsLinks ? statSync(io.path(path), { throwIfNoEntry: false }) : entry;
       if (info?.isDirectory() === true) {
         if (!isLeftOut(own, folders, true)) yield* inside(path, name);
-      } else if (info?.isFile() === true && !isLeftOut(own, options.fileGlobs, true)) yield { path, name, isInFolder: true };
+      } else if (info?.isFile() === true && !isLeftOut(own, options.fileGlobs, true))
+        yield { path, name, isInFolder: true };
     }
   }
 
   if (files.length === 0 && directories === "recurse") return yield* inside(".", "");
   for (const name of files.length === 0 ? ["-"] : files) {
-    const info = isStandardInput(name) || name === "/dev/null" || name === "" ? undefined : statSync(io.path(name), { throwIfNoEntry: false });
+    const info =
+      isStandardInput(name) || name === "/dev/null" || name === ""
+        ? undefined
+        : statSync(io.path(name), { throwIfNoEntry: false });
     if (info?.isDirectory() === true) {
       if (isLeftOut(name.replace(/(?<=.)\/+$/, ""), folders, false)) continue;
       if (directories === "recurse") yield* inside(name, name);
       else if (directories === "read") complain(`${name}: Is a directory`);
-    } else if (name === "-" || !isLeftOut(name, options.fileGlobs, false)) yield { path: name, name: name === "-" ? options.label : name, isInFolder: false };
+    } else if (name === "-" || !isLeftOut(name, options.fileGlobs, false))
+      yield { path: name, name: name === "-" ? options.label : name, isInFolder: false };
   }
 }

@@ -36,23 +36,31 @@ export class Backend {
     // at the start one failure is enough
     let streak = (check?.fall ?? 0) - 1;
     while (check !== undefined && !signal.aborted) {
-      const [passed, reason] = await this.examine(server, AbortSignal.any([signal, AbortSignal.timeout(this.proxy.checkMs || check.everyMs)]));
+      const [passed, reason] = await this.examine(
+        server,
+        AbortSignal.any([signal, AbortSignal.timeout(this.proxy.checkMs || check.everyMs)]),
+      );
       const wasUp = !this.down.has(server);
       streak = passed === wasUp ? 0 : streak + 1;
       if (streak >= (wasUp ? check.fall : check.rise) && !signal.aborted) {
         streak = 0;
         if (!this.down.delete(server)) this.down.add(server);
-        const count = (backup: boolean): number => this.proxy.servers.filter((one) => one.backup === backup && !this.down.has(one)).length;
+        const count = (backup: boolean): number =>
+          this.proxy.servers.filter((one) => one.backup === backup && !this.down.has(one)).length;
         this.log(
           `Server ${this.proxy.name}/${server.name} is ${passed ? "UP" : "DOWN"}, reason: ${reason}. ${count(false)} active and ${count(true)} backup servers ${passed ? "online" : "left"}.`,
         );
-        if (this.down.size === this.proxy.servers.length) this.log(`backend '${this.proxy.name}' has no server available!`);
+        if (this.down.size === this.proxy.servers.length)
+          this.log(`backend '${this.proxy.name}' has no server available!`);
       }
       await pause(check.everyMs, undefined, { signal }).catch(() => undefined);
     }
   }
 
-  private async examine({ host, check }: Server, signal: AbortSignal): Promise<readonly [passed: boolean, reason: string]> {
+  private async examine(
+    { host, check }: Server,
+    signal: AbortSignal,
+  ): Promise<readonly [passed: boolean, reason: string]> {
     const { path, status, checksByTls } = this.proxy;
     const plain = dial(this.book, { host, port: check!.port });
     let socket: Socket = plain;
@@ -73,10 +81,15 @@ export class Backend {
       const passed = status === undefined ? code < 400 : code === status;
       return [passed, `Layer7 ${passed ? "check passed" : "wrong status"}, code: ${code}`];
     } catch (error) {
-      const problem = (error as NodeJS.ErrnoException).code === "EHOSTUNREACH" ? "No route to host" : "Connection refused";
+      const problem =
+        (error as NodeJS.ErrnoException).code === "EHOSTUNREACH" ? "No route to host" : "Connection refused";
       return [
         false,
-        signal.aborted ? `Layer${layer} timeout` : layer === 4 ? `Layer4 connection problem, info: "${problem}"` : `Layer${layer} invalid response`,
+        signal.aborted
+          ? `Layer${layer} timeout`
+          : layer === 4
+            ? `Layer4 connection problem, info: "${problem}"`
+            : `Layer${layer} invalid response`,
       ];
     } finally {
       socket.destroy();

@@ -16,7 +16,8 @@ backend planes
     server m1 10.0.0.1:6443 check check-ssl verify none
     server m2 10.0.0.2:6443 backup
 `;
-const alerts = (right: string, wrong: string): readonly string[] => readConfiguration(TEXT.replace(right, wrong), "h.cfg").alerts;
+const alerts = (right: string, wrong: string): readonly string[] =>
+  readConfiguration(TEXT.replace(right, wrong), "h.cfg").alerts;
 
 it("a backend has what defaults say, and a server what default-server says; also in a file from Windows", () => {
   for (const text of [TEXT, TEXT.replaceAll("\n", "\r\n")])
@@ -28,7 +29,10 @@ it("a backend has what defaults say, and a server what default-server says; also
           path: "/healthz",
           idleMs: 35_000,
           checkMs: 3000,
-          servers: [{ check: { tls: true, port: 6443, everyMs: 500, rise: 2, fall: 2 } }, { backup: true, check: undefined }],
+          servers: [
+            { check: { tls: true, port: 6443, everyMs: 500, rise: 2, fall: 2 } },
+            { backup: true, check: undefined },
+          ],
         },
       ],
     });
@@ -37,8 +41,12 @@ it("a backend has what defaults say, and a server what default-server says; also
 it("a slip is refused with its line", () => {
   expect(alerts("bind *", "bnd *")).toEqual(["parsing [h.cfg:6] : unknown keyword 'bnd' in 'frontend' section"]);
   expect(alerts("backup", "bakup")).toEqual(["parsing [h.cfg:14] : 'server planes/m2' : unknown keyword 'bakup'."]);
-  expect(alerts("backend planes\nbackend", "backend plane\nbackend")).toEqual(["Proxy 'api': unable to find required default_backend: 'plane'."]);
-  expect(alerts("    mode tcp\n", "")).toEqual([expect.stringContaining("http frontend 'api' tries to use incompatible tcp backend")]);
+  expect(alerts("backend planes\nbackend", "backend plane\nbackend")).toEqual([
+    "Proxy 'api': unable to find required default_backend: 'plane'.",
+  ]);
+  expect(alerts("    mode tcp\n", "")).toEqual([
+    expect.stringContaining("http frontend 'api' tries to use incompatible tcp backend"),
+  ]);
 });
 
 it.each([
@@ -47,6 +55,9 @@ it.each([
   ["default_backend other\nuse_backend planes if api", "other"],
   ["default_backend other\nuse_backend planes", "planes"],
 ])("%j leads to %s", (lines, backend) => {
-  const { proxies } = readConfiguration(`${TEXT.replace("default_backend planes", lines)}backend other\nmode tcp\n`, "h.cfg");
+  const { proxies } = readConfiguration(
+    `${TEXT.replace("default_backend planes", lines)}backend other\nmode tcp\n`,
+    "h.cfg",
+  );
   expect(backendOf(proxies[0]!)).toBe(backend);
 });

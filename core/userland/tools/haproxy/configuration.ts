@@ -13,7 +13,15 @@ export interface Server {
   /** it is given no connection */
   readonly disabled: boolean;
   /** undefined: it is taken to be up */
-  readonly check: { readonly tls: boolean; readonly port: number; readonly everyMs: number; readonly rise: number; readonly fall: number } | undefined;
+  readonly check:
+    | {
+        readonly tls: boolean;
+        readonly port: number;
+        readonly everyMs: number;
+        readonly rise: number;
+        readonly fall: number;
+      }
+    | undefined;
 }
 
 /** A frontend, a backend, or with `listen` both. */
@@ -74,7 +82,8 @@ function serverWords(words: readonly string[], lead: string): ReadonlyMap<string
     if (!SERVER_VALUES.test(word) && !SERVER_FLAGS.test(word)) throw new LineError(`${lead}unknown keyword '${word}'.`);
     const value = SERVER_VALUES.test(word) ? words[++at] : "";
     if (value === undefined) throw new LineError(`${lead}'${word}' expects an argument.`);
-    if ((word === "rise" || word === "fall") && !(Number(value) > 0)) throw new LineError(`${lead}'${word}' has to be > 0.`);
+    if ((word === "rise" || word === "fall") && !(Number(value) > 0))
+      throw new LineError(`${lead}'${word}' has to be > 0.`);
     said.delete(word === "enabled" ? "disabled" : word.replace(/^no-/, ""));
     said.set(word, value);
   }
@@ -94,19 +103,32 @@ function serverOf(proxy: Proxy, [name = "", address = "", ...own]: readonly stri
     rise: number("rise", 2),
     fall: number("fall", 3),
   };
-  if ((check.tls || proxy.checksByTls) && (said.get("verify") ?? (verifies ? "required" : "none")) !== "none" && !said.has("ca-file"))
+  if (
+    (check.tls || proxy.checksByTls) &&
+    (said.get("verify") ?? (verifies ? "required" : "none")) !== "none" &&
+    !said.has("ca-file")
+  )
     throw new LineError(
       `${lead}verify is enabled by default but no CA file specified. Set 'verify none' on each 'server' line, or 'ssl-server-verify none' in the global section.`,
     );
-  if (said.has("check") && check.port === 0) throw new LineError(`server '${name}' has neither service port nor check port.`);
+  if (said.has("check") && check.port === 0)
+    throw new LineError(`server '${name}' has neither service port nor check port.`);
   const disabled = said.has("disabled");
-  return { name, ...place, backup: said.has("backup"), disabled, check: said.has("check") && !disabled ? check : undefined };
+  return {
+    name,
+    ...place,
+    backup: said.has("backup"),
+    disabled,
+    check: said.has("check") && !disabled ? check : undefined,
+  };
 }
 
 function takeTimeout(proxy: Proxy, [name = "", value, more]: readonly string[]): void {
-  if (!TIMEOUTS.includes(name)) throw new LineError(`'timeout' supports ${TIMEOUTS.map((one) => `'${one}'`).join(", ")} (got '${name}')`);
+  if (!TIMEOUTS.includes(name))
+    throw new LineError(`'timeout' supports ${TIMEOUTS.map((one) => `'${one}'`).join(", ")} (got '${name}')`);
   if (value === undefined) throw new LineError(`'timeout ${name}' expects an integer value (in milliseconds)`);
-  if (more !== undefined) throw new LineError(`'timeout ${name}' : unexpected extra argument '${more}' after value '${value}'.`);
+  if (more !== undefined)
+    throw new LineError(`'timeout ${name}' : unexpected extra argument '${more}' after value '${value}'.`);
   const ms = timeOf(value);
   if (name === "check") proxy.checkMs = ms;
   if (name === "client" || name === "server") proxy.idleMs = ms;
@@ -122,7 +144,8 @@ function take(proxy: Proxy, keyword: string, words: readonly string[], verifies:
       "balance only supports 'roundrobin', 'static-rr', 'leastconn', 'source', 'uri', 'url_param', 'hdr(name)' and 'rdp-cookie(name)' options.",
     );
   if (keyword === "option" && !OPTIONS.test(first)) throw new LineError(`unknown option '${first}'.`);
-  if (/^(default|use)_backend$/.test(keyword) && first === "") throw new LineError(`'${keyword}' expects a backend name.`);
+  if (/^(default|use)_backend$/.test(keyword) && first === "")
+    throw new LineError(`'${keyword}' expects a backend name.`);
   if (keyword === "mode" || keyword === "balance") proxy[keyword] = first;
   else if (keyword === "bind") proxy.binds.push(...first.split(",").map(bindOf));
   else if (keyword === "default_backend") proxy.backend = first;
@@ -147,7 +170,10 @@ export function backendOf({ uses, backend, name }: Proxy): string {
 }
 
 /** @returns the proxies, and what is wrong in haproxy's words */
-export function readConfiguration(text: string, file: string): { readonly proxies: readonly Proxy[]; readonly alerts: readonly string[] } {
+export function readConfiguration(
+  text: string,
+  file: string,
+): { readonly proxies: readonly Proxy[]; readonly alerts: readonly string[] } {
   const plain = {
     mode: "tcp",
     balance: "roundrobin",
@@ -166,24 +192,38 @@ export function readConfiguration(text: string, file: string): { readonly proxie
   const verifies = !/^\s*ssl-server-verify\s+none/m.test(text);
   const lines = text.split("\n");
   if (lines.at(-1) !== "")
-    alerts.push(`parsing [${file}:${lines.length}]: Missing LF on last line, file might have been truncated at position ${lines.at(-1)!.length + 1}.`);
+    alerts.push(
+      `parsing [${file}:${lines.length}]: Missing LF on last line, file might have been truncated at position ${lines.at(-1)!.length + 1}.`,
+    );
   for (const [index, line] of lines.entries()) {
     const [keyword = "", ...words] = line.replace(/#.*/, "").trim().split(/\s+/);
     try {
       if (SECTIONS.test(keyword)) {
-        section = { ...(keyword === "defaults" ? plain : defaults), kind: keyword, name: words[0] ?? "", binds: [], servers: [], uses: [] };
+        section = {
+          ...(keyword === "defaults" ? plain : defaults),
+          kind: keyword,
+          name: words[0] ?? "",
+          binds: [],
+          servers: [],
+          uses: [],
+        };
         if (keyword === "defaults") defaults = section;
         if (!/end$|listen/.test(keyword)) continue;
         const { name } = section;
         // a frontend and a backend may share one
-        const twin = proxies.find((one) => one.name === name && (one.kind === keyword || one.kind === "listen" || keyword === "listen"));
+        const twin = proxies.find(
+          (one) => one.name === name && (one.kind === keyword || one.kind === "listen" || keyword === "listen"),
+        );
         proxies.push(section);
         if (name === "") throw new LineError(`'${keyword}' expects an <id> argument`);
-        if (twin !== undefined) throw new LineError(`${keyword} '${name}' has the same name as ${twin.kind} '${name}'.`);
-      } else if (keyword !== "" && section === undefined) throw new LineError(`unknown keyword '${keyword}' out of section.`);
+        if (twin !== undefined)
+          throw new LineError(`${keyword} '${name}' has the same name as ${twin.kind} '${name}'.`);
+      } else if (keyword !== "" && section === undefined)
+        throw new LineError(`unknown keyword '${keyword}' out of section.`);
       else if (keyword !== "" && section!.kind === "global" && !IN_GLOBAL.test(keyword))
         throw new LineError(`unknown keyword '${keyword}' in 'global' section`);
-      else if (keyword !== "" && (section!.kind === "defaults" || proxies.includes(section!))) take(section!, keyword, words, verifies);
+      else if (keyword !== "" && (section!.kind === "defaults" || proxies.includes(section!)))
+        take(section!, keyword, words, verifies);
     } catch (error) {
       if (!(error instanceof LineError)) throw error;
       alerts.push(`parsing [${file}:${index + 1}] : ${error.message}`);
@@ -197,7 +237,9 @@ export function readConfiguration(text: string, file: string): { readonly proxie
     const found = proxies.find((one) => one.kind !== "frontend" && one.name === backend);
     if (found === undefined) alerts.push(`Proxy '${name}': unable to find required default_backend: '${backend!}'.`);
     else if (mode === "http" && found.mode === "tcp")
-      alerts.push(`http frontend '${name}' tries to use incompatible tcp backend '${backend!}' as its default backend (see 'mode').`);
+      alerts.push(
+        `http frontend '${name}' tries to use incompatible tcp backend '${backend!}' as its default backend (see 'mode').`,
+      );
   }
   return { proxies, alerts };
 }

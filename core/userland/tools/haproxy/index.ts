@@ -8,7 +8,8 @@ import { backendOf, type Proxy, readConfiguration } from "./configuration.ts";
 import { whyAbsent } from "../../../programs/why-absent.ts";
 
 const TLS_HANDSHAKE = 0x16;
-const answer = (status: string, text: string): string => `HTTP/1.1 ${status}\r\nContent-Type: text/plain\r\nConnection: close\r\n\r\n${text}`;
+const answer = (status: string, text: string): string =>
+  `HTTP/1.1 ${status}\r\nContent-Type: text/plain\r\nConnection: close\r\n\r\n${text}`;
 
 /** @param onListening told its ports when it serves */
 export async function haproxy(io: ProgramIo, onListening: (ports: readonly number[]) => void): Promise<number> {
@@ -23,16 +24,23 @@ export async function haproxy(io: ProgramIo, onListening: (ports: readonly numbe
   }
   const file = io.argv[io.argv.indexOf("-f") + 1];
   if (!io.argv.includes("-f") || file === undefined) return fail("Usage : haproxy [-f <cfgfile>] [ -c ] [ -v ]");
-  if (!existsSync(io.path(file))) return fail(`Cannot open configuration file/directory ${file} : ${whyAbsent(io, file)}`);
+  if (!existsSync(io.path(file)))
+    return fail(`Cannot open configuration file/directory ${file} : ${whyAbsent(io, file)}`);
   const { proxies, alerts } = readConfiguration(readFileSync(io.path(file), "utf8"), file);
-  if (alerts.length > 0) return fail(...alerts.map((one) => `config : ${one}`), "config : Fatal errors found in configuration.");
+  if (alerts.length > 0)
+    return fail(...alerts.map((one) => `config : ${one}`), "config : Fatal errors found in configuration.");
   for (const proxy of proxies.filter(({ uses }) => uses.some(({ length }) => length > 1)))
-    tell("WARNING", `lab: conditions are not judged here: every connection of '${proxy.name}' goes to '${backendOf(proxy)}'`);
+    tell(
+      "WARNING",
+      `lab: conditions are not judged here: every connection of '${proxy.name}' goes to '${backendOf(proxy)}'`,
+    );
   if (io.argv.includes("-c")) {
     io.stdout.write("Configuration file is valid\n");
     return 0;
   }
-  const backends = proxies.filter(({ kind }) => kind !== "frontend").map((one) => new Backend(one, io.addressBook, (text) => tell("WARNING", text)));
+  const backends = proxies
+    .filter(({ kind }) => kind !== "frontend")
+    .map((one) => new Backend(one, io.addressBook, (text) => tell("WARNING", text)));
   const listeners: Server[] = [];
   const sockets = new Set<Socket>();
   const kept = (socket: Socket): Socket => {
@@ -47,15 +55,18 @@ export async function haproxy(io: ProgramIo, onListening: (ports: readonly numbe
       for (const { host, port } of proxy.binds) {
         const listener = createServer(
           (client) =>
-            void serve(kept(client), proxy, backends, (server) => kept(dial(io.addressBook, { host: server.host, port: server.port || port }))).catch(() =>
-              client.destroy(),
-            ),
+            void serve(kept(client), proxy, backends, (server) =>
+              kept(dial(io.addressBook, { host: server.host, port: server.port || port })),
+            ).catch(() => client.destroy()),
         );
         listeners.push(listener);
         try {
           await once(listener.listen(io.addressBook.listenAt({ host: host || "*", port })), "listening");
         } catch (error) {
-          const why = (error as NodeJS.ErrnoException).code === "EADDRINUSE" ? "Address already in use" : "Cannot assign requested address";
+          const why =
+            (error as NodeJS.ErrnoException).code === "EADDRINUSE"
+              ? "Address already in use"
+              : "Cannot assign requested address";
           return fail(
             `Binding for frontend ${proxy.name}: cannot bind socket (${why}) for [${host.replace(/^\*?$/, "0.0.0.0")}:${port}]`,
             "Some protocols failed to start their listeners! Exiting.",
@@ -76,13 +87,21 @@ export async function haproxy(io: ProgramIo, onListening: (ports: readonly numbe
   }
 }
 
-async function serve(client: Socket, proxy: Proxy, backends: readonly Backend[], open: (place: { host: string; port: number }) => Socket): Promise<unknown> {
+async function serve(
+  client: Socket,
+  proxy: Proxy,
+  backends: readonly Backend[],
+  open: (place: { host: string; port: number }) => Socket,
+): Promise<unknown> {
   const backend = backends.find((one) => one.proxy.name === backendOf(proxy));
   // Debian's defaults say http, and who forgets `mode tcp` has TLS read as that
   if (proxy.mode === "http" || backend?.proxy.mode === "http") {
     const [first] = (await once(client, "data")) as [Buffer];
-    if (first[0] === TLS_HANDSHAKE) return client.end(answer("400 Bad request", "Your browser sent an invalid request.\n"));
-    const rows = backends.flatMap(({ proxy: { name, servers }, down }) => servers.map((one) => `${name},${one.name},${down.has(one) ? "DOWN" : "UP"}\n`));
+    if (first[0] === TLS_HANDSHAKE)
+      return client.end(answer("400 Bad request", "Your browser sent an invalid request.\n"));
+    const rows = backends.flatMap(({ proxy: { name, servers }, down }) =>
+      servers.map((one) => `${name},${one.name},${down.has(one) ? "DOWN" : "UP"}\n`),
+    );
     if (proxy.stats) return client.end(answer("200 OK", `# pxname,svname,status\n${rows.join("")}`));
     client.pause().unshift(first);
   }
@@ -95,5 +114,11 @@ async function serve(client: Socket, proxy: Proxy, backends: readonly Backend[],
     upstream.on("close", () => client.end());
     return client.pipe(upstream).pipe(client);
   }
-  return client.resume().end(proxy.mode === "http" ? answer("503 Service Unavailable", "No server is available to handle this request.\n") : "");
+  return client
+    .resume()
+    .end(
+      proxy.mode === "http"
+        ? answer("503 Service Unavailable", "No server is available to handle this request.\n")
+        : "",
+    );
 }

@@ -2,7 +2,9 @@
 
 const among = (words: string): RegExp => new RegExp(`^(?:${words.trim().split(/\s+/).join("|")})$`);
 
-export const SECTIONS = among("global defaults frontend backend listen resolvers userlist peers mailers cache ring program http-errors");
+export const SECTIONS = among(
+  "global defaults frontend backend listen resolvers userlist peers mailers cache ring program http-errors",
+);
 
 export const IN_GLOBAL = among(`
   (?:tune|httpclient|profiling)\\..+ (?:ssl|lua|h1|set|insecure|max)-?.+ no(?:epoll|kqueue|poll|splice|getaddrinfo|reuseport) no ca-base chroot
@@ -25,9 +27,12 @@ export const OPTIONS = among(`
   independent-streams log-health-checks log-separate-errors logasap nolinger originalto persist prefer-last-server redispatch smtpchk socket-stats srvtcpka
   ssl-hello-chk tcp-smart-accept tcp-smart-connect tcpka tcplog transparent`);
 
-export const TIMEOUTS = "client server connect check queue http-keep-alive http-request tunnel tarpit client-fin server-fin".split(" ");
+export const TIMEOUTS =
+  "client server connect check queue http-keep-alive http-request tunnel tarpit client-fin server-fin".split(" ");
 
-export const BALANCES = among("roundrobin static-rr leastconn first source uri url_param hash (?:random|hdr|rdp-cookie)(?:\\(.*\\))?");
+export const BALANCES = among(
+  "roundrobin static-rr leastconn first source uri url_param hash (?:random|hdr|rdp-cookie)(?:\\(.*\\))?",
+);
 
 export const SERVER_FLAGS = among(`
   (?:no|force)-.+ agent-check allow-0rtt backup check check-send-proxy check-ssl disabled enabled non-stick send-proxy(?:-v2.*)? ssl ssl-reuse stick tfo tls-tickets`);

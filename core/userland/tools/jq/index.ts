@@ -50,7 +50,9 @@ export async function jq(io: ProgramIo, piecesOf: (name: string) => AsyncIterabl
     return {};
   }
 
-  const variables = Object.entries(io.env).flatMap(([name, value]) => (value === undefined ? [] : [`${name}=${value}`]));
+  const variables = Object.entries(io.env).flatMap(([name, value]) =>
+    value === undefined ? [] : [`${name}=${value}`],
+  );
   const terminals = [io.stdinIsTerminal, io.stdout.isTerminal, io.stderr.isTerminal];
   try {
     return (await runInThread({ argv: io.argv, variables, terminals }, answer, io.signal)) ?? INTERRUPTED;

@@ -38,7 +38,9 @@ const GATHERED_BYTES = 64 * 1024;
 const ABORTED = 134;
 
 const beside = new URL("jq.wasm", import.meta.url);
-const code = new WebAssembly.Module(readFileSync(existsSync(beside) ? beside : createRequire(import.meta.url).resolve("jq-wasm/jq.wasm")));
+const code = new WebAssembly.Module(
+  readFileSync(existsSync(beside) ? beside : createRequire(import.meta.url).resolve("jq-wasm/jq.wasm")),
+);
 
 /** @param {import("./threads.ts").Question} question @returns {import("./threads.ts").Answer} */
 function ask(question) {
@@ -83,7 +85,8 @@ class System {
   }
 
   flush() {
-    if (this.#gatheredBytes > 0) ask({ kind: "write", descriptor: this.#writingTo, bytes: Buffer.concat(this.#gathered.splice(0)) });
+    if (this.#gatheredBytes > 0)
+      ask({ kind: "write", descriptor: this.#writingTo, bytes: Buffer.concat(this.#gathered.splice(0)) });
     this.#gatheredBytes = 0;
   }
 
@@ -191,7 +194,9 @@ async function jq(run) {
   const system = new System(run);
   await loadJq({
     instantiateWasm({ a: given }, done) {
-      const ours = Object.entries(IMPORTS).flatMap(([name, letter]) => (name in system ? [[letter, system[name].bind(system)]] : []));
+      const ours = Object.entries(IMPORTS).flatMap(([name, letter]) =>
+        name in system ? [[letter, system[name].bind(system)]] : [],
+      );
       const utc = { [IMPORTS.localtime]: given[IMPORTS.gmtime], [IMPORTS.mktime]: given[IMPORTS.timegm] };
       const instance = new WebAssembly.Instance(code, { a: { ...given, ...Object.fromEntries(ours), ...utc } });
       system.exports = instance.exports;

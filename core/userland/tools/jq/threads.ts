@@ -89,7 +89,11 @@ class JqThread {
 }
 
 /** @returns the exit code; undefined where `signal` has ended it */
-export function runInThread(run: Run, answer: (question: Question) => Promise<Answer>, signal: AbortSignal): Promise<number | undefined> {
+export function runInThread(
+  run: Run,
+  answer: (question: Question) => Promise<Answer>,
+  signal: AbortSignal,
+): Promise<number | undefined> {
   if (signal.aborted) return Promise.resolve(undefined);
   const [thread = new JqThread()] = idle;
   return thread.run(run, answer, signal);

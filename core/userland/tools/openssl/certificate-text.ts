@@ -32,7 +32,9 @@ function printed(lines: Lines, without: string): string {
   const names = without === "" ? [] : without.split(",").map((name) => name.trim());
   const unknown = names.find((name) => !name.startsWith("no_") || !NAMES.includes(name.slice(3)));
   if (unknown !== undefined)
-    throw new OpensslError(`cannot print a certificate with ${unknown}; here there are ${NAMES.map((name) => `no_${name}`).join(", ")}`);
+    throw new OpensslError(
+      `cannot print a certificate with ${unknown}; here there are ${NAMES.map((name) => `no_${name}`).join(", ")}`,
+    );
   return lines
     .filter(([name]) => !names.includes(`no_${name}`))
     .flatMap(([, some]) => some.map((line) => `${line}\n`))
@@ -57,7 +59,9 @@ export function extensionsText(certificate: X509Certificate, names: string): str
 function serialLines(serial: Buffer): string[] {
   const bytes = serial[0] === 0 && serial.length > 1 ? serial.subarray(1) : serial;
   const value = BigInt(`0x${bytes.toString("hex")}`);
-  return value < 2n ** 63n ? [`        Serial Number: ${value} (0x${value.toString(16)})`] : ["        Serial Number:", `            ${colons(bytes)}`];
+  return value < 2n ** 63n
+    ? [`        Serial Number: ${value} (0x${value.toString(16)})`]
+    : ["        Serial Number:", `            ${colons(bytes)}`];
 }
 
 /** @param without as -certopt takes it */
@@ -69,10 +73,22 @@ export function certificateText(certificate: X509Certificate, without = ""): str
     ["serial", serialLines(serial)],
     ["signame", [`        Signature Algorithm: ${ALGORITHMS[algorithm] ?? algorithm}`]],
     ["issuer", [`        Issuer: ${nameText(issuer)}`]],
-    ["validity", ["        Validity", `            Not Before: ${certificate.validFrom}`, `            Not After : ${certificate.validTo}`]],
+    [
+      "validity",
+      [
+        "        Validity",
+        `            Not Before: ${certificate.validFrom}`,
+        `            Not After : ${certificate.validTo}`,
+      ],
+    ],
     ["subject", [`        Subject: ${nameText(subject)}`]],
     ["pubkey", subjectKeyLines(certificate.publicKey)],
-    ["extensions", extensions.length === 0 ? [] : ["        X509v3 extensions:", ...extensions.flatMap((one) => extensionLines(one, 12))]],
+    [
+      "extensions",
+      extensions.length === 0
+        ? []
+        : ["        X509v3 extensions:", ...extensions.flatMap((one) => extensionLines(one, 12))],
+    ],
     ["sigdump", signatureLines(algorithm, signature)],
   ];
   return printed(lines, without);
@@ -86,8 +102,17 @@ export function requestText(request: ReadRequest, without = ""): string {
     ["version", ["        Version: 1 (0x0)"]],
     ["subject", [`        Subject: ${nameText(request.subject)}`]],
     ["pubkey", subjectKeyLines(request.publicKey)],
-    ["attributes", ["        Attributes:", ...(told.length === 0 && request.extensions.length === 0 ? ["            (none)"] : told)]],
-    ["extensions", ["            Requested Extensions:", ...request.extensions.flatMap((one) => extensionLines(one, 16))]],
+    [
+      "attributes",
+      [
+        "        Attributes:",
+        ...(told.length === 0 && request.extensions.length === 0 ? ["            (none)"] : told),
+      ],
+    ],
+    [
+      "extensions",
+      ["            Requested Extensions:", ...request.extensions.flatMap((one) => extensionLines(one, 16))],
+    ],
     ["sigdump", signatureLines(request.algorithm, request.signature)],
   ];
   return printed(lines, without);

@@ -37,13 +37,17 @@ const same = (one: X509Certificate) => (other: X509Certificate) => one.raw.equal
 const signsItself = (one: X509Certificate): boolean => one.checkIssued(one) && one.verify(one.publicKey);
 
 /** Trusted ones are looked for first; once the way is among them, it stays there. */
-function wayUp(from: X509Certificate, { trusted, untrusted, partial }: Trust): Omit<Chain, "problems"> & { readonly trusted: boolean } {
+function wayUp(
+  from: X509Certificate,
+  { trusted, untrusted, partial }: Trust,
+): Omit<Chain, "problems"> & { readonly trusted: boolean } {
   const way = [from];
   let own = 1;
   for (;;) {
     const last = way.at(-1)!;
     const known = trusted.some(same(last));
-    if (known && (partial || signsItself(last))) return { certificates: way, untrusted: Math.min(own, way.length - 1), trusted: true };
+    if (known && (partial || signsItself(last)))
+      return { certificates: way, untrusted: Math.min(own, way.length - 1), trusted: true };
     if (signsItself(last)) return { certificates: way, untrusted: own, trusted: false };
     const issues = (one: X509Certificate): boolean => last.checkIssued(one) && !way.some(same(one));
     const trustedIssuer = trusted.find(issues);
@@ -64,7 +68,9 @@ const allows = (usage: Buffer | undefined, ...names: readonly (keyof typeof KEY_
 
 /** How many authorities may follow below, where a certificate limits that. */
 function pathLength(extensions: readonly Extension[]): number {
-  const length = readDer(valueOf(extensions, EXTENSION.basicConstraints) ?? Buffer.alloc(0)).find(({ tag }) => tag === TAG.integer);
+  const length = readDer(valueOf(extensions, EXTENSION.basicConstraints) ?? Buffer.alloc(0)).find(
+    ({ tag }) => tag === TAG.integer,
+  );
   return length === undefined ? Number.POSITIVE_INFINITY : length.content[0]!;
 }
 
@@ -72,15 +78,32 @@ function isAuthority(certificate: X509Certificate, extensions: readonly Extensio
   const constraints = valueOf(extensions, EXTENSION.basicConstraints);
   if (!allows(valueOf(extensions, EXTENSION.keyUsage), "keyCertSign")) return false;
   if (constraints === undefined)
-    return partsOf(certificate).version === 1 ? signsItself(certificate) : extensions.some(({ oid }) => oid === EXTENSION.keyUsage);
+    return partsOf(certificate).version === 1
+      ? signsItself(certificate)
+      : extensions.some(({ oid }) => oid === EXTENSION.keyUsage);
   return readDer(constraints).some(({ tag, content }) => tag === TAG.boolean && content[0] !== 0);
 }
 
-function servesPurpose(extensions: readonly Extension[], purpose: "sslclient" | "sslserver", authority: boolean): boolean {
-  const purposes = readDer(valueOf(extensions, EXTENSION.extendedKeyUsage) ?? Buffer.alloc(0)).map(({ content }) => oidText(content));
-  if (purposes.length > 0 && !purposes.includes(purpose === "sslserver" ? PURPOSE.serverAuth : PURPOSE.clientAuth)) return false;
+function servesPurpose(
+  extensions: readonly Extension[],
+  purpose: "sslclient" | "sslserver",
+  authority: boolean,
+): boolean {
+  const purposes = readDer(valueOf(extensions, EXTENSION.extendedKeyUsage) ?? Buffer.alloc(0)).map(({ content }) =>
+    oidText(content),
+  );
+  if (purposes.length > 0 && !purposes.includes(purpose === "sslserver" ? PURPOSE.serverAuth : PURPOSE.clientAuth))
+    return false;
   const usage = valueOf(extensions, EXTENSION.keyUsage);
-  return authority || allows(usage, "digitalSignature", "keyAgreement", ...(purpose === "sslserver" ? (["keyEncipherment"] as const) : []));
+  return (
+    authority ||
+    allows(
+      usage,
+      "digitalSignature",
+      "keyAgreement",
+      ...(purpose === "sslserver" ? (["keyEncipherment"] as const) : []),
+    )
+  );
 }
 
 /** Problems with what certificates say they are for, from the first one up. */
@@ -88,10 +111,12 @@ function extensionProblems(certificates: readonly X509Certificate[], purpose: Tr
   return certificates.flatMap((certificate, depth) => {
     const { extensions } = partsOf(certificate);
     const problems: Problem[] = [];
-    if (depth > 0 && !isAuthority(certificate, extensions)) problems.push({ code: 79, text: "invalid CA certificate", depth, last: false });
+    if (depth > 0 && !isAuthority(certificate, extensions))
+      problems.push({ code: 79, text: "invalid CA certificate", depth, last: false });
     if (purpose !== undefined && !servesPurpose(extensions, purpose, depth > 0))
       problems.push({ code: 26, text: "unsuitable certificate purpose", depth, last: false });
-    if (depth > 1 && depth - 1 > pathLength(extensions)) problems.push({ code: 25, text: "path length constraint exceeded", depth, last: false });
+    if (depth > 1 && depth - 1 > pathLength(extensions))
+      problems.push({ code: 25, text: "path length constraint exceeded", depth, last: false });
     return problems;
   });
 }
@@ -102,9 +127,12 @@ function signatureProblems(certificates: readonly X509Certificate[], now: number
     .flatMap((certificate, depth) => {
       const issuer = certificates[depth + 1];
       const problems: Problem[] = [];
-      if (issuer !== undefined && !certificate.verify(issuer.publicKey)) problems.push({ code: 7, text: "certificate signature failure", depth, last: true });
-      if (Date.parse(certificate.validFrom) > now) problems.push({ code: 9, text: "certificate is not yet valid", depth, last: true });
-      if (Date.parse(certificate.validTo) < now) problems.push({ code: 10, text: "certificate has expired", depth, last: false });
+      if (issuer !== undefined && !certificate.verify(issuer.publicKey))
+        problems.push({ code: 7, text: "certificate signature failure", depth, last: true });
+      if (Date.parse(certificate.validFrom) > now)
+        problems.push({ code: 9, text: "certificate is not yet valid", depth, last: true });
+      if (Date.parse(certificate.validTo) < now)
+        problems.push({ code: 10, text: "certificate has expired", depth, last: false });
       return problems.reverse();
     })
     .reverse();
@@ -112,8 +140,12 @@ function signatureProblems(certificates: readonly X509Certificate[], now: number
 
 function nameProblems(certificate: X509Certificate, { host, address }: Trust): Problem[] {
   return [
-    ...(host !== undefined && certificate.checkHost(host) === undefined ? [{ code: 62, text: "hostname mismatch", depth: 0, last: true }] : []),
-    ...(address !== undefined && certificate.checkIP(address) === undefined ? [{ code: 64, text: "IP address mismatch", depth: 0, last: true }] : []),
+    ...(host !== undefined && certificate.checkHost(host) === undefined
+      ? [{ code: 62, text: "hostname mismatch", depth: 0, last: true }]
+      : []),
+    ...(address !== undefined && certificate.checkIP(address) === undefined
+      ? [{ code: 64, text: "IP address mismatch", depth: 0, last: true }]
+      : []),
   ];
 }
 

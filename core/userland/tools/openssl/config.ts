@@ -24,14 +24,17 @@ export interface ConfigReader {
 export function readConfig(text: string, { command, file, env }: ConfigReader): Config {
   const sections = new Map<string, Map<string, string>>([[TOP, new Map()]]);
   let current = TOP;
-  const lookUp = (section: string, name: string): string | undefined => sections.get(section)?.get(name) ?? sections.get(TOP)!.get(name);
+  const lookUp = (section: string, name: string): string | undefined =>
+    sections.get(section)?.get(name) ?? sections.get(TOP)!.get(name);
   const lines = text.split(/\r?\n/);
   for (let at = 0; at < lines.length; at++) {
     const first = at + 1;
     let line = lines[at]!;
     while (/(^|[^\\])\\$/.test(line) && at + 1 < lines.length) line = line.slice(0, -1) + lines[++at]!;
     const fail = (why: string): OpensslError =>
-      new OpensslError(`${command}: Error on line ${first} of config file "${file}"\nerror:configuration file routines:${why}`);
+      new OpensslError(
+        `${command}: Error on line ${first} of config file "${file}"\nerror:configuration file routines:${why}`,
+      );
     const bare = withoutComment(line).trim();
     const title = /^\[\s*([^\]]*?)\s*\]$/.exec(bare)?.[1];
     if (title !== undefined) {
@@ -64,13 +67,17 @@ function withoutComment(line: string): string {
 const ESCAPES: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t", b: "\b" };
 
 function unquoted(text: string, variable: (section: string | undefined, name: string) => string): string {
-  const part = /\\(.)|"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|\$(?:\{(?:(\w+)::)?(\w+)\}|\((?:(\w+)::)?(\w+)\)|(?:(\w+)::)?(\w+))/g;
-  return text.replace(part, (_, escaped?: string, double?: string, single?: string, ...names: (string | undefined)[]) => {
-    if (escaped !== undefined) return ESCAPES[escaped] ?? escaped;
-    const quoted = double ?? single;
-    if (quoted !== undefined) return quoted.replace(/\\(.)/g, (__, letter: string) => ESCAPES[letter] ?? letter);
-    return variable(names[0] ?? names[2] ?? names[4], names[1] ?? names[3] ?? names[5] ?? "");
-  });
+  const part =
+    /\\(.)|"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|\$(?:\{(?:(\w+)::)?(\w+)\}|\((?:(\w+)::)?(\w+)\)|(?:(\w+)::)?(\w+))/g;
+  return text.replace(
+    part,
+    (_, escaped?: string, double?: string, single?: string, ...names: (string | undefined)[]) => {
+      if (escaped !== undefined) return ESCAPES[escaped] ?? escaped;
+      const quoted = double ?? single;
+      if (quoted !== undefined) return quoted.replace(/\\(.)/g, (__, letter: string) => ESCAPES[letter] ?? letter);
+      return variable(names[0] ?? names[2] ?? names[4], names[1] ?? names[3] ?? names[5] ?? "");
+    },
+  );
 }
 
 /** Where openssl looks if no file is named. */

@@ -6,7 +6,11 @@ import { DIGESTS, OpensslError, type OpensslOptions, readOpenssl } from "./optio
 import { encryptionPassword } from "./pass-phrase.ts";
 
 /** Each is also a command of its own: `openssl aes-256-cbc`. */
-export const ENC_CIPHERS = ["128", "192", "256"].flatMap((bits) => [`aes${bits}`, `aes-${bits}-cbc`, `aes-${bits}-ctr`]);
+export const ENC_CIPHERS = ["128", "192", "256"].flatMap((bits) => [
+  `aes${bits}`,
+  `aes-${bits}-cbc`,
+  `aes-${bits}-ctr`,
+]);
 
 const MAGIC = Buffer.from("Salted__");
 const SALT_BYTES = 8;
@@ -16,9 +20,11 @@ const WEAK = "*** WARNING : deprecated key derivation used.\nUsing -iter or -pbk
 /** Key and first vector, one behind the other. */
 function derived(io: ProgramIo, options: OpensslOptions, password: string, salt: Buffer, length: number): Buffer {
   const digest = options.value("md") ?? "sha256";
-  if (!DIGESTS.split(" ").includes(digest)) throw new OpensslError(`enc: Unknown option or message digest: ${digest}\nenc: Use -help for summary.`);
+  if (!DIGESTS.split(" ").includes(digest))
+    throw new OpensslError(`enc: Unknown option or message digest: ${digest}\nenc: Use -help for summary.`);
   const rounds = options.number("iter", ROUNDS);
-  if (rounds < 1) throw new OpensslError(`enc: Non-positive number "${rounds}" for option -iter\nenc: Use -help for summary.`);
+  if (rounds < 1)
+    throw new OpensslError(`enc: Non-positive number "${rounds}" for option -iter\nenc: Use -help for summary.`);
   if (options.has("pbkdf2") || options.has("iter")) return pbkdf2Sync(password, salt, rounds, length, digest);
   io.stderr.write(WEAK);
   // EVP_BytesToKey
@@ -42,7 +48,11 @@ function crypted(io: ProgramIo, options: OpensslOptions, cipher: string, passwor
   const head = salt.length === 0 ? salt : Buffer.concat([MAGIC, salt]);
   const { keyLength, ivLength = 0 } = getCipherInfo(cipher)!;
   const secret = derived(io, options, password, salt, keyLength + ivLength);
-  const work = (opens ? createDecipheriv : createCipheriv)(cipher, secret.subarray(0, keyLength), secret.subarray(keyLength));
+  const work = (opens ? createDecipheriv : createCipheriv)(
+    cipher,
+    secret.subarray(0, keyLength),
+    secret.subarray(keyLength),
+  );
   if (!opens) return Buffer.concat([head, work.update(data), work.final()]);
   try {
     return Buffer.concat([work.update(data.subarray(head.length)), work.final()]);
@@ -52,15 +62,25 @@ function crypted(io: ProgramIo, options: OpensslOptions, cipher: string, passwor
 }
 
 export async function enc(io: ProgramIo, argv: readonly string[]): Promise<number> {
-  const options = readOpenssl("enc", argv, "in out pass k kfile md iter", `e d a base64 A salt nosalt pbkdf2 ${ENC_CIPHERS.join(" ")}`);
+  const options = readOpenssl(
+    "enc",
+    argv,
+    "in out pass k kfile md iter",
+    `e d a base64 A salt nosalt pbkdf2 ${ENC_CIPHERS.join(" ")}`,
+  );
   const [opens, isText] = [options.has("d"), options.has("a") || options.has("base64")];
   const cipher = ENC_CIPHERS.find((name) => options.has(name))?.replace(/^aes(\d+)$/, "aes-$1-cbc");
-  const source = options.has("k") ? `pass:${options.value("k")}` : options.has("kfile") ? `file:${options.value("kfile")}` : options.value("pass");
+  const source = options.has("k")
+    ? `pass:${options.value("k")}`
+    : options.has("kfile")
+      ? `file:${options.value("kfile")}`
+      : options.value("pass");
   const password = cipher && (await encryptionPassword(io, source, cipher, opens));
   const read = await openInput(io, options.value("in"));
   const given = isText && opens ? Buffer.from(read.toString("latin1"), "base64") : read;
   const made = cipher === undefined ? given : crypted(io, options, cipher, password!, given);
-  const text = (): string => (options.has("A") ? made.toString("base64") : made.toString("base64").replace(/.{1,64}/g, "$&\n"));
+  const text = (): string =>
+    options.has("A") ? made.toString("base64") : made.toString("base64").replace(/.{1,64}/g, "$&\n");
   writeOutput(io, options.value("out"), isText && !opens ? text() : made);
   return 0;
 }

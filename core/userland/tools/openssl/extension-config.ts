@@ -1,7 +1,14 @@
 /** Extensions as configuration files write them (x509v3_config(5ssl)): subjectAltName = @alt_names, keyUsage = critical,digitalSignature. */
 import { isIP } from "node:net";
 import { TAG, der, derFlags, derInteger, derOid } from "../../../base/tls/der.ts";
-import { EXTENSION, type Extension, KEY_USAGE, basicConstraints, extendedKeyUsage, subjectKeyId } from "../../../base/tls/extensions.ts";
+import {
+  EXTENSION,
+  type Extension,
+  KEY_USAGE,
+  basicConstraints,
+  extendedKeyUsage,
+  subjectKeyId,
+} from "../../../base/tls/extensions.ts";
 import { generalName } from "../../../base/tls/self-signed.ts";
 import type { Config, Section } from "./config.ts";
 import { EXTENSIONS, NETSCAPE_TYPES, PURPOSES } from "./extension-names.ts";
@@ -22,7 +29,10 @@ export interface ExtensionSource {
   readonly issuer: IssuerIds | undefined;
 }
 
-const ANYBODY = { subjectKeyId: Buffer.alloc(20), issuer: { keyId: Buffer.alloc(20), issuer: der(TAG.sequence), serial: Buffer.from([1]) } };
+const ANYBODY = {
+  subjectKeyId: Buffer.alloc(20),
+  issuer: { keyId: Buffer.alloc(20), issuer: der(TAG.sequence), serial: Buffer.from([1]) },
+};
 
 /** Why a line makes no extension, in openssl's words. */
 class ExtensionError extends Error {}
@@ -86,7 +96,8 @@ function authorityId(parts: readonly Part[], issuer: IssuerIds | undefined): Buf
   if (given.has("none")) return der(TAG.sequence);
   if (issuer === undefined) throw new ExtensionError("no issuer certificate");
   const keyId = given.has("keyid") ? issuer.keyId : undefined;
-  if (keyId === undefined && (given.get("keyid") === "always" || !given.has("issuer"))) throw new ExtensionError("unable to get issuer keyid");
+  if (keyId === undefined && (given.get("keyid") === "always" || !given.has("issuer")))
+    throw new ExtensionError("unable to get issuer keyid");
   const named = given.get("issuer") === "always" || (given.has("issuer") && keyId === undefined);
   const serial = derInteger(issuer.serial);
   return der(
@@ -122,7 +133,10 @@ function extensionOf(name: string, text: string, source: ExtensionSource): Exten
     case EXTENSION.subjectKeyId:
       return value === "none"
         ? { ...subjectKeyId(Buffer.alloc(0)), critical }
-        : { ...subjectKeyId(value === "hash" ? source.subjectKeyId : Buffer.from(value.replaceAll(":", ""), "hex")), critical };
+        : {
+            ...subjectKeyId(value === "hash" ? source.subjectKeyId : Buffer.from(value.replaceAll(":", ""), "hex")),
+            critical,
+          };
     case EXTENSION.authorityKeyId:
       return { oid, critical, value: authorityId(parts, source.issuer) };
     default:
@@ -158,12 +172,18 @@ export function withExtensions(all: readonly Extension[], more: readonly Extensi
  * What openssl 3 adds by itself to a certificate that has extensions: the identifiers of both keys. "none" in the configuration keeps one out.
  * @param selfSigned needs no identifier of its authority
  */
-export function withKeyIds(extensions: readonly Extension[], source: ExtensionSource, selfSigned: boolean): Extension[] {
+export function withKeyIds(
+  extensions: readonly Extension[],
+  source: ExtensionSource,
+  selfSigned: boolean,
+): Extension[] {
   if (extensions.length === 0) return [];
   const has = (oid: string): boolean => extensions.some((one) => one.oid === oid);
   const added = [
     ...(has(EXTENSION.subjectKeyId) ? [] : [subjectKeyId(source.subjectKeyId)]),
-    ...(has(EXTENSION.authorityKeyId) || selfSigned ? [] : [extensionOf("authorityKeyIdentifier", "keyid, issuer", source)]),
+    ...(has(EXTENSION.authorityKeyId) || selfSigned
+      ? []
+      : [extensionOf("authorityKeyIdentifier", "keyid, issuer", source)]),
   ];
   const isIdentifier = (oid: string): boolean => oid === EXTENSION.subjectKeyId || oid === EXTENSION.authorityKeyId;
   return [...extensions, ...added].filter(({ oid, value }) => !isIdentifier(oid) || value.length > 2);

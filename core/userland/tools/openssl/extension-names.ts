@@ -26,8 +26,10 @@ const PURPOSE_NAMES = [
   ["anyExtendedKeyUsage", "Any Extended Key Usage", "2.5.29.37.0"],
 ] as const;
 
-const numbers = (names: readonly (readonly [string, string, string])[]): ReadonlyMap<string, string> => new Map(names.map(([short, , oid]) => [short, oid]));
-const titles = (names: readonly (readonly [string, string, string])[]): ReadonlyMap<string, string> => new Map(names.map(([, title, oid]) => [oid, title]));
+const numbers = (names: readonly (readonly [string, string, string])[]): ReadonlyMap<string, string> =>
+  new Map(names.map(([short, , oid]) => [short, oid]));
+const titles = (names: readonly (readonly [string, string, string])[]): ReadonlyMap<string, string> =>
+  new Map(names.map(([, title, oid]) => [oid, title]));
 
 /** Numbers by short name, and titles by number. */
 export const EXTENSIONS = numbers(EXTENSION_NAMES);
@@ -48,5 +50,22 @@ export const USAGE_TITLES = [
   "Decipher Only",
 ];
 
-export const NETSCAPE_TYPES: Readonly<Record<string, number>> = { client: 0, server: 1, email: 2, objsign: 3, sslCA: 5, emailCA: 6, objCA: 7 };
-export const NETSCAPE_TITLES = ["SSL Client", "SSL Server", "S/MIME", "Object Signing", "Unused", "SSL CA", "S/MIME CA", "Object Signing CA"];
+export const NETSCAPE_TYPES: Readonly<Record<string, number>> = {
+  client: 0,
+  server: 1,
+  email: 2,
+  objsign: 3,
+  sslCA: 5,
+  emailCA: 6,
+  objCA: 7,
+};
+export const NETSCAPE_TITLES = [
+  "SSL Client",
+  "SSL Server",
+  "S/MIME",
+  "Object Signing",
+  "Unused",
+  "SSL CA",
+  "S/MIME CA",
+  "Object Signing CA",
+];

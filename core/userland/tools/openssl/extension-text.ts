@@ -2,7 +2,14 @@
 import { TAG, type DerValue, oidText, readDer } from "../../../base/tls/der.ts";
 import { attributeName, readName } from "../../../base/tls/distinguished-name.ts";
 import { EXTENSION, type Extension } from "../../../base/tls/extensions.ts";
-import { EXTENSIONS, EXTENSION_TITLES, NETSCAPE_COMMENT, NETSCAPE_TITLES, PURPOSE_TITLES, USAGE_TITLES } from "./extension-names.ts";
+import {
+  EXTENSIONS,
+  EXTENSION_TITLES,
+  NETSCAPE_COMMENT,
+  NETSCAPE_TITLES,
+  PURPOSE_TITLES,
+  USAGE_TITLES,
+} from "./extension-names.ts";
 import { colons } from "./hex.ts";
 
 /** The titles of the flags that are set. */

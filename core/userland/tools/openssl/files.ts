@@ -4,7 +4,8 @@ import type { ProgramIo } from "../../../programs/program.ts";
 import { OpensslError } from "./options.ts";
 import { readFileSync, writeFileSync } from "../../../base/platform/permissions/fs.ts";
 
-const isStdin = (file: string | undefined): file is undefined | "-" => file === undefined || file === "-" || file === "/dev/stdin";
+const isStdin = (file: string | undefined): file is undefined | "-" =>
+  file === undefined || file === "-" || file === "/dev/stdin";
 
 async function stdinOf(io: ProgramIo): Promise<Buffer> {
   const parts: Buffer[] = [];
@@ -18,7 +19,9 @@ export async function openInput(io: ProgramIo, file: string | undefined, then = 
   try {
     return readFileSync(io.path(file));
   } catch (error) {
-    throw new OpensslError(`Can't open "${file}" for reading, ${fileError(error)}${then === "" ? "" : `\n${then}`}`, { cause: error });
+    throw new OpensslError(`Can't open "${file}" for reading, ${fileError(error)}${then === "" ? "" : `\n${then}`}`, {
+      cause: error,
+    });
   }
 }
 
@@ -28,7 +31,9 @@ export async function loadText(io: ProgramIo, file: string | undefined, what: st
   try {
     return readFileSync(io.path(file), "latin1");
   } catch {
-    throw new OpensslError(`Could not open file or uri for loading ${what} from ${file}${then === "" ? "" : `\n${then}`}`);
+    throw new OpensslError(
+      `Could not open file or uri for loading ${what} from ${file}${then === "" ? "" : `\n${then}`}`,
+    );
   }
 }
 

@@ -15,7 +15,13 @@ export async function genrsa(io: ProgramIo, argv: readonly string[]): Promise<nu
   if (!/^\d+$/.test(bits)) throw new OpensslError(`genrsa: Can't parse "${bits}" as a number`);
   if (Number(bits) < 512) throw new OpensslError("genrsa: Error generating RSA key: 512 bits are the least");
   const key = await rsaKey(Number(bits));
-  const text = await privateKeyText(io, key, options.has("traditional") ? "traditional" : "pkcs8", cipherOf(options), options.value("passout"));
+  const text = await privateKeyText(
+    io,
+    key,
+    options.has("traditional") ? "traditional" : "pkcs8",
+    cipherOf(options),
+    options.value("passout"),
+  );
   writePrivate(io, "genrsa", options.value("out"), text);
   return 0;
 }
@@ -27,11 +33,19 @@ export async function genpkey(io: ProgramIo, argv: readonly string[]): Promise<n
   if (!/^(rsa|ec|ed25519)$/i.test(algorithm)) throw new OpensslError(`Error initializing ${algorithm} context`);
   const wrong = options
     .values("pkeyopt")
-    .find((option) => !/^(rsa_keygen_bits:\d+|rsa_keygen_pubexp:65537|ec_paramgen_curve:.+|ec_param_enc:named_curve)$/.test(option));
+    .find(
+      (option) =>
+        !/^(rsa_keygen_bits:\d+|rsa_keygen_pubexp:65537|ec_paramgen_curve:.+|ec_param_enc:named_curve)$/.test(option),
+    );
   if (wrong !== undefined) throw new OpensslError(`genpkey: Error setting ${wrong} parameter:`);
   const key = await makeKey(algorithm, options.values("pkeyopt")).catch(() => undefined);
   if (key === undefined) throw new OpensslError(`genpkey: Error generating ${algorithm} key`);
-  writePrivate(io, "genpkey", options.value("out"), await privateKeyText(io, key, "pkcs8", cipherOf(options), options.value("pass")));
+  writePrivate(
+    io,
+    "genpkey",
+    options.value("out"),
+    await privateKeyText(io, key, "pkcs8", cipherOf(options), options.value("pass")),
+  );
   return 0;
 }
 
@@ -47,10 +61,16 @@ export async function ecparam(io: ProgramIo, argv: readonly string[]): Promise<n
   const name = options.value("name");
   if (name === undefined) throw new OpensslError("Unable to load parameters from <NULL>");
   const key = await makeEc(name).catch(() => undefined);
-  if (key === undefined) throw new OpensslError(options.has("genkey") ? "unable to generate key" : `unknown curve name (${name})`);
+  if (key === undefined)
+    throw new OpensslError(options.has("genkey") ? "unable to generate key" : `unknown curve name (${name})`);
   const curve = options.has("noout") ? "" : curveBlock(key);
   if (options.has("genkey")) {
-    writePrivate(io, "ecparam", options.value("out"), curve + (await privateKeyText(io, key, "traditional", undefined, undefined)));
+    writePrivate(
+      io,
+      "ecparam",
+      options.value("out"),
+      curve + (await privateKeyText(io, key, "traditional", undefined, undefined)),
+    );
   } else writeOutput(io, options.value("out"), curve);
   return 0;
 }

@@ -9,7 +9,9 @@ export function colons(bytes: Buffer, upper = false): string {
 export function hexRows(bytes: Buffer, perRow: number, indent: number): string[] {
   const lines: string[] = [];
   for (let at = 0; at < bytes.length; at += perRow) {
-    lines.push(`${" ".repeat(indent)}${colons(bytes.subarray(at, at + perRow))}${at + perRow < bytes.length ? ":" : ""}`);
+    lines.push(
+      `${" ".repeat(indent)}${colons(bytes.subarray(at, at + perRow))}${at + perRow < bytes.length ? ":" : ""}`,
+    );
   }
   return lines;
 }

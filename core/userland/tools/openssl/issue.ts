@@ -72,7 +72,8 @@ export function serialOf(command: string, text: string): Buffer {
 export function digestOf(options: OpensslOptions, configured = "default"): Digest {
   const otherwise = configured === "default" ? "sha256" : configured.toLowerCase();
   const name = DIGESTS.split(" ").find((one) => options.has(one)) ?? otherwise;
-  if (!/^sha(1|256|384|512)$/.test(name)) throw new OpensslError(`certificates are signed with SHA-1 or SHA-2 here, not with ${name}`);
+  if (!/^sha(1|256|384|512)$/.test(name))
+    throw new OpensslError(`certificates are signed with SHA-1 or SHA-2 here, not with ${name}`);
   return name as Digest;
 }
 
@@ -91,7 +92,8 @@ export async function loadAuthority(io: ProgramIo, options: OpensslOptions): Pro
   const file = options.value("CA")!;
   const text = await loadText(io, file, "CA certificate", "Unable to load CA certificate");
   const certificate = certificateIn(Buffer.from(text, "latin1"));
-  if (certificate === undefined) throw new OpensslError(`Could not read CA certificate from ${file}\nUnable to load CA certificate`);
+  if (certificate === undefined)
+    throw new OpensslError(`Could not read CA certificate from ${file}\nUnable to load CA certificate`);
   const key = await loadPrivateKey(io, options.value("CAkey") ?? file, "CA private key", options.value("passin"));
   if (!certificate.checkPrivateKey(key)) throw new OpensslError("CA certificate and CA private key do not match");
   return { certificate, key };

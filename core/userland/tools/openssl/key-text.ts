@@ -14,7 +14,10 @@ function numberLines(label: string, text: string | undefined, indent: number): s
   const value = BigInt(`0x${bytes.toString("hex") || "0"}`);
   const pad = " ".repeat(indent);
   if (value < 2n ** 64n) return [`${pad}${label}: ${value} (0x${value.toString(16)})`];
-  return [`${pad}${label}:`, ...hexRows(bytes[0]! >= 0x80 ? Buffer.concat([Buffer.from([0]), bytes]) : bytes, PER_ROW, indent + 4)];
+  return [
+    `${pad}${label}:`,
+    ...hexRows(bytes[0]! >= 0x80 ? Buffer.concat([Buffer.from([0]), bytes]) : bytes, PER_ROW, indent + 4),
+  ];
 }
 
 function bytesLines(label: string, bytes: Buffer, indent: number): string[] {
@@ -32,12 +35,14 @@ function curveLines(jwk: JsonWebKey, indent: number): string[] {
   ];
 }
 
-const bitsOf = (key: KeyObject, jwk: JsonWebKey): number => key.asymmetricKeyDetails?.modulusLength ?? (Number(jwk.crv?.replace(/\D*/, "")) || 0);
+const bitsOf = (key: KeyObject, jwk: JsonWebKey): number =>
+  key.asymmetricKeyDetails?.modulusLength ?? (Number(jwk.crv?.replace(/\D*/, "")) || 0);
 
 export function publicKeyLines(key: KeyObject, indent: number): string[] {
   const jwk = key.export({ format: "jwk" });
   const pad = " ".repeat(indent);
-  if (key.asymmetricKeyType === "ed25519") return [`${pad}ED25519 Public-Key:`, ...bytesLines("pub", bytesOf(jwk.x), indent)];
+  if (key.asymmetricKeyType === "ed25519")
+    return [`${pad}ED25519 Public-Key:`, ...bytesLines("pub", bytesOf(jwk.x), indent)];
   const head = `${pad}Public-Key: (${bitsOf(key, jwk)} bit)`;
   return key.asymmetricKeyType === "rsa"
     ? [head, ...numberLines("Modulus", jwk.n, indent), ...numberLines("Exponent", jwk.e, indent)]
@@ -49,7 +54,8 @@ export function privateKeyLines(key: KeyObject): string[] {
   if (key.asymmetricKeyType === "ed25519") {
     return ["ED25519 Private-Key:", ...bytesLines("priv", bytesOf(jwk.d), 0), ...bytesLines("pub", bytesOf(jwk.x), 0)];
   }
-  if (key.asymmetricKeyType !== "rsa") return [`Private-Key: (${bitsOf(key, jwk)} bit)`, ...bytesLines("priv", bytesOf(jwk.d), 0), ...curveLines(jwk, 0)];
+  if (key.asymmetricKeyType !== "rsa")
+    return [`Private-Key: (${bitsOf(key, jwk)} bit)`, ...bytesLines("priv", bytesOf(jwk.d), 0), ...curveLines(jwk, 0)];
   const parts = [
     ["modulus", jwk.n],
     ["publicExponent", jwk.e],
@@ -60,7 +66,10 @@ export function privateKeyLines(key: KeyObject): string[] {
     ["exponent2", jwk.dq],
     ["coefficient", jwk.qi],
   ] as const;
-  return [`Private-Key: (${bitsOf(key, jwk)} bit, 2 primes)`, ...parts.flatMap(([label, value]) => numberLines(label, value, 0))];
+  return [
+    `Private-Key: (${bitsOf(key, jwk)} bit, 2 primes)`,
+    ...parts.flatMap(([label, value]) => numberLines(label, value, 0)),
+  ];
 }
 
 const ALGORITHMS: Readonly<Record<string, string>> = { rsa: "rsaEncryption", ec: "id-ecPublicKey", ed25519: "ED25519" };
@@ -68,7 +77,11 @@ const ALGORITHMS: Readonly<Record<string, string>> = { rsa: "rsaEncryption", ec:
 /** The key in a certificate or a request, under the line that names its place. */
 export function subjectKeyLines(key: KeyObject): string[] {
   const kind = key.asymmetricKeyType ?? "";
-  return ["        Subject Public Key Info:", `            Public Key Algorithm: ${ALGORITHMS[kind] ?? kind}`, ...publicKeyLines(key, 16)];
+  return [
+    "        Subject Public Key Info:",
+    `            Public Key Algorithm: ${ALGORITHMS[kind] ?? kind}`,
+    ...publicKeyLines(key, 16),
+  ];
 }
 
 /** `Modulus=`, by which people see whether a key belongs to a certificate. */

@@ -11,15 +11,27 @@ const PLAIN = `noout text check pubin pubout ${CIPHERS}`;
 
 const publicHalf = (key: KeyObject): KeyObject => (key.type === "private" ? createPublicKey(key) : key);
 
-const textOf = (key: KeyObject): string => `${(key.type === "private" ? privateKeyLines(key) : publicKeyLines(key, 0)).join("\n")}\n`;
+const textOf = (key: KeyObject): string =>
+  `${(key.type === "private" ? privateKeyLines(key) : publicKeyLines(key, 0)).join("\n")}\n`;
 
 const input = (io: ProgramIo, options: OpensslOptions, what: string): Promise<KeyObject> =>
-  (options.has("pubin") ? loadKey : loadPrivateKey)(io, options.value("in"), options.has("pubin") ? "public key" : what, options.value("passin"));
+  (options.has("pubin") ? loadKey : loadPrivateKey)(
+    io,
+    options.value("in"),
+    options.has("pubin") ? "public key" : what,
+    options.value("passin"),
+  );
 
 /** The key in the form that it is asked for, where it is. */
-async function encoded(io: ProgramIo, options: OpensslOptions, key: KeyObject, form: "pkcs8" | "traditional"): Promise<string> {
+async function encoded(
+  io: ProgramIo,
+  options: OpensslOptions,
+  key: KeyObject,
+  form: "pkcs8" | "traditional",
+): Promise<string> {
   if (options.has("noout")) return "";
-  if (options.has("pubout") || key.type === "public") return publicHalf(key).export({ type: "spki", format: "pem" }).toString();
+  if (options.has("pubout") || key.type === "public")
+    return publicHalf(key).export({ type: "spki", format: "pem" }).toString();
   return privateKeyText(io, key, form, cipherOf(options), options.value("passout"));
 }
 
@@ -66,6 +78,12 @@ export async function ec(io: ProgramIo, argv: readonly string[]): Promise<number
   io.stderr.write("read EC key\n");
   if (options.has("check")) io.stderr.write("EC Key valid.\n");
   if (!options.has("noout")) io.stderr.write("writing EC key\n");
-  write(io, "ec", options, key, (options.has("text") ? textOf(key) : "") + (await encoded(io, options, key, "traditional")));
+  write(
+    io,
+    "ec",
+    options,
+    key,
+    (options.has("text") ? textOf(key) : "") + (await encoded(io, options, key, "traditional")),
+  );
   return 0;
 }

@@ -8,7 +8,9 @@ import { OpensslError } from "./options.ts";
 /** Bytes that are no letters of ASCII, by number. */
 const visible = (value: string): string =>
   [...Buffer.from(value)]
-    .map((byte) => (byte < 0x20 || byte > 0x7e ? `\\${byte.toString(16).toUpperCase().padStart(2, "0")}` : String.fromCharCode(byte)))
+    .map((byte) =>
+      byte < 0x20 || byte > 0x7e ? `\\${byte.toString(16).toUpperCase().padStart(2, "0")}` : String.fromCharCode(byte),
+    )
     .join("");
 
 const quoted = (value: string): string => {
@@ -18,30 +20,43 @@ const quoted = (value: string): string => {
 
 const escaped = (value: string): string => visible(value.replace(/[,+"\\<>;]|^[ #]| $/g, "\\$&"));
 
-function joined(parts: readonly NamePart[], between: string, together: string, text: (part: NamePart) => string): string {
+function joined(
+  parts: readonly NamePart[],
+  between: string,
+  together: string,
+  text: (part: NamePart) => string,
+): string {
   return parts.map((part, at) => `${at === 0 ? "" : part.joined === true ? together : between}${text(part)}`).join("");
 }
 
 /** By the name that -nameopt has for it. */
 const STYLES: Readonly<Record<string, (parts: readonly NamePart[]) => string>> = {
   oneline: (parts) => joined(parts, ", ", " + ", ({ type, value }) => `${attributeName(type)} = ${quoted(value)}`),
-  rfc2253: (parts) => joined([...parts].reverse(), ",", "+", ({ type, value }) => `${attributeName(type)}=${escaped(value)}`),
-  compat: (parts) => joined(parts, "/", "/", ({ type, value }) => `${attributeName(type)}=${value}`).replace(/^(?=.)/, "/"),
+  rfc2253: (parts) =>
+    joined([...parts].reverse(), ",", "+", ({ type, value }) => `${attributeName(type)}=${escaped(value)}`),
+  compat: (parts) =>
+    joined(parts, "/", "/", ({ type, value }) => `${attributeName(type)}=${value}`).replace(/^(?=.)/, "/"),
 };
 
 /** @param name as DER. @param style as -nameopt takes it. @throws OpensslError */
 export function nameText(name: Buffer, style = "oneline"): string {
   const print = STYLES[style.toLowerCase()];
-  if (print === undefined) throw new OpensslError(`Invalid -nameopt argument ${style}; here there are ${Object.keys(STYLES).join(", ")}`);
+  if (print === undefined)
+    throw new OpensslError(`Invalid -nameopt argument ${style}; here there are ${Object.keys(STYLES).join(", ")}`);
   return print(readName(name));
 }
 
-export const subjectText = (certificate: X509Certificate, style?: string): string => nameText(partsOf(certificate).subject, style);
-export const issuerText = (certificate: X509Certificate, style?: string): string => nameText(partsOf(certificate).issuer, style);
+export const subjectText = (certificate: X509Certificate, style?: string): string =>
+  nameText(partsOf(certificate).subject, style);
+export const issuerText = (certificate: X509Certificate, style?: string): string =>
+  nameText(partsOf(certificate).issuer, style);
 
 /** The number by which OpenSSL finds an authority's file in a folder: of the name in small letters, with single blanks. */
 export function nameHash(name: Buffer): string {
-  const plain = readName(name).map((part) => ({ ...part, value: part.value.trim().replace(/\s+/g, " ").toLowerCase() }));
+  const plain = readName(name).map((part) => ({
+    ...part,
+    value: part.value.trim().replace(/\s+/g, " ").toLowerCase(),
+  }));
   const [sets] = readDer(derName(plain, "canonical"));
   const hash = createHash("sha1").update(sets!.content).digest();
   return hash.readUInt32LE(0).toString(16).padStart(8, "0");

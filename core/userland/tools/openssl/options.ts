@@ -21,7 +21,14 @@ export interface OpensslOptions {
 }
 
 const usage = (command: string, valued: readonly string[], plain: readonly string[]): string =>
-  [`Usage: ${command} [options]`, "", "Here there are:", ...valued.map((name) => ` -${name} val`), ...plain.map((name) => ` -${name}`), ""].join("\n");
+  [
+    `Usage: ${command} [options]`,
+    "",
+    "Here there are:",
+    ...valued.map((name) => ` -${name} val`),
+    ...plain.map((name) => ` -${name}`),
+    "",
+  ].join("\n");
 
 /** @throws OpensslError in openssl's words */
 export function readOpenssl(command: string, argv: readonly string[], valued: string, plain: string): OpensslOptions {
@@ -29,7 +36,8 @@ export function readOpenssl(command: string, argv: readonly string[], valued: st
   const flags = new Set(plain.split(" "));
   const values = new Map<string, string[]>();
   const words: string[] = [];
-  const refuse = (why: string): OpensslError => new OpensslError(`${command}: ${why}\n${command}: Use -help for summary.`);
+  const refuse = (why: string): OpensslError =>
+    new OpensslError(`${command}: ${why}\n${command}: Use -help for summary.`);
   for (let at = 0; at < argv.length; at++) {
     const word = argv[at]!;
     const [, name = "", inline] = /^--?([^=]+)(?:=(.*))?$/s.exec(word) ?? [];
@@ -40,7 +48,13 @@ export function readOpenssl(command: string, argv: readonly string[], valued: st
       if (value === undefined) throw refuse(`Option -${name} needs a value`);
       values.set(name, [...(values.get(name) ?? []), value]);
     } else if (!flags.has(name)) {
-      throw refuse(flags.has("md5") ? `Unknown option or message digest: ${name}` : flags.has("des3") ? `Unknown cipher: ${name}` : `Unknown option: -${name}`);
+      throw refuse(
+        flags.has("md5")
+          ? `Unknown option or message digest: ${name}`
+          : flags.has("des3")
+            ? `Unknown cipher: ${name}`
+            : `Unknown option: -${name}`,
+      );
     } else if (inline === undefined) values.set(name, [""]);
     else throw refuse(`Option -${name} does not take a value`);
   }

@@ -8,8 +8,10 @@ import { readFileSync } from "../../../base/platform/permissions/fs.ts";
 /** @param source as openssl's options name it: pass:WORDS, env:NAME or file:PATH */
 function passPhraseFrom(io: ProgramIo, source: string): string {
   const [, kind = "", rest = ""] = /^(pass|env|file):(.*)$/s.exec(source) ?? [];
-  const words = kind === "pass" ? rest : kind === "env" ? io.env[rest] : kind === "file" ? firstLineOf(io, rest) : undefined;
-  if (words === undefined) throw new OpensslError(`Invalid password argument, starting with "${source.slice(0, 5)}"\nError getting passwords`);
+  const words =
+    kind === "pass" ? rest : kind === "env" ? io.env[rest] : kind === "file" ? firstLineOf(io, rest) : undefined;
+  if (words === undefined)
+    throw new OpensslError(`Invalid password argument, starting with "${source.slice(0, 5)}"\nError getting passwords`);
   return words;
 }
 
@@ -43,17 +45,25 @@ const LEAST = 4;
 export async function lockingPhrase(io: ProgramIo, source: string | undefined): Promise<string> {
   if (source !== undefined) return passPhraseFrom(io, source);
   const first = await ask(io, "Enter PEM pass phrase:");
-  if (first.length < LEAST) throw new OpensslError("Error writing key: the pass phrase must have at least 4 characters");
-  if ((await ask(io, "Verifying - Enter PEM pass phrase:")) !== first) throw new OpensslError("Verify failure\nError writing key");
+  if (first.length < LEAST)
+    throw new OpensslError("Error writing key: the pass phrase must have at least 4 characters");
+  if ((await ask(io, "Verifying - Enter PEM pass phrase:")) !== first)
+    throw new OpensslError("Verify failure\nError writing key");
   return first;
 }
 
 /** For `enc`. */
-export async function encryptionPassword(io: ProgramIo, source: string | undefined, cipher: string, opens: boolean): Promise<string> {
+export async function encryptionPassword(
+  io: ProgramIo,
+  source: string | undefined,
+  cipher: string,
+  opens: boolean,
+): Promise<string> {
   if (source !== undefined) return passPhraseFrom(io, source);
   const prompt = `enter ${cipher.toUpperCase()} ${opens ? "de" : "en"}cryption password:`;
   const first = await ask(io, prompt);
   if (first === "") throw new OpensslError("bad password read");
-  if (!opens && (await ask(io, `Verifying - ${prompt}`)) !== first) throw new OpensslError("Verify failure\nbad password read");
+  if (!opens && (await ask(io, `Verifying - ${prompt}`)) !== first)
+    throw new OpensslError("Verify failure\nbad password read");
   return first;
 }

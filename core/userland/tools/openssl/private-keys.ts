@@ -11,7 +11,8 @@ const generate = promisify(generateKeyPair);
 
 const makeEd25519 = async (): Promise<KeyObject> => (await generate("ed25519")).privateKey;
 /** @throws where there is no such curve */
-export const makeEc = async (curve: string): Promise<KeyObject> => (await generate("ec", { namedCurve: curve })).privateKey;
+export const makeEc = async (curve: string): Promise<KeyObject> =>
+  (await generate("ec", { namedCurve: curve })).privateKey;
 
 /** A key of the kind that `-newkey` and `-algorithm` name, with what -pkeyopt says of it; undefined where that cannot be made. */
 export async function makeKey(kind: string, options: readonly string[]): Promise<KeyObject | undefined> {
@@ -29,7 +30,12 @@ export async function makeKey(kind: string, options: readonly string[]): Promise
 }
 
 /** @param what as openssl calls it: "private key", "CA private key". @throws OpensslError */
-export async function loadPrivateKey(io: ProgramIo, file: string | undefined, what: string, passIn: string | undefined): Promise<KeyObject> {
+export async function loadPrivateKey(
+  io: ProgramIo,
+  file: string | undefined,
+  what: string,
+  passIn: string | undefined,
+): Promise<KeyObject> {
   const key = await loadKey(io, file, what, passIn);
   if (key.type !== "private") throw new OpensslError(`Could not read ${what} from ${file ?? "<stdin>"}`);
   return key;
@@ -48,20 +54,31 @@ function keyOfDer(key: Buffer): KeyObject {
 }
 
 /** A private key, or a public one where the file has no other. @throws OpensslError */
-export async function loadKey(io: ProgramIo, file: string | undefined, what: string, passIn: string | undefined): Promise<KeyObject> {
+export async function loadKey(
+  io: ProgramIo,
+  file: string | undefined,
+  what: string,
+  passIn: string | undefined,
+): Promise<KeyObject> {
   const text = await loadText(io, file, what);
   const locked = /ENCRYPTED/.test(text);
   const passphrase = locked ? await openingPhrase(io, passIn, file ?? "<stdin>") : undefined;
   try {
     if (!text.includes("-----BEGIN")) return keyOfDer(Buffer.from(text, "latin1"));
-    if (!/PRIVATE KEY-----/.test(text)) return createPublicKey(/-----BEGIN PUBLIC KEY-----[^-]+-----END PUBLIC KEY-----/.exec(text)?.[0] ?? "");
+    if (!/PRIVATE KEY-----/.test(text))
+      return createPublicKey(/-----BEGIN PUBLIC KEY-----[^-]+-----END PUBLIC KEY-----/.exec(text)?.[0] ?? "");
     return createPrivateKey({ key: text, ...(passphrase !== undefined && { passphrase }) });
   } catch {
     throw new OpensslError(`Could not read ${what} from ${file ?? "<stdin>"}`);
   }
 }
 
-const NODE_CIPHERS: Readonly<Record<string, string>> = { aes128: "aes-128-cbc", aes192: "aes-192-cbc", aes256: "aes-256-cbc", des3: "des-ede3-cbc" };
+const NODE_CIPHERS: Readonly<Record<string, string>> = {
+  aes128: "aes-128-cbc",
+  aes192: "aes-192-cbc",
+  aes256: "aes-256-cbc",
+  des3: "des-ede3-cbc",
+};
 
 /** The cipher among a command's options. */
 export function cipherOf(options: OpensslOptions): string | undefined {

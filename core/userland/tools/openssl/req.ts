@@ -19,7 +19,8 @@ import { configuredAttributes, configuredName, subjectOf } from "./subject.ts";
 import { existsSync } from "../../../base/platform/permissions/fs.ts";
 import { hostTime } from "../../../programs/host-time.ts";
 
-const VALUED = "in out config section subj days key keyout newkey pkeyopt set_serial addext extensions reqexts passin passout reqopt CA CAkey";
+const VALUED =
+  "in out config section subj days key keyout newkey pkeyopt set_serial addext extensions reqexts passin passout reqopt CA CAkey";
 const PLAIN = `new x509 verify text noout subject pubkey modulus batch nodes noenc utf8 ${DIGESTS}`;
 const DEFAULT_DAYS = 30;
 
@@ -34,7 +35,8 @@ interface Order {
 
 export async function req(io: ProgramIo, argv: readonly string[]): Promise<number> {
   const options = readOpenssl("req", argv, VALUED, PLAIN);
-  const file = options.value("config") ?? io.env.OPENSSL_CONF ?? (existsSync(io.path(CONFIG_PATH)) ? CONFIG_PATH : undefined);
+  const file =
+    options.value("config") ?? io.env.OPENSSL_CONF ?? (existsSync(io.path(CONFIG_PATH)) ? CONFIG_PATH : undefined);
   const config = readConfig(file === undefined ? DEFAULT_CONFIG : (await openInput(io, file)).toString(), {
     command: "req",
     file: file ?? CONFIG_PATH,
@@ -65,13 +67,16 @@ function checkedExtensions({ options, config, place }: Order): MadeExtensions {
   const added = new Map<string, string>();
   for (const text of options.values("addext")) {
     const [, extension = text, value] = /^\s*([^=]+?)\s*=\s*(.*)$/s.exec(text) ?? [];
-    if (value === undefined || added.has(extension)) throw new OpensslError(`Duplicate extension: ${text}\nreq: Use -help for summary.`);
+    if (value === undefined || added.has(extension))
+      throw new OpensslError(`Duplicate extension: ${text}\nreq: Use -help for summary.`);
     added.set(extension, value);
   }
   checkExtensions(added, "default", config, "Error checking extensions defined using -addext");
   return (source) =>
     withExtensions(
-      section === undefined ? [] : extensionsOf(section, name!, source, `Error adding ${kind} extensions from section ${name!}`),
+      section === undefined
+        ? []
+        : extensionsOf(section, name!, source, `Error adding ${kind} extensions from section ${name!}`),
       extensionsOf(added, "default", source, "Error adding extensions defined via -addext"),
     );
 }
@@ -95,16 +100,25 @@ async function signingKey(order: Order, isNew: boolean): Promise<KeyObject | und
 
 async function subjectFor({ io, options, config, place }: Order): Promise<Buffer> {
   const given = options.value("subj");
-  return derName(given === undefined ? await configuredName(io, config, place, options.has("batch")) : subjectOf(io, given));
+  return derName(
+    given === undefined ? await configuredName(io, config, place, options.has("batch")) : subjectOf(io, given),
+  );
 }
 
 async function newRequest(order: Order, key: KeyObject, extensions: MadeExtensions): Promise<ReadRequest> {
   const { io, options, config, place } = order;
   const subject = await subjectFor(order);
-  const attributes: Attribute[] = options.has("subj") ? [] : await configuredAttributes(io, config, place, options.has("batch"));
+  const attributes: Attribute[] = options.has("subj")
+    ? []
+    : await configuredAttributes(io, config, place, options.has("batch"));
   const publicKey = createPublicKey(key);
   const asked = extensions({ config, subjectKeyId: usualKeyId(publicKey), issuer: undefined });
-  return readRequest(signRequest({ subject, publicKey, attributes, extensions: asked }, signerOf(key, digestOf(options, config.value(place, "default_md")))));
+  return readRequest(
+    signRequest(
+      { subject, publicKey, attributes, extensions: asked },
+      signerOf(key, digestOf(options, config.value(place, "default_md"))),
+    ),
+  );
 }
 
 async function selfSigned(
@@ -133,7 +147,11 @@ async function selfSigned(
 function show({ io, options }: Order, made: ReadRequest | X509Certificate): number {
   const isRequest = "holds" in made;
   if (options.has("verify") && isRequest) {
-    io.stderr.write(made.holds ? "Certificate request self-signature verify OK\n" : "Certificate request self-signature verify failure\n");
+    io.stderr.write(
+      made.holds
+        ? "Certificate request self-signature verify OK\n"
+        : "Certificate request self-signature verify failure\n",
+    );
     if (!made.holds) return 1;
   }
   const without = options.value("reqopt");

@@ -22,7 +22,12 @@ const CODES: Readonly<Record<string, string>> = {
 };
 
 export async function sClient(io: ProgramIo, argv: readonly string[]): Promise<number> {
-  const options = readOpenssl("s_client", argv, "connect cert key CAfile servername verify alpn", "showcerts brief quiet tls1_2 tls1_3 verify_return_error");
+  const options = readOpenssl(
+    "s_client",
+    argv,
+    "connect cert key CAfile servername verify alpn",
+    "showcerts brief quiet tls1_2 tls1_3 verify_return_error",
+  );
   const target = options.value("connect") ?? options.words[0] ?? "localhost:4433";
   const [, host = "", port = ""] = /^\[?(.*?)\]?:(\d+)$/.exec(target) ?? [];
   if (host === "") throw new OpensslError(`s_client: -connect argument or target parameter malformed or ambiguous`);
@@ -56,7 +61,9 @@ export async function sClient(io: ProgramIo, argv: readonly string[]): Promise<n
     return 1;
   }
   const verdict =
-    String(socket.authorizationError) === SELF_SIGNED ? SELF_SIGNED : (chainProblem(peerChain(socket, ca, PURPOSE.server), hostTime(io))?.code ?? "");
+    String(socket.authorizationError) === SELF_SIGNED
+      ? SELF_SIGNED
+      : (chainProblem(peerChain(socket, ca, PURPOSE.server), hostTime(io))?.code ?? "");
   io.stdout.write(`CONNECTED(00000003)\n${report(socket, verdict, options.has("showcerts"))}`);
   return exchange(socket, io);
 }

@@ -17,14 +17,18 @@ const MOST: Readonly<Record<string, number>> = {
   "1.2.840.113549.1.9.1": 128,
 };
 
-const fits = ({ type, value }: NamePart): boolean => Buffer.byteLength(value) <= (MOST[type] ?? Number.POSITIVE_INFINITY);
-const tooLong = ({ type }: NamePart): string => `error:asn1 encoding routines:string too long:maxsize=${MOST[type] ?? 0}`;
+const fits = ({ type, value }: NamePart): boolean =>
+  Buffer.byteLength(value) <= (MOST[type] ?? Number.POSITIVE_INFINITY);
+const tooLong = ({ type }: NamePart): string =>
+  `error:asn1 encoding routines:string too long:maxsize=${MOST[type] ?? 0}`;
 
 /** @param text "/O=etcd/CN=m1"; a plus sign joins two of one set, a backslash makes the next letter plain. @throws OpensslError */
 export function subjectOf(io: ProgramIo, text: string): NamePart[] {
   if (!text.startsWith("/")) {
     const format = "/type0=value0/type1=value1/type2=... where characters may be escaped by \\.";
-    throw new OpensslError(`req: subject name is expected to be in the format ${format} This name is not in that format: '${text}'`);
+    throw new OpensslError(
+      `req: subject name is expected to be in the format ${format} This name is not in that format: '${text}'`,
+    );
   }
   const parts: NamePart[] = [];
   for (const [, mark, given] of text.matchAll(/([/+])((?:[^/+\\]|\\.)*)/gs)) {
@@ -35,10 +39,12 @@ export function subjectOf(io: ProgramIo, text: string): NamePart[] {
     const type = attributeType(name.trim());
     const value = given!.slice(equals + 1).replace(/\\(.)/gs, "$1");
     if (type === undefined) io.stderr.write(`req warning: Skipping unknown subject name attribute "${name}"\n`);
-    else if (value === "") io.stderr.write(`req warning: No value provided for subject name attribute "${name}", skipped\n`);
+    else if (value === "")
+      io.stderr.write(`req warning: No value provided for subject name attribute "${name}", skipped\n`);
     else {
       const part = { type, value, joined: mark === "+" && parts.length > 0 };
-      if (!fits(part)) throw new OpensslError(`${tooLong(part)}\nreq: Error adding subject name attribute "/${name}=${value}"`);
+      if (!fits(part))
+        throw new OpensslError(`${tooLong(part)}\nreq: Error adding subject name attribute "/${name}=${value}"`);
       parts.push(part);
     }
   }
@@ -55,7 +61,8 @@ const bareName = (name: string): string => name.replace(/^[^.:,]*[.:,](?=.)/, ""
 function toldName(section: Section): NamePart[] {
   return [...section].map(([name, value]) => {
     const type = attributeType(bareName(name));
-    if (type === undefined) throw new OpensslError(`${FAILED}\nerror:x509 certificate routines:invalid field name:name=${bareName(name)}`);
+    if (type === undefined)
+      throw new OpensslError(`${FAILED}\nerror:x509 certificate routines:invalid field name:name=${bareName(name)}`);
     const part = { type, value, joined: name.startsWith("+") };
     if (!fits(part)) throw new OpensslError(`${FAILED}\n${tooLong(part)}`);
     return part;
@@ -67,7 +74,10 @@ async function ask(io: ProgramIo, section: Section, name: string, quiet: boolean
   const preset = section.get(`${name}_value`);
   if (preset !== undefined) return preset;
   const otherwise = section.get(`${name}_default`) ?? "";
-  const [least, most] = [Number(section.get(`${name}_min`) ?? 0), Number(section.get(`${name}_max`) ?? Number.POSITIVE_INFINITY)];
+  const [least, most] = [
+    Number(section.get(`${name}_min`) ?? 0),
+    Number(section.get(`${name}_max`) ?? Number.POSITIVE_INFINITY),
+  ];
   for (;;) {
     if (!quiet) io.stderr.write(`${section.get(name) ?? name} [${otherwise}]:`);
     const line = quiet ? "" : await readStdinLine(io);
@@ -76,7 +86,11 @@ async function ask(io: ProgramIo, section: Section, name: string, quiet: boolean
     const answer = line === "" ? otherwise : line;
     const length = Buffer.byteLength(answer);
     if (answer === "" || (length >= least && length <= most)) return answer;
-    io.stderr.write(length < least ? `String too short, must be at least ${least} bytes long\n` : `String too long, must be at most ${most} bytes long\n`);
+    io.stderr.write(
+      length < least
+        ? `String too short, must be at least ${least} bytes long\n`
+        : `String too long, must be at most ${most} bytes long\n`,
+    );
   }
 }
 
@@ -89,10 +103,16 @@ If you enter '.', the field will be left blank.
 -----
 `;
 
-const questionsOf = (section: Section): string[] => [...section.keys()].filter((name) => !/_(default|min|max|value)$/.test(name));
+const questionsOf = (section: Section): string[] =>
+  [...section.keys()].filter((name) => !/_(default|min|max|value)$/.test(name));
 
 /** The name that the configuration tells, or asks for. @param place its section about requests. @throws OpensslError */
-export async function configuredName(io: ProgramIo, config: Config, place: string, quiet: boolean): Promise<NamePart[]> {
+export async function configuredName(
+  io: ProgramIo,
+  config: Config,
+  place: string,
+  quiet: boolean,
+): Promise<NamePart[]> {
   const title = config.value(place, "distinguished_name");
   const section = title === undefined ? new Map<string, string>() : config.section(title);
   if (section === undefined) throw new OpensslError(`Unable to get '${title!}' section\n${FAILED}`);
@@ -112,7 +132,12 @@ export async function configuredName(io: ProgramIo, config: Config, place: strin
 }
 
 /** What else a request may tell its authority, where the configuration asks for that. */
-export async function configuredAttributes(io: ProgramIo, config: Config, place: string, quiet: boolean): Promise<Attribute[]> {
+export async function configuredAttributes(
+  io: ProgramIo,
+  config: Config,
+  place: string,
+  quiet: boolean,
+): Promise<Attribute[]> {
   const section = config.section(config.value(place, "attributes") ?? "");
   if (section === undefined || quiet || config.value(place, "prompt") === "no") return [];
   io.stderr.write("\nPlease enter the following 'extra' attributes\nto be sent with your certificate request\n");

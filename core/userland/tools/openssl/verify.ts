@@ -30,7 +30,9 @@ function purposeOf(name: string | undefined): Trust["purpose"] {
   if (name === undefined || name === "any") return undefined;
   if (name === "sslclient" || name === "sslserver") return name;
   throw new OpensslError(
-    PURPOSES.includes(name) ? `verify: here there are the purposes sslclient, sslserver and any, not ${name}` : `verify: Invalid purpose ${name}`,
+    PURPOSES.includes(name)
+      ? `verify: here there are the purposes sslclient, sslserver and any, not ${name}`
+      : `verify: Invalid purpose ${name}`,
   );
 }
 
@@ -38,11 +40,20 @@ const chainText = ({ certificates, untrusted }: Chain): string =>
   `Chain:\n${certificates.map((one, depth) => `depth=${depth}: ${subjectText(one)}${depth < untrusted ? " (untrusted)" : ""}\n`).join("")}`;
 
 export async function verify(io: ProgramIo, argv: readonly string[]): Promise<number> {
-  const options = readOpenssl("verify", argv, "CAfile trusted untrusted purpose verify_hostname verify_ip", "verbose partial_chain show_chain");
+  const options = readOpenssl(
+    "verify",
+    argv,
+    "CAfile trusted untrusted purpose verify_hostname verify_ip",
+    "verbose partial_chain show_chain",
+  );
   const always = options.has("trusted") ? undefined : trustedAuthorities(io);
   const trust: Trust = {
     purpose: purposeOf(options.value("purpose")),
-    trusted: await certificatesIn(io, [...options.values("CAfile"), ...options.values("trusted"), ...(always === undefined ? [] : [always])]),
+    trusted: await certificatesIn(io, [
+      ...options.values("CAfile"),
+      ...options.values("trusted"),
+      ...(always === undefined ? [] : [always]),
+    ]),
     untrusted: await certificatesIn(io, options.values("untrusted")),
     partial: options.has("partial_chain"),
     host: options.value("verify_hostname"),
@@ -57,7 +68,9 @@ export async function verify(io: ProgramIo, argv: readonly string[]): Promise<nu
       if (certificate === undefined) throw new OpensslError(`Could not read certificate file from ${name}\n${failed}`);
       const chain = chainOf(certificate, trust, hostTime(io));
       for (const { code: number, depth, text } of chain.problems)
-        io.stderr.write(`${subjectText(chain.certificates[depth]!)}\nerror ${number} at ${depth} depth lookup: ${text}\n`);
+        io.stderr.write(
+          `${subjectText(chain.certificates[depth]!)}\nerror ${number} at ${depth} depth lookup: ${text}\n`,
+        );
       if (chain.problems.length > 0) throw new OpensslError(`error ${name}: verification failed`);
       io.stdout.write(`${name}: OK\n${options.has("show_chain") ? chainText(chain) : ""}`);
     } catch (error) {

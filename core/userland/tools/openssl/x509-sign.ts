@@ -50,15 +50,21 @@ export async function signRequested(io: ProgramIo, options: OpensslOptions): Pro
   const number = options.value("set_serial");
   const serial = number === undefined ? undefined : serialOf("x509", number);
   const file = options.value("extfile");
-  const config = readConfig(file === undefined ? "" : (await openInput(io, file)).toString(), { command: "x509", file: file ?? "", env: io.env });
+  const config = readConfig(file === undefined ? "" : (await openInput(io, file)).toString(), {
+    command: "x509",
+    file: file ?? "",
+    env: io.env,
+  });
   const place = options.value("extensions") ?? config.value("default", "extensions") ?? "default";
   const section = config.section(place);
   if (file !== undefined) checkExtensions(section, place, config, `Error checking extension section ${place}`);
   const keyFile = options.value("signkey") ?? options.value("key");
-  const own = keyFile === undefined ? undefined : await loadPrivateKey(io, keyFile, "private key", options.value("passin"));
+  const own =
+    keyFile === undefined ? undefined : await loadPrivateKey(io, keyFile, "private key", options.value("passin"));
   const request = await checkedRequest(io, options.value("in"));
   const signer = options.has("CA") ? await loadAuthority(io, options) : own;
-  if (signer === undefined) throw new OpensslError("We need a private key to sign with, use -key or -CAkey or -CA with private key");
+  if (signer === undefined)
+    throw new OpensslError("We need a private key to sign with, use -key or -CAkey or -CA with private key");
   return issue(
     {
       subject: request.subject,
@@ -71,7 +77,9 @@ export async function signRequested(io: ProgramIo, options: OpensslOptions): Pro
       extensions: (source) =>
         withExtensions(
           copy === "none" ? [] : request.extensions,
-          section === undefined ? [] : extensionsOf(section, place, source, `Error adding extensions from section ${place}`),
+          section === undefined
+            ? []
+            : extensionsOf(section, place, source, `Error adding extensions from section ${place}`),
         ),
     },
     signer,

@@ -19,7 +19,8 @@ async function load(io: ProgramIo, options: OpensslOptions): Promise<X509Certifi
   const failed = "Unable to load certificate";
   const file = options.value("in");
   const certificate = certificateIn(Buffer.from(await loadText(io, file, "certificate", failed), "latin1"));
-  if (certificate === undefined) throw new OpensslError(`Could not read certificate from ${file ?? "<stdin>"}\n${failed}`);
+  if (certificate === undefined)
+    throw new OpensslError(`Could not read certificate from ${file ?? "<stdin>"}\n${failed}`);
   return certificate;
 }
 
@@ -33,7 +34,8 @@ function fingerprint(certificate: X509Certificate, options: OpensslOptions): str
 export async function x509(io: ProgramIo, argv: readonly string[]): Promise<number> {
   const options = readOpenssl("x509", argv, `${PRINTING} ${SIGNING}`, PLAIN);
   const signs = ["CA", "signkey", "key", "extfile"].find((name) => options.has(name));
-  if (signs !== undefined && !options.has("req")) throw new OpensslError(`x509: -${signs} needs -req here: only requests are signed`);
+  if (signs !== undefined && !options.has("req"))
+    throw new OpensslError(`x509: -${signs} needs -req here: only requests are signed`);
   const certificate = options.has("req") ? await signRequested(io, options) : await load(io, options);
   const parts: Readonly<Record<string, () => string>> = {
     text: () => certificateText(certificate, options.value("certopt")),
@@ -52,12 +54,17 @@ export async function x509(io: ProgramIo, argv: readonly string[]): Promise<numb
     ext: () => extensionsText(certificate, options.value("ext")!),
     checkhost: () =>
       `Hostname ${options.value("checkhost")!} does ${certificate.checkHost(options.value("checkhost")!) === undefined ? "NOT " : ""}match certificate\n`,
-    checkip: () => `IP ${options.value("checkip")!} does ${certificate.checkIP(options.value("checkip")!) === undefined ? "NOT " : ""}match certificate\n`,
+    checkip: () =>
+      `IP ${options.value("checkip")!} does ${certificate.checkIP(options.value("checkip")!) === undefined ? "NOT " : ""}match certificate\n`,
   };
   const text = argv.map((word) => (word.startsWith("-") ? (parts[word.replace(/^--?/, "")]?.() ?? "") : "")).join("");
   const expires = Date.parse(certificate.validTo) <= hostTime(io) + options.number("checkend", 0) * 1000;
   const verdict = options.has("checkend") ? `Certificate will ${expires ? "" : "not "}expire\n` : "";
-  const whole = options.has("noout") ? "" : /^der$/i.test(options.value("outform") ?? "") ? certificate.raw : certificate.toString();
+  const whole = options.has("noout")
+    ? ""
+    : /^der$/i.test(options.value("outform") ?? "")
+      ? certificate.raw
+      : certificate.toString();
   writeOutput(io, options.value("out"), Buffer.concat([Buffer.from(text + verdict), Buffer.from(whole)]));
   return options.has("checkend") && expires ? 1 : 0;
 }

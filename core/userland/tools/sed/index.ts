@@ -29,7 +29,9 @@ async function edit(options: SedOptions, io: ProgramIo): Promise<number> {
   for (const part of options.script) parts.push(await readPart(part, io));
   const script = readScript(parts, options);
   if (options.inPlace !== undefined && options.files.length === 0) throw new SedError("no input files");
-  const insertsInput = script.commands.some(({ action }) => action.letter === "r" && isStandardInput(action.file) && action.file !== "-");
+  const insertsInput = script.commands.some(
+    ({ action }) => action.letter === "r" && isStandardInput(action.file) && action.file !== "-",
+  );
   const input = new Input(io, options);
   const code = await new Machine(script, options, input, io, insertsInput ? await wholeText(io, "-") : "").run();
   return code || input.code;

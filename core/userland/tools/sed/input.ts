@@ -78,14 +78,20 @@ export class Input {
   /** Nobody reads on: what writes into the pipe is to know, and with `-u` who reads next gets the rest. */
   async close(): Promise<void> {
     await this.blocks?.return(undefined);
-    if (this.options.unbuffered && isStandardInput(this.file.name)) this.io.stdin.unread?.(bytesOf(this.text.slice(this.at)));
+    if (this.options.unbuffered && isStandardInput(this.file.name))
+      this.io.stdin.unread?.(bytesOf(this.text.slice(this.at)));
   }
 
   private open(): AsyncGenerator<Buffer> | undefined {
     for (let file = this.files.shift(); file !== undefined; file = this.files.shift()) {
-      const info = isStandardInput(file) || file === "/dev/null" || file === "" ? undefined : statSync(this.io.path(file), { throwIfNoEntry: false });
-      if (info === undefined && !isStandardInput(file) && file !== "/dev/null") this.complain(`can't read ${file}: No such file or directory`);
-      else if (this.options.inPlace !== undefined && info?.isFile() !== true) throw new SedError(`couldn't edit ${file}: not a regular file`);
+      const info =
+        isStandardInput(file) || file === "/dev/null" || file === ""
+          ? undefined
+          : statSync(this.io.path(file), { throwIfNoEntry: false });
+      if (info === undefined && !isStandardInput(file) && file !== "/dev/null")
+        this.complain(`can't read ${file}: No such file or directory`);
+      else if (this.options.inPlace !== undefined && info?.isFile() !== true)
+        throw new SedError(`couldn't edit ${file}: not a regular file`);
       else {
         this.opened = { name: file };
         return linesOf(piecesOf(this.io, file), this.options.end.charCodeAt(0), (rest) => {

@@ -77,7 +77,8 @@ export class Machine implements Current {
         this.goesOn = false;
         this.at = 0;
         this.isPrinted = !this.options.quiet && !this.script.quiet;
-        while (this.code === undefined && !this.advance()) await (this.jumps < JUMPS_AT_ONCE ? this.wait() : this.rest());
+        while (this.code === undefined && !this.advance())
+          await (this.jumps < JUMPS_AT_ONCE ? this.wait() : this.rest());
         if (this.isPrinted) this.print();
         this.added.writeTo(this.output);
       }
@@ -135,7 +136,9 @@ export class Machine implements Current {
       const path = this.io.path(name);
       const own = this.options.followsLinks ? path : unfollowed(this.io, name);
       const beside = (other: string): string =>
-        other.includes("/") ? unfollowed(this.io, posix.join(posix.dirname(name), other)) : storedPath(dirname(own), other);
+        other.includes("/")
+          ? unfollowed(this.io, posix.join(posix.dirname(name), other))
+          : storedPath(dirname(own), other);
       this.edited = new EditedFile(path, own, beside, this.options.end);
     }
     if (this.number > 0) for (const { place } of this.script.commands) place?.reset();

@@ -42,7 +42,9 @@ export function readCommandLine(argv: readonly string[]): SedOptions {
   const options = read.map(({ name, value = "" }) => ({ name: name === "in-place" ? "i" : name, value }));
   const given = new Map(options.map(({ name, value }) => [name, value]));
   const has = (name: string): boolean => given.has(name);
-  const script = options.flatMap(({ name, value }): ScriptPart[] => (name === "e" ? [{ text: value }] : name === "f" ? [{ file: value }] : []));
+  const script = options.flatMap(({ name, value }): ScriptPart[] =>
+    name === "e" ? [{ text: value }] : name === "f" ? [{ file: value }] : [],
+  );
   const asks = has("h") ? "help" : has("version") ? "version" : undefined;
   if (script.length === 0 && words.length === 0 && asks === undefined) throw new UsageError(USAGE);
   const width = given.get("l") ?? String(WIDTH);

@@ -6,7 +6,16 @@ import type { ProgramIo, ProgramOutput } from "../../../programs/program.ts";
 import { fileError } from "../../../base/platform/system-words.ts";
 import { TextOutput } from "../text/output.ts";
 import { SedError } from "./errors.ts";
-import { chmodSync, closeSync, keepOwner, openSync, renameSync, rmSync, statSync, writeFileSync } from "../../../base/platform/permissions/fs.ts";
+import {
+  chmodSync,
+  closeSync,
+  keepOwner,
+  openSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "../../../base/platform/permissions/fs.ts";
 
 /** An output that knows whether its last line still lacks its end. */
 export class LineOutput {
@@ -55,7 +64,8 @@ export class WrittenFiles {
     for (const name of names) {
       if (name === "/dev/stdout") this.outputs.set(name, standard);
       else if (name === "/dev/stderr") this.outputs.set(name, new LineOutput(io.stderr, end));
-      else if (name === "/dev/null") this.outputs.set(name, new LineOutput({ isTerminal: false, write: () => undefined }, end));
+      else if (name === "/dev/null")
+        this.outputs.set(name, new LineOutput({ isTerminal: false, write: () => undefined }, end));
       else {
         const file = intoFile(io.path(name), name);
         this.opened.push(file);
@@ -90,7 +100,10 @@ export class EditedFile {
     private readonly beside: (name: string) => string,
     end: string,
   ) {
-    this.output = new LineOutput({ isTerminal: false, write: (data) => void this.parts.push(Buffer.from(data as Buffer)) }, end);
+    this.output = new LineOutput(
+      { isTerminal: false, write: (data) => void this.parts.push(Buffer.from(data as Buffer)) },
+      end,
+    );
   }
 
   /** @param suffix of the copy; a star in it stands for the file's name; "": there is none */

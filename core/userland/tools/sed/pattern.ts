@@ -16,5 +16,8 @@ export interface Pattern {
 export function patternOf(text: string, flags: PatternFlags, extended: boolean, end: "\n" | "\0"): Pattern {
   const syntax = { extended, ofSed: true, ...(flags.multiline && { lineEnd: end }) };
   const { groups } = translate(text, syntax, false);
-  return { expression: new Expression((wide) => ({ ...translate(text, syntax, wide), flags: flags.ignoresCase ? "i" : "" })), groups };
+  return {
+    expression: new Expression((wide) => ({ ...translate(text, syntax, wide), flags: flags.ignoresCase ? "i" : "" })),
+    groups,
+  };
 }

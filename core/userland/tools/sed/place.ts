@@ -56,7 +56,8 @@ export class Place {
     if (from.kind === "line" ? !this.beginsAt(from.line, to, current.number) : !isAt(from, current)) return false;
     if (to.kind === "line") this.end = to.line;
     else if (to.kind === "more") this.end = current.number + to.count;
-    else if (to.kind === "multiple") this.end = to.count === 0 ? 0 : (Math.floor(current.number / to.count) + 1) * to.count;
+    else if (to.kind === "multiple")
+      this.end = to.count === 0 ? 0 : (Math.floor(current.number / to.count) + 1) * to.count;
     else this.end = to.kind === "last" && current.isLast ? 0 : Number.POSITIVE_INFINITY;
     this.isOpen = this.end > current.number;
     return true;
@@ -85,7 +86,9 @@ function isAt(address: Address, current: Current): boolean {
     case "line":
       return current.number === address.line;
     case "step":
-      return address.step === 0 ? current.number === address.first : current.number >= address.first && (current.number - address.first) % address.step === 0;
+      return address.step === 0
+        ? current.number === address.first
+        : current.number >= address.first && (current.number - address.first) % address.step === 0;
     case "last":
       return current.isLast;
     case "pattern":

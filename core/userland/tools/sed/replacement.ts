@@ -41,7 +41,8 @@ export class Replacement {
   for(found: RegExpExecArray): string {
     let made = "";
     if (!this.turnsCase) {
-      for (const piece of this.pieces) made += "text" in piece ? piece.text : "group" in piece ? (found[piece.group] ?? "") : "";
+      for (const piece of this.pieces)
+        made += "text" in piece ? piece.text : "group" in piece ? (found[piece.group] ?? "") : "";
       return made;
     }
     let all: Case = "E";

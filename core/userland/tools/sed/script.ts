@@ -76,7 +76,8 @@ class ScriptReader {
       }
       char = text.nextVisible();
     }
-    if (from?.kind === "line" && from.line === 0 && (to?.kind !== "pattern" || this.options.posix)) text.fail("invalid usage of line address 0");
+    if (from?.kind === "line" && from.line === 0 && (to?.kind !== "pattern" || this.options.posix))
+      text.fail("invalid usage of line address 0");
     const inverts = char === "!";
     if (inverts) char = text.nextVisible();
     if (inverts && char === "!") text.fail("multiple `!'s");
@@ -109,7 +110,8 @@ class ScriptReader {
 
   private needVersion(wanted: string): void {
     const [major = 0, minor = 0] = wanted.split(".").map(Number);
-    if (major > VERSION[0]! || (major === VERSION[0] && minor > VERSION[1]!)) this.text.fail("expected newer version of sed");
+    if (major > VERSION[0]! || (major === VERSION[0] && minor > VERSION[1]!))
+      this.text.fail("expected newer version of sed");
   }
 
   private address(): Address | undefined {
@@ -121,7 +123,8 @@ class ScriptReader {
     }
     const char = text.next();
     if (char === "$") return { kind: "last" };
-    if (char === "/" || char === "\\") return { kind: "pattern", pattern: this.addressPattern(char === "/" ? char : text.next()) };
+    if (char === "/" || char === "\\")
+      return { kind: "pattern", pattern: this.addressPattern(char === "/" ? char : text.next()) };
     if (char === "+" || char === "~") {
       text.number();
       text.fail("invalid usage of +N or ~N as first address");
@@ -148,7 +151,12 @@ class ScriptReader {
       return undefined;
     }
     try {
-      return patternOf(source, { ignoresCase: /i/i.test(flags), multiline: /m/i.test(flags) }, this.options.extended, this.options.end);
+      return patternOf(
+        source,
+        { ignoresCase: /i/i.test(flags), multiline: /m/i.test(flags) },
+        this.options.extended,
+        this.options.end,
+      );
     } catch (error) {
       if (!(error instanceof ExpressionError)) throw error;
       if (error.isFatal) throw new SedError(error.message);
@@ -233,7 +241,8 @@ class ScriptReader {
   private addedText(): string {
     const { text, options } = this;
     const isMissing = text.skip(/[ \t]*/y) !== "" && text.at === text.text.length;
-    if (isMissing || text.at === text.text.length || /\n/y.test(text.text[text.at]!)) text.fail("expected \\ after `a', `c' or `i'");
+    if (isMissing || text.at === text.text.length || /\n/y.test(text.text[text.at]!))
+      text.fail("expected \\ after `a', `c' or `i'");
     const start = text.skip(/\\(?:[ \t]*\n)?/y);
     if (options.posix && !start.endsWith("\n")) {
       text.next();
@@ -263,13 +272,20 @@ class ScriptReader {
     const flags = this.flags();
     const pattern = this.pattern(source, flags.modes);
     const replacement = new Replacement(right);
-    if (pattern !== undefined && replacement.groups > pattern.groups) text.fail(`invalid reference \\${replacement.groups} on \`s' command's RHS`);
+    if (pattern !== undefined && replacement.groups > pattern.groups)
+      text.fail(`invalid reference \\${replacement.groups} on \`s' command's RHS`);
     return { pattern, replacement, nth: flags.nth ?? 1, all: flags.all, prints: flags.prints, file: flags.file };
   }
 
   private flags(): { modes: string; nth: number | undefined; all: boolean; prints: boolean; file: string | undefined } {
     const { text } = this;
-    const flags = { modes: "", nth: undefined as number | undefined, all: false, prints: false, file: undefined as string | undefined };
+    const flags = {
+      modes: "",
+      nth: undefined as number | undefined,
+      all: false,
+      prints: false,
+      file: undefined as string | undefined,
+    };
     for (;;) {
       const number = text.number();
       if (number !== undefined) {

@@ -16,7 +16,11 @@ export interface Substitution {
 }
 
 /** @returns undefined: nothing was replaced */
-export function substituted(text: string, expression: Expression, { replacement, nth, all }: Substitution): string | undefined {
+export function substituted(
+  text: string,
+  expression: Expression,
+  { replacement, nth, all }: Substitution,
+): string | undefined {
   let made = "";
   /** text before it has been taken over */
   let taken = 0;

@@ -52,7 +52,8 @@ export function readBracket(text: string, start: number, alphabet: Alphabet, esc
     if (isRange) at++;
     const to = isRange ? one() : from;
     // `[a-z-_]`: no range begins where one has ended
-    if (isRange && text[at] === "-" && at + 1 < text.length && text[at + 1] !== "]") throw new ExpressionError("Invalid range end");
+    if (isRange && text[at] === "-" && at + 1 < text.length && text[at + 1] !== "]")
+      throw new ExpressionError("Invalid range end");
     if ("members" in from || "members" in to) {
       if (isRange) throw new ExpressionError("Invalid range end");
       members += "members" in from ? from.members : "";

@@ -25,7 +25,11 @@ export function textOf(bytes: Buffer): string {
 export function bytesOf(text: string): Buffer {
   if (!hasStrays(text)) return Buffer.from(text);
   const parts = text.split(STRAYS);
-  return Buffer.concat(parts.map((part, at) => (at % 2 === 0 ? Buffer.from(part) : Buffer.from([...part].map((half) => half.charCodeAt(0) - STRAY)))));
+  return Buffer.concat(
+    parts.map((part, at) =>
+      at % 2 === 0 ? Buffer.from(part) : Buffer.from([...part].map((half) => half.charCodeAt(0) - STRAY)),
+    ),
+  );
 }
 
 /** Whether there are bytes that are no text. */

@@ -57,7 +57,10 @@ export function wordCharacter(wide: boolean): string {
 }
 
 /** What `\w`, `\b` and their like stand for. @returns undefined for other letters */
-export function namedByLetter(letter: string, alphabet: Alphabet): { readonly source: string; readonly isPlace: boolean } | undefined {
+export function namedByLetter(
+  letter: string,
+  alphabet: Alphabet,
+): { readonly source: string; readonly isPlace: boolean } | undefined {
   const { wide } = alphabet;
   const word = wordCharacter(wide);
   const place = (source: string): { source: string; isPlace: true } => ({ source, isPlace: true });

@@ -18,7 +18,8 @@ export interface Escaped {
 export function readEscape(rest: string): Escaped | undefined {
   const control = CONTROLS[rest[0] ?? ""];
   if (control !== undefined) return { text: control, length: 1 };
-  if (rest.startsWith("c") && rest.length > 1) return { text: String.fromCharCode(rest[1]!.toUpperCase().charCodeAt(0) ^ 0x40), length: 2 };
+  if (rest.startsWith("c") && rest.length > 1)
+    return { text: String.fromCharCode(rest[1]!.toUpperCase().charCodeAt(0) ^ 0x40), length: 2 };
   // the bytes of one character stand one behind the other: `\xc2\xa0`
   const bytes: number[] = [];
   let length = -1;
@@ -46,6 +47,8 @@ function numberAt(text: string): readonly [whole: string, digits: string, base: 
 export function withoutNumbers(text: string): string {
   return text.replace(/\\(?:([xdo][0-9a-fA-F]+(?:\\[xdo][0-9a-fA-F]+)*)|[^])/g, (whole, numbers?: string) => {
     const escaped = numbers === undefined ? undefined : readEscape(numbers);
-    return escaped === undefined ? whole : escaped.text.replace("\\", "\\\\") + withoutNumbers(numbers!.slice(escaped.length));
+    return escaped === undefined
+      ? whole
+      : escaped.text.replace("\\", "\\\\") + withoutNumbers(numbers!.slice(escaped.length));
   });
 }

@@ -34,7 +34,8 @@ class Side {
     const tree = repeats ? treeOf(from.source) : undefined;
     this.isBounded = repeats && tree === undefined;
     this.tester = this.made(from.source, "");
-    if (tree !== undefined && isAmbiguous(tree, from.flags.includes("i"))) this.ways = new AllWays(tree, `${from.flags}${wide ? "u" : ""}`);
+    if (tree !== undefined && isAmbiguous(tree, from.flags.includes("i")))
+      this.ways = new AllWays(tree, `${from.flags}${wide ? "u" : ""}`);
   }
 
   test(text: string): boolean {
@@ -52,7 +53,9 @@ class Side {
   find(text: string, from: number): RegExpExecArray | null {
     if (this.ways !== undefined) {
       const bounds = this.ways.find(text, from);
-      return bounds === undefined ? null : (Object.assign(partsOf(text, bounds), { index: bounds[0]!, input: text }) as RegExpExecArray);
+      return bounds === undefined
+        ? null
+        : (Object.assign(partsOf(text, bounds), { index: bounds[0]!, input: text }) as RegExpExecArray);
     }
     this.finder ??= this.made(this.from.source, "g");
     this.finder.lastIndex = from;
@@ -75,7 +78,9 @@ class Side {
     const byRest = text.length - end <= end - start;
     // one character stays before it, for the edges of words and lines
     const cut = byRest ? 0 : Math.max(0, start - 2);
-    const pattern = this.followedBy(byRest ? `(?![^]{${this.lengthOf(text.slice(end))}})` : `(?<=[^]{${this.lengthOf(text.slice(cut, end)) + 1}})`);
+    const pattern = this.followedBy(
+      byRest ? `(?![^]{${this.lengthOf(text.slice(end))}})` : `(?<=[^]{${this.lengthOf(text.slice(cut, end)) + 1}})`,
+    );
     pattern.lastIndex = start - cut;
     const found = pattern.exec(text.slice(cut));
     if (found !== null) found.index += cut;
@@ -164,6 +169,10 @@ export interface Wanted {
 export function posixExpression(text: string, { extended, ignoresCase = false, at }: Wanted): Expression {
   return new Expression((wide) => {
     const { source, mayFallShort } = translate(text, { extended, ofSed: false, ofLibrary: true }, wide);
-    return { source: at === undefined ? source : `^(?:${source})${at === "all" ? "$" : ""}`, flags: ignoresCase ? "i" : "", mayFallShort };
+    return {
+      source: at === undefined ? source : `^(?:${source})${at === "all" ? "$" : ""}`,
+      flags: ignoresCase ? "i" : "",
+      mayFallShort,
+    };
   });
 }

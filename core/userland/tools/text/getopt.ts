@@ -85,15 +85,22 @@ export class Arguments {
 
   private long(word: string, rest: string[], table: readonly Known[]): void {
     const [, name, value] = /^--([^=]*)(?:=(.*))?$/s.exec(word)!;
-    const all = table.flatMap((one) => one.names.filter((each) => each.length > 1 && each.startsWith(name!)).map((each) => ({ one, each })));
+    const all = table.flatMap((one) =>
+      one.names.filter((each) => each.length > 1 && each.startsWith(name!)).map((each) => ({ one, each })),
+    );
     const found = all.find(({ each }) => each === name)?.one ?? all[0]?.one;
     if (found === undefined) return this.wrong("unknown", word, `unrecognized option '${word}'`);
     if (new Set(all.map(({ one }) => one)).size > 1 && !all.some(({ each }) => each === name))
-      return this.wrong("unknown", word, `option '--${name!}' is ambiguous; possibilities:${all.map(({ each }) => ` '--${each}'`).join("")}`);
+      return this.wrong(
+        "unknown",
+        word,
+        `option '--${name!}' is ambiguous; possibilities:${all.map(({ each }) => ` '--${each}'`).join("")}`,
+      );
     const whole = all.find(({ one }) => one === found)!.each;
     if (value !== undefined && found.value === "none") this.problem ??= `option '--${whole}' doesn't allow an argument`;
     const taken = found.value === "needed" ? (value ?? rest.shift()) : value;
-    if (taken === undefined && found.value === "needed") return this.wrong("incomplete", word, `option '--${whole}' requires an argument`);
+    if (taken === undefined && found.value === "needed")
+      return this.wrong("incomplete", word, `option '--${whole}' requires an argument`);
     this.given.push({ name: found.names[0]!, value: taken, wordsBefore: this.words.length });
   }
 
@@ -110,7 +117,8 @@ export class Arguments {
       // of options with a long name, only that one may have a value
       const takes = found.value === "needed" || (found.value === "possible" && found.names.length === 1);
       const taken = !takes ? undefined : behind !== "" ? behind : found.value === "needed" ? rest.shift() : undefined;
-      if (taken === undefined && found.value === "needed") return this.wrong("incomplete", `-${word[at]!}`, `option requires an argument -- '${word[at]!}'`);
+      if (taken === undefined && found.value === "needed")
+        return this.wrong("incomplete", `-${word[at]!}`, `option requires an argument -- '${word[at]!}'`);
       this.given.push({ name: found.names[0]!, value: taken, wordsBefore: this.words.length });
       if (takes) return;
     }

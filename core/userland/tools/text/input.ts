@@ -17,7 +17,9 @@ export function isStandardInput(name: string): boolean {
  */
 export async function* piecesOf(io: ProgramIo, name: string, from = 0): AsyncGenerator<Buffer> {
   if (name === "/dev/null") return;
-  for await (const piece of isStandardInput(name) ? io.stdin : (piecesOfDevice(name) ?? piecesOfFile(io.path(name), from))) {
+  for await (const piece of isStandardInput(name)
+    ? io.stdin
+    : (piecesOfDevice(name) ?? piecesOfFile(io.path(name), from))) {
     yield piece;
     await io.job?.heed();
   }
@@ -67,7 +69,11 @@ export async function wholeOf(pieces: AsyncIterable<Buffer>): Promise<Buffer> {
  * @param end the byte behind each line
  * @param unread takes the begun line that is left when nobody reads on
  */
-export async function* linesOf(pieces: AsyncIterable<Buffer>, end: number, unread?: (rest: Buffer) => void): AsyncGenerator<Buffer> {
+export async function* linesOf(
+  pieces: AsyncIterable<Buffer>,
+  end: number,
+  unread?: (rest: Buffer) => void,
+): AsyncGenerator<Buffer> {
   let rest: Buffer[] = [];
   let begun = 0;
   let isRead = false;

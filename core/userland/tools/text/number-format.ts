@@ -11,7 +11,9 @@ export function fixed(number: number, places: number): string {
   // only such a number can lie in the middle
   if (places === EXACT || !Number.isInteger(number * 2 ** (places + 1))) return rounded;
   const longer = number.toFixed(places + 1);
-  return longer.endsWith("5") && Number(rounded.at(-1)) % 2 === 1 && Number(number.toFixed(EXACT).slice(longer.length)) === 0
+  return longer.endsWith("5") &&
+    Number(rounded.at(-1)) % 2 === 1 &&
+    Number(number.toFixed(EXACT).slice(longer.length)) === 0
     ? longer.slice(0, places === 0 ? -2 : -1)
     : rounded;
 }
@@ -21,7 +23,11 @@ export function exponential(number: number, places: number): string {
   if (places >= EXACT) return exponential(number, EXACT - 1).replace("e", `${"0".repeat(places - EXACT + 1)}e`);
   let [digits, exponent] = number.toExponential(places).split("e") as [string, string];
   const [longer, sameExponent] = number.toExponential(places + 1).split("e") as [string, string];
-  if (longer.endsWith("5") && Number(digits.at(-1)) % 2 === 1 && Number(number.toExponential(EXACT).split("e")[0]!.slice(longer.length)) === 0)
+  if (
+    longer.endsWith("5") &&
+    Number(digits.at(-1)) % 2 === 1 &&
+    Number(number.toExponential(EXACT).split("e")[0]!.slice(longer.length)) === 0
+  )
     [digits, exponent] = [longer.slice(0, places === 0 ? -2 : -1), sameExponent];
   return `${digits}e${exponent[0]}${exponent.slice(1).padStart(2, "0")}`;
 }

@@ -40,7 +40,11 @@ function bracket(pattern: string, at: number): { readonly source: string; readon
   let source = "";
   for (let first = true; next < pattern.length; first = false) {
     const char = pattern[next]!;
-    if (char === "]" && !first) return { source: source === "" ? (negated ? "[\\s\\S]" : "(?!)") : `[${negated ? "^" : ""}${source}]`, end: next + 1 };
+    if (char === "]" && !first)
+      return {
+        source: source === "" ? (negated ? "[\\s\\S]" : "(?!)") : `[${negated ? "^" : ""}${source}]`,
+        end: next + 1,
+      };
     const named = /^\[:(\w+):\]/.exec(pattern.slice(next, next + 12));
     if (named !== null) {
       source += CLASSES[named[1]!] ?? "";
@@ -69,7 +73,8 @@ function group(pattern: string, at: number): { readonly alternatives: string[]; 
     else if (char === "|" && depth === 1) {
       alternatives.push(pattern.slice(start, next));
       start = next + 1;
-    } else if (char === ")" && --depth === 0) return { alternatives: [...alternatives, pattern.slice(start, next)], end: next + 1 };
+    } else if (char === ")" && --depth === 0)
+      return { alternatives: [...alternatives, pattern.slice(start, next)], end: next + 1 };
   }
   return undefined;
 }
@@ -147,7 +152,11 @@ function fitting(text: string, pattern: string, end: "start" | "end", longest: b
   for (let tried = 0; tried <= text.length; tried++) {
     const length = longest ? text.length - tried : tried;
     const cut = end === "start" ? length : text.length - length;
-    if ((text.codePointAt(cut - 1) ?? 0) <= 0xffff && whole.test(end === "start" ? text.slice(0, cut) : text.slice(cut))) return length;
+    if (
+      (text.codePointAt(cut - 1) ?? 0) <= 0xffff &&
+      whole.test(end === "start" ? text.slice(0, cut) : text.slice(cut))
+    )
+      return length;
   }
   return undefined;
 }
@@ -163,9 +172,17 @@ export function withoutEnd(text: string, pattern: string, end: "start" | "end", 
 }
 
 /** `${x/pattern/replacement}` and its like. @param at "" for anywhere, "#" and "%" for the start and the end */
-export function replaced(text: string, pattern: string, replacement: (found: string) => string, at: "" | "#" | "%", all: boolean): string {
+export function replaced(
+  text: string,
+  pattern: string,
+  replacement: (found: string) => string,
+  at: "" | "#" | "%",
+  all: boolean,
+): string {
   if (pattern === "" && at === "") return text;
   const source = compile(pattern, LONG);
   const whole = at === "#" ? `^(?:${source})` : at === "%" ? `(?:${source})$` : source;
-  return text.replace(expression(whole, all ? "g" : ""), (found) => (found === "" && at === "" ? "" : replacement(found)));
+  return text.replace(expression(whole, all ? "g" : ""), (found) =>
+    found === "" && at === "" ? "" : replacement(found),
+  );
 }

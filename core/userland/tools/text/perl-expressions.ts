@@ -211,7 +211,8 @@ class PerlTranslator {
         const char = String.fromCodePoint(this.text.codePointAt(this.at)!);
         this.at += char.length;
         // a dash beside a class is one, and at the end
-        const isPlain = char === "-" && (/\\[dDsSwW]$|^\[\^?$/.test(source) || /^(?:\]|\\[dDsSwW])/.test(this.text.slice(this.at)));
+        const isPlain =
+          char === "-" && (/\\[dDsSwW]$|^\[\^?$/.test(source) || /^(?:\]|\\[dDsSwW])/.test(this.text.slice(this.at)));
         source += isPlain || char === "[" ? `\\${char}` : char;
       }
     }
@@ -269,7 +270,9 @@ export class PerlExpression {
     this.finder.lastIndex = from;
     const found = this.finder.exec(line);
     if (found === null) return undefined;
-    const kept = Object.entries(found.indices?.groups ?? {}).flatMap(([name, place]) => (name.startsWith("kept") && place !== undefined ? [place[0]] : []));
+    const kept = Object.entries(found.indices?.groups ?? {}).flatMap(([name, place]) =>
+      name.startsWith("kept") && place !== undefined ? [place[0]] : [],
+    );
     return { start: Math.max(found.index, ...kept), end: found.index + found[0].length };
   }
 }

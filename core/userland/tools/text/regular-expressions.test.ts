@@ -86,4 +86,6 @@ it.each([
   ["^(([a-z0-9]+)-?)+$", undefined],
   ["(a|aa)+", ["a".repeat(60), "a"]],
   ["(a+)+(!)", ["a".repeat(60) + "!", "a".repeat(60), "!"]],
-])("%s is looked for in a time that ends", (text, parts) => expect(found(text, extended, `${"a".repeat(60)}!`)).toEqual(parts));
+])("%s is looked for in a time that ends", (text, parts) =>
+  expect(found(text, extended, `${"a".repeat(60)}!`)).toEqual(parts),
+);

@@ -77,7 +77,8 @@ class Translator {
     const { extended } = this.syntax;
     const char = String.fromCodePoint(this.text.codePointAt(this.at)!);
     this.at += char.length;
-    if (char !== "\\") return { kind: "*.[^$".includes(char) || (extended && TURNED.includes(char)) ? "operator" : "literal", char };
+    if (char !== "\\")
+      return { kind: "*.[^$".includes(char) || (extended && TURNED.includes(char)) ? "operator" : "literal", char };
     if (this.at === this.text.length) throw new ExpressionError("Trailing backslash");
     const escaped = String.fromCodePoint(this.text.codePointAt(this.at)!);
     this.at += escaped.length;
@@ -132,7 +133,9 @@ class Translator {
   private isAnchor(char: "^" | "$"): boolean {
     if (this.syntax.extended) return true;
     const before = this.text.slice(0, this.at - 1);
-    return char === "^" ? before === "" || /(?:^|[^\\])(?:\\\\)*\\[(|]$|\n$/.test(before) : /^(?:$|\\[)|]|\n)/.test(this.text.slice(this.at));
+    return char === "^"
+      ? before === "" || /(?:^|[^\\])(?:\\\\)*\\[(|]$|\n$/.test(before)
+      : /^(?:$|\\[)|]|\n)/.test(this.text.slice(this.at));
   }
 
   private close(): void {
@@ -155,7 +158,8 @@ class Translator {
       this.warnings.push(`${operator.startsWith("{") ? "{...}" : operator} at start of expression`);
       return;
     }
-    if (ofSed && !extended && this.isRepeated && /^[*{]/.test(operator)) throw new ExpressionError("Invalid preceding regular expression");
+    if (ofSed && !extended && this.isRepeated && /^[*{]/.test(operator))
+      throw new ExpressionError("Invalid preceding regular expression");
     const atom = this.out.splice(this.atom).join("");
     if (/^\((?!\?)/.test(atom)) this.mayFallShort = true;
     this.out.push(this.isRepeated ? `(?:${atom})${operator}` : atom + operator);
@@ -166,7 +170,8 @@ class Translator {
     const { extended } = this.syntax;
     const rest = this.text.slice(this.at);
     const close = extended ? "}" : "\\}";
-    const [whole, least = "", comma = "", most = ""] = (extended ? /^(\d*)(,?)(\d*)\}/ : /^(\d*)(,?)(\d*)\\\}/).exec(rest) ?? [];
+    const [whole, least = "", comma = "", most = ""] =
+      (extended ? /^(\d*)(,?)(\d*)\}/ : /^(\d*)(,?)(\d*)\\\}/).exec(rest) ?? [];
     if (this.atom === undefined && !extended && !this.strict) return this.add("\\{");
     // grep wants a brace there, and does not count it as found
     if (extended && !this.strict && this.atom === undefined && whole === undefined) return this.place("(?<=\\{)");

@@ -12,7 +12,9 @@ export function writeWhole(file: number, bytes: Buffer, position?: number): void
   unseen += bytes.length;
   if (unseen >= LOOK_BYTES) {
     unseen = 0;
-    if (fstatSync(file).size >= FILE_BYTES_MAX) throw Object.assign(new Error("no space left on device"), { code: "ENOSPC" });
+    if (fstatSync(file).size >= FILE_BYTES_MAX)
+      throw Object.assign(new Error("no space left on device"), { code: "ENOSPC" });
   }
-  for (let at = 0; at < bytes.length;) at += writeSync(file, bytes, at, bytes.length - at, position === undefined ? null : position + at);
+  for (let at = 0; at < bytes.length;)
+    at += writeSync(file, bytes, at, bytes.length - at, position === undefined ? null : position + at);
 }

@@ -13,21 +13,32 @@ const OCTAL: ScalarTag = {
 };
 
 /** Kubernetes reads YAML 1.1: a mode such as 0644 is octal. */
-export const YAML_OPTIONS = { intAsBigInt: true, customTags: (tags: Tags) => [OCTAL, ...tags], lineWidth: 0, logLevel: "error" } as const;
+export const YAML_OPTIONS = {
+  intAsBigInt: true,
+  customTags: (tags: Tags) => [OCTAL, ...tags],
+  lineWidth: 0,
+  logLevel: "error",
+} as const;
 
 /** For the same reason a new text such as `yes` is quoted. One that a file has without quotes stays so: there it means true. */
-export const yamlOf = (value: unknown, indent = 2): string => stringify(value, { ...YAML_OPTIONS, compat: "yaml-1.1", indent });
+export const yamlOf = (value: unknown, indent = 2): string =>
+  stringify(value, { ...YAML_OPTIONS, compat: "yaml-1.1", indent });
 
 const nodeOf = (value: unknown): unknown => parseDocument(yamlOf(value), YAML_OPTIONS).contents;
 
 export function jsonOf(value: unknown, indent = 0): string {
-  const marked = JSON.stringify(value, (_, one: unknown) => (typeof one === "bigint" ? `\0number ${one}` : one), indent);
+  const marked = JSON.stringify(
+    value,
+    (_, one: unknown) => (typeof one === "bigint" ? `\0number ${one}` : one),
+    indent,
+  );
   return marked.replace(/"\\u0000number (-?\d+)"/g, "$1");
 }
 
 export const fromJson = (json: string): unknown => parse(json, YAML_OPTIONS);
 
-const isRecord = (value: unknown): value is Record<string, unknown> => typeof value === "object" && value !== null && !Array.isArray(value);
+const isRecord = (value: unknown): value is Record<string, unknown> =>
+  typeof value === "object" && value !== null && !Array.isArray(value);
 
 /** The node of `after`. What is as it was `before` stays as it was written, with its comments. */
 export function changed(node: unknown, before: unknown, after: unknown): unknown {
@@ -36,7 +47,9 @@ export function changed(node: unknown, before: unknown, after: unknown): unknown
     const nameOf = (key: unknown): string => String(isScalar(key) ? key.value : key);
     node.items = Object.entries(after).map(([name, value]) => {
       const pair = node.items.find(({ key }) => nameOf(key) === name);
-      return pair === undefined ? new Pair(nodeOf(name), nodeOf(value)) : Object.assign(pair, { value: changed(pair.value, before[name], value) });
+      return pair === undefined
+        ? new Pair(nodeOf(name), nodeOf(value))
+        : Object.assign(pair, { value: changed(pair.value, before[name], value) });
     });
     return node;
   }
@@ -52,6 +65,7 @@ export function changed(node: unknown, before: unknown, after: unknown): unknown
     return node;
   }
   const made = nodeOf(after);
-  if (isScalar(node) && isScalar(made)) Object.assign(made, { comment: node.comment, commentBefore: node.commentBefore });
+  if (isScalar(node) && isScalar(made))
+    Object.assign(made, { comment: node.comment, commentBefore: node.commentBefore });
   return made;
 }

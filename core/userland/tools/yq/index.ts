@@ -27,13 +27,16 @@ export async function yq(io: ProgramIo, read: (name: string) => Promise<Buffer>)
     SPEC,
   );
   const words = options.words.slice(/^e(?:val)?$/.test(options.words[0] ?? "") ? 1 : 0);
-  if (words.length === 0 || (words.length === 1 && /^(?:-|[^.].*\.(?:ya?ml|json|conf))$/.test(words[0]!))) words.unshift(".");
+  if (words.length === 0 || (words.length === 1 && /^(?:-|[^.].*\.(?:ya?ml|json|conf))$/.test(words[0]!)))
+    words.unshift(".");
   const formats = [...options.values("o"), ...options.values("p")];
-  const isOurs = formats.every((one) => /^(?:y|ya?ml|j|json)$/.test(one)) && !words.slice(1).some((one) => OTHER_FORMAT.test(one));
+  const isOurs =
+    formats.every((one) => /^(?:y|ya?ml|j|json)$/.test(one)) && !words.slice(1).some((one) => OTHER_FORMAT.test(one));
   const { incomplete } = options;
   if (incomplete === undefined && (options.problem !== undefined || !isOurs)) return undefined;
   try {
-    if (incomplete !== undefined) throw new YqError(`flag needs an argument: ${incomplete.replace(/^-(\w)$/, "'$1' in -$1")}`);
+    if (incomplete !== undefined)
+      throw new YqError(`flag needs an argument: ${incomplete.replace(/^-(\w)$/, "'$1' in -$1")}`);
     return await evaluate(io, options, words, read);
   } catch (error) {
     if (!(error instanceof YqError)) throw error;
@@ -42,14 +45,21 @@ export async function yq(io: ProgramIo, read: (name: string) => Promise<Buffer>)
   }
 }
 
-async function evaluate(io: ProgramIo, options: Arguments, [filter, ...files]: string[], read: (name: string) => Promise<Buffer>): Promise<number | undefined> {
+async function evaluate(
+  io: ProgramIo,
+  options: Arguments,
+  [filter, ...files]: string[],
+  read: (name: string) => Promise<Buffer>,
+): Promise<number | undefined> {
   const [first] = files;
   if (options.has("i") && (first === undefined || first === "-"))
     throw new YqError("write in place flag only applicable when giving an expression and at least one file");
   const documents: Document[] = [];
   const values: unknown[] = [];
   for (const file of options.has("n") ? [] : first === undefined ? ["-"] : files) {
-    const bytes = await read(file).catch((error: unknown) => Promise.reject(new YqError(`open ${file}: ${fileError(error).toLowerCase()}`)));
+    const bytes = await read(file).catch((error: unknown) =>
+      Promise.reject(new YqError(`open ${file}: ${fileError(error).toLowerCase()}`)),
+    );
     const found = parseAllDocuments(bytes.toString("utf8"), { ...YAML_OPTIONS, merge: true });
     const [wrong] = found.flatMap(({ errors }) => errors);
     if (wrong !== undefined) throw new YqError(`bad file '${file}': yaml: ${wrong.message.split(":\n")[0]!}`);
@@ -68,26 +78,36 @@ async function evaluate(io: ProgramIo, options: Arguments, [filter, ...files]: s
     if (typeof value === "string" && (!asJson || options.has("r"))) return `${value}\n`;
     if (asJson) return `${jsonOf(value, indent)}\n`;
     const document = documents[at];
-    const keeps = document !== undefined && all.length === 1 && (options.has("i") || filter === ".") && !options.has("P");
+    const keeps =
+      document !== undefined && all.length === 1 && (options.has("i") || filter === ".") && !options.has("P");
     if (!keeps) return yamlOf(value, indent || 2);
     document.contents = changed(document.contents, values[at], value) as Document["contents"];
     return document.toString({ lineWidth: 0, indent: indent || 2, directives: false, flowCollectionPadding: false });
   };
-  const texts = results.map((all, at) => all.map((value) => shown(value, at, all)).join("")).filter((text) => text !== "");
+  const texts = results
+    .map((all, at) => all.map((value) => shown(value, at, all)).join(""))
+    .filter((text) => text !== "");
   const text = texts.join(asJson || options.has("N") ? "" : "---\n");
   if (options.has("i")) writeFileSync(io.path(first!), text);
   else io.stdout.write(text);
-  if (options.has("e") && results.flat().every((value) => value === null || value === false)) throw new YqError("no matches found");
+  if (options.has("e") && results.flat().every((value) => value === null || value === false))
+    throw new YqError("no matches found");
   return 0;
 }
 
 /** @returns for each value what the filter makes of it */
 async function filtered(io: ProgramIo, filter: string, values: readonly unknown[]): Promise<unknown[][] | undefined> {
   const [out, said]: [Buffer[], Buffer[]] = [[], []];
-  const into = (parts: Buffer[]): ProgramOutput => ({ write: (data) => void parts.push(Buffer.from(data)), isTerminal: false });
+  const into = (parts: Buffer[]): ProgramOutput => ({
+    write: (data) => void parts.push(Buffer.from(data)),
+    isTerminal: false,
+  });
   const program = `${PRELUDE} [inputs | [${filter.replace(/\b((?:str)?env)\((\w+)\)/g, '__$1("$2")')}\n]]`;
   const stdin = Readable.from(values.map((value) => Buffer.from(`${jsonOf(value)}\n`)));
-  const code = await jq({ ...io, argv: ["-nc", program], stdin, stdinIsTerminal: false, stdout: into(out), stderr: into(said) }, () => Readable.from([]));
+  const code = await jq(
+    { ...io, argv: ["-nc", program], stdin, stdinIsTerminal: false, stdout: into(out), stderr: into(said) },
+    () => Readable.from([]),
+  );
   if (code === NOT_JQ || io.signal.aborted) return undefined;
   if (code !== 0) throw new YqError(String(Buffer.concat(said)).replace(/^jq: error[^)]*\): |\n$/g, ""));
   return fromJson(String(Buffer.concat(out))) as unknown[][];

@@ -10,11 +10,32 @@ import { showCommands } from "./show.ts";
 
 /** The fields of entries that `set` knows, and those that stand there even when empty. */
 const FIELDS: Readonly<Record<Section, readonly string[]>> = {
-  clusters: ["server", "tls-server-name", "insecure-skip-tls-verify", "certificate-authority", "certificate-authority-data", "proxy-url"],
-  users: ["token", "tokenFile", "username", "password", "client-certificate", "client-certificate-data", "client-key", "client-key-data", "as"],
+  clusters: [
+    "server",
+    "tls-server-name",
+    "insecure-skip-tls-verify",
+    "certificate-authority",
+    "certificate-authority-data",
+    "proxy-url",
+  ],
+  users: [
+    "token",
+    "tokenFile",
+    "username",
+    "password",
+    "client-certificate",
+    "client-certificate-data",
+    "client-key",
+    "client-key-data",
+    "as",
+  ],
   contexts: ["cluster", "user", "namespace"],
 };
-const ALWAYS: Readonly<Record<Section, Json>> = { clusters: { server: "" }, users: {}, contexts: { cluster: "", user: "" } };
+const ALWAYS: Readonly<Record<Section, Json>> = {
+  clusters: { server: "" },
+  users: {},
+  contexts: { cluster: "", user: "" },
+};
 
 /** @param use one word for each that `work` gets, unless it begins with a bracket. @param work gives what is said */
 function command(
@@ -26,7 +47,8 @@ function command(
 ): KubectlCommand {
   const run = async (session: Session): Promise<undefined> => {
     const { args } = session;
-    if (!use.startsWith("[") && args.length !== use.split(" ").length) throw session.usage(`Unexpected args: [${args.join(" ")}]`);
+    if (!use.startsWith("[") && args.length !== use.split(" ").length)
+      throw session.usage(`Unexpected args: [${args.join(" ")}]`);
     session.print(`${work(session, ...args)}\n`);
     return undefined;
   };
@@ -50,7 +72,8 @@ function given(session: Session, section: Section, name: string): Json {
     if (!FILE_FIELDS.includes(field) || text === "") continue;
     const path = posix.resolve(io.cwd, text);
     const embeds = flags.bool("embed-certs");
-    if (embeds && !existsSync(io.path(path))) throw new KubectlError(`could not stat ${field} file ${text}: stat ${text}: no such file or directory`);
+    if (embeds && !existsSync(io.path(path)))
+      throw new KubectlError(`could not stat ${field} file ${text}: stat ${text}: no such file or directory`);
     fields[field] = embeds ? "" : path.startsWith(`${folder}/`) ? posix.relative(folder, path) : path;
     fields[`${field}-data`] = embeds ? session.read(path).toString("base64") : "";
   }
@@ -61,9 +84,14 @@ const EMBED_FLAG = flag.bool("embed-certs", "the files' content stands in the ku
 
 function setCluster(session: Session, name: string): string {
   const { flags } = session;
-  const [hasAuthority, isInsecure] = [flags.string("certificate-authority") !== "", flags.bool("insecure-skip-tls-verify")];
-  if (hasAuthority && isInsecure) throw new KubectlError("you cannot specify a certificate authority and insecure mode at the same time");
-  if (!hasAuthority && flags.bool("embed-certs")) throw new KubectlError("you must specify a --certificate-authority to embed");
+  const [hasAuthority, isInsecure] = [
+    flags.string("certificate-authority") !== "",
+    flags.bool("insecure-skip-tls-verify"),
+  ];
+  if (hasAuthority && isInsecure)
+    throw new KubectlError("you cannot specify a certificate authority and insecure mode at the same time");
+  if (!hasAuthority && flags.bool("embed-certs"))
+    throw new KubectlError("you must specify a --certificate-authority to embed");
   amend(session, "clusters", name, {
     ...(hasAuthority && { "insecure-skip-tls-verify": false }),
     ...(isInsecure && { "certificate-authority": "", "certificate-authority-data": "" }),
@@ -75,9 +103,19 @@ function setCluster(session: Session, name: string): string {
 
 function setCredentials(session: Session, name: string): string {
   const { flags } = session;
-  const [hasToken, isBasic] = [flags.string("token") !== "", flags.string("username") + flags.string("password") !== ""];
-  if (hasToken && isBasic) throw new KubectlError("you cannot specify more than one authentication method at the same time: --token, --username/--password");
-  amend(session, "users", name, { ...(hasToken && { username: "", password: "" }), ...(isBasic && { token: "" }), ...given(session, "users", name) });
+  const [hasToken, isBasic] = [
+    flags.string("token") !== "",
+    flags.string("username") + flags.string("password") !== "",
+  ];
+  if (hasToken && isBasic)
+    throw new KubectlError(
+      "you cannot specify more than one authentication method at the same time: --token, --username/--password",
+    );
+  amend(session, "users", name, {
+    ...(hasToken && { username: "", password: "" }),
+    ...(isBasic && { token: "" }),
+    ...given(session, "users", name),
+  });
   return `User "${name}" set.`;
 }
 
@@ -86,14 +124,18 @@ function setContext(session: Session, typed = ""): string {
   const isCurrent = session.flags.bool("current");
   if (isCurrent && typed !== "") throw new KubectlError("you cannot specify both a context name and --current");
   const name = isCurrent ? all.currentContext : typed;
-  if (name === "") throw new KubectlError(isCurrent ? "no current context is set" : "you must specify a non-empty context name or --current");
+  if (name === "")
+    throw new KubectlError(
+      isCurrent ? "no current context is set" : "you must specify a non-empty context name or --current",
+    );
   amend(session, "contexts", name, given(session, "contexts", name));
   return `Context "${name}" ${all.find("contexts", name) === undefined ? "created" : "modified"}.`;
 }
 
 function useContext(session: Session, name: string): string {
   const all = session.readConfig();
-  if (all.find("contexts", name) === undefined) throw new KubectlError(`no context exists with the name: ${JSON.stringify(name)}`);
+  if (all.find("contexts", name) === undefined)
+    throw new KubectlError(`no context exists with the name: ${JSON.stringify(name)}`);
   all.use(name);
   return `Switched to context "${name}".`;
 }
@@ -101,9 +143,12 @@ function useContext(session: Session, name: string): string {
 function renameContext(session: Session, from: string, to: string): string {
   const all = session.readConfig();
   const [context, file] = [all.find("contexts", from), all.fileOf("contexts", from)];
-  if (context === undefined) throw new KubectlError(`cannot rename the context "${from}", it's not in ${all.shownPath(file)}`);
+  if (context === undefined)
+    throw new KubectlError(`cannot rename the context "${from}", it's not in ${all.shownPath(file)}`);
   if (all.find("contexts", to) !== undefined)
-    throw new KubectlError(`cannot rename the context "${from}", the context "${to}" already exists in ${all.shownPath(file)}`);
+    throw new KubectlError(
+      `cannot rename the context "${from}", the context "${to}" already exists in ${all.shownPath(file)}`,
+    );
   all.put("contexts", to, context.value, file);
   all.put("contexts", from, undefined);
   if (all.currentContext === from) all.use(to);
@@ -117,7 +162,9 @@ function deleter(section: Section): KubectlCommand {
     const file = all.shownPath(all.fileOf(section, name));
     if (all.find(section, name) === undefined) throw new KubectlError(`cannot delete ${what} ${name}, not in ${file}`);
     if (section === "contexts" && name === all.currentContext)
-      session.warn('warning: this removed your active context, use "kubectl config use-context" to select a different one\n');
+      session.warn(
+        'warning: this removed your active context, use "kubectl config use-context" to select a different one\n',
+      );
     all.put(section, name, undefined);
     return `deleted ${what} ${name} from ${file}`;
   });
@@ -132,11 +179,14 @@ function setProperty(session: Session, path: string, value?: string): string {
     return said;
   }
   const [section, ...rest] = path.split(".") as [Section, ...string[]];
-  if (!Object.hasOwn(FIELDS, section) || rest.length === 0) throw new KubectlError(`unable to parse ${path} after [] at api.Config`);
+  if (!Object.hasOwn(FIELDS, section) || rest.length === 0)
+    throw new KubectlError(`unable to parse ${path} after [] at api.Config`);
   const field = rest.length > 1 && FIELDS[section].includes(rest.at(-1)!) ? rest.pop() : undefined;
   const name = rest.join(".");
-  if (value === undefined && all.find(section, name) === undefined) throw new KubectlError(`current map key \`${name}\` is invalid`);
-  if (field !== undefined) amend(session, section, name, { [field]: field === "insecure-skip-tls-verify" ? value === "true" : value });
+  if (value === undefined && all.find(section, name) === undefined)
+    throw new KubectlError(`current map key \`${name}\` is invalid`);
+  if (field !== undefined)
+    amend(session, section, name, { [field]: field === "insecure-skip-tls-verify" ? value === "true" : value });
   else if (value === undefined) all.put(section, name, undefined);
   else throw new KubectlError(`can't set a map to a value: ${path}`);
   return said;
@@ -149,7 +199,9 @@ export const config: KubectlCommand = {
   commands: [
     ...showCommands,
     command("use-context", "CONTEXT_NAME", "Make a context the current one", useContext, { aliases: ["use"] }),
-    command("set-cluster", "NAME", "Change or make a cluster", setCluster, { flags: [EMBED_FLAG, flag.string("proxy-url", "the proxy on the way there")] }),
+    command("set-cluster", "NAME", "Change or make a cluster", setCluster, {
+      flags: [EMBED_FLAG, flag.string("proxy-url", "the proxy on the way there")],
+    }),
     command("set-credentials", "NAME", "Change or make a user", setCredentials, { flags: [EMBED_FLAG] }),
     command("set-context", "[NAME | --current] [--namespace=namespace]", "Change or make a context", setContext, {
       flags: [flag.bool("current", "the current one")],

@@ -14,12 +14,18 @@ const HIDDEN: Readonly<Record<string, string>> = {
   ...Object.fromEntries(FILE_FIELDS.map((name) => [`${name}-data`, "DATA+OMITTED"])),
 };
 
-const hidden = ({ value }: Named): Json => Object.fromEntries(Object.entries(value).map(([name, one]) => [name, HIDDEN[name] ?? one]));
+const hidden = ({ value }: Named): Json =>
+  Object.fromEntries(Object.entries(value).map(([name, one]) => [name, HIDDEN[name] ?? one]));
 
 /** With the content of the files that it names. */
 function flat(session: Session, all: Kubeconfig, { value, file }: Named): Json {
-  const read = (path: unknown): string => session.read(posix.resolve(session.io.cwd, posix.dirname(all.shownPath(file)), textOf(path))).toString("base64");
-  return Object.fromEntries(Object.entries(value).map(([name, one]) => (FILE_FIELDS.includes(name) ? [`${name}-data`, read(one)] : [name, one])));
+  const read = (path: unknown): string =>
+    session.read(posix.resolve(session.io.cwd, posix.dirname(all.shownPath(file)), textOf(path))).toString("base64");
+  return Object.fromEntries(
+    Object.entries(value).map(([name, one]) =>
+      FILE_FIELDS.includes(name) ? [`${name}-data`, read(one)] : [name, one],
+    ),
+  );
 }
 
 /** The entries that a context uses. */
@@ -27,7 +33,8 @@ function usedBy(all: Kubeconfig, name: string): Named[] {
   if (name === "") throw new KubectlError("current-context must exist in order to minify");
   const located = (section: Section, wanted: unknown): Named[] => {
     const found = all.find(section, textOf(wanted));
-    if (found === undefined && textOf(wanted) !== "") throw new KubectlError(`cannot locate ${section.slice(0, -1)} ${textOf(wanted)}`);
+    if (found === undefined && textOf(wanted) !== "")
+      throw new KubectlError(`cannot locate ${section.slice(0, -1)} ${textOf(wanted)}`);
     return found === undefined ? [] : [found];
   };
   return located("contexts", name).flatMap((context) => [
@@ -85,7 +92,9 @@ export const showCommands: readonly KubectlCommand[] = [
     flags: [flag.bool("no-headers", "no headers"), flag.string("output", "name", { shorthand: "o" })],
     run: (session) => {
       const all = session.readConfig();
-      const contexts = [...all.contexts].sort((a, b) => byText(a.name, b.name)).filter(({ name }) => session.args.length === 0 || session.args.includes(name));
+      const contexts = [...all.contexts]
+        .sort((a, b) => byText(a.name, b.name))
+        .filter(({ name }) => session.args.length === 0 || session.args.includes(name));
       if (session.flags.string("output") === "name") session.print(contexts.map(({ name }) => `${name}\n`).join(""));
       else {
         const rows = contexts.map(({ name, value }) => [
@@ -95,9 +104,19 @@ export const showCommands: readonly KubectlCommand[] = [
           textOf(value["user"]),
           textOf(value["namespace"]),
         ]);
-        session.print(tableText(session.flags.bool("no-headers") ? rows : [["CURRENT", "NAME", "CLUSTER", "AUTHINFO", "NAMESPACE"], ...rows]));
+        session.print(
+          tableText(
+            session.flags.bool("no-headers")
+              ? rows
+              : [["CURRENT", "NAME", "CLUSTER", "AUTHINFO", "NAMESPACE"], ...rows],
+          ),
+        );
       }
-      throwAll(session.args.filter((name) => all.find("contexts", name) === undefined).map((name) => new KubectlError(`context ${name} not found`)));
+      throwAll(
+        session.args
+          .filter((name) => all.find("contexts", name) === undefined)
+          .map((name) => new KubectlError(`context ${name} not found`)),
+      );
       return Promise.resolve(undefined);
     },
   },

@@ -53,13 +53,19 @@ function variables(session: Session, path: string): Pair[] {
 
 function pairsOf(session: Session, kind: "ConfigMap" | "Secret", name: string): Pair[] {
   const { flags } = session;
-  const plain = [...flags.strings("from-file").flatMap((one) => files(session, one)), ...flags.strings("from-literal").map(literal)];
-  if (plain.length > 0 && flags.changed("from-env-file")) throw new KubectlError("from-env-file cannot be combined with from-file or from-literal");
+  const plain = [
+    ...flags.strings("from-file").flatMap((one) => files(session, one)),
+    ...flags.strings("from-literal").map(literal),
+  ];
+  if (plain.length > 0 && flags.changed("from-env-file"))
+    throw new KubectlError("from-env-file cannot be combined with from-file or from-literal");
   const pairs = [...plain, ...flags.strings("from-env-file").flatMap((one) => variables(session, one))];
   const seen = new Set<string>();
   for (const [key] of pairs) {
     if (!/^[-.\w]+$/.test(key))
-      throw new KubectlError(`"${key}" is not ${kind === "Secret" ? "" : "a "}valid key name for a ${kind}${kind === "Secret" ? "" : ":"} ${KEY_RULE}`);
+      throw new KubectlError(
+        `"${key}" is not ${kind === "Secret" ? "" : "a "}valid key name for a ${kind}${kind === "Secret" ? "" : ":"} ${KEY_RULE}`,
+      );
     if (seen.has(key))
       throw new KubectlError(
         kind === "Secret"
@@ -71,7 +77,8 @@ function pairsOf(session: Session, kind: "ConfigMap" | "Secret", name: string): 
   return pairs;
 }
 
-const as = (encoding: BufferEncoding, pairs: readonly Pair[]): Json => Object.fromEntries(pairs.map(([key, value]) => [key, value.toString(encoding)]));
+const as = (encoding: BufferEncoding, pairs: readonly Pair[]): Json =>
+  Object.fromEntries(pairs.map(([key, value]) => [key, value.toString(encoding)]));
 
 export const configMap = generator({
   name: "configmap",
@@ -95,7 +102,8 @@ const generic = generator({
   name: "generic",
   short: "Create a secret from files or literals",
   flags: [...DATA_FLAGS, flag.string("type", "the secret's type")],
-  make: (session, name) => filled({ data: as("base64", pairsOf(session, "Secret", name)), type: session.flags.string("type") }),
+  make: (session, name) =>
+    filled({ data: as("base64", pairsOf(session, "Secret", name)), type: session.flags.string("type") }),
 });
 
 const tls = generator({
@@ -109,7 +117,10 @@ const tls = generator({
     try {
       const [cert, key] = paths.map((path) => session.read(path, `Cannot read file ${path}, `)) as [Buffer, Buffer];
       checkPair({ cert, key });
-      return { data: { "tls.crt": cert.toString("base64"), "tls.key": key.toString("base64") }, type: "kubernetes.io/tls" };
+      return {
+        data: { "tls.crt": cert.toString("base64"), "tls.key": key.toString("base64") },
+        type: "kubernetes.io/tls",
+      };
     } catch (error) {
       throw error instanceof TlsError ? new KubectlError(error.message) : error;
     }
@@ -125,12 +136,28 @@ const dockerRegistry = generator({
     ...["username", "password", "email"].map((name) => flag.string(`docker-${name}`, `the ${name} there`)),
   ],
   make({ flags }) {
-    const [server, username, password, email] = ["server", "username", "password", "email"].map((name) => flags.string(`docker-${name}`));
+    const [server, username, password, email] = ["server", "username", "password", "email"].map((name) =>
+      flags.string(`docker-${name}`),
+    );
     if (!server || !username || !password)
-      throw new KubectlError("either --from-file or the combination of --docker-username, --docker-password and --docker-server is required");
-    const entry = filled({ username, password, email, auth: Buffer.from(`${username}:${password}`).toString("base64") });
-    return { data: { ".dockerconfigjson": Buffer.from(goJson({ auths: { [server]: entry } })).toString("base64") }, type: "kubernetes.io/dockerconfigjson" };
+      throw new KubectlError(
+        "either --from-file or the combination of --docker-username, --docker-password and --docker-server is required",
+      );
+    const entry = filled({
+      username,
+      password,
+      email,
+      auth: Buffer.from(`${username}:${password}`).toString("base64"),
+    });
+    return {
+      data: { ".dockerconfigjson": Buffer.from(goJson({ auths: { [server]: entry } })).toString("base64") },
+      type: "kubernetes.io/dockerconfigjson",
+    };
   },
 });
 
-export const secret: KubectlCommand = { name: "secret", short: "Create a secret", commands: [dockerRegistry, generic, tls] };
+export const secret: KubectlCommand = {
+  name: "secret",
+  short: "Create a secret",
+  commands: [dockerRegistry, generic, tls],
+};

@@ -23,21 +23,37 @@ export function nameOnly(session: Session): string {
   // what follows -- is the container's command
   const words = session.flags.dashIndex < 0 ? session.args : session.args.slice(0, session.flags.dashIndex);
   const [name] = words;
-  if (name === undefined || words.length !== 1) throw session.usage(`exactly one NAME is required, got ${words.length}`);
+  if (name === undefined || words.length !== 1)
+    throw session.usage(`exactly one NAME is required, got ${words.length}`);
   return name;
 }
 
-export function generator({ type: [apiVersion, kind], failed, make, flags = [], ...command }: Generator): KubectlCommand {
+export function generator({
+  type: [apiVersion, kind],
+  failed,
+  make,
+  flags = [],
+  ...command
+}: Generator): KubectlCommand {
   const run = async (session: Session): Promise<undefined> => {
     const name = nameOnly(session);
     const made = await make(session, name);
     const result = resultPrinter(session);
     const mapping = await session.discovery.kind(apiVersion, kind, "");
     const namespace = mapping.namespaced ? session.namespace : "";
-    const metadata = { creationTimestamp: null, name, ...(made["metadata"] as Json), ...(namespace !== "" && session.namespaceGiven && { namespace }) };
+    const metadata = {
+      creationTimestamp: null,
+      name,
+      ...(made["metadata"] as Json),
+      ...(namespace !== "" && session.namespaceGiven && { namespace }),
+    };
     const object = saved(session, { apiVersion, kind, ...made, metadata } as KubeObject);
     try {
-      result(mapping, dryRunOf(session) === "client" ? object : await create(session, mapping, namespace, object), "created");
+      result(
+        mapping,
+        dryRunOf(session) === "client" ? object : await create(session, mapping, namespace, object),
+        "created",
+      );
     } catch (error) {
       if (!(error instanceof StatusError) || failed === undefined) throw error;
       throw new KubectlError(`failed to create ${failed} ${error.message}`);

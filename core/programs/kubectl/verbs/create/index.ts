@@ -19,7 +19,11 @@ function fromFiles(session: Session): Promise<undefined> {
   return eachOfFiles(session, "create", async ({ mapping, namespace, object, source }) => {
     const wanted = saved(session, object);
     try {
-      result(mapping, dryRunOf(session) === "client" ? wanted : await send(session, mapping, namespace, wanted), "created");
+      result(
+        mapping,
+        dryRunOf(session) === "client" ? wanted : await send(session, mapping, namespace, wanted),
+        "created",
+      );
     } catch (error) {
       throw error instanceof StatusError ? withSource("creating", source, error) : error;
     }
@@ -38,8 +42,25 @@ export const create: KubectlCommand = {
   name: "create",
   use: "-f FILENAME",
   short: "Create objects from a file or from stdin",
-  examples: ["kubectl create -f pod.yaml", "kubectl create namespace shop", "kubectl create deployment web --image=nginx --replicas=3"],
+  examples: [
+    "kubectl create -f pod.yaml",
+    "kubectl create namespace shop",
+    "kubectl create deployment web --image=nginx --replicas=3",
+  ],
   flags: [...FILE_FLAGS, SELECTOR_FLAG, RECORD_FLAG, ...CREATE_FLAGS],
   run: fromFiles,
-  commands: [namespace, configMap, secret, deployment, job, cronJob, service, ingress, budget, quota, priorityClass, ...rightsCommands],
+  commands: [
+    namespace,
+    configMap,
+    secret,
+    deployment,
+    job,
+    cronJob,
+    service,
+    ingress,
+    budget,
+    quota,
+    priorityClass,
+    ...rightsCommands,
+  ],
 };

@@ -16,14 +16,22 @@ export const budget = generator({
     flag.string("max-unavailable", "how many may be missing"),
   ],
   make({ flags }) {
-    const [selector, least, missing] = [flags.string("selector"), flags.string("min-available"), flags.string("max-unavailable")];
+    const [selector, least, missing] = [
+      flags.string("selector"),
+      flags.string("min-available"),
+      flags.string("max-unavailable"),
+    ];
     if (selector === "") throw new KubectlError("a selector must be specified");
-    if (least === "" && missing === "") throw new KubectlError("one of min-available or max-unavailable must be specified");
-    if (least !== "" && missing !== "") throw new KubectlError("min-available and max-unavailable cannot be both specified");
+    if (least === "" && missing === "")
+      throw new KubectlError("one of min-available or max-unavailable must be specified");
+    if (least !== "" && missing !== "")
+      throw new KubectlError("min-available and max-unavailable cannot be both specified");
     const amount = least + missing;
-    if (!/^\d+%?$/.test(amount)) throw new KubectlError(`invalid format specified for ${least === "" ? "max-unavailable" : "min-available"}`);
+    if (!/^\d+%?$/.test(amount))
+      throw new KubectlError(`invalid format specified for ${least === "" ? "max-unavailable" : "min-available"}`);
     const labels = selector.split(",").map((one) => /^([^=!\s]+)\s*==?\s*([^=\s]*)$/.exec(one.trim())?.slice(1));
-    if (labels.includes(undefined)) throw new KubectlError("this kubectl takes a selector of the form label=value here; others go into a manifest");
+    if (labels.includes(undefined))
+      throw new KubectlError("this kubectl takes a selector of the form label=value here; others go into a manifest");
     const spec = {
       [least === "" ? "maxUnavailable" : "minAvailable"]: amount.endsWith("%") ? amount : Number(amount),
       selector: { matchLabels: Object.fromEntries(labels as [string, string][]) },
@@ -38,7 +46,10 @@ export const quota = generator({
   type: ["v1", "ResourceQuota"],
   short: "Create a resource quota",
   flags: [flag.strings("hard", "resource=quantity"), flag.strings("scopes", "which pods it is about")],
-  make: ({ flags }) => ({ spec: filled({ hard: amountsOf(flags.strings("hard")), scopes: flags.strings("scopes") }), status: {} }),
+  make: ({ flags }) => ({
+    spec: filled({ hard: amountsOf(flags.strings("hard")), scopes: flags.strings("scopes") }),
+    status: {},
+  }),
 });
 
 export const priorityClass = generator({

@@ -10,7 +10,13 @@ import { generator } from "./generator.ts";
 function portOf(text: string, nodePort: number): Json {
   const [port = "", target = port] = text.split(":");
   if (!/^\d+$/.test(port)) throw new KubectlError(`strconv.ParseUint: parsing "${port}": invalid syntax`);
-  return { name: text.replaceAll(":", "-"), port: Number(port), protocol: "TCP", targetPort: numberOrName(target), ...(nodePort > 0 && { nodePort }) };
+  return {
+    name: text.replaceAll(":", "-"),
+    port: Number(port),
+    protocol: "TCP",
+    targetPort: numberOrName(target),
+    ...(nodePort > 0 && { nodePort }),
+  };
 }
 
 function serviceOf(type: string, own: KubectlCommand["flags"] = [], required: readonly string[] = []): KubectlCommand {
@@ -22,11 +28,20 @@ function serviceOf(type: string, own: KubectlCommand["flags"] = [], required: re
     required,
     flags: [flag.strings("tcp", "port:targetPort"), ...own],
     make({ flags }, name) {
-      const [clusterIP, externalName] = ["clusterip", "external-name"].map((one) => (flags.has(one) ? flags.string(one) : ""));
-      const ports = flags.strings("tcp").map((text) => portOf(text, flags.has("node-port") ? flags.int("node-port") : 0));
-      if (ports.length === 0 && clusterIP !== "None" && type !== "ExternalName") throw new KubectlError("at least one tcp port specifier must be provided");
+      const [clusterIP, externalName] = ["clusterip", "external-name"].map((one) =>
+        flags.has(one) ? flags.string(one) : "",
+      );
+      const ports = flags
+        .strings("tcp")
+        .map((text) => portOf(text, flags.has("node-port") ? flags.int("node-port") : 0));
+      if (ports.length === 0 && clusterIP !== "None" && type !== "ExternalName")
+        throw new KubectlError("at least one tcp port specifier must be provided");
       const labels = { app: name };
-      return { metadata: { labels }, spec: filled({ clusterIP, externalName, ports, selector: labels, type }), status: { loadBalancer: {} } };
+      return {
+        metadata: { labels },
+        spec: filled({ clusterIP, externalName, ports, selector: labels, type }),
+        status: { loadBalancer: {} },
+      };
     },
   });
 }
@@ -63,13 +78,17 @@ function ingressOf({ flags }: Session): Json {
   const secrets = new Map<string, string[]>();
   for (const rule of written) {
     const match = RULE.exec(rule);
-    if (match === null) throw new KubectlError(`rule ${rule} is invalid and should be in format host/path=svcname:svcport[,tls[=secret]]`);
+    if (match === null)
+      throw new KubectlError(
+        `rule ${rule} is invalid and should be in format host/path=svcname:svcport[,tls[=secret]]`,
+      );
     const [, host = "", path = "", service = "", tls, secret = ""] = match;
     rules.set(host, [
       ...(rules.get(host) ?? []),
       { backend: backend(service), path: path.replace(/\*$/, ""), pathType: path.endsWith("*") ? "Prefix" : "Exact" },
     ]);
-    if (tls !== undefined) secrets.set(secret, [...new Set([...(secrets.get(secret) ?? []), ...(host === "" ? [] : [host])])]);
+    if (tls !== undefined)
+      secrets.set(secret, [...new Set([...(secrets.get(secret) ?? []), ...(host === "" ? [] : [host])])]);
   }
   const spec = filled({
     defaultBackend: fallback && backend(fallback),
@@ -77,7 +96,11 @@ function ingressOf({ flags }: Session): Json {
     rules: [...rules].map(([host, paths]) => filled({ host, http: { paths } })),
     tls: [...secrets].map(([secretName, hosts]) => filled({ hosts, secretName })),
   });
-  return { metadata: filled({ annotations: pairsOf(flags.strings("annotation")) }), spec, status: { loadBalancer: {} } };
+  return {
+    metadata: filled({ annotations: pairsOf(flags.strings("annotation")) }),
+    spec,
+    status: { loadBalancer: {} },
+  };
 }
 
 export const ingress = generator({

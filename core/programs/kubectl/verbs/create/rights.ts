@@ -8,7 +8,9 @@ import { generator, nameOnly } from "./generator.ts";
 
 const GROUP = "rbac.authorization.k8s.io";
 const RBAC = `${GROUP}/v1`;
-const VERBS = "* get delete list create update patch watch proxy deletecollection use bind escalate impersonate".split(" ");
+const VERBS = "* get delete list create update patch watch proxy deletecollection use bind escalate impersonate".split(
+  " ",
+);
 
 /** What rules speak of and no path serves. */
 const UNSERVED = ["users", "groups", "userextras"];
@@ -19,7 +21,8 @@ async function resourceOf(session: Session, word: string): Promise<readonly [gro
   const [name = "", ...group] = type.split(".");
   if (name === "*" || UNSERVED.includes(name)) return [group.join("."), [name, ...below].join("/")];
   const known = await session.discovery.lookUp(type);
-  if (known === undefined) throw new KubectlError(`the server doesn't have a resource type ${JSON.stringify(name)}`, 1, true);
+  if (known === undefined)
+    throw new KubectlError(`the server doesn't have a resource type ${JSON.stringify(name)}`, 1, true);
   return [known.group, [known.plural, ...below].join("/")];
 }
 
@@ -27,7 +30,8 @@ function verbsOf(session: Session, known: readonly string[], what: string): stri
   const verbs = [...new Set(session.flags.strings("verb"))];
   if (verbs.length === 0) throw new KubectlError("at least one verb must be specified");
   if (verbs.includes("*")) return ["*"];
-  for (const verb of verbs) if (!known.includes(verb)) session.warn(`Warning: '${verb}' is not a standard ${what} verb\n`);
+  for (const verb of verbs)
+    if (!known.includes(verb)) session.warn(`Warning: '${verb}' is not a standard ${what} verb\n`);
   return verbs;
 }
 
@@ -42,7 +46,9 @@ async function resourceRules(session: Session): Promise<Json[]> {
   }
   return [...groups]
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([group, resources]) => filled({ apiGroups: [group], resourceNames: flags.strings("resource-name"), resources, verbs }));
+    .map(([group, resources]) =>
+      filled({ apiGroups: [group], resourceNames: flags.strings("resource-name"), resources, verbs }),
+    );
 }
 
 const ROLE_FLAGS = [
@@ -63,13 +69,24 @@ const clusterRole = generator({
   name: "clusterrole",
   type: [RBAC, "ClusterRole"],
   short: "Create a cluster role",
-  flags: [...ROLE_FLAGS, flag.strings("non-resource-url", "to which paths"), flag.string("aggregation-rule", "it is the sum of the roles with these labels")],
+  flags: [
+    ...ROLE_FLAGS,
+    flag.strings("non-resource-url", "to which paths"),
+    flag.string("aggregation-rule", "it is the sum of the roles with these labels"),
+  ],
   async make(session) {
     const { flags } = session;
     if (flags.changed("aggregation-rule")) {
       if (["verb", "resource", "resource-name", "non-resource-url"].some((name) => flags.changed(name)))
-        throw new KubectlError("aggregation rule must be specified without nonResourceURLs, verbs, resources or resourceNames");
-      return { aggregationRule: { clusterRoleSelectors: [{ matchLabels: pairsOf(flags.string("aggregation-rule").split(",")) }] }, rules: null };
+        throw new KubectlError(
+          "aggregation rule must be specified without nonResourceURLs, verbs, resources or resourceNames",
+        );
+      return {
+        aggregationRule: {
+          clusterRoleSelectors: [{ matchLabels: pairsOf(flags.string("aggregation-rule").split(",")) }],
+        },
+        rules: null,
+      };
     }
     const nonResourceURLs = flags.strings("non-resource-url");
     if (nonResourceURLs.length === 0) return { rules: await resourceRules(session) };
@@ -99,8 +116,12 @@ export function subjectsOf({ flags }: Session): Json[] {
 function binding(session: Session): Json {
   const { flags } = session;
   const [local, cluster] = [flags.has("role") ? flags.string("role") : "", flags.string("clusterrole")];
-  if ((local === "") === (cluster === "")) throw new KubectlError("exactly one of clusterrole or role must be specified");
-  return filled({ roleRef: { apiGroup: GROUP, kind: local === "" ? "ClusterRole" : "Role", name: local || cluster }, subjects: subjectsOf(session) });
+  if ((local === "") === (cluster === ""))
+    throw new KubectlError("exactly one of clusterrole or role must be specified");
+  return filled({
+    roleRef: { apiGroup: GROUP, kind: local === "" ? "ClusterRole" : "Role", name: local || cluster },
+    subjects: subjectsOf(session),
+  });
 }
 
 const BINDING_FLAGS = [flag.string("clusterrole", "the cluster role"), ...SUBJECT_FLAGS];
@@ -109,7 +130,10 @@ const token: KubectlCommand = {
   name: "token",
   use: "SERVICE_ACCOUNT_NAME",
   short: "Ask for a token of a service account",
-  flags: [flag.strings("audience", "whom it is for", { whole: true }), flag.duration("duration", "0s", "how long it is valid")],
+  flags: [
+    flag.strings("audience", "whom it is for", { whole: true }),
+    flag.duration("duration", "0s", "how long it is valid"),
+  ],
   run: async (session) => {
     const { flags } = session;
     const spec = {

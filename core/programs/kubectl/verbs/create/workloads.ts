@@ -6,9 +6,15 @@ import { infosOf } from "../../objects/targets.ts";
 import type { Session } from "../../session.ts";
 import { generator } from "./generator.ts";
 
-const commandOf = ({ flags, args }: Session): readonly string[] => (flags.dashIndex < 0 ? [] : args.slice(flags.dashIndex));
+const commandOf = ({ flags, args }: Session): readonly string[] =>
+  flags.dashIndex < 0 ? [] : args.slice(flags.dashIndex);
 
-const container = (session: Session, image: string, name: string): Json => ({ image, name, resources: {}, ...filled({ command: commandOf(session) }) });
+const container = (session: Session, image: string, name: string): Json => ({
+  image,
+  name,
+  resources: {},
+  ...filled({ command: commandOf(session) }),
+});
 
 /** What no name may hold becomes a dash. */
 const nameFor = (image: string): string => image.split("/").at(-1)!.split(/[:@]/)[0]!.replace(/[._]/g, "-");
@@ -20,15 +26,25 @@ export const deployment = generator({
   short: "Create a deployment",
   failed: "deployment:",
   required: ["image"],
-  flags: [flag.strings("image", "images to run"), flag.int("replicas", 1, "how many pods", { shorthand: "r" }), flag.int("port", -1, "the port that is open")],
+  flags: [
+    flag.strings("image", "images to run"),
+    flag.int("replicas", 1, "how many pods", { shorthand: "r" }),
+    flag.int("port", -1, "the port that is open"),
+  ],
   make(session, name) {
     const { flags } = session;
     const containers = flags.strings("image").map((image) => container(session, image, nameFor(image)));
-    if (containers.length > 1 && commandOf(session).length > 0) throw new KubectlError("cannot specify multiple --image options and command");
-    if (flags.int("port") >= 0 && containers[0] !== undefined) containers[0]["ports"] = [{ containerPort: flags.int("port") }];
+    if (containers.length > 1 && commandOf(session).length > 0)
+      throw new KubectlError("cannot specify multiple --image options and command");
+    if (flags.int("port") >= 0 && containers[0] !== undefined)
+      containers[0]["ports"] = [{ containerPort: flags.int("port") }];
     const labels = { app: name };
     const template = { metadata: { creationTimestamp: null, labels }, spec: { containers } };
-    return { metadata: { labels }, spec: { replicas: flags.int("replicas"), selector: { matchLabels: labels }, strategy: {}, template }, status: {} };
+    return {
+      metadata: { labels },
+      spec: { replicas: flags.int("replicas"), selector: { matchLabels: labels }, strategy: {}, template },
+      status: {},
+    };
   },
 });
 
@@ -44,21 +60,35 @@ export const job = generator({
   use: "NAME --image=image [--from=cronjob/name] -- [COMMAND] [args...]",
   short: "Create a job",
   failed: "job:",
-  flags: [flag.string("image", "the image to run"), flag.string("from", "the cron job whose template is taken: cronjob/name")],
+  flags: [
+    flag.string("image", "the image to run"),
+    flag.string("from", "the cron job whose template is taken: cronjob/name"),
+  ],
   async make(session, name) {
     const { flags } = session;
     const [image, from] = [flags.string("image"), flags.string("from")];
     if ((image === "") === (from === ""))
-      throw new KubectlError(image === "" ? "either --image or --from must be specified" : "specifying --image and --from is not allowed");
+      throw new KubectlError(
+        image === "" ? "either --image or --from must be specified" : "specifying --image and --from is not allowed",
+      );
     if (from === "") return { spec: { template: template(session, name, "Never") }, status: {} };
     const { infos, errors } = await infosOf(session, [from], { live: true });
     throwAll(errors);
     const { mapping, object } = infos[0]!;
     if (mapping.kind !== "CronJob") throw new KubectlError(`unknown object type *v1.${mapping.kind}`);
-    const annotations = { "cronjob.kubernetes.io/instantiate": "manual", ...mapAt(object, "spec.jobTemplate.metadata.annotations") };
+    const annotations = {
+      "cronjob.kubernetes.io/instantiate": "manual",
+      ...mapAt(object, "spec.jobTemplate.metadata.annotations"),
+    };
     const labels = mapAt(object, "spec.jobTemplate.metadata.labels");
     // no blockOwnerDeletion: who may make jobs may not always set finalizers
-    const owner = { apiVersion: "batch/v1", controller: true, kind: "CronJob", name: object.metadata.name, uid: object.metadata.uid };
+    const owner = {
+      apiVersion: "batch/v1",
+      controller: true,
+      kind: "CronJob",
+      name: object.metadata.name,
+      uid: object.metadata.uid,
+    };
     return {
       metadata: filled({ annotations, labels, ownerReferences: [owner] }),
       spec: withAt(mapAt(object, "spec.jobTemplate.spec"), ["template", "metadata", "creationTimestamp"], null),
@@ -82,6 +112,12 @@ export const cronJob = generator({
   ],
   make(session, name) {
     const spec = { template: template(session, name, session.flags.string("restart") || "OnFailure") };
-    return { spec: { jobTemplate: { metadata: { creationTimestamp: null, name }, spec }, schedule: session.flags.string("schedule") }, status: {} };
+    return {
+      spec: {
+        jobTemplate: { metadata: { creationTimestamp: null, name }, spec },
+        schedule: session.flags.string("schedule"),
+      },
+      status: {},
+    };
   },
 });
