@@ -1,129 +1,129 @@
-/** What the first page and its tours say; loaded with them. */
+/** Strings of the welcome page and its tours. They load with the page. */
 import type { SnapshotReport } from "../../core/contract/snapshots.ts";
 import { count } from "../derive/format.ts";
 import { plural } from "./wording.ts";
 
 export const welcomeText = {
   title: "Welcome to Quorum Lab",
-  intro: "A real cluster on your machine, to learn etcd on and to break. Where would you like to begin?",
+  intro: "Learn etcd by running and breaking a cluster on your own computer. Where would you like to start?",
   close: "Close the welcome page",
   comesBack:
-    "Each gets a new lab and leaves yours alone. Closed, this page comes back with Welcome, at the lower left.",
+    "Each option creates a new lab; yours is not changed. To reopen this page, click Welcome at the lower left.",
   offers: {
     leader: {
-      title: "See a cluster lose its leader",
-      about: "Kill it, and watch the others vote in slow motion.",
-      takes: "1 minute, nothing to type",
+      title: "Watch a leader election",
+      about: "Kill the leader and watch the others vote in slow motion.",
+      takes: "1 minute, no typing",
     },
     keys: {
-      title: "Type your first keys",
-      about: "Write, read and delete with etcdctl, and see where it goes.",
-      takes: "2 minutes, four lines",
+      title: "Write your first keys",
+      about: "Put, get and delete with etcdctl, and follow each write.",
+      takes: "2 minutes, four commands",
     },
     restore: {
-      title: "Practise a restore",
-      about: "A namespace is gone. Bring it back from last night's backup.",
+      title: "Practice a restore",
+      about: "A namespace was deleted. Restore it from last night's backup.",
       takes: "8 minutes, a drill with hints",
     },
     kubernetes: {
       title: "Start a Kubernetes control plane",
-      about: "Follow kubectl down to the keys that it writes.",
-      takes: "2 minutes, a lab to keep",
+      about: "Trace kubectl down to the etcd keys it writes.",
+      takes: "2 minutes, keep the lab",
     },
     snapshot: {
-      title: "Look into a snapshot of mine",
-      about: "Check a backup, and browse its keys and objects.",
-      takes: "It stays on this machine",
+      title: "Inspect your own snapshot",
+      about: "Verify a backup, and browse its keys and objects.",
+      takes: "It stays on this computer",
     },
   },
   blocked: {
-    away: "The lab does not answer. These work again when it is back.",
+    away: "The lab is not responding. These options are available when it is back.",
     alone:
-      "This window shows a recording or a single lab, and cannot start another. Start Quorum Lab without a file for these.",
-    drill: "A drill is open. Close this page to return to it; these work again when you have left the drill.",
+      "This window shows a recording or a standalone lab and cannot start another. To use these options, start Quorum Lab without a file.",
+    drill: "A drill is open. Close this page to return to it. These options are available after you leave the drill.",
   },
-  preparing: "Its lab is being made.",
-  starting: "Waiting for the members to start.",
-  failed: (why: string) => `That did not work: ${why}`,
+  preparing: "Creating the lab...",
+  starting: "Waiting for the members to start...",
+  failed: (why: string) => `Failed: ${why}`,
   stepOf: (step: number, steps: number) => `Step ${step} of ${steps}:`,
   next: "Next",
   finish: "Finish",
   back: "Back to my lab",
-  leave: "Leave the tour",
+  leave: "Leave tour",
   again: "Start over",
   typeIt: "Type it for me",
-  enter: (host: string) => `Enter runs it in the terminal of ${host}. F6 goes from pane to pane.`,
-  noQuorum: "The cluster has no majority now. Start its members and heal its faults, or start over.",
+  enter: (host: string) => `Press Enter to run it in the terminal of ${host}. F6 moves between panes.`,
+  noQuorum: "The cluster has lost quorum. Start its members and heal its faults, or start over.",
   notServing: (host: string) =>
-    `${host} does not serve now, so a line typed there may fail. Start it or heal its faults, or start over.`,
-  labGoes: "Try anything: this lab is the tour's own, and is deleted when you leave.",
-  labStays: "This lab stays when you leave the tour.",
+    `${host} is not serving, so commands there may fail. Start it or heal its faults, or start over.`,
+  labGoes: "Feel free to experiment: this lab is deleted when you leave the tour.",
+  labStays: "This lab is kept when you leave the tour.",
 } as const;
 
 export const leaderText = {
   leads: (leader = "One of them") => ({
     title: "Three members, one leader",
-    says: `Each circle is a process with its own copy of the data. ${leader} leads: it puts all writes in order, and sends heartbeats to say that it lives.`,
+    says: `Each circle is a process with its own copy of the data. ${leader} is the leader: it orders all writes and sends heartbeats to the followers.`,
   }),
   kill: (host: string, slowdown: number) => ({
     title: "Kill the leader",
-    says: `The cross beside ${host} is a real kill -9, and so is this button. So that you can follow, the cluster now runs ${slowdown} times slower: that is the one fault shown on top.`,
+    says: `The cross beside ${host} sends a real kill -9, and so does this button. To make it easier to follow, the cluster now runs ${slowdown} times slower; that is the one fault shown at the top.`,
   }),
   killIt: (host: string) => `Kill ${host}`,
   vote: (leader: string | undefined, term: number) => ({
-    title: "The others vote",
-    says: `Without heartbeats the arc around each member runs down. When one runs out, that member asks for votes. Writes wait meanwhile.${leader === undefined ? "" : ` ${leader} has won, and leads term ${term}: each term has its own colour.`}`,
-    waiting: "Waiting for a new leader.",
+    title: "The others elect a leader",
+    says: `The arc around each member is its election timeout. Without heartbeats it runs out, and the member starts an election. Writes are blocked meanwhile.${leader === undefined ? "" : ` ${leader} won and is the leader in term ${term}. Each term has its own color.`}`,
+    waiting: "Waiting for a new leader...",
   }),
   why: {
-    title: "Ask why",
-    says: "This is the election as the members told it: what brought it about, and what followed. Every event in Timeline opens like this.",
+    title: "See why it happened",
+    says: "This is the election as the members reported it, with its causes and effects. You can open any event in Timeline this way.",
   },
   write: (host: string) => ({
     title: "Two of three are enough",
-    says: `The sentence on top always says what the cluster can do. A write needs a majority, the quorum, so it works without ${host}.`,
+    says: `The status bar at the top shows what the cluster can do. A write needs a majority (a quorum), so it succeeds without ${host}.`,
   }),
   writeIt: "Write a key",
   behind: (host: string) => ({
     title: "Bring the old leader back",
-    says: `Each row is a member's log. Your write is at the end of two of them; ${host} has missed it, and the election too.`,
+    says: `Each row is a member's Raft log. Two of them end with your write; ${host} missed both the write and the election.`,
   }),
   startIt: (host: string) => `Start ${host}`,
   back: (host: string) => ({
     title: "Nothing was lost",
-    says: `${host} has been sent what it missed, and its log is like the leader's again. And if two of three fail? Try it in Cluster before you go.`,
+    says: `${host} has caught up, and its log matches the leader's again. What if two of three fail? Try it in Cluster before you go.`,
   }),
 } as const;
 
 export const keysText = {
-  put: { title: "Write a key", says: "etcd keeps values under keys. This terminal is a shell on the host m1. Type:" },
+  put: { title: "Write a key", says: "etcd is a key-value store. This terminal is a shell on host m1. Type:" },
   get: {
     title: "Read it on another host",
-    says: "Both writes went through m1, and any member can tell you the result. This is now the terminal of m2:",
+    says: "Both writes went through m1, but you can read the result from any member. This is now the terminal of m2:",
   },
   change: {
     title: "Change it",
-    says: "OK means that a majority has it on disk, and here it is. Write it again, and watch its revision go up:",
+    says: "OK means that a majority has the write on disk, and here is your key. Write it again and watch its revision increase:",
   },
   history: {
-    title: "See its past, and delete it",
-    says: "The old value is still there: etcd keeps every revision until it is compacted. A delete is one more:",
+    title: "View its history, then delete it",
+    says: "The old value is still there: etcd keeps every revision until compaction. A delete creates one more revision:",
   },
   log: {
-    title: "It is all in the log",
-    says: "Each put and delete is an entry, in the same order on all members. The read needed none. Select an entry to see its way through the cluster.",
+    title: "It is all in the Raft log",
+    says: "Each put and delete is a log entry, in the same order on all members. The read needed no entry. Select an entry to trace it through the cluster.",
   },
 } as const;
 
 export const kubernetesTourText = {
   plane: {
     title: "A control plane starts",
-    says: "The host m1 is set up as kubeadm does it: a kubelet starts etcd and an API server from /etc/kubernetes/manifests. All that Kubernetes knows lies in etcd, below /registry.",
-    waiting: "Waiting for the API server.",
+    says: "Host m1 is set up the kubeadm way: a kubelet starts etcd and an API server from /etc/kubernetes/manifests. Kubernetes stores all its state in etcd, under /registry.",
+    waiting: "Waiting for the API server...",
   },
   create: {
     title: "Create a Deployment",
-    says: "Its Pods are stored and scheduled as at work, but no image is pulled and no container runs. Type:",
+    says: "Its Pods are stored and scheduled as in production, but no image is pulled and no container runs. Type:",
   },
   scale: {
     title: "An object is a key",
@@ -131,35 +131,35 @@ export const kubernetesTourText = {
   },
   follow: {
     title: "Follow the command",
-    says: "kubectl changed one key. Controllers that watch it wrote all the rest: the ReplicaSet, the new Pods and their status.",
+    says: "kubectl changed one key. Controllers that watch it wrote the rest: the ReplicaSet, the new Pods and their status.",
   },
   yours: {
     title: "The lab is yours",
-    says: "This menu leads back to your other lab, and here again. For a control plane of three hosts choose New lab there, with the template kubeadm.",
+    says: "Use this menu to switch between your labs. For a three-host control plane, choose New lab and the kubeadm template.",
   },
 } as const;
 
 export const snapshotText = {
   choose: (share: number | null) => ({
     title: "Choose the file",
-    says: "Take what etcdctl snapshot save wrote, or a copy of member/snap/db. Your file is only read: the tour works on a copy, which is deleted with its lab.",
-    waiting: share === null ? "" : share < 1 ? `Copying: ${Math.floor(share * 100)}%.` : "Checking it.",
+    says: "Choose a file from etcdctl snapshot save, or a copy of member/snap/db. Your file is not modified: the tour uses a copy, which is deleted with the lab.",
+    waiting: share === null ? "" : share < 1 ? `Copying: ${Math.floor(share * 100)}%.` : "Verifying...",
   }),
   chooseIt: "Choose a file...",
-  damaged: (name: string) => `${name} is damaged, or no snapshot. The inspector says what is wrong with it.`,
+  damaged: (name: string) => `${name} is corrupt or is not a snapshot. See the inspector for details.`,
   sound: (report: SnapshotReport | null) => ({
-    title: "See whether it is sound",
+    title: "Verify its integrity",
     says:
       report === null
-        ? "It is being read."
-        : `It is sound, and holds ${plural(report.keys, "key")} at revision ${count(report.revision)}. The inspector has its hash, and the members of the cluster that it came from.`,
+        ? "Reading the snapshot..."
+        : `The snapshot is valid and contains ${plural(report.keys, "key")} at revision ${count(report.revision)}. The inspector shows its hash and the members of the original cluster.`,
   }),
   restore: {
     title: "Restore it",
-    says: "The line in the terminal unpacks it into a new folder and starts m1 on that, as a cluster of its own.",
+    says: "The command in the terminal restores it to a new data directory and starts m1 from there, as a new cluster.",
   },
   look: {
-    title: "Look around",
-    says: "Select a key for its value and history, or ask etcdctl. Kubernetes shows objects below /registry as YAML. Leases run again, so their keys go in time; if the cluster had users, sign in as one.",
+    title: "Explore the data",
+    says: "Select a key to see its value and history, or use etcdctl. The Kubernetes view shows objects under /registry as YAML. Leases count down again, so their keys will expire. If the cluster had users, sign in as one.",
   },
 } as const;

@@ -1,7 +1,6 @@
-/** How the window says numbers and lists. */
+/** Formats counts and lists for UI strings. */
 import { count } from "../derive/format.ts";
 
 export const plural = (n: number, one: string, many = `${one}s`): string => `${count(n)} ${n === 1 ? one : many}`;
-export const words = ["No", "One", "Two", "Three", "Four"];
 export const list = (names: readonly string[]): string =>
   names.length < 2 ? (names[0] ?? "") : `${names.slice(0, -1).join(", ")} and ${names.at(-1) ?? ""}`;

@@ -1,3 +1,4 @@
+/** The tours of the welcome page, by name. */
 import type { TourName } from "../../state/welcome.svelte.ts";
 import type { Tour } from "../tour.ts";
 import { keysTour } from "./keys.ts";

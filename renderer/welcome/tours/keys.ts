@@ -1,11 +1,11 @@
-/** One key is written, changed, read on another member and deleted, by lines that the reader types. */
+/** Tour: the user puts a key, changes it, reads it on another member and deletes it. */
 import { base64OfText } from "../../derive/bytes.ts";
 import { screen } from "../../state/app.ts";
 import { keysText as t } from "../../text/welcome.ts";
 import type { Tour } from "../tour.ts";
 import { versionOf } from "./observed.ts";
 
-/** the one of the terminal's greeting, which is on the screen too */
+/** The key that the terminal's greeting suggests, which is also on screen. */
 const KEY = "hello";
 
 export const keysTour: Tour = {
@@ -30,7 +30,7 @@ export const keysTour: Tour = {
       view: "keys",
       at: ["terminal-tab-m2"],
       type: { host: "m2", line: `etcdctl get ${KEY}` },
-      // a read leaves nothing behind but its answer: the key on a line of its own
+      // A read changes no state, so detect it by its output: the key on a line of its own.
       until: (printed) => printed.split(/\r?\n/).includes(KEY),
     },
     {

@@ -1,4 +1,4 @@
-/** A control plane as kubeadm makes it, a Deployment found among etcd's keys, and a command followed through both. */
+/** Tour: start a kubeadm control plane, find a Deployment among etcd's keys, and trace a kubectl command. */
 import { base64OfText } from "../../derive/bytes.ts";
 import { kubernetesTourText as t } from "../../text/welcome.ts";
 import { kubernetes } from "../../views/kubernetes/store.svelte.ts";

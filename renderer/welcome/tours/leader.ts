@@ -1,4 +1,4 @@
-/** A leader is killed, another is elected in slow motion, and the first comes back to what it missed. */
+/** Tour: kill the leader, watch an election in slow motion, and let the old leader catch up. */
 import { base64OfText } from "../../derive/bytes.ts";
 import { isLive } from "../../derive/member-look.ts";
 import { lab, screen, welcome } from "../../state/app.ts";
@@ -6,13 +6,13 @@ import { leaderText as t, welcomeText } from "../../text/welcome.ts";
 import type { Tour } from "../tour.ts";
 import { allServe, versionOf } from "./observed.ts";
 
-/** An election takes a second or two: too short to find where to look. */
+/** At full speed an election takes a second or two, which is too fast to follow. */
 const SLOWDOWN = 4;
 const KEY = "color";
 
 const node = (host: string): string[] => [`node-${host}`, `member-${host}`];
 
-/** Until the leader is lost, the tour speaks of whoever leads. */
+/** Until the leader is killed, the tour refers to the current leader. */
 function followLeader(): void {
   const host = lab.standing?.leader?.host;
   if (host !== undefined && welcome.progress !== null && welcome.progress.host !== host)

@@ -1,4 +1,4 @@
-/** What several tours wait for. */
+/** Conditions that several tours wait for. */
 import { base64OfText } from "../../derive/bytes.ts";
 import { lab } from "../../state/app.ts";
 
@@ -6,7 +6,7 @@ export function allServe(): boolean {
   return lab.standing?.serving === lab.members.length;
 }
 
-/** How often a key was written; 0: it is not there. */
+/** The key's version (writes since its creation), or 0 if it does not exist. */
 export async function versionOf(key: string): Promise<number> {
   const { found } = await lab.call("keys.get", { key: base64OfText(key), revision: 0 });
   return found?.version ?? 0;

@@ -1,4 +1,4 @@
-/** A snapshot of the reader's is copied to a host, checked and really restored: then every view, and etcdctl, shows what it holds. */
+/** Tour: copy the user's snapshot to a host, verify it and restore it, so that every view and etcdctl show its data. */
 import { chooseFile } from "../../parts/choose-file.ts";
 import { lab, screen, snapshots } from "../../state/app.ts";
 import { snapshotText as t } from "../../text/welcome.ts";
@@ -6,13 +6,13 @@ import type { Tour } from "../tour.ts";
 import { allServe } from "./observed.ts";
 
 const COPY = { host: "m1", path: "/root/mine.db" };
-const FOLDER = "/var/lib/etcd-mine";
+const DATA_DIR = "/var/lib/etcd-mine";
 
 function showCopy(): void {
   screen.selection = { kind: "snapshot", ...COPY };
 }
 
-async function bringFile(): Promise<void> {
+async function uploadFile(): Promise<void> {
   const file = await chooseFile("");
   if (file === undefined) return;
   const { damage } = await snapshots.receive(file, COPY);
@@ -22,24 +22,24 @@ async function bringFile(): Promise<void> {
 }
 
 function restoreLine(): string {
-  // a copy of a member's database has no checksum at its end
+  // A copy of a member's database has no checksum appended.
   const unchecked = snapshots.find(COPY)?.digest === "none" ? " --skip-hash-check" : "";
   return [
-    `etcdutl snapshot restore ${COPY.path} --data-dir ${FOLDER}${unchecked}`,
-    `sed -i 's|^data-dir:.*|data-dir: ${FOLDER}|' /etc/etcd/etcd.conf.yml`,
+    `etcdutl snapshot restore ${COPY.path} --data-dir ${DATA_DIR}${unchecked}`,
+    `sed -i 's|^data-dir:.*|data-dir: ${DATA_DIR}|' /etc/etcd/etcd.conf.yml`,
     "systemctl restart etcd",
   ].join(" && ");
 }
 
 async function runsOnCopy(): Promise<boolean> {
   const { directory } = await lab.call("disk.files", { host: COPY.host });
-  // the configuration names the folder a moment before the member runs on it
+  // The configuration names the new directory shortly before the member is running on it.
   const revision = lab.member(COPY.host)?.raft?.revision ?? 0;
-  return directory === FOLDER && allServe() && revision >= (snapshots.find(COPY)?.report?.revision ?? 0);
+  return directory === DATA_DIR && allServe() && revision >= (snapshots.find(COPY)?.report?.revision ?? 0);
 }
 
 export const snapshotTour: Tour = {
-  // it may hold secrets: without a certificate no other user of this machine reads them
+  // The snapshot may contain secrets. mTLS keeps other users of this computer from reading them.
   shape: { voters: 1, tls: true },
   steps() {
     const copy = snapshots.find(COPY);
@@ -48,7 +48,7 @@ export const snapshotTour: Tour = {
         ...t.choose(snapshots.received),
         view: "snapshots",
         at: [],
-        press: { label: t.chooseIt, run: bringFile },
+        press: { label: t.chooseIt, run: uploadFile },
         until: () => copy?.state === "sound",
       },
       { ...t.sound(copy?.report ?? null), view: "snapshots", at: ["details"], begin: showCopy },

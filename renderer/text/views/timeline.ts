@@ -1,0 +1,36 @@
+/** Strings of the Timeline view. */
+import type { TimelineEvent } from "../../../core/contract/state.ts";
+import { count } from "../../derive/format.ts";
+import { plural } from "../wording.ts";
+
+export const timelineText = {
+  because: "Causes",
+  caused: "Effects",
+  events: (n: number) => plural(n, "event"),
+  shown: (n: number, all: number) => `${count(n)} of ${plural(all, "event")}`,
+  filter: "Filter events",
+  hosts: "Members",
+  allHosts: "All",
+  lab: "lab",
+  kinds: "Kinds",
+  kindNames: {
+    election: "elections",
+    leader: "leaders",
+    process: "processes",
+    fault: "faults",
+    snapshot: "snapshots",
+    membership: "membership",
+    alarm: "alarms",
+    command: "commands",
+    storage: "storage",
+    service: "services",
+    note: "notes",
+  } satisfies Record<TimelineEvent["kind"], string>,
+  empty: "No events yet",
+  emptyHint: "Elections, faults, snapshots and commands appear here, by member. Try:",
+  emptyCommand: "systemctl restart etcd",
+  nothing: "No events match this filter.",
+  clear: "Clear filter",
+  newest: "Newest",
+  event: "Event",
+} as const;
