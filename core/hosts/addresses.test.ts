@@ -1,3 +1,4 @@
+/** Tests address allocation and the address book of a host. */
 import { createServer } from "node:net";
 import { describe, expect, it } from "vitest";
 import { fold, FOLDED_PORTS } from "../base/platform/folded-addresses.ts";

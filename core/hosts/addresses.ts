@@ -1,8 +1,9 @@
 /**
- * Loopback addresses of a lab's hosts. Where the system binds all of 127/8, each host has an address of its own
- * (127.0.1.1, 127.0.1.2, ...) with etcd's usual ports; a second lab at the same time takes the next block (127.0.2.x).
- * Where only 127.0.0.1 can be bound, hosts have the same addresses, folded onto ports of that one. For programs that ask no address book
- * there is a third form: all hosts share 127.0.0.1, and their files name ports of their own.
+ * Allocates loopback addresses for a lab's hosts. If the OS can bind all of 127/8, each host gets its own address
+ * (127.0.1.1, 127.0.1.2, ...) with etcd's usual ports, and a second lab takes the next block (127.0.2.x).
+ * If only 127.0.0.1 can be bound, hosts keep these addresses, but the address book maps ("folds") them onto ports of
+ * 127.0.0.1. For programs that do not use an address book there is a third mode: all hosts share 127.0.0.1, and their
+ * files specify distinct ports.
  */
 import { createServer, type Server } from "node:net";
 import { fold, FOLDED_PORTS } from "../base/platform/folded-addresses.ts";
@@ -13,9 +14,9 @@ const PEER_PORT = 2380;
 const METRICS_PORT = 2381;
 /** kube-apiserver's --secure-port */
 export const APISERVER_PORT = 6443;
-/** etcd's client port before 2.0, which old texts still name */
+/** etcd's client port before 2.0, which old tutorials still use. */
 const OLD_CLIENT_PORT = 4001;
-/** Held open as long as a lab has its block of addresses, so that no other lab takes it. */
+/** Held open while a lab owns its address block, so that no other lab takes the block. */
 const CLAIM_PORT = 2378;
 const BLOCKS = 40;
 const HEALTH_PORTS = [10_248, 10_257, 10_259];
@@ -25,19 +26,19 @@ export interface HostAddress {
   readonly address: string;
   readonly clientPort: number;
   readonly peerPort: number;
-  /** of kube-apiserver; 6443 where the host has an address of its own and nobody else has that port */
+  /** kube-apiserver's port: 6443 if the host has its own address and the port is free. */
   readonly apiserverPort: number;
 }
 
 export interface AddressPlan {
   readonly hosts: readonly HostAddress[];
-  /** the addresses exist in the hosts' books alone */
+  /** The addresses exist only in the hosts' address books. */
   readonly folded: boolean;
-  /** ends the claim on the addresses */
+  /** Releases the claim on the addresses. */
   release(): void;
 }
 
-/** @returns undefined when it cannot be bound */
+/** @returns undefined if the port cannot be bound */
 function listen(address: string, port: number): Promise<Server | undefined> {
   return new Promise((resolve) => {
     const server = createServer((socket) => socket.destroy());
@@ -61,9 +62,9 @@ async function portFree(address: string, port: number): Promise<boolean> {
 }
 
 /**
- * @param preferred addresses that the lab had before; taken again where they are free
- * @param others blocks of other labs, which may not run just now; taken last
- * @param mayFold false: addresses have to work as they are written
+ * @param preferred the lab's previous addresses, reused if they are free
+ * @param others blocks of other labs, which may not be running now; used last
+ * @param mayFold false if the addresses must work without an address book
  */
 export async function planAddresses(
   hosts: readonly string[],
@@ -123,7 +124,7 @@ async function planOwn(
 
 async function planFolded(hosts: readonly string[], blocks: readonly number[]): Promise<AddressPlan | undefined> {
   for (const block of blocks) {
-    // no host has the number 0
+    // No host has the number 0.
     const claimed = fold({ host: `127.0.${block}.0`, port: CLIENT_PORT });
     const claim = await listen(claimed.host, claimed.port);
     if (claim === undefined) continue;
@@ -136,17 +137,23 @@ async function planFolded(hosts: readonly string[], blocks: readonly number[]): 
   return undefined;
 }
 
-/** etcd's port for metrics on a kubeadm host. Where hosts share an address it follows from the client's, below those that the system gives out. */
+/**
+ * etcd's metrics port on a kubeadm host. If hosts share an address, it is derived from the client port and stays below
+ * the OS's ephemeral range.
+ */
 export function metricsPort({ clientPort }: HostAddress): number {
   return clientPort === CLIENT_PORT ? METRICS_PORT : 11_000 + (clientPort % 13_000);
 }
 
-/** The same for the ports at which kubelet, controller manager and scheduler say how they are. */
+/** Like `metricsPort`, for the health ports of the kubelet, the controller manager and the scheduler. */
 export function sidePort(host: HostAddress, usual: number): number {
   return host.clientPort === CLIENT_PORT ? usual : 1024 + (host.clientPort % 2500) * 3 + HEALTH_PORTS.indexOf(usual);
 }
 
-/** An API server of this machine may have 6443 on all addresses: that costs a lab the number, not its addresses. */
+/**
+ * Another API server on this computer may hold 6443 on all addresses. The lab then picks another port but keeps its
+ * addresses.
+ */
 async function apiserverPort(address: string, before: number = APISERVER_PORT): Promise<number> {
   const server =
     (await listen(address, before)) ?? (await listen(address, APISERVER_PORT)) ?? (await listen(address, 0));
@@ -157,13 +164,13 @@ async function apiserverPort(address: string, before: number = APISERVER_PORT): 
   return bound.port;
 }
 
-/** The L of 127.0.L.x; undefined where the hosts share an address. */
+/** The L in 127.0.L.x, or undefined if the hosts share an address. */
 export function blockOf(hosts: readonly HostAddress[]): number | undefined {
   const block = /^127\.0\.(\d+)\.1$/.exec(hosts[0]?.address ?? "")?.[1];
   return block === undefined || block === "0" ? undefined : Number(block);
 }
 
-/** Ports of 127.0.0.1 for each host. @param preferred taken again where they are free */
+/** Allocates ports on 127.0.0.1 for each host. @param preferred reused if they are free */
 export async function planPorts(hosts: readonly string[], preferred: readonly HostAddress[]): Promise<AddressPlan> {
   const held: Server[] = [];
   const take = async (wanted: number | undefined): Promise<number> => {
@@ -190,15 +197,15 @@ export async function planPorts(hosts: readonly string[], preferred: readonly Ho
   return { hosts: plan, folded: false, release: () => undefined };
 }
 
-/** Names by which a host is known: m1, host1, etcd-m1. */
+/** The names that resolve to a host: m1, host1, etcd-m1. */
 export function namesOf(host: string): string[] {
   const number = /^m(\d+)$/.exec(host)?.[1];
   return [host, `etcd-${host}`, ...(number === undefined ? [] : [`host${number}`, `etcd${number}`])];
 }
 
 /**
- * What the programs on `self` are told.
- * @param past the addresses that the lab has had since its members first wrote them down; they lead to today's
+ * The address table that programs on host `self` receive.
+ * @param past earlier addresses of the lab, which members may have stored; they map to the current ones
  */
 export function hostAddresses(self: string, plan: readonly HostAddress[], past: readonly HostAddress[]): HostAddresses {
   const hosts: Record<string, string> = {};
@@ -220,7 +227,7 @@ export function hostAddresses(self: string, plan: readonly HostAddress[], past: 
     }
     for (const old of before) {
       if (old.address !== "127.0.0.1" || one.address !== "127.0.0.1") continue;
-      // a port that another host has today leads to that host
+      // A port that another host now uses must keep mapping to that host.
       if (!taken.has(old.clientPort)) ports[`127.0.0.1:${old.clientPort}`] = one.clientPort;
       if (!taken.has(old.peerPort)) ports[`127.0.0.1:${old.peerPort}`] = one.peerPort;
       if (!taken.has(old.apiserverPort)) ports[`127.0.0.1:${old.apiserverPort}`] = one.apiserverPort;

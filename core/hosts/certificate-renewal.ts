@@ -1,7 +1,7 @@
 /**
- * Certificates of a lab that is opened again. What has ended, or will within a month, is made anew: by the same authority, with the same
- * names and the same key. Each file is replaced in one step, and the old one lies beside it by then: a program that is killed in the midst
- * leaves files that fit together, and the next opening does the rest.
+ * Renews certificates when a lab is reopened. A certificate that has expired, or expires within a month, is reissued by
+ * the same CA with the same names and key. Each file is backed up and then replaced atomically, so a crash during
+ * renewal leaves consistent files, and the next opening completes the work.
  */
 import { createPrivateKey, randomBytes, X509Certificate } from "node:crypto";
 import { existsSync, lstatSync, readdirSync, readFileSync, statSync } from "node:fs";
@@ -15,16 +15,12 @@ import { AUTHORITY_DAYS, HOST_DAYS } from "./member/lab-pki.ts";
 import type { HostFiles, JournalDesk } from "../userland/world.ts";
 
 const SOON_MS = 30 * 86_400_000;
-/** In the lab's folder, without .crt and .key. */
-const AUTHORITIES = ["pki/ca", "pki/kubernetes/ca", "pki/kubernetes/front-proxy-ca"];
-/** On hosts: those that `kubeadm init` makes. */
-const KUBEADM_AUTHORITIES = [
-  "/etc/kubernetes/pki/ca",
-  "/etc/kubernetes/pki/etcd/ca",
-  "/etc/kubernetes/pki/front-proxy-ca",
-];
-/** On hosts: where etcd, kubeadm and kubelets have certificates, and kubeconfigs with some in them. */
-const FOLDERS = [
+/** CAs in the lab directory, without the .crt and .key suffixes. */
+const LAB_CAS = ["pki/ca", "pki/kubernetes/ca", "pki/kubernetes/front-proxy-ca"];
+/** CAs that `kubeadm init` creates on a host. */
+const KUBEADM_CAS = ["/etc/kubernetes/pki/ca", "/etc/kubernetes/pki/etcd/ca", "/etc/kubernetes/pki/front-proxy-ca"];
+/** Host directories with certificates, or kubeconfigs that embed them, of etcd, kubeadm and the kubelet. */
+const DIRECTORIES = [
   "/etc/etcd/pki",
   "/etc/kubernetes/pki",
   "/etc/kubernetes/pki/etcd",
@@ -35,7 +31,7 @@ const FOLDERS = [
 const FILES = /^(?:.+\.(?:crt|conf)|config|kubelet-(?:client|server)-current\.pem)$/;
 
 const PEM = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----\n?/g;
-/** in a kubeconfig, as base64 */
+/** A base64-encoded certificate in a kubeconfig. */
 const EMBEDDED = /(?<=^\s*(?:client-certificate|certificate-authority)-data:\s*)[\w+/=]+/gm;
 
 interface Renewed {
@@ -47,13 +43,11 @@ interface Renewed {
 export function renewCertificates(labFolder: string, hosts: readonly Renewed[], now: number): void {
   const authorities: Authority[] = [];
   const places = [
-    ...AUTHORITIES.map((name) => join(labFolder, name)),
-    ...hosts.flatMap(({ files }) =>
-      KUBEADM_AUTHORITIES.flatMap((path) => unlessInTheWay(() => files.real(path)) ?? []),
-    ),
+    ...LAB_CAS.map((name) => join(labFolder, name)),
+    ...hosts.flatMap(({ files }) => KUBEADM_CAS.flatMap((path) => unlessInTheWay(() => files.real(path)) ?? [])),
   ];
-  for (const path of places) authorities.push(...renewAuthority(path, authorities, now));
-  // who has a copy of a certificate has one of the new one, too
+  for (const path of places) authorities.push(...renewCa(path, authorities, now));
+  // All copies of a certificate are replaced by the same new certificate.
   const known = new Map<string, string>();
   const certificate = (pem: string): string => {
     const made = known.get(pem) ?? renewedCertificate(pem, authorities, now);
@@ -67,7 +61,7 @@ export function renewCertificates(labFolder: string, hosts: readonly Renewed[], 
     return after === before ? data : Buffer.from(after, "latin1").toString("base64");
   };
   for (const { files, journal } of hosts) {
-    const changed = FOLDERS.flatMap((folder) => {
+    const changed = DIRECTORIES.flatMap((folder) => {
       const names = unlessInTheWay(() => filesIn(files.real(folder))) ?? [];
       return names.flatMap((name) =>
         replace(join(files.real(folder), name), renewed, now) ? [`${folder}/${name}`] : [],
@@ -77,19 +71,20 @@ export function renewCertificates(labFolder: string, hosts: readonly Renewed[], 
       journal.add(
         "syslog",
         1,
-        `certificates had ended, or were about to, and were renewed: ${changed.join(", ")}`,
+        `renewed certificates that had expired or were about to expire: ${changed.join(", ")}`,
         "quorum-lab",
       );
   }
 }
 
 /**
- * With its key, so that all it has signed stays good. None where there is none, where what is there does not fit together, or is a copy of one
- * that is `known`. One that another has signed, as a company's is, stays its business.
+ * Renews a CA with its existing key, so that the certificates it signed stay valid. Returns nothing if the CA is
+ * missing, does not match its key, or is a copy of a `known` one. An intermediate CA, such as a company's, is not
+ * renewed.
  */
-function renewAuthority(path: string, known: readonly Authority[], now: number): Authority[] {
+function renewCa(path: string, known: readonly Authority[], now: number): Authority[] {
   const [file, keyFile] = [`${path}.crt`, `${path}.key`];
-  // a host's link may lead anywhere
+  // A symlink on a host may point anywhere.
   if (![file, keyFile].every((name) => existsSync(name) && lstatSync(name).isFile())) return [];
   const key = readFileSync(keyFile, "latin1");
   try {
@@ -98,7 +93,7 @@ function renewAuthority(path: string, known: readonly Authority[], now: number):
     if (!certificate.checkPrivateKey(createPrivateKey(key)) || !certificate.verify(certificate.publicKey)) return [];
     signerOf(createPrivateKey(key));
   } catch {
-    // no certificate, no key, or one of a kind that signs nothing here: whoever needs it says so
+    // Missing certificate or key, or an unsupported key type. The program that needs it reports the error.
     return [];
   }
   replace(
@@ -109,7 +104,7 @@ function renewAuthority(path: string, known: readonly Authority[], now: number):
   return [Authority.of(readFileSync(file, "latin1"), key)];
 }
 
-/** Links lead to a file that is found where it lies, or to one that is no matter of the lab. */
+/** Symlinks are skipped: their target is either found in its own directory or is not the lab's to renew. */
 function filesIn(folder: string): string[] {
   if (!existsSync(folder)) return [];
   const entries = readdirSync(folder, { withFileTypes: true }).filter(
@@ -118,7 +113,7 @@ function filesIn(folder: string): string[] {
   return entries.map(({ name }) => name).sort();
 }
 
-/** @returns whether there was anything to change */
+/** @returns whether the file changed */
 function replace(path: string, change: (text: string) => string, now: number): boolean {
   const before = readFileSync(path, "latin1");
   const after = change(before);
@@ -137,9 +132,9 @@ function renewedCertificate(pem: string, authorities: readonly Authority[], now:
     return pem;
   }
   const authority = endsSoon(known, now) ? authorities.find((one) => one.issued(known)) : undefined;
-  // good for a while, or somebody else's, who may have a reason
+  // Still valid for a while, or signed by a CA that the lab does not manage.
   if (authority === undefined) return pem;
-  // a host's copy of the authority itself
+  // A host's copy of the CA certificate itself.
   if (known.subject === known.issuer) return authority.certificate;
   return again(pem, authority.certificate, authority.keyPem, HOST_DAYS, now);
 }
@@ -148,7 +143,7 @@ function endsSoon(certificate: X509Certificate, now: number): boolean {
   return new Date(certificate.validTo).getTime() < now + SOON_MS;
 }
 
-/** All PEM. */
+/** The certificates and the key are in PEM. */
 function again(certificate: string, authority: string, key: string, days: number, now: number): string {
   const [old, ca, caKey] = [certificate, authority, key].map((text) => Buffer.from(text, "latin1")) as [
     Buffer,

@@ -1,12 +1,12 @@
 /**
- * What a cut link does to a host's kubelet, scheduler, controller manager and load balancer. Members see to their peers themselves, and
- * the terminal is never cut off: it is how people look at what they have broken.
+ * Applies network partitions to a host's kubelet, scheduler, controller manager and load balancer. Members apply them
+ * to peer traffic themselves. The terminal is never partitioned, so that the user can still inspect the cluster.
  */
 import type { Address, AddressBook, Connection } from "../base/platform/address-book.ts";
 
 export class CutLinks {
   private unreachable: ReadonlySet<string> = new Set();
-  /** with the address of the host that each leads to */
+  /** Open connections, with the address of the host that each one goes to. */
   private readonly connections = new Map<Connection, string>();
 
   constructor(private readonly book: AddressBook) {}
@@ -19,7 +19,7 @@ export class CutLinks {
     connection.once("close", () => this.connections.delete(connection));
   };
 
-  /** @param addresses of all hosts that cannot be reached from now on */
+  /** @param addresses all hosts that are unreachable from now on */
   set(addresses: readonly string[]): void {
     this.unreachable = new Set(addresses);
     for (const [connection, address] of this.connections) if (this.unreachable.has(address)) end(connection);

@@ -1,4 +1,4 @@
-/** How clients reach a host's member: its URL, and the files that its own configuration names for TLS. */
+/** How clients connect to a host's member: its URL, and the TLS files named in its configuration. */
 import { dirname } from "node:path/posix";
 import { statAt } from "../base/platform/node/in-the-way.ts";
 import { TlsDialer } from "../base/tls/tls-dial.ts";
@@ -7,7 +7,7 @@ import type { HostAddress } from "./addresses.ts";
 import type { HostTree } from "./files/host-tree.ts";
 import { clientUrlOf } from "./member/member-files.ts";
 
-/** Paths as the host sees them; "" where there is none. */
+/** Paths as the host sees them; "" if not set. */
 export interface AccessFiles {
   readonly ca: string;
   readonly cert: string;
@@ -15,20 +15,20 @@ export interface AccessFiles {
 }
 
 export interface ClientAccess {
-  /** as it is typed on any host of the lab */
+  /** as typed on any host of the lab */
   readonly url: string;
-  /** absent: plaintext */
+  /** undefined for plaintext */
   readonly tls: AccessFiles | undefined;
 }
 
 /**
- * What a member that runs with these settings asks of its clients. The lab shows it the certificate that lies beside the
- * member's for clients, or else the member's own, as somebody on that host would.
- * @param settings flags by name, sections of a configuration file as JSON
+ * What a member with these settings requires of its clients. Like an operator on that host, the lab uses the client
+ * certificate next to the member's certificate, or else the member's own.
+ * @param settings flags by name; config file sections as JSON
  */
 export function accessOf(own: HostAddress, settings: ReadonlyMap<string, string>, tree: HostTree): ClientAccess {
   const urls = (settings.get("listen-client-urls") ?? "").split(",").map((url) => url.trim());
-  // a plaintext listener on an additional port does not help with the usual one
+  // A plaintext listener on another port does not make the usual port plaintext.
   const isPlain = urls.some(
     (url) => url.startsWith("http://") && URL.parse(url)?.port === URL.parse(clientUrlOf(own))?.port,
   );
@@ -47,7 +47,7 @@ export function accessOf(own: HostAddress, settings: ReadonlyMap<string, string>
   return { url: clientUrlOf(own, true), tls: { ca: file("trusted-ca-file"), ...pair } };
 }
 
-/** The text values of a section of etcd's config file, such as `client-transport-security`. */
+/** The string values of a section of etcd's config file, such as `client-transport-security`. */
 export function sectionOf(json: string | undefined): Partial<Record<string, string>> {
   if (json === undefined) return {};
   try {
@@ -55,16 +55,16 @@ export function sectionOf(json: string | undefined): Partial<Record<string, stri
     const entries = typeof value === "object" && value !== null ? Object.entries(value) : [];
     return Object.fromEntries(entries.filter((entry): entry is [string, string] => typeof entry[1] === "string"));
   } catch (error) {
-    // a section that is no section: etcd refuses the file
+    // A malformed section: etcd rejects the file.
     if (error instanceof SyntaxError) return {};
     throw error;
   }
 }
 
 /**
- * Dials as `access` says; undefined where that is plaintext.
- * @param now the host's time of day
- * @throws TlsError where the files are not such that one could
+ * A TLS dialer for `access`, or undefined for plaintext.
+ * @param now the host's wall clock
+ * @throws TlsError if the files are missing or invalid
  */
 export function dialerOf(
   access: ClientAccess,
@@ -75,7 +75,7 @@ export function dialerOf(
   if (access.tls === undefined) return undefined;
   const { ca, cert, key } = access.tls;
   const real = (path: string): string => (path === "" ? "" : tree.real(path));
-  // without an authority to ask, as with --auto-tls, the lab believes its own host
+  // Without a CA, as with --auto-tls, the lab does not verify its own host.
   return new TlsDialer(
     { ...noTls, certFile: real(cert), keyFile: real(key), trustedCaFile: real(ca), insecureSkipVerify: ca === "" },
     protocols,
@@ -84,7 +84,7 @@ export function dialerOf(
   );
 }
 
-/** etcdctl's flags for this access, but for the endpoint. */
+/** The etcdctl flags for this access, except the endpoint. */
 export function accessFlags({ tls }: ClientAccess): string[] {
   if (tls === undefined) return [];
   const verify = tls.ca === "" ? ["--insecure-skip-tls-verify"] : ["--cacert", tls.ca];

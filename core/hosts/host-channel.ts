@@ -1,4 +1,7 @@
-/** A channel to whatever member runs on a host, however its clients are let in just now: plaintext today, TLS after a restart. */
+/**
+ * A client channel to a host's member that follows its current configuration, such as a switch from plaintext to TLS
+ * after a restart.
+ */
 import {
   type CallOptions,
   type ChannelOptions,
@@ -20,7 +23,7 @@ export interface ReachedHost {
   readonly addressBook: AddressBook;
   readonly files: HostTree;
   readonly clock: Pick<HostClock, "now">;
-  /** one that told that it is a learner answers next to nothing (etcd's v3rpc/interceptor.go) */
+  /** A learner rejects almost all requests (etcd's v3rpc/interceptor.go). */
   readonly member: { readonly isLearner: boolean };
 }
 
@@ -74,17 +77,20 @@ export class HostChannel implements MemberChannel {
     this.open = undefined;
   }
 
-  /** What the channel that is open must have been opened for. The authorities are read when a dialler is made, so another file is another channel. */
+  /**
+   * Identifies the configuration that the channel must match. CAs are read when a dialer is created, so a changed file
+   * needs a new channel.
+   */
   private wanted(): string {
     const { access, files } = this.host;
     const changed = access.tls === undefined || access.tls.ca === "" ? 0 : (statAt(files, access.tls.ca)?.mtimeMs ?? 0);
     return `${JSON.stringify(access)} ${changed}`;
   }
 
-  /** @throws ConnectionError where TLS is asked for and its files are not there, and of a learner */
+  /** @throws ConnectionError if the TLS files are missing, or the member is a learner */
   private channel(): MemberChannel {
     const { access, files } = this.host;
-    if (this.host.member.isLearner) throw new ConnectionError(`${access.url} is a learner's`, false);
+    if (this.host.member.isLearner) throw new ConnectionError(`${access.url} belongs to a learner`, false);
     const name = this.wanted();
     if (this.open?.name === name) return this.open.channel;
     this.close();
@@ -106,7 +112,7 @@ export class HostChannel implements MemberChannel {
   }
 }
 
-/** A stream that says what was wrong where one reads from it, as one does whose connection fails. */
+/** A stream that throws `error` when it is read, like one whose connection failed. */
 function failed<Request, Response>(error: unknown): ClientStream<Request, Response> {
   const fail = (): Promise<never> => Promise.reject(error as Error);
   return {

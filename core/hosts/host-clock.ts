@@ -1,6 +1,7 @@
 /**
- * A host's time of day, which `fault skew-clock` moves. Certificates and tokens are issued and validated by it. Timers, leases, logs and the
- * timestamps of objects keep the true time, so that a skew leaves nothing behind but what was issued under it.
+ * A host's wall clock, which `fault skew-clock` shifts. It is used to issue and validate certificates and tokens.
+ * Timers, leases, logs and object timestamps use the true time, so a skew has no lasting effect except on what was
+ * issued during it.
  */
 import type { Clock } from "../base/platform/clock.ts";
 import { CLOCK_SKEW } from "../base/platform/node/process-time.ts";
@@ -16,7 +17,7 @@ export class HostClock {
   /** ms since 1970 */
   readonly now = (): number => this.clock.now() + this.skew;
 
-  /** ahead of the true time; negative: behind */
+  /** Positive if ahead of the true time, negative if behind. */
   get skewMs(): number {
     return this.skew;
   }

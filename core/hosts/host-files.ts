@@ -1,4 +1,4 @@
-/** The files that a new host has: etcd's configuration, unit files, the programs, and a home to stand in. */
+/** The initial files of a host: etcd's configuration, unit files, programs and root's home directory. */
 import { dirname } from "node:path";
 import type { HostAddress } from "./addresses.ts";
 import type { HostTree } from "./files/host-tree.ts";
@@ -52,7 +52,7 @@ Restart=on-failure
 WantedBy=multi-user.target
 `;
 
-const FOLDERS = [
+const DIRECTORIES = [
   "/root",
   "/opt",
   "/tmp",
@@ -72,20 +72,20 @@ const FOLDERS = [
 export interface HostPlan {
   readonly all: readonly HostAddress[];
   readonly member: MemberPlan;
-  /** etcd is still to be set up: its programs lie in /root as downloaded and extracted, and that is all */
+  /** etcd is not set up yet: the host has only the extracted binaries in /root. */
   readonly spare: boolean;
   readonly auth: boolean;
   readonly flavour: Flavour;
-  /** kube-apiserver is enabled here */
+  /** kube-apiserver is enabled on this host. */
   readonly kubernetes: boolean;
 }
 
-/** Writes what is missing; what is there stays as the user left it. */
+/** Writes missing files. Existing files are left as the user edited them. */
 export function furnishHost(tree: HostTree, plan: HostPlan): void {
   const { all, member, spare } = plan;
-  for (const folder of FOLDERS) unlessInTheWay(() => mkdirSync(tree.real(folder), { recursive: true }));
+  for (const folder of DIRECTORIES) unlessInTheWay(() => mkdirSync(tree.real(folder), { recursive: true }));
   const programs = ["etcd", "etcdctl", "etcdutl"];
-  // "download, extract, run": the tools lie ready where a shell begins
+  // As after downloading and extracting a release: the binaries are in the shell's initial directory.
   for (const program of programs) write(tree, `/root/${program}`, programFile(program), 0o755);
   installUnit(tree, "cron.service", CRON);
   write(tree, "/etc/hostname", `${member.own.host}\n`);
@@ -113,7 +113,7 @@ export function furnishHost(tree: HostTree, plan: HostPlan): void {
     installUnit(tree, "containerd.service", CONTAINERD);
     for (const program of programs) write(tree, `/usr/local/bin/${program}`, programFile(program), 0o755);
   }
-  // kubeadm's hosts run pods of a kubelet, no units of these
+  // On kubeadm hosts these run as static pods, not as units.
   if (spare || plan.flavour === "kubeadm") return;
   const config = etcdConfig(member);
   if (config !== undefined) write(tree, CONFIG_FILE, config);
@@ -129,20 +129,20 @@ export function furnishHost(tree: HostTree, plan: HostPlan): void {
   if (exports !== undefined) write(tree, PROFILE_FILE, exports);
 }
 
-/** As a package does: it is enabled when it is new. */
+/** Like a package install: a newly installed unit is enabled. */
 function installUnit(tree: HostTree, name: string, text: string): void {
   const file = `/usr/lib/systemd/system/${name}`;
   if (write(tree, file, text)) unlessInTheWay(() => new UnitFolder(tree).enable(name, file, ["multi-user.target"]));
 }
 
-/** @returns whether it was missing, and could be made */
+/** @returns whether the file was missing and has been created */
 function write(tree: HostTree, name: string, text: string, mode = 0o644): boolean {
   const written = unlessInTheWay(() => {
     const path = tree.real(name);
     if (existsSync(path)) return false;
     mkdirSync(dirname(path), { recursive: true });
     replaceFile(path, text, mode);
-    // Windows keeps no modes itself
+    // Windows does not store file modes itself.
     chmodSync(path, mode);
     return true;
   });

@@ -1,25 +1,28 @@
-/** Which faults cannot be made on a host now, and why: by the system, by the program that runs there, by the state that it is in. */
+/**
+ * Which faults cannot be injected on a host now, and why. This depends on the OS, the etcd binary and the member's
+ * state.
+ */
 import { hostFaultKinds, hostFaults } from "../contract/host-faults/index.ts";
 import type { ImpossibleFaults } from "../contract/state.ts";
 
 export interface FaultCircumstances {
   readonly platform: NodeJS.Platform;
-  /** etcd runs on the host */
+  /** etcd is running on the host. */
   readonly runs: boolean;
-  /** it takes no words of the lab: it is another etcd than the lab's own */
+  /** It is an external etcd binary, which does not accept the lab's control messages. */
   readonly deaf: boolean;
-  /** why its certificate cannot be replaced by an expired one; "" where it can */
+  /** Why its certificate cannot be replaced with an expired one; "" if it can. */
   readonly noCertificate: string;
 }
 
-/** What the lab asks of the member itself. */
+/** Faults that the member itself has to apply. */
 const ASKED = hostFaultKinds.filter((kind) => ["disk", "skew"].includes(hostFaults[kind].does));
 
 export function impossibleFaults({ platform, runs, deaf, noCertificate }: FaultCircumstances): ImpossibleFaults {
   return {
     ...(platform === "win32" ? { paused: "Windows has no signal that stops a process" } : {}),
     ...(deaf
-      ? Object.fromEntries(ASKED.map((kind) => [kind, "this etcd is not the lab's own and takes no faults"]))
+      ? Object.fromEntries(ASKED.map((kind) => [kind, "this fault needs the lab's own etcd, not an external binary"]))
       : {}),
     ...(runs ? { "torn-write": "stop or kill it first: only a crash tears a write" } : {}),
     ...(noCertificate === "" ? {} : { "certificate-expired": noCertificate }),

@@ -1,31 +1,18 @@
-/** One host of a lab: its files, services and journal, and the programs that run on it. */
+/**
+ * One simulated host of a lab. Connects its file system, journal and service manager with the programs that run on it.
+ */
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import type { ProgramIo } from "../programs/program.ts";
 import { hostAddressBook } from "../programs/host-address-book.ts";
 import type { HostAddressBook } from "../base/platform/address-book.ts";
-import type { Clock } from "../base/platform/clock.ts";
-import type { ApiserverWord } from "../base/probe/apiserver-channel.ts";
-import type { HostAddresses, MemberWord } from "../base/probe/channel.ts";
-import {
-  type EtcdFiles,
-  type HostFiles,
-  type ProcessRow,
-  type ShellHost,
-  type ShellWorld,
-  UnitError,
-} from "../userland/world.ts";
+import { type EtcdFiles, type ProcessRow, type ShellHost, UnitError } from "../userland/world.ts";
 import { actedVersion } from "./member/acted-version.ts";
-import type { HostAddress } from "./addresses.ts";
-import type { MemberView, ProcessState } from "../contract/state.ts";
-import { dataDirectoryOf, settingsOf, settingsSeenFrom } from "./member/etcd-launch.ts";
-import { EtcdProxy, isProxy, proxyPort } from "./member/etcd-proxy.ts";
-import { EtcdService } from "./member/etcd-service.ts";
+import type { MemberView } from "../contract/state.ts";
+import { dataDirectoryOf, settingsOf } from "./member/etcd-launch.ts";
 import { healthy } from "./member/health-probe.ts";
 import { HostMember } from "./member/host-member.ts";
-import { areMembers, listenedPorts } from "./member/listened-ports.ts";
 import { accessOf, type ClientAccess, dialerOf } from "./host-access.ts";
-import { furnishHost, type HostPlan } from "./host-files.ts";
 import { HostScripts } from "./units/host-scripts.ts";
 import { HostTree } from "./files/host-tree.ts";
 import { KubeadmHost } from "./kubelet/kubeadm-host.ts";
@@ -33,19 +20,14 @@ import { probeFrom } from "./kubelet/probe-call.ts";
 import { Journal } from "./units/journal.ts";
 import { peerUrlOf } from "./member/member-files.ts";
 import { HostApiservers } from "./apiserver/host-apiservers.ts";
-import { retireWatcherUnit } from "./apiserver/apiserver-unit.ts";
-import type { SpawnMember } from "./member/member-process.ts";
 import { ServiceManager } from "./units/service-manager.ts";
-import type { RunningService } from "./units/service-runner.ts";
 import type { UnitState } from "./units/unit-state.ts";
 import { UnitFileError } from "./units/unit-file.ts";
 import { TlsError } from "../base/tls/tls-info.ts";
 import { asUser, currentUser, ROOT } from "../base/platform/permissions/user.ts";
 import type { Owners } from "../base/platform/permissions/owners.ts";
-import { openOwners } from "./files/host-owners.ts";
 import { ETCD_RELEASES, VERSION_VARIABLE } from "../base/platform/etcd-versions.ts";
-import { pause } from "../base/platform/pause.ts";
-import { isInTheWay, unlessInTheWay } from "../base/platform/node/in-the-way.ts";
+import { isInTheWay } from "../base/platform/node/in-the-way.ts";
 import { BANNER, KERNEL, kernelSays } from "../userland/kernel/log.ts";
 import { staticHostname } from "../userland/kernel/hostname.ts";
 import type { ProcFolder } from "../userland/kernel/proc-folder.ts";
@@ -56,55 +38,24 @@ import { ProgramStarter } from "./program-starter.ts";
 import { HostParts } from "./control-plane/host-parts.ts";
 import type { PartName } from "../contract/parts.ts";
 import { HostClock } from "./host-clock.ts";
+import { HostPower } from "./host-power.ts";
+import { setUpHostFiles, type SimulatedHostOptions } from "./host-setup.ts";
+import { EtcdLauncher } from "./member/etcd-launcher.ts";
+import { HostProcessTable } from "./process-table.ts";
 
-/** For each program of a host that is shut down: etcd serves its watches for up to 7 s. */
+export type { HostPki } from "./host-setup.ts";
+
+/** The grace period of each program when a host shuts down. etcd keeps serving its watches for up to 7 s. */
 export const SHUTDOWN_GRACE_MS = 10_000;
-/** Of a reboot: long enough for a script that waits for the host to see it gone. */
-const DARK_MS = 3000;
-
-export interface LabHostOptions {
-  /** the lab's folder */
-  readonly folder: string;
-  readonly own: HostAddress;
-  readonly plan: HostPlan;
-  /** it has been made just now: it needs certificates */
-  readonly isNew: boolean;
-  readonly pki: HostPki;
-  readonly addresses: HostAddresses;
-  readonly clock: Clock;
-  readonly etcdProgram: string;
-  /** in place of ours, which lies beside etcd's */
-  readonly kubeApiserverProgram: string | undefined;
-  readonly spawnMember: SpawnMember;
-  readonly onWord: (word: MemberWord) => void;
-  /** what the host's kube-apiserver tells on its own channel */
-  readonly onApiserverWord: (word: ApiserverWord) => void;
-  /** the member's view or a service has changed */
-  readonly onChange: () => void;
-  readonly onProcess: (state: ProcessState, text: string) => void;
-  /** the lab as its shells see it; made after its hosts */
-  readonly world: () => ShellWorld;
-}
-
-/** Writes certificates on new hosts. */
-export interface HostPki {
-  /** where etcd's are; undefined: the lab does without TLS */
-  readonly etcdFiles: EtcdFiles | undefined;
-  etcd(tree: HostTree, host: HostAddress): void;
-  kubernetes(tree: HostTree, host: HostAddress): void;
-}
 
 export class LabHostMachine implements ShellHost {
   readonly name: string;
   hostname: string;
-  off = false;
   bootedAt: number;
-  rebooting: Promise<void> | undefined;
   readonly address: string;
   readonly addressBook: HostAddressBook;
   readonly cuts: CutLinks;
   readonly clock: HostClock;
-  private readonly spawnMember: SpawnMember;
   readonly files: HostTree;
   readonly journal: Journal;
   readonly services: ServiceManager;
@@ -112,21 +63,24 @@ export class LabHostMachine implements ShellHost {
   private readonly scripts: HostScripts;
   readonly apiservers: HostApiservers;
   private readonly starter: ProgramStarter;
-  /** what the member writes: the journal, or its container's log */
+  /** The member's output: the journal, or its container's log. */
   readonly memberLog: Journal;
-  /** undefined on systemd's hosts */
+  /** undefined on systemd hosts */
   readonly kubeadm: KubeadmHost | undefined;
   readonly parts: HostParts;
   readonly member: HostMember;
   private readonly owners: Owners;
-  private way: ClientAccess;
-  /** etcd was still to be set up here when the lab was opened */
+  private clientAccess: ClientAccess;
+  /** etcd was not set up on this host when the lab was opened. */
   private readonly wasBare: boolean;
-  /** until the last process has ended */
-  private goingDown: Promise<void> | undefined;
-  private readonly closing = new AbortController();
+  private readonly launcher: EtcdLauncher;
+  private readonly processTable: HostProcessTable;
+  private readonly power = new HostPower({
+    shutDown: (graceMs) => this.shutDown(graceMs),
+    startUp: () => this.startUp(),
+  });
 
-  constructor(private readonly options: LabHostOptions) {
+  constructor(private readonly options: SimulatedHostOptions) {
     const { own, folder, clock } = options;
     this.name = own.host;
     this.address = own.address;
@@ -134,18 +88,14 @@ export class LabHostMachine implements ShellHost {
     mkdirSync(root, { recursive: true });
     this.bootedAt = clock.now();
     this.clock = new HostClock(clock);
-    this.spawnMember = this.clock.spawner(options.spawnMember);
+    const spawnMember = this.clock.spawner(options.spawnMember);
     this.files = new HostTree(root, (names) => this.proc.refresh(names));
     this.proc = procFolderOf(this.files.root, () => this);
     const book = hostAddressBook(options.addresses);
     this.cuts = new CutLinks(book);
     this.addressBook = { ...book, dialled: this.cuts.dialled };
-    this.owners = openOwners(this.files, join(folder, "owners", `${own.host}.jsonl`));
-    const isOld = unlessInTheWay(() => retireWatcherUnit(this.files)) ?? false;
-    furnishHost(this.files, options.plan);
+    this.owners = setUpHostFiles(this.files, options);
     this.hostname = staticHostname(this.files) ?? own.host;
-    if (options.isNew) options.pki.etcd(this.files, own);
-    if (options.isNew || isOld) options.pki.kubernetes(this.files, own);
     this.journal = new Journal(join(folder, "journal", `${own.host}.jsonl`), clock);
     this.member = new HostMember({
       ...options,
@@ -154,11 +104,17 @@ export class LabHostMachine implements ShellHost {
     });
     this.scripts = new HostScripts({ host: this, tree: this.files, clock, world: options.world });
     this.apiservers = new HostApiservers(clock, () => options.onChange());
+    this.processTable = new HostProcessTable(this.member, this.apiservers, this.scripts);
+    this.launcher = new EtcdLauncher(this, options, {
+      scripts: this.scripts,
+      spawnMember,
+      onMemberStart: (settings) => (this.clientAccess = accessOf(own, settings, this.files)),
+    });
     this.starter = new ProgramStarter(this, {
       ...options,
-      spawnMember: this.spawnMember,
+      spawnMember,
       scripts: this.scripts,
-      startEtcd: (...start) => this.startEtcd(...start),
+      startEtcd: (...start) => this.launcher.start(...start),
     });
     this.services = new ServiceManager({
       tree: this.files,
@@ -175,45 +131,51 @@ export class LabHostMachine implements ShellHost {
     this.kubeadm = options.plan.flavour === "kubeadm" ? this.makeKubeadm() : undefined;
     this.parts = new HostParts(own.host, this.services, this.kubeadm);
     this.journal.follow((line) => {
-      // somebody may give etcd a unit on a host with a kubelet, too
+      // A user may also run etcd as a unit on a kubeadm host.
       if (line.unit === "etcd.service" && this.memberLog !== this.journal)
         this.memberLog.add(line.unit, line.pid, line.text);
       if (this.parts.hearUnit(line)) options.onChange();
     });
-    this.way = accessOf(own, this.unitSettings(), this.files);
+    this.clientAccess = accessOf(own, this.unitSettings(), this.files);
     this.wasBare = options.plan.spare && !this.services.has("etcd.service");
   }
 
-  /** How clients reach the member that runs here or, where none runs, the one that its unit would start. */
+  /** How clients connect to the running member or, if none is running, to the one that its unit would start. */
   get access(): ClientAccess {
-    return this.way;
+    return this.clientAccess;
   }
   get clientUrl(): string {
-    return this.way.url;
+    return this.clientAccess.url;
   }
-  /** For programs of this machine that are not the lab's. It is another one where addresses are folded, and works on the hosts too. */
+  /**
+   * The client URL for programs outside the lab. It differs from `clientUrl` if addresses are folded, and also works on
+   * the hosts.
+   */
   get outsideUrl(): string {
     const { host, port } = this.addressBook.resolve({ host: this.address, port: this.options.own.clientPort });
-    return `http${this.way.tls === undefined ? "" : "s"}://${host}:${port}`;
+    return `http${this.clientAccess.tls === undefined ? "" : "s"}://${host}:${port}`;
   }
 
-  /** Answers linearizable reads: it has a leader, and lets the lab in. */
+  /** Whether the member has a leader and serves linearizable reads to the lab. */
   async isHealthy(timeoutMs: number): Promise<boolean> {
     try {
       return await healthy(
-        this.way.url,
+        this.clientAccess.url,
         this.addressBook,
         timeoutMs,
-        dialerOf(this.way, this.files, [], this.clock.now),
+        dialerOf(this.clientAccess, this.files, [], this.clock.now),
       );
     } catch (error) {
-      // its certificates are gone or no such: nobody gets in
+      // Its certificates are missing or invalid, so no client can connect.
       if (error instanceof TlsError) return false;
       throw error;
     }
   }
 
-  /** Its API server has made what every cluster has, such as the namespace default. It listens before that. A Secret that it cannot decrypt does not count. */
+  /**
+   * Whether the API server has created the default objects, such as the `default` namespace; it starts listening before
+   * that. A Secret that it cannot decrypt is ignored.
+   */
   async isApiserverReady(timeoutMs: number): Promise<boolean> {
     const target = {
       way: "http",
@@ -225,10 +187,10 @@ export class LabHostMachine implements ShellHost {
     return (await probeFrom(this.addressBook)(target, timeoutMs)).ok;
   }
 
-  /** After files that tell etcd its addresses were changed while nothing ran. */
+  /** Call after etcd's addresses were changed in the host's files while nothing was running. */
   reload(): void {
     this.services.reload();
-    this.way = accessOf(this.options.own, this.unitSettings(), this.files);
+    this.clientAccess = accessOf(this.options.own, this.unitSettings(), this.files);
   }
 
   view(): MemberView {
@@ -243,28 +205,25 @@ export class LabHostMachine implements ShellHost {
 
   signal(pid: number, signal: NodeJS.Signals): boolean {
     this.services.signalled(pid, signal);
-    if (pid === this.member.pid) return this.member.signal(signal);
-    return (
-      this.member.neighbour(pid)?.signal(signal) ??
-      this.apiservers.signal(pid, signal) ??
-      this.scripts.signal(pid, signal) ??
-      false
-    );
+    return this.processTable.signal(pid, signal);
   }
 
   processes(): readonly ProcessRow[] {
-    return [...this.member.processes(), ...this.apiservers.processes(), ...this.scripts.processes()];
+    return this.processTable.rows();
   }
 
   dataDirectory(): string {
     if (this.pods !== undefined) return this.pods.dataDirectory();
-    // a host on which etcd is still to be installed
+    // etcd is not installed on this host yet.
     if (!this.services.has("etcd.service")) return "/var/lib/etcd";
     const unit = this.services.nextStart("etcd");
     return dataDirectoryOf(unit.command.slice(1), unit.environment, this.files, unit.workingDirectory);
   }
 
-  /** For who looks unasked, perhaps while somebody edits the unit. @returns the real path; undefined where the files do not tell */
+  /**
+   * For background callers, which may run while a user is editing the unit.
+   * @returns the real path, or undefined if the files cannot be read
+   */
   findDataDirectory(): string | undefined {
     try {
       return this.files.real(this.dataDirectory());
@@ -284,7 +243,7 @@ export class LabHostMachine implements ShellHost {
       if ((name.startsWith("ETCD_") || name === VERSION_VARIABLE) && value !== undefined) env[name] = value;
     const user = currentUser();
     return this.starter.inForeground("etcd", io, (onOutput) =>
-      this.startEtcd(["etcd", ...io.argv], env, io.cwd, onOutput, this.files, user),
+      this.launcher.start(["etcd", ...io.argv], env, io.cwd, onOutput, this.files, user),
     );
   }
 
@@ -304,86 +263,88 @@ export class LabHostMachine implements ShellHost {
     asUser(ROOT, () => this.scripts.notify(Number(env["SYSTEMD_EXEC_PID"]), ports));
   }
 
-  /** Starts what is enabled, without waiting for it. @param units those that are to be in another state */
+  /** Starts the enabled units without waiting for them. @param units units to restore to a different state */
   boot(units: readonly UnitState[] = []): void {
     this.proc.forget();
     kernelSays(this.journal, BANNER);
     this.bootedAt = this.journal.last(KERNEL)!.at;
     for (const started of this.services.startEnabled(units)) {
-      // a unit that fails to start says so in its status and in the journal
+      // A unit that fails to start reports that in its status and in the journal.
       started.catch(() => undefined);
     }
   }
 
-  /** No process of it is left, and nobody answers there. @param graceMs how long each may take to end; 0: the power goes */
-  async switchOff(graceMs = 0): Promise<void> {
-    this.off = true;
-    const down = async (): Promise<void> => {
-      await this.services.close(graceMs);
-      await this.kubeadm?.stopContainers(graceMs);
-      await this.endPrograms(graceMs);
-    };
-    const goingDown = (this.goingDown = down());
-    await goingDown;
-    if (this.goingDown === goingDown) this.goingDown = undefined;
+  /**
+   * Stops every process and makes the host unreachable. @param graceMs the grace period for each; 0 for a power loss
+   */
+  switchOff(graceMs = 0): Promise<void> {
+    return this.power.switchOff(graceMs);
   }
 
-  /** @param switchOn is called when it has been off for a moment, unless the lab is closed first */
+  /** @param switchOn called after the host has been off briefly, unless the lab closes first */
   reboot(switchOn: () => void): void {
-    const { signal } = this.closing;
-    this.rebooting = (async () => {
-      await this.switchOff(SHUTDOWN_GRACE_MS);
-      await pause(DARK_MS, signal);
-      this.rebooting = undefined;
-      if (!signal.aborted) switchOn();
-    })();
+    this.power.reboot(SHUTDOWN_GRACE_MS, switchOn);
   }
 
-  /** It remembers nothing but its files. */
+  /** Boots the host. Only its files survive a power cycle. */
   switchOn(): void {
-    if (this.closing.signal.aborted || !this.off) return;
-    if (this.goingDown !== undefined) return void this.goingDown.then(() => this.switchOn());
-    this.off = false;
+    this.power.switchOn();
+  }
+
+  private async shutDown(graceMs: number): Promise<void> {
+    await this.services.close(graceMs);
+    await this.kubeadm?.stopContainers(graceMs);
+    await this.processTable.stopRemaining(graceMs);
+  }
+
+  private startUp(): void {
     this.proc.forget(true);
     setUpKernel(this.files);
     this.hostname = staticHostname(this.files) ?? this.name;
-    this.services.beginAnew();
+    this.services.reset();
     this.boot();
     this.options.onChange();
   }
 
+  get off(): boolean {
+    return this.power.off;
+  }
+  /** Restores a stored power-off fault before the host's first boot. */
+  set off(off: boolean) {
+    this.power.off = off;
+  }
+  get rebooting(): Promise<void> | undefined {
+    return this.power.rebooting;
+  }
   get closed(): boolean {
-    return this.closing.signal.aborted;
+    return this.power.closed;
   }
 
-  /** Ends all but its member. Kubernetes' programs give back their leases at the end, and would wait in vain for an etcd that is gone. */
+  /**
+   * Stops everything except the member. Kubernetes components release their leases on exit, and would hang if etcd had
+   * already stopped.
+   */
   async closeClients(graceMs: number): Promise<void> {
-    this.closing.abort();
+    this.power.close();
     await this.services.close(graceMs, "etcd.service");
     await this.kubeadm?.close(graceMs, "etcd");
     await this.apiservers.close(graceMs);
   }
 
-  /** @param graceMs how long each process may take to end; 0 kills at once */
+  /** @param graceMs the grace period for each process; 0 kills immediately */
   async close(graceMs: number): Promise<void> {
-    this.closing.abort();
+    this.power.close();
     this.member.send({ type: "hurry", allEnd: true });
     await this.services.close(graceMs);
     await this.kubeadm?.close(graceMs);
-    await this.endPrograms(graceMs);
+    await this.processTable.stopRemaining(graceMs);
     this.proc.forget();
     this.journal.close();
     this.memberLog.close();
     this.owners.close();
   }
 
-  /** Those that a shell started are no unit's. */
-  private async endPrograms(graceMs: number): Promise<void> {
-    await this.member.end(graceMs);
-    await this.apiservers.close(graceMs);
-  }
-
-  /** On a host with a kubelet it is one, unless it has a unit and no manifest. */
+  /** On a kubeadm host the member is a pod, unless etcd has a unit and no manifest. */
   get memberIsPod(): boolean {
     return (
       this.kubeadm !== undefined &&
@@ -391,12 +352,12 @@ export class LabHostMachine implements ShellHost {
     );
   }
 
-  /** The unit behind the member: its own, or the kubelet's. */
+  /** The unit responsible for the member: its own, or the kubelet's. */
   get memberUnit(): "etcd" | "kubelet" {
     return this.memberIsPod ? "kubelet" : "etcd";
   }
 
-  /** undefined where they do not have the member */
+  /** undefined unless the member is a pod */
   private get pods(): KubeadmHost | undefined {
     return this.memberIsPod ? this.kubeadm : undefined;
   }
@@ -425,22 +386,11 @@ export class LabHostMachine implements ShellHost {
     return this.kubeadm?.desk;
   }
 
-  /** Flags of an etcd with paths as the host sees them. */
-  private settingsFor(
-    command: readonly string[],
-    environment: Readonly<Record<string, string>>,
-    cwd: string,
-    tree: HostFiles,
-  ): ReadonlyMap<string, string> {
-    const settings = settingsOf(command.slice(1), environment, tree, cwd);
-    return tree === this.files ? settings : settingsSeenFrom(settings, tree, this.files);
-  }
-
-  /** No profile of a kubeadm host exports them, as at work. */
+  /** The TLS files that etcdctl needs on a kubeadm host, where, as in production, no profile exports them. */
   get memberFiles(): ShellHost["memberFiles"] {
-    return this.kubeadm === undefined || this.way.tls === undefined || this.way.tls.cert === ""
+    return this.kubeadm === undefined || this.clientAccess.tls === undefined || this.clientAccess.tls.cert === ""
       ? undefined
-      : this.way.tls;
+      : this.clientAccess.tls;
   }
 
   get etcdFiles(): EtcdFiles | undefined {
@@ -474,7 +424,7 @@ export class LabHostMachine implements ShellHost {
     });
   }
 
-  /** The flags that the next start of the etcd service would get, from the files as they are now. */
+  /** The settings that the next start of the etcd service would use, according to the current files. */
   unitSettings(): ReadonlyMap<string, string> {
     try {
       if (this.pods !== undefined) return this.pods.memberSettings();
@@ -482,72 +432,9 @@ export class LabHostMachine implements ShellHost {
       const unit = this.services.nextStart("etcd");
       return settingsOf(unit.command.slice(1), unit.environment, this.files, unit.workingDirectory);
     } catch (error) {
-      // what cannot be read: its start will say what is wrong with it
+      // An unreadable unit is reported when it is started.
       if (error instanceof UnitFileError || isInTheWay(error)) return new Map();
       throw error;
     }
-  }
-
-  private startEtcd(
-    command: readonly string[],
-    environment: Readonly<Record<string, string>>,
-    cwd: string,
-    onOutput: (data: Buffer, stream: "out" | "err") => void,
-    tree: HostFiles = this.files,
-    user = ROOT,
-  ): RunningService {
-    const { options } = this;
-    const args = command.slice(1);
-    if (isProxy(args)) {
-      const { etcdProgram: program, addresses, clock, spawnMember } = options;
-      return this.scripts.run(
-        command,
-        [proxyPort(args)],
-        () => new EtcdProxy({ program, args, environment, cwd, tree, addresses, clock, spawnMember, onOutput }),
-      );
-    }
-    const settings = this.settingsFor(command, environment, cwd, tree);
-    const ports = listenedPorts(settings, options.own);
-    const isMember = this.wouldBeMember(ports, settings.has("listen-client-urls"));
-    if (isMember) this.way = accessOf(options.own, settings, this.files);
-    const service: EtcdService = new EtcdService({
-      name: command[0] ?? "etcd",
-      program: options.etcdProgram,
-      args,
-      environment: { [VERSION_VARIABLE]: this.versionOf(command[0] ?? "etcd"), ...environment },
-      cwd,
-      tree,
-      user,
-      addresses: options.addresses,
-      isHealthy: (timeoutMs) => this.isHealthy(timeoutMs),
-      configCopy: join(options.folder, "run", `${this.name}.etcd${isMember ? "" : `.${ports[0] ?? 0}`}.conf.yml`),
-      clock: options.clock,
-      spawnMember: this.spawnMember,
-      onWord: (word) => {
-        if (this.member.heard(service)) options.onWord(word);
-      },
-      onOutput,
-    });
-    this.member.add(service, {
-      command: command.join(" "),
-      environment,
-      user: user.name,
-      ports,
-      settings,
-      startedAt: options.clock.now(),
-    });
-    if (isMember) this.member.adopt(service);
-    return service;
-  }
-
-  /**
-   * The lab shows one etcd of a host: the first, until one comes on the host's own ports.
-   * @param areNamed they are not only the defaults, which `etcd --version` has too
-   */
-  private wouldBeMember(ports: readonly number[], areNamed: boolean): boolean {
-    const { own } = this.options;
-    const taken = this.member.ports;
-    // a second one on the same ports fails by itself
-    return taken === undefined || (areNamed && areMembers(ports, own) && !areMembers(taken, own));
   }
 }

@@ -1,3 +1,4 @@
+/** Tests the parsing of a member's log lines. */
 import { expect, it } from "vitest";
 import { logLine, reasonIn } from "./log-lines.ts";
 

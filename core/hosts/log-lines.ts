@@ -1,10 +1,10 @@
-/** Lines of a member's log (zap's JSON, as etcd writes it) taken apart: time, level, words, the rest. */
+/** Parses the lines of a member's log (zap's JSON, as etcd writes it) into time, level, message and other fields. */
 import type { JournalLine } from "../userland/world.ts";
 import type { LogLevel, LogLineView } from "../contract/member-page.ts";
 
 const LEVELS: ReadonlySet<string> = new Set<LogLevel>(["debug", "info", "warn", "error", "fatal"]);
 const DETAIL_CHARS_MAX = 2000;
-/** what stands in a column of its own, or tells only whoever reads the source */
+/** Fields that have their own column, or that only help someone who reads the source. */
 const SHOWN_APART: ReadonlySet<string> = new Set(["level", "ts", "msg", "caller", "stacktrace"]);
 
 type Fields = Readonly<Record<string, unknown>> & { readonly msg: string };
@@ -14,13 +14,13 @@ export function logLine(id: number, { at, text }: JournalLine): LogLineView {
   return fields === undefined ? { id, at, level: "other", message: text, detail: "" } : structured(id, at, fields);
 }
 
-/** What a member's last line says of why it ended. */
+/** Extracts the reason for a member's exit from its last log line. */
 export function reasonIn(text: string): string {
   const { msg, error } = fieldsOf(text) ?? { msg: text, error: undefined };
   return typeof error === "string" && error !== "" ? `${msg}: ${error}` : msg;
 }
 
-/** undefined: it is no line of zap's JSON, or was cut */
+/** @returns undefined if the line is not zap's JSON, or is truncated */
 function fieldsOf(text: string): Fields | undefined {
   if (!text.startsWith("{")) return undefined;
   try {

@@ -1,4 +1,4 @@
-/** What runs when a unit, a container or a shell of a host names a program: a process of the machine, or a part of the lab's own. */
+/** Starts the program that a unit, container or shell names, either as an OS process or inside the lab process. */
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Clock } from "../base/platform/clock.ts";
@@ -37,7 +37,7 @@ interface StarterOptions {
   readonly kubeApiserverProgram: string | undefined;
   readonly spawnMember: SpawnMember;
   readonly onApiserverWord: (word: ApiserverWord) => void;
-  /** the host's own: it is the one that knows its member */
+  /** Provided by the host, which tracks its member. */
   readonly startEtcd: (
     command: readonly string[],
     environment: Readonly<Record<string, string>>,
@@ -56,7 +56,7 @@ export class ProgramStarter {
     private readonly options: StarterOptions,
   ) {}
 
-  /** @returns undefined: there is no such program */
+  /** @returns undefined if there is no such program */
   forUnit(
     command: readonly string[],
     environment: Readonly<Record<string, string>>,
@@ -65,7 +65,7 @@ export class ProgramStarter {
     how: StartedAs,
   ): RunningService | undefined {
     const path = command[0] ?? "";
-    // the programs of /usr/bin are part of every host; elsewhere they are files, which may be gone
+    // Programs in /usr/bin are built into every host. Elsewhere they are files, which may have been deleted.
     if (
       path.startsWith("/") &&
       !path.startsWith("/usr/bin/") &&
@@ -83,7 +83,7 @@ export class ProgramStarter {
       case "kube-proxy":
         return this.part(command, environment, cwd, toJournal(log));
       case "containerd":
-        // containers outlive it, as they outlive the real one
+        // Containers keep running when it stops, as with the real containerd.
         return this.host.kubeadm && this.options.scripts.run(command, [], (pid) => new PretendedProcess(pid));
       case "kubelet":
         if (this.host.kubeadm === undefined) return undefined;
@@ -95,7 +95,7 @@ export class ProgramStarter {
     }
   }
 
-  /** @param tree what the process sees: the host's files, or those of a container */
+  /** @param tree the file system that the process sees: the host's or a container's */
   apiserver(
     command: readonly string[],
     environment: Readonly<Record<string, string>>,
@@ -107,7 +107,7 @@ export class ProgramStarter {
     const program = this.kubernetesOwn(command[0]!.split("/").at(-1)!) ?? join(dirname(etcdProgram), "kube-apiserver");
     return this.host.apiservers.start(command, {
       program,
-      // a kubelet's host has the other parts as pods
+      // On a kubeadm host, the other components run as separate pods.
       environment: { ...environment, ...(this.host.kubeadm !== undefined && { [PARTS_APART]: "1" }) },
       cwd,
       tree,
@@ -129,8 +129,8 @@ export class ProgramStarter {
   }
 
   /**
-   * Scheduler, controller manager or kube-proxy, always the lab's own: Kubernetes' would take the paths and the 127.0.0.1 of a kubeconfig for this
-   * machine's.
+   * Starts the scheduler, the controller manager or kube-proxy, always the lab's own: the upstream binaries would
+   * resolve a kubeconfig's paths and 127.0.0.1 on the real computer.
    */
   part(
     command: readonly string[],
@@ -141,7 +141,7 @@ export class ProgramStarter {
   ): RunningService {
     const name = command[0]!.split("/").at(-1)!;
     if (name === "kube-proxy") {
-      onOutput(Buffer.from("lab: kube-proxy does nothing here, since no packet goes to a pretended pod\n"), "err");
+      onOutput(Buffer.from("lab: kube-proxy does nothing here, because simulated pods receive no traffic\n"), "err");
       return this.options.scripts.run(command, [], (pid) => new PretendedProcess(pid));
     }
     const { hostname: host, addressBook: book } = this.host;
@@ -164,14 +164,14 @@ export class ProgramStarter {
     );
   }
 
-  /** Where the lab has been given Kubernetes' own API server: that, or the program of this name that lies beside it. */
+  /** If the lab was given the upstream kube-apiserver: that binary, or the one named `name` in the same directory. */
   private kubernetesOwn(name: string): string | undefined {
     const given = this.options.kubeApiserverProgram;
     if (given === undefined || name === "kube-apiserver") return given;
     return [join(dirname(given), name)].find((path) => existsSync(path));
   }
 
-  /** As a program of a shell. @returns its exit code */
+  /** Runs a program in the foreground of a shell. @returns its exit code */
   async inForeground(
     program: string,
     io: ProgramIo,

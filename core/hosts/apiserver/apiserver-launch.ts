@@ -1,12 +1,13 @@
 /**
- * From a kube-apiserver command line as a host's user writes it to one that works on this machine: paths of the host become real ones,
- * and "all addresses" is the host's own. URLs stay as they are for our own, which looks their names up in its host's book; another one,
- * such as Kubernetes' own, knows none, and is told what stands there.
+ * Translates a kube-apiserver command line typed on a simulated host into one that works on the real computer: host
+ * paths become real paths, and the wildcard address becomes the host's address. URLs are left unchanged for the lab's
+ * own API server, which resolves them in the host's address book. An external binary, such as the upstream
+ * kube-apiserver, has no address book and gets resolved URLs.
  */
 import type { AddressBook, HostAddressBook } from "../../base/platform/address-book.ts";
 import type { HostFiles } from "../../userland/world.ts";
 
-/** Flags of kube-apiserver whose value is a path. */
+/** kube-apiserver flags whose value is a path. */
 const PATH_FLAGS: ReadonlySet<string> = new Set([
   ...[
     "admission-control-config-file",
@@ -26,7 +27,7 @@ const PATH_FLAGS: ReadonlySet<string> = new Set([
   "cert-dir",
   "client-ca-file",
   "encryption-provider-config",
-  // of Kubernetes' own scheduler and controller manager
+  // flags of the upstream scheduler and controller manager
   "authentication-kubeconfig",
   "authorization-kubeconfig",
   "cluster-signing-cert-file",
@@ -49,14 +50,17 @@ const PATH_FLAGS: ReadonlySet<string> = new Set([
   "tls-private-key-file",
   "token-auth-file",
 ]);
-/** Where a certificate is kept that kube-apiserver made for itself. */
+/** Where kube-apiserver stores its self-signed certificate. */
 const CERT_DIR = "/var/run/kubernetes";
 
-/** One that the host has not is left to our own program, which is refused it as on any host; another one does not know whose guest it is. */
+/**
+ * An address that the host does not have is passed through to the lab's own API server, which fails to bind it as on a
+ * real host. An external binary does not know which host it runs on.
+ */
 function bound(host: string, book: HostAddressBook, isOurs: boolean): string {
   try {
     const at = book.listenAt({ host, port: 0 });
-    // ours asks the book again, and tells the address that its host knows
+    // The lab's own API server resolves the address again, and logs it as the host sees it.
     return (isOurs ? book.resolve({ host, port: 0 }) : at).host;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== "EADDRNOTAVAIL") throw error;
@@ -75,10 +79,10 @@ function dialled(urls: string, book: AddressBook): string {
 }
 
 /**
- * @param args without the program's name
+ * @param args the arguments, without the program name
  * @param cwd as the host sees it
- * @param book of the host
- * @param isOurs the program looks into that book itself
+ * @param book the host's address book
+ * @param isOurs the program uses the address book itself
  */
 export function realApiserverArgs(
   args: readonly string[],
@@ -113,7 +117,7 @@ export function realApiserverArgs(
         `--${name}=${value === "" || (name === "audit-log-path" && value === "-") ? value : tree.real(value, cwd)}`,
       );
   }
-  // a question for its version or its flags needs none of these
+  // --version and --help need none of the following flags.
   if (real.length === 0 || said.has("help") || said.has("version") || real.includes("-h")) return real;
   if (!said.has("bind-address")) real.push(`--bind-address=${bound("", book, isOurs)}`);
   if (!said.has("cert-dir") && !said.has("tls-cert-file")) real.push(`--cert-dir=${tree.real(CERT_DIR)}`);

@@ -1,4 +1,4 @@
-/** A kube-apiserver process of a host, whoever asked for it: the service manager, the kubelet, or a user who typed its name. */
+/** A kube-apiserver process on a host, started by the service manager, the kubelet or a user in a shell. */
 import type { ApiserverWord } from "../../base/probe/apiserver-channel.ts";
 import { HOST_ADDRESSES, type HostAddresses } from "../../base/probe/channel.ts";
 import type { HostAddressBook } from "../../base/platform/address-book.ts";
@@ -17,11 +17,11 @@ export interface ApiserverStart {
   readonly environment: Readonly<Record<string, string>>;
   /** as the host sees it */
   readonly cwd: string;
-  /** the host's files, or those that a container sees */
+  /** the host's file system, or a container's */
   readonly tree: HostFiles;
   readonly addresses: HostAddresses;
   readonly book: HostAddressBook;
-  /** the program looks into its host's book itself */
+  /** the program uses the host's address book itself */
   readonly isOurs: boolean;
   readonly clock: Clock;
   readonly spawnMember: SpawnMember;
@@ -29,7 +29,10 @@ export interface ApiserverStart {
   readonly onOutput: (data: Buffer, stream: "out" | "err") => void;
 }
 
-/** What a kube-apiserver logs when it has reached etcd. Kubernetes' own tells systemd so in the same moment, ours as soon as its port is open. */
+/**
+ * The line that kube-apiserver logs once it has reached etcd. Upstream notifies systemd at the same time; the lab's API
+ * server does so as soon as its port is open.
+ */
 export const LISTENS = "Serving securely on";
 
 export class ApiserverService implements RunningService {
@@ -78,20 +81,20 @@ export class ApiserverService implements RunningService {
     return this.isReady ? "" : "not listening yet";
   }
 
-  /** those on which it listens */
+  /** The ports it listens on. */
   get ports(): readonly number[] {
     const at = this.start.args.findIndex((word) => /^--secure-port(=|$)/.test(word));
     const value = at < 0 ? undefined : (/=(.*)$/.exec(this.start.args[at]!)?.[1] ?? this.start.args[at + 1]);
     return this.isReady ? [value === undefined ? APISERVER_PORT : Number(value)] : [];
   }
 
-  /** SIGSTOP holds it */
+  /** Stopped by SIGSTOP. */
   get paused(): boolean {
     return this.isPaused;
   }
 
   stop(graceMs: number): void {
-    // it has been asked already, and has its time
+    // It is already stopping; let its grace period run.
     if (this.killTimer !== undefined && graceMs > 0) return;
     this.killTimer = endProcess(this.process, graceMs, this.start.clock);
   }

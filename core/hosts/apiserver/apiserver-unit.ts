@@ -1,19 +1,15 @@
-/** kube-apiserver as a unit of a systemd host, and what earlier versions had in its place. */
-import { existsSync, readFileSync, rmSync } from "node:fs";
-import type { HostFiles } from "../../userland/world.ts";
+/** The systemd unit of kube-apiserver. */
 import type { HostAddress } from "../addresses.ts";
 import { DEFAULT_CLUSTER, defaultNode } from "../../programs/kubeadm/configuration.ts";
 import { apiserverFlags } from "../../programs/kubeadm/files/manifests.ts";
 import { KUBE_PKI } from "./kubernetes-pki.ts";
 
 export const APISERVER_UNIT = "/etc/systemd/system/kube-apiserver.service";
-const WANTED = "/etc/systemd/system/multi-user.target.wants/kube-apiserver.service";
-/** how the unit of labs from before there was an API server in them described itself */
-const WATCHER = "(here: only watches etcd)";
 
 /**
- * With the flags that kubeadm would give it. Type=notify: kube-apiserver says READY=1 when it listens, whether or not etcd answers.
- * @param etcd the member of its own host; without an authority it speaks plaintext
+ * Uses the flags that kubeadm would set. Type=notify: kube-apiserver sends READY=1 once it listens, whether or not etcd
+ * is reachable.
+ * @param etcd the member on the same host; plaintext if it has no CA
  */
 export function apiserverUnit(
   own: HostAddress,
@@ -45,16 +41,4 @@ RestartSec=2
 [Install]
 WantedBy=multi-user.target
 `;
-}
-
-/**
- * Takes away the unit of an earlier version, which had no API server to start, so that the host gets today's; it is enabled no longer.
- * @returns false where there is none
- */
-export function retireWatcherUnit(tree: HostFiles): boolean {
-  const path = tree.real(APISERVER_UNIT);
-  if (!existsSync(path) || !readFileSync(path, "utf8").includes(WATCHER)) return false;
-  rmSync(path);
-  rmSync(`${tree.root}${WANTED}`, { force: true });
-  return true;
 }

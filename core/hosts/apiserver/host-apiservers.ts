@@ -1,6 +1,6 @@
 /**
- * The kube-apiserver processes of one host: one, unless somebody starts another by hand, which then fails on its port. Kubernetes' own scheduler and
- * controller manager are kept here too.
+ * The kube-apiserver processes of one host. There is normally one; a second one, started manually, fails to bind its
+ * port. The upstream scheduler and controller manager binaries are tracked here too.
  */
 import type { Clock } from "../../base/platform/clock.ts";
 import type { ProcessRow } from "../../userland/world.ts";
@@ -21,7 +21,7 @@ export class HostApiservers {
     private readonly onChange: () => void,
   ) {}
 
-  /** @param command as the host's user wrote it */
+  /** @param command as typed on the host */
   start(command: readonly string[], options: Omit<ApiserverStart, "args" | "clock">): ApiserverService {
     const service = new ApiserverService({ ...options, args: command.slice(1), clock: this.clock });
     const { pid } = service;
@@ -58,12 +58,12 @@ export class HostApiservers {
     }));
   }
 
-  /** undefined: no such process */
+  /** @returns undefined if there is no such process */
   signal(pid: number, signal: NodeJS.Signals): boolean | undefined {
     return this.rows.get(pid)?.service.signal(signal);
   }
 
-  /** Ends those that run. @param graceMs how long each may take; 0 kills at once */
+  /** Stops all processes. @param graceMs the grace period for each; 0 kills immediately */
   async close(graceMs: number): Promise<void> {
     const running = [...this.rows.values()];
     for (const { service } of running) service.stop(graceMs);

@@ -1,6 +1,7 @@
 /**
- * Kubernetes' certificates of a lab, under kubeadm's names in /etc/kubernetes/pki (kubeadm, cmd/kubeadm/app/phases/certs): two authorities
- * and the key of service accounts, which all hosts share, and what each host shows to clients, to etcd, to kubelets and to extensions.
+ * A lab's Kubernetes certificates, under kubeadm's names in /etc/kubernetes/pki (kubeadm,
+ * cmd/kubeadm/app/phases/certs). All hosts share two CAs and the service account key. Each host has its own
+ * certificates for clients, etcd, kubelets and extension servers.
  */
 import { createPublicKey, type KeyObject } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
@@ -13,33 +14,33 @@ import { type HostAddress, namesOf } from "../addresses.ts";
 import { AUTHORITY_DAYS, authorityOn, HOST_DAYS, type LabPki, reissue } from "../member/lab-pki.ts";
 import { type Access, kubeconfigText } from "../../kubernetes/client/kubeconfig.ts";
 
-const FOLDER = "/etc/kubernetes/pki";
+const PKI_DIRECTORY = "/etc/kubernetes/pki";
 
 /** paths on every host */
 export const KUBE_PKI = {
-  ca: `${FOLDER}/ca.crt`,
-  caKey: `${FOLDER}/ca.key`,
-  apiserverCert: `${FOLDER}/apiserver.crt`,
-  apiserverKey: `${FOLDER}/apiserver.key`,
-  etcdClientCert: `${FOLDER}/apiserver-etcd-client.crt`,
-  etcdClientKey: `${FOLDER}/apiserver-etcd-client.key`,
-  kubeletClientCert: `${FOLDER}/apiserver-kubelet-client.crt`,
-  kubeletClientKey: `${FOLDER}/apiserver-kubelet-client.key`,
-  frontProxyCa: `${FOLDER}/front-proxy-ca.crt`,
-  frontProxyCaKey: `${FOLDER}/front-proxy-ca.key`,
-  frontProxyClientCert: `${FOLDER}/front-proxy-client.crt`,
-  frontProxyClientKey: `${FOLDER}/front-proxy-client.key`,
-  serviceAccountPublic: `${FOLDER}/sa.pub`,
-  serviceAccountKey: `${FOLDER}/sa.key`,
+  ca: `${PKI_DIRECTORY}/ca.crt`,
+  caKey: `${PKI_DIRECTORY}/ca.key`,
+  apiserverCert: `${PKI_DIRECTORY}/apiserver.crt`,
+  apiserverKey: `${PKI_DIRECTORY}/apiserver.key`,
+  etcdClientCert: `${PKI_DIRECTORY}/apiserver-etcd-client.crt`,
+  etcdClientKey: `${PKI_DIRECTORY}/apiserver-etcd-client.key`,
+  kubeletClientCert: `${PKI_DIRECTORY}/apiserver-kubelet-client.crt`,
+  kubeletClientKey: `${PKI_DIRECTORY}/apiserver-kubelet-client.key`,
+  frontProxyCa: `${PKI_DIRECTORY}/front-proxy-ca.crt`,
+  frontProxyCaKey: `${PKI_DIRECTORY}/front-proxy-ca.key`,
+  frontProxyClientCert: `${PKI_DIRECTORY}/front-proxy-client.crt`,
+  frontProxyClientKey: `${PKI_DIRECTORY}/front-proxy-client.key`,
+  serviceAccountPublic: `${PKI_DIRECTORY}/sa.pub`,
+  serviceAccountKey: `${PKI_DIRECTORY}/sa.key`,
 } as const;
 
 export const ADMIN_CONFIG = "/etc/kubernetes/admin.conf";
-/** what kubectl reads where nothing else is said */
+/** kubectl's default kubeconfig. */
 export const ROOT_CONFIG = "/root/.kube/config";
 
 const ADMIN = "kubernetes-admin";
 
-/** the first address of --service-cluster-ip-range, which is the API server's */
+/** The first address of --service-cluster-ip-range, which belongs to the API server. */
 const SERVICE_ADDRESS = "10.96.0.1";
 const SERVICE_NAMES = [
   "kubernetes",
@@ -48,13 +49,13 @@ const SERVICE_NAMES = [
   "kubernetes.default.svc.cluster.local",
 ];
 
-/** Who a client certificate says one is: O are groups. */
+/** The subject of a client certificate. Its O fields are the user's groups. */
 export interface KubeIdentity {
   readonly name: string;
   readonly organizations: readonly string[];
 }
 
-/** What all hosts of a lab share. */
+/** The CAs and keys that all hosts of a lab share. */
 interface Shared {
   readonly ca: Authority;
   readonly frontProxy: Authority;
@@ -64,7 +65,7 @@ interface Shared {
 export class KubernetesPki {
   private shared: Shared | undefined;
 
-  /** @param labFolder where what hosts share is kept; it is made when it is needed first */
+  /** @param labFolder the lab directory, where the shared files are created on first use */
   constructor(
     private readonly labFolder: string,
     private readonly now: () => number,
@@ -72,12 +73,12 @@ export class KubernetesPki {
 
   /**
    * Writes a new host's certificates and kubeconfigs.
-   * @param etcd the authority that the host's etcd believes; undefined: it speaks plaintext
-   * @param adminGroup the group of admin.conf and of the API server's client certificate for kubelets
+   * @param etcd the CA that the host's etcd trusts; undefined for plaintext
+   * @param adminGroup the group of admin.conf and of the API server's kubelet client certificate
    */
   furnish(tree: HostFiles, host: HostAddress, etcd: LabPki | undefined, adminGroup: string): void {
     const { ca, frontProxy, serviceAccountKey } = this.open();
-    mkdirSync(tree.real(FOLDER), { recursive: true });
+    mkdirSync(tree.real(PKI_DIRECTORY), { recursive: true });
     put(tree, KUBE_PKI.ca, ca.certificate);
     put(tree, KUBE_PKI.caKey, ca.keyPem, 0o600);
     put(tree, KUBE_PKI.frontProxyCa, frontProxy.certificate);
@@ -118,7 +119,7 @@ export class KubernetesPki {
     for (const path of [ADMIN_CONFIG, ROOT_CONFIG]) put(tree, path, admin, 0o600);
   }
 
-  /** The host's own API server, and a new client certificate for that identity. */
+  /** Access to the host's own API server, with a new client certificate for `identity`. */
   accessFor(host: HostAddress, identity: KubeIdentity): Required<Omit<Access, "token">> {
     const { ca } = this.open();
     const own = newPrivateKey();
@@ -126,9 +127,9 @@ export class KubernetesPki {
     return { server: `https://${host.address}:${host.apiserverPort}`, ca: ca.certificate, ...credentials };
   }
 
-  /** Makes the host's serving certificate good for an address that the host has got since, where it is still of this authority. */
+  /** Adds the host's new address to its serving certificate, if this CA signed it. */
   readdress(tree: HostFiles, address: string): void {
-    // a host from before there was Kubernetes in labs, or one whose files are gone
+    // The files were deleted, or the host is from an early lab (lab.json version 1) without Kubernetes certificates.
     if (statAt(tree, KUBE_PKI.apiserverCert) === undefined) return;
     reissue(authorityOn(tree, KUBE_PKI.ca) ?? this.open().ca, tree.real(KUBE_PKI.apiserverCert), address);
   }

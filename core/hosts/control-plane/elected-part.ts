@@ -1,6 +1,7 @@
 /**
- * kube-scheduler and kube-controller-manager, in containers or as units. Each reads its flags and its kubeconfig, answers its probes, waits
- * for its lease, and works through the API server as whoever it is there. They run in the lab's process: six more would take 400 MB.
+ * The leader-elected components, kube-scheduler and kube-controller-manager, as containers or units. Each reads its
+ * flags and kubeconfig, serves its health probes, waits for its lease, and calls the API server with its own identity.
+ * They run inside the lab process, because six more processes would take 400 MB.
  */
 import { createPrivateKey, randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
@@ -33,19 +34,19 @@ export interface ElectedOptions {
   readonly args: readonly string[];
   readonly version: string;
   readonly host: string;
-  /** the host's files, or those that its container sees */
+  /** the host's file system, or its container's */
   readonly tree: FileTree;
   readonly cwd: string;
   readonly book: HostAddressBook;
   readonly clock: Clock;
-  /** the host's time of day, for certificates and tokens */
+  /** the host's wall clock, for certificates and tokens */
   readonly hostTime: () => number;
   readonly pid: number;
   readonly write: (line: string) => void;
 }
 
-/** An API server that does not answer must not hold up the end. */
-const FAREWELL_MS = 1000;
+/** Limits the wait for releasing the lease, so that an unresponsive API server does not block shutdown. */
+const RELEASE_TIMEOUT_MS = 1000;
 
 export class ElectedPart implements RunningService {
   readonly pid: number;
@@ -85,7 +86,7 @@ export class ElectedPart implements RunningService {
     if (signal === "SIGKILL") this.end({ code: null, signal, failure: "" });
     if (signal !== "SIGTERM" && signal !== "SIGINT") return true;
     const end = (): void => this.end({ code: 0, signal: null, failure: "" });
-    const timer = this.options.clock.after(FAREWELL_MS, end);
+    const timer = this.options.clock.after(RELEASE_TIMEOUT_MS, end);
     void this.cluster?.close();
     void Promise.resolve(this.leader?.close()).then(() => {
       timer.cancel();
@@ -139,7 +140,7 @@ export class ElectedPart implements RunningService {
           "leaderelection.go:271",
           leads ? `successfully acquired lease ${lease}` : `failed to renew lease ${lease}: context deadline exceeded`,
         );
-        // what it remembers may be wrong by now: it ends, and its kubelet or systemd starts it anew
+        // After losing the lease its state may be stale, so it exits and the kubelet or systemd restarts it.
         if (leads) work();
         else this.fail("leaderelection lost");
       },
@@ -147,7 +148,7 @@ export class ElectedPart implements RunningService {
     this.leader.start();
   }
 
-  /** @throws StartProblem */
+  /** @throws StartupError */
   private managerOptions(flags: ReadonlyMap<string, string>): ManagerOptions {
     const file = (flag: string): string => {
       const path = flags.get(flag);

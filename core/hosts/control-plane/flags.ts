@@ -1,10 +1,13 @@
-/** The command lines of scheduler, controller manager and kubelet: a flag that Kubernetes' own has is taken, also where it does nothing here. Pure. */
+/**
+ * Parses the command lines of the scheduler, the controller manager and the kubelet. Every upstream flag is accepted,
+ * even if it has no effect here. Pure.
+ */
 
 const LOGGING =
   "feature-gates log-(flush-frequency|(json|text)-.*) logging-format v vmodule contention-profiling kube-api-burst kube-api-content-type kube-api-qps cert-dir client-ca-file tls-.* ";
 const ELECTED = `${LOGGING}(authentication|authorization|requestheader|leader-elect|permit)-.* allow-metric-labels(-manifest)? http2-max-streams-per-connection bind-address disable-http2-serving disabled-metrics emulated-version kubeconfig leader-elect master profiling secure-port show-hidden-metrics-for-version `;
 
-/** Patterns, with a blank between two. */
+/** Space-separated patterns. */
 const KNOWN = {
   "kube-scheduler": `${ELECTED}config pod-max-in-unschedulable-pods-duration write-config-to`,
   "kube-controller-manager":
@@ -23,13 +26,16 @@ const KNOWN = {
     "log-cadvisor-usage manifest-url(-header)? memory-manager-policy node-status-max-images oom-score-adj pods-per-core qos-reserved runonce volume-stats-agg-period",
 } as const;
 
-/** Why a part does not start, in its own words. */
+/** Why a component cannot start, worded as upstream words it. */
 export class StartProblem extends Error {
   override readonly name = "StartProblem";
   readonly code = "lab.part-start";
 }
 
-/** @returns values by name; "true" of one that stands alone @throws StartProblem */
+/**
+ * @returns values by flag name; "true" for a flag without a value
+ * @throws StartupError
+ */
 export function partFlags(program: keyof typeof KNOWN, args: readonly string[]): ReadonlyMap<string, string> {
   const known = new RegExp(`^(${KNOWN[program].split(" ").join("|")})$`);
   const flags = new Map<string, string>();

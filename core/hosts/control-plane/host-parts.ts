@@ -1,4 +1,7 @@
-/** What runs on a host beside its member, units and static pods alike: seen, stopped and started as people do it. */
+/**
+ * The components that run on a host besides etcd, as units or static pods. Reports their status, and stops and starts
+ * them the way an operator would.
+ */
 import { LEADS, type PartName } from "../../contract/parts.ts";
 import type { ServiceView } from "../../contract/state.ts";
 import { LISTENS } from "../apiserver/apiserver-service.ts";
@@ -10,15 +13,15 @@ import type { LoadedUnit, ServiceManager } from "../units/service-manager.ts";
 
 const PODS = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"] as const;
 type PodName = (typeof PODS)[number];
-/** Units that come with packages and are news all the same, as cron and its like are not. */
+/** Packaged units that the UI shows, unlike cron and similar ones. */
 const PACKAGED = ["kubelet.service", "haproxy.service"];
 const REASON_CHARS = 200;
 const ACQUIRED = "successfully acquired lease";
 
 export class HostParts {
-  /** ids of containers that have said that they work */
+  /** IDs of containers that have logged that they are serving or leading. */
   private readonly working = new Set<string>();
-  /** by the unit: the process that has said that it leads */
+  /** By unit: the PID that has logged that it is the leader. */
   private readonly leading = new Map<string, number>();
 
   /** @param pods undefined on a host without a kubelet */
@@ -35,7 +38,7 @@ export class HostParts {
     return [...units.map((unit) => this.unitView(unit)), ...PODS.flatMap((pod) => this.podView(pod) ?? [])];
   }
 
-  /** A line of a container's log. @returns whether the views are others now */
+  /** Processes a line of a container's log. @returns whether the views changed */
   hear(container: string, line: string): boolean {
     const id = line.includes(container === "kube-apiserver" ? LISTENS : ACQUIRED)
       ? this.newest(container)?.id
@@ -44,7 +47,7 @@ export class HostParts {
     return id !== undefined;
   }
 
-  /** The same for a line of the journal. */
+  /** Like `hear`, for a journal line. */
   hearUnit({ unit, pid, text }: JournalLine): boolean {
     if (!unit.startsWith("kube-") || !text.includes(ACQUIRED)) return false;
     this.leading.set(unit, pid);
@@ -83,13 +86,12 @@ export class HostParts {
     const last = this.newest(name);
     if (last !== undefined && last.end === undefined) {
       const works = this.working.has(last.id);
-      // one that cannot reach etcd runs for a while and serves nobody
-      if (name === "kube-apiserver")
-        return works ? view("active", "running") : view("activating", "does not serve yet");
+      // An API server that cannot reach etcd runs for a while without serving.
+      if (name === "kube-apiserver") return works ? view("active", "running") : view("activating", "not serving yet");
       return view("active", works ? LEADS : "running");
     }
     const manifest = this.pods.manifests.find(name);
-    if (manifest?.isWatched !== true) return manifest && view("inactive", "its manifest was moved away");
+    if (manifest?.isWatched !== true) return manifest && view("inactive", "manifest moved away");
     if (last?.end === undefined || last.stopped) return view("inactive", "");
     const said = last.log.read().findLast(({ text }) => text.trim() !== "")?.text ?? "";
     return view(

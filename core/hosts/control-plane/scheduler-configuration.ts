@@ -1,4 +1,4 @@
-/** The file behind a scheduler's `--config`, as far as it says whom to ask and whether to wait for a lease. Pure. */
+/** Reads the kubeconfig and leader election settings from the scheduler's `--config` file. Pure. */
 import { parse } from "yaml";
 import { at, textAt } from "../../kubernetes/server/kube-object.ts";
 import { StartProblem } from "./flags.ts";
@@ -6,7 +6,10 @@ import { StartProblem } from "./flags.ts";
 const KIND = "KubeSchedulerConfiguration";
 const VERSION = "kubescheduler.config.k8s.io/v1";
 
-/** @returns the flags, and those that the file stands for. Its kubeconfig counts before a flag's, as in Kubernetes. @throws StartProblem */
+/**
+ * @returns the flags, plus those equivalent to the file. As upstream, the file's kubeconfig overrides the flag.
+ * @throws StartupError
+ */
 export function withConfiguration(
   flags: ReadonlyMap<string, string>,
   read: (path: string) => string,

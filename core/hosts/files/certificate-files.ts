@@ -1,4 +1,7 @@
-/** The certificates that a host's etcd is configured with, and where their authority signs, as the host sees the files. */
+/**
+ * Finds the certificates that a host's etcd is configured with, and the CA key that signs them. Paths are as the host
+ * sees them.
+ */
 import { posix } from "node:path";
 import type { HostTree } from "./host-tree.ts";
 import { existsSync } from "node:fs";
@@ -9,18 +12,18 @@ export interface CertificateFiles {
   readonly authorityKey: string;
 }
 
-/** A section of etcd's config file; its flags have the same names with a prefix of their own. */
+/** Sections of etcd's config file. The equivalent flags have the same names with a prefix. */
 const SECTIONS = [
   ["client-transport-security", ""],
   ["peer-transport-security", "peer-"],
 ] as const;
 
 /**
- * @param settings by flag, as the member was started (`settingsOf`)
- * @returns why there is nothing to expire, as text, where that is so
+ * @param settings the member's startup settings, by flag (`settingsOf`)
+ * @returns the files, or a message that explains why no certificate can be expired
  */
 export function certificateFiles(settings: ReadonlyMap<string, string>, tree: HostTree): CertificateFiles | string {
-  if (settings.size === 0) return "start it once: its certificates are not known yet";
+  if (settings.size === 0) return "start the member once: its certificates are not known yet";
   const certificates = new Set<string>();
   let authority = "";
   for (const [section, prefix] of SECTIONS) {
@@ -30,13 +33,13 @@ export function certificateFiles(settings: ReadonlyMap<string, string>, tree: Ho
     if (authority === "") authority = valueOf("trusted-ca-file");
   }
   if (certificates.size === 0) return "this member has no certificate: the lab runs without TLS";
-  if (authority === "") return "this member trusts no authority whose key is here: its certificate signs itself";
+  if (authority === "") return "this member's certificate is self-signed: there is no CA to reissue it";
   const authorityKey = keysOf(authority).find((path) => existsSync(tree.real(path)));
-  if (authorityKey === undefined) return `the key of ${authority} is not on this host: nothing can be signed`;
+  if (authorityKey === undefined) return `cannot sign a certificate: the key of ${authority} is not on this host`;
   return { certificates: [...certificates], authority, authorityKey };
 }
 
-/** Where an authority's key lies by custom: kubeadm, openssl, cfssl. */
+/** The conventional paths of a CA's key for kubeadm, openssl and cfssl. */
 function keysOf(authority: string): string[] {
   const folder = posix.dirname(authority);
   return [

@@ -1,4 +1,7 @@
-/** Makes rights count on a host. One that was stored before they did goes on as it was, where that makes a difference. */
+/**
+ * Enables file ownership and permissions on a host. A host stored without `owners/HOST.jsonl` (version 1) keeps running
+ * everything as root if it refers to other users.
+ */
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import { chmodSync, mkdirSync } from "../../base/platform/permissions/fs.ts";
@@ -7,17 +10,17 @@ import { Accounts, ALL_ROOT } from "../../userland/accounts.ts";
 import { UnitFolder } from "../units/unit-folder.ts";
 import type { HostTree } from "./host-tree.ts";
 
-const NOTE = `This host was stored by a Quorum Lab that kept no owners of files, so everything here still runs with root's rights.
-To make users count: add those that are missing (useradd), give them their files (chown -R), and remove this file.
+const NOTE = `This host was saved by a version of Quorum Lab that did not track file owners, so everything still runs as root.
+To enforce permissions: add any missing users (useradd), give them their files (chown -R), and delete this file.
 `;
 
-/** @param file where the owners are kept */
+/** @param file where the owners are stored */
 export function openOwners(tree: HostTree, file: string): Owners {
   const owners = new Owners(tree.root, file);
   const isFirst = owners.isNew();
   if (isFirst && namesUsers(tree)) replaceFile(tree.real(ALL_ROOT), NOTE);
   owners.compact();
-  // /tmp comes last: its mode is the first entry of the file
+  // /tmp comes last: setting its mode writes the first entry of the file.
   for (const [folder, mode] of Object.entries(isFirst ? { "/root": 0o700, "/tmp": 0o1777 } : {})) {
     mkdirSync(tree.real(folder), { recursive: true });
     chmodSync(tree.real(folder), mode);
@@ -25,7 +28,7 @@ export function openOwners(tree: HostTree, file: string): Owners {
   return owners;
 }
 
-/** In its accounts, its units or its cron jobs. */
+/** Whether the host's accounts, units or cron jobs refer to a user other than root. */
 function namesUsers(tree: HostTree): boolean {
   if (!existsSync(tree.real("/etc"))) return false;
   const kind = (name: string): ReturnType<typeof statSync> => statSync(tree.real(name), { throwIfNoEntry: false });

@@ -1,3 +1,4 @@
+/** Tests path resolution in a host's file system. */
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

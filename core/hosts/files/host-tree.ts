@@ -1,13 +1,13 @@
-/** A host's files: a real folder under the lab's, out of which no path of the host leads. */
+/** A host's file system: a real directory inside the lab directory. No host path resolves outside it. */
 import { realpathSync } from "node:fs";
 import { posix } from "node:path";
 import { followLinks, type Places, placesBelow } from "../../base/platform/node/follow-links.ts";
 import type { HostFiles } from "../../userland/world.ts";
 import { withPlaceShown } from "./shown-place.ts";
 
-/** Files as whoever stands there names them: those of a host, or those that a container sees. */
+/** The file system of a host, or of a container. */
 export interface FileTree extends HostFiles {
-  /** Replaces real paths in a text, such as a log line, by what is known there. */
+  /** Replaces real paths in a text, such as a log line, with the paths seen in this file system. */
   shownText(text: string): string;
 }
 
@@ -15,12 +15,15 @@ export class HostTree implements FileTree {
   readonly root: string;
   private readonly places: Places;
 
-  /** @param root an existing folder @param beforeProc is told the names below /proc of a path that somebody is about to use */
+  /**
+   * @param root an existing directory
+   * @param beforeProc called with the components under /proc of a path that is about to be used
+   */
   constructor(
     root: string,
     private readonly beforeProc?: (names: readonly string[]) => void,
   ) {
-    // the system's own answer has no short names of Windows, such as RUNNER~1
+    // The native call expands Windows short names, such as RUNNER~1.
     this.root = realpathSync.native(root);
     this.places = placesBelow(this.root);
   }
@@ -37,7 +40,7 @@ export class HostTree implements FileTree {
     return this.places.shown(real);
   }
 
-  /** Replaces real paths in a text, such as a log line, by what the host's users know. */
+  /** Replaces real paths in a text, such as a log line, with host paths. */
   shownText(text: string): string {
     return withPlaceShown(text, this.root, "");
   }

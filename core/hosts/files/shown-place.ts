@@ -1,10 +1,14 @@
-/** Real paths in a text, such as a log line, as those who stand in a tree know them. */
+/** Replaces real paths in a text, such as a log line, with the paths that a host or container sees. */
 
-/** @param real a folder of the machine @param shown its path in the tree; "" for the root */
+/**
+ * @param real a real directory
+ * @param shown its path on the host or in the container; "" for the root
+ */
 export function withPlaceShown(text: string, real: string, shown: string): string {
   if (real.startsWith("/"))
     return text.includes(real) ? text.replaceAll(`${real}/`, `${shown}/`).replaceAll(real, shown || "/") : text;
-  // a path of Windows: its backslashes are doubled in JSON, where a single one begins an escape and ends the path
+  // A Windows path. JSON doubles its backslashes; there, a single backslash starts an escape and so terminates the
+  // path.
   const inJson = replaced(text, real.replaceAll("\\", "\\\\"), /^(?:(?:\\\\|\/)[^\\/\s"']+)*/, shown);
   return replaced(inJson, real, /^(?:[\\/][^\\/\s"']+)*/, shown);
 }

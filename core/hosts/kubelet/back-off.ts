@@ -1,6 +1,6 @@
 /**
- * How long a container that keeps ending waits before it is started again: 10 s, doubled up to 5 min, forgotten after 10 min of peace (client-go's
- * flowcontrol.Backoff).
+ * The restart delay of a container that keeps exiting: 10 s, doubling up to 5 min, and reset after 10 min without a
+ * restart (client-go's flowcontrol.Backoff).
  */
 const FIRST_MS = 10_000;
 const LONGEST_MS = 300_000;
@@ -8,19 +8,19 @@ const LONGEST_MS = 300_000;
 export class BackOff {
   private readonly entries = new Map<string, { ms: number; at: number }>();
 
-  /** ms that are left of the wait of what ended at `endedAt`; 0: it may start */
+  /** The remaining delay in ms for a container that exited at `endedAt`; 0 if it may start. */
   left(key: string, endedAt: number, now: number): number {
     const entry = this.entries.get(key);
     if (entry === undefined || now - entry.at > 2 * LONGEST_MS) return 0;
     return Math.max(0, endedAt + entry.ms - now);
   }
 
-  /** the whole wait, ms */
+  /** The full delay in ms. */
   get(key: string): number {
     return this.entries.get(key)?.ms ?? 0;
   }
 
-  /** It is started again: the next wait is longer. @param at when it ended */
+  /** Records a restart, which increases the next delay. @param at when the container exited */
   next(key: string, at: number): void {
     const entry = this.entries.get(key);
     const ms = entry === undefined || at - entry.at > 2 * LONGEST_MS ? FIRST_MS : Math.min(LONGEST_MS, entry.ms * 2);
@@ -32,7 +32,7 @@ export class BackOff {
   }
 }
 
-/** Go's way to print such a span: 10s, 1m20s, 5m0s */
+/** Formats a delay like a Go duration: 10s, 1m20s, 5m0s. */
 export function goSpan(ms: number): string {
   const seconds = Math.round(ms / 1000);
   return seconds < 60 ? `${seconds}s` : `${Math.floor(seconds / 60)}m${seconds % 60}s`;

@@ -28,10 +28,10 @@ export interface CertificateRequestOptions {
 
 const REQUESTS = "/apis/certificates.k8s.io/v1/certificatesigningrequests";
 const RETRY_MS = 300;
-/** Before a new request replaces one that was denied. */
+/** The delay before a denied request is replaced by a new one. */
 const DENIED_MS = 10_000;
 
-/** @returns undefined where the kubelet has exited first */
+/** @returns undefined if the kubelet exits first */
 export async function requestCertificate({
   client,
   node,
@@ -86,7 +86,7 @@ export async function requestCertificate({
   return undefined;
 }
 
-/** @returns "" unless it was denied or has failed */
+/** @returns "" unless the request was denied or has failed */
 function refusalOf(request: KubeObject): string {
   const denied = conditionOf(request, "Denied");
   const condition = denied ?? conditionOf(request, "Failed");
@@ -97,7 +97,10 @@ function refusalOf(request: KubeObject): string {
 const isDecided = (request: KubeObject): boolean =>
   textAt(request, "status.certificate") !== "" || refusalOf(request) !== "";
 
-/** A watch, because a serving certificate waits for a person. @returns undefined where the watch ends or the request is deleted first */
+/**
+ * Uses a watch, because a serving certificate waits for manual approval.
+ * @returns undefined if the watch closes or the request is deleted first
+ */
 function decision(client: KubeClient, { metadata }: KubeObject): Promise<KubeObject | undefined> {
   return new Promise((resolve) => {
     const stop = client.watch(

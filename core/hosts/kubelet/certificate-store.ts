@@ -7,14 +7,17 @@ import { certificatesIn } from "../../base/tls/chain-problem.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { KeyPair } from "./certificate-request.ts";
 
-/** @param now the host's time of day @returns when the first expired certificate in the text expired; undefined where none has */
+/**
+ * @param now the host's wall clock
+ * @returns the expiry time of the first expired certificate in the text, or undefined if none has expired
+ */
 export function expiredAt(pem: string, now: number): Date | undefined {
   return certificatesIn(pem)
     .map(({ validTo }) => new Date(validTo))
     .find((end) => now > end.getTime());
 }
 
-/** @returns undefined where the file is missing, has no certificate with its key, or the certificate has expired */
+/** @returns undefined if the file is missing, lacks a certificate or its key, or the certificate has expired */
 export function loadPair(tree: FileTree, file: string, now: number): KeyPair | undefined {
   if (statAt(tree, file)?.isFile() !== true) return undefined;
   const pem = readFileSync(tree.real(file), "utf8");

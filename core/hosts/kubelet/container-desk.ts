@@ -1,4 +1,7 @@
-/** The container runtime as a shell sees it: crictl's rows, logs, and the host as it looks from inside a container. */
+/**
+ * The container runtime as the shell sees it: crictl's rows, container logs, and the host as seen from inside a
+ * container.
+ */
 import type { HostAddressBook } from "../../base/platform/address-book.ts";
 import {
   ContainerError,
@@ -16,7 +19,7 @@ import { APISERVER_IMAGE, environmentOf, etcdImage, imageNamed, PAUSE_IMAGE } fr
 import type { Manifests } from "./manifests.ts";
 import { VERSION_VARIABLE } from "../../base/platform/etcd-versions.ts";
 
-/** What of its host a container shares: its network and its processes' table, as far as they are its own. */
+/** What a container shares with its host: the network, and its own rows of the process table. */
 export interface ContainerHost extends Pick<ShellHost, "versionOf" | "bootedAt" | "hostname" | "clock"> {
   readonly name: string;
   readonly address: string;
@@ -219,15 +222,13 @@ export class LabContainerDesk implements ContainerDesk {
   }
 }
 
-/** `etcd --version`: it says something, and runs nothing. */
+/** Whether the command only prints information and starts no server, like `etcd --version`. */
 function onlyAsks({ argv }: ProgramIo): boolean {
   return argv.some((word) => /^--?(?:version|help|h)$/.test(word));
 }
 
 function noSecond(program: string, io: ProgramIo): Promise<number> {
-  io.stderr.write(
-    `lab: a second ${program} in a container is not started here: its manifest is the place for its flags\n`,
-  );
+  io.stderr.write(`lab: cannot start a second ${program} in a container: set its flags in the manifest instead\n`);
   return Promise.resolve(1);
 }
 
@@ -235,7 +236,7 @@ const missing = (name: string): UnitError =>
   new UnitError(5, `Unit ${name.includes(".") ? name : `${name}.service`} not found.`);
 const refuse = (name: string): Promise<void> => Promise.reject(missing(name));
 
-/** In a container there is no systemd. */
+/** A container has no systemd. */
 const noServices: ServiceDesk = {
   list: () => [],
   status: (name) => {

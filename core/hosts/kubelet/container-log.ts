@@ -1,4 +1,4 @@
-/** A container's log as the CRI writes it, `TIME STREAM F TEXT`, in files that are turned over and whose number is bounded. */
+/** A container's log in the CRI format, `TIME STREAM F TEXT`, in a bounded number of rotated files. */
 import {
   appendFileSync,
   existsSync,
@@ -23,7 +23,7 @@ export class ContainerLog {
   private readonly cutters: { readonly out: LineCutter; readonly err: LineCutter };
   private readonly listeners = new Set<(line: ContainerLogLine) => void>();
 
-  /** @param file the real path; its folder is made */
+  /** @param file the real path; its directory is created */
   constructor(
     readonly file: string,
     private readonly clock: Clock,
@@ -37,7 +37,7 @@ export class ContainerLog {
     };
   }
 
-  /** What the container's program has written. */
+  /** Appends output of the container's program. */
   take(data: Buffer, stream: "out" | "err"): void {
     this.cutters[stream].add(data);
   }
@@ -97,7 +97,7 @@ export class ContainerLog {
   }
 }
 
-/** After `rm -rf /var/log/*` containers go on, and what they write is lost, as at work. */
+/** After `rm -rf /var/log/*`, containers keep running and their output is lost, as in production. */
 function unlessGone<T>(work: () => T): T | undefined {
   try {
     return work();

@@ -1,6 +1,6 @@
 /**
- * The host's container runtime: what containerd is to a kubelet. It goes on when the kubelet is stopped. A container is a process of the
- * lab that sees its own files (mounted-tree.ts); a sandbox is what holds the containers of a pod together, and no process.
+ * The host's container runtime, the equivalent of containerd. It keeps running when the kubelet stops. A container is a
+ * lab process with its own file system (mounted-tree.ts). A sandbox groups the containers of a pod and has no process.
  */
 import { randomBytes } from "node:crypto";
 import { mkdirSync, readdirSync, rmSync } from "node:fs";
@@ -22,7 +22,7 @@ const LAYERS = "/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/snaps
 const POD_LOGS = "/var/log/pods";
 const CONTAINER_LOGS = "/var/log/containers";
 
-/** Dead containers and sandboxes of pods that are gone stay to be looked at for so long. */
+/** How long exited containers and sandboxes of deleted pods stay available for inspection. */
 const KEPT_MS = 60_000;
 
 export interface Sandbox {
@@ -48,9 +48,9 @@ export interface Container {
   readonly process: RunningService;
   /** undefined while it runs */
   end: ContainerEnd | undefined;
-  /** it was asked to end */
+  /** A stop was requested. */
   stopped: boolean;
-  /** resolves after `end` is known */
+  /** Resolves after `end` is set. */
   readonly ended: Promise<void>;
 }
 
@@ -60,7 +60,7 @@ export interface ContainerEnd {
   readonly reason: "Completed" | "Error";
 }
 
-/** A container that could not be started, with the kubelet's name for that. */
+/** A container could not be started. Carries the kubelet's reason code. */
 export class StartError extends Error {
   override readonly name = "StartError";
   constructor(
@@ -71,7 +71,7 @@ export class StartError extends Error {
   }
 }
 
-/** @returns undefined where no such program can be started */
+/** @returns undefined if there is no such program */
 export type StartInContainer = (
   command: readonly string[],
   environment: Readonly<Record<string, string>>,
@@ -84,9 +84,9 @@ export interface RuntimeOptions {
   readonly tree: FileTree;
   readonly clock: Clock;
   readonly startProgram: StartInContainer;
-  /** a line of a container's log */
+  /** Called with each line of a container's log. */
   readonly onLine: (container: string, text: string, pid: number | undefined) => void;
-  /** a container has begun or ended, or a pod is no longer wanted */
+  /** Called when a container starts or exits, or a pod is removed. */
   readonly onChange?: () => void;
 }
 
@@ -99,7 +99,7 @@ export class ContainerRuntime {
   private closed = false;
 
   constructor(private readonly options: RuntimeOptions) {
-    // what an earlier opening left: its containers have ended with it
+    // Clean up after the previous run of the lab, whose containers stopped with it.
     for (const folder of [LAYERS, CONTAINER_LOGS])
       unlessInTheWay(() => rmSync(options.tree.real(folder), { recursive: true, force: true }));
     for (const folder of [LAYERS, CONTAINER_LOGS, POD_LOGS])
@@ -136,7 +136,7 @@ export class ContainerRuntime {
     return this.all.filter((one) => one.sandbox.pod.uid === uid);
   }
 
-  /** Told when a container has ended. */
+  /** Calls `listener` when a container exits. */
   onEnd(listener: (container: Container) => void): () => void {
     this.listeners.add(listener);
     return () => this.listeners.delete(listener);
@@ -199,7 +199,7 @@ export class ContainerRuntime {
         ),
       );
     }
-    // a line may come before the start has returned
+    // Output may arrive before the start call returns.
     const started: { pid?: number | undefined } = {};
     const log = new ContainerLog(tree.real(logPath), clock, (text) =>
       this.options.onLine(spec.name, text, started.pid),
@@ -220,7 +220,7 @@ export class ContainerRuntime {
       );
     started.pid = running.pid;
     if (pretended)
-      log.add("stdout", `lab: there is no image ${image.name} here: this container is pretended, nothing runs in it`);
+      log.add("stdout", `lab: image ${image.name} is not available: this container is simulated and runs nothing`);
     const substitution = substitutionNote(image);
     if (substitution !== undefined) log.add("stderr", substitution);
     let sawEnd: () => void;
@@ -269,7 +269,7 @@ export class ContainerRuntime {
     this.options.onChange?.();
   }
 
-  /** Of a container that has ended. */
+  /** Removes a container that has exited. */
   remove(container: Container): void {
     const at = this.all.indexOf(container);
     if (at >= 0) this.all.splice(at, 1);
@@ -292,7 +292,7 @@ export class ContainerRuntime {
     );
   }
 
-  /** A pod's sandbox that has been stopped is to be seen for a while. */
+  /** A stopped sandbox stays visible for a while. */
   forget(sandbox: Sandbox): void {
     if (this.closed) return;
     const timer = this.options.clock.after(KEPT_MS, () => {
@@ -309,9 +309,9 @@ export class ContainerRuntime {
     await this.stopAll(graceMs, spared);
   }
 
-  /** @param spared the name of containers that go on */
+  /** @param spared the name of the containers to leave running */
   async stopAll(graceMs: number, spared?: string): Promise<void> {
-    // first those that give back a lease, which they need their API server for
+    // First stop the components that release a lease, because they need the API server for that.
     await Promise.all(
       this.all
         .filter(({ spec }) => /^kube-(scheduler|controller-manager)$/.test(spec.name))
@@ -320,7 +320,10 @@ export class ContainerRuntime {
     await Promise.all(this.all.filter(({ spec }) => spec.name !== spared).map((one) => this.stop(one, graceMs)));
   }
 
-  /** One more than the newest; where none is known, as after a reboot, than the newest log (kuberuntime's calcRestartCountByLogDir). */
+  /**
+   * One more than the latest container's attempt. If none is known, as after a reboot, uses the latest log file
+   * (kuberuntime's calcRestartCountByLogDir).
+   */
   private nextAttempt(uid: string, name: string, logFolder: string): number {
     const known = this.all.find((one) => one.sandbox.pod.uid === uid && one.spec.name === name);
     if (known !== undefined) return known.attempt + 1;

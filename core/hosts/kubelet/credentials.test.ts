@@ -1,4 +1,7 @@
-/** A kubelet.conf with an embedded certificate: older labs have one, and so has the documented repair of an expired certificate. */
+/**
+ * Tests a kubelet.conf with an embedded certificate, as found in stored labs and in the documented repair of an expired
+ * certificate.
+ */
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

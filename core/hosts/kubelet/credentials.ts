@@ -1,6 +1,7 @@
 /**
- * A kubelet's credentials for its API server (kubernetes pkg/kubelet/certificate/bootstrap). Where its kubeconfig has no usable client
- * certificate, it requests one with the bootstrap kubeconfig (TLS bootstrap), and exits where it has none.
+ * A kubelet's credentials for its API server (kubernetes pkg/kubelet/certificate/bootstrap). If its kubeconfig has no
+ * usable client certificate, the kubelet requests one with the bootstrap kubeconfig (TLS bootstrap), or exits if there
+ * is none.
  */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { certificatesIn } from "../../base/tls/chain-problem.ts";
@@ -16,7 +17,7 @@ import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
 export interface Credentials {
   readonly access: Access;
-  /** they serve only to request a client certificate */
+  /** These credentials are only for requesting a client certificate. */
   readonly isBootstrap: boolean;
 }
 
@@ -46,7 +47,10 @@ function usableAccess(file: string, tree: FileTree, now: number, log: Klog): Acc
     : unusable(266, `part of the existing bootstrap client certificate in ${file} is expired: ${end} +0000 UTC`);
 }
 
-/** @param now the host's time of day @throws StartProblem */
+/**
+ * @param now the host's wall clock
+ * @throws StartupError
+ */
 export function credentialsOf(
   { kubeconfig, bootstrapKubeconfig }: Pick<KubeletSettings, "kubeconfig" | "bootstrapKubeconfig">,
   tree: FileTree,
@@ -81,7 +85,7 @@ function isStored(tree: FileTree, cert: string, now: number): boolean {
   );
 }
 
-/** Stores the issued certificate, and writes a kubeconfig that points to it. @returns what that kubeconfig says */
+/** Stores the issued certificate and writes a kubeconfig that points to it. @returns that kubeconfig's settings */
 export function finishBootstrap(
   tree: FileTree,
   kubeconfig: string,

@@ -1,6 +1,6 @@
 /**
- * The images of a lab's hosts. There is no registry and nothing is unpacked: an image of ours stands for the lab's own programs, any other
- * for a container in which nothing runs, which its log says.
+ * The container images on a lab's hosts. There is no registry and nothing is unpacked. A known image maps to the lab's
+ * own programs. Any other image gives a simulated container that runs nothing and logs that fact.
  */
 import { createHash } from "node:crypto";
 import { ETCD_RELEASES, isEtcdMinor, minorOf, VERSION_VARIABLE } from "../../base/platform/etcd-versions.ts";
@@ -13,14 +13,14 @@ export const PAUSE_IMAGE = "registry.k8s.io/pause:3.10";
 
 interface KnownImage {
   readonly tags: RegExp;
-  /** that its containers can run; empty: nothing does, and it is said */
+  /** The programs its containers can run; empty for a simulated container. */
   readonly programs: readonly string[];
   readonly bytes: number;
 }
 
 const RELEASE = /^v1\.3[1-3]\.\d{1,2}$/;
 
-/** Of Kubernetes' own registry, in which there is nothing else. */
+/** The images of the Kubernetes registry. No other image exists there. */
 const KUBERNETES: Readonly<Record<string, KnownImage>> = {
   etcd: { tags: /^3\.[4-7]\.\d+-\d+$/, programs: ["etcd", "etcdctl", "etcdutl"], bytes: 24_120_320 },
   "kube-apiserver": { tags: RELEASE, programs: ["kube-apiserver"], bytes: 28_679_230 },
@@ -32,7 +32,7 @@ const KUBERNETES: Readonly<Record<string, KnownImage>> = {
 };
 
 export interface Image {
-  /** with its tag, and its registry */
+  /** including the registry and the tag */
   readonly name: string;
   readonly repository: string;
   readonly tag: string;
@@ -42,7 +42,7 @@ export interface Image {
   readonly programs: readonly string[];
 }
 
-/** Where an image cannot be had, with containerd's words. */
+/** An image cannot be pulled. The message is containerd's. */
 export class ImageError extends Error {
   override readonly name = "ImageError";
   constructor(
@@ -69,16 +69,16 @@ export function imageNamed(given: string): Image {
   return { name, repository, tag, id, bytes: known.bytes, programs: known.programs };
 }
 
-/** What the programs of an image find in their environment: they are of the version that its tag names. */
+/** The environment of an image's programs, which selects the version named by its tag. */
 export function environmentOf({ programs, tag }: Image): Readonly<Record<string, string>> {
   if (programs[0]?.startsWith("kube-") === true) return { [KUBERNETES_VARIABLE]: tag };
   return programs.includes("etcd") ? { [VERSION_VARIABLE]: etcdVersionOf(tag) } : {};
 }
 
-/** A tag that is older than the lab's versions runs the oldest of them. */
+/** A tag older than the supported versions runs the oldest supported one. */
 const etcdVersionOf = (tag: string): string => (isEtcdMinor(minorOf(tag)) ? tag.split("-")[0]! : ETCD_RELEASES["3.6"]);
 
-/** The line for a container's log when another version runs than the image's tag names; otherwise undefined. */
+/** The log line for a container that runs a different version than its tag names; otherwise undefined. */
 export function substitutionNote({ programs, tag }: Image): string | undefined {
   if (!programs.includes("etcd") || isEtcdMinor(minorOf(tag))) return undefined;
   return `lab: etcd ${tag.split("-")[0]!} is not available in the lab: this container runs ${etcdVersionOf(tag)}`;

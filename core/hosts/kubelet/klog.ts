@@ -1,4 +1,7 @@
-/** The kubelet's lines as klog writes them: `I1124 19:16:29.123456    2134 file.go:187] "Could not process manifest file" err="..." path="..."`. */
+/**
+ * Writes log lines in klog's format:
+ * `I1124 19:16:29.123456 2134 file.go:187] "Could not process manifest file" err="..." path="..."`.
+ */
 import type { Clock } from "../../base/platform/clock.ts";
 
 type Value = string | number | boolean | readonly string[];
@@ -10,17 +13,17 @@ export class Klog {
     private readonly pid: number,
   ) {}
 
-  /** @param place the file of Kubernetes that says this, with its line */
+  /** @param place the upstream source file and line that logs this message */
   info(place: string, message: string, values: Readonly<Record<string, Value>> = {}): void {
     this.line("I", place, message, values);
   }
 
-  /** @param err "" where the message itself is the news */
+  /** @param err "" if the message itself describes the error */
   error(place: string, message: string, err: string, values: Readonly<Record<string, Value>> = {}): void {
     this.line("E", place, message, err === "" ? values : { err, ...values });
   }
 
-  /** As those parts write that have no structured log. */
+  /** For components that do not use structured logging. */
   plain(severity: "I" | "E", place: string, text: string): void {
     const now = new Date(this.clock.now());
     const two = (value: number): string => String(value).padStart(2, "0");

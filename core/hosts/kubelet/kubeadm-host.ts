@@ -1,4 +1,4 @@
-/** What a kubeadm host has beside a systemd one's: its container runtime, its kubelet, and the member as a static pod. */
+/** What a kubeadm host adds to a systemd host: the container runtime, the kubelet, and etcd as a static pod. */
 import { readFileSync } from "node:fs";
 import { posix } from "node:path";
 import type { HostAddressBook } from "../../base/platform/address-book.ts";
@@ -18,7 +18,7 @@ import { ManifestError, readManifest, type StaticPod } from "./static-pod.ts";
 import { watchFolder } from "./watch-folder.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
-/** How long a start or a stop is waited for. */
+/** How long to wait for a start or a stop. */
 const WAIT_MS = 45_000;
 const POLL_MS = 50;
 
@@ -27,14 +27,14 @@ export interface KubeadmHostOptions {
   readonly tree: HostTree;
   readonly addressBook: HostAddressBook;
   readonly clock: Clock;
-  /** the host's time of day, for certificates */
+  /** the host's wall clock, for certificates */
   readonly hostTime: () => number;
   readonly startProgram: StartInContainer;
   readonly onLine: RuntimeOptions["onLine"];
-  /** containers are others than they were */
+  /** Called when containers change. */
   readonly onChange: () => void;
   readonly memberRuns: () => boolean;
-  /** whether a unit of the host does */
+  /** Whether that unit is running on the host. */
   readonly runs: (unit: "kubelet" | "containerd") => boolean;
   readonly world: () => ShellWorld;
 }
@@ -58,7 +58,7 @@ export class KubeadmHost {
     this.desk = new LabContainerDesk(this.runtime, host, this.manifests);
   }
 
-  /** The kubelet as its unit starts it. */
+  /** Starts the kubelet for its unit. */
   startKubelet(command: readonly string[], pid: number, write: (line: string) => void): RunningService {
     const { tree, addressBook, clock, host } = this.options;
     return new Kubelet({
@@ -81,7 +81,7 @@ export class KubeadmHost {
     });
   }
 
-  /** Flags of the member as its manifest has them, with paths as the host sees them; empty where there is none. */
+  /** The member's flags from its manifest, with host paths; empty if there is no manifest. */
   memberSettings(): ReadonlyMap<string, string> {
     const found = this.member();
     if (found === undefined) return new Map();
@@ -92,7 +92,7 @@ export class KubeadmHost {
     );
   }
 
-  /** Where the manifest leads etcd to, as the host sees it. */
+  /** The data directory in the manifest, as a host path. */
   dataDirectory(): string {
     const found = this.member();
     if (found === undefined) return "/var/lib/etcd";
@@ -101,10 +101,10 @@ export class KubeadmHost {
     return tree.shown(found.tree.real(inside));
   }
 
-  /** @throws UnitError where nobody would see it, or etcd goes on running */
+  /** @throws UnitError if the kubelet is not running, or etcd does not stop */
   async stopMember(): Promise<void> {
     this.manifests.park("etcd");
-    await this.until(false, "etcd still runs, though its manifest has left the kubelet's folder");
+    await this.until(false, "etcd is still running although its manifest was moved out of the manifest directory");
   }
 
   /** @throws UnitError */
@@ -113,7 +113,7 @@ export class KubeadmHost {
     await this.until(true, "the kubelet has not started etcd");
   }
 
-  /** Its manifest is back in the end, also where etcd outlasts the wait. @throws UnitError */
+  /** The manifest is always moved back, even if etcd does not stop in time. @throws UnitError */
   async restartMember(): Promise<void> {
     try {
       await this.stopMember();
@@ -128,7 +128,7 @@ export class KubeadmHost {
     await this.runtime.close(graceMs, spared);
   }
 
-  /** The host goes down. @param graceMs 0: as when the power goes */
+  /** Stops all containers when the host shuts down. @param graceMs 0 for a power loss */
   async stopContainers(graceMs: number): Promise<void> {
     await this.runtime.stopAll(graceMs);
   }
@@ -136,7 +136,7 @@ export class KubeadmHost {
   private async until(runs: boolean, otherwise: string): Promise<void> {
     const { clock, memberRuns } = this.options;
     const deadline = clock.monotonic() + WAIT_MS;
-    // nobody starts it in a lab that closes
+    // Nothing will start it once the lab is closing.
     while (memberRuns() !== runs && !(runs && this.closed)) {
       if (clock.monotonic() >= deadline)
         throw new UnitError(1, `after ${WAIT_MS / 1000} s ${otherwise}: see journalctl -u kubelet`);
@@ -158,7 +158,7 @@ export class KubeadmHost {
     try {
       pod = readManifest(decodeYaml(readFileSync(tree.real(file))), file, host.hostname.toLowerCase());
     } catch (error) {
-      // the kubelet says what is wrong with it
+      // The kubelet logs the error.
       if (error instanceof ManifestError) return undefined;
       throw error;
     }
@@ -168,7 +168,7 @@ export class KubeadmHost {
       const from = pod.volumes.find((one) => one.name === volume)?.hostPath?.path;
       return from === undefined ? [] : [{ path, real: tree.real(posix.join(from, subPath)) }];
     });
-    // what is not mounted lies in the container's own layer, which is nowhere yet
+    // An unmounted path is in the container's own layer, which does not exist yet.
     return {
       command: spec.command,
       env: spec.env,

@@ -1,4 +1,7 @@
-/** What kubeadm and its packages put on a host for the kubelet: unit, configuration, kubeconfigs, and the static pods' manifests. */
+/**
+ * The files that kubeadm and its packages install for the kubelet: unit, configuration, kubeconfigs and static pod
+ * manifests.
+ */
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { posix } from "node:path";
 import type { HostFiles } from "../../userland/world.ts";
@@ -53,9 +56,9 @@ ExecStart=
 ExecStart=/usr/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS
 `;
 
-/** What Kubernetes' packages bring, where it is missing. */
+/** Writes the files of the Kubernetes packages, if they are missing. */
 export function furnishPackages(tree: HostFiles): void {
-  // who gives the kubelet a unit of their own takes it away, and does not find it again at the next opening
+  // A user who writes their own kubelet unit may delete the drop-in, so do not restore it when the lab is reopened.
   if (statAt(tree, UNIT) === undefined) put(tree, DROP_IN, DROP_IN_TEXT);
   put(tree, UNIT, UNIT_TEXT);
   put(
@@ -74,14 +77,17 @@ export function furnishPackages(tree: HostFiles): void {
     unlessInTheWay(() => mkdirSync(tree.real(folder), { recursive: true }));
 }
 
-/** What kubeadm gives the kubelet of a new host. */
+/** Writes the files that kubeadm creates for the kubelet of a new host. */
 export function furnishKubelet(tree: HostFiles, member: MemberPlan): void {
   const plan = preparedPlan(member);
   put(tree, KUBELET_CONFIG, kubeletConfig(plan.cluster));
   put(tree, KUBELET_FLAGS, kubeletFlags(plan, plan.node.name));
 }
 
-/** The static pods of a new control-plane host. A user who takes one away does not find it again at the next opening. */
+/**
+ * Writes the static pod manifests of a new control-plane host. A deleted manifest is not restored when the lab is
+ * reopened.
+ */
 export function furnishManifests(
   tree: HostFiles,
   member: MemberPlan,
@@ -92,8 +98,8 @@ export function furnishManifests(
 }
 
 /**
- * The kubeconfigs that kubeadm writes beside admin.conf.
- * @param isFirst the host of `kubeadm init`; `kubeadm join` writes no super-admin.conf
+ * Writes the kubeconfigs that kubeadm creates next to admin.conf.
+ * @param isFirst true for the `kubeadm init` host; `kubeadm join` writes no super-admin.conf
  */
 export function furnishKubeconfigs(
   tree: HostFiles,

@@ -1,3 +1,4 @@
+/** Tests the selection of container log lines. */
 import { expect, it } from "vitest";
 import { wantedLines } from "./kubelet-server.ts";
 

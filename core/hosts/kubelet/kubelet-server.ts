@@ -1,7 +1,6 @@
 /**
- * What a kubelet serves to its API servers at port 10250 (kubernetes pkg/kubelet/server): the logs of its containers, streams to
- * them, and pages about itself.
- * It accepts clients with a certificate from the cluster's CA.
+ * The kubelet API on port 10250 (kubernetes pkg/kubelet/server): container logs, streams to containers, and the
+ * kubelet's status pages. It accepts clients with a certificate from the cluster CA.
  */
 import { existsSync, readFileSync } from "node:fs";
 import type { IncomingMessage, ServerResponse } from "node:http";
@@ -24,12 +23,12 @@ export interface KubeletServerOptions {
   readonly address: string;
   /** authentication.x509.clientCAFile */
   readonly clientCa: string;
-  /** as its file had it when the kubelet started */
+  /** the configuration file's contents when the kubelet started */
   readonly config: unknown;
   readonly tree: FileTree;
   readonly book: HostAddressBook;
   readonly clock: Clock;
-  /** the host's time of day, for certificates */
+  /** the host's wall clock, for certificates */
   readonly hostTime: () => number;
   readonly runtime: ContainerRuntime;
   readonly log: Klog;
@@ -40,7 +39,7 @@ export interface KubeletServerOptions {
 export const KUBELET_PORT = 10_250;
 const STREAMS = ["exec", "attach", "portForward"];
 
-/** The lines that a client asked for, of those that there are (kubelet's LogOptions). */
+/** Selects the log lines that a client requested (the kubelet's LogOptions). */
 export function wantedLines(
   lines: readonly ContainerLogLine[],
   query: URLSearchParams,
@@ -53,7 +52,7 @@ export function wantedLines(
   return tail === null ? recent : Number(tail) === 0 ? [] : recent.slice(-Number(tail));
 }
 
-/** Whatever is sent: a node's proxy passes any path on, and what throws here would end the lab. */
+/** Must accept any URL: the node proxy forwards any path, and an exception here would crash the lab. */
 function askedBy({ url = "/" }: IncomingMessage): {
   readonly steps: readonly string[];
   readonly query: URLSearchParams;
@@ -72,7 +71,7 @@ export class KubeletServer {
   private readonly server: Server;
   /** PEM */
   private readonly authorities: Buffer | undefined;
-  /** connections that speak another protocol, which the server knows no more */
+  /** Upgraded connections, which the HTTP server no longer tracks. */
   private readonly joined = new Set<Socket>();
 
   constructor(private readonly options: KubeletServerOptions) {
@@ -89,7 +88,7 @@ export class KubeletServer {
     this.server.listen(port, host, () =>
       log.info("server.go:180", "Starting to listen", { address, port: KUBELET_PORT }),
     );
-    // a lab that is closed does not wait for it
+    // Do not keep the process alive after the lab closes.
     this.server.unref();
   }
 
@@ -108,7 +107,7 @@ export class KubeletServer {
     );
   }
 
-  /** The newest one first. @param name undefined: any of the pod */
+  /** Newest first. @param name undefined for any container of the pod */
   private found(namespace: string | undefined, pod: string | undefined, name: string | undefined): Container[] {
     return this.options.runtime.containers
       .filter(

@@ -1,6 +1,7 @@
 /**
- * A host's kubelet: it reads its manifest folder, brings about what stands there, and tells an API server of it when one answers. Pods
- * that come from the API server are pretended. It is no process of its own. When it stops, what it has started goes on.
+ * A host's kubelet. It reads the manifest directory, runs those static pods, and reports them to an API server when one
+ * is reachable. Pods from the API server are simulated. The kubelet runs inside the lab process; its containers keep
+ * running when it stops.
  */
 import { createServer, type Server } from "node:http";
 import { userAgentOf } from "../../base/platform/kubernetes-versions.ts";
@@ -41,17 +42,17 @@ export interface KubeletOptions {
   readonly address: string;
   readonly args: readonly string[];
   readonly version: string;
-  /** whether containerd does */
+  /** Whether containerd is running. */
   readonly runtimeRuns: () => boolean;
   readonly tree: FileTree;
   readonly book: HostAddressBook;
   readonly clock: Clock;
-  /** the host's time of day, for certificates */
+  /** the host's wall clock, for certificates */
   readonly hostTime: () => number;
   readonly runtime: ContainerRuntime;
   readonly watch: WatchFolder;
   readonly probe: ProbeCall;
-  /** a line for the journal */
+  /** Writes a line to the journal. */
   readonly write: (line: string) => void;
   readonly pid: number;
   readonly containers: ContainerDesk;
@@ -72,7 +73,9 @@ export class Kubelet implements RunningService {
   private wanted: readonly StaticPod[] = [];
   private folder: ManifestFolder | undefined;
   private mirrors: MirrorPods | undefined;
-  /** uids of static pods that were not admitted: they stay so until their manifest changes or the kubelet restarts */
+  /**
+   * UIDs of static pods that were not admitted. They stay rejected until the manifest changes or the kubelet restarts.
+   */
   private readonly rejected = new Set<string>();
   private server: { close(): void } | undefined;
   private readonly statuses: PodStatuses;
@@ -149,7 +152,7 @@ export class Kubelet implements RunningService {
     ));
   }
 
-  /** @param pair undefined: it has no serving certificate yet */
+  /** @param pair undefined if there is no serving certificate yet */
   private serve(pair: KeyPair | undefined, { clientCa, config }: KubeletSettings): void {
     const { options, log } = this;
     this.server?.close();
@@ -248,13 +251,13 @@ export class Kubelet implements RunningService {
     this.finish(end);
   }
 
-  /** What the manifest folder has now. */
+  /** Takes the current pods of the manifest directory. */
   private take(pods: readonly StaticPod[]): void {
     this.wanted = pods;
     this.step();
   }
 
-  /** Ends what is not wanted, starts what is; a pod waits for its predecessor of the same name. */
+  /** Stops unwanted pods and starts wanted ones. A pod waits for its predecessor of the same name to stop. */
   private step(): void {
     if (this.over) return;
     const uids = new Set(this.wanted.map((pod) => pod.uid));
@@ -265,7 +268,7 @@ export class Kubelet implements RunningService {
     }
     this.endOrphans(uids);
     for (const uid of this.rejected) if (!uids.has(uid)) this.rejected.delete(uid);
-    // pods that run from before a restart of the kubelet keep their resources
+    // Pods that were running before a kubelet restart keep their resources.
     const running = new Set(this.options.runtime.sandboxes.flatMap(({ pod, ready }) => (ready ? [pod.uid] : [])));
     for (const pod of this.wanted.toSorted((a, b) => Number(running.has(b.uid)) - Number(running.has(a.uid)))) {
       if (this.workers.has(pod.uid) || this.rejected.has(pod.uid)) continue;
@@ -321,7 +324,7 @@ export class Kubelet implements RunningService {
     });
   }
 
-  /** Pods that run from before, and that no manifest wants any more. */
+  /** Stops running pods that no longer have a manifest. */
   private endOrphans(uids: ReadonlySet<string>): void {
     for (const { pod, ready } of this.options.runtime.sandboxes) {
       if (!ready || uids.has(pod.uid) || this.workers.has(pod.uid)) continue;

@@ -1,7 +1,8 @@
 /**
- * The kubelet's file source (kubernetes pkg/kubelet/config/file{,_linux}.go): /etc/kubernetes/manifests is watched, and read whole every
- * 20 seconds. A file that an event tells of and that cannot be read leaves the pod that it was; the next reading of the whole folder
- * finds no pod in it, and the pod ends. Names that begin with a dot are passed over; all others are read, whatever they end in.
+ * The kubelet's file source (kubernetes pkg/kubelet/config/file{,_linux}.go). It watches /etc/kubernetes/manifests and
+ * rescans it every 20 seconds. If a changed file cannot be parsed, its pod keeps running until the next rescan, which
+ * finds no pod in the file and stops it. Names that start with a dot are ignored; all other files are read, whatever
+ * their extension.
  */
 import { readFileSync, type Stats } from "node:fs";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
@@ -13,12 +14,16 @@ import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
 /** fileCheckFrequency */
 const RESCAN_MS = 20_000;
-/** An editor writes in steps: the last of them counts. */
+/** Editors write a file in several steps; wait for the last one. */
 const SETTLE_MS = 60;
 /** maxConfigLength */
 const FILE_BYTES_MAX = 10 * 1024 * 1024;
 
-/** Tells names of files in a real folder that have come, changed or gone; gives the way to stop. @throws where there is no such folder */
+/**
+ * Reports the names of files that are created, changed or deleted in a real directory.
+ * @returns a function that stops watching
+ * @throws if the directory does not exist
+ */
 export type WatchFolder = (folder: string, onName: (name: string) => void, onEnd: () => void) => () => void;
 
 export interface ManifestFolderOptions {
@@ -33,7 +38,7 @@ export interface ManifestFolderOptions {
 }
 
 export class ManifestFolder {
-  /** by full name: of two files with one name, the one that was read last has it */
+  /** By full pod name. If two files define the same name, the one read last wins. */
   private pods = new Map<string, StaticPod>();
   private readonly nameOfFile = new Map<string, string>();
   private readonly waiting = new Map<string, Timer>();
@@ -67,7 +72,7 @@ export class ManifestFolder {
     const { folder, tree, watch } = this.options;
     const found = statAt(tree, folder);
     if (this.stopWatch !== undefined && found?.ino === this.watched) return;
-    // a folder that was made anew is another one
+    // A recreated directory needs a new watch.
     this.stopWatch?.();
     this.stopWatch = undefined;
     this.watched = found?.ino;
@@ -80,7 +85,7 @@ export class ManifestFolder {
         },
       );
     } catch (error) {
-      // the folder is not there, which reading it says
+      // A missing directory is reported when it is read.
       if ((error as NodeJS.ErrnoException).code !== "ENOENT")
         this.options.log.error(
           "file_linux.go:61",
@@ -145,7 +150,7 @@ export class ManifestFolder {
     if (stat === undefined) {
       const name = this.nameOfFile.get(file);
       this.nameOfFile.delete(file);
-      // a pod that another file has meanwhile is that file's
+      // If another file now defines the pod, keep it.
       if (name !== undefined && this.pods.get(name)?.file === file) this.pods.delete(name);
       this.tell();
       return;
@@ -171,7 +176,7 @@ export class ManifestFolder {
     try {
       text = decodeYaml(readFileSync(this.options.tree.real(file)));
     } catch (error) {
-      // gone between two looks: the next one says so
+      // Deleted since the stat; the next scan handles that.
       if ((error as NodeJS.ErrnoException).code === "ENOENT") return;
       throw new ManifestError(`open ${file}: ${(error as Error).message}`);
     }
@@ -183,7 +188,7 @@ export class ManifestFolder {
     this.pods.set(fullName(pod), pod);
   }
 
-  /** Links are followed, as the kubelet follows them. */
+  /** Follows symlinks, like the kubelet. */
   private stat(file: string): Stats | undefined {
     return statAt(this.options.tree, file);
   }

@@ -1,6 +1,7 @@
 /**
- * Static pods are stopped as people do it, by moving the manifest out of the folder that the kubelet watches: a stopped container would be started
- * again at once. It goes to /etc/kubernetes, not to /tmp, which a reboot empties, nor beside itself, where the kubelet reads every file.
+ * Stops a static pod the way operators do: by moving its manifest out of the watched directory. (A stopped container
+ * would be restarted immediately.) The manifest goes to /etc/kubernetes, because a reboot empties /tmp and the kubelet
+ * reads every file in the watched directory.
  */
 import { existsSync, readFileSync, renameSync } from "node:fs";
 import { statAt } from "../../base/platform/node/in-the-way.ts";
@@ -22,14 +23,14 @@ export class Manifests {
     return { watched: `${this.folder()}/${pod}.yaml`, parked: `/etc/kubernetes/${pod}.yaml` };
   }
 
-  /** @returns undefined where it is in neither place */
+  /** @returns undefined if the manifest is in neither location */
   find(pod: string): { readonly path: string; readonly isWatched: boolean } | undefined {
     const { watched, parked } = this.placesOf(pod);
     const path = [watched, parked].find((one) => statAt(this.tree, one)?.isFile());
     return path === undefined ? undefined : { path, isWatched: path === watched };
   }
 
-  /** @throws UnitError where nobody would see it */
+  /** @throws UnitError if the kubelet is not running */
   park(pod: string): void {
     const { watched, parked } = this.placesOf(pod);
     if (!existsSync(this.tree.real(watched))) return;
@@ -43,20 +44,20 @@ export class Manifests {
     const { watched, parked } = this.placesOf(pod);
     if (existsSync(this.tree.real(watched))) return;
     if (!existsSync(this.tree.real(parked)))
-      throw new UnitError(1, `there is neither ${watched} nor ${parked} on this host`);
+      throw new UnitError(1, `neither ${watched} nor ${parked} exists on this host`);
     renameSync(this.tree.real(parked), this.tree.real(watched));
   }
 
   private needKubelet(): void {
     if (!this.kubeletRuns())
-      throw new UnitError(1, "kubelet does not run on this host: nobody would see that the manifest was moved");
+      throw new UnitError(1, "the kubelet is not running on this host, so moving the manifest would have no effect");
   }
 
   private folder(): string {
     try {
       return folderIn(readConfig(decodeYaml(readFileSync(this.tree.real(KUBELET_CONFIG))))) || MANIFESTS;
     } catch {
-      // a kubelet without a configuration does not start, which its journal says
+      // Without a configuration the kubelet does not start, and logs why.
       return MANIFESTS;
     }
   }

@@ -1,7 +1,7 @@
 /**
- * What the kubelet tells its API server, whenever one answers: its node and that node's lease, and a mirror pod for each static pod, so
- * that `kubectl get pods` shows what runs. Who deletes a mirror pod deletes the picture, not the pod: it is there again at once
- * (kubernetes pkg/kubelet/{kubelet_node_status,pod/mirror_client}.go).
+ * What the kubelet reports to a reachable API server: its Node, the node lease, and a mirror pod for each static pod,
+ * so that `kubectl get pods` lists them. Deleting a mirror pod does not affect the static pod, and the mirror is
+ * recreated immediately (kubernetes pkg/kubelet/{kubelet_node_status,pod/mirror_client}.go).
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { type KubeClient, MERGE_PATCH } from "../../kubernetes/client/kube-client.ts";
@@ -28,9 +28,9 @@ interface Found {
 }
 
 const BEAT_MS = 10_000;
-/** After a change of something, so that changes that come together are told together. */
+/** The delay after a change, so that changes close together are reported together. */
 const SOON_MS = 150;
-/** An API server that has just begun is looked for so often. */
+/** The initial retry interval while the API server is starting. */
 const FIRST_RETRY_MS = 500;
 const RETRY_MS = 2000;
 const LEASE_S = 40;
@@ -52,7 +52,7 @@ export class MirrorPods {
   private beatenAt = -Infinity;
   private nodeUid = "";
   private said = "";
-  /** as it was last told */
+  /** as last reported */
   private problem: string | undefined;
   private stopWatch: (() => void) | undefined;
   private events: { readonly event: PodEvent; readonly pod: StaticPod; readonly at: number }[] = [];
@@ -109,7 +109,7 @@ export class MirrorPods {
   }
 
   private failed(error: ApiError): void {
-    // an API server that is down would fill the journal with the same line
+    // While the API server is down, the same line would flood the journal.
     if (!this.over && error.message !== this.said)
       this.options.log.error(
         "kubelet_node_status.go:107",
@@ -209,12 +209,12 @@ export class MirrorPods {
         },
       });
     } catch (error) {
-      // somebody was faster
+      // Another client changed it first.
       if (!(error instanceof ApiError) || (error.code !== 404 && error.code !== 409)) throw error;
     }
   }
 
-  /** The node, its status and its lease. A node that somebody deletes stays away until its kubelet is started again. */
+  /** Updates the Node, its status and its lease. A deleted Node is not recreated until the kubelet restarts. */
   private async beat(client: KubeClient): Promise<void> {
     const { node, clock, log, taints } = this.options;
     const path = `/api/v1/nodes/${node}`;
@@ -230,9 +230,9 @@ export class MirrorPods {
       const metadata = {
         name: node,
         labels: { ...usual, ...this.options.labels },
-        annotations: { "quorum-lab/kubelet": "runs this node's static pods; all other pods are pretended" },
+        annotations: { "quorum-lab/kubelet": "runs this node's static pods; all other pods are simulated" },
       };
-      // with its status: a node without a Ready condition is shown as "Unknown", which no node of a real kubelet is
+      // Register with a status: a Node without a Ready condition shows as "Unknown", which a real kubelet's never does.
       const status = nodeStatus(undefined, this.options, timeText(clock.now()));
       found = await client.call<KubeObject>("POST", "/api/v1/nodes", {
         body: { apiVersion: "v1", kind: "Node", metadata, spec: { taints }, status },
@@ -298,7 +298,7 @@ export class MirrorPods {
   }
 }
 
-/** Whether the API server has all that is to be said; it may have put more beside it. */
+/** Whether the API server's copy contains all wanted fields. It may have additional ones. */
 function sameStatus(known: unknown, wanted: unknown): boolean {
   if (Array.isArray(wanted))
     return (

@@ -1,4 +1,4 @@
-/** Files as a container sees them: a layer of its own, which ends with it, and folders of its host where its volumes are mounted. */
+/** A container's file system: its own layer, which is deleted with it, and host directories at its volume mounts. */
 import { posix, sep } from "node:path";
 import { storedName } from "../../base/platform/node/file-names.ts";
 import { followLinks } from "../../base/platform/node/follow-links.ts";
@@ -6,19 +6,19 @@ import type { FileTree } from "../files/host-tree.ts";
 import { withPlaceShown } from "../files/shown-place.ts";
 
 export interface Mount {
-  /** where the container has it */
+  /** the mount point in the container */
   readonly path: string;
-  /** the real path of what is mounted there */
+  /** the real path of the mounted file or directory */
   readonly real: string;
 }
 
 export class MountedTree implements FileTree {
-  /** deepest first: the innermost mount has a path */
+  /** Deepest first, so that the innermost mount matches a path. */
   readonly mounts: readonly Mount[];
 
   /**
-   * @param root the real folder of the container's own layer
-   * @param host the tree of its host, in whose names absolute links may stand
+   * @param root the real directory of the container's own layer
+   * @param host the host's file system; absolute symlinks may use its paths
    */
   constructor(
     readonly root: string,
@@ -38,7 +38,7 @@ export class MountedTree implements FileTree {
   }
 
   shown(real: string): string {
-    // where two mounts lie in one another on the host, the innermost folder names it
+    // If mounts are nested on the host, use the innermost one.
     const mount = this.mounts.filter((one) => isIn(real, one.real)).sort((a, b) => b.real.length - a.real.length)[0];
     if (mount !== undefined) return posix.join(mount.path, real.slice(mount.real.length).replaceAll(sep, "/"));
     if (isIn(real, this.root)) return real === this.root ? "/" : real.slice(this.root.length).replaceAll(sep, "/");

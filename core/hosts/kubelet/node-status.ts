@@ -1,4 +1,4 @@
-/** A node's status as its kubelet tells it. Its amounts are not those of a machine, which it says. */
+/** The Node status that the kubelet reports. Its capacity is simulated, not that of the real computer. */
 type Json = Record<string, unknown>;
 
 const CONDITIONS = [
@@ -13,11 +13,11 @@ export interface NodeFacts {
   readonly address: string;
   readonly version: string;
   readonly maxPods: string;
-  /** why it is not ready; "": it is */
+  /** Why the node is not ready; "" if it is. */
   problem(): string;
 }
 
-/** The same on every machine, so that the same pods fit on a laptop with one core. */
+/** The same on every computer, so that the same pods fit even on a single-core laptop. */
 export const allocatable = (maxPods: string): Json => ({
   cpu: "2",
   memory: "4Gi",
@@ -58,7 +58,7 @@ export function nodeStatus(before: Json | undefined, facts: NodeFacts, now: stri
       systemUUID: "",
       bootID: "",
       kernelVersion: "lab",
-      osImage: "Quorum Lab (static pods are real, all other pods pretended)",
+      osImage: "Quorum Lab (static pods are real, all other pods simulated)",
       containerRuntimeVersion: "containerd://1.7.27",
       kubeletVersion: version,
       kubeProxyVersion: version,

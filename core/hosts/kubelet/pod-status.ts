@@ -1,4 +1,6 @@
-/** A static pod's status as the kubelet tells it: phases, conditions, and what each container does, with real ids and counts. */
+/**
+ * A static pod's status as the kubelet reports it: phase, conditions and container states, with real IDs and counts.
+ */
 import type { Container, ContainerRuntime } from "./container-runtime.ts";
 import type { PodWorker } from "./pod-worker.ts";
 
@@ -47,7 +49,7 @@ function containerStatus(worker: PodWorker, runtime: ContainerRuntime, name: str
   };
 }
 
-/** Keeps the times at which conditions became what they are. */
+/** Tracks the last transition time of each condition. */
 export class PodStatuses {
   private readonly since = new Map<string, { readonly status: string; readonly at: string }>();
 

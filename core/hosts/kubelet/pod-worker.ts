@@ -1,6 +1,7 @@
 /**
- * One static pod and its containers: started, watched by probes, started again with back-off as the pod's policy says, and ended with
- * their grace (kubernetes pkg/kubelet/{pod_workers,kuberuntime}). What runs already, from before the kubelet was started, is taken over.
+ * Runs one static pod: starts its containers, probes them, restarts them with back-off according to the restart policy,
+ * and stops them with their grace period (kubernetes pkg/kubelet/{pod_workers,kuberuntime}). Containers that were
+ * running before the kubelet started are adopted.
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { FileTree } from "../files/host-tree.ts";
@@ -31,7 +32,7 @@ export interface PodWorkerOptions {
   readonly onEvent: (event: PodEvent) => void;
 }
 
-/** Why a container does not run. */
+/** Why a container is not running. */
 export interface Waiting {
   readonly reason: string;
   readonly message: string;
@@ -66,7 +67,7 @@ export class PodWorker {
     return this.options.runtime.sandboxes.find((one) => one.pod.uid === this.pod.uid);
   }
 
-  /** the newest container of each name */
+  /** The latest container with this name. */
   container(name: string): Container | undefined {
     return this.options.runtime.ofPod(this.pod.uid).find((one) => one.spec.name === name);
   }
@@ -84,7 +85,7 @@ export class PodWorker {
     );
   }
 
-  /** Brings about what the pod says. */
+  /** Reconciles the containers with the pod spec. */
   sync(): void {
     if (this.stopped || this.ending !== undefined) return;
     this.timer?.cancel();
@@ -125,13 +126,13 @@ export class PodWorker {
     this.options.onChange();
   }
 
-  /** Ends the pod; resolves when all of it has ended. */
+  /** Terminates the pod. Resolves when all its containers have exited. */
   terminate(): Promise<void> {
     this.ending ??= this.end();
     return this.ending;
   }
 
-  /** The kubelet ends; the pod does not. */
+  /** Called when the kubelet exits. The pod keeps running. */
   leave(): void {
     this.stopped = true;
     this.timer?.cancel();

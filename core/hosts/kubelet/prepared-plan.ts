@@ -1,4 +1,4 @@
-/** kubeadm's configuration for a host of a lab that has been set up before its user comes. Pure. */
+/** The kubeadm configuration of a host that the lab sets up in advance. Pure. */
 import { ETCD_RELEASES } from "../../base/platform/etcd-versions.ts";
 import { type Argument, DEFAULT_CLUSTER, defaultNode, type Plan } from "../../programs/kubeadm/configuration.ts";
 import { type HostAddress, metricsPort, sidePort } from "../addresses.ts";
@@ -8,7 +8,7 @@ const argumentsOf = (flags: Readonly<Record<string, string | number>>): { extraA
   extraArgs: Object.entries(flags).map(([name, value]) => ({ name, value: String(value) })),
 });
 
-/** Its members are all founded at once, and where hosts share an address each has ports of its own. */
+/** All members are bootstrapped together. If hosts share an address, each has its own ports. */
 export function preparedPlan({ own, cluster, state, etcd }: MemberPlan): Plan {
   const url = (host: HostAddress, port: number): string => `https://${host.address}:${port}`;
   const [client, local, peer] = [

@@ -1,4 +1,4 @@
-/** What stands for a container in which nothing runs: it ends when it is asked to. */
+/** A simulated process, such as that of a container without an image. It does nothing and exits when it is stopped. */
 import type { RunningService, ServiceEnd } from "../units/service-runner.ts";
 
 export class PretendedProcess implements RunningService {
@@ -11,7 +11,7 @@ export class PretendedProcess implements RunningService {
   }
 
   status(): string {
-    return "pretended";
+    return "simulated";
   }
 
   stop(): void {

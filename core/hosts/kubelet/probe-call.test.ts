@@ -1,3 +1,4 @@
+/** Tests HTTP probes and their connection reuse. */
 import { once } from "node:events";
 import { createServer, type Server } from "node:https";
 import type { AddressInfo } from "node:net";

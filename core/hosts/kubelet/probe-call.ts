@@ -1,4 +1,4 @@
-/** Probes as the kubelet makes them from its host: an HTTP request whose certificate nobody judges, or a connection. */
+/** Performs a kubelet probe from a host: an HTTP request without certificate verification, or a TCP connection. */
 import { get as getHttp } from "node:http";
 import { Agent, get as getHttps } from "node:https";
 import { connect } from "node:net";
@@ -8,10 +8,13 @@ import type { Probe } from "./static-pod.ts";
 import { dialWords } from "../../base/tls/dial-words.ts";
 
 const BODY_CHARS_MAX = 1024;
-/** The kubelet connects anew each time. Here all hosts share one laptop, and the handshakes were most of what a lab at rest did. */
+/**
+ * The real kubelet reconnects for each probe. Here all hosts share one computer, where the TLS handshakes would be most
+ * of an idle lab's load.
+ */
 const kept = new Agent({ keepAlive: true });
 
-/** What a probe asks for, and where. */
+/** The target of a probe. */
 type Target = Pick<Probe, "way" | "scheme" | "host" | "port" | "path">;
 
 export function probeFrom(book: AddressBook): (probe: Target, timeoutMs: number) => Promise<ProbeAnswer> {
@@ -19,12 +22,12 @@ export function probeFrom(book: AddressBook): (probe: Target, timeoutMs: number)
     const at = book.resolve({ host: probe.host, port: probe.port });
     if (probe.way === "http") return httpProbe(probe, at, timeoutMs);
     if (probe.way === "tcp") return tcpProbe(probe, at, timeoutMs);
-    // a command inside the container, or gRPC: what the lab's images have does not ask for these
+    // exec and gRPC probes always succeed: the lab's images do not use them.
     return Promise.resolve({ ok: true, output: "" });
   };
 }
 
-/** Any answer from 200 to 399 is good (pkg/probe/http). */
+/** Any status from 200 to 399 is a success (pkg/probe/http). */
 function httpProbe(
   probe: Target,
   at: { readonly host: string; readonly port: number },
@@ -67,7 +70,7 @@ function httpProbe(
       request.destroy();
     });
     request.on("error", (error: NodeJS.ErrnoException) => {
-      // a connection that has ended meanwhile says nothing of who listens now
+      // A reused connection may have closed in the meantime, which does not show whether a server is listening now.
       if (request.reusedSocket && !isLate) resolve(httpProbe(probe, at, timeoutMs));
       else fail(dialWords(error, `${probe.host}:${probe.port}`));
     });

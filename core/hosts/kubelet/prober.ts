@@ -1,17 +1,18 @@
 /**
- * The probes of one running container (kubernetes pkg/kubelet/prober): startup first, and while it has not succeeded neither of the
- * others; liveness and startup that fail often enough end the container, readiness only says so.
+ * The probes of one running container (kubernetes pkg/kubelet/prober). Liveness and readiness probes wait until the
+ * startup probe succeeds. Repeated liveness or startup failures kill the container; readiness failures only mark it not
+ * ready.
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { Probe } from "./static-pod.ts";
 
 export interface ProbeAnswer {
   readonly ok: boolean;
-  /** why not */
+  /** the reason for a failure */
   readonly output: string;
 }
 
-/** Asks once. Resolves; a call that fails is an answer too. */
+/** Probes once. Never rejects: a failed call is a result too. */
 export type ProbeCall = (probe: Probe, timeoutMs: number) => Promise<ProbeAnswer>;
 
 export interface ProberOptions {
@@ -20,11 +21,11 @@ export interface ProberOptions {
   readonly call: ProbeCall;
   /** wall ms */
   readonly startedAt: number;
-  /** each failure */
+  /** Called on each failure. */
   readonly onFailure: (probe: Probe, output: string) => void;
-  /** it has failed so often that the container must be started again */
+  /** Called when the failure threshold is reached and the container must be restarted. */
   readonly onUnhealthy: (probe: Probe) => void;
-  /** started or ready is another than it was */
+  /** Called when `started` or `ready` changes. */
   readonly onChange: () => void;
 }
 
@@ -75,7 +76,7 @@ export class Prober {
     const answer = await call(probe, probe.timeoutS * 1000);
     if (this.over) return;
     this.count(probe, answer);
-    // a probe that has done its work ends
+    // A startup probe stops after its first success.
     if (this.over || (probe.kind === "startup" && this.hasStarted)) return;
     this.schedule(probe, Math.max(0, probe.periodS * 1000 - (clock.monotonic() - begun)));
   }

@@ -1,4 +1,7 @@
-/** The certificate of a kubelet's port 10250: self-signed, or with `serverTLSBootstrap` issued by the cluster. Until then every handshake fails. */
+/**
+ * The serving certificate of the kubelet's port 10250: self-signed, or issued by the cluster with `serverTLSBootstrap`.
+ * Until it is issued, every handshake fails.
+ */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { dirname } from "node:path";
@@ -13,7 +16,7 @@ export const KUBELET_SERVER = "/var/lib/kubelet/pki/kubelet-server-current.pem";
 const SELF_SIGNED = "/var/lib/kubelet/pki/kubelet";
 const DAYS = 365;
 
-/** Created once, where there is none. */
+/** Created on first use. */
 export function selfSignedPair(tree: FileTree, node: string, address: string, now: Date): KeyPair {
   const [certFile, keyFile] = [tree.real(`${SELF_SIGNED}.crt`), tree.real(`${SELF_SIGNED}.key`)];
   if (!existsSync(certFile) || !existsSync(keyFile)) {

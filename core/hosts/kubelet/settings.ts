@@ -1,4 +1,4 @@
-/** What a kubelet is told by its flags and its configuration, and why it does not start with that. */
+/** Reads the kubelet's flags and configuration file, and reports settings that prevent it from starting. */
 import { existsSync, readFileSync } from "node:fs";
 import { parse } from "yaml";
 import { at, textAt } from "../../kubernetes/server/kube-object.ts";
@@ -8,13 +8,13 @@ import { SWAPS } from "../../userland/kernel/settings.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
 export interface KubeletSettings {
-  /** "": the host's name */
+  /** "" for the hostname */
   readonly node: string;
-  /** of static pods; "": there are none */
+  /** the static pod directory; "" if there is none */
   readonly folder: string;
-  /** whose certificates are let in; "": nobody's */
+  /** the CA for client certificates; "" accepts none */
   readonly clientCa: string;
-  /** "": it works without an API server */
+  /** "" for standalone mode, without an API server */
   readonly kubeconfig: string;
   readonly bootstrapKubeconfig: string;
   /** it requests its serving certificate from the cluster */
@@ -26,7 +26,7 @@ export interface KubeletSettings {
   readonly config: unknown;
 }
 
-/** A KubeletConfiguration. @throws Error in the kubelet's words */
+/** Parses a KubeletConfiguration. @throws Error with the kubelet's message */
 export function readConfig(text: string): unknown {
   const config: unknown = parse(text);
   const kind = textAt(config, "kind");
@@ -45,7 +45,7 @@ const swapTable = (tree: FileTree): string[] =>
 export const toleratesSwap = (flags: ReadonlyMap<string, string>, config: unknown): boolean =>
   flags.get("fail-swap-on") === "false" || at(config, "failSwapOn") === false;
 
-/** @throws StartProblem */
+/** @throws StartupError */
 export function kubeletSettings(
   args: readonly string[],
   tree: FileTree,

@@ -1,7 +1,7 @@
 /**
- * A file of the manifest folder as the kubelet reads it (kubernetes pkg/kubelet/config/{common,file}.go): YAML or JSON, the types of
- * Kubernetes, defaults, a name that ends in the node's, and the rules for pods. Unknown fields are passed over without a word, as the
- * kubelet does.
+ * Parses a static pod manifest as the kubelet does (kubernetes pkg/kubelet/config/{common,file}.go): decodes YAML or
+ * JSON into Kubernetes types, applies defaults, appends the node name, and validates the pod. Like the kubelet, it
+ * silently ignores unknown fields.
  */
 import { createHash } from "node:crypto";
 import { parseAllDocuments, type YAMLError } from "yaml";
@@ -16,7 +16,7 @@ import {
   validate,
 } from "../../kubernetes/schema/index.ts";
 
-/** What is wrong with a manifest, in the kubelet's words. */
+/** An invalid manifest. The message is the kubelet's. */
 export class ManifestError extends Error {
   override readonly name = "ManifestError";
   readonly code = "lab.manifest";
@@ -26,10 +26,10 @@ export interface Probe {
   readonly kind: "liveness" | "readiness" | "startup";
   readonly scheme: "HTTP" | "HTTPS";
   readonly host: string;
-  /** number, or the name of a port of the container */
+  /** given as a number, or as the name of a container port */
   readonly port: number;
   readonly path: string;
-  /** neither httpGet nor tcpSocket: what it asks for is not done here */
+  /** exec and grpc probes are not performed. */
   readonly way: "http" | "tcp" | "exec" | "grpc";
   readonly initialDelayS: number;
   readonly timeoutS: number;
@@ -42,7 +42,7 @@ export interface ContainerSpec {
   readonly name: string;
   readonly image: string;
   readonly pullPolicy: string;
-  /** command and args together; empty: what the image has */
+  /** command followed by args; empty for the image's default */
   readonly command: readonly string[];
   readonly workingDir: string;
   readonly env: Readonly<Record<string, string>>;
@@ -57,7 +57,7 @@ export interface ContainerSpec {
 
 export interface VolumeSpec {
   readonly name: string;
-  /** of hostPath volumes */
+  /** for hostPath volumes */
   readonly hostPath: { readonly path: string; readonly type: string } | undefined;
   readonly emptyDir: boolean;
 }
@@ -65,9 +65,9 @@ export interface VolumeSpec {
 export interface StaticPod {
   /** as the host sees it */
   readonly file: string;
-  /** the hash of what stands in the file: an edit makes another pod */
+  /** A hash of the manifest's contents, so an edit creates a new pod. */
   readonly uid: string;
-  /** with the node's name at its end */
+  /** with the node name appended */
   readonly name: string;
   readonly namespace: string;
   readonly containers: readonly ContainerSpec[];
@@ -75,7 +75,7 @@ export interface StaticPod {
   readonly restartPolicy: "Always" | "OnFailure" | "Never";
   readonly graceS: number;
   readonly hostNetwork: boolean;
-  /** the whole object with its defaults, as it is told to the API server */
+  /** the whole object with defaults applied, as sent to the API server */
   readonly object: KubeObject;
 }
 
@@ -97,7 +97,7 @@ export function readManifest(source: string, file: string, node: string): Static
     new ManifestError(`${file}: couldn't parse as pod(${why}), please check config file`);
   const [document] = parseAllDocuments(source, { uniqueKeys: false, merge: true });
   const problem = document === undefined || !("errors" in document) ? undefined : document.errors[0];
-  if (problem !== undefined) throw unparsed(yamlWords(problem));
+  if (problem !== undefined) throw unparsed(yamlMessage(problem));
   const json = document === undefined ? null : yamlValue(document, unparsed);
   if (json !== null && !isMap(json)) {
     throw unparsed(
@@ -142,7 +142,7 @@ export function readManifest(source: string, file: string, node: string): Static
   };
 }
 
-/** What the decoder of all of Kubernetes' types makes of it. */
+/** Decodes the object like the Kubernetes universal decoder. */
 function decoded(json: Json, shown: string, unparsed: (why: string) => ManifestError): KubeObject {
   const { apiVersion, kind } = json;
   if (typeof kind !== "string" || kind === "") throw unparsed(`Object 'Kind' is missing in '${shown}'`);
@@ -165,8 +165,8 @@ function decoded(json: Json, shown: string, unparsed: (why: string) => ManifestE
   }
 }
 
-/** Go's YAML reader names the line, and says what it misses there. */
-function yamlWords(error: YAMLError): string {
+/** The message of Go's YAML parser: the line number and what it expected there. */
+function yamlMessage(error: YAMLError): string {
   const words: Partial<Record<YAMLError["code"], string>> = {
     TAB_AS_INDENT: "found character that cannot start any token",
     BLOCK_AS_IMPLICIT_KEY: "mapping values are not allowed in this context",

@@ -1,4 +1,4 @@
-/** Manifests as the kubelet reads them, what a container sees of its host, and how long one that keeps ending waits. */
+/** Tests manifest parsing, a container's file system, and restart back-off. */
 import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** A pod's volumes made ready on its host (kubernetes pkg/volume/hostpath and emptydir), and what a container mounts of them. */
+/**
+ * Sets up a pod's volumes on its host (kubernetes pkg/volume/hostpath and emptydir) and resolves each container's
+ * mounts.
+ */
 import { mkdirSync, statSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { posix } from "node:path";
@@ -7,7 +10,7 @@ import type { FileTree } from "../files/host-tree.ts";
 import type { Mount } from "./mounted-tree.ts";
 import type { ContainerSpec, StaticPod, VolumeSpec } from "./static-pod.ts";
 
-/** A volume that cannot be had: the pod waits for it. */
+/** A volume is unavailable. The pod waits for it. */
 export class VolumeError extends Error {
   override readonly name = "VolumeError";
   readonly code = "lab.volume";
@@ -20,7 +23,7 @@ export class VolumeError extends Error {
 }
 
 /**
- * @returns paths on the host by the volume's name
+ * @returns host paths by volume name
  * @throws VolumeError
  */
 export function setUpVolumes(pod: StaticPod, tree: FileTree): ReadonlyMap<string, string> {
@@ -42,7 +45,10 @@ function setUp(volume: VolumeSpec, pod: StaticPod, tree: FileTree): string {
     return path;
   }
   if (volume.hostPath === undefined)
-    throw new VolumeError(volume.name, "no volume plugin matched: this lab's kubelet has hostPath and emptyDir");
+    throw new VolumeError(
+      volume.name,
+      "no volume plugin matched: the lab's kubelet supports only hostPath and emptyDir",
+    );
   const { path, type } = volume.hostPath;
   const real = tree.real(path);
   const found = statSync(real, { throwIfNoEntry: false });
@@ -67,13 +73,13 @@ function setUp(volume: VolumeSpec, pod: StaticPod, tree: FileTree): string {
       }
       break;
     default:
-      // nobody checks: the container runtime makes a folder of what is not there
+      // No type check: the container runtime creates a missing path as a directory.
       if (found === undefined) mkdirSync(real, { recursive: true });
   }
   return path;
 }
 
-/** @param volumes as set up */
+/** @param volumes from `setUpVolumes` */
 export function mountsOf(spec: ContainerSpec, volumes: ReadonlyMap<string, string>, tree: FileTree): Mount[] {
   return spec.mounts.map(({ volume, path, subPath }) => ({
     path,

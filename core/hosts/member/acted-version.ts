@@ -1,15 +1,18 @@
 /**
- * Which etcd a program file of a host stands for. All of them are the same program; one whose text names a version goes by it, so that
- * rolling upgrades and downgrades can be practised by putting another file in its place.
+ * Finds the etcd version that a program file on a host declares. All such files run the same program, which emulates
+ * the version named in the file. This lets users practice rolling upgrades and downgrades by replacing the file.
  */
 import { readFileSync, statSync } from "node:fs";
 import { VERSION_VARIABLE } from "../../base/platform/etcd-versions.ts";
 import type { HostFiles } from "../../userland/world.ts";
 
-/** a program file of a lab is a few lines */
+/** A lab's program files are only a few lines long. */
 const BYTES_MAX = 4096;
 
-/** @param program the first word of a command line @returns undefined: its file names none */
+/**
+ * @param program the first word of a command line
+ * @returns undefined if the file names no version
+ */
 export function actedVersion(program: string, tree: HostFiles): string | undefined {
   const text = program.includes("/")
     ? textOf(program, tree)
@@ -23,6 +26,6 @@ function textOf(name: string, tree: HostFiles): string {
     const info = statSync(path, { throwIfNoEntry: false });
     return info?.isFile() === true && info.size <= BYTES_MAX ? readFileSync(path, "utf8") : "";
   } catch {
-    return ""; // a link that leads in a circle, say: /usr/bin has the program all the same
+    return ""; // For example a symlink loop. The program is still available in /usr/bin.
   }
 }

@@ -1,3 +1,4 @@
+/** Tests the translation of etcd command lines and config files to real paths. */
 import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

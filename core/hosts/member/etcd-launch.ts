@@ -1,6 +1,7 @@
 /**
- * From an etcd command line as a host's user writes it to one that works on this machine: paths of the host become real
- * ones, in flags, environment and config file. URLs stay as they are; the member looks them up in its host's book.
+ * Translates an etcd command line typed on a simulated host into one that works on the real computer: host paths in
+ * flags, environment and config file become real paths. URLs are unchanged; the member resolves them in its host's
+ * address book.
  */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
@@ -9,7 +10,7 @@ import type { HostFiles } from "../../userland/world.ts";
 import { accessSync, constants } from "../../base/platform/permissions/fs.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
-/** Flags of etcd whose value is a path. */
+/** etcd flags whose value is a path. */
 const PATH_FLAGS = new Set([
   "data-dir",
   "wal-dir",
@@ -33,20 +34,20 @@ const PATH_FLAGS = new Set([
 /** A list of options, of which `pub-key` and `priv-key` are paths. */
 const AUTH_TOKEN = "auth-token";
 
-/** Lists whose items are paths, or one of these words. */
+/** Flags whose value is a list of paths and keywords. */
 const LOG_OUTPUTS: ReadonlySet<string> = new Set(["log-outputs", "log-output"]);
 const OUTPUT_WORDS: ReadonlySet<string> = new Set(["", "default", "stdout", "stderr", "systemd/journal"]);
 
 export interface EtcdCommand {
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
-  /** the config file as it was named; undefined: there is none */
+  /** the config file path as given; undefined if there is none */
   readonly config: string | undefined;
 }
 
 /**
  * @param cwd as the host sees it
- * @param configCopy real path for the config file with real paths in it
+ * @param configCopy the real path at which to write the translated config file
  */
 export function realCommand(
   args: readonly string[],
@@ -71,7 +72,7 @@ export function realCommand(
         `--${name}=${name === "config-file" ? realConfig(value, tree, cwd, configCopy) : realValue(name, value, tree, cwd)}`,
       );
   }
-  // the playbook's ETCDCTL_API=2 works on every member of a lab, unless its command line says otherwise
+  // Enable the v2 API unless the command line sets it, so that ETCDCTL_API=2 from older tutorials works.
   const says = (name: string): boolean =>
     flagOf(args, name) !== undefined || `ETCD_${name.toUpperCase().replaceAll("-", "_")}` in env;
   if (!says("enable-v2") && !says("config-file")) real.push("--enable-v2=true");
@@ -84,7 +85,7 @@ export function realCommand(
   return { args: real, env: realEnv, config: flagOf(args, "config-file") ?? env["ETCD_CONFIG_FILE"] };
 }
 
-/** The value of a flag on a command line, "" where it has none; undefined: it is not there. */
+/** A flag's value on a command line: "" if it has no value, undefined if the flag is absent. */
 function flagOf(args: readonly string[], name: string): string | undefined {
   for (let at = 0; at < args.length; at++) {
     const match = new RegExp(`^--?${name}(?:=(.*))?$`, "s").exec(args[at]!);
@@ -95,7 +96,7 @@ function flagOf(args: readonly string[], name: string): string | undefined {
 
 const hasPaths = (flag: string): boolean => PATH_FLAGS.has(flag) || LOG_OUTPUTS.has(flag) || flag === AUTH_TOKEN;
 
-/** The value of a flag that has paths, with real ones. */
+/** Translates the paths in a flag's value to real paths. */
 function realValue(flag: string, value: string, tree: HostFiles, cwd: string): string {
   if (flag === AUTH_TOKEN) return value.replace(/(?<=,(?:pub|priv)-key=)[^,]+/g, (path) => tree.real(path, cwd));
   if (!LOG_OUTPUTS.has(flag)) return realPath(value, tree, cwd);
@@ -113,7 +114,7 @@ function realOutput(value: string, tree: HostFiles, cwd: string): string {
   return OUTPUT_WORDS.has(value.trim()) ? value : tree.real(value.trim(), cwd);
 }
 
-/** A config file that cannot be read is left to etcd, which says what is wrong with it. */
+/** An unreadable config file is passed on unchanged, so that etcd reports the error. */
 function realConfig(value: string, tree: HostFiles, cwd: string, copy: string): string {
   const source = tree.real(value, cwd);
   let text: string;
@@ -126,7 +127,7 @@ function realConfig(value: string, tree: HostFiles, cwd: string, copy: string): 
   const config = parseConfig(text);
   if (config === undefined) return source;
   mkdirSync(dirname(copy), { recursive: true });
-  // JSON is YAML too, and a member reads it without a YAML parser
+  // JSON is valid YAML, and a member can read it without loading a YAML parser.
   writeFileSync(
     copy,
     `${JSON.stringify({ ...withRealPaths(config, tree, cwd), "enable-v2": config["enable-v2"] ?? true }, null, 2)}\n`,
@@ -136,7 +137,9 @@ function realConfig(value: string, tree: HostFiles, cwd: string, copy: string): 
 
 type Config = Readonly<Record<string, unknown>>;
 
-/** Config files by their text, those read last: each start asks several times, and reading YAML takes longer than all else here. */
+/**
+ * Recently parsed config files, by text. Each start reads the file several times, and parsing YAML dominates the cost.
+ */
 const read = new Map<string, Config | undefined>();
 const READ_MAX = 16;
 
@@ -163,7 +166,7 @@ function isConfig(value: unknown): value is Config {
 
 function withRealPaths(config: Config, tree: HostFiles, cwd: string): Config {
   const real = (name: string, value: unknown): unknown => {
-    // in the block discovery-config they are cert, key and cacert
+    // In the discovery-config section they are named cert, key and cacert.
     if (typeof value === "string" && (hasPaths(name) || PATH_FLAGS.has(`discovery-${name}`)))
       return realValue(name, value, tree, cwd);
     if (LOG_OUTPUTS.has(name) && Array.isArray(value))
@@ -173,7 +176,10 @@ function withRealPaths(config: Config, tree: HostFiles, cwd: string): Config {
   return Object.fromEntries(Object.entries(config).map(([name, value]) => [name, real(name, value)]));
 }
 
-/** All that a command line, its environment and its config file say, by flag; the file, where there is one, has the only word (etcd's rule). */
+/**
+ * The settings from a command line, its environment and its config file, by flag. As in etcd, a config file overrides
+ * all flags and variables.
+ */
 export function settingsOf(
   args: readonly string[],
   env: Readonly<Record<string, string>>,
@@ -201,7 +207,7 @@ export function settingsOf(
   );
 }
 
-/** Settings whose paths are those of a container, with the host's own paths. */
+/** Translates container paths in settings to host paths. */
 export function settingsSeenFrom(
   settings: ReadonlyMap<string, string>,
   tree: HostFiles,
@@ -215,7 +221,7 @@ export function settingsSeenFrom(
   );
 }
 
-/** The data folder that this command line leads to, as the host sees it. */
+/** The data directory that this command line selects, as a host path. */
 export function dataDirectoryOf(
   args: readonly string[],
   env: Readonly<Record<string, string>>,

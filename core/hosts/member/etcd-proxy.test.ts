@@ -1,3 +1,4 @@
+/** Tests the command lines of `etcd gateway` and `etcd grpc-proxy`. */
 import { tmpdir } from "node:os";
 import { describe, expect, it } from "vitest";
 import { isProxy, proxyPort, realProxyArgs } from "./etcd-proxy.ts";

@@ -1,6 +1,6 @@
 /**
- * `etcd gateway` and `etcd grpc-proxy` on a host: programs of their own, which are no member. The lab shows them among the host's
- * processes, and a unit that runs one is ready when it says that it proxies.
+ * Runs `etcd gateway` and `etcd grpc-proxy` on a host. They are not members, but appear in the host's process table. A
+ * unit that runs one is ready once the proxy logs that it is serving.
  */
 import { HOST_ADDRESSES, type HostAddresses } from "../../base/probe/channel.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
@@ -11,7 +11,7 @@ import type { RunningService, ServiceEnd } from "../units/service-runner.ts";
 
 export interface EtcdProxyStart {
   readonly program: string;
-  /** "gateway" or "grpc-proxy", and what follows */
+  /** "gateway" or "grpc-proxy", and its arguments */
   readonly args: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
   /** as the host sees it */
@@ -34,14 +34,17 @@ const PATH_FLAGS: ReadonlySet<string> = new Set([
   "data-dir",
 ]);
 const DEFAULT_PORT = 23_790;
-/** What either logs when clients are served. */
+/** What each logs when it starts serving clients. */
 const SERVES = /ready to proxy client requests|started gRPC proxy/;
 
 export function isProxy(args: readonly string[]): boolean {
   return args[0] === "gateway" || args[0] === "grpc-proxy";
 }
 
-/** Flags whose value is a path of the host get the real one; addresses stay, since the program looks them up in its host's book. */
+/**
+ * Translates path flags to real paths. Addresses are unchanged, because the program resolves them in the host's address
+ * book.
+ */
 export function realProxyArgs(args: readonly string[], tree: HostFiles, cwd: string): string[] {
   const real: string[] = [];
   for (let at = 0; at < args.length; at++) {
@@ -53,7 +56,7 @@ export function realProxyArgs(args: readonly string[], tree: HostFiles, cwd: str
   return real;
 }
 
-/** Where it listens for clients. */
+/** The port on which it listens for clients. */
 export function proxyPort(args: readonly string[]): number {
   const at = args.findIndex((word) => /^--?listen-addr(=|$)/.test(word));
   const port = /:(\d+)$/.exec(args[at]?.includes("=") === true ? args[at]! : (args[at + 1] ?? ""))?.[1];
@@ -102,7 +105,7 @@ export class EtcdProxy implements RunningService {
   }
 
   stop(graceMs: number): void {
-    // it has been asked already, and has its time
+    // It is already stopping; let its grace period run.
     if (this.killTimer !== undefined && graceMs > 0) return;
     this.killTimer = endProcess(this.process, graceMs, this.start.clock);
   }

@@ -1,4 +1,4 @@
-/** An etcd process of a host, whoever asked for it: the service manager, or a user who typed `etcd`. */
+/** An etcd process on a host, started by the service manager, the kubelet or a user in a shell. */
 import { HOST_ADDRESSES, type HostAddresses, type LabWord, type MemberWord } from "../../base/probe/channel.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { realCommand } from "./etcd-launch.ts";
@@ -10,20 +10,20 @@ import { asUser, type User } from "../../base/platform/permissions/user.ts";
 import { Owners } from "../../base/platform/permissions/owners.ts";
 
 export interface EtcdStart {
-  /** as it was called: /usr/local/bin/etcd */
+  /** as invoked, such as /usr/local/bin/etcd */
   readonly name: string;
   readonly program: string;
   readonly args: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
   /** as the host sees it */
   readonly cwd: string;
-  /** the host's files, or those that a container sees */
+  /** the host's file system, or a container's */
   readonly tree: HostFiles;
   readonly user: User;
   readonly addresses: HostAddresses;
-  /** the member answers its clients, however they are let in */
+  /** Whether the member serves clients, using whichever TLS settings it requires. */
   readonly isHealthy: (timeoutMs: number) => Promise<boolean>;
-  /** real path where a config file with real paths may be written */
+  /** the real path at which a translated config file may be written */
   readonly configCopy: string;
   readonly clock: Clock;
   readonly spawnMember: SpawnMember;
@@ -58,7 +58,7 @@ export class EtcdService implements RunningService {
       },
       cwd: start.tree.real(start.cwd),
     });
-    // its log names the program and the file as whoever started it does
+    // Its log must show the program and the config file as the user typed them.
     const written = [
       [start.program, start.name],
       ...(command.config === undefined ? [] : [[start.configCopy, command.config] as const]),
@@ -103,7 +103,7 @@ export class EtcdService implements RunningService {
   }
 
   stop(graceMs: number): void {
-    // it has been asked already, and has its time
+    // It is already stopping; let its grace period run.
     if (this.killTimer !== undefined && graceMs > 0) return;
     this.killTimer = endProcess(this.process, graceMs, this.start.clock, () => (this.overdue = true));
   }
@@ -112,7 +112,7 @@ export class EtcdService implements RunningService {
     return this.process.kill(signal);
   }
 
-  /** For members that say nothing on the channel; stays pending when the process ends first. */
+  /** For members that do not use the control channel. Stays pending if the process exits first. */
   private async pollHealth(): Promise<void> {
     for (let count = 0; ; count++) {
       if (!this.over && (await this.start.isHealthy(1000))) return;
@@ -122,7 +122,7 @@ export class EtcdService implements RunningService {
   }
 }
 
-/** Output as journal lines. */
+/** Splits output into journal lines. */
 export function toJournal(log: (text: string) => void): (data: Buffer, stream: "out" | "err") => void {
   const cutters = { out: new LineCutter(log), err: new LineCutter(log) };
   return (data, stream) => cutters[stream].add(data);

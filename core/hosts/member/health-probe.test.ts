@@ -1,3 +1,4 @@
+/** Tests the timeout of the health probe. */
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { expect, it, onTestFinished } from "vitest";

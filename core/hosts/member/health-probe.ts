@@ -1,4 +1,7 @@
-/** Asks a member's /health over HTTP: true when it has a leader and answers linearizable reads. Any etcd can be asked. */
+/**
+ * Checks a member's /health endpoint over HTTP: true if it has a leader and serves linearizable reads. Works with any
+ * etcd.
+ */
 import { Agent, get } from "node:http";
 import type { AddressBook } from "../../base/platform/address-book.ts";
 import { type SecureTarget, TlsAgent } from "../../base/tls/tls-agent.ts";

@@ -1,4 +1,7 @@
-/** What is known of a host's member: of the process that runs or ran last, and what it has told on its channel. Of any other etcd there, only that it runs. */
+/**
+ * Tracks a host's member: its current or last process, and what it reported on its control channel. Other etcd
+ * processes on the host are tracked only as running processes.
+ */
 import type { Clock } from "../../base/platform/clock.ts";
 import type { LabWord } from "../../base/probe/channel.ts";
 import type { ImpossibleFaults, MemberView, ProcessState, RaftView } from "../../contract/state.ts";
@@ -13,33 +16,33 @@ import type { EtcdService } from "./etcd-service.ts";
 interface HostMemberOptions {
   readonly files: HostTree;
   readonly clock: Clock;
-  /** what the member wrote last */
+  /** The member's last log line. */
   readonly lastLine: () => string;
   readonly onChange: () => void;
   readonly onProcess: (state: ProcessState, text: string) => void;
 }
 
 interface Launch extends Pick<Required<ProcessRow>, "command" | "environment" | "user" | "ports" | "startedAt"> {
-  /** its flags, as command line, environment and file say them, with paths as the host sees them */
+  /** Its settings from the command line, environment and config file, with host paths. */
   readonly settings: ReadonlyMap<string, string>;
 }
 
 export class HostMember {
-  /** "" until the member has told it */
+  /** "" until the member reports it */
   id = "";
   private clusterId = "";
   private service: EtcdService | undefined;
-  /** the same, and still when it has ended: its last words may come later */
+  /** Like `service`, but kept after the process exits, because its last messages may arrive later. */
   private adopted: EtcdService | undefined;
   private launch: Launch | undefined;
-  /** every etcd that runs here, the member too */
+  /** Every etcd running on this host, including the member. */
   private readonly running = new Map<EtcdService, Launch>();
   private state: ProcessState = "stopped";
   private stateSince: number;
   private failure = "";
   private raft: RaftView | null = null;
   private expired = 0;
-  /** it has told something on its channel */
+  /** It has sent a message on its control channel. */
   private told = false;
   private noCertificate: string;
   private impossible: { readonly key: string; readonly faults: ImpossibleFaults } | undefined;
@@ -56,7 +59,7 @@ export class HostMember {
   get hasRun(): boolean {
     return this.launch !== undefined;
   }
-  /** it runs and listens to the lab's words */
+  /** It is running and accepts the lab's control messages. */
   get hears(): boolean {
     return this.runs && this.told;
   }
@@ -67,22 +70,22 @@ export class HostMember {
     return this.service?.pid;
   }
 
-  /** undefined when none runs */
+  /** undefined if it is not running */
   get ports(): readonly number[] | undefined {
     return this.runs ? this.launch?.ports : undefined;
   }
 
-  /** Its flags when it was started; undefined when none runs. */
+  /** Its settings at startup; undefined if it is not running. */
   get settings(): ReadonlyMap<string, string> | undefined {
     return this.runs ? this.launch?.settings : undefined;
   }
 
-  /** Of the etcd that was started last, or why there are none to speak of. */
+  /** The certificates of the etcd started last, or the reason why there are none. */
   get certificates(): CertificateFiles | string {
     return certificateFiles(this.launch?.settings ?? new Map(), this.options.files);
   }
 
-  /** The same object as long as nothing about it is new. */
+  /** Returns the same object until something changes. */
   get impossibleFaults(): ImpossibleFaults {
     const { runs, noCertificate } = this;
     const deaf = this.state === "running" && !this.told;
@@ -114,18 +117,18 @@ export class HostMember {
     );
   }
 
-  /** The etcd of this number, unless it is the member. */
+  /** The etcd with this PID, unless it is the member. */
   neighbour(pid: number | undefined): EtcdService | undefined {
     return [...this.running.keys()].find((service) => service !== this.service && service.pid === pid);
   }
 
-  /** An etcd has been started here. */
+  /** Registers an etcd that was started on this host. */
   add(service: EtcdService, launch: Launch): void {
     this.running.set(service, launch);
     void service.ended.then(() => this.running.delete(service));
   }
 
-  /** This one is the member from now on. */
+  /** Makes this process the host's member. */
   adopt(service: EtcdService): void {
     this.service = this.adopted = service;
     this.launch = this.running.get(service);
@@ -143,7 +146,7 @@ export class HostMember {
     });
   }
 
-  /** A word came on the channel of this one. @returns whether it is the member's */
+  /** Records a message on this process's control channel. @returns whether the process is the member */
   heard(service: EtcdService): boolean {
     if (service !== this.adopted) return false;
     this.told = true;
@@ -171,7 +174,7 @@ export class HostMember {
     this.service?.send(word);
   }
 
-  /** @returns false when none runs */
+  /** @returns false if it is not running */
   signal(signal: NodeJS.Signals): boolean {
     if (this.service?.signal(signal) !== true) return false;
     if (signal === "SIGSTOP") this.turn("paused");
@@ -179,7 +182,7 @@ export class HostMember {
     return true;
   }
 
-  /** Its neighbours too. @param graceMs how long each may take; 0 kills at once */
+  /** Stops the member and any other etcd on the host. @param graceMs the grace period for each; 0 kills immediately */
   async end(graceMs: number): Promise<void> {
     const services = [...this.running.keys()];
     for (const service of services) service.stop(graceMs);
@@ -193,7 +196,7 @@ export class HostMember {
 
   private sawEnd(end: ServiceEnd): void {
     if (end.signal === "SIGKILL") {
-      this.failure = end.overdue === true ? "it had not ended in time when it was asked to" : "";
+      this.failure = end.overdue === true ? "it did not exit within its grace period" : "";
       this.turn("killed");
     } else if (end.failure === "" && (end.code === 0 || end.signal === "SIGTERM" || end.signal === "SIGINT"))
       this.turn("stopped");

@@ -1,6 +1,6 @@
 /**
- * The certificates of a lab with TLS: an authority that belongs to the lab, and for each host, under /etc/etcd/pki, one that
- * serves clients, one that speaks with peers in both directions, and one for clients on that host.
+ * The etcd certificates of a lab with TLS: the lab's CA and, in /etc/etcd/pki on each host, a serving certificate, a
+ * peer certificate (server and client), and a certificate for local clients.
  */
 import { createPublicKey, X509Certificate } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -12,36 +12,36 @@ import { type HostAddress, namesOf } from "../addresses.ts";
 import type { HostFiles } from "../../userland/world.ts";
 import type { Flavour } from "../../contract/labs.ts";
 
-const PKI_FOLDER = "/etc/etcd/pki";
+const PKI_DIRECTORY = "/etc/etcd/pki";
 /** paths on every host */
 export const PKI = {
-  ca: `${PKI_FOLDER}/ca.crt`,
-  /** on every host, as kubeadm has it on every control plane node: certificates can be renewed by hand */
-  caKey: `${PKI_FOLDER}/ca.key`,
-  serverCert: `${PKI_FOLDER}/server.crt`,
-  serverKey: `${PKI_FOLDER}/server.key`,
-  peerCert: `${PKI_FOLDER}/peer.crt`,
-  peerKey: `${PKI_FOLDER}/peer.key`,
-  clientCert: `${PKI_FOLDER}/client.crt`,
-  clientKey: `${PKI_FOLDER}/client.key`,
+  ca: `${PKI_DIRECTORY}/ca.crt`,
+  /** On every host, as kubeadm does on control-plane nodes, so that certificates can be renewed manually. */
+  caKey: `${PKI_DIRECTORY}/ca.key`,
+  serverCert: `${PKI_DIRECTORY}/server.crt`,
+  serverKey: `${PKI_DIRECTORY}/server.key`,
+  peerCert: `${PKI_DIRECTORY}/peer.crt`,
+  peerKey: `${PKI_DIRECTORY}/peer.key`,
+  clientCert: `${PKI_DIRECTORY}/client.crt`,
+  clientKey: `${PKI_DIRECTORY}/client.key`,
 } as const;
 
-/** Where a host has etcd's certificates, and who its clients' one says one is. */
+/** The paths of etcd's certificates on a host, and the common name of its client certificate. */
 export type EtcdPkiPaths = { readonly [K in keyof typeof PKI]: string } & { readonly clientName: string };
 
 const SYSTEMD_PATHS: EtcdPkiPaths = { ...PKI, clientName: "etcd-client" };
 
-const KUBEADM_FOLDER = "/etc/kubernetes/pki/etcd";
+const KUBEADM_DIRECTORY = "/etc/kubernetes/pki/etcd";
 /** kubeadm's (cmd/kubeadm/app/phases/certs/certlist.go) */
 const KUBEADM_ETCD_PKI: EtcdPkiPaths = {
-  ca: `${KUBEADM_FOLDER}/ca.crt`,
-  caKey: `${KUBEADM_FOLDER}/ca.key`,
-  serverCert: `${KUBEADM_FOLDER}/server.crt`,
-  serverKey: `${KUBEADM_FOLDER}/server.key`,
-  peerCert: `${KUBEADM_FOLDER}/peer.crt`,
-  peerKey: `${KUBEADM_FOLDER}/peer.key`,
-  clientCert: `${KUBEADM_FOLDER}/healthcheck-client.crt`,
-  clientKey: `${KUBEADM_FOLDER}/healthcheck-client.key`,
+  ca: `${KUBEADM_DIRECTORY}/ca.crt`,
+  caKey: `${KUBEADM_DIRECTORY}/ca.key`,
+  serverCert: `${KUBEADM_DIRECTORY}/server.crt`,
+  serverKey: `${KUBEADM_DIRECTORY}/server.key`,
+  peerCert: `${KUBEADM_DIRECTORY}/peer.crt`,
+  peerKey: `${KUBEADM_DIRECTORY}/peer.key`,
+  clientCert: `${KUBEADM_DIRECTORY}/healthcheck-client.crt`,
+  clientKey: `${KUBEADM_DIRECTORY}/healthcheck-client.key`,
   clientName: "kube-etcd-healthcheck-client",
 };
 
@@ -59,7 +59,7 @@ export class LabPki {
     private readonly now: () => number,
   ) {}
 
-  /** The one in the lab's folder; made where there is none yet. */
+  /** Opens the CA in the lab directory, creating it if necessary. */
   static open(labFolder: string, now: () => number, flavour: Flavour = "systemd"): LabPki {
     const folder = join(labFolder, "pki");
     const [cert, key] = [join(folder, "ca.crt"), join(folder, "ca.key")];
@@ -80,20 +80,20 @@ export class LabPki {
     writeFileSync(tree.real(paths.caKey), this.authority.keyPem, { mode: 0o600 });
     const hosts = [...namesOf(host.host), "localhost", host.address, "127.0.0.1"];
     const both = ["server", "client"] as const;
-    // the server's certificate asks, too: etcd's gateway dials its own port with it
+    // The serving certificate also needs client auth: etcd's gRPC gateway uses it to dial its own port.
     this.write(tree, paths.serverCert, paths.serverKey, { name: host.host, hosts, usages: both });
     this.write(tree, paths.peerCert, paths.peerKey, { name: host.host, hosts, usages: both });
     this.issueClient(tree, paths.clientCert, paths.clientKey, paths.clientName);
   }
 
-  /** A certificate for somebody who asks this authority's etcd. */
+  /** Issues a client certificate for an etcd that trusts this CA. */
   issueClient(tree: HostFiles, certPath: string, keyPath: string, name: string): void {
     this.write(tree, certPath, keyPath, { name, hosts: [], usages: ["client"] });
   }
 
   /**
-   * Makes those certificates of a host that are still this authority's good for an address that it has got since: the
-   * same key, the same days, one name more. What the user put in their place stays.
+   * Adds a host's new address to its certificates that this CA signed, keeping their keys and validity. Certificates
+   * that the user replaced are not changed.
    */
   readdress(tree: HostFiles, address: string): void {
     const authorities = [this.authority, authorityOn(tree, KUBEADM_ETCD_PKI.ca)].filter((one) => one !== undefined);
@@ -121,9 +121,9 @@ export class LabPki {
 }
 
 /**
- * A certificate with one name more: the same key, the same days, the same uses. What is there and is not this authority's stays, and
- * so does what is good for that address already.
- * @param path real
+ * Reissues a certificate with one more address, and the same key, validity and usages. Does nothing if another CA
+ * signed it or it already covers the address.
+ * @param path a real path
  */
 export function reissue(authority: Authority, path: string, address: string): void {
   const known = readCertificate(path);
@@ -139,7 +139,7 @@ export function reissue(authority: Authority, path: string, address: string): vo
   replaceFile(path, certificate);
 }
 
-/** One that kubeadm has made on a host, with its key beside it; undefined where there is no such. */
+/** A CA that kubeadm created on a host, with its key next to it; undefined if there is none. */
 export function authorityOn(tree: HostFiles, certPath: string): Authority | undefined {
   try {
     return Authority.of(
@@ -151,10 +151,10 @@ export function authorityOn(tree: HostFiles, certPath: string): Authority | unde
   }
 }
 
-/** extendedKeyUsage clientAuth (RFC 5280, 4.2.1.12); node calls extended uses keyUsage */
+/** extendedKeyUsage clientAuth (RFC 5280, 4.2.1.12). Node.js calls extended usages `keyUsage`. */
 const CLIENT_USAGE = "1.3.6.1.5.5.7.3.2";
 
-/** undefined: there is none, or what is there is no certificate, which etcd itself will say */
+/** undefined if the file is missing or is not a certificate, which etcd itself will report. */
 function readCertificate(path: string): X509Certificate | undefined {
   if (!existsSync(path)) return undefined;
   try {

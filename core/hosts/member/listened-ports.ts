@@ -1,9 +1,12 @@
-/** On which ports an etcd listens: by them the host's member is told from another etcd beside it, such as one for events or for a look into a snapshot. */
+/**
+ * The ports on which an etcd listens. They distinguish the host's member from another etcd on the host, such as one for
+ * Kubernetes events or for inspecting a snapshot.
+ */
 import type { HostAddress } from "../addresses.ts";
 
 type OwnPorts = Pick<HostAddress, "clientPort" | "peerPort">;
 
-/** Those for clients first. @param settings flags by name */
+/** Client ports come first. @param settings flags by name */
 export function listenedPorts(settings: ReadonlyMap<string, string>, own: OwnPorts): number[] {
   const of = (flag: string, usual: number): number[] => {
     const urls = settings.get(flag);
@@ -12,7 +15,7 @@ export function listenedPorts(settings: ReadonlyMap<string, string>, own: OwnPor
   return [...new Set([...of("listen-client-urls", own.clientPort), ...of("listen-peer-urls", own.peerPort)])];
 }
 
-/** One of them is where the lab, or the other members, look for this host's. */
+/** Whether the ports include one at which the lab or the other members expect this host's member. */
 export function areMembers(ports: readonly number[], own: OwnPorts): boolean {
   return ports.includes(own.clientPort) || ports.includes(own.peerPort);
 }

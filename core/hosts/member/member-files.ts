@@ -1,4 +1,4 @@
-/** What a new host is told about its member: etcd's configuration, its unit, and what a login shell exports. */
+/** Generates a new host's files for its member: etcd's configuration, its unit, and the login shell's exports. */
 import { type HostAddress } from "../addresses.ts";
 import { type FlagStyle, LAB_USERS, LEARNERS_MAX } from "../../contract/labs.ts";
 import { PKI } from "./lab-pki.ts";
@@ -9,15 +9,15 @@ export const PROFILE_FILE = "/etc/profile.d/etcdctl.sh";
 
 export interface MemberPlan {
   readonly own: HostAddress;
-  /** what initial-cluster names */
+  /** the hosts listed in initial-cluster */
   readonly cluster: readonly HostAddress[];
-  /** existing: it joins a cluster that is there */
+  /** "existing" if it joins a running cluster */
   readonly state: "new" | "existing";
   readonly tls: boolean;
   readonly flags: FlagStyle;
-  /** what its host has installed */
+  /** the version installed on its host */
   readonly etcd: EtcdMinor;
-  /** learners of the whole lab */
+  /** the number of learners in the lab */
   readonly learners: number;
 }
 
@@ -29,7 +29,7 @@ export function peerUrlOf(host: HostAddress, tls = false): string {
   return `http${tls ? "s" : ""}://${host.address}:${host.peerPort}`;
 }
 
-/** Settings under etcd's own names, in the order in which people write them. */
+/** Settings under etcd's names, in the conventional order. */
 function settingsOf({ own, cluster, state, tls }: MemberPlan): [string, string][] {
   return [
     ["name", own.host],
@@ -67,16 +67,16 @@ const TLS_FLAGS: readonly [string, string][] = [
   ["peer-client-cert-auth", ""],
 ];
 
-/** The configuration file; undefined where the flags stand in the unit. */
+/** The config file; undefined if the flags are in the unit. */
 export function etcdConfig(plan: MemberPlan): string | undefined {
   if (plan.flags === "3.4") return undefined;
   const lines = settingsOf(plan).map(([name, value]) => `${name}: ${value}\n`);
-  // etcd allows one learner at a time unless it is told otherwise
+  // etcd allows only one learner by default.
   const learners = plan.learners > 1 ? `max-learners: ${LEARNERS_MAX}\n` : "";
   return `# etcd on ${plan.own.host}. After a change: systemctl restart etcd\n${lines.join("")}${learners}enable-v2: true\n${plan.tls ? TLS_FILES : ""}`;
 }
 
-/** Flags as 3.4 had them: what 3.6 calls --feature-gates=InitialCorruptCheck=true was experimental then. */
+/** Flags as in 3.4, where 3.6's --feature-gates=InitialCorruptCheck=true was an experimental flag. */
 const OLD_FLAGS: readonly [string, string][] = [
   ["enable-v2=true", ""],
   ["logger", "zap"],
@@ -99,7 +99,7 @@ After=network-online.target
 [Service]
 Type=notify
 ExecStart=${command}
-# Restart=always is usual at work. Here a member that was killed stays down until you start it, so that you can look.
+# Restart=always is usual in production. Here a killed member stays down until you start it, so you can inspect it.
 Restart=no
 LimitNOFILE=65536
 
@@ -109,13 +109,13 @@ WantedBy=multi-user.target
 }
 
 /**
- * What a login shell exports, so that a plain `etcdctl get` works, as where people work. No endpoints: 127.0.0.1:2379 is
- * etcdctl's own choice, and one that is exported could not be given as a flag any more. undefined: nothing needs to be said.
+ * The login shell's exports, so that a plain `etcdctl get` works; undefined if none are needed. Endpoints are not
+ * exported: 127.0.0.1:2379 is etcdctl's default, and an exported value would conflict with the flag.
  */
 export function profile(tls: boolean, auth: boolean): string | undefined {
   if (!tls && !auth) return undefined;
   const lines = [
-    "# Read by every login shell. etcdctl refuses what is given twice: before --cacert, say `unset ETCDCTL_CACERT`.",
+    "# Read by every login shell. etcdctl rejects a flag that is also set here: run `unset ETCDCTL_CACERT` before using --cacert.",
     ...(tls
       ? [
           `export ETCDCTL_CACERT=${PKI.ca}`,

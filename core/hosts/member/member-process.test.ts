@@ -1,3 +1,4 @@
+/** Tests the spawning of member processes. */
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { spawnNodeMember } from "./member-process.ts";

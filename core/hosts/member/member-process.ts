@@ -1,25 +1,28 @@
-/** Starting a member as a process of its own. Tests hand in another way to do it; the lab sees no difference. */
+/** Spawns a member as a separate process. Tests can inject another `SpawnMember`. */
 import { type ChildProcess, type Serializable, spawn } from "node:child_process";
 import { nodeFlagsOf } from "./node-flags.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { LabWord, MemberWord, SignalWord } from "../../base/probe/channel.ts";
 
 export interface MemberSpawn {
-  /** the etcd program: a bundle for node, or any executable */
+  /** the etcd program: a Node.js bundle, or any executable */
   readonly program: string;
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   readonly cwd: string;
 }
 
-/** @typeParam Order what the lab says to it, Word what it says to the lab: a member's, unless it is another program */
+/**
+ * @typeParam Order messages from the lab to the process; a member's by default
+ * @typeParam Word messages from the process to the lab; a member's by default
+ */
 export interface MemberProcess<Order = LabWord, Word = MemberWord> {
-  /** undefined when it could not be started; onExit tells why */
+  /** undefined if it could not be started; onExit reports why */
   readonly pid: number | undefined;
   send(order: Order): void;
   onWord(listener: (word: Word) => void): void;
   onOutput(listener: (data: Buffer, stream: "out" | "err") => void): void;
-  /** once; `failure` when it never ran */
+  /** Called once. `failure` is set if the process never ran. */
   onExit(listener: (code: number | null, signal: string | null, failure?: string) => void): void;
   kill(signal: NodeJS.Signals): boolean;
 }
@@ -27,8 +30,8 @@ export interface MemberProcess<Order = LabWord, Word = MemberWord> {
 export type SpawnMember = <Order = LabWord, Word = MemberWord>(options: MemberSpawn) => MemberProcess<Order, Word>;
 
 /**
- * This process's environment without what a program of the lab must not inherit. Its programs take certificate authorities from the
- * system's file, as etcd does, so node's own addition to them would only cost each start some 40 ms.
+ * This process's environment, without the variables that lab programs must not inherit. Like etcd, they read CAs from
+ * the system's file, so Node.js's extra CAs would only add about 40 ms to each start.
  */
 export function cleanEnvironment(): Record<string, string> {
   const env: Record<string, string> = {};
@@ -42,12 +45,12 @@ export function cleanEnvironment(): Record<string, string> {
   return env;
 }
 
-/** V8's threads share one arena of the C library, which would keep for each of them what its compiler once needed: some 15 MB. */
+/** Makes V8's threads share one malloc arena. Otherwise each arena retains the compiler's peak memory, about 15 MB. */
 const MEMORY = { MALLOC_ARENA_MAX: "1" };
 
 /**
- * In the desktop app this process's program is Electron, which is plain node with this word. Its utility processes would lose what a
- * program writes last, which is why it has ended.
+ * In the desktop app the executable is Electron, which this variable turns into plain Node.js. Electron's utility
+ * processes would lose a program's last output, which explains why it exited.
  */
 const AS_NODE = process.versions["electron"] === undefined ? {} : { ELECTRON_RUN_AS_NODE: "1" };
 
@@ -58,15 +61,15 @@ export const spawnNodeMember: SpawnMember = <Order, Word>(options: MemberSpawn):
     cwd: options.cwd,
     env: flags === undefined ? options.env : { ...MEMORY, ...AS_NODE, ...options.env },
     stdio: ["ignore", "pipe", "pipe", "ipc"],
-    // in a session of its own, as a service is: a shell that ends would take its job along, and the kernel ends a group that loses its shell while
-    // one of it stands still
+    // Run in a new session, like a service. Otherwise an exiting shell would kill it with its job, and the kernel would
+    // hang up an orphaned process group that has a stopped process.
     detached: process.platform !== "win32",
     windowsHide: true,
   });
   return new ChildMember(child);
 };
 
-/** Asks a process to end, and ends it when it has not after `graceMs`; 0 ends it at once. @returns the timer of that */
+/** Sends SIGTERM, and SIGKILL after `graceMs`; 0 kills immediately. @returns the kill timer */
 export function endProcess(
   process: Pick<MemberProcess, "kill">,
   graceMs: number,
@@ -77,7 +80,7 @@ export function endProcess(
     process.kill("SIGKILL");
     return undefined;
   }
-  // a stopped process sees no SIGTERM until it goes on
+  // A stopped process does not handle SIGTERM until it is continued.
   process.kill("SIGCONT");
   process.kill("SIGTERM");
   return clock.after(graceMs, () => {
@@ -85,18 +88,25 @@ export function endProcess(
   });
 }
 
-/** Signals that do nothing to a process that runs. */
-const UNHEEDED: ReadonlySet<string> = new Set(["SIGCONT", "SIGCHLD", "SIGPIPE", "SIGURG", "SIGUSR1", "SIGWINCH"]);
+/** Signals that have no effect on a running process. */
+const IGNORED_SIGNALS: ReadonlySet<string> = new Set([
+  "SIGCONT",
+  "SIGCHLD",
+  "SIGPIPE",
+  "SIGURG",
+  "SIGUSR1",
+  "SIGWINCH",
+]);
 
 class ChildMember<Order, Word> implements MemberProcess<Order, Word> {
   private ended = false;
-  /** it has said something on its channel, so it listens there */
+  /** It has sent a message on its control channel, so it also listens there. */
   private hears = false;
-  /** the signal that it was told as a word */
+  /** The signal that was sent to it as a control message. */
   private asked: SignalWord["signal"] | undefined;
 
   constructor(private readonly child: ChildProcess) {
-    // a member that has just died is no news here: onExit tells
+    // Errors from a member that has just died are ignored here; onExit reports the exit.
     child.on("error", () => undefined);
     child.once("message", () => (this.hears = true));
   }
@@ -126,7 +136,7 @@ class ChildMember<Order, Word> implements MemberProcess<Order, Word> {
       told = true;
       listener(code, signal, failure);
     };
-    // on Windows a process that ends itself by a signal seems to have exited with 1
+    // On Windows, a process that kills itself with a signal appears to exit with code 1.
     this.child.on("close", (code, signal) =>
       code === 1 && this.asked !== undefined ? tell(null, this.asked) : tell(code, signal),
     );
@@ -139,10 +149,13 @@ class ChildMember<Order, Word> implements MemberProcess<Order, Word> {
     return !this.ended && (process.platform === "win32" ? this.killOnWindows(signal) : this.child.kill(signal));
   }
 
-  /** There node refuses most signals, and the others end a process on the spot: a leader could not hand over first. */
+  /**
+   * On Windows, Node.js rejects most signals and the rest kill immediately, so a leader could not transfer leadership
+   * first.
+   */
   private killOnWindows(signal: NodeJS.Signals): boolean {
     if (signal === "SIGSTOP" || signal === "SIGTSTP") return false;
-    if (UNHEEDED.has(signal)) return true;
+    if (IGNORED_SIGNALS.has(signal)) return true;
     if (signal !== "SIGTERM" && signal !== "SIGINT") return this.child.kill("SIGKILL");
     if (!this.hears || !this.child.connected) return this.child.kill(signal);
     this.asked ??= signal;

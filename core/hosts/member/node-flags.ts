@@ -1,17 +1,20 @@
-/** What node itself runs, a shell less: scripts, also those whose first lines have a shell say how, as our own programs' do (tools/launcher.mjs). */
+/**
+ * Detects programs that Node.js can run directly, which saves a shell: scripts, including those with a shell preamble
+ * like the lab's own programs (tools/launcher.mjs).
+ */
 import { closeSync, openSync, readSync } from "node:fs";
 
 const HEAD_BYTES = 512;
-/** Electron's TLS is another library, which has no such flag. */
+/** Electron uses a different TLS library, which has no such flag. */
 const NOT_OF_ELECTRON = "--use-openssl-ca";
 
-/** @returns the flags that stand there for node; undefined for any other program */
+/** @returns the Node.js flags in the preamble; undefined for any other program */
 export function nodeFlagsOf(program: string): readonly string[] | undefined {
   let file: number;
   try {
     file = openSync(program, "r");
   } catch {
-    // the attempt to start it will say what is wrong
+    // Starting the program will report the error.
     return undefined;
   }
   const head = Buffer.alloc(HEAD_BYTES);

@@ -1,6 +1,6 @@
 /**
- * cron of a host (cron(8)): once a minute it looks at /var/spool/cron/crontabs, /etc/crontab and /etc/cron.d and runs what is
- * due, in the lab's shell. What a job writes goes to /var/mail, as cron's mail does where a host delivers it itself.
+ * A host's cron daemon (cron(8)). Once a minute it reads /var/spool/cron/crontabs, /etc/crontab and /etc/cron.d, and
+ * runs due jobs in the lab's shell. Job output goes to /var/mail, as with local mail delivery.
  */
 import { appendFileSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
@@ -18,7 +18,7 @@ export interface CronPlace {
   readonly pid: number;
   readonly hostName: string;
   readonly log: (text: string) => void;
-  /** runs a line of shell */
+  /** Runs a shell command line. */
   readonly run: (
     line: string,
     environment: Readonly<Record<string, string>>,
@@ -39,7 +39,7 @@ export class CronDaemon implements RunningService {
   private end!: (end: ServiceEnd) => void;
   private timer: Timer | undefined;
   private readonly running = new Set<RunningService>();
-  /** what was said about files that cannot be read */
+  /** Errors already logged for invalid files. */
   private readonly told = new Set<string>();
 
   constructor(private readonly place: CronPlace) {
@@ -84,7 +84,7 @@ export class CronDaemon implements RunningService {
   }
 
   private inFolder(folder: string, withUser: boolean): CronJob[] {
-    // cron leaves out names with dots: backups of editors and packages
+    // cron ignores names with dots, such as editor and package backups.
     const names = namesAt(this.place.tree, folder).filter((name) => /^[A-Za-z0-9_-]+$/.test(name));
     return names.flatMap((name) =>
       this.inFile(`${folder}/${name}`, withUser).map((job) => (withUser ? job : { ...job, user: name })),
@@ -106,7 +106,7 @@ export class CronDaemon implements RunningService {
 
   private runJob(job: CronJob): void {
     if (this.running.size >= JOBS_MAX) {
-      this.place.log(`(${job.user}) ERROR (more than ${JOBS_MAX} jobs run already) ${job.command}`);
+      this.place.log(`(${job.user}) ERROR (more than ${JOBS_MAX} jobs are already running) ${job.command}`);
       return;
     }
     const user = new Accounts(this.place.tree).login(job.user);

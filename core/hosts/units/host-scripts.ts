@@ -1,6 +1,6 @@
 /**
- * What runs on a host in this process for its units: scripts in the lab's own shell, cron with its jobs, a kubelet. They have process ids of the
- * lab's own making.
+ * A host's services that run inside the lab process: shell scripts, cron and its jobs, and the kubelet. They get
+ * simulated PIDs.
  */
 import type { Clock } from "../../base/platform/clock.ts";
 import type { ProcessRow, ShellHost, ShellWorld } from "../../userland/world.ts";
@@ -16,7 +16,7 @@ export interface HostScriptsOptions {
   readonly host: ShellHost;
   readonly tree: HostTree;
   readonly clock: Clock;
-  /** made after its hosts */
+  /** A function, because the world is created after its hosts. */
   readonly world: () => ShellWorld;
 }
 
@@ -41,7 +41,7 @@ export class HostScripts {
     return this.script(command, command.join(" "), environment, cwd, log, how);
   }
 
-  /** A service of another kind, which is given its process id. */
+  /** Runs any other kind of service, and assigns it a PID. */
   run(command: readonly string[], ports: readonly number[], make: (pid: number) => RunningService): RunningService {
     return this.adopt(make(this.pid()), command.join(" "), "root", ports);
   }
@@ -52,7 +52,7 @@ export class HostScripts {
     );
   }
 
-  /** undefined: no such process */
+  /** @returns undefined if there is no such process */
   signal(pid: number, signal: NodeJS.Signals): boolean | undefined {
     return this.rows.get(pid)?.service.signal(signal);
   }

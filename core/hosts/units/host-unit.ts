@@ -1,4 +1,4 @@
-/** What services and timers of a host have in common for the service manager. */
+/** The interface and helpers that services and timers share. */
 import type { Clock } from "../../base/platform/clock.ts";
 import { type UnitActivity, UnitError, type UnitStatus } from "../../userland/world.ts";
 import type { HostTree } from "../files/host-tree.ts";
@@ -15,42 +15,42 @@ export interface HostUnit {
   readonly wantedBy: readonly string[];
   /** units that are started along with it */
   readonly needs: readonly string[];
-  /** something of it runs or waits */
+  /** It has something running or waiting. */
   readonly busy: boolean;
   readonly source: UnitSource;
   load(source: UnitSource): void;
-  /** @throws UnitError where systemd would not begin to start it */
+  /** @throws UnitError if systemd would refuse to start it */
   check(): void;
-  /** what it knows of itself; enabled and stale are the manager's */
+  /** The unit's own status. The manager adds the omitted fields. */
   status(): Omit<UnitStatus, "enabled" | "stale" | "fileState" | "triggeredBy">;
   start(): Promise<void>;
   stop(): Promise<void>;
-  /** false when it has no process */
+  /** @returns false if it has no process */
   kill(signal: NodeJS.Signals): boolean;
   resetFailed(): void;
   close(graceMs: number): Promise<void>;
 }
 
-/** What a unit has of its host. */
+/** What a unit needs from its host. */
 export interface UnitPlace {
   readonly tree: HostTree;
   readonly journal: Journal;
   readonly clock: Clock;
   readonly startProgram: StartProgram;
-  /** wall ms of the host's start */
+  /** when the host booted, in wall ms */
   readonly bootedAt: number;
   readonly hostName: () => string;
-  /** told after each change of a unit */
+  /** Called after each state change of a unit. */
   readonly turned: (unit: HostUnit, previous: UnitActivity) => void;
-  /** another unit of the host, by its full name */
+  /** Finds another unit of the host by its full name. */
   readonly unit: (name: string) => HostUnit | undefined;
 }
 
 type Flaw = UnitStatus["flaw"];
 
 /**
- * A unit's files as they are read: what systemd passes over, and what keeps it from starting the unit, stands in the journal.
- * @param parse throws UnitFileError where the unit cannot be loaded; what it makes of an empty text is taken then
+ * Loads a unit's files. Lines that systemd ignores, and errors that prevent a start, are logged to the journal.
+ * @param parse throws UnitFileError if the unit cannot be loaded; its result for an empty text is then used
  */
 export function loadFiles<T extends { readonly refusal: string; readonly passed: readonly PassedLine[] }>(
   name: string,
@@ -82,14 +82,14 @@ export function loadFiles<T extends { readonly refusal: string; readonly passed:
   }
 }
 
-/** @throws UnitError in systemctl's words, which says before it what was to be done */
+/** @throws UnitError with systemctl's message, to which systemctl prepends the attempted action */
 export function checkLoaded(name: string, source: UnitSource, flaw: Flaw): void {
   if (source.masked) throw new UnitError(1, `Unit ${name} is masked.`);
   if (flaw !== undefined)
     throw new UnitError(1, `${flaw.reason}\nSee system logs and 'systemctl status ${name}' for details.`);
 }
 
-/** %n, %N, %H and the other specifiers that units of a lab meet. */
+/** Expands %n, %N, %H and the other specifiers that a lab's units use. */
 export function specified(text: string, name: string, hostName: string): string {
   const plain = name.replace(/\.\w+$/, "");
   const values: Readonly<Record<string, string>> = {

@@ -1,4 +1,7 @@
-/** A host's journal: what its services write, newest lines in memory, bounded files on disk (JSON lines). */
+/**
+ * A host's journal: the output of its services, with the latest lines in memory and size-limited JSON Lines files on
+ * disk.
+ */
 import { appendFileSync, existsSync, mkdirSync, readFileSync, renameSync, statSync } from "node:fs";
 import { dirname } from "node:path";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
@@ -49,7 +52,7 @@ export class Journal implements JournalDesk {
     return Promise.resolve(unit === undefined ? this.lines.slice() : this.lines.filter((line) => line.unit === unit));
   }
 
-  /** the newest line of a unit */
+  /** The latest line of a unit. */
   last(unit: string): JournalLine | undefined {
     return this.lines.findLast((line) => line.unit === unit);
   }
@@ -59,7 +62,7 @@ export class Journal implements JournalDesk {
     return () => this.listeners.delete(listener);
   }
 
-  /** What a script says that outlives its host is not written any more: the lab's folder may be gone by then. */
+  /** Output of scripts that outlive their host is dropped, because the lab directory may be deleted by then. */
   close(): void {
     this.flush();
     this.closed = true;
@@ -75,7 +78,8 @@ export class Journal implements JournalDesk {
       renameSync(this.file, `${this.file}.1`);
       this.bytes = 0;
     }
-    // in a line of its own, earlier releases would show the version as something that a unit said
+    // The version is part of the first line: readers that do not know the field would show a separate line as unit
+    // output.
     if (this.bytes === 0) lines[0] = { version: JOURNAL_VERSION, ...lines[0] };
     const text = lines.map((line) => `${JSON.stringify(line)}\n`).join("");
     appendFileSync(this.file, text);
@@ -83,7 +87,7 @@ export class Journal implements JournalDesk {
   }
 }
 
-/** A line that was torn by a crash is left out. */
+/** Skips a line that was torn by a crash. */
 function load(file: string): JournalLine[] {
   if (!existsSync(file)) return [];
   const lines: JournalLine[] = [];

@@ -1,4 +1,4 @@
-/** Cuts a program's output into lines for the journal. */
+/** Splits a program's output into lines for the journal. */
 
 const LINE_CHARS_MAX = 64 * 1024;
 

@@ -1,6 +1,6 @@
 /**
- * A unit's command that is no program of the lab's own: a script, or a line of shell. It runs in the lab's shell on its host,
- * without what a login shell would bring along, as systemd and cron run it.
+ * Runs a unit's command that is not one of the lab's programs: a script or a shell command line. It runs in the lab's
+ * shell on its host, without a login environment, as under systemd and cron.
  */
 import { TerminalPace } from "../../userland/terminal-pace.ts";
 import { mayRun } from "../../userland/may-run.ts";
@@ -15,7 +15,7 @@ import { userVariables } from "../../userland/accounts.ts";
 export interface ScriptStart extends StartedAs {
   readonly world: ShellWorld;
   readonly host: ShellHost;
-  /** a command's words, or a whole line of shell */
+  /** an argument list, or a shell command line */
   readonly command: readonly string[] | string;
   readonly environment: Readonly<Record<string, string>>;
   readonly cwd: string;
@@ -23,7 +23,7 @@ export interface ScriptStart extends StartedAs {
   readonly log: (line: string) => void;
 }
 
-/** systemd's own for system services */
+/** systemd's default environment for system services. */
 const ENVIRONMENT = {
   LANG: "C.UTF-8",
   PATH: "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
@@ -49,7 +49,7 @@ export class ScriptService implements RunningService {
       SYSTEMD_EXEC_PID: String(start.pid),
     };
     const cutter = new LineCutter(start.log);
-    // the journal is drawn by a window, too
+    // Throttle output, because the UI also renders the journal.
     const pace = new TerminalPace();
     const take = (data: Buffer | string): void => {
       pace.took(data.toString());
@@ -99,7 +99,7 @@ export class ScriptService implements RunningService {
     return this.session.state?.process.stoppedBy !== undefined;
   }
 
-  /** Signals that neither end nor stop a process have no effect on a script here. */
+  /** Signals that neither terminate nor stop a process have no effect on a script. */
   signal(signal: NodeJS.Signals): boolean {
     if (["SIGSTOP", "SIGTSTP", "SIGCONT"].includes(signal)) {
       this.session.state?.process.kill(signal);
@@ -130,7 +130,7 @@ export class ScriptService implements RunningService {
 
   private async missing(path: string): Promise<string | undefined> {
     const fs = this.session.fileSystem;
-    // where distributions have programs: here they lie in /usr/bin
+    // Programs that distributions install in other bin directories are in /usr/bin here.
     const places = [path, path.replace(/^\/(usr\/)?(local\/)?s?bin\//, "/usr/bin/")];
     for (const place of places) {
       if (!(await fs.exists(place))) continue;

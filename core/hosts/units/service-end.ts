@@ -1,8 +1,11 @@
-/** How a service's end is told, and whether it is a reason to start it again. */
+/** Describes a service's exit, and decides whether to restart the service. */
 import type { ServiceEnd } from "./service-runner.ts";
 import type { UnitFile } from "./unit-file.ts";
 
-/** Signals by which a daemon is told to end (systemd.service(5), SuccessExitStatus=); a command that is to do something has to come to its end. */
+/**
+ * Signals that count as a clean exit for a daemon (systemd.service(5), SuccessExitStatus=). A oneshot command must run
+ * to completion.
+ */
 const ENDING: readonly (string | null)[] = ["SIGHUP", "SIGINT", "SIGTERM", "SIGPIPE"];
 
 export function isClean(end: ServiceEnd, of: "daemon" | "command"): boolean {
@@ -25,7 +28,7 @@ export function restarts(policy: UnitFile["restart"], end: ServiceEnd): boolean 
   }
 }
 
-/** What the journal calls exit codes (systemd.exec(5), process exit codes). */
+/** The journal's names for exit codes (systemd.exec(5), process exit codes). */
 const CODES: Readonly<Record<number, string>> = {
   0: "SUCCESS",
   1: "FAILURE",

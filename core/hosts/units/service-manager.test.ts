@@ -1,3 +1,4 @@
+/** Tests the service lifecycle, unit loading and the journal. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

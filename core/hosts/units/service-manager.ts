@@ -1,4 +1,4 @@
-/** A host's service manager: units read from their files, found by their names, started and stopped. */
+/** A host's service manager: loads units from their files, finds them by name, and starts and stops them. */
 import type { Clock } from "../../base/platform/clock.ts";
 import {
   type ServiceDesk,
@@ -19,7 +19,7 @@ import { expandWords, parseUnit, type UnitFile } from "./unit-file.ts";
 import { KINDS, TRANSIENT, UnitFolder, type UnitSource } from "./unit-folder.ts";
 import type { UnitState } from "./unit-state.ts";
 
-/** What a unit knows of itself, without a look at its files. */
+/** A unit's in-memory status, which does not require reading its files. */
 export type LoadedUnit = ReturnType<HostUnit["status"]>;
 
 export interface ServiceManagerOptions {
@@ -27,7 +27,7 @@ export interface ServiceManagerOptions {
   readonly journal: Journal;
   readonly clock: Clock;
   readonly startProgram: StartProgram;
-  /** told after every change of any unit */
+  /** Called after every change of any unit. */
   readonly onChange: (unit: LoadedUnit, previous: UnitActivity) => void;
   /** for %H in units */
   readonly hostName?: () => string;
@@ -38,8 +38,8 @@ export class ServiceManager implements ServiceDesk {
   private readonly folder: UnitFolder;
   private place: UnitPlace;
   /**
-   * Units that were stopped or killed on the host since their last start, with the signal. A process that this machine kills, as at its shutdown,
-   * is not among them, and starts again with the lab.
+   * Units that were stopped or killed from within the host since their last start, with the signal. A process killed by
+   * the real computer, as at its shutdown, is not listed and starts again with the lab.
    */
   private readonly interrupted = new Map<string, NodeJS.Signals | undefined>();
 
@@ -59,12 +59,12 @@ export class ServiceManager implements ServiceDesk {
     this.reload();
   }
 
-  /** All units as they were loaded: for whoever asks often. */
+  /** All loaded units. Cheap enough for frequent calls. */
   loaded(): readonly LoadedUnit[] {
     return [...this.units.values()].map((unit) => unit.status());
   }
 
-  /** A unit of this name was loaded. @param name with its suffix */
+  /** Whether a unit with this name is loaded. @param name with its suffix */
   has(name: string): boolean {
     return this.units.has(name);
   }
@@ -89,7 +89,7 @@ export class ServiceManager implements ServiceDesk {
   }
 
   /**
-   * A service as its files are now, which daemon-reload would load.
+   * A service as daemon-reload would load it from its current files.
    * @throws UnitFileError, UnitError
    */
   onDisk(name: string): UnitFile {
@@ -116,7 +116,7 @@ export class ServiceManager implements ServiceDesk {
     const unit = this.find(name);
     for (const needed of unit.needs.filter((one) => !except.includes(one))) {
       const other = this.units.get(needed);
-      // what a unit merely wants may fail, and then it is started all the same
+      // A unit starts even if a unit that it only wants fails.
       if (other !== undefined && other !== unit && other.activity === "inactive")
         await other.start().catch(() => undefined);
     }
@@ -130,7 +130,7 @@ export class ServiceManager implements ServiceDesk {
   }
 
   async restart(name: string): Promise<void> {
-    // what could not be started again is not stopped either
+    // Do not stop a unit that could not be started again.
     this.find(name).check();
     await this.stop(name);
     await this.start(name);
@@ -142,15 +142,15 @@ export class ServiceManager implements ServiceDesk {
     this.interrupted.set(unit.name, signal);
   }
 
-  /** Somebody on the host sends a signal to this process. */
+  /** Records a signal sent to this process from within the host. */
   signalled(pid: number, signal: NodeJS.Signals): void {
     for (const unit of this.loaded()) if (unit.pid === pid) this.interrupted.set(unit.name, signal);
   }
 
-  /** The units that a boot would not leave as they are now. */
+  /** The units whose state differs from the state after a boot. */
   states(): UnitState[] {
     const units = [...this.units.values()].filter(({ source }) => !source.file.startsWith(`${TRANSIENT}/`));
-    // a job is not run a second time
+    // A job is not run a second time.
     const isJob = (unit: HostUnit): boolean =>
       (unit instanceof ServiceUnit && unit.isOneshot) ||
       units.some((timer) => timer instanceof TimerUnit && timer.triggers === unit.name);
@@ -224,7 +224,7 @@ export class ServiceManager implements ServiceDesk {
       else this.units.set(name, this.make(name, source));
     }
     for (const [name, unit] of this.units) if (!names.includes(name) && !unit.busy) this.units.delete(name);
-    // their units may have been read after them
+    // A timer's unit may have been loaded after the timer.
     for (const unit of this.units.values()) if (unit instanceof TimerUnit) unit.unitTurned();
   }
 
@@ -232,8 +232,8 @@ export class ServiceManager implements ServiceDesk {
     for (const unit of name === undefined ? this.units.values() : [this.find(name)]) unit.resetFailed();
   }
 
-  /** After a host was off: units are as their files say, and none has run or failed yet. */
-  beginAnew(): void {
+  /** Resets after a power cycle: reloads all units from their files and clears their run and failure state. */
+  reset(): void {
     this.place = { ...this.place, bootedAt: this.options.clock.now() };
     this.units.clear();
     this.interrupted.clear();
@@ -241,7 +241,7 @@ export class ServiceManager implements ServiceDesk {
     this.reload();
   }
 
-  /** Starts what is enabled. @param states from `states`: these units are left as they were */
+  /** Starts the enabled units. @param states from `states`: these units are restored to that state */
   startEnabled(states: readonly UnitState[] = []): Promise<void>[] {
     for (const { name, activity, result, outcome } of states) {
       const unit = this.units.get(name);
@@ -255,7 +255,11 @@ export class ServiceManager implements ServiceDesk {
     return wanted.filter((name) => !stopped.includes(name)).map((name) => this.start(name, stopped));
   }
 
-  /** Ends everything. @param graceMs how long each may take; 0 kills at once. @param spared a unit that goes on */
+  /**
+   * Stops all units.
+   * @param graceMs the grace period for each; 0 kills immediately
+   * @param spared a unit to leave running
+   */
   async close(graceMs: number, spared?: string): Promise<void> {
     await Promise.all(
       [...this.units.values()].filter(({ name }) => name !== spared).map((unit) => unit.close(graceMs)),
@@ -274,11 +278,11 @@ export class ServiceManager implements ServiceDesk {
     for (const other of this.units.values())
       if (other instanceof TimerUnit && other.triggers === unit.name) other.unitTurned();
     this.options.onChange(unit.status(), previous);
-    // it may be about to start again
+    // It may be about to restart.
     if (unit.activity === "inactive") queueMicrotask(() => this.forget(unit));
   }
 
-  /** A transient unit is gone when it has ended, unless it failed or a timer will start it again. */
+  /** Removes a transient unit that has exited, unless it failed or a timer will start it again. */
   private forget(unit: HostUnit): void {
     if (unit.activity !== "inactive" || !unit.source.file.startsWith(`${TRANSIENT}/`)) return;
     const timers = [...this.units.values()].filter(
@@ -296,7 +300,7 @@ export class ServiceManager implements ServiceDesk {
   private find(name: string): HostUnit {
     const full = fullName(name);
     let unit = this.units.get(full);
-    // a unit that was written since the last daemon-reload is found, as systemd finds it
+    // Like systemd, find a unit that was created after the last daemon-reload.
     const source = unit === undefined ? this.folder.read(full) : undefined;
     if (unit === undefined && source !== undefined && /\.(service|timer)$/.test(full))
       this.units.set(full, (unit = this.make(full, source)));

@@ -1,16 +1,16 @@
-/** What a unit's program is to the service manager: something that runs, says when it is ready, and ends. */
+/** The interface between the service manager and a unit's program, which runs, signals readiness and exits. */
 import type { User } from "../../base/platform/permissions/user.ts";
 
 export interface RunningService {
-  /** undefined for services that are no process of their own */
+  /** undefined for services that have no process of their own */
   readonly pid: number | undefined;
-  /** resolves when it serves; never rejects, and may never resolve */
+  /** Resolves when it is ready. Never rejects, and may never resolve. */
   readonly ready: Promise<void>;
-  /** once */
+  /** Resolves when it has exited. */
   readonly ended: Promise<ServiceEnd>;
   /** systemd's Status: line */
   status(): string;
-  /** asks it to end; it is killed when it does not within `graceMs`, at once where that is 0 */
+  /** Asks it to exit, and kills it after `graceMs`; 0 kills immediately. */
   stop(graceMs: number): void;
   signal(signal: NodeJS.Signals): boolean;
 }
@@ -20,17 +20,17 @@ export interface ServiceEnd {
   readonly signal: string | null;
   /** why it never ran; "" otherwise */
   readonly failure: string;
-  /** it was killed because it had not ended in time when it was asked to */
+  /** It was killed because it did not exit within its grace period. */
   readonly overdue?: boolean;
 }
 
 export interface StartedAs {
   readonly user: User;
-  /** Type=notify: it is not ready until it says so */
+  /** Type=notify: it is not ready until it sends READY=1. */
   readonly notifies?: boolean;
 }
 
-/** Starts a unit's command; undefined when there is no such program on the host. */
+/** Starts a unit's command. Returns undefined if the host has no such program. */
 export type StartProgram = (
   command: readonly string[],
   environment: Readonly<Record<string, string>>,

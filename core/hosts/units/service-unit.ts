@@ -1,4 +1,7 @@
-/** One service of a host: started, watched, restarted as its policy says. What systemd would write to the journal stands there too. */
+/**
+ * One service of a host: starts it, monitors it, and restarts it according to its policy. Writes the same journal lines
+ * as systemd.
+ */
 import type { Timer } from "../../base/platform/clock.ts";
 import { type UnitActivity, UnitError, type UnitStatus } from "../../userland/world.ts";
 import { checkLoaded, type HostUnit, loadFiles, type UnitPlace } from "./host-unit.ts";
@@ -11,7 +14,7 @@ import { ROOT } from "../../base/platform/permissions/user.ts";
 import { environmentOf } from "./unit-environment.ts";
 import { type FailedStep, prepareUser } from "./unit-user.ts";
 
-/** A start returns at the latest after this long; a member that has no quorum goes on trying. */
+/** A start returns after at most this long. A member without quorum keeps trying. */
 const START_WAIT_MS = 15_000;
 /** systemd's DefaultTimeoutStopSec */
 const STOP_GRACE_MS = 90_000;
@@ -19,7 +22,7 @@ const STOP_GRACE_MS = 90_000;
 export class ServiceUnit implements HostUnit {
   activity: UnitActivity = "inactive";
   source!: UnitSource;
-  /** wall ms of the last time that it began, and that it ended; undefined while it has not */
+  /** When it last left and last entered the inactive state, in wall ms; undefined if it never has. */
   leftInactiveAt: number | undefined;
   cameInactiveAt: number | undefined;
   private file!: UnitFile;
@@ -28,18 +31,18 @@ export class ServiceUnit implements HostUnit {
   private since: number;
   private running: RunningService | undefined;
   private user = "root";
-  /** the last end, as words: code=exited, status=1/FAILURE */
+  /** The last exit, such as "code=exited, status=1/FAILURE". */
   private result = "";
-  /** the same as systemd's word */
+  /** The same as systemd's result keyword. */
   private outcome = "success";
   private lastPid: number | undefined;
-  /** by its policy, since somebody started it */
+  /** Automatic restarts since the last explicit start. */
   private restartCount = 0;
-  /** a stop was asked for: its end is no failure */
+  /** A stop was requested, so the exit is not a failure. */
   private stopping = false;
   private restartTimer: Timer | undefined;
   private starts: number[] = [];
-  /** the run that is under way, from the first command to the last */
+  /** The run in progress, from its first command to its last. */
   private job: Promise<void> | undefined;
 
   constructor(
@@ -109,7 +112,7 @@ export class ServiceUnit implements HostUnit {
       this.launch();
     }
     await this.settled();
-    // what is said here is what became of it meanwhile
+    // Report the state that it has reached in the meantime.
     if (
       (this.activity as UnitActivity) === "failed" ||
       (this.restartTimer !== undefined && this.file.type !== "simple")
@@ -135,7 +138,7 @@ export class ServiceUnit implements HostUnit {
     for (const line of this.file.stop) await this.aside(line);
     running.stop(STOP_GRACE_MS);
     await running.ended;
-    // its own watcher has seen the end by now or sees it in this turn
+    // Let its exit handler run first, if it has not yet.
     await Promise.resolve();
     await this.job;
   }
@@ -144,7 +147,10 @@ export class ServiceUnit implements HostUnit {
     return this.running?.signal(signal) === true;
   }
 
-  /** What it will be once its process has exited on this signal; undefined if it will go on, be restarted, or has exited already. */
+  /**
+   * Its state once its process exits on this signal; undefined if it will keep running, be restarted, or has already
+   * exited.
+   */
   stateAfter(signal: NodeJS.Signals): UnitState | undefined {
     const end = { code: null, signal, failure: "" };
     if (
@@ -181,7 +187,7 @@ export class ServiceUnit implements HostUnit {
     this.stopping = false;
     this.outcome = "success";
     if (this.flaw !== undefined) {
-      // its files were changed while it waited to be started again
+      // Its files changed while it was waiting to restart.
       this.note(`${this.name}: Failed to schedule restart job: ${this.flaw.reason}`);
       this.fail("", "resources");
       return;
@@ -216,7 +222,7 @@ export class ServiceUnit implements HostUnit {
     this.main(environment);
   }
 
-  /** The main command. */
+  /** Runs the main command. */
   private main(environment: Readonly<Record<string, string>>): void {
     const running = this.run(this.file, environment, this.file.type === "notify");
     if ("code" in running) {
@@ -245,7 +251,7 @@ export class ServiceUnit implements HostUnit {
     else this.ended(end);
   }
 
-  /** What a oneshot service still has to do; then it is done. */
+  /** Runs the remaining commands of a oneshot service, then completes it. */
   private async later(environment: Readonly<Record<string, string>>, first: ServiceEnd): Promise<void> {
     let end = first;
     for (const line of this.file.laterCommands) {
@@ -263,7 +269,7 @@ export class ServiceUnit implements HostUnit {
   private ended(end: ServiceEnd): void {
     const { file } = this;
     this.result = endText(end);
-    // it was to say that it is ready, and has just left
+    // It exited without signaling readiness.
     const silent = file.type === "notify" && this.activity === "activating" && end.code === 0;
     const clean = !silent && isClean(end, file.type === "oneshot" && !this.stopping ? "command" : "daemon");
     this.outcome =
@@ -320,7 +326,7 @@ export class ServiceUnit implements HostUnit {
     });
   }
 
-  /** A command beside the main one, to its end. */
+  /** Runs a control command, such as ExecStartPre, until it exits. */
   private async aside(line: ExecLine, given?: Readonly<Record<string, string>>): Promise<ServiceEnd> {
     const environment = given ?? environmentOf(this.file, this.place.tree);
     if (typeof environment === "string") return { code: 1, signal: null, failure: environment };
@@ -329,7 +335,7 @@ export class ServiceUnit implements HostUnit {
       ...(this.running?.pid !== undefined && { MAINPID: String(this.running.pid) }),
     });
     if ("code" in running) return running;
-    // while it runs, a stop of the unit reaches it
+    // While it runs, stopping the unit must stop it.
     const main = this.running;
     this.running ??= running;
     const end = await running.ended;
@@ -337,13 +343,13 @@ export class ServiceUnit implements HostUnit {
     return end;
   }
 
-  /** @returns its end, where it did not come to run */
+  /** @returns its exit status if it could not be started */
   private run(
     { command, privileged }: Omit<ExecLine, "optional">,
     environment: Readonly<Record<string, string>>,
     notifies = false,
   ): RunningService | ServiceEnd {
-    // a program may write before it is known which it is
+    // A program may write output before the start call returns.
     const started: { running?: RunningService } = {};
     const log = (text: string): void =>
       this.place.journal.add(this.name, started.running?.pid ?? 0, this.place.tree.shownText(text), tagOf(command));
@@ -367,7 +373,7 @@ export class ServiceUnit implements HostUnit {
     return (started.running = running);
   }
 
-  /** Until it is ready, has ended, or the wait is over; a oneshot service is waited for to its end. */
+  /** Waits until it is ready, exits, or the wait times out. A oneshot service is awaited until it exits. */
   private async settled(): Promise<void> {
     if (this.job !== undefined) await this.job;
     const { running } = this;
@@ -384,7 +390,7 @@ export class ServiceUnit implements HostUnit {
     });
     await Promise.race([running.ready, running.ended, waited]);
     timer?.cancel();
-    // the watchers set up in `main` come first
+    // Let the handlers set up in `main` run first.
     await Promise.resolve();
   }
 
@@ -417,7 +423,7 @@ export class ServiceUnit implements HostUnit {
   }
 }
 
-/** How the journal names who writes: the program. */
+/** The journal's identifier for the writer: the program name. */
 function tagOf(command: readonly string[]): string {
   return command[0]?.split("/").at(-1) ?? "";
 }

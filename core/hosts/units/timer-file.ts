@@ -1,28 +1,28 @@
-/** systemd timer units (systemd.timer(5)). */
+/** Parses systemd timer units (systemd.timer(5)). */
 import { CalendarError, type CalendarEvent, parseCalendar } from "../../base/schedule/calendar.ts";
 import { parseSpan } from "../../base/schedule/time-span.ts";
 import { type PassedLine, readUnitText } from "./unit-text.ts";
 
 export interface TimerFile {
   readonly description: string;
-  /** what it starts, with its suffix */
+  /** the unit that it starts, with its suffix */
   readonly unit: string;
   readonly calendar: readonly CalendarEvent[];
-  /** ms after the timer was started, after the host's start, after the unit left inactivity, after it came back to it */
+  /** Delays in ms after the timer's start, the host's boot, the unit's activation and the unit's deactivation. */
   readonly sinceActive: readonly number[];
   readonly sinceBoot: readonly number[];
   readonly sinceUnitActive: readonly number[];
   readonly sinceUnitInactive: readonly number[];
-  /** a calendar event that fell into a time when the timer was down is made up for */
+  /** Catch up on a calendar event that was missed while the timer was inactive. */
   readonly persistent: boolean;
   readonly wantedBy: readonly string[];
-  /** why systemd would not start it; "" where it would */
+  /** Why systemd would refuse to start it; "" if it would not refuse. */
   readonly refusal: string;
-  /** lines that do not count */
+  /** ignored lines */
   readonly passed: readonly PassedLine[];
 }
 
-/** @throws UnitFileError where systemd would not load it */
+/** @throws UnitFileError if systemd would not load it */
 export function parseTimer(name: string, text: string, ...dropIns: readonly string[]): TimerFile {
   const unit = readUnitText(text, ...dropIns);
   const spans = (key: string): number[] => unit.parsed(`Timer.${key}`, "timer value", parseSpan);

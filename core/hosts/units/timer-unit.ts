@@ -1,4 +1,4 @@
-/** One timer of a host: it waits for its next moment and then starts its unit (systemd.timer(5)). */
+/** One timer of a host: waits until it elapses, then starts its unit (systemd.timer(5)). */
 import { mkdirSync, utimesSync, writeFileSync } from "node:fs";
 import type { Timer } from "../../base/platform/clock.ts";
 import { statAt, unlessInTheWay } from "../../base/platform/node/in-the-way.ts";
@@ -10,8 +10,8 @@ import { parseTimer, type TimerFile } from "./timer-file.ts";
 import type { UnitSource } from "./unit-folder.ts";
 
 const STAMPS = "/var/lib/systemd/timers";
-/** timers of the platform end at 2^31 ms, and wall clocks jump: it looks again after this long */
-const LOOK_AGAIN_MS = 3_600_000;
+/** Platform timers are limited to 2^31 ms and wall clocks can jump, so check again after this long. */
+const RECHECK_MS = 3_600_000;
 
 export class TimerUnit implements HostUnit {
   activity: UnitActivity = "inactive";
@@ -23,7 +23,7 @@ export class TimerUnit implements HostUnit {
   private startedAt = 0;
   private next: number | undefined;
   private last: number | undefined;
-  /** moments after the start that have come already */
+  /** One-time triggers that have already elapsed. */
   private readonly spent = new Set<string>();
   private timer: Timer | undefined;
 
@@ -45,11 +45,11 @@ export class TimerUnit implements HostUnit {
   get busy(): boolean {
     return this.activity === "active";
   }
-  /** its next moment is known */
+  /** Its next trigger time is known. */
   get waits(): boolean {
     return this.next !== undefined;
   }
-  /** what it starts */
+  /** The unit that it starts. */
   get triggers(): string {
     return this.file.unit;
   }
@@ -120,7 +120,7 @@ export class TimerUnit implements HostUnit {
     this.startedAt = this.place.clock.now();
     this.spent.clear();
     this.last ??= this.stamp();
-    // a timer that has never run is not late: from now on it counts
+    // A timer that has never run has missed nothing, so count from now.
     if (file.persistent && this.last === undefined) this.markStamp(this.startedAt);
     this.place.journal.add(this.name, 1, `Started ${this.name} - ${this.description}.`);
     this.turn("active");
@@ -147,7 +147,10 @@ export class TimerUnit implements HostUnit {
     if (this.activity === "failed") this.turn("inactive");
   }
 
-  /** With its host: inactive, so that the end of its unit, which may come later, begins nothing again, and a boot does. */
+  /**
+   * Called when the host shuts down. The timer becomes inactive, so that a later exit of its unit does not rearm it,
+   * but a boot does.
+   */
   close(): Promise<void> {
     this.timer?.cancel();
     this.timer = undefined;
@@ -156,7 +159,7 @@ export class TimerUnit implements HostUnit {
     return Promise.resolve();
   }
 
-  /** The unit that it starts has begun or ended. */
+  /** Called when its unit starts or exits. */
   unitTurned(): void {
     if (this.activity === "active") this.plan();
   }
@@ -168,7 +171,7 @@ export class TimerUnit implements HostUnit {
     const [next, key] = this.nextMoment(now);
     this.next = next;
     if (next === undefined) return;
-    const wait = Math.min(Math.max(0, next - now), LOOK_AGAIN_MS);
+    const wait = Math.min(Math.max(0, next - now), RECHECK_MS);
     this.timer = this.place.clock.after(wait, () => {
       this.timer = undefined;
       if (this.place.clock.now() < next) this.plan();
@@ -176,7 +179,7 @@ export class TimerUnit implements HostUnit {
     });
   }
 
-  /** The soonest moment and, where it comes only once, its name. */
+  /** The next trigger time and, for a one-time trigger, its key. */
   private nextMoment(now: number): [at: number | undefined, key: string] {
     const { file } = this;
     const found: [number, string][] = [];
@@ -184,7 +187,7 @@ export class TimerUnit implements HostUnit {
       const base = file.persistent
         ? (this.last ?? this.stamp() ?? this.startedAt)
         : Math.max(this.last ?? 0, this.startedAt);
-      // without Persistent= what was missed is missed
+      // Without Persistent=, missed events are skipped.
       const at = nextTime(event, file.persistent ? base : Math.max(base, now - 1000));
       if (at !== undefined) found.push([at, ""]);
     }
@@ -195,7 +198,7 @@ export class TimerUnit implements HostUnit {
     once(file.sinceActive, this.startedAt, "active");
     once(file.sinceBoot, this.place.bootedAt, "boot");
     const unit = this.place.unit(file.unit);
-    // while it runs, its next time is not known: its end comes back here
+    // While the unit runs, the next time is unknown. It is computed again when the unit exits.
     if (unit instanceof ServiceUnit && (unit.activity === "inactive" || unit.activity === "failed")) {
       if (unit.leftInactiveAt !== undefined)
         for (const span of file.sinceUnitActive) found.push([unit.leftInactiveAt + span, ""]);
@@ -212,7 +215,7 @@ export class TimerUnit implements HostUnit {
     if (key !== "") this.spent.add(key);
     this.last = this.place.clock.now();
     if (this.file.persistent) this.markStamp(this.last);
-    // a unit that fails says so in its own status and in the journal
+    // A failing unit reports that in its own status and in the journal.
     this.place
       .unit(this.file.unit)
       ?.start()

@@ -1,3 +1,4 @@
+/** Tests the parsing of unit files and environment files. */
 import { describe, expect, it } from "vitest";
 import { expandWords, parseEnvironmentFile, parseUnit, splitWords, UnitFileError } from "./unit-file.ts";
 
@@ -28,7 +29,7 @@ WantedBy=multi-user.target
       installable: true,
     });
   });
-  it("are read with their drop-ins, of which the later ones win and an empty value begins a list anew", () => {
+  it("are read with their drop-ins, of which the later ones win and an empty value resets a list", () => {
     const unit = parseUnit(
       "[Service]\nExecStart=/a\nEnvironment=A=1",
       "[Service]\nExecStart=\nExecStart=-/b $A ${B}\nEnvironment=B=2",

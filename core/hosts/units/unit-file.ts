@@ -1,4 +1,4 @@
-/** systemd service units, as much of them as the lab's services need (systemd.service(5), systemd.exec(5)). */
+/** Parses the subset of systemd service units that the lab needs (systemd.service(5), systemd.exec(5)). */
 import { parseSpan } from "../../base/schedule/time-span.ts";
 import { type PassedLine, readUnitText, splitWords } from "./unit-text.ts";
 
@@ -6,9 +6,9 @@ export { splitWords, UnitFileError } from "./unit-text.ts";
 
 export interface UnitFile {
   readonly description: string;
-  /** words of the first ExecStart */
+  /** the arguments of the first ExecStart */
   readonly command: readonly string[];
-  /** of a oneshot service: what follows the first ExecStart */
+  /** the further ExecStart lines of a oneshot service */
   readonly laterCommands: readonly ExecLine[];
   readonly before: readonly ExecLine[];
   readonly after: readonly ExecLine[];
@@ -18,19 +18,19 @@ export interface UnitFile {
   readonly environment: Readonly<Record<string, string>>;
   readonly environmentFiles: readonly { readonly path: string; readonly optional: boolean }[];
   readonly user: string;
-  /** "": the user's own */
+  /** "" for the user's primary group */
   readonly group: string;
   readonly groups: readonly string[];
   /** the user need not exist */
   readonly dynamicUser: boolean;
-  /** the first ExecStart runs as root, whoever the user is */
+  /** the first ExecStart runs as root, regardless of User= */
   readonly privileged: boolean;
-  /** StateDirectory= and its like: made for the user before each command */
+  /** StateDirectory= and similar: created for the user before each command */
   readonly folders: readonly { readonly path: string; readonly mode: number }[];
   readonly workingDirectory: string;
   readonly restart: "no" | "always" | "on-success" | "on-failure" | "on-abnormal" | "on-abort";
   readonly restartMs: number;
-  /** starts allowed within so long; a count of 0 allows all */
+  /** starts allowed per interval; a count of 0 disables the limit */
   readonly startLimit: { readonly count: number; readonly withinMs: number };
   /** units that are started along with it */
   readonly needs: readonly string[];
@@ -38,13 +38,13 @@ export interface UnitFile {
   readonly wantedBy: readonly string[];
   /** wanted by a target, so that it can be enabled */
   readonly installable: boolean;
-  /** why systemd would not start it, whatever stands in its other lines; "" where it would */
+  /** Why systemd would refuse to start it; "" if it would not refuse. */
   readonly refusal: string;
-  /** lines that do not count */
+  /** ignored lines */
   readonly passed: readonly PassedLine[];
 }
 
-/** A command beside the main one; a failure of an optional one does no harm. */
+/** A command other than the main one. The failure of an optional command is ignored. */
 export interface ExecLine {
   readonly command: readonly string[];
   readonly optional: boolean;
@@ -52,13 +52,13 @@ export interface ExecLine {
   readonly privileged: boolean;
 }
 
-const FOLDERS = { State: "/var/lib", Runtime: "/run", Logs: "/var/log", Cache: "/var/cache" } as const;
+const DIRECTORIES = { State: "/var/lib", Runtime: "/run", Logs: "/var/log", Cache: "/var/cache" } as const;
 const RESTARTS = ["no", "always", "on-success", "on-failure", "on-abnormal", "on-abort"] as const;
 const TYPES = ["simple", "exec", "notify", "oneshot", "forking", "idle"] as const;
 
 /**
- * @param dropIns texts of its drop-ins, in their order
- * @throws UnitFileError where systemd would not load it
+ * @param dropIns the texts of its drop-ins, in order
+ * @throws UnitFileError if systemd would not load it
  */
 export function parseUnit(text: string, ...dropIns: readonly string[]): UnitFile {
   const unit = readUnitText(text, ...dropIns);
@@ -100,7 +100,7 @@ export function parseUnit(text: string, ...dropIns: readonly string[]): UnitFile
     groups: unit.words("Service.SupplementaryGroups"),
     dynamicUser: isYes(unit.last("Service.DynamicUser") ?? "") === true,
     privileged: first?.privileged === true,
-    folders: Object.entries(FOLDERS).flatMap(([kind, above]) => {
+    folders: Object.entries(DIRECTORIES).flatMap(([kind, above]) => {
       const mode = Number.parseInt(unit.last(`Service.${kind}DirectoryMode`) ?? "", 8) || 0o755;
       return unit.words(`Service.${kind}Directory`).map((name) => ({ path: `${above}/${name}`, mode }));
     }),
@@ -146,7 +146,10 @@ function execLine(text: string): ExecLine {
   };
 }
 
-/** `${NAME}` in words, and `$NAME` as a word of its own, which is split at blanks; `$$` is a dollar sign. */
+/**
+ * Expands `${NAME}` within an argument, and `$NAME` as a whole argument, which is split at whitespace. `$$` is a dollar
+ * sign.
+ */
 export function expandWords(words: readonly string[], environment: Readonly<Record<string, string>>): string[] {
   return words.flatMap((word, at) => {
     if (at === 0) return [word];
@@ -160,7 +163,7 @@ export function expandWords(words: readonly string[], environment: Readonly<Reco
   });
 }
 
-/** An environment file: NAME=value lines, quotes taken off, lines that begin with # or ; left out. */
+/** Parses an environment file of NAME=value lines. Removes quotes and skips lines that start with # or ;. */
 export function parseEnvironmentFile(text: string): Record<string, string> {
   const environment: Record<string, string> = {};
   for (const line of text.replace(/\\\n/g, "").split("\n")) {

@@ -1,6 +1,6 @@
 /**
- * Where a host's units lie: the administrator's folder before the distribution's, drop-ins beside them, links of targets
- * that say what is enabled, and links to /dev/null that mask (systemd.unit(5)).
+ * A host's unit directories (systemd.unit(5)): the administrator's directory overrides the distribution's, drop-ins
+ * extend units, symlinks under a target enable them, and symlinks to /dev/null mask them.
  */
 import { mkdirSync, readFileSync, rmSync, type Stats } from "node:fs";
 import { lstatSync, symlinkSync } from "../../base/platform/node/links.ts";
@@ -9,7 +9,7 @@ import type { HostTree } from "../files/host-tree.ts";
 
 const OWN = "/etc/systemd/system";
 const VENDOR = "/usr/lib/systemd/system";
-/** What systemd-run has made. */
+/** Units created by systemd-run. */
 export const TRANSIENT = "/run/systemd/transient";
 export const KINDS = /\.(service|timer)$/;
 
@@ -26,7 +26,7 @@ export class UnitFolder {
     unlessInTheWay(() => mkdirSync(tree.real(OWN), { recursive: true }));
   }
 
-  /** Units with a file, in the order of their names. */
+  /** The units that have a file, sorted by name. */
   names(): string[] {
     const found = [OWN, TRANSIENT, VENDOR]
       .flatMap((folder) => namesAt(this.tree, folder))
@@ -34,7 +34,7 @@ export class UnitFolder {
     return [...new Set(found)].sort();
   }
 
-  /** undefined when the unit has no file (any more) */
+  /** undefined if the unit has no file */
   read(name: string): UnitSource | undefined {
     for (const folder of [OWN, TRANSIENT, VENDOR]) {
       const file = `${folder}/${name}`;
@@ -45,14 +45,14 @@ export class UnitFolder {
     return undefined;
   }
 
-  /** A unit's file wherever it lies, with the drop-ins that it has there or would have where units lie. */
+  /** Reads a unit file at any path, with the drop-ins next to it or in the unit directories. */
   readAt(file: string): UnitSource | undefined {
     const [folder, name] = [file.slice(0, file.lastIndexOf("/")), file.slice(file.lastIndexOf("/") + 1)];
     const text = this.text(file);
     return text === undefined ? undefined : { file, text, dropIns: this.dropIns(name, folder), masked: false };
   }
 
-  /** Takes a transient unit's file away, or all that are left of the host's last run. */
+  /** Deletes a transient unit's file or, without a name, all those left from the host's last run. */
   forget(name = ""): void {
     unlessInTheWay(() => rmSync(`${this.tree.real(TRANSIENT)}/${name}`, { recursive: true, force: true }));
   }
@@ -61,7 +61,7 @@ export class UnitFolder {
     return this.wants().some((folder) => this.isThere(`${folder}/${name}`));
   }
 
-  /** Links it under these targets. @returns the links that were made, as the host sees them */
+  /** Links the unit under these targets. @returns the created links, as host paths */
   enable(name: string, file: string, targets: readonly string[]): string[] {
     const made: string[] = [];
     for (const target of targets) {
@@ -83,7 +83,7 @@ export class UnitFolder {
     return links;
   }
 
-  /** @returns whether that changed anything; a sentence where the administrator's own file is in the way */
+  /** @returns whether anything changed, or an error message if the administrator's own file is in the way */
   mask(name: string, masked: boolean): boolean | string {
     const file = `${OWN}/${name}`;
     if (this.masks(file) === masked) return false;
@@ -98,7 +98,7 @@ export class UnitFolder {
 
   private dropIns(name: string, beside = OWN): UnitSource["dropIns"] {
     const kind = `${name.slice(name.lastIndexOf(".") + 1)}.d`;
-    // the same file name further up hides the one further down
+    // A file in a higher-priority directory hides one with the same name.
     const files = new Map<string, string>();
     for (const folder of [
       `${VENDOR}/${kind}`,
@@ -138,7 +138,7 @@ export class UnitFolder {
     return unlessInTheWay(() => lstatSync(this.place(file), { throwIfNoEntry: false }));
   }
 
-  /** The real path of a name whose last part may be a link that is itself meant. */
+  /** The real path of a file, without following a symlink in its last component. */
   private place(file: string): string {
     const slash = file.lastIndexOf("/");
     return `${this.tree.real(file.slice(0, slash))}/${file.slice(slash + 1)}`;

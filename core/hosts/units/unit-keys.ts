@@ -1,4 +1,7 @@
-/** The settings that systemd's units know (systemd --dump-configuration-items): a misspelt one is passed over, and the journal says so. */
+/**
+ * The settings that systemd recognizes (systemd --dump-configuration-items). An unknown one is ignored and logged to
+ * the journal.
+ */
 
 const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/));
 

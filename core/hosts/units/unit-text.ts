@@ -1,6 +1,6 @@
 /**
- * The text of a unit and of its drop-ins, taken together (systemd.syntax(7)): assignments by "Section.Key". What systemd cannot read it passes
- * over, and says so; only a section's broken header makes it leave the file alone.
+ * Parses a unit and its drop-ins into assignments by "Section.Key" (systemd.syntax(7)). Like systemd, it ignores and
+ * reports invalid lines; only a malformed section header rejects the whole file.
  */
 import { UNIT_KEYS } from "./unit-keys.ts";
 
@@ -14,9 +14,9 @@ export class UnitFileError extends Error {
   }
 }
 
-/** A line that was passed over. */
+/** A line that was ignored. */
 export interface PassedLine {
-  /** 0: the unit's own text; then its drop-ins */
+  /** 0 for the unit file, then its drop-ins */
   readonly part: number;
   readonly line: number;
   readonly message: string;
@@ -40,7 +40,7 @@ export class UnitText {
   all(key: string): readonly string[] {
     return (this.values.get(key) ?? []).map(({ text }) => text);
   }
-  /** All that `read` makes something of; the others are passed over. @param what as in "Failed to parse boolean value" */
+  /** The values that `read` can parse; the others are ignored. @param what as in "Failed to parse boolean value" */
   parsed<T>(key: string, what: string, read: (text: string) => T | undefined): T[] {
     return (this.values.get(key) ?? []).flatMap(({ text, part, line }) => {
       const value = read(text);
@@ -48,7 +48,7 @@ export class UnitText {
       return value === undefined ? [] : [value];
     });
   }
-  /** of lists that are written with blanks between, on one line or several */
+  /** The items of a space-separated list, given on one line or several. */
   words(key: string): string[] {
     return this.all(key).flatMap((value) => splitWords(value));
   }
@@ -58,8 +58,8 @@ export class UnitText {
 }
 
 /**
- * @param texts the unit's own, then its drop-ins in their order
- * @throws UnitFileError for a section's header that has no end
+ * @param texts the unit file, then its drop-ins in order
+ * @throws UnitFileError for an unterminated section header
  */
 export function readUnitText(...texts: readonly string[]): UnitText {
   const values = new Map<string, Value[]>();
@@ -102,16 +102,16 @@ function readOne(text: string, part: number, values: Map<string, Value[]>, passe
       pass(first + 1, `Unknown key '${name}' in section [${section}], ignoring.`);
     const key = `${section}.${name}`;
     const value = line.slice(equals + 1).trim();
-    // an empty value takes back what was said before
+    // An empty value resets the earlier ones.
     if (value === "") values.delete(key);
     else values.set(key, [...(values.get(key) ?? []), { text: value, part, line: first + 1 }]);
   }
 }
 
-/** `X-` begins what somebody else reads. */
+/** Names that start with `X-` are for other programs. */
 const isOwn = (name: string): boolean => name.startsWith("X-");
 
-/** Words as systemd splits them: blanks, single and double quotes, backslash. */
+/** Splits arguments as systemd does: at whitespace, with single quotes, double quotes and backslashes. */
 export function splitWords(text: string): string[] {
   const words: string[] = [];
   let word = "";

@@ -1,4 +1,7 @@
-/** What systemd does between fork and exec: it finds the unit's user and groups, and gives them the unit's folders (systemd.exec(5)). */
+/**
+ * What systemd does between fork and exec: resolves the unit's user and groups, and makes them own the unit's
+ * directories (systemd.exec(5)).
+ */
 import { join } from "node:path";
 import { chmodSync, chownSync, lstatSync, mkdirSync, readdirSync } from "../../base/platform/permissions/fs.ts";
 import { ROOT, type User } from "../../base/platform/permissions/user.ts";
@@ -7,7 +10,7 @@ import { Accounts } from "../../userland/accounts.ts";
 import type { HostFiles } from "../../userland/world.ts";
 import type { UnitFile } from "./unit-file.ts";
 
-/** A step before the program's own start has failed. */
+/** A step that failed before the program was started. */
 export interface FailedStep {
   readonly code: number;
   readonly what: string;
@@ -23,7 +26,7 @@ export function prepareUser(unit: UnitFile, tree: HostFiles): User | FailedStep 
       mkdirSync(real, { recursive: true });
       chmodSync(real, mode);
       const { uid, gid } = lstatSync(real);
-      // as systemd: where the folder itself is the user's, nothing in it is looked at
+      // Like systemd, skip the contents if the user already owns the directory.
       if (uid !== user.uid || gid !== user.gid) give(real, user);
     } catch (error) {
       return { code: 238, what: `set up special execution directory ${path}`, why: fileError(error) };

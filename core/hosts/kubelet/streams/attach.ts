@@ -1,10 +1,13 @@
-/** `kubectl attach`, with the streams of `exec`: what a container writes from now on. No static pod of a lab reads any input. */
+/**
+ * Serves `kubectl attach` over the streams of `exec`: the container's output from now on. No static pod in a lab reads
+ * input.
+ */
 import type { WebSocket } from "ws";
 import type { Container } from "../container-runtime.ts";
 import { ERROR, sendOn, STDERR } from "./channels.ts";
 
 export async function serveAttach(socket: WebSocket, container: Container): Promise<void> {
-  // where etcd and Kubernetes' programs write their logs
+  // etcd and the Kubernetes components log to stderr.
   socket.once(
     "close",
     container.log.follow(({ text }) => sendOn(socket, STDERR, `${text}\n`)),

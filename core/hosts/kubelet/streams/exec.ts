@@ -1,4 +1,6 @@
-/** `kubectl exec` over a WebSocket. What runs has the container's files and programs, as in `crictl exec`. */
+/**
+ * Serves `kubectl exec` over a WebSocket. The command sees the container's files and programs, as with `crictl exec`.
+ */
 import type { RawData, WebSocket } from "ws";
 import { execInContainer } from "../../../userland/commands/container-exec.ts";
 import { ContainerError, type ContainerDesk } from "../../../userland/containers.ts";
@@ -18,7 +20,7 @@ export interface ExecRequest {
   readonly tty: boolean;
 }
 
-/** The stream of input as a terminal reads it. */
+/** The stdin stream, as a terminal reads it. */
 class Input {
   readonly isTerminal = false;
   private readonly parts: Buffer[] = [];
@@ -48,7 +50,7 @@ function bytesOf(data: RawData): Buffer {
   return Array.isArray(data) ? Buffer.concat(data) : Buffer.isBuffer(data) ? data : Buffer.from(data);
 }
 
-/** Runs the command for whoever is at the other end, and hangs up when it has ended. @param hasInput whether that one sends any */
+/** Runs the client's command and closes the connection when it exits. @param hasInput whether the client sends stdin */
 export async function serveExec(socket: WebSocket, request: ExecRequest, hasInput: boolean): Promise<void> {
   const stop = new AbortController();
   const input = new Input();

@@ -1,4 +1,4 @@
-/** What a kubelet does with a client that asks for another protocol. Loaded when the first one comes. */
+/** Handles protocol upgrade requests to the kubelet. Loaded on the first such request. */
 import type { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
 import { createWebSocketStream, type WebSocket, WebSocketServer } from "ws";
@@ -13,7 +13,7 @@ import { PORT_FORWARD, servePortForward } from "./port-forward.ts";
 export interface Upgrade {
   readonly request: IncomingMessage;
   readonly socket: Socket;
-  /** what has come behind the request already */
+  /** bytes already received after the request headers */
   readonly head: Buffer;
 }
 
@@ -23,7 +23,10 @@ export interface StreamParts {
   readonly world: () => ShellWorld;
 }
 
-/** @param what the first step of the path @returns false: not in the protocol that was asked for */
+/**
+ * @param what the first path segment
+ * @returns false if the requested protocol is not supported for it
+ */
 export function serveStream(
   what: string,
   query: URLSearchParams,
@@ -45,7 +48,7 @@ export function serveStream(
   const has = (name: string): boolean => /^(1|true)$/.test(query.get(name) ?? "");
   const serve = (client: WebSocket): Promise<void> => {
     if (what === "attach") return serveAttach(client, container);
-    // kubectl since 1.31 speaks SPDY through it
+    // Since 1.31, kubectl tunnels SPDY through the WebSocket.
     if (what === "portForward") return servePortForward(createWebSocketStream(client), book, container.sandbox.id);
     return serveExec(
       client,

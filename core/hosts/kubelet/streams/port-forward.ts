@@ -1,6 +1,6 @@
 /**
- * `kubectl port-forward` (kubelet pkg/cri/streaming/portforward): for each connection the client opens two streams of SPDY, first one for
- * what goes wrong and then one for the bytes. A static pod has its host's network, so its port is the host's.
+ * Serves `kubectl port-forward` (kubelet pkg/cri/streaming/portforward). For each connection the client opens two SPDY
+ * streams: first one for errors, then one for data. Static pods use the host network, so the port is a host port.
  */
 import { connect } from "node:net";
 import type { Duplex } from "node:stream";
@@ -9,10 +9,10 @@ import { serveSpdy } from "./spdy.ts";
 
 export const PORT_FORWARD = "portforward.k8s.io";
 
-/** @param pod the id of its sandbox */
-export function servePortForward(carrier: Duplex, book: AddressBook, pod: string): Promise<void> {
+/** @param pod the sandbox ID */
+export function servePortForward(transport: Duplex, book: AddressBook, pod: string): Promise<void> {
   const forFailures = new Map<string | undefined, Duplex>();
-  return serveSpdy(carrier, (stream, headers) => {
+  return serveSpdy(transport, (stream, headers) => {
     const request = headers.get("requestid");
     if (headers.get("streamtype") === "error") return void forFailures.set(request, stream.resume());
     const failures = forFailures.get(request);

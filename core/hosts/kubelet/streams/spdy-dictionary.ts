@@ -1,4 +1,4 @@
-/** What both ends of SPDY/3 have in their compressor before the first header: section 2.6.10.1 of its specification. */
+/** The zlib dictionary for SPDY/3 header compression (section 2.6.10.1 of the specification). */
 
 const WORDS =
   "options,head,post,put,delete,trace,accept,accept-charset,accept-encoding,accept-language,accept-ranges,age,allow,authorization,cache-control,conn" +
@@ -12,7 +12,7 @@ const TEXT =
   "Mar Apr May Jun Jul Aug Sept Oct Nov Dec 00:00:00 Mon, Tue, Wed, Thu, Fri, Sat, Sun, GMTchunked,text/html,image/png,image/jpg,image/gif,applicati" +
   "on/xml,application/xhtml+xml,text/plain,text/javascript,publicprivatemax-age=gzip,deflate,sdchcharset=utf-8charset=iso-8859-1,utf-,*,enq=0.";
 
-/** Each word stands behind its length. */
+/** Each word is prefixed with its length. */
 export const dictionary = Buffer.concat([
   ...WORDS.split(",").flatMap((word) => [Buffer.of(0, 0, 0, word.length), Buffer.from(word)]),
   Buffer.from(TEXT),

@@ -1,6 +1,6 @@
 /**
- * The serving end of SPDY/3.1, as far as Kubernetes uses it for forwarded ports: streams that the client opens, without flow control.
- * It is ours because no library of it is kept any more.
+ * The server side of SPDY/3.1, as far as Kubernetes port forwarding needs it: client-initiated streams, without flow
+ * control. Implemented here because no SPDY library is still maintained.
  */
 import { Duplex } from "node:stream";
 import { constants, createInflate, deflateRawSync } from "node:zlib";
@@ -14,23 +14,23 @@ const RST_STREAM = 3;
 const PING = 6;
 const FIN = 1;
 const CANCEL = 5;
-/** Of SYN_STREAM before its headers: two ids, priority and slot. */
+/** The bytes of SYN_STREAM before its headers: two IDs, priority and slot. */
 const SYN_BYTES = 10;
 const HEADERS_BYTES_MAX = 64 * 1024;
 
-/** Replies have no headers, and so need no compressor: after zlib's first bytes each is a count of zero, flushed. */
+/** Replies have no headers, so they need no compressor: after the zlib header, each is a flushed count of zero. */
 const ZLIB_BEGINS = Buffer.of(0x78, 0x01);
 const NO_HEADERS = deflateRawSync(Buffer.alloc(4), { finishFlush: constants.Z_SYNC_FLUSH });
 
-/** @param headers by names in small letters */
+/** @param headers by lowercase name */
 export type OnStream = (stream: Duplex, headers: ReadonlyMap<string, string>) => void;
 
-/** Until the carrier ends, or brings what is no SPDY; its streams end with it. */
-export async function serveSpdy(carrier: Duplex, onStream: OnStream): Promise<void> {
-  const session = new Session(carrier, onStream);
+/** Serves until the connection closes or sends invalid SPDY, then closes its streams. */
+export async function serveSpdy(transport: Duplex, onStream: OnStream): Promise<void> {
+  const session = new Session(transport, onStream);
   let rest: Buffer = Buffer.alloc(0);
   try {
-    for await (const chunk of carrier) {
+    for await (const chunk of transport) {
       rest = Buffer.concat([rest, chunk as Buffer]);
       while (rest.length >= HEAD_BYTES && rest.length >= HEAD_BYTES + rest.readUIntBE(5, 3)) {
         const end = HEAD_BYTES + rest.readUIntBE(5, 3);
@@ -39,7 +39,7 @@ export async function serveSpdy(carrier: Duplex, onStream: OnStream): Promise<vo
       }
     }
   } catch {
-    // a client that is gone or speaks something else can be told nothing
+    // The client has disconnected or does not speak SPDY, so no error can be sent.
   } finally {
     session.close();
   }
@@ -47,16 +47,16 @@ export async function serveSpdy(carrier: Duplex, onStream: OnStream): Promise<vo
 
 class Session {
   private readonly streams = new Map<number, Duplex>();
-  /** one for all headers of a connection: later ones refer to earlier ones */
+  /** One per connection, because later headers refer to earlier ones. */
   private readonly inflate = createInflate({ dictionary, flush: constants.Z_SYNC_FLUSH });
   private replied = false;
 
   constructor(
-    private readonly carrier: Duplex,
+    private readonly transport: Duplex,
     private readonly onStream: OnStream,
   ) {}
 
-  /** @param first a stream's id, or CONTROL and a type */
+  /** @param first a stream ID, or CONTROL with a frame type */
   async take(first: number, flags: number, payload: Buffer): Promise<void> {
     if (first < 0x8000_0000) {
       const stream = this.streams.get(first);
@@ -69,7 +69,7 @@ class Session {
   }
 
   close(): void {
-    this.carrier.destroy();
+    this.transport.destroy();
     this.inflate.destroy();
     for (const stream of this.streams.values()) stream.destroy();
   }
@@ -93,8 +93,8 @@ class Session {
   }
 
   private send(first: number, flags: number, payload: Buffer, done?: () => void): void {
-    if (this.carrier.writable)
-      this.carrier.write(Buffer.concat([words(first, flags * 0x100_0000 + payload.length), payload]), () => done?.());
+    if (this.transport.writable)
+      this.transport.write(Buffer.concat([words(first, flags * 0x100_0000 + payload.length), payload]), () => done?.());
   }
 
   private inflated(block: Buffer): Promise<Buffer> {
@@ -108,7 +108,7 @@ class Session {
         if (bytes > HEADERS_BYTES_MAX) inflate.destroy(new RangeError("too many headers"));
         else parts.push(part);
       });
-      // what it has inflated is told a turn later
+      // The inflated data is emitted one event loop turn later.
       inflate.write(block, () => setImmediate(() => resolve(Buffer.concat(parts))));
     });
   }
@@ -120,7 +120,7 @@ function words(...values: readonly number[]): Buffer {
   return bytes;
 }
 
-/** @throws RangeError where the block ends too early */
+/** @throws RangeError if the block is truncated */
 function headersOf(block: Buffer): Map<string, string> {
   let at = 4;
   const text = (): string => {

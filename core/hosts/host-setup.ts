@@ -1,0 +1,60 @@
+/** A host's options, and the setup of its files when the lab is created or opened. */
+import { join } from "node:path";
+import type { Clock } from "../base/platform/clock.ts";
+import type { Owners } from "../base/platform/permissions/owners.ts";
+import type { ApiserverWord } from "../base/probe/apiserver-channel.ts";
+import type { HostAddresses, MemberWord } from "../base/probe/channel.ts";
+import type { ProcessState } from "../contract/state.ts";
+import type { EtcdFiles, ShellWorld } from "../userland/world.ts";
+import type { HostAddress } from "./addresses.ts";
+import { openOwners } from "./files/host-owners.ts";
+import type { HostTree } from "./files/host-tree.ts";
+import { furnishHost, type HostPlan } from "./host-files.ts";
+import { migrateHost } from "./host-migration.ts";
+import type { SpawnMember } from "./member/member-process.ts";
+
+export interface SimulatedHostOptions {
+  /** the lab directory */
+  readonly folder: string;
+  readonly own: HostAddress;
+  readonly plan: HostPlan;
+  /** The host was just created and needs certificates. */
+  readonly isNew: boolean;
+  readonly pki: HostPki;
+  readonly addresses: HostAddresses;
+  readonly clock: Clock;
+  readonly etcdProgram: string;
+  /** Replaces the lab's own kube-apiserver, which is in the directory of `etcdProgram`. */
+  readonly kubeApiserverProgram: string | undefined;
+  readonly spawnMember: SpawnMember;
+  /** Called with each message on the member's control channel. */
+  readonly onWord: (word: MemberWord) => void;
+  /** Called with each message on the control channel of the host's kube-apiserver. */
+  readonly onApiserverWord: (word: ApiserverWord) => void;
+  /** Called when the member's view or a service changes. */
+  readonly onChange: () => void;
+  readonly onProcess: (state: ProcessState, text: string) => void;
+  /** The lab as its shells see it. A function, because the world is created after its hosts. */
+  readonly world: () => ShellWorld;
+}
+
+/** Writes certificates on new hosts. */
+export interface HostPki {
+  /** The paths of etcd's certificates; undefined in a lab without TLS. */
+  readonly etcdFiles: EtcdFiles | undefined;
+  etcd(tree: HostTree, host: HostAddress): void;
+  kubernetes(tree: HostTree, host: HostAddress): void;
+}
+
+/**
+ * Migrates a stored host, writes its missing files, and issues the certificates that it needs.
+ * @returns the host's file owners, which the caller must close
+ */
+export function setUpHostFiles(tree: HostTree, { folder, own, plan, isNew, pki }: SimulatedHostOptions): Owners {
+  const owners = openOwners(tree, join(folder, "owners", `${own.host}.jsonl`));
+  const { needsKubernetesPki } = migrateHost(tree);
+  furnishHost(tree, plan);
+  if (isNew) pki.etcd(tree, own);
+  if (isNew || needsKubernetesPki) pki.kubernetes(tree, own);
+  return owners;
+}
