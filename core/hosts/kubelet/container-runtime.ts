@@ -179,19 +179,19 @@ export class ContainerRuntime {
       );
     const logPath = `${logFolder}/${attempt}.log`;
     const program = spec.command[0]?.split("/").at(-1) ?? "";
-    const pretended = image.programs.length === 0;
+    const simulated = image.programs.length === 0;
     const failed = (error: StartError): StartError => {
       rmSync(join(layer, ".."), { recursive: true, force: true });
       return error;
     };
-    if (!pretended && spec.command.length === 0)
+    if (!simulated && spec.command.length === 0)
       throw failed(
         new StartError(
           "CreateContainerError",
           `failed to generate container ${JSON.stringify(id)} spec: failed to generate spec: no command specified`,
         ),
       );
-    if (!pretended && !image.programs.includes(program)) {
+    if (!simulated && !image.programs.includes(program)) {
       throw failed(
         new StartError(
           "RunContainerError",
@@ -205,7 +205,7 @@ export class ContainerRuntime {
       this.options.onLine(spec.name, text, started.pid),
     );
     const startedAt = clock.now();
-    const running = pretended
+    const running = simulated
       ? new PretendedProcess()
       : this.options.startProgram(
           spec.command,
@@ -219,7 +219,7 @@ export class ContainerRuntime {
         new StartError("RunContainerError", `failed to create containerd task: ${program} cannot be started here`),
       );
     started.pid = running.pid;
-    if (pretended)
+    if (simulated)
       log.add("stdout", `lab: image ${image.name} is not available: this container is simulated and runs nothing`);
     const substitution = substitutionNote(image);
     if (substitution !== undefined) log.add("stderr", substitution);
