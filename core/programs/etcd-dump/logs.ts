@@ -2,6 +2,7 @@
  * etcd-dump-logs: the entries of a member's write-ahead log, as etcd 3.6's tool of that name prints them (tools/etcd-dump-logs), with the
  * -start-index and -end-index of 3.7's. Only reads, and takes no lock: the member may run.
  */
+import { idHex } from "../../base/proto/id-hex.ts";
 import { posix } from "node:path";
 import { Snapshotter } from "../../etcd/snap/snapshotter.ts";
 import { readWal, validSnapshotEntries, withSegments } from "../../etcd/wal/read-records.ts";
@@ -50,8 +51,6 @@ function readArguments(argv: readonly string[]): { readonly flags: Flags; readon
   return { flags, words };
 }
 
-const hex = (id: bigint): string => id.toString(16);
-
 function confStateJson({ voters, learners, votersOutgoing, learnersNext, autoLeave }: ConfState): string {
   const lists = Object.entries({ voters, learners, voters_outgoing: votersOutgoing, learners_next: learnersNext });
   return `{${lists.map(([name, ids]) => (ids.length === 0 ? "" : `"${name}":[${ids.join(",")}],`)).join("")}"auto_leave":${autoLeave}}`;
@@ -88,7 +87,7 @@ async function beginning(
   )?.metadata;
   const told =
     found &&
-    `term=${found.term} index=${found.index} nodes=[${found.confState.voters.map(hex).join(" ")}] confstate=${confStateJson(found.confState)}`;
+    `term=${found.term} index=${found.index} nodes=[${found.confState.voters.map(idHex).join(" ")}] confstate=${confStateJson(found.confState)}`;
   io.stdout.write(`Snapshot:\n${told ?? "empty"}\nStart dumping log entries from snapshot.\n`);
   return found ?? { index: 0, term: 0 };
 }
@@ -113,7 +112,7 @@ async function dumpEntries(dataDir: string, wal: string, flags: Flags, io: Progr
   const { nodeID, clusterID } = Metadata.decode(metadata ?? Buffer.alloc(0));
   const { term, commit, vote } = hardState;
   io.stdout.write(
-    `WAL metadata:\nnodeID=${hex(nodeID)} clusterID=${hex(clusterID)} term=${term} commitIndex=${commit} vote=${hex(vote)}\n`,
+    `WAL metadata:\nnodeID=${idHex(nodeID)} clusterID=${idHex(clusterID)} term=${term} commitIndex=${commit} vote=${idHex(vote)}\n`,
   );
   const wanted = flags.get("entry-type") ?? ALL_TYPES;
   for (const name of wanted.split(","))

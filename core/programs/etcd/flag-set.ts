@@ -1,7 +1,7 @@
 /** Command line parsing as Go's flag package does it: one dash or two, `-f=v` or `-f v`, booleans without a value. */
 import { type FlagSpec, flagTable } from "./flag-table.ts";
 import { parseGates } from "./feature-gates.ts";
-import { ValueError, parseBool, parseDuration, parseInteger, parseUrls } from "./values.ts";
+import { ValueError, parseBool, durationFlagMs, parseInteger, parseUrls } from "./values.ts";
 import { ETCD_MINORS, isEtcdMinor } from "../../base/platform/etcd-versions.ts";
 
 /** The command line is wrong; Go prints `message`, then the usage, and exits with 2. */
@@ -39,7 +39,7 @@ export function checkValue(spec: FlagSpec, value: string): void {
       parseInteger(value, true);
       return;
     case "duration":
-      parseDuration(value);
+      durationFlagMs(value);
       return;
     case "urls":
       parseUrls(value);

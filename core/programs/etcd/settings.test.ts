@@ -7,7 +7,7 @@ import { FlagError, HelpRequested, parseFlags } from "./flag-set.ts";
 import { logSettings } from "./log-settings.ts";
 import { FlagValues, type Settings, SettingsError, settingsOf } from "./settings.ts";
 import { ConflictError, addEnvironment, readConfigFile } from "./sources.ts";
-import { parseDuration, printDuration } from "./values.ts";
+import { durationFlagMs, printDuration } from "./values.ts";
 
 const settings = (...argv: string[]): Settings => settingsOf(new FlagValues(parseFlags(argv).values));
 
@@ -372,11 +372,11 @@ describe("settings", () => {
     expect(() => log("--log-outputs=default,stderr")).toThrow('multi logoutput for "default" is not supported yet');
   });
   it("durations are read and printed as Go does", () => {
-    expect(parseDuration("1h30m")).toBe(5_400_000);
-    expect(parseDuration("1.5s")).toBe(1500);
-    expect(parseDuration("-5s")).toBe(-5000);
-    expect(parseDuration("0")).toBe(0);
-    expect(() => parseDuration("5")).toThrow("parse error");
+    expect(durationFlagMs("1h30m")).toBe(5_400_000);
+    expect(durationFlagMs("1.5s")).toBe(1500);
+    expect(durationFlagMs("-5s")).toBe(-5000);
+    expect(durationFlagMs("0")).toBe(0);
+    expect(() => durationFlagMs("5")).toThrow("parse error");
     expect([0, 100, 1000, 60_000, 5_400_000].map(printDuration)).toEqual(["0s", "100ms", "1s", "1m0s", "1h30m0s"]);
   });
 });

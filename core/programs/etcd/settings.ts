@@ -8,7 +8,7 @@ import type { TracePlan } from "./trace-exporter.ts";
 import { type TlsInfo, noTls } from "../../base/tls/tls-info.ts";
 import type { V2DiscoveryPlan } from "./v2-discovery.ts";
 import type { V3DiscoveryPlan } from "./v3-discovery.ts";
-import { ValueError, addressOf, parseBool, parseDuration, parseInteger, parseUrls } from "./values.ts";
+import { ValueError, addressOf, parseBool, durationFlagMs, parseInteger, parseUrls } from "./values.ts";
 import { ETCD_RELEASES, ETCD_VERSION, isEtcdMinor, minorOf } from "../../base/platform/etcd-versions.ts";
 
 /** A setting that cannot be, in etcd's words. Exit 1 after `failed to verify flags`. */
@@ -94,7 +94,7 @@ export class FlagValues {
 
   bool = (name: string): boolean => parseBool(this.text(name));
   number = (name: string): number => parseInteger(this.text(name), true);
-  duration = (name: string): number => parseDuration(this.text(name));
+  duration = (name: string): number => durationFlagMs(this.text(name));
   urls = (name: string): string[] => parseUrls(this.text(name));
   list(name: string): string[] {
     const text = this.text(name);
@@ -136,7 +136,7 @@ function autoCompaction(values: FlagValues): AutoCompaction | RetentionError | u
   let ms = 0;
   try {
     // a bare number means hours, or revisions
-    ms = plain === undefined ? parseDuration(retention) : plain * 3_600_000;
+    ms = plain === undefined ? durationFlagMs(retention) : plain * 3_600_000;
   } catch (error) {
     if (error instanceof ValueError)
       return new RetentionError(

@@ -4,38 +4,20 @@ import {
   checkUrl,
   parseInitialCluster as parseMembers,
 } from "../../etcd/membership/initial-cluster.ts";
+import { parseDuration } from "../go/duration.ts";
 
 /** A value that a flag does not take. The message is what Go or etcd says about it. */
 export class ValueError extends Error {
   override readonly name = "ValueError";
 }
 
-const unitMs: Readonly<Record<string, number>> = {
-  ns: 1e-6,
-  us: 1e-3,
-  µs: 1e-3,
-  μs: 1e-3,
-  ms: 1,
-  s: 1000,
-  m: 60_000,
-  h: 3_600_000,
-};
-
-/** Go's time.ParseDuration: "1h30m", "300ms", "0", "-5s". @returns milliseconds */
-export function parseDuration(text: string): number {
-  const invalid = (): ValueError => new ValueError("parse error");
-  const sign = text.startsWith("-") ? -1 : 1;
-  let rest = text.replace(/^[+-]/, "");
-  if (rest === "0") return 0;
-  if (rest === "") throw invalid();
-  let total = 0;
-  while (rest !== "") {
-    const part = /^(\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h)/.exec(rest);
-    if (part === null) throw invalid();
-    total += Number(part[1]) * unitMs[part[2]!]!;
-    rest = rest.slice(part[0].length);
+/** A duration flag such as "1h30m", "300ms" or "0". Go's flag package hides the reason of a parse error. */
+export function durationFlagMs(text: string): number {
+  try {
+    return parseDuration(text) / 1e6;
+  } catch {
+    throw new ValueError("parse error");
   }
-  return sign * total;
 }
 
 /** A duration as Go prints it: "1m0s", "100ms", "0s". */
