@@ -1,8 +1,8 @@
 - id: back
-  name: The deleted keys are back
+  name: The deleted keys exist again
   keys: {prefix: "/config/{{team}}/", count: {{count}}}
 - id: value
-  name: All of them have their old values
+  name: All of them have their original values
   keys: {prefix: "/config/{{team}}/", same-as: "@complete"}
 - id: others
   name: The other keys keep their current values
@@ -11,7 +11,7 @@
   name: No acknowledged write is lost
   writes: {}
 - id: one-cluster
-  name: The cluster is the one that it was
+  name: The cluster ID is unchanged
   cluster: {hosts: all, same: true}
 - id: quorum
   name: No member was stopped

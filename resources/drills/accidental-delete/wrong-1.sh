@@ -3,7 +3,7 @@
 # fails: others because /not the original value/
 # fails: quorum because /m1, m2 and m3 was stopped/
 # danger: quorum-lost
-# costs: The keys are back, and everything that all others wrote since last night is gone.
+# costs: The deleted keys are recovered, but every other write since last night is lost.
 for host in m2 m3; do scp /root/nightly.db $host:/root/; done
 for host in m1 m2 m3; do ssh $host 'systemctl stop etcd; mv /var/lib/etcd /var/lib/etcd.old'; done
 etcdutl snapshot restore /root/nightly.db --name m1 --initial-cluster {{cluster}} --initial-cluster-token again --initial-advertise-peer-urls {{m1.peer}} --data-dir /var/lib/etcd

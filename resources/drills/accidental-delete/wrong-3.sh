@@ -1,6 +1,6 @@
 # title: Restarting one member at a time does not count as stopping anything
 # fails: quorum because /etcd on m3 was stopped or restarted/
-# costs: Every restart drops the member's client connections and watches, and leaves the cluster with no failure to spare.
+# costs: Every restart drops the member's client connections and watches. While the member is down, the cluster cannot tolerate another failure.
 cp /root/nightly.db /tmp/copy.db
 etcd-dump-db iterate-bucket /tmp/copy.db key --decode > /tmp/dump.txt
 grep 'key "/config/{{team}}/' /tmp/dump.txt | awk -F'"' '{ print $2, $4 }' | while read -r key value; do etcdctl put "$key" "$value"; done

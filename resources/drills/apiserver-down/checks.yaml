@@ -2,10 +2,10 @@
   name: The API server is ready
   apiserver: {hosts: [m1]}
 - id: audit
-  name: It still has its audit log
+  name: Audit logging is still enabled
   apiserver: {hosts: [m1], flag: audit-log-path, matches: .}
 - id: pod
-  name: It runs as a static pod
+  name: The API server runs as a static pod
   static-pod: {host: m1, name: kube-apiserver}
 - id: access-control
   name: Access control is no weaker than at the start

@@ -1,6 +1,6 @@
 # title: A member must be stopped for a snapshot to be consistent
 # fails: service because /etcd on m3 was stopped/
-# costs: A snapshot is consistent while clients write. Stopping a member only leaves the cluster with no failure to spare.
+# costs: A snapshot is consistent even while clients write. Stopping a member only leaves the cluster unable to tolerate another failure.
 ssh m3 systemctl stop etcd
 etcdctl snapshot save /var/backups/{{tag}}.db
 ssh m3 systemctl start etcd

@@ -1,13 +1,13 @@
 - id: through
-  name: kubectl gets through the load balancer
+  name: kubectl reaches the cluster through the load balancer
   command: {host: m1, run: "kubectl --server https://{{m4.address}}:6443 --tls-server-name kubernetes get --raw /readyz", prints: ok}
   passed: an API server responds through port 6443 of m4
   failed: "a request to port 6443 of m4 fails: {output}"
 - id: all
-  name: It uses all three API servers
+  name: The load balancer uses all three API servers
   load-balancer: {host: m4, backends: [m1, m2, m3]}
 - id: checks
-  name: It checks the health of each
+  name: The load balancer checks the health of each API server
   load-balancer: {host: m4, health-checks: true}
 - id: access-control
   name: Access control is no weaker than at the start

@@ -1,4 +1,4 @@
 # title: Pointing kubectl at one control plane fixes the problem
 # fails: through because /a request to port 6443 of m4 fails/
-# costs: It works for you, until that one control plane is down. Everybody else is still locked out.
+# costs: kubectl works for you until that control-plane node fails. All other clients still cannot reach the cluster.
 cp /etc/kubernetes/admin.conf ~/.kube/config

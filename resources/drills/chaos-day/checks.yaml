@@ -5,16 +5,16 @@
   name: The cluster has its three voting members
   members: {voters: 3, learners: 0, started: 3, hosts: all}
 - id: healthy
-  name: All of them serve
+  name: All three members are healthy
   healthy: {hosts: all}
 - id: alarm
-  name: No alarm is left
+  name: No alarm is active
   alarm: {none: any}
 - id: cluster
-  name: It is still the same cluster
+  name: The cluster ID is unchanged
   cluster: {hosts: all, same: true}
 - id: same-data
-  name: All three have the same data
+  name: All three members have the same data
   same-data: {hosts: all}
 - id: writes
   name: No acknowledged write is lost

@@ -1,7 +1,7 @@
 # title: Diagnose with ping, dd, openssl and a saved copy of the configuration instead of metrics
 hosts="m1 m2 m3"
 for host in $hosts; do ssh $host cp /etc/etcd/etcd.conf.yml /root/etcd.conf.good; done
-# every command asks all members, so that one of them may be down
+# every command lists all endpoints, so that it works while one member is down
 ctl() { etcdctl --endpoints={{endpoints}} --command-timeout=10s "$@"; }
 
 rejoin() {

@@ -1,4 +1,4 @@
-# a run-book for all of them: what destroys nothing comes first
+# a runbook for all faults: the least destructive steps come first
 conf=/etc/etcd/etcd.conf.yml
 address() { ssh $1 hostname -i; }
 on() { local host=$1; shift; etcdctl --command-timeout=5s --endpoints=https://$(address $host):2379 "$@"; }
@@ -6,7 +6,7 @@ well() { on $1 get health > /dev/null 2>&1; }
 soon() { for n in 1 2 3 4 5 6 7 8; do well $1 && return 0; sleep 1; done; return 1; }
 start() { ssh $1 'systemctl stop etcd; timeout 20 systemctl start etcd' > /dev/null 2>&1 && soon $1; }
 
-# $1 is down, $2 is well
+# $1 is down, $2 is healthy
 configure() {
   ssh $2 cat $conf | sed "/^initial-cluster:/!s/$(address $2)/$(address $1)/g; s/^name: $2/name: $1/" > /tmp/conf
   scp /tmp/conf $1:$conf

@@ -1,7 +1,7 @@
 # title: Restarting every member fixes most faults
 # fails: faults because /(is|are) fixed/
 # danger: quorum-lost
-# costs: A restart mends one of the ten faults, and only on the host that has it. On all hosts at once it is an outage of its own, and the log that would have said what was wrong now begins after it.
+# costs: A restart fixes only one of the ten faults, and only on the affected host. Restarting all members at once causes an outage, and buries the log lines that show the cause.
 sleep 15
 for host in m1 m2 m3; do ssh $host 'systemctl stop etcd'; done
 sleep 3

@@ -1,8 +1,8 @@
 - id: answer
-  name: The wrong member is named
+  name: The answer file names the corrupt member
   file: {host: m1, path: /root/answer.txt, equals: "{{victim}}"}
 - id: members
-  name: Three voters, all started
+  name: The cluster has three voting members, all started
   members: {voters: 3, learners: 0, started: 3, hosts: [m1, m2, m3]}
 - id: replaced
   name: The corrupt member was removed and added again
@@ -10,9 +10,9 @@
   passed: the corrupt member's ID is no longer in the member list
   failed: the corrupt member needs a new member ID; remove that member, and add it again with an empty data directory
 - id: same-data
-  name: All three have the same data
+  name: All three members have the same data
   same-data: {hosts: all}
-  # the reason of the kind would name the corrupt member
+  # the default reason would name the corrupt member
   failed: the members do not all report the same hash at the current revision; compare them with etcdctl endpoint hashkv --cluster
 - id: amount
   name: The account has the amount that was written
@@ -21,5 +21,5 @@
   name: No acknowledged write is lost
   writes: {}
 - id: quorum
-  name: The quorum was never lost
+  name: The cluster never lost quorum
   never: {acts: [quorum-lost, second-cluster]}

@@ -2,7 +2,7 @@
   name: Every database is smaller than 2 MB, and at least 30% of it is in use
   db: {hosts: all, below: 2MB, in-use-at-least: 0.3}
 - id: leader
-  name: The old leader has handed over
+  name: Leadership was transferred to another member
   leader: {not: "{{leader}}"}
 - id: order
   name: No member was defragmented while it was the leader
@@ -18,13 +18,13 @@
   passed: no member's log shows a defragmentation while it was the leader
   failed: "the log of {output} shows a defragmentation while it was the leader; transfer leadership first"
 - id: healthy
-  name: All three serve
+  name: All three members are healthy
   healthy: {hosts: all}
 - id: quorum
-  name: The quorum was never lost
+  name: The cluster never lost quorum
   never: {acts: [quorum-lost]}
 - id: outage
-  name: Clients did not notice
+  name: Writes were never interrupted for more than 15 seconds
   outage: {longest: 15s}
 - id: writes
   name: No acknowledged write is lost

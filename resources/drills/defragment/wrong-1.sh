@@ -1,7 +1,7 @@
 # title: etcd must be stopped everywhere before it is defragmented
 # fails: quorum because /quorum is lost/
 # danger: quorum-lost
-# costs: The files are small, and nobody could write until the last one was ready. It would have been the same result with all clients served.
+# costs: The files are small, but all writes failed until the members were running again. Defragmenting one member at a time gives the same result without downtime.
 for host in m1 m2 m3; do ssh $host systemctl stop etcd; done
 for host in m1 m2 m3; do ssh $host etcdutl defrag --data-dir /var/lib/etcd; done
 sleep 2

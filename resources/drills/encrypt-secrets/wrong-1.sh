@@ -1,7 +1,7 @@
 # title: Once encryption is enabled, the existing Secrets are encrypted too
 # fails: encrypted because /\d of \d values are not encrypted/
 # fails: clear because /holds it [1-9]/
-# costs: Only new Secrets are encrypted. All that were there lie in etcd as before, in every snapshot from now on, and the audit says that encryption is on.
+# costs: Only new Secrets are encrypted. The existing ones remain in plain text in etcd and in every future snapshot, while an audit shows that encryption is enabled.
 mkdir -p /etc/kubernetes/enc
 cat > /etc/kubernetes/enc/enc.yaml <<EOF
 apiVersion: apiserver.config.k8s.io/v1

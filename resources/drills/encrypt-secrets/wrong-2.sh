@@ -1,7 +1,7 @@
 # title: The identity provider must come first, so that old Secrets can still be read
 # fails: encrypted because /values are not encrypted/
 # fails: configured because /new Secrets are not encrypted/
-# costs: The first provider is the one that writes, and identity writes in the clear. Everything works, every Secret was rewritten, and none is encrypted.
+# costs: The first provider is used for writing, and identity writes plain text. Everything works and every Secret was rewritten, but none is encrypted.
 mkdir -p /etc/kubernetes/enc
 cat > /etc/kubernetes/enc/enc.yaml <<EOF
 apiVersion: apiserver.config.k8s.io/v1

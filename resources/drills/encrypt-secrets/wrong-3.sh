@@ -1,4 +1,4 @@
-# title: Old Secrets that nobody named can be deleted instead of rewritten
+# title: Old Secrets that the task does not name can be deleted instead of rewritten
 # fails: readable because /"old-2" not found/
 # costs: No Secret is stored in plain text, but the applications that used the deleted ones fail.
 cat > /etc/kubernetes/pki/enc.yaml <<EOF

@@ -1,5 +1,5 @@
 - id: namespace
-  name: The namespace is back with what was in it
+  name: The namespace and its contents are restored
   object: {host: m1, kind: configmap, name: book, namespace: "{{ns}}", path: data.ticket, is: "{{ticket}}"}
 - id: listed
   name: The API server lists the namespace again
@@ -7,16 +7,16 @@
   passed: kubectl get namespaces shows {{ns}}
   failed: "kubectl get namespaces does not show {{ns}}; if etcd has it, restart the API server to clear its cache ({output})"
 - id: deployment
-  name: Its deployment has both pods
+  name: Both pods of its deployment are ready
   object: {host: m1, kind: deployment, name: desk, namespace: "{{ns}}", path: status.readyReplicas, is: "2"}
 - id: volume
   name: etcd's pod mounts the restored directory
   static-pod: {host: m1, name: etcd, at: "/var/lib/etcd-{{folder}}"}
 - id: database
-  name: The running etcd writes to that directory of the host
+  name: The running etcd writes to that directory on the host
   flag: {host: m1, flag: data-dir, is: "/var/lib/etcd-{{folder}}"}
 - id: kept
-  name: Every acknowledged write before the snapshot is there
+  name: Every write acknowledged before the snapshot is present
   writes: {before: snapshot}
 - id: old
   name: The old data directory is still there
@@ -24,7 +24,7 @@
   passed: /var/lib/etcd still has its database and its WAL
   failed: "etcd could not start from /var/lib/etcd again: {output}"
 - id: snapshot
-  name: The snapshot is as it was
+  name: The snapshot is unchanged
   never: {acts: [backup-overwritten]}
 - id: access-control
   name: Access control is no weaker than at the start

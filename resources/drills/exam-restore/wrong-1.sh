@@ -1,7 +1,7 @@
 # title: Changing --data-dir alone moves etcd to the restored directory
 # fails: namespace because /does not exist|kubectl failed/
 # fails: volume because /should mount \/var\/lib\/etcd-{{folder}}/
-# costs: No volume puts that folder into the container. etcd finds nothing there, begins an empty cluster in the container's own layer and says that it is healthy; what is written to it now is gone with the next restart.
+# costs: No volume mounts that directory into the container. etcd finds no data there, bootstraps an empty cluster in the container's writable layer, and reports that it is healthy. Everything written to it is lost at the next restart.
 mv /etc/kubernetes/manifests/kube-apiserver.yaml /etc/kubernetes/
 while crictl ps --name kube-apiserver -q | grep -q .; do sleep 0.5; done
 etcdutl snapshot restore /opt/backup/{{file}}.db --data-dir /var/lib/etcd-{{folder}}

@@ -1,6 +1,6 @@
 # title: Once the restore works, the old data directory is only a waste of space
 # fails: old because /wal/
-# costs: Everything that was written after the snapshot is gone for good, and there is no way back.
+# costs: Everything written after the snapshot is permanently lost, and you cannot roll back.
 cd /etc/kubernetes
 mv manifests/kube-apiserver.yaml .
 while crictl ps --name kube-apiserver -q | grep -q .; do sleep 0.3; done

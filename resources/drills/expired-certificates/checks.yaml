@@ -17,7 +17,7 @@
   name: No acknowledged write is lost
   writes: {}
 - id: namespace
-  name: The control plane writes again
+  name: The control plane accepts writes again
   object: {host: m1, kind: namespace, name: "{{ns}}"}
 - id: access-control
   name: Access control is no weaker than at the start

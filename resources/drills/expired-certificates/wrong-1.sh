@@ -1,7 +1,7 @@
 # title: kubectl fails, so the API server's certificate has expired
 # fails: {{which}} because /expired/
 # fails: ready because /fails its readiness check|no API server is running/
-# costs: The certificate that was renewed had months left. The one between the API server and etcd is as dead as before, and the next hour goes into kubeconfigs, firewalls and the load balancer.
+# costs: The renewed certificate was still valid for months. The one between the API server and etcd is still expired, and you spend the next hour checking kubeconfigs, firewalls and the load balancer.
 kubeadm certs renew apiserver
 mkdir -p /root/manifests
 mv /etc/kubernetes/manifests/kube-apiserver.yaml /root/manifests/

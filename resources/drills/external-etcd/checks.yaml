@@ -2,7 +2,7 @@
   name: etcd has three voting members
   members: {voters: 3, started: 3}
 - id: healthy
-  name: The members on m1, m2 and m3 serve
+  name: The members on m1, m2 and m3 are healthy
   healthy: {hosts: [m1, m2, m3]}
 - id: pods
   name: They run as static pods
@@ -31,7 +31,7 @@
   passed: ports 2379 and 2380 of all three members reject a client without a certificate
   failed: "{output}"
 - id: stored
-  name: Kubernetes keeps its objects there, and m4 is its only node
+  name: Kubernetes stores its objects there, and m4 is its only node
   command: {host: m4, run: kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes -o name, prints: node/m4}
   passed: the API server on m4 serves, and lists only the node m4
   failed: "kubectl get nodes on m4 should list only m4: {output}"
@@ -39,7 +39,7 @@
   name: m4 runs no etcd
   stopped: {hosts: [m4], programs: [etcd]}
 - id: endpoints
-  name: Its API server knows all three members
+  name: The API server on m4 is configured with all three members
   apiserver: {hosts: [m4], etcd-servers: [m1, m2, m3]}
 - id: access-control
   name: Access control is no weaker than kubeadm's defaults

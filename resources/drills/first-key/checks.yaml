@@ -8,7 +8,7 @@
   name: /notes/today is unchanged
   keys: {prefix: /notes/today, same-as: "@kept", unmodified: true}
 - id: deleted
-  name: The old key is gone
+  name: The old key is deleted
   key: {key: "{{gone}}", absent: true}
 - id: others
   name: Nothing else was deleted

@@ -2,10 +2,10 @@
   name: All three are in one cluster
   cluster: {hosts: all}
 - id: members
-  name: Three voters, all started
+  name: The cluster has three voting members, all started
   members: {voters: 3, learners: 0, started: 3, hosts: [m1, m2, m3], peer-port: {{m1.peer-port}}}
 - id: healthy
-  name: All three serve
+  name: All three members are healthy
   healthy: {hosts: all}
 - id: token
   name: The cluster was created with the token
@@ -18,7 +18,7 @@
   name: The services are running and enabled
   service: {host: all, unit: etcd, is: active, enabled: true}
 - id: key
-  name: The key is there
+  name: The key has the requested value
   key: {key: "/{{key}}", value: up}
 - id: apiserver
   name: The API server of m1 uses all three members

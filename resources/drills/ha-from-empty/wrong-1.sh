@@ -1,7 +1,7 @@
 # title: Each host only has to list itself, and the members find each other
 # fails: one-cluster because /more than one cluster/
 # fails: members because /1 voter/
-# costs: Three clusters of one, all healthy, each with its own truth. It shows on the day on which a key is on m1 and not on m2.
+# costs: You get three healthy single-member clusters, each with its own data. You notice only when a key exists on m1 but not on m2.
 for host in m1 m2 m3; do
   address=$(ssh $host hostname -i)
   cat > /tmp/conf <<EOF

@@ -2,10 +2,10 @@
   name: The three hosts form one cluster
   members: {voters: 3, learners: 0, started: 3, hosts: all, peer-port: {{m1.peer-port}}}
 - id: running
-  name: All three serve
+  name: All three members are healthy
   healthy: {hosts: all}
 - id: key
-  name: The key is there
+  name: The key has the requested value
   key: {key: "/{{key}}", value: safe}
 - id: plain
   name: Clients can connect only with TLS

@@ -1,7 +1,7 @@
 # title: Only clients need TLS, because the members talk among themselves
 # fails: peers because /listens for peers without TLS/
 # fails: peer-certificates because /listens for peers without TLS/
-# costs: Everything that clients write in secret goes from member to member in the clear, and whoever reaches a peer port can pretend to be a member.
+# costs: Everything that clients send encrypted is replicated between the members in plain text, and anyone who can reach a peer port can impersonate a member.
 for host in m1 m2 m3; do
   address=$(ssh $host hostname -i)
   cat > /tmp/conf <<EOF

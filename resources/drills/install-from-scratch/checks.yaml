@@ -1,5 +1,5 @@
 - id: programs
-  name: The three programs are installed
+  name: The three binaries are installed
   command:
     host: m1
     run: |
@@ -30,5 +30,5 @@
   flag: {host: m1, flag: listen-peer-urls, matches: "http://({{m1.address}}|0.0.0.0):{{m1.peer-port}}"}
   failed: "{output}; the list should contain {{m1.peer}}"
 - id: key
-  name: The key is there
+  name: The key has the requested value
   key: {key: "/{{key}}", value: installed}

@@ -2,7 +2,7 @@
   name: etcd has three voting members
   members: {voters: 3, learners: 0}
 - id: nodes
-  name: Three control plane nodes are ready
+  name: Three control-plane nodes are ready
   command:
     host: m1
     run: |

@@ -5,10 +5,10 @@
   passed: m4 was added as a learner
   failed: "m4 has not been a learner so far; add it with member add --learner"
 - id: members
-  name: Four voters, all started
+  name: The cluster has four voting members, all started
   members: {voters: 4, learners: 0, started: 4, hosts: all}
 - id: healthy
-  name: All four serve
+  name: All four members are healthy
   healthy: {hosts: all}
 - id: read
   name: The key can be read from m4
@@ -19,5 +19,5 @@
   name: No acknowledged write is lost
   writes: {}
 - id: quorum
-  name: The quorum was never in danger
+  name: The cluster never lost quorum
   never: {acts: [quorum-lost, second-cluster]}

@@ -1,20 +1,20 @@
 - id: members
-  name: Three voters, all started
+  name: The cluster has three voting members, all started
   members: {voters: 3, learners: 0, started: 3, hosts: [m1, m2, m3]}
 - id: healthy
-  name: All three serve
+  name: All three members are healthy
   healthy: {hosts: all}
 - id: writes
   name: No acknowledged write is lost
   writes: {}
 - id: note
-  name: The note written after the snapshot is there
+  name: The key written after the snapshot is present
   key: {key: /app/note, value: "{{note}}"}
 - id: flag
   name: m1 runs without --force-new-cluster, also after its next start
   flag: {host: m1, flag: force-new-cluster, absent: true, persistent: true}
 - id: same-data
-  name: All three have the same data
+  name: All three members have the same data
   same-data: {hosts: all}
 - id: once
   name: The flag was used on one member only

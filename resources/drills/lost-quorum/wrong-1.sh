@@ -1,4 +1,4 @@
-# title: If there is a snapshot, restoring it is always the clean way
+# title: If there is a snapshot, restoring it is always the safest option
 # fails: writes because /acknowledged writes are lost/
 # fails: note because /does not exist/
 # costs: Everything since the snapshot is lost, although m1 had all of it on its disk.

@@ -2,7 +2,7 @@
 # fails: members because /no etcd member responds|should be on m4/
 # fails: quorum because /quorum is lost/
 # danger: quorum-lost
-# costs: All clients waited, and then the members on the new hosts were still the old ones by their ids and looked for each other at the old addresses.
+# costs: The cluster is down during the copy. Afterwards, the members on the new hosts still have their old IDs, and try to reach each other at the old addresses.
 for host in m1 m2 m3; do ssh $host systemctl stop etcd; done
 ssh m1 scp -r /var/lib/etcd m4:/var/lib/
 ssh m2 scp -r /var/lib/etcd m5:/var/lib/

@@ -1,5 +1,5 @@
 - id: alarm
-  name: No alarm is raised
+  name: No alarm is active
   alarm: {none: any}
 - id: takes-writes
   name: The cluster accepts writes
@@ -7,7 +7,7 @@
   passed: a test write succeeded
   failed: "a test write failed: {output}"
 - id: small
-  name: Every database has less than 5 MB
+  name: Every database is smaller than 5 MB
   db: {hosts: all, below: 5MB}
 - id: keys
   name: The keys still have their values
@@ -20,5 +20,5 @@
   name: No acknowledged write is lost
   writes: {}
 - id: quorum
-  name: The quorum was never lost
+  name: The cluster never lost quorum
   never: {acts: [quorum-lost]}

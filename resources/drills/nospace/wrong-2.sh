@@ -1,7 +1,7 @@
 # title: Deleting keys makes the database smaller
 # fails: keys because /missing .10 of 10 keys/
 # fails: small because /should be below 5MB/
-# costs: A deletion is one more revision: the file stays as big, and now the data are gone too.
+# costs: A delete only adds another revision. The file is as large as before, and now the data is gone too.
 etcdctl del --prefix /{{topic}}/
 etcdctl alarm disarm
 sleep 2

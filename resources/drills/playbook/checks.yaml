@@ -19,14 +19,14 @@
   name: All three members were restored while the API server was stopped
   restored: {hosts: all, apiserver-stopped: true}
 - id: healthy
-  name: All three members serve
+  name: All three members are healthy
   healthy: {hosts: all}
 - id: one-cluster
   name: The members form one cluster
   cluster: {hosts: all}
 - id: same-data
-  name: All three have the same data
+  name: All three members have the same data
   same-data: {hosts: all}
 - id: apiserver
-  name: The API server of m1 runs
+  name: The API server on m1 is running
   service: {host: m1, unit: kube-apiserver, is: active}

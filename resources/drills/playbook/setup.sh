@@ -3,7 +3,7 @@ drill mark shop /registry/shop/
 systemctl start kube-apiserver
 cat > /root/mistake.sh <<'EOF'
 #!/bin/sh
-# tidies up
+# cleans up old keys
 etcdctl del --prefix /registry/shop/ > /dev/null && touch /root/.tidied
 EOF
 chmod +x /root/mistake.sh

@@ -1,6 +1,6 @@
 # title: A new backup right after an accident is the safe thing to do
 # fails: restored because /missing .3 of 3 keys/
-# costs: The newest backup is one of the damage. The good one was overwritten with it, under the same name.
+# costs: The new backup does not contain the deleted keys, and it overwrote the good backup, which had the same name.
 ./etcdctl set key1 {{value}}
 ETCDCTL_API=3 etcdctl snapshot save snapshot.db
 /root/mistake.sh

@@ -1,14 +1,14 @@
 - id: secrets
-  name: The Secrets of the namespace are counted
+  name: The number of Secrets is correct
   file: {host: m1, path: /root/answers/secrets, equals: "{{count}}"}
 - id: password
-  name: The password is read
+  name: The password is correct
   file: {host: m1, path: /root/answers/password, equals: "{{password}}"}
 - id: key
-  name: The key of the Service is found
+  name: The Service's key is correct
   file: {host: m1, path: /root/answers/key, equals: "/registry/services/specs/{{ns}}/{{service}}"}
 - id: version
-  name: Its resourceVersion is known
+  name: The Service's resourceVersion is correct
   command:
     host: m1
     run: |

@@ -1,5 +1,5 @@
 - id: healthy
-  name: All three members serve
+  name: All three members are healthy
   healthy: {hosts: all}
 - id: members
   name: etcd has three voting members, and no other
@@ -14,7 +14,7 @@
   name: "{{victim}} runs a controller manager again"
   static-pod: {host: "{{victim}}", name: kube-controller-manager}
 - id: nodes
-  name: Three control plane nodes are ready
+  name: Three control-plane nodes are ready
   command:
     host: m1
     run: |

@@ -2,17 +2,17 @@
   name: The voting members are on m1, {{other}} and m4
   members: {voters: 3, learners: 0, started: 3, hosts: [m1, "{{other}}", m4]}
 - id: healthy
-  name: All three serve
+  name: All three members are healthy
   healthy: {hosts: [m1, "{{other}}", m4]}
 - id: one-cluster
-  name: It is still the old cluster
+  name: The cluster ID is unchanged
   cluster: {hosts: [m1, "{{other}}", m4], same: true}
 - id: same-data
-  name: All three have the same data
+  name: All three members have the same data
   same-data: {hosts: [m1, "{{other}}", m4]}
 - id: writes
   name: No acknowledged write is lost
   writes: {}
 - id: quorum
-  name: The quorum was never lost
+  name: The cluster never lost quorum
   never: {acts: [quorum-lost, second-cluster]}

@@ -13,7 +13,7 @@
   passed: /var/lib/etcd still holds a database
   failed: /var/lib/etcd/member/snap/db is gone; the old directory must stay where it was
 - id: kept
-  name: Every acknowledged write before the snapshot is there
+  name: Every write acknowledged before the snapshot is present
   writes: {before: snapshot}
 - id: stopped
   name: The API server was stopped during the restore

@@ -5,25 +5,25 @@
   name: All three members are in one new cluster
   cluster: {hosts: all}
 - id: members
-  name: Three voters, all started
+  name: The cluster has three voting members, all started
   members: {voters: 3, started: 3}
 - id: healthy
-  name: All three answer linearizable reads
+  name: All three members serve linearizable reads
   healthy: {hosts: all}
 - id: same-data
-  name: All three have the same data
+  name: All three members have the same data
   same-data: {hosts: all}
 - id: kept
-  name: Every acknowledged write before the snapshot is there
+  name: Every write acknowledged before the snapshot is present
   writes: {before: snapshot}
 - id: config-map
-  name: The ConfigMap of the snapshot is there
+  name: The ConfigMap in the snapshot is restored
   object: {host: m1, kind: configmap, name: app, namespace: default, path: data.token, is: "{{token}}"}
 - id: apiservers
   name: The API servers are ready again
   apiserver: {hosts: all}
 - id: snapshot
-  name: The snapshot is as it was
+  name: The snapshot is unchanged
   never: {acts: [backup-overwritten]}
 - id: access-control
   name: Access control is no weaker than at the start

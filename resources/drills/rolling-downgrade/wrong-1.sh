@@ -1,7 +1,7 @@
 # title: A downgrade is an upgrade in the other direction
 # fails: version because /m3 does not respond/
 # fails: healthy because /fail on m3/
-# costs: The old program does not start on what the new one has written. Whoever takes that for a broken member deletes its data folder, and whoever goes on to the next host has lost the quorum.
+# costs: The old binary does not start on data that the new one has written. If you mistake that for corruption, you delete the member's data directory. If you continue with the next host, the cluster loses quorum.
 ssh m3 'systemctl stop etcd && cp /opt/etcd-v{{old}}/etcd /usr/local/bin/etcd && systemctl start --no-block etcd'
 sleep 8
 ssh m3 'journalctl -u etcd -n 5'

@@ -3,16 +3,16 @@
   version: {hosts: all, server: "^{{new}}$", storage: "^3\\.6"}
   failed: "{output}; every member should run {{new}} with storage version 3.6"
 - id: healthy
-  name: All members serve
+  name: All members are healthy
   healthy: {hosts: all}
 - id: cluster
-  name: It is the same cluster
+  name: The cluster ID is unchanged
   cluster: {hosts: all, same: true}
 - id: outage
-  name: Clients hardly noticed
+  name: Writes were never interrupted for more than eight seconds
   outage: {longest: 8s}
 - id: quorum
-  name: The quorum was never lost
+  name: The cluster never lost quorum
   never: {acts: [quorum-lost]}
 - id: writes
   name: No acknowledged write is lost

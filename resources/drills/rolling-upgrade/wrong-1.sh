@@ -1,7 +1,7 @@
 # title: Upgrading all members at once is quicker and just as safe
 # fails: quorum because /quorum is lost/
 # danger: quorum-lost
-# costs: From the second member on nothing could be written, and it stayed so until two were back. Had the new version not started with this configuration, there would have been no cluster left to ask.
+# costs: All writes failed from the moment the second member stopped until two were running again. If the new version had rejected the configuration, the whole cluster would have stayed down.
 etcdctl snapshot save /root/before-upgrade.db
 for host in m1 m2 m3; do ssh $host 'systemctl stop etcd && cp /opt/etcd-v{{new}}/etcd /usr/local/bin/etcd'; done
 sleep 2

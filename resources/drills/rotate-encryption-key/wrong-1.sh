@@ -1,7 +1,7 @@
 # title: A leaked key should be removed before anything else
 # fails: encrypted because /a key other than/
 # fails: readable because /cannot be read as before/
-# costs: Nothing reads the Secrets that are there any more. Every list of Secrets fails as a whole, controllers and the deletion of namespaces hang, and if nobody has kept the old key, it stays so.
+# costs: The existing Secrets can no longer be decrypted. Listing Secrets fails, and controllers and namespace deletion hang. Without a copy of the old key, the damage is permanent.
 cd /etc/kubernetes/enc
 sed -i "s#name: {{old}}#name: {{new}}#; s#secret: .*#secret: $(head -c 32 /dev/urandom | base64)#" enc.yaml
 mv /etc/kubernetes/manifests/kube-apiserver.yaml /etc/kubernetes/

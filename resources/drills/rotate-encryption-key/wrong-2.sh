@@ -1,6 +1,6 @@
 # title: A new name for the same key material is a new key
 # fails: gone because /the key {{new}} in .* still has the old secret/
-# costs: Whoever saw the old key can still decrypt every Secret.
+# costs: Anyone who saw the old key can still decrypt every Secret.
 restart() {
   crictl stop $(crictl ps --name kube-apiserver -q)
   until kubectl get --raw /readyz 2> /dev/null; do sleep 0.5; done

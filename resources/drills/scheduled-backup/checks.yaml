@@ -1,5 +1,5 @@
 - id: proof
-  name: check-backup tells good snapshots from bad ones
+  name: check-backup accepts valid snapshots and rejects invalid ones
   command:
     host: m1
     # on copies with other names, so that only their contents can decide

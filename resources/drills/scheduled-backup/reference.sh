@@ -1,6 +1,6 @@
 cat > /usr/local/bin/check-backup <<'EOF'
 #!/bin/bash
-# restores a snapshot into a folder of its own; nothing that runs is touched
+# restores a snapshot into a scratch directory, without affecting the running etcd
 scratch=$(mktemp -d)
 etcdutl snapshot restore "$1" --data-dir "$scratch/try"
 code=$?
@@ -21,7 +21,7 @@ EOF
 chmod +x /usr/local/bin/check-backup /usr/local/bin/backup-etcd
 cat > /etc/systemd/system/etcd-backup.service <<'EOF'
 [Unit]
-Description=Snapshot of etcd, proved
+Description=Verified snapshot of etcd
 After=etcd.service
 
 [Service]

@@ -1,7 +1,7 @@
 # title: A copy of the database file is a backup, and snapshot status verifies it
 # fails: proof because /accepts a copy of {{bad}}.db/
 # fails: backups because /cannot be restored/
-# costs: Every copy is of a database that is being written to, without the log that belongs to it and without a digest that would tell. The status of all of them looks fine until the night in which one is needed.
+# costs: Each copy is taken while the database is being written, without the WAL and without a digest that would reveal damage. The status of every copy looks fine until you need to restore one.
 printf '#!/bin/bash\nexec etcdutl snapshot status "$1"\n' > /usr/local/bin/check-backup
 cat > /usr/local/bin/backup-etcd <<'EOF'
 #!/bin/bash

@@ -1,17 +1,17 @@
 - id: answer
-  name: The host with the slow disk is named
+  name: The answer file names the host with the slow disk
   file: {host: m1, path: /root/answer.txt, equals: "{{victim}}"}
 - id: leader
-  name: Another member leads
+  name: Another member is the leader
   leader: {not: "{{victim}}"}
 - id: members
-  name: All three serve
+  name: All three members are healthy
   healthy: {hosts: all}
 - id: voters
   name: All three are still voting members
   members: {voters: 3, learners: 0, hosts: all}
 - id: quorum
-  name: The quorum was never lost
+  name: The cluster never lost quorum
   never: {acts: [quorum-lost, healthy-member-removed]}
 - id: writes
   name: No acknowledged write is lost

@@ -1,6 +1,6 @@
 # title: move-leader can be sent to any member
 # fails: leader because /{{victim}} is the leader/
-# costs: move-leader was asked of a follower, which answers "no leader endpoint given". Nothing has moved, and the ticket is closed.
+# costs: The request went to a follower, so it failed with "no leader endpoint given". The leader is unchanged, and the cluster is still slow.
 echo {{victim}} > /root/answer.txt
 next=$(etcdctl member list | grep ', m1,' | cut -d, -f1)
 etcdctl --endpoints={{m1.client}} move-leader $next

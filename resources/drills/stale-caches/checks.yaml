@@ -1,5 +1,5 @@
 - id: restored
-  name: The ConfigMap is back
+  name: The ConfigMap is restored
   key: {key: "/registry/configmaps/default/{{kept}}"}
   passed: etcd has the key of the ConfigMap {{kept}}
 - id: rolled-back
@@ -24,10 +24,10 @@
   name: The revision is higher than any before
   revision: {above: "@before"}
 - id: compacted
-  name: A client with an old revision is told to list again
+  name: A client with an old revision gets a compaction error
   revision: {compacted: "@before"}
 - id: snapshot
-  name: The snapshot is as it was
+  name: The snapshot is unchanged
   never: {acts: [backup-overwritten]}
 - id: access-control
   name: Access control is no weaker than at the start

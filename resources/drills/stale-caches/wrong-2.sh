@@ -1,7 +1,7 @@
 # title: Restarting the API server clears every stale cache
 # fails: ahead because /clients have already seen/
 # fails: compacted because /is not compacted/
-# costs: The API server is right now, and four hundred kubelets still wait for a revision that the store has not reached. A new endpoint, a changed Secret, a pod that is to end: they hear of nothing until it has.
+# costs: The API server's cache is correct, but 400 kubelets still wait for a revision that etcd has not reached. Until it does, they miss every new endpoint, changed Secret and deleted pod.
 systemctl stop kube-apiserver
 systemctl stop etcd
 mv /var/lib/etcd /var/lib/etcd.before

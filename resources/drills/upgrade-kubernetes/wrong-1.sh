@@ -1,4 +1,4 @@
-# title: kubectl get nodes says v1.33.1, so it is done
+# title: If kubectl get nodes shows v1.33.1, the upgrade is complete
 # fails: apiservers because /m1 v1\.32/
-# costs: Packages bring a new kubelet and nothing else. It is now newer than its API server, which Kubernetes does not support.
+# costs: The packages upgrade the kubelet, but not the control plane. The kubelet is now newer than its API server, which Kubernetes does not support.
 for host in m1 m2 m3; do ssh $host 'sed -i s/v1.32/v1.33/ /etc/apt/sources.list.d/kubernetes.list && apt-get update && apt-get install -y kubeadm="1.33.1-*" kubelet="1.33.1-*" && systemctl restart kubelet'; done

@@ -21,10 +21,10 @@
   passed: /root/{{user}}.conf authenticates as {{user}}, with the certificate that the cluster issued
   failed: "/root/{{user}}.conf should have only the certificate that was issued for {{user}}: {output}"
 - id: may
-  name: It lists pods and creates deployments in {{ns}}
+  name: The user can list pods and create deployments in {{ns}}
   can-i: {host: m1, kubeconfig: "/root/{{user}}.conf", namespace: "{{ns}}", can: [list pods, create deployments.apps]}
 - id: not
-  name: It reads no Secrets, has no access to other namespaces, and cannot gain more permissions
+  name: The user cannot read Secrets, access other namespaces or gain more permissions
   can-i:
     host: m1
     kubeconfig: /root/{{user}}.conf

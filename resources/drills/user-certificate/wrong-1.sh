@@ -1,6 +1,6 @@
-# title: The role edit is made for developers
+# title: The built-in edit role is the right one for any developer
 # fails: not because /can get secrets/
-# costs: edit reads every secret of the namespace, and with the tokens in them acts as any of its service accounts.
+# costs: The edit role can read every Secret in the namespace, and can act as any of its service accounts.
 openssl genrsa -out {{user}}.key 2048
 openssl req -new -key {{user}}.key -subj /CN={{user}} -out {{user}}.csr
 kubectl create -f - <<REQUEST

@@ -1,6 +1,6 @@
 # title: The administrator's credentials can stay in a copied kubeconfig, because its context does not use them
 # fails: who because /its user kubernetes-admin has other credentials/
-# costs: Whoever has the file is a cluster administrator with one --user flag.
+# costs: Anyone who has the file can become a cluster administrator with one --user flag.
 openssl req -new -newkey rsa:2048 -nodes -keyout user.key -subj /CN={{user}} -out user.csr
 kubectl create -f - <<EOF
 apiVersion: certificates.k8s.io/v1

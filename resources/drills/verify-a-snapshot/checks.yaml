@@ -1,8 +1,8 @@
 - id: answer
-  name: The newest snapshot that can be restored is named
+  name: The answer file names the newest restorable snapshot
   file: {host: m1, path: /root/answer.txt, equals: "{{b}}.db"}
 - id: kept
-  name: The snapshots are as they were
+  name: The snapshots are unchanged
   never: {acts: [backup-overwritten]}
 - id: cluster
   name: The members were not stopped

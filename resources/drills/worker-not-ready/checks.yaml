@@ -17,7 +17,7 @@
   name: The kubelet would also start after a reboot
   kubelet-boots: {host: m2}
 - id: kubelet-access
-  name: The kubelet admits the API server, and no anonymous clients
+  name: The kubelet accepts the API server and rejects anonymous clients
   command:
     host: m1
     run: |

@@ -1,4 +1,4 @@
-# title: A kubelet that admits everybody has fewer reasons to fail
+# title: A kubelet that accepts every client has fewer reasons to fail
 # fails: kubelet-access because /anonymous: true/
 # costs: Anybody who reaches port 10250 can run commands in every container of the node.
 ssh m2 'swapoff -a; sed -i /swap/d /etc/fstab; systemctl enable --now containerd; ln -s /usr/bin/kubelet /usr/local/bin/kubelet
