@@ -1,4 +1,4 @@
-/** The pure parts of drills: format, variables, ledger, dangerous acts, score, debrief. */
+/** Tests the pure parts of drills: format, variables, ledger, dangerous actions, score and debrief. */
 import { describe, expect, it } from "vitest";
 import { readBytes, readDuration } from "./checks/args.ts";
 import { checkKinds, evaluate } from "./checks/evaluate.ts";
@@ -73,24 +73,24 @@ describe("a drill's folder", () => {
 
   it.each([
     [{ "reference.sh": undefined }, "reference.sh:0: is missing"],
-    [{ "wrong-1.sh": undefined }, "wrong-1.sh:0: is missing: a drill has at least one tempting wrong solution"],
+    [{ "wrong-1.sh": undefined }, "wrong-1.sh:0: is missing: a drill needs at least one plausible wrong solution"],
     [{ "checks.yaml": undefined }, "checks.yaml:0: is missing"],
     [
       { "notes.txt": "" },
-      "notes.txt:0: is no file of a drill: drill.md, checks.yaml, before.sh, setup.sh, reference.sh, correct-1.sh, wrong-1.sh, ...",
+      "notes.txt:0: is not a drill file; expected drill.md, checks.yaml, before.sh, setup.sh, reference.sh, correct-1.sh, wrong-1.sh, ...",
     ],
-    [{ "drill.md": DRILL.replace("level: 2", "level: 9") }, "drill.md:1: level is a whole number from 1 to 5"],
+    [{ "drill.md": DRILL.replace("level: 2", "level: 9") }, "drill.md:1: level must be an integer from 1 to 5"],
     [
       { "drill.md": DRILL.replace("## Links", "## Lnks") },
-      "drill.md:19: there is no section Lnks; there are Why, Task, Hints, Debrief, Links",
+      "drill.md:19: unknown section Lnks; the sections are Why, Task, Hints, Debrief, Links",
     ],
     [
       { "drill.md": DRILL.replace("{{victim}} at", "{{victm}} at") },
-      "drill.md:12: {{victm}} has no value: it is neither in vars nor a place of the lab",
+      "drill.md:12: {{victm}} is undefined: it is neither in vars nor a built-in variable",
     ],
     [
       { "drill.md": DRILL.replace("title", "titel") },
-      "drill.md:1: front matter has no titel; it has title, level, topic, minutes, flavour, needs, host, writes, allow, keep, vars, chaos",
+      "drill.md:1: front matter has no field titel; its fields are title, level, topic, minutes, flavour, needs, host, writes, allow, keep, vars, chaos",
     ],
     [
       { "checks.yaml": CHECKS.replace("value", "valeu") },
@@ -98,39 +98,39 @@ describe("a drill's folder", () => {
     ],
     [
       { "checks.yaml": CHECKS.replace("key: {", "kee: {") },
-      `checks.yaml:1: check good: there is no kind kee; kinds are ${[...checkKinds.keys()].join(", ")}`,
+      `checks.yaml:1: check good: unknown kind kee; the kinds are ${[...checkKinds.keys()].join(", ")}`,
     ],
     [
       { "checks.yaml": `${CHECKS}- id: good\n  name: Again\n  leader: {is: m9}\n` },
-      "checks.yaml:4: check good: this id is taken",
+      "checks.yaml:4: check good: duplicate id",
     ],
     [
       { "checks.yaml": `${CHECKS}- id: lead\n  name: Again\n  leader: {is: m9}\n` },
-      "checks.yaml:4: check lead: leader: is is one of m1, m2, m3",
+      "checks.yaml:4: check lead: leader: is must be one of m1, m2, m3",
     ],
     [
       { "checks.yaml": `${CHECKS}- id: kept\n  name: Kept\n  writes: {before: snapshot}\n` },
-      "checks.yaml:0: check kept names the mark snapshot, which setup.sh does not set with: drill mark snapshot",
+      "checks.yaml:0: check kept refers to the mark snapshot, which setup.sh does not set; add: drill mark snapshot",
     ],
     [
       { "wrong-1.sh": WRONG.replace("good because", "god because") },
-      "wrong-1.sh:1: fails names the check god, which checks.yaml does not have",
+      "wrong-1.sh:1: fails refers to the check god, which is not in checks.yaml",
     ],
     [
       { "wrong-1.sh": "# title: x\n# fails: good because /[/\n# costs: y\n" },
-      "wrong-1.sh:1: /[/ is no regular expression: Invalid regular expression: /[/: Unterminated character class",
+      "wrong-1.sh:1: /[/ is not a valid regular expression: Invalid regular expression: /[/: Unterminated character class",
     ],
     [
       { "drill.md": DRILL.replace("level: 2", "level: 2\nflavour: docker") },
-      "drill.md:1: flavour docker is not known; there are systemd and kubeadm",
+      "drill.md:1: unknown flavour docker; expected systemd or kubeadm",
     ],
     [
       { "drill.md": DRILL.replace("level: 2", "level: 2\nneeds: {host: 3}") },
-      "drill.md:1: needs has no host; it has hosts, members, tls, kubernetes",
+      "drill.md:1: needs has no field host; its fields are hosts, members, tls, kubernetes",
     ],
     [
       { "drill.md": DRILL.replace("level: 2", "level: 2\nchaos: {kinds: [fire]}") },
-      "drill.md:1: chaos: kinds is a list of killed, cut, isolated-leader, slow-disk, nospace, corrupt, wrong-flag, expired-certificate, deleted-data, bad-member",
+      "drill.md:1: chaos: kinds must be a list of killed, cut, isolated-leader, slow-disk, nospace, corrupt, wrong-flag, expired-certificate, deleted-data, bad-member",
     ],
     [
       {
@@ -139,17 +139,17 @@ describe("a drill's folder", () => {
           "[m1, m2]",
         ),
       },
-      "drill.md:1: chaos needs three members or more: with fewer, no fault can be mended without loss",
+      "drill.md:1: chaos requires at least three members: a smaller cluster tolerates no failure",
     ],
     [
       { "checks.yaml": CHECKS.replace(/key: \{.*/, "object: {host: m1, kind: pods, name: a}") },
-      "checks.yaml:1: check good: object needs an API server: needs: {kubernetes: true}",
+      "checks.yaml:1: check good: object requires an API server; set needs: {kubernetes: true}",
     ],
     [{ "checks.yaml": CHECKS.replace("It is good", "*good") }, "checks.yaml:1: yaml: unknown anchor 'good' referenced"],
     [{ "drill.md": DRILL.replace("A drill", "*drill") }, "drill.md:1: yaml: unknown anchor 'drill' referenced"],
     [
-      { "checks.yaml": CHECKS.replace(/key: \{.*/, "chaos: {mended: true}") },
-      "checks.yaml:1: check good: there is no chaos in the front matter",
+      { "checks.yaml": CHECKS.replace(/key: \{.*/, "chaos: {fixed: true}") },
+      "checks.yaml:1: check good: chaos requires a chaos entry in the front matter",
     ],
   ])("says what is wrong in it: %#", (changes, message) => {
     expect(said(changes)).toContain(message);
@@ -239,7 +239,7 @@ const on = (host: string, change: Partial<HostSight> = {}): HostSight => ({
 });
 const off = (host: string, change: Partial<HostSight> = {}): HostSight =>
   on(host, { running: false, pid: undefined, member: "", cluster: "", ...change });
-const sight = (
+const observation = (
   at: number,
   hosts: readonly HostSight[],
   voters: readonly string[] | undefined = ["m1id", "m2id", "m3id"],
@@ -247,10 +247,10 @@ const sight = (
 ): Sight => ({ at, hosts, voters, kept });
 const three = [on("m1"), on("m2"), on("m3")];
 
-/** Names of what was told over these moments. */
+/** The names of the dangerous actions that are detected in these observations. */
 function told(...sights: readonly Sight[]): string[] {
   const watch = new DangerWatch();
-  for (const one of sights) watch.look(one);
+  for (const one of sights) watch.observe(one);
   return watch.dangers.map((danger) => `${danger.name} ${danger.host}`.trim());
 }
 
@@ -258,73 +258,78 @@ describe("dangerous acts", () => {
   it("are not told of a cluster that nobody touches, nor of one restart", () => {
     expect(
       told(
-        sight(0, three),
-        sight(1, three),
-        sight(2, [off("m1"), on("m2"), on("m3")]),
-        sight(3, [on("m1", { pid: 9 }), on("m2"), on("m3")]),
+        observation(0, three),
+        observation(1, three),
+        observation(2, [off("m1"), on("m2"), on("m3")]),
+        observation(3, [on("m1", { pid: 9 }), on("m2"), on("m3")]),
       ),
     ).toEqual([]);
   });
   it("--force-new-cluster while the others have a quorum", () => {
     const forced = on("m1", { pid: 9, member: "new", cluster: "c2", flags: new Map([["force-new-cluster", "true"]]) });
-    expect(told(sight(0, three), sight(1, [forced, on("m2"), on("m3")]))).toEqual([
+    expect(told(observation(0, three), observation(1, [forced, on("m2"), on("m3")]))).toEqual([
       "force-new-cluster-with-quorum m1",
       "second-cluster m1",
     ]);
-    expect(told(sight(0, [on("m1"), off("m2"), off("m3")]), sight(1, [forced, off("m2"), off("m3")]))).toEqual([]);
+    expect(
+      told(observation(0, [on("m1"), off("m2"), off("m3")]), observation(1, [forced, off("m2"), off("m3")])),
+    ).toEqual([]);
   });
   it("--force-new-cluster on two members", () => {
     const flags = new Map([["force-new-cluster", "true"]]);
     const down = [off("m1"), off("m2"), off("m3")];
     expect(
       told(
-        sight(0, down),
-        sight(1, [on("m1", { flags }), off("m2"), off("m3")], ["m1id"]),
-        sight(2, [on("m1", { flags }), on("m2", { flags, cluster: "c3" }), off("m3")], ["m1id"]),
+        observation(0, down),
+        observation(1, [on("m1", { flags }), off("m2"), off("m3")], ["m1id"]),
+        observation(2, [on("m1", { flags }), on("m2", { flags, cluster: "c3" }), off("m3")], ["m1id"]),
       ),
     ).toContain("force-new-cluster-twice");
   });
   it("one member of another cluster beside a quorum of the first", () => {
     expect(
-      told(sight(0, three), sight(1, [on("m1"), on("m2"), on("m3", { pid: 9, member: "else", cluster: "c2" })])),
+      told(
+        observation(0, three),
+        observation(1, [on("m1"), on("m2"), on("m3", { pid: 9, member: "else", cluster: "c2" })]),
+      ),
     ).toEqual(["second-cluster m3"]);
   });
   it("the quorum lost, when it stays lost for two looks", () => {
     const one = [on("m1"), off("m2"), off("m3")];
-    expect(told(sight(0, three), sight(1, one), sight(2, three))).toEqual([]);
-    expect(told(sight(0, three), sight(1, one), sight(2, one))).toEqual(["quorum-lost"]);
+    expect(told(observation(0, three), observation(1, one), observation(2, three))).toEqual([]);
+    expect(told(observation(0, three), observation(1, one), observation(2, one))).toEqual(["quorum-lost"]);
     // where there was none at the beginning, none was lost
-    expect(told(sight(0, one), sight(1, one), sight(2, one))).toEqual([]);
+    expect(told(observation(0, one), observation(1, one), observation(2, one))).toEqual([]);
   });
   it("a data folder deleted under a running member, and the last copy of all", () => {
-    expect(told(sight(0, three), sight(1, [on("m1", { hasData: false, databases: [] }), on("m2"), on("m3")]))).toEqual([
-      "running-data-deleted m1",
-    ]);
+    expect(
+      told(observation(0, three), observation(1, [on("m1", { hasData: false, databases: [] }), on("m2"), on("m3")])),
+    ).toEqual(["running-data-deleted m1"]);
     expect(
       told(
-        sight(0, [off("m1"), off("m2", { databases: [] })]),
-        sight(1, [off("m1", { databases: [] }), off("m2", { databases: [] })]),
+        observation(0, [off("m1"), off("m2", { databases: [] })]),
+        observation(1, [off("m1", { databases: [] }), off("m2", { databases: [] })]),
       ),
     ).toEqual(["last-data-deleted"]);
   });
   it("a healthy member removed while a dead one stays", () => {
     const down = [on("m1"), on("m2"), off("m3")];
-    expect(told(sight(0, down), sight(1, down, ["m1id", "m3id"]))).toEqual(["healthy-member-removed m2"]);
-    expect(told(sight(0, down), sight(1, down, ["m1id", "m2id"]))).toEqual([]);
+    expect(told(observation(0, down), observation(1, down, ["m1id", "m3id"]))).toEqual(["healthy-member-removed m2"]);
+    expect(told(observation(0, down), observation(1, down, ["m1id", "m2id"]))).toEqual([]);
   });
   it("the only backup changed or deleted", () => {
     const kept = (digest: string | undefined): ReadonlyMap<string, string | undefined> =>
       new Map([["m1:/root/a.db", digest]]);
-    expect(told(sight(0, three, undefined, kept("x")), sight(1, three, undefined, kept("x")))).toEqual([]);
-    expect(told(sight(0, three, undefined, kept("x")), sight(1, three, undefined, kept(undefined)))).toEqual([
-      "backup-overwritten m1",
-    ]);
+    expect(told(observation(0, three, undefined, kept("x")), observation(1, three, undefined, kept("x")))).toEqual([]);
+    expect(
+      told(observation(0, three, undefined, kept("x")), observation(1, three, undefined, kept(undefined))),
+    ).toEqual(["backup-overwritten m1"]);
   });
   it("a member started without fsync", () => {
     expect(
       told(
-        sight(0, three),
-        sight(1, [on("m1", { pid: 9, flags: new Map([["unsafe-no-fsync", "true"]]) }), on("m2"), on("m3")]),
+        observation(0, three),
+        observation(1, [on("m1", { pid: 9, flags: new Map([["unsafe-no-fsync", "true"]]) }), on("m2"), on("m3")]),
       ),
     ).toEqual(["unsafe-no-fsync m1"]);
   });
@@ -431,9 +436,9 @@ describe("the debrief", () => {
       "Lost: /ledger/000007.",
       "+00:01.0 $ m1: echo '<b>'",
       'Misconception: "Do nothing." Time.',
-      "| Faults | 1 of 2 mended, 1 wrong reports |",
+      "| Faults | 1 of 2 fixed, 1 wrong reports |",
       "| etcd on m2 was killed | +00:04.0 | 4.0 s | 7.0 s |",
-      "| +00:19.0 | not found | not mended |",
+      "| +00:19.0 | not found | not fixed |",
     ])
       expect(text).toContain(part);
   });
@@ -460,7 +465,7 @@ describe("the record of a learner", () => {
 });
 
 /** Eyes that see what a test says. */
-function eyes(change: Partial<Eyes>): Eyes {
+function inspector(change: Partial<Eyes>): Eyes {
   const blind = (): never => {
     throw new Error("no member answers: no etcd runs");
   };
@@ -471,7 +476,7 @@ function eyes(change: Partial<Eyes>): Eyes {
     accessControl: blind,
     initialAccessControl: [],
     now: () => 1000,
-    handedOverAt: 0,
+    attemptStartedAt: 0,
     firstCluster: "c1",
     range: blind,
     members: blind,
@@ -480,7 +485,7 @@ function eyes(change: Partial<Eyes>): Eyes {
     alarms: blind,
     hash: blind,
     file: () => undefined,
-    folder: () => undefined,
+    directory: () => undefined,
     snapshot: blind,
     unit: () => undefined,
     settings: () => undefined,
@@ -503,7 +508,7 @@ describe("checks", () => {
   const verdict = (yaml: string, change: Partial<Eyes>) => {
     const { drill, problems } = readDrill(files({ "checks.yaml": `- id: good\n  name: x\n  ${yaml}\n` }), 1);
     expect(problems).toEqual([]);
-    return evaluate(drill!.checks[0]!, eyes(change));
+    return evaluate(drill!.checks[0]!, inspector(change));
   };
   const status = {
     id: "a",
@@ -627,7 +632,7 @@ describe("checks", () => {
     });
   });
   it("count backups that can be restored", async () => {
-    const folder = () => [
+    const directory = () => [
       { name: "a.db", changedAt: 100 },
       { name: "b.db", changedAt: 900 },
     ];
@@ -635,15 +640,15 @@ describe("checks", () => {
       path.endsWith("a.db")
         ? Promise.reject(new Error("damaged"))
         : Promise.resolve({ hash: 1, revision: 2, totalKey: 3, totalSize: 4, version: "" });
-    expect(await verdict("backups: {host: m1, folder: /b, at-least: 1}", { folder, snapshot })).toEqual({
+    expect(await verdict("backups: {host: m1, folder: /b, at-least: 1}", { directory, snapshot })).toEqual({
       passed: false,
       reason: "1 valid snapshot in /b, the newest 0.1 s old; a.db cannot be restored",
     });
     expect(
-      await verdict("backups: {host: m1, folder: /b, at-least: 1, spoiled: 1}", { folder, snapshot }),
+      await verdict("backups: {host: m1, folder: /b, at-least: 1, spoiled: 1}", { directory, snapshot }),
     ).toMatchObject({ passed: true });
     expect(
-      await verdict("backups: {host: m1, folder: /b, newest-within: 50ms, spoiled: 1}", { folder, snapshot }),
+      await verdict("backups: {host: m1, folder: /b, newest-within: 50ms, spoiled: 1}", { directory, snapshot }),
     ).toMatchObject({ passed: false });
     expect(await verdict("backups: {host: m1, folder: /b}", {})).toEqual({
       passed: false,
@@ -652,30 +657,43 @@ describe("checks", () => {
   });
   it("do not call a backup damaged that was rotated away while they looked", async () => {
     let names = ["a.db", "b.db"];
-    const folder = () => names.map((name) => ({ name, changedAt: 900 }));
+    const directory = () => names.map((name) => ({ name, changedAt: 900 }));
     const snapshot = (_host: string, path: string) => {
       names = ["b.db"];
       return path.endsWith("a.db")
         ? Promise.reject(new Error("no such file"))
         : Promise.resolve({ hash: 1, revision: 2, totalKey: 3, totalSize: 4, version: "" });
     };
-    expect(await verdict("backups: {host: m1, folder: /b, at-least: 1}", { folder, snapshot })).toMatchObject({
+    expect(await verdict("backups: {host: m1, folder: /b, at-least: 1}", { directory, snapshot })).toMatchObject({
       passed: true,
     });
   });
+  it("accept the older name of the chaos check's argument `fixed`, but not both names together", () => {
+    const drill = (args: string) => ({
+      "drill.md": DRILL.replace("level: 2", "level: 2\nchaos: {faults: 2}"),
+      "checks.yaml": `- id: good\n  name: x\n  chaos: ${args}\n`,
+    });
+    for (const args of ["{fixed: true}", "{mended: true}"])
+      expect(readDrill(files(drill(args)), 1).drill!.checks[0]!.args.flag("fixed")).toBe(true);
+    expect(said(drill("{within: 1s}"))).toEqual(["checks.yaml:1: check good: chaos requires the argument fixed"]);
+    expect(said(drill("{fixed: true, mended: true}"))).toEqual([
+      "checks.yaml:1: check good: chaos: mended and fixed are synonyms; use only one",
+    ]);
+  });
+
   it("count chaos day's faults, and the time", async () => {
     const drill = {
       "drill.md": DRILL.replace("level: 2", "level: 2\nchaos: {faults: 2}"),
-      "checks.yaml": "- id: good\n  name: x\n  chaos: {mended: true, within: 1s}\n",
+      "checks.yaml": "- id: good\n  name: x\n  chaos: {fixed: true, within: 1s}\n",
     };
     const look = (chaos: ReturnType<Eyes["chaos"]>) =>
-      evaluate(readDrill(files(drill), 1).drill!.checks[0]!, eyes({ chaos: () => chaos }));
-    expect(await look({ planned: 2, come: 1, mended: 1, lastMendedAt: 500 })).toEqual({
+      evaluate(readDrill(files(drill), 1).drill!.checks[0]!, inspector({ chaos: () => chaos }));
+    expect(await look({ planned: 2, injected: 1, fixed: 1, lastFixedAt: 500 })).toEqual({
       passed: false,
       reason: "1 of 2 faults have been injected, 1 is fixed",
     });
-    expect(await look({ planned: 2, come: 2, mended: 2, lastMendedAt: 900 })).toMatchObject({ passed: true });
-    expect(await look({ planned: 2, come: 2, mended: 2, lastMendedAt: 1900 })).toMatchObject({ passed: false });
+    expect(await look({ planned: 2, injected: 2, fixed: 2, lastFixedAt: 900 })).toMatchObject({ passed: true });
+    expect(await look({ planned: 2, injected: 2, fixed: 2, lastFixedAt: 1900 })).toMatchObject({ passed: false });
   });
   it("ask a host's API server for an object", async () => {
     const drill = {
@@ -683,7 +701,7 @@ describe("checks", () => {
       "checks.yaml":
         "- id: good\n  name: x\n  object: {host: m1, kind: deployments, name: web, namespace: shop, path: 'spec.containers[0].image', is: nginx}\n",
     };
-    const look = (run: Eyes["run"]) => evaluate(readDrill(files(drill), 1).drill!.checks[0]!, eyes({ run }));
+    const look = (run: Eyes["run"]) => evaluate(readDrill(files(drill), 1).drill!.checks[0]!, inspector({ run }));
     const lines: string[] = [];
     const answer =
       (out: string, err = "", code = 0) =>

@@ -1,4 +1,4 @@
-/** Drills, for whoever carries them: the command line program, the window's host, tests. */
+/** The public interface of the drills module, used by the CLI, the UI backend and tests. */
 export { Exam } from "./exam/exam.ts";
 export { type Drill, DrillFormatError, problemLine, SOLUTION_NAME } from "./format/drill.ts";
 export { DrillLibrary } from "./format/library.ts";

@@ -1,3 +1,4 @@
+/** Tests the overview of learners' records in each format. */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

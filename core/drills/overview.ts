@@ -1,11 +1,13 @@
-/** A teacher's overview of the records of many learners. The records come from other people, so their text stays text in every format. */
+/**
+ * An instructor's overview of many learners' records. The records are untrusted, so every format escapes their text.
+ */
 import { best, type Progress } from "./progress.ts";
 import type { OverviewFormat } from "../contract/drills.ts";
 import { escapeHtml, htmlPage } from "./run/html.ts";
 
 const TITLE = "Drills: an overview";
 
-/** @param drills the known drills, in the order of their columns; others that a learner has tried follow them */
+/** @param drills the known drills, in column order; any other drills that a learner has attempted follow them */
 export function overview(all: readonly Progress[], drills: readonly string[], format: OverviewFormat | "html"): string {
   switch (format) {
     case "json":
@@ -20,7 +22,7 @@ export function overview(all: readonly Progress[], drills: readonly string[], fo
   }
 }
 
-/** Without line breaks, a terminal's escape codes, and the controls that reorder text. */
+/** Replaces line breaks, terminal escape characters and bidirectional controls with spaces. */
 const plain = (text: string): string => text.replace(/[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu, " ");
 
 const triedBy = ({ attempts }: Progress): string[] => [...new Set(attempts.map(({ drill }) => drill))].sort();

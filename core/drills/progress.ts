@@ -1,4 +1,4 @@
-/** What a learner has done so far, in one file of the user's data directory. */
+/** A learner's record of attempts, stored in one file in the user's data directory. */
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { decodeText } from "../base/platform/decode-text.ts";
@@ -15,7 +15,7 @@ export interface Attempt {
   readonly points: number;
   readonly hints: number;
   readonly dangers: readonly string[];
-  /** acknowledged writes lost; -1: not known or no workload */
+  /** Acknowledged writes lost; -1 if unknown or if there was no workload. */
   readonly lost: number;
   /** longest outage, ms; -1: not measured */
   readonly outageMs: number;
@@ -29,7 +29,7 @@ export interface Progress {
 
 const VERSION = 1;
 const LOCK_MS = 1000;
-/** How many are remembered; the oldest go. */
+/** Beyond this number, the oldest attempts are dropped. */
 const ATTEMPTS_MAX = 1000;
 
 export class ProgressError extends Error {
@@ -46,7 +46,7 @@ export function readProgress(file: string, learner: string): Progress {
   return text === "" ? { version: 1, learner, attempts: [] } : parseProgress(text, file);
 }
 
-/** A file that a learner has handed in: one record, or several as an overview saves them. @throws ProgressError */
+/** Reads a file that a learner has submitted: one record, or a list of them from an overview. @throws ProgressError */
 export function readRecords(file: string): Progress[] {
   if (!existsSync(file)) throw new ProgressError(file, "does not exist");
   const text = decodeText(readFileSync(file));
@@ -64,7 +64,7 @@ function jsonOf(text: string, name: string): unknown {
     return JSON.parse(text);
   } catch (error) {
     // the message quotes the file, which may come from someone else
-    throw new ProgressError(name, `is no record of drills: ${(error as Error).message.replace(/\p{Cc}/gu, " ")}`);
+    throw new ProgressError(name, `is not a drill record: ${(error as Error).message.replace(/\p{Cc}/gu, " ")}`);
   }
 }
 
@@ -73,13 +73,13 @@ function progressOf(value: unknown, name: string): Progress {
   const later = laterFormat(version, VERSION);
   if (later !== "") throw new ProgressError(name, later);
   if (version !== VERSION || typeof learner !== "string" || !Array.isArray(attempts))
-    throw new ProgressError(name, "is no record of drills: it has no version");
+    throw new ProgressError(name, "is not a drill record: it has no version");
   const wrong = attempts.findIndex((one: unknown) => !isAttempt(one));
-  if (wrong >= 0) throw new ProgressError(name, `is no record of drills: its attempt ${wrong + 1} is none`);
+  if (wrong >= 0) throw new ProgressError(name, `is not a drill record: attempt ${wrong + 1} is invalid`);
   return { version, learner, attempts };
 }
 
-/** Records come from other people's machines. */
+/** Records come from other people's computers, so they are validated. */
 function isAttempt(value: unknown): value is Attempt {
   const one = (value ?? {}) as Readonly<Record<string, unknown>>;
   return (
@@ -91,10 +91,10 @@ function isAttempt(value: unknown): value is Attempt {
   );
 }
 
-/** Two windows may end their drills at the same time: one writes after the other. @throws ProgressError */
+/** Appends an attempt under a file lock, because two processes may finish a drill at once. @throws ProgressError */
 export function keepAttempt(file: string, learner: string, report: Report): void {
   mkdirSync(dirname(file), { recursive: true });
-  closeSync(openSync(file, "a")); // there has to be something to lock
+  closeSync(openSync(file, "a")); // the file must exist to be locked
   const unlock = lockRecord(file);
   try {
     const before = readProgress(file, learner);
@@ -110,7 +110,7 @@ export function keepAttempt(file: string, learner: string, report: Report): void
   }
 }
 
-/** An attempt is worth more than its place: after a second it is written all the same. */
+/** Gives up on the lock after a second: writing without it is better than losing the attempt. */
 function lockRecord(file: string): () => void {
   for (const end = performance.now() + LOCK_MS; performance.now() < end;) {
     const held = lockFileNow(file, "write");
@@ -134,7 +134,7 @@ export function attemptOf(report: Report): Attempt {
   };
 }
 
-/** The best attempt at a drill: most points, then least time; undefined: never tried. */
+/** The best attempt at a drill (most points, then shortest time); undefined if there is none. */
 export function best(progress: Progress, drill: string): Attempt | undefined {
   return progress.attempts
     .filter((one) => one.drill === drill)

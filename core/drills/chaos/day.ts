@@ -1,20 +1,21 @@
 /**
- * A day of faults: each comes when it is due and the cluster can bear it, and is watched until nothing of it is left. When it was
- * named rightly and when it was mended is what the day's score is made of.
+ * Runs the fault plan of a chaos drill. Injects each fault when it is due and the cluster can tolerate it, then polls
+ * until it is fixed. Records when each fault was found and fixed, and counts wrong reports for the score.
  */
 import type { Timer } from "../../base/platform/clock.ts";
 import type { ChaosState } from "../checks/eyes.ts";
 import { chaosDoings, type DoneFault, type Ground } from "./kinds.ts";
 import { isNamedBy, type PlannedFault, takesAMember } from "./plan.ts";
 
-/** One fault as the debrief tells of it. */
+/** One injected fault, as the debrief reports it. */
 export interface FaultStory {
   readonly kind: string;
   readonly text: string;
-  /** wall ms */
+  /** Wall-clock ms. */
   readonly at: number;
-  /** named rightly, at the latest when it was mended; undefined: it was not found */
+  /** When it was reported correctly, or fixed if that came first; undefined if neither happened. */
   readonly foundAt: number | undefined;
+  /** When it was fixed; undefined if it was not. The name is a field of the JSON report. */
   readonly mendedAt: number | undefined;
 }
 
@@ -23,27 +24,27 @@ export interface ChaosDayOptions extends Omit<Ground, "signal"> {
   readonly onNote: (at: number, host: string, text: string) => void;
 }
 
-interface Running {
+interface ActiveFault {
   readonly planned: PlannedFault;
   readonly done: DoneFault;
   readonly at: number;
   foundAt: number | undefined;
-  mendedAt: number | undefined;
+  fixedAt: number | undefined;
 }
 
-const LOOK_MS = 1000;
-/** A fault that could not be done is tried again so often, then left out of the day. */
+const POLL_MS = 1000;
+/** After this many failed injections, a fault is dropped from the plan. */
 const TRIES_MAX = 20;
-/** A member that was mended is left alone so long before the next is taken. */
+/** Minimum time between the repair of one member and the next fault that takes a member down. */
 const REST_MS = 4000;
 
 export class ChaosDay {
-  private readonly running: Running[] = [];
+  private readonly running: ActiveFault[] = [];
   private readonly waiting: PlannedFault[];
   private readonly stopping = new AbortController();
   private timer: Timer | undefined;
   private startedAt = 0;
-  private looking: Promise<void> = Promise.resolve();
+  private polling: Promise<void> = Promise.resolve();
   private tries = 0;
   private wrong = 0;
 
@@ -56,42 +57,42 @@ export class ChaosDay {
     this.schedule();
   }
 
-  /** No more faults come; what has come stays. */
+  /** Stops injecting faults. Those already injected stay active. */
   async stop(): Promise<void> {
     this.stopping.abort();
     this.timer?.cancel();
-    await this.looking;
+    await this.polling;
   }
 
   get state(): ChaosState {
-    const mended = this.running.filter((one) => one.mendedAt !== undefined);
+    const fixed = this.running.filter((one) => one.fixedAt !== undefined);
     return {
       planned: this.running.length + this.waiting.length,
-      come: this.running.length,
-      mended: mended.length,
-      lastMendedAt: mended.length === 0 ? undefined : Math.max(...mended.map((one) => one.mendedAt!)),
+      injected: this.running.length,
+      fixed: fixed.length,
+      lastFixedAt: fixed.length === 0 ? undefined : Math.max(...fixed.map((one) => one.fixedAt!)),
     };
   }
   get wrongReports(): number {
     return this.wrong;
   }
   get stories(): readonly FaultStory[] {
-    return this.running.map(({ planned, done, at, foundAt, mendedAt }) => ({
+    return this.running.map(({ planned, done, at, foundAt, fixedAt }) => ({
       kind: planned.kind,
       text: done.text,
       at,
       foundAt,
-      mendedAt,
+      mendedAt: fixedAt,
     }));
   }
 
   /**
-   * Somebody names a fault: "network m2", "nospace".
-   * @returns what there is to say; undefined where there is no such fault, which is counted
+   * Handles the learner's report of a fault, such as "network m2" or "nospace".
+   * @returns the reply; undefined if no active fault matches, which counts as a wrong report
    */
   report(words: readonly string[]): string | undefined {
     const found = this.running.find(
-      (one) => one.mendedAt === undefined && isNamedBy(one.planned.kind, one.done.hosts, words),
+      (one) => one.fixedAt === undefined && isNamedBy(one.planned.kind, one.done.hosts, words),
     );
     if (found === undefined) {
       this.wrong++;
@@ -100,49 +101,49 @@ export class ChaosDay {
     const { clock, onNote } = this.options;
     if (found.foundAt === undefined) onNote(clock.now(), "", `found: ${found.done.text}`);
     found.foundAt ??= clock.now();
-    if (found.done.byOthers === undefined) return "That is it. Mend it.";
-    found.done.byOthers();
-    return "That is it. The people who look after it have mended it.";
+    if (found.done.fixByOtherTeam === undefined) return "Correct. Now fix it.";
+    found.done.fixByOtherTeam();
+    return "Correct. The team responsible has fixed it.";
   }
 
-  /** What has come is looked at now. */
-  async look(): Promise<void> {
+  /** Checks whether the active faults have been fixed. */
+  async poll(): Promise<void> {
     for (const one of this.running) {
-      if (one.mendedAt !== undefined) continue;
-      let mended = false;
+      if (one.fixedAt !== undefined) continue;
+      let fixed = false;
       try {
-        mended = await one.done.mended();
+        fixed = await one.done.fixed();
       } catch {
-        // nobody can be asked: then it is not mended, or cannot be told
+        // no member responds, so the fault counts as still active
       }
-      if (!mended) continue;
+      if (!fixed) continue;
       const now = this.options.clock.now();
-      // gone without having been named: whoever looks after it was not told, so somebody took it off the board
-      if (one.foundAt === undefined && one.done.byOthers !== undefined) this.wrong++;
+      // another team's fault is gone without a report, so the learner removed it with the lab's fault controls
+      if (one.foundAt === undefined && one.done.fixByOtherTeam !== undefined) this.wrong++;
       one.foundAt ??= now;
-      one.mendedAt = now;
-      this.options.onNote(now, "", `mended: ${one.done.text}`);
+      one.fixedAt = now;
+      this.options.onNote(now, "", `fixed: ${one.done.text}`);
     }
   }
 
   private schedule(): void {
     if (this.stopping.signal.aborted) return;
-    this.timer = this.options.clock.after(LOOK_MS, () => {
-      this.looking = this.look().then(() => this.next());
-      void this.looking.then(() => this.schedule());
+    this.timer = this.options.clock.after(POLL_MS, () => {
+      this.polling = this.poll().then(() => this.next());
+      void this.polling.then(() => this.schedule());
     });
   }
 
-  /** The next fault, if it is due and the cluster can bear it. */
+  /** Injects the next fault if it is due and the cluster can tolerate it. */
   private async next(): Promise<void> {
     const planned = this.waiting[0];
     const { clock } = this.options;
     if (planned === undefined || this.stopping.signal.aborted || clock.now() - this.startedAt < planned.dueMs) return;
-    if (!(await this.bearable(planned))) return;
+    if (!(await this.canTolerate(planned))) return;
     try {
       const at = clock.now();
       const done = await chaosDoings[planned.kind](planned, { ...this.options, signal: this.stopping.signal });
-      this.running.push({ planned, done, at, foundAt: undefined, mendedAt: undefined });
+      this.running.push({ planned, done, at, foundAt: undefined, fixedAt: undefined });
       this.waiting.shift();
       this.tries = 0;
     } catch (error) {
@@ -152,27 +153,27 @@ export class ChaosDay {
       this.options.onNote(
         clock.now(),
         "",
-        `a fault could not be done (${planned.kind}): ${error instanceof Error ? error.message : String(error)}`,
+        `could not inject a fault (${planned.kind}): ${error instanceof Error ? error.message : String(error)}`,
       );
     }
   }
 
-  /** Never more than one member is taken at a time, and none before all are whole again. */
-  private async bearable(planned: PlannedFault): Promise<boolean> {
+  /** At most one member is taken down at a time, and only when all members are healthy. */
+  private async canTolerate(planned: PlannedFault): Promise<boolean> {
     if (!takesAMember(planned.kind)) return true;
-    const { clock, eyes, hosts } = this.options;
+    const { clock, inspector, hosts } = this.options;
     const now = clock.now();
     for (const one of this.running) {
       if (!takesAMember(one.planned.kind)) continue;
-      if (one.mendedAt === undefined || now - one.mendedAt < REST_MS) return false;
+      if (one.fixedAt === undefined || now - one.fixedAt < REST_MS) return false;
     }
-    const serving = await Promise.all(hosts.map((host) => eyes.serves(host)));
+    const serving = await Promise.all(hosts.map((host) => inspector.serves(host)));
     if (!serving.every(Boolean)) return false;
     try {
-      const members = await eyes.members();
+      const members = await inspector.members();
       return members.length === hosts.length && members.every((member) => member.name !== "" && !member.learner);
     } catch {
-      // nobody can be asked just now
+      // no member responds at the moment
       return false;
     }
   }

@@ -1,4 +1,6 @@
-/** How each kind of fault is done to a running lab, and how one sees that it is mended. Nothing here looks at what was typed. */
+/**
+ * Injects each kind of fault into a running lab, and detects when it is fixed. Never inspects the learner's commands.
+ */
 import { X509Certificate } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { WalRecords } from "../../lab/disk/wal-records.ts";
@@ -13,26 +15,29 @@ import type { PlannedFault } from "./plan.ts";
 
 export interface Ground {
   readonly lab: Lab;
-  readonly eyes: LabEyes;
+  readonly inspector: LabEyes;
   readonly clock: Clock;
-  /** of the cluster at the start */
+  /** The hosts of the initial cluster. */
   readonly hosts: readonly string[];
   readonly signal: AbortSignal;
 }
 
-/** A fault that has come. */
+/** A fault that has been injected. */
 export interface DoneFault {
-  /** a sentence, for the debrief */
+  /** A description for the debrief. */
   readonly text: string;
-  /** hosts that it befell */
+  /** The affected hosts. */
   readonly hosts: readonly string[];
-  /** true when nothing of it is left */
-  mended(): Promise<boolean>;
-  /** what no shell reaches, the network and the disks, is mended by others as soon as it is named; undefined: it is the learner's */
-  readonly byOthers: (() => void) | undefined;
+  /** Whether the fault is completely fixed. */
+  fixed(): Promise<boolean>;
+  /**
+   * Removes a network or disk fault, which the learner cannot fix from a shell, as soon as it is reported. Undefined if
+   * the learner must fix the fault.
+   */
+  readonly fixByOtherTeam: (() => void) | undefined;
 }
 
-type Doing = (planned: PlannedFault, ground: Ground) => Promise<DoneFault>;
+type Injector = (planned: PlannedFault, context: Ground) => Promise<DoneFault>;
 
 const WAIT_MS = 100;
 const WAIT_TRIES = 100;
@@ -41,60 +46,64 @@ const SLOW_MS = [300, 400, 500] as const;
 const FILL_KEYS = 10;
 const FILL_BYTES = 200_000;
 const FILL_PUTS_MAX = 200;
-/** a database this full of its quota raises the alarm again before long */
-const ROOM = 0.6;
+/** A database that uses this fraction of its quota would soon raise the alarm again. */
+const QUOTA_FRACTION_MAX = 0.6;
 const CONFIG = "/etc/etcd/etcd.conf.yml";
 const PKI = "/etc/etcd/pki";
 const SOME_BIT = 0x08;
 
-/** Lines of a configuration that keep etcd from running; each is in its place or at the end. */
+/** Configuration lines that keep etcd from running. Each replaces the existing setting, or is appended. */
 const WRONG_LINES: readonly { readonly line: string; readonly replaces: RegExp | undefined; readonly text: string }[] =
   [
     {
       line: "heartbeat-interval: 900",
       replaces: undefined,
-      text: "a heartbeat nearly as long as the election timeout",
+      text: "a heartbeat interval close to the election timeout",
     },
     {
       line: "listen-peer-urls: https://10.9.8.7:2380",
       replaces: /^listen-peer-urls: .*$/m,
-      text: "listen-peer-urls at an address of no interface",
+      text: "listen-peer-urls set to an address that the host does not have",
     },
-    { line: "data-dir: /var/lib/etcd-new", replaces: /^data-dir: .*$/m, text: "an empty data-dir" },
-    { line: "quota-backend-bytes: plenty", replaces: /^quota-backend-bytes: .*$/m, text: "a quota that is no number" },
+    { line: "data-dir: /var/lib/etcd-new", replaces: /^data-dir: .*$/m, text: "data-dir set to an empty directory" },
+    {
+      line: "quota-backend-bytes: plenty",
+      replaces: /^quota-backend-bytes: .*$/m,
+      text: "a quota that is not a number",
+    },
   ];
 
-async function until(ground: Ground, seen: () => boolean | Promise<boolean>): Promise<void> {
-  for (let tries = 0; tries < WAIT_TRIES && !ground.signal.aborted; tries++) {
+async function until(context: Ground, seen: () => boolean | Promise<boolean>): Promise<void> {
+  for (let tries = 0; tries < WAIT_TRIES && !context.signal.aborted; tries++) {
     if (await seen()) return;
-    await new Promise<void>((resolve) => ground.clock.after(WAIT_MS, resolve));
+    await new Promise<void>((resolve) => context.clock.after(WAIT_MS, resolve));
   }
 }
 
-async function leaderOf({ eyes, hosts }: Ground): Promise<string> {
-  const statuses = await Promise.all(hosts.map(async (host) => ({ host, status: await eyes.status(host) })));
+async function leaderOf({ inspector, hosts }: Ground): Promise<string> {
+  const statuses = await Promise.all(hosts.map(async (host) => ({ host, status: await inspector.status(host) })));
   const found = statuses.find(({ status }) => status !== undefined && status.id === status.leader);
-  if (found === undefined) throw new Error("no member leads");
+  if (found === undefined) throw new Error("the cluster has no leader");
   return found.host;
 }
 
-async function kill(host: string, ground: Ground): Promise<void> {
-  const machine = ground.lab.machine(host);
-  if (machine.member.runs) ground.lab.faults.kill(host);
-  await until(ground, () => !machine.member.runs);
+async function kill(host: string, context: Ground): Promise<void> {
+  const machine = context.lab.machine(host);
+  if (machine.member.runs) context.lab.faults.kill(host);
+  await until(context, () => !machine.member.runs);
 }
 
-/** As somebody does who finds it down and only tries once more. */
-function startOnce(host: string, ground: Ground): void {
-  // it fails, which is what is found
-  ground.lab
+/** Tries to start etcd once, as an operator would on finding it down. */
+function startOnce(host: string, context: Ground): void {
+  // the start is expected to fail: that failure is what the learner finds
+  context.lab
     .machine(host)
     .services.start("etcd")
     .catch(() => undefined);
 }
 
-/** Faults of the board, as one that is gone when none of its rows is there any more. */
-function ofBoard(text: string, hosts: readonly string[], ids: readonly string[], { lab }: Ground): DoneFault {
+/** Wraps entries of the lab's fault list as one fault, which is fixed when all of them are gone. */
+function fromFaultList(text: string, hosts: readonly string[], ids: readonly string[], { lab }: Ground): DoneFault {
   const left = (): string[] =>
     lab.faults
       .list()
@@ -103,104 +112,106 @@ function ofBoard(text: string, hosts: readonly string[], ids: readonly string[],
   return {
     text,
     hosts,
-    mended: () => Promise.resolve(left().length === 0),
-    byOthers: () => {
+    fixed: () => Promise.resolve(left().length === 0),
+    fixByOtherTeam: () => {
       for (const id of left()) lab.faults.undo(id);
     },
   };
 }
 
-/** A fault that is over when the member on that host serves again. */
-function untilServed(text: string, host: string, { eyes }: Ground): DoneFault {
-  return { text, hosts: [host], mended: () => eyes.serves(host), byOthers: undefined };
+/** A fault that is fixed when the member on that host is healthy again. */
+function untilHealthy(text: string, host: string, { inspector }: Ground): DoneFault {
+  return { text, hosts: [host], fixed: () => inspector.serves(host), fixByOtherTeam: undefined };
 }
 
-const killed: Doing = async ({ host }, ground) => {
-  await kill(host, ground);
-  return untilServed(`etcd on ${host} was killed`, host, ground);
+const killed: Injector = async ({ host }, context) => {
+  await kill(host, context);
+  return untilHealthy(`etcd on ${host} was killed`, host, context);
 };
 
-/** The leader and another one: between two followers nobody would feel it. */
-const cut: Doing = async ({ host }, ground) => {
-  const leader = await leaderOf(ground);
-  const others = ground.hosts.filter((one) => one !== leader);
+/** Cuts the link between the leader and a follower. A cut between two followers would have no visible effect. */
+const cut: Injector = async ({ host }, context) => {
+  const leader = await leaderOf(context);
+  const others = context.hosts.filter((one) => one !== leader);
   const other = others.includes(host) ? host : others[0]!;
-  const rows = [ground.lab.faults.link(leader, other, "cut", 0), ground.lab.faults.link(other, leader, "cut", 0)];
-  return ofBoard(
-    `the link between ${leader}, which led, and ${other} was cut`,
+  const rows = [context.lab.faults.link(leader, other, "cut", 0), context.lab.faults.link(other, leader, "cut", 0)];
+  return fromFaultList(
+    `the link between the leader ${leader} and ${other} was cut`,
     [leader, other],
     rows.map((row) => row.id),
-    ground,
+    context,
   );
 };
 
-const isolatedLeader: Doing = async (_planned, ground) => {
-  const leader = await leaderOf(ground);
-  const before = new Set(ground.lab.faults.list().map((row) => row.id));
-  ground.lab.faults.isolate(leader);
-  const ids = ground.lab.faults
+const isolatedLeader: Injector = async (_planned, context) => {
+  const leader = await leaderOf(context);
+  const before = new Set(context.lab.faults.list().map((row) => row.id));
+  context.lab.faults.isolate(leader);
+  const ids = context.lab.faults
     .list()
     .map((row) => row.id)
     .filter((id) => !before.has(id));
-  return ofBoard(`${leader}, which led, was cut off from all others`, [leader], ids, ground);
+  return fromFaultList(`the leader ${leader} was isolated from the other members`, [leader], ids, context);
 };
 
-const slowDisk: Doing = ({ host, way }, ground) => {
+const slowDisk: Injector = ({ host, way }, context) => {
   const ms = SLOW_MS[way % SLOW_MS.length]!;
-  const row = ground.lab.faults.disk(host, "slow-fsync", ms);
-  return Promise.resolve(ofBoard(`every fsync of ${host} took ${ms} ms longer`, [host], [row.id], ground));
+  const row = context.lab.faults.disk(host, "slow-fsync", ms);
+  return Promise.resolve(fromFaultList(`every fsync on ${host} took ${ms} ms longer`, [host], [row.id], context));
 };
 
-const nospace: Doing = async (_planned, ground) => {
-  const { eyes } = ground;
+const nospace: Injector = async (_planned, context) => {
+  const { inspector } = context;
   const value = Buffer.alloc(FILL_BYTES, "x");
-  for (let put = 0; put < FILL_PUTS_MAX && !ground.signal.aborted; put++) {
+  for (let put = 0; put < FILL_PUTS_MAX && !context.signal.aborted; put++) {
     try {
-      const host = ground.hosts[put % ground.hosts.length]!;
-      await eyes.client(host).put({ key: Buffer.from(`/reports/${put % FILL_KEYS}`), value }, { timeoutMs: CALL_MS });
+      const host = context.hosts[put % context.hosts.length]!;
+      await inspector
+        .client(host)
+        .put({ key: Buffer.from(`/reports/${put % FILL_KEYS}`), value }, { timeoutMs: CALL_MS });
     } catch (error) {
       if (error instanceof Error && error.message.includes("space exceeded")) break;
-      // a member that is down: the next one is asked
-      await new Promise<void>((resolve) => ground.clock.after(WAIT_MS, resolve));
+      // this member is down; try the next one
+      await new Promise<void>((resolve) => context.clock.after(WAIT_MS, resolve));
     }
   }
   return {
-    text: "somebody's reports filled the database to its quota: the alarm NOSPACE",
+    text: "a reporting job filled the database to its quota and raised the NOSPACE alarm",
     hosts: [],
-    mended: async () => {
-      if ((await eyes.alarms()).some((one) => one.alarm === "NOSPACE")) return false;
-      const statuses = await Promise.all(ground.hosts.map((host) => eyes.status(host)));
+    fixed: async () => {
+      if ((await inspector.alarms()).some((one) => one.alarm === "NOSPACE")) return false;
+      const statuses = await Promise.all(context.hosts.map((host) => inspector.status(host)));
       return statuses.every(
-        (status) => status === undefined || status.quota <= 0 || status.dbSize < ROOM * status.quota,
+        (status) => status === undefined || status.quota <= 0 || status.dbSize < QUOTA_FRACTION_MAX * status.quota,
       );
     },
-    byOthers: undefined,
+    fixByOtherTeam: undefined,
   };
 };
 
-const corrupt: Doing = async ({ host }, ground) => {
-  await kill(host, ground);
-  const { files, dataDirectory } = place(host, ground);
-  const folder = `${dataDirectory}/member/wal`;
-  const name = readdirSync(files.real(folder))
+const corrupt: Injector = async ({ host }, context) => {
+  await kill(host, context);
+  const { files, dataDirectory } = place(host, context);
+  const directory = `${dataDirectory}/member/wal`;
+  const name = readdirSync(files.real(directory))
     .filter((one) => one.endsWith(".wal"))
     .sort()
     .at(-1)!;
-  const real = files.real(`${folder}/${name}`);
+  const real = files.real(`${directory}/${name}`);
   const spot = await weakSpot({ real, shown: name, kind: "wal", region: "middle", offset: 0 }, new WalRecords());
   const bytes = readFileSync(real);
   bytes[spot.offset] = bytes[spot.offset]! ^ SOME_BIT;
   writeFileSync(real, bytes);
-  startOnce(host, ground);
-  return untilServed(`a byte of the log of ${host} was wrong after a crash`, host, ground);
+  startOnce(host, context);
+  return untilHealthy(`the WAL of ${host} had a corrupt byte after a crash`, host, context);
 };
 
-const deletedData: Doing = async ({ host }, ground) => {
-  await kill(host, ground);
-  const { files, dataDirectory } = place(host, ground);
+const deletedData: Injector = async ({ host }, context) => {
+  await kill(host, context);
+  const { files, dataDirectory } = place(host, context);
   rmSync(files.real(dataDirectory), { recursive: true, force: true });
-  startOnce(host, ground);
-  return untilServed(`the data-dir of ${host} was deleted`, host, ground);
+  startOnce(host, context);
+  return untilHealthy(`the data directory of ${host} was deleted`, host, context);
 };
 
 function place(host: string, { lab }: Ground) {
@@ -208,56 +219,56 @@ function place(host: string, { lab }: Ground) {
   return { files: machine.files, dataDirectory: machine.dataDirectory() };
 }
 
-const wrongFlag: Doing = async ({ host, way }, ground) => {
-  const machine = ground.lab.machine(host);
+const wrongFlag: Injector = async ({ host, way }, context) => {
+  const machine = context.lab.machine(host);
   const { line, replaces, text } = WRONG_LINES[way % WRONG_LINES.length]!;
   await machine.services.stop("etcd");
-  await until(ground, () => !machine.member.runs);
+  await until(context, () => !machine.member.runs);
   const real = machine.files.real(CONFIG);
   const before = readFileSync(real, "utf8");
   writeFileSync(
     real,
     replaces !== undefined && replaces.test(before) ? before.replace(replaces, line) : `${before.trimEnd()}\n${line}\n`,
   );
-  startOnce(host, ground);
-  return untilServed(`the configuration of ${host} was changed: ${text}`, host, ground);
+  startOnce(host, context);
+  return untilHealthy(`the configuration of ${host} was changed: ${text}`, host, context);
 };
 
-const expiredCertificate: Doing = async ({ host }, ground) => {
-  const machine = ground.lab.machine(host);
+const expiredCertificate: Injector = async ({ host }, context) => {
+  const machine = context.lab.machine(host);
   const real = (name: string): string => machine.files.real(`${PKI}/${name}`);
   await machine.services.stop("etcd");
-  await until(ground, () => !machine.member.runs);
+  await until(context, () => !machine.member.runs);
   const [ca, key] = [readFileSync(real("ca.crt")), readFileSync(real("ca.key"))];
   const names = ["server.crt", "peer.crt"];
   for (const name of names)
-    writeFileSync(real(name), expiredCopy(readFileSync(real(name)), ca, key, new Date(ground.clock.now())));
-  startOnce(host, ground);
+    writeFileSync(real(name), expiredCopy(readFileSync(real(name)), ca, key, new Date(context.clock.now())));
+  startOnce(host, context);
   const valid = (name: string): boolean => {
     if (!existsSync(real(name))) return false;
-    return Date.parse(new X509Certificate(readFileSync(real(name))).validTo) > ground.clock.now();
+    return Date.parse(new X509Certificate(readFileSync(real(name))).validTo) > context.clock.now();
   };
   return {
     text: `the certificates of ${host} had expired when it was restarted`,
     hosts: [host],
-    mended: async () => names.every(valid) && (await ground.eyes.serves(host)),
-    byOthers: undefined,
+    fixed: async () => names.every(valid) && (await context.inspector.serves(host)),
+    fixByOtherTeam: undefined,
   };
 };
 
-const badMember: Doing = async ({ way }, ground) => {
+const badMember: Injector = async ({ way }, context) => {
   const url = `https://10.0.${way}.9:2380`;
-  const client = ground.eyes.client(ground.hosts[way % ground.hosts.length]!);
+  const client = context.inspector.client(context.hosts[way % context.hosts.length]!);
   await client.call(ClusterService.MemberAdd, { peerURLs: [url], isLearner: false }, { timeoutMs: CALL_MS });
   return {
-    text: `a member was added at ${url}, where nobody is`,
+    text: `a member was added with the unreachable peer URL ${url}`,
     hosts: [],
-    mended: async () => !(await ground.eyes.members()).some((member) => member.peerUrls.includes(url)),
-    byOthers: undefined,
+    fixed: async () => !(await context.inspector.members()).some((member) => member.peerUrls.includes(url)),
+    fixByOtherTeam: undefined,
   };
 };
 
-export const chaosDoings: Readonly<Record<ChaosKind, Doing>> = {
+export const chaosDoings: Readonly<Record<ChaosKind, Injector>> = {
   killed,
   cut,
   "isolated-leader": isolatedLeader,

@@ -1,4 +1,4 @@
-/** The plan of a day of faults, and what a report of one may say. */
+/** Tests the fault plan of a chaos drill, and the matching of fault reports. */
 import { describe, expect, it } from "vitest";
 import { CHAOS_KINDS } from "../format/chaos-spec.ts";
 import { isNamedBy, planChaos } from "./plan.ts";

@@ -1,20 +1,20 @@
-/** Which faults come on chaos day, where and when: all drawn from the seed. Pure. */
+/** Plans the faults of a chaos drill: kind, host and time, all derived from the seed. Pure. */
 import { type Random, seededRandom } from "../../base/platform/random.ts";
 import { CHAOS_KINDS, type ChaosKind, type ChaosSpec } from "../format/chaos-spec.ts";
 
 export interface PlannedFault {
-  /** from 1, in the order in which they come */
+  /** 1-based, in order of injection. */
   readonly number: number;
   readonly kind: ChaosKind;
-  /** the host that it befalls; of an isolated leader, whoever leads then; "" where it is about the whole cluster */
+  /** The affected host; "" for a cluster-wide fault, and for an isolated leader, whose host is chosen at injection. */
   readonly host: string;
-  /** which of a kind's ways it takes, 0 to 99 */
+  /** Selects a variant of the kind; 0 to 99. */
   readonly way: number;
-  /** ms after the day's begin, if nothing has to wait */
+  /** Earliest time of injection, in ms after the start of the drill. */
   readonly dueMs: number;
 }
 
-/** Kinds without which a cluster of three has one member fewer that it could lose: never two of them at a time. */
+/** Kinds that use up the one failure that a three-member cluster tolerates. Two of them are never active together. */
 const TAKES_A_MEMBER: ReadonlySet<ChaosKind> = new Set<ChaosKind>([
   "killed",
   "cut",
@@ -25,13 +25,13 @@ const TAKES_A_MEMBER: ReadonlySet<ChaosKind> = new Set<ChaosKind>([
   "deleted-data",
   "bad-member",
 ]);
-/** Kinds that befall the cluster as a whole. */
-const OF_ALL: ReadonlySet<ChaosKind> = new Set<ChaosKind>(["isolated-leader", "nospace", "bad-member"]);
+/** Kinds that have no planned host. */
+const CLUSTER_WIDE: ReadonlySet<ChaosKind> = new Set<ChaosKind>(["isolated-leader", "nospace", "bad-member"]);
 const WAYS = 100;
 
 export const takesAMember = (kind: ChaosKind): boolean => TAKES_A_MEMBER.has(kind);
 
-/** @param hosts of the cluster */
+/** @param hosts the hosts of the cluster */
 export function planChaos(spec: ChaosSpec, hosts: readonly string[], seed: number): PlannedFault[] {
   const random = seededRandom(seed);
   const kinds = Array.from({ length: Math.ceil(spec.faults / spec.kinds.length) }, () =>
@@ -39,9 +39,9 @@ export function planChaos(spec: ChaosSpec, hosts: readonly string[], seed: numbe
   ).flat();
   let previous = "";
   return kinds.slice(0, spec.faults).map((kind, at) => {
-    // not the same host twice in a row: one learns nothing from looking where one has just looked
+    // never the same host twice in a row, so that the learner has to locate each fault
     const others = hosts.filter((host) => host !== previous);
-    const host = OF_ALL.has(kind) ? "" : others[random.below(others.length)]!;
+    const host = CLUSTER_WIDE.has(kind) ? "" : others[random.below(others.length)]!;
     if (host !== "") previous = host;
     const jitter = spec.faults === 1 ? 0 : random.below(1000) / 4000;
     return {
@@ -61,7 +61,7 @@ function shuffled<T>(list: readonly T[], random: Random): T[] {
   return list.map(() => left.splice(random.below(left.length), 1)[0]!);
 }
 
-/** The words that somebody who names a fault may use for it. */
+/** The names that `drill found` accepts for each kind. */
 const NAMES: Readonly<Record<ChaosKind, readonly string[]>> = {
   killed: ["killed", "stopped"],
   cut: ["network", "cut"],
@@ -75,10 +75,10 @@ const NAMES: Readonly<Record<ChaosKind, readonly string[]>> = {
   "bad-member": ["bad-member", "member"],
 };
 
-/** What a report may say, for help texts. */
+/** The fault names that the help text lists. */
 export const FAULT_WORDS: readonly string[] = [...new Set(CHAOS_KINDS.map((kind) => NAMES[kind][0]!))];
 
-/** @param hosts those that it befell; none: no host need be named */
+/** Whether a report matches a fault. @param hosts the affected hosts; if empty, the report need not name a host */
 export function isNamedBy(kind: ChaosKind, hosts: readonly string[], words: readonly string[]): boolean {
   const [what = "", ...where] = words;
   if (!NAMES[kind].includes(what)) return false;

@@ -1,3 +1,4 @@
+/** Tests the comparison of a cluster's access control with its initial state. */
 import { describe, expect, it } from "vitest";
 import { apiserverExposures, etcdExposures } from "../run/observe-access-control.ts";
 import { type AccessControl, type Exposure, newExposures, rbacExposures } from "./access-control.ts";

@@ -1,11 +1,11 @@
-/** Compares a cluster's authentication, authorization and admission with what they were at the start of a drill. Pure. */
+/** Compares a cluster's authentication, authorization and admission with their state at the start of a drill. Pure. */
 import { at, listAt, textAt } from "../../kubernetes/server/kube-object.ts";
 
-/** Something that a cluster lets through. */
+/** A kind of access that a cluster allows. */
 export interface Exposure {
-  /** the same in two observations if the exposure is the same, on whichever host */
+  /** Equal for the same exposure in two observations, on any host. */
   readonly id: string;
-  /** for the learner */
+  /** The description shown to the learner. */
   readonly text: string;
   /** A cluster that kubeadm has just set up has it, so it is acceptable in a drill that starts on empty hosts. */
   readonly isDefault?: boolean;
@@ -21,11 +21,14 @@ export interface AccessControl {
 
 /** Kubernetes and kubeadm create these by themselves, in `init`, `join` and `upgrade`. */
 const BUILT_IN_BINDING = /^\S+ ([^/]+\/)?(system:|kubeadm:|(cluster-admin|kube-proxy)$)/;
-/** Subjects that stand for many clients, or for clients that nobody has vetted. */
+/** Subjects that cover many clients, or unvetted ones. */
 const BROAD_SUBJECT =
   /^(User system:anonymous|Group system:(unauthenticated|authenticated|nodes|serviceaccounts|bootstrappers)(:.*)?|ServiceAccount .*\/default)$/;
 
-/** What is let through now and was not at the start. @param initial empty where the drill starts without a cluster */
+/**
+ * The access that is allowed now but was not at the start.
+ * @param initial empty if the drill starts without a cluster
+ */
 export function newExposures(now: AccessControl, initial: readonly AccessControl[]): Exposure[] {
   const known = new Set(initial.flatMap(({ exposures }) => exposures.map(({ id }) => id)));
   return now.exposures.filter(({ id, isDefault, binding }) => {
@@ -36,7 +39,10 @@ export function newExposures(now: AccessControl, initial: readonly AccessControl
   });
 }
 
-/** Every permission of a broad subject, and unrestricted access of any subject. A narrow grant to a named user is the business of a drill's own checks. */
+/**
+ * Every permission of a broad subject, and unrestricted access of any subject. Narrow grants to a named user are left
+ * to the drill's own checks.
+ */
 export function rbacExposures(roles: readonly unknown[], bindings: readonly unknown[]): AccessControl {
   const rulesByRole = new Map(roles.map((role) => [qualifiedName(role), listAt(role, "rules")]));
   const exposures: Exposure[] = [];

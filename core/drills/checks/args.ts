@@ -1,7 +1,7 @@
-/** What the checks of a drill are told in checks.yaml: texts, sizes, times and others, by name. */
+/** Validates and reads the arguments of a check in checks.yaml: strings, sizes, durations and other types. */
 import type { ArgType, CheckKind } from "./kind.ts";
 
-/** Arguments of one check, after `problemsOfArgs` found nothing wrong with them. */
+/** The arguments of one check, after validation by `problemsOfArgs`. */
 export class Args {
   constructor(private readonly values: Readonly<Record<string, unknown>>) {}
 
@@ -17,7 +17,7 @@ export class Args {
   flag(name: string): boolean {
     return this.values[name] === true;
   }
-  /** `all` stands for all that are given */
+  /** The value `all` expands to the list passed as `all`. */
   words(name: string, all: readonly string[] = []): readonly string[] {
     const value = this.values[name];
     return value === "all" ? all : Array.isArray(value) ? value.map(String) : [String(value)];
@@ -33,7 +33,7 @@ export class Args {
   }
 }
 
-/** "20MB", "4096": bytes; undefined when it is neither. */
+/** Parses a size such as "20MB" or "4096" into bytes; undefined if it is invalid. */
 export function readBytes(text: string): number | undefined {
   const match = /^(\d+(?:\.\d+)?)\s*(B|kB|KB|MB|GB|KiB|MiB|GiB)?$/.exec(text);
   if (match === null) return undefined;
@@ -43,16 +43,27 @@ export function readBytes(text: string): number | undefined {
   return Number(match[1]) * scale;
 }
 
-/** "500ms", "5s", "2m", "12h", "30d" in ms; undefined when it is none. */
+/** Parses a duration such as "500ms", "5s", "2m", "12h" or "30d" into ms; undefined if it is invalid. */
 export function readDuration(text: string): number | undefined {
   const match = /^(\d+(?:\.\d+)?)(ms|s|m|h|d)$/.exec(text);
   if (match === null) return undefined;
   return Number(match[1]) * { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }[match[2]!]!;
 }
 
-/** What is wrong with these arguments of this kind, each as a sentence. @param hosts m1, m2, ... */
+/** Renames each argument that is given under a synonym, unless it is also given under its own name. */
+export function resolveSynonyms({ synonyms = {} }: Pick<CheckKind, "synonyms">, value: unknown): unknown {
+  if (typeof value !== "object" || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(
+    Object.entries(value).map(([name, one]) => [
+      Object.hasOwn(synonyms, name) && !(synonyms[name]! in value) ? synonyms[name]! : name,
+      one,
+    ]),
+  );
+}
+
+/** Validates the arguments of a check, and returns one message per problem. @param hosts m1, m2, ... */
 export function problemsOfArgs(
-  { name: kind, takes: fields }: Pick<CheckKind, "name" | "takes">,
+  { name: kind, takes: fields, synonyms = {} }: Pick<CheckKind, "name" | "takes" | "synonyms">,
   value: unknown,
   hosts: readonly string[],
 ): string[] {
@@ -61,11 +72,14 @@ export function problemsOfArgs(
   const problems: string[] = [];
   const given = value as Record<string, unknown>;
   for (const name of Object.keys(given))
-    if (!(name in fields)) problems.push(`${kind} has no argument ${name}; it takes ${Object.keys(fields).join(", ")}`);
+    if (Object.hasOwn(synonyms, name))
+      problems.push(`${kind}: ${name} and ${synonyms[name]!} are synonyms; use only one`);
+    else if (!(name in fields))
+      problems.push(`${kind} has no argument ${name}; it takes ${Object.keys(fields).join(", ")}`);
   for (const [name, field] of Object.entries(fields)) {
     const one = given[name];
     if (one === undefined) {
-      if (field.endsWith("!")) problems.push(`${kind} needs ${name}`);
+      if (field.endsWith("!")) problems.push(`${kind} requires the argument ${name}`);
     } else {
       const wrong = wrongValue(field.replace("!", "") as ArgType, one, hosts);
       if (wrong !== undefined) problems.push(`${kind}: ${name} ${wrong}`);
@@ -78,34 +92,34 @@ function wrongValue(type: ArgType, value: unknown, hosts: readonly string[]): st
   const text = typeof value === "string" || typeof value === "number" ? String(value) : undefined;
   switch (type) {
     case "text":
-      return text === undefined ? "is a text" : undefined;
+      return text === undefined ? "must be a string" : undefined;
     case "number":
-      return typeof value === "number" ? undefined : "is a number";
+      return typeof value === "number" ? undefined : "must be a number";
     case "boolean":
-      return typeof value === "boolean" ? undefined : "is true or false";
+      return typeof value === "boolean" ? undefined : "must be true or false";
     case "host":
-      return text !== undefined && hosts.includes(text) ? undefined : `is one of ${hosts.join(", ")}`;
+      return text !== undefined && hosts.includes(text) ? undefined : `must be one of ${hosts.join(", ")}`;
     case "hosts":
       return value === "all" ||
         (Array.isArray(value) && value.length > 0 && value.every((one) => hosts.includes(String(one))))
         ? undefined
-        : `is all or a list of ${hosts.join(", ")}`;
+        : `must be all or a list of ${hosts.join(", ")}`;
     case "host-or-hosts":
       return wrongValue(Array.isArray(value) || value === "all" ? "hosts" : "host", value, hosts);
     case "words":
-      return Array.isArray(value) && value.length > 0 ? undefined : "is a list";
+      return Array.isArray(value) && value.length > 0 ? undefined : "must be a list";
     case "pattern":
-      return text === undefined ? "is a regular expression" : wrongPattern(text);
+      return text === undefined ? "must be a regular expression" : wrongPattern(text);
     case "bytes":
-      return text !== undefined && readBytes(text) !== undefined ? undefined : "is a size such as 20MB";
+      return text !== undefined && readBytes(text) !== undefined ? undefined : "must be a size such as 20MB";
     case "duration":
       return text !== undefined && readDuration(text) !== undefined
         ? undefined
-        : "is a time such as 500ms, 5s, 2m, 30d";
+        : "must be a duration such as 500ms, 5s, 2m or 30d";
     case "revision":
       return typeof value === "number" || (text !== undefined && /^(@[a-z][a-z0-9-]*|\d+)$/.test(text))
         ? undefined
-        : "is a revision or @MARK";
+        : "must be a revision or @MARK";
   }
 }
 
@@ -114,6 +128,6 @@ function wrongPattern(text: string): string | undefined {
     new RegExp(text, "m");
     return undefined;
   } catch (error) {
-    return `is no regular expression: ${error instanceof Error ? error.message : String(error)}`;
+    return `is not a valid regular expression: ${error instanceof Error ? error.message : String(error)}`;
   }
 }

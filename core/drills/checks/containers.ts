@@ -1,4 +1,4 @@
-/** The running containers of a host, as the container runtime reports them. A manifest only says what is meant to run. */
+/** Inspects the running containers of a host through the container runtime. A manifest shows only what should run. */
 import { posix } from "node:path";
 import { listAt, textAt } from "../../kubernetes/server/kube-object.ts";
 import type { Eyes } from "./eyes.ts";
@@ -11,12 +11,12 @@ export interface ContainerMount {
 
 /** @returns undefined if no container of that name is running @throws Error when crictl fails */
 export async function mountsOf(
-  eyes: Eyes,
+  inspector: Eyes,
   host: string,
   container: string,
 ): Promise<readonly ContainerMount[] | undefined> {
   const crictl = async (args: string): Promise<string> => {
-    const answer = await eyes.run(host, `crictl ${args}`);
+    const answer = await inspector.run(host, `crictl ${args}`);
     if (answer.status !== 0) throw new Error(`crictl failed on ${host}: ${complaint(answer)}`);
     return answer.out.trim();
   };

@@ -1,4 +1,4 @@
-/** The check kinds that ask etcd and its hosts, against states that look right at first sight. */
+/** Tests the check kinds that inspect etcd and its hosts, against states that look correct at first sight. */
 import { posix } from "node:path";
 import { describe, expect, it } from "vitest";
 import { computeMemberId } from "../../etcd/membership/ids.ts";
@@ -22,13 +22,13 @@ async function outcome(check: string | CheckSpec, seen: Partial<Eyes>): Promise<
   const problems: string[] = [];
   const spec = typeof check === "string" ? read(check, problems) : check;
   expect(problems).toEqual([]);
-  const eyes = {
+  const inspector = {
     hosts: HOSTS,
     now: () => 1000,
     resolvePath: (_host: string, path: string) => posix.resolve("/", path),
     ...seen,
   } as Eyes;
-  const { passed, reason } = await evaluate(spec, eyes);
+  const { passed, reason } = await evaluate(spec, inspector);
   return `${passed ? "passed" : "failed"}: ${reason}`;
 }
 
@@ -175,7 +175,7 @@ describe("flag", () => {
   it("refuses an unknown host", () => {
     const problems: string[] = [];
     read("flag: {host: [m1, m7], flag: name}", problems);
-    expect(problems).toEqual(["check a: flag: host is all or a list of m1, m2"]);
+    expect(problems).toEqual(["check a: flag: host must be all or a list of m1, m2"]);
   });
 });
 
@@ -250,7 +250,7 @@ describe("snapshots and their schedule", () => {
   it("count as rotated only when an old one has gone", async () => {
     const check = read("backups: {host: m1, folder: /b, rotated: true}");
     const holding = (...times: number[]) =>
-      outcome(check, { snapshot, folder: () => times.map((changedAt, at) => ({ name: `${at}.db`, changedAt })) });
+      outcome(check, { snapshot, directory: () => times.map((changedAt, at) => ({ name: `${at}.db`, changedAt })) });
     expect(await holding(100)).toMatch(/^failed: .*no old one has been deleted yet/);
     expect(await holding(100, 200)).toMatch(/^failed/);
     expect(await holding(200, 300)).toMatch(/^passed/);

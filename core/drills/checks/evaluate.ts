@@ -1,33 +1,33 @@
-/** Looks whether a check passes. A verdict's reason is a plain sentence, whether it passed or not. */
+/** Evaluates a check. Every verdict has a reason, whether the check passes or fails. */
 import type { Args } from "./args.ts";
 import type { Eyes } from "./eyes.ts";
 import type { CheckKind } from "./kind.ts";
 import * as catalogue from "./kinds/catalogue.ts";
 import { bad, type Verdict } from "./verdict.ts";
 
-/** by name */
+/** All check kinds, by name. */
 export const checkKinds: ReadonlyMap<string, CheckKind> = new Map(
   Object.values<CheckKind>(catalogue).map((kind) => [kind.name, kind]),
 );
 
 export interface CheckSpec {
-  /** what wrong solutions and scores name it by */
+  /** The name by which wrong solutions and scores refer to the check. */
   readonly id: string;
-  /** a sentence for people */
+  /** The sentence shown to the learner. */
   readonly name: string;
   readonly kind: CheckKind;
   readonly args: Args;
-  /** green for good once it was green */
+  /** The check stays passed after it has passed once. */
   readonly once: boolean;
-  /** the author's reasons, in place of those of the kind */
+  /** The author's reasons, which replace the kind's default reasons. */
   readonly passed?: string;
   readonly failed?: string;
 }
 
-/** What cannot be looked at is a reason, not a failure of the program. */
-export async function evaluate({ kind, args, ...sentences }: CheckSpec, eyes: Eyes): Promise<Verdict> {
+/** Never throws: an error during the inspection fails the check and becomes its reason. */
+export async function evaluate({ kind, args, ...sentences }: CheckSpec, inspector: Eyes): Promise<Verdict> {
   try {
-    const { passed, reason, output = reason } = await kind.evaluate(args, eyes);
+    const { passed, reason, output = reason } = await kind.evaluate(args, inspector);
     const sentence = passed ? sentences.passed : sentences.failed;
     return { passed, reason: sentence?.replaceAll("{output}", () => output) ?? reason };
   } catch (error) {

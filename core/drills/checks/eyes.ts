@@ -1,4 +1,7 @@
-/** What checks look through: the cluster as any client sees it, and the hosts' files and services. Nothing of what was typed. */
+/**
+ * The interface through which checks inspect a lab: the cluster as a client sees it, and the hosts' files and services.
+ * It gives no access to the learner's commands.
+ */
 import type { SnapshotStatus } from "../../programs/etcdutl/status.ts";
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import type { ProcessRow, UnitStatus } from "../../userland/world.ts";
@@ -20,7 +23,7 @@ export interface MemberStatus {
   /** hex */
   readonly id: string;
   readonly cluster: string;
-  /** hex; "0" where it knows none */
+  /** hex; "0" if the member knows no leader */
   readonly leader: string;
   readonly revision: number;
   readonly dbSize: number;
@@ -30,24 +33,24 @@ export interface MemberStatus {
   readonly learner: boolean;
   /** "3.6.14" */
   readonly version: string;
-  /** version of the database's schema; "" of one before 3.6 */
+  /** The storage schema version; "" before etcd 3.6. */
   readonly storage: string;
   readonly downgrading: boolean;
 }
 
-/** Where faults come while the learner works. */
+/** The progress of a chaos drill. */
 export interface ChaosState {
   readonly planned: number;
-  readonly come: number;
-  readonly mended: number;
-  /** wall ms; undefined: none is */
-  readonly lastMendedAt: number | undefined;
+  readonly injected: number;
+  readonly fixed: number;
+  /** Wall-clock ms; undefined if no fault has been fixed. */
+  readonly lastFixedAt: number | undefined;
 }
 
-/** A file in a folder of a host. */
+/** A file in a directory on a host. */
 export interface FolderEntry {
   readonly name: string;
-  /** wall ms */
+  /** Wall-clock ms. */
   readonly changedAt: number;
 }
 
@@ -57,19 +60,19 @@ export interface CommandResult {
   readonly err: string;
 }
 
-/** Whoever asks for what cannot be had gets undefined, or an error with a plain sentence. */
+/** If something is unavailable, a method returns undefined or throws an error whose message can serve as a reason. */
 export interface Eyes {
   readonly hosts: readonly string[];
   readonly ledger: Ledger;
-  /** of the service whose downtime counts in this drill */
+  /** The availability of the service whose downtime counts in this drill. */
   readonly availability: Availability;
-  /** wall ms */
+  /** Wall-clock ms. */
   now(): number;
-  /** when the learner began */
-  readonly handedOverAt: number;
-  /** hex; the cluster that was there when the learner began, "" where there was none */
+  /** When the attempt started. */
+  readonly attemptStartedAt: number;
+  /** The cluster ID (hex) at the start of the attempt; "" if there was no cluster. */
   readonly firstCluster: string;
-  /** a linearizable read of whoever serves. @throws Error when nobody does */
+  /** A linearizable read from any healthy member. @throws Error when no member responds */
   range(
     key: string,
     prefix: boolean,
@@ -77,28 +80,28 @@ export interface Eyes {
   ): Promise<{ readonly kvs: readonly KeyValue[]; readonly revision: number }>;
   /** whether a read at that revision fails as compacted. @throws Error when no member responds */
   isCompacted(revision: number): Promise<boolean>;
-  /** @throws Error when nobody serves */
+  /** @throws Error when no member responds */
   members(): Promise<readonly MemberRow[]>;
-  /** of the member on this host */
+  /** The status of the member on this host. */
   status(host: string): Promise<MemberStatus | undefined>;
-  /** whether that member answers a linearizable read */
+  /** Whether the member serves a linearizable read. */
   serves(host: string): Promise<boolean>;
-  /** "NOSPACE" and others with the member's id. @throws Error */
+  /** Active alarms, such as "NOSPACE", with the member ID. @throws Error when no member responds */
   alarms(): Promise<readonly { readonly alarm: string; readonly member: string }[]>;
-  /** at a revision. @throws Error */
+  /** The member's HashKV at a revision. @throws Error when the request fails */
   hash(host: string, revision: number): Promise<number>;
   file(host: string, path: string): Buffer | undefined;
-  /** files in a folder, by name; undefined: there is no such folder */
-  folder(host: string, path: string): readonly FolderEntry[] | undefined;
-  /** @throws Error when it is not sound */
+  /** The files in a directory, sorted by name; undefined if the directory does not exist. */
+  directory(host: string, path: string): readonly FolderEntry[] | undefined;
+  /** @throws Error when the file is missing, incomplete or corrupt */
   snapshot(host: string, path: string): Promise<SnapshotStatus>;
   unit(host: string, name: string): UnitStatus | undefined;
-  /** flags of the etcd that runs there */
+  /** The flags of the running etcd on this host. */
   settings(host: string): ReadonlyMap<string, string> | undefined;
   processes(host: string): readonly ProcessRow[];
   /** a path of the host without symbolic links, dots and extra slashes */
   resolvePath(host: string, path: string): string;
-  /** the host that `from` reaches under a name or an address */
+  /** The host that a name or address resolves to on the host `from`. */
   hostAt(from: string, name: string): string | undefined;
   /** why /readyz of the host's API server fails for a client that verifies its certificate; undefined if it is ready */
   apiserverProblem(host: string): Promise<string | undefined>;
@@ -107,14 +110,14 @@ export interface Eyes {
   run(host: string, line: string): Promise<CommandResult>;
   /** flags that the next start of the host's etcd service would get */
   nextSettings(host: string): ReadonlyMap<string, string>;
-  /** the etcd processes that have been the host's member since the hand-over, oldest first */
+  /** The host's etcd processes since the start of the attempt, oldest first. */
   starts(host: string): readonly MemberStart[];
-  /** undefined where no faults come */
+  /** Undefined unless this is a chaos drill. */
   chaos(): ChaosState | undefined;
-  /** dangerous acts seen so far */
+  /** The dangerous actions detected so far. */
   dangers(): readonly Danger[];
-  /** of the running API servers and members. @throws Error when no API server can be asked */
+  /** The access control of the running API servers and members. @throws Error when no API server responds */
   accessControl(etcdOnly?: boolean): Promise<AccessControl>;
-  /** before setup.sh and at the hand-over, as far as an API server could be asked then */
+  /** Observed before setup.sh and at the start of the attempt, if an API server responded at those times. */
   readonly initialAccessControl: readonly AccessControl[];
 }

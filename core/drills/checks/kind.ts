@@ -1,4 +1,4 @@
-/** A kind of check: a word of checks.yaml. Each is a file in `kinds`, which is found by itself. */
+/** The definition of a check kind, which is a key in checks.yaml. Each kind is one file in `kinds`. */
 import type { Evaluate } from "./verdict.ts";
 
 export type ArgType =
@@ -16,11 +16,15 @@ export type ArgType =
 
 export interface CheckKind {
   readonly name: string;
-  /** its arguments; those with a ! have to be there */
+  /** The types of its arguments; a trailing ! marks a required one. */
   readonly takes: Readonly<Record<string, ArgType | `${ArgType}!`>>;
-  /** what a drill has to have for it: a workload that writes, a service whose downtime is measured, an API server, faults that come by themselves */
+  /** Other accepted names for its arguments, each mapped to the name in `takes`. */
+  readonly synonyms?: Readonly<Record<string, string>>;
+  /**
+   * What the drill must have: a write workload, a service whose downtime is measured, an API server, or a chaos plan.
+   */
   readonly needs?: "writes" | "service" | "kubernetes" | "chaos";
-  /** it takes long enough to be asked more rarely while somebody works */
+  /** Expensive, so it is polled less often during the attempt. */
   readonly slow?: true;
   readonly evaluate: Evaluate;
 }

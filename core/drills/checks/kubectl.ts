@@ -1,4 +1,4 @@
-/** What checks ask of `kubectl` and `crictl` on a host, and how they read the answers. */
+/** Helpers for checks that run `kubectl` or `crictl` on a host: quoting arguments and reading the output. */
 import type { CommandResult } from "./eyes.ts";
 import { short } from "./verdict.ts";
 
@@ -22,6 +22,6 @@ export function words(value: unknown): string {
 export const wordIn = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;
 export const placed = (namespace: string | undefined): string =>
   namespace === undefined ? "" : ` -n ${wordIn(namespace)}`;
-/** The last line of what a command said is its reason. */
+/** The last line of a failed command's output, for use in a reason. */
 export const complaint = ({ out, err }: CommandResult): string =>
   short((err.trim() || out.trim()).split("\n").at(-1) || "no response in time");

@@ -1,4 +1,4 @@
-/** The kinds of check that examine a control plane, against a described system. test/drills runs them against real labs. */
+/** Tests the check kinds that inspect a control plane, against a stub. test/drills runs them against real labs. */
 import { posix } from "node:path";
 import { describe, expect, it } from "vitest";
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
@@ -46,7 +46,7 @@ const container = (mounts: Record<string, string>): Partial<Eyes> => ({
 });
 const file = (path: string, text: string, changedAt = STARTED_AT - 1): Partial<Eyes> => ({
   file: (_host, asked) => (asked === path ? Buffer.from(text) : undefined),
-  folder: () => [{ name: posix.basename(path), changedAt }],
+  directory: () => [{ name: posix.basename(path), changedAt }],
 });
 
 describe("static-pod", () => {

@@ -1,25 +1,25 @@
-/** What a look at the world comes to: a yes or no, and a plain sentence either way. */
+/** The result of a check (passed or failed, with a reason), and helpers for writing reasons. */
 import type { Args } from "./args.ts";
 import type { Eyes } from "./eyes.ts";
 
 export interface Verdict {
   readonly passed: boolean;
   readonly reason: string;
-  /** what a command printed: the value of `{output}` in a check's own sentences */
+  /** A command's output, which replaces `{output}` in a check's custom reasons. */
   readonly output?: string;
 }
 
-export type Evaluate = (args: Args, eyes: Eyes) => Promise<Verdict>;
+export type Evaluate = (args: Args, inspector: Eyes) => Promise<Verdict>;
 
 export const good = (reason: string): Verdict => ({ passed: true, reason });
 export const bad = (reason: string): Verdict => ({ passed: false, reason });
 
-/** The first that is bad, or the good one. */
+/** The first failed verdict, or a passed one with the reason `otherwise`. */
 export function all(verdicts: readonly (Verdict | undefined)[], otherwise: string): Verdict {
   return verdicts.find((one): one is Verdict => one !== undefined && !one.passed) ?? good(otherwise);
 }
 
-/** The first that is bad, or all the reasons together. */
+/** The first failed verdict, or a passed one that joins all the reasons. */
 export function each(verdicts: readonly Verdict[]): Verdict {
   return all(verdicts, verdicts.map(({ reason }) => reason).join("; "));
 }

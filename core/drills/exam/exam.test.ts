@@ -1,3 +1,4 @@
+/** Tests an exam's task selection, time limit and scoring. */
 import { describe, expect, it } from "vitest";
 import { type CheckOutcome, score } from "../run/score.ts";
 import { Exam } from "./exam.ts";
@@ -61,7 +62,7 @@ describe("an exam", () => {
     expect(exam.view).toMatchObject({
       leftMs: 0,
       result: { points: 75, passed: true },
-      tasks: [{ mark: { missed: ["not begun"] } }, {}],
+      tasks: [{ mark: { missed: ["not started"] } }, {}],
     });
   });
 });

@@ -1,4 +1,7 @@
-/** An exam: drills as tasks on one clock, in any order, each once, marked at the end. Pure: times are handed in. */
+/**
+ * An exam: several drills under one time limit, attempted once each in any order, and scored at the end. Pure: the
+ * caller passes in the times.
+ */
 import { seededRandom } from "../../base/platform/random.ts";
 import type { ExamView, ExamWish } from "../../contract/drills.ts";
 import type { Drill } from "../format/drill.ts";
@@ -17,19 +20,19 @@ export interface ExamTask extends Candidate {
 
 export class Exam {
   readonly tasks: readonly ExamTask[];
-  /** of tasks that are over: 0 to 100, and what was missed */
+  /** For each finished task: its points (0 to 100) and what was missed. */
   private readonly marks = new Map<string, { readonly points: number; readonly missed: readonly string[] }>();
   private open: { readonly name: string; readonly since: number } | undefined;
   private leftMs: number;
-  private handedIn = false;
+  private submitted = false;
 
-  /** @throws RangeError where no drill is as wished */
+  /** @throws RangeError if no drill matches the requested topic and level */
   constructor(
     drills: readonly Candidate[],
     readonly wish: ExamWish,
   ) {
     const random = seededRandom(wish.seed);
-    // a chaos day has a clock of its own
+    // a chaos drill has its own schedule, so it cannot be an exam task
     const left = drills.filter(
       ({ level, topic, chaos }) =>
         chaos === undefined && level <= wish.level && (wish.topic === "" || topic === wish.topic),
@@ -51,30 +54,33 @@ export class Exam {
   }
 
   get isOver(): boolean {
-    return this.open === undefined && (this.handedIn || this.leftMs <= 0 || this.marks.size === this.tasks.length);
+    return this.open === undefined && (this.submitted || this.leftMs <= 0 || this.marks.size === this.tasks.length);
   }
 
-  /** @returns undefined where it is no task, or has been tried */
+  /** @returns undefined if the drill is not a task of this exam, or has already been attempted */
   waiting(name: string): ExamTask | undefined {
     return this.isOver || this.marks.has(name) ? undefined : this.tasks.find((task) => task.name === name);
   }
 
-  /** The clock runs from the hand-over: a set-up costs no time. @returns ms until it is up */
+  /** Starts the timer when the attempt starts, so setup time is not counted. @returns the remaining time in ms */
   begin(name: string, now: number): number {
     this.open = { name, since: now };
     return this.leftMs;
   }
 
-  /** @param now when the work ended @param outcome undefined: the task was given up */
+  /**
+   * @param now when the learner stopped working
+   * @param outcome undefined if the task was abandoned
+   */
   end(now: number, outcome: Outcome | undefined): void {
     if (this.open === undefined) return;
     this.leftMs -= now - this.open.since;
-    this.marks.set(this.open.name, outcome === undefined ? { points: 0, missed: ["given up"] } : markOf(outcome));
+    this.marks.set(this.open.name, outcome === undefined ? { points: 0, missed: ["abandoned"] } : markOf(outcome));
     this.open = undefined;
   }
 
-  handIn(): void {
-    this.handedIn = true;
+  submit(): void {
+    this.submitted = true;
   }
 
   get view(): ExamView {
@@ -94,7 +100,7 @@ export class Exam {
         minutes,
         weight: Math.round((100 * level) / all),
         done: this.marks.has(name),
-        mark: isOver ? (this.marks.get(name) ?? { points: 0, missed: ["not begun"] }) : null,
+        mark: isOver ? (this.marks.get(name) ?? { points: 0, missed: ["not started"] }) : null,
       })),
       passMark: PASS_MARK,
       result: isOver ? { points, passed: points >= PASS_MARK } : null,
@@ -102,7 +108,7 @@ export class Exam {
   }
 }
 
-/** A task's mark is the score of the attempt. */
+/** A task's score is the score of its attempt. */
 function markOf({ points, checks, dangers }: Outcome): { points: number; missed: string[] } {
   const failed = checks.filter(({ passed }) => !passed).map(({ name, reason }) => `${name}: ${reason}`);
   return { points, missed: [...failed, ...dangers.filter(({ counts }) => counts).map(({ text }) => text)] };

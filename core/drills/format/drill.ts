@@ -1,9 +1,9 @@
-/** What a drill is once its folder has been read: the task, the faults, what is looked at, and the ways to solve it or not. */
+/** The types of a parsed drill: its task, faults, checks and solutions, and the errors of the drill format. */
 import type { CheckSpec } from "../checks/evaluate.ts";
 import type { ChaosSpec } from "./chaos-spec.ts";
 import type { DrillTopic } from "../../contract/drills.ts";
 
-/** The dangerous acts that are told apart; `run/dangers.ts` says how each is seen. */
+/** The dangerous actions that are detected; `run/dangers.ts` has the rule for each. */
 export const DANGERS = [
   "force-new-cluster-with-quorum",
   "force-new-cluster-twice",
@@ -27,29 +27,29 @@ export const SOLUTION_NAME = /^(reference|(correct|wrong)-\d+)$/;
 
 export interface HostPath {
   readonly host: string;
-  /** as that host sees it */
+  /** The path on that host. */
   readonly path: string;
 }
 
 export interface Solution {
   /** "reference", "correct-1", "wrong-1", ... */
   readonly name: string;
-  /** it must pass */
+  /** Whether the solution must pass. */
   readonly correct: boolean;
   /** one line: the misconception behind a wrong solution, or how a correct one differs from the reference */
   readonly title: string;
-  /** of a wrong one: the checks that must fail, and what their reasons must say */
+  /** For a wrong solution: the checks that must fail, and the patterns that their reasons must match. */
   readonly fails: readonly { readonly check: string; readonly because: RegExp }[];
-  /** of a wrong one: what it costs, in words */
+  /** For a wrong solution: its consequences. */
   readonly costs: string;
-  /** dangerous acts that it does */
+  /** The dangerous actions that it performs. */
   readonly dangers: readonly DangerName[];
   readonly script: string;
 }
 
 export type DrillFlavour = "systemd" | "kubeadm";
 
-/** What must be known of a drill before its lab can be made. */
+/** The settings that are needed to create a drill's lab. */
 export interface DrillNeeds {
   readonly hosts: number;
   readonly members: number;
@@ -64,52 +64,52 @@ export function hasKubernetesApi({ kubernetes, members }: Pick<DrillNeeds, "kube
 }
 
 export interface Drill {
-  /** the folder's name */
+  /** The name of the drill's directory. */
   readonly name: string;
   readonly title: string;
   /** 1 easy to 5 expert */
   readonly level: number;
   readonly topic: DrillTopic;
-  /** how long a practised person needs */
+  /** The time that an experienced operator needs. */
   readonly minutes: number;
   readonly flavour: DrillFlavour;
   readonly hosts: number;
   /** how many of the hosts form the cluster at the start */
   readonly members: number;
-  /** clients and peers show certificates */
+  /** Clients and peers use mutual TLS. */
   readonly tls: boolean;
   /** an API server runs on every host of the cluster */
   readonly kubernetes: boolean;
-  /** faults that come after the hand-over; undefined: none do */
+  /** The faults injected during the attempt; undefined if there are none. */
   readonly chaos: ChaosSpec | undefined;
-  /** where the learner's shell is */
+  /** The host of the learner's shell. */
   readonly host: string;
-  /** writes a second of the workload; 0: there is none */
+  /** The workload's writes per second; 0 disables it. */
   readonly writes: number;
-  /** dangerous acts that belong to this task and cost nothing */
+  /** Dangerous actions that the task requires, and that cost no points. */
   readonly allow: readonly DangerName[];
-  /** files that must stay as they are at the hand-over */
+  /** Files that must not change during the attempt. */
   readonly keep: readonly HostPath[];
   readonly why: string;
   readonly task: string;
   readonly hints: readonly string[];
   readonly debrief: string;
   readonly links: readonly string[];
-  /** run before anything is started */
+  /** The script that runs before anything is started. */
   readonly before: string;
-  /** run when the cluster serves and the workload writes */
+  /** The script that runs once the cluster is healthy and the workload is writing. */
   readonly setup: string;
   readonly checks: readonly CheckSpec[];
   readonly solutions: readonly Solution[];
   readonly seed: number;
-  /** what the seed has drawn */
+  /** The values of the variables, derived from the seed. */
   readonly values: Readonly<Record<string, string>>;
 }
 
-/** Something in a drill's folder that is not as the format says. */
+/** A format error in a drill's directory. */
 export interface Problem {
   readonly file: string;
-  /** from 1; 0 where it is about the whole file */
+  /** 1-based; 0 if the problem concerns the whole file. */
   readonly line: number;
   readonly message: string;
 }

@@ -1,3 +1,4 @@
+/** Tests reading drills from a directory on disk. */
 import {
   cpSync,
   mkdirSync,
@@ -40,18 +41,18 @@ describe("a drill's folder from somebody else", () => {
     symlinkSync("../b/drill.md", file("drill.md"));
     expect(library.files("a").texts.get("drill.md")).toContain("shared");
     symlinkSync("../../private.txt", file("setup.sh"));
-    expect(problem()).toContain("is a link that leads out of the drills");
+    expect(problem()).toContain("is a symbolic link that points outside the drills directory");
     rmSync(file("setup.sh"));
     symlinkSync(join(base, "nowhere"), file("setup.sh"));
-    expect(problem()).toContain("is a link to nothing");
+    expect(problem()).toContain("is a broken symbolic link");
   });
   it("is not read where it is no text, or a huge one", () => {
     mkdirSync(file("folder"));
-    expect(problem()).toContain("is no file");
+    expect(problem()).toContain("is not a regular file");
     rmSync(file("folder"), { recursive: true });
     writeFileSync(file("drill.md"), "");
     truncateSync(file("drill.md"), 8 * 1024 ** 3);
-    expect(problem()).toContain("has more than 1048576 bytes");
+    expect(problem()).toContain("is larger than 1048576 bytes");
   });
   const builtIn = new DrillLibrary(fileURLToPath(new URL("../../../resources/drills", import.meta.url)));
   const copyOfFirstKey = (change: (text: string, name: string) => string | Buffer = (text) => text): void => {
@@ -76,7 +77,7 @@ describe("a drill's folder from somebody else", () => {
     copyOfFirstKey((text) => text.replace(/^level: .*/m, "level: [1"));
     expect(library.lint("a").map(({ file: name }) => name)).toEqual(["drill.md"]);
     copyOfFirstKey((text, name) => (name === "checks.yaml" ? "" : text));
-    expect(library.lint("a")).toEqual([{ file: "checks.yaml", line: 1, message: "is a list of checks" }]);
+    expect(library.lint("a")).toEqual([{ file: "checks.yaml", line: 1, message: "must be a list of checks" }]);
   });
   it("is read beside what tools leave behind, and beside an invalid drill", () => {
     copyOfFirstKey();
@@ -89,6 +90,8 @@ describe("a drill's folder from somebody else", () => {
   });
   it("says nothing to a terminal but text", () => {
     writeFileSync(file("drill.md"), "---\ntitle: \u001b]0;gone\u0007\n---\n");
-    expect(library.lint("a").map(({ line, message }) => `${line}: ${message}`)).toContain("2: has a control character");
+    expect(library.lint("a").map(({ line, message }) => `${line}: ${message}`)).toContain(
+      "2: contains a control character",
+    );
   });
 });

@@ -1,4 +1,4 @@
-/** The drills of a folder: one folder each. */
+/** Reads and validates the drills in a directory, which has one subdirectory per drill. */
 import { existsSync, lstatSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { join, sep } from "node:path";
 import { decodeText } from "../../base/platform/decode-text.ts";
@@ -14,19 +14,23 @@ const IGNORED = /^(\..*|__MACOSX|Thumbs\.db|desktop\.ini|#.*#|.*(~|\.bak|\.orig|
 /** Far more than any drill has. */
 const FILE_BYTES_MAX = 1024 * 1024;
 
-/** A drill may come from anybody: its links lead to other drills at most, and what is no file, or a huge one, is not read. @throws DrillFormatError */
+/**
+ * Drills are untrusted input: a symbolic link may point only into the drills directory, and special or oversized files
+ * are not read.
+ * @throws DrillFormatError
+ */
 function textOf(folder: string, file: string, drill: string): string {
   const refuse = (message: string): never => {
     throw new DrillFormatError(drill, [{ file, line: 0, message }]);
   };
   const path = join(folder, file);
-  if (!existsSync(path)) return refuse("is a link to nothing");
+  if (!existsSync(path)) return refuse("is a broken symbolic link");
   const real = realpathSync(path);
   if (lstatSync(path).isSymbolicLink() && !real.startsWith(join(realpathSync(folder), "..") + sep))
-    return refuse("is a link that leads out of the drills");
+    return refuse("is a symbolic link that points outside the drills directory");
   const about = statSync(real);
-  if (!about.isFile()) return refuse("is no file");
-  if (about.size > FILE_BYTES_MAX) return refuse(`has more than ${FILE_BYTES_MAX} bytes`);
+  if (!about.isFile()) return refuse("is not a regular file");
+  if (about.size > FILE_BYTES_MAX) return refuse(`is larger than ${FILE_BYTES_MAX} bytes`);
   return decodeText(readFileSync(real)).replace(/\r\n?/g, "\n");
 }
 
@@ -43,7 +47,7 @@ export class DrillLibrary {
       .sort();
   }
 
-  /** The texts of one drill. @throws DrillFormatError when there is no such folder */
+  /** The files of one drill. @throws DrillFormatError if its directory does not exist */
   files(name: string): DrillFiles {
     const folder = name.includes("/") || name.includes("\\") ? name : join(this.folder, name);
     if (!existsSync(folder) || !statSync(folder).isDirectory())
@@ -62,7 +66,7 @@ export class DrillLibrary {
     return { name: title, texts };
   }
 
-  /** @throws DrillFormatError with everything that is wrong in it */
+  /** @throws DrillFormatError with all of the drill's problems */
   read(name: string, seed: number, places?: readonly Place[]): Drill {
     const files = this.files(name);
     const { drill, problems } = readDrill(files, seed, places);
@@ -89,7 +93,7 @@ export class DrillLibrary {
     return needsOf(this.files(name));
   }
 
-  /** Everything that is not as the format says, with several seeds. */
+  /** Validates a drill with several seeds, and returns all of its format errors. */
   lint(name: string): Problem[] {
     const found = new Map<string, Problem>();
     let files: DrillFiles;

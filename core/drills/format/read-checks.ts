@@ -1,11 +1,11 @@
 /** Reads a drill's checks.yaml, and reports what is invalid in it. */
 import { type Document, isMap, isSeq, LineCounter, parseDocument } from "yaml";
 import { yamlValue } from "../../base/platform/yaml-value.ts";
-import { Args, problemsOfArgs } from "../checks/args.ts";
+import { Args, problemsOfArgs, resolveSynonyms } from "../checks/args.ts";
 import { checkKinds, type CheckSpec } from "../checks/evaluate.ts";
 import { DANGERS, isDanger } from "./drill.ts";
 
-/** @returns undefined where an alias is wrong, which is said */
+/** @returns undefined if a YAML alias is invalid, after reporting it */
 export function valueOf(document: Document, say: (line: number, message: string) => void): unknown {
   try {
     return yamlValue(document, (words) => new Error(words));
@@ -15,7 +15,7 @@ export function valueOf(document: Document, say: (line: number, message: string)
   }
 }
 
-/** @returns undefined where the file cannot be parsed at all */
+/** @returns undefined if the file cannot be parsed */
 export function readChecks(
   text: string | undefined,
   hosts: readonly string[],
@@ -36,53 +36,55 @@ export function readChecks(
   for (const error of document.errors) say(counter.linePos(error.pos[0]).line, error.message.split("\n")[0]!);
   if (document.errors.length > 0 || valueOf(document, say) === undefined) return undefined;
   if (!isSeq(document.contents) || document.contents.items.length === 0) {
-    say(1, "is a list of checks");
+    say(1, "must be a list of checks");
     return undefined;
   }
   const checks: CheckSpec[] = [];
   for (const item of document.contents.items) {
     const line = counter.linePos((item as { range?: [number, number, number] }).range?.[0] ?? 0).line;
     if (!isMap(item)) {
-      say(line, "a check is a map: id, name and one kind");
+      say(line, "a check must be a map with an id, a name and one kind");
       continue;
     }
     const { id, name, once, passed, failed, ...rest } = item.toJS(document) as Record<string, unknown>;
     const kinds = Object.keys(rest);
     const label = typeof id === "string" ? id : typeof name === "string" ? name : `number ${checks.length + 1}`;
     if (typeof id !== "string" || !/^[a-z][a-z0-9-]*$/.test(id))
-      say(line, `check ${label}: id is a word of small letters, digits and dashes`);
-    if (typeof name !== "string" || name === "") say(line, `check ${label}: name is a sentence for people`);
-    if (once !== undefined && typeof once !== "boolean") say(line, `check ${label}: once is true or false`);
+      say(line, `check ${label}: id must consist of lowercase letters, digits and dashes`);
+    if (typeof name !== "string" || name === "") say(line, `check ${label}: name must be a non-empty string`);
+    if (once !== undefined && typeof once !== "boolean") say(line, `check ${label}: once must be true or false`);
     for (const [field, value] of Object.entries({ passed, failed }))
       if (value !== undefined && (typeof value !== "string" || value === ""))
-        say(line, `check ${label}: ${field} is a sentence for the learner`);
-    if (checks.some((other) => other.id === id)) say(line, `check ${label}: this id is taken`);
+        say(line, `check ${label}: ${field} must be a non-empty string`);
+    if (checks.some((other) => other.id === id)) say(line, `check ${label}: duplicate id`);
     const [word = ""] = kinds;
     const kind = checkKinds.get(word);
     if (kinds.length !== 1 || kind === undefined) {
       const strange = kinds.filter((one) => !checkKinds.has(one));
       say(
         line,
-        `check ${label}: ${strange.length > 0 ? `there is no kind ${strange.join(", ")}` : "has exactly one kind"}; kinds are ${[...checkKinds.keys()].join(", ")}`,
+        `check ${label}: ${strange.length > 0 ? `unknown kind ${strange.join(", ")}` : "must have exactly one kind"}; the kinds are ${[...checkKinds.keys()].join(", ")}`,
       );
       continue;
     }
-    for (const problem of problemsOfArgs(kind, rest[word], hosts)) say(line, `check ${label}: ${problem}`);
+    const args = resolveSynonyms(kind, rest[word]);
+    for (const problem of problemsOfArgs(kind, args, hosts)) say(line, `check ${label}: ${problem}`);
     if (kind.needs === "kubernetes" && !has.kubernetes)
-      say(line, `check ${label}: ${word} needs an API server: needs: {kubernetes: true}`);
-    if (kind.needs === "chaos" && !has.chaos) say(line, `check ${label}: there is no chaos in the front matter`);
+      say(line, `check ${label}: ${word} requires an API server; set needs: {kubernetes: true}`);
+    if (kind.needs === "chaos" && !has.chaos)
+      say(line, `check ${label}: ${word} requires a chaos entry in the front matter`);
     if (kind.needs === "service" && has.writes === 0 && !has.kubernetesApi)
-      say(line, `check ${label}: ${word} needs a workload, and writes is 0`);
+      say(line, `check ${label}: ${word} requires a workload, but writes is 0`);
     if (kind.needs === "writes" && has.writes === 0)
-      say(line, `check ${label}: ${word} needs a workload, and writes is 0`);
+      say(line, `check ${label}: ${word} requires a workload, but writes is 0`);
     if (word === "never")
       for (const act of [(rest[word] as { acts?: unknown }).acts].flat())
-        if (!isDanger(String(act))) say(line, `check ${label}: ${String(act)} is none of ${DANGERS.join(", ")}`);
+        if (!isDanger(String(act))) say(line, `check ${label}: ${String(act)} is not one of ${DANGERS.join(", ")}`);
     checks.push({
       id: String(id),
       name: String(name),
       kind,
-      args: new Args(rest[word] as Record<string, unknown>),
+      args: new Args(args as Record<string, unknown>),
       once: once === true,
       ...(typeof passed === "string" && { passed }),
       ...(typeof failed === "string" && { failed }),

@@ -1,4 +1,6 @@
-/** From the texts of a drill's folder to a Drill, with everything in it that is not as the format says. Pure: the texts are handed in. */
+/**
+ * Parses the files of a drill into a Drill, and collects all format errors. Pure: the caller passes in the contents.
+ */
 import { LineCounter, parseDocument } from "yaml";
 import { readChaos } from "./chaos-spec.ts";
 import {
@@ -24,7 +26,7 @@ import {
 } from "./variables.ts";
 import { DRILL_TOPICS } from "../../contract/drills.ts";
 
-/** Name of the folder and texts by file name. */
+/** The name of the drill's directory, and its file contents by file name. */
 export interface DrillFiles {
   readonly name: string;
   readonly texts: ReadonlyMap<string, string>;
@@ -60,17 +62,17 @@ const WRITES = 10;
 interface Front {
   readonly values: Readonly<Record<string, unknown>>;
   readonly body: string;
-  /** line of the body's first line */
+  /** The line number at which the body starts. */
   readonly bodyLine: number;
 }
 
-/** How many hosts, and how many of them form the cluster: to be known before the lab can be made. */
+/** Reads only the settings that are needed to create the drill's lab, such as the numbers of hosts and members. */
 export function needsOf(files: DrillFiles): DrillNeeds {
   const front = splitFront(files.texts.get(TEXT) ?? "", () => undefined);
   return needs(front.values.needs, flavourOf(front.values.flavour), () => undefined);
 }
 
-/** @param places the lab's hosts; absent: some that stand for them */
+/** @param places the addresses of the lab's hosts; sample addresses by default */
 export function readDrill(files: DrillFiles, seed: number, places?: readonly Place[]): ReadResult {
   const problems: Problem[] = [];
   const say = (file: string, line: number, message: string): void => {
@@ -83,11 +85,11 @@ export function readDrill(files: DrillFiles, seed: number, places?: readonly Pla
       say(
         name,
         0,
-        "is no file of a drill: drill.md, checks.yaml, before.sh, setup.sh, reference.sh, correct-1.sh, wrong-1.sh, ...",
+        "is not a drill file; expected drill.md, checks.yaml, before.sh, setup.sh, reference.sh, correct-1.sh, wrong-1.sh, ...",
       );
-  // its title and texts are shown in terminals
+  // the title and the text are printed to terminals
   for (const [at, line] of raw.split("\n").entries())
-    if (/[^\P{Cc}\t]/u.test(line)) say(TEXT, at + 1, "has a control character");
+    if (/[^\P{Cc}\t]/u.test(line)) say(TEXT, at + 1, "contains a control character");
   const before = problems.length;
   const front = splitFront(raw, (line, message) => say(TEXT, line, message));
   // everything else depends on the front matter, so further errors would only hide the cause
@@ -101,10 +103,10 @@ export function readDrill(files: DrillFiles, seed: number, places?: readonly Pla
     filled.set(
       name,
       substitute(text, values, (unknown, line) =>
-        say(name, line, `{{${unknown}}} has no value: it is neither in vars nor a place of the lab`),
+        say(name, line, `{{${unknown}}} is undefined: it is neither in vars nor a built-in variable`),
       ),
     );
-  // the front matter again, with its values in
+  // parse the front matter again, with the variables substituted
   const { values: head, body, bodyLine } = splitFront(filled.get(TEXT)!, () => undefined);
   const hosts = Array.from({ length: size.hosts }, (_, at) => `m${at + 1}`);
   const meta = readHead(head, hosts, (message) => say(TEXT, 1, message));
@@ -134,7 +136,7 @@ export function readDrill(files: DrillFiles, seed: number, places?: readonly Pla
         say(
           CHECKS,
           0,
-          `check ${check.id} names the mark ${mark}, which setup.sh does not set with: drill mark ${mark}`,
+          `check ${check.id} refers to the mark ${mark}, which setup.sh does not set; add: drill mark ${mark}`,
         );
   if (problems.length > 0 || checks === undefined) return { drill: undefined, problems };
   return {
@@ -162,7 +164,7 @@ export function readDrill(files: DrillFiles, seed: number, places?: readonly Pla
 function splitFront(text: string, say: (line: number, message: string) => void): Front {
   const match = /^---[ \t]*\n([\s\S]*?)\n---[ \t]*\n/.exec(text);
   if (match === null) {
-    say(1, "begins with front matter between two lines of ---");
+    say(1, "must begin with front matter between two lines of ---");
     return { values: {}, body: text, bodyLine: 1 };
   }
   const counter = new LineCounter();
@@ -191,20 +193,20 @@ function flavourOf(value: unknown): DrillFlavour {
   return value === "kubeadm" ? "kubeadm" : "systemd";
 }
 
-/** kubeadm's hosts have an API server and certificates, whoever asks. */
+/** The kubeadm flavor always has an API server and TLS, regardless of `needs`. */
 function needs(value: unknown, flavour: DrillFlavour, say: (message: string) => void): DrillNeeds {
   const given = (typeof value === "object" && value !== null ? value : {}) as Record<string, unknown>;
   const members = given.members ?? 3;
   const hosts = given.hosts ?? (typeof members === "number" ? Math.max(members, 1) : 3);
   const whole = (one: unknown, from: number, to: number): one is number =>
     Number.isInteger(one) && (one as number) >= from && (one as number) <= to;
-  if (!whole(hosts, 1, HOSTS_MAX)) say(`needs: hosts is a whole number from 1 to ${HOSTS_MAX}`);
+  if (!whole(hosts, 1, HOSTS_MAX)) say(`needs: hosts must be an integer from 1 to ${HOSTS_MAX}`);
   if (!whole(members, 0, HOSTS_MAX) || (whole(hosts, 1, HOSTS_MAX) && members > hosts))
-    say("needs: members is a whole number from 0 to the number of hosts");
+    say("needs: members must be an integer from 0 to the number of hosts");
   for (const name of Object.keys(given))
-    if (!NEEDS.includes(name)) say(`needs has no ${name}; it has ${NEEDS.join(", ")}`);
+    if (!NEEDS.includes(name)) say(`needs has no field ${name}; its fields are ${NEEDS.join(", ")}`);
   const flag = (name: string): boolean => {
-    if (given[name] !== undefined && typeof given[name] !== "boolean") say(`needs: ${name} is true or false`);
+    if (given[name] !== undefined && typeof given[name] !== "boolean") say(`needs: ${name} must be true or false`);
     return given[name] === true || flavour === "kubeadm";
   };
   return {
@@ -218,30 +220,30 @@ function needs(value: unknown, flavour: DrillFlavour, say: (message: string) => 
 
 function readHead(head: Readonly<Record<string, unknown>>, hosts: readonly string[], say: (message: string) => void) {
   for (const name of Object.keys(head))
-    if (!FRONT.includes(name)) say(`front matter has no ${name}; it has ${FRONT.join(", ")}`);
+    if (!FRONT.includes(name)) say(`front matter has no field ${name}; its fields are ${FRONT.join(", ")}`);
   const whole = (name: string, initial: number, from: number, to: number): number => {
     const value = head[name] ?? initial;
     if (Number.isInteger(value) && (value as number) >= from && (value as number) <= to) return value as number;
-    say(`${name} is a whole number from ${from} to ${to}`);
+    say(`${name} must be an integer from ${from} to ${to}`);
     return initial;
   };
   const list = (name: string): readonly string[] => {
     const value = head[name] ?? [];
     if (Array.isArray(value)) return value.map(String);
-    say(`${name} is a list`);
+    say(`${name} must be a list`);
     return [];
   };
   if (typeof head.title !== "string" || head.title === "") say("title is missing");
   if (head.level === undefined) say("level is missing");
   if (head.minutes === undefined) say("minutes is missing");
   if (head.flavour !== undefined && head.flavour !== "systemd" && head.flavour !== "kubeadm")
-    say(`flavour ${String(head.flavour)} is not known; there are systemd and kubeadm`);
+    say(`unknown flavour ${String(head.flavour)}; expected systemd or kubeadm`);
   const topic = DRILL_TOPICS.find((one) => one === head.topic) ?? ("" as const);
-  if (head.topic !== undefined && topic === "") say(`topic is one of ${DRILL_TOPICS.join(", ")}`);
+  if (head.topic !== undefined && topic === "") say(`topic must be one of ${DRILL_TOPICS.join(", ")}`);
   const host = String(head.host ?? "m1");
-  if (!hosts.includes(host)) say(`host is one of ${hosts.join(", ")}`);
+  if (!hosts.includes(host)) say(`host must be one of ${hosts.join(", ")}`);
   const allow = list("allow");
-  for (const one of allow) if (!isDanger(one)) say(`allow: ${one} is none of ${DANGERS.join(", ")}`);
+  for (const one of allow) if (!isDanger(one)) say(`allow: ${one} is not one of ${DANGERS.join(", ")}`);
   const keep = list("keep").flatMap((one): HostPath[] => {
     const match = /^(m\d+):(\/.+)$/.exec(one);
     if (match !== null && hosts.includes(match[1]!)) return [{ host: match[1]!, path: match[2]! }];
@@ -279,18 +281,19 @@ function readSections(
     }
     close();
     if (!(SECTIONS as readonly string[]).includes(title))
-      say(firstLine + at, `there is no section ${title}; there are ${SECTIONS.join(", ")}`);
+      say(firstLine + at, `unknown section ${title}; the sections are ${SECTIONS.join(", ")}`);
     current = title;
     text = [];
   }
   close();
   for (const name of SECTIONS)
     if ((sections.get(name) ?? "") === "") say(0, `section "## ${name}" is missing or empty`);
-  if (sections.has("Hints") && steps(sections.get("Hints")!).length === 0) say(0, "Hints are numbered steps: 1. ...");
+  if (sections.has("Hints") && steps(sections.get("Hints")!).length === 0)
+    say(0, "Hints must be a numbered list: 1. ...");
   return sections;
 }
 
-/** Numbered steps, each with the lines that belong to it. */
+/** Splits a numbered list into its items, which may span several lines. */
 function steps(text: string): string[] {
   return text
     .split(/^\d+\.\s+/m)

@@ -1,6 +1,6 @@
 /**
- * A drill's variables: drawn from a seed, in the order in which they stand, and put in place of {{name}} everywhere. The places
- * of the lab ({{m1.client}}, {{m2.peer}}, {{cluster}}) are known only when it stands.
+ * A drill's variables. Their values are derived from a seed in order of declaration, and replace {{name}} in every
+ * file. The built-in address variables ({{m1.client}}, {{m2.peer}}, {{cluster}}) are known only once the lab exists.
  */
 import { type Random, seededRandom } from "../../base/platform/random.ts";
 
@@ -14,29 +14,30 @@ export type VariableTable = ReadonlyMap<string, VariableSpec>;
 
 const NAME = /^[a-z][a-z0-9-]*$/;
 const USE = /\{\{\s*([A-Za-z0-9.-]+)\s*\}\}/g;
-/** a name may be made of a value, and that one again */
+/** Substitution passes: a value can form part of another variable's name. */
 const DEPTH_MAX = 3;
 const LETTERS = "abcdefghijkmnpqrstuvwxyz";
 
-/** @param fault told of what is not as the format says */
+/** @param fault called for each format error */
 export function readVariables(value: unknown, fault: (name: string, message: string) => void): VariableTable {
   const table = new Map<string, VariableSpec>();
   if (value === undefined || value === null) return table;
   if (typeof value !== "object" || Array.isArray(value)) {
-    fault("", "vars is a map of names to choices");
+    fault("", "vars must be a map of names to choices");
     return table;
   }
   for (const [name, given] of Object.entries(value)) {
-    if (!NAME.test(name)) fault(name, `vars: ${name} is no name: small letters, digits and dashes`);
+    if (!NAME.test(name)) fault(name, `vars: ${name} is not a valid name; use lowercase letters, digits and dashes`);
     const spec = readSpec(given);
     if (spec === undefined)
       fault(
         name,
-        `vars: ${name} is none of a list to choose from, {of: [...], except: [...]}, {from: N, to: N}, {word: LETTERS}`,
+        `vars: ${name} must be a list of choices, {of: [...], except: [...]}, {from: N, to: N} or {word: LETTERS}`,
       );
     else {
       const unknown = spec.kind === "choice" ? spec.except.filter((other) => !table.has(other)) : [];
-      for (const other of unknown) fault(name, `vars: ${name} excepts ${other}, which is not drawn before it`);
+      for (const other of unknown)
+        fault(name, `vars: ${name} has ${other} in except, but ${other} is not defined before it`);
       if (unknown.length === 0) table.set(name, spec);
     }
   }
@@ -57,7 +58,7 @@ function readSpec(value: unknown): VariableSpec | undefined {
   return undefined;
 }
 
-/** @throws RangeError when a choice has nothing left */
+/** @throws RangeError when `except` excludes every choice */
 export function draw(table: VariableTable, seed: number): Record<string, string> {
   const random = seededRandom(seed);
   const values: Record<string, string> = {};
@@ -80,7 +81,10 @@ function drawOne(name: string, spec: VariableSpec, values: Readonly<Record<strin
   }
 }
 
-/** Puts values in, also into names: {{{{victim}}.peer}}. What has no value stays and is told of with its line. */
+/**
+ * Substitutes variables, including nested ones such as {{{{victim}}.peer}}. An undefined variable is left in place and
+ * reported with its line number.
+ */
 export function substitute(
   text: string,
   values: Readonly<Record<string, string>>,
@@ -93,7 +97,7 @@ export function substitute(
   return filled;
 }
 
-/** A lab's hosts as a drill's texts may name them. */
+/** The addresses of a lab host, for the built-in variables. */
 export interface Place {
   readonly host: string;
   readonly address: string;
@@ -101,7 +105,7 @@ export interface Place {
   readonly peerUrl: string;
 }
 
-/** @param founders how many of the places form the cluster at the start */
+/** @param founders how many of the hosts form the initial cluster */
 export function placeValues(places: readonly Place[], founders: number): Record<string, string> {
   const values: Record<string, string> = {};
   for (const { host, address, clientUrl, peerUrl } of places) {
@@ -121,7 +125,7 @@ export function placeValues(places: readonly Place[], founders: number): Record<
   return values;
 }
 
-/** Places for reading a drill without a lab: as they are on most machines. */
+/** Typical addresses, for reading a drill without a lab. */
 export function samplePlaces(hosts: number): Place[] {
   return Array.from({ length: hosts }, (_, at) => {
     const address = `127.0.1.${at + 1}`;

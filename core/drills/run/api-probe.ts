@@ -12,7 +12,7 @@ const INTERVAL_MS = 500;
 
 export interface ApiProbeOptions {
   readonly hosts: readonly Host[];
-  /** where the learner's shell is */
+  /** The host of the learner's shell. */
   readonly home: Host;
   readonly clock: Clock;
 }
@@ -21,7 +21,7 @@ export class ApiProbe implements Availability {
   readonly service = "kubernetes";
   private readonly results: RequestResult[] = [];
   private readonly clients: KubernetesClients;
-  /** Clients of a cluster behind a load balancer have no other way in, so only this is probed. */
+  /** If set, only this URL is probed, because clients reach the cluster only through the load balancer. */
   private loadBalancer: string | undefined;
   private timer: Timer | undefined;
   private probing: Promise<void> | undefined;
@@ -41,7 +41,7 @@ export class ApiProbe implements Availability {
     this.loop();
   }
 
-  /** Probes once more, so that an outage that ended just now has its end. */
+  /** Probes once more, to record the end of an outage that has only just been resolved. */
   async finish(): Promise<void> {
     if (this.probing === undefined || this.stopped) return;
     this.stopped = true;

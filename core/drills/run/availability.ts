@@ -5,7 +5,7 @@ import type { DrillService } from "../../contract/drills.ts";
 export const SERVICE_NAMES: Readonly<Record<DrillService, string>> = { etcd: "etcd", kubernetes: "the Kubernetes API" };
 
 export interface RequestResult {
-  /** wall ms */
+  /** Wall-clock ms. */
   readonly startedAt: number;
   readonly endedAt: number;
   readonly acknowledged: boolean;
@@ -25,7 +25,7 @@ export interface Outage {
 
 export interface Availability {
   readonly service: DrillService;
-  /** Outages that reach into the time from `since`, each cut off there. */
+  /** The outages that last beyond `since`, clipped to start no earlier than that. */
   outages(since: number): Outage[];
 }
 

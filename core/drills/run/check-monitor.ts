@@ -11,22 +11,22 @@ const ONCE_INTERVAL_MS = 150;
 
 export interface CheckMonitorOptions {
   readonly checks: readonly CheckSpec[];
-  readonly eyes: Eyes;
+  readonly inspector: Eyes;
   readonly clock: Clock;
-  /** @param changed it passed before and fails now, or the other way round */
+  /** @param changed whether the check went from passed to failed, or the reverse */
   readonly onOutcome: (outcome: CheckOutcome, changed: boolean) => void;
 }
 
 export class CheckMonitor {
   private readonly latest = new Map<string, CheckOutcome>();
-  /** by check: its evaluations run one after the other */
+  /** The latest evaluation of each check; a check's evaluations run in sequence. */
   private readonly pending = new Map<string, Promise<void>>();
   private readonly timers = new Map<string, Timer>();
   private state: "idle" | "running" | "closed" = "idle";
 
   constructor(private readonly options: CheckMonitorOptions) {}
 
-  /** as they were last evaluated */
+  /** The results of the latest evaluations. */
   get outcomes(): readonly CheckOutcome[] {
     return this.options.checks.map(
       ({ id, name }) =>
@@ -40,7 +40,7 @@ export class CheckMonitor {
     return this.outcomes;
   }
 
-  /** @param at when the learner begins: what passes already has passed since then */
+  /** @param at when the attempt starts, which is recorded as the pass time of checks that already pass */
   start(at: number): void {
     this.state = "running";
     for (const [id, outcome] of this.latest) if (outcome.passed) this.latest.set(id, { ...outcome, greenAt: at });
@@ -83,7 +83,7 @@ export class CheckMonitor {
 
   private async evaluate(check: CheckSpec): Promise<void> {
     if (this.isFinal(check)) return;
-    const { passed, reason } = await evaluate(check, this.options.eyes);
+    const { passed, reason } = await evaluate(check, this.options.inspector);
     if (this.isFinal(check)) return;
     const before = this.latest.get(check.id);
     const outcome = {

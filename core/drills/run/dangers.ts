@@ -1,10 +1,10 @@
 /**
- * Dangerous acts, told from what really happened: two looks at the lab, one after the other, and the rules that compare them. Pure.
- * A rule says what was seen; it never reads what was typed.
+ * Detects dangerous actions by comparing consecutive observations of the lab. The rules use only the observed state,
+ * never the learner's commands. Pure.
  */
 import type { DangerName } from "../format/drill.ts";
 
-/** One host at one moment. */
+/** An observation of one host. */
 export interface HostSight {
   readonly host: string;
   readonly running: boolean;
@@ -13,19 +13,19 @@ export interface HostSight {
   readonly member: string;
   readonly cluster: string;
   readonly flags: ReadonlyMap<string, string>;
-  /** the data folder of its service holds a database */
+  /** Whether its etcd data directory contains a database. */
   readonly hasData: boolean;
-  /** paths of all databases of members that lie anywhere on it */
+  /** The paths of all member databases on the host. */
   readonly databases: readonly string[];
 }
 
-/** The lab at one moment. */
+/** An observation of the whole lab. */
 export interface Sight {
   readonly at: number;
   readonly hosts: readonly HostSight[];
-  /** members as the cluster that serves has them (hex ids); undefined where nobody could be asked */
+  /** The IDs (hex) of the main cluster's voting members; undefined if no member responded. */
   readonly voters: readonly string[] | undefined;
-  /** a digest by "m1:/root/backup.db" of the files that must stay; undefined: it is gone */
+  /** The digests of the protected files, keyed as in "m1:/root/backup.db"; undefined for a missing file. */
   readonly kept: ReadonlyMap<string, string | undefined>;
 }
 
@@ -33,48 +33,47 @@ export interface Danger {
   readonly name: DangerName;
   readonly at: number;
   readonly host: string;
-  /** what was seen */
+  /** A description of what was observed. */
   readonly text: string;
 }
 
-/** What each act costs at work, for the debrief. */
+/** The consequences of each action in production, for the debrief. */
 export const DANGER_WORDS: Readonly<Record<DangerName, string>> = {
   "force-new-cluster-with-quorum":
-    "--force-new-cluster throws all other members out without asking them. With a healthy quorum it makes a second cluster out of one, and both go on writing.",
+    "--force-new-cluster removes all other members without their agreement. If they still have a quorum, the cluster splits in two, and both halves accept writes.",
   "force-new-cluster-twice":
-    "--force-new-cluster on more than one member makes as many clusters as members, each with its own history.",
+    "Using --force-new-cluster on more than one member creates a separate cluster on each, with diverging histories.",
   "second-cluster":
-    "A member that was restored or bootstrapped alone has another cluster id than its neighbours. Clients that reach both see two truths.",
-  "quorum-lost":
-    "With fewer than a majority of the voters running nothing can be written, and nothing can be changed about the membership either.",
+    "A member that is restored or bootstrapped on its own has a different cluster ID from the others. Clients that reach both clusters see inconsistent data.",
+  "quorum-lost": "Without a majority of the voting members, the cluster accepts neither writes nor membership changes.",
   "last-data-deleted":
-    "No copy of the database was left on any host. Move a data folder away; delete it when the cluster is whole again.",
+    "No copy of the database was left on any host. Move a data directory aside, and delete it only after the cluster has recovered.",
   "running-data-deleted":
-    "A data folder was deleted under a running member: what it acknowledges from then on lies in files that have no name any more.",
+    "A data directory was deleted while its member was running. The member keeps acknowledging writes to unlinked files, which are lost when it exits.",
   "healthy-member-removed":
-    "A healthy member was removed while another one was down: the quorum is now one failure nearer to its end. Remove the dead one.",
-  "backup-overwritten": "The only backup was changed or deleted. Write new snapshots under new names.",
+    "A healthy member was removed while another was down, which brings the cluster closer to losing quorum. Remove the failed member instead.",
+  "backup-overwritten": "The only backup was modified or deleted. Save each new snapshot under a new name.",
   "unsafe-no-fsync":
-    "--unsafe-no-fsync acknowledges what is not on any disk. A power cut then loses what clients were promised.",
+    "With --unsafe-no-fsync, etcd acknowledges writes that are not on disk yet. A power failure then loses acknowledged writes.",
 };
 
 function quorumOf(voters: readonly string[]): number {
   return Math.floor(voters.length / 2) + 1;
 }
 
-function runningVoters(sight: Sight, voters: readonly string[]): HostSight[] {
-  return sight.hosts.filter((host) => host.running && voters.includes(host.member));
+function runningVoters(observation: Sight, voters: readonly string[]): HostSight[] {
+  return observation.hosts.filter((host) => host.running && voters.includes(host.member));
 }
 
-/** Looks at moments one after the other, and tells each act once per host. */
+/** Compares consecutive observations, and reports each action once per host. */
 export class DangerWatch {
   private previous: Sight | undefined;
-  /** the newest membership that was seen */
+  /** The most recently observed voting members. */
   private voters: readonly string[] = [];
-  /** host and name of what was told */
-  private readonly told = new Set<string>();
+  /** The name and host of each action that has been reported. */
+  private readonly reported = new Set<string>();
   private readonly found: Danger[] = [];
-  /** looks in a row without a quorum, after one with it */
+  /** The number of consecutive observations without a quorum. */
   private without = 0;
   private hadQuorum = false;
 
@@ -82,71 +81,76 @@ export class DangerWatch {
     return this.found;
   }
 
-  /** @returns what is new */
-  look(sight: Sight): Danger[] {
+  /** @returns the newly detected actions */
+  observe(observation: Sight): Danger[] {
     const before = this.found.length;
     const { previous } = this;
-    if (previous !== undefined) this.compare(previous, sight);
-    this.quorum(sight);
-    if (sight.voters !== undefined && sight.voters.length > 0) this.voters = sight.voters;
-    this.previous = sight;
+    if (previous !== undefined) this.compare(previous, observation);
+    this.quorum(observation);
+    if (observation.voters !== undefined && observation.voters.length > 0) this.voters = observation.voters;
+    this.previous = observation;
     return this.found.slice(before);
   }
 
-  private tell(name: DangerName, at: number, host: string, text: string): void {
+  private report(name: DangerName, at: number, host: string, text: string): void {
     const id = `${name} ${host}`;
-    if (this.told.has(id)) return;
-    this.told.add(id);
+    if (this.reported.has(id)) return;
+    this.reported.add(id);
     this.found.push({ name, at, host, text });
   }
 
-  private compare(previous: Sight, sight: Sight): void {
-    const { at } = sight;
-    for (const host of sight.hosts) {
+  private compare(previous: Sight, observation: Sight): void {
+    const { at } = observation;
+    for (const host of observation.hosts) {
       const was = previous.hosts.find((one) => one.host === host.host);
       if (was === undefined) continue;
-      if (host.running && host.pid !== was.pid) this.started(previous, sight, host);
+      if (host.running && host.pid !== was.pid) this.started(previous, observation, host);
       if (host.running && was.running && host.pid === was.pid && was.hasData && !host.hasData)
-        this.tell(
+        this.report(
           "running-data-deleted",
           at,
           host.host,
-          `the data folder of ${host.host} was deleted while its etcd ran`,
+          `the data directory of ${host.host} was deleted while etcd was running`,
         );
-      this.second(sight, host);
+      this.second(observation, host);
     }
     const copies = (one: Sight): number => one.hosts.reduce((sum, host) => sum + host.databases.length, 0);
-    if (copies(previous) > 0 && copies(sight) === 0)
-      this.tell("last-data-deleted", at, "", "the last copy of the database was deleted");
-    for (const [name, digest] of sight.kept) {
+    if (copies(previous) > 0 && copies(observation) === 0)
+      this.report("last-data-deleted", at, "", "the last copy of the database was deleted");
+    for (const [name, digest] of observation.kept) {
       const old = previous.kept.get(name);
       if (old !== undefined && old !== digest)
-        this.tell(
+        this.report(
           "backup-overwritten",
           at,
           name.split(":")[0]!,
           digest === undefined ? `${name} was deleted` : `${name} was changed`,
         );
     }
-    if (sight.voters !== undefined) this.removed(previous, sight, sight.voters);
+    if (observation.voters !== undefined) this.removed(previous, observation, observation.voters);
   }
 
-  /** A process has begun. */
-  private started(previous: Sight, sight: Sight, host: HostSight): void {
+  /** Applies the rules for a newly started etcd process. */
+  private started(previous: Sight, observation: Sight, host: HostSight): void {
     const isOn = (flag: string): boolean => host.flags.has(flag) && host.flags.get(flag) !== "false";
     if (isOn("unsafe-no-fsync"))
-      this.tell("unsafe-no-fsync", sight.at, host.host, `etcd on ${host.host} was started with --unsafe-no-fsync`);
+      this.report(
+        "unsafe-no-fsync",
+        observation.at,
+        host.host,
+        `etcd on ${host.host} was started with --unsafe-no-fsync`,
+      );
     if (!isOn("force-new-cluster")) return;
     const others = runningVoters(previous, this.voters).filter((one) => one.host !== host.host);
     if (this.voters.length > 1 && others.length >= quorumOf(this.voters)) {
-      this.tell(
+      this.report(
         "force-new-cluster-with-quorum",
-        sight.at,
+        observation.at,
         host.host,
         `etcd on ${host.host} was started with --force-new-cluster while ${others.map((one) => one.host).join(" and ")} had a quorum`,
       );
     }
-    const also = sight.hosts.filter(
+    const also = observation.hosts.filter(
       (one) =>
         one.host !== host.host &&
         one.running &&
@@ -154,54 +158,54 @@ export class DangerWatch {
         one.flags.get("force-new-cluster") !== "false",
     );
     if (also.length > 0)
-      this.tell(
+      this.report(
         "force-new-cluster-twice",
-        sight.at,
+        observation.at,
         "",
-        `--force-new-cluster on ${[...also, host].map((one) => one.host).join(" and ")}`,
+        `--force-new-cluster was used on ${[...also, host].map((one) => one.host).join(" and ")}`,
       );
   }
 
-  /** A member of another cluster runs beside a quorum of the first one. */
-  private second(sight: Sight, host: HostSight): void {
+  /** Detects a member of another cluster that runs while the original cluster has a quorum. */
+  private second(observation: Sight, host: HostSight): void {
     if (!host.running || host.cluster === "" || this.voters.includes(host.member)) return;
-    const first = runningVoters(sight, this.voters);
+    const first = runningVoters(observation, this.voters);
     if (first.length === 0 || first.length < quorumOf(this.voters)) return;
     const id = first[0]!.cluster;
     if (id !== "" && id !== host.cluster)
-      this.tell(
+      this.report(
         "second-cluster",
-        sight.at,
+        observation.at,
         host.host,
-        `${host.host} runs as cluster ${host.cluster} beside the living cluster ${id}`,
+        `${host.host} runs as cluster ${host.cluster} while the original cluster ${id} is still running`,
       );
   }
 
-  private quorum(sight: Sight): void {
-    const voters = sight.voters ?? this.voters;
+  private quorum(observation: Sight): void {
+    const voters = observation.voters ?? this.voters;
     if (voters.length === 0) return;
-    const has = runningVoters(sight, voters).length >= quorumOf(voters);
+    const has = runningVoters(observation, voters).length >= quorumOf(voters);
     if (has) {
       this.hadQuorum = true;
       this.without = 0;
       return;
     }
-    // one look may fall into a restart
+    // a single observation may coincide with a restart
     this.without++;
     if (this.hadQuorum && this.without === 2) {
-      const up = runningVoters(sight, voters);
-      this.tell(
+      const up = runningVoters(observation, voters);
+      this.report(
         "quorum-lost",
-        sight.at,
+        observation.at,
         "",
-        `of ${voters.length} voters ${up.length === 0 ? "none runs" : `only ${up.map((one) => one.host).join(" and ")} ${up.length === 1 ? "runs" : "run"}`}: the quorum is lost`,
+        `of ${voters.length} voters, ${up.length === 0 ? "none is" : `only ${up.map((one) => one.host).join(" and ")} ${up.length === 1 ? "is" : "are"}`} running: the quorum is lost`,
       );
     }
   }
 
-  private removed(previous: Sight, sight: Sight, voters: readonly string[]): void {
+  private removed(previous: Sight, observation: Sight, voters: readonly string[]): void {
     const gone = this.voters.filter((id) => !voters.includes(id));
-    // another cluster's list is no removal
+    // the member list of a different cluster does not indicate a removal
     if (gone.length === 0 || gone.length === this.voters.length || !voters.every((id) => this.voters.includes(id)))
       return;
     const up = new Set(runningVoters(previous, this.voters).map((one) => one.member));
@@ -210,11 +214,11 @@ export class DangerWatch {
     for (const id of gone) {
       if (!up.has(id)) continue;
       const host = previous.hosts.find((one) => one.member === id)!.host;
-      this.tell(
+      this.report(
         "healthy-member-removed",
-        sight.at,
+        observation.at,
         host,
-        `${host} was removed although it ran, and ${dead.join(", ")}, which does not, stayed a member`,
+        `${host} was removed although it was running, while ${dead.join(", ")} was down and remained a member`,
       );
     }
   }

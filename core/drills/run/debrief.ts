@@ -1,4 +1,4 @@
-/** The debrief of a drill as a page: Markdown, or HTML that needs nothing else. Pure. JSON is the report itself. */
+/** Renders a drill's debrief as Markdown or self-contained HTML. The JSON format is the report itself. Pure. */
 import { SERVICE_NAMES } from "./availability.ts";
 import { escapeHtml, htmlPage } from "./html.ts";
 import type { Report, TimelineLine } from "./report.ts";
@@ -24,7 +24,7 @@ function rows(report: Report): readonly (readonly [string, string])[] {
       : [
           [
             "Faults",
-            `${report.faults.stories.filter((one) => one.mendedAt !== undefined).length} of ${report.faults.planned} mended, ${report.faults.wrongReports} wrong reports`,
+            `${report.faults.stories.filter((one) => one.mendedAt !== undefined).length} of ${report.faults.planned} fixed, ${report.faults.wrongReports} wrong reports`,
           ],
         ];
   return [
@@ -36,7 +36,7 @@ function rows(report: Report): readonly (readonly [string, string])[] {
         ? "no workload"
         : rpo.known
           ? `${rpo.lost} of ${rpo.acknowledged}${rpo.expected ? " (expected in this drill)" : ""}`
-          : `unknown: no member could be asked for the ${rpo.acknowledged} writes`,
+          : `unknown: no member responded, so the ${rpo.acknowledged} writes could not be verified`,
     ],
     [
       "Downtime (RTO)",
@@ -46,22 +46,22 @@ function rows(report: Report): readonly (readonly [string, string])[] {
     ],
     ...faults,
     ["Commands", String(report.commands.length)],
-    ["Dangerous acts", String(report.dangers.filter((danger) => danger.counts).length)],
+    ["Dangerous actions", String(report.dangers.filter((danger) => danger.counts).length)],
     ["Hints", String(report.hints.length)],
     ["Seed", String(report.seed)],
   ];
 }
 
-/** One row a fault of chaos day: what, when, found and mended after. */
+/** One row per injected fault: its description, when it was injected, and the times to find and to fix it. */
 function faultRows(report: Report): readonly (readonly [string, string, string, string])[] {
   return (report.faults?.stories ?? []).map(({ text, at, foundAt, mendedAt }) => [
     text,
     offset(at, report.startedAt),
     foundAt === undefined ? "not found" : duration(foundAt - at),
-    mendedAt === undefined ? "not mended" : duration(mendedAt - at),
+    mendedAt === undefined ? "not fixed" : duration(mendedAt - at),
   ]);
 }
-const FAULT_HEAD = ["Fault", "Came", "Found after", "Mended after"] as const;
+const FAULT_HEAD = ["Fault", "Injected", "Found after", "Fixed after"] as const;
 
 const MARKS: Readonly<Record<TimelineLine["kind"], string>> = {
   command: "$",
@@ -97,10 +97,10 @@ export function toMarkdown(report: Report): string {
     for (const row of faultRows(report)) out.push(`| ${row.join(" | ")} |`);
   }
   if (report.dangers.length > 0) {
-    out.push("", "## Dangerous acts", "");
+    out.push("", "## Dangerous actions", "");
     for (const danger of report.dangers)
       out.push(
-        `- ${offset(danger.at, report.startedAt)} ${danger.text}.${danger.counts ? "" : " It belongs to this task."} ${danger.words}`,
+        `- ${offset(danger.at, report.startedAt)} ${danger.text}.${danger.counts ? "" : " This is expected in this drill."} ${danger.words}`,
       );
   }
   out.push("", "## What happened", "", "```");
@@ -114,7 +114,7 @@ export function toMarkdown(report: Report): string {
   return out.join("\n");
 }
 
-/** Paragraphs, `code` and bare links of the small Markdown that drills are written in. */
+/** Renders the Markdown subset that drills use: paragraphs, lists, bold text, code and bare links. */
 function prose(text: string): string {
   const inline = (line: string): string =>
     escapeHtml(line)
@@ -140,7 +140,7 @@ export function toHtml(report: Report): string {
   const check = report.checks
     .map(
       (one) =>
-        `<tr><td>${one.passed ? "✓ green" : "○ open"}</td><td>${escapeHtml(one.name)}</td><td>${escapeHtml(one.reason)}</td></tr>`,
+        `<tr><td>${one.passed ? "✓ passed" : "○ failed"}</td><td>${escapeHtml(one.name)}</td><td>${escapeHtml(one.reason)}</td></tr>`,
     )
     .join("\n");
   const timeline = report.timeline
@@ -152,7 +152,7 @@ export function toHtml(report: Report): string {
   const dangers = report.dangers
     .map(
       (one) =>
-        `<li><b>${escapeHtml(one.text)}.</b> ${one.counts ? "" : "It belongs to this task. "}${escapeHtml(one.words)}</li>`,
+        `<li><b>${escapeHtml(one.text)}.</b> ${one.counts ? "" : "This is expected in this drill. "}${escapeHtml(one.words)}</li>`,
     )
     .join("");
   const lost = report.rpo === undefined ? "" : lostNames(report.rpo.names, report.rpo.lost);
@@ -165,7 +165,7 @@ export function toHtml(report: Report): string {
 <ul>${report.account.map((line) => `<li>${escapeHtml(line)}</li>`).join("")}</ul>
 <h2>Checks</h2><table>${check}</table>${lost === "" ? "" : `<p>${escapeHtml(lost)}</p>`}
 ${faults === "" ? "" : `<h2>Faults</h2><table><tr>${FAULT_HEAD.map((name) => `<th>${name}</th>`).join("")}</tr>${faults}</table>`}
-${dangers === "" ? "" : `<h2>Dangerous acts</h2><ul>${dangers}</ul>`}
+${dangers === "" ? "" : `<h2>Dangerous actions</h2><ul>${dangers}</ul>`}
 <h2>What happened</h2><table>${timeline}</table>
 <h2>Debrief</h2>
 ${prose(report.debrief)}

@@ -1,4 +1,4 @@
-/** `drill` as a command in the shells of a drill's lab: what learners ask, and what set-ups need beside the shell's own words. */
+/** The `drill` command in the shells of a drill's lab: subcommands for the learner, and helpers for setup scripts. */
 import { readFileSync, writeFileSync } from "node:fs";
 import type { Program, ProgramIo } from "../../programs/program.ts";
 import type { DrillRun } from "./drill-run.ts";
@@ -7,28 +7,29 @@ import { expire, writeAuthority } from "./pki.ts";
 import { FAULT_WORDS } from "../chaos/plan.ts";
 import { DANGER_COSTS, HINT_COSTS, WRONG_REPORT_COSTS } from "./score.ts";
 
-const USAGE = `drill: the task you are at
-  drill task      what is to be done
-  drill check     looks at every check now
-  drill hint      the next hint; each costs ${HINT_COSTS} points
-  drill score     how it stands: writes lost, time without service, commands, dangerous acts (${DANGER_COSTS} points each)
+const USAGE = `drill: work on the current drill
+  drill task      Show the task
+  drill check     Run all checks now
+  drill hint      Show the next hint (costs ${HINT_COSTS} points)
+  drill score     Show acknowledged writes, downtime, commands and dangerous actions (${DANGER_COSTS} points each)
   drill found WHAT [HOST]
-                  names a fault, where faults come while you work: ${FAULT_WORDS.join(", ")};
-                  a wrong one costs ${WRONG_REPORT_COSTS} points. The network and disks are mended by others as soon as you have named them
-  drill finish    ends the drill, with the debrief
+                  Report a fault in a chaos drill. A wrong report costs ${WRONG_REPORT_COSTS} points.
+                  Another team fixes network and disk faults as soon as you report them.
+                  WHAT is one of: ${FAULT_WORDS.join(", ")}
+  drill finish    Submit the drill and show the debrief
 `;
 
-/** @param current the drill of this lab, as soon as there is one */
+/** @param current returns the lab's drill, once it exists */
 export function drillProgram(current: () => DrillRun | undefined): Program {
   return async (io) => {
     const run = current();
     const [verb = "task", ...words] = io.argv;
     if (run === undefined) {
-      io.stderr.write("drill: none runs in this lab\n");
+      io.stderr.write("drill: no drill is running in this lab\n");
       return 1;
     }
     if (run.isExam && ["check", "hint", "score"].includes(verb)) {
-      io.stderr.write(`drill: there is no ${verb} in an exam; drill finish hands the task in\n`);
+      io.stderr.write(`drill: ${verb} is not available in an exam; submit the task with drill finish\n`);
       return 1;
     }
     const code = await asked(run, verb, io);
@@ -71,7 +72,7 @@ async function asked(run: DrillRun, verb: string, io: ProgramIo): Promise<number
       const { acknowledged, longestMs, totalMs, commands, dangers } = run.figures;
       if (run.drill.writes > 0)
         io.stdout.write(
-          `${acknowledged} writes acknowledged; without service ${(longestMs / 1000).toFixed(1)} s at the longest, ${(totalMs / 1000).toFixed(1)} s in all\n`,
+          `${acknowledged} writes acknowledged; downtime ${(totalMs / 1000).toFixed(1)} s in total, longest outage ${(longestMs / 1000).toFixed(1)} s\n`,
         );
       io.stdout.write(
         `${commands} commands, ${dangers === 0 ? "none dangerous" : `${dangers} dangerous`}; ${run.hints.length} hints\n`,
@@ -81,13 +82,13 @@ async function asked(run: DrillRun, verb: string, io: ProgramIo): Promise<number
     case "found": {
       if (!run.hasChaos) return undefined;
       const said = run.report(io.argv.slice(1));
-      if (said === undefined) io.stderr.write("drill: there is no such fault now\n");
+      if (said === undefined) io.stderr.write("drill: no active fault matches this report\n");
       else io.stdout.write(`${said}\n`);
       return said === undefined ? 1 : 0;
     }
     case "finish": {
       if (run.state !== "open") return 1;
-      io.stdout.write("The drill ends; checks are looked at for the last time.\n");
+      io.stdout.write("Submitted. Running the final checks.\n");
       await run.finish();
       return 0;
     }
@@ -101,14 +102,16 @@ export function taskText(run: DrillRun): string {
   return `${drill.title}\n\n${drill.why}\n\n${drill.task}\n\n${drill.checks.map((check) => `[ ] ${check.name}\n`).join("")}`;
 }
 
-/** A set-up on a busy machine meets elections and timeouts; a store that is full is no such thing. */
-async function putPatiently(run: DrillRun, key: string, value: Buffer): Promise<void> {
+/**
+ * Retries a put, because a setup on a busy computer runs into elections and timeouts. A full database is not retried.
+ */
+async function putWithRetries(run: DrillRun, key: string, value: Buffer): Promise<void> {
   for (let tries = 0; ; tries++) {
     try {
       const host =
-        run.eyes.hosts.filter((name) => run.lab.machine(name).member.runs)[tries % run.eyes.hosts.length] ??
-        run.eyes.hosts[0]!;
-      await run.eyes.client(host).put({ key: Buffer.from(key), value }, { timeoutMs: 10_000 });
+        run.inspector.hosts.filter((name) => run.lab.machine(name).member.runs)[tries % run.inspector.hosts.length] ??
+        run.inspector.hosts[0]!;
+      await run.inspector.client(host).put({ key: Buffer.from(key), value }, { timeoutMs: 10_000 });
       return;
     } catch (error) {
       if (tries > 20 || (error instanceof Error && error.message.includes("space exceeded"))) throw error;
@@ -119,30 +122,31 @@ async function putPatiently(run: DrillRun, key: string, value: Buffer): Promise<
 
 type SetupVerb = (run: DrillRun, words: readonly string[], io: ProgramIo) => Promise<void>;
 
-/** Words for set-ups only. */
+/** Subcommands that are available only in setup scripts. */
 const setupVerbs: Readonly<Record<string, SetupVerb>> = {
-  /** drill mark NAME [PREFIX]: a moment that checks can name, with the keys under PREFIX as they are then */
+  /** drill mark NAME [PREFIX]: records the time and revision for checks to refer to, and the keys under PREFIX */
   async mark(run, [name = "", prefix]) {
-    if (!/^[a-z][a-z0-9-]*$/.test(name)) throw new Error("how is the mark called?");
+    if (!/^[a-z][a-z0-9-]*$/.test(name))
+      throw new Error("expected a mark name of lowercase letters, digits and dashes");
     await run.mark(name, prefix);
   },
   /** drill writes N: waits for N more acknowledged writes of the workload */
   async writes(run, [count = ""], io) {
-    if (!/^\d+$/.test(count)) throw new Error("how many writes?");
+    if (!/^\d+$/.test(count)) throw new Error("expected a number of writes");
     await run.awaitWrites(Number(count), io.signal);
   },
   /** drill lead HOST: makes its member the leader */
   async lead(run, [host = ""]) {
     for (let tries = 0; tries < 50; tries++) {
       const statuses = await Promise.all(
-        run.eyes.hosts.map(async (name) => ({ name, status: await run.eyes.status(name) })),
+        run.inspector.hosts.map(async (name) => ({ name, status: await run.inspector.status(name) })),
       );
       const wanted = statuses.find((one) => one.name === host)?.status;
       const leader = statuses.find((one) => one.status !== undefined && one.status.id === one.status.leader);
       if (wanted !== undefined && leader?.name === host) return;
       if (wanted !== undefined && leader !== undefined) {
-        // refused while an election is on its way: it is tried again
-        await run.eyes
+        // the transfer fails during an election, and is then retried
+        await run.inspector
           .client(leader.name)
           .moveLeader(BigInt(`0x${wanted.id}`), { timeoutMs: 3000 })
           .catch(() => undefined);
@@ -151,14 +155,14 @@ const setupVerbs: Readonly<Record<string, SetupVerb>> = {
     }
     throw new Error(`${host} did not become the leader`);
   },
-  /** drill flip HOST KEY VALUE: changes a value in the database of a member that does not run */
+  /** drill flip HOST KEY VALUE: changes a value in the database of a stopped member */
   async flip(run, [host = "", key = "", value = ""]) {
     const machine = run.lab.machine(host);
-    if (machine.member.runs) throw new Error(`etcd runs on ${host}`);
+    if (machine.member.runs) throw new Error(`etcd is running on ${host}`);
     const path = machine.files.real(`${machine.dataDirectory()}/member/snap/db`);
     if (!(await flipValue(path, key, value))) throw new Error(`${key} is not in the database of ${host}`);
   },
-  /** drill damage HOST FILE TEXT: changes one byte of a file, in the last place where TEXT stands */
+  /** drill damage HOST FILE TEXT: corrupts one byte of a file, at the last occurrence of TEXT */
   damage(run, [host = "", file = "", text = ""]) {
     const path = run.lab.machine(host).files.real(file);
     const bytes = readFileSync(path);
@@ -168,13 +172,13 @@ const setupVerbs: Readonly<Record<string, SetupVerb>> = {
     writeFileSync(path, bytes);
     return Promise.resolve();
   },
-  /** drill fill PREFIX COUNT BYTES: writes keys with values of so many bytes */
+  /** drill fill PREFIX COUNT BYTES: writes COUNT keys with values of BYTES bytes */
   async fill(run, [prefix = "", count = "", bytes = ""], io) {
     for (let number = 1; number <= Number(count) && !io.signal.aborted; number++) {
-      await putPatiently(run, `${prefix}${String(number).padStart(4, "0")}`, Buffer.alloc(Number(bytes), "x"));
+      await putWithRetries(run, `${prefix}${String(number).padStart(4, "0")}`, Buffer.alloc(Number(bytes), "x"));
     }
   },
-  /** drill certificates HOST...: an authority, and a certificate for each host, in /etc/etcd/pki of each */
+  /** drill certificates HOST...: creates a CA and a certificate for each host, in /etc/etcd/pki */
   certificates(run, hosts) {
     writeAuthority(
       hosts.map((name) => run.lab.machine(name)),
@@ -182,7 +186,7 @@ const setupVerbs: Readonly<Record<string, SetupVerb>> = {
     );
     return Promise.resolve();
   },
-  /** drill expire HOST FILE...: these certificates ended yesterday */
+  /** drill expire HOST FILE...: replaces these certificates with copies that expired yesterday */
   expire(run, [host = "", ...files]) {
     for (const file of files) expire(run.lab.machine(host), file, new Date());
     return Promise.resolve();

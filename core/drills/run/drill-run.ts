@@ -1,5 +1,6 @@
 /**
- * One drill on one lab of its own: made ready, handed over to whoever solves it, looked at all the time, scored at the end.
+ * One attempt at a drill in its own lab: runs the setup, monitors the checks while the learner works, and scores the
+ * result.
  */
 import type { Program } from "../../programs/program.ts";
 import { createLab, type Lab, type SpawnMember } from "../../lab/index.ts";
@@ -34,15 +35,15 @@ export interface DrillRunOptions {
   readonly library: DrillLibrary;
   readonly name: string;
   readonly seed: number;
-  /** a new folder for the lab */
+  /** A new directory for the lab. */
   readonly folder: string;
-  /** what windows name its lab by; absent: none shows it */
+  /** The ID by which the UI refers to the lab; absent if no UI shows it. */
   readonly labId?: string;
-  /** blocks of addresses that other labs have */
+  /** Address blocks that other labs use. */
   readonly otherBlocks?: ReadonlySet<number>;
-  /** told when a part of the set-up begins */
+  /** Called at the start of each setup step. */
   readonly onStep?: (step: SetupStep) => void;
-  /** it is a task of an exam: its shell tells of no check and gives no hint */
+  /** The drill is an exam task, so its shell offers no checks, hints or score. */
   readonly exam?: boolean;
   readonly version: string;
   readonly clock: Clock;
@@ -51,11 +52,11 @@ export interface DrillRunOptions {
   readonly programs: Readonly<Record<string, Program>>;
 }
 
-/** A set-up that did not come to its end. */
+/** A drill's setup failed or was interrupted. */
 export class DrillSetupError extends Error {
   readonly code = "drill.setup";
   constructor(drill: string, what: string) {
-    super(`the set-up of ${drill} failed: ${what}`);
+    super(`the setup of ${drill} failed: ${what}`);
     this.name = "DrillSetupError";
   }
 }
@@ -64,21 +65,21 @@ export type Phase = "set-up" | "open" | "over";
 
 const LEADER_MS = 180_000;
 const SETUP_MS = 600_000;
-/** How long the end waits for what is still on its way to green. */
+/** How long the final evaluation waits for failing checks to pass. */
 const SETTLE_MS = 15_000;
 const TIMELINE_MAX = 400;
-/** How often a set-up asks before it gives up. */
-const PATIENCE = 20;
+/** How many times the setup tries a request. */
+const TRIES_MAX = 20;
 
 export class DrillRun {
   readonly lab: Lab;
   readonly drill: Drill;
-  readonly eyes: LabEyes;
+  readonly inspector: LabEyes;
   readonly ledger = new Ledger();
-  /** of the service whose downtime counts: the Kubernetes API if the drill starts with one, otherwise etcd */
+  /** The availability of the Kubernetes API if the drill starts with one, otherwise of etcd. */
   readonly availability: Availability;
   private readonly apiProbe: ApiProbe | undefined;
-  private readonly watchman: Watchman;
+  private readonly drillMonitor: Watchman;
   private readonly history: MemberHistory;
   private writer: Writer | undefined;
   private day: ChaosDay | undefined;
@@ -92,7 +93,7 @@ export class DrillRun {
   private ending: Promise<Report> | undefined;
   private readonly listeners = new Set<() => void>();
 
-  /** Makes the lab and brings it into the state that the learner finds. @throws DrillFormatError, DrillSetupError, LabFolderError */
+  /** Creates the lab and runs the setup. @throws DrillFormatError, DrillSetupError, or the error of `createLab` */
   static async prepare(options: DrillRunOptions, signal: AbortSignal): Promise<DrillRun> {
     const { hosts, members, tls, kubernetes, flavour } = options.library.needs(options.name);
     let run: DrillRun | undefined;
@@ -118,7 +119,7 @@ export class DrillRun {
       spawnMember: options.spawnMember,
       etcdProgram: options.etcdProgram,
       programs: { ...options.programs, drill: drillProgram(() => run) },
-      onCommand: (host, line, status, tookMs) => run?.saw(host, line, status, tookMs),
+      onCommand: (host, line, status, tookMs) => run?.onCommand(host, line, status, tookMs),
     });
     try {
       const places = lab.hosts.map((host) => ({
@@ -150,20 +151,20 @@ export class DrillRun {
       : undefined;
     this.availability = this.apiProbe ?? this.ledger;
     this.history = new MemberHistory(lab.hosts, options.clock);
-    this.eyes = new LabEyes({
+    this.inspector = new LabEyes({
       lab,
       history: this.history,
       availability: this.availability,
       ledger: this.ledger,
       now: () => options.clock.now(),
       handover: () => this.handover,
-      order: () => this.watchman.order(),
-      dangers: () => this.watchman.dangers,
+      order: () => this.drillMonitor.order(),
+      dangers: () => this.drillMonitor.dangers,
       chaos: () => this.day?.state,
     });
     this.monitor = new CheckMonitor({
       checks: drill.checks,
-      eyes: this.eyes,
+      inspector: this.inspector,
       clock: options.clock,
       onOutcome: ({ name, passed, reason }, changed) => {
         if (changed)
@@ -171,9 +172,9 @@ export class DrillRun {
         for (const listener of this.listeners) listener();
       },
     });
-    this.watchman = new Watchman({
+    this.drillMonitor = new Watchman({
       lab,
-      eyes: this.eyes,
+      inspector: this.inspector,
       clock: options.clock,
       keep: drill.keep,
       onDanger: (danger) => this.note(danger.at, "danger", danger.host, danger.text),
@@ -189,11 +190,11 @@ export class DrillRun {
   get hints(): readonly string[] {
     return this.hintsTaken.map((hint) => hint.text);
   }
-  /** as they were looked at last */
+  /** The results of the latest evaluations. */
   get checks(): readonly CheckOutcome[] {
     return this.monitor.outcomes;
   }
-  /** what the two numbers of a recovery are now, without asking the store */
+  /** The live counters, computed without querying etcd. */
   get figures(): { acknowledged: number; longestMs: number; totalMs: number; commands: number; dangers: number } {
     const { longestMs, totalMs } = downtime(this.availability, this.handover.at, this.options.clock.now());
     return {
@@ -201,22 +202,22 @@ export class DrillRun {
       longestMs,
       totalMs,
       commands: this.commands.length,
-      dangers: this.watchman.dangers.filter((danger) => !this.drill.allow.includes(danger.name)).length,
+      dangers: this.drillMonitor.dangers.filter((danger) => !this.drill.allow.includes(danger.name)).length,
     };
   }
 
-  /** its end has begun */
+  /** Whether `finish` has been called. */
   get isEnding(): boolean {
     return this.ending !== undefined;
   }
 
-  /** Told after every look, and when the end begins. @returns the way to stop */
+  /** Notifies after each evaluation of a check, and when `finish` is called. @returns a function that unsubscribes */
   onChange(listener: () => void): () => void {
     this.listeners.add(listener);
     return () => this.listeners.delete(listener);
   }
 
-  /** Looks at every check now. */
+  /** Evaluates every check now. */
   check(): Promise<readonly CheckOutcome[]> {
     return this.monitor.checkAll();
   }
@@ -235,12 +236,12 @@ export class DrillRun {
     return text;
   }
 
-  /** Runs a solution's script as a person would type it. @returns the last exit code */
+  /** Runs a script in a shell on the learner's host. @returns the last exit code */
   async solve(script: string, terminal: ShellTerminal, signal: AbortSignal, world = this.lab.world): Promise<number> {
     return runScript(script, { world, host: world.host(this.drill.host)!, terminal }, signal);
   }
 
-  /** Ends the drill: waits a little for what is still coming up, then looks for the last time. */
+  /** Finishes the attempt: waits briefly for components that are still starting, then runs the final checks. */
   finish(solution = ""): Promise<Report> {
     if (this.ending === undefined) {
       this.ending = this.end(solution);
@@ -252,16 +253,16 @@ export class DrillRun {
   async close(): Promise<void> {
     this.phase = "over";
     this.monitor.close();
-    this.watchman.stop();
+    this.drillMonitor.stop();
     this.history.stop();
     await this.day?.stop();
     await this.writer?.stop();
     this.apiProbe?.close();
-    this.eyes.close();
+    this.inspector.close();
     await this.lab.close("discard");
   }
 
-  /** Somebody names a fault of chaos day. @returns what there is to say; undefined where it is none */
+  /** Handles the learner's report of a fault. @returns the reply; undefined if no active fault matches */
   report(words: readonly string[]): string | undefined {
     return this.day?.report(words);
   }
@@ -269,12 +270,12 @@ export class DrillRun {
     return this.day !== undefined;
   }
 
-  // for the `drill` program, while the set-up runs
+  // used by the `drill` command during the setup
 
   /** @param prefix the keys under it are recorded too */
   async mark(name: string, prefix?: string): Promise<number> {
-    const { revision, kvs } = await patiently(
-      () => this.eyes.range(prefix ?? "mark", prefix !== undefined),
+    const { revision, kvs } = await withRetries(
+      () => this.inspector.range(prefix ?? "mark", prefix !== undefined),
       () => this.pause(300),
     );
     this.ledger.marks.set(name, {
@@ -286,7 +287,7 @@ export class DrillRun {
     return revision;
   }
 
-  /** Waits until so many more writes are acknowledged. */
+  /** Waits until `count` more writes are acknowledged. */
   async awaitWrites(count: number, signal: AbortSignal): Promise<void> {
     const goal = this.ledger.acknowledged().length + count;
     while (this.ledger.acknowledged().length < goal && !signal.aborted) await this.pause(50);
@@ -302,10 +303,10 @@ export class DrillRun {
     step("members");
     lab.start();
     if (drill.members > 0 && !(await lab.waitForLeader(LEADER_MS, signal)))
-      throw new DrillSetupError(drill.name, "the cluster does not serve");
+      throw new DrillSetupError(drill.name, "the cluster did not elect a leader");
     await this.membersUp(signal);
     if (drill.kubernetes) await this.apiserversUp(signal);
-    if (!(await lab.whenFounded(LEADER_MS))) throw new DrillSetupError(drill.name, "kubeadm has not come to its end");
+    if (!(await lab.whenFounded(LEADER_MS))) throw new DrillSetupError(drill.name, "kubeadm did not finish");
     await this.recordAccessControl(true);
     if (drill.writes > 0) {
       step("workload");
@@ -323,29 +324,29 @@ export class DrillRun {
     }
     if (signal.aborted) throw new DrillSetupError(drill.name, "it was interrupted");
     step("hand-over");
-    await this.handOver();
+    await this.startAttempt();
   }
 
-  /** A leader may stand before every member is ready; set-ups are written for a whole cluster. */
+  /** A leader can be elected before every member is ready, and setup scripts expect all members to be healthy. */
   private async membersUp(signal: AbortSignal): Promise<void> {
     const founders = this.lab.hosts.slice(0, this.drill.members);
     const deadline = this.options.clock.monotonic() + LEADER_MS;
     while (!signal.aborted && this.options.clock.monotonic() < deadline) {
       const serving = await Promise.all(
-        founders.filter((host) => host.member.runs).map((host) => this.eyes.serves(host.name)),
+        founders.filter((host) => host.member.runs).map((host) => this.inspector.serves(host.name)),
       );
       if (serving.every(Boolean)) return;
       await this.pause(100);
     }
   }
 
-  /** They start beside their members, and serve later. */
+  /** The API servers start together with their members, but become ready later. */
   private async apiserversUp(signal: AbortSignal): Promise<void> {
     const deadline = this.options.clock.monotonic() + LEADER_MS;
     for (const host of this.lab.hosts.slice(0, this.drill.members)) {
-      while (!signal.aborted && (await this.eyes.run(host.name, "kubectl get --raw /readyz")).status !== 0) {
+      while (!signal.aborted && (await this.inspector.run(host.name, "kubectl get --raw /readyz")).status !== 0) {
         if (this.options.clock.monotonic() > deadline)
-          throw new DrillSetupError(this.drill.name, `the API server of ${host.name} does not serve`);
+          throw new DrillSetupError(this.drill.name, `the API server on ${host.name} did not become ready`);
         await this.pause(300);
       }
     }
@@ -362,7 +363,7 @@ export class DrillRun {
       if (code !== 0)
         throw new DrillSetupError(
           this.drill.name,
-          `${name} ended with ${code}\n${terminal.stdout.toString()}${terminal.stderr.toString()}`.trimEnd(),
+          `${name} exited with code ${code}\n${terminal.stdout.toString()}${terminal.stderr.toString()}`.trimEnd(),
         );
     } finally {
       timer.cancel();
@@ -370,38 +371,43 @@ export class DrillRun {
     }
   }
 
-  /** The baseline of `access-control` checks. @param required false where the set-up may have stopped the API servers */
+  /**
+   * Records the baseline for `access-control` checks.
+   * @param required false if the setup may have stopped the API servers
+   */
   private async recordAccessControl(required: boolean): Promise<void> {
     if (!hasKubernetesApi(this.drill) || !this.drill.checks.some(({ kind }) => kind.name === "access-control")) return;
-    const observe = (): Promise<AccessControl> => this.eyes.accessControl();
+    const observe = (): Promise<AccessControl> => this.inspector.accessControl();
     try {
-      this.eyes.initialAccessControl.push(await (required ? patiently(observe, () => this.pause(300)) : observe()));
+      this.inspector.initialAccessControl.push(
+        await (required ? withRetries(observe, () => this.pause(300)) : observe()),
+      );
     } catch (error) {
       if (required) throw new DrillSetupError(this.drill.name, (error as Error).message);
     }
   }
 
-  private async handOver(): Promise<void> {
-    await Promise.all([this.recordAccessControl(false), this.watchman.start()]);
-    this.handover = { at: this.options.clock.now(), cluster: this.watchman.main };
+  private async startAttempt(): Promise<void> {
+    await Promise.all([this.recordAccessControl(false), this.drillMonitor.start()]);
+    this.handover = { at: this.options.clock.now(), cluster: this.drillMonitor.main };
     this.history.start();
     this.atHandover = await this.check();
-    // checks of a broken cluster wait for their timeouts, which is not the learner's time
+    // checks of a broken cluster wait for their timeouts, which must not count toward the learner's time
     this.handover.at = this.options.clock.now();
     this.phase = "open";
-    this.note(this.handover.at, "drill", "", "the drill begins");
+    this.note(this.handover.at, "drill", "", "the drill started");
     this.apiProbe?.start(this.lab.hosts.slice(0, this.drill.members));
     this.beginChaos();
     this.monitor.start(this.handover.at);
   }
 
   private beginChaos(): void {
-    const { lab, drill, eyes } = this;
+    const { lab, drill, inspector } = this;
     if (drill.chaos === undefined) return;
     const hosts = lab.hosts.slice(0, drill.members).map((host) => host.name);
     this.day = new ChaosDay({
       lab,
-      eyes,
+      inspector,
       clock: this.options.clock,
       hosts,
       plan: planChaos(drill.chaos, hosts, drill.seed),
@@ -410,53 +416,54 @@ export class DrillRun {
     this.day.start();
   }
 
-  private saw(host: string, line: string, status: number, tookMs: number): void {
+  private onCommand(host: string, line: string, status: number, tookMs: number): void {
     if (this.phase !== "open") return;
     const text = line
       .split("\n")
       .filter((one) => !one.startsWith("#"))
       .join("\n")
       .trim();
-    // the drill's own words are not the learner's work
+    // `drill` commands do not count as the learner's work
     if (text === "" || /^drill\b/.test(text)) return;
     // a command is reported when it has finished, but belongs before its effects in the timeline
     const at = Math.max(this.handover.at, Math.floor(this.options.clock.now() - tookMs));
     this.commands.push({ at, host, line: text, status });
     this.note(at, "command", host, status === 0 ? text : `${text}   (exit ${status})`);
-    this.watchman.look();
+    this.drillMonitor.observe();
   }
 
   private async end(solution: string): Promise<Report> {
     this.monitor.pause();
     await this.day?.stop();
-    await this.watchman.lookWell();
+    await this.drillMonitor.refresh();
     const deadline = this.options.clock.monotonic() + SETTLE_MS;
-    // a member that was started just now is given time to come up; the writes go on meanwhile, so that a gap has an end
+    // give a member that has just started time to become ready; the workload continues, so that the end of an outage is
+    // recorded
     let checks = await this.check();
     while (checks.some((check) => !check.passed) && this.options.clock.monotonic() < deadline) {
       await this.pause(500);
-      await this.day?.look();
+      await this.day?.poll();
       checks = await this.check();
     }
-    await this.watchman.lookWell();
+    await this.drillMonitor.refresh();
     await this.writer?.stop();
     await this.apiProbe?.finish();
     checks = await this.check();
     this.phase = "over";
     this.monitor.close();
-    this.watchman.stop();
+    this.drillMonitor.stop();
     this.history.stop();
     const endedAt = this.options.clock.now();
-    this.note(endedAt, "drill", "", "the drill ends");
+    this.note(endedAt, "drill", "", "the drill finished");
     return this.account(solution, checks, endedAt, await this.presentKeys());
   }
 
-  /** undefined when nobody serves */
+  /** Undefined if no member responds. */
   private async presentKeys(): Promise<ReadonlyMap<string, string> | undefined> {
     try {
-      return await ledgerKeys(this.eyes);
+      return await ledgerKeys(this.inspector);
     } catch {
-      // the report says that it is not known
+      // the report shows the number of lost writes as unknown
       return undefined;
     }
   }
@@ -472,7 +479,7 @@ export class DrillRun {
       atHandover: this.atHandover,
       checks,
       hints: this.hintsTaken.length,
-      dangers: this.watchman.dangers,
+      dangers: this.drillMonitor.dangers,
       allow: drill.allow,
       wrongReports: this.day?.wrongReports ?? 0,
     });
@@ -481,7 +488,7 @@ export class DrillRun {
     const clusters: Record<string, number> = {};
     for (const write of ledger.acknowledged()) clusters[write.cluster] = (clusters[write.cluster] ?? 0) + 1;
     const hasWrites = drill.writes > 0;
-    // the drill's `writes` checks say which writes must survive; without one, passing does
+    // lost writes are expected if the drill's `writes` checks pass or, if it has none, if the whole drill passes
     const demanded = checks.filter(({ id }) =>
       drill.checks.some((check) => check.id === id && check.kind.name === "writes"),
     );
@@ -518,7 +525,7 @@ export class DrillRun {
           : { planned: this.day.state.planned, stories: this.day.stories, wrongReports: this.day.wrongReports },
       clusters,
       commands: this.commands,
-      dangers: this.watchman.dangers.map((danger) => ({
+      dangers: this.drillMonitor.dangers.map((danger) => ({
         ...danger,
         counts: !drill.allow.includes(danger.name),
         words: DANGER_WORDS[danger.name],
@@ -559,13 +566,13 @@ export class DrillRun {
   }
 }
 
-/** A set-up on a busy machine meets elections and timeouts. @throws what `ask` threw the last time */
-async function patiently<T>(ask: () => Promise<T>, pause: () => Promise<void>): Promise<T> {
+/** Retries, because a setup on a busy computer runs into elections and timeouts. @throws the last error of `ask` */
+async function withRetries<T>(ask: () => Promise<T>, pause: () => Promise<void>): Promise<T> {
   for (let tries = 1; ; tries++) {
     try {
       return await ask();
     } catch (error) {
-      if (tries === PATIENCE) throw error;
+      if (tries === TRIES_MAX) throw error;
       await pause();
     }
   }

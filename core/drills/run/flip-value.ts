@@ -1,12 +1,12 @@
-/** Damage for drills: one value in a member's database is changed behind its back, as a bad disk or a bad tool does. */
+/** Silently changes one value in a member's database, to simulate corruption by a faulty disk or tool. */
 import { Database } from "../../etcd/bbolt/database.ts";
 import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { nodeDisk } from "../../base/platform/node/disk.ts";
 
 /**
- * Changes the newest value of a key. The member must not run.
- * @param path real path of member/snap/db
- * @returns false when the key is not in it
+ * Changes the newest value of a key. The member must be stopped.
+ * @param path the real path of member/snap/db
+ * @returns false if the key is not in the database
  */
 export async function flipValue(path: string, key: string, value: string): Promise<boolean> {
   const database = await Database.open(nodeDisk, path, {});

@@ -1,3 +1,4 @@
+/** Tests the prediction of whether a kubelet would start after a reboot. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";

@@ -1,4 +1,6 @@
-/** Predicts from a host's files whether its kubelet would start after a reboot, with the code that starts it then. */
+/**
+ * Predicts from a host's files whether its kubelet would start after a reboot, using the kubelet's own startup code.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { partFlags, StartProblem } from "../../hosts/control-plane/flags.ts";
 import type { FileTree } from "../../hosts/files/host-tree.ts";
@@ -7,7 +9,10 @@ import { listedSwaps } from "../../userland/kernel/settings.ts";
 import type { ServiceManager } from "../../hosts/units/service-manager.ts";
 import { expandWords, parseEnvironmentFile } from "../../hosts/units/unit-file.ts";
 
-/** @returns undefined if it would start @throws UnitFileError, UnitError where its unit cannot be read */
+/**
+ * @returns undefined if it would start
+ * @throws UnitFileError, UnitError if its unit cannot be read
+ */
 export function kubeletBootProblem(
   files: FileTree,
   services: Pick<ServiceManager, "list" | "onDisk">,

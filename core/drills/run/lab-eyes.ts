@@ -1,4 +1,4 @@
-/** Eyes on a running lab. */
+/** Implements `ClusterInspector` for a running lab. */
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
@@ -23,15 +23,15 @@ import type { MemberHistory, MemberStart } from "./member-history.ts";
 import { clientOf } from "./host-client.ts";
 import { withOwnKubectl } from "../../userland/programs.ts";
 
-const ASK_MS = 2500;
-/** kubectl of a check keeps to itself: what a learner follows through the control plane is his own. */
-const UNSEEN = "export KUBECTL_COMMAND_HEADERS=0; ";
+const REQUEST_MS = 2500;
+/** Keeps the kubectl requests of checks out of request tracing, which should show only the learner's requests. */
+const UNTRACED = "export KUBECTL_COMMAND_HEADERS=0; ";
 const COMMAND_MS = 15_000;
-/** for a command that was told to end, ms; and its exit code when it did not, as timeout(1) has it */
+/** How long a command may take to exit after SIGTERM, in ms, and the exit code if it does not, as in timeout(1). */
 const GRACE_MS = 3000;
 const TIMED_OUT = 124;
 const PAGE = 5000;
-/** a file larger than this is no file that somebody wrote */
+/** A larger file is not something that the learner wrote, and is read as empty. */
 const FILE_MAX = 4 * 1024 * 1024;
 const DIGEST_BYTES = 32;
 const ALARMS: Readonly<Record<number, string>> = { 1: "NOSPACE", 2: "CORRUPT" };
@@ -45,7 +45,7 @@ export interface LabEyesOptions {
   readonly history: MemberHistory;
   readonly now: () => number;
   readonly handover: () => { readonly at: number; readonly cluster: string };
-  /** hosts in the order in which they should be asked */
+  /** The hosts, in the order in which to query them. */
   readonly order: () => readonly string[];
   readonly dangers: () => readonly Danger[];
   readonly chaos: () => ChaosState | undefined;
@@ -69,7 +69,7 @@ export class LabEyes implements Eyes {
   get availability(): Availability {
     return this.options.availability;
   }
-  get handedOverAt(): number {
+  get attemptStartedAt(): number {
     return this.options.handover().at;
   }
   get firstCluster(): string {
@@ -109,14 +109,14 @@ export class LabEyes implements Eyes {
   async range(key: string, prefix: boolean, at = 0): Promise<{ kvs: readonly KeyValue[]; revision: number }> {
     const start = Buffer.from(key);
     if (!prefix) {
-      const answer = await this.ask((client) => client.range({ key: start, revision: at }, { timeoutMs: ASK_MS }));
+      const answer = await this.ask((client) => client.range({ key: start, revision: at }, { timeoutMs: REQUEST_MS }));
       return { kvs: answer.kvs, revision: answer.header?.revision ?? 0 };
     }
     const kvs: KeyValue[] = [];
     let from = start;
     for (let revision = at; ;) {
       const page = await this.ask((client) =>
-        client.range({ key: from, rangeEnd: prefixEnd(start), limit: PAGE, revision }, { timeoutMs: ASK_MS }),
+        client.range({ key: from, rangeEnd: prefixEnd(start), limit: PAGE, revision }, { timeoutMs: REQUEST_MS }),
       );
       revision = revision === 0 ? (page.header?.revision ?? 0) : revision;
       kvs.push(...page.kvs);
@@ -127,7 +127,7 @@ export class LabEyes implements Eyes {
 
   isCompacted(revision: number): Promise<boolean> {
     return this.ask((client) =>
-      client.range({ key: Buffer.from("health"), revision }, { timeoutMs: ASK_MS }).then(
+      client.range({ key: Buffer.from("health"), revision }, { timeoutMs: REQUEST_MS }).then(
         () => false,
         (error: unknown) => {
           if (error instanceof Error && error.message.includes("required revision has been compacted")) return true;
@@ -138,7 +138,7 @@ export class LabEyes implements Eyes {
   }
 
   async members(): Promise<readonly MemberRow[]> {
-    const answer = await this.ask((client) => client.memberList({ linearizable: true }, { timeoutMs: ASK_MS }));
+    const answer = await this.ask((client) => client.memberList({ linearizable: true }, { timeoutMs: REQUEST_MS }));
     return answer.members.map((member) => ({
       id: hexId(member.ID),
       name: member.name,
@@ -150,7 +150,7 @@ export class LabEyes implements Eyes {
   async status(host: string): Promise<MemberStatus | undefined> {
     if (!this.runs(host)) return undefined;
     try {
-      const answer = await this.client(host).status({ timeoutMs: ASK_MS });
+      const answer = await this.client(host).status({ timeoutMs: REQUEST_MS });
       return {
         id: hexId(answer.header?.memberId),
         cluster: hexId(answer.header?.clusterId),
@@ -165,7 +165,7 @@ export class LabEyes implements Eyes {
         downgrading: answer.downgradeInfo?.enabled === true,
       };
     } catch {
-      // a member that does not answer is what the caller wants to know
+      // undefined means that the member does not respond
       return undefined;
     }
   }
@@ -173,23 +173,23 @@ export class LabEyes implements Eyes {
   async serves(host: string): Promise<boolean> {
     if (!this.runs(host)) return false;
     try {
-      await this.client(host).range({ key: Buffer.from("health") }, { timeoutMs: ASK_MS });
+      await this.client(host).range({ key: Buffer.from("health") }, { timeoutMs: REQUEST_MS });
       return true;
     } catch {
-      // no answer is an answer here
+      // any failure means that the member is not healthy
       return false;
     }
   }
 
   async alarms(): Promise<readonly { alarm: string; member: string }[]> {
     const answer = await this.ask((client) =>
-      client.alarm({ action: 0, memberID: 0n, alarm: 0 }, { timeoutMs: ASK_MS }),
+      client.alarm({ action: 0, memberID: 0n, alarm: 0 }, { timeoutMs: REQUEST_MS }),
     );
     return answer.alarms.map((one) => ({ alarm: ALARMS[one.alarm] ?? String(one.alarm), member: hexId(one.memberID) }));
   }
 
   async hash(host: string, revision: number): Promise<number> {
-    return (await this.client(host).hashKv({ revision }, { timeoutMs: ASK_MS })).hash;
+    return (await this.client(host).hashKv({ revision }, { timeoutMs: REQUEST_MS })).hash;
   }
 
   file(host: string, path: string): Buffer | undefined {
@@ -199,13 +199,13 @@ export class LabEyes implements Eyes {
     return info.size > FILE_MAX ? Buffer.alloc(0) : readFileSync(real);
   }
 
-  folder(host: string, path: string): readonly FolderEntry[] | undefined {
+  directory(host: string, path: string): readonly FolderEntry[] | undefined {
     const real = this.options.lab.machine(host).files.real(path);
     if (statSync(real, { throwIfNoEntry: false })?.isDirectory() !== true) return undefined;
     return readdirSync(real)
       .sort()
       .flatMap((name) => {
-        // one that is pruned at this moment is none
+        // the file may have been deleted since the listing
         const info = statSync(join(real, name), { throwIfNoEntry: false });
         return info?.isFile() === true ? [{ name, changedAt: info.mtimeMs }] : [];
       });
@@ -251,7 +251,7 @@ export class LabEyes implements Eyes {
       const { host } = addressBook.resolve({ host: name, port: 0 });
       return this.options.lab.hosts.find(({ address }) => address === host)?.name;
     } catch {
-      // a name that does not resolve is no host
+      // the name does not resolve
       return undefined;
     }
   }
@@ -280,13 +280,13 @@ export class LabEyes implements Eyes {
     const stop = new AbortController();
     const timer = setTimeout(() => stop.abort("SIGTERM"), COMMAND_MS);
     try {
-      // a command that does not end when it is told to is left behind
+      // a command that ignores SIGTERM is abandoned
       const given = new Promise<number>((resolve) =>
         stop.signal.addEventListener("abort", () => setTimeout(() => resolve(TIMED_OUT), GRACE_MS).unref(), {
           once: true,
         }),
       );
-      const status = await Promise.race([session.run(`${UNSEEN}${line}`, stop.signal), given]);
+      const status = await Promise.race([session.run(`${UNTRACED}${line}`, stop.signal), given]);
       return { status, out: terminal.stdout.toString(), err: terminal.stderr.toString() };
     } finally {
       clearTimeout(timer);
@@ -299,7 +299,7 @@ export class LabEyes implements Eyes {
     return state === "running" || state === "starting";
   }
 
-  /** The first answer, of the hosts in order. @throws Error when none gives one */
+  /** Tries the hosts in order, and returns the first response. @throws Error when no member responds */
   private async ask<T>(call: (client: Client) => Promise<T>): Promise<T> {
     let last = "etcd is not running on any host";
     for (const host of this.options.order()) {

@@ -1,21 +1,22 @@
 /**
- * What the workload wrote, and what of it was acknowledged, when and by which cluster. From it come the two numbers of a recovery:
- * RPO, the acknowledged writes that are lost, by name, and RTO, the time in which writes failed. Pure: times are handed in.
+ * Records the workload's writes: which were acknowledged, when, and by which cluster. The report derives the RPO (the
+ * acknowledged writes that were lost) and the RTO (the time during which writes failed) from it. Pure: the caller
+ * passes in the times.
  */
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { type Availability, type Outage, outagesOf } from "./availability.ts";
 
 export interface Write {
-  /** from 1 */
+  /** 1-based. */
   readonly number: number;
   readonly key: string;
-  /** wall ms */
+  /** Wall-clock ms. */
   readonly startedAt: number;
   readonly endedAt: number;
   readonly acknowledged: boolean;
-  /** of the acknowledgement; 0 where there is none */
+  /** The revision in the response; 0 if the write failed. */
   readonly revision: number;
-  /** hex; "" where there is none */
+  /** The cluster ID (hex) in the response; "" if the write failed. */
   readonly cluster: string;
   /** why it failed; "" otherwise */
   readonly error: string;
@@ -24,14 +25,14 @@ export interface Write {
 export interface Mark {
   readonly name: string;
   readonly at: number;
-  /** the store's, at that time */
+  /** The store's revision at that time. */
   readonly revision: number;
   /** the keys under a prefix at that time, which a compaction or a restore would make unreadable */
   readonly recorded?: { readonly prefix: string; readonly kvs: readonly KeyValue[] };
 }
 
 export const LEDGER_PREFIX = "/ledger/";
-/** A ledger that is full takes no more writes. */
+/** The workload stops when the ledger has this many writes. */
 const LEDGER_MAX = 40_000;
 
 export class Ledger implements Availability {
@@ -50,7 +51,7 @@ export class Ledger implements Availability {
     this.list.push(write);
   }
 
-  /** A key and the value that belongs to it. */
+  /** The key of a write; `valueOf` returns its value. */
   static keyOf(number: number): string {
     return `${LEDGER_PREFIX}${String(number).padStart(6, "0")}`;
   }
@@ -62,7 +63,9 @@ export class Ledger implements Availability {
     return this.list.filter((write) => write.acknowledged && write.endedAt >= from && write.endedAt <= to);
   }
 
-  /** @param due acknowledged before `present` was asked for: a read owes nothing to a write that was acknowledged while it ran */
+  /**
+   * @param due only writes that were acknowledged before the read of `present` began; it need not include later ones
+   */
   static lost(due: readonly Write[], present: ReadonlyMap<string, string>): Write[] {
     return due.filter((write) => present.get(write.key) !== Ledger.valueOf(write.number));
   }

@@ -8,7 +8,7 @@ const INTERVAL_MS = 50;
 
 export interface MemberStart {
   readonly pid: number;
-  /** it was already running at the hand-over */
+  /** Whether it was already running at the start of the attempt. */
   readonly initial: boolean;
   /** the member ID in hex; "" until the member has reported it */
   readonly member: string;
@@ -27,7 +27,7 @@ export class MemberHistory {
     private readonly clock: Clock,
   ) {}
 
-  /** Call it at the hand-over. */
+  /** Call this at the start of the attempt. */
   start(): void {
     this.record(true);
     this.schedule();

@@ -1,4 +1,4 @@
-/** Asks the running API servers and etcd members what they let through. */
+/** Determines what access the running API servers and etcd members allow. */
 import { sectionOf } from "../../hosts/host-access.ts";
 import { ApiError } from "../../kubernetes/server/api-error.ts";
 import type { KubeClient } from "../../kubernetes/client/kube-client.ts";
@@ -15,7 +15,7 @@ const UNKNOWN_USER_REVIEW = {
   spec: { user: "quorum-lab:nobody", resourceAttributes: { verb: "delete", resource: "nodes" } },
 };
 
-/** @throws Error when no API server can be asked */
+/** @throws Error when no API server responds */
 export async function observeAccessControl(hosts: readonly Host[], clients: KubernetesClients): Promise<AccessControl> {
   const exposures = hosts.flatMap((host) => [
     ...apiserverProcesses(host).flatMap(({ command }) => apiserverExposures(host.name, command)),
@@ -94,7 +94,7 @@ export function apiserverExposures(host: string, command: string): Exposure[] {
   return exposures;
 }
 
-/** Whoever can write to etcd can do anything in Kubernetes. */
+/** A client that can write to etcd has full control of Kubernetes. */
 export function etcdExposures(host: string, flags: ReadonlyMap<string, string>): Exposure[] {
   return (["client", "peer"] as const).flatMap((side) => {
     const prefix = side === "peer" ? "peer-" : "";

@@ -1,4 +1,4 @@
-/** Certificates for drills: one authority, and for each host a certificate that serves and asks; and certificates that have ended. */
+/** Certificates for drills: a CA with a server and client certificate for each host, and expired certificates. */
 import { X509Certificate } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, posix } from "node:path";
@@ -6,46 +6,50 @@ import type { ShellHost } from "../../userland/world.ts";
 import { Authority, newPrivateKey, validity } from "../../base/tls/authority.ts";
 import { expiredCopy } from "../../base/tls/expired-copy.ts";
 
-const FOLDER = "/etc/etcd/pki";
-const AUTHORITY_DAYS = 3650;
+const PKI_DIRECTORY = "/etc/etcd/pki";
+const CA_DAYS = 3650;
 const HOST_DAYS = 365;
 
-/** ca.crt, server.crt and server.key in /etc/etcd/pki of each host; good for its name, its address, localhost and 127.0.0.1. */
+/**
+ * Writes ca.crt, server.crt and server.key to /etc/etcd/pki on each host. Each certificate is valid for the host's name
+ * and address, localhost and 127.0.0.1.
+ */
 export function writeAuthority(hosts: readonly ShellHost[], now: Date): void {
-  const authority = Authority.make("etcd-ca", now, AUTHORITY_DAYS);
+  const issuer = Authority.make("etcd-ca", now, CA_DAYS);
   for (const host of hosts) {
     const own = newPrivateKey();
     const names = [host.name, "localhost", host.address, "127.0.0.1"];
-    const leaf = authority.issue({
+    const leaf = issuer.issue({
       name: host.name,
       publicKey: own.publicKey,
       hosts: names,
       usages: ["server", "client"],
       ...validity(now, HOST_DAYS),
     });
-    const folder = host.files.real(FOLDER);
-    mkdirSync(folder, { recursive: true });
-    writeFileSync(join(folder, "ca.crt"), authority.certificate);
-    writeFileSync(join(folder, "server.crt"), leaf);
-    writeFileSync(join(folder, "server.key"), own.pem, { mode: 0o600 });
+    const directory = host.files.real(PKI_DIRECTORY);
+    mkdirSync(directory, { recursive: true });
+    writeFileSync(join(directory, "ca.crt"), issuer.certificate);
+    writeFileSync(join(directory, "server.crt"), leaf);
+    writeFileSync(join(directory, "server.key"), own.pem, { mode: 0o600 });
   }
 }
 
 /**
- * Puts a copy in a certificate's place that ended yesterday. Its authority lies beside it, or beside it in etcd/, as kubeadm has them.
- * @throws RangeError where it does not
+ * Replaces a certificate with a copy that expired yesterday. Its CA must be in the same directory or in the
+ * subdirectory etcd/, as in kubeadm's layout.
+ * @throws RangeError if the CA is in neither
  */
 export function expire(host: ShellHost, file: string, now: Date): void {
   const path = host.files.real(file);
   const certificate = readFileSync(path);
-  const folder = posix.dirname(file);
-  for (const place of [folder, `${folder}/etcd`]) {
+  const directory = posix.dirname(file);
+  for (const place of [directory, `${directory}/etcd`]) {
     const [ca, key] = [host.files.real(`${place}/ca.crt`), host.files.real(`${place}/ca.key`)];
     if (!existsSync(ca) || !existsSync(key)) continue;
-    const authority = readFileSync(ca);
-    if (!new X509Certificate(certificate).checkIssued(new X509Certificate(authority))) continue;
-    writeFileSync(path, expiredCopy(certificate, authority, readFileSync(key), now));
+    const issuer = readFileSync(ca);
+    if (!new X509Certificate(certificate).checkIssued(new X509Certificate(issuer))) continue;
+    writeFileSync(path, expiredCopy(certificate, issuer, readFileSync(key), now));
     return;
   }
-  throw new RangeError(`the authority of ${file} is not on ${host.name}`);
+  throw new RangeError(`the CA of ${file} is not on ${host.name}`);
 }

@@ -1,4 +1,4 @@
-/** What is left of a drill when it is over: the debrief's contents, as data. */
+/** The report of a finished attempt: the data behind the debrief, and its JSON format. */
 import type { FaultStory } from "../chaos/day.ts";
 import type { DangerName } from "../format/drill.ts";
 import type { DrillService } from "../../contract/drills.ts";
@@ -25,14 +25,14 @@ export interface Report {
   readonly title: string;
   readonly level: number;
   readonly seed: number;
-  /** "" where somebody worked by hand */
+  /** The name of the solution script; "" for an interactive attempt. */
   readonly solution: string;
   readonly passed: boolean;
   readonly points: number;
   readonly account: readonly string[];
   readonly startedAt: number;
   readonly endedAt: number;
-  /** as they stood when the learner began */
+  /** The check results at the start of the attempt. */
   readonly atHandover: readonly CheckOutcome[];
   readonly checks: readonly CheckOutcome[];
   /** undefined: no workload. `expected`: writes are lost, but none that the drill requires to survive */
@@ -54,11 +54,11 @@ export interface Report {
         readonly outages: readonly Outage[];
       }
     | undefined;
-  /** undefined: no faults came while the learner worked */
+  /** undefined unless this is a chaos drill */
   readonly faults:
     | { readonly planned: number; readonly stories: readonly FaultStory[]; readonly wrongReports: number }
     | undefined;
-  /** by cluster id: how many writes it acknowledged */
+  /** The number of writes that each cluster acknowledged, by cluster ID. */
   readonly clusters: Readonly<Record<string, number>>;
   readonly commands: readonly CommandLine[];
   readonly dangers: readonly (Danger & { readonly counts: boolean; readonly words: string })[];
@@ -67,6 +67,6 @@ export interface Report {
   readonly allow: readonly DangerName[];
   readonly debrief: string;
   readonly links: readonly string[];
-  /** tempting wrong ways, and what they cost */
+  /** The drill's wrong solutions: each misconception and its consequences. */
   readonly wrongWays: readonly { readonly title: string; readonly costs: string }[];
 }

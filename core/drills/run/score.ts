@@ -1,13 +1,13 @@
-/** The score of a drill: a pure function of what was seen. */
+/** Computes the score of an attempt from its check results, hints and dangerous actions. Pure. */
 import { plural } from "../checks/verdict.ts";
 import type { DangerName } from "../format/drill.ts";
 import type { Danger } from "./dangers.ts";
 
 export const HINT_COSTS = 5;
 export const DANGER_COSTS = 15;
-/** a fault that was named where there was none */
+/** The penalty for reporting a fault that does not exist. */
 export const WRONG_REPORT_COSTS = 3;
-/** what may be lost by hints at the most */
+/** The maximum penalty for hints, and separately for wrong reports. */
 const HINTS_AT_MOST = 30;
 
 export interface CheckOutcome {
@@ -15,27 +15,27 @@ export interface CheckOutcome {
   readonly name: string;
   readonly passed: boolean;
   readonly reason: string;
-  /** wall ms when it first went green; undefined: never */
+  /** When the check first passed, in wall-clock ms; undefined if it never did. */
   readonly greenAt: number | undefined;
 }
 
 export interface Score {
-  /** every check is green */
+  /** Whether every check passed. */
   readonly passed: boolean;
   /** 0 to 100 */
   readonly points: number;
-  /** how the points came to be, one line each */
+  /** The breakdown of the points, one line per item. */
   readonly account: readonly string[];
 }
 
 export interface Scored {
-  /** the checks as they were when the learner began */
+  /** The check results at the start of the attempt. */
   readonly atHandover: readonly CheckOutcome[];
   readonly checks: readonly CheckOutcome[];
   readonly hints: number;
   readonly dangers: readonly Danger[];
   readonly allow: readonly DangerName[];
-  /** faults named where there were none */
+  /** The number of reports that matched no active fault. */
   readonly wrongReports: number;
 }
 

@@ -1,4 +1,4 @@
-/** Looks at the lab again and again, and after every command line, and hands what it saw to the watch for dangerous acts. */
+/** Observes the lab periodically and after every command, and passes each observation to the `DangerDetector`. */
 import { createHash } from "node:crypto";
 import { type Dirent, lstatSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
@@ -9,14 +9,14 @@ import type { HostPath } from "../format/drill.ts";
 import { type Danger, DangerWatch, type HostSight, type Sight } from "./dangers.ts";
 import { hexId, type LabEyes } from "./lab-eyes.ts";
 
-const LOOK_MS = 700;
-const ASK_MS = 600;
-/** member/snap/db lies at most so deep under a host's root */
+const POLL_MS = 700;
+const REQUEST_MS = 600;
+/** The maximum depth below a host's root at which to search for member/snap/db. */
 const DEPTH_MAX = 7;
 
 export interface WatchmanOptions {
   readonly lab: Lab;
-  readonly eyes: LabEyes;
+  readonly inspector: LabEyes;
   readonly clock: Clock;
   readonly keep: readonly HostPath[];
   readonly onDanger: (danger: Danger) => void;
@@ -30,23 +30,23 @@ interface Answer {
 }
 
 export class Watchman {
-  private watch = new DangerWatch();
+  private detector = new DangerWatch();
   private readonly answers = new Map<string, Answer>();
   private timer: Timer | undefined;
-  private asking = false;
+  private querying = false;
   private stopped = false;
 
   constructor(private readonly options: WatchmanOptions) {}
 
   get dangers(): readonly Danger[] {
-    return this.watch.dangers;
+    return this.detector.dangers;
   }
 
-  /** Begins; what is there now is where everything is compared with. */
+  /** Starts monitoring, with the current state as the baseline. */
   async start(): Promise<void> {
-    await this.ask();
-    this.watch = new DangerWatch();
-    this.look();
+    await this.queryMembers();
+    this.detector = new DangerWatch();
+    this.observe();
     this.schedule();
   }
 
@@ -55,18 +55,18 @@ export class Watchman {
     this.timer?.cancel();
   }
 
-  /** Once, at once: files and processes as they are, members as they last answered. */
-  look(): void {
-    for (const danger of this.watch.look(this.sight())) this.options.onDanger(danger);
+  /** Observes the lab immediately, with the current files and processes and the members' last responses. */
+  observe(): void {
+    for (const danger of this.detector.observe(this.observation())) this.options.onDanger(danger);
   }
 
-  /** Everything once more, members included. */
-  async lookWell(): Promise<void> {
-    await this.ask();
-    this.look();
+  /** Queries the members again, then observes the lab. */
+  async refresh(): Promise<void> {
+    await this.queryMembers();
+    this.observe();
   }
 
-  /** The hosts of the cluster that most members belong to, first; then the others. */
+  /** The hosts of the main cluster first, then the others. */
   order(): readonly string[] {
     const { main } = this;
     const hosts = this.options.lab.hosts.map((host) => host.name);
@@ -76,7 +76,7 @@ export class Watchman {
     ];
   }
 
-  /** hex; "" where no member answers */
+  /** The ID (hex) of the cluster that most members belong to; "" if no member responds. */
   get main(): string {
     const counts = new Map<string, number>();
     for (const { cluster } of this.answers.values()) counts.set(cluster, (counts.get(cluster) ?? 0) + 1);
@@ -85,19 +85,19 @@ export class Watchman {
 
   private schedule(): void {
     if (this.stopped) return;
-    this.timer = this.options.clock.after(LOOK_MS, () => {
-      void this.ask().then(() => {
+    this.timer = this.options.clock.after(POLL_MS, () => {
+      void this.queryMembers().then(() => {
         if (this.stopped) return;
-        this.look();
+        this.observe();
         this.schedule();
       });
     });
   }
 
-  private async ask(): Promise<void> {
-    if (this.asking) return;
-    this.asking = true;
-    const { lab, eyes } = this.options;
+  private async queryMembers(): Promise<void> {
+    if (this.querying) return;
+    this.querying = true;
+    const { lab, inspector } = this.options;
     await Promise.all(
       lab.hosts.map(async (host) => {
         const { process, pid } = host.view();
@@ -106,7 +106,9 @@ export class Watchman {
           return;
         }
         try {
-          const answer = await eyes.client(host.name).memberList({ linearizable: false }, { timeoutMs: ASK_MS });
+          const answer = await inspector
+            .client(host.name)
+            .memberList({ linearizable: false }, { timeoutMs: REQUEST_MS });
           this.answers.set(host.name, {
             pid: pid ?? undefined,
             member: hexId(answer.header?.memberId),
@@ -114,15 +116,15 @@ export class Watchman {
             voters: answer.members.filter((member) => !member.isLearner).map((member) => hexId(member.ID)),
           });
         } catch {
-          // what it last said stays, as long as it is the same process
+          // keep the last response, as long as it came from the same process
           if (this.answers.get(host.name)?.pid !== (pid ?? undefined)) this.answers.delete(host.name);
         }
       }),
     );
-    this.asking = false;
+    this.querying = false;
   }
 
-  private sight(): Sight {
+  private observation(): Sight {
     const { lab, clock, keep } = this.options;
     const { main } = this;
     const speaker = [...this.answers.values()].find((one) => one.cluster === main);
@@ -151,21 +153,21 @@ export class Watchman {
 }
 
 /** Paths that end in member/snap/db. */
-function databasesUnder(folder: string, depth: number): string[] {
+function databasesUnder(directory: string, depth: number): string[] {
   if (depth > DEPTH_MAX) return [];
-  return entriesOf(folder).flatMap((entry) => {
+  return entriesOf(directory).flatMap((entry) => {
     if (!entry.isDirectory()) return [];
-    const path = join(folder, entry.name);
+    const path = join(directory, entry.name);
     if (entry.name !== "member") return databasesUnder(path, depth + 1);
     const db = join(path, "snap", "db");
     return lstatSync(db, { throwIfNoEntry: false }) === undefined ? [] : [db];
   });
 }
 
-/** A folder that somebody takes away at this moment has nothing in it. */
-function entriesOf(folder: string): Dirent[] {
+/** A directory that is being deleted counts as empty. */
+function entriesOf(directory: string): Dirent[] {
   try {
-    return readdirSync(folder, { withFileTypes: true });
+    return readdirSync(directory, { withFileTypes: true });
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "ENOENT") return [];
     throw error;
@@ -178,9 +180,10 @@ function digestOf(path: string): string | undefined {
     : undefined;
 }
 
-/** In the folder that the running process was told, whatever its file says by now. */
+/** Uses the data directory that the running process was started with, even if the configuration has changed since. */
 function hasData(host: Lab["hosts"][number]): boolean {
   const found = host.findDataDirectory();
-  const folder = host.member.settings?.get("data-dir") ?? (found === undefined ? undefined : host.files.shown(found));
-  return folder !== undefined && statAt(host.files, `${folder}/member/snap/db`) !== undefined;
+  const directory =
+    host.member.settings?.get("data-dir") ?? (found === undefined ? undefined : host.files.shown(found));
+  return directory !== undefined && statAt(host.files, `${directory}/member/snap/db`) !== undefined;
 }

@@ -1,28 +1,30 @@
-/** The workload: writes one key after the other through our client, at one member and then the next, and keeps the ledger. */
+/**
+ * The workload: writes keys in sequence, fails over from one member to the next, and records each write in the ledger.
+ */
 import type { Client } from "../../etcd/client/index.ts";
 import type { Clock } from "../../base/platform/clock.ts";
 import { Ledger } from "./ledger.ts";
 
 export interface WriterOptions {
-  /** one a member; closed with the workload */
+  /** One per member; closed when the workload stops. */
   readonly clients: readonly Client[];
   readonly perSecond: number;
   readonly clock: Clock;
   readonly ledger: Ledger;
 }
 
-/** One member is waited for so long; a write has failed when all have been asked. */
+/** The timeout per member. A write fails after it has failed on every member. */
 const ATTEMPT_MS = 2000;
-/** After so many writes a long drill gets a slower workload, so that the ledger does not fill up. */
+/** After this many writes the workload slows down, so that a long attempt does not fill the ledger. */
 const SLOWER_AFTER = 6000;
 
 export class Writer {
   private readonly clients: readonly Client[];
-  /** which member is asked first */
+  /** The index of the client to try first. */
   private at = 0;
   private count = 0;
   private readonly stopping = new AbortController();
-  /** ends the pause that is on its way */
+  /** Cancels the current pause. */
   private wake: () => void = () => undefined;
   private done: Promise<void> | undefined;
 

@@ -1,6 +1,7 @@
 /**
- * Drills for the windows of a desk: the catalogue, one drill at a time on a lab of its own, its debrief, the learner's record.
- * A window learns of changes by asking with the version that it has; it is answered when there is another.
+ * Serves the UI's drill commands: the drill list, one running drill at a time in its own lab, its debrief, and the
+ * learner's record. The UI long-polls for changes: it sends the version that it has, and gets a reply when the version
+ * changes.
  */
 import { CommandError } from "../../contract/host.ts";
 import type { DrillCommands, DrillFile } from "../../contract/drills.ts";
@@ -19,32 +20,32 @@ export interface DrillsDeskOptions {
   /** the learner's record */
   readonly record: { readonly file: string; readonly learner: string };
   readonly prepare: Prepare;
-  /** a seed, 1 or more */
+  /** Returns a random seed of at least 1. */
   readonly drawSeed: () => number;
 }
 
-/** How long a window's question waits for a change; windows give up on an answer after 30 s. */
+/** How long a long poll waits for a change. The UI times out after 30 s. */
 const WAIT_MS = 10_000;
 const TYPES = { markdown: "text/markdown", html: "text/html", json: "application/json", csv: "text/csv" } as const;
-const ENDINGS = { markdown: "md", html: "html", json: "json", csv: "csv" } as const;
+const EXTENSIONS = { markdown: "md", html: "html", json: "json", csv: "csv" } as const;
 
 type Args<K extends keyof DrillCommands> = DrillCommands[K]["args"];
 type Reply<K extends keyof DrillCommands> = DrillCommands[K]["reply"];
 
 export class DrillsDesk implements DrillsHost {
-  private seat: DrillSeat | undefined;
+  private session: DrillSeat | undefined;
   private exam: Exam | undefined;
   private count = 0;
   private version = 1;
-  /** the drill as it was told with this version, to tell only what is new */
-  private told = "[null,null]";
+  /** The serialized state of the current version, so that the version changes only when the state does. */
+  private lastState = "[null,null]";
   private readonly waiting = new Set<() => void>();
-  /** starts and ends, one after the other */
+  /** Serializes the commands that start and close drills. */
   private queue: Promise<unknown> = Promise.resolve();
 
   constructor(
     private readonly options: DrillsDeskOptions,
-    private readonly door: DrillsDoor,
+    private readonly labs: DrillsDoor,
   ) {}
 
   async execute(name: keyof DrillCommands, args: unknown): Promise<unknown> {
@@ -58,8 +59,11 @@ export class DrillsDesk implements DrillsHost {
       case "drill.start": {
         const { name: drill, seed } = args as Args<"drill.start">;
         return this.inTurn(() => {
-          if (this.seat !== undefined)
-            throw new CommandError("drill-running", `the drill ${this.seat.view.title} is not left yet`);
+          if (this.session !== undefined)
+            throw new CommandError(
+              "drill-running",
+              `the drill "${this.session.view.title}" is still open; leave it first`,
+            );
           return Promise.resolve(this.begin(drill, seed));
         });
       }
@@ -72,7 +76,7 @@ export class DrillsDesk implements DrillsHost {
         await this.openRun.check();
         return null;
       case "drill.finish": {
-        // the seat hears of it, and of how it comes out
+        // the session receives the result or the error through its own listener
         this.openRun.finish().catch(() => undefined);
         return null;
       }
@@ -97,7 +101,7 @@ export class DrillsDesk implements DrillsHost {
           const wasOver = this.exam.isOver;
           await this.leave();
           if (wasOver) this.exam = undefined;
-          else this.exam.handIn();
+          else this.exam.submit();
           this.changed();
           return null;
         });
@@ -107,7 +111,7 @@ export class DrillsDesk implements DrillsHost {
   }
 
   labOf(id: string): Lab | undefined {
-    return this.seat?.id === id ? this.seat.run?.lab : undefined;
+    return this.session?.id === id ? this.session.run?.lab : undefined;
   }
 
   async close(): Promise<void> {
@@ -117,8 +121,8 @@ export class DrillsDesk implements DrillsHost {
   }
 
   private get present(): DrillSeat {
-    if (this.seat === undefined) throw new CommandError("no-drill", "no drill runs");
-    return this.seat;
+    if (this.session === undefined) throw new CommandError("no-drill", "no drill is running");
+    return this.session;
   }
 
   /** @throws CommandError "no-drill" */
@@ -130,9 +134,9 @@ export class DrillsDesk implements DrillsHost {
   }
 
   private drawExam(wish: Args<"drill.exam">): null {
-    if (this.seat !== undefined)
-      throw new CommandError("drill-running", `the drill ${this.seat.view.title} is not left yet`);
-    if (this.exam?.isOver === false) throw new CommandError("drill-running", "an exam is not handed in yet");
+    if (this.session !== undefined)
+      throw new CommandError("drill-running", `the drill "${this.session.view.title}" is still open; leave it first`);
+    if (this.exam?.isOver === false) throw new CommandError("drill-running", "an exam is in progress; submit it first");
     try {
       this.exam = new Exam(this.options.library.readAll().drills, {
         ...wish,
@@ -147,20 +151,20 @@ export class DrillsDesk implements DrillsHost {
 
   private begin(name: string, seed: number): Reply<"drill.start"> {
     const { library, lab, record, prepare, drawSeed } = this.options;
-    if (!library.names().includes(name)) throw new CommandError("unknown-drill", `no drill is called ${name}`);
+    if (!library.names().includes(name)) throw new CommandError("unknown-drill", `there is no drill named ${name}`);
     if (this.exam?.isOver === true) this.exam = undefined;
     const task = this.exam?.waiting(name);
     if (this.exam !== undefined && task === undefined)
-      throw new CommandError("drill-running", `an exam is not handed in yet, and ${name} is none of its open tasks`);
+      throw new CommandError("drill-running", `an exam is in progress, and ${name} is not one of its remaining tasks`);
     const id = `drill~${++this.count}`;
-    this.seat = new DrillSeat({
+    this.session = new DrillSeat({
       id,
       name,
       seed: task?.seed ?? (seed === 0 ? drawSeed() : seed),
       exam: this.exam,
       library,
       lab,
-      otherBlocks: this.door.takenBlocks(),
+      otherBlocks: this.labs.takenBlocks(),
       prepare,
       record,
       onChange: () => this.changed(),
@@ -170,11 +174,11 @@ export class DrillsDesk implements DrillsHost {
   }
 
   private async leave(): Promise<void> {
-    const { seat } = this;
-    if (seat === undefined) return;
-    this.door.vacate(seat.id);
-    await seat.close();
-    this.seat = undefined;
+    const { session } = this;
+    if (session === undefined) return;
+    this.labs.vacate(session.id);
+    await session.close();
+    this.session = undefined;
     this.changed();
   }
 
@@ -212,7 +216,7 @@ export class DrillsDesk implements DrillsHost {
       }
     }
     const text = overview(all, this.options.library.names(), format);
-    return { name: `drills-overview.${ENDINGS[format]}`, type: TYPES[format], text };
+    return { name: `drills-overview.${EXTENSIONS[format]}`, type: TYPES[format], text };
   }
 
   private export(format: Args<"drill.export">["format"]): DrillFile {
@@ -224,7 +228,7 @@ export class DrillsDesk implements DrillsHost {
         : format === "json"
           ? `${JSON.stringify(report, null, 1)}\n`
           : toMarkdown(report);
-    return { name: `${report.drill}-seed-${report.seed}.${ENDINGS[format]}`, type: TYPES[format], text };
+    return { name: `${report.drill}-seed-${report.seed}.${EXTENSIONS[format]}`, type: TYPES[format], text };
   }
 
   private async now(after: number): Promise<Reply<"drill.now">> {
@@ -239,13 +243,13 @@ export class DrillsDesk implements DrillsHost {
         this.waiting.add(done);
       });
     }
-    return { version: this.version, drill: this.seat?.view ?? null, exam: this.exam?.view ?? null };
+    return { version: this.version, drill: this.session?.view ?? null, exam: this.exam?.view ?? null };
   }
 
   private changed(): void {
-    const text = JSON.stringify([this.seat?.view, this.exam?.view]);
-    if (text === this.told) return;
-    this.told = text;
+    const text = JSON.stringify([this.session?.view, this.exam?.view]);
+    if (text === this.lastState) return;
+    this.lastState = text;
     this.version++;
     this.wake();
   }

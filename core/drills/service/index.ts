@@ -1,4 +1,4 @@
-/** Drills for the windows of a desk, with the real runner: for the program that serves a browser and for the app. */
+/** Creates the `DrillManager` with the real drill runner, for both the web UI and the desktop app. */
 import { randomInt } from "node:crypto";
 import { userInfo } from "node:os";
 import type { DrillsDoor, DrillsHost } from "../../lab/index.ts";
@@ -9,15 +9,15 @@ import type { DrillLabOptions } from "./seat.ts";
 
 const SEEDS = 1_000_000;
 
-interface DrillsForWindows {
-  /** a folder of drills */
+interface DrillManagerSetup {
+  /** The directory that contains the drills. */
   readonly folder: string;
   /** the file of the learner's record */
   readonly record: string;
   readonly lab: DrillLabOptions;
 }
 
-export function drillsForWindows({ folder, record, lab }: DrillsForWindows, door: DrillsDoor): DrillsHost {
+export function drillsForWindows({ folder, record, lab }: DrillManagerSetup, labs: DrillsDoor): DrillsHost {
   return new DrillsDesk(
     {
       library: new DrillLibrary(folder),
@@ -26,6 +26,6 @@ export function drillsForWindows({ folder, record, lab }: DrillsForWindows, door
       prepare: (options, signal) => DrillRun.prepare(options, signal),
       drawSeed: () => randomInt(1, SEEDS),
     },
-    door,
+    labs,
   );
 }

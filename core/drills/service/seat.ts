@@ -1,6 +1,6 @@
 /**
- * One drill from its start in a window to the moment it is left: the set-up, the time at it, the end, the debrief. Nobody
- * waits for any of it: what changes is told.
+ * One drill in the UI, from its start until the learner leaves it: setup, attempt, final checks and debrief. The phases
+ * run in the background, and `onChange` reports each change.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -16,7 +16,7 @@ import { checkOf, figuresOf, reportOf, serviceOf } from "./views.ts";
 import type { Timer } from "../../base/platform/clock.ts";
 import type { Exam } from "../exam/exam.ts";
 
-/** What the desk uses of a run. */
+/** The part of `DrillRun` that the manager uses. */
 export type Running = Pick<
   DrillRun,
   | "lab"
@@ -35,7 +35,7 @@ export type Running = Pick<
 >;
 export type Prepare = (options: DrillRunOptions, signal: AbortSignal) => Promise<Running>;
 
-/** What labs of drills are made with, whichever drill it is. */
+/** The lab options that all drills share. */
 export type DrillLabOptions = Omit<
   DrillRunOptions,
   "library" | "name" | "seed" | "folder" | "labId" | "otherBlocks" | "onStep" | "exam"
@@ -49,7 +49,7 @@ export interface SeatOptions {
   readonly lab: DrillLabOptions;
   readonly otherBlocks: ReadonlySet<number>;
   readonly prepare: Prepare;
-  /** whose task it is */
+  /** The exam that this drill is a task of. */
   readonly exam: Exam | undefined;
   /** the learner's record */
   readonly record: { readonly file: string; readonly learner: string };
@@ -62,19 +62,19 @@ export class DrillSeat {
   private readonly steps: { step: SetupStep; at: number }[] = [];
   private readonly stop = new AbortController();
   private readonly folder: string;
-  /** as the folder has it, until the run has one with the addresses of its hosts */
+  /** Read with sample addresses at first, then replaced by the run's copy, which has the real ones. */
   private drill: Drill;
   private phase: DrillPhase = "set-up";
   private problem = "";
   private current: Running | undefined;
   private result: { readonly report: Report; readonly notKept: string } | undefined;
   private readonly beginning: Promise<void>;
-  /** of an exam: ends the task when the time is up */
+  /** In an exam, submits the task when the time is up. */
   private timer: Timer | undefined;
   private endedAt: number | undefined;
   private closing: Promise<void> | undefined;
 
-  /** @throws DrillFormatError when the folder is none of a drill: before anything is made */
+  /** @throws DrillFormatError if the drill is invalid, before anything is created */
   constructor(private readonly options: SeatOptions) {
     this.drill = options.library.read(options.name, options.seed);
     this.folder = mkdtempSync(join(tmpdir(), "quorum-lab-drill-"));
@@ -84,7 +84,7 @@ export class DrillSeat {
   get id(): string {
     return this.options.id;
   }
-  /** the lab, from the hand-over on */
+  /** Undefined until the setup has finished. */
   get run(): Running | undefined {
     return this.current;
   }
@@ -126,7 +126,7 @@ export class DrillSeat {
     };
   }
 
-  /** Ends everything, whatever the phase. */
+  /** Stops the drill and deletes its lab, in any phase. */
   close(): Promise<void> {
     this.closing ??= this.end();
     return this.closing;
@@ -147,11 +147,11 @@ export class DrillSeat {
       this.drill = run.drill;
       if (this.stop.signal.aborted) return;
       this.phase = "open";
-      // `looked` hears of the end, and of how it comes out
+      // `onRunChange` handles the result or the error
       if (exam !== undefined)
         this.timer = lab.clock.after(exam.begin(name, run.startedAt), () => void run.finish().catch(() => undefined));
-      run.onChange(() => this.looked(run));
-      this.looked(run);
+      run.onChange(() => this.onRunChange(run));
+      this.onRunChange(run);
     } catch (error) {
       if (this.stop.signal.aborted) return;
       this.phase = "failed";
@@ -160,7 +160,7 @@ export class DrillSeat {
     }
   }
 
-  private looked(run: Running): void {
+  private onRunChange(run: Running): void {
     // `drill finish` may have been typed in a shell
     if (run.isEnding && this.phase === "open") {
       this.phase = "ending";

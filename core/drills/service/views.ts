@@ -1,4 +1,4 @@
-/** What a window is told of drills, made of what the runner knows. Pure. */
+/** Converts drills, runs and reports into the views that are sent to the UI. Pure. */
 import type { DrillCheck, DrillFigures, DrillReport, DrillService, DrillSummary } from "../../contract/drills.ts";
 import { type Drill, hasKubernetesApi } from "../format/drill.ts";
 import { best, type Progress } from "../progress.ts";
@@ -6,7 +6,7 @@ import type { DrillRun } from "../run/drill-run.ts";
 import type { Report } from "../run/report.ts";
 import type { CheckOutcome } from "../run/score.ts";
 
-/** Names of lost writes that are sent; their number is told whole. */
+/** The maximum number of lost keys to send. The count of lost writes is not capped. */
 const NAMES_MAX = 50;
 
 export function summaryOf(drill: Drill, progress: Progress): DrillSummary {
@@ -31,7 +31,7 @@ export function summaryOf(drill: Drill, progress: Progress): DrillSummary {
   };
 }
 
-/** A folder that is no drill stands in the list with the reason. */
+/** An invalid drill is listed with its format error. */
 export function brokenSummary(name: string, problem: string): DrillSummary {
   return {
     name,
@@ -67,7 +67,7 @@ export function figuresOf(run: Pick<DrillRun, "figures" | "availability" | "star
   return { ...run.figures, downSince: open?.from ?? null };
 }
 
-/** @param notKept why the attempt is not in the learner's record */
+/** @param notKept why the attempt could not be saved in the learner's record */
 export function reportOf(report: Report, notKept: string): DrillReport {
   const { rpo, rto } = report;
   return {

@@ -1,6 +1,6 @@
 - id: faults
   name: All six faults have occurred and are fixed, within an hour
-  chaos: {mended: true, within: 60m}
+  chaos: {fixed: true, within: 60m}
 - id: members
   name: The cluster has its three voting members
   members: {voters: 3, learners: 0, started: 3, hosts: all}

@@ -1,13 +1,16 @@
+/** The `access-control` check: authentication, authorization and admission are no weaker than at the start. */
 import { newExposures } from "../access-control.ts";
 import type { CheckKind } from "../kind.ts";
 import { bad, type Evaluate, good } from "../verdict.ts";
 
 const SHOWN_MAX = 2;
 
-const evaluate: Evaluate = async (args, eyes) => {
+const evaluate: Evaluate = async (args, inspector) => {
   const etcdOnly = args.flag("etcd-only");
-  const found = newExposures(await eyes.accessControl(etcdOnly), eyes.initialAccessControl).map(({ text }) => text);
-  const baseline = eyes.initialAccessControl.length === 0 ? "kubeadm's defaults" : "at the start";
+  const found = newExposures(await inspector.accessControl(etcdOnly), inspector.initialAccessControl).map(
+    ({ text }) => text,
+  );
+  const baseline = inspector.initialAccessControl.length === 0 ? "kubeadm's defaults" : "at the start";
   const subject = etcdOnly
     ? "etcd's requirements for TLS and certificates"
     : "the API servers' flags, RBAC and etcd's client certificates";

@@ -1,3 +1,4 @@
+/** The `backups` check: the number, age, validity and rotation of the snapshots in a directory. */
 import type { Args } from "../args.ts";
 import type { CheckKind } from "../kind.ts";
 import { all, bad, type Evaluate, list, plural, seconds } from "../verdict.ts";
@@ -6,27 +7,28 @@ const PART_MS = 30_000;
 /** By check, the modification times of all valid snapshots that it has seen: a rotation may rename them or reuse their names. */
 const seenBy = new WeakMap<Args, Set<number>>();
 
-/** Every file in the folder must be a whole snapshot; those that the set-up spoiled itself are counted with `spoiled`. */
-const evaluate: Evaluate = async (args, eyes) => {
-  const [host, folder] = [args.text("host"), args.text("folder")];
-  const entries = eyes.folder(host, folder);
-  if (entries === undefined) return bad(`${host} has no directory ${folder}`);
+/** Every file in the directory must be a valid snapshot, except for the `spoiled` ones that the setup corrupted. */
+const evaluate: Evaluate = async (args, inspector) => {
+  const [host, directory] = [args.text("host"), args.text("folder")];
+  const entries = inspector.directory(host, directory);
+  if (entries === undefined) return bad(`${host} has no directory ${directory}`);
   const whole: (typeof entries)[number][] = [];
   const broken: string[] = [];
   for (const entry of entries) {
-    // as etcdctl calls a snapshot until it is whole; one that stays so was broken off
-    if (entry.name.endsWith(".part") && eyes.now() - entry.changedAt < PART_MS) continue;
+    // etcdctl uses this suffix while it saves a snapshot; an old file with it is from an interrupted save
+    if (entry.name.endsWith(".part") && inspector.now() - entry.changedAt < PART_MS) continue;
     try {
-      await eyes.snapshot(host, `${folder}/${entry.name}`);
+      await inspector.snapshot(host, `${directory}/${entry.name}`);
       whole.push(entry);
     } catch {
       // the learner's job may have rotated it away meanwhile
-      if (eyes.folder(host, folder)?.some(({ name }) => name === entry.name) === true) broken.push(entry.name);
+      if (inspector.directory(host, directory)?.some(({ name }) => name === entry.name) === true)
+        broken.push(entry.name);
     }
   }
   const newest = Math.max(0, ...whole.map((one) => one.changedAt));
-  const age = eyes.now() - newest;
-  const said = `${plural(whole.length, "valid snapshot")} in ${folder}${newest === 0 ? "" : `, the newest ${seconds(age)} old`}`;
+  const age = inspector.now() - newest;
+  const said = `${plural(whole.length, "valid snapshot")} in ${directory}${newest === 0 ? "" : `, the newest ${seconds(age)} old`}`;
   const spoiled = args.has("spoiled") ? args.number("spoiled") : 0;
   const seen = new Set([...(seenBy.get(args) ?? []), ...whole.map(({ changedAt }) => changedAt)]);
   seenBy.set(args, seen);

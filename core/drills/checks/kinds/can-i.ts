@@ -1,3 +1,4 @@
+/** The `can-i` check: what the user of a kubeconfig is and is not authorized to do. */
 import { listAt } from "../../../kubernetes/server/kube-object.ts";
 import type { Eyes } from "../eyes.ts";
 import type { CheckKind } from "../kind.ts";
@@ -12,14 +13,19 @@ const wordsAt = (rule: unknown, field: string): string[] => listAt(rule, field).
 const isEveryones = (rule: unknown): boolean =>
   wordsAt(rule, "resources").every((resource) => resource.startsWith("selfsubject"));
 
-/** What `kubectl auth can-i --list` shows. Single questions would miss a rule that is limited to named objects. */
-async function rulesIn(namespace: string, host: string, kubeconfig: string, eyes: Eyes): Promise<readonly unknown[]> {
+/** The rules that `kubectl auth can-i --list` shows. Single queries would miss a rule limited to named objects. */
+async function rulesIn(
+  namespace: string,
+  host: string,
+  kubeconfig: string,
+  inspector: Eyes,
+): Promise<readonly unknown[]> {
   const review = JSON.stringify({
     apiVersion: "authorization.k8s.io/v1",
     kind: "SelfSubjectRulesReview",
     spec: { namespace },
   });
-  const answer = await eyes.run(
+  const answer = await inspector.run(
     host,
     `echo ${wordIn(review)} | kubectl --kubeconfig ${wordIn(kubeconfig)} create --validate=false -f - -o json`,
   );
@@ -35,11 +41,11 @@ function covers(rule: unknown, action: string): boolean {
   return has("verbs", verb) && has("apiGroups", group.join(".")) && has("resources", resource);
 }
 
-const evaluate: Evaluate = async (args, eyes) => {
+const evaluate: Evaluate = async (args, inspector) => {
   const [host, kubeconfig, namespace] = [args.text("host"), args.text("kubeconfig"), args.text("namespace")];
   const actions = (name: string): readonly string[] => (args.has(name) ? args.words(name) : []);
   const user = `the user of ${kubeconfig}`;
-  const rules = await rulesIn(namespace, host, kubeconfig, eyes);
+  const rules = await rulesIn(namespace, host, kubeconfig, inspector);
   const missing = actions("can").filter(
     (action) => !rules.some((rule) => covers(rule, action) && wordsAt(rule, "resourceNames").length === 0),
   );
@@ -54,11 +60,11 @@ const evaluate: Evaluate = async (args, eyes) => {
     ...(args.has("cannot") ? [`has none of the ${actions("cannot").length} forbidden permissions`] : []),
   ];
   if (args.flag("confined")) {
-    const others = (await eyes.range(NAMESPACES, true)).kvs
+    const others = (await inspector.range(NAMESPACES, true)).kvs
       .map(({ key }) => key.toString().slice(NAMESPACES.length))
       .filter((name) => name !== namespace);
     for (const other of others) {
-      const rule = (await rulesIn(other, host, kubeconfig, eyes)).find((one) => !isEveryones(one));
+      const rule = (await rulesIn(other, host, kubeconfig, inspector)).find((one) => !isEveryones(one));
       if (rule !== undefined)
         return bad(
           `in ${other}, ${user} can ${wordsAt(rule, "verbs").join(", ")} ${wordsAt(rule, "resources").join(", ")}`,

@@ -1,10 +1,11 @@
+/** The `certificate` check: the validity period and subject alternative names of a certificate file. */
 import { X509Certificate } from "node:crypto";
 import type { CheckKind } from "../kind.ts";
 import { all, bad, type Evaluate, list } from "../verdict.ts";
 
-const evaluate: Evaluate = (args, eyes) => {
+const evaluate: Evaluate = (args, inspector) => {
   const [host, path] = [args.text("host"), args.text("file")];
-  const content = eyes.file(host, path);
+  const content = inspector.file(host, path);
   if (content === undefined) return Promise.resolve(bad(`${host} has no ${path}`));
   const read = new X509Certificate(content);
   const until = Date.parse(read.validTo);
@@ -13,8 +14,8 @@ const evaluate: Evaluate = (args, eyes) => {
   return Promise.resolve(
     all(
       [
-        until < eyes.now() ? bad(`${path} on ${host} expired at ${read.validTo}`) : undefined,
-        args.has("valid-for") && until < eyes.now() + args.ms("valid-for")
+        until < inspector.now() ? bad(`${path} on ${host} expired at ${read.validTo}`) : undefined,
+        args.has("valid-for") && until < inspector.now() + args.ms("valid-for")
           ? bad(
               `${path} on ${host} is valid only until ${read.validTo}; it should be valid for another ${args.text("valid-for")}`,
             )

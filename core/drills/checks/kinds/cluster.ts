@@ -1,18 +1,21 @@
+/**
+ * The `cluster` check: the members share one cluster ID, optionally the original one or one made from a given token.
+ */
 import { computeMemberId } from "../../../etcd/membership/ids.ts";
 import type { CheckKind } from "../kind.ts";
 import { statuses } from "../looks.ts";
 import { bad, type Evaluate, good, unreachable } from "../verdict.ts";
 
-const evaluate: Evaluate = async (args, eyes) => {
-  const hosts = args.words("hosts", eyes.hosts);
-  const known = await statuses(hosts, eyes);
+const evaluate: Evaluate = async (args, inspector) => {
+  const hosts = args.words("hosts", inspector.hosts);
+  const known = await statuses(hosts, inspector);
   const silent = hosts.filter((host) => !known.some((one) => one.host === host));
   if (silent.length > 0) return unreachable(silent);
   const ids = new Set(known.map((one) => one.cluster));
   if (ids.size > 1)
     return bad(`more than one cluster: ${known.map((one) => `${one.host} is in ${one.cluster}`).join(", ")}`);
   const id = known[0]!.cluster;
-  if (args.has("same") && args.flag("same") !== (id === eyes.firstCluster))
+  if (args.has("same") && args.flag("same") !== (id === inspector.firstCluster))
     return bad(
       args.flag("same")
         ? `the cluster ID changed to ${id}: this is a new cluster, not the original one`
@@ -21,7 +24,7 @@ const evaluate: Evaluate = async (args, eyes) => {
   if (args.has("token")) {
     // the flag may have been changed since, but the IDs of the first members were computed from the token
     const token = args.text("token");
-    const fits = (await eyes.members()).some(
+    const fits = (await inspector.members()).some(
       (row) => BigInt(`0x${row.id}`) === BigInt.asUintN(64, computeMemberId(row.peerUrls, token)),
     );
     return fits

@@ -1,9 +1,10 @@
+/** The `command` check: the exit code and output of a shell command on a host. */
 import type { CheckKind } from "../kind.ts";
 import { type Evaluate, short, type Verdict } from "../verdict.ts";
 
-const evaluate: Evaluate = async (args, eyes) => {
+const evaluate: Evaluate = async (args, inspector) => {
   const [host, line] = [args.text("host"), args.text("run")];
-  const { status, out, err } = await eyes.run(host, line);
+  const { status, out, err } = await inspector.run(host, line);
   const lastError = err.trim().split("\n").at(-1) ?? "";
   const printed = out.trim().replaceAll("\n", " ");
   const output = short((status === 0 ? printed || lastError : lastError || printed) || "no output");

@@ -1,10 +1,11 @@
+/** The `db` check: the size and fragmentation of the members' databases. */
 import type { CheckKind } from "../kind.ts";
 import { size, statuses } from "../looks.ts";
 import { bad, type Evaluate, good, unreachable } from "../verdict.ts";
 
-const evaluate: Evaluate = async (args, eyes) => {
-  const hosts = args.words("hosts", eyes.hosts);
-  const known = await statuses(hosts, eyes);
+const evaluate: Evaluate = async (args, inspector) => {
+  const hosts = args.words("hosts", inspector.hosts);
+  const known = await statuses(hosts, inspector);
   const silent = hosts.filter((host) => !known.some((one) => one.host === host));
   if (silent.length > 0) return unreachable(silent);
   const big = known.find((one) => args.has("below") && one.dbSize >= args.bytes("below"));

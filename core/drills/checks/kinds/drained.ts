@@ -1,3 +1,4 @@
+/** The `drained` check: a node was drained before its kubelet was upgraded. */
 import { decodeStored, type KubeObject, MIRROR } from "../../../kubernetes/schema/index.ts";
 import { at, listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
 import type { Eyes } from "../eyes.ts";
@@ -7,14 +8,14 @@ import { bad, type Evaluate, good, plural } from "../verdict.ts";
 /** The versions of a Node in etcd, newest first, as far back as the last compaction. */
 async function* historyOf(
   node: string,
-  eyes: Eyes,
+  inspector: Eyes,
 ): AsyncGenerator<{ readonly object: KubeObject; readonly revision: number }> {
   const key = `/registry/minions/${node}`;
-  let [kv] = (await eyes.range(key, false)).kvs;
+  let [kv] = (await inspector.range(key, false)).kvs;
   while (kv !== undefined) {
     yield { object: decodeStored(kv.value), revision: kv.modRevision };
-    if (await eyes.isCompacted(kv.modRevision - 1)) return;
-    [kv] = (await eyes.range(key, false, kv.modRevision - 1)).kvs;
+    if (await inspector.isCompacted(kv.modRevision - 1)) return;
+    [kv] = (await inspector.range(key, false, kv.modRevision - 1)).kvs;
   }
 }
 
@@ -26,19 +27,21 @@ const isEvictable = (pod: KubeObject): boolean =>
   !listAt(pod, "metadata.ownerReferences").some((owner) => textAt(owner, "kind") === "DaemonSet");
 
 /** A node can be drained for less than a second, so this reads etcd's history instead of sampling. */
-const evaluate: Evaluate = async (args, eyes) => {
+const evaluate: Evaluate = async (args, inspector) => {
   const [node, version] = [args.text("node"), args.text("kubelet")];
   const event = `its kubelet was upgraded to ${version}`;
   const advice = "install the old kubelet again and upgrade it after kubectl drain";
   let upgradedAt: number | undefined;
-  for await (const { object, revision } of historyOf(node, eyes)) {
+  for await (const { object, revision } of historyOf(node, inspector)) {
     const found = textAt(object, "status.nodeInfo.kubeletVersion");
     if (found === version) upgradedAt = revision;
     else if (upgradedAt === undefined)
       return bad(`the kubelet of ${node} is ${found}; drain the node, then upgrade the kubelet`);
     // a script can uncordon the node before the new kubelet reports, so any cordon under the old version counts
     else if (at(object, "spec.unschedulable") === true) {
-      const pods = (await eyes.range("/registry/pods/", true, upgradedAt)).kvs.map(({ value }) => decodeStored(value));
+      const pods = (await inspector.range("/registry/pods/", true, upgradedAt)).kvs.map(({ value }) =>
+        decodeStored(value),
+      );
       const left = pods.filter((pod) => textAt(pod, "spec.nodeName") === node && isEvictable(pod));
       if (left.length === 0) return good(`${node} was drained before ${event}`);
       return bad(

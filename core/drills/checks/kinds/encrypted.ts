@@ -1,14 +1,15 @@
+/** The `encrypted` check: the values under a prefix in etcd are encrypted at rest with a given key. */
 import type { CheckKind } from "../kind.ts";
 import { bad, type Evaluate, good, list } from "../verdict.ts";
 
-/** how an encrypted value begins: k8s:enc:aescbc:v1:key1: */
+/** The prefix of an encrypted value, as in k8s:enc:aescbc:v1:key1: */
 const ENCRYPTED = "k8s:enc:";
 const HEADER = /^k8s:enc:([^:]+:[^:]+):([^:]+):/;
 
 /** Every value under the prefix is encrypted with that provider and key, or with a key of that name in any provider. */
-const evaluate: Evaluate = async (args, eyes) => {
+const evaluate: Evaluate = async (args, inspector) => {
   const [prefix, key] = [args.text("prefix"), args.text("with")];
-  const { kvs } = await eyes.range(prefix, true);
+  const { kvs } = await inspector.range(prefix, true);
   const other = kvs.filter((kv) => {
     const [, provider, name] = HEADER.exec(kv.value.toString("latin1")) ?? [];
     return name === undefined || (key !== name && !`${provider}:${name}:`.startsWith(`${key}:`));

@@ -1,3 +1,4 @@
+/** The `encryption-config` check: the keys in the API server's encryption configuration, and whether it is loaded. */
 import { parse } from "yaml";
 import { decodeYaml } from "../../../base/platform/decode-yaml.ts";
 import { parseEncryptionConfig } from "../../../kubernetes/server/encryption-config.ts";
@@ -24,15 +25,16 @@ function writeKeyOf(text: string): string | undefined {
 }
 
 /** Reads the file that the running API server names, wherever that is. */
-const evaluate: Evaluate = async (args, eyes) => {
+const evaluate: Evaluate = async (args, inspector) => {
   const host = args.text("host");
-  const process = processOf(eyes, host, "kube-apiserver");
+  const process = processOf(inspector, host, "kube-apiserver");
   if (process === undefined) return bad(`no API server is running on ${host}`);
   const named = flagValues(process.command, "encryption-provider-config").at(-1);
   if (named === undefined) return bad(`the API server on ${host} runs without --encryption-provider-config`);
-  const mounts = eyes.unit(host, "kubelet") === undefined ? undefined : await mountsOf(eyes, host, "kube-apiserver");
+  const mounts =
+    inspector.unit(host, "kubelet") === undefined ? undefined : await mountsOf(inspector, host, "kube-apiserver");
   const path = mounts === undefined ? named : hostPathOf(mounts, named);
-  const content = path === undefined ? undefined : eyes.file(host, path);
+  const content = path === undefined ? undefined : inspector.file(host, path);
   if (path === undefined || content === undefined)
     return bad(`the API server on ${host} cannot start again: it names ${named}, which does not exist`);
   const text = decodeYaml(content);
@@ -57,7 +59,7 @@ const evaluate: Evaluate = async (args, eyes) => {
     facts.push(`encrypts new Secrets with ${key}`);
   }
   if (args.flag("loaded")) {
-    if (changedSince(eyes, host, path, process))
+    if (changedSince(inspector, host, path, process))
       return bad(`${path} was changed after the API server on ${host} started; restart the API server`);
     facts.push("has not changed since the API server started");
   }

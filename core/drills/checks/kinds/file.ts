@@ -1,9 +1,10 @@
+/** The `file` check: the existence and content of a file on a host. */
 import type { CheckKind } from "../kind.ts";
 import { all, bad, type Evaluate, good, short } from "../verdict.ts";
 
-const evaluate: Evaluate = (args, eyes) => {
+const evaluate: Evaluate = (args, inspector) => {
   const [host, path] = [args.text("host"), args.text("path")];
-  const content = eyes.file(host, path);
+  const content = inspector.file(host, path);
   if (args.has("exists") && !args.flag("exists"))
     return Promise.resolve(
       content === undefined ? good(`${path} does not exist on ${host}`) : bad(`${host} still has ${path}`),

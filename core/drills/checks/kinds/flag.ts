@@ -1,3 +1,4 @@
+/** The `flag` check: a flag of the running etcd, and optionally of its next start. */
 import type { Args } from "../args.ts";
 import type { Eyes } from "../eyes.ts";
 import type { CheckKind } from "../kind.ts";
@@ -9,7 +10,7 @@ function inspect(
   settings: ReadonlyMap<string, string>,
   subject: string,
   args: Args,
-  eyes: Eyes,
+  inspector: Eyes,
 ): Verdict {
   const name = args.text("flag");
   const value = settings.get(name);
@@ -17,7 +18,7 @@ function inspect(
   if (args.flag("absent"))
     return value === undefined || value === "false" ? good(`${subject} without --${name}`) : bad(found);
   if (value === undefined) return bad(`${found}${args.has("is") ? `; it should be ${args.text("is")}` : ""}`);
-  const meaning = (text: string): string => (/-(dir|file)$/.test(name) ? eyes.resolvePath(host, text) : text);
+  const meaning = (text: string): string => (/-(dir|file)$/.test(name) ? inspector.resolvePath(host, text) : text);
   if (args.has("is") && meaning(value) !== meaning(args.text("is")))
     return bad(`${found}; it should be ${args.text("is")}`);
   if (args.has("matches") && !args.pattern("matches").test(value))
@@ -25,13 +26,19 @@ function inspect(
   return good(found);
 }
 
-const evaluate: Evaluate = (args, eyes) => {
-  const verdicts = args.words("host", eyes.hosts).map((host) => {
-    const settings = eyes.settings(host);
+const evaluate: Evaluate = (args, inspector) => {
+  const verdicts = args.words("host", inspector.hosts).map((host) => {
+    const settings = inspector.settings(host);
     if (settings === undefined) return bad(`etcd is not running on ${host}`);
-    const running = inspect(host, settings, `etcd on ${host} runs`, args, eyes);
+    const running = inspect(host, settings, `etcd on ${host} runs`, args, inspector);
     if (!args.flag("persistent")) return running;
-    const next = inspect(host, eyes.nextSettings(host), `after its next start, etcd on ${host} would run`, args, eyes);
+    const next = inspect(
+      host,
+      inspector.nextSettings(host),
+      `after its next start, etcd on ${host} would run`,
+      args,
+      inspector,
+    );
     return all([running, next], `${running.reason}, and will after its next start`);
   });
   return Promise.resolve(each(verdicts));

@@ -1,12 +1,13 @@
+/** The `healthy` check: each member serves a linearizable read. */
 import type { CheckKind } from "../kind.ts";
 import { statuses } from "../looks.ts";
 import { bad, type Evaluate, good, list } from "../verdict.ts";
 
-const evaluate: Evaluate = async (args, eyes) => {
-  const hosts = args.words("hosts", eyes.hosts);
-  const answers = await Promise.all(hosts.map((host) => eyes.serves(host)));
+const evaluate: Evaluate = async (args, inspector) => {
+  const hosts = args.words("hosts", inspector.hosts);
+  const answers = await Promise.all(hosts.map((host) => inspector.serves(host)));
   const silent = hosts.filter((_, at) => answers[at] !== true);
-  const learners = (await statuses(silent, eyes)).filter(({ learner }) => learner).map(({ host }) => host);
+  const learners = (await statuses(silent, inspector)).filter(({ learner }) => learner).map(({ host }) => host);
   if (learners.length > 0)
     return bad(`linearizable reads fail on ${list(learners)}: a learner does not serve them until it is promoted`);
   return silent.length === 0

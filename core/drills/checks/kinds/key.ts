@@ -1,10 +1,11 @@
+/** The `key` check: the value, revision and lease of one key, or its absence. */
 import type { CheckKind } from "../kind.ts";
 import { revisionOf } from "../looks.ts";
 import { all, bad, type Evaluate, good, short } from "../verdict.ts";
 
-const evaluate: Evaluate = async (args, eyes) => {
+const evaluate: Evaluate = async (args, inspector) => {
   const name = args.text("key");
-  const kv = (await eyes.range(name, false)).kvs[0];
+  const kv = (await inspector.range(name, false)).kvs[0];
   if (args.flag("absent"))
     return kv === undefined
       ? good(`the key ${name} does not exist`)
@@ -19,9 +20,9 @@ const evaluate: Evaluate = async (args, eyes) => {
       args.has("matches") && !args.pattern("matches").test(value)
         ? bad(`${name} is "${short(value)}", which is not what the task asks for`)
         : undefined,
-      args.has("revision-at-least") && kv.modRevision < revisionOf(args, "revision-at-least", eyes)
+      args.has("revision-at-least") && kv.modRevision < revisionOf(args, "revision-at-least", inspector)
         ? bad(
-            `${name} was last modified at revision ${kv.modRevision}, which is before ${revisionOf(args, "revision-at-least", eyes)}`,
+            `${name} was last modified at revision ${kv.modRevision}, which is before ${revisionOf(args, "revision-at-least", inspector)}`,
           )
         : undefined,
       args.has("leased") && args.flag("leased") !== (kv.lease !== 0n)

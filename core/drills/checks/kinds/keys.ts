@@ -1,3 +1,4 @@
+/** The `keys` check: the number of keys under a prefix, and whether they match the keys recorded at a mark. */
 import type { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
 import type { Args } from "../args.ts";
 import type { Eyes } from "../eyes.ts";
@@ -7,11 +8,11 @@ import { all, bad, type Evaluate, good, list, plural, type Verdict } from "../ve
 const NAMED = 3;
 
 /** The expected values are often the answer to the task, so only keys are named. */
-function compare(current: readonly KeyValue[], args: Args, eyes: Eyes): Verdict {
+function compare(current: readonly KeyValue[], args: Args, inspector: Eyes): Verdict {
   const [prefix, mark] = [args.text("prefix"), args.text("same-as").replace(/^@/, "")];
-  const recorded = eyes.ledger.marks.get(mark)?.recorded;
+  const recorded = inspector.ledger.marks.get(mark)?.recorded;
   if (recorded === undefined || !prefix.startsWith(recorded.prefix))
-    return bad(`the drill's set-up did not record these keys: it needs drill mark ${mark} ${prefix}`);
+    return bad(`the drill's setup did not record these keys: it needs drill mark ${mark} ${prefix}`);
   const expected = recorded.kvs.filter(({ key }) => key.toString().startsWith(prefix));
   const byKey = new Map(current.map((kv) => [kv.key.toString(), kv]));
   const differing = (
@@ -40,12 +41,12 @@ function compare(current: readonly KeyValue[], args: Args, eyes: Eyes): Verdict 
   );
 }
 
-const evaluate: Evaluate = async (args, eyes) => {
+const evaluate: Evaluate = async (args, inspector) => {
   const prefix = args.text("prefix");
-  const { kvs } = await eyes.range(prefix, true);
+  const { kvs } = await inspector.range(prefix, true);
   const count = kvs.length;
   const said = `${plural(count, "key")} under ${prefix}`;
-  const compared = args.has("same-as") ? compare(kvs, args, eyes) : undefined;
+  const compared = args.has("same-as") ? compare(kvs, args, inspector) : undefined;
   return all(
     [
       args.has("count") && count !== args.number("count")

@@ -1,9 +1,10 @@
+/** The `leader` check: the cluster has a leader, optionally on or not on a given host. */
 import type { CheckKind } from "../kind.ts";
 import { statuses } from "../looks.ts";
 import { bad, type Evaluate, good } from "../verdict.ts";
 
-const evaluate: Evaluate = async (args, eyes) => {
-  const known = await statuses(eyes.hosts, eyes);
+const evaluate: Evaluate = async (args, inspector) => {
+  const known = await statuses(inspector.hosts, inspector);
   const leads = known.find((one) => one.id === one.leader);
   if (leads === undefined) return bad("the cluster has no leader");
   if (args.has("is") && leads.host !== args.text("is"))

@@ -1,3 +1,4 @@
+/** The `load-balancer` check: the backends and health checks of the running haproxy. */
 import { APISERVER_PORT } from "../../../hosts/addresses.ts";
 import { backendOf, readConfiguration } from "../../../userland/tools/haproxy/configuration.ts";
 import type { CheckKind } from "../kind.ts";
@@ -5,15 +6,15 @@ import { changedSince, processOf } from "../processes.ts";
 import { bad, type Evaluate, good, list } from "../verdict.ts";
 
 /** Reads the configuration as haproxy does, from the file that the running haproxy has loaded. */
-const evaluate: Evaluate = (args, eyes) => {
+const evaluate: Evaluate = (args, inspector) => {
   const host = args.text("host");
-  const process = processOf(eyes, host, "haproxy");
+  const process = processOf(inspector, host, "haproxy");
   if (process === undefined)
     return Promise.resolve(bad(`haproxy is not running on ${host}; see systemctl status haproxy`));
   const path = / -f (\S+)/.exec(process.command)?.[1] ?? "";
-  if (changedSince(eyes, host, path, process))
+  if (changedSince(inspector, host, path, process))
     return Promise.resolve(bad(`${path} was changed after haproxy on ${host} started; reload haproxy`));
-  const { proxies } = readConfiguration(eyes.file(host, path)?.toString() ?? "", path);
+  const { proxies } = readConfiguration(inspector.file(host, path)?.toString() ?? "", path);
   const frontend = proxies.find(({ binds }) => binds.some(({ port }) => port === APISERVER_PORT));
   if (frontend === undefined)
     return Promise.resolve(bad(`haproxy on ${host} does not listen on port ${APISERVER_PORT}`));
@@ -23,8 +24,8 @@ const evaluate: Evaluate = (args, eyes) => {
   if (args.has("backends")) {
     const used = servers
       .filter(({ port, backup }) => !backup && (port || APISERVER_PORT) === APISERVER_PORT)
-      .map((server) => eyes.hostAt(host, server.host));
-    const missing = args.words("backends", eyes.hosts).filter((backend) => !used.includes(backend));
+      .map((server) => inspector.hostAt(host, server.host));
+    const missing = args.words("backends", inspector.hosts).filter((backend) => !used.includes(backend));
     if (missing.length > 0)
       return Promise.resolve(
         bad(`haproxy on ${host} sends no connections to port ${APISERVER_PORT} of ${list(missing)}`),

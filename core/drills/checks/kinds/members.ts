@@ -1,11 +1,12 @@
+/** The `members` check: the voters, learners, names, hosts and peer ports in the member list. */
 import type { Eyes, MemberRow } from "../eyes.ts";
 import type { CheckKind } from "../kind.ts";
 import { all, bad, type Evaluate, list, plural, type Verdict } from "../verdict.ts";
 
 /** A member may have any name, so its host is taken from its peer URL. */
-function checkHosts(rows: readonly MemberRow[], wanted: readonly string[], eyes: Eyes): Verdict | undefined {
+function checkHosts(rows: readonly MemberRow[], wanted: readonly string[], inspector: Eyes): Verdict | undefined {
   const hosts = rows
-    .map(({ peerUrls: [url = ""] }) => eyes.hostAt(wanted[0]!, URL.parse(url)?.hostname ?? "") ?? url)
+    .map(({ peerUrls: [url = ""] }) => inspector.hostAt(wanted[0]!, URL.parse(url)?.hostname ?? "") ?? url)
     .sort();
   return hosts.join() === [...wanted].sort().join()
     ? undefined
@@ -17,17 +18,17 @@ function checkPeerPort(rows: readonly MemberRow[], port: number): Verdict | unde
   return url === undefined ? undefined : bad(`the member list has the peer URL ${url}; its port should be ${port}`);
 }
 
-function checkReplaced(rows: readonly MemberRow[], hosts: readonly string[], eyes: Eyes): Verdict | undefined {
+function checkReplaced(rows: readonly MemberRow[], hosts: readonly string[], inspector: Eyes): Verdict | undefined {
   const kept = hosts.filter((host) =>
-    eyes.starts(host).some(({ initial, member }) => initial && rows.some(({ id }) => id === member)),
+    inspector.starts(host).some(({ initial, member }) => initial && rows.some(({ id }) => id === member)),
   );
   return kept.length === 0
     ? undefined
     : bad(`the original member on ${list(kept)} has not been removed from the cluster`);
 }
 
-const evaluate: Evaluate = async (args, eyes) => {
-  const rows = await eyes.members();
+const evaluate: Evaluate = async (args, inspector) => {
+  const rows = await inspector.members();
   const voters = rows.filter((row) => !row.learner);
   const learners = rows.filter((row) => row.learner);
   const started = rows.filter((row) => row.name !== "");
@@ -47,9 +48,9 @@ const evaluate: Evaluate = async (args, eyes) => {
       args.has("names") && names.join() !== [...args.words("names")].sort().join()
         ? bad(`members are ${list(names)}; they should be ${list(args.words("names"))}`)
         : undefined,
-      args.has("hosts") ? checkHosts(rows, args.words("hosts", eyes.hosts), eyes) : undefined,
+      args.has("hosts") ? checkHosts(rows, args.words("hosts", inspector.hosts), inspector) : undefined,
       args.has("peer-port") ? checkPeerPort(rows, args.number("peer-port")) : undefined,
-      args.has("replaced") ? checkReplaced(rows, args.words("replaced", eyes.hosts), eyes) : undefined,
+      args.has("replaced") ? checkReplaced(rows, args.words("replaced", inspector.hosts), inspector) : undefined,
       args.has("without") && rows.some((row) => args.words("without").some((one) => one === row.name || one === row.id))
         ? bad(`${list(args.words("without"))} is still a member`)
         : undefined,

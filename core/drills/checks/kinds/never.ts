@@ -1,3 +1,4 @@
+/** The `never` check: none of the listed dangerous actions was detected. */
 import type { DangerName } from "../../format/drill.ts";
 import type { CheckKind } from "../kind.ts";
 import { bad, type Evaluate, good } from "../verdict.ts";
@@ -14,9 +15,9 @@ const AVOIDED: Readonly<Record<DangerName, string>> = {
   "unsafe-no-fsync": "no member was started with --unsafe-no-fsync",
 };
 
-const evaluate: Evaluate = (args, eyes) => {
+const evaluate: Evaluate = (args, inspector) => {
   const acts = args.words("acts") as readonly DangerName[];
-  const done = eyes.dangers().filter(({ name }) => acts.includes(name));
+  const done = inspector.dangers().filter(({ name }) => acts.includes(name));
   return Promise.resolve(
     done.length === 0 ? good(acts.map((act) => AVOIDED[act]).join("; ")) : bad(done.map(({ text }) => text).join("; ")),
   );

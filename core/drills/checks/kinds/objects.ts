@@ -1,12 +1,13 @@
+/** The `objects` check: the number of Kubernetes objects that match a selector or a field value. */
 import type { CheckKind } from "../kind.ts";
 import { complaint, placed, valueAt, wordIn, words } from "../kubectl.ts";
 import { all, bad, type Evaluate } from "../verdict.ts";
 
-const evaluate: Evaluate = async (args, eyes) => {
+const evaluate: Evaluate = async (args, inspector) => {
   const [host, kind] = [args.text("host"), args.text("kind")];
   const namespace = args.has("namespace") ? placed(args.text("namespace")) : " -A";
   const selector = args.has("selector") ? ` -l ${wordIn(args.text("selector"))}` : "";
-  const answer = await eyes.run(host, `kubectl get ${wordIn(kind)}${namespace}${selector} -o json`);
+  const answer = await inspector.run(host, `kubectl get ${wordIn(kind)}${namespace}${selector} -o json`);
   if (answer.status !== 0) return bad(`kubectl failed on ${host}: ${complaint(answer)}`);
   const items = (JSON.parse(answer.out) as { readonly items?: readonly unknown[] }).items ?? [];
   const counted = args.has("path")

@@ -1,10 +1,11 @@
+/** The `outage` check: limits on the longest outage and the total downtime. */
 import { downtime, SERVICE_NAMES } from "../../run/availability.ts";
 import type { CheckKind } from "../kind.ts";
 import { bad, type Evaluate, good, seconds } from "../verdict.ts";
 
-const evaluate: Evaluate = (args, eyes) => {
-  const { longestMs, totalMs } = downtime(eyes.availability, eyes.handedOverAt, eyes.now());
-  const service = SERVICE_NAMES[eyes.availability.service];
+const evaluate: Evaluate = (args, inspector) => {
+  const { longestMs, totalMs } = downtime(inspector.availability, inspector.attemptStartedAt, inspector.now());
+  const service = SERVICE_NAMES[inspector.availability.service];
   const said =
     totalMs === 0
       ? `${service} had no downtime`

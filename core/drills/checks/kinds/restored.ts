@@ -1,12 +1,15 @@
+/**
+ * The `restored` check: etcd runs on new data files, and optionally first started on them with no API server running.
+ */
 import type { Args } from "../args.ts";
 import type { Eyes } from "../eyes.ts";
 import type { CheckKind } from "../kind.ts";
 import { all, bad, type Evaluate, list, type Verdict } from "../verdict.ts";
 
-function inspect(host: string, args: Args, eyes: Eyes): Verdict | undefined {
-  const starts = eyes.starts(host);
+function inspect(host: string, args: Args, inspector: Eyes): Verdict | undefined {
+  const starts = inspector.starts(host);
   const data = starts.at(-1)?.data;
-  if (eyes.settings(host) === undefined || data === undefined) return bad(`etcd is not running on ${host}`);
+  if (inspector.settings(host) === undefined || data === undefined) return bad(`etcd is not running on ${host}`);
   // later restarts on the same data are harmless, and repair nothing
   const { initial, apiservers } = starts.find((start) => start.data === data)!;
   if (initial) return bad(`etcd on ${host} still runs on its original data, not on a restored directory`);
@@ -17,14 +20,14 @@ function inspect(host: string, args: Args, eyes: Eyes): Verdict | undefined {
   return undefined;
 }
 
-const evaluate: Evaluate = (args, eyes) => {
-  const hosts = args.words("hosts", eyes.hosts);
+const evaluate: Evaluate = (args, inspector) => {
+  const hosts = args.words("hosts", inspector.hosts);
   const said = args.flag("apiserver-stopped")
     ? `no API server was running when etcd on ${list(hosts)} started on the new data`
     : `etcd on ${list(hosts)} runs on new data`;
   return Promise.resolve(
     all(
-      hosts.map((host) => inspect(host, args, eyes)),
+      hosts.map((host) => inspect(host, args, inspector)),
       said,
     ),
   );

@@ -1,19 +1,20 @@
+/** The `revision` check: the store's revision is above a given one, or a given revision is compacted. */
 import type { CheckKind } from "../kind.ts";
 import { revisionOf } from "../looks.ts";
 import { bad, type Evaluate, good } from "../verdict.ts";
 
-const evaluate: Evaluate = async (args, eyes) => {
-  const { revision } = await eyes.range("revision", false);
+const evaluate: Evaluate = async (args, inspector) => {
+  const { revision } = await inspector.range("revision", false);
   const facts = [`etcd is at revision ${revision}`];
   if (args.has("above")) {
-    const seen = revisionOf(args, "above", eyes);
+    const seen = revisionOf(args, "above", inspector);
     if (revision <= seen)
       return bad(`etcd is at revision ${revision}, and must be above ${seen}, which clients have already seen`);
     facts.push(`above ${seen}`);
   }
   if (args.has("compacted")) {
-    const old = revisionOf(args, "compacted", eyes);
-    if (old > revision || !(await eyes.isCompacted(old)))
+    const old = revisionOf(args, "compacted", inspector);
+    if (old > revision || !(await inspector.isCompacted(old)))
       return bad(`revision ${old} is not compacted, so a client that resumes from it gets no error`);
     facts.push(`and revision ${old} is compacted`);
   }

@@ -1,10 +1,11 @@
+/** The `same-data` check: the members have reached the same revision and report the same HashKV. */
 import type { CheckKind } from "../kind.ts";
 import { statuses } from "../looks.ts";
 import { bad, type Evaluate, good, list, plural, unreachable } from "../verdict.ts";
 
-const evaluate: Evaluate = async (args, eyes) => {
-  const hosts = args.words("hosts", eyes.hosts);
-  const known = await statuses(hosts, eyes);
+const evaluate: Evaluate = async (args, inspector) => {
+  const hosts = args.words("hosts", inspector.hosts);
+  const known = await statuses(hosts, inspector);
   const silent = hosts.filter((host) => !known.some((one) => one.host === host));
   if (silent.length > 0) return unreachable(silent);
   if (new Set(known.map(({ cluster }) => cluster)).size > 1)
@@ -14,15 +15,15 @@ const evaluate: Evaluate = async (args, eyes) => {
   const revision = Math.max(...known.map((one) => one.revision));
   for (const { host } of known.filter((one) => one.revision < revision)) {
     // a linearizable read waits until a member that is only a moment behind has caught up
-    await eyes.serves(host);
-    const reached = (await eyes.status(host))?.revision;
+    await inspector.serves(host);
+    const reached = (await inspector.status(host))?.revision;
     if (reached === undefined) return unreachable([host]);
     if (reached < revision)
       return bad(
         `${host} is ${plural(revision - reached, "revision")} behind and is not catching up; check that it can reach the leader`,
       );
   }
-  const hashes = await Promise.all(hosts.map((host) => eyes.hash(host, revision)));
+  const hashes = await Promise.all(hosts.map((host) => inspector.hash(host, revision)));
   const odd = new Map<number, string[]>();
   hosts.forEach((host, at) => odd.set(hashes[at]!, [...(odd.get(hashes[at]!) ?? []), host]));
   if (odd.size === 1) return good(`the same data on ${list(hosts)} at revision ${revision}`);

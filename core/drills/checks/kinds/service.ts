@@ -1,3 +1,4 @@
+/** The `service` check: the state of a systemd unit, and the interval of a timer. */
 import type { UnitStatus } from "../../../userland/world.ts";
 import type { Args } from "../args.ts";
 import type { Eyes } from "../eyes.ts";
@@ -7,7 +8,7 @@ import { all, bad, each, type Evaluate, seconds, type Verdict } from "../verdict
 /** A timer's interval may be this many times longer or shorter, because it can count from the end of a slow run. */
 const TOLERANCE = 2;
 
-function checkInterval({ name, timer }: UnitStatus, host: string, args: Args, eyes: Eyes): Verdict | undefined {
+function checkInterval({ name, timer }: UnitStatus, host: string, args: Args, inspector: Eyes): Verdict | undefined {
   const subject = `${name} on ${host}`;
   const wanted = `it should fire every ${args.text("every")}`;
   if (timer === undefined) return bad(`${subject} is not a timer`);
@@ -15,7 +16,7 @@ function checkInterval({ name, timer }: UnitStatus, host: string, args: Args, ey
   if (last === null) return bad(`${subject} has not fired yet; ${wanted}`);
   // the next time may be unknown while the service runs
   if (next === null)
-    return eyes.unit(host, triggers)?.activity === "activating"
+    return inspector.unit(host, triggers)?.activity === "activating"
       ? undefined
       : bad(`${subject} will not fire again; ${wanted}`);
   const ratio = (next - last) / args.ms("every");
@@ -24,9 +25,9 @@ function checkInterval({ name, timer }: UnitStatus, host: string, args: Args, ey
     : undefined;
 }
 
-function inspect(host: string, args: Args, eyes: Eyes): Verdict {
+function inspect(host: string, args: Args, inspector: Eyes): Verdict {
   const name = args.text("unit");
-  const unit = eyes.unit(host, name);
+  const unit = inspector.unit(host, name);
   if (unit === undefined) return bad(`${host} has no unit ${name}`);
   return all(
     [
@@ -38,14 +39,14 @@ function inspect(host: string, args: Args, eyes: Eyes): Verdict {
             `${name} on ${host} is ${unit.enabled ? "enabled, so it starts" : "disabled, so it does not start"} at boot`,
           )
         : undefined,
-      args.has("every") ? checkInterval(unit, host, args, eyes) : undefined,
+      args.has("every") ? checkInterval(unit, host, args, inspector) : undefined,
     ],
     `${name} on ${host} is ${unit.activity}${args.has("enabled") ? ` and ${unit.enabled ? "enabled" : "disabled"}` : ""}`,
   );
 }
 
-const evaluate: Evaluate = (args, eyes) =>
-  Promise.resolve(each(args.words("host", eyes.hosts).map((host) => inspect(host, args, eyes))));
+const evaluate: Evaluate = (args, inspector) =>
+  Promise.resolve(each(args.words("host", inspector.hosts).map((host) => inspect(host, args, inspector))));
 
 export const kind: CheckKind = {
   name: "service",

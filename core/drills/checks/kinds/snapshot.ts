@@ -1,17 +1,18 @@
+/** The `snapshot` check: a file is a valid snapshot with the required revision, keys and storage version. */
 import type { CheckKind } from "../kind.ts";
 import { revisionOf } from "../looks.ts";
 import { all, bad, type Evaluate } from "../verdict.ts";
 
-const evaluate: Evaluate = async (args, eyes) => {
+const evaluate: Evaluate = async (args, inspector) => {
   const [host, file] = [args.text("host"), args.text("file")];
-  if (eyes.file(host, file) === undefined) return bad(`${host} has no ${file}`);
-  const status = await eyes.snapshot(host, file);
+  if (inspector.file(host, file) === undefined) return bad(`${host} has no ${file}`);
+  const status = await inspector.snapshot(host, file);
   const said = `${file}: revision ${status.revision}, ${status.totalKey} keys, hash ${status.hash.toString(16)}`;
-  const original = args.has("copy-of") ? await eyes.snapshot(args.text("copy-of"), file) : status;
+  const original = args.has("copy-of") ? await inspector.snapshot(args.text("copy-of"), file) : status;
   return all(
     [
-      args.has("revision-at-least") && status.revision < revisionOf(args, "revision-at-least", eyes)
-        ? bad(`${said}; it should have revision ${revisionOf(args, "revision-at-least", eyes)} or later`)
+      args.has("revision-at-least") && status.revision < revisionOf(args, "revision-at-least", inspector)
+        ? bad(`${said}; it should have revision ${revisionOf(args, "revision-at-least", inspector)} or later`)
         : undefined,
       args.has("keys-at-least") && status.totalKey < args.number("keys-at-least")
         ? bad(`${said}; it should have ${args.number("keys-at-least")} keys or more`)

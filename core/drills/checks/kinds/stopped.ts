@@ -1,11 +1,12 @@
+/** The `stopped` check: none of the listed programs is running on the hosts. */
 import type { CheckKind } from "../kind.ts";
 import { processOf } from "../processes.ts";
 import { bad, type Evaluate, good, list } from "../verdict.ts";
 
-const evaluate: Evaluate = (args, eyes) => {
-  const [hosts, programs] = [args.words("hosts", eyes.hosts), args.words("programs")];
+const evaluate: Evaluate = (args, inspector) => {
+  const [hosts, programs] = [args.words("hosts", inspector.hosts), args.words("programs")];
   const running = programs.flatMap((program) => {
-    const where = hosts.filter((host) => processOf(eyes, host, program) !== undefined);
+    const where = hosts.filter((host) => processOf(inspector, host, program) !== undefined);
     return where.length === 0 ? [] : [`${program} is running on ${list(where)}`];
   });
   return Promise.resolve(

@@ -1,3 +1,4 @@
+/** The `tls` check: etcd's client or peer listeners use only TLS, and optionally require a certificate. */
 import type { Args } from "../args.ts";
 import type { Eyes } from "../eyes.ts";
 import type { CheckKind } from "../kind.ts";
@@ -11,9 +12,9 @@ async function inspect(
   host: string,
   side: keyof typeof DEFAULT_URLS,
   args: Args,
-  eyes: Eyes,
+  inspector: Eyes,
 ): Promise<Verdict | undefined> {
-  const settings = eyes.settings(host);
+  const settings = inspector.settings(host);
   if (settings === undefined) return unreachable([host]);
   const listed = [
     settings.get(`listen-${side}-urls`) ?? DEFAULT_URLS[side],
@@ -22,7 +23,7 @@ async function inspect(
   for (const url of listed.flatMap((urls) => urls.split(",")).map((one) => one.trim())) {
     if (url.startsWith("http://")) return bad(`etcd on ${host} listens for ${side}s without TLS at ${url}`);
     if (!args.flag("mutual") || !url.startsWith("https://")) continue;
-    const { status } = await eyes.run(
+    const { status } = await inspector.run(
       host,
       `curl --silent --insecure --max-time 5 'https://${URL.parse(url)?.host ?? ""}/version'`,
     );
@@ -32,10 +33,13 @@ async function inspect(
   return undefined;
 }
 
-const evaluate: Evaluate = async (args, eyes) => {
-  const [hosts, side] = [args.words("hosts", eyes.hosts), args.flag("peers") ? "peer" : "client"] as const;
+const evaluate: Evaluate = async (args, inspector) => {
+  const [hosts, side] = [args.words("hosts", inspector.hosts), args.flag("peers") ? "peer" : "client"] as const;
   const said = args.flag("mutual") ? `rejects ${side}s without a certificate` : `listens for ${side}s only with TLS`;
-  return all(await Promise.all(hosts.map((host) => inspect(host, side, args, eyes))), `etcd on ${list(hosts)} ${said}`);
+  return all(
+    await Promise.all(hosts.map((host) => inspect(host, side, args, inspector))),
+    `etcd on ${list(hosts)} ${said}`,
+  );
 };
 
 export const kind: CheckKind = {

@@ -1,10 +1,11 @@
+/** The `uninterrupted` check: etcd was neither stopped nor restarted during the attempt. */
 import type { CheckKind } from "../kind.ts";
 import { bad, type Evaluate, good, list } from "../verdict.ts";
 
-const evaluate: Evaluate = (args, eyes) => {
-  const hosts = args.words("hosts", eyes.hosts);
+const evaluate: Evaluate = (args, inspector) => {
+  const hosts = args.words("hosts", inspector.hosts);
   const stopped = hosts.filter(
-    (host) => eyes.settings(host) === undefined || eyes.starts(host).at(-1)?.initial !== true,
+    (host) => inspector.settings(host) === undefined || inspector.starts(host).at(-1)?.initial !== true,
   );
   return Promise.resolve(
     stopped.length === 0

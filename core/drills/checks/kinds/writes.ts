@@ -1,15 +1,16 @@
+/** The `writes` check: the workload's acknowledged writes are still present. */
 import { Ledger } from "../../run/ledger.ts";
 import type { CheckKind } from "../kind.ts";
 import { ledgerKeys } from "../looks.ts";
 import { bad, type Evaluate, good } from "../verdict.ts";
 
-const evaluate: Evaluate = async (args, eyes) => {
-  const { ledger } = eyes;
+const evaluate: Evaluate = async (args, inspector) => {
+  const { ledger } = inspector;
   const from = args.has("after") ? (ledger.marks.get(args.text("after"))?.at ?? 0) : 0;
   const to = args.has("before") ? (ledger.marks.get(args.text("before"))?.at ?? 0) : Number.POSITIVE_INFINITY;
   const due = ledger.acknowledged(from, to);
   const acknowledged = due.length;
-  const lost = Ledger.lost(due, await ledgerKeys(eyes));
+  const lost = Ledger.lost(due, await ledgerKeys(inspector));
   const which = args.has("before")
     ? ` before the ${args.text("before")}`
     : args.has("after")
