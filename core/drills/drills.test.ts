@@ -298,7 +298,7 @@ describe("dangerous acts", () => {
     const one = [on("m1"), off("m2"), off("m3")];
     expect(told(observation(0, three), observation(1, one), observation(2, three))).toEqual([]);
     expect(told(observation(0, three), observation(1, one), observation(2, one))).toEqual(["quorum-lost"]);
-    // where there was none at the beginning, none was lost
+    // a cluster that had no quorum at the start cannot lose it
     expect(told(observation(0, one), observation(1, one), observation(2, one))).toEqual([]);
   });
   it("a data folder deleted under a running member, and the last copy of all", () => {
@@ -464,7 +464,7 @@ describe("the record of a learner", () => {
   });
 });
 
-/** Eyes that see what a test says. */
+/** A stub `ClusterInspector` with the given overrides. */
 function inspector(change: Partial<Eyes>): Eyes {
   const blind = (): never => {
     throw new Error("no member answers: no etcd runs");
