@@ -1,4 +1,7 @@
-/** The YAML of `etcd --config-file` as Go reads it (sigs.k8s.io/yaml, which is YAML 1.1): for etcd, and for a lab, which reads the file before it. */
+/**
+ * Parses the file of `etcd --config-file` as Go does (sigs.k8s.io/yaml, which is YAML 1.1). Used by etcd, and by the
+ * lab, which reads the file before it starts the member.
+ */
 import { isScalar, parseAllDocuments, Scalar, visit } from "yaml";
 import { yamlValue } from "../base/platform/yaml-value.ts";
 

@@ -1,4 +1,7 @@
-/** The address book of a lab's host, for the lab itself and for programs that it starts there: those find it in their environment. */
+/**
+ * The address book of a lab host. Used by the lab itself and by the programs that it starts on the host, which read it
+ * from their environment.
+ */
 import type { Address, HostAddressBook } from "../base/platform/address-book.ts";
 import { plainAddressBook } from "../base/platform/address-book.ts";
 import { fold } from "../base/platform/folded-addresses.ts";

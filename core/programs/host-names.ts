@@ -1,4 +1,4 @@
-/** Names on a host of a lab: those that the lab gives, and those that people have written into /etc/hosts. */
+/** Name resolution on a lab host: the names that the lab assigns, and those that users add to /etc/hosts. */
 import { isIP } from "node:net";
 import type { LabNames } from "../base/platform/address-book.ts";
 import { followLinks, placesBelow } from "../base/platform/node/follow-links.ts";

@@ -1,4 +1,4 @@
-/** Which addresses from etcd's data a host of a lab may connect to. */
+/** Decides which addresses found in etcd's data a lab host may connect to. */
 import type { Address, AddressBook } from "../base/platform/address-book.ts";
 import type { AddressRegister } from "../base/platform/node/address-register.ts";
 import type { StoredAddresses } from "../base/platform/stored-addresses.ts";

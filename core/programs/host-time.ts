@@ -1,4 +1,4 @@
-/** The time of day on the host where a program runs. Certificates and tokens are issued and validated by it. */
+/** The wall-clock time on a program's host, used to issue and validate certificates and tokens. */
 import type { ProgramIo } from "./program.ts";
 
 /** ms since 1970 */

@@ -1,4 +1,7 @@
-/** A host's /etc/hosts, where people name their members and load balancers. It is read for each question: a new line counts at once. */
+/**
+ * A host's /etc/hosts, where users name members and load balancers. It is read on every lookup, so changes take effect
+ * immediately.
+ */
 import { readFileSync, statSync } from "node:fs";
 
 export const HOSTS_FILE = "/etc/hosts";

@@ -1,4 +1,4 @@
-/** The surroundings of a program that runs as a process of its own. */
+/** Runs a program as a standalone Node.js process, with that process's arguments, streams, environment and signals. */
 import { spawn } from "node:child_process";
 import { constants } from "node:os";
 import { resolve } from "node:path";

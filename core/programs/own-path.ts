@@ -1,4 +1,4 @@
-/** A file of a host by its own name: a link is itself there, and not what it leads to. */
+/** Resolves a path on a host without following a symlink in its last component. */
 import { join, posix } from "node:path";
 import { storedName } from "../base/platform/node/file-names.ts";
 import type { ProgramIo } from "./program.ts";

@@ -1,4 +1,4 @@
-/** The way out to the lab that started this program as a process of its own. */
+/** The IPC channel to the lab that started this program as a child process. */
 import type { ClockWord, SignalWord } from "../base/probe/channel.ts";
 import { setProcessSkew } from "../base/platform/node/process-time.ts";
 

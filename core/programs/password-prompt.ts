@@ -1,4 +1,7 @@
-/** Asking for a password: without echo at a terminal, a line of stdin elsewhere (as etcdctl's library speakeasy does). */
+/**
+ * Prompts for a password: without echo on a terminal, otherwise by reading a line from stdin (like speakeasy, the
+ * library that etcdctl uses).
+ */
 import { Exit, ExitError } from "./cobra/command.ts";
 import type { ProgramIo } from "./program.ts";
 

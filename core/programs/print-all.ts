@@ -1,4 +1,7 @@
-/** Output as long as a database or a log: in parts, between which the lab goes on, and Ctrl-C and a reader that has left are heeded. */
+/**
+ * Prints large output, such as a database or WAL dump, in chunks. Between chunks it yields to the lab, and stops on
+ * Ctrl-C or a closed pipe.
+ */
 import type { ProgramIo } from "./program.ts";
 
 const PART_BYTES = 64 * 1024;

@@ -1,7 +1,7 @@
 /**
- * What a command line program is in this project: a function from argv, environment and standard streams to an exit code.
- * The same function runs as a program of its own (`dist/bin/etcdctl`) and inside a lab's shell, where the shell supplies
- * streams, paths and the host's address book.
+ * The type of a command-line program: a function from argv, environment and standard streams to an exit code. The same
+ * function runs as a standalone process (`dist/bin/etcdctl`) and inside a lab's shell, which supplies the streams, the
+ * paths and the host's address book.
  */
 import type { HostAddressBook } from "../base/platform/address-book.ts";
 

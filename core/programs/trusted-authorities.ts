@@ -1,4 +1,4 @@
-/** Whom programs of a host trust where nobody names an authority. */
+/** A host's system CA bundle, which programs trust when no CA is specified. */
 import type { ProgramIo } from "./program.ts";
 import { existsSync } from "../base/platform/permissions/fs.ts";
 

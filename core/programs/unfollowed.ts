@@ -1,4 +1,4 @@
-/** A name itself, where it is a link: `ProgramIo.path` gives what it leads to. */
+/** Resolves a path to the symlink itself if it names one; `ProgramIo.path` returns the link's target. */
 import { join, posix } from "node:path";
 import { storedName } from "../base/platform/node/file-names.ts";
 import type { ProgramIo } from "./program.ts";

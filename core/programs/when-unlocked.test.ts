@@ -1,4 +1,4 @@
-/** Tools that read a database which somebody has open wait as etcd's own do. */
+/** Tools that read a locked database wait for the lock, as etcd's own tools do. */
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** A program that needs a database which another one has waits for it, as etcd's own do, until somebody interrupts it. */
+/** Waits for another process to release a database lock, as etcd's own tools do, unless the program is interrupted. */
 import { nodeClock } from "../base/platform/node/clock.ts";
 import { untilUnlocked, type Waiting } from "../base/platform/until-unlocked.ts";
 import { ExitError } from "./cobra/command.ts";

@@ -1,4 +1,6 @@
-/** Why a look at a file has found nothing: behind a folder that is closed to the user it may well be there. */
+/**
+ * The error text for a file that was not found: it may exist in a directory that the user has no permission to search.
+ */
 import { statSync } from "../base/platform/permissions/fs.ts";
 import type { ProgramIo } from "./program.ts";
 

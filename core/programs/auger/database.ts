@@ -1,4 +1,4 @@
-/** auger extract, analyze and checksum: the keys of a member's database or of a snapshot, without a member. */
+/** auger extract, analyze and checksum: offline inspection of the keys in a member's database or a snapshot. */
 import type { Bucket } from "../../etcd/bbolt/bucket.ts";
 import { Database } from "../../etcd/bbolt/database.ts";
 import { isTombstone, mainOf } from "../../etcd/mvcc/revision.ts";

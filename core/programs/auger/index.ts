@@ -1,4 +1,6 @@
-/** auger: Kubernetes' objects as etcd has them, read and written by people. Its commands and flags are those of etcd-io/auger. */
+/**
+ * auger: decodes and encodes Kubernetes objects in their etcd storage format. Commands and flags follow etcd-io/auger.
+ */
 import { readFileSync } from "../../base/platform/permissions/fs.ts";
 import { unreadWords } from "../../base/platform/system-words.ts";
 import { encodeStored, readObject } from "../../kubernetes/schema/index.ts";
@@ -22,9 +24,9 @@ function flag(
   return { name: name!, ...(shorthand !== undefined && { shorthand }), kind, default: value, usage };
 }
 
-const output = flag("output o", "yaml or json", "string", "yaml");
-const database = flag("file f", "A member's database, or a snapshot");
-const revision = flag("revision r", "As it was then; 0: now", "int");
+const output = flag("output o", "Output format: yaml or json", "string", "yaml");
+const database = flag("file f", "Path to a member's database or a snapshot file");
+const revision = flag("revision r", "Read the keys as of this revision (0: latest)", "int");
 
 function contentOf(io: ProgramIo, file: string): Buffer {
   try {
@@ -83,14 +85,18 @@ function command(
 
 const tree: Command = {
   use: "auger",
-  short: "Reads and writes Kubernetes' objects as etcd has them",
+  short: "Decodes and encodes Kubernetes objects stored in etcd",
   wholeNames: true,
   commands: [
     {
       ...command(
         "decode",
-        "Prints a stored value as an object",
-        [output, flag("file f", "In place of the input"), flag("meta-only", "Only its type", "bool")],
+        "Decodes a stored value and prints the object",
+        [
+          output,
+          flag("file f", "Read from this file instead of stdin"),
+          flag("meta-only", "Print only the API version and kind", "bool"),
+        ],
         decode,
       ),
       example: "etcdctl get /registry/pods/default/web --print-value-only | auger decode",
@@ -98,30 +104,38 @@ const tree: Command = {
     {
       ...command(
         "encode",
-        "Writes an object as it is stored",
-        [flag("format f", "yaml or json", "string", "yaml"), flag("file", "In place of the input")],
+        "Encodes an object in its storage format",
+        [
+          flag("format f", "Input format: yaml or json", "string", "yaml"),
+          flag("file", "Read from this file instead of stdin"),
+        ],
         encode,
       ),
       example: "auger encode < pod.yaml | etcdctl put /registry/pods/default/web",
     },
     command(
       "extract",
-      "Prints an object of a database; without a key it lists the keys",
+      "Prints an object from a database file, or lists the keys if --key is not set",
       [
         database,
         output,
         revision,
-        flag("key k", "Also one that was deleted since the last compaction"),
-        flag("version v", "Of the key; default: its last"),
-        flag("list-versions", "Of the key", "bool"),
-        flag("raw", "The value as it is stored", "bool"),
-        flag("keys-by-prefix", "Lists only these"),
-        flag("fields", `What a list has: ${FIELD_NAMES.join(", ")}`, "string", "key"),
+        flag("key k", "Key to extract; keys deleted since the last compaction are found too"),
+        flag("version v", "Version of the key to extract (default: latest)"),
+        flag("list-versions", "List the versions of the key", "bool"),
+        flag("raw", "Print the stored value without decoding it", "bool"),
+        flag("keys-by-prefix", "List only keys with this prefix"),
+        flag("fields", `Fields to list for each key: ${FIELD_NAMES.join(", ")}`, "string", "key"),
       ],
       inDatabase(extract),
     ),
-    command("analyze", "Tells what takes the room in a database", [database], inDatabase(analyze)),
-    command("checksum", "Prints a sum of all keys and values", [database, revision], inDatabase(checksum)),
+    command(
+      "analyze",
+      "Reports which object types and objects use the most space in a database",
+      [database],
+      inDatabase(analyze),
+    ),
+    command("checksum", "Prints a checksum of all keys and values", [database, revision], inDatabase(checksum)),
   ],
 };
 

@@ -1,4 +1,4 @@
-/** A stored value as the object that it is. */
+/** Decodes a stored value into a Kubernetes object and formats it as YAML or JSON. */
 import { decodeStored, type KubeObject, unknownFields } from "../../kubernetes/schema/index.ts";
 import type { ProgramIo } from "../program.ts";
 import { Exit, ExitError } from "../cobra/command.ts";

@@ -1,4 +1,4 @@
-/** bbolt compact: a copy whose pages are full. */
+/** bbolt compact: copies a database into a new file with full pages. */
 import type { Bucket } from "../../etcd/bbolt/bucket.ts";
 import { Database } from "../../etcd/bbolt/database.ts";
 import { nodeDisk } from "../../base/platform/node/disk.ts";
@@ -51,11 +51,11 @@ async function copy(root: Bucket, target: Database, commitBytes: number, io: Pro
 
 export const compactCommand: Command = {
   use: "compact [options] -o <dst-bbolt-file> <src-bbolt-file>",
-  short: "Copies all keys into a new file without free pages; no revision is dropped",
+  short: "Copies all keys into a new file without free pages; keeps all revisions",
   flags: [
-    { name: "output", shorthand: "o", kind: "string", default: "", usage: "The new file" },
-    { name: "tx-max-size", kind: "int", default: "65536", usage: "Bytes in one commit" },
-    { name: "no-sync", kind: "bool", default: "false", usage: "Accepted; commits are synced all the same" },
+    { name: "output", shorthand: "o", kind: "string", default: "", usage: "Path of the new file" },
+    { name: "tx-max-size", kind: "int", default: "65536", usage: "Maximum bytes per transaction" },
+    { name: "no-sync", kind: "bool", default: "false", usage: "Accepted but ignored; commits are always synced" },
   ],
   required: ["output"],
   refuses: atLeast(1),

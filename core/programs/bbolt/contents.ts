@@ -1,4 +1,4 @@
-/** What is in a database, and whether it is sound. */
+/** bbolt commands that list a database's buckets, keys and values, and check its integrity. */
 import type { Bucket } from "../../etcd/bbolt/bucket.ts";
 import { problemsOf } from "../../etcd/bbolt/check.ts";
 import { atLeast, type Command, exactlyOne } from "../cobra/command.ts";
@@ -58,7 +58,7 @@ export const contentCommands: readonly Command[] = [
         name: "parse-format",
         kind: "string",
         default: "ascii-encoded",
-        usage: "How the key is written: ascii-encoded|hex",
+        usage: "Encoding of the key argument: ascii-encoded|hex",
       },
     ],
     refuses: atLeast(3),
@@ -73,19 +73,19 @@ export const contentCommands: readonly Command[] = [
   },
   {
     use: "inspect <bbolt-file>",
-    short: "Counts the keys of each bucket",
+    short: "Counts the keys in each bucket",
     refuses: exactlyOne,
     run: reading(({ root }, _flags, io) => io.stdout.write(`${JSON.stringify(structureOf("root", root), null, 4)}\n`)),
   },
   {
     use: "info <bbolt-file>",
-    short: "Prints the size of a page",
+    short: "Prints the page size",
     refuses: exactlyOne,
     run: reading(({ pageSize }, _flags, io) => io.stdout.write(`Page Size: ${pageSize}\n`)),
   },
   {
     use: "check <bbolt-file>",
-    short: "Checks that pages and keys are in order",
+    short: "Checks the integrity of pages and the order of keys",
     refuses: exactlyOne,
     run: reading((_transaction, flags, io, database) => {
       const problems = problemsOf(database).map((problem) => `${problem.replaceAll(database.path, flags.args[0]!)}\n`);

@@ -1,4 +1,4 @@
-/** Keys and values as text. */
+/** Formats keys and values as text, and parses them from arguments. */
 import { createHash } from "node:crypto";
 import type { FlagDefinition } from "../cobra/flags.ts";
 import { goQuote, isGoPrintable } from "../go/quote.ts";

@@ -1,4 +1,4 @@
-/** bbolt: the database under a member or in a snapshot, looked into and operated on, with the commands and words of bbolt 1.5's own tool. */
+/** bbolt: inspects and repairs a member's database or a snapshot. Commands and output follow the CLI of bbolt 1.5. */
 import { type Command, Exit, runCommand } from "../cobra/command.ts";
 import { completionCommand } from "../cobra/completion.ts";
 import { cobraHelp, cobraUsage } from "../cobra/usage.ts";
@@ -12,7 +12,7 @@ import { surgeryCommand } from "./surgery.ts";
 
 const tree: Command = {
   use: "bbolt",
-  short: "Looks into a bbolt database, such as a member's or a snapshot",
+  short: "Inspects a bbolt file, such as a member's database or a snapshot",
   wholeNames: true,
   commands: [
     ...contentCommands,

@@ -1,4 +1,4 @@
-/** A database's file as numbered pages, without a lock and without its trees: for files that do not open any more. */
+/** Raw page access to a database file, without locking it or reading its B+trees. For files too damaged to open. */
 import { alignedBuffer } from "../../etcd/bbolt/bytes.ts";
 import { findMeta } from "../../etcd/bbolt/find-meta.ts";
 import type { Meta } from "../../etcd/bbolt/meta.ts";

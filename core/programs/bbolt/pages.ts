@@ -1,4 +1,4 @@
-/** bbolt pages and page: the file as it lies on the disk. */
+/** bbolt pages and page: print the on-disk page layout. */
 import { decodeBucketHeader } from "../../etcd/bbolt/bucket.ts";
 import type { Database } from "../../etcd/bbolt/database.ts";
 import { BboltError } from "../../etcd/bbolt/errors.ts";
@@ -107,7 +107,7 @@ function* pagesText(pages: PageFile, name: string, ids: readonly number[], forma
 export const pageCommands: readonly Command[] = [
   {
     use: "pages <bbolt-file>",
-    short: "Lists the pages, with their types and how many items they hold",
+    short: "Lists the pages with their types and item counts",
     refuses: exactlyOne,
     run: reading(async (_transaction, _flags, io, database) =>
       printAll(io, tableOf(database, await freePagesOf(database))),
@@ -115,8 +115,8 @@ export const pageCommands: readonly Command[] = [
   },
   {
     use: "page <bbolt-file> [pageid...]",
-    short: "Prints what is on a page",
-    flags: [{ name: "all", kind: "bool", default: "false", usage: "Every page" }, formatFlag("format-value")],
+    short: "Prints the contents of a page",
+    flags: [{ name: "all", kind: "bool", default: "false", usage: "Print all pages" }, formatFlag("format-value")],
     refuses: atLeast(1),
     run: onFile((path, flags, io) => {
       const [name, ...ids] = flags.args;

@@ -1,4 +1,4 @@
-/** How every command gets at its file, and tells what is wrong with it. */
+/** Opens the database file for a bbolt command and reports file errors. */
 import { Database } from "../../etcd/bbolt/database.ts";
 import { BboltError } from "../../etcd/bbolt/errors.ts";
 import type { Transaction } from "../../etcd/bbolt/transaction.ts";
@@ -15,7 +15,12 @@ export const failure = (message: string): ExitError => new ExitError(Exit.Error,
 
 /** A command that the real tool has. */
 export function notHere(name: string): Command {
-  return { use: name, short: "", hidden: true, run: () => Promise.reject(failure(`the lab's bbolt has no ${name}`)) };
+  return {
+    use: name,
+    short: "",
+    hidden: true,
+    run: () => Promise.reject(failure(`the lab's bbolt does not support ${name}`)),
+  };
 }
 
 /** What a command does with the file that is its first argument; `path` is the real one. */

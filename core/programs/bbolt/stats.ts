@@ -1,4 +1,4 @@
-/** bbolt stats: how many pages the buckets take, and how full those are. */
+/** bbolt stats: page counts and page utilization of buckets. */
 import { decodeBucketHeader } from "../../etcd/bbolt/bucket.ts";
 import { BUCKET_FLAG, DEEPEST_TREE, type Page, PAGE_HEADER_BYTES } from "../../etcd/bbolt/page.ts";
 import type { Transaction } from "../../etcd/bbolt/transaction.ts";
@@ -72,7 +72,7 @@ Bucket statistics
   }
 
   private tree(id: number, level: number): void {
-    if (level > DEEPEST_TREE) throw failure(`page ${id} leads back to itself`);
+    if (level > DEEPEST_TREE) throw failure(`page ${id} is part of a cycle`);
     const page = this.transaction.page(id);
     const kind = page.leaf ? this.leaf : this.branch;
     kind.pages++;
@@ -89,7 +89,7 @@ Bucket statistics
 
 export const statsCommand: Command = {
   use: "stats <bbolt-file>",
-  short: "Counts pages, keys and bytes: of all buckets, or of those that begin with a second argument",
+  short: "Prints page, key and byte counts for all buckets, or for those with the prefix given as the second argument",
   refuses: ({ length }) =>
     length === 1 || length === 2 ? undefined : `accepts between 1 and 2 arg(s), received ${length}`,
   run: reading((transaction, flags, io) => io.stdout.write(new Census(transaction, flags.args[1] ?? "").text())),

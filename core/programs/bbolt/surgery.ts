@@ -1,4 +1,7 @@
-/** bbolt surgery: the last resort for a damaged database. Each operation makes a changed copy, and leaves the file as it is. */
+/**
+ * bbolt surgery: last-resort repairs of a damaged database. Each operation writes a modified copy and leaves the
+ * original unchanged.
+ */
 import { Database } from "../../etcd/bbolt/database.ts";
 import { decodeMetaPage, encodeMetaPage, isBadMeta, type Meta } from "../../etcd/bbolt/meta.ts";
 import { pageTypeName, readPageHeader, writePageHeader } from "../../etcd/bbolt/page.ts";
@@ -29,7 +32,7 @@ function operation(
 ): Command {
   const definitions: FlagDefinition[] = [
     ...own,
-    { name: "output", kind: "string", default: "", usage: "The changed copy" },
+    { name: "output", kind: "string", default: "", usage: "Path of the modified copy" },
   ];
   return {
     use: `${name} <bbolt-file>`,
@@ -73,7 +76,7 @@ function soundMeta(pages: PageFile, id: number): Meta {
   return meta;
 }
 
-const revertMetaPage = operation("revert-meta-page", "Goes back to the commit before the last", [], (pages) => {
+const revertMetaPage = operation("revert-meta-page", "Reverts to the previous commit", [], (pages) => {
   // one that is damaged is the one to go
   const txids = [0, 1].map((id) => {
     const meta = decodeMetaPage(pages.read(id));
@@ -85,8 +88,8 @@ const revertMetaPage = operation("revert-meta-page", "Goes back to the commit be
 
 const copyPage = operation(
   "copy-page",
-  "Writes one page over another",
-  [pageFlag("from-page", "The page that is copied"), pageFlag("to-page", "The page that is written over")],
+  "Overwrites one page with another",
+  [pageFlag("from-page", "ID of the source page"), pageFlag("to-page", "ID of the page to overwrite")],
   (pages, flags) => {
     const [from, to] = [flags.int("from-page"), flags.int("to-page")];
     if (from === to) throw failure(`'--from-page' and '--to-page' have the same value: ${from}`);
@@ -101,8 +104,8 @@ const copyPage = operation(
 
 const clearPage = operation(
   "clear-page",
-  "Empties a page: its keys are lost",
-  [pageFlag("pageId", "A branch or a leaf")],
+  "Clears a page; its keys are lost",
+  [pageFlag("pageId", "ID of a branch or leaf page")],
   (pages, flags) => {
     const id = flags.int("pageId");
     if (id < 2) throw failure(`the pageId must be at least 2, but got ${id}`);
@@ -120,12 +123,12 @@ const clearPage = operation(
   },
 );
 
-const abandon = operation("abandon", "Forgets the stored freelist", [], (pages) => ({
+const abandon = operation("abandon", "Discards the stored freelist", [], (pages) => ({
   pages: [0, 1].map((id) => encodeMetaPage({ ...soundMeta(pages, id), freelist: undefined }, id)),
   said: "The freelist was abandoned in both meta pages.\nIt may cause some delay on next startup because bbolt needs to scan the whole db to reconstruct the free list.\n",
 }));
 
-const rebuild = operation("rebuild", "Stores a freelist of all pages that no bucket uses", [], ({ meta }) => {
+const rebuild = operation("rebuild", "Rebuilds the freelist from the pages that no bucket uses", [], ({ meta }) => {
   if (meta.freelist !== undefined)
     throw failure("the file already has freelist, please consider to abandon the freelist to forcibly rebuild it");
   return {
@@ -138,12 +141,12 @@ const rebuild = operation("rebuild", "Stores a freelist of all pages that no buc
 
 export const surgeryCommand: Command = {
   use: "surgery <subcommand>",
-  short: "Makes a copy of a damaged database in which pages are changed",
+  short: "Repairs pages of a damaged database, writing the result to a copy",
   commands: [
     revertMetaPage,
     copyPage,
     clearPage,
-    { use: "freelist <subcommand>", short: "Forgets or makes the list of free pages", commands: [abandon, rebuild] },
+    { use: "freelist <subcommand>", short: "Discards or rebuilds the freelist", commands: [abandon, rebuild] },
     ...["clear-page-elements", "meta"].map(notHere),
   ],
 };

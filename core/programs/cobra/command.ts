@@ -1,6 +1,6 @@
 /**
- * A tree of commands as cobra has it: sub-commands with prefix matching and aliases, flags inherited from parents,
- * suggestions for a misspelt command, and errors that come with the usage.
+ * A cobra-compatible command tree: subcommands with prefix matching and aliases, inherited flags, suggestions for
+ * misspelled commands, and usage text on errors.
  */
 import type { ProgramIo, ProgramOutput } from "../program.ts";
 import { type FlagDefinition, FlagError, FlagSet } from "./flags.ts";
@@ -155,7 +155,7 @@ function helpCommand(root: Command, options: RunOptions): Command {
   return {
     use: "help [command]",
     short: "Help about any command",
-    long: `Shows what a command does and which flags it takes: ${commandName(root)} help [path to command].`,
+    long: `Shows the description and flags of a command: ${commandName(root)} help [path to command].`,
     run(flags, io) {
       const { path, rest } = findCommand(root, flags.args);
       const unknown = flags.args.length > 0 && (path.length === 1 || rest.length > 0);

@@ -1,4 +1,6 @@
-/** `completion bash|zsh|fish|powershell`: a script that completes commands, sub-commands and flags from the command tree. */
+/**
+ * `completion bash|zsh|fish|powershell`: generates a completion script for the commands and flags of a command tree.
+ */
 import { type Command, Exit, commandName, exactlyOne } from "./command.ts";
 
 const SHELLS = ["bash", "zsh", "fish", "powershell"] as const;
@@ -109,9 +111,9 @@ export function completionCommand(root: () => Command): Command {
     get long() {
       const program = name();
       return (
-        `Writes a script that completes commands and flags as they are typed.\n\n` +
-        `bash, for this session or for all:\n  source <(${program} completion bash)\n  ${program} completion bash > /etc/bash_completion.d/${program}\n\n` +
-        `zsh, where completion is on (autoload -U compinit; compinit):\n  ${program} completion zsh > "\${fpath[1]}/_${program}"\n\n` +
+        `Prints a shell completion script for commands and flags.\n\n` +
+        `bash, for the current session or for all sessions:\n  source <(${program} completion bash)\n  ${program} completion bash > /etc/bash_completion.d/${program}\n\n` +
+        `zsh, with completion enabled (autoload -U compinit; compinit):\n  ${program} completion zsh > "\${fpath[1]}/_${program}"\n\n` +
         `fish:\n  ${program} completion fish > ~/.config/fish/completions/${program}.fish\n\n` +
         `PowerShell:\n  ${program} completion powershell | Out-String | Invoke-Expression`
       );

@@ -1,6 +1,6 @@
 /**
- * Command-line flags as pflag has them: `--name value`, `--name=value`, `-n value`, `-nvalue`, flags and arguments
- * interleaved until `--`, and pflag's error texts, which scripts and etcd's own tests match.
+ * pflag-compatible flag parsing: `--name value`, `--name=value`, `-n value`, `-nvalue`, with flags and arguments
+ * interleaved until `--`. Error messages are pflag's, because scripts and etcd's own tests match them.
  */
 import { addAll } from "../../base/platform/long-lists.ts";
 import { formatDuration, parseDuration } from "../go/duration.ts";

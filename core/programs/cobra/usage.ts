@@ -1,4 +1,4 @@
-/** The usage of a command as cobra lays it out by itself. */
+/** Formats a command's usage and help in cobra's default layout. */
 import { type Command, commandName, useLine } from "./command.ts";
 import { defaultText, type FlagDefinition } from "./flags.ts";
 

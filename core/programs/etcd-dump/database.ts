@@ -1,4 +1,7 @@
-/** etcd-dump-db: buckets and pairs of a member's database or of a snapshot, as etcd's tool of that name prints them (tools/etcd-dump-db). Only reads. */
+/**
+ * etcd-dump-db: prints the buckets and key-value pairs of a member's database or a snapshot (etcd tools/etcd-dump-db).
+ * Read-only.
+ */
 import { posix } from "node:path";
 import type { Bucket } from "../../etcd/bbolt/bucket.ts";
 import { Database } from "../../etcd/bbolt/database.ts";
@@ -111,14 +114,14 @@ const command = (
 
 const tree: Command = {
   use: "etcd-dump-db",
-  short: "Looks into a member's database, or a snapshot",
+  short: "Inspects a member's database or a snapshot",
   wholeNames: true,
   inherited: [
     {
       name: "timeout",
       kind: "duration",
       default: "10s",
-      usage: "How long to wait for a database that is in use; 0: for ever",
+      usage: "Time to wait for the database lock (0: no limit)",
     },
   ],
   commands: [
@@ -129,7 +132,7 @@ const tree: Command = {
     ),
     command(
       "iterate-bucket FILE [bucket name]",
-      "Prints the pairs of a bucket, the last one first",
+      "Prints the key-value pairs of a bucket in reverse order",
       (flags, io) => {
         const name = flags.changed("bucket") ? flags.string("bucket") : secondOf(flags);
         return reading(io, fileOf(flags, io), flags.durationMs("timeout"), (root) => {
@@ -139,22 +142,22 @@ const tree: Command = {
         });
       },
       [
-        { name: "limit", kind: "uint", default: "0", usage: "At most so many; 0: all" },
-        { name: "decode", kind: "bool", default: "false", usage: "Reads them as what they hold" },
+        { name: "limit", kind: "uint", default: "0", usage: "Maximum number of pairs to print (0: all)" },
+        { name: "decode", kind: "bool", default: "false", usage: "Decode keys and values" },
         // released with ours; etcd's has none
         { name: "bucket", kind: "string", default: "", usage: "", hidden: true },
       ],
     ),
     command(
       "scan-keys FILE [start revision]",
-      "Prints the keys of every page, also of a database that does not open",
+      "Scans all pages for keys; works on a database too damaged to open",
       (flags, io) => {
         const [from, name] = [secondOf(flags), fileOf(flags, io)];
         if (!/^[+-]?\d+$/.test(from)) throw fatal(`strconv.ParseInt: parsing ${goQuote(from)}: invalid syntax`);
         return PageFile.use(io.path(name), (pages) => printAll(io, scanned(pages, name, Number(from), io)));
       },
     ),
-    command("hash FILE", "Prints a sum of all buckets: the one that a member answers to Hash", (flags, io) => {
+    command("hash FILE", "Prints the hash of all buckets, as the Hash RPC returns it", (flags, io) => {
       const name = fileOf(flags, io);
       // it does not heed --timeout
       return reading(io, name, 0, (root) => io.stdout.write(`db path: ${name}\nHash: ${hashOf(root)}\n`));

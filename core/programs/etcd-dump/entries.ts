@@ -1,4 +1,4 @@
-/** What a write-ahead log holds, as lines: its entries by their kinds, or each record as it stands there. */
+/** Formats the contents of a WAL as lines: entries by type, or raw records. */
 import { recordTypes } from "../../etcd/wal/record.ts";
 import { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
 import { ConfChange, ConfChangeType, Entry, EntryType, HardState } from "../../base/proto/gen/raftpb.ts";

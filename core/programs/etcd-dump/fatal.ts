@@ -1,4 +1,4 @@
-/** How both tools end when something is wrong: a line of Go's log, and exit code 1. */
+/** Error handling for both dump tools: print a line in Go's log format and exit with code 1. */
 import { BboltError } from "../../etcd/bbolt/errors.ts";
 import { SnapError } from "../../etcd/snap/snap-error.ts";
 import { WalError } from "../../etcd/wal/wal-error.ts";

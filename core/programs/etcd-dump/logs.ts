@@ -1,6 +1,6 @@
 /**
- * etcd-dump-logs: the entries of a member's write-ahead log, as etcd 3.6's tool of that name prints them (tools/etcd-dump-logs), with the
- * -start-index and -end-index of 3.7's. Only reads, and takes no lock: the member may run.
+ * etcd-dump-logs: prints the entries of a member's WAL as in etcd 3.6 (tools/etcd-dump-logs), with -start-index and
+ * -end-index as in 3.7. It is read-only and takes no lock, so the member may be running.
  */
 import { idHex } from "../../base/proto/id-hex.ts";
 import { posix } from "node:path";
@@ -19,12 +19,15 @@ import { ending, failing, fatal, log } from "./fatal.ts";
 const ALL_TYPES = "Normal,ConfigChange";
 
 const FLAGS = new Map<string, readonly [kind: "uint" | "string" | "", usage: string]>([
-  ["end-index", ["uint", "The first index that is left out"]],
-  ["entry-type", ["string", `Only these, with commas: ${ENTRY_TYPES.join(", ")} (default "${ALL_TYPES}")`]],
-  ["raw", ["", "Every record, as it stands in the files"]],
-  ["start-index", ["uint", "The first index; without it, the one after the last snapshot"]],
-  ["start-snap", ["string", "The name of the .snap file to begin with"]],
-  ["wal-dir", ["string", "The log's folder, where it is not DATA-DIR/member/wal"]],
+  ["end-index", ["uint", "Index at which to stop (exclusive)"]],
+  [
+    "entry-type",
+    ["string", `Comma-separated entry types to print: ${ENTRY_TYPES.join(", ")} (default "${ALL_TYPES}")`],
+  ],
+  ["raw", ["", "Print every raw WAL record"]],
+  ["start-index", ["uint", "Index at which to start; defaults to the first index after the last snapshot"]],
+  ["start-snap", ["string", "Name of the .snap file to start from"]],
+  ["wal-dir", ["string", "WAL directory, if it is not DATA-DIR/member/wal"]],
 ]);
 
 const USAGE = `Usage of etcd-dump-logs:\n${[...FLAGS].map(([name, [kind, usage]]) => `${`  -${name} ${kind}`.trimEnd()}\n    \t${usage}\n`).join("")}`;

@@ -1,4 +1,4 @@
-/** Messages as etcd 3.6 prints them: protobuf's text format on one line, as gogo's String() writes it. */
+/** Formats messages as etcd 3.6 does: single-line protobuf text format, as produced by gogo's String(). */
 import type { Codec, FieldInfo } from "../../base/proto/wire.ts";
 
 export function messageText<T>(codec: Codec<T>, message: T): string {

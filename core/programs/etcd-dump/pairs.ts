@@ -1,4 +1,4 @@
-/** The pairs of etcd's buckets as lines: as they are, or read as what they hold. */
+/** Formats the key-value pairs of etcd's buckets as lines, raw or decoded. */
 import { isRevision, isTombstone, mainOf, subOf } from "../../etcd/mvcc/revision.ts";
 import { Permission, Role, User, UserAddOptions } from "../../base/proto/gen/authpb.ts";
 import { Lease } from "../../base/proto/gen/leasepb.ts";

@@ -1,4 +1,7 @@
-/** Every flag, config file key and feature gate changes what the member runs with, is refused by name, or causes a warning that names it. */
+/**
+ * Every flag, config file key and feature gate either changes the member's settings, is rejected by name, or causes a
+ * warning that names it.
+ */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** --feature-gates: NAME=BOOL, comma separated (pkg/featuregate), and the old flags that became gates. */
+/** Parses --feature-gates (comma-separated NAME=BOOL, pkg/featuregate) and the older flags that became gates. */
 import { BETA_GATES } from "../../etcd/server/options.ts";
 import { featureGates, gateFlags } from "./flag-table.ts";
 import { ValueError, parseBool } from "./values.ts";

@@ -1,4 +1,7 @@
-/** Command line parsing as Go's flag package does it: one dash or two, `-f=v` or `-f v`, booleans without a value. */
+/**
+ * Command-line parsing compatible with Go's flag package: one or two dashes, `-f=v` or `-f v`, booleans without a
+ * value.
+ */
 import { type FlagSpec, flagTable } from "./flag-table.ts";
 import { parseGates } from "./feature-gates.ts";
 import { ValueError, parseBool, durationFlagMs, parseInteger, parseUrls } from "./values.ts";
@@ -58,7 +61,7 @@ export function checkValue(spec: FlagSpec, value: string): void {
       oneOf(value, ["exit", "proxy"]);
       return;
     case "minor":
-      if (value !== "" && !isEtcdMinor(value)) throw new ValueError(`this program can be ${ETCD_MINORS.join(" or ")}`);
+      if (value !== "" && !isEtcdMinor(value)) throw new ValueError(`must be ${ETCD_MINORS.join(" or ")}`);
       return;
     case "v2-stage":
       for (const stage of value.split(",")) {

@@ -1,6 +1,7 @@
 /**
- * Every flag of etcd 3.7 and 3.6 (server/embed/config.go, server/etcdmain/config.go), those renamed from `experimental-*`, and
- * the few of 3.4 that old scripts still pass. The table is the one source for parsing, environment, config file and help.
+ * Every flag of etcd 3.7 and 3.6 (server/embed/config.go, server/etcdmain/config.go), their former `experimental-*`
+ * names, and a few 3.4 flags that old scripts still pass. This table is the single source for flag parsing, environment
+ * variables, the config file and help.
  */
 
 export type FlagKind =
@@ -41,29 +42,54 @@ export interface FlagSpec {
 type Row = readonly [name: string, kind: FlagKind, initial: string, help: string];
 
 const member: readonly Row[] = [
-  ["name", "string", "default", "Name of this member; unique in the cluster."],
-  ["data-dir", "string", "", "Folder of this member's data; empty means NAME.etcd."],
-  ["wal-dir", "string", "", "Folder of the write-ahead log, where it is not inside the data folder."],
-  ["snapshot-count", "uint", "10000", "Committed entries between two raft snapshots on disk."],
-  ["snapshot-catchup-entries", "uint", "5000", "Entries kept in memory behind a snapshot for slow followers."],
-  ["max-wals", "uint", "5", "WAL segments kept (0: all)."],
-  ["heartbeat-interval", "uint", "100", "Milliseconds between heartbeats."],
-  ["election-timeout", "uint", "1000", "Milliseconds without a leader before an election."],
-  ["initial-election-tick-advance", "bool", "true", "Shorten the first wait for an election."],
-  ["listen-peer-urls", "urls", "http://localhost:2380", "Where to listen for peers."],
-  ["listen-client-urls", "urls", "http://localhost:2379", "Where to listen for clients, gRPC and HTTP."],
-  ["listen-client-http-urls", "urls", "", "Where to listen for clients' HTTP; then the client URLs carry gRPC alone."],
-  ["quota-backend-bytes", "int", "0", "Size of the database above which NOSPACE is raised (0: 2 GiB, negative: none)."],
-  ["backend-batch-interval", "duration", "0s", "Longest time before the database commits a batch (0: 100ms)."],
-  ["backend-batch-limit", "int", "0", "Operations after which the database commits a batch (0: 10000)."],
-  ["max-txn-ops", "uint", "128", "Operations allowed in one transaction."],
-  ["max-request-bytes", "uint", "1572864", "Largest request taken."],
-  ["max-concurrent-streams", "uint32", "4294967295", "Streams that one client may have open."],
-  ["grpc-keepalive-min-time", "duration", "5s", "Shortest pause that a client must keep between pings."],
-  ["grpc-keepalive-interval", "duration", "2h0m0s", "Pause between pings to idle clients (0: none)."],
-  ["grpc-keepalive-timeout", "duration", "20s", "Wait for a ping's answer before the connection is closed."],
-  ["max-learners", "int", "1", "Learners allowed in the cluster."],
-  ["downgrade-check-time", "duration", "5s", "Pause between two checks of a running downgrade."],
+  ["name", "string", "default", "Name of this member; must be unique in the cluster."],
+  ["data-dir", "string", "", "Data directory of this member (empty: NAME.etcd)."],
+  [
+    "wal-dir",
+    "string",
+    "",
+    "Separate directory for the write-ahead log (WAL); by default it is inside the data directory.",
+  ],
+  ["snapshot-count", "uint", "10000", "Number of committed entries between Raft snapshots on disk."],
+  [
+    "snapshot-catchup-entries",
+    "uint",
+    "5000",
+    "Number of entries kept in memory after a snapshot so that slow followers can catch up.",
+  ],
+  ["max-wals", "uint", "5", "Number of WAL segments to keep (0: all)."],
+  ["heartbeat-interval", "uint", "100", "Interval between heartbeats, in milliseconds."],
+  [
+    "election-timeout",
+    "uint",
+    "1000",
+    "Milliseconds without contact from a leader before a member starts an election.",
+  ],
+  ["initial-election-tick-advance", "bool", "true", "Shorten the first election timeout after startup."],
+  ["listen-peer-urls", "urls", "http://localhost:2380", "URLs to listen on for peer connections."],
+  ["listen-client-urls", "urls", "http://localhost:2379", "URLs to listen on for client connections (gRPC and HTTP)."],
+  [
+    "listen-client-http-urls",
+    "urls",
+    "",
+    "URLs to listen on for HTTP clients; if set, --listen-client-urls serves only gRPC.",
+  ],
+  [
+    "quota-backend-bytes",
+    "int",
+    "0",
+    "Database size in bytes above which the NOSPACE alarm is raised (0: 2 GiB, negative: no quota).",
+  ],
+  ["backend-batch-interval", "duration", "0s", "Maximum time before the backend commits a batch (0: 100ms)."],
+  ["backend-batch-limit", "int", "0", "Maximum number of operations before the backend commits a batch (0: 10000)."],
+  ["max-txn-ops", "uint", "128", "Maximum number of operations in one transaction."],
+  ["max-request-bytes", "uint", "1572864", "Maximum size of a client request, in bytes."],
+  ["max-concurrent-streams", "uint32", "4294967295", "Maximum number of concurrent streams per client connection."],
+  ["grpc-keepalive-min-time", "duration", "5s", "Minimum interval allowed between a client's keepalive pings."],
+  ["grpc-keepalive-interval", "duration", "2h0m0s", "Interval between keepalive pings to idle clients (0: disabled)."],
+  ["grpc-keepalive-timeout", "duration", "20s", "Time to wait for a keepalive response before closing the connection."],
+  ["max-learners", "int", "1", "Maximum number of learners in the cluster."],
+  ["downgrade-check-time", "duration", "5s", "Interval between status checks during a downgrade."],
 ];
 
 const clustering: readonly Row[] = [
@@ -71,135 +97,175 @@ const clustering: readonly Row[] = [
     "initial-advertise-peer-urls",
     "urls",
     "http://localhost:2380",
-    "This member's peer URLs as the others shall know them.",
+    "Peer URLs that this member advertises to the other members.",
   ],
-  ["initial-cluster", "string", "default=http://localhost:2380", "First members: NAME=URL, comma separated."],
-  ["initial-cluster-state", "cluster-state", "new", '"new" for a new cluster, "existing" to join one.'],
-  ["initial-cluster-token", "string", "etcd-cluster", "Word that keeps the ids of two clusters apart."],
-  ["advertise-client-urls", "urls", "http://localhost:2379", "This member's client URLs as clients shall know them."],
-  ["strict-reconfig-check", "bool", "true", "Refuse membership changes that would cost the quorum."],
-  ["pre-vote", "bool", "true", "Ask for votes before raising the term."],
   [
-    "auto-compaction-retention",
+    "initial-cluster",
     "string",
-    "0",
-    "How much history automatic compaction keeps (0: no automatic compaction).",
+    "default=http://localhost:2380",
+    "Initial members of the cluster, as comma-separated NAME=URL pairs.",
   ],
+  ["initial-cluster-state", "cluster-state", "new", '"new" to bootstrap a cluster, "existing" to join one.'],
+  [
+    "initial-cluster-token",
+    "string",
+    "etcd-cluster",
+    "Token that makes the cluster ID and member IDs unique to this cluster.",
+  ],
+  ["advertise-client-urls", "urls", "http://localhost:2379", "Client URLs that this member advertises to clients."],
+  ["strict-reconfig-check", "bool", "true", "Reject membership changes that would lose quorum."],
+  ["pre-vote", "bool", "true", "Run a pre-vote before incrementing the term and starting an election."],
+  ["auto-compaction-retention", "string", "0", "Amount of history that automatic compaction retains (0: disabled)."],
   [
     "auto-compaction-mode",
     "string",
     "periodic",
-    'Unit of the retention: "periodic" (time, hours by default) or "revision".',
+    'Retention mode: "periodic" (a duration, in hours by default) or "revision" (a number of revisions).',
   ],
-  ["force-new-cluster", "bool", "false", "Make a cluster of one from this member's data."],
+  ["force-new-cluster", "bool", "false", "Start a new single-member cluster from this member's data."],
 ];
 
 const security: readonly Row[] = [
-  ["cors", "origins", "*", "Origins allowed for browsers."],
-  ["host-whitelist", "string", "*", "Host names that HTTP clients may ask for."],
+  ["cors", "origins", "*", "Origins allowed for cross-origin (CORS) requests."],
+  ["host-whitelist", "string", "*", "Host names accepted in the Host header of HTTP requests."],
 ];
 
 const tls: readonly Row[] = [
-  ["cert-file", "string", "", "Server certificate for clients."],
-  ["key-file", "string", "", "Its key."],
-  ["client-cert-file", "string", "", "Certificate for this member's own client connections."],
-  ["client-key-file", "string", "", "Its key."],
-  ["client-cert-auth", "bool", "false", "Require certificates of clients."],
-  ["client-crl-file", "string", "", "Revoked client certificates."],
+  ["cert-file", "string", "", "Server certificate for client connections."],
+  ["key-file", "string", "", "Private key for --cert-file."],
+  ["client-cert-file", "string", "", "Certificate that this member presents when it connects as a client."],
+  ["client-key-file", "string", "", "Private key for --client-cert-file."],
+  ["client-cert-auth", "bool", "false", "Require clients to present a certificate (mTLS)."],
+  ["client-crl-file", "string", "", "Certificate revocation list (CRL) for client certificates."],
   ["client-cert-allowed-hostname", "strings", "", "Host names allowed in client certificates."],
-  ["trusted-ca-file", "string", "", "Authority of client certificates."],
-  ["auto-tls", "bool", "false", "Client TLS with a certificate made on the spot."],
-  ["peer-cert-file", "string", "", "Certificate for peers."],
-  ["peer-key-file", "string", "", "Its key."],
-  ["peer-client-cert-file", "string", "", "Certificate for dialling peers."],
-  ["peer-client-key-file", "string", "", "Its key."],
-  ["peer-client-cert-auth", "bool", "false", "Require certificates of peers."],
-  ["peer-trusted-ca-file", "string", "", "Authority of peer certificates."],
-  ["peer-auto-tls", "bool", "false", "Peer TLS with a certificate made on the spot."],
-  ["peer-crl-file", "string", "", "Revoked peer certificates."],
-  ["peer-cert-allowed-cn", "strings", "", "Common names allowed for peers."],
-  ["peer-cert-allowed-hostname", "strings", "", "Host names allowed for peers."],
-  ["peer-skip-client-san-verification", "bool", "false", "Do not compare a peer's address with its certificate."],
-  ["self-signed-cert-validity", "uint", "1", "Years that certificates made on the spot are valid."],
-  ["cipher-suites", "strings", "", "TLS cipher suites."],
-  ["tls-min-version", "string", "TLS1.2", "Lowest TLS version."],
-  ["tls-max-version", "string", "", "Highest TLS version."],
+  ["trusted-ca-file", "string", "", "CA certificate for verifying client certificates."],
+  ["auto-tls", "bool", "false", "Use a generated self-signed certificate for client TLS."],
+  ["peer-cert-file", "string", "", "Certificate for peer connections."],
+  ["peer-key-file", "string", "", "Private key for --peer-cert-file."],
+  ["peer-client-cert-file", "string", "", "Certificate for outgoing peer connections."],
+  ["peer-client-key-file", "string", "", "Private key for --peer-client-cert-file."],
+  ["peer-client-cert-auth", "bool", "false", "Require peers to present a certificate (mTLS)."],
+  ["peer-trusted-ca-file", "string", "", "CA certificate for verifying peer certificates."],
+  ["peer-auto-tls", "bool", "false", "Use a generated self-signed certificate for peer TLS."],
+  ["peer-crl-file", "string", "", "Certificate revocation list (CRL) for peer certificates."],
+  ["peer-cert-allowed-cn", "strings", "", "Common names (CN) allowed in peer certificates."],
+  ["peer-cert-allowed-hostname", "strings", "", "Host names allowed in peer certificates."],
+  [
+    "peer-skip-client-san-verification",
+    "bool",
+    "false",
+    "Do not check a peer's address against the SANs of its certificate.",
+  ],
+  ["self-signed-cert-validity", "uint", "1", "Validity of generated self-signed certificates, in years."],
+  ["cipher-suites", "strings", "", "Allowed TLS cipher suites, comma-separated."],
+  ["tls-min-version", "string", "TLS1.2", "Minimum TLS version."],
+  ["tls-max-version", "string", "", "Maximum TLS version."],
 ];
 
 const auth: readonly Row[] = [
-  ["auth-token", "string", "simple", "Kind of auth token."],
-  ["bcrypt-cost", "uint", "10", "Cost of hashing passwords."],
-  ["auth-token-ttl", "uint", "300", "Seconds that an auth token lives."],
+  ["auth-token", "string", "simple", 'Auth token type ("simple" or "jwt") and its options.'],
+  ["bcrypt-cost", "uint", "10", "bcrypt cost factor for hashing passwords."],
+  ["auth-token-ttl", "uint", "300", "Lifetime of an auth token, in seconds."],
 ];
 
 const discovery: readonly Row[] = [
-  ["discovery-endpoints", "strings", "", "Endpoints of an etcd where the first members find each other."],
-  ["discovery-token", "string", "", "Word under which they do."],
-  ["discovery-dial-timeout", "duration", "2s", "Longest wait for a connection to it."],
-  ["discovery-request-timeout", "duration", "5s", "Longest wait for an answer of it."],
-  ["discovery-keepalive-time", "duration", "2s", "Pause between pings to it."],
-  ["discovery-keepalive-timeout", "duration", "6s", "Wait for a ping's answer before the connection is closed."],
-  ["discovery-insecure-transport", "bool", "true", "Talk to it without TLS where no certificate is given."],
-  ["discovery-insecure-skip-tls-verify", "bool", "false", "Do not verify its certificate."],
-  ["discovery-cert", "string", "", "Certificate to show it."],
-  ["discovery-key", "string", "", "Its key."],
-  ["discovery-cacert", "string", "", "Authority of its certificate."],
-  ["discovery-user", "string", "", "User name there."],
-  ["discovery-password", "string", "", "Password of that user."],
-  ["discovery-fallback", "fallback", "exit", 'Only "exit": there is no proxy to fall back to.'],
-  ["discovery-srv", "string", "", "DNS domain whose SRV records name the first members."],
-  ["discovery-srv-name", "string", "", "Word behind the service names asked for, after a dash."],
+  [
+    "discovery-endpoints",
+    "strings",
+    "",
+    "Endpoints of the discovery service: an etcd cluster through which the initial members find each other.",
+  ],
+  ["discovery-token", "string", "", "Token that identifies the new cluster in the discovery service."],
+  ["discovery-dial-timeout", "duration", "2s", "Timeout for connecting to the discovery service."],
+  ["discovery-request-timeout", "duration", "5s", "Timeout for a request to the discovery service."],
+  ["discovery-keepalive-time", "duration", "2s", "Interval between keepalive pings to the discovery service."],
+  [
+    "discovery-keepalive-timeout",
+    "duration",
+    "6s",
+    "Time to wait for a keepalive response before closing the connection.",
+  ],
+  [
+    "discovery-insecure-transport",
+    "bool",
+    "true",
+    "Connect to the discovery service without TLS unless a certificate is given.",
+  ],
+  ["discovery-insecure-skip-tls-verify", "bool", "false", "Do not verify the certificate of the discovery service."],
+  ["discovery-cert", "string", "", "Client certificate for the discovery service."],
+  ["discovery-key", "string", "", "Private key for --discovery-cert."],
+  ["discovery-cacert", "string", "", "CA certificate for verifying the discovery service."],
+  ["discovery-user", "string", "", "User name for the discovery service."],
+  ["discovery-password", "string", "", "Password for --discovery-user."],
+  ["discovery-fallback", "fallback", "exit", 'Only "exit" is supported: there is no v2 proxy to fall back to.'],
+  ["discovery-srv", "string", "", "DNS domain whose SRV records list the initial members."],
+  ["discovery-srv-name", "string", "", "Suffix appended to the SRV service names, after a dash."],
 ];
 
 const v2Discovery: readonly Row[] = [
-  ["discovery", "string", "", "URL of a discovery service with the v2 API."],
-  ["discovery-proxy", "string", "", "HTTP proxy towards it."],
+  ["discovery", "string", "", "URL of a v2 discovery service."],
+  ["discovery-proxy", "string", "", "HTTP proxy for connecting to the v2 discovery service."],
 ];
 
 const logging: readonly Row[] = [
-  ["logger", "string", "zap", 'Kind of logger; only "zap".'],
-  ["log-outputs", "strings", "default", "Where to log: default, stderr, stdout or files, comma separated."],
-  ["log-level", "string", "info", "debug, info, warn, error, panic or fatal."],
-  ["log-format", "string", "json", "json or console."],
-  ["enable-log-rotation", "bool", "false", "Put the log file aside when it has grown to its size."],
+  ["logger", "string", "zap", 'Logger type; only "zap" is supported.'],
+  ["log-outputs", "strings", "default", "Comma-separated log destinations: default, stderr, stdout or file paths."],
+  ["log-level", "string", "info", "Log level: debug, info, warn, error, panic or fatal."],
+  ["log-format", "string", "json", "Log format: json or console."],
+  ["enable-log-rotation", "bool", "false", "Rotate the log file when it reaches its maximum size."],
   [
     "log-rotation-config-json",
     "string",
     '{"maxsize": 100, "maxage": 0, "maxbackups": 0, "localtime": false, "compress": false}',
-    "How: size in MB, age in days, number of files.",
+    "Log rotation settings: maximum size in MB, maximum age in days, number of old files to keep.",
   ],
 ];
 
-const observing: readonly Row[] = [
-  ["metrics", "string", "basic", '"basic", or "extensive" with histograms for each call.'],
-  ["listen-metrics-urls", "urls", "", "Where else to serve /metrics and /health."],
+const monitoring: readonly Row[] = [
+  ["metrics", "string", "basic", 'Level of detail: "basic", or "extensive" to add histograms for each RPC.'],
+  ["listen-metrics-urls", "urls", "", "Additional URLs on which to serve /metrics and /health."],
   ["enable-pprof", "bool", "false", "Serve /debug/pprof on the client URLs."],
-  ["enable-grpc-gateway", "bool", "true", "Serve the JSON gateway."],
-  ["warning-apply-duration", "duration", "100ms", "Applies that take longer are logged."],
-  ["warning-unary-request-duration", "duration", "300ms", "Requests that take longer are logged."],
-  ["watch-progress-notify-interval", "duration", "0s", "Pause between progress notices (0: 10m)."],
+  ["enable-grpc-gateway", "bool", "true", "Serve the gRPC gateway (the v3 API as JSON over HTTP)."],
+  ["warning-apply-duration", "duration", "100ms", "Log a warning if applying a request takes longer than this."],
+  ["warning-unary-request-duration", "duration", "300ms", "Log a warning if a unary request takes longer than this."],
+  ["watch-progress-notify-interval", "duration", "0s", "Interval between watch progress notifications (0: 10m)."],
 ];
 
 const tracing: readonly Row[] = [
-  ["enable-distributed-tracing", "bool", "false", "Tell an OpenTelemetry collector of calls, as spans."],
-  ["distributed-tracing-address", "string", "localhost:4317", "Where the collector takes OTLP over gRPC."],
-  ["distributed-tracing-service-name", "string", "etcd", "Name of the service there; the same for all members."],
-  ["distributed-tracing-instance-id", "string", "", "Name of this member there."],
+  [
+    "enable-distributed-tracing",
+    "bool",
+    "false",
+    "Export a span for each sampled request to an OpenTelemetry collector.",
+  ],
+  ["distributed-tracing-address", "string", "localhost:4317", "Address of the collector (OTLP over gRPC)."],
+  ["distributed-tracing-service-name", "string", "etcd", "Service name in traces; use the same name for all members."],
+  ["distributed-tracing-instance-id", "string", "", "Instance ID of this member in traces."],
   [
     "distributed-tracing-sampling-rate",
     "int",
     "0",
-    "Calls in a million that are told of, beside those that their caller traces.",
+    "Requests sampled per million, in addition to those that the caller already traces.",
   ],
 ];
 
 const checking: readonly Row[] = [
-  ["corrupt-check-time", "duration", "0s", "Pause between comparisons of all members' hashes (0: none)."],
-  ["compact-hash-check-time", "duration", "1m0s", "Pause between comparisons of compaction hashes."],
-  ["compaction-batch-limit", "int", "0", "Revisions deleted in one batch of a compaction (0: 1000)."],
-  ["compaction-sleep-interval", "duration", "0s", "Pause between batches (0: 10ms)."],
-  ["bootstrap-defrag-threshold-megabytes", "uint", "0", "Defragment at start when that many MB would be won."],
-  ["feature-gates", "gates", "", "Features to switch: NAME=true or NAME=false, comma separated."],
+  [
+    "corrupt-check-time",
+    "duration",
+    "0s",
+    "Interval between corruption checks, which compare the hashes of all members (0: disabled).",
+  ],
+  ["compact-hash-check-time", "duration", "1m0s", "Interval between comparisons of the members' compaction hashes."],
+  ["compaction-batch-limit", "int", "0", "Maximum number of revisions deleted per compaction batch (0: 1000)."],
+  ["compaction-sleep-interval", "duration", "0s", "Pause between compaction batches (0: 10ms)."],
+  [
+    "bootstrap-defrag-threshold-megabytes",
+    "uint",
+    "0",
+    "Defragment at startup if that would free at least this many MB.",
+  ],
+  ["feature-gates", "gates", "", "Features to enable or disable, as comma-separated NAME=true or NAME=false pairs."],
   ["unsafe-no-fsync", "bool", "false", "Do not fsync the WAL: acknowledged writes can be lost in a crash."],
 ];
 
@@ -208,9 +274,9 @@ const general: readonly Row[] = [
     "compatible-with",
     "minor",
     "",
-    "The etcd that this program is: 3.7, or 3.6, which leaves data that a 3.6 opens. etcd itself has no such flag.",
+    "etcd version to emulate: 3.7, or 3.6 to write data that etcd 3.6 can open. Upstream etcd has no such flag.",
   ],
-  ["config-file", "string", "", "YAML file with these settings; then flags and environment do not count."],
+  ["config-file", "string", "", "YAML configuration file; if set, other flags and environment variables are ignored."],
   ["version", "bool", "false", "Print the version and exit."],
 ];
 
@@ -315,10 +381,10 @@ const beyond: readonly (readonly [
   why: string,
   harmless?: readonly string[],
 ])[] = [
-  ["memory-mlock", "bool", "false", "the database is not mapped into memory here, so its pages cannot be locked there"],
+  ["memory-mlock", "bool", "false", "the database is not memory-mapped here, so its pages cannot be locked in memory"],
   ["proxy", "string", "off", "the v2 proxy is not part of this program", [""]],
-  ["experimental-enable-v2v3", "string", "", "v2 keys cannot be put under a prefix of one's choice here"],
-  ["log-package-levels", "string", "", "this program has one log level for all of it"],
+  ["experimental-enable-v2v3", "string", "", "a custom prefix for v2 keys is not supported"],
+  ["log-package-levels", "string", "", "per-package log levels are not supported"],
 ];
 
 const NO_V2_PROXY = "the v2 proxy is not part of this program";
@@ -353,7 +419,7 @@ function flags(): FlagSpec[] {
     ...section("Discovery", discovery),
     ...section("Discovery", v2Discovery),
     ...section("Logging", logging),
-    ...section("Observing", observing),
+    ...section("Monitoring", monitoring),
     ...section("Tracing", tracing),
     ...section("Checks and unsafe settings", checking),
     ...section("General", general),
@@ -369,7 +435,7 @@ function flags(): FlagSpec[] {
     ...(canReusePort(process.versions.node)
       ? {}
       : {
-          refused: `SO_REUSEPORT can be set from Node.js ${REUSE_PORT_SINCE.join(".")} on, and this is ${process.versions.node}`,
+          refused: `SO_REUSEPORT requires Node.js ${REUSE_PORT_SINCE.join(".")} or later, but this is ${process.versions.node}`,
         }),
   });
   for (const [name, kind, initial, why] of ineffective)
@@ -381,22 +447,28 @@ function flags(): FlagSpec[] {
     name: "max-snapshots",
     kind: "uint",
     initial: "5",
-    help: "Snapshot files kept (0: all).",
+    help: "Number of snapshot files to keep (0: all).",
     section: "Member",
     deprecated: "--max-snapshots is deprecated in 3.6 and will be decommissioned in 3.8.",
   });
   add("socket-reuse-address", "bool", "false", "SO_REUSEADDR. Node.js always sets it, as Go does.");
-  add("enable-v2", "bool", "false", "Serves the v2 API, as 3.4 did; it stands on the v3 store.");
+  add("enable-v2", "bool", "false", "Serve the v2 API as etcd 3.4 did, backed by the v3 store.");
   add(
     "v2-deprecation",
     "v2-stage",
     "write-only",
-    "Stage of giving up v2.",
+    "Deprecation stage of the v2 store.",
     "--v2-deprecation is deprecated and scheduled for removal in v3.8. The default value is enforced, ignoring user input.",
   );
-  add("raft-read-timeout", "duration", "5s", "Longest wait for a read from a peer.");
-  add("raft-write-timeout", "duration", "5s", "Longest wait for a write to a peer.");
-  add("debug", "bool", "false", "Log level debug.", "'--debug' flag is set. Use '--log-level=debug' instead.");
+  add("raft-read-timeout", "duration", "5s", "Timeout for reading from a peer connection.");
+  add("raft-write-timeout", "duration", "5s", "Timeout for writing to a peer connection.");
+  add(
+    "debug",
+    "bool",
+    "false",
+    "Set the log level to debug.",
+    "'--debug' flag is set. Use '--log-level=debug' instead.",
+  );
   add(
     "log-output",
     "strings",

@@ -1,4 +1,7 @@
-/** Values that are accepted and change nothing. Refusing them would break released command lines, so the member warns about each. */
+/**
+ * Flag values that are accepted but have no effect. Rejecting them would break released command lines, so the member
+ * logs a warning for each.
+ */
 import { flagTable } from "./flag-table.ts";
 import type { FlagValues } from "./settings.ts";
 

@@ -1,4 +1,4 @@
-/** What a lab adds to a member beside its host's address book: the channel to the parent process. */
+/** The IPC channel between a member and the lab that started it (its parent process). */
 import type { LabChannel, LabWord, MemberWord } from "../../base/probe/channel.ts";
 import { parentChannel } from "../parent-channel.ts";
 

@@ -1,4 +1,4 @@
-/** What etcd remarks of limits that it takes and does not recommend (etcdserver/bootstrap.go, storage/quota.go). */
+/** etcd's warnings about limits that it accepts but does not recommend (etcdserver/bootstrap.go, storage/quota.go). */
 import type { Log } from "../../etcd/server/log.ts";
 import type { MemberOptions } from "../../etcd/server/options.ts";
 import { humanBytes } from "../go/text.ts";

@@ -1,7 +1,7 @@
 /**
- * Where etcd 3.6.14 writes each of its messages: zap's "caller", by which people find the source of a line. Only messages that
- * this program has too; what is its own is told as its own. Whoever reads a log here learns to read etcd's, and finds there what the line
- * means; our own source is found by the message.
+ * The source location in etcd 3.6.14 of each log message that this program shares with it, for zap's "caller" field.
+ * Messages that upstream does not have are marked as this program's own. Citing upstream lets users look up what a line
+ * means in etcd's source; to find our own source, search for the message.
  */
 
 /** file -> line and message, "640 serving peer traffic" */

@@ -1,4 +1,4 @@
-/** Where log lines go (embed/config_logging.go): standard streams, files, files that rotate, systemd's journal. */
+/** Log destinations (embed/config_logging.go): standard streams, files, rotating files and the systemd journal. */
 import { goError } from "../../base/platform/system-words.ts";
 import { spawn } from "node:child_process";
 import { RotatingFile } from "./rotating-file.ts";

@@ -1,4 +1,7 @@
-/** zap's sampling as etcd sets it: of one message, the first hundred of a second are written, then each hundredth. */
+/**
+ * zap's sampling as etcd configures it: each second, the first 100 occurrences of a message are logged, then every
+ * 100th.
+ */
 
 const FIRST = 100;
 const THEN = 100;

@@ -1,4 +1,4 @@
-/** --log-level, --log-outputs and their like, with etcd's checks and words (embed/config_logging.go). */
+/** Validates --log-level, --log-outputs and related flags, with etcd's error messages (embed/config_logging.go). */
 import type { FlagValues } from "./settings.ts";
 import { type LogSettings, type ZapLevel, logLevels } from "./log.ts";
 import type { RotationSettings } from "./log-outputs.ts";

@@ -58,7 +58,7 @@ describe("log lines as zap writes them", () => {
     });
     const lines = text.trim().split("\n");
     expect(lines.at(-1)).toContain('"msg":"other"');
-    // a second may end while they are written, and then they count anew
+    // a new second may start while they are written, which resets the count
     expect(lines.length).toBeGreaterThanOrEqual(110);
     expect(lines.length).toBeLessThan(400);
   });

@@ -1,4 +1,7 @@
-/** Log lines as etcd's zap writes them: one JSON object a line, or the console form (client/pkg/logutil/zap.go). */
+/**
+ * Formats log lines as etcd's zap logger does: one JSON object per line, or the console format
+ * (client/pkg/logutil/zap.go).
+ */
 import type { Log, LogFields } from "../../etcd/server/log.ts";
 import { sourceStack } from "../../base/platform/node/source-stack.ts";
 import { callerOf } from "./log-callers.ts";

@@ -1,4 +1,4 @@
-/** The program `etcd`: one member of a cluster. */
+/** Entry point of `etcd`, which runs one cluster member. */
 import { describeUnexpected, nameSources } from "../../base/platform/node/source-stack.ts";
 import { run } from "./run.ts";
 

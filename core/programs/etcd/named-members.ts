@@ -1,6 +1,6 @@
 /**
- * Who the first members are, before a member starts for the first time (server/embed/config.go: PeerURLsMapAndToken): as
- * the command line says, as DNS says, or, with a discovery service, only this member itself until it has registered there.
+ * Determines the initial members before a member's first start (server/embed/config.go, PeerURLsMapAndToken): from the
+ * flags or from DNS SRV records. With a discovery service, the list holds only this member until it has registered.
  */
 import { join } from "node:path";
 import { Client, connectAll } from "../../etcd/client/index.ts";

@@ -1,7 +1,7 @@
 /**
- * READY=1 for systemd (etcd server/etcdmain: notifySystemd). Node cannot write to a unix datagram socket, so systemd's own
- * `systemd-notify` does it, which is there wherever something listens. Without privileges it writes under its own process id:
- * the unit then needs NotifyAccess=all. It does not wait until the listener has read: etcd does not either.
+ * Sends READY=1 to systemd (etcd server/etcdmain, notifySystemd). Node cannot write to a Unix datagram socket, so this
+ * runs `systemd-notify`, which is installed wherever systemd listens. Without privileges that tool sends its own
+ * process ID, so the unit needs NotifyAccess=all. Like etcd, it does not wait for the message to be read.
  */
 import { execFile } from "node:child_process";
 import type { ZapLog } from "./log.ts";

@@ -1,7 +1,7 @@
 /**
- * Spans as OpenTelemetry's collectors take them (opentelemetry-proto 1.5: trace/v1/trace.proto and the collector's trace service). Only what
- * is sent is written out here: one resource, one scope, spans of a server. Times are fixed64 there, which no other message
- * of this program has, so the bytes are put together by hand.
+ * Encodes spans for OpenTelemetry collectors (opentelemetry-proto 1.5: trace/v1/trace.proto and the collector's trace
+ * service). Covers only what we send: one resource, one scope, and server spans. Encoded by hand, because timestamps
+ * are fixed64, a type that no other message in this program uses.
  */
 import type { Codec, MethodInfo } from "../../base/proto/wire.ts";
 import type { Span } from "../../etcd/rpc/tracing.ts";

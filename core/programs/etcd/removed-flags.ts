@@ -1,4 +1,4 @@
-/** Flags that work here and that etcd 3.7 refuses: who practises with them is to learn what they are called today. */
+/** Flags that work here but that etcd 3.7 rejects, with their replacements, so that users learn the current names. */
 import { flagTable, gateFlags } from "./flag-table.ts";
 import type { FlagValues } from "./settings.ts";
 

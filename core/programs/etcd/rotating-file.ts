@@ -1,6 +1,6 @@
 /**
- * A log file that is put aside when it has grown to its size: `etcd.log` becomes `etcd-2026-11-24T09-30-00.000.log`, older ones
- * go by number and age, and may be compressed (lumberjack, as etcd uses it).
+ * A log file that is rotated at a maximum size: `etcd.log` becomes `etcd-2026-11-24T09-30-00.000.log`. Old files are
+ * deleted by count and age, and may be compressed (lumberjack, as etcd uses it).
  */
 import { basename, dirname, extname, join } from "node:path";
 import { gzip } from "node:zlib";

@@ -1,6 +1,6 @@
 /**
- * From a command line to a running member and to an exit code (etcd server/etcdmain): settings, logging, data folder,
- * start, signals. What starts a member stands in `serve.ts` and is loaded only when one is started.
+ * Runs a member from its command line and returns the exit code (etcd server/etcdmain): settings, logging, data
+ * directory, startup and signals. The startup code is in `serve.ts`, which is loaded only when a member is started.
  */
 import { resolve } from "node:path";
 import { versionIn } from "../../base/platform/etcd-versions.ts";
@@ -108,7 +108,7 @@ async function configure(
     for (const flag of ineffectiveFlags(values, settings.gates)) log.warn(NO_EFFECT, { ...flag });
     const today = removedFlags(values);
     if (Object.keys(today).length > 0)
-      log.warn("flags that etcd 3.7 no longer has, and what they are called there", today);
+      log.warn("these flags were removed in etcd 3.7; use the replacements shown", today);
     running(log);
     return { log, settings };
   } catch (error) {
@@ -245,8 +245,8 @@ function panicAsUnknown(
   const [id, cluster] = [memberId, clusterId].map((one) => one.toString(16));
   log.panic(message, { "cluster-id": cluster, "local-member-id": id, "unknown-remote-peer-id": id });
   process.stderr.write(
-    `panic: ${message}\n\nThe database in ${member.dataDir} is another cluster's: it does not know member ${id}.\n` +
-      'A restore that was cut off leaves that, and "etcdctl snapshot restore" of etcd 3.4 where the snapshot is newer. Restore it again into an empty folder, with "etcdutl snapshot restore".\n',
+    `panic: ${message}\n\nThe database in ${member.dataDir} belongs to another cluster: it does not list member ${id}.\n` +
+      'This happens after an interrupted restore, or when "etcdctl snapshot restore" of etcd 3.4 restores a snapshot from a newer version. Restore the snapshot again into an empty directory with "etcdutl snapshot restore".\n',
   );
   process.exit(2);
 }
@@ -254,8 +254,8 @@ function panicAsUnknown(
 /** --force-new-cluster on a learner. */
 function panicAsLearner({ message }: Error, { member }: Settings): never {
   process.stderr.write(
-    `panic: ${message}\n\nThis member is a learner, and --force-new-cluster needs one that votes. Its log and its keys are as they were.\n` +
-      `If no other is left, make a new cluster of its database: "etcdutl snapshot restore ${member.dataDir}/member/snap/db --skip-hash-check".\n`,
+    `panic: ${message}\n\nThis member is a learner, but --force-new-cluster requires a voting member. Its WAL and keys are unchanged.\n` +
+      `If no voting member is left, create a new cluster from its database: "etcdutl snapshot restore ${member.dataDir}/member/snap/db --skip-hash-check".\n`,
   );
   process.exit(2);
 }

@@ -1,4 +1,7 @@
-/** The files of --auto-tls: DATA-DIR/fixtures/{client,peer}/{cert,key}.pem, made once and kept (transport.SelfCert). */
+/**
+ * The files of --auto-tls, DATA-DIR/fixtures/{client,peer}/{cert,key}.pem: generated once, then reused
+ * (transport.SelfCert).
+ */
 import { resolve } from "node:path";
 import { selfSigned } from "../../base/tls/self-signed.ts";
 import { TlsError } from "../../base/tls/tls-info.ts";

@@ -1,4 +1,7 @@
-/** A member with its listeners (etcd server/embed): peer ports first, then the member and its metrics, then its clients once it is ready. */
+/**
+ * Starts a member and its listeners (etcd server/embed): first the peer ports, then the member and its metrics, then
+ * client traffic once the member is ready.
+ */
 import { isIP } from "node:net";
 import { type ClientListenOptions, type ClientListener, bindClients } from "../../etcd/rpc/client-listeners.ts";
 import { Tracing } from "../../etcd/rpc/tracing.ts";
@@ -92,7 +95,7 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
     const weak = weakLocks();
     if (weak !== undefined)
       log.warn(
-        "the data-dir is locked against other members of quorum-lab on this machine only, not against a real etcd or another container",
+        "the data directory is locked only against other Quorum Lab members on this computer, not against upstream etcd or another container",
         {
           "data-dir": options.dataDir,
           reason: weak,

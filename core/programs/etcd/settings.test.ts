@@ -128,7 +128,7 @@ describe("configuration file", () => {
       version: "3.6.14",
       gates: { FastLeaseKeepAlive: false },
     });
-    await expect(read("compatible-with: 3.5\n")).rejects.toThrow("this program can be 3.7 or 3.6");
+    await expect(read("compatible-with: 3.5\n")).rejects.toThrow("must be 3.7 or 3.6");
   });
   it("a name is a text also where YAML 1.1 sees something else, and a quoted word is no boolean", async () => {
     expect((await read("name: no\ninitial-cluster-token: 1_0\n")).member).toMatchObject({
@@ -330,7 +330,7 @@ describe("settings", () => {
     if (canReusePort(process.versions.node)) expect(settings("--socket-reuse-port").service.reusePort).toBe(true);
     else
       expect(() => settings("--socket-reuse-port")).toThrow(
-        `--socket-reuse-port is not supported by this program: SO_REUSEPORT can be set from Node.js 23.1 on, and this is ${process.versions.node}`,
+        `--socket-reuse-port is not supported by this program: SO_REUSEPORT requires Node.js 23.1 or later, but this is ${process.versions.node}`,
       );
   });
   it("peers get the patience that is asked for, and five seconds at least", () => {

@@ -1,4 +1,7 @@
-/** From flag values to what a member and its services are started with, with etcd's checks and words (server/embed/config.go). */
+/**
+ * Converts flag values into the settings of a member and its services, with etcd's validation and error messages
+ * (server/embed/config.go).
+ */
 import { isIP } from "node:net";
 import type { AutoCompaction, MemberOptions } from "../../etcd/server/options.ts";
 import { gatesOf } from "./feature-gates.ts";

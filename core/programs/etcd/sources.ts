@@ -1,5 +1,5 @@
 /**
- * Where flag values come from: command line and environment together, or a YAML file alone
+ * The sources of flag values: either the command line plus the environment, or a YAML file alone
  * (server/etcdmain/config.go, pkg/flags/flag.go, server/embed/config.go).
  */
 import type { LogFields } from "../../etcd/server/log.ts";

@@ -1,4 +1,4 @@
-/** Members by DNS, with a DNS server of our own on loopback that the system's resolver library asks. */
+/** Tests DNS discovery with the system's resolver library against a test DNS server on loopback. */
 import type { Socket } from "node:dgram";
 import { Resolver } from "node:dns/promises";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";

@@ -1,7 +1,7 @@
 /**
- * The first members of a cluster from DNS SRV records (client/pkg/srv, server/embed/config.go): `_etcd-server-ssl._tcp.DOMAIN`
- * and `_etcd-server._tcp.DOMAIN`, both counted together. A record that resolves to an address that this member advertises
- * is this member; the others get numbers as names.
+ * Finds the initial members of a cluster in DNS SRV records (client/pkg/srv, server/embed/config.go), combining
+ * `_etcd-server-ssl._tcp.DOMAIN` and `_etcd-server._tcp.DOMAIN`. A record that resolves to one of this member's
+ * advertised addresses is this member; the others are named by number.
  */
 import { lookup, resolveSrv } from "node:dns/promises";
 import type { AddressBook } from "../../base/platform/address-book.ts";

@@ -1,4 +1,6 @@
-/** A member in a lab, and the URLs that the lab may connect to. */
+/**
+ * For a member in a lab: registers its own URLs as addresses that the lab may connect to, and logs refused peer URLs.
+ */
 import type { MemberOptions } from "../../etcd/server/options.ts";
 import type { Log } from "../../etcd/server/log.ts";
 import type { HostAddressBook } from "../../base/platform/address-book.ts";

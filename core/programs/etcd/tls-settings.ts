@@ -1,4 +1,4 @@
-/** The TLS flags (server/embed/config.go): what --cert-file, --peer-cert-file and their like come down to. */
+/** Converts --cert-file, --peer-cert-file and the other TLS flags into TLS settings (server/embed/config.go). */
 import type { SecureVersion } from "node:tls";
 import { cipherSuiteProblem } from "../../base/tls/cipher-suites.ts";
 import { type TlsInfo, TlsError, describe, isEmpty, noTls } from "../../base/tls/tls-info.ts";

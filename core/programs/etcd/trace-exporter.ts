@@ -1,6 +1,7 @@
 /**
- * Sends spans to a collector (OTLP over gRPC, without TLS, as etcd does): in batches, every five seconds or when there are
- * enough; what comes faster than it can be sent is dropped and counted. Numbers are those of OpenTelemetry's Go SDK.
+ * Exports spans to a collector (OTLP over gRPC, without TLS, as etcd does). A batch is sent every five seconds or when
+ * it is full; spans that arrive faster than they can be sent are dropped and counted. The limits are those of the
+ * OpenTelemetry Go SDK.
  */
 import { Client, connect } from "../../etcd/client/index.ts";
 import type { AddressBook } from "../../base/platform/address-book.ts";

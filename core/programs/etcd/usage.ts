@@ -1,4 +1,4 @@
-/** What `etcd --help` and a wrong flag print. */
+/** The text printed by `etcd --help` and after an invalid flag. */
 import { flagTable } from "./flag-table.ts";
 
 export const USAGE = `Usage:
@@ -13,13 +13,13 @@ export const USAGE = `Usage:
     Prints this text.
 
   etcd --config-file FILE
-    Takes all settings from a YAML file; other flags and the environment do not count then.
+    Reads all settings from a YAML file; other flags and environment variables are ignored.
 
   etcd gateway start
-    Hands TCP connections to members of a cluster.
+    Forwards TCP connections to the members of a cluster.
 
   etcd grpc-proxy start
-    Serves the client API of a cluster, with a cache and shared watches.
+    Proxies the client API of a cluster, caching reads and coalescing watches.
 `;
 
 export function helpText(): string {
@@ -37,11 +37,11 @@ export function helpText(): string {
     "Auth",
     "Discovery",
     "Logging",
-    "Observing",
+    "Monitoring",
     "Tracing",
     "Checks and unsafe settings",
     "General",
   ];
   const body = order.map((title) => `${title}:\n${(sections.get(title) ?? []).join("\n")}`).join("\n\n");
-  return `${USAGE}\n${body}\n\nEach flag can also be given as an environment variable: --data-dir as ETCD_DATA_DIR.\n`;
+  return `${USAGE}\n${body}\n\nEach flag can also be set with an environment variable, such as ETCD_DATA_DIR for --data-dir.\n`;
 }

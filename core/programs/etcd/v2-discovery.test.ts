@@ -1,4 +1,4 @@
-/** v2 discovery against a service that plays its part over real HTTP, with a proxy in between where a test has one. */
+/** Tests v2 discovery against a mock service over real HTTP, in some cases through a proxy. */
 import { createServer, type IncomingMessage, request, type Server, type ServerResponse } from "node:http";
 import { once } from "node:events";
 import type { AddressInfo } from "node:net";

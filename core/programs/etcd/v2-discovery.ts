@@ -1,7 +1,8 @@
 /**
- * The first members of a cluster from a service with the v2 API (server/etcdserver/api/v2discovery). Under the URL's path, say
- * /v2/keys/TOKEN, stands `_config/size`; each member creates a key of its id there with `name=url` and waits until there
- * are as many as the size says. Who came first, by created index, is in.
+ * Finds the initial members of a cluster through a v2 discovery service (server/etcdserver/api/v2discovery). The
+ * cluster size is stored in `_config/size` under the URL's path, such as /v2/keys/TOKEN. Each member creates a key
+ * there, named after its ID, with the value `name=url`, and waits until that many have registered. The first to
+ * register, by created index, form the cluster.
  */
 import { posix } from "node:path";
 import type { AddressBook } from "../../base/platform/address-book.ts";

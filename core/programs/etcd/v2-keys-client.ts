@@ -1,6 +1,7 @@
 /**
- * The keys of a discovery service with the v2 API, as etcd's own small client asks for them (etcd server/internal/clientv2): JSON
- * over HTTP/1.1 to one endpoint, through a proxy where one is named, up to ten redirects followed. Bodies are bounded.
+ * A minimal v2 keys client for the discovery service, like etcd's own (etcd server/internal/clientv2): JSON over
+ * HTTP/1.1 to one endpoint, through a proxy if one is set. It follows up to ten redirects and limits the size of
+ * response bodies.
  */
 import {
   Agent,
@@ -265,7 +266,7 @@ function exchange(
       let size = 0;
       response.on("data", (chunk: Buffer) => {
         size += chunk.length;
-        if (size > BODY_MAX) call.destroy(new Error("answer is too large"));
+        if (size > BODY_MAX) call.destroy(new Error("response is too large"));
         else chunks.push(chunk);
       });
       response.on("error", reject);

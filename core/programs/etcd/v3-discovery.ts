@@ -1,7 +1,8 @@
 /**
- * The first members of a cluster from another etcd (server/etcdserver/api/v3discovery). Under
- * `/_etcd/registry/TOKEN/_config/size` stands how many they shall be; each writes `name=url` under
- * `/_etcd/registry/TOKEN/members/ID` and waits until enough have. Who came first, by create revision, is in.
+ * Finds the initial members of a cluster through another etcd cluster (server/etcdserver/api/v3discovery). The cluster
+ * size is stored in `/_etcd/registry/TOKEN/_config/size`. Each member writes `name=url` to
+ * `/_etcd/registry/TOKEN/members/ID` and waits until that many have registered. The first to register, by create
+ * revision, form the cluster.
  */
 import type { Client, ClientStream } from "../../etcd/client/index.ts";
 import type { Clock } from "../../base/platform/clock.ts";

@@ -1,4 +1,4 @@
-/** Values of flags as Go and etcd read them: durations, URLs, member lists, numbers. Error texts are theirs. */
+/** Parses flag values (durations, URLs, member lists, numbers) as Go and etcd do, with their error messages. */
 import {
   InitialClusterError,
   checkUrl,

@@ -1,4 +1,4 @@
-/** A command that watch and lock run, and Go's words where it cannot be started (os/exec). */
+/** Runs the child command of watch and lock. Reports start failures with Go's messages (os/exec). */
 import { Exit, ExitError } from "../cobra/command.ts";
 import type { ProgramIo } from "../program.ts";
 

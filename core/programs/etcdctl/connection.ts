@@ -1,4 +1,4 @@
-/** From global flags to a client: endpoints, timeouts, and etcdctl's patience with a member that is not there yet. */
+/** Builds a client from the global flags: endpoints, timeouts, and retries while a member is not yet reachable. */
 import {
   authenticated,
   type CallOptions,

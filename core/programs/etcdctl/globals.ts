@@ -1,4 +1,4 @@
-/** Global flags of etcdctl and the environment variables behind them (etcd pkg/flags). */
+/** etcdctl's global flags and their environment variables (etcd pkg/flags). */
 import { type FlagDefinition, FlagError, type FlagSet } from "../cobra/flags.ts";
 import { Exit, ExitError } from "../cobra/command.ts";
 import type { ProgramIo } from "../program.ts";

@@ -1,4 +1,7 @@
-/** etcdctl's help before 3.7: NAME, USAGE, COMMANDS, DESCRIPTION, OPTIONS, GLOBAL OPTIONS (layout of etcd pkg/cobrautl/help.go, words ours). */
+/**
+ * etcdctl's help layout before 3.7: NAME, USAGE, COMMANDS, DESCRIPTION, OPTIONS, GLOBAL OPTIONS (etcd
+ * pkg/cobrautl/help.go). The descriptions come from our command tree.
+ */
 import { type Command, commandName, type RunOptions, useLine } from "../cobra/command.ts";
 import { defaultText, type FlagDefinition } from "../cobra/flags.ts";
 import { tabwrite } from "../go/text.ts";

@@ -1,4 +1,7 @@
-/** etcdctl's help since 3.7: cobra's own layout, with the commands in groups and the global flags behind `etcdctl options`. */
+/**
+ * etcdctl's help layout since 3.7: cobra's default, with grouped commands and the global flags listed by `etcdctl
+ * options`.
+ */
 import { type Command, commandName, Exit, type RunOptions } from "../cobra/command.ts";
 import { cobraUsage, flagLines, type UsageStyle } from "../cobra/usage.ts";
 import { globalFlags } from "./globals.ts";

@@ -1,6 +1,6 @@
 /**
- * etcdctl: the v3 commands of 3.7; with ETCDCTL_API=2 the v2 commands as 3.4 had them. Offline snapshot commands that 3.6
- * moved to etcdutl still work here as in 3.5, with its note on stderr.
+ * etcdctl: the v3 commands of etcd 3.7, or with ETCDCTL_API=2 the v2 commands of 3.4. The offline snapshot commands
+ * that 3.6 moved to etcdutl still work as in 3.5, with its deprecation notice on stderr.
  */
 import type { Program } from "../program.ts";
 

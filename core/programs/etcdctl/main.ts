@@ -1,3 +1,4 @@
+/** Entry point of `etcdctl`. */
 import { runAsProcess } from "../node-io.ts";
 import { etcdctl } from "./index.ts";
 

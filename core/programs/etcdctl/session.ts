@@ -1,6 +1,7 @@
 /**
- * A lease kept alive while a command runs, and the queue of keys that locks and elections stand in (etcd client/v3/concurrency):
- * each waiter has a key PREFIX/LEASE, and whose key was created first holds.
+ * A session (a lease kept alive while a command runs) and the wait queue behind locks and elections (etcd
+ * client/v3/concurrency). Each waiter creates the key PREFIX/LEASE; the one with the lowest create revision is the
+ * owner.
  */
 import { EtcdError, StatusError } from "../../base/proto/errors.ts";
 import * as pb from "../../base/proto/gen/etcdserverpb.ts";

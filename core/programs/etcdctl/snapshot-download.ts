@@ -1,4 +1,7 @@
-/** A snapshot on its way into a file. Its last 32 bytes are the digest of all before them: checked here, kept in the file. */
+/**
+ * Writes a snapshot stream to a file. The last 32 bytes are the SHA-256 digest of the rest; they are verified here and
+ * kept in the file.
+ */
 import { createHash } from "node:crypto";
 import type { FileHandle } from "node:fs/promises";
 import { writeSync, writevSync } from "../../base/platform/permissions/fs.ts";

@@ -1,4 +1,4 @@
-/** --cert, --key, --cacert and their like as a dialler (client/v3/config.go, newTLSConfig). */
+/** Builds a TLS dialer from --cert, --key, --cacert and related flags (client/v3/config.go, newTLSConfig). */
 import { readTlsFile, TlsError, type TlsInfo, noTls } from "../../base/tls/tls-info.ts";
 import { TlsDialer } from "../../base/tls/tls-dial.ts";
 import { Exit, ExitError } from "../cobra/command.ts";

@@ -1,4 +1,4 @@
-/** The database of a member that does not run. */
+/** Opens the database of a stopped member. */
 import { join } from "node:path";
 import type { Backend } from "../../etcd/backend/backend.ts";
 import { openBackend } from "../../etcd/backend/open-backend.ts";

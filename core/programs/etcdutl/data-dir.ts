@@ -1,4 +1,4 @@
-/** defrag and hashkv: on the database of a member that does not run. */
+/** defrag and hashkv, which work on the database of a stopped member. */
 import { openBackend } from "../../etcd/backend/open-backend.ts";
 import type { Backend } from "../../etcd/backend/backend.ts";
 import type { LeaseAttachments } from "../../etcd/mvcc/api.ts";

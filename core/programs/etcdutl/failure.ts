@@ -1,4 +1,7 @@
-/** Errors of files as exit codes: what is wrong with a file is said with its path, offset, expected and found. */
+/**
+ * Converts file errors into exit errors. Messages about a damaged file give its path, the offset, and the expected and
+ * actual values.
+ */
 import { RecordError } from "../../etcd/backend/number-record.ts";
 import { BboltError } from "../../etcd/bbolt/errors.ts";
 import { InitialClusterError } from "../../etcd/membership/initial-cluster.ts";

@@ -1,4 +1,4 @@
-/** The flags that all of etcdutl's commands have, and how it logs: zap's console form on stderr. */
+/** etcdutl's global flags, and its logger (zap's console format on stderr). */
 import type { FlagDefinition, FlagSet } from "../cobra/flags.ts";
 import { isSince37 } from "../../base/platform/etcd-versions.ts";
 import type { ProgramIo } from "../program.ts";

@@ -1,4 +1,4 @@
-/** etcdutl: works on files of a member that is not running (etcd etcdutl). */
+/** etcdutl: works offline on snapshots and on the files of a stopped member (etcd etcdutl). */
 import { completionCommand } from "../cobra/completion.ts";
 import { type Command, Exit, runCommand } from "../cobra/command.ts";
 import type { Program } from "../program.ts";

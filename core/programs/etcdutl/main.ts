@@ -1,3 +1,4 @@
+/** Entry point of `etcdutl`. */
 import { runAsProcess } from "../node-io.ts";
 import { etcdutl } from "./index.ts";
 

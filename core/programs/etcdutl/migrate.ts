@@ -1,6 +1,7 @@
 /**
- * migrate: brings a database's schema to another version (etcd etcdutl/etcdutl/migrate_command.go, server/storage/schema). The only change
- * that any version made is the mark itself; the log must hold nothing that the target does not know.
+ * migrate: changes the storage version of a database (etcd etcdutl/etcdutl/migrate_command.go, server/storage/schema).
+ * The only schema difference between versions is the version marker itself. The WAL must not contain entries that the
+ * target version does not support.
  */
 import type { Backend } from "../../etcd/backend/backend.ts";
 import { readStorageVersion, saveStorageVersion } from "../../etcd/membership/cluster-records.ts";

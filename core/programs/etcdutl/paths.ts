@@ -1,4 +1,7 @@
-/** Files of a data-dir, and what is said of those that are not there. With slashes, which every system takes: they are shown on hosts too. */
+/**
+ * Paths in a data directory, and the error for a missing file. They use forward slashes, which work on every OS,
+ * because they are also displayed on lab hosts.
+ */
 import { join } from "node:path/posix";
 import { DiskError } from "../../base/platform/disk.ts";
 import { nodeDisk } from "../../base/platform/node/disk.ts";

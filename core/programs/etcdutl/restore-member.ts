@@ -1,6 +1,7 @@
 /**
- * The data-dir of one member of a new cluster, made from a snapshot file (etcd etcdutl/snapshot/v3_snapshot.go). The database is copied
- * without its digest and gets new members; WAL and .snap are those of a cluster whose members were all added at the start.
+ * Creates the data directory of one member of a new cluster from a snapshot file (etcd
+ * etcdutl/snapshot/v3_snapshot.go). The database is copied without its digest and given the new membership. The WAL and
+ * the .snap file describe a cluster whose members were all added at bootstrap.
  */
 import { createHash } from "node:crypto";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** snapshot restore: makes the data-dir of one member of a new cluster from a snapshot file. */
+/** snapshot restore: creates the data directory of one member of a new cluster from a snapshot file. */
 import { computeMemberId } from "../../etcd/membership/ids.ts";
 import {
   bootstrapMembers,

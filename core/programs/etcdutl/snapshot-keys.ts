@@ -1,4 +1,4 @@
-/** What a database says of its keys without a store over it: the last revision and the live keys. */
+/** Reads the latest revision and the live keys directly from a database, without opening an MVCC store. */
 import { decodeKeyRecord } from "./key-record.ts";
 import type { Transaction } from "../../etcd/bbolt/transaction.ts";
 

@@ -1,4 +1,4 @@
-/** snapshot status: integrity, hash, revision, keys, size (etcd etcdutl/snapshot/v3_snapshot.go). The file is only read. */
+/** snapshot status: integrity, hash, revision, key count and size (etcd etcdutl/snapshot/v3_snapshot.go). Read-only. */
 import { problemsOf } from "../../etcd/bbolt/check.ts";
 import { Database } from "../../etcd/bbolt/database.ts";
 import { existing } from "./paths.ts";
@@ -80,7 +80,7 @@ function print(status: SnapshotStatus, format: string): string {
 export const statusCommand: Command = {
   use: "status <filename>",
   short: "Gets backend snapshot status of a given file",
-  long: "Prints hash, revision, number of live keys, size and storage version of a snapshot file, after checking its integrity.",
+  long: "Checks the integrity of a snapshot file, then prints its hash, revision, number of live keys, size and storage version.",
   async run(flags, io) {
     if (flags.args.length !== 1) throw new ExitError(Exit.BadArgs, "snapshot status requires exactly one argument");
     const status = await reported(async () => {

@@ -1,4 +1,4 @@
-/** Go's durations as flags take them and messages print them (`1m30s`, `4.11ms`). Values are nanoseconds. */
+/** Parses and formats Go durations (`1m30s`, `4.11ms`). Values are in nanoseconds. */
 
 const UNITS: Readonly<Record<string, number>> = {
   ns: 1,

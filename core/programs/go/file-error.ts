@@ -1,4 +1,4 @@
-/** What Go's programs say of a file that the system does not let them have. */
+/** Formats file system errors as Go programs do. */
 import { goError } from "../../base/platform/system-words.ts";
 
 /** @returns undefined for an error of another kind */

@@ -1,4 +1,4 @@
-/** Small pieces of Go's text formatting that etcd's tools print with: tables, sizes, aligned columns. */
+/** Go text formatting used by etcd's tools: tables, byte sizes and aligned columns. */
 import { largest } from "../../base/platform/long-lists.ts";
 
 /** humanize.Bytes: SI, base 1000: `20 kB`, `1.5 MB`. */

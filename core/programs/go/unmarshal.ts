@@ -1,4 +1,7 @@
-/** JSON as Go's `json.Unmarshal` reads it into a struct: names in any case, unknown ones passed over, null as if absent, and Go's words for a wrong type. */
+/**
+ * Decodes JSON as Go's `json.Unmarshal` does for a struct: field names are case-insensitive, unknown fields are
+ * ignored, null counts as absent, and type errors use Go's messages.
+ */
 import { JsonCutter } from "../../base/proto/exact-json.ts";
 import { goQuote } from "./quote.ts";
 

@@ -1,6 +1,6 @@
 /**
- * `etcd gateway start`: a TCP proxy that hands connections round the endpoints that answer (etcd server/etcdmain/gateway.go,
- * server/proxy/tcpproxy). It looks at no byte, so TLS passes through.
+ * `etcd gateway start`: a TCP proxy that distributes connections across the reachable endpoints (etcd
+ * server/etcdmain/gateway.go, server/proxy/tcpproxy). It does not inspect the traffic, so TLS passes through.
  */
 import { lookup } from "node:dns/promises";
 import { connect, createServer, isIP, type Socket } from "node:net";
@@ -20,22 +20,27 @@ const flags: readonly FlagDefinition[] = [
     name: "endpoints",
     kind: "strings",
     default: "127.0.0.1:2379",
-    usage: "members to hand connections to, comma separated",
+    usage: "comma-separated endpoints to forward connections to",
   },
-  { name: "retry-delay", kind: "duration", default: "1m0s", usage: "how long an endpoint that failed is left alone" },
-  { name: "trusted-ca-file", kind: "string", default: "", usage: "authority of members that --discovery-srv finds" },
+  { name: "retry-delay", kind: "duration", default: "1m0s", usage: "time to wait before retrying a failed endpoint" },
+  {
+    name: "trusted-ca-file",
+    kind: "string",
+    default: "",
+    usage: "CA certificate for verifying endpoints found by --discovery-srv",
+  },
   {
     name: "insecure-discovery",
     kind: "bool",
     default: "false",
-    usage: "take members without TLS that --discovery-srv finds",
+    usage: "accept non-TLS endpoints found by --discovery-srv",
   },
-  { name: "discovery-srv", kind: "string", default: "", usage: "DNS domain whose SRV records name the members" },
+  { name: "discovery-srv", kind: "string", default: "", usage: "DNS domain whose SRV records list the endpoints" },
   {
     name: "discovery-srv-name",
     kind: "string",
     default: "",
-    usage: "word behind the service names asked for, after a dash",
+    usage: "suffix appended to the SRV service names, after a dash",
   },
 ];
 
@@ -201,7 +206,7 @@ export function gatewayCommand(
 ): ProxyCommand {
   return {
     name: "gateway",
-    short: "a proxy for TCP connections to members",
+    short: "a TCP proxy for the members of a cluster",
     startShort: "start the gateway",
     flags,
     async start(given) {

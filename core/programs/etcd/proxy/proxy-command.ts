@@ -1,4 +1,7 @@
-/** `etcd gateway` and `etcd grpc-proxy` as cobra has them (etcd server/etcdmain/main.go): one sub-command each, `start`. */
+/**
+ * The cobra-style command line of `etcd gateway` and `etcd grpc-proxy` (etcd server/etcdmain/main.go). Each has one
+ * subcommand, `start`.
+ */
 import { firstWord } from "../../cobra/command.ts";
 import { defaultText, type FlagDefinition, FlagError, FlagSet } from "../../cobra/flags.ts";
 
@@ -34,7 +37,7 @@ function usageOf({ name, flags }: ProxyCommand): string {
 }
 
 function helpOf({ name, short, startShort }: ProxyCommand): string {
-  return `${short}\n\nUsage:\n  etcd ${name} [command]\n\nAvailable Commands:\n  start       ${startShort}\n\nUse "etcd ${name} start --help" for what it can be told.\n`;
+  return `${short}\n\nUsage:\n  etcd ${name} [command]\n\nAvailable Commands:\n  start       ${startShort}\n\nUse "etcd ${name} start --help" for a list of flags.\n`;
 }
 
 /** @param argv what follows the command's name. @returns exit code */

@@ -1,4 +1,4 @@
-/** The two proxies of the program, by their first word. */
+/** Runs the gateway or the gRPC proxy, selected by the first argument. */
 import { addressBookOf } from "../../host-address-book.ts";
 import { createLog } from "../log.ts";
 import { gatewayCommand } from "./gateway.ts";

@@ -1,4 +1,7 @@
-/** `--discovery-srv` of the proxies: where members serve clients, by DNS (etcd client/pkg/srv: GetClient; server/etcdmain/util.go). */
+/**
+ * `--discovery-srv` for the proxies: finds client endpoints in DNS SRV records (etcd client/pkg/srv, GetClient;
+ * server/etcdmain/util.go).
+ */
 import { connect } from "node:net";
 import { getServers } from "node:dns";
 import type { AddressBook } from "../../../base/platform/address-book.ts";

@@ -1,4 +1,4 @@
-/** A DNS server of one zone of SRV records on loopback, for tests. */
+/** A test DNS server on loopback that serves one zone of SRV records. */
 import { createSocket, type Socket } from "node:dgram";
 import { once } from "node:events";
 import type { SrvRecord } from "../srv-discovery.ts";

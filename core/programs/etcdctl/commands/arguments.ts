@@ -1,4 +1,4 @@
-/** How etcdctl reads its arguments: key ranges, ids in hex, and input from stdin. */
+/** Argument parsing for etcdctl: key ranges, hexadecimal IDs, and input from stdin. */
 import { parseGoInt } from "../../cobra/flags.ts";
 import { Exit, ExitError } from "../../cobra/command.ts";
 import { goUnquote } from "../../go/quote.ts";

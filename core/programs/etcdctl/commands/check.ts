@@ -1,4 +1,7 @@
-/** check perf and check datascale: a load for a minute, judged by etcdctl's own bounds. */
+/**
+ * check perf and check datascale: generate load; perf runs for a minute and compares the results with etcdctl's
+ * thresholds.
+ */
 import { randomBytes } from "node:crypto";
 import { largest } from "../../../base/platform/long-lists.ts";
 import * as pb from "../../../base/proto/gen/etcdserverpb.ts";

@@ -1,4 +1,7 @@
-/** elect: stands for an election, or with -l shows who is elected (etcd etcdctl elect_command.go, client/v3/concurrency). */
+/**
+ * elect: campaigns in an election, or with -l observes its leader (etcd etcdctl elect_command.go,
+ * client/v3/concurrency).
+ */
 import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import type { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
 import { prefixEnd } from "../../../base/proto/prefix-end.ts";
@@ -81,7 +84,7 @@ async function observe(connection: Connection, flags: FlagSet, name: string): Pr
 export const electCommand: Command = {
   use: "elect <election-name> [proposal]",
   short: "Observes and participates in leader election",
-  long: "With a proposal it stands for election and, once elected, leads until it is interrupted. With --listen it shows who leads.",
+  long: "With a proposal, campaigns in the election and, once elected, remains leader until interrupted. With --listen, prints the leader whenever it changes.",
   flags: [{ name: "listen", shorthand: "l", kind: "bool", default: "false", usage: "observation mode" }],
   run(flags, io) {
     const [name, proposal, ...more] = flags.args;

@@ -1,4 +1,4 @@
-/** endpoint health, status, hashkv: each endpoint asked on its own, in parallel. */
+/** endpoint health, status, hashkv: query each endpoint separately, in parallel. */
 import type * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import { formatDuration } from "../../go/duration.ts";
@@ -107,7 +107,7 @@ const status: Command = {
   use: "status",
   short: "Prints out the status of endpoints specified in `--endpoints` flag",
   long:
-    "In the simple form a line for each endpoint: endpoint, ID, version, storage version, db size, in use, percentage not in use, quota, is leader,\n" +
+    "The simple format prints one line per endpoint: endpoint, ID, version, storage version, db size, in use, percentage not in use, quota, is leader,\n" +
     "is learner, raft term, raft index, raft applied index, errors, downgrade target version, downgrade enabled.",
   run: (flags, io) =>
     connected(flags, io, async (connection) => {

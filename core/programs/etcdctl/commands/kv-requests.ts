@@ -1,4 +1,4 @@
-/** get, put and del as requests: shared by the commands themselves and by the lines of a txn. */
+/** Builds get, put and del requests, for those commands and for the lines of a txn. */
 import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { type FlagDefinition, FlagSet } from "../../cobra/flags.ts";
 import { Exit, ExitError } from "../../cobra/command.ts";

@@ -29,7 +29,7 @@ const get: Command = {
 const put: Command = {
   use: "put [options] <key> <value> (<value> can also be given from stdin)",
   short: "Puts the given key into the store",
-  long: "Stores a value under a key. Without a value argument the value is read from standard input up to its end; a value that starts with a dash follows `--`.",
+  long: "Stores a value under a key. If the value argument is omitted, the value is read from standard input until EOF. Put `--` before a value that starts with a dash.",
   flags: putFlags,
   async run(flags, io) {
     const request = await putRequest(flags, () => readAll(io));

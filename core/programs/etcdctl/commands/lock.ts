@@ -1,4 +1,4 @@
-/** lock: holds a named lock while a command runs, or until a signal comes (etcd etcdctl lock_command.go). */
+/** lock: holds a named lock while a command runs, or until a signal arrives (etcd etcdctl lock_command.go). */
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import { runChild } from "../child.ts";
 import { connected } from "../connection.ts";
@@ -10,7 +10,7 @@ import { untilAborted } from "./until-aborted.ts";
 export const lockCommand: Command = {
   use: "lock <lockname> [exec-command arg1 arg2 ...]",
   short: "Acquires a named lock",
-  long: "Waits for its turn, then holds the lock while the command runs, with ETCD_LOCK_KEY and ETCD_LOCK_REV set; without a command until it is interrupted.",
+  long: "Waits for the lock and holds it while the command runs, with ETCD_LOCK_KEY and ETCD_LOCK_REV set. Without a command, holds the lock until interrupted.",
   flags: [{ name: "ttl", kind: "int", default: "10", usage: "timeout for session" }],
   run(flags, io) {
     const [name, ...command] = flags.args;

@@ -64,7 +64,7 @@ const defrag: Command = {
       name: "data-dir",
       kind: "string",
       default: "",
-      usage: "of a member that is not running; deprecated, use `etcdutl defrag`",
+      usage: "data directory of a stopped member; deprecated, use `etcdutl defrag`",
       hidden: true,
     },
   ],

@@ -135,7 +135,7 @@ class Mirror {
 export const makeMirrorCommand: Command = {
   use: "make-mirror [options] <destination>",
   short: "Makes a mirror at the destination etcd cluster",
-  long: "Copies the keys under --prefix to another cluster, then follows every change until it is interrupted. The number of copied keys is printed every 30 seconds.",
+  long: "Copies the keys under --prefix to another cluster, then replicates every change until interrupted. Prints the number of copied keys every 30 seconds.",
   flags: [
     { name: "prefix", kind: "string", default: "", usage: "Key-value prefix to mirror" },
     { name: "rev", kind: "int", default: "0", usage: "Specify the kv revision to start to mirror" },

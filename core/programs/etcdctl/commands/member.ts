@@ -114,7 +114,7 @@ const update: Command = {
 const promote: Command = {
   use: "promote <memberID>",
   short: "Promotes a non-voting member in the cluster",
-  long: "Makes a learner that has caught up a member that votes.",
+  long: "Promotes a learner that has caught up with the leader to a voting member.",
   run(flags, io) {
     const ID = memberId(flags.args);
     return connected(flags, io, async (connection) => {
@@ -137,7 +137,7 @@ const promote: Command = {
 const list: Command = {
   use: "list",
   short: "Lists all members in the cluster",
-  long: "In the simple form a line for each member: ID, status, name, peer addresses, client addresses, is learner.",
+  long: "The simple format prints one line per member: ID, status, name, peer addresses, client addresses, is learner.",
   flags: [{ name: "consistency", kind: "string", default: "l", usage: "Linearizable(l) or Serializable(s)" }],
   run(flags, io) {
     const serializable = isSerializable(flags.string("consistency"));

@@ -1,4 +1,7 @@
-/** snapshot save; status and restore as 3.5 had them, done by etcdutl with 3.5's note. */
+/**
+ * snapshot save, plus status and restore as in etcd 3.5: those two delegate to etcdutl and print 3.5's deprecation
+ * notice.
+ */
 import { goError } from "../../../base/platform/system-words.ts";
 import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { Code, goStatusText, StatusError } from "../../../base/proto/errors.ts";
@@ -12,10 +15,10 @@ import { SnapshotDownload } from "../snapshot-download.ts";
 import { bad } from "./arguments.ts";
 import { constants, lstatSync, open, rename, rm } from "../../../base/platform/permissions/fs.ts";
 
-const EXAMPLE = `# Of the member on this host, under a name with the time in it
+const EXAMPLE = `# Save a snapshot of the local member, with a timestamp in the file name
 etcdctl snapshot save /backup/etcd-$(date +%Y%m%d-%H%M%S).db
 
-# Of one member that asks for certificates
+# Save a snapshot of a member that requires client certificates (mTLS)
 etcdctl --endpoints=https://127.0.0.1:2379 --cacert=ca.crt --cert=client.crt --key=client.key snapshot save /backup/etcd.db`;
 
 const save: Command = {

@@ -1,4 +1,6 @@
-/** txn: three blocks of lines (compares, then-requests, else-requests), each ended by an empty line. */
+/**
+ * txn: reads three blocks of lines (comparisons, success requests, failure requests), each terminated by an empty line.
+ */
 import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import { goQuote, goUnquote } from "../../go/quote.ts";
@@ -108,8 +110,8 @@ export const txnCommand: Command = {
   use: "txn [options]",
   short: "Txn processes all the requests in one transaction",
   long:
-    "Reads three blocks of lines from standard input, each ended by an empty line: conditions, requests for the case that all hold, and requests\n" +
-    'for the case that one does not.\n\n  mod("key1") > "0"\n\n  put key1 "overwritten"\n\n  put key1 "created"\n  put key2 "some extra key"',
+    "Reads three blocks of lines from standard input, each terminated by an empty line: comparisons, requests to run if all of them are true,\n" +
+    'and requests to run otherwise.\n\n  mod("key1") > "0"\n\n  put key1 "overwritten"\n\n  put key1 "created"\n  put key2 "some extra key"',
   flags: [
     {
       name: "interactive",

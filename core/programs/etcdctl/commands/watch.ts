@@ -1,4 +1,4 @@
-/** watch: events as they come, one or many watchers (-i), a command run for each event. */
+/** watch: streams events from one watch or several (-i), and optionally runs a command for each event. */
 import { type WatchListener, Watches } from "../../../etcd/client/index.ts";
 import { Code, EtcdError, goErrorText, StatusError } from "../../../base/proto/errors.ts";
 import * as pb from "../../../base/proto/gen/etcdserverpb.ts";

@@ -1,4 +1,4 @@
-/** What a command has to say, before a format is chosen. */
+/** The result of a command, independent of the output format. */
 import type * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import type { Codec } from "../../../base/proto/wire.ts";
 

@@ -1,4 +1,4 @@
-/** What commands about users, roles and auth say. */
+/** Output of the user, role and auth commands. */
 import { Permission_Type, type Permission } from "../../../base/proto/gen/authpb.ts";
 import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { prefixEnd } from "../../../base/proto/prefix-end.ts";

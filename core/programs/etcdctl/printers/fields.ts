@@ -1,4 +1,4 @@
-/** `-w fields`: one `"Name" : value` a line. */
+/** `-w fields`: one `"Name" : value` pair per line. */
 import type * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import type { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
 import { ExitError } from "../../cobra/command.ts";

@@ -1,4 +1,4 @@
-/** Chooses the printer of `-w`. */
+/** Selects the printer for `-w`. */
 import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import { ExitError } from "../../cobra/command.ts";

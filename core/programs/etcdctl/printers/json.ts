@@ -1,6 +1,6 @@
 /**
- * `-w json`: what Go's encoding/json makes of etcd's structs: the schema's names, integers bare (so uint64 stay exact), bytes as
- * base64, zero fields left out, one line.
+ * `-w json`: matches Go's encoding/json output for etcd's structs. One line, with the schema's field names, unquoted
+ * integers (uint64 values stay exact), bytes in base64, and zero values omitted.
  */
 import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { Event } from "../../../base/proto/gen/mvccpb.ts";

@@ -1,4 +1,4 @@
-/** Rows that `simple` joins with commas and `table` frames (etcd etcdctl/ctlv3/command/printer.go). */
+/** Rows shared by the `simple` (comma-separated) and `table` formats (etcd etcdctl/ctlv3/command/printer.go). */
 import type * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { humanBytes } from "../../go/text.ts";
 import type { EndpointHealth } from "./answer.ts";

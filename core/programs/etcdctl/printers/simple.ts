@@ -1,4 +1,4 @@
-/** `-w simple`: what people and most scripts read. */
+/** `-w simple`: the default output format. */
 import type * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import type { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
 import { endpointHashRows, endpointStatusRows, memberRows } from "./rows.ts";

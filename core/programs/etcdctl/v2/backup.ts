@@ -1,4 +1,6 @@
-/** v2's `backup` (etcd 3.4 etcdctl/ctlv2/command/backup_command.go): what it copies is said in etcdutl/backup. */
+/**
+ * The v2 `backup` command (etcd 3.4 etcdctl/ctlv2/command/backup_command.go). See etcdutl/backup for what it copies.
+ */
 import { randomBytes } from "node:crypto";
 import { posix } from "node:path";
 import type { ProgramIo } from "../../program.ts";

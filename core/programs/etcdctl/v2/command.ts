@@ -1,4 +1,4 @@
-/** What a v2 command is, and how it fails. */
+/** The type of a v2 command, and its exit codes. */
 import type { ProgramIo } from "../../program.ts";
 import type { V2Flag, V2Flags } from "./flags.ts";
 import type { V2Client } from "./http.ts";

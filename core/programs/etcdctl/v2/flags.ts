@@ -1,4 +1,7 @@
-/** Flags as urfave/cli takes them: one or two dashes, `--name value` or `--name=value`, before or after the arguments. */
+/**
+ * Flag parsing compatible with urfave/cli: one or two dashes, `--name value` or `--name=value`, before or after the
+ * arguments.
+ */
 
 export interface V2Flag {
   readonly names: readonly string[];

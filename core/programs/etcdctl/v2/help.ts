@@ -1,4 +1,4 @@
-/** Help as urfave/cli lays it out. */
+/** Help text in urfave/cli's layout. */
 import type { V2Command } from "./command.ts";
 import type { V2Flag } from "./flags.ts";
 

@@ -1,4 +1,4 @@
-/** The v2 HTTP API as etcdctl's v2 commands use it: endpoints tried in turn, errors as etcd words them. */
+/** The HTTP client of etcdctl's v2 commands. It tries the endpoints in turn and reports errors with etcd's messages. */
 import { type IncomingMessage, type RequestOptions, request, STATUS_CODES } from "node:http";
 import { type SecureTarget, TlsAgent } from "../../../base/tls/tls-agent.ts";
 import { TlsDialer } from "../../../base/tls/tls-dial.ts";
@@ -155,7 +155,7 @@ export class V2Client {
     try {
       json = JSON.parse(answer.body) as Record<string, unknown>;
     } catch {
-      throw new V2ServerError(0, `unexpected answer (status ${answer.status}): ${answer.body.trim().slice(0, 200)}`);
+      throw new V2ServerError(0, `unexpected response (status ${answer.status}): ${answer.body.trim().slice(0, 200)}`);
     }
     if (typeof json.errorCode === "number")
       throw new V2ServerError(

@@ -1,4 +1,4 @@
-/** `ETCDCTL_API=2 etcdctl`: the commands as 3.4 had them (etcdctl/ctlv2). Global flags stand before the command. */
+/** `ETCDCTL_API=2 etcdctl`: the commands of etcd 3.4 (etcdctl/ctlv2). Global flags must precede the command. */
 import { TlsDialer } from "../../../base/tls/tls-dial.ts";
 import { TlsError, noTls, readTlsFile } from "../../../base/tls/tls-info.ts";
 import { parseDuration } from "../../go/duration.ts";

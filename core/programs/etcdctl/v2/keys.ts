@@ -1,4 +1,4 @@
-/** v2's commands on keys (etcd 3.4 etcdctl/ctlv2/command). */
+/** The v2 key commands (etcd 3.4 etcdctl/ctlv2/command). */
 import { readAll } from "../commands/arguments.ts";
 import { V2Exit, type V2Command, type V2Context } from "./command.ts";
 import { isOn, type V2Flag } from "./flags.ts";

@@ -1,6 +1,7 @@
 /**
- * A backup of a data-dir, as etcd 3.4's `etcdctl backup` and 3.5's `etcdutl backup` make it: newest snapshot, log and, where wanted, the
- * database, all without what belongs to the old cluster and with new ids, to be started with `--force-new-cluster`.
+ * Backs up a data directory like `etcdctl backup` of etcd 3.4 and `etcdutl backup` of 3.5. Copies the latest snapshot,
+ * the WAL and optionally the database, strips the old cluster's membership and assigns new IDs. Start the copy with
+ * `--force-new-cluster`.
  */
 import { join } from "node:path";
 import type { Backend } from "../../../etcd/backend/backend.ts";

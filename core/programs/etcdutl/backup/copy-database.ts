@@ -1,4 +1,4 @@
-/** Copies the database of a data-dir as of one commit. */
+/** Copies the database of a data directory, consistent as of one commit. */
 import { setTimeout as pause } from "node:timers/promises";
 import { hotCopy } from "../../../etcd/backend/hot-copy.ts";
 import { Database } from "../../../etcd/bbolt/database.ts";
@@ -34,7 +34,7 @@ export async function copyDatabase(from: string, to: string): Promise<void> {
     if (txid === (await lastTransaction(from))) return;
     await pause(PAUSE_MS);
   }
-  throw new BboltError("bbolt.busy", `${from} is being written all the time; stop the member first`, { path: from });
+  throw new BboltError("bbolt.busy", `${from} is being written continuously; stop the member first`, { path: from });
 }
 
 async function copyOnce(from: string, to: string): Promise<number> {

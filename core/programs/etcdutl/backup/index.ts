@@ -1,4 +1,4 @@
-/** `etcdctl backup`'s work, and what its failures are called. */
+/** Entry point of the `etcdctl backup` implementation, and its error messages. */
 import { BboltError } from "../../../etcd/bbolt/errors.ts";
 import { GoJsonError } from "../../../etcd/membership/go-json.ts";
 import { DiskError } from "../../../base/platform/disk.ts";

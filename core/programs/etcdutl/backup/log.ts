@@ -1,7 +1,7 @@
 /**
- * The log of a backup (etcd 3.4 etcdctl/ctlv2/command/backup_command.go, etcd 3.5 etcdutl/etcdutl/backup_command.go). What belongs to
- * the old cluster is taken out. As in 3.5, an empty entry is left where one was: 3.4 closes the gaps, whereby the database's index runs
- * ahead of the log and the first writes after the restart are lost.
+ * Removes the old cluster's entries from the WAL of a backup (etcd 3.4 etcdctl/ctlv2/command/backup_command.go, etcd
+ * 3.5 etcdutl/etcdutl/backup_command.go). As in 3.5, each is replaced by an empty entry. etcd 3.4 closes the gaps
+ * instead, which puts the database's index ahead of the WAL and loses the first writes after the restart.
  */
 import { InternalRaftRequest } from "../../../base/proto/gen/internalpb.ts";
 import { Entry, EntryType } from "../../../base/proto/gen/raftpb.ts";

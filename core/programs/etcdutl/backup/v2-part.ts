@@ -1,6 +1,7 @@
 /**
- * The v2 part of a database. Our members keep v2 keys in the v3 store, so a backup without v3 data is this part of the database, brought up
- * to the log's end: what a running member has applied since its last commit stands in the log only.
+ * The v2 part of a database. Our members store v2 keys in the v3 store, so a backup without v3 data consists of this
+ * part, updated to the end of the WAL: entries that a running member applied since its last backend commit are only in
+ * the WAL.
  */
 import { AlarmStore } from "../../../etcd/apply/alarm-store.ts";
 import { createApplier } from "../../../etcd/apply/applier.ts";
