@@ -6,7 +6,7 @@ const noValue = Buffer.alloc(0);
 
 export class AlarmStore {
   private raised = new Map<string, AlarmMember>();
-  /** that were raised at some time since the start */
+  /** alarms that were raised at any time since the member started */
   private readonly past = new Map<string, AlarmMember>();
   private backend: Backend;
 
@@ -30,7 +30,7 @@ export class AlarmStore {
     return [...this.raised.values()].filter((alarm) => type === AlarmType.NONE || alarm.alarm === type);
   }
 
-  /** With those that are over: a gauge that vanishes does not say that all is well again. */
+  /** Includes cleared alarms, so that their gauge drops to 0 instead of disappearing. */
   seen(): (AlarmMember & { readonly raised: boolean })[] {
     return [...new Map([...this.past, ...this.raised])].map(([name, alarm]) => ({
       ...alarm,
@@ -52,7 +52,7 @@ export class AlarmStore {
     return alarm;
   }
 
-  /** @returns the alarm, undefined where it was not raised */
+  /** @returns the alarm, or undefined if it was not raised */
   deactivate(memberID: bigint, type: number): AlarmMember | undefined {
     const alarm = this.raised.get(nameOf(memberID, type));
     if (alarm === undefined) return undefined;

@@ -1,8 +1,8 @@
 /**
- * Puts one entry of the log through the replicated state, in one step (etcd server/etcdserver/apply). Everything here
- * must come out the same on every member: no clock, no chance, no view of anything but the state itself.
- * Order of the checks as in etcd: CORRUPT alarm, NOSPACE alarm, then who asks, then the request, then the quota, which
- * answers an error for a write that was done.
+ * Applies one Raft log entry to the replicated state, synchronously (etcd server/etcdserver/apply). The result must be
+ * the same on every member, so it may depend only on the state: no clock and no randomness.
+ * Checks run in etcd's order: CORRUPT alarm, NOSPACE alarm, authorization, the request itself, then the quota. A write
+ * that exceeds the quota is applied but returns an error.
  */
 import type { AuthStore } from "../auth/auth-store.ts";
 import { type AuthInfo, tokenLag } from "../auth/tokens.ts";
@@ -21,7 +21,7 @@ import { executeDeleteRange, executePut, executeReadOnlyTxn, executeTxn, isReadO
 import { requestCost, type Quota } from "./quota.ts";
 
 export interface ApplierOptions {
-  /** It answers as 3.7 does. What is changed is the same: members of both versions share a log. */
+  /** Respond as etcd 3.7 does. State changes are identical, because members of both versions share a Raft log. */
   readonly since37: boolean;
   readonly store: Store;
   readonly lessor: Lessor;
@@ -29,7 +29,7 @@ export interface ApplierOptions {
   readonly alarms: AlarmStore;
   readonly quota: Quota;
   readonly auth: AuthStore;
-  /** the current one: a received snapshot replaces it */
+  /** returns the current backend, which a received snapshot replaces */
   readonly backend: () => Backend;
 }
 
@@ -45,11 +45,11 @@ export type ApplyResponse =
   | pb.AlarmResponse
   | AuthResponse;
 
-/** What the waiter of a request gets: one of response and error, or neither for changes of membership. */
+/** The result for the proposer: a response or an error, or neither for membership changes. */
 export interface ApplyResult {
   readonly response?: ApplyResponse;
   readonly error?: StatusError;
-  /** Compaction: resolves when the records are deleted; rejects when the store is closed before. */
+  /** Compaction only: resolves when the records are deleted; rejects if the store is closed first. */
   readonly compacted?: Promise<void>;
 }
 
@@ -57,8 +57,8 @@ export interface Applier {
   /**
    * @param index of the entry
    * @param term of the entry
-   * @param shouldApplyV3 false when the backend has this entry already: only what is not in the backend is applied
-   * @returns undefined when there was nothing to apply
+   * @param shouldApplyV3 false if the backend already contains this entry: only in-memory state is updated
+   * @returns undefined if there was nothing to apply
    * @throws anything but StatusError: the member must stop
    */
   apply(request: InternalRaftRequest, index: number, term: number, shouldApplyV3: boolean): ApplyResult | undefined;
@@ -77,13 +77,13 @@ class StateApplier implements Applier {
     try {
       return this.applyState(request, index, term);
     } catch (error) {
-      // what etcd has a text for is an answer; anything else would let members diverge
+      // An etcd error is a response. Continuing after any other error could make members diverge.
       if (error instanceof StatusError) return { error };
       throw error;
     }
   }
 
-  /** Requests that also change what is in memory only. */
+  /** Applies the requests that also change in-memory state. @returns whether the request was one of them */
   private applyMembership(request: InternalRaftRequest, shouldApplyV3: boolean): boolean {
     const { cluster } = this.options;
     const { clusterVersionSet, clusterMemberAttrSet, downgradeInfoSet, downgradeVersionTest } = request;
@@ -107,7 +107,7 @@ class StateApplier implements Applier {
     if (auth.enabled) checkEntryAuth(auth, authInfoOf(request), lessor, request);
     const fits = cost === 0 || quota.fits(backend(), request);
     const result = this.execute(request, index, term);
-    // past the quota it is done all the same, as on every other member, but the client is told
+    // Over quota, the write is still applied, as on every other member, but the client gets an error.
     return fits ? result : { error: new EtcdError("NoSpace") };
   }
 
@@ -162,7 +162,7 @@ class StateApplier implements Applier {
   private compact(request: pb.CompactionRequest): ApplyResult {
     const { store } = this.options;
     const compacted = store.compact(request.revision);
-    // without `physical` nobody waits for it; a failure shows at the next start, which resumes it
+    // Only a `physical` compaction awaits this. After a failure, the next start resumes the compaction.
     compacted.catch(() => undefined);
     const header = pb.ResponseHeader.create({ revision: store.revision() });
     return { response: pb.CompactionResponse.create({ header }), compacted };
@@ -190,12 +190,12 @@ class StateApplier implements Applier {
   }
 }
 
-/** Who proposed an entry; undefined where that was the member itself, or before auth was switched on. */
+/** The user who proposed an entry; undefined if the member itself did, or if auth was not yet enabled. */
 function authInfoOf({ header }: InternalRaftRequest): AuthInfo | undefined {
   return header === undefined ? undefined : { username: header.username, revision: header.authRevision };
 }
 
-/** What the CORRUPT alarm stops. */
+/** Whether the CORRUPT alarm blocks the request. */
 function touchesKeys(request: InternalRaftRequest): boolean {
   return (
     request.put !== undefined ||

@@ -1,18 +1,21 @@
-/** What a user may do with keys, transactions and leases (etcd server/etcdserver/apply/apply_auth.go). All throw EtcdError. */
+/**
+ * Permission checks for keys, transactions and leases (etcd server/etcdserver/apply/apply_auth.go). All of them throw
+ * EtcdError.
+ */
 import type { AuthStore } from "../auth/auth-store.ts";
 import type { AuthInfo } from "../auth/tokens.ts";
 import { keyBytes } from "../mvcc/key-range.ts";
 import type { DeleteRangeRequest, PutRequest, RequestOp, TxnRequest } from "../../base/proto/gen/etcdserverpb.ts";
 import type { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
 
-/** Keys attached to leases, as the lessor knows them. */
+/** Looks up the keys attached to a lease. */
 export interface LeasedKeys {
   lookup(id: bigint): { readonly keys: ReadonlySet<string> } | undefined;
 }
 
 const none = Buffer.alloc(0);
 
-/** Who may put a key onto a lease could delete all keys of it, so all of them must be his to write. */
+/** A put with a lease requires write permission on all keys of that lease, as revoking the lease does. */
 function checkPutAuth(auth: AuthStore, info: AuthInfo | undefined, leases: LeasedKeys, request: PutRequest): void {
   auth.checkPut(info, request.key);
   checkLeaseAuth(auth, info, leases, request.lease);
@@ -24,7 +27,7 @@ function checkDeleteRangeAuth(auth: AuthStore, info: AuthInfo | undefined, reque
   if (request.prevKv) auth.checkRange(info, request.key, request.rangeEnd);
 }
 
-/** Compares and both branches, whichever will be taken. */
+/** Checks the compares and both branches, regardless of which branch will run. */
 export function checkTxnAuth(
   auth: AuthStore,
   info: AuthInfo | undefined,
@@ -55,7 +58,7 @@ function checkLeaseAuth(auth: AuthStore, info: AuthInfo | undefined, leases: Lea
   for (const key of lease.keys) auth.checkPut(info, keyBytes(key));
 }
 
-/** Before an entry of the log is executed. */
+/** Checks a Raft log entry before it is executed. */
 export function checkEntryAuth(
   auth: AuthStore,
   info: AuthInfo | undefined,

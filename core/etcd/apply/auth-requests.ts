@@ -1,4 +1,4 @@
-/** Requests about users, roles and auth itself, out of the log (etcd server/etcdserver/apply: apply.go, apply_auth.go). */
+/** Applies auth, user and role requests from the Raft log (etcd server/etcdserver/apply: apply.go, apply_auth.go). */
 import type { AuthStore } from "../auth/auth-store.ts";
 import type { AuthInfo } from "../auth/tokens.ts";
 import type { Permission } from "../../base/proto/gen/authpb.ts";
@@ -24,9 +24,9 @@ export type AuthResponse =
   | pb.AuthRoleGrantPermissionResponse
   | pb.AuthRoleRevokePermissionResponse;
 
-/** Where a request for a token stands in the log, for tokens that name a place in it. */
+/** The context of the Raft log entry that carries an auth request. Simple tokens embed `tokenIndex`. */
 export interface AuthEntry {
-  /** everybody may ask whether authentication is on, as in 3.7 */
+  /** AuthStatus requires no permission, as in 3.7 */
   readonly statusIsPublic: boolean;
   readonly info: AuthInfo | undefined;
   readonly header: () => pb.ResponseHeader;
@@ -34,8 +34,8 @@ export interface AuthEntry {
 }
 
 /**
- * @returns undefined when it is no auth request
- * @throws EtcdError; StatusError where etcd has no gRPC error
+ * @returns undefined if it is not an auth request
+ * @throws EtcdError; StatusError if etcd has no gRPC error for the case
  */
 export function applyAuth(auth: AuthStore, request: InternalRaftRequest, entry: AuthEntry): AuthResponse | undefined {
   const { authenticate, authUserGet, authRoleGet } = request;
@@ -44,7 +44,7 @@ export function applyAuth(auth: AuthStore, request: InternalRaftRequest, entry: 
     return pb.AuthenticateResponse.create({ header: entry.header(), token });
   }
   if (authUserGet !== undefined) {
-    // everybody may look at himself
+    // Every user may read their own record.
     if (authUserGet.name !== (entry.info?.username ?? "")) auth.checkAdmin(entry.info);
     return pb.AuthUserGetResponse.create({ header: entry.header(), roles: [...auth.rolesOf(authUserGet.name)] });
   }
@@ -60,7 +60,7 @@ export function applyAuth(auth: AuthStore, request: InternalRaftRequest, entry: 
   return administer(auth, request, entry.header);
 }
 
-/** All other requests about auth are root's. */
+/** All other auth requests require the root role. */
 function needsAdmin(request: InternalRaftRequest): boolean {
   return (
     request.authEnable !== undefined ||
@@ -80,7 +80,7 @@ function needsAdmin(request: InternalRaftRequest): boolean {
   );
 }
 
-/** Headers are of after the change. */
+/** Response headers reflect the state after the change. */
 function administer(auth: AuthStore, request: InternalRaftRequest, header: () => pb.ResponseHeader): AuthResponse {
   if (request.authStatus !== undefined)
     return pb.AuthStatusResponse.create({ header: header(), enabled: auth.enabled, authRevision: auth.revision });
@@ -99,6 +99,6 @@ function administer(auth: AuthStore, request: InternalRaftRequest, header: () =>
   else if (request.authRoleDelete !== undefined) auth.roleDelete(request.authRoleDelete);
   else if (request.authRoleGrantPermission !== undefined) auth.roleGrantPermission(request.authRoleGrantPermission);
   else if (request.authRoleRevokePermission !== undefined) auth.roleRevokePermission(request.authRoleRevokePermission);
-  // they all say nothing but their header
+  // These responses contain only a header.
   return { header: header() };
 }

@@ -1,4 +1,4 @@
-/** What an entry of the log may do, by who asked for it: checked once more when it is applied, because rights change on the way. */
+/** Permissions are checked again when an entry is applied, because they can change after it was proposed. */
 import { beforeEach, describe, expect, it } from "vitest";
 import { AuthStore } from "../auth/auth-store.ts";
 import { NoTokens } from "../auth/tokens.ts";

@@ -1,17 +1,17 @@
-/** Compares of a transaction (etcd server/etcdserver/txn, applyCompare). */
+/** Evaluates the compares of a transaction (etcd server/etcdserver/txn, applyCompare). */
 import type { ReadView } from "../mvcc/api.ts";
 import { Compare_CompareResult, Compare_CompareTarget, type Compare } from "../../base/proto/gen/etcdserverpb.ts";
 import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { EMPTY } from "../../base/proto/wire.ts";
 
-/** What a key that does not exist looks like to a compare. */
+/** The values that a compare sees for a missing key. */
 const absent = KeyValue.create();
 
 export function comparesHold(view: ReadView, compares: readonly Compare[]): boolean {
   return compares.every((compare) => holds(view, compare));
 }
 
-/** Over a range it must hold for every key. */
+/** A compare over a range must hold for every key. */
 function holds(view: ReadView, compare: Compare): boolean {
   const { kvs } = view.range(compare.key, compare.rangeEnd, {
     limit: 0,
@@ -20,7 +20,7 @@ function holds(view: ReadView, compare: Compare): boolean {
     keysOnly: compare.target !== Compare_CompareTarget.VALUE,
   });
   if (kvs.length > 0) return kvs.every((kv) => agrees(compare, kv));
-  // an absent value cannot be spelled, so no compare of values can mean it
+  // A request cannot express a missing value, so a value compare on a missing key always fails.
   return compare.target !== Compare_CompareTarget.VALUE && agrees(compare, absent);
 }
 
@@ -40,7 +40,7 @@ function agrees(compare: Compare, kv: KeyValue): boolean {
   }
 }
 
-/** Sign of found minus expected. What is not given counts as zero. */
+/** Sign of actual minus expected. An omitted operand counts as zero. */
 function orderOf(compare: Compare, kv: KeyValue): number {
   switch (compare.target) {
     case Compare_CompareTarget.VALUE:

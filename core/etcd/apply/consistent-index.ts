@@ -1,6 +1,7 @@
 /**
- * Which entry of the log the backend's content corresponds to (etcd server/etcdserver/cindex). It is moved in memory as
- * entries are applied and written by the commit hook, so that it is always in the same commit as what the entry did.
+ * The consistent index: the last Raft log entry that the backend reflects (etcd server/etcdserver/cindex). It advances
+ * in memory as entries are applied. The commit hook writes it, so it is always in the same commit as the entry's
+ * changes.
  */
 import type { Backend } from "../backend/backend.ts";
 import { readNumber64 } from "../backend/number-record.ts";
@@ -30,7 +31,7 @@ export class ConsistentIndex {
     return this.termAt;
   }
 
-  /** To be called in the same turn in which the entry is applied. Never goes back. */
+  /** Call this in the same event loop turn that applies the entry. The index never decreases. */
   advance(index: number, term: number): void {
     if (index < this.at) throw new RangeError(`consistent index goes back from ${this.at} to ${index}`);
     this.at = index;
@@ -38,8 +39,8 @@ export class ConsistentIndex {
   }
 
   /**
-   * The log ends before the entry that the database is at, and goes on there with other entries: those are to be applied. So it is with
-   * a backup of etcd 3.4, which takes entries out of the log and lets the rest move up.
+   * Lowers the index when the Raft log is shorter than the database claims, so that new entries at those indexes are
+   * applied. This happens with an etcd 3.4 backup, which removes entries from the log and renumbers the rest.
    */
   cutTo(index: number, term: number): void {
     if (this.at <= index) return;
@@ -52,7 +53,7 @@ export class ConsistentIndex {
     this.confState = state;
   }
 
-  /** Reads anew, after the backend was replaced. */
+  /** Reloads the state after the backend was replaced. */
   restore(backend: Backend): void {
     this.at = readUint64(backend, indexKey);
     this.termAt = readUint64(backend, termKey);
@@ -61,7 +62,7 @@ export class ConsistentIndex {
 
   /** For the backend's commit hook: `backend.onCommit((put) => consistentIndex.save(put))`. */
   save(put: Put): void {
-    // 0 is never stored: an absent index says the same
+    // 0 is never stored: a missing index means the same.
     if (this.at > 0) put("meta", indexKey, encodeUint64(this.at));
     if (this.termAt > 0) put("meta", termKey, encodeUint64(this.termAt));
     if (this.confState !== undefined) saveConfState(put, this.confState);

@@ -1,4 +1,7 @@
-/** Range as the API means it: filters, sorting, limit and count over what the store finds (etcd server/etcdserver/txn). */
+/**
+ * Executes a Range request: applies filters, sorting, limit and count to the store's result (etcd
+ * server/etcdserver/txn).
+ */
 import type { RangeOptions, RangeResult, ReadView } from "../mvcc/api.ts";
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import {
@@ -11,7 +14,7 @@ import {
 import { EMPTY } from "../../base/proto/wire.ts";
 
 /**
- * @returns a response whose header holds the revision only; a large one is filled when the view has read it
+ * @returns a response whose header contains only the revision; a large response is filled in once the view has read it
  * @throws EtcdError Compacted | FutureRevision
  */
 export function executeRange(view: ReadView, request: RangeRequest): RangeResponse {
@@ -22,12 +25,12 @@ export function executeRange(view: ReadView, request: RangeRequest): RangeRespon
   return response;
 }
 
-/** What the store is asked. */
+/** Translates the request into options for the store. */
 function rangeOptions(request: RangeRequest): RangeOptions {
-  // without an order etcd takes the limit before it sorts, whatever the target
+  // Without a sort order, etcd applies the limit before sorting, whatever the sort target.
   const cutEarly = !hasFilters(request) && (isKeyOrder(request) || request.sortOrder === RangeRequest_SortOrder.NONE);
   return {
-    // one more than asked tells whether there are more
+    // One extra key shows whether there are more.
     limit: request.limit > 0 && cutEarly ? request.limit + 1 : 0,
     revision: request.revision,
     countOnly: request.countOnly,
@@ -36,7 +39,7 @@ function rangeOptions(request: RangeRequest): RangeOptions {
   };
 }
 
-/** What is made of the store's answer. */
+/** Builds the response from the store's result. */
 function rangeResponse(request: RangeRequest, found: RangeResult): RangeResponse {
   let kvs = hasFilters(request) ? found.kvs.filter((kv) => passes(kv, request)) : found.kvs;
   if (!isKeyOrder(request)) sort(kvs, request);
@@ -46,7 +49,7 @@ function rangeResponse(request: RangeRequest, found: RangeResult): RangeResponse
   return { header: ResponseHeader.create({ revision: found.revision }), kvs, more, count: found.count };
 }
 
-/** Whether the store's own order, ascending keys, is the one asked for. */
+/** Whether the requested order is the store's native one: ascending by key. */
 function isKeyOrder(request: RangeRequest): boolean {
   const { sortOrder, sortTarget } = request;
   if (sortTarget !== RangeRequest_SortTarget.KEY) return false;
@@ -69,7 +72,7 @@ function passes(kv: KeyValue, request: RangeRequest): boolean {
   return request.minCreateRevision === 0 || kv.createRevision >= request.minCreateRevision;
 }
 
-/** In place: the array is the caller's own, the pairs are shared. */
+/** Sorts in place: the caller owns the array, but the key-value pairs are shared. */
 function sort(kvs: KeyValue[], request: RangeRequest): void {
   const compare = comparator(request.sortTarget);
   if (request.sortOrder === RangeRequest_SortOrder.DESCEND) kvs.sort((a, b) => compare(b, a));

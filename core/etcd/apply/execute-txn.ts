@@ -1,6 +1,6 @@
 /**
- * Transactions: compares choose a path through the nested branches, the path is checked as a whole, and only then is
- * anything written, under one revision (etcd server/etcdserver/txn).
+ * Executes transactions (etcd server/etcdserver/txn). The compares select a path through the nested branches. The whole
+ * path is validated before anything is written, and all writes share one revision.
  */
 import type { ReadView, WriteTransaction } from "../mvcc/api.ts";
 import { EtcdError } from "../../base/proto/errors.ts";
@@ -19,9 +19,9 @@ import { EMPTY } from "../../base/proto/wire.ts";
 import { comparesHold } from "./compare.ts";
 import { executeRange } from "./execute-range.ts";
 
-/** What a put is checked against. */
+/** Used to check that the lease of a put exists. */
 export interface LeaseLookup {
-  /** undefined where there is no such lease */
+  /** undefined if there is no such lease */
   lookup(id: bigint): unknown;
 }
 
@@ -35,7 +35,7 @@ interface Path {
 
 const now = { limit: 0, revision: 0, countOnly: false };
 
-/** Whether it needs no log: nothing but ranges in either branch. */
+/** Whether both branches contain only ranges, so that the transaction bypasses the Raft log. */
 export function isReadOnlyTxn(txn: TxnRequest): boolean {
   return [...txn.success, ...txn.failure].every((operation) => operation.requestRange !== undefined);
 }
@@ -46,8 +46,8 @@ export function isSerializableTxn(txn: TxnRequest): boolean {
 }
 
 /**
- * @returns a response whose headers hold the revision only
- * @throws EtcdError LeaseNotFound | KeyNotFound; nothing is changed then
+ * @returns a response whose headers contain only the revision
+ * @throws EtcdError LeaseNotFound | KeyNotFound; nothing is changed in that case
  */
 export function executePut(transaction: WriteTransaction, leases: LeaseLookup, request: PutRequest): PutResponse {
   checkLease(leases, request);
@@ -62,7 +62,7 @@ export function executeDeleteRange(transaction: WriteTransaction, request: Delet
 }
 
 /**
- * A transaction of ranges only, on any view.
+ * Executes a transaction that contains only ranges, on any view.
  * @throws EtcdError Compacted | FutureRevision
  */
 export function executeReadOnlyTxn(view: ReadView, request: TxnRequest): TxnResponse {
@@ -76,10 +76,10 @@ export function executeReadOnlyTxn(view: ReadView, request: TxnRequest): TxnResp
 }
 
 /**
- * @param view the store, before the transaction
- * @param begin opens the transaction, once everything is checked
- * @param leaseFirst a put is refused for its lease before it is for its key, as one by itself is; before 3.7 it was the other way round
- * @throws EtcdError Compacted | FutureRevision | LeaseNotFound | KeyNotFound; nothing is changed then
+ * @param view the store before the transaction
+ * @param begin opens the write transaction, after all checks have passed
+ * @param leaseFirst check a put's lease before its key, as for a standalone put; etcd before 3.7 checks the key first
+ * @throws EtcdError Compacted | FutureRevision | LeaseNotFound | KeyNotFound; nothing is changed in that case
  */
 export function executeTxn(
   view: ReadView,
@@ -101,7 +101,7 @@ export function executeTxn(
   return response;
 }
 
-/** The header stays empty: etcd fills that of the outermost transaction only. */
+/** The header stays empty: etcd fills in only that of the outermost transaction. */
 function run(transaction: WriteTransaction, path: Path): TxnResponse {
   let next = 0;
   const responses = path.operations.map((operation): ResponseOp => {
@@ -125,7 +125,7 @@ function respond(path: Path, revision: number, answer: (operation: RequestOp) =>
   };
 }
 
-/** All compares, the nested ones too, look at the state before the transaction. */
+/** All compares, including nested ones, see the state before the transaction. */
 function choose(view: ReadView, request: TxnRequest): Path {
   const succeeded = comparesHold(view, request.compare);
   const operations = succeeded ? request.success : request.failure;
@@ -133,7 +133,7 @@ function choose(view: ReadView, request: TxnRequest): Path {
   return { succeeded, operations, nested };
 }
 
-/** In the order of the operations: the first that cannot be done is what the client hears of. */
+/** Checks the operations in order; the client gets the error of the first invalid one. */
 function checkPath(view: ReadView, path: Path, checkPut?: (request: PutRequest) => void): void {
   let next = 0;
   for (const { requestRange, requestPut, requestTxn } of path.operations) {
@@ -143,7 +143,7 @@ function checkPath(view: ReadView, path: Path, checkPut?: (request: PutRequest) 
   }
 }
 
-/** Stricter than a Range by itself: here a negative revision is a compacted one. */
+/** Stricter than a standalone Range: here a negative revision counts as compacted. */
 function checkRange(view: ReadView, request: RangeRequest): void {
   if (request.revision === 0) return;
   if (request.revision > view.revision()) throw new EtcdError("FutureRevision");

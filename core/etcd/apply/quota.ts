@@ -1,4 +1,7 @@
-/** The space quota: what a request will roughly add, against the size of the database (etcd server/storage/quota.go). */
+/**
+ * The space quota: compares the database size plus a request's estimated cost with the limit (etcd
+ * server/storage/quota.go).
+ */
 import type { Backend } from "../backend/backend.ts";
 import type { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
 import type { PutRequest, RequestOp, TxnRequest } from "../../base/proto/gen/etcdserverpb.ts";
@@ -8,7 +11,7 @@ const LEASE_BYTES = 64;
 const KEY_BYTES = 256;
 
 export class Quota {
-  /** bytes; negative when switched off */
+  /** bytes; negative if disabled */
   readonly bytes: number;
 
   /** @param configured 0: the default of 2 GiB; negative: off */
@@ -16,7 +19,7 @@ export class Quota {
     this.bytes = configured === 0 ? DEFAULT_QUOTA_BYTES : configured;
   }
 
-  /** Whether a request still fits. What adds nothing always does. */
+  /** Whether a request fits within the quota. A request with no cost always does. */
   fits(backend: Backend, request: Pick<InternalRaftRequest, "put" | "txn" | "leaseGrant">): boolean {
     const cost = requestCost(request);
     return cost === 0 || this.bytes < 0 || backend.size() + cost < this.bytes;

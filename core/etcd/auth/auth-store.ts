@@ -1,6 +1,7 @@
 /**
- * Users, roles and what they may do (etcd server/auth/store.go). Changes come out of the log and are the same on all
- * members: each counts the auth revision up and is written through to the backend, and questions are answered from memory.
+ * Users, roles and permissions (etcd server/auth/store.go). Changes come from the Raft log, so they are the same on all
+ * members. Each change increments the auth revision and is written through to the backend. Queries are served from
+ * memory.
  */
 import type { Backend } from "../backend/backend.ts";
 import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
@@ -35,7 +36,7 @@ export interface AuthStoreOptions {
   ) => void;
 }
 
-/** What a user's roles come to. */
+/** The merged permissions of all of a user's roles. */
 interface Permissions {
   readonly isRoot: boolean;
   readonly read: KeyRanges;
@@ -55,11 +56,13 @@ export class AuthStore {
     this.backend = options.backend;
     this.tokens = options.tokens;
     this.load();
-    // etcd's store never has revision 0: a request that carries it comes from nobody
+    // etcd's auth store never has revision 0, which marks an unauthenticated request.
     if (this.at === 0) this.commitRevision();
   }
 
-  /** Reads everything anew, after the backend was replaced. Tokens stay: they belong to the log, not to the database. */
+  /**
+   * Reloads the state after the backend was replaced. Tokens are kept: they come from the Raft log, not the database.
+   */
   recover(backend: Backend): void {
     this.backend = backend;
     this.load();
@@ -104,8 +107,8 @@ export class AuthStore {
   }
 
   /**
-   * A token for a user whose password was seen before the request went into the log.
-   * @throws EtcdError AuthNotEnabled | AuthFailed; what the tokens say
+   * Issues a token for a user whose password was verified before the request was proposed.
+   * @throws EtcdError AuthNotEnabled | AuthFailed; errors of the token provider
    */
   authenticate(username: string, prefix: string, index: number): string {
     if (!this.on) throw new EtcdError("AuthNotEnabled");
@@ -114,7 +117,7 @@ export class AuthStore {
     return this.tokens.assign(username, this.at, prefix, index);
   }
 
-  /** @throws EtcdError UserEmpty | UserAlreadyExists; StatusError for a hash that is none */
+  /** @throws EtcdError UserEmpty | UserAlreadyExists; StatusError for an invalid hash */
   userAdd(request: pb.AuthUserAddRequest): void {
     const { name } = request;
     if (name === "") throw new EtcdError("UserEmpty");
@@ -140,7 +143,7 @@ export class AuthStore {
     this.options.log("info", "deleted a user", { "user-name": name, "user-roles": user.roles });
   }
 
-  /** @throws EtcdError UserNotFound; StatusError for a hash that is none */
+  /** @throws EtcdError UserNotFound; StatusError for an invalid hash */
   userChangePassword(request: pb.AuthUserChangePasswordRequest): void {
     const user = this.user(request.name);
     const password = user.options?.noPassword === true ? none : hashOf(request.hashedPassword);
@@ -195,7 +198,7 @@ export class AuthStore {
     this.options.log("info", "created a role", { "role-name": name });
   }
 
-  /** Takes it from all users, too. @throws EtcdError InvalidAuthManagement | RoleNotFound */
+  /** Also revokes the role from all users. @throws EtcdError InvalidAuthManagement | RoleNotFound */
   roleDelete(request: pb.AuthRoleDeleteRequest): void {
     const { role: name } = request;
     if (this.on && name === ROOT_NAME) {
@@ -222,7 +225,7 @@ export class AuthStore {
     if (!isValidRange(perm.key, perm.rangeEnd)) throw new EtcdError("InvalidAuthManagement");
     const role = this.role(request.name);
     const held = role.keyPermission;
-    // as etcd: only the first permission of this key is looked at
+    // As in etcd, only the first permission for this key is considered.
     const at = held.findIndex(({ key }) => key.compare(perm.key) >= 0);
     const same = at >= 0 && held[at]!.key.equals(perm.key) && held[at]!.rangeEnd.equals(perm.rangeEnd);
     const granted = { permType: perm.permType, key: Buffer.from(perm.key), rangeEnd: Buffer.from(perm.rangeEnd) };
@@ -252,7 +255,7 @@ export class AuthStore {
     });
   }
 
-  // ---- questions
+  // ---- queries
 
   /** @throws EtcdError UserNotFound */
   rolesOf(username: string): readonly string[] {
@@ -278,8 +281,8 @@ export class AuthStore {
   }
 
   /**
-   * What a password is compared with, and as of which revision.
-   * @throws EtcdError AuthNotEnabled | AuthFailed; StatusError for a user without password
+   * The user's password hash and the current auth revision.
+   * @throws EtcdError AuthNotEnabled | AuthFailed; StatusError for a user without a password
    */
   credentials(username: string): { readonly hash: Buffer; readonly revision: number } {
     if (!this.on) throw new EtcdError("AuthNotEnabled");
@@ -341,7 +344,7 @@ export class AuthStore {
       throw new EtcdError("PermissionDenied");
   }
 
-  /** Made when first asked for, and forgotten with every change. */
+  /** Computed on first use and cached until the next change. */
   private permissions(username: string): Permissions | undefined {
     const known = this.merged.get(username);
     if (known !== undefined) return known;
@@ -404,18 +407,18 @@ export class AuthStore {
   }
 }
 
-/** Text that etcd's server has no gRPC error for. */
+/** etcd's server has no gRPC error for this message. */
 function noPasswordUser(): StatusError {
   return new StatusError(Code.Unknown, "auth: authentication failed, password was given for no password user");
 }
 
-/** The stored form of a hash as it comes through the log. */
+/** Decodes a password hash from the Raft log into its stored form. */
 function hashOf(base64: string): Buffer {
   if (!/^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/.test(base64)) throw noPasswordUser();
   return Buffer.from(base64, "base64");
 }
 
-/** Go's order of strings: by bytes. */
+/** Compares strings bytewise, as Go does. */
 function compareText(a: string, b: string): number {
   return Buffer.compare(Buffer.from(a), Buffer.from(b));
 }

@@ -1,4 +1,6 @@
-/** Keys of JSON web tokens as `--auth-token jwt,...` names them (etcd server/auth/options.go), for the methods of RFC 7518 and 8037. */
+/**
+ * JWT signing keys from `--auth-token jwt,...` (etcd server/auth/options.go), for the algorithms of RFC 7518 and 8037.
+ */
 import {
   createHmac,
   createPrivateKey,
@@ -10,16 +12,16 @@ import {
   verify,
 } from "node:crypto";
 
-/** Why tokens cannot be made of these options, in etcd's words or the library's. */
+/** Invalid key options. The message is that of etcd or of its JWT library. */
 export class JwtKeyError extends Error {
   override readonly name = "JwtKeyError";
   readonly code = "auth.jwt_key";
 }
 
 export interface JwtKey {
-  /** "RS256" and the like, as in a token's head */
+  /** "RS256" and the like, as in a token's header */
   readonly method: string;
-  /** undefined where there is a public key only */
+  /** undefined if there is only a public key */
   readonly sign: ((text: string) => Buffer) | undefined;
   verify(text: string, signature: Buffer): boolean;
 }
@@ -28,7 +30,7 @@ interface Method {
   readonly kind: "hmac" | "rsa" | "ec" | "ed25519";
   /** "sha256"; undefined for EdDSA */
   readonly digest: string | undefined;
-  /** padding of RSA */
+  /** use RSA-PSS padding */
   readonly pss?: boolean;
 }
 
@@ -49,8 +51,8 @@ const methods: Readonly<Record<string, Method>> = {
 };
 
 /**
- * @param method of `sign-method`
- * @param privateKey contents of its file, a PEM, or for HS* the secret itself; undefined: none given
+ * @param method the value of `sign-method`
+ * @param privateKey contents of the key file: PEM, or for HS* the secret itself; undefined if none was given
  * @throws JwtKeyError
  */
 export function jwtKey(method: string, privateKey: Buffer | undefined, publicKey: Buffer | undefined): JwtKey {
@@ -98,7 +100,7 @@ function parameters(method: Method, signing: boolean) {
 function pem(method: Method, what: "private" | "public", contents: Buffer): KeyObject {
   let key: KeyObject;
   try {
-    // a certificate stands for its public key, too
+    // A certificate is also accepted as a public key.
     key = what === "private" ? createPrivateKey(contents) : createPublicKey(contents);
   } catch (error) {
     throw new JwtKeyError("invalid key: Key must be a PEM encoded PKCS1 or PKCS8 key", { cause: error });

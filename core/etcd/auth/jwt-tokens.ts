@@ -1,6 +1,6 @@
 /**
- * JSON web tokens (RFC 7519; etcd server/auth/jwt.go): the user and the auth revision, signed. Nothing is kept: a token
- * ends with its time, or with the next change to users and roles, whose revision it does not have.
+ * JSON Web Tokens (RFC 7519; etcd server/auth/jwt.go) that carry the user name and the auth revision. The server stores
+ * nothing: a token is valid until it expires or until a change to users or roles advances the auth revision.
  */
 import type { Clock } from "../../base/platform/clock.ts";
 import { Code, StatusError } from "../../base/proto/errors.ts";
@@ -10,7 +10,7 @@ import type { AuthInfo, Tokens } from "./tokens.ts";
 type Claims = Readonly<Record<string, unknown>>;
 
 export class JwtTokens implements Tokens {
-  /** @param warn told why a token was not taken */
+  /** @param warn called with the reason when a token is rejected */
   constructor(
     private readonly key: JwtKey,
     private readonly ttlMs: number,
@@ -83,7 +83,7 @@ function decode(text: string): Claims {
   throw new JwtError("token is malformed: could not JSON decode");
 }
 
-/** A claim that is there must be a number. */
+/** The claim must be a number if it is present. */
 function isPast(claim: unknown, seconds: number): boolean {
   if (claim === undefined) return false;
   if (typeof claim !== "number") throw new JwtError("token has invalid claims: exp is invalid");

@@ -1,4 +1,7 @@
-/** Users, roles and switches as they stand in the buckets `auth`, `authUsers` and `authRoles` (etcd server/storage/schema/auth*.go). */
+/**
+ * Users, roles and auth settings as stored in the buckets `auth`, `authUsers` and `authRoles` (etcd
+ * server/storage/schema/auth*.go).
+ */
 import type { Backend, BackendReader, BucketName } from "../backend/backend.ts";
 import { readNumber64 } from "../backend/number-record.ts";
 import { Role, User } from "../../base/proto/gen/authpb.ts";
@@ -17,7 +20,7 @@ export function saveEnabled(backend: Backend, enabled: boolean): void {
   backend.put("auth", enabledKey, enabled ? on : off);
 }
 
-/** 0 in a database that never had any. */
+/** 0 if the database has no auth revision. */
 export function readRevision(backend: BackendReader): number {
   return readNumber64(backend, "auth", revisionKey) ?? 0;
 }

@@ -1,6 +1,6 @@
 /**
- * Simple tokens (etcd server/auth/simple_token.go): 16 random letters, a dot, and an index of the log. They live in memory
- * only, on every member alike, and end some time after they were last shown to that member.
+ * Simple tokens (etcd server/auth/simple_token.go): 16 random letters, a dot and a Raft log index. Every member keeps
+ * them in memory only, and expires each one a TTL after its last use on that member.
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { Random } from "../../base/platform/random.ts";
@@ -19,9 +19,9 @@ interface Token {
 
 export interface SimpleTokensOptions {
   readonly clock: Clock;
-  /** must be one that nobody can guess */
+  /** must be cryptographically secure */
   readonly random: Random;
-  /** 0: 300 */
+  /** 0: the default of 300 */
   readonly ttlSeconds: number;
 }
 

@@ -1,4 +1,4 @@
-/** `--auth-token`: which tokens a member makes (etcd server/auth/store.go: NewTokenProvider, options.go). */
+/** Parses `--auth-token` and creates the token provider (etcd server/auth/store.go: NewTokenProvider, options.go). */
 import type { Clock } from "../../base/platform/clock.ts";
 import type { Random } from "../../base/platform/random.ts";
 import { JwtKeyError, jwtKey } from "./jwt-key.ts";
@@ -6,7 +6,7 @@ import { JwtTokens } from "./jwt-tokens.ts";
 import { SimpleTokens } from "./simple-tokens.ts";
 import { NoTokens, type Tokens } from "./tokens.ts";
 
-/** Auth cannot be set up as it was asked for. */
+/** The `--auth-token` options are invalid. */
 export class TokenOptionsError extends Error {
   override readonly name = "TokenOptionsError";
   readonly code = "auth.token_options";
@@ -14,9 +14,9 @@ export class TokenOptionsError extends Error {
 
 export interface TokenSurroundings {
   readonly clock: Clock;
-  /** must be one that nobody can guess */
+  /** must be cryptographically secure */
   readonly random: Random;
-  /** of simple tokens */
+  /** TTL of simple tokens */
   readonly ttlSeconds: number;
   readonly readFile: (path: string) => Buffer;
   readonly log: (level: "warn" | "error", message: string, fields: Readonly<Record<string, unknown>>) => void;
@@ -102,7 +102,7 @@ const unitMs: Readonly<Record<string, number>> = {
   h: 3_600_000,
 };
 
-/** A duration as Go reads it, "1h30m", in ms. @throws Error in Go's words */
+/** Parses a Go duration such as "1h30m" into ms. @throws Error with Go's message */
 function durationOf(text: string): number {
   const match = /^([+-]?)((?:(?:\d+\.?\d*|\.\d+)(?:ns|us|µs|μs|ms|s|m|h))+|0)$/.exec(text);
   if (match === null) throw new Error(`time: invalid duration ${JSON.stringify(text)}`);

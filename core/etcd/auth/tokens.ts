@@ -1,42 +1,46 @@
-/** What stands for a user who has shown a password (etcd server/auth: TokenProvider). */
+/** The token provider interface: tokens identify authenticated users (etcd server/auth: TokenProvider). */
 import { EtcdError } from "../../base/proto/errors.ts";
 
 /**
- * How many entries before its own a simple token names. 3.5 and later name the one before, as they count an entry only once it is applied.
- * @param version of the cluster; 3.0 is what a new one has until its members have told each other theirs
+ * How far the index in a simple token lags behind the token's own entry. etcd 3.5 and later use the previous index,
+ * because they count an entry only after applying it.
+ * @param version the cluster version; a new cluster has 3.0 until its members have exchanged their versions
  */
 export function tokenLag(version: string | undefined): number {
   return version === undefined || !/^3\.[1-4]\./.test(version) ? 1 : 0;
 }
 
-/** Who asks, as of which state of users and roles. */
+/** The caller's user name, and the auth revision at which it was authenticated. */
 export interface AuthInfo {
   readonly username: string;
   readonly revision: number;
 }
 
 export interface Tokens {
-  /** Auth was switched on. */
+  /** Called when auth is enabled. */
   enable(): void;
-  /** Auth was switched off, or the member stops: all tokens end. */
+  /** Called when auth is disabled or the member stops. Discards all stored tokens. */
   disable(): void;
-  /** A user was deleted or has another password. */
+  /** Called when a user is deleted or their password changes. */
   invalidate(username: string): void;
-  /** What a request for a token carries through the log, so that all members make the same one; "" where they need not. */
+  /**
+   * The prefix that an Authenticate request carries through the Raft log, so that all members create the same token; ""
+   * if they do not need to.
+   */
   prefix(): string;
   /**
-   * Makes a token while its request is applied.
-   * @param index that the token names: who is shown it waits until that is applied
-   * @throws StatusError where this member can make none
+   * Creates a token while its request is applied.
+   * @param index embedded in the token: a member that receives the token waits until it has applied this index
+   * @throws StatusError if this member cannot issue tokens
    */
   assign(username: string, revision: number, prefix: string, index: number): string;
-  /** The applied index before which a token cannot be known here; undefined where it is no token at all. */
+  /** The index that must be applied before this member can know the token; undefined if the token is malformed. */
   indexOf(token: string): number | undefined;
-  /** @param revision of the store now */
+  /** @param revision the current auth revision */
   info(token: string, revision: number): AuthInfo | undefined;
 }
 
-/** `--auth-token=""`: nobody gets a token, and none is known. */
+/** `--auth-token=""`: no tokens are issued or accepted. */
 export class NoTokens implements Tokens {
   enable(): void {}
   disable(): void {}

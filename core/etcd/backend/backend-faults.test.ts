@@ -1,4 +1,4 @@
-/** The backend on a disk that crashes, fills up and fails fsync, under a clock that stands still unless it is moved. */
+/** Tests the backend with disk crashes, a full disk and fsync failures, using a manual clock. */
 import { describe, expect, it } from "vitest";
 import { problemsOf } from "../bbolt/check.ts";
 import { Database } from "../bbolt/database.ts";

@@ -1,9 +1,9 @@
 /**
- * The backend: one bbolt database that takes writes in batches (etcd server/storage/backend). Writes go to a buffer that
- * reads see at once; a batch is committed every `batchIntervalMs`, at `batchLimit` operations, or when asked. While a
- * batch is being written to disk the next one gathers: the event loop never waits for fsync.
- * Durability is not this module's promise: what was not committed is replayed from the WAL past the consistent index,
- * which the commit hook writes into the same transaction as the data.
+ * The backend: one bbolt database with batched writes (etcd server/storage/backend). Writes go to a buffer that reads
+ * see immediately. A batch is committed every `batchIntervalMs`, at `batchLimit` operations, or on demand. The next
+ * batch accumulates while one is being written, so the event loop never waits for fsync.
+ * This module does not guarantee durability: uncommitted writes are replayed from the WAL, starting after the
+ * consistent index, which the commit hook writes in the same transaction as the data.
  */
 
 import type { DiskMeters } from "../../base/platform/meters.ts";
@@ -28,17 +28,17 @@ export interface KeyValuePair {
   readonly value: Buffer;
 }
 
-/** Is shown a pair where it lies in `bytes`: the value follows the key. */
+/** Receives the offsets of a key-value pair in `bytes`; the value directly follows the key. */
 export type PairVisitor = (bytes: Buffer, keyStart: number, valueStart: number, valueEnd: number) => void;
 
 export interface BackendReader {
-  /** The value now, buffered writes included; undefined where absent. The buffer must not be changed. */
+  /** The current value, including buffered writes; undefined if absent. The buffer must not be modified. */
   get(bucket: BucketName, key: Buffer): Buffer | undefined;
   /**
    * Pairs with start <= key < end in byte order.
    * @param end undefined: to the end of the bucket
    * @param limit 0: no limit
-   * @param bytesMax the pair with which the values reach it is the last
+   * @param bytesMax stop after the pair that brings the total value size to this limit
    */
   range(bucket: BucketName, start: Buffer, end: Buffer | undefined, limit: number, bytesMax?: number): KeyValuePair[];
   /** Walks a whole bucket in byte order without holding it in memory. */
@@ -49,27 +49,35 @@ export interface BackendReader {
 export interface BackendSnapshot {
   /** bytes that `read` will yield: a hot copy, a whole number of pages, without the SHA-256 trailer */
   readonly size: number;
-  /** @param scratch buffers that are filled in turn, so that a chunk lives until all the others were; absent: each chunk has its own */
+  /**
+   * @param scratch buffers that are reused round-robin, so a chunk is valid until its buffer is reused; if absent, each
+   *   chunk gets a new buffer
+   */
   read(scratch?: readonly Buffer[]): AsyncIterable<Buffer>;
-  /** Lets the pages go; required. */
+  /** Releases the snapshot's pages. Must be called. */
   release(): void;
 }
 
 export interface Backend extends BackendReader {
   readonly path: string;
-  /** As `entries`, for millions of pairs: no buffers are made of them, and the event loop gets its turns. */
+  /** Like `entries`, but for millions of pairs: allocates no buffer per pair and yields to the event loop. */
   walk(bucket: BucketName, visit: PairVisitor): Promise<void>;
   put(bucket: BucketName, key: Buffer, value: Buffer): void;
   delete(bucket: BucketName, key: Buffer): void;
-  /** Called inside every commit, before it is sealed: what it puts becomes part of that commit. One hook; set by the server. */
+  /**
+   * Sets the single commit hook (the server does). It runs in every commit, and its puts become part of that commit.
+   */
   onCommit(hook: (put: (bucket: BucketName, key: Buffer, value: Buffer) => void) => void): void;
   /** Resolves when everything put before the call is durable. @throws DiskError: the member must stop */
   commit(): Promise<void>;
-  /** No commit begins before `work` has ended: what it puts over several turns of the event loop belongs into one. If it fails, none ever does. */
+  /**
+   * Delays commits until `work` completes, so that writes spread over several event loop turns are committed
+   * atomically. If `work` fails, nothing more is committed.
+   */
   keepTogether(work: Promise<void>): void;
-  /** Operations not yet durable. */
+  /** The number of operations that are not yet durable. */
   pending(): number;
-  /** Bytes of the file in pages ever used (hwm * page size), and of those not free. */
+  /** `size`: bytes of all pages ever used (hwm * page size). `sizeInUse`: the same without free pages. */
   size(): number;
   sizeInUse(): number;
   snapshot(): Promise<BackendSnapshot>;
@@ -77,9 +85,9 @@ export interface Backend extends BackendReader {
   defragment(): Promise<void>;
   /** CRC-32C over all buckets, names, keys and values in byte order, minus `ignore(bucket, key)`. */
   hash(ignore: (bucket: string, key: Buffer) => boolean): Promise<number>;
-  /** Called once when a commit fails on disk; nothing is committed after that. */
+  /** The listener is called once when a commit fails on disk; nothing is committed after that. */
   onFailure(listener: (error: Error) => void): void;
-  /** Seconds each commit took, for metrics and telemetry. */
+  /** Reports the duration of each commit, for metrics and telemetry. */
   onCommitted(listener: (durationSeconds: number, operations: number) => void): void;
   close(): Promise<void>;
 }

@@ -1,4 +1,7 @@
-/** A copy of all pairs into a new file, without free pages (etcd server/storage/backend/backend.go, defragdb). */
+/**
+ * Defragmentation: copies all pairs into a new file without free pages (etcd server/storage/backend/backend.go,
+ * defragdb).
+ */
 import type { Bucket } from "../bbolt/bucket.ts";
 import { Database } from "../bbolt/database.ts";
 import { BboltError } from "../bbolt/errors.ts";
@@ -8,13 +11,13 @@ import { nextTurn } from "../../base/platform/next-turn.ts";
 
 const PAIRS_PER_TRANSACTION = 10000;
 const PAIRS_PER_TURN = 1000;
-/** A transaction holds its values until it is committed, and a thousand of them may be a gigabyte. */
+/** A transaction keeps its values in memory until it commits, and a thousand values can add up to a gigabyte. */
 const BYTES_PER_TRANSACTION = 64 * 1024 * 1024;
 const BYTES_PER_TURN = 4 * 1024 * 1024;
 
 /**
- * Writes the state that `source` sees to a new file at `path`, in order, pages 90 % full.
- * @throws BboltError, DiskError; the file is removed then
+ * Writes the state that `source` sees to a new file at `path`, in key order, with pages 90% full.
+ * @throws BboltError, DiskError; the new file is removed in that case
  */
 export async function copyCompactly(disk: Disk, source: Transaction, path: string): Promise<void> {
   try {
@@ -35,11 +38,11 @@ async function copyBuckets(source: Transaction, target: Database): Promise<void>
   try {
     let [inTransaction, bytesHeld, bytesOfTurn] = [0, 0, 0];
     for (const { key: name, isBucket } of source.root.entries()) {
-      if (!isBucket) throw misplaced(source, "a key with a value lies beside the buckets");
+      if (!isBucket) throw misplaced(source, "found a key outside any bucket");
       const from = source.bucket(name) as Bucket;
       let to = openForAppending(transaction, name);
       for (const { key, value, isBucket: nested } of from.entries()) {
-        if (nested) throw misplaced(source, "a bucket lies inside a bucket");
+        if (nested) throw misplaced(source, "found a nested bucket");
         if (inTransaction === PAIRS_PER_TRANSACTION || bytesHeld >= BYTES_PER_TRANSACTION) {
           await transaction.commit();
           transaction = target.beginWrite();
@@ -61,7 +64,7 @@ async function copyBuckets(source: Transaction, target: Database): Promise<void>
   }
 }
 
-/** etcd keeps one level of buckets and nothing else. */
+/** etcd uses only top-level buckets, and no keys outside them. */
 function misplaced(source: Transaction, what: string): BboltError {
   return new BboltError("bbolt.tree_damaged", `${source.path}: ${what}`, { path: source.path });
 }

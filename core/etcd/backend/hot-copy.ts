@@ -1,10 +1,10 @@
-/** A copy of the database file as of one commit, taken while it is in use (bbolt tx.go, WriteTo). */
+/** Copies the database file as of one commit while it is in use (bbolt tx.go, WriteTo). */
 import type { Database } from "../bbolt/database.ts";
 import { BboltError } from "../bbolt/errors.ts";
 import { encodeMetaPage } from "../bbolt/meta.ts";
 import type { BackendSnapshot } from "./backend.ts";
 
-/** read at one go: a change of threads each */
+/** Bytes per read. Each read costs a round trip to the thread pool. */
 export const CHUNK_BYTES = 512 * 1024;
 
 export function hotCopy(database: Database): BackendSnapshot {
@@ -31,9 +31,9 @@ export function hotCopy(database: Database): BackendSnapshot {
               found: `${count} bytes`,
             },
           );
-        // a released snapshot's pages may be written over at any moment
+        // The pages of a released snapshot can be overwritten at any time.
         if (!open) throw new BboltError("bbolt.closed", "snapshot released", { path: database.path });
-        // the older meta is the same state too: whoever falls back to it loses nothing
+        // Both meta pages describe the same state, so falling back to the older one loses nothing.
         if (offset === 0)
           chunk.set(Buffer.concat([encodeMetaPage(meta, 0), encodeMetaPage({ ...meta, txid: meta.txid - 1 }, 1)]));
         yield chunk;

@@ -1,13 +1,14 @@
-/** A range over the database and the writes that are not in it yet, newer ones first. */
+/** Reads a range from the database merged with the write buffers; the newest write of a key wins. */
 import type { Bucket } from "../bbolt/bucket.ts";
 import { compareKeys } from "../bbolt/bytes.ts";
 import type { KeyValuePair } from "./backend.ts";
 import type { BucketBuffer, BufferedWrite } from "./write-buffer.ts";
 
 /**
- * @param stored undefined where the database has no such bucket
+ * @param stored undefined if the database has no such bucket
  * @param buffers newest first
- * @param end undefined: to the end of the bucket @param limit 0: no limit
+ * @param end undefined: to the end of the bucket
+ * @param limit 0: no limit
  */
 export function mergedRange(
   stored: Bucket | undefined,
@@ -53,7 +54,7 @@ export function mergedRange(
   return result;
 }
 
-/** The buffered writes of a range in byte order; of one key, the one in the newest buffer. */
+/** The buffered writes of a range in byte order. For each key, the newest buffer wins. */
 function* overlayOf(
   buffers: readonly BucketBuffer[],
   start: Buffer,

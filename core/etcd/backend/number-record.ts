@@ -1,7 +1,7 @@
-/** A record of eight bytes, big endian, as etcd keeps indexes, terms and revisions; and the error of a record that cannot be read. */
+/** Reads the 8-byte big-endian records in which etcd stores indexes, terms and revisions. Also defines RecordError. */
 import type { BackendReader, BucketName } from "./backend.ts";
 
-/** A record of a sound database file that says what it cannot say. */
+/** An invalid record in a structurally valid database file. */
 export class RecordError extends Error {
   override readonly name = "RecordError";
   readonly code = "backend.bad_record";
@@ -13,12 +13,12 @@ export class RecordError extends Error {
   }
 }
 
-/** @returns undefined where there is none. @throws RecordError */
+/** @returns undefined if there is no such record. @throws RecordError */
 export function readNumber64(backend: BackendReader, bucket: BucketName, key: Buffer): number | undefined {
   const value = backend.get(bucket, key);
   if (value === undefined) return undefined;
   if (value.length !== 8) throw new RecordError(bucket, key, `${value.length} bytes, expected 8`);
   const number = value.readBigUInt64BE(0);
-  if (number > BigInt(Number.MAX_SAFE_INTEGER)) throw new RecordError(bucket, key, `${number} is more than can be`);
+  if (number > BigInt(Number.MAX_SAFE_INTEGER)) throw new RecordError(bucket, key, `${number} is too large`);
   return Number(number);
 }

@@ -1,4 +1,4 @@
-/** The backend over a bbolt file: see backend.ts for what it promises. */
+/** Implements the backend on a bbolt file. See backend.ts for its contract. */
 import { dirname } from "node:path";
 import type { Bucket } from "../bbolt/bucket.ts";
 import { Database } from "../bbolt/database.ts";
@@ -24,22 +24,22 @@ import { nextTurn } from "../../base/platform/next-turn.ts";
 import { WriteBuffer } from "./write-buffer.ts";
 
 const nameBytes = new Map(bucketNames.map((name) => [name, Buffer.from(name)] as const));
-/** Revisions come in order, so pages of `key` are filled further before they are split. */
+/** Revisions are appended in order, so pages of the `key` bucket are filled further before they split. */
 const APPENDED_FILL_PERCENT = 0.9;
-/** How long writes are put into the tree before the event loop gets a turn: a write costs from one to fifty microseconds. */
+/** How long to insert writes into the tree before yielding to the event loop. One write takes 1 to 50 microseconds. */
 const TURN_MS = 4;
-/** Writes between two looks at the clock. */
+/** Writes between two clock checks. */
 const WRITES_PER_LOOK = 50;
-/** Bytes hashed or walked over before the event loop gets a turn. */
+/** Bytes hashed or scanned before yielding to the event loop. */
 const BYTES_PER_TURN = 1024 * 1024;
 /** Pairs that `entries` reads ahead. */
 const ENTRIES_AHEAD = 256;
 const nothing: Buffer = Buffer.alloc(0);
 
 /**
- * Opens the database at `path`, makes it with all buckets where it is absent, and starts batching.
- * @param lock on the file, of whoever put it there; default: it is taken here
- * @throws BboltError for a damaged file; DiskError (EWOULDBLOCK: another program has it)
+ * Opens the database at `path`, creating it with all buckets if it is missing, and starts batching.
+ * @param lock the file's lock, if the caller already holds it; by default it is acquired here
+ * @throws BboltError for a corrupt file; DiskError (EWOULDBLOCK: another process has locked it)
  */
 export async function openBackend(
   disk: Disk,
@@ -82,19 +82,19 @@ async function createMissingBuckets(database: Database): Promise<void> {
 }
 
 class BatchingBackend implements Backend {
-  /** gathers now */
+  /** receives new writes */
   private active = new WriteBuffer();
-  /** is being committed: read until the commit is durable */
+  /** the batch being committed; reads consult it until the commit is durable */
   private inFlight: WriteBuffer | undefined;
   private reader: Transaction;
   private buckets = new Map<BucketName, Bucket | undefined>();
   private hook: ((put: (bucket: BucketName, key: Buffer, value: Buffer) => void) => void) | undefined;
   private timer: Timer | undefined;
-  /** the commit or defragmentation that has the file; never rejects */
+  /** the running commit or defragmentation; never rejects */
   private busy: Promise<void> | undefined;
-  /** the commit that will follow it */
+  /** the commit that will run next */
   private queued: Promise<void> | undefined;
-  /** what no commit may cut in two; never rejects */
+  /** work whose writes must not be split across commits; never rejects */
   private together: Promise<void> | undefined;
   private failure: Error | undefined;
   private readonly failureListeners: ((error: Error) => void)[] = [];
@@ -128,7 +128,7 @@ class BatchingBackend implements Backend {
     return mergedRange(this.stored(bucket), buffers, start, end, limit, bytesMax);
   }
 
-  /** Reads ahead a little at a time, so what is put behind the place where it stands is seen, and nothing is held. */
+  /** Reads ahead in small batches, so it sees later puts beyond the current batch and holds no transaction open. */
   *entries(bucket: BucketName): IterableIterator<KeyValuePair> {
     for (let from: Buffer = nothing; ;) {
       const pairs = this.range(bucket, from, undefined, ENTRIES_AHEAD);
@@ -188,7 +188,7 @@ class BatchingBackend implements Backend {
     const together = work
       .catch((error: unknown) => this.fail(error))
       .then(() => {
-        // the next such work may have begun already
+        // The next such work may have started already.
         if (this.together === together) this.together = undefined;
       });
     this.together = together;
@@ -225,7 +225,7 @@ class BatchingBackend implements Backend {
 
   async defragment(): Promise<void> {
     this.mustTakeWrites();
-    // what was put before is in the copy; what is put while copying is committed to the new file
+    // Earlier writes go into the copy; writes made during the copy are committed to the new file.
     await this.commit();
     while (this.busy !== undefined) await this.busy;
     this.mustTakeWrites();
@@ -234,7 +234,7 @@ class BatchingBackend implements Backend {
     const begun = this.clock.monotonic();
     if (meters !== undefined) meters.defragmenting++;
     await new Promise<void>((resolve, reject) => {
-      // what holds the file never rejects: the commits that wait for it do not fail because this did
+      // The occupying promise never rejects, so waiting commits do not fail when defragmentation does.
       void this.occupy(() => this.replaceByCompactCopy().then(resolve, reject));
     }).finally(() => {
       if (meters === undefined) return;
@@ -289,8 +289,8 @@ class BatchingBackend implements Backend {
   }
 
   /**
-   * A batch never ends in the middle of a turn: what one turn puts, such as all that one entry of the log does, and the
-   * index that the commit hook adds, belong into one commit.
+   * A batch is never cut in the middle of an event loop turn. The writes of one turn, such as all effects of one Raft
+   * log entry, must be in the same commit as the index that the commit hook adds.
    */
   private flushAfterTurn(): void {
     if (this.flushPlanned) return;
@@ -306,7 +306,7 @@ class BatchingBackend implements Backend {
     if (this.active.operations > 0) void this.flush();
   }
 
-  /** Commits what is gathered; never rejects: a failure is kept in `failure` and told to the listeners. */
+  /** Commits the active batch. Never rejects: an error is stored in `failure` and reported to the listeners. */
   private flush(): Promise<void> {
     if (this.failure !== undefined) return Promise.resolve();
     const before = this.busy ?? this.together;
@@ -321,7 +321,7 @@ class BatchingBackend implements Backend {
   private occupy(work: () => Promise<void>): Promise<void> {
     this.busy = work().finally(() => {
       this.busy = undefined;
-      // while the disk was busy a whole batch came together: it does not wait for the interval
+      // A full batch accumulated while the disk was busy: commit it without waiting for the interval.
       if (this.queued === undefined && this.failure === undefined && this.active.operations >= this.batchLimit)
         void this.flush();
     });
@@ -346,7 +346,7 @@ class BatchingBackend implements Backend {
       }
     } catch (error) {
       transaction?.rollback();
-      // the batch stays visible: what was read once does not vanish while the member goes down
+      // The batch stays readable, so that data does not disappear while the member shuts down.
       this.fail(error);
       return;
     }
@@ -367,7 +367,7 @@ class BatchingBackend implements Backend {
     const temporary = `${dirname(this.path)}/db.tmp.${Math.floor(this.clock.now())}${++this.defragmentations}`;
     const old = this.database;
     await copyCompactly(this.disk, this.reader, temporary);
-    // so far nothing has changed: what fails here leaves the old file in use
+    // Nothing has changed yet: a failure here leaves the old file in use.
     const lock = await this.disk.lock(temporary).catch(async (error: unknown) => {
       await this.disk.remove(temporary);
       throw error;
@@ -376,11 +376,11 @@ class BatchingBackend implements Backend {
       await giveName(this.disk, lock, temporary, this.path);
       this.readFrom(await openDatabase(this.disk, this.path, this.options, lock));
     } catch (error) {
-      // the old file may have lost its name: nothing written to it would be found again
+      // The old file may have been unlinked, so anything written to it would be lost.
       this.fail(error);
       throw error;
     }
-    // snapshots that are still being sent keep the old file open until they are let go
+    // Snapshots that are still being sent keep the old file open until they are released.
     old.close().catch((error: unknown) => this.fail(error));
   }
 
@@ -412,8 +412,9 @@ class BatchingBackend implements Backend {
 }
 
 /**
- * Gives a finished database its name.
- * @param lock on it, taken before, lest a program that waits for that name comes between; it is let go when this fails
+ * Durably renames a finished database to `path`.
+ * @param lock on the finished file, acquired beforehand so that a process waiting for `path` cannot get in first;
+ *   released if the rename fails
  */
 export async function giveName(disk: Disk, lock: HeldLock, finished: string, path: string): Promise<void> {
   try {
@@ -434,7 +435,7 @@ function showPairs(leaf: Page, visit: PairVisitor): void {
   }
 }
 
-/** Puts a batch into the tree, bucket after bucket, keys ascending, in parts so that the event loop turns. */
+/** Writes a batch into the tree, bucket by bucket in key order, yielding to the event loop periodically. */
 async function writeBatch(transaction: Transaction, batch: WriteBuffer, clock: Clock): Promise<void> {
   let sinceLook = 0;
   let turnBegan = clock.monotonic();

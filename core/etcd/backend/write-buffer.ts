@@ -1,6 +1,6 @@
 /**
- * Writes that are not in the database yet, by bucket, in memory (etcd server/storage/backend/tx_buffer.go). Unlike etcd's it
- * also holds deletions, so that reads need no commit to see them.
+ * Buffers uncommitted writes in memory, by bucket (etcd server/storage/backend/tx_buffer.go). Unlike etcd's buffer, it
+ * also holds deletions, so reads see them without a commit.
  */
 import { compareKeys } from "../bbolt/bytes.ts";
 import { type BucketName, bucketNames } from "./backend.ts";
@@ -12,7 +12,7 @@ export interface BufferedWrite {
 }
 
 export class BucketBuffer {
-  /** in the order of their keys, in which nearly all of them come */
+  /** sorted by key; nearly all writes arrive in that order */
   readonly writes: BufferedWrite[] = [];
 
   get(key: Buffer): BufferedWrite | undefined {
@@ -27,13 +27,16 @@ export class BucketBuffer {
     else this.writes.splice(~at, 0, { key, value });
   }
 
-  /** Index of the first write whose key is not less. */
+  /** Index of the first write whose key is >= `key`. */
   lowerBound(key: Buffer): number {
     const at = this.search(key);
     return at < 0 ? ~at : at;
   }
 
-  /** Index of `key`, or the complement (~) of where it would go. The ends come first: writes lie behind the last, and reads before the first. */
+  /**
+   * Index of `key`, or the complement (~) of its insertion point. Checks both ends first: most writes come after the
+   * last key, and most reads before the first.
+   */
   private search(key: Buffer): number {
     const { writes } = this;
     let low = 0;
@@ -51,7 +54,7 @@ export class BucketBuffer {
 
 export class WriteBuffer {
   private readonly buckets = new Map<BucketName, BucketBuffer>();
-  /** Puts and deletes taken, repeated ones of one key counted each. */
+  /** The number of puts and deletes, including repeated ones for the same key. */
   operations = 0;
 
   constructor() {

@@ -1,6 +1,6 @@
 /**
- * Buckets: named sets of pairs, each a B+tree of its own whose header is a value in the parent's tree. A bucket of one
- * small leaf lives inside that value ("inline"; bbolt bucket.go).
+ * Buckets: named sets of key-value pairs. Each is a B+tree whose header is a value in the parent's tree. A bucket with
+ * a single small leaf is stored inside that value ("inline"; bbolt bucket.go).
  */
 import { alignedBuffer, compareKeys, setWide, wide, wordsOf } from "./bytes.ts";
 import { Cursor, type CursorSource } from "./cursor.ts";
@@ -33,7 +33,7 @@ import {
 const BUCKET_HEADER_BYTES = 16;
 const DEFAULT_FILL_PERCENT = 0.5;
 
-/** What a bucket needs of its transaction. */
+/** The part of the transaction that a bucket uses. */
 export interface BucketPages extends TreePages {
   readonly writable: boolean;
   /** @throws BboltError bbolt.closed, bbolt.read_only */
@@ -74,12 +74,12 @@ export function decodeBucketHeader(
 }
 
 export class Bucket implements CursorSource {
-  /** How full pages are made that are split at commit, 0.1 to 1; not stored. More for keys that come in order. */
+  /** Target fill of pages that split at commit, 0.1 to 1; not stored. Raise it for keys that arrive in order. */
   fillPercent = DEFAULT_FILL_PERCENT;
   private readonly opened = new Map<string, Bucket>();
   private node: Node | undefined;
 
-  /** Made by transactions and buckets only. */
+  /** Only transactions and buckets call this. */
   constructor(
     private readonly pages: BucketPages,
     private rootPage: number,
@@ -110,7 +110,7 @@ export class Bucket implements CursorSource {
     this.storedSequence = sequence;
   }
 
-  /** The value; undefined where absent or a bucket. A view that stays as it is: do not change it. */
+  /** The value; undefined if the key is absent or names a bucket. Returns a stable view that must not be modified. */
   get(key: Uint8Array): Buffer | undefined {
     let block = this.root();
     for (let depth = 0; !block.leaf; depth++) {
@@ -122,7 +122,7 @@ export class Bucket implements CursorSource {
   }
 
   /**
-   * Neither key nor value may be changed by the caller before the transaction is over.
+   * The caller must not modify the key or the value until the transaction is closed.
    * @throws BboltError bbolt.key_required, key_too_large, value_too_large, incompatible_value (the key names a bucket)
    */
   put(key: Buffer, value: Buffer): void {
@@ -150,7 +150,7 @@ export class Bucket implements CursorSource {
     return new Cursor(this);
   }
 
-  /** The nested bucket; undefined where there is none of that name. */
+  /** The nested bucket; undefined if there is none with that name. */
   bucket(name: Buffer): Bucket | undefined {
     const nameText = name.toString("latin1");
     const known = this.opened.get(nameText);
@@ -182,7 +182,7 @@ export class Bucket implements CursorSource {
     return this.bucket(name) ?? this.createBucket(name);
   }
 
-  /** With everything in it. @throws BboltError bbolt.bucket_not_found, incompatible_value */
+  /** Deletes a bucket and all its contents. @throws BboltError bbolt.bucket_not_found, incompatible_value */
   deleteBucket(name: Buffer): void {
     this.pages.mustBeWritable();
     const found = this.find(name);
@@ -224,13 +224,13 @@ export class Bucket implements CursorSource {
     return this.pages.page(parent.pgidAt(index));
   }
 
-  /** At commit: merges what became too small, here and in the nested buckets. */
+  /** At commit: merges underfull nodes in this bucket and its nested buckets. */
   *rebalanceAll(): Steps<void> {
     if (this.node !== undefined) this.node = yield* rebalance(this.node, this.fillPercent, this.pages);
     for (const child of this.opened.values()) yield* child.rebalanceAll();
   }
 
-  /** At commit: writes the nested buckets that changed and their new headers into this one's tree. */
+  /** At commit: writes the changed nested buckets and stores their new headers in this bucket's tree. */
   *spillNested(): Steps<void> {
     for (const [name, child] of this.opened) {
       yield* child.spillNested();
@@ -247,7 +247,7 @@ export class Bucket implements CursorSource {
     return this.rootPage;
   }
 
-  /** @returns the value that stands for this bucket in its parent */
+  /** @returns the value that represents this bucket in its parent */
   private *spill(root: Node): Steps<Buffer> {
     if (isInlineable(root, this.pageSize)) {
       if (root.pgid !== 0) this.pages.free(root.pgid, root.pages);

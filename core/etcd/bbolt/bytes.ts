@@ -1,9 +1,12 @@
-/** Byte order and 64-bit fields of bbolt files. bbolt writes in the machine's order; every machine we run on is little endian. */
+/**
+ * Byte order and 64-bit fields of bbolt files. bbolt uses the host's byte order; all supported platforms are
+ * little-endian.
+ */
 
-/** Largest page or transaction number that a JavaScript number keeps exact; bbolt never gets near it. */
+/** The largest page or transaction ID that a JavaScript number represents exactly; bbolt never gets near it. */
 export const largestExact = Number.MAX_SAFE_INTEGER;
 
-/** The u64 in words[at], words[at+1]; more than 2^53-1 comes out as Infinity, so that every bound check refuses it. */
+/** The u64 in words[at], words[at+1]. Values above 2^53-1 become Infinity, so that every bounds check rejects them. */
 export function wide(words: Uint32Array, at: number): number {
   const high = words[at + 1] as number;
   return high > 0x1fffff ? Infinity : high * 0x1_0000_0000 + (words[at] as number);
@@ -19,12 +22,12 @@ export function wordsOf(bytes: Buffer): Uint32Array {
   return new Uint32Array(bytes.buffer, bytes.byteOffset, bytes.length >>> 2);
 }
 
-/** A buffer with memory of its own, aligned for `wordsOf`; contents undefined. */
+/** An uninitialized, unpooled buffer, aligned for `wordsOf`. */
 export function alignedBuffer(length: number): Buffer {
   return Buffer.allocUnsafeSlow((length + 3) & ~3).subarray(0, length);
 }
 
-/** Byte order of two ranges: negative, zero or positive. Keys are short, so a loop beats a call out of JavaScript. */
+/** Compares two byte ranges: negative, zero or positive. Keys are short, so a loop is faster than a native call. */
 export function compareRanges(
   a: Uint8Array,
   aStart: number,

@@ -1,6 +1,6 @@
 /**
- * bbolt's consistency check with its own words (bbolt tx_check.go): every page used once and not free, every page accounted
- * for, keys in order. Where bbolt would panic over a page, the sentence of the refusal is reported instead.
+ * bbolt's consistency check, with its messages (bbolt tx_check.go): every page is either referenced once or free, and
+ * keys are in order. Where bbolt would panic on a page, the error message is reported instead.
  */
 import { type Bucket, decodeBucketHeader } from "./bucket.ts";
 import { compareKeys } from "./bytes.ts";
@@ -11,8 +11,8 @@ import { PageSet } from "./page-set.ts";
 import type { Transaction } from "./transaction.ts";
 
 /**
- * Yields one sentence for each problem; none means sound. Reads the whole database.
- * @param transaction a read transaction of `database`, of its last commit
+ * Yields one message per problem, and nothing for a consistent database. Reads the whole database.
+ * @param transaction a read transaction on the last commit of `database`
  */
 function* check(database: Database, transaction: Transaction): IterableIterator<string> {
   const walk = new CheckWalk(database, transaction);
@@ -44,7 +44,7 @@ class CheckWalk {
     this.reached.addRange(0, 2);
   }
 
-  /** The stored one, where there is one. */
+  /** Checks the stored freelist, if there is one. */
   *freelist(): IterableIterator<string> {
     const { freelist } = this.transaction.meta;
     if (freelist === undefined) return;
@@ -65,13 +65,13 @@ class CheckWalk {
     for (const inner of nested) yield* this.bucket(inner);
   }
 
-  /** Pages below hwm that nobody uses and that are not free. */
+  /** Reports pages below hwm that are neither reachable nor free. */
   *accounts(): IterableIterator<string> {
     for (let id = 2; id < this.hwm; id++)
       if (!this.reached.has(id) && this.isFree(id) === false) yield `page ${id}: unreachable unfreed`;
   }
 
-  /** undefined read-only and without a stored freelist: free pages are just those that nobody uses */
+  /** undefined for a read-only database without a stored freelist, where any unreachable page counts as free */
   private isFree(id: number): boolean | undefined {
     return this.database.isFree(id) ?? this.stored?.has(id);
   }
@@ -100,7 +100,7 @@ class CheckWalk {
     }
     this.reached.addRange(id, page.overflow + 1);
     if (this.isFree(id) === true) yield `page ${id}: reachable freed`;
-    // a page met before has been followed before; following it again could go round for ever
+    // Do not descend into a page twice: a cycle would loop forever.
     if (again) return;
     for (let index = 0; index < page.count; index++) {
       if (!page.leaf) yield* this.pages([...stack, page.pgidAt(index)], nested);
@@ -129,7 +129,7 @@ class CheckWalk {
     try {
       page = this.transaction.page(id);
     } catch (error) {
-      // said already by the walk over the pages
+      // Already reported by the page walk.
       if (error instanceof BboltError) return undefined;
       throw error;
     }
@@ -173,7 +173,7 @@ function sentence(error: unknown): string {
 }
 
 export interface NamedPair {
-  /** buckets on the way to it */
+  /** the path of buckets that leads to the pair */
   readonly names: readonly Buffer[];
   readonly key: Buffer;
   readonly value: Buffer;
@@ -187,9 +187,9 @@ export function* everything(bucket: Bucket, names: readonly Buffer[] = []): Iter
       continue;
     }
     const nested = bucket.bucket(key);
-    // walked to, but not found by its name: its neighbours are out of order
+    // Iteration found the bucket but a lookup did not: its neighbors are out of order.
     if (nested === undefined)
-      throw new BboltError("bbolt.tree_damaged", `bucket ${hex(key)} is not where its name belongs`);
+      throw new BboltError("bbolt.tree_damaged", `bucket ${hex(key)} is out of key order`);
     yield* everything(nested, [...names, key]);
   }
 }

@@ -1,4 +1,7 @@
-/** Power cuts at every change of the disk, with unsynced writes kept, lost or torn: the last commit, or the one before, is found. */
+/**
+ * Simulates a power failure at every disk operation, with unsynced writes kept, lost or torn. Reopening must find the
+ * last commit or the one before it.
+ */
 import { describe, expect, it } from "vitest";
 import { type Random, seededRandom } from "../../base/platform/random.ts";
 import { SimulatedDisk } from "../../base/platform/simulated-disk.ts";

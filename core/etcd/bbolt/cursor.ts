@@ -1,4 +1,7 @@
-/** Walks the pairs of one bucket in byte order, over pages and over nodes that a write transaction has taken in (bbolt cursor.go). */
+/**
+ * Iterates over the pairs of one bucket in byte order, across pages and a write transaction's in-memory nodes (bbolt
+ * cursor.go).
+ */
 import { BUCKET_FLAG, type Block, DEEPEST_TREE } from "./page.ts";
 import { childFor, tooDeep } from "./tree.ts";
 
@@ -17,7 +20,7 @@ export class Cursor {
   /** Valid while its transaction is open and the bucket is not changed. */
   constructor(private readonly source: CursorSource) {}
 
-  /** Whether it stands on a pair; `key`, `value` and `isBucket` may be asked then only. */
+  /** Whether the cursor points to a pair. Only then may `key`, `value` and `isBucket` be read. */
   get valid(): boolean {
     const top = this.blocks.length - 1;
     return top >= 0 && (this.indexes[top] as number) < (this.blocks[top] as Block).count;
@@ -27,7 +30,7 @@ export class Cursor {
     return this.leaf.keyAt(this.leafIndex);
   }
 
-  /** The value; the header of a nested bucket where `isBucket`. */
+  /** The value, or the nested bucket's header if `isBucket`. */
   get value(): Buffer {
     return this.leaf.valueAt(this.leafIndex);
   }
@@ -36,7 +39,7 @@ export class Cursor {
     return (this.leaf.flagsAt(this.leafIndex) & BUCKET_FLAG) !== 0;
   }
 
-  /** All moves say whether the cursor stands on a pair afterwards. */
+  /** Every move returns whether the cursor points to a pair afterward. */
   first(): boolean {
     this.reset();
     this.push(this.source.root(), 0);
@@ -52,7 +55,7 @@ export class Cursor {
     return this.leaf.count > 0 || this.previous();
   }
 
-  /** To the first pair whose key is not less. */
+  /** Moves to the first pair whose key is >= `key`. */
   seek(key: Uint8Array): boolean {
     this.reset();
     let block = this.source.root();
@@ -104,7 +107,7 @@ export class Cursor {
     return this.indexes[this.indexes.length - 1] as number;
   }
 
-  /** Leaves that a transaction has emptied are still in the tree until it commits: they are passed by. */
+  /** Skips empty leaves, which stay in the tree until the transaction that emptied them commits. */
   private toNextLeaf(): boolean {
     for (;;) {
       this.pop();

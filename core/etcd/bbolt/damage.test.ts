@@ -1,4 +1,7 @@
-/** Damaged files: the right content or a refusal that names the place, never a wrong answer, never an endless loop. */
+/**
+ * A corrupt file must yield either the correct content or an error that names the location: never wrong data or an
+ * infinite loop.
+ */
 import { beforeAll, describe, expect, it } from "vitest";
 import { seededRandom } from "../../base/platform/random.ts";
 import { SimulatedDisk } from "../../base/platform/simulated-disk.ts";

@@ -1,6 +1,6 @@
 /**
- * A bbolt database file: opening, making, growing, committing (bbolt db.go). Format and order of writes are bbolt's; what is
- * not: pages are read, not mapped, and damage is refused with a BboltError where bbolt panics.
+ * Opens, creates, grows and commits a bbolt database file (bbolt db.go). The format and the write order match bbolt.
+ * Unlike bbolt, it reads pages instead of mapping them, and throws BboltError on corruption instead of panicking.
  */
 import type { Disk, DiskFile, HeldLock } from "../../base/platform/disk.ts";
 import { BboltError, damaged } from "./errors.ts";
@@ -14,11 +14,11 @@ import { reachablePages, unreachedSpans } from "./reachability.ts";
 import { type SealedTransaction, Transaction, type TransactionHost } from "./transaction.ts";
 
 export interface DatabaseOptions {
-  /** Without a lock: beside somebody who writes, what was read counts only if no new meta page has come meanwhile. */
+  /** Takes no lock. With a concurrent writer, the data read is valid only if no new meta page was written meanwhile. */
   readonly readOnly?: boolean;
-  /** With `readOnly`: keeps out who writes, as bbolt's read-only mode does. */
+  /** With `readOnly`: takes a shared lock that excludes writers, as bbolt's read-only mode does. */
   readonly shared?: boolean;
-  /** On this file, taken before it got its name; the database lets it go. */
+  /** A lock on this file that the caller acquired before renaming it into place. The database releases it. */
   readonly lock?: HeldLock;
   /** Write the freelist at each commit; default false, as etcd does on Linux. */
   readonly storesFreelist?: boolean;
@@ -27,20 +27,20 @@ export interface DatabaseOptions {
   /** bytes of pages kept in memory; default 4 MiB */
   readonly pageCacheBytes?: number;
   /**
-   * How the file is made longer. "step": by 16 MiB at a time, as etcd's, which maps 10 GiB; "doubling": to powers of two up to
-   * 16 MiB, as bbolt without a large map does, and in steps from there on.
+   * How the file grows. "step": by 16 MiB at a time, as in etcd, which maps 10 GiB. "doubling": to powers of two up to
+   * 16 MiB and in steps after that, as in bbolt without a large map.
    */
   readonly growth?: "step" | "doubling";
-  /** Awaited now and then in the middle of a commit's work, for the event loop to turn; default: never. */
+  /** Awaited periodically during a commit to yield to the event loop; default: never. */
   readonly turn?: () => Promise<void>;
 }
 
 const GROWTH_STEP = 16 * 1024 * 1024;
 const DEFAULT_PAGE_SIZE = 4096;
-/** The kernel has the pages too: this spares reading and checking again what is in use. */
+/** The kernel caches the pages too; this cache avoids rereading and revalidating the hot ones. */
 const DEFAULT_CACHE_BYTES = 4 * 1024 * 1024;
 const SMALL_COMMIT_PAGES = 32;
-/** Most buffers handed to one write. */
+/** The maximum number of buffers per write. */
 const WRITE_GROUP = 256;
 
 export class Database {
@@ -61,9 +61,10 @@ export class Database {
   ) {}
 
   /**
-   * Opens the file at `path`; one that is absent or empty is made, unless read-only.
+   * Opens the file at `path`. A missing or empty file is initialized, unless read-only.
    * @throws BboltError bbolt.invalid_database (no usable meta page), bbolt.truncated, bbolt.page_damaged,
-   *   bbolt.tree_damaged, bbolt.freelist_damaged; DiskError, EWOULDBLOCK among them when another program has it
+   *   bbolt.tree_damaged, bbolt.freelist_damaged; DiskError, including EWOULDBLOCK if another process has locked the
+   *   file
    */
   static async open(disk: Disk, path: string, options: DatabaseOptions = {}): Promise<Database> {
     const { readOnly = false, shared = false } = options;
@@ -71,12 +72,13 @@ export class Database {
     let { lock } = options;
     let file: DiskFile | undefined;
     try {
-      // locked first and opened then: whoever had the file may have put another in its place
+      // Lock before opening: the previous lock holder may have replaced the file.
       if (lock === undefined && kind !== undefined && (await disk.exists(path))) lock = await disk.lock(path, kind);
       file = await disk.open(path, readOnly ? "read" : "create");
       if (kind !== undefined) lock ??= await disk.lock(path, kind);
       const meta = await metaOf(file, path, options);
-      // a killed writer's last meta page may not be on the disk yet, and the pages of the one before are about to be written over
+      // A killed writer's last meta page may not be on disk yet, and the pages of the previous commit are about to be
+      // overwritten.
       if (!readOnly) await file.datasync();
       const needed = meta.hwm * meta.pageSize;
       const length = file.size();
@@ -92,7 +94,7 @@ export class Database {
       const store = new PageStore(file, path, meta.pageSize, options.pageCacheBytes ?? DEFAULT_CACHE_BYTES);
       const freelist = options.readOnly === true ? undefined : await loadFreelist(file, store, path, meta);
       const database = new Database(path, file, lock, store, freelist, meta, options);
-      // a program that knows only stored freelists must be able to open it later
+      // A program that supports only stored freelists must be able to open the file later.
       if (options.storesFreelist === true && freelist !== undefined && meta.freelist === undefined)
         await database.beginWrite().commit();
       return database;
@@ -111,37 +113,37 @@ export class Database {
     return this.current.pageSize;
   }
 
-  /** Of the last commit. */
+  /** The meta of the last commit. */
   get meta(): Meta {
     return this.current;
   }
 
-  /** Pages free for use, and those that will be once no reader sees them; zero when read-only. */
+  /** Counts of free pages, and of pages that become free once no reader sees them; zero when read-only. */
   get freePages(): { readonly free: number; readonly pending: number } {
     return { free: this.freelist?.freeCount ?? 0, pending: this.freelist?.pendingCount ?? 0 };
   }
 
-  /** Whether a page is free or pending; undefined when read-only, where nobody knows. */
+  /** Whether a page is free or pending; undefined when read-only, because no freelist is loaded. */
   isFree(id: number): boolean | undefined {
     return this.freelist?.has(id);
   }
 
-  /** What the file's own freelist names; undefined where it stores none, as etcd's on Linux. @throws BboltError */
+  /** The pages in the stored freelist; undefined if none is stored, as with etcd on Linux. @throws BboltError */
   storedFreePages(): number[] | undefined {
     return storedFreePages(this.store, this.current);
   }
 
-  /** Number of pages of the one at `id`, which may be of any type. */
+  /** The number of pages, including overflow, that the page at `id` occupies. It may be of any type. */
   pagesOf(id: number): number {
     return this.store.pagesOf(id, this.current.hwm);
   }
 
-  /** For whoever copies the file: valid while a read transaction holds its pages. */
+  /** For copying the file; valid while a read transaction holds its pages. */
   get diskFile(): DiskFile {
     return this.file;
   }
 
-  /** A snapshot of the last commit; `rollback()` ends it and must be called. */
+  /** A snapshot of the last commit. The caller must close it with `rollback()`. */
   beginRead(): Transaction {
     this.mustBeOpen();
     const { current } = this;
@@ -155,7 +157,7 @@ export class Database {
     if (this.freelist === undefined)
       throw new BboltError("bbolt.read_only", "database is in read-only mode", { path: this.path });
     if (this.failure !== undefined) {
-      const message = `${this.path} takes no writes since a commit failed`;
+      const message = `${this.path} rejects writes because a commit failed`;
       throw new BboltError("bbolt.failed", message, { path: this.path }, { cause: this.failure });
     }
     if (this.writer !== undefined)
@@ -165,7 +167,7 @@ export class Database {
     return this.writer;
   }
 
-  /** Waits for open transactions, then closes the file. No transaction can be begun any more. */
+  /** Waits for open transactions, then closes the file. No new transaction can begin. */
   close(): Promise<void> {
     this.closing ??= this.closeWhenIdle();
     return this.closing;
@@ -174,7 +176,8 @@ export class Database {
   private async closeWhenIdle(): Promise<void> {
     if (this.writer !== undefined || this.readers.size > 0)
       await new Promise<void>((resolve) => (this.whenIdle = resolve));
-    // a file that was replaced is gone when it is closed, and the next one that is made, by whomever, may get its number and so its lock
+    // Unlock first: closing a replaced file frees its inode, and a new file may reuse the inode number and so inherit
+    // the lock.
     await this.lock?.release();
     await this.file.close();
   }
@@ -222,8 +225,9 @@ export class Database {
   }
 
   /**
-   * In page order, neighbours in one write. Nobody asks for these pages before the commit is done: they are cached on the way. But not the
-   * leaves of a large commit, which would drive out what is being read, and then lie about until a full collection.
+   * Writes pages in order, adjacent ones in a single write. No reader requests them before the commit completes, so
+   * they can be cached right away. Leaves of a large commit are not cached: they would evict hot pages and then stay in
+   * memory until a full garbage collection.
    */
   private async writePages(unordered: readonly Page[]): Promise<void> {
     const pages = unordered.toSorted((a, b) => a.id - b.id);
@@ -244,7 +248,9 @@ export class Database {
     }
   }
 
-  /** Longer by more than needed, so that not every commit has to change the length; durable before anything relies on it. */
+  /**
+   * Grows the file by more than is needed, so that few commits change its length. The new length is synced before use.
+   */
   private async grow(needed: number): Promise<void> {
     if (needed <= this.file.size()) return;
     let length = needed + GROWTH_STEP;
@@ -258,14 +264,14 @@ export class Database {
   }
 }
 
-/** For read-only databases, which never ask it for anything. */
+/** A placeholder for read-only databases, which never use it. */
 const noFreelist = new Freelist([]);
 
-/** The current meta; where the file is to be made, or was cut off in the making, it is made first. */
+/** The current meta. A new or partially initialized file is initialized first. */
 async function metaOf(file: DiskFile, path: string, options: DatabaseOptions): Promise<Meta> {
   const pageSize = options.pageSize ?? DEFAULT_PAGE_SIZE;
   if (options.readOnly === true) return findMeta(file, path);
-  // its meta pages may be whole and what they name missing
+  // Its meta pages may be intact while the pages they refer to are missing.
   if (await wasCutOffInTheMaking(file, pageSize)) await initialize(file, pageSize);
   return findMeta(file, path);
 }

@@ -1,6 +1,6 @@
 /**
- * Everything that can be wrong with a bbolt database or with a call to it. Messages that bbolt itself gives
- * (bbolt errors/errors.go) are word for word the same.
+ * Errors for corrupt bbolt databases and invalid calls. Messages that bbolt also has (bbolt errors/errors.go) are
+ * identical to its own.
  */
 
 export type BboltErrorCode =
@@ -8,12 +8,12 @@ export type BboltErrorCode =
   | "bbolt.invalid_database"
   /** the file is shorter than its meta page says */
   | "bbolt.truncated"
-  /** a page is not what its place in the file or in the tree demands */
+  /** a page's content is invalid for its position in the file or the tree */
   | "bbolt.page_damaged"
-  /** pages are sound by themselves, but the tree that they form is not */
+  /** the individual pages are valid, but the tree they form is not */
   | "bbolt.tree_damaged"
   | "bbolt.freelist_damaged"
-  /** an earlier commit failed on disk: nothing may be written any more */
+  /** an earlier commit failed on disk, so no more writes are accepted */
   | "bbolt.failed"
   | "bbolt.closed"
   | "bbolt.read_only"
@@ -55,7 +55,7 @@ export class BboltError extends Error {
   }
 }
 
-/** Damage at a place in a file, in one sentence that says where, what should be there and what is. */
+/** Creates a corruption error whose message gives the location, the expected value and the actual value. */
 export function damaged(
   code: BboltErrorCode,
   path: string,

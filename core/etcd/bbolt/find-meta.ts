@@ -5,8 +5,8 @@ import { type BadMeta, decodeMetaPage, isBadMeta, type Meta, META_BYTES } from "
 import { PAGE_HEADER_BYTES } from "./page.ts";
 
 /**
- * The meta with the highest transaction number of those that validate. Where the first is bad, the second is sought at every
- * page size there is.
+ * The valid meta with the highest transaction ID. If the first meta page is invalid, the second is searched for at
+ * every possible page size.
  * @throws BboltError bbolt.invalid_database
  */
 export async function findMeta(file: DiskFile, path: string): Promise<Meta> {
@@ -19,11 +19,11 @@ export async function findMeta(file: DiskFile, path: string): Promise<Meta> {
   for (let shift = 0; shift <= 14 && 1024 << shift < file.size() - 1024; shift++) {
     const candidate = await readMeta(file, 1024 << shift);
     if (!isBadMeta(candidate) && candidate.pageSize === 1024 << shift) return candidate;
-    // of all the wrong places, the one that looked most like a meta page tells most
+    // Report the candidate that most resembles a meta page: its error is the most informative.
     if (isBadMeta(candidate) && (second === undefined || candidate.problem !== "invalid database")) second = candidate;
   }
   const say = (bad: BadMeta | undefined): string =>
-    bad === undefined ? "not there" : `${bad.problem} (expected ${bad.expected}, found ${bad.found})`;
+    bad === undefined ? "missing" : `${bad.problem} (expected ${bad.expected}, found ${bad.found})`;
   throw new BboltError(
     "bbolt.invalid_database",
     `invalid database: ${path}: meta 0: ${say(first)}; meta 1: ${say(second)}`,

@@ -1,13 +1,13 @@
 /**
- * Which pages are free now, and which become free when no reader can see them any more ("pending"; bbolt
- * internal/freelist). Free pages are kept as spans of neighbours, found by length, by first and by last page.
+ * Tracks free pages, and pending pages that become free once no reader can see them (bbolt internal/freelist). Free
+ * pages are kept as contiguous spans, indexed by length, first page and last page.
  */
 import { alignedBuffer, setWide, wide, wordsOf } from "./bytes.ts";
 import { damaged } from "./errors.ts";
 import { PageSet } from "./page-set.ts";
 import { pageFlags, PAGE_HEADER_BYTES, pageTypeName, readPageHeader, writePageHeader } from "./page.ts";
 
-/** Pages given up by one transaction, each with the transaction that had allocated it (0: before we looked). */
+/** Pages freed by one transaction, each with the transaction that allocated it (0: not tracked). */
 interface PendingPages {
   ids: number[];
   allocatedBy: number[];
@@ -29,7 +29,7 @@ export class Freelist {
   private freeTotal = 0;
   private pendingTotal = 0;
 
-  /** @param spans neither touching nor overlapping */
+  /** @param spans neither adjacent nor overlapping */
   constructor(spans: Iterable<Span>) {
     for (const { start, length } of spans) {
       this.addSpan(start, length);
@@ -50,7 +50,10 @@ export class Freelist {
     return this.freeOrPending.has(id);
   }
 
-  /** Takes `length` neighbours: a span of just that length, else a part of the shortest longer one. @returns 0 when there is none */
+  /**
+   * Allocates `length` contiguous pages: a span of exactly that length, or else part of the shortest longer one.
+   * @returns the first page, or 0 if no span is long enough
+   */
   allocate(txid: number, length: number): number {
     const fitting = this.startsByLength.has(length) ? length : this.shortestLongerThan(length);
     if (fitting === 0) return 0;
@@ -62,14 +65,15 @@ export class Freelist {
     return start;
   }
 
-  /** Remembers who allocated a page, also one from beyond the old end of the file. */
+  /** Records which transaction allocated a page, including pages beyond the old end of the file. */
   noteAllocation(txid: number, start: number): void {
     this.allocatedBy.set(start, txid);
   }
 
   /**
-   * Gives up a page and its overflow pages; they stay pending until `release`.
-   * @returns false when one of them is free or pending already, which means that the tree is damaged; nothing is changed then
+   * Frees a page and its overflow pages; they stay pending until `release`.
+   * @returns false, without changing anything, if one of them is already free or pending, which means that the tree is
+   *   corrupt
    */
   free(txid: number, start: number, length: number): boolean {
     for (let id = start; id < start + length; id++) if (this.freeOrPending.has(id)) return false;
@@ -90,9 +94,9 @@ export class Freelist {
   }
 
   /**
-   * Makes pending pages free that no reader sees: a page allocated by transaction a and given up by f is seen by the
-   * readers r with a <= r < f.
-   * @param readers transaction numbers of the open readers' snapshots
+   * Frees the pending pages that no reader sees. A page allocated by transaction a and freed by f is visible to readers
+   * r with a <= r < f.
+   * @param readers transaction IDs of the open readers' snapshots
    * @param current the last committed transaction
    */
   release(readers: Iterable<number>, current: number): void {
@@ -120,11 +124,12 @@ export class Freelist {
     }
     this.pendingTotal -= released.length;
     this.mergeIn(released);
-    // with no reader older than the last commit, every page of the tree is visible to every reader: no need to know more
+    // If no reader is older than the last commit, all readers see every page of the tree, so allocations need no
+    // tracking.
     if (oldest >= current) this.allocatedBy.clear();
   }
 
-  /** Undoes what a transaction allocated (`allocated`, as far as it came from here) and gave up. */
+  /** Undoes a transaction's frees and its allocations from this freelist (`allocated`). */
   rollback(txid: number, allocated: readonly Span[]): void {
     const group = this.pending.get(txid);
     if (group !== undefined) {
@@ -146,7 +151,7 @@ export class Freelist {
     this.mergeIn(ids);
   }
 
-  /** Free and pending pages, ascending: what a stored freelist holds. */
+  /** Free and pending pages in ascending order: the content of a stored freelist. */
   ids(): number[] {
     const all: number[] = [];
     for (const [start, length] of this.lengthByStart) for (let id = start; id < start + length; id++) all.push(id);
@@ -200,7 +205,7 @@ export class Freelist {
   }
 }
 
-/** Runs of neighbours. @param ids ascending, without doubles */
+/** Groups IDs into contiguous spans. @param ids ascending, without duplicates */
 export function* spansOf(ids: readonly number[]): IterableIterator<Span> {
   for (let first = 0; first < ids.length;) {
     let next = first + 1;
@@ -210,13 +215,13 @@ export function* spansOf(ids: readonly number[]): IterableIterator<Span> {
   }
 }
 
-/** Pages that a stored freelist of `count` ids takes; one more than needed at times, as in bbolt, never one less. */
+/** Pages needed to store a freelist of `count` IDs. As in bbolt, it may be one too many, but never too few. */
 export function freelistPages(count: number, pageSize: number): number {
   const bytes = PAGE_HEADER_BYTES + 8 * (count >= 0xffff ? count + 1 : count);
   return Math.floor(bytes / pageSize) + 1;
 }
 
-/** @param ids ascending @param pages as `freelistPages` said for at least this many */
+/** @param ids ascending @param pages the result of `freelistPages` for at least this many IDs */
 export function encodeFreelist(id: number, ids: readonly number[], pages: number, pageSize: number): Buffer {
   const data = alignedBuffer(pages * pageSize).fill(0);
   const long = ids.length >= 0xffff;
@@ -242,7 +247,7 @@ export function encodeFreelist(id: number, ids: readonly number[], pages: number
 export function decodeFreelist(data: Buffer, id: number, hwm: number, path: string, offset: number): number[] {
   const header = readPageHeader(data);
   if (header.id !== id)
-    throw damaged("bbolt.freelist_damaged", path, offset, `page ${id} carries another page's number`, id, header.id);
+    throw damaged("bbolt.freelist_damaged", path, offset, `page ${id} has the wrong page ID`, id, header.id);
   if (header.flags !== pageFlags.freelist)
     throw damaged(
       "bbolt.freelist_damaged",

@@ -1,4 +1,4 @@
-/** A new database file: two metas, an empty freelist, an empty root leaf (bbolt db.go, init). */
+/** Initializes a database file: two meta pages, an empty freelist and an empty root leaf (bbolt db.go, init). */
 import type { DiskFile } from "../../base/platform/disk.ts";
 import { alignedBuffer } from "./bytes.ts";
 import { encodeMetaPage, type Meta } from "./meta.ts";
@@ -21,8 +21,8 @@ function freshImage(pageSize: number): Buffer {
 }
 
 /**
- * Whether a file is a new one, or one whose making was cut off by a crash: no more than four pages, and every sector either that of a new
- * file or never written. Nothing was ever stored in it, so it can be made anew.
+ * Whether a file is new or a crash interrupted its initialization: it has at most four pages, and every sector either
+ * matches a new file or was never written. It holds no data, so it can be initialized again.
  */
 export async function wasCutOffInTheMaking(file: DiskFile, pageSize: number): Promise<boolean> {
   const fresh = freshImage(pageSize);

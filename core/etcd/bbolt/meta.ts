@@ -1,6 +1,6 @@
 /**
- * Meta pages (bbolt internal/common/meta.go): two of them, written in turn; of those that validate, the one with the higher
- * transaction number is current.
+ * Meta pages (bbolt internal/common/meta.go). There are two, written alternately. The valid one with the higher
+ * transaction ID is current.
  */
 import { alignedBuffer, largestExact, setWide, wide, wordsOf } from "./bytes.ts";
 import { pageFlags, PAGE_HEADER_BYTES, writePageHeader } from "./page.ts";
@@ -35,7 +35,7 @@ export function fnv1a64(bytes: Uint8Array): { readonly high: number; readonly lo
   return { high, low };
 }
 
-/** A whole page, ready to be written at `pageNumber` (by default the one whose turn it is). */
+/** A full page, ready to be written at `pageNumber` (by default 0 or 1, alternating with the transaction ID). */
 export function encodeMetaPage(meta: Meta, pageNumber: number = meta.txid % 2): Buffer {
   const page = alignedBuffer(meta.pageSize).fill(0);
   writePageHeader(page, { id: pageNumber, flags: pageFlags.meta, count: 0, overflow: 0 });
@@ -57,7 +57,7 @@ export function encodeMetaPage(meta: Meta, pageNumber: number = meta.txid % 2): 
   return page;
 }
 
-/** What is wrong with a meta page: bbolt's own words, then the details. */
+/** Why a meta page is invalid: bbolt's message, and the details. */
 export interface BadMeta {
   readonly problem: "invalid database" | "version mismatch" | "checksum error";
   readonly expected: string;
@@ -98,7 +98,7 @@ export function decodeMetaPage(page: Buffer): Meta | BadMeta {
   return impossible(meta) ?? meta;
 }
 
-/** A right checksum over values that no bbolt would write: made by hand, or by a broken writer. */
+/** Detects values that bbolt would never write despite a valid checksum: a hand-edited file or a broken writer. */
 function impossible(meta: Meta): BadMeta | undefined {
   const bad = (expected: string, found: number): BadMeta => ({
     problem: "invalid database",

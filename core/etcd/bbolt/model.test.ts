@@ -1,4 +1,7 @@
-/** The database against a plain map, over random transactions, readers and reopenings, with the check clean at every commit. */
+/**
+ * Compares the database with a plain map across random transactions, readers and reopens. The consistency check must
+ * pass after every commit.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { seededRandom } from "../../base/platform/random.ts";

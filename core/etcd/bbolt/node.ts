@@ -1,6 +1,6 @@
 /**
- * A page taken into memory by a write transaction, to be changed there and written elsewhere at commit (bbolt node.go).
- * A branch node holds the nodes of those children that were taken in too: there is no other index of nodes.
+ * A node is a page that a write transaction has loaded into memory to modify it. It is written to a new page at commit
+ * (bbolt node.go). A branch node references its loaded children; there is no other index of nodes.
  */
 import { alignedBuffer, compareRanges, setWide, wordsOf } from "./bytes.ts";
 import { BboltError } from "./errors.ts";
@@ -15,15 +15,15 @@ import {
 } from "./page.ts";
 
 /**
- * One entry of a node. Key and value are ranges of the page they were read from or of the buffers they were put with, and not
- * views of their own: a batch that touches thousands of leaves would make hundreds of thousands of those.
+ * One entry of a node. Key and value are offsets into the source page or the buffers given to `put`, not Buffer views:
+ * a batch that touches thousands of leaves would otherwise allocate hundreds of thousands of views.
  */
 export class Item {
   /**
-   * @param valueData of a branch's item: empty
-   * @param flags of a leaf's item: 1 for a bucket
-   * @param pgid of a branch's item: page of the child as last written
-   * @param child of a branch's item: the child, where taken in
+   * @param valueData empty in a branch
+   * @param flags in a leaf: 1 for a bucket
+   * @param pgid in a branch: the child's page as last written
+   * @param child in a branch: the child node, if it is loaded
    */
   constructor(
     readonly keyData: Buffer,
@@ -47,7 +47,7 @@ export class Item {
     return new Item(data, first?.keyStart ?? 0, first?.keyEnd ?? 0, nothing, 0, 0, 0, pgid, undefined);
   }
 
-  /** On a page, its element included. */
+  /** Size on a page, including the element header. */
   get bytes(): number {
     return ELEMENT_BYTES + this.keyEnd - this.keyStart + this.valueEnd - this.valueStart;
   }
@@ -59,12 +59,12 @@ const nothing: Buffer = Buffer.alloc(0);
 const FEWEST_ITEMS_ON_PAGE = 2;
 
 export class Node implements Block {
-  /** Lost an item since it was taken in, so that it may have to be merged. */
+  /** Whether an item was removed since the node was loaded, so that it may need to be merged. */
   shrunk = false;
 
   /**
    * @param pgid the page it was read from; 0 when new or inline
-   * @param pages how many pages that one took
+   * @param pages the number of pages that it occupied
    */
   constructor(
     readonly leaf: boolean,
@@ -103,7 +103,7 @@ export class Node implements Block {
   search(key: Uint8Array): number {
     let low = 0;
     let high = this.items.length - 1;
-    // most batches append: look at the end first
+    // Most batches append, so check the end first.
     if (high >= 0 && this.compareAt(high, key) < 0) return ~(high + 1);
     while (low <= high) {
       const middle = (low + high) >>> 1;
@@ -133,7 +133,7 @@ export class Node implements Block {
     return (this.items[index] as Item).pgid;
   }
 
-  /** @param found as `search` said */
+  /** @param found the result of `search` */
   putAt(found: number, item: Item): void {
     if (found >= 0) this.items[found] = item;
     else this.insert(~found, item);
@@ -157,8 +157,8 @@ export class Node implements Block {
   }
 
   /**
-   * Cuts it into nodes that fit on a page, as bbolt does: filled up to `fillPercent` of a page, two items at least on
-   * each side, none cut while it has four items or fewer (it gets overflow pages then).
+   * Splits the node as bbolt does: each part fills up to `fillPercent` of a page and keeps at least two items. A node
+   * with four items or fewer is not split and gets overflow pages instead.
    */
   split(pageSize: number, fillPercent: number): Node[] {
     let rest = this.size();
@@ -176,7 +176,7 @@ export class Node implements Block {
         size += next;
         end++;
       }
-      // the last item looked at goes to the right even when the left had room for it
+      // The last item examined goes to the right node even if it would fit in the left one.
       if (end === all.length - FEWEST_ITEMS_ON_PAGE) size -= (all[--end] as Item).bytes;
       parts.push(new Node(this.leaf, all.slice(first, end)));
       rest -= size - PAGE_HEADER_BYTES;
@@ -230,7 +230,9 @@ export class Node implements Block {
   }
 }
 
-/** Copies ranges one behind the other; ranges that lie so already, as those of a page that changed little, go in one piece. */
+/**
+ * Concatenates byte ranges. Ranges that are already contiguous, as in a mostly unchanged page, are copied in one call.
+ */
 class RunCopy {
   private source: Buffer = nothing;
   private start = 0;
@@ -252,7 +254,7 @@ class RunCopy {
     this.end = end;
   }
 
-  /** @returns where the target is filled up to */
+  /** @returns the offset up to which the target is filled */
   flush(): number {
     if (this.end > this.start) this.source.copy(this.target, this.at, this.start, this.end);
     this.at += this.end - this.start;

@@ -1,8 +1,7 @@
 /**
- * Pages of one file through a bounded cache. There is no mmap in Node: a page is read with one blocking read of 4 KiB,
- * which the kernel serves from its own cache, and then stays here until the room is needed ("clock" replacement).
- * A page that is part of a snapshot does not change while the snapshot is open; pages written by a commit take the place of
- * what was cached under their number.
+ * Reads the pages of one file through a bounded cache. Node has no mmap, so a page is fetched with one blocking 4 KiB
+ * read, which the kernel serves from its page cache. It then stays here until it is evicted (clock algorithm). A page
+ * does not change while an open snapshot includes it; pages written by a commit replace cached pages with the same ID.
  */
 import type { DiskFile } from "../../base/platform/disk.ts";
 import { alignedBuffer } from "./bytes.ts";
@@ -11,12 +10,12 @@ import { openPage, type Page, PAGE_HEADER_BYTES, readPageHeader } from "./page.t
 
 export class PageStore {
   private readonly cached = new Map<number, Page>();
-  /** the clock's face; undefined where a page was dropped */
+  /** the ring of the clock algorithm; undefined where a page was dropped */
   private readonly ring: (Page | undefined)[] = [];
   private hand = 0;
   private cachedBytes = 0;
 
-  /** @param cacheBytes upper bound of cached pages; one page more while it is being added */
+  /** @param cacheBytes the cache limit, which is exceeded by one page while that page is added */
   constructor(
     readonly file: DiskFile,
     readonly path: string,
@@ -39,10 +38,10 @@ export class PageStore {
     return page;
   }
 
-  /** Takes a page in, in place of the one with the same number. */
+  /** Caches a page, replacing the one with the same ID. */
   put(page: Page): void {
     this.drop(page.id);
-    // new pages have to be asked for a second time to be spared: a long scan does not drive the branches out
+    // A new page must be used again to survive eviction, so a long scan does not evict the branch pages.
     page.used = false;
     this.cached.set(page.id, page);
     this.cachedBytes += page.data.length;
@@ -57,7 +56,7 @@ export class PageStore {
     this.cachedBytes -= old.data.length;
   }
 
-  /** Bytes of a page of any type with its overflow pages; header checked for sense only. */
+  /** The bytes of a page of any type, with its overflow pages. Only the header's bounds are checked. */
   readWhole(id: number, hwm: number): Buffer {
     this.mustExist(id, 1, hwm);
     const first = alignedBuffer(this.pageSize);
@@ -71,7 +70,7 @@ export class PageStore {
     return whole;
   }
 
-  /** Number of pages that the one at `id` takes, its overflow pages included. */
+  /** The number of pages that the page at `id` occupies, including overflow pages. */
   pagesOf(id: number, hwm: number): number {
     this.mustExist(id, 1, hwm);
     const header = alignedBuffer(PAGE_HEADER_BYTES);
@@ -81,11 +80,11 @@ export class PageStore {
     return overflow + 1;
   }
 
-  /** @throws BboltError bbolt.tree_damaged when a reference points out of the snapshot */
+  /** @throws BboltError bbolt.tree_damaged if a reference points outside the snapshot */
   mustExist(id: number, pages: number, hwm: number): void {
     if (id >= 2 && id + pages <= hwm) return;
     const found = pages === 1 ? String(id) : `${id}..${id + pages - 1}`;
-    const what = "a page outside of the database is referred to";
+    const what = "reference to a page outside the database";
     throw damaged("bbolt.tree_damaged", this.path, id * this.pageSize, what, `2..${hwm - 1}`, found);
   }
 
@@ -97,13 +96,13 @@ export class PageStore {
         "bbolt.truncated",
         this.path,
         offset,
-        `page ${id} is cut short`,
+        `page ${id} is truncated`,
         `${target.length} bytes`,
         `${count} bytes`,
       );
   }
 
-  /** Moves the hand until there is room; `incoming` takes the place of the last page that goes. */
+  /** Evicts pages until the cache is within its limit; `incoming` takes the slot of the last evicted page. */
   private evict(incoming: Page): void {
     const { ring } = this;
     let place = -1;

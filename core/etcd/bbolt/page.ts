@@ -1,6 +1,6 @@
 /**
  * Pages of a bbolt file: the 16-byte header and the elements of branch and leaf pages (bbolt internal/common/page.go).
- * A page is checked whole when it is opened, so that whoever holds a `Page` can use it without checks.
+ * A page is fully validated when it is opened, so code that holds a `Page` needs no further checks.
  */
 import { alignedBuffer, compareRanges, wide, wordsOf } from "./bytes.ts";
 import { type BboltError, damaged } from "./errors.ts";
@@ -15,14 +15,14 @@ export const LARGEST_KEY_BYTES = 32768;
 export const LARGEST_VALUE_BYTES = 0x7ffffffe;
 /** bbolt keeps the count in 16 bits and refuses to write 0xffff. */
 export const LARGEST_COUNT = 0xfffe;
-/** Every level at least doubles, so no honest tree is deeper; a cycle of pages is. */
+/** Every level at least doubles the page count, so only a cycle can make a tree deeper than this. */
 export const DEEPEST_TREE = 64;
 
 export interface PageHeader {
   readonly id: number;
   readonly flags: number;
   readonly count: number;
-  /** further pages that belong to this one */
+  /** the number of additional pages that belong to this one */
   readonly overflow: number;
 }
 
@@ -50,11 +50,11 @@ export function pageTypeName(flags: number): string {
   return `unknown<${flags.toString(16).padStart(2, "0")}>`;
 }
 
-/** What a cursor walks over: a page as it is in the file, or a node that a write transaction has taken into memory. */
+/** A tree node as a cursor sees it: a page from the file, or a node that a write transaction has loaded. */
 export interface Block {
   readonly leaf: boolean;
   readonly count: number;
-  /** Index of `key`, or the complement (~) of where it would go. */
+  /** Index of `key`, or the complement (~) of its insertion point. */
   search(key: Uint8Array): number;
   keyAt(index: number): Buffer;
   /** leaf only */
@@ -65,10 +65,10 @@ export interface Block {
   pgidAt(index: number): number;
 }
 
-/** A branch or leaf page, header and overflow pages included, sound by itself. Never changed once made. */
+/** An immutable, validated branch or leaf page, including its header and overflow pages. */
 export class Page implements Block {
   private readonly words: Uint32Array;
-  /** For the page cache: used since the clock's hand last came by. */
+  /** For the page cache: whether it was used since the clock hand last passed. */
   used = false;
 
   /** @param data aligned, checked by `openPage` or made by `Node.encode` */
@@ -115,7 +115,7 @@ export class Page implements Block {
     return this.data.subarray(start, start + this.valueSizeAt(index));
   }
 
-  /** Where in `data`. */
+  /** Offset of the key in `data`. */
   keyStartAt(index: number): number {
     return 16 + 16 * index + (this.words[4 * index + (this.leaf ? 5 : 4)] as number);
   }
@@ -138,7 +138,7 @@ export class Page implements Block {
   }
 }
 
-/** Where bytes came from, for the sentence that refuses them. */
+/** The location of a page, for error messages. */
 export interface PageOrigin {
   readonly path: string;
   /** of the page's first byte in the file */
@@ -146,14 +146,14 @@ export interface PageOrigin {
 }
 
 /**
- * Checks and opens a branch or leaf page.
+ * Validates and opens a branch or leaf page.
  * @param data the whole page with its overflow pages, aligned
- * @param id what the header must say; 0 for the page image inside an inline bucket
+ * @param id the page ID expected in the header; 0 for the page image inside an inline bucket
  * @throws BboltError bbolt.page_damaged
  */
 export function openPage(data: Buffer, id: number, origin: PageOrigin): Page {
   const header = readPageHeader(data);
-  if (header.id !== id) throw refused(origin, 0, `page ${id} carries another page's number`, id, header.id);
+  if (header.id !== id) throw refused(origin, 0, `page ${id} has the wrong page ID`, id, header.id);
   const leaf = header.flags === pageFlags.leaf;
   if (!leaf && header.flags !== pageFlags.branch)
     throw refused(origin, 8, `page ${id} is of the wrong type`, "branch or leaf", pageTypeName(header.flags));
@@ -172,7 +172,7 @@ function refused(
   return damaged("bbolt.page_damaged", origin.path, origin.offset + at, what, expected, found);
 }
 
-/** Elements lie in order, without gaps, inside the page, with ascending keys: that is how bbolt writes them. */
+/** Checks that elements are laid out as bbolt writes them: in order, without gaps, inside the page, keys ascending. */
 function checkElements(data: Buffer, id: number, leaf: boolean, count: number, origin: PageOrigin): void {
   const words = wordsOf(data);
   const length = data.length;
@@ -189,7 +189,7 @@ function checkElements(data: Buffer, id: number, leaf: boolean, count: number, o
     const keyEnd = start + keySize;
     const end = leaf ? keyEnd + (words[at + 3] as number) : keyEnd;
     if (start !== expected)
-      throw refused(origin, element, `element ${index} of page ${id} begins in the wrong place`, expected, start);
+      throw refused(origin, element, `element ${index} of page ${id} starts at the wrong offset`, expected, start);
     if (keySize === 0 || keySize > LARGEST_KEY_BYTES)
       throw refused(
         origin,
@@ -199,7 +199,7 @@ function checkElements(data: Buffer, id: number, leaf: boolean, count: number, o
         keySize,
       );
     if (end > length)
-      throw refused(origin, element, `element ${index} of page ${id} runs out of the page`, `at most ${length}`, end);
+      throw refused(origin, element, `element ${index} of page ${id} extends beyond the page`, `at most ${length}`, end);
     if (leaf && (words[at] as number) > BUCKET_FLAG)
       throw refused(origin, element, `flags in element ${index} of page ${id}`, "0 or 1", words[at] as number);
     if (index > 0 && compareRanges(data, previousStart, previousEnd, data, start, keyEnd) >= 0) {
@@ -213,7 +213,7 @@ function checkElements(data: Buffer, id: number, leaf: boolean, count: number, o
   }
 }
 
-/** A copy that `openPage` can take, for images inside a value, which lie at any offset. */
+/** An aligned copy for `openPage`. A page image inside a value can start at any offset. */
 export function alignedCopy(bytes: Buffer): Buffer {
   const copy = alignedBuffer(bytes.length);
   bytes.copy(copy);

@@ -1,6 +1,6 @@
 /**
- * Finds every page that the trees of a database use, which is how free pages are known when no freelist is stored, as etcd
- * leaves it on Linux (bbolt db.go, freepages). Level by level, neighbours in one read; every page is checked on the way.
+ * Finds all reachable pages. This rebuilds the freelist when none is stored, as with etcd on Linux (bbolt db.go,
+ * freepages). It proceeds level by level, reads nearby pages together and validates every page.
  */
 import type { DiskFile } from "../../base/platform/disk.ts";
 import { decodeBucketHeader } from "./bucket.ts";
@@ -11,14 +11,17 @@ import type { Meta } from "./meta.ts";
 import { BUCKET_FLAG, ELEMENT_BYTES, openPage, Page, PAGE_HEADER_BYTES, pageFlags, readPageHeader } from "./page.ts";
 import { PageSet } from "./page-set.ts";
 
-/** Most bytes in one read. */
+/** The maximum bytes per read. */
 const READ_BYTES = 1024 * 1024;
-/** Read on the spot before one read goes by a thread: each change of threads costs more than a page, and the event loop gets its turns. */
+/**
+ * Bytes read synchronously between two asynchronous reads. A thread pool round trip costs more than reading a page, but
+ * the occasional one yields to the event loop.
+ */
 const SPOT_BYTES = 4 * 1024 * 1024;
-/** Pages in between that are cheaper to read over than to seek over. */
+/** The largest gap, in pages, that is cheaper to read through than to seek over. */
 const BRIDGED_PAGES = 8;
 
-/** Reads into buffers that serve again: nothing of a page is needed once it was seen. */
+/** Reads into reusable buffers: a page is not needed after it has been visited. */
 class Reading {
   private run = alignedBuffer(0);
   private whole = alignedBuffer(0);
@@ -71,7 +74,7 @@ export function* unreachedSpans(reached: PageSet, hwm: number): IterableIterator
   }
 }
 
-/** Reads pages of a level that lie close together. @returns index of the first one not read */
+/** Visits nearby pages of a level with one read. @returns the index of the first page not read */
 async function visitRun(
   reading: Reading,
   path: string,
@@ -88,7 +91,7 @@ async function visitRun(
       "bbolt.tree_damaged",
       path,
       start * pageSize,
-      "a page outside of the database is referred to",
+      "reference to a page outside the database",
       `2..${hwm - 1}`,
       start,
     );
@@ -106,7 +109,7 @@ async function visitRun(
       "bbolt.truncated",
       path,
       start * pageSize,
-      `page ${start} is cut short`,
+      `page ${start} is truncated`,
       `${run.length} bytes`,
       `${count} bytes`,
     );
@@ -115,7 +118,7 @@ async function visitRun(
     const at = (id - start) * pageSize;
     const { overflow } = readPageHeader(run, at);
     if (id + overflow >= hwm) {
-      const what = `page ${id} runs out of the database`;
+      const what = `page ${id} extends beyond the database`;
       throw damaged(
         "bbolt.tree_damaged",
         path,
@@ -137,7 +140,7 @@ async function visitRun(
             "bbolt.truncated",
             path,
             id * pageSize,
-            `page ${id} is cut short`,
+            `page ${id} is truncated`,
             `${whole.length} bytes`,
             `${got} bytes`,
           );
@@ -161,7 +164,10 @@ async function visitRun(
   return end;
 }
 
-/** What is still to be read of a page of `length` bytes that begins with `first`: large values tell nothing of the tree, and are left out. */
+/**
+ * The byte ranges still to read of a page of `length` bytes that starts with `first`. Large values do not affect the
+ * tree structure and are skipped.
+ */
 function partsToCheck(first: Buffer, length: number): (readonly [from: number, to: number])[] {
   const { flags, count } = readPageHeader(first);
   const fewAndLarge =
@@ -169,7 +175,7 @@ function partsToCheck(first: Buffer, length: number): (readonly [from: number, t
     PAGE_HEADER_BYTES + count * ELEMENT_BYTES <= first.length &&
     length > count * BRIDGED_PAGES * first.length;
   if (!fewAndLarge) return [[first.length, length]];
-  // not checked yet: whatever it says is kept inside the page
+  // The page is not validated yet, so its offsets are clamped to its length.
   const page = new Page(0, true, count, 0, first);
   return Array.from({ length: count }, (_, index) => {
     const start = page.keyStartAt(index);

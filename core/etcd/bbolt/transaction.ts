@@ -1,6 +1,6 @@
 /**
- * Transactions (bbolt tx.go). A read transaction is a snapshot: it sees the database as of the commit before it began for
- * as long as it is open, and keeps the pages of that state from being used again. There is one write transaction at a time.
+ * Transactions (bbolt tx.go). A read transaction is a snapshot of the last commit before it began, and prevents the
+ * reuse of those pages while it is open. There is one write transaction at a time.
  */
 import { Bucket, type BucketPages } from "./bucket.ts";
 import { BboltError, damaged } from "./errors.ts";
@@ -20,20 +20,20 @@ export interface SealedTransaction {
   readonly freelist: { readonly id: number; readonly data: Buffer } | undefined;
 }
 
-/** What a transaction needs of its database. */
+/** The part of the database that a transaction uses. */
 export interface TransactionHost {
   readonly store: PageStore;
   readonly freelist: Freelist;
   readonly storesFreelist: boolean;
-  /** Called now and then in the middle of a commit's work, for the event loop to turn; undefined: never. */
+  /** Called periodically during a commit to yield to the event loop; undefined: never. */
   readonly turn: (() => Promise<void>) | undefined;
-  /** Writes everything and makes it durable; then it is the current state. */
+  /** Writes the changes, syncs them and makes them the current state. */
   write(sealed: SealedTransaction): Promise<void>;
-  /** Called once when a transaction is over, however it ended. */
+  /** Called once when a transaction is committed or rolled back. */
   ended(transaction: Transaction): void;
 }
 
-/** Nodes merged or written before the event loop gets a turn. */
+/** Nodes merged or written before yielding to the event loop. */
 const NODES_PER_TURN = 64;
 
 export class Transaction implements BucketPages {
@@ -42,10 +42,10 @@ export class Transaction implements BucketPages {
   private committing = false;
   private hwm: number;
   private readonly dirty: Page[] = [];
-  /** what came out of the freelist, to be given back when nothing comes of this */
+  /** pages taken from the freelist, to be returned on rollback */
   private readonly allocated: Span[] = [];
 
-  /** @param meta the state it sees; a write transaction makes the next one */
+  /** @param meta the state that it sees; a write transaction creates the next one */
   constructor(
     private readonly host: TransactionHost,
     readonly meta: Meta,
@@ -55,7 +55,7 @@ export class Transaction implements BucketPages {
     this.root = new Bucket(this, meta.root, meta.rootSequence, undefined);
   }
 
-  /** Of the state it sees, or, for a write transaction, that it makes. */
+  /** The ID of the state that a read transaction sees, or that a write transaction creates. */
   get txid(): number {
     return this.writable ? this.meta.txid + 1 : this.meta.txid;
   }
@@ -78,8 +78,9 @@ export class Transaction implements BucketPages {
   }
 
   /**
-   * Writes all changes and resolves when they are durable: new pages, fdatasync, meta page, fdatasync. Closes the transaction.
-   * @throws DiskError, BboltError: nothing of it is visible, and the database takes no more writes
+   * Writes all changes and resolves when they are durable: new pages, fdatasync, meta page, fdatasync. Closes the
+   * transaction.
+   * @throws DiskError, BboltError: no change becomes visible, and the database accepts no more writes
    */
   async commit(): Promise<void> {
     this.mustBeWritable();
@@ -93,7 +94,7 @@ export class Transaction implements BucketPages {
     this.end();
   }
 
-  /** Closes a transaction of either kind and forgets its changes; harmless when it is closed or on its way to the disk. */
+  /** Closes a read or write transaction and discards its changes. Does nothing if it is closed or committing. */
   rollback(): void {
     if (this.open && !this.committing) this.undo();
   }

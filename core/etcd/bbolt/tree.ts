@@ -1,40 +1,40 @@
 /**
- * The B+tree of one bucket as a write transaction changes it: taking pages in, putting, deleting, and at commit merging
- * what became too small and writing out what was taken in ("rebalance" and "spill", bbolt node.go).
+ * Modifies the B+tree of one bucket in a write transaction: loads pages as nodes, puts and deletes. At commit it merges
+ * underfull nodes and writes the loaded ones ("rebalance" and "spill", bbolt node.go).
  */
 import { damaged } from "./errors.ts";
 import { Item, Node } from "./node.ts";
 import { DEEPEST_TREE, type Page } from "./page.ts";
 
-/** What the tree needs of its transaction. */
+/** The part of the transaction that the tree uses. */
 export interface TreePages {
   readonly path: string;
   readonly pageSize: number;
   page(id: number): Page;
-  /** Gives a page up. @throws BboltError when it was free already */
+  /** Frees a page. @throws BboltError if it was already free */
   free(id: number, pages: number): void;
-  /** @returns number of the first of `pages` new neighbours */
+  /** @returns the ID of the first of `pages` new contiguous pages */
   allocate(pages: number): number;
-  /** Takes a finished page to be written. */
+  /** Queues a finished page for writing. */
   write(page: Page): void;
 }
 
-/** Work in parts: it stops after each node, so that whoever runs it can do something else in between. */
+/** Incremental work that yields after each node, so that the caller can do other work in between. */
 export type Steps<Result> = Generator<undefined, Result>;
 
-/** The child to go down to for `key`: the last one whose first key is not greater, or the first. */
+/** The child to descend into for a search result: the last whose first key is <= the key, or else the first. */
 export function childFor(found: number): number {
   return found >= 0 ? found : Math.max(~found - 1, 0);
 }
 
-/** A branch's child, taken in. */
+/** Loads a branch's child as a node. */
 function takeIn(parent: Node, index: number, pages: TreePages): Node {
   const item = parent.items[index] as Item;
   item.child ??= Node.fromPage(pages.page(item.pgid));
   return item.child;
 }
 
-/** The leaf where `key` is or would be, and all above it, taken in. */
+/** Loads the leaf for `key` and all its ancestors. */
 export function leafFor(root: Node, key: Uint8Array, pages: TreePages): Node {
   let node = root;
   for (let depth = 0; !node.leaf; depth++) {
@@ -45,13 +45,14 @@ export function leafFor(root: Node, key: Uint8Array, pages: TreePages): Node {
 }
 
 export function tooDeep(pages: { readonly path: string; readonly pageSize: number }, id: number): Error {
-  const what = `the tree at page ${id} goes round in a circle`;
+  const what = `the tree at page ${id} contains a cycle`;
   return damaged("bbolt.tree_damaged", pages.path, id * pages.pageSize, what, `at most ${DEEPEST_TREE} levels`, `more`);
 }
 
 /**
- * Merges nodes that lost items and became too small (at most half of what a split fills, or too few items) with a neighbour.
- * @returns the root, which may be another node than before
+ * Merges each node that lost items and is underfull (at most half the split threshold, or too few items) with a
+ * sibling.
+ * @returns the root, which may have changed
  */
 export function* rebalance(root: Node, fillPercent: number, pages: TreePages): Steps<Node> {
   const threshold = Math.floor((pages.pageSize * fillPercent) / 2);
@@ -79,7 +80,7 @@ function* mergeChildren(node: Node, threshold: number, pages: TreePages, depth: 
       node.removeAt(index);
       yield;
     } else if (node.items.length === 1) {
-      // nothing to merge with here; the parent, which has too few items itself, is merged one level up
+      // There is no sibling to merge with. The parent has too few items itself and is merged one level up.
       index++;
     } else {
       const left = index === 0 ? 0 : index - 1;
@@ -95,7 +96,7 @@ function tooSmall(node: Node, threshold: number): boolean {
   return node.items.length <= fewest || node.size() <= threshold;
 }
 
-/** Moves all of the right neighbour's items to `left`. */
+/** Moves all items of the right sibling into `left`. */
 function mergeInto(parent: Node, left: number, pages: TreePages): void {
   const target = takeIn(parent, left, pages);
   const source = takeIn(parent, left + 1, pages);
@@ -105,7 +106,7 @@ function mergeInto(parent: Node, left: number, pages: TreePages): void {
     throw damaged("bbolt.tree_damaged", pages.path, source.pgid * pages.pageSize, what, kind(target), kind(source));
   }
   for (const item of source.items) target.items.push(item);
-  // a merged node is not looked at again: the next one that is too small is merged into it
+  // A merged node is not checked again; the next underfull node is merged into it.
   release(source, pages);
   target.shrunk = false;
   parent.removeAt(left + 1);
@@ -117,8 +118,8 @@ function release(node: Node, pages: TreePages): void {
 }
 
 /**
- * Writes all nodes that were taken in to new pages, children first, and gives their old pages up.
- * @returns the page number of the root
+ * Writes all loaded nodes to new pages, children first, and frees their old pages.
+ * @returns the page ID of the root
  */
 export function* spillTree(root: Node, fillPercent: number, pages: TreePages): Steps<number> {
   let written = yield* spill(root, fillPercent, pages);
@@ -126,7 +127,7 @@ export function* spillTree(root: Node, fillPercent: number, pages: TreePages): S
   return (written[0] as Item).pgid;
 }
 
-/** @returns what the parent has to hold in place of the node: one item for each page written */
+/** @returns the items that replace the node in its parent, one per page written */
 function* spill(node: Node, fillPercent: number, pages: TreePages): Steps<Item[]> {
   if (!node.leaf) {
     const items: Item[] = [];
@@ -148,7 +149,7 @@ function* spill(node: Node, fillPercent: number, pages: TreePages): Steps<Item[]
   return written;
 }
 
-/** Gives up all pages of a tree, taken in or not. */
+/** Frees all pages of a tree, loaded or not. */
 export function freeTree(root: Node | Page, pages: TreePages, depth = 0): void {
   if (depth > DEEPEST_TREE) throw tooDeep(pages, root instanceof Node ? root.pgid : root.id);
   if (!root.leaf) {

@@ -1,15 +1,15 @@
 /**
- * A channel whose calls carry a user's token (etcd client/v3: retry_interceptor.go). A call that is refused for its token
- * goes again with a new one; a stream begins with a new one, since it may have been waited with for long.
+ * A channel that adds a user's auth token to calls (etcd client/v3: retry_interceptor.go). A call whose token is
+ * rejected is retried with a new one. A stream always starts with a new token, because the old one may have expired.
  */
 import type { MethodInfo } from "../../base/proto/wire.ts";
 import type { CallOptions, Channel, ClientStream } from "./channel.ts";
 import type { Credentials } from "./credentials.ts";
 import { laterStream } from "./later-stream.ts";
 
-/** How often a call goes again, as in etcd's client. */
+/** The maximum number of attempts, as in etcd's client. */
 const ATTEMPTS_MAX = 100;
-/** Pause before the second attempt and later ones, ms. */
+/** Delay before the second and later retries, ms. */
 const PAUSE_MS = 25;
 
 export class AuthenticatedChannel implements Channel {

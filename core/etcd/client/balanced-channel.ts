@@ -1,7 +1,8 @@
 /**
- * One channel over several endpoints, in the manner of grpc-go's round_robin under etcd's client (client/v3): every member has a
- * connection, calls go round those that stand, and what is lost is dialled again with growing pauses. The member whose turn it is has
- * a few milliseconds' start before the others are dialled, so that a short command costs one connection and never waits for a slow member.
+ * Balances calls over several endpoints, like grpc-go's round_robin in etcd's client (client/v3). Each member has a
+ * connection, calls rotate over the ready ones, and failed connections are redialed with exponential backoff. The next
+ * member in turn is dialed a few milliseconds before the others, so a short command needs only one connection and never
+ * waits for a slow member.
  */
 import { Code, StatusError } from "../../base/proto/errors.ts";
 import type { MethodInfo } from "../../base/proto/wire.ts";
@@ -9,11 +10,11 @@ import type { CallOptions, Channel, ClientStream, MemberChannel } from "./channe
 import { ConnectionError } from "./connection-error.ts";
 import { laterStream } from "./later-stream.ts";
 
-/** The first dial's start before the others, ms. */
+/** The head start of the first dial, ms. */
 const HEAD_START_MS = 10;
-/** Pauses before a failed dial is repeated: the first, by how much each is longer than the last, the longest; ms. */
+/** Backoff between dial attempts; delays in ms. */
 const REDIAL = { firstMs: 100, factor: 1.6, mostMs: 3000, jitter: 0.2 };
-/** Calls that wait for a member. */
+/** The maximum number of calls waiting for a connection. */
 const WAITING_MAX = 100_000;
 
 interface Member {
@@ -32,8 +33,8 @@ interface Waiting {
 
 export interface BalanceOptions {
   /**
-   * A call waits until a member can be reached, for as long as its own time lasts (grpc: WaitForReady). Otherwise it fails as soon as
-   * no member could be reached.
+   * Calls wait until a member is reachable or their deadline passes (gRPC's WaitForReady). Otherwise they fail as soon
+   * as all members have proved unreachable.
    */
   readonly waitForReady?: boolean;
 }
@@ -79,13 +80,13 @@ export class BalancedChannel implements Channel {
           timeoutMs === undefined ? options : { ...options, timeoutMs: Math.max(0, endsAt - performance.now()) },
         );
       } catch (error) {
-        // what a member cannot have seen goes to the next one
+        // A call that the member cannot have received is retried on the next member.
         if (!(error instanceof ConnectionError) || error.sent || refusals > this.members.length) throw error;
       }
     }
   }
 
-  /** A stream stays where it was opened; whoever needs it to outlive a member opens it again (`Watches`). */
+  /** A stream stays on one member. To survive that member's failure, the caller must reopen it, as `Watches` does. */
   stream<Request, Response>(
     method: MethodInfo<Request, Response>,
     options: CallOptions = {},
@@ -109,7 +110,7 @@ export class BalancedChannel implements Channel {
     for (const waiting of [...this.waiting]) waiting.fail(closing());
   }
 
-  /** Dials no more by itself; the members' channels stay as they are, for another one to take over. */
+  /** Stops redialing, but leaves the member channels open for another balancer to take over. */
   release(): void {
     clearTimeout(this.headStart);
     for (const member of this.members) {
@@ -118,7 +119,7 @@ export class BalancedChannel implements Channel {
     }
   }
 
-  /** The next member in turn whose connection stands. */
+  /** The next connected member in round-robin order. */
   private pick(): MemberChannel | undefined {
     const count = this.members.length;
     for (let offset = 0; offset < count; offset++) {
@@ -135,7 +136,7 @@ export class BalancedChannel implements Channel {
     if (this.closed) return Promise.reject(closing());
     if (signal?.aborted === true) return Promise.reject(new StatusError(Code.Canceled, "context canceled"));
     if (this.waiting.size >= WAITING_MAX)
-      return Promise.reject(new StatusError(Code.ResourceExhausted, "too many calls wait for a connection"));
+      return Promise.reject(new StatusError(Code.ResourceExhausted, "too many calls are waiting for a connection"));
     return new Promise((resolve, reject) => {
       let timer: NodeJS.Timeout | undefined;
       const over = (): void => {
@@ -170,7 +171,7 @@ export class BalancedChannel implements Channel {
     });
   }
 
-  /** Somebody waits: dials the next member at once, and the others if that has not made it soon. */
+  /** Called when a call waits: dials the next member now, and the others if that one does not connect soon. */
   private wake(): void {
     const first = this.members[this.next]!;
     if (this.members.some(({ dialling }) => dialling)) return;
@@ -191,7 +192,7 @@ export class BalancedChannel implements Channel {
     member.timer = undefined;
   }
 
-  /** Unless it is connected, being dialled, or waiting for its next dial. */
+  /** Dials a member unless it is connected, connecting or backing off. */
   private dial(member: Member): void {
     if (this.closed || member.dialling || member.timer !== undefined || member.channel.ready) return;
     member.dialling = true;
@@ -210,7 +211,7 @@ export class BalancedChannel implements Channel {
       if (channel === undefined) break;
       waiting.take(channel);
     }
-    // a connection that was lost again at once
+    // The connection was lost again immediately.
     if (!member.channel.ready) this.lost(member);
   }
 
@@ -236,22 +237,22 @@ export class BalancedChannel implements Channel {
     if (this.needed()) member.timer = setTimeout(redial, pause);
     if (this.headStart !== undefined) this.dialAll();
     if (this.patient || this.members.some(({ dialling, channel }) => dialling || channel.ready)) return;
-    // all have been tried: who asks later has them dialled again
+    // All members have failed. Clear the backoff, so that the next call dials them again.
     for (const each of this.members) this.hurry(each);
     for (const waiting of [...this.waiting]) waiting.fail(error);
   }
 
-  /** A connection takes no more calls: another one is made while there is use for it. */
+  /** Called when a connection accepts no more calls. Reconnects if the connection is still needed. */
   private lost(member: Member): void {
     if (this.needed()) this.dial(member);
   }
 
-  /** Nobody waits and none is connected: the cluster is away, and the next call will ask for it. */
+  /** False if no call is waiting and no member is connected: the cluster is down, and the next call will dial again. */
   private needed(): boolean {
     return !this.closed && (this.waiting.size > 0 || this.members.some(({ channel }) => channel.ready));
   }
 
-  /** Why nobody could be reached in time. */
+  /** The reason why no member was reachable in time. */
   private failure(): Error {
     return (
       this.members.find(({ failure }) => failure !== undefined)?.failure ??

@@ -1,23 +1,21 @@
-/**
- * The client's side of gRPC, whichever the carrier: one channel to one endpoint.
- */
+/** The client side of gRPC, independent of the transport: a channel to an endpoint. */
 import type { Codec, MethodInfo } from "../../base/proto/wire.ts";
 
 export interface CallOptions {
   readonly metadata?: Readonly<Record<string, string>>;
-  /** ms from now; told to the server as grpc-timeout too */
+  /** ms from now; also sent to the server as grpc-timeout */
   readonly timeoutMs?: number;
   readonly signal?: AbortSignal;
-  /** Gives so many bytes for a response to lie in: for a reader that uses memory again. */
+  /** Allocates the buffer for a response, so that the caller can reuse memory. */
   readonly memory?: (bytes: number) => Buffer;
 }
 
 /** A streaming call that is open: write requests, iterate responses. */
 export interface ClientStream<Request, Response> {
   write(request: Request): Promise<void>;
-  /** Closes this side; the server may go on. */
+  /** Half-closes the stream; the server may keep sending. */
   closeWrite(): void;
-  /** Ends with the status OK, or throws StatusError. */
+  /** Completes on status OK; otherwise throws StatusError. */
   readonly responses: AsyncIterable<Response>;
   cancel(): void;
 }
@@ -25,7 +23,7 @@ export interface ClientStream<Request, Response> {
 export interface Channel {
   /** as given, "http://127.0.0.1:2379" */
   readonly endpoint: string;
-  /** @throws StatusError with the server's code and message; Unavailable where it cannot be reached */
+  /** @throws StatusError with the server's code and message; Unavailable if the server is unreachable */
   unary<Request, Response>(
     method: MethodInfo<Request, Response>,
     request: Request,
@@ -38,11 +36,11 @@ export interface Channel {
   close(): void;
 }
 
-/** A channel to one member whose connection may be made before a call needs it. */
+/** A channel to one member that can connect before a call needs it. */
 export interface MemberChannel extends Channel {
-  /** A call would begin at once. */
+  /** Whether a call would start immediately. */
   readonly ready: boolean;
-  /** Called when the connection that stood takes no more calls. */
+  /** Called when the established connection stops accepting calls. */
   onIdle: (() => void) | undefined;
   /** Dials unless it is connected. @throws ConnectionError */
   connect(): Promise<void>;

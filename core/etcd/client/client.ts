@@ -3,7 +3,7 @@ import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import type { MethodInfo } from "../../base/proto/wire.ts";
 import type { CallOptions, Channel, ClientStream } from "./channel.ts";
 
-/** Requests are given in part: what is left out has proto's default. */
+/** Requests may be partial: omitted fields get their protobuf defaults. */
 export class Client {
   constructor(readonly channel: Channel) {}
 
@@ -19,7 +19,7 @@ export class Client {
   range(request: Partial<pb.RangeRequest>, options?: CallOptions): Promise<pb.RangeResponse> {
     return this.call(pb.KVService.Range, request, options);
   }
-  /** The same answer, which comes in chunks (etcd from 3.7 on); all but the keys stands in the last. */
+  /** Like `range`, but streamed in chunks (etcd 3.7 and later). All fields except the keys come in the last chunk. */
   async rangeStreamed(request: pb.RangeRequest, options?: CallOptions): Promise<pb.RangeResponse> {
     const chunks: pb.RangeResponse[] = [];
     for await (const { rangeResponse } of answersTo(this.channel.stream(pb.KVService.RangeStream, options), request))
@@ -92,7 +92,7 @@ async function* answersTo<Request, Response>(
   stream: ClientStream<Request, Response>,
   request: Request,
 ): AsyncGenerator<Response> {
-  // a refused stream tells why in its responses; the write's own failure would say less
+  // A rejected stream reports the reason in its responses; the write error is less specific.
   const written = stream.write(request).then(
     () => stream.closeWrite(),
     () => undefined,

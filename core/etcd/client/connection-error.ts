@@ -1,6 +1,9 @@
 import { Code, StatusError } from "../../base/proto/errors.ts";
 
-/** No answer, because the connection failed. `sent` false: the server cannot have seen the call, so it may be repeated. */
+/**
+ * The connection failed before a response arrived. If `sent` is false, the server cannot have received the call, so it
+ * is safe to retry.
+ */
 export class ConnectionError extends StatusError {
   override readonly name = "ConnectionError";
   constructor(

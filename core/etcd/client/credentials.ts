@@ -1,4 +1,4 @@
-/** A user's password and the token that was got for it, shared by all channels of one client (etcd client/v3: getToken). */
+/** A user's password and current auth token, shared by all channels of one client (etcd client/v3: getToken). */
 import { EtcdError, StatusError } from "../../base/proto/errors.ts";
 import { AuthService } from "../../base/proto/gen/etcdserverpb.ts";
 import type { CallOptions, Channel } from "./channel.ts";
@@ -8,7 +8,7 @@ export interface User {
   readonly password: string;
 }
 
-/** What a server says when a token is no good, or no good any more. */
+/** Server errors for an invalid or outdated token. */
 const invalidToken = new EtcdError("InvalidAuthToken").message;
 const oldRevision = new EtcdError("AuthOldRevision").message;
 const noUser = new EtcdError("UserEmpty").message;
@@ -18,9 +18,9 @@ export class Credentials {
   private asking: Promise<void> | undefined;
 
   /**
-   * @param user undefined, or one without password: requests go without a token
-   * @param channel where tokens are asked for
-   * @param token one that was got elsewhere, in place of a user: it cannot be renewed
+   * @param user if undefined or without a password, no token is requested
+   * @param channel used to request tokens
+   * @param token a token obtained elsewhere, used instead of a user; it cannot be renewed
    */
   constructor(
     private readonly user: User | undefined,
@@ -36,7 +36,7 @@ export class Credentials {
     return this.token === undefined ? {} : { token: this.token };
   }
 
-  /** Whether the same request may go through with a new token, or, without one, a second time. */
+  /** Whether a retry may succeed: with a new token or, if the client uses none, as it is. */
   isWorthAnother(error: unknown): boolean {
     if (!(error instanceof StatusError) || (!this.known && this.token !== undefined)) return false;
     return (
@@ -45,7 +45,7 @@ export class Credentials {
   }
 
   /**
-   * Gets a token, a new one where there is one already; nothing while auth is off. Who asks while one is on its way waits for that.
+   * Fetches a new token, or none while auth is disabled. Concurrent callers share one request.
    * @throws StatusError
    */
   refresh(options: CallOptions): Promise<void> {

@@ -1,4 +1,4 @@
-/** Where a channel dials: etcd's client endpoints, `https://host:port`, `http://...`, bare `host:port` or `unix:path`. */
+/** Parses etcd client endpoints: `https://host:port`, `http://...`, bare `host:port` or `unix:path`. */
 import { goError } from "../../base/platform/system-words.ts";
 import { type NetConnectOpts } from "node:net";
 import type { AddressBook } from "../../base/platform/address-book.ts";
@@ -11,27 +11,29 @@ export interface Endpoint {
   readonly written: string;
   /** `:authority` of the calls */
   readonly authority: string;
-  /** `flaw`: why it is no address, in the words of Go's dialer */
+  /** `flaw`: why the address is invalid, as Go's dialer reports it */
   readonly target: Address | { readonly flaw: string };
-  /** what the scheme says about TLS; a bare address leaves it to who dials */
+  /** whether the scheme requires TLS; a bare address leaves it to the caller */
   readonly security: "required" | "none" | "optional";
 }
 
-/** As for etcd's client, any text is an endpoint: one that is no address cannot be reached, and the others of its list serve. */
+/**
+ * Like etcd's client, accepts any string. An invalid address is simply unreachable, and the other endpoints are used.
+ */
 export function parseEndpoint(written: string): Endpoint {
   const trimmed = written.trim();
   const unix = /^unixs?:(?:\/\/)?(.+)$/.exec(trimmed);
   if (unix !== null) {
     const path = unix[1]!;
-    // the last part of the path, as etcd's client names it (client/v3/internal/endpoint)
+    // The last path component, as in etcd's client (client/v3/internal/endpoint).
     const authority = path.split("/").findLast((part) => part !== "") ?? "localhost";
     return { written, authority, target: { path }, security: trimmed.startsWith("unixs") ? "required" : "none" };
   }
-  // of a URL only scheme, host and port count
+  // Only the scheme, host and port of a URL are used.
   const url = /^(https?):\/\/(?:[^/?#]*@)?([^/?#]*)/i.exec(trimmed);
   const security = url === null ? "optional" : url[1]!.toLowerCase() === "https" ? "required" : "none";
   const address = url?.[2] ?? trimmed;
-  // Go dials this machine where no host is named: ":2379"
+  // Go dials localhost if the host is empty, as in ":2379".
   const match = /^(\[[0-9a-fA-F:.%]+\]|[^:/[\]]+)(?::(\d+))?\/?$/.exec(address.replace(/^(?=:\d)/, "localhost"));
   const port = Number(match?.[2] ?? 2379);
   if (match === null || port > 65535)
@@ -56,14 +58,14 @@ function flawOf(address: string): string {
     : `lookup ${address.slice(0, address.lastIndexOf(":"))}: no such host`;
 }
 
-/** What net.connect wants, after the address book had its say. */
+/** Options for net.connect, with the address resolved through the address book. */
 export function dialOptions(target: Address, book: AddressBook): NetConnectOpts {
   if ("path" in target) return { path: target.path };
   const { host, port } = book.resolve(target);
   return { host, port, noDelay: true };
 }
 
-/** grpc-go's words where a connection was made and no HTTP/2 server answered on it. */
+/** grpc-go's message for a connection on which no HTTP/2 server responded. */
 export function prefaceFailure(error: NodeJS.ErrnoException): string {
   const reason = error.code === "ETIMEDOUT" ? "context deadline exceeded" : (tlsErrorText(error) ?? error.message);
   return `connection error: desc = "error reading server preface: ${reason}"`;
@@ -73,7 +75,7 @@ export function handshakeFailure(error: Error): string {
   return `connection error: desc = "transport: authentication handshake failed: ${error.message}"`;
 }
 
-/** grpc-go's words for a connection that could not be made; people search for them. */
+/** grpc-go's message for a failed dial, which users search for. */
 export function dialFailure(endpoint: Endpoint, error: NodeJS.ErrnoException): string {
   const code = error.code ?? "";
   const reason =

@@ -1,4 +1,4 @@
-/** One watch as a sequence of responses, over however many connections that takes. */
+/** Exposes one watch as an async sequence of responses, reconnecting as needed. */
 import type { StatusError } from "../../base/proto/errors.ts";
 import type { WatchCreateRequest, WatchResponse } from "../../base/proto/gen/etcdserverpb.ts";
 import type { Channel } from "./channel.ts";
@@ -6,13 +6,13 @@ import { Watches } from "./watches.ts";
 
 export interface FollowOptions {
   readonly metadata?: Readonly<Record<string, string>>;
-  /** ends the sequence */
+  /** stops the sequence */
   readonly signal?: AbortSignal;
 }
 
 /**
- * All responses but the one that says that the watch was created; one that says `canceled` is the last.
- * @throws StatusError where the stream ends for good
+ * Yields all responses except the `created` one. A `canceled` response is the last.
+ * @throws StatusError if the stream fails permanently
  */
 export async function* follow(
   channel: Channel,
@@ -33,7 +33,7 @@ export async function* follow(
       if (response.created && !response.canceled) return undefined;
       seen.next = response;
       woken();
-      // the next one is read when this one has been used
+      // Backpressure: the next response is read only after this one has been consumed.
       return new Promise<void>((resolve) => {
         taken = resolve;
       });

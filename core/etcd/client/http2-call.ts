@@ -1,4 +1,4 @@
-/** One call on an HTTP/2 stream: requests framed, responses cut, and the status found wherever it came. */
+/** One gRPC call on an HTTP/2 stream: frames requests, deframes responses and determines the final status. */
 import { STATUS_CODES } from "node:http";
 import type { HeaderList } from "../../base/h2/header-field.ts";
 import { ErrorCode, errorName } from "../../base/h2/protocol.ts";
@@ -10,9 +10,9 @@ import type { CallOptions, ClientStream } from "./channel.ts";
 import { ConnectionError } from "./connection-error.ts";
 import type { Http2Session } from "./http2-session.ts";
 
-/** Responses waiting to be read before the server is held back. */
+/** Unread responses at which flow control pauses the server. */
 const RESPONSES_WAITING_MAX = 64;
-/** Responses up to this size, such as a snapshot's, are put together without growing. */
+/** Responses up to this size, such as snapshot chunks, are assembled without growing the buffer. */
 const FIRST_BODY_BYTES = 64 * 1024;
 
 /** A stream that was opened, and the connection it is on. */
@@ -35,7 +35,7 @@ export class Http2Call<Request, Response> implements StreamHandler {
   private halfClosed = false;
   private deframer: Deframer | undefined;
   private writers: (() => void)[] | undefined;
-  /** the reader has enough: what comes is not told to the server as taken */
+  /** the reader is behind, so received data is not credited to the flow-control window */
   private paused = false;
   private held = 0;
 
@@ -162,7 +162,7 @@ export class Http2Call<Request, Response> implements StreamHandler {
     this.drained();
   }
 
-  /** The server has said all; its status is in `list`, or nowhere. */
+  /** Called when the response is complete. The status is in `list`, if the server sent one. */
   private finish(list: HeaderList | undefined): void {
     if (this.ended) return;
     const code = list?.get("grpc-status");
@@ -183,7 +183,7 @@ export class Http2Call<Request, Response> implements StreamHandler {
     this.release();
   }
 
-  /** The answer is complete: what is left of the request is of no use. */
+  /** Resets the stream: the response is complete, so the rest of the request is not needed. */
   private release(): void {
     const { opened } = this;
     if (opened !== undefined && !opened.stream.gone && !opened.stream.localClosed)
@@ -210,7 +210,7 @@ export class Http2Call<Request, Response> implements StreamHandler {
     if (this.opened !== undefined) this.opened.session.reset(this.opened.stream, ErrorCode.Cancel);
   }
 
-  /** The same call as a ClientStream; to be taken before `start`. */
+  /** Wraps the call as a ClientStream. Call this before `start`. */
   asStream(): ClientStream<Request, Response> {
     const waiting: Response[] = [];
     let failure: StatusError | undefined;
@@ -246,7 +246,7 @@ export class Http2Call<Request, Response> implements StreamHandler {
           }
         }
       } finally {
-        cancel(); // a reader that walks away takes the call with it
+        cancel(); // leaving the iteration cancels the call
       }
     }
     return {
@@ -287,7 +287,7 @@ export class Http2Call<Request, Response> implements StreamHandler {
     else
       this.opening?.then(
         ({ session, stream }) => session.endInput(stream),
-        () => undefined, // the failed dial has ended the call already
+        () => undefined, // the dial error has already failed the call
       );
   }
 }

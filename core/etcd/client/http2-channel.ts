@@ -1,6 +1,7 @@
 /**
- * A Channel over our own HTTP/2. One connection, dialled by the first call and again by the next call after it was lost;
- * a call never waits longer than its own deadline. Texts of transport failures are grpc-go's, because tools print them.
+ * A Channel over the project's HTTP/2 implementation. It has one connection, dialed by the first call and redialed by
+ * the next call after a disconnect. A call never waits beyond its deadline. Transport errors use grpc-go's messages,
+ * because tools print them.
  */
 import { connect as connectSocket, type NetConnectOpts, type Socket } from "node:net";
 import type { Duplex } from "node:stream";
@@ -28,36 +29,45 @@ import {
 
 export interface ChannelOptions {
   readonly addressBook?: AddressBook;
-  /** TLS of https endpoints, and of those that name no scheme. Absent: the former trust the system, the latter speak plaintext. */
+  /**
+   * TLS for https and schemeless endpoints. If absent, https endpoints trust the system CAs and schemeless ones use
+   * plaintext.
+   */
   readonly tls?: TlsDialer;
   /** metadata of every call, such as a token */
   readonly metadata?: Readonly<Record<string, string>>;
   /** how long a dial may take, ms; 0 or absent: grpc's own 20 s */
   readonly dialTimeoutMs?: number;
-  /** ping after so long without traffic, ms; 0 = never */
+  /** keepalive ping interval, ms; 0 = never */
   readonly keepaliveTimeMs?: number;
-  /** a ping unanswered for so long ends the connection, ms */
+  /** close the connection if a ping is unanswered for this long, ms */
   readonly keepaliveTimeoutMs?: number;
-  /** also while no call runs; absent: yes */
+  /** also ping while no call is active; default true */
   readonly keepaliveWithoutCalls?: boolean;
-  /** A member that stops waits seconds for calls that go on, as watches do. With this they fail as Unavailable soon after it says GOAWAY. */
+  /**
+   * Fail active calls as Unavailable shortly after GOAWAY. Otherwise a stopping member waits seconds for long-running
+   * calls such as watches.
+   */
   readonly leavesOnGoaway?: boolean;
   /** largest request, bytes; etcd's client: 2 MiB */
   readonly sendBytesMax?: number;
-  /** largest response, bytes; etcd's client: no bound but int32 */
+  /** largest response, bytes; etcd's client: the int32 maximum */
   readonly receiveBytesMax?: number;
 }
 
 type AnyMethod = MethodInfo<never, never> | MethodInfo;
 
 const NO_METADATA: Readonly<Record<string, string>> = {};
-/** What `leavesOnGoaway` gives answers that are on their way, ms. */
+/** The grace period for in-flight responses with `leavesOnGoaway`, ms. */
 const LEAVE_MS = 50;
 
 const READ_BYTES = 256 * 1024;
 let readMemory: Buffer | undefined;
 
-/** A socket whose chunks all lie in the same memory, each until the next is read: a snapshot would leave thousands of them to be collected. */
+/**
+ * Connects a socket that reuses one read buffer, so each chunk is valid only until the next read. A snapshot would
+ * otherwise leave thousands of buffers to the garbage collector.
+ */
 function connectLending(address: NetConnectOpts): Socket {
   const buffer = (readMemory ??= Buffer.allocUnsafeSlow(READ_BYTES));
   const callback = (count: number): boolean => {
@@ -77,7 +87,7 @@ export class Http2Channel implements MemberChannel {
   private readonly sendBytesMax: number;
   private readonly receiveBytesMax: number;
   private session: Http2Session | undefined;
-  /** that take no more calls, and still carry some */
+  /** sessions that accept no new calls but still carry some */
   private readonly draining = new Set<Http2Session>();
   private dialling: Promise<Http2Session> | undefined;
   private abandonDial: (() => void) | undefined;
@@ -167,7 +177,7 @@ export class Http2Channel implements MemberChannel {
       const session = this.session?.usable === true ? this.session : await this.connected();
       const opened = this.open(session, method, options, timeoutMs, handler);
       if (opened !== undefined) return opened;
-      // as many streams as the server takes: one has to end first
+      // The server's stream limit is reached: wait for a stream to close.
       if (session.usable) await session.room();
       else this.forget(session);
     }
@@ -188,7 +198,7 @@ export class Http2Channel implements MemberChannel {
     return stream === undefined ? undefined : { session, stream };
   }
 
-  /** The same array for each call of a method. */
+  /** Returns the same array for every call of a method. */
   private headersOf(method: AnyMethod): Pairs {
     let headers = this.headers.get(method);
     if (headers === undefined) {
@@ -258,7 +268,7 @@ export class Http2Channel implements MemberChannel {
     });
   }
 
-  /** HTTP/2's own greeting, on a connection that is ready for it. */
+  /** Exchanges the HTTP/2 connection preface on an established connection. */
   private greet(
     socket: Duplex,
     timer: NodeJS.Timeout,

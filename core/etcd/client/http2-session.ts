@@ -1,4 +1,7 @@
-/** One HTTP/2 connection of a client: the state machine of `core/base/h2` on a socket, with keepalive and streams that wait for room. */
+/**
+ * A client's HTTP/2 connection: runs the state machine of `core/base/h2` on a socket, with keepalive pings and a queue
+ * for calls above the stream limit.
+ */
 import type { Duplex } from "node:stream";
 import { Connection, type ConnectionEvents } from "../../base/h2/connection.ts";
 import type { Pairs } from "../../base/h2/hpack-encoder.ts";
@@ -6,29 +9,32 @@ import type { ConnectionFault } from "../../base/h2/protocol.ts";
 import { type LinkEvents, SocketLink } from "../../base/h2/socket-link.ts";
 import type { Stream, StreamHandler } from "../../base/h2/stream.ts";
 
-/** What a single stream may have in flight towards us; the connection gets eight times that. With less, a snapshot's two ends take turns. */
+/**
+ * The receive window of one stream; the connection's is eight times as large. With a smaller one, the sender and
+ * receiver of a snapshot keep waiting for each other.
+ */
 const STREAM_WINDOW_BYTES = 4 << 20;
-/** grpc-go's default bound of a response's headers. */
+/** grpc-go's default limit for response headers. */
 const HEADER_LIST_BYTES_MAX = 64 * 1024;
-/** Calls that wait until the server takes more of them. */
+/** The maximum number of calls waiting for a free stream. */
 const WAITING_MAX = 100_000;
 const PING = Buffer.alloc(8);
 
 export interface SessionEvents {
-  /** The server's SETTINGS came: there is an HTTP/2 server at the other end. */
+  /** The server's SETTINGS frame arrived, so the peer is an HTTP/2 server. */
   onReady(): void;
-  /** No new calls here any more; those that run may go on. */
+  /** The connection accepts no new calls; active ones may continue. */
   onDraining(): void;
-  /** The connection is gone, or never became one; told once. */
+  /** The connection closed or could not be established. Called once. */
   onEnd(error: Error): void;
 }
 
 export interface Keepalive {
-  /** ping this often, ms; 0 = never */
+  /** ping interval, ms; 0 = never */
   readonly timeMs: number;
-  /** a ping unanswered for so long ends the connection, ms */
+  /** close the connection if a ping is unanswered for this long, ms */
   readonly timeoutMs: number;
-  /** also while no stream is open: servers may take that for a nuisance */
+  /** also ping while no stream is open, which servers may treat as abuse */
   readonly withoutCalls: boolean;
 }
 
@@ -62,17 +68,17 @@ export class Http2Session implements ConnectionEvents, LinkEvents {
     this.link.flush();
   }
 
-  /** False where no new call may begin. */
+  /** Whether new calls may start. */
   get usable(): boolean {
     return !this.ended && !this.machine.exhausted;
   }
 
-  /** The connection is gone: what streams are told now is not the server's answer. */
+  /** Whether the connection is closed, so that stream resets come from the disconnect and not from the server. */
   get lost(): boolean {
     return this.machine.ended;
   }
 
-  /** Opens a stream; undefined: the server takes no more now (`room` tells when), or none any more. */
+  /** Opens a stream. Returns undefined if the stream limit is reached (wait with `room`) or the session is unusable. */
   open(fields: Pairs, changing: Pairs, handler: StreamHandler): Stream | undefined {
     const stream = this.machine.open(fields, changing);
     if (stream !== undefined) {
@@ -82,13 +88,13 @@ export class Http2Session implements ConnectionEvents, LinkEvents {
     return stream;
   }
 
-  /** Resolves with true when a stream may be opened, with false when that will not be. */
+  /** Resolves to true when a stream may be opened, or to false if the caller should stop waiting. */
   room(): Promise<boolean> {
     if (!this.usable || this.waiting.length >= WAITING_MAX) return Promise.resolve(false);
     return new Promise((resolve) => this.waiting.push(resolve));
   }
 
-  /** A stream ended: one that waits may begin. */
+  /** Called when a stream closes, to wake one waiting call. */
   released(): void {
     this.waiting.shift()?.(this.usable);
   }
@@ -123,7 +129,7 @@ export class Http2Session implements ConnectionEvents, LinkEvents {
   // ---- the socket
 
   onRead(): void {
-    // a ping is answered by any word, as in grpc-go
+    // Any received data counts as a response to a ping, as in grpc-go.
     clearTimeout(this.overdue);
     this.overdue = undefined;
   }
@@ -151,7 +157,7 @@ export class Http2Session implements ConnectionEvents, LinkEvents {
   // ---- the state machine
 
   onRequest(): void {
-    // servers do not ask
+    // Servers do not send requests.
   }
 
   onSettings(): void {
@@ -164,11 +170,11 @@ export class Http2Session implements ConnectionEvents, LinkEvents {
   }
 
   onPing(): void {
-    // answered by the machine
+    // The state machine sends the acknowledgment.
   }
 
   onPingAck(): void {
-    // heard by onRead
+    // Handled by onRead.
   }
 
   onGoaway(): void {

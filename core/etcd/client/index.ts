@@ -1,4 +1,4 @@
-/** The client's side of gRPC: `connect` for one member, `connectAll` for several with failover, `Client` for typed calls. */
+/** The gRPC client: `connect` for one member, `connectAll` for several with failover, `Client` for typed calls. */
 import { AuthenticatedChannel } from "./authenticated-channel.ts";
 import { BalancedChannel } from "./balanced-channel.ts";
 import type { Channel, MemberChannel } from "./channel.ts";
@@ -6,10 +6,10 @@ import type { Credentials } from "./credentials.ts";
 import { type ChannelOptions, Http2Channel } from "./http2-channel.ts";
 import { type FailedTry, RetryingChannel } from "./retrying-channel.ts";
 
-/** How often etcd's client makes a call again. */
+/** The maximum number of attempts per call in etcd's client. */
 const PATIENT_ATTEMPTS = 100;
 
-/** A channel to one endpoint; nothing is dialled before the first call, and a call fails when it cannot be reached. */
+/** A channel to one endpoint. It dials on the first call, and a call fails if the endpoint is unreachable. */
 export function connect(endpoint: string, options: ChannelOptions = {}): MemberChannel {
   return new Http2Channel(endpoint, options);
 }
@@ -21,13 +21,13 @@ export function connectAll(endpoints: readonly string[], options: ChannelOptions
     : connectAmong(endpoints.map((endpoint) => connect(endpoint, options)));
 }
 
-/** A channel over others that may be given to another one. */
+/** A channel whose member channels can be taken over by another channel. */
 export interface SharedChannel extends Channel {
-  /** Dials no more by itself: its members are another's now. What it runs goes on. */
+  /** Stops redialing, because another channel now owns the member channels. Active calls continue. */
   release(): void;
 }
 
-/** A channel over others, with failover; they are closed with it. @throws StatusError where there is none */
+/** A failover channel over member channels, which are closed with it. @throws StatusError if the list is empty */
 export function connectAmong(channels: readonly MemberChannel[]): SharedChannel {
   const balanced = new BalancedChannel(channels);
   const retrying = new RetryingChannel(balanced, { attemptsMax: 2 * channels.length + 1, members: channels.length });
@@ -35,9 +35,9 @@ export function connectAmong(channels: readonly MemberChannel[]): SharedChannel 
 }
 
 /**
- * A channel over all endpoints with the patience of etcd's client: a call waits until a member can be reached, as long as its own
- * time lasts, and what may be made twice is made again up to a hundred times.
- * @param onFailure told of each try that failed
+ * A channel over all endpoints that behaves like etcd's client: a call waits until a member is reachable or its
+ * deadline passes, and a repeatable call is attempted up to 100 times.
+ * @param onFailure called for each failed attempt
  */
 export function connectPatiently(
   endpoints: readonly string[],

@@ -1,7 +1,7 @@
-/** A stream of which it is not known yet where it will be: what is done with it waits until it has been opened. */
+/** A stream that is opened asynchronously. Operations on it wait until it is open. */
 import type { CallOptions, ClientStream } from "./channel.ts";
 
-/** @param open is given a signal that the stream's own `cancel` aborts too; where it fails, the responses tell */
+/** @param open receives a signal that the stream's `cancel` also aborts; if it fails, `responses` throws its error */
 export function laterStream<Request, Response>(
   options: CallOptions,
   open: (options: CallOptions) => Promise<ClientStream<Request, Response>>,
@@ -9,7 +9,7 @@ export function laterStream<Request, Response>(
   const stop = new AbortController();
   const signal = options.signal === undefined ? stop.signal : AbortSignal.any([options.signal, stop.signal]);
   const opened = open({ ...options, signal });
-  // without a stream nothing ends, and whoever reads is told why
+  // If opening fails there is nothing to close, and the reader gets the error.
   const nothing = (): void => undefined;
   opened.catch(nothing);
   async function* responses(): AsyncGenerator<Response> {

@@ -1,17 +1,18 @@
-/** A lease kept alive over however many connections that takes (etcd client/v3/lease.go: KeepAlive). */
+/** Keeps a lease alive, reconnecting as needed (etcd client/v3/lease.go: KeepAlive). */
 import { Code, StatusError } from "../../base/proto/errors.ts";
 import { LeaseKeepAliveRequest, type LeaseKeepAliveResponse, LeaseService } from "../../base/proto/gen/etcdserverpb.ts";
 import type { Channel, ClientStream } from "./channel.ts";
 import { pause } from "../../base/platform/pause.ts";
 
-/** Pause before a stream is opened again, and least pause between two renewals, ms. */
+/** Delay before reopening a stream, and minimum delay between renewals, ms. */
 const PAUSE_MS = 500;
 
 type KeepAliveStream = ClientStream<LeaseKeepAliveRequest, LeaseKeepAliveResponse>;
 
 /**
- * Renews at a third of the granted time. Ends when the lease is gone, or has not been renewed for as long as it lives, or at the signal.
- * @param firstMs how long the first answer may take
+ * Renews every third of the TTL. Stops when the lease is gone, when no renewal has succeeded for a full TTL, or when
+ * the signal aborts.
+ * @param firstMs timeout for the first response
  */
 export async function* keepLease(
   channel: Channel,
@@ -33,7 +34,7 @@ export async function* keepLease(
     try {
       for (;;) {
         const late = setTimeout(end, Math.max(0, endsAt - performance.now()));
-        // a stream that is over says so where it is read
+        // A closed stream reports its error to the reader.
         stream.write(LeaseKeepAliveRequest.create({ ID })).catch(() => undefined);
         const answer = await answers.next().finally(() => clearTimeout(late));
         if (answer.done === true) break;
@@ -45,7 +46,7 @@ export async function* keepLease(
         if (signal.aborted) return;
       }
     } catch (error) {
-      // whatever became of the stream, the lease lives on, and the next one may do better
+      // The lease outlives a failed stream, so retry on a new one.
       if (!(error instanceof StatusError)) throw error;
     } finally {
       signal.removeEventListener("abort", end);
@@ -55,12 +56,12 @@ export async function* keepLease(
   }
 }
 
-/** Renews a lease once, over as many connections as it takes. @throws StatusError where another one would not help */
+/** Renews a lease once, reconnecting as needed. @throws StatusError if reconnecting would not help */
 export async function renewLease(channel: Channel, ID: bigint, signal: AbortSignal): Promise<LeaseKeepAliveResponse> {
   for (;;) {
     const stream: KeepAliveStream = channel.stream(LeaseService.LeaseKeepAlive, { signal });
     try {
-      // a stream that is over says why where it is read
+      // A closed stream reports its error to the reader.
       stream.write(LeaseKeepAliveRequest.create({ ID })).catch(() => undefined);
       for await (const response of stream.responses) return response;
     } catch (error) {

@@ -1,7 +1,7 @@
-/** Which failed calls etcd's client makes again (client/v3: retry.go, retry_interceptor.go). */
+/** Decides which failed calls are retried, as in etcd's client (client/v3: retry.go, retry_interceptor.go). */
 import { Code, EtcdError, type StatusError } from "../../base/proto/errors.ts";
 
-/** Calls that do no harm when they are made twice ("repeatable" in etcd's client); all others are never sent twice. */
+/** Calls that are safe to repeat ("repeatable" in etcd's client). Other calls are never executed twice. */
 const REPEATABLE: ReadonlySet<string> = new Set([
   "etcdserverpb.KV/Range",
   "etcdserverpb.Lease/LeaseGrant",
@@ -24,10 +24,10 @@ const notForLearner = new EtcdError("NotSupportedForLearner").message;
 
 /**
  * @param path "etcdserverpb.KV/Range"
- * @param members how many the call may go to
+ * @param members the number of members that the call can go to
  */
 export function mayRepeat(path: string, error: StatusError, members: number): boolean {
-  // a learner refused: the next member may be a voter
+  // A learner rejected the call; the next member may be a voter.
   if (members > 1 && error.message === notForLearner) return true;
   return error.code === Code.Unavailable && REPEATABLE.has(path);
 }

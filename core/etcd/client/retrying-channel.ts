@@ -1,25 +1,28 @@
-/** A channel that makes failed calls again where that is safe, with a pause after each round over a quorum (client/v3: retry_interceptor.go). */
+/**
+ * A channel that retries failed calls when that is safe, backing off after each quorum of attempts (client/v3:
+ * retry_interceptor.go).
+ */
 import { StatusError } from "../../base/proto/errors.ts";
 import type { MethodInfo } from "../../base/proto/wire.ts";
 import type { CallOptions, Channel, ClientStream } from "./channel.ts";
 import { mayRepeat } from "./retry-policy.ts";
 
-/** Between two rounds, ms, and by which part of it more or less. */
+/** Backoff between rounds in ms, and its jitter as a fraction. */
 const PAUSE_MS = 25;
 const JITTER = 0.1;
 
-/** A try that failed, whether or not there will be another. */
+/** A failed attempt, whether or not it will be retried. */
 export interface FailedTry {
   /** "/etcdserverpb.KV/Put" */
   readonly method: string;
-  /** from 0 on */
+  /** zero-based */
   readonly attempt: number;
   readonly error: StatusError;
 }
 
 export interface RetryOptions {
   readonly attemptsMax: number;
-  /** how many members the calls may go to */
+  /** the number of members that calls can go to */
   readonly members: number;
   readonly onFailure?: ((failed: FailedTry) => void) | undefined;
 }

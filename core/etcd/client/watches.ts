@@ -1,6 +1,6 @@
 /**
- * Watches on the members that outlive their connections (etcd client/v3/watch.go): many watchers on one stream, and after the
- * stream broke all of them on a new one, each from the revision after the last that it saw.
+ * Watches that survive reconnects (etcd client/v3/watch.go). Many watchers share one stream. If it breaks, each resumes
+ * on a new stream from the revision after the last one it saw.
  */
 import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
 import {
@@ -13,23 +13,23 @@ import {
 } from "../../base/proto/gen/etcdserverpb.ts";
 import type { Channel, ClientStream } from "./channel.ts";
 
-/** Told one after the other: the next is read when the promise of the last is done. */
+/** Receives responses sequentially: the next one is read after the previous promise has resolved. */
 export interface WatchListener {
-  /** The first one says `created`; one that says `canceled` is the last. */
+  /** The first response has `created` set; one with `canceled` is the last. */
   heard(response: WatchResponse): Promise<void> | void;
-  /** The stream ended and will not come again. Told instead of a last response. */
+  /** Called instead of a final response when the stream fails permanently. */
   failed(error: StatusError): void;
 }
 
 export interface Watcher {
-  /** Nothing is told from now on. */
+  /** Stops all further notifications. */
   cancel(): void;
 }
 
-/** Pauses before a stream is opened again, ms. */
+/** Backoff before reopening a stream, ms. */
 const REOPEN_MS = [50, 100, 200, 500, 1000];
 const NO_LEADER = new EtcdError("NoLeader").message;
-/** The id of what is for all watchers of a stream. */
+/** The watch ID of responses addressed to all watchers of a stream. */
 const EVERYBODY = -1;
 
 type Metadata = Readonly<Record<string, string>>;
@@ -37,10 +37,10 @@ type Metadata = Readonly<Record<string, string>>;
 interface Kept {
   readonly request: WatchCreateRequest;
   readonly listener: WatchListener;
-  /** as the member numbered it; undefined: it was not answered yet on this stream */
+  /** assigned by the member; undefined until the watch is created on the current stream */
   id: number | undefined;
   nextRevision: number;
-  /** its listener knows that it was created */
+  /** the listener has received the `created` response */
   told: boolean;
   cancelled: boolean;
 }
@@ -53,13 +53,13 @@ export class Watches {
 
   /**
    * @param request startRevision 0: from now on
-   * @param metadata such as hasleader; watchers with the same share a stream
+   * @param metadata such as hasleader; watchers with equal metadata share a stream
    */
   watch(request: Partial<WatchCreateRequest>, metadata: Metadata, listener: WatchListener): Watcher {
     return this.streamOf(metadata).watch(WatchCreateRequest.create(request), listener);
   }
 
-  /** Asks how far the watchers with this metadata are; all of them are told. */
+  /** Requests a progress notification for all watchers with this metadata. */
   askProgress(metadata: Metadata): void {
     this.streamOf(metadata).askProgress();
   }
@@ -83,7 +83,7 @@ export class Watches {
 class SharedStream {
   private readonly watchers = new Set<Kept>();
   private readonly byId = new Map<number, Kept>();
-  /** asked for on the present stream and not answered: members answer in order */
+  /** unanswered create requests on the current stream; members respond in order */
   private asked: Kept[] = [];
   private stream: ClientStream<WatchRequest, WatchResponse> | undefined;
   private failures = 0;
@@ -154,7 +154,7 @@ class SharedStream {
     this.watchers.delete(watcher);
     if (watcher.id !== undefined) this.dropOnMember(watcher.id);
     if (this.watchers.size > 0 || this.over) return;
-    // nobody is left: the stream goes, and with it what was on its way
+    // No watchers are left: close the stream and discard pending responses.
     this.end();
     this.stream?.cancel();
   }
@@ -165,7 +165,7 @@ class SharedStream {
   }
 
   private write(request: WatchRequest): void {
-    // a stream that is over says so where it is read
+    // A closed stream reports its error to the reader.
     this.stream?.write(request).catch(() => undefined);
   }
 
@@ -207,7 +207,7 @@ class SharedStream {
     if (last !== undefined) watcher.nextRevision = last.modRevision + 1;
     else if (!response.created && !response.canceled)
       watcher.nextRevision = Math.max(watcher.nextRevision, (response.header?.revision ?? 0) + 1);
-    // that it was created again after the connection broke is nobody's business
+    // Hide the `created` response of a watch that was resumed after a reconnect.
     if (response.created && !response.canceled && !first) return;
     await watcher.listener.heard(response);
     if (this.watchers.size === 0 && response.canceled && !this.over) {

@@ -1,4 +1,4 @@
-/** Keys through the cache (etcd server/proxy/grpcproxy/kv.go): answers as bytes, as they go to the client. */
+/** The proxy's caching KV layer (etcd server/proxy/grpcproxy/kv.go). Range responses are cached as encoded bytes. */
 import type { CallOptions } from "../client/index.ts";
 import { EtcdError } from "../../base/proto/errors.ts";
 import {
@@ -19,7 +19,7 @@ import { EMPTY } from "../../base/proto/wire.ts";
 import type { Kv } from "./kv.ts";
 import { RangeCache, type Ticket } from "./range-cache.ts";
 
-/** The request as a text of its own; what was read linearizably is good for those who ask for less. */
+/** The cache key of a request. The result of a linearizable read also serves serializable ones. */
 function nameOf(request: RangeRequest): string {
   return RangeRequest.encode({ ...request, serializable: true }).toString("latin1");
 }
@@ -31,7 +31,7 @@ export class CachedKv {
 
   constructor(private readonly kv: Kv) {}
 
-  /** answers kept */
+  /** the number of cached responses */
   get size(): number {
     return this.cache.size;
   }
@@ -61,7 +61,7 @@ export class CachedKv {
     try {
       return await this.kv.put(request, options);
     } finally {
-      // also where it failed: it may have been done all the same
+      // Invalidate after a failure too: the write may have been applied anyway.
       this.cache.invalidate(request.key, EMPTY);
     }
   }
@@ -80,7 +80,7 @@ export class CachedKv {
       if (op.requestRange !== undefined) tickets.set(op, this.cache.ask(op.requestRange));
     try {
       const response = await this.kv.txn(request, options);
-      // it may say that something is not what the cache says
+      // The result of a compare may contradict the cache.
       for (const { key, rangeEnd } of request.compare) this.cache.invalidate(key, rangeEnd);
       const ops = response.succeeded ? request.success : request.failure;
       for (const [at, op] of ops.entries()) this.keep(op, response.responses[at], tickets.get(op));
@@ -101,7 +101,7 @@ export class CachedKv {
 
   private keep(op: RequestOp, response: ResponseOp | undefined, ticket: Ticket | undefined): void {
     if (ticket !== undefined && response?.responseRange !== undefined) {
-      // a range within a transaction has no header, and must not be taken for one that was asked for by itself
+      // A range response without a header, as in a transaction, must not be served for a standalone Range.
       this.cache.forget(ticket);
       if (response.responseRange.header !== undefined)
         this.cache.add(ticket, nameOf(op.requestRange!), RangeResponse.encode(response.responseRange));

@@ -1,8 +1,11 @@
-/** What of a client's call goes on to the members: its token, its wish for a leader, its deadline and its end. */
+/**
+ * The parts of a client's call that are forwarded to the members: token, require-leader flag, deadline and
+ * cancellation.
+ */
 import type { CallOptions } from "../client/index.ts";
 import type { Call } from "../rpc/service.ts";
 
-/** The metadata that is passed on (etcd's proxy: util.go). Others, such as the client's API version, are the proxy's own matter. */
+/** The forwarded metadata (etcd's proxy: util.go). Other keys, such as the client's API version, are not forwarded. */
 export function forwardedMetadata({ metadata }: Pick<Call, "metadata">): Readonly<Record<string, string>> {
   const { token, hasleader } = metadata;
   return {
@@ -11,7 +14,7 @@ export function forwardedMetadata({ metadata }: Pick<Call, "metadata">): Readonl
   };
 }
 
-/** Of a unary call, or of a stream that belongs to this client alone. */
+/** Call options for a unary call, or for a stream that is not shared with other clients. */
 export function forwarded(call: Call): CallOptions {
   return {
     metadata: forwardedMetadata(call),

@@ -1,4 +1,7 @@
-/** One keep-alive stream of a client of the proxy: each request asks the shared stream, answers go back as they come. */
+/**
+ * One client's keep-alive stream on the proxy. Requests go to the shared upstream stream, and responses are returned as
+ * they arrive.
+ */
 import { StatusError, Code } from "../../base/proto/errors.ts";
 import {
   type LeaseKeepAliveRequest,
@@ -8,7 +11,7 @@ import {
 import type { BidirectionalCall } from "../rpc/service.ts";
 import type { KeepAlives } from "./keep-alives.ts";
 
-/** Requests of one client under way; its next ones are read when there is room. */
+/** The maximum in-flight requests per client. Reading pauses at this limit. */
 const UNDER_WAY_MAX = 1024;
 
 export class KeepAliveSession {
@@ -16,7 +19,7 @@ export class KeepAliveSession {
   private settled: (() => void) | undefined;
   private failure: unknown;
 
-  /** @param timeToLive of a lease that could not be renewed: its answer goes to the client, as in etcd */
+  /** @param timeToLive queries a lease that could not be renewed; its result goes to the client, as in etcd */
   constructor(
     private readonly call: BidirectionalCall,
     private readonly keepAlives: KeepAlives,
@@ -24,7 +27,7 @@ export class KeepAliveSession {
     private readonly decode: (bytes: Buffer) => LeaseKeepAliveRequest,
   ) {}
 
-  /** Until the client has closed its side and has its answers, or something fails. */
+  /** Runs until the client has half-closed the stream and received all responses, or until an error occurs. */
   async run(): Promise<void> {
     const { signal } = this.call;
     const onAbort = (): void => this.fail(new StatusError(Code.Canceled, "context canceled"));

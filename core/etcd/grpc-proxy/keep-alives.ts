@@ -1,7 +1,7 @@
 /**
- * Keep-alives of all clients on one stream to the members (etcd server/proxy/grpcproxy/lease.go). Who asks for a lease while
- * the same is being renewed gets the same answer. A lease is renewed when somebody asks and at no other time, so it does not
- * outlive its client (etcd's proxy goes on for up to a TTL).
+ * Multiplexes all clients' keep-alives on one stream to the members (etcd server/proxy/grpcproxy/lease.go). Concurrent
+ * requests for the same lease share a response. A lease is renewed only on request, so it does not outlive its client
+ * (etcd's proxy keeps renewing for up to one TTL).
  */
 import type { Channel, ClientStream } from "../client/index.ts";
 import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
@@ -11,7 +11,7 @@ import {
   LeaseService,
 } from "../../base/proto/gen/etcdserverpb.ts";
 
-/** Pause before the stream is opened again, ms; etcd's client: 500. */
+/** Delay before reopening the stream, ms; etcd's client: 500. */
 const REOPEN_MS = 500;
 const NO_LEADER = new EtcdError("NoLeader").message;
 
@@ -21,19 +21,19 @@ interface Waiter {
 }
 
 export class KeepAlives {
-  /** leases asked for and not answered yet, in the order in which they were asked for */
+  /** leases with an unanswered renewal, in request order */
   private readonly waiting = new Map<bigint, Waiter[]>();
   private stream: ClientStream<LeaseKeepAliveRequest, LeaseKeepAliveResponse> | undefined;
   private timer: NodeJS.Timeout | undefined;
   private closed = false;
 
-  /** @param metadata of the stream: hasleader where its clients ask for that */
+  /** @param metadata for the stream: hasleader if its clients require a leader */
   constructor(
     private readonly channel: Channel,
     private readonly metadata: Readonly<Record<string, string>>,
   ) {}
 
-  /** @throws StatusError where the members refuse the stream, or have no leader and that was asked for */
+  /** @throws StatusError if the members reject the stream, or if a leader is required and there is none */
   renew(id: bigint): Promise<LeaseKeepAliveResponse> {
     return new Promise((resolve, reject) => {
       const waiter = { resolve, reject };
@@ -67,7 +67,7 @@ export class KeepAlives {
   }
 
   private ask(stream: ClientStream<LeaseKeepAliveRequest, LeaseKeepAliveResponse>, ID: bigint): void {
-    // a stream that is over says so where it is read
+    // A closed stream reports its error to the reader.
     stream.write({ ID }).catch(() => undefined);
   }
 

@@ -1,4 +1,4 @@
-/** A part of the keys under a prefix (etcd client/v3/namespace): where a client's keys are, and what it is told of them. */
+/** A key namespace (etcd client/v3/namespace): adds a prefix to a client's keys and strips it from responses. */
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { prefixEnd } from "../../base/proto/prefix-end.ts";
 import { EMPTY } from "../../base/proto/wire.ts";
@@ -15,7 +15,7 @@ export class KeySpace {
     this.end = prefixEnd(prefix);
   }
 
-  /** @param rangeEnd "\0": to the end of the part */
+  /** @param rangeEnd "\0": to the end of the namespace */
   inside(key: Buffer, rangeEnd: Buffer): KeyInterval {
     const end =
       rangeEnd.length === 0

@@ -1,4 +1,4 @@
-/** What the proxy asks of a key-value store; its layers (namespace, ordering, leasing) stand on each other by it. */
+/** The KV interface of the proxy. Its layers (namespace, ordering, leasing) implement it and wrap each other. */
 import type { CallOptions, Channel } from "../client/index.ts";
 import { Code, EtcdError, goErrorText, StatusError } from "../../base/proto/errors.ts";
 import {
@@ -26,8 +26,8 @@ export interface Kv {
 }
 
 /**
- * What etcd's client makes of an error that it has a name for: a Go error without a gRPC status, which the proxy's server then
- * tells as Unknown with the same text. Clients go by the text.
+ * Converts an error as etcd's proxy does. etcd's client turns a known error into a Go error without a gRPC status,
+ * which the proxy's server then returns as Unknown with the same message. Clients match on the message.
  */
 export function asClientError(error: unknown): unknown {
   return error instanceof StatusError && goErrorText(error) === error.message
@@ -38,14 +38,14 @@ export function asClientError(error: unknown): unknown {
 const orders = new Set<number>(Object.values(SortOrder));
 const targets = new Set<number>(Object.values(SortTarget));
 
-/** The members themselves, with what etcd's client checks and simplifies on the way, and its errors. */
+/** Calls the members directly, with the validation, simplifications and errors of etcd's client. */
 export class MemberKv implements Kv {
   constructor(private readonly channel: Channel) {}
 
   range(request: RangeRequest, options: CallOptions): Promise<RangeResponse> {
     if (!orders.has(request.sortOrder) || !targets.has(request.sortTarget))
       return refused(new EtcdError("InvalidSortOption"));
-    // keys are in this order anyway
+    // Keys are already in this order.
     const plain = request.sortTarget === SortTarget.KEY && request.sortOrder === SortOrder.ASCEND;
     return this.channel
       .unary(KVService.Range, plain ? { ...request, sortOrder: SortOrder.NONE } : request, options)

@@ -1,6 +1,6 @@
 /**
- * The keys that a proxy owns, with what they hold (etcd client/v3/leasing/cache.go): nobody else may write them before the proxy
- * has given them back, so its answers about them are as good as the members'.
+ * Caches the keys that a proxy owns (etcd client/v3/leasing/cache.go). No other leasing client may write them until the
+ * proxy releases them, so cached responses are as current as the members' own.
  */
 import {
   type Compare,
@@ -13,22 +13,22 @@ import {
 } from "../../base/proto/gen/etcdserverpb.ts";
 import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 
-/** How long a key that was given back is left to others, ms. */
+/** How long a released key is not reacquired, ms. */
 const LEFT_ALONE_MS = 2000;
-/** Keys owned at a time; one more, and the oldest is given back. */
+/** The maximum number of owned keys. Above it, the oldest is released. */
 export const LEASED_KEYS_MAX = 100_000;
 
 interface LeasedKey {
-  /** of the record by which the key is owned */
+  /** the revision of the ownership record */
   readonly revision: number;
   header: ResponseHeader;
   /** undefined: there is no such key */
   kv: KeyValue | undefined;
-  /** writes of this proxy that are under way: reads wait for them */
+  /** this proxy's in-flight writes, which reads wait for */
   writing: Promise<void> | undefined;
 }
 
-/** The answer that a member would give. */
+/** The response that a member would return. */
 export function answerOf({ kv, header }: Pick<LeasedKey, "kv" | "header">, request: RangeRequest): RangeResponse {
   const count = kv === undefined ? 0 : 1;
   const { minModRevision, maxModRevision, minCreateRevision, maxCreateRevision } = request;
@@ -47,7 +47,7 @@ export function answerOf({ kv, header }: Pick<LeasedKey, "kv" | "header">, reque
   };
 }
 
-/** Whether a comparison with a key holds, as a member judges it. */
+/** Evaluates a compare on a key as a member does. */
 export function holds(kv: KeyValue | undefined, compare: Compare): boolean {
   if (compare.target === Target.VALUE && kv === undefined) return false;
   const { value, createRevision, modRevision, version, lease } = kv ?? KeyValue.create();
@@ -93,7 +93,7 @@ export class LeasedKeys {
   private readonly keys = new Map<string, LeasedKey>();
   private readonly leftAloneUntil = new Map<string, number>();
 
-  /** @param dropped a key is not owned any more */
+  /** @param dropped called when a key is no longer owned */
   constructor(private readonly dropped: (name: string) => void) {}
 
   get size(): number {
@@ -143,14 +143,17 @@ export class LeasedKeys {
     }
   }
 
-  /** A plain put of this proxy was done. @returns false: after what came later, so that what the key holds is not known any more */
+  /**
+   * Records a plain put by this proxy.
+   * @returns false if a later write was recorded first, so that the cached value is no longer reliable
+   */
   wrote({ key, value }: PutRequest, header: ResponseHeader): boolean {
     const leased = this.get(key);
     if (leased === undefined) return true;
     if (leased.header.revision >= header.revision) return false;
     const { kv } = leased;
     const { revision } = header;
-    // what was handed out stays as it was
+    // Replace the object: responses that were already returned must not change.
     leased.kv = {
       key,
       value: Buffer.from(value),
@@ -163,7 +166,7 @@ export class LeasedKeys {
     return true;
   }
 
-  /** @returns names of keys that were written later, so that what they hold is not known any more */
+  /** @returns the keys for which a later write was recorded first, so that their cached value is no longer reliable */
   deleted(key: Buffer, rangeEnd: Buffer, header: ResponseHeader): string[] {
     const unknown: string[] = [];
     for (const [name, leased] of this.within(key, rangeEnd)) {

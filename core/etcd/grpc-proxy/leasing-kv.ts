@@ -1,10 +1,11 @@
 /**
- * `--experimental-leasing-prefix`: the proxy owns keys that its clients read (etcd client/v3/leasing). A record `<prefix><key>` under the
- * proxy's lease says so; who wants to write such a key writes REVOKE there and waits until the owner has given it back. Reads of
- * an owned key are answered from memory and are linearizable all the same.
+ * `--experimental-leasing-prefix`: the proxy takes ownership of keys that its clients read (etcd client/v3/leasing).
+ * Ownership is a record `<prefix><key>` attached to the proxy's lease. A writer puts REVOKE in that record and waits
+ * until the owner releases the key. Reads of an owned key are served from memory and are still linearizable.
  *
- * Other than etcd's: a call with a user's token is never answered from memory, because only members know what a user may read; a put
- * with a lease gives the key back, because it may then vanish by itself; and a comparison with an absent key is judged as members do.
+ * Differences from etcd: a call with an auth token is never served from memory, because only members know the user's
+ * permissions; a put with a lease releases the key, because the key can then expire; and a compare on a missing key is
+ * evaluated as members evaluate it.
  */
 import type { CallOptions } from "../client/index.ts";
 import { Code, StatusError } from "../../base/proto/errors.ts";
@@ -40,9 +41,9 @@ const RETRY_MS = 100;
 export class LeasingKv implements Kv {
   private readonly records: KeySpace;
   private readonly owned: LeasedKeys;
-  /** by key, each ending its watch */
+  /** for each key, the function that cancels its watch */
   private readonly following = new Map<string, () => void>();
-  /** keys that are being asked for, or whose record is being removed */
+  /** keys that are being acquired, or whose record is being removed */
   private readonly acquiring = new Set<string>();
   private readonly stopping = new AbortController();
 
@@ -56,12 +57,12 @@ export class LeasingKv implements Kv {
     this.owned = new LeasedKeys((name) => this.unfollow(name));
   }
 
-  /** keys owned */
+  /** the number of owned keys */
   get size(): number {
     return this.owned.size;
   }
 
-  /** The lease is gone, and with it all that was owned. */
+  /** Called when the session's lease is lost. Drops all owned keys. */
   lost(): void {
     this.owned.clear();
   }
@@ -132,7 +133,7 @@ export class LeasingKv implements Kv {
 
   // ---- owning a key
 
-  /** One reader asks for a key at a time; the others ask the members. */
+  /** Only one reader at a time tries to acquire a key; the others read from the members. */
   private async acquire(request: RangeRequest, options: CallOptions): Promise<RangeResponse> {
     const name = nameOf(request.key);
     const lease = this.lease();
@@ -144,7 +145,7 @@ export class LeasingKv implements Kv {
       if (orphan) orphaned = this.removeRecord(request.key, lease);
       return response;
     } catch (error) {
-      // the record may be there all the same, and others would wait for it as long as the lease lives
+      // The record may have been written anyway, and would block writers for as long as the lease lives.
       orphaned = this.removeRecord(request.key, lease);
       throw error;
     } finally {
@@ -152,7 +153,7 @@ export class LeasingKv implements Kv {
     }
   }
 
-  /** @returns orphan: the record is under the lease, and the key is not owned */
+  /** @returns orphan: the record is attached to this proxy's lease, but the key is not owned */
   private async askFor(
     request: RangeRequest,
     lease: bigint,
@@ -163,7 +164,7 @@ export class LeasingKv implements Kv {
     const read = RequestOp.create({ requestRange: RangeRequest.create({ key }) });
     const response = await this.inner.txn(
       TxnRequest.create({
-        // a key with a lease may vanish by itself, so nobody owns it
+        // A key with a lease can expire, so it is never owned.
         compare: [
           recordsBefore({ key: record, rangeEnd: EMPTY }, 1),
           Compare.create({ key, target: Target.LEASE, result: Result.EQUAL, lease: 0n }),
@@ -184,13 +185,13 @@ export class LeasingKv implements Kv {
     return { response: answerOf({ header, kv }, request), orphan: owner?.lease === lease };
   }
 
-  /** While nobody of this proxy asks for the key. */
+  /** No other call in this proxy may be acquiring the key meanwhile. */
   private removeRecord(key: Buffer, lease: bigint): Promise<void> {
     const record = { key: this.recordOf(key), rangeEnd: EMPTY };
     return this.remove(record, Compare.create({ ...record, target: Target.LEASE, result: Result.EQUAL, lease }));
   }
 
-  /** Somebody else may want the key. */
+  /** Watches the ownership record for revocation requests. */
   private follow(key: Buffer, revision: number): void {
     const name = nameOf(key);
     const watcher = this.watches.watch(
@@ -215,7 +216,7 @@ export class LeasingKv implements Kv {
     end?.();
   }
 
-  /** Not owned any more, and everybody may know. */
+  /** Releases a key and deletes its ownership record. */
   private async giveBack(name: string): Promise<void> {
     const key = Buffer.from(name, "latin1");
     const before = this.owned.revision(key);
@@ -234,7 +235,7 @@ export class LeasingKv implements Kv {
     while (!signal.aborted) {
       const failed = await this.inner.txn(gone, { signal }).then(
         () => false,
-        () => true, // the record goes with the lease at the latest
+        () => true, // at the latest, the record expires with the lease
       );
       if (!failed || this.lease() === undefined) return;
       await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
@@ -247,7 +248,7 @@ export class LeasingKv implements Kv {
 
   // ---- writing
 
-  /** One change of one key, once nobody else owns it. */
+  /** Runs one operation on one key, as soon as no other proxy owns it. */
   private async modify(
     key: Buffer,
     op: RequestOp,
@@ -278,7 +279,7 @@ export class LeasingKv implements Kv {
     }
   }
 
-  /** A request that no member takes, in the members' own words. */
+  /** Forwards an invalid request, so that the client gets the members' own error. */
   private async refused({ requestPut, requestDeleteRange }: RequestOp, options: CallOptions): Promise<ResponseOp> {
     if (requestPut !== undefined) return { ...noResponse, responsePut: await this.inner.put(requestPut, options) };
     return { ...noResponse, responseDeleteRange: await this.inner.deleteRange(requestDeleteRange!, options) };
@@ -295,9 +296,10 @@ export class LeasingKv implements Kv {
   }
 
   /**
-   * Reads of what is written wait meanwhile. What has failed may have been done all the same: the keys are read anew then.
-   * @param where what is written
-   * @param done it was written: told before reads go on
+   * Runs a write and blocks reads of the affected keys meanwhile. A failed write may have been applied anyway, so its
+   * keys are released and must be read again.
+   * @param where the written ranges
+   * @param done called after a successful write, before reads resume
    */
   private async writing(
     where: readonly KeyInterval[],
@@ -328,7 +330,7 @@ export class LeasingKv implements Kv {
     }
   }
 
-  /** Waits until a record is gone. @throws StatusError the caller's time is up */
+  /** Waits until a record is deleted. @throws StatusError if the call is canceled or its deadline passes */
   private async givenBack(record: Buffer, revision: number, options: CallOptions): Promise<void> {
     let cancel = (): void => undefined;
     const gone = new Promise<void>((resolve) => {
@@ -350,7 +352,7 @@ export class LeasingKv implements Kv {
     }
   }
 
-  /** Others give back what they own there. @returns the newest record's create revision; 0: there is none */
+  /** Makes other proxies release their keys in a range. @returns the newest record's create revision; 0 if none */
   private async revokeWithin(key: Buffer, rangeEnd: Buffer, options: CallOptions): Promise<number> {
     const { kvs } = await this.inner.range(RangeRequest.create(this.records.inside(key, rangeEnd)), options);
     await this.revokeRecords(kvs, options);
@@ -373,7 +375,7 @@ export class LeasingKv implements Kv {
 
   // ---- transactions
 
-  /** Where all that it asks about is owned, and it writes nothing. */
+  /** Serves a read-only transaction from memory if all of its keys are owned. */
   private async fromMemory(request: TxnRequest, options: CallOptions): Promise<TxnResponse | undefined> {
     if (isNamed(options) || request.compare.some(({ rangeEnd }) => rangeEnd.length > 0)) return undefined;
     const ops = [...request.success, ...request.failure];
@@ -427,7 +429,7 @@ export class LeasingKv implements Kv {
     }
   }
 
-  /** What a transaction has done to keys that are owned. */
+  /** Applies a transaction's writes to the cache of owned keys. */
   private note({ success, failure }: TxnRequest, { succeeded, responses }: TxnResponse, header: ResponseHeader): void {
     for (const [at, { requestPut, requestDeleteRange, requestTxn }] of (succeeded ? success : failure).entries()) {
       if (requestPut !== undefined) this.wrote(requestPut, header);
@@ -444,17 +446,17 @@ const noResponse: ResponseOp = {
   responseTxn: undefined,
 };
 
-/** The call of a user. */
+/** Whether the call carries an auth token. */
 function isNamed({ metadata }: CallOptions): boolean {
   return metadata?.token !== undefined && metadata.token !== "";
 }
 
-/** No record there is as new as the revision. */
+/** A compare that holds if all records in the range were created before `createRevision`. */
 function recordsBefore(where: KeyInterval, createRevision: number): Compare {
   return Compare.create({ ...where, target: Target.CREATE, result: Result.LESS, createRevision });
 }
 
-/** The same key may be written in either branch. */
+/** Removes duplicate guards: both branches may write the same key. */
 function unique(guards: readonly Compare[]): Compare[] {
   return [...new Map(guards.map((guard) => [Compare.encode(guard).toString("latin1"), guard])).values()];
 }
@@ -465,7 +467,7 @@ function writtenBy({ requestPut, requestDeleteRange, requestTxn }: RequestOp): K
   return requestTxn === undefined ? [] : [...requestTxn.success, ...requestTxn.failure].flatMap(writtenBy);
 }
 
-/** @throws StatusError the caller is gone, or its time is up */
+/** @throws StatusError if the call is canceled or its deadline passes */
 async function until(done: Promise<void>, { signal, timeoutMs }: CallOptions): Promise<void> {
   let timer: NodeJS.Timeout | undefined;
   let stop: (() => void) | undefined;

@@ -1,6 +1,7 @@
 /**
- * The lease under which a proxy owns keys (etcd client/v3/concurrency: Session): granted, kept alive, and granted anew after it was lost.
- * It counts as lost here before the members can take it for lost: time runs from when a renewal was asked for.
+ * The lease under which a proxy owns keys (etcd client/v3/concurrency: Session). It is granted, kept alive, and
+ * replaced when it is lost. The TTL is measured from when a renewal was sent, so the proxy considers the lease expired
+ * before the members do.
  */
 import { type Channel } from "../client/index.ts";
 import { LeaseService } from "../../base/proto/gen/etcdserverpb.ts";
@@ -17,7 +18,7 @@ export class LeasingSession {
   private id: bigint | undefined;
   private expiresAt = 0;
 
-  /** @param lost what was owned under the lease is not any more */
+  /** @param lost called when the lease is lost, and with it the ownership of all keys */
   constructor(
     private readonly channel: Channel,
     private readonly keepAlives: KeepAlives,
@@ -25,12 +26,12 @@ export class LeasingSession {
     private readonly log: Log,
   ) {}
 
-  /** undefined: there is none at the moment */
+  /** undefined while there is no valid lease */
   get lease(): bigint | undefined {
     return performance.now() < this.expiresAt ? this.id : undefined;
   }
 
-  /** @returns when the first lease is there, or the attempt has failed */
+  /** @returns resolves when the first lease is granted or the first attempt fails */
   start(): Promise<void> {
     return new Promise((resolve) => void this.run(resolve));
   }
@@ -66,7 +67,7 @@ export class LeasingSession {
     }
   }
 
-  /** Until it is lost. */
+  /** Renews the lease until it is lost. */
   private async keep(id: bigint, ttlMs: number): Promise<void> {
     const { signal } = this.stopping;
     for (;;) {
@@ -75,7 +76,7 @@ export class LeasingSession {
       const left = this.expiresAt - asked;
       if (signal.aborted || left <= 0) return;
       const renewed = await Promise.race([
-        this.keepAlives.renew(id).catch(() => undefined), // asked again until the lease has run out
+        this.keepAlives.renew(id).catch(() => undefined), // retried until the lease expires
         pause(left, signal).then(() => undefined),
       ]);
       if (renewed === undefined) continue;

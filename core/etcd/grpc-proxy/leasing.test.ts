@@ -1,4 +1,4 @@
-/** Two proxies that own keys under the same prefix, before one member: who owns what, and that nobody ever reads what is old. */
+/** Two leasing proxies with the same prefix in front of one member: tests key ownership, and that no read is stale. */
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { Client, connect } from "../client/index.ts";
 import * as pb from "../../base/proto/gen/etcdserverpb.ts";

@@ -1,4 +1,7 @@
-/** `--namespace`: every key of a request gets the prefix, every key of an answer loses it (etcd client/v3/namespace/kv.go). */
+/**
+ * `--namespace`: adds the prefix to every key in a request and strips it from every key in a response (etcd
+ * client/v3/namespace/kv.go).
+ */
 import type { CallOptions } from "../client/index.ts";
 import { EtcdError } from "../../base/proto/errors.ts";
 import type {
@@ -100,7 +103,7 @@ export class NamespacedKv implements Kv {
   }
 }
 
-/** Without a key the prefix itself would be the key. */
+/** An empty key would address the prefix itself. */
 function mustHaveKey(key: Buffer): void {
   if (key.length === 0) throw asClientError(new EtcdError("EmptyKey"));
 }

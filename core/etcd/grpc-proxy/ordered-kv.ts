@@ -1,6 +1,6 @@
 /**
- * `--experimental-serializable-ordering`: no answer of an older revision than one that was given before (etcd
- * client/v3/ordering). A member that is behind is passed over for the next one in turn.
+ * `--experimental-serializable-ordering`: never returns a response with an older revision than an earlier response
+ * (etcd client/v3/ordering). If a member is behind, the request is retried on the next one.
  */
 import type { CallOptions } from "../client/index.ts";
 import { Code, StatusError } from "../../base/proto/errors.ts";
@@ -19,13 +19,13 @@ import type {
 } from "../../base/proto/gen/etcdserverpb.ts";
 import type { Kv } from "./kv.ts";
 
-/** How often each member is asked, on the average, before it is given up. */
+/** Average attempts per member before giving up. */
 const ROUNDS_MAX = 5;
 
 export class OrderedKv implements Kv {
   private revision = 0;
 
-  /** @param members how many take turns */
+  /** @param members returns the number of members in the rotation */
   constructor(
     private readonly inner: Kv,
     private readonly members: () => number,
@@ -43,7 +43,7 @@ export class OrderedKv implements Kv {
     return this.inner.deleteRange(request, options);
   }
 
-  /** One that writes is never behind what was told, so it is not done twice. */
+  /** A transaction that writes never has a stale revision, so it is never retried. */
   txn(request: TxnRequest, options: CallOptions): Promise<TxnResponse> {
     return this.inOrder(() => this.inner.txn(request, options), options);
   }
@@ -56,7 +56,7 @@ export class OrderedKv implements Kv {
     ask: () => Promise<T>,
     options: CallOptions,
   ): Promise<T> {
-    // what was told by others while this call ran need not be known to it
+    // The response need not reflect revisions that concurrent calls return.
     const least = this.revision;
     const endsAt = options.timeoutMs === undefined ? Infinity : performance.now() + options.timeoutMs;
     for (let violations = 0; ; violations++) {

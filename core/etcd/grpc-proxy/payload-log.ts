@@ -1,4 +1,6 @@
-/** `--experimental-enable-grpc-logging`: every request and answer in the log (go-grpc-middleware's payload interceptors). */
+/**
+ * `--experimental-enable-grpc-logging`: logs every request and response (go-grpc-middleware's payload interceptors).
+ */
 import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import { ElectionService } from "../../base/proto/gen/v3electionpb.ts";
 import { LockService } from "../../base/proto/gen/v3lockpb.ts";
@@ -25,7 +27,7 @@ const methods: ReadonlyMap<string, AnyMethod> = new Map(
   ),
 );
 
-/** Raw JSON, as the log writes what has a form of its own. */
+/** The message as a JSON object, so that it is logged as structured data. */
 function content(codec: Codec<unknown>, bytes: Buffer): unknown {
   try {
     return { msg: JSON.parse(toJson(codec, codec.decode(bytes))) as unknown };
@@ -35,7 +37,7 @@ function content(codec: Codec<unknown>, bytes: Buffer): unknown {
   }
 }
 
-/** The same services, with a line for each message. */
+/** Wraps the services to log one line per message. */
 export function withPayloadLog(table: ServiceTable, log: Log): ServiceTable {
   return new Map([...table].map(([path, handler]) => [path, logged(path, handler, log)]));
 }
@@ -96,7 +98,7 @@ function logged(path: string, handler: Handler, log: Log): Handler {
   };
 }
 
-/** The same call, heard when it sends. */
+/** Wraps a call to observe the messages that it sends. */
 function sending<T extends StreamCall>(call: T, hear: (message: Buffer) => void): T {
   return Object.create(call, {
     send: {
@@ -106,7 +108,7 @@ function sending<T extends StreamCall>(call: T, hear: (message: Buffer) => void)
       },
     },
     sendHeaders: { value: () => call.sendHeaders() },
-    // what is worked out by the call itself has to be asked of it
+    // Getters must run on the original call.
     ...Object.fromEntries(
       (["path", "metadata", "commonName", "peer", "deadline", "signal"] as const).map((name) => [
         name,

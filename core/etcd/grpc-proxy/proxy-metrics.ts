@@ -1,4 +1,4 @@
-/** /proxy/metrics (etcd server/proxy/grpcproxy/metrics.go): what the cache and the shared watches save, calls, and the process. */
+/** /proxy/metrics (etcd server/proxy/grpcproxy/metrics.go): cache, watch coalescing, gRPC call and process metrics. */
 import { Code } from "../../base/proto/errors.ts";
 import type { Routes } from "../rpc/grpc/route.ts";
 import type { Http1Server } from "../rpc/http/http1-server.ts";
@@ -18,7 +18,7 @@ export interface ProxyMetricSources {
   readonly routes: Routes;
 }
 
-/** One for all servers that show it. */
+/** One instance is shared by all HTTP servers that expose the metrics. */
 export class ProxyMetrics {
   private inFlight = 0;
   private scrapes = 0;
@@ -52,7 +52,7 @@ export class ProxyMetrics {
       yield one("promhttp_metric_handler_requests_total", code === "200" ? this.scrapes : 0, { code });
   }
 
-  /** A method is shown once it was called. */
+  /** A method is listed only after its first call. */
   private *calls(): IterableIterator<MetricSample> {
     for (const { counters } of this.sources.routes.values()) {
       if (counters.started === 0) continue;

@@ -1,6 +1,6 @@
 /**
- * What the proxy answers over HTTP/1.1 (etcd server/proxy/grpcproxy: health.go, metrics.go): a member's metrics and its own, a
- * read through it and a read of itself.
+ * The proxy's HTTP/1.1 endpoints (etcd server/proxy/grpcproxy: health.go, metrics.go): a member's /metrics, /health (a
+ * read from the members) and /proxy/health (a read and a watch through the proxy's own address).
  */
 import { type IncomingMessage, request as httpRequest } from "node:http";
 import { type AgentOptions, request as httpsRequest } from "node:https";
@@ -20,10 +20,10 @@ import type { Http1Server } from "../rpc/http/http1-server.ts";
 import type { Log } from "../server/log.ts";
 import type { Kv } from "./kv.ts";
 
-/** Longest waits of the checks, ms. */
+/** Health check timeouts, ms. */
 const GET_MS = 1000;
 const WATCH_MS = 3000;
-/** A member that does not answer for so long has no metrics for us, ms. */
+/** Timeout for fetching a member's metrics, ms. */
 const METRICS_MS = 30_000;
 
 const healthKey = Buffer.from("a");
@@ -37,7 +37,7 @@ async function readFails(get: Get): Promise<string | undefined> {
     await get({ timeoutMs: GET_MS });
     return undefined;
   } catch (error) {
-    // whoever is refused was answered
+    // A permission error still proves that the server responds.
     if ((error as Error).message === DENIED) return undefined;
     return `GET ERROR:${textOf(error as Error)}`;
   }
@@ -53,7 +53,7 @@ async function watchFails(channel: Channel): Promise<string | undefined> {
   try {
     stream
       .write(WatchRequest.create({ createRequest: WatchCreateRequest.create({ key: healthKey }) }))
-      .catch(() => undefined); // its responses say why
+      .catch(() => undefined); // the responses report the error
     for await (const _ of stream.responses) return undefined;
     return undefined;
   } catch (error) {
@@ -94,7 +94,7 @@ export function addHealthChecks(http: Http1Server, kv: Kv, self: Channel | undef
   );
 }
 
-/** @param endpoint the member asked; @param tls to it, where it is https */
+/** @param endpoint the member to query @param tls options for an https endpoint */
 export function addMemberMetrics(http: Http1Server, endpoint: string, tls: AgentOptions, book: AddressBook): void {
   const { security, target } = parseEndpoint(endpoint);
   http.route("/metrics", (exchange) => {
@@ -122,7 +122,7 @@ export function addMemberMetrics(http: Http1Server, endpoint: string, tls: Agent
   });
 }
 
-/** Whatever it answered: with 200, as etcd does it. */
+/** Relays the body with status 200 regardless of the member's status, as etcd does. */
 function relay(from: IncomingMessage, { response }: HttpExchange, failed: () => void): void {
   response.statusCode = 200;
   response.setHeader("Content-Type", "text/plain; version=0.0.4");

@@ -1,6 +1,7 @@
 /**
- * The client API as the proxy serves it (etcd server/proxy/grpcproxy): keys through the cache, watches shared, keep-alives on one
- * stream, the members as the proxy wants to be seen; everything else goes on to a member as it came.
+ * The client API as the proxy serves it (etcd server/proxy/grpcproxy). KV requests use the cache, watches are
+ * coalesced, keep-alives share one stream, and MemberList can advertise the proxies. Everything else is forwarded to a
+ * member unchanged.
  */
 import { hostname } from "node:os";
 import { type Channel, ConnectionError } from "../client/index.ts";
@@ -24,7 +25,7 @@ import { WatchSession } from "./watch-session.ts";
 
 type AnyMethod = MethodInfo<never, never> | MethodInfo;
 
-/** Pause before a call that waits for a member is tried again, ms. */
+/** Delay before retrying a call that waits for a member, ms. */
 const REDIAL_MS = 100;
 
 export interface ProxyParts {
@@ -33,17 +34,17 @@ export interface ProxyParts {
   readonly kv: Kv;
   readonly cached: CachedKv;
   readonly broadcasts: Broadcasts;
-  /** of clients that do not mind a missing leader, and of those that do */
+  /** for clients that do not require a leader, and for those that do */
   readonly keepAlives: KeepAlives;
   readonly guardedKeepAlives: KeepAlives;
   readonly space: KeySpace | undefined;
-  /** --advertise-client-url; "": the members tell who they are */
+  /** --advertise-client-url; "": MemberList is forwarded to the members */
   readonly advertisedUrl: string;
   readonly roster: Roster | undefined;
   readonly log: Log;
 }
 
-/** A message that is passed on unread. */
+/** A codec that forwards a message without decoding it. */
 const asBytes: Codec<Buffer> = {
   name: "bytes",
   fields: [],
@@ -62,7 +63,7 @@ function unread({ service, name, requestStream, responseStream }: AnyMethod): Me
   return { service, name, request: asBytes, response: asBytes, requestStream, responseStream };
 }
 
-/** @param what could not be done, as grpc-go puts it */
+/** @param what grpc-go's description of the failure */
 function decode<T>(codec: Codec<T>, bytes: Buffer, what = "error unmarshalling request"): T {
   try {
     return codec.decode(bytes);
@@ -89,7 +90,7 @@ export function proxyServices(parts: ProxyParts): ServiceTable {
     });
   };
 
-  /** Through etcd's own client, which makes its errors of what the members say. */
+  /** Registers a method whose errors are converted as etcd's client converts them. */
   const throughClient = <Request, Response>(
     method: MethodInfo<Request, Response>,
     ask: (request: Request, call: Call) => Promise<Response | Buffer>,
@@ -111,7 +112,7 @@ export function proxyServices(parts: ProxyParts): ServiceTable {
       kind: "server-stream",
       handle: async (bytes, call) => {
         const stream = channel.stream(bytesMethod, forwarded(call));
-        // where the stream is refused, its responses say why
+        // If the stream is rejected, its responses report the error.
         stream.write(bytes).then(
           () => stream.closeWrite(),
           () => undefined,
@@ -135,7 +136,7 @@ export function proxyServices(parts: ProxyParts): ServiceTable {
       ).run(),
   });
 
-  // etcd's proxy waits with this one until a member can be reached
+  // For this call, etcd's proxy waits until a member is reachable.
   unary(pb.LeaseService.LeaseGrant, async (request, call) => {
     for (;;) {
       try {
@@ -172,7 +173,7 @@ export function proxyServices(parts: ProxyParts): ServiceTable {
 
   const { MemberAdd, MemberRemove, MemberUpdate, MemberPromote, MemberList } = pb.ClusterService;
   for (const method of [MemberAdd, MemberRemove, MemberUpdate]) pass(method);
-  // etcd's proxy has not got it
+  // etcd's proxy does not implement this.
   unary(MemberPromote, () => Promise.reject(new StatusError(Code.Unknown, "not implemented")));
   if (parts.advertisedUrl === "") pass(MemberList);
   else {

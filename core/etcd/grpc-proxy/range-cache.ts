@@ -1,13 +1,13 @@
 /**
- * Answers of ranges, for those who ask serializably (etcd server/proxy/grpcproxy/cache): the most recent ones, by request.
- * What is written through this proxy takes the answers that it touches out, and keeps those out that were asked for before and
- * come after; what is written past it does not, so an answer may be old, which is what serializable reads bargain for.
+ * An LRU cache of range responses for serializable reads, keyed by request (etcd server/proxy/grpcproxy/cache). A write
+ * through this proxy invalidates overlapping responses, including those still in flight. A write that bypasses the
+ * proxy does not, so a response may be stale, which serializable reads allow.
  */
 import type { RangeRequest } from "../../base/proto/gen/etcdserverpb.ts";
 
-/** etcd's bound of answers. */
+/** etcd's limit on cached responses. */
 const ENTRIES_MAX = 2048;
-/** All answers together, bytes; etcd has no such bound. */
+/** Limit on the total size of cached responses, bytes; etcd has none. */
 const BYTES_MAX = 128 * 1024 * 1024;
 
 interface Interval {
@@ -15,27 +15,27 @@ interface Interval {
   readonly rangeEnd: Buffer;
 }
 
-/** A range that was asked for and has no answer yet. */
+/** A range request that is in flight. */
 export interface Ticket extends Interval {
   /** 0: the newest */
   readonly revision: number;
-  /** something was written in it meanwhile */
+  /** a write overlapped the range while the request was in flight */
   spoiled: boolean;
 }
 
 interface Entry extends Interval {
   readonly name: string;
-  /** undefined: more keys than one, or a read of a given revision, which no write changes */
+  /** the key; undefined for a range of keys, or for a read at a fixed revision, which no write changes */
   readonly point: string | undefined;
   readonly answer: Buffer;
 }
 
 export class RangeCache {
-  /** the one that was asked for last stands last */
+  /** least recently used first */
   private readonly entries = new Map<string, Entry>();
-  /** entries of a single key at no given revision, by that key */
+  /** single-key entries without a fixed revision, by key */
   private readonly points = new Map<string, Set<Entry>>();
-  /** entries of more keys at no given revision */
+  /** multi-key entries without a fixed revision */
   private readonly spans = new Set<Entry>();
   private readonly underWay = new Set<Ticket>();
   private bytes = 0;
@@ -45,7 +45,7 @@ export class RangeCache {
     return this.entries.size;
   }
 
-  /** @param name the request as a text of its own. @returns "compacted" where its revision is known to be */
+  /** @param name the request's cache key. @returns "compacted" if the revision is known to be compacted */
   get(name: string, revision: number): Buffer | "compacted" | undefined {
     const entry = this.entries.get(name);
     if (revision > 0 && revision < this.compactedRevision) {
@@ -58,7 +58,7 @@ export class RangeCache {
     return entry.answer;
   }
 
-  /** A range is asked for; to be followed by `add` or `forget`. */
+  /** Registers an in-flight range request. Must be followed by `add` or `forget`. */
   ask({ key, rangeEnd, revision }: Pick<RangeRequest, "key" | "rangeEnd" | "revision">): Ticket {
     const ticket = { key: Buffer.from(key), rangeEnd: Buffer.from(rangeEnd), revision, spoiled: false };
     if (revision === 0) this.underWay.add(ticket);
@@ -69,13 +69,13 @@ export class RangeCache {
     this.underWay.delete(ticket);
   }
 
-  /** Its answer came. */
+  /** Caches the response to a registered request. */
   add(ticket: Ticket, name: string, answer: Buffer): void {
     this.underWay.delete(ticket);
     const { key, rangeEnd, revision, spoiled } = ticket;
     const old = this.entries.get(name);
     if (old !== undefined) this.remove(old);
-    // a read of the newest revision is good whatever was compacted
+    // Compaction does not affect a read of the latest revision.
     if (spoiled || (revision > 0 && revision <= this.compactedRevision) || answer.length > BYTES_MAX / 4) return;
     const single = revision === 0 && rangeEnd.length === 0;
     const entry: Entry = { name, key, rangeEnd, point: single ? key.toString("latin1") : undefined, answer };
@@ -89,7 +89,7 @@ export class RangeCache {
     while (this.entries.size > ENTRIES_MAX || this.bytes > BYTES_MAX) this.remove(this.entries.values().next().value!);
   }
 
-  /** Something in the range has changed, or may have. @param rangeEnd empty: one key; "\0": all from `key` on */
+  /** Drops responses that overlap a possibly changed range. @param rangeEnd empty: one key; "\0": all from `key` on */
   invalidate(key: Buffer, rangeEnd: Buffer): void {
     const written = { key, rangeEnd };
     for (const ticket of this.underWay) if (meet(ticket, written)) ticket.spoiled = true;
@@ -100,7 +100,7 @@ export class RangeCache {
     for (const entry of this.spans) if (meet(entry, written)) this.remove(entry);
   }
 
-  /** Answers at older revisions are not given any more. */
+  /** Stops serving responses for older revisions. */
   compact(revision: number): void {
     this.compactedRevision = Math.max(this.compactedRevision, revision);
   }

@@ -1,7 +1,7 @@
 /**
- * Proxies that stand for each other (etcd server/proxy/grpcproxy: register.go, cluster.go; client/v3/naming/endpoints): each
- * writes its address below a common prefix, with a lease that it keeps alive, and tells clients who is there when they ask for
- * the members.
+ * Proxy discovery (etcd server/proxy/grpcproxy: register.go, cluster.go; client/v3/naming/endpoints). Each proxy
+ * registers its address under a common prefix with a lease that it keeps alive, and returns the registered proxies for
+ * MemberList.
  */
 import { hostname } from "node:os";
 import type { Channel } from "../client/index.ts";
@@ -26,18 +26,18 @@ const RETRY_MS = 1000;
 
 export interface Registration {
   readonly prefix: string;
-  /** as clients reach this proxy */
+  /** the address at which clients reach this proxy */
   readonly address: string;
   readonly ttlSeconds: number;
 }
 
 interface Endpoint {
   readonly address: string;
-  /** as it stands there: JSON with a name */
+  /** as stored: JSON with a name */
   readonly metadata: string;
 }
 
-/** What stands under a key of the prefix; undefined: it cannot be read. */
+/** Parses a registration; returns the error if it is invalid. */
 function parseEndpoint(value: Buffer): Endpoint | Error {
   try {
     const { Addr, Metadata } = JSON.parse(value.toString("utf8")) as {
@@ -75,7 +75,7 @@ export class Roster {
     this.stopping.abort();
   }
 
-  /** Who is registered; empty before that is known. @throws Error where one's name cannot be read */
+  /** The registered proxies; empty until they are loaded. @throws Error if a proxy's metadata cannot be parsed */
   members(): Member[] {
     return [...this.endpoints.values()].map(({ address, metadata }) => {
       const { name } = JSON.parse(metadata) as { readonly name?: unknown };
@@ -91,7 +91,7 @@ export class Roster {
     }
   }
 
-  /** Registered until the lease is lost. */
+  /** Registers this proxy and keeps the lease alive until it is lost. */
   private async register(): Promise<void> {
     const { prefix, address, ttlSeconds } = this.registration;
     const { signal } = this.stopping;
@@ -117,7 +117,7 @@ export class Roster {
       await pause((ttl * 1000) / 3, signal);
       if (signal.aborted) return;
       const renewed = await Promise.race([
-        this.keepAlives.renew(lease).catch(() => undefined), // asked again until the lease has run out
+        this.keepAlives.renew(lease).catch(() => undefined), // retried until the lease expires
         pause(Math.max(0, expiresAt - performance.now()), signal).then(() => "late" as const),
       ]);
       if (signal.aborted) return;
@@ -130,7 +130,7 @@ export class Roster {
     this.log.warn("creating a new session to rejoin");
   }
 
-  /** Up to date until the watch ends. */
+  /** Loads the registered proxies and keeps them up to date until the watch closes. */
   private async follow(): Promise<void> {
     const { prefix } = this.registration;
     const { signal } = this.stopping;

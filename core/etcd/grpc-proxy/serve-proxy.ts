@@ -1,6 +1,6 @@
 /**
- * A running proxy (etcd server/etcdmain/grpc_proxy.go): the port first, then its clients to the members and to itself, and only
- * then it says that it has started.
+ * Starts the gRPC proxy (etcd server/etcdmain/grpc_proxy.go): binds the port, connects to the members and to itself,
+ * and only then logs that it has started.
  */
 import type { Socket } from "node:net";
 import type { AgentOptions } from "node:https";
@@ -35,22 +35,22 @@ import { UpstreamWatches } from "./upstream-watches.ts";
 import { Broadcasts } from "./watch-broadcast.ts";
 import { memberRefusal } from "../../base/platform/stored-addresses.ts";
 
-/** grpc-go's bound of a request; etcd's proxy leaves it as it is. */
+/** grpc-go's default request size limit, which etcd's proxy keeps. */
 const RECEIVE_BYTES_MAX = 4 * 1024 * 1024;
 const SEND_BYTES_MAX = 2147483647;
-/** How long the proxy tries to reach itself, and a member's list of members may take, ms. */
+/** Timeouts for the proxy's connection to itself and for the auto-sync MemberList call, ms. */
 const SELF_MS = 5000;
 const SYNC_MS = 5000;
 const RETRY_MS = 1000;
 const REDIAL_MS = 50;
-/** Connections for pages that may wait for the proxy to be ready. */
+/** The maximum number of HTTP/1.1 connections that wait for the proxy to be ready. */
 const PAGES_WAITING_MAX = 512;
 
-/** How the members are reached. */
+/** How to connect to the members. */
 export interface MemberOptions {
   readonly endpoints: readonly string[];
   readonly channel: ChannelOptions;
-  /** to their metrics over https */
+  /** for fetching their metrics over https */
   readonly https: AgentOptions;
 }
 
@@ -59,9 +59,9 @@ export interface ProxyOptions {
   readonly listenAddress: string;
   /** of the listener; absent: plaintext */
   readonly tls?: TlsInfo;
-  /** a URL where metrics and health checks are served too */
+  /** an additional URL that serves metrics and health checks */
   readonly metricsUrl?: string;
-  /** asked once, when the port is bound */
+  /** called once, after the port is bound */
   members(): Promise<MemberOptions> | MemberOptions;
   /** --endpoints-auto-sync-interval, ms; 0: never */
   readonly autoSyncMs: number;
@@ -70,7 +70,7 @@ export interface ProxyOptions {
   readonly ordering: boolean;
   /** --experimental-leasing-prefix; "": no key is owned */
   readonly leasingPrefix: string;
-  /** "": members tell who they are, and the proxy does not look after itself */
+  /** "": MemberList is forwarded to the members, and the proxy does not check its own health */
   readonly advertisedUrl: string;
   readonly resolver?: { readonly prefix: string; readonly ttlSeconds: number };
   readonly keepalive: KeepaliveLimits;
@@ -82,13 +82,13 @@ export interface ProxyOptions {
 }
 
 export interface RunningProxy {
-  /** host:port that it listens on, with the port that was given out */
+  /** the host:port that it listens on, with the assigned port */
   readonly address: string;
   readonly metricsAddress: string | undefined;
   close(): Promise<void>;
 }
 
-/** @throws Error in etcd's words where it cannot start; nothing is left open then */
+/** @throws Error with etcd's message if it cannot start; nothing is left open in that case */
 export async function startProxy(options: ProxyOptions): Promise<RunningProxy> {
   const proxy = new Proxy(options);
   try {
@@ -180,8 +180,7 @@ class Proxy implements RunningProxy {
     });
     this.carrier = carrier;
     const http = this.newHttp();
-    // HTTP/2 is gRPC here, also over TLS: pages are for HTTP/1.1
-    // and pages have to wait until they can be answered
+    // HTTP/2 always means gRPC here, even over TLS. HTTP/1.1 connections are queued until their routes are ready.
     let waiting: Socket[] | undefined = [];
     const accept = (socket: Socket): void => {
       if (waiting === undefined) http.accept(socket);
@@ -266,7 +265,7 @@ class Proxy implements RunningProxy {
     return space === undefined ? kv : new NamespacedKv(kv, space);
   }
 
-  /** The same keys, some of them owned by this proxy. */
+  /** Adds the leasing layer if a leasing prefix is set. */
   private async leasing(kv: Kv, upstream: Upstream, watches: UpstreamWatches, keepAlives: KeepAlives): Promise<Kv> {
     const { leasingPrefix, log } = this.options;
     if (leasingPrefix === "") return kv;
@@ -276,7 +275,7 @@ class Proxy implements RunningProxy {
     return leasing;
   }
 
-  /** A channel to this proxy by the address that it advertises, once it answers there. @throws Error in Go's words */
+  /** Connects to this proxy at its advertised address and waits until it responds. @throws Error with Go's message */
   private async self(): Promise<Channel> {
     const { advertisedUrl, tls, addressBook, log } = this.options;
     const self = this.kept(
@@ -299,7 +298,7 @@ class Proxy implements RunningProxy {
       try {
         await self.unary(knock, nothing.create(), { timeoutMs: Math.max(1, endsAt - performance.now()) });
       } catch (error) {
-        // whoever says that there is no such thing is there
+        // Any response, even Unimplemented, proves that the proxy is reachable.
         if (error instanceof StatusError && error.code === Code.Unimplemented) break;
         if (performance.now() >= endsAt)
           throw new StatusError(Code.DeadlineExceeded, "context deadline exceeded", { cause: error });
@@ -326,7 +325,7 @@ class Proxy implements RunningProxy {
         .map((url) => memberRefusal(this.options.addressBook?.stored, upstream.endpoints, url))
         .find((one) => one !== undefined);
       if (refusal !== undefined) throw new Error(refusal);
-      // a member that has just joined has none yet
+      // A member that has just joined has no client URLs yet.
       if (endpoints.length === 0 || endpoints.join() === upstream.endpoints.join()) return;
       upstream.setEndpoints(endpoints);
       log.info(`[core] [Channel #1] Resolver state updated: ${resolverState(endpoints)} ()`);
@@ -346,7 +345,7 @@ class Proxy implements RunningProxy {
   }
 }
 
-/** As grpc-go prints what its resolver found; tests of etcd look for the addresses. */
+/** Formats the resolver state as grpc-go logs it; etcd's tests search the log for the addresses. */
 function resolverState(endpoints: readonly string[]): string {
   const addresses = endpoints.map((endpoint) => endpoint.replace(/^[a-z]+:\/\//, ""));
   const Endpoints = addresses.map((Addr) => ({

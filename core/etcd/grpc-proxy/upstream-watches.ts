@@ -1,4 +1,7 @@
-/** The proxy's watches on the members: they outlive connections (`core/etcd/client/watches.ts`), and keys are where the proxy's key space has them. */
+/**
+ * The proxy's watches on the members. They survive reconnects (`core/etcd/client/watches.ts`) and apply the proxy's
+ * namespace.
+ */
 import { type Channel, type Watcher, type WatchListener, Watches } from "../client/index.ts";
 import type { WatchResponse } from "../../base/proto/gen/etcdserverpb.ts";
 import type { Event } from "../../base/proto/gen/mvccpb.ts";
@@ -9,14 +12,14 @@ export interface WatchQuestion {
   readonly rangeEnd: Buffer;
   /** 0: from now on */
   readonly startRevision: number;
-  /** token and hasleader; watchers with the same share a stream */
+  /** token and hasleader; watchers with equal metadata share a stream */
   readonly metadata: Readonly<Record<string, string>>;
 }
 
 export class UpstreamWatches {
   private readonly watches: Watches;
 
-  /** @param space where the keys of questions and answers are; undefined: all keys */
+  /** @param space the namespace of requests and responses; undefined: none */
   constructor(
     channel: Channel,
     private readonly space: KeySpace | undefined,

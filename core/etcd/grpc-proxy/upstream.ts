@@ -1,6 +1,7 @@
 /**
- * The members behind the proxy, as one channel: calls go round them, and which they are may change while calls run (etcd's
- * client/v3 with --endpoints-auto-sync-interval). A member that is left out keeps its connection until its last call ends.
+ * The members behind the proxy as one round-robin channel. The endpoints can change while calls are active (etcd's
+ * client/v3 with --endpoints-auto-sync-interval). A removed endpoint keeps its connection until its last call
+ * completes.
  */
 import {
   type CallOptions,
@@ -14,7 +15,7 @@ import {
 } from "../client/index.ts";
 import type { MethodInfo } from "../../base/proto/wire.ts";
 
-/** A channel that closes when it was retired and nothing runs on it any more. */
+/** A channel that closes once it is retired and has no active calls. */
 class RetiringChannel implements MemberChannel {
   readonly endpoint: string;
   private running = 0;
@@ -95,7 +96,7 @@ export class Upstream implements Channel {
   private channels = new Map<string, RetiringChannel>();
   private balanced: SharedChannel;
 
-  /** @throws StatusError where an endpoint is none, or there is none */
+  /** @throws StatusError if there are no endpoints */
   constructor(
     endpoints: readonly string[],
     private readonly options: ChannelOptions,
@@ -107,12 +108,12 @@ export class Upstream implements Channel {
     return this.balanced.endpoint;
   }
 
-  /** As they were given, in their order. */
+  /** The endpoints as given, in order. */
   get endpoints(): readonly string[] {
     return [...this.channels.keys()];
   }
 
-  /** From now on calls go to these. @throws StatusError where one is no endpoint; nothing has changed then */
+  /** Sends new calls to these endpoints. @throws StatusError if there are none; nothing is changed in that case */
   setEndpoints(endpoints: readonly string[]): void {
     const before = this.balanced;
     this.balanced = this.among(endpoints);
@@ -127,7 +128,7 @@ export class Upstream implements Channel {
     return this.balanced.unary(method, request, options);
   }
 
-  /** Its responses must be read, to their end or a part of them, or it counts as running for ever. */
+  /** The caller must read at least some of the responses, or the stream counts as active forever. */
   stream<Request, Response>(
     method: MethodInfo<Request, Response>,
     options?: CallOptions,

@@ -1,7 +1,8 @@
 /**
- * One watch on the members for many watchers of clients (etcd server/proxy/grpcproxy: watch_broadcast.go, watch_broadcasts.go,
- * watch_ranges.go, watcher.go). A watcher joins a broadcast that is not ahead of it; a broadcast with few watchers that another
- * one of the same range can serve gives them up to that. What a watcher has had already it drops itself.
+ * Watch coalescing: one upstream watch serves many client watchers (etcd server/proxy/grpcproxy: watch_broadcast.go,
+ * watch_broadcasts.go, watch_ranges.go, watcher.go). A watcher joins a broadcast that is not ahead of it. A broadcast
+ * with few watchers is merged into another one on the same range that can serve them. Events that a watcher has already
+ * received are filtered out.
  */
 import type { Watcher } from "../client/index.ts";
 import type { StatusError } from "../../base/proto/errors.ts";
@@ -10,11 +11,11 @@ import { type Event, Event_EventType } from "../../base/proto/gen/mvccpb.ts";
 import { sizeInt, Writer } from "../../base/proto/wire.ts";
 import type { UpstreamWatches, WatchQuestion } from "./upstream-watches.ts";
 
-/** A broadcast with so many watchers or more is worth its watch. */
+/** A broadcast with at least this many watchers is not merged into another. */
 const FEW = 5;
 
 interface Saved {
-  /** responses that did not have to be asked for once more */
+  /** upstream responses saved by coalescing */
   responses: number;
 }
 
@@ -25,22 +26,22 @@ export interface ProxiedWatcher {
   readonly noDelete: boolean;
   readonly prevKv: boolean;
   readonly progress: boolean;
-  /** events below it are not for this watcher; 0: it starts at whatever comes first */
+  /** events before this revision are skipped; 0: start at the first response */
   nextRevision: number;
-  /** of what was sent last */
+  /** the header of the last response sent */
   lastHeader: ResponseHeader;
   created: boolean;
-  /** Takes a WatchResponse as bytes; a promise where its client is slow: wait for it. */
+  /** Sends an encoded WatchResponse. If the client is slow, returns a promise that the caller must await. */
   post(response: Buffer): Promise<void> | void;
-  /** it was cancelled by the member */
+  /** called when the member cancels the watch */
   ended(): void;
-  /** there is no watch for it any more */
+  /** called when the upstream watch fails */
   failed(error: StatusError): void;
 }
 
 const WATCH_ID_TAG = 16;
 
-/** One response of a member as it goes to one watcher after the other: what does not depend on the watcher is encoded once. */
+/** Relays one upstream response to many watchers. The parts that do not depend on the watcher are encoded once. */
 class Relay {
   private readonly head: Buffer;
   private readonly tails = new Map<string, { readonly bytes: Buffer; readonly lastRevision: number } | undefined>();
@@ -54,7 +55,7 @@ class Relay {
     return events.length === 0 && !canceled && !created && compactRevision === 0 && (header?.revision ?? 0) !== 0;
   }
 
-  /** @returns undefined: nothing of it is for this watcher */
+  /** @returns a promise if the client is slow; otherwise undefined, also if there was nothing to send */
   send(watcher: ProxiedWatcher): Promise<void> | void {
     const { header, events, created, canceled, compactRevision } = this.response;
     const revision = header?.revision ?? 0;
@@ -70,7 +71,7 @@ class Relay {
     return watcher.post(this.with(watcher.id, bytes ?? EMPTY));
   }
 
-  /** Everything behind the watch id. `bytes` undefined: no event is left of it, and there is nothing else to tell */
+  /** Encodes the fields after the watch ID. `bytes` is undefined if no events or flags remain to be sent. */
   private tail(
     watcher: ProxiedWatcher,
     from: number,
@@ -112,7 +113,7 @@ const EMPTY = Buffer.alloc(0);
 
 class Broadcast {
   readonly receivers = new Set<ProxiedWatcher>();
-  /** least revision of what it will tell next; 0: it has not begun */
+  /** the lowest revision that it can deliver next; 0: not started */
   nextRevision: number;
   responses = 0;
   upstream: Watcher | undefined;
@@ -122,13 +123,13 @@ class Broadcast {
     this.receivers.add(first);
   }
 
-  /** Whether what it tells from now on is enough for the watcher. */
+  /** Whether its future events include all that the watcher needs. */
   serves({ nextRevision }: ProxiedWatcher): boolean {
     return this.nextRevision <= nextRevision && !(this.nextRevision === 0 && nextRevision !== 0);
   }
 }
 
-/** All broadcasts of one range and one kind of client. */
+/** All broadcasts with the same range and the same require-leader setting. */
 class Group {
   readonly broadcasts = new Set<Broadcast>();
   private readonly of = new Map<ProxiedWatcher, Broadcast>();
@@ -145,9 +146,9 @@ class Group {
       if (!broadcast.serves(watcher)) continue;
       if (broadcast.responses > 0 && !watcher.created) {
         watcher.created = true;
-        // the member's own answer went to those who were there
+        // The member's `created` response went only to the earlier watchers.
         const header = ResponseHeader.create({ revision: watcher.nextRevision });
-        // nothing has to wait here: the queue of one that has just been made is not full, or its client is about to be dropped
+        // No need to wait: either the new watcher's queue is not full, or its client is about to be dropped.
         void watcher.post(WatchResponse.encode(WatchResponse.create({ header, watchId: watcher.id, created: true })));
       }
       broadcast.receivers.add(watcher);
@@ -178,7 +179,7 @@ class Group {
   }
 
   private async heard(broadcast: Broadcast, response: WatchResponse): Promise<void> {
-    // a watch that starts at a revision keeps it: the answer to its creation only says where the store is
+    // A watch with a start revision keeps it: the `created` response only reports the store's current revision.
     if (broadcast.responses > 0 || broadcast.nextRevision === 0)
       broadcast.nextRevision = (response.header?.revision ?? 0) + 1;
     broadcast.responses++;
@@ -197,7 +198,7 @@ class Group {
     if (slow.length > 0) await Promise.all(slow);
   }
 
-  /** The member ended the watch. Those that had joined it from a later revision, which is still there, get another one. */
+  /** Handles a watch that the member canceled. Watchers that joined at a later, uncompacted revision get a new one. */
   private cancelled(
     broadcast: Broadcast,
     response: WatchResponse,
@@ -228,7 +229,7 @@ class Group {
     for (const watcher of receivers) watcher.failed(error);
   }
 
-  /** Gives its watchers up to a broadcast that is behind it and has begun. */
+  /** Moves a small broadcast's watchers to a started broadcast that is not ahead of it. */
   private coalesce(broadcast: Broadcast): void {
     const { receivers } = broadcast;
     if (receivers.size === 0 || receivers.size >= FEW) return;
@@ -245,14 +246,14 @@ class Group {
   }
 }
 
-/** All that is watched through the proxy, by range. */
+/** All watches through the proxy, grouped by range. */
 export class Broadcasts {
   private readonly groups = new Map<string, Group>();
   private readonly saved: Saved = { responses: 0 };
 
   constructor(private readonly watches: UpstreamWatches) {}
 
-  /** Watchers that share the watch of another one. */
+  /** The number of watchers that share another watcher's upstream watch. */
   get coalescedWatchers(): number {
     let count = 0;
     for (const { broadcasts } of this.groups.values())
@@ -260,14 +261,15 @@ export class Broadcasts {
     return count;
   }
 
-  /** Responses that went to more watchers than one, counted for each but the first. */
+  /** The number of responses delivered to watchers beyond the first of each broadcast. */
   get coalescedEvents(): number {
     return this.saved.responses;
   }
 
-  /** @returns takes the watcher out again */
+  /** @returns a function that removes the watcher */
   add(watcher: ProxiedWatcher, key: Buffer, rangeEnd: Buffer, metadata: Readonly<Record<string, string>>): () => void {
-    // those who want to know of a leader's loss have a watch of their own; a token is only asked for where a watch begins, and that was seen to
+    // Watchers that require a leader get a separate upstream watch. Tokens do not split groups: permission is checked
+    // only when a watch starts, and the session has already done that.
     const { hasleader } = metadata;
     const name = `${hasleader ?? ""} ${key.toString("hex")} ${rangeEnd.toString("hex")}`;
     let group = this.groups.get(name);

@@ -1,6 +1,7 @@
 /**
- * One watch stream of a client of the proxy (etcd server/proxy/grpcproxy/watch.go): its watchers join broadcasts, what they are
- * told goes through one bounded queue. A client that does not take what is queued for it is dropped, so that it holds up no other.
+ * One client's watch stream on the proxy (etcd server/proxy/grpcproxy/watch.go). Its watchers join broadcasts, and
+ * their responses share one bounded queue. A client that does not drain its queue is dropped, so that it cannot block
+ * other clients.
  */
 import type { CallOptions } from "../client/index.ts";
 import { Code, EtcdError, goErrorText, StatusError } from "../../base/proto/errors.ts";
@@ -19,7 +20,7 @@ import { forwardedMetadata } from "./call-options.ts";
 import type { Kv } from "./kv.ts";
 import type { Broadcasts, ProxiedWatcher } from "./watch-broadcast.ts";
 
-/** Responses of one client that wait for it. */
+/** Limits of one client's response queue. */
 const WAITING_MAX = 1024;
 const WAITING_BYTES_MAX = 32 * 1024 * 1024;
 /** How long a full queue may stay full, ms. */
@@ -46,7 +47,7 @@ export class WatchSession {
     private readonly decode: (bytes: Buffer) => WatchRequest,
   ) {}
 
-  /** Until the client goes, closes its side, or is dropped: it always ends with an error, as in etcd. */
+  /** Runs until the client disconnects, half-closes the stream or is dropped. Always throws, as in etcd. */
   async run(): Promise<void> {
     const onAbort = (): void => this.finish(new StatusError(Code.Canceled, "context canceled"));
     if (this.call.signal.aborted) onAbort();
@@ -59,7 +60,7 @@ export class WatchSession {
       ),
     );
     try {
-      // a client that takes nothing keeps the pump waiting: its end comes with the end of the call
+      // A client that does not read blocks the pump until the call is closed.
       await Promise.race([this.pump().catch(onAbort), this.stopped]);
     } finally {
       this.call.signal.removeEventListener("abort", onAbort);
@@ -85,7 +86,7 @@ export class WatchSession {
     try {
       await this.mayWatch(key, rangeEnd);
     } catch (error) {
-      // in etcd's words: what its client made of the error
+      // Use the message that etcd's client would produce.
       return this.refuse(error instanceof StatusError ? goErrorText(error) : (error as Error).message);
     }
     if (this.end !== undefined) return;
@@ -108,7 +109,7 @@ export class WatchSession {
       ended: () => void this.watchers.delete(id),
       failed: (error) => this.failed(error),
     };
-    // what is told while it joins may end it
+    // A response delivered while the watcher joins may cancel it.
     const joined = { watcher, leave: (): void => undefined };
     this.watchers.set(id, joined);
     joined.leave = this.broadcasts.add(watcher, Buffer.from(key), Buffer.from(rangeEnd), forwardedMetadata(this.call));
@@ -154,7 +155,9 @@ export class WatchSession {
     this.finish(error.message === new EtcdError("NoLeader").message ? new EtcdError("NoLeader") : error);
   }
 
-  /** Queues a response. @returns a promise where the queue is full: it is done when there is room again, or nobody takes any more */
+  /**
+   * Queues a response. @returns if the queue is full, a promise that resolves when it has space or the session closes
+   */
   private post(response: Buffer): Promise<void> | void {
     if (this.end !== undefined) return;
     this.waiting.push(response);

@@ -1,4 +1,4 @@
-/** Things by the time they fall due: a binary heap. */
+/** A priority queue ordered by due time, implemented as a binary heap. */
 export class DueQueue<T> {
   private readonly heap: { readonly dueMs: number; readonly item: T }[] = [];
 

@@ -1,22 +1,22 @@
-/** One lease: its time to live, and the keys that hang on it. Times are milliseconds of the monotonic clock. */
+/** One lease: its TTL and its attached keys. Times are milliseconds on the monotonic clock. */
 import { EtcdError, type EtcdErrorName } from "../../base/proto/errors.ts";
 import { Lease as LeaseRecord } from "../../base/proto/gen/leasepb.ts";
 
 export class Lease {
-  /** keys attached, one char a byte */
+  /** attached keys, as latin1 strings */
   readonly keys = new Set<string>();
-  /** when it expires; infinite on a member that does not lead */
+  /** expiry time; infinite except on the leader */
   expiresAtMs = Number.POSITIVE_INFINITY;
-  /** due time of its entry in the expiry queue, so that it stands there once */
+  /** due time of its entry in the expiry queue, which prevents duplicate entries */
   queuedAtMs = Number.POSITIVE_INFINITY;
-  /** those who wait for its revocation */
+  /** callbacks waiting for its revocation */
   private waiters: ((reason: Error) => void)[] = [];
 
   constructor(
     readonly id: bigint,
     /** as granted, seconds */
     readonly ttlSeconds: number,
-    /** what was left at the last checkpoint, seconds; 0: no checkpoint, the full time counts */
+    /** remaining TTL at the last checkpoint, seconds; 0: no checkpoint, so the full TTL applies */
     public remainingTtlSeconds: number,
   ) {}
 
@@ -29,7 +29,7 @@ export class Lease {
     return LeaseRecord.encode({ ID: this.id, TTL: this.ttlSeconds, remainingTTL: this.remainingTtlSeconds });
   }
 
-  /** Seconds it lives when (re)started now. */
+  /** The TTL in seconds that a refresh starts from. */
   get renewedTtlSeconds(): number {
     return this.remainingTtlSeconds > 0 ? this.remainingTtlSeconds : this.ttlSeconds;
   }
@@ -38,12 +38,14 @@ export class Lease {
     this.expiresAtMs = nowMs + extendMs + this.renewedTtlSeconds * 1000;
   }
 
-  /** Calls once when the lease is revoked, or can no longer be on this member. */
+  /** Calls `waiter` once when the lease is revoked, or when this member can no longer revoke it. */
   onEnd(waiter: (reason: Error) => void): void {
     this.waiters.push(waiter);
   }
 
-  /** @param reason not an error yet: to make one for each of many leases takes longer than followers wait for a leader */
+  /**
+   * @param reason an error name, not an Error: creating one for each of many leases could outlast the election timeout
+   */
   end(reason: EtcdErrorName): void {
     for (const waiter of this.waiters.splice(0)) waiter(new EtcdError(reason));
   }
@@ -53,7 +55,7 @@ export class Lease {
   }
 }
 
-/** Key of a lease's record: its id, 8 bytes big-endian. */
+/** The key of a lease's record: its ID as 8 big-endian bytes. */
 export function leaseKey(id: bigint): Buffer {
   const key = Buffer.allocUnsafe(8);
   key.writeBigInt64BE(id);

@@ -1,6 +1,7 @@
 /**
- * Leases (etcd server/lease/lessor.go): granted and revoked through the log, so equal on all members; timed only on the
- * leader, whose clock alone counts. An expired lease is not dropped here but reported: the server proposes its revocation.
+ * Manages leases (etcd server/lease/lessor.go). Grants and revocations go through the Raft log, so all members have the
+ * same leases, but only the leader's clock tracks expiry. The lessor only reports an expired lease; the server then
+ * proposes its revocation.
  */
 import type { Backend } from "../backend/backend.ts";
 import type { LeaseAttachments, Store } from "../mvcc/api.ts";
@@ -13,14 +14,14 @@ import { DueQueue } from "./due-queue.ts";
 import { Lease, leaseKey } from "./lease.ts";
 import { spreadExpiries } from "./spread-expiries.ts";
 
-/** Seconds; more is refused. */
+/** Seconds; a larger TTL is rejected. */
 export const LEASE_TTL_MAX = 9_000_000_000;
 const EXPIRY_LOOP_MS = 500;
-/** reported in one turn of the loop: 1000 a second */
+/** expired leases reported per loop iteration, which is 1000 per second */
 const EXPIRED_PER_TURN_MAX = 500;
-/** an expired lease that is still there is reported again after this */
+/** an expired lease that has not been revoked is reported again after this delay */
 const EXPIRED_RETRY_MS = 3000;
-/** checkpoints proposed in one request, one request in one turn of the loop */
+/** checkpoints per request; each loop iteration proposes at most one request */
 const CHECKPOINTS_PER_REQUEST_MAX = 1000;
 
 export interface LessorOptions {
@@ -28,14 +29,16 @@ export interface LessorOptions {
   readonly clock: Clock;
   /** ceil(1.5 x election timeout), seconds */
   readonly minTtlSeconds: number;
-  /** Checkpoint the time left of long leases this often; undefined: never (gate LeaseCheckpoint off). */
+  /**
+   * Interval for checkpointing the remaining TTL of long leases; undefined: never (feature gate LeaseCheckpoint off).
+   */
   readonly checkpointIntervalMs?: number;
   /** Whether checkpoints survive a restart: gate LeaseCheckpointPersist or cluster version >= 3.6. Default: yes. */
   readonly persistCheckpoints?: () => boolean;
   readonly meters?: LeaseMeters;
 }
 
-/** What is proposed for a lease: seconds left, 0 to forget an earlier checkpoint. */
+/** A proposed checkpoint: the remaining TTL in seconds, or 0 to clear an earlier checkpoint. */
 export interface Checkpoint {
   readonly id: bigint;
   readonly remainingTtlSeconds: number;
@@ -66,7 +69,7 @@ export class Lessor implements LeaseAttachments {
     this.load();
   }
 
-  /** Reads everything anew, after the backend was replaced. The store then attaches the keys. */
+  /** Reloads the leases after the backend was replaced. The store then attaches the keys. */
   restore(backend: Backend): void {
     this.backend = backend;
     this.load();
@@ -115,9 +118,9 @@ export class Lessor implements LeaseAttachments {
   }
 
   /**
-   * Renews on the leader. One that has run out is being revoked and does not come back: the answer waits for that.
+   * Renews a lease on the leader. An expired lease cannot be renewed: the call waits for its revocation and then fails.
    * @returns the TTL, seconds
-   * @throws EtcdError NotLeader (also when leadership ends while waiting) | LeaseNotFound
+   * @throws EtcdError NotLeader (also if leadership is lost while waiting) | LeaseNotFound
    */
   async renew(id: bigint): Promise<number> {
     if (!this.leading) throw new EtcdError("NotLeader");
@@ -125,7 +128,7 @@ export class Lessor implements LeaseAttachments {
     if (lease === undefined) throw new EtcdError("LeaseNotFound");
     if (this.isExpired(lease)) await this.revocation(lease);
     if (lease.remainingTtlSeconds > 0) {
-      // an entry of the log only where a checkpoint was: two for each interval at most
+      // Propose only if there is a checkpoint to clear, which limits Raft log entries to two per interval.
       await this.checkpointer?.([{ id, remainingTtlSeconds: 0 }]);
       if (!this.leading) throw new EtcdError("NotLeader");
       if (this.leases.get(id) !== lease) throw new EtcdError("LeaseNotFound");
@@ -136,7 +139,7 @@ export class Lessor implements LeaseAttachments {
     return lease.ttlSeconds;
   }
 
-  /** Applies a checkpoint; the next promotion counts from it. A lease that is gone is passed over. */
+  /** Applies a checkpoint, which the next promotion starts from. Unknown leases are ignored. */
   checkpoint(id: bigint, remainingTtlSeconds: number): void {
     const lease = this.leases.get(id);
     if (lease === undefined) return;
@@ -149,13 +152,16 @@ export class Lessor implements LeaseAttachments {
     return this.leases.get(id);
   }
 
-  /** Ids by time left, soonest first, as LeaseLeases lists them. */
+  /** Lease IDs, soonest expiry first, as LeaseLeases lists them. */
   list(): bigint[] {
     const nowMs = this.now();
     return [...this.leases.values()].sort((a, b) => a.leftMs(nowMs) - b.leftMs(nowMs) || 0).map((lease) => lease.id);
   }
 
-  /** The soonest to end first, at most so many; on a member that does not lead `leftMs` is infinite. Keys one char a byte, in order. */
+  /**
+   * Up to `most` leases, soonest expiry first, each with its first `keysMost` keys in order. `leftMs` is infinite
+   * except on the leader.
+   */
   soonest(
     most: number,
     keysMost: number,
@@ -177,20 +183,22 @@ export class Lessor implements LeaseAttachments {
     }));
   }
 
-  /** What TimeToLive says on the leader; undefined when there is no such lease. */
+  /** The result of TimeToLive on the leader; undefined if there is no such lease. */
   timeToLive(id: bigint, withKeys: boolean): LeaseTimes | undefined {
     const lease = this.leases.get(id);
     if (lease === undefined) return undefined;
     const leftMs = lease.leftMs(this.now());
     return {
       grantedTtlSeconds: lease.ttlSeconds,
-      // `|| 0`: not minus zero
+      // `|| 0` avoids negative zero.
       ttlSeconds: Number.isFinite(leftMs) ? Math.trunc(leftMs / 1000) || 0 : lease.ttlSeconds,
       keys: withKeys ? [...lease.keys].sort().map(keyBytes) : [],
     };
   }
 
-  /** From now on this member's clock counts. `extendMs`: the election timeout, as nobody renewed meanwhile. */
+  /**
+   * Starts tracking expiry on this member. `extendMs` is the election timeout, during which clients could not renew.
+   */
   promote(extendMs: number): void {
     this.leading = true;
     this.checkpoints.clear();
@@ -202,7 +210,7 @@ export class Lessor implements LeaseAttachments {
     this.timer ??= this.options.clock.after(EXPIRY_LOOP_MS, () => this.turn());
   }
 
-  /** Leases no longer expire here. */
+  /** Stops tracking expiry on this member. */
   demote(): void {
     if (!this.leading) return;
     this.leading = false;
@@ -225,12 +233,14 @@ export class Lessor implements LeaseAttachments {
     return this.leases.size;
   }
 
-  /** Where expired leases are reported; at most 500 at a time, each again after 3 s while it is still there. */
+  /**
+   * Sets the listener for expired leases. It gets at most 500 at a time, and each again after 3 s until it is revoked.
+   */
   onExpired(listener: (ids: readonly bigint[]) => void): void {
     this.expired = listener;
   }
 
-  /** Where checkpoints are to be proposed; resolves when applied here. */
+  /** Sets the function that proposes checkpoints. It resolves when this member has applied them. */
   onCheckpoint(listener: (checkpoints: readonly Checkpoint[]) => Promise<void>): void {
     this.checkpointer = listener;
   }
@@ -266,7 +276,7 @@ export class Lessor implements LeaseAttachments {
     this.byKey = new Map();
     for (const { value } of this.backend.entries("lease")) {
       const lease = Lease.decode(value);
-      // a record from before a longer election timeout
+      // The record may have been written with a shorter election timeout.
       const ttl = Math.max(lease.ttlSeconds, this.options.minTtlSeconds);
       this.leases.set(lease.id, ttl === lease.ttlSeconds ? lease : new Lease(lease.id, ttl, lease.remainingTtlSeconds));
     }
@@ -277,17 +287,17 @@ export class Lessor implements LeaseAttachments {
   }
 
   private enqueue(lease: Lease): void {
-    // a later expiry is found when the earlier entry falls due
+    // A later expiry is requeued when the earlier entry becomes due.
     if (lease.queuedAtMs > lease.expiresAtMs) this.requeue(lease, lease.expiresAtMs);
   }
 
-  /** Fills the queue anew. */
+  /** Rebuilds the expiry queue. */
   private queueAll(): void {
     this.expiries.clear();
     for (const lease of this.leases.values()) this.requeue(lease, lease.expiresAtMs);
   }
 
-  /** Entries of revoked leases stay until they fall due; when they are most of the queue they go. */
+  /** Entries of revoked leases stay queued until they are due. Rebuilds the queue once they are the majority. */
   private trim(): void {
     if (this.leading && this.expiries.size > 2 * this.leases.size + 1000) this.queueAll();
   }
@@ -313,7 +323,7 @@ export class Lessor implements LeaseAttachments {
     const checkpoints = this.takeCheckpoints();
     if (checkpoints.length === 0 || this.checkpointer === undefined) return;
     this.checkpointer(checkpoints).catch(() => {
-      // not proposed, for want of a leader or of room: the next interval tries again
+      // The proposal failed (no leader, or too many requests): retry in the next interval.
       for (const { id } of checkpoints) {
         const lease = this.leases.get(id);
         if (lease !== undefined && this.leading) this.scheduleCheckpoint(lease);

@@ -1,13 +1,14 @@
 /**
- * After a change of leader many leases have the same time left and would all expire at once, faster than they can be
- * revoked. Those beyond three quarters of the rate in a second are put off (etcd server/lease/lessor.go, Promote).
+ * Spreads out lease expiries after a leader change, when many leases have the same remaining TTL and would expire
+ * faster than they can be revoked. Leases beyond 3/4 of the revocation rate in any second are extended (etcd
+ * server/lease/lessor.go, Promote).
  */
 import type { Lease } from "./lease.ts";
 
 const REVOKED_PER_SECOND = 1000;
 const EXPIRING_PER_SECOND = (3 * REVOKED_PER_SECOND) / 4;
 
-/** Changes the expiry of those too many. All have just been refreshed with `extendMs`. */
+/** Extends the excess leases. All leases must have just been refreshed with `extendMs`. */
 export function spreadExpiries(leases: Lease[], nowMs: number, extendMs: number): void {
   if (leases.length < REVOKED_PER_SECOND) return;
   leases.sort((a, b) => a.expiresAtMs - b.expiresAtMs);

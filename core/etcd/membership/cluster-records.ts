@@ -1,6 +1,6 @@
 /**
- * Membership as it stands in the backend: buckets `members`, `members_removed`, `cluster`, and what the bucket `meta`
- * says of configuration and schema (etcd server/storage/schema). JSON is Go's.
+ * Membership as stored in the backend: the buckets `members`, `members_removed` and `cluster`, and the ConfState and
+ * storage version in `meta` (etcd server/storage/schema). JSON is encoded as Go does.
  */
 import type { Backend, BucketName } from "../backend/backend.ts";
 import { RecordError } from "../backend/number-record.ts";
@@ -15,7 +15,7 @@ export interface DowngradeInfo {
   readonly targetVersion: string;
 }
 
-/** Where a commit hook puts; a Backend's own `put` fits too. */
+/** The put function of a commit hook; a Backend's own `put` also fits. */
 export type Put = (bucket: BucketName, key: Buffer, value: Buffer) => void;
 
 const removedMark = Buffer.from("removed");
@@ -36,7 +36,7 @@ function idIn(bucket: BucketName, key: Buffer): bigint {
   try {
     return parseId(key.toString());
   } catch (error) {
-    throw new RecordError(bucket, key, "no member ID", { cause: error });
+    throw new RecordError(bucket, key, "invalid member ID", { cause: error });
   }
 }
 
@@ -44,7 +44,7 @@ export function saveMember(backend: Backend, member: Member): void {
   backend.put("members", idKey(member.id), encodeMember(member));
 }
 
-/** Takes a member out and remembers that it may not come back. */
+/** Deletes a member and records its ID as removed, so that it cannot rejoin. */
 export function saveRemoval(backend: Backend, id: bigint): void {
   backend.delete("members", idKey(id));
   backend.put("members_removed", idKey(id), removedMark);
@@ -116,7 +116,7 @@ export function readStorageVersion(backend: Backend): string | undefined {
   return backend.get("meta", storageVersionKey)?.toString();
 }
 
-/** @param version undefined takes it out: the schema of 3.5 */
+/** @param version undefined deletes the record, as in the 3.5 schema */
 export function saveStorageVersion(backend: Backend, version: string | undefined): void {
   if (version === undefined) backend.delete("meta", storageVersionKey);
   else backend.put("meta", storageVersionKey, Buffer.from(version));
@@ -129,10 +129,10 @@ function idKey(id: bigint): Buffer {
 function ids(value: GoJson | undefined): bigint[] {
   if (value === undefined || value === null) return [];
   if (!Array.isArray(value))
-    throw new MembershipError("membership.bad_store", "bucket meta, key confState: a list of ids is no array");
+    throw new MembershipError("membership.bad_store", "bucket meta, key confState: the ID list is not an array");
   return (value as readonly GoJson[]).map((id) => {
     if (typeof id !== "bigint")
-      throw new MembershipError("membership.bad_store", "bucket meta, key confState: an id is no integer");
+      throw new MembershipError("membership.bad_store", "bucket meta, key confState: an ID is not an integer");
     return id;
   });
 }

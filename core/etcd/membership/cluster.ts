@@ -1,7 +1,7 @@
 /**
- * The members of the cluster as of the applied log (etcd server/etcdserver/api/membership/cluster.go), kept in the
- * backend. Everything that changes it comes through the log, so it is equal on all members; entries that the backend has
- * already (`shouldApplyV3` false) change nothing but are answered alike.
+ * Cluster membership as of the applied index, stored in the backend (etcd server/etcdserver/api/membership/cluster.go).
+ * All changes come from the Raft log, so it is the same on all members. Entries that the backend already contains
+ * (`shouldApplyV3` false) are not written again but get the same response.
  */
 import type { Backend } from "../backend/backend.ts";
 import { V2TreeMeters } from "../../base/platform/meters.ts";
@@ -26,11 +26,11 @@ export interface ClusterOptions {
   readonly localId: bigint;
   /** default 1 */
   readonly maxLearners?: number;
-  /** what etcd's member would read and write of its v2 tree for the same log */
+  /** counts the v2 store reads and writes that etcd would perform for the same Raft log */
   readonly meters?: V2TreeMeters;
 }
 
-/** What a conf change did, for transport and log. */
+/** The effect of a conf change, for the peer transport and the member's log. */
 export type MemberChange =
   | { readonly kind: "added" | "updated" | "promoted"; readonly member: Member }
   | { readonly kind: "removed"; readonly id: bigint };
@@ -48,7 +48,7 @@ export class Cluster {
   private readonly memberListeners = new Set<(change: MemberChange) => void>();
   private readonly versionListeners = new Set<(version: string, before: string | undefined) => void>();
 
-  /** Starts with what the backend says; empty for a new one. */
+  /** Loads the membership from the backend; it is empty for a new backend. */
   constructor(options: ClusterOptions, backend: Backend) {
     this.clusterId = options.clusterId;
     this.localId = options.localId;
@@ -58,7 +58,7 @@ export class Cluster {
     this.restore(backend);
   }
 
-  /** Reads everything anew, after the backend was replaced; listeners hear what changed. */
+  /** Reloads the membership after the backend was replaced, and notifies listeners of the differences. */
   restore(backend: Backend): void {
     this.backend = backend;
     const { members, removed } = readMembers(backend);
@@ -77,7 +77,7 @@ export class Cluster {
       this.tellVersion(this.clusterVersion, versionBefore);
   }
 
-  /** Takes over what a `.snap` of 3.4 or 3.5 says, where the backend is older than that: they keep membership there. */
+  /** Adopts the membership in a `.snap` file that is newer than the backend. etcd 3.4 and 3.5 keep membership there. */
   recoverFromV2(state: ClusterState): void {
     for (const member of state.members.values()) saveMember(this.backend, member);
     for (const id of state.removed) saveRemoval(this.backend, id);
@@ -88,7 +88,7 @@ export class Cluster {
     this.restore(this.backend);
   }
 
-  /** By id, ascending. */
+  /** Sorted by ID. */
   members(): Member[] {
     return [...this.byId.values()].sort((a, b) => (a.id < b.id ? -1 : 1));
   }
@@ -140,9 +140,9 @@ export class Cluster {
     return this.downgrade;
   }
 
-  /** What `.snap` and raft snapshots carry. */
+  /** The data of `.snap` files and Raft snapshots. */
   snapshotData(): Buffer {
-    // etcd builds the tree anew and looks first that it is empty
+    // etcd rebuilds the v2 tree, after checking that it is empty.
     this.meters.read("getRecursive");
     this.meters.write("create", this.byId.size + this.removedIds.size);
     const started = [...this.byId.values()].filter(({ clientUrls }) => clientUrls.length > 0).length;
@@ -150,7 +150,9 @@ export class Cluster {
     return encodeV2Snapshot({ members: this.byId, removed: this.removedIds, version: this.clusterVersion });
   }
 
-  /** Adding a voter leaves a quorum of started members; from one to two is always allowed. */
+  /**
+   * Whether the started members still form a quorum after adding a voter. Growing from one to two is always allowed.
+   */
   canAddVoter(): boolean {
     const voters = this.votingMembers();
     const started = voters.filter(isStarted).length;
@@ -170,7 +172,7 @@ export class Cluster {
   }
 
   /**
-   * Whether a conf change still fits, as it is about to be applied.
+   * Checks that a conf change is still valid, just before it is applied.
    * @throws EtcdError, MembershipError as `validateChange`
    */
   validate(change: ConfChange): void {
@@ -178,8 +180,8 @@ export class Cluster {
   }
 
   /**
-   * Applies a conf change that was validated.
-   * @returns undefined where it changes nothing here: already in the backend, or the member is gone
+   * Applies a validated conf change.
+   * @returns undefined if nothing changed: the backend already contains it, or the member no longer exists
    */
   apply(change: ConfChange, shouldApplyV3: boolean): MemberChange | undefined {
     this.count(change);
@@ -190,8 +192,9 @@ export class Cluster {
   }
 
   /**
-   * A conf change met again in the log that the backend should have: 3.5 could lose a promotion there (etcd issue 19557), so it is made up
-   * for. @returns what became of a promotion; undefined: the change is none
+   * Reapplies a learner promotion from a replayed conf change that the backend should already contain. etcd 3.5 could
+   * lose such a promotion (etcd issue 19557).
+   * @returns the outcome; undefined if the change is not a promotion
    */
   catchUpPromotion(change: ConfChange): "forced" | "known" | "absent" | undefined {
     if (change.type !== ConfChangeType.ConfChangeAddNode || !readContext(change).isPromote) return undefined;
@@ -202,7 +205,7 @@ export class Cluster {
     return "forced";
   }
 
-  /** What a member published of itself. @throws MembershipError a member that never was */
+  /** Stores the attributes that a member published. @throws MembershipError if the member never existed */
   setAttributes(id: bigint, attributes: Attributes, shouldApplyV3: boolean): void {
     const member = this.byId.get(id);
     if (member === undefined) {
@@ -226,7 +229,9 @@ export class Cluster {
     if (shouldApplyV3) saveDowngradeInfo(this.backend, info);
   }
 
-  /** Members added, removed, moved and promoted; the transport follows it. @returns stops listening */
+  /**
+   * Listens for members being added, removed, updated or promoted, as the peer transport does. @returns unsubscribes
+   */
   onMemberChange(listener: (change: MemberChange) => void): () => void {
     this.memberListeners.add(listener);
     return () => this.memberListeners.delete(listener);
@@ -252,7 +257,7 @@ export class Cluster {
           meters.write("create");
           return;
         }
-        // members, and those removed
+        // One read for members and one for removed members.
         meters.read("getRecursive", 2);
         if (this.byId.has(change.nodeId)) meters.write("update");
     }

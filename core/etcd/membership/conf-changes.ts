@@ -1,19 +1,22 @@
-/** Which changes of the membership fit it as it is (server/etcdserver/api/membership/cluster.go, ValidateConfigurationChange). */
+/**
+ * Validates conf changes against the current membership (server/etcdserver/api/membership/cluster.go,
+ * ValidateConfigurationChange).
+ */
 import { EtcdError } from "../../base/proto/errors.ts";
 import { type ConfChange, ConfChangeType } from "../../base/proto/gen/raftpb.ts";
 import { type ConfChangeContext, decodeContext, decodeMember, formatId, type Member } from "./member.ts";
 import { MembershipError } from "./membership-error.ts";
 
-/** Who belongs to the cluster, and who did. */
+/** The current and the removed members of the cluster. */
 export interface Roster {
   readonly members: ReadonlyMap<bigint, Member>;
   readonly removed: ReadonlySet<bigint>;
 }
 
 /**
- * Whether a change still fits, as it is about to be applied.
+ * Checks that a change is still valid, just before it is applied.
  * @throws EtcdError MemberNotFound | MemberExists | PeerUrlExists | MemberNotLearner | TooManyLearners
- * @throws MembershipError its context cannot be read
+ * @throws MembershipError if its context cannot be decoded
  */
 export function validateChange({ members, removed }: Roster, change: ConfChange, maxLearners: number): void {
   const id = change.nodeId;

@@ -1,7 +1,7 @@
 /**
- * JSON as Go's encoding/json writes it, with exact integers: member ids are full uint64 numbers, which `JSON.parse`
- * would round. Integers are bigint, other numbers number. Objects keep the order of their properties; Go sorts the keys
- * of its maps, so who writes a map sorts first.
+ * JSON as Go's encoding/json writes it, with exact integers: member IDs are full uint64 values, which `JSON.parse`
+ * would round. Integers are parsed as bigint and other numbers as number. Objects keep their property order; Go sorts
+ * map keys, so the caller must sort a map before encoding it.
  */
 
 export type GoJson = null | boolean | string | number | bigint | readonly GoJson[] | GoJsonObject;
@@ -45,7 +45,7 @@ export function isGoJsonObject(value: GoJson | undefined): value is GoJsonObject
   return typeof value === "object" && value !== null && !isArray(value);
 }
 
-/** A property as Go finds it: the exact name, else one that differs in case. */
+/** Looks up a property as Go does: by exact name, then case-insensitively. */
 export function goJsonProperty(object: GoJsonObject, name: string): GoJson | undefined {
   if (Object.hasOwn(object, name)) return object[name];
   const folded = name.toLowerCase();
@@ -68,12 +68,12 @@ const escaped: Readonly<Record<string, string>> = {
 };
 
 function quote(text: string): string {
-  // what Go escapes besides JSON's own: HTML's three, and two line ends that JavaScript once could not stand
+  // Besides what JSON requires, Go escapes <, > and &, and the line separators U+2028 and U+2029.
   const body = wellFormed(text).replace(/["\\\u0000-\u001f<>&\u2028\u2029]/g, (char) => escaped[char] ?? unicode(char));
   return `"${body}"`;
 }
 
-/** Half surrogate pairs become U+FFFD, as Go makes of what is no UTF-8. */
+/** Replaces lone surrogates with U+FFFD, as Go does with invalid UTF-8. */
 function wellFormed(text: string): string {
   return Buffer.from(text).toString();
 }
@@ -82,7 +82,7 @@ function unicode(char: string): string {
   return `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`;
 }
 
-/** Go goes to 10,000, which our stack may not; nothing that etcd writes is deeper than ten. */
+/** Go allows 10,000, which could overflow the stack here. etcd never writes more than ten levels. */
 const DEPTH_MAX = 500;
 
 class Parser {
@@ -127,8 +127,8 @@ class Parser {
       if (!this.take(":")) this.fail("a colon is missing");
       entries.push([key, this.value(depth + 1)]);
     } while (this.take(","));
-    if (!this.take("}")) this.fail("an object does not end");
-    // not by assignment: a property may be called __proto__
+    if (!this.take("}")) this.fail("unterminated object");
+    // Avoid assignment: a property may be named __proto__.
     return Object.fromEntries(entries);
   }
 
@@ -138,7 +138,7 @@ class Parser {
     if (this.take("]")) return items;
     do items.push(this.value(depth + 1));
     while (this.take(","));
-    if (!this.take("]")) this.fail("an array does not end");
+    if (!this.take("]")) this.fail("unterminated array");
     return items;
   }
 

@@ -1,4 +1,7 @@
-/** How etcd names members and clusters: the first 8 bytes of SHA-1 (server/etcdserver/api/membership/member.go, cluster.go). */
+/**
+ * Computes member and cluster IDs as etcd does: the first 8 bytes of a SHA-1 hash
+ * (server/etcdserver/api/membership/member.go, cluster.go).
+ */
 import { createHash } from "node:crypto";
 
 /**

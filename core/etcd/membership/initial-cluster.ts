@@ -1,6 +1,6 @@
 /**
- * `--initial-cluster`: `name=url,name=url,other=url` (etcd client/pkg/types/urlsmap.go, urls.go), and the members it
- * stands for.
+ * Parses `--initial-cluster` (`name=url,name=url,other=url`) and derives the initial members from it (etcd
+ * client/pkg/types/urlsmap.go, urls.go).
  */
 import { computeMemberId } from "./ids.ts";
 import type { Member } from "./member.ts";
@@ -23,13 +23,13 @@ export function parseInitialCluster(text: string): Map<string, string[]> {
   return byName;
 }
 
-/** Checks URLs as etcd does wherever it is given some. @returns them trimmed and sorted. @throws InitialClusterError */
+/** Validates a URL list as etcd does. @returns the URLs, trimmed and sorted. @throws InitialClusterError */
 export function parseUrls(urls: readonly string[]): string[] {
   if (urls.length === 0) throw new InitialClusterError("no valid URLs given");
   return urls.map(checkUrl).sort();
 }
 
-/** Members of a new cluster, by id. @throws InitialClusterError two of them have one id */
+/** The members of a new cluster, sorted by ID. @throws InitialClusterError if two have the same ID */
 export function bootstrapMembers(initialCluster: ReadonlyMap<string, readonly string[]>, token: string): Member[] {
   const members = new Map<bigint, Member>();
   for (const [name, peerUrls] of initialCluster) {
@@ -40,7 +40,11 @@ export function bootstrapMembers(initialCluster: ReadonlyMap<string, readonly st
   return [...members.values()].sort((a, b) => (a.id < b.id ? -1 : 1));
 }
 
-/** One URL as `types.NewURLs` takes it. @returns it trimmed, its scheme in lower case. @throws InitialClusterError */
+/**
+ * Validates one URL as `types.NewURLs` does.
+ * @returns the URL, trimmed and with a lowercase scheme
+ * @throws InitialClusterError
+ */
 export function checkUrl(text: string): string {
   const url = text.trim();
   const match = /^([a-z][a-z0-9+.-]*):\/\/([^/?#]*)([^?#]*)(.*)$/i.exec(url);
@@ -57,7 +61,7 @@ export function checkUrl(text: string): string {
   return `${scheme}://${host}${path}${rest}`;
 }
 
-/** `--initial-cluster` again, sorted by name. */
+/** Formats a value for `--initial-cluster`, sorted by name. */
 export function printInitialCluster(cluster: ReadonlyMap<string, readonly string[]>): string {
   return [...cluster]
     .flatMap(([name, urls]) => urls.map((url) => `${name}=${url}`))

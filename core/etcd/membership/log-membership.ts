@@ -1,6 +1,6 @@
 /**
- * Who belongs to the cluster by the word of the log alone: its snapshot, and the changes behind it. Raft goes by that and not by the
- * database, which may be another cluster's: etcdctl 3.4 restores a snapshot and leaves the old members in it.
+ * Derives membership from the Raft log alone: its snapshot and the conf changes after it. Raft uses this instead of the
+ * database, which may describe another cluster: etcdctl 3.4 leaves the old members in it when it restores a snapshot.
  */
 import { EtcdError } from "../../base/proto/errors.ts";
 import {
@@ -16,9 +16,9 @@ import type { Member } from "./member.ts";
 import { decodeV2Snapshot } from "./v2-snapshot.ts";
 
 /**
- * @param entries behind the snapshot
- * @param index up to which they count
- * @throws MembershipError what cannot be read
+ * @param entries the entries after the snapshot
+ * @param index the last index to include
+ * @throws MembershipError if the snapshot or a change cannot be decoded
  */
 export function logMembership(
   snapshot: Snapshot | undefined,
@@ -34,7 +34,7 @@ export function logMembership(
     try {
       validateChange({ members, removed }, change, maxLearners);
     } catch (error) {
-      // refused when it was applied, too
+      // The change was also rejected when it was applied.
       if (error instanceof EtcdError) continue;
       throw error;
     }
@@ -61,7 +61,7 @@ export function logMembership(
   return ConfState.create({ voters: ids(false), learners: ids(true) });
 }
 
-/** Voters and learners as raft has them in the snapshot, with what its tree says of each. */
+/** The voters and learners in the snapshot's ConfState, with their attributes from its v2 store. */
 function rosterOf(snapshot: Snapshot | undefined): {
   readonly members: Map<bigint, Member>;
   readonly removed: Set<bigint>;

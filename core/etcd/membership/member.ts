@@ -27,13 +27,13 @@ export interface Member extends RaftAttributes, Attributes {
   readonly id: bigint;
 }
 
-/** What a conf change carries. */
+/** The context of a conf change. */
 export interface ConfChangeContext {
   readonly member: Member;
   readonly isPromote: boolean;
 }
 
-/** An id as etcd prints it: hex without padding. */
+/** Formats an ID as etcd prints it: hex without padding. */
 export function formatId(id: bigint): string {
   return id.toString(16);
 }
@@ -46,11 +46,11 @@ export function formatMember({ id, peerUrls, isLearner, name, clientUrls }: Memb
 
 /** @throws SyntaxError */
 export function parseId(text: string): bigint {
-  if (!/^[0-9a-fA-F]{1,16}$/.test(text)) throw new SyntaxError(`membership: no member ID: ${JSON.stringify(text)}`);
+  if (!/^[0-9a-fA-F]{1,16}$/.test(text)) throw new SyntaxError(`membership: invalid member ID: ${JSON.stringify(text)}`);
   return BigInt(`0x${text}`);
 }
 
-/** Started once: only then it has a name. */
+/** Whether the member has ever started. It has no name until then. */
 export function isStarted(member: Member): boolean {
   return member.name !== "";
 }
@@ -64,7 +64,7 @@ export function decodeMember(json: Buffer | string): Member {
   return readMember(parseObject(json));
 }
 
-/** The context that promotes a learner: nothing but the id. */
+/** The context that promotes a learner; it contains only the ID. */
 export function encodePromotion(id: bigint): Buffer {
   return Buffer.from(stringifyGoJson({ id, peerURLs: null, isPromote: true }));
 }
@@ -110,7 +110,7 @@ function attributes(member: Attributes): GoJsonObject {
 
 function readMember(object: GoJsonObject): Member {
   const id = goJsonProperty(object, "id");
-  if (id !== undefined && typeof id !== "bigint") throw new GoJsonError("a member's id is no integer", 0);
+  if (id !== undefined && typeof id !== "bigint") throw new GoJsonError("the member ID is not an integer", 0);
   return { id: id ?? 0n, ...readRaftAttributes(object), ...readAttributes(object) };
 }
 
@@ -128,9 +128,9 @@ function readAttributes(object: GoJsonObject): Attributes {
 
 function strings(value: GoJson | undefined): string[] {
   if (value === undefined || value === null) return [];
-  if (!Array.isArray(value)) throw new GoJsonError("a list of URLs is no array", 0);
+  if (!Array.isArray(value)) throw new GoJsonError("the URL list is not an array", 0);
   return (value as readonly GoJson[]).map((item) => {
-    if (typeof item !== "string") throw new GoJsonError("a URL is no string", 0);
+    if (typeof item !== "string") throw new GoJsonError("a URL is not a string", 0);
     return item;
   });
 }

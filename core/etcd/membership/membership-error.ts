@@ -1,4 +1,4 @@
-/** What cannot be: the log and the membership contradict each other, or a file says what it may not say. Ends the member. */
+/** A fatal error: the Raft log contradicts the membership, or stored membership data is invalid. The member exits. */
 export class MembershipError extends Error {
   override readonly name = "MembershipError";
   constructor(

@@ -1,6 +1,6 @@
 /**
- * The two v2 requests that 3.4 and 3.5 put bare into the log: a member's attributes and the cluster version (etcd 3.5
- * server/etcdserver/apply_v2.go).
+ * The two v2 requests that etcd 3.4 and 3.5 write unwrapped to the Raft log: member attributes and the cluster version
+ * (etcd 3.5 server/etcdserver/apply_v2.go).
  */
 import { Request } from "../../base/proto/gen/v2pb.ts";
 import type { Cluster } from "./cluster.ts";
@@ -22,7 +22,7 @@ export function versionRequest(requestId: bigint, version: string): Request {
   return Request.create({ ID: requestId, method: "PUT", path: "/0/version", val: version });
 }
 
-/** What one of the two asks for; undefined: it is another v2 request, which 3.6 does not know either. */
+/** Decodes one of the two requests; undefined for any other v2 request, which 3.6 does not support either. */
 export function readV2Request(
   request: Request,
 ): { readonly memberId: bigint; readonly attributes: Attributes } | { readonly version: string } | undefined {

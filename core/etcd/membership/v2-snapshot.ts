@@ -1,7 +1,7 @@
 /**
- * The v2 store's JSON in `.snap` and in raft snapshots: membership and cluster version as 3.4 and 3.5 keep them (etcd
- * server/etcdserver/api/membership/storev2.go, api/v2store). Key-value data is never in it. Event history and statistics
- * are left out: readers unmarshal over a fresh store.
+ * The v2 store JSON in `.snap` files and Raft snapshots: membership and cluster version as etcd 3.4 and 3.5 store them
+ * (etcd server/etcdserver/api/membership/storev2.go, api/v2store). It never contains key-value data. Event history and
+ * statistics are omitted, because readers unmarshal into a fresh store.
  */
 import {
   GoJsonError,
@@ -34,7 +34,7 @@ export interface DecodedV2Snapshot extends ClusterState {
   readonly hasCustomContent: boolean;
 }
 
-/** What stands for "never expires". */
+/** Go's zero time, which means "never expires". */
 const NEVER = "0001-01-01T00:00:00Z";
 
 /** A node being built; indexes count the writes as the v2 store would. */
@@ -86,7 +86,7 @@ export function encodeV2Snapshot(state: ClusterState): Buffer {
   return Buffer.from(stringifyGoJson({ Root: nodeJson(tree.root), CurrentIndex: tree.index, CurrentVersion: 2 }));
 }
 
-/** @throws MembershipError the JSON is not a v2 store, or its membership is damaged */
+/** @throws MembershipError if the JSON is not a v2 store, or its membership is corrupt */
 export function decodeV2Snapshot(data: Buffer): DecodedV2Snapshot {
   try {
     return decode(data);
@@ -135,7 +135,7 @@ function hasCustomContent(root: GoJson | undefined): boolean {
   });
 }
 
-/** Children by name of the node at the path; none where the path does not exist. */
+/** The children of the node at the path, with their names; empty if the path does not exist. */
 function children(node: GoJson | undefined, ...path: string[]): [string, GoJson][] {
   if (!isGoJsonObject(node)) return [];
   const nodes = node.Children;
@@ -164,8 +164,8 @@ function nodeJson(node: Node): GoJsonObject {
 }
 
 function childrenJson(nodes: ReadonlyMap<string, Node>): GoJsonObject {
-  // Go sorts the keys of its maps. JavaScript moves integer-like names to the front, in numeric order: a member id in
-  // hex can look like one, and the order of such is of no consequence to any reader.
+  // Go sorts map keys. JavaScript moves integer-like keys to the front in numeric order. A hex member ID can look like
+  // an integer, but no reader depends on the order.
   const sorted = [...nodes].sort(([a], [b]) => (a < b ? -1 : 1));
   return Object.fromEntries(sorted.map(([name, node]) => [name, nodeJson(node)]));
 }

@@ -1,8 +1,9 @@
 /**
- * The multi-version store as the rest of a member sees it (etcd server/storage/mvcc). Implemented in this folder over a
- * Backend. Not re-entrant: one write transaction at a time, and all of it is synchronous, because applying an entry must be one step.
- * What takes long goes on in later turns of the event loop, unseen by readers: compaction, hashing, large ranges and large deletions.
- * Range ends as on the wire: empty = the one key, "\0" = everything from the key on, else exclusive.
+ * The interface of the MVCC store (etcd server/storage/mvcc), implemented in this directory on top of a Backend. It is
+ * not reentrant: there is one write transaction at a time, and it is synchronous, because applying an entry must be
+ * atomic. Long operations (compaction, hashing, large ranges and large deletions) continue in later event loop turns,
+ * invisibly to readers.
+ * Range ends are as on the wire: empty = a single key, "\0" = all keys from the key on, otherwise exclusive.
  */
 import type { Backend } from "../backend/backend.ts";
 import type { Event, KeyValue } from "../../base/proto/gen/mvccpb.ts";
@@ -10,12 +11,12 @@ import type { Event, KeyValue } from "../../base/proto/gen/mvccpb.ts";
 export interface RangeOptions {
   /** 0 = no limit */
   readonly limit: number;
-  /** 0 or less = now */
+  /** 0 or less = the current revision */
   readonly revision: number;
   readonly countOnly: boolean;
-  /** values may be left out: what the index knows is then not read from the database */
+  /** values may be omitted, which avoids database reads where the index has all other fields */
   readonly keysOnly?: boolean;
-  /** the caller heeds `whenRead` */
+  /** the caller supports `whenRead` */
   readonly mayWait?: boolean;
 }
 
@@ -25,23 +26,23 @@ export interface RangeResult {
   readonly count: number;
   /** the store's revision at the time of reading */
   readonly revision: number;
-  /** Of a large one: `kvs` is filled later, before the request is answered, and not to be looked into until then. */
+  /** Set for a large range: `kvs` is filled later, before the response is sent, and must not be read until then. */
   readonly whenRead?: (use: () => void) => void;
 }
 
 export interface ReadView {
   /** revision of the last finished write; 1 for an empty store */
   revision(): number;
-  /** -1 while nothing was compacted */
+  /** -1 until the first compaction */
   compactRevision(): number;
   /**
-   * The pairs are shared with other readers: nobody may change them or their bytes. The array is the caller's.
+   * The key-value pairs are shared with other readers and must not be modified. The caller owns the array.
    * @throws EtcdError Compacted | FutureRevision
    */
   range(key: Buffer, rangeEnd: Buffer, options: RangeOptions): RangeResult;
 }
 
-/** Keys whose bytes are made when they are asked for: to make a million at once takes a second. */
+/** A list that creates key buffers on demand, because creating a million at once takes a second. */
 export interface KeyList {
   readonly length: number;
   at(place: number): Buffer;
@@ -56,9 +57,12 @@ export interface WriteTransaction extends ReadView {
    */
   put(key: Buffer, value: Buffer, lease: bigint): number;
   deleteRange(key: Buffer, rangeEnd: Buffer): { readonly deleted: number; readonly revision: number };
-  /** @param keys that exist, each once */
+  /** @param keys existing keys, without duplicates */
   deleteKeys(keys: KeyList): void;
-  /** Makes it visible, tells the watchers. Must be called, once; without changes the revision does not move. */
+  /**
+   * Makes the changes visible and notifies watchers. Must be called exactly once. Without changes, the revision stays
+   * the same.
+   */
   end(): void;
 }
 
@@ -75,22 +79,22 @@ export interface WatchRequestOptions {
   readonly startRevision: number;
   readonly noPut: boolean;
   readonly noDelete: boolean;
-  /** asked for progress notices: told to the lab, the store itself sends none */
+  /** whether progress notifications were requested; only reported to the lab, since the store itself sends none */
   readonly progressNotify?: boolean;
 }
 
-/** Who has a watch stream, for whoever wants to show it. */
+/** The client of a watch stream, for display. */
 export interface WatchClient {
-  /** address that the call came from; "" for the member's own */
+  /** the caller's address; "" for the member's own streams */
   readonly address: string;
-  /** what the client calls itself */
+  /** the name that the client reports for itself */
   readonly program: string;
 }
 
-/** One watcher as it stands. */
+/** The current state of one watcher. */
 export interface WatcherState {
   readonly client: WatchClient;
-  /** numbers the streams in the store's life */
+  /** the stream's sequence number within this store */
   readonly stream: number;
   readonly id: number;
   readonly key: Buffer;
@@ -101,21 +105,21 @@ export interface WatcherState {
   readonly synced: boolean;
   readonly eventsSent: number;
   readonly progressNotify: boolean;
-  /** wall ms */
+  /** creation time, wall clock ms */
   readonly since: number;
 }
 
-/** What a watch stream yields: whole revisions for one watcher, or its end. */
+/** An item of a watch stream: complete revisions for one watcher, or a notice that its revision was compacted. */
 export interface WatchNotice {
   readonly watchId: number;
   readonly events: readonly Event[];
-  /** the store's revision when it was made */
+  /** the store's revision when the notice was created */
   readonly revision: number;
   /** > 0: the start revision was compacted; the watcher is gone */
   readonly compactRevision: number;
 }
 
-/** One client's watchers. Buffers are bounded: a slow reader falls back to reading from the backend, and loses nothing. */
+/** One client's watchers. Buffers are bounded: a slow reader catches up from the backend and loses no events. */
 export interface WatchStream {
   /**
    * @param id 0 = choose the next free id, from 0 up
@@ -126,16 +130,19 @@ export interface WatchStream {
   cancel(id: number): boolean;
   /** Next notice; undefined when the stream is closed. Only one reader at a time. */
   next(): Promise<WatchNotice | undefined>;
-  /** The next notice if one is there already: who takes all of them so needs no promise for each. */
+  /** The next notice if one is queued, so that a reader can drain the queue without a promise per notice. */
   take(): WatchNotice | undefined;
-  /** The store's revision if all watchers are synced, past their start and nothing is queued, undefined otherwise (progress request). */
+  /**
+   * For a progress request: the store's revision if all watchers are synced and have reached their start revision, and
+   * nothing is queued; otherwise undefined.
+   */
   progressAll(): number | undefined;
   /** The same for one watcher (periodic progress notice). */
   progress(id: number): number | undefined;
   close(): void;
 }
 
-/** What the store needs of leases: which keys hang on which lease. */
+/** The part of the lessor that the store uses: which keys are attached to which lease. */
 export interface LeaseAttachments {
   /** @throws EtcdError LeaseNotFound */
   attach(lease: bigint, key: Buffer): void;
@@ -146,7 +153,7 @@ export interface LeaseAttachments {
 export interface Store extends ReadView {
   write(): WriteTransaction;
   /**
-   * Marks `revision` compacted at once, deletes behind it in batches.
+   * Marks `revision` as compacted immediately, then deletes the superseded records in batches.
    * @returns resolves when the deletion is finished and recorded
    * @throws EtcdError Compacted | FutureRevision
    */
@@ -155,12 +162,12 @@ export interface Store extends ReadView {
   hashKv(revision: number): Promise<KvHash>;
   watchStream(client?: WatchClient): WatchStream;
   watcherCount(): number;
-  /** Those that are behind first, at most so many. */
+  /** Up to `most` watchers, unsynced ones first. */
   watchers(most: number): WatcherState[];
   keyCount(): number;
-  /** Called in the same turn for each finished write transaction that changed something. */
+  /** The listener is called synchronously for each finished write transaction that changed something. */
   onChange(listener: (revision: number, events: readonly Event[]) => void): () => void;
-  /** Reads everything anew, after the backend was replaced by a received snapshot. */
+  /** Reloads the store after the backend was replaced by a received snapshot. */
   restore(backend: Backend): Promise<void>;
   close(): void;
 }

@@ -1,7 +1,7 @@
 /**
- * Deletes compacted records from the backend, behind the readers (etcd server/storage/mvcc/kvstore_compaction.go): in
- * batches with a pause between, one compaction after the other, marked as scheduled before and as finished after, so
- * that one cut short by a crash is resumed. Which records go is known from the index: nothing is scanned.
+ * Deletes compacted records from the backend in the background (etcd server/storage/mvcc/kvstore_compaction.go).
+ * Compactions run one at a time, in batches with a pause in between. Each is marked as scheduled and then as finished,
+ * so that it can be resumed after a crash. The index supplies the records to delete, so no scan is needed.
  */
 import type { Backend } from "../backend/backend.ts";
 import type { Clock } from "../../base/platform/clock.ts";
@@ -18,8 +18,8 @@ export class CompactionStoppedError extends Error {
 }
 
 /**
- * Revisions to delete, oldest first. Whoever reads the file between two batches, after a crash or as a snapshot, counts a key's versions
- * anew behind each tombstone: none may outlast the puts that follow it.
+ * Revisions to delete, oldest first. A reader of the file between two batches, after a crash or from a snapshot,
+ * restarts a key's version count after each tombstone, so a tombstone must be deleted before the puts that follow it.
  */
 export class DroppedRevisions {
   private readonly packed: number[] = [];
@@ -60,7 +60,7 @@ export interface CompactorOptions {
   readonly batchLimit: number;
   readonly pauseMs: number;
   readonly meters: StoreMeters;
-  /** after everything up to `revision` is deleted and marked so */
+  /** called after all compacted records are deleted and `revision` is marked as finished */
   readonly finished: (revision: number, tookMs: number) => void;
 }
 
@@ -70,11 +70,11 @@ export class Compactor {
 
   constructor(private readonly options: CompactorOptions) {}
 
-  /** Marks the compaction; the caller has taken the revisions out of the index. `before` holds the deletion back. */
+  /** Schedules a compaction whose revisions the caller has removed from the index. Deletion waits for `before`. */
   schedule(revision: number, dropped: DroppedRevisions, before: Promise<unknown>): Promise<void> {
     this.options.backend.put("meta", scheduledCompactKey, encodeRevision(revision, 0));
     const done = this.last.then(() => this.run(revision, dropped, before));
-    // the next one may start whatever became of this one; who asked for this one hears of it
+    // The next compaction runs even if this one fails; only this one's caller gets the error.
     this.last = done.catch(() => undefined);
     return done;
   }
@@ -112,6 +112,6 @@ export class Compactor {
   }
 
   private checkRunning(): void {
-    if (this.stopped) throw new CompactionStoppedError("mvcc: compaction stopped before its end");
+    if (this.stopped) throw new CompactionStoppedError("mvcc: compaction was interrupted");
   }
 }

@@ -1,6 +1,6 @@
 /**
- * HashKV: a checksum of the key space as of a revision, the same on all members (etcd server/storage/mvcc/hash.go).
- * Reads the backend in batches and lets others run between them.
+ * HashKV: a checksum of the keyspace at a revision, equal on all members (etcd server/storage/mvcc/hash.go). Reads the
+ * backend in batches and yields to the event loop between them.
  */
 import type { Backend } from "../backend/backend.ts";
 import type { Clock } from "../../base/platform/clock.ts";
@@ -11,7 +11,7 @@ export interface HashRange {
   readonly revision: number;
   /** -1: never compacted */
   readonly compactRevision: number;
-  /** records not newer than `compactRevision` that count; undefined: all of them do */
+  /** the records at or before `compactRevision` to include; undefined: all */
   readonly kept: RevisionSet | undefined;
 }
 
@@ -20,7 +20,7 @@ const BYTES_PER_TURN = 4 * 1024 * 1024;
 
 export async function hashRecords(backend: Backend, clock: Clock, range: HashRange): Promise<number> {
   let hash = crc32c(Buffer.from("key"));
-  // etcd takes them, and nothing is as old as that
+  // etcd accepts negative revisions; no record is that old.
   if (range.revision < 0) return hash;
   const end = encodeRevision(range.revision + 1, 0);
   for (let start = encodeRevision(0, 0); ;) {
@@ -41,6 +41,6 @@ function counts(key: Buffer, range: HashRange): boolean {
   const main = mainOf(key);
   if (main > range.compactRevision) return true;
   if (range.kept !== undefined && !range.kept.has(main, subOf(key))) return false;
-  // older versions delete a tombstone exactly at the compaction: it never counts, so that all agree
+  // Older etcd versions delete a tombstone at exactly the compact revision. Skip it, so that all versions agree.
   return main !== range.compactRevision || !isTombstone(key);
 }

@@ -1,12 +1,13 @@
 /**
- * Which of many key ranges contain a key: ranges sorted by their start, as an implicit balanced tree that knows the
- * furthest end of each subtree. Equal ranges share one interval (each Kubernetes apiserver watches the same prefixes).
+ * Finds the key ranges that contain a key. Ranges are sorted by start and form an implicit balanced tree that stores
+ * each subtree's maximum end. Equal ranges share one interval, since all Kubernetes API servers watch the same
+ * prefixes.
  */
 import type { KeyRange } from "./key-range.ts";
 
 interface Interval<T> {
   readonly low: string;
-  /** undefined: no end */
+  /** undefined: unbounded */
   readonly high: string | undefined;
   readonly members: Set<T>;
 }
@@ -14,7 +15,7 @@ interface Interval<T> {
 export class IntervalIndex<T> {
   private readonly byRange = new Map<string, Interval<T>>();
   private sorted: Interval<T>[] = [];
-  /** furthest end in the subtree whose middle stands here */
+  /** the maximum end in the subtree rooted at each index */
   private furthest: (string | undefined)[] = [];
   private stale = false;
 
@@ -63,7 +64,7 @@ export class IntervalIndex<T> {
     this.stale = false;
   }
 
-  /** @returns the furthest end in [from, to), which is not empty */
+  /** @returns the maximum end in [from, to), which must not be empty */
   private measure(from: number, to: number): string | undefined {
     const middle = (from + to) >>> 1;
     let end = this.sorted[middle]!.high;

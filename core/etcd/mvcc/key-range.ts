@@ -1,16 +1,16 @@
 /**
- * Ranges of keys as the wire spells them, turned into strings whose order is the bytes' order (one char a byte).
- * An empty range end means the one key, "\0" everything from the key on, anything else is exclusive.
+ * Converts wire key ranges to latin1 strings, which sort in byte order. An empty range end means a single key, "\0"
+ * means all keys from the key on, and any other end is exclusive.
  */
 
 export interface KeyRange {
   readonly low: string;
-  /** exclusive; undefined: no end */
+  /** exclusive; undefined: unbounded */
   readonly high: string | undefined;
   readonly single: boolean;
 }
 
-/** A key as a string, one char a byte. */
+/** A key as a latin1 string: one character per byte. */
 export function keyString(key: Buffer): string {
   return key.toString("latin1");
 }
@@ -19,7 +19,7 @@ export function keyBytes(key: string): Buffer {
   return Buffer.from(key, "latin1");
 }
 
-/** Whether a range end says "everything from the key on". */
+/** Whether a range end means "all keys from the key on". */
 export function isOpenEnd(rangeEnd: Buffer): boolean {
   return rangeEnd.length === 1 && rangeEnd[0] === 0;
 }

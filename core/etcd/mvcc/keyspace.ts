@@ -1,7 +1,7 @@
 /**
- * Keys, their revisions in memory, and their records in the backend, as one thing to read from and to write to.
- * Knows neither transactions nor watchers. The pairs it returns are shared (cache, watchers, answers): nobody may change
- * them or their bytes.
+ * The keyspace: combines the in-memory key index with the records in the backend for reading and writing. It knows
+ * nothing of transactions or watchers. The key-value pairs that it returns are shared by the cache, watchers and
+ * responses, and must not be modified.
  */
 import type { Backend } from "../backend/backend.ts";
 import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
@@ -14,9 +14,9 @@ import { REVISION_BYTES, writeRevision } from "./revision.ts";
 import { isEnoughForOneTurn, readRecord, UnreadRecords } from "./unread-records.ts";
 import { ValueCache } from "./value-cache.ts";
 
-/** A range as far as it could be read at one go. */
+/** The part of a range that could be read in one event loop turn. */
 interface Found extends Omit<RangeResult, "revision"> {
-  /** of a large one: `kvs` is not whole before these are read */
+  /** set for a large range: `kvs` is incomplete until these records are read */
   readonly unread: UnreadRecords | undefined;
 }
 
@@ -24,7 +24,9 @@ export class Keyspace {
   readonly index = new KeyIndex();
   private readonly table = this.index.table;
   private readonly cache: ValueCache;
-  /** apart: what is written is let go with its batch, and one cached pair would keep its whole slab */
+  /**
+   * Separate slabs: written records are released with their batch, while one cached pair would retain its whole slab.
+   */
   private readonly written = new RecordSlab();
   private readonly cached = new RecordSlab();
 
@@ -69,7 +71,7 @@ export class Keyspace {
     return { kvs, count: cut ? index.count(key, rangeEnd, at) : kvs.length, unread };
   }
 
-  /** The keys of a range that exist now; good until the next compaction. */
+  /** The keys in a range that currently exist; valid until the next compaction. */
   living(key: Buffer, rangeEnd: Buffer): KeyList {
     const { table } = this;
     const entries: Entry[] = [];
@@ -80,7 +82,7 @@ export class Keyspace {
     return { length: entries.length, at: (place) => table.key(entries[place]!) };
   }
 
-  /** Writes a record. @returns it */
+  /** Writes a record. @returns the encoded record */
   put(key: Buffer, value: Buffer, lease: bigint, main: number, sub: number): Buffer {
     const { table } = this;
     const entry = this.index.record(key, main, sub, false);
@@ -94,7 +96,7 @@ export class Keyspace {
     );
   }
 
-  /** Writes a tombstone. @returns its record: the key alone */
+  /** Writes a tombstone. @returns its record, which contains only the key */
   delete(key: Buffer, main: number, sub: number): Buffer {
     this.cache.release(this.index.record(key, main, sub, true));
     return this.write({ key, createRevision: 0, modRevision: 0, version: 0, value: EMPTY, lease: 0n }, main, sub, true);
@@ -118,7 +120,7 @@ export class Keyspace {
     return kv;
   }
 
-  /** Of its newest revision the index knows all but the value. */
+  /** For the newest revision, the index has all fields except the value. */
   private withoutValue(entry: Entry, newest: number): KeyValue {
     const { table } = this;
     const modRevision = table.mainAt(entry, newest);

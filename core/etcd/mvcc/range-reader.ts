@@ -1,4 +1,4 @@
-/** Reads ranges for one request, and keeps what is left to read of large ones for later turns of the event loop. */
+/** Reads the ranges of one request, and defers the remainder of large ranges to later event loop turns. */
 import { EtcdError } from "../../base/proto/errors.ts";
 import type { RangeOptions, RangeResult } from "./api.ts";
 import type { Keyspace } from "./keyspace.ts";
@@ -31,7 +31,7 @@ export class RangeReader {
     return this.left === undefined || this.left.length === 0;
   }
 
-  /** As much as fits into one turn. */
+  /** Reads as much as fits in one turn. */
   readOn(): void {
     if (this.left?.[0]?.next().done === true) this.left.shift();
   }

@@ -1,7 +1,6 @@
 /**
- * Memory for records: slabs filled one after the other. Records live long (in the backend's batch, in the value cache),
- * so they must not pin pooled buffers or whole network chunks, and a buffer of its own for each would cost more than
- * most records are long.
+ * A slab allocator for records. Records are long-lived (in the backend's batch and the value cache), so they must not
+ * pin pooled buffers or whole network chunks. A separate buffer for each would cost more than the size of most records.
  */
 
 const SLAB_BYTES = 64 * 1024;

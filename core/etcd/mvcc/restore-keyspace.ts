@@ -1,4 +1,4 @@
-/** Reads bucket `key` into memory (etcd server/storage/mvcc/kvstore.go, restore). */
+/** Rebuilds the in-memory index from the `key` bucket (etcd server/storage/mvcc/kvstore.go, restore). */
 import type { Backend, BucketName } from "../backend/backend.ts";
 import { RecordError } from "../backend/number-record.ts";
 import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
@@ -14,15 +14,15 @@ export interface RestoredKeyspace {
   readonly revision: number;
   /** -1: never */
   readonly compactRevision: number;
-  /** a compaction that was begun and not finished; 0: none */
+  /** the revision of a compaction that was started but not finished; 0: none */
   readonly unfinishedCompaction: number;
-  /** what that one still has to delete beside what the index gives up */
+  /** records that this compaction must delete in addition to those that the index drops */
   readonly strays: DroppedRevisions;
-  /** key (one char a byte) to the lease of its last live record */
+  /** maps each key (latin1) to the lease of its last live record */
   readonly leases: ReadonlyMap<string, bigint>;
 }
 
-/** @throws RecordError a key of the bucket is no revision; WireError a record is no KeyValue */
+/** @throws RecordError if a bucket key is not a revision; WireError if a record is not a KeyValue */
 export async function restoreKeyspace(backend: Backend, cacheBytes: number): Promise<RestoredKeyspace> {
   const keyspace = new Keyspace(backend, cacheBytes);
   const leases = new Map<string, bigint>();
@@ -39,7 +39,8 @@ export async function restoreKeyspace(backend: Backend, cacheBytes: number): Pro
       throw noRevision("key", bytes.subarray(keyStart, valueStart));
     const dead = isTombstone(bytes, keyStart, valueStart);
     const { key, createRevision, version, lease } = withoutValue(bytes, valueStart, valueEnd);
-    // Earlier releases deleted tombstones last. The put behind such a one need not be the first of its key: it says itself which it is.
+    // In stored databases, an interrupted compaction may have left tombstones to delete last. The put after such a
+    // tombstone need not be version 1 of its key, so its own record must supply the version.
     if (dead && main < unfinishedCompaction && index.count(key, EMPTY, main) === 0) return strays.add(main, sub, dead);
     const entry = index.record(key, main, sub, dead, createRevision, version);
     if (!dead && lease !== 0n) leases.set(keyString(key), lease);
@@ -56,10 +57,10 @@ export function mustBeRevision(bucket: BucketName, key: Buffer, revision: Buffer
 }
 
 function noRevision(bucket: BucketName, key: Buffer, revision = key): RecordError {
-  return new RecordError(bucket, key, `no revision: ${JSON.stringify(revision.toString("hex"))}`);
+  return new RecordError(bucket, key, `invalid revision: ${JSON.stringify(revision.toString("hex"))}`);
 }
 
-/** The generated codec's work, but for the views that it would make of record and value: a start reads millions. */
+/** Decodes like the generated codec, but creates no views of the record and its value: startup reads millions. */
 function withoutValue(bytes: Buffer, start: number, end: number): KeyValue {
   const reader = new Reader(bytes);
   const kv: KeyValue = { key: EMPTY, createRevision: 0, modRevision: 0, version: 0, value: EMPTY, lease: 0n };

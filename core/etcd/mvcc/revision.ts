@@ -1,6 +1,6 @@
 /**
- * A revision as it stands in bucket `key`: 8 bytes main, `_`, 8 bytes sub, big-endian, plus `t` for a tombstone
- * (etcd server/storage/mvcc/revision.go). `main` counts transactions, `sub` the changes within one.
+ * Encodes revisions as keys of the `key` bucket: 8 bytes main, `_`, 8 bytes sub, big-endian, plus `t` for a tombstone
+ * (etcd server/storage/mvcc/revision.go). `main` counts transactions, and `sub` counts the changes within one.
  */
 
 /** 17 bytes; a tombstone's key is one longer. */
@@ -22,14 +22,14 @@ export function writeRevision(target: Buffer, offset: number, main: number, sub:
   return REVISION_BYTES + 1;
 }
 
-/** A record's key in a buffer of its own. */
+/** Encodes a record's key into a new buffer. */
 export function encodeRevision(main: number, sub: number, dead = false): Buffer {
   const buffer = Buffer.allocUnsafe(dead ? REVISION_BYTES + 1 : REVISION_BYTES);
   writeRevision(buffer, 0, main, sub, dead);
   return buffer;
 }
 
-/** These three take a record's key, or more bytes and where it lies in them. */
+/** These three functions take a record's key, or a larger buffer and the key's offsets in it. */
 export function mainOf(key: Buffer, start = 0): number {
   return readUint64(key, start);
 }
@@ -42,7 +42,7 @@ export function isTombstone(key: Buffer, start = 0, end = key.length): boolean {
   return end - start === REVISION_BYTES + 1 && key[end - 1] === TOMBSTONE;
 }
 
-/** Whether it is a revision, and one that this program can count to. */
+/** Whether the key is a well-formed revision whose parts are safe integers. */
 export function isRevision(key: Buffer, start = 0, end = key.length): boolean {
   const sane = (end - start === REVISION_BYTES || isTombstone(key, start, end)) && key[start + 8] === UNDERSCORE;
   return sane && Number.isSafeInteger(mainOf(key, start)) && Number.isSafeInteger(subOf(key, start));
@@ -71,7 +71,7 @@ function readUint32(source: Buffer, offset: number): number {
   );
 }
 
-/** Revisions in one number, for sets and for sorting: exact while sub < 4096 and main < 2^41. */
+/** Packs a revision into one number, for sets and sorting. Exact while sub < 4096 and main < 2^41. */
 const SUBS = 4096;
 const MAINS = 2 ** 41;
 

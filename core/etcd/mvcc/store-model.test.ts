@@ -1,4 +1,4 @@
-/** The store against a naive one that keeps a whole map for every revision. */
+/** Compares the store with a naive model that keeps a full map for every revision. */
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { Lessor } from "../lease/lessor.ts";

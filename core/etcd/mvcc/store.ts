@@ -1,4 +1,4 @@
-/** The multi-version store: joins key space, transactions, watch hub, compaction and hash (etcd server/storage/mvcc). */
+/** The MVCC store: combines the keyspace, transactions, watches, compaction and hashing (etcd server/storage/mvcc). */
 import type { Backend, KeyValuePair } from "../backend/backend.ts";
 import { nextTurn } from "../../base/platform/next-turn.ts";
 import type { Clock } from "../../base/platform/clock.ts";
@@ -38,21 +38,27 @@ export interface StoreOptions {
   readonly compactionPauseMs?: number;
   /** bytes of decoded pairs kept in memory; default 8 MiB */
   readonly valueCacheBytes?: number;
-  /** Hash the key space at each compaction, before anything is deleted: what the check of compaction hashes compares. */
+  /** Hash the keyspace at each compaction, before anything is deleted, for the compaction hash check. */
   readonly hashCompactions?: boolean;
-  /** A transaction that reads much, or ends with a large deletion, is finished in later turns of the event loop: whoever writes waits for `finishing`. */
+  /**
+   * Finish a transaction that reads a large range, or whose last operation is a large deletion, in later event loop
+   * turns. Writers must wait for `finishing`.
+   */
   readonly writesInTurns?: boolean;
   readonly meters?: StoreMeters;
-  /** Told of what does not stop the store: a key whose lease is gone, a resumed compaction that failed. */
+  /** Reports nonfatal problems: a key whose lease is missing, or a resumed compaction that failed. */
   readonly warn?: (message: string, detail: Readonly<Record<string, unknown>>) => void;
-  /** Told of compactions: one that goes on where the last start left it, and each when its records are gone. */
+  /** Notified when an interrupted compaction is resumed, and when a compaction has deleted its records. */
   readonly compactions?: {
     resumed(revision: number): void;
     finished(end: FinishedCompaction): void;
   };
 }
 
-/** `hash` of the records up to `revision` as they were before, where it was taken; sizes in bytes of the database as it is now. */
+/**
+ * `hash` covers the records up to `revision` before the compaction, if it was computed. Sizes are the database's
+ * current ones, in bytes.
+ */
 interface FinishedCompaction {
   readonly revision: number;
   readonly tookMs: number;
@@ -61,30 +67,30 @@ interface FinishedCompaction {
   readonly sizeInUse: number;
 }
 
-/** Opens the store over a backend and resumes a compaction that was cut short. */
+/** Opens the store on a backend and resumes an interrupted compaction. */
 export async function openStore(options: StoreOptions): Promise<MvccStore> {
   return new MvccStore(options, await restoreKeyspace(options.backend, cacheBytes(options)));
 }
 
-/** Hashes of the last compactions that are kept. */
+/** The number of compaction hashes to keep. */
 const COMPACTION_HASHES_MAX = 10;
 const VALUE_CACHE_BYTES = 8 * 1024 * 1024;
 
 export class MvccStore implements Store {
-  /** Of a transaction that has ended and is not visible yet. Nothing else may be written before it resolves. */
+  /** Set while a closed transaction is not yet visible. Nothing else may be written until it resolves. */
   finishing: Promise<void> | undefined;
   private keyspace: Keyspace;
   private compactor: Compactor;
-  /** the compaction that the present database had not finished when it came */
+  /** the compaction that was unfinished when the current database was loaded */
   private resumed: Promise<void> = Promise.resolve();
   private readonly hub: WatchHub;
   private current: number;
   private compacted: number;
   private writing = false;
   private readonly listeners = new Set<(revision: number, events: readonly Event[]) => void>();
-  /** hashes and large ranges under way: no compaction that comes meanwhile deletes before they are done */
+  /** hashes and large ranges in progress; a new compaction waits for them before it deletes */
   private readonly reading = new Set<Promise<unknown>>();
-  /** Large ranges are filled one after the other: twenty at once would all be in memory, and all be late. */
+  /** Large ranges are read one at a time: twenty at once would all be in memory and would all finish late. */
   private lastRead: Promise<unknown> = Promise.resolve();
   private closed = false;
   private storedHashes: KvHash[] = [];
@@ -131,8 +137,9 @@ export class MvccStore implements Store {
   }
 
   /**
-   * Lets `read` look at the store as it is now. Raft and other clients have their turns while large ranges are filled.
-   * @throws EtcdError Stopped, and whatever `read` does
+   * Runs `read` on the current revision. Large ranges are read across event loop turns, so that Raft and other clients
+   * are not blocked.
+   * @throws EtcdError Stopped, and any error of `read`
    */
   inTurns<T>(read: (view: ReadView) => T): T | Promise<T> {
     const { current, compacted, meters } = this;
@@ -170,12 +177,13 @@ export class MvccStore implements Store {
   async hashKv(revision: number): Promise<KvHash> {
     if (revision > 0 && revision < this.compacted) throw new EtcdError("Compacted");
     if (revision > this.current) throw new EtcdError("FutureRevision");
-    // 0 is now, and also what an empty store can be compacted at: etcd answers with that hash for ever after
+    // 0 means the current revision. An empty store can also be compacted at 0, after which etcd always returns that
+    // stored hash.
     if (revision === 0) return this.hashAt(this.current, this.compacted);
     return this.storedHashes.find((each) => each.revision === revision) ?? this.hashAt(revision, this.compacted);
   }
 
-  /** Hashes of the last ten compactions since the start, as of just before each; empty unless `hashCompactions`. */
+  /** The hashes taken just before the last ten compactions since startup; empty unless `hashCompactions` is set. */
   compactionHashes(): readonly KvHash[] {
     return this.storedHashes;
   }
@@ -192,7 +200,7 @@ export class MvccStore implements Store {
     return this.hub.watcherCount;
   }
 
-  /** Watchers that are reading what they missed, for metrics. */
+  /** The number of unsynced watchers, for metrics. */
   laggingWatcherCount(): number {
     return this.hub.laggingCount;
   }
@@ -231,7 +239,7 @@ export class MvccStore implements Store {
     this.listeners.clear();
   }
 
-  /** @returns false: a received database has taken the place of the one that it began with */
+  /** @returns false if a received snapshot replaced the database during the read */
   private async readInTurns(reader: RangeReader, before: Promise<unknown>): Promise<boolean> {
     const { keyspace } = this;
     await before;
@@ -256,7 +264,7 @@ export class MvccStore implements Store {
     }
   }
 
-  /** Readers do not see the tombstones meanwhile, which are of a revision to come. */
+  /** Readers do not see the tombstones meanwhile, because they belong to a future revision. */
   private async finishInTurns(transaction: StoreTransaction): Promise<void> {
     while (transaction.isLong) {
       await nextTurn();
@@ -302,7 +310,10 @@ export class MvccStore implements Store {
     return this.compactor.schedule(revision, dropped, Promise.allSettled([...this.reading, ...before]));
   }
 
-  /** A received database has this compaction or a later one, done or to be resumed: who waited for the old records to go waits for that. */
+  /**
+   * Awaits a compaction across a snapshot restore. The received database includes this compaction or a later one,
+   * finished or to be resumed, so the caller waits for that one instead.
+   */
   private async outlasting(compaction: Promise<void>): Promise<void> {
     const { compactor } = this;
     try {
@@ -317,7 +328,7 @@ export class MvccStore implements Store {
     const kept = new RevisionSet();
     const any = this.keyspace.index.keep(revision, compactRevision, kept);
     const { backend } = this.keyspace;
-    // a compaction that starts meanwhile deletes only afterwards; one under way deletes what does not count anyway
+    // A compaction that starts meanwhile waits for the hash; one in progress deletes only records that the hash skips.
     const hashing = this.undisturbed(
       hashRecords(backend, this.options.clock, { revision, compactRevision, kept: any ? kept : undefined }),
     );
@@ -329,7 +340,7 @@ export class MvccStore implements Store {
     }
   }
 
-  /** What is compacted is hashed as of before, as far back as the compaction before it. */
+  /** Stores the hash of the records between the previous compaction and this one, before they are deleted. */
   private async rememberHash(revision: number): Promise<void> {
     const { keyspace } = this;
     const hash = await this.hashAt(revision, this.compacted);
@@ -340,7 +351,7 @@ export class MvccStore implements Store {
       .slice(-COMPACTION_HASHES_MAX);
   }
 
-  /** What follows a restore: leases get their keys, and a compaction cut short goes on. */
+  /** After a restore: attaches keys to their leases and resumes an interrupted compaction. */
   private settle(restored: RestoredKeyspace): void {
     for (const [key, lease] of restored.leases) this.reattach(lease, key);
     this.resumed = Promise.resolve();
@@ -356,7 +367,7 @@ export class MvccStore implements Store {
     try {
       this.options.leases.attach(lease, keyBytes(key));
     } catch (error) {
-      // the key stays, without a lease: so does etcd
+      // As in etcd, the key is kept without a lease.
       if (!(error instanceof EtcdError)) throw error;
       this.options.warn?.("failed to attach a lease", { lease, key, error });
     }

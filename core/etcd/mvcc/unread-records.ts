@@ -1,20 +1,20 @@
 /**
- * The records of a large range that are still to be read. They are read in the order in which they lie in the database, and not in
- * that of their keys: so each page is fetched once, and not once for each record on it.
+ * The records of a large range that are still to be read. They are read in database (revision) order instead of key
+ * order, so each page is fetched once instead of once per record.
  */
 import type { BackendReader } from "../backend/backend.ts";
 import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { RecordSlab } from "./record-slab.ts";
 import { REVISION_BYTES, writeRevision } from "./revision.ts";
 
-/** What is read at one go. The first such part of a range is kept in the cache, as all of a small one is. */
+/** Limits per event loop turn. Only the first part of a range is cached, which is all of a small range. */
 const RECORDS_PER_TURN = 10_000;
 const BYTES_PER_TURN = 4 * 1024 * 1024;
-/** A record's number and the low bits of its revision make one double, and doubles are sorted without a function to call. */
+/** A record's index and the low bits of its revision are packed into a double, so they sort without a comparator. */
 const NUMBERS = 2 ** 28;
 const MAINS = 2 ** 25;
 
-/** The index says that a record exists which the backend does not have: the member must stop. */
+/** The index refers to a record that is not in the backend. The member must stop. */
 class MissingRecordError extends Error {
   override readonly name = "MissingRecordError";
   readonly code = "mvcc.missing_record";
@@ -44,20 +44,20 @@ export class UnreadRecords {
   private readonly mains: number[] = [];
   private readonly subs: number[] = [];
 
-  /** @param kvs the answer, in which their places are kept */
+  /** @param kvs the result array, in which slots are reserved for the records */
   constructor(
     private readonly backend: BackendReader,
     private readonly kvs: KeyValue[],
   ) {}
 
-  /** Keeps the answer's next place. */
+  /** Reserves the next slot of the result. */
   add(main: number, sub: number): void {
     this.places.push(this.kvs.push(placeholder) - 1);
     this.mains.push(main);
     this.subs.push(sub);
   }
 
-  /** Fills the places, and stops after each part. The records must stay where they are meanwhile. */
+  /** Fills the slots, yielding after each part. The records must not be deleted meanwhile. */
   *read(): Generator<undefined, void> {
     const { backend, kvs, places, mains, subs } = this;
     const slab = new RecordSlab();

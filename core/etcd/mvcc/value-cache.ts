@@ -1,11 +1,12 @@
 /**
- * The newest pairs of the keys read last, within a budget of bytes. An entry's tag tells where its pair stands, so a hit needs no search.
- * Room is made by a hand that goes round: a pair that was used since it last came by is spared once ("clock" replacement).
+ * Caches the newest key-value pairs of recently read keys, within a byte budget. An entry's tag is its pair's slot, so
+ * a hit needs no search. Eviction uses the clock algorithm: a pair that was used since the hand last passed gets a
+ * second chance.
  */
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import type { Entry, KeyTable } from "./keys/key-table.ts";
 
-/** What a cached pair costs besides its bytes: the objects and views around them, roughly. */
+/** The approximate overhead of a cached pair's objects and views. */
 const OVERHEAD_BYTES = 300;
 
 interface Held {
@@ -17,7 +18,7 @@ interface Held {
 const costOf = ({ key, value }: KeyValue): number => key.length + value.length + OVERHEAD_BYTES;
 
 export class ValueCache {
-  /** by tag less one */
+  /** indexed by tag - 1 */
   private readonly held: Held[] = [];
   private hand = 0;
   private bytes = 0;
@@ -35,7 +36,7 @@ export class ValueCache {
     return held.pair;
   }
 
-  /** @param entry has none yet */
+  /** @param entry must not be cached yet */
   hold(entry: Entry, pair: KeyValue): void {
     const cost = costOf(pair);
     if (cost > this.budgetBytes) return;
@@ -48,7 +49,7 @@ export class ValueCache {
     const tag = this.table.tag(entry);
     if (tag === 0) return;
     this.bytes -= costOf(this.held[tag - 1]!.pair);
-    // the last one fills the gap
+    // The last element fills the gap.
     const last = this.held.pop()!;
     if (last.entry !== entry) this.held[tag - 1] = last;
     this.table.setTag(last.entry, tag);

@@ -1,7 +1,7 @@
 /**
- * Tells watchers what changed (etcd server/storage/mvcc/watchable_store.go). Watchers up to date are told as each
- * transaction ends. Those that started in the past, or whose reader is slow, catch up from the backend in batches and
- * then join the others. A notice carries whole revisions.
+ * Delivers events to watchers (etcd server/storage/mvcc/watchable_store.go). Synced watchers are notified as each
+ * transaction finishes. Unsynced watchers, which started at a past revision or have a slow reader, catch up from the
+ * backend in batches until they are synced. A notice always contains complete revisions.
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { StoreMeters } from "../../base/platform/meters.ts";
@@ -14,11 +14,11 @@ import { HubStream } from "./watch-stream.ts";
 import { Watcher } from "./watcher.ts";
 import { WatcherGroup } from "./watcher-group.ts";
 
-/** What the hub reads of the store. */
+/** The part of the store that the hub reads. */
 export interface History {
   revision(): number;
   compactRevision(): number;
-  /** Records with main >= `from` and < `to` in order, at most `limit` (0: all), and none after they have reached `bytesMax`. */
+  /** Records with `from` <= main < `to`, in order. Stops at `limit` records (0: no limit) or on reaching `bytesMax`. */
   records(from: number, sub: number, to: number, limit: number, bytesMax?: number): KeyValuePair[];
 }
 
@@ -36,7 +36,7 @@ export class WatchHub {
   private timer: Timer | undefined = undefined;
   private closed = false;
   private streamsMade = 0;
-  /** what has been read of a revision that is more than one batch */
+  /** the partial read of a revision that is larger than one batch */
   private begun:
     | { readonly from: number; readonly main: number; readonly sub: number; readonly events: Event[] }
     | undefined = undefined;
@@ -55,7 +55,7 @@ export class WatchHub {
     return this.streams.size;
   }
 
-  /** Watchers that are behind, for metrics. */
+  /** The number of unsynced watchers, for metrics. */
   get laggingCount(): number {
     return this.lagging.size;
   }
@@ -64,7 +64,7 @@ export class WatchHub {
     return this.history.revision();
   }
 
-  /** Those that are behind first, then those that are up to date, in the order in which they came. */
+  /** Up to `most` watchers: unsynced ones, then synced ones, each in the order in which they joined the group. */
   watchers(most: number): WatcherState[] {
     const states: WatcherState[] = [];
     for (const group of [this.lagging, this.synced]) {
@@ -109,21 +109,21 @@ export class WatchHub {
     this.streams.delete(stream);
   }
 
-  /** Up to date and past its start. */
+  /** Whether the watcher is synced and the store has reached its start revision. */
   isCurrent(watcher: Watcher): boolean {
     return this.synced.has(watcher) && this.history.revision() >= watcher.startRevision;
   }
 
-  /** Whether anybody could want events now. */
+  /** Whether there are synced watchers, which need events as they occur. */
   get isListening(): boolean {
     return this.synced.size > 0;
   }
 
-  /** Hands out the events of one finished transaction. */
+  /** Delivers the events of one finished transaction. */
   notify(revision: number, events: readonly Event[]): void {
     const touched: Watcher[] = [];
     if (events.length === 1) {
-      // the usual case: all watchers get one and the same list, which is encoded once for all of them
+      // The common case: all watchers share the same list, so it is encoded only once.
       const event = events[0]!;
       this.synced.watching(keyString(event.kv!.key), (watcher) => {
         if (watcher.minRevision <= revision && watcher.wants(event)) touched.push(watcher);
@@ -149,8 +149,8 @@ export class WatchHub {
   }
 
   /**
-   * The store was replaced by a snapshot: everybody reads what lies between.
-   * @param seen revision up to which watchers up to date had been told
+   * Called after a snapshot replaced the store. All watchers become unsynced and read the revisions that they missed.
+   * @param seen the last revision that synced watchers were notified of
    */
   restart(seen: number): void {
     for (const watcher of [...this.synced]) {
@@ -161,7 +161,7 @@ export class WatchHub {
     this.catchUpSoon();
   }
 
-  /** Lets those behind read on, if any of them has room. */
+  /** Schedules a catch-up for the unsynced watchers whose queues have space. */
   catchUpSoon(): void {
     if (this.lagging.size === 0 || this.timer !== undefined || this.closed) return;
     this.timer = this.clock.after(0, () => {
@@ -200,13 +200,16 @@ export class WatchHub {
     return true;
   }
 
-  /** Those whose start was compacted are told so, without a revision, and get no more; their ids stay taken until they are cancelled, as in etcd. */
+  /**
+   * Sends a compaction notice, without a revision, to watchers whose next revision was compacted. They get no more
+   * events, but their IDs stay in use until they are canceled, as in etcd.
+   */
   private endCompacted(): void {
     const compacted = this.history.compactRevision();
     for (const watcher of [...this.lagging]) {
       if (watcher.minRevision >= compacted) continue;
       this.lagging.remove(watcher);
-      // one for each watcher at most, so that the queue stays bounded without asking for room
+      // This happens at most once per watcher, so the queue stays bounded without a capacity check.
       watcher.stream.push({ watchId: watcher.id, events: [], revision: 0, compactRevision: compacted }, 0);
     }
   }
@@ -220,7 +223,10 @@ export class WatchHub {
     return batch;
   }
 
-  /** Reads whole revisions from `from` on. `upTo` is the last revision read in full: none, where the first takes more turns. */
+  /**
+   * Reads complete revisions starting at `from`. `upTo` is the last complete one, or `from - 1` if the first needs more
+   * than one turn.
+   */
   private read(from: number, current: number): { events: Event[]; upTo: number } {
     const begun = this.begun?.from === from ? this.begun : undefined;
     this.begun = undefined;
@@ -238,7 +244,7 @@ export class WatchHub {
       main = mainOf(key);
       sub = subOf(key) + 1;
     }
-    // the last one may go on: leave it for the next batch, or keep it where there is nothing else
+    // The last revision may be incomplete. Leave it for the next batch, or save the partial read if it is the only one.
     if (events[0]!.kv!.modRevision === main) {
       this.begun = { from, main, sub, events };
       return { events: [], upTo: from - 1 };
@@ -247,7 +253,7 @@ export class WatchHub {
     return { events, upTo: main - 1 };
   }
 
-  /** Gives each watcher of the batch its events. @returns those that got some */
+  /** Assigns events to the watchers of the batch. @returns the watchers that got any */
   private gather(batch: ReadonlySet<Watcher>, events: readonly Event[]): Watcher[] {
     const touched: Watcher[] = [];
     for (const event of events) {

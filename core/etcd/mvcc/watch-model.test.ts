@@ -1,4 +1,7 @@
-/** Watch guarantees over random histories: each event once, in order, whole revisions; whoever cannot have them is told. */
+/**
+ * Tests the watch guarantees on random histories: each event arrives once, in order, in complete revisions, and a
+ * watcher whose events were compacted is notified.
+ */
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { Lessor } from "../lease/lessor.ts";

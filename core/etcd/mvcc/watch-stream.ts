@@ -1,17 +1,17 @@
 /**
- * One client's watchers and the bounded queue of notices for them. What does not fit is not kept: the hub reads it again
- * from the backend when there is room, so a slow reader costs no memory and misses nothing.
+ * One client's watchers and their bounded notice queue. Events that do not fit are dropped, and the hub rereads them
+ * from the backend once the queue has space. A slow reader therefore uses no extra memory and misses nothing.
  */
 import { isOpenEnd } from "./key-range.ts";
 import type { WatchClient, WatchNotice, WatchRequestOptions, WatchStream } from "./api.ts";
 import type { WatchHub } from "./watch-hub.ts";
 import type { Watcher } from "./watcher.ts";
 
-/** As etcd's buffer of responses; streams with more watchers than that may hold one for each. */
+/** The size of etcd's response buffer. A stream with more watchers may queue one notice per watcher. */
 const QUEUE_NOTICES_MAX = 128;
-/** Past this no more is queued; a single revision may be larger. */
+/** Queuing stops at this size, although a single revision may exceed it. */
 const QUEUE_BYTES_MAX = 8 * 1024 * 1024;
-/** What waits for one watcher goes as one notice, up to this. */
+/** Consecutive notices for one watcher are merged up to this size. */
 const JOINED_BYTES_MAX = 64 * 1024;
 
 interface Queued {
@@ -23,13 +23,13 @@ export class HubStream implements WatchStream {
   private readonly watchers = new Map<number, Watcher>();
   private nextId = 0;
   private queue: Queued[] = [];
-  /** how many of the queue were taken already */
+  /** the number of queue items already taken */
   private head = 0;
   private queuedBytes = 0;
   private reader: ((notice: WatchNotice | undefined) => void) | undefined = undefined;
   private closed = false;
 
-  /** @param number of the stream in the hub's life */
+  /** @param number the stream's sequence number within the hub */
   constructor(
     private readonly hub: WatchHub,
     readonly number: number,
@@ -68,8 +68,8 @@ export class HubStream implements WatchStream {
   }
 
   /**
-   * The next notice. Transactions that ended together, and so wait together, are told together: a watcher of a busy range is then
-   * written to once for many of them, as it is when it catches up.
+   * The next notice. Consecutive queued notices for the same watcher are merged, so a watcher on a busy range gets one
+   * response for many transactions, as it does when catching up.
    */
   take(): WatchNotice | undefined {
     const first = this.shift();
@@ -89,7 +89,7 @@ export class HubStream implements WatchStream {
   }
 
   progressAll(): number | undefined {
-    // what is queued must be delivered first
+    // Queued notices must be delivered first.
     if (this.watchers.size === 0 || this.waiting > 0) return undefined;
     for (const watcher of this.watchers.values()) if (!this.hub.isCurrent(watcher)) return undefined;
     return this.hub.revision();
@@ -113,7 +113,7 @@ export class HubStream implements WatchStream {
     this.wake(undefined);
   }
 
-  /** Whether the hub may queue a notice. One transaction may tell all of the stream's watchers. */
+  /** Whether the hub may queue a notice. One transaction may notify all of the stream's watchers. */
   get hasRoom(): boolean {
     return this.waiting < Math.max(QUEUE_NOTICES_MAX, this.watchers.size) && this.queuedBytes < QUEUE_BYTES_MAX;
   }
@@ -122,7 +122,7 @@ export class HubStream implements WatchStream {
     return this.queue.length - this.head;
   }
 
-  /** Queues a notice; the hub has looked for room, or must be heard. */
+  /** Queues a notice. The hub has checked `hasRoom`, unless this is a compaction notice. */
   push(notice: WatchNotice, bytes: number): void {
     const { meters } = this.hub;
     if (this.reader !== undefined) {
@@ -139,7 +139,7 @@ export class HubStream implements WatchStream {
     const queued = this.queue[this.head];
     if (queued === undefined) return undefined;
     this.head++;
-    // the queue of a slow reader is never empty: what it has read must go all the same
+    // A slow reader's queue is never empty, so consumed items must be released before then.
     if (2 * this.head >= this.queue.length) {
       this.queue = this.queue.slice(this.head);
       this.head = 0;
@@ -149,7 +149,7 @@ export class HubStream implements WatchStream {
     return queued;
   }
 
-  /** Whether what comes next is for the same watcher, and there is room for it beside so many bytes. */
+  /** Whether the next notice is for the same watcher and can be merged into one that already has `bytes`. */
   private joins({ watchId, events }: WatchNotice, bytes: number): boolean {
     const next = this.queue[this.head];
     return (

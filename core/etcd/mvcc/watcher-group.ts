@@ -1,4 +1,4 @@
-/** Watchers, found by the keys they watch: single keys by lookup, ranges by the interval index. */
+/** A set of watchers indexed by key: a map for single keys and an interval index for ranges. */
 import { IntervalIndex } from "./interval-index.ts";
 import type { Watcher } from "./watcher.ts";
 

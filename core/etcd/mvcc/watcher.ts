@@ -1,4 +1,4 @@
-/** One watcher of a watch stream: what it watches, and from which revision on it still needs events. */
+/** One watcher of a watch stream: its key range, its filters and the next revision that it needs. */
 import { Event_EventType, type Event } from "../../base/proto/gen/mvccpb.ts";
 import type { WatcherState, WatchRequestOptions } from "./api.ts";
 import { keyRange, type KeyRange } from "./key-range.ts";
@@ -8,9 +8,9 @@ export class Watcher {
   readonly range: KeyRange;
   readonly startRevision: number;
   eventsSent = 0;
-  /** the next revision it needs: everything before was delivered, or did not concern it */
+  /** the next revision that it needs; all earlier ones were delivered or did not match */
   minRevision: number;
-  /** events of the batch being handed out */
+  /** events of the batch being delivered */
   private gathered: Event[] | undefined = undefined;
   private readonly noPut: boolean;
   private readonly noDelete: boolean;
@@ -20,7 +20,7 @@ export class Watcher {
     readonly id: number,
     private readonly options: WatchRequestOptions,
     minRevision: number,
-    /** wall ms */
+    /** creation time, wall clock ms */
     private readonly since: number,
   ) {
     this.range = keyRange(options.key, options.rangeEnd);
@@ -62,7 +62,7 @@ export class Watcher {
     return true;
   }
 
-  /** Ends the batch. */
+  /** Returns and clears the batch. */
   takeGathered(): readonly Event[] {
     const events = this.gathered ?? [];
     this.gathered = undefined;

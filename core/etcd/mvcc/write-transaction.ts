@@ -1,22 +1,22 @@
-/** One write transaction: all its changes get one revision, told apart by sub-revisions, and it reads its own writes. */
+/** A write transaction. All its changes share one revision and have separate sub-revisions. It reads its own writes. */
 import { type Event, Event_EventType, KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { EMPTY } from "../../base/proto/wire.ts";
 import type { KeyList, LeaseAttachments, RangeOptions, RangeResult, WriteTransaction } from "./api.ts";
 import type { Keyspace } from "./keyspace.ts";
 import { RangeReader } from "./range-reader.ts";
 
-/** Shared: an array that grows from nothing takes room for sixteen at once, and nearly all transactions change one key. */
+/** A shared placeholder: pushing to an empty array allocates 16 slots, and nearly all transactions change one key. */
 const nothing: never[] = [];
 const noKeys: KeyList = { length: 0, at: () => EMPTY };
 
-/** More keys than this are deleted in several turns of the event loop, where the store may take them. */
+/** Larger deletions are spread over several event loop turns if the store allows it (`writesInTurns`). */
 const DELETES_PER_TURN = 2000;
 
 export class StoreTransaction implements WriteTransaction {
-  /** what was written of each change: most are never looked at again, so they are not decoded */
+  /** the encoded record of each change; decoded only on demand, since most are never read */
   private records: Buffer[] = nothing;
   private decoded: Event[] = nothing;
-  /** of the last deletion, and how many of them, from the end, have no tombstone yet */
+  /** the keys of the last deletion, and how many at the end of that list have no tombstone yet */
   private doomed: KeyList = noKeys;
   private unburied = 0;
   private reader: RangeReader | undefined;
@@ -43,14 +43,14 @@ export class StoreTransaction implements WriteTransaction {
     return this.records.length + this.unburied;
   }
 
-  /** Whether there is more left to do than fits into one turn of the event loop. */
+  /** Whether work remains for later event loop turns. */
   get isLong(): boolean {
     return this.unburied > 0 || this.reader?.isDone === false;
   }
 
   /**
-   * Does a part of what is left.
-   * @param watched its events will be asked for
+   * Does part of the remaining work.
+   * @param watched whether the transaction's events will be needed
    */
   work(watched: boolean): void {
     this.reader?.readOn();
@@ -58,7 +58,7 @@ export class StoreTransaction implements WriteTransaction {
     if (watched) this.events();
   }
 
-  /** Of the changes that are written so far. */
+  /** The events of the changes written so far. */
   events(): Event[] {
     const { records, decoded } = this;
     if (decoded.length === 0) this.decoded = records.map((record) => this.eventOf(record));
@@ -81,7 +81,7 @@ export class StoreTransaction implements WriteTransaction {
     this.checkOpen();
     this.bury();
     const before = this.leases.leaseOf(key);
-    // first what can fail, so that a failure changes nothing
+    // Do the step that can fail first, so that a failure changes nothing.
     if (lease !== 0n) this.leases.attach(lease, key);
     if (before !== 0n && before !== lease) this.leases.detach(before, key);
     this.puts++;
@@ -112,7 +112,9 @@ export class StoreTransaction implements WriteTransaction {
     this.finish(this);
   }
 
-  /** Gives so many of the doomed their tombstones; by default all, because what follows in the transaction has to see them. */
+  /**
+   * Writes up to `most` pending tombstones; by default all, because later operations in the transaction must see them.
+   */
   private bury(most = Infinity): void {
     for (let left = Math.min(most, this.unburied); left > 0; left--)
       this.deleteOne(this.doomed.at(this.doomed.length - this.unburied--));
@@ -127,7 +129,7 @@ export class StoreTransaction implements WriteTransaction {
   private eventOf(record: Buffer): Event {
     const kv = KeyValue.decode(record);
     if (kv.modRevision > 0) return { type: Event_EventType.PUT, kv, prevKv: undefined };
-    // a tombstone's record is the key alone
+    // A tombstone's record contains only the key.
     kv.modRevision = this.begin + 1;
     return { type: Event_EventType.DELETE, kv, prevKv: undefined };
   }
@@ -145,6 +147,6 @@ export class StoreTransaction implements WriteTransaction {
   }
 
   private checkOpen(): void {
-    if (this.ended) throw new Error("mvcc: the transaction has ended");
+    if (this.ended) throw new Error("mvcc: the transaction is closed");
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Carries configuration changes out: simple ones, entering and leaving joint configurations, restoring from a ConfState
- * (thesis 4.1, 4.3; etcd raft, confchange/). A refused change leaves everything as it was.
+ * Computes configuration changes: simple changes, entering and leaving joint configurations, and restoring from a
+ * ConfState (thesis 4.1, 4.3; etcd raft, confchange/). A rejected change modifies nothing.
  */
 import { ConfChangeType, type ConfChangeSingle, type ConfState } from "../../base/proto/gen/raftpb.ts";
 import { RaftError } from "./errors.ts";
@@ -8,9 +8,9 @@ import { IdSet } from "./id-set.ts";
 import { Progress, type InflightLimits } from "./progress.ts";
 import { EMPTY_CONFIGURATION, type Configuration, type Membership } from "./tracker.ts";
 
-/** Facts that a newly tracked member starts with. */
+/** The initial values for the progress of a new member. */
 export interface ChangeContext {
-  /** Last index of the own log: where probing of a new member starts. */
+  /** The last index of the local log, where probing of a new member starts. */
   readonly lastIndex: number;
   readonly limits: InflightLimits;
 }
@@ -35,7 +35,7 @@ export function changeSimply(
 }
 
 /**
- * From C_old to C_new,old: the present voters become the outgoing majority, the changes make the incoming one.
+ * From C_old to C_new,old: the current voters become the outgoing majority, and the changes produce the incoming one.
  * @throws RaftError "raft.conf_change_invalid"
  */
 export function enterJoint(
@@ -53,7 +53,7 @@ export function enterJoint(
 }
 
 /**
- * From C_new,old to C_new: the outgoing majority goes, staged learners become learners.
+ * From C_new,old to C_new: drops the outgoing majority and turns staged learners into learners.
  * @throws RaftError "raft.conf_change_invalid"
  */
 export function leaveJoint(base: Membership, context: ChangeContext): Membership {
@@ -64,7 +64,8 @@ export function leaveJoint(base: Membership, context: ChangeContext): Membership
 }
 
 /**
- * Builds the membership that a ConfState describes, from nothing: the outgoing majority one by one, then the joint step.
+ * Builds the membership that a ConfState describes: adds the outgoing voters one by one, then enters the joint
+ * configuration.
  * @throws RaftError "raft.conf_change_invalid"
  */
 export function restoreMembership(confState: ConfState, context: ChangeContext): Membership {
@@ -114,7 +115,7 @@ class Draft {
 
   apply(changes: readonly ConfChangeSingle[]): void {
     for (const { type, nodeId } of changes) {
-      // etcd sets the id of a change that it refuses at apply time to zero: nothing to do then.
+      // etcd zeroes the node ID of a change that it rejects at apply time.
       if (nodeId === 0n) continue;
       switch (type) {
         case ConfChangeType.ConfChangeAddNode:
@@ -179,7 +180,7 @@ class Draft {
     if (progress.isLearner) return;
     this.remove(id);
     this.progress.set(id, progress);
-    // Who still votes in the outgoing majority cannot be a learner at the same time: staged until the joint step is over.
+    // A voter of the outgoing majority cannot also be a learner, so it is staged until the joint configuration is left.
     if (this.outgoing.has(id)) {
       this.learnersNext.add(id);
     } else {
@@ -202,13 +203,13 @@ class Draft {
 
   private track(id: bigint, isLearner: boolean): void {
     const progress = Progress.create(Math.max(this.context.lastIndex, 1), this.context.limits, isLearner);
-    // Else a check of the quorum could depose the leader before the newcomer had a chance to speak.
+    // Otherwise CheckQuorum could make the leader step down before the new member has had time to respond.
     progress.recentActive = true;
     this.progress.set(id, progress);
   }
 }
 
-/** What every membership must satisfy. The empty one does, so that a first one can be built from it. */
+/** Checks the invariants of a membership. The empty one satisfies them, so that the first can be built from it. */
 function checkInvariants({ configuration, progress }: Membership): void {
   const { voters, outgoing, learners, learnersNext, autoLeave } = configuration;
   for (const ids of [voters.union(outgoing).ids, learners.ids, learnersNext.ids]) {

@@ -1,4 +1,4 @@
-/** Configuration changes as they stand in the log: both forms, their encoding, and how a change is to be carried out (thesis 4). */
+/** Configuration change entries: both formats, their encoding, and how a change is applied (thesis 4). */
 import type { ConfChangeSingle, ConfState, Entry } from "../../base/proto/gen/raftpb.ts";
 import {
   ConfChange,
@@ -10,13 +10,16 @@ import {
 import { RaftError } from "./errors.ts";
 import type { AnyConfChange } from "./types.ts";
 
-/** The newer form of the same change. */
+/** Converts a change to the ConfChangeV2 format. */
 export function asConfChangeV2(change: AnyConfChange): ConfChangeV2 {
   if ("changes" in change) return change;
   return ConfChangeV2.create({ changes: [{ type: change.type, nodeId: change.nodeId }], context: change.context });
 }
 
-/** A proposal of `change`; undefined proposes leaving a joint configuration, with no payload so that no quota can refuse it. */
+/**
+ * The entry that proposes `change`. undefined proposes leaving a joint configuration, with an empty payload so that the
+ * size limit cannot drop it.
+ */
 export function confChangeEntry(change: AnyConfChange | undefined): Entry {
   if (change === undefined) return { term: 0, index: 0, type: EntryType.EntryConfChangeV2, data: undefined };
   if ("changes" in change)
@@ -26,7 +29,7 @@ export function confChangeEntry(change: AnyConfChange | undefined): Entry {
 
 /**
  * The change that an entry carries; undefined for a normal entry.
- * @throws WireError when the payload is not one
+ * @throws WireError if the payload cannot be decoded
  */
 export function decodeConfChange(entry: Entry): AnyConfChange | undefined {
   if (entry.type === EntryType.EntryConfChange) return ConfChange.decode(entry.data ?? Buffer.alloc(0));
@@ -34,7 +37,10 @@ export function decodeConfChange(entry: Entry): AnyConfChange | undefined {
   return undefined;
 }
 
-/** How a change is applied: as one step, through a joint configuration (left by itself or on demand), or by leaving one. */
+/**
+ * How a change is applied: in one step, by entering a joint configuration (left automatically or explicitly), or by
+ * leaving one.
+ */
 export type ConfChangePlan = "simple" | "joint-auto-leave" | "joint-explicit-leave" | "leave-joint";
 
 /** @throws RaftError "raft.conf_change_invalid" on an unknown transition */
@@ -85,7 +91,7 @@ export function formatConfChanges(changes: readonly ConfChangeSingle[]): string 
     .join(" ");
 }
 
-/** Whether two states describe the same membership, whatever the order of ids. */
+/** Whether two states describe the same membership, regardless of the order of IDs. */
 export function sameConfState(left: ConfState, right: ConfState): boolean {
   return (
     sameIds(left.voters, right.voters) &&

@@ -10,9 +10,10 @@ import { confStateOf, type Membership } from "./tracker.ts";
 import { NONE } from "./types.ts";
 
 /**
- * Looks at configuration changes among proposals that a leader is about to append. One that may not go now is replaced by an empty
- * entry, so that whoever waits for it is answered; the list given stays as it is. Best effort: the active configuration may lag.
- * @throws WireError when a payload is not a configuration change
+ * Validates the configuration changes among the proposals that a leader is about to append. A change that is not
+ * allowed now is replaced by an empty entry; the input list is not modified. This is best effort, because the active
+ * configuration may lag.
+ * @throws WireError if a payload is not a configuration change
  */
 export function admitConfChanges(raft: RaftState, proposals: readonly Entry[]): readonly Entry[] {
   let admitted: Entry[] | undefined;
@@ -47,8 +48,9 @@ function objectionTo(raft: RaftState, change: ConfChangeV2): string | undefined 
 }
 
 /**
- * Carries out a committed change.
- * @throws InvariantError when it does not fit the active configuration; the log then holds a change that must not be there
+ * Applies a committed change.
+ * @throws InvariantError if it is invalid for the active configuration, which means that the Raft log contains a change
+ *   that it should not
  */
 export function applyConfChange(raft: RaftState, change: ConfChangeV2): ConfState {
   const { tracker } = raft;
@@ -64,7 +66,7 @@ export function applyConfChange(raft: RaftState, change: ConfChangeV2): ConfStat
   }
 }
 
-/** Makes the membership of a ConfState the active one. @throws InvariantError when it is not a valid one */
+/** Activates the membership of a ConfState. @throws InvariantError if it is invalid */
 export function restoreConfiguration(raft: RaftState, confState: ConfState): void {
   let membership: Membership;
   try {
@@ -85,7 +87,7 @@ function changeContext(raft: RaftState): ChangeContext {
   return { lastIndex: raft.log.lastIndex(), limits: raft.tracker.limits };
 }
 
-/** Activates a membership and does what follows from it: stepping down, committing with a smaller quorum, probing newcomers. */
+/** Activates a membership. A leader may then step down, commit with a smaller quorum, or probe new members. */
 function switchTo(raft: RaftState, membership: Membership): ConfState {
   const { tracker } = raft;
   tracker.install(membership);
@@ -105,7 +107,7 @@ function switchTo(raft: RaftState, membership: Membership): ConfState {
   if (commitByQuorum(raft)) {
     broadcastAppend(raft);
   } else {
-    // A newcomer need not wait for the next heartbeat or proposal.
+    // Probe new members now instead of at the next heartbeat or proposal.
     for (const [id, progress] of tracker.members) if (id !== raft.id) sendAppend(raft, id, progress, false);
   }
   if (raft.transferee !== NONE && !tracker.voterIds.has(raft.transferee)) raft.transferee = NONE;

@@ -5,7 +5,10 @@ import { appendProposals, broadcastAppend } from "./replication.ts";
 import type { RaftState } from "./state.ts";
 import { CAMPAIGN_TRANSFER, newMessage, NONE, type CampaignKind } from "./types.ts";
 
-/** Starts an election, unless this node leads, may not lead, or has yet to apply a configuration change that is committed. */
+/**
+ * Starts an election, unless this node is the leader, is not promotable, or has a committed but unapplied configuration
+ * change.
+ */
 export function startElection(raft: RaftState, kind: CampaignKind): void {
   if (raft.role === "StateLeader") {
     if (raft.speaks("debug")) raft.logger.log("debug", `${raft.hexId} ignoring MsgHup because already leader`);
@@ -30,13 +33,13 @@ function campaign(raft: RaftState, kind: CampaignKind): void {
   const pre = kind === "CampaignPreElection";
   if (pre) raft.becomePreCandidate();
   else raft.becomeCandidate();
-  // A pre-vote asks about the term that the election would have.
+  // A pre-vote request carries the term that the election would have.
   const term = pre ? raft.term + 1 : raft.term;
   const requestType = pre ? MessageType.MsgPreVote : MessageType.MsgVote;
   const last = raft.log.last();
   for (const id of raft.tracker.voterIds.ids) {
     if (id === raft.id) {
-      // The own vote counts once it is durable, so it goes the way of all votes.
+      // The node's own vote counts only once it is durable, so it is sent like any other vote.
       const own = newMessage(voteResponseType(requestType), id);
       own.term = term;
       raft.send(own);
@@ -60,7 +63,7 @@ function voteResponseType(requestType: number): number {
   return requestType === MessageType.MsgPreVote ? MessageType.MsgPreVoteResp : MessageType.MsgVoteResp;
 }
 
-/** Whether a leader was heard of so recently that an election is no reason to give it up (Raft 6, thesis 4.2.3). */
+/** Whether to ignore a vote request because the leader's lease has not expired (Raft 6, thesis 4.2.3). */
 export function ignoresForLease(raft: RaftState, request: Message): boolean {
   const inLease = raft.checkQuorum && raft.lead !== NONE && raft.electionElapsed < raft.electionTimeout;
   if (!inLease || (request.context !== undefined && CAMPAIGN_TRANSFER.equals(request.context))) return false;
@@ -71,19 +74,19 @@ export function ignoresForLease(raft: RaftState, request: Message): boolean {
   return true;
 }
 
-/** A MsgVote or MsgPreVote of this term, or a MsgPreVote of a later one. */
+/** Handles a MsgVote or MsgPreVote for the current term, or a MsgPreVote for a later term. */
 export function handleVoteRequest(raft: RaftState, request: Message): void {
   const real = request.type === MessageType.MsgVote;
   const free =
     raft.vote === request.from || (raft.vote === NONE && raft.lead === NONE) || (!real && request.term > raft.term);
-  // Learners vote too: they may have been promoted without having heard of it, and their vote may be needed.
+  // Learners vote too: a learner may not know yet that it was promoted, and its vote may be needed.
   if (!free || !raft.log.isUpToDate(request.index, request.logTerm)) {
     rejectVote(raft, request);
     return;
   }
   if (raft.speaks("info")) logVote(raft, "cast", "for", request, "");
   const grant = newMessage(voteResponseType(request.type), request.from);
-  // The request's term, not the own: a pre-candidate would ignore an older one.
+  // Use the request's term, not the local one: a pre-candidate would ignore an older term.
   grant.term = request.term;
   raft.send(grant);
   if (real) {
@@ -92,7 +95,7 @@ export function handleVoteRequest(raft: RaftState, request: Message): void {
   }
 }
 
-/** Refuses with the own term, so that an outdated candidate catches up. */
+/** Rejects with the local term, so that a stale candidate catches up. */
 export function rejectVote(raft: RaftState, request: Message): void {
   if (raft.speaks("info")) logVote(raft, "rejected", "from", request, "");
   const rejection = newMessage(voteResponseType(request.type), request.from);
@@ -110,7 +113,7 @@ function logVote(raft: RaftState, verb: string, preposition: string, request: Me
   raft.logger.log("info", text);
 }
 
-/** An answer to this candidate's or pre-candidate's own kind of request. */
+/** Handles a candidate's MsgVoteResp or a pre-candidate's MsgPreVoteResp. */
 export function handleVoteResponse(raft: RaftState, response: Message): void {
   const name = messageTypeName(response.type);
   if (raft.speaks("info")) {
@@ -134,7 +137,7 @@ export function handleVoteResponse(raft: RaftState, response: Message): void {
   }
 }
 
-/** Takes the lead and puts an empty entry of the new term into the log, the first that may be committed (Raft 5.4.2, 8). */
+/** Becomes leader and appends an empty entry, the first of the new term that can be committed (Raft 5.4.2, 8). */
 function becomeLeader(raft: RaftState): void {
   raft.assumeLeadership();
   if (!appendProposals(raft, [{ term: 0, index: 0, type: EntryType.EntryNormal, data: undefined }])) {

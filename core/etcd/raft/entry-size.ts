@@ -1,4 +1,7 @@
-/** Sizes of entries: encoded bytes bound messages and pages, payload bytes bound the uncommitted tail and the flow to a follower. */
+/**
+ * Entry sizes. The encoded size limits messages and pages; the payload size limits the uncommitted tail and the
+ * in-flight data per follower.
+ */
 import { Entry } from "../../base/proto/gen/raftpb.ts";
 
 /** Encoded bytes (protobuf, as etcd 3.6 writes them). */
@@ -8,14 +11,14 @@ export function encodedSize(entries: readonly Entry[]): number {
   return size;
 }
 
-/** Bytes of data alone. An empty entry (a new leader's, or one that leaves a joint configuration) counts nothing. */
+/** Payload bytes only. An empty entry (from a new leader, or one that leaves a joint configuration) counts as zero. */
 export function payloadSize(entries: readonly Entry[]): number {
   let size = 0;
   for (const entry of entries) if (entry.data !== undefined) size += entry.data.length;
   return size;
 }
 
-/** Entries of `source` from position `from` to `to`, cut so that they take at most `maxSize` encoded bytes, but at least one. */
+/** The entries at positions [from, to) of `source`, limited to `maxSize` encoded bytes but at least one entry. */
 export function sliceWithin(source: readonly Entry[], from: number, to: number, maxSize: number): Entry[] {
   if (maxSize === Infinity || to - from <= 1) return source.slice(from, to);
   let size = Entry.size(source[from]!);

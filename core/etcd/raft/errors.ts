@@ -1,4 +1,4 @@
-/** What can go wrong in consensus. Expected outcomes carry a code and etcd raft's own text; broken invariants end the member. */
+/** Raft errors. Expected errors have a code and etcd raft's message; a violated invariant stops the member. */
 
 export type RaftErrorCode =
   | "raft.proposal_dropped"
@@ -25,7 +25,7 @@ const TEXTS: Readonly<Record<RaftErrorCode, string>> = {
   "raft.bootstrap_refused": "can't bootstrap a nonempty Storage",
 };
 
-/** An outcome that a caller must reckon with. `message` is etcd raft's text for it. */
+/** An expected error that the caller must handle. `message` is etcd raft's text for it. */
 export class RaftError extends Error {
   override readonly name = "RaftError";
   constructor(
@@ -38,8 +38,9 @@ export class RaftError extends Error {
 }
 
 /**
- * A state that consensus must never reach: the log went backwards, a leader turned candidate, a committed entry is in conflict.
- * Going on could lose acknowledged writes, so whoever drives the node must stop the member. Wording is etcd raft's panic text.
+ * A state that Raft must never reach, such as a log that shrank, a leader that became a candidate, or a conflict with a
+ * committed entry. Continuing could lose acknowledged writes, so the driver must stop the member. The message is etcd
+ * raft's panic text.
  */
 export class InvariantError extends Error {
   override readonly name = "InvariantError";

@@ -1,4 +1,4 @@
-/** What followers, candidates and pre-candidates do with messages (Raft 5.2, 5.3, 7). */
+/** Message handling for followers, candidates and pre-candidates (Raft 5.2, 5.3, 7). */
 import { MessageType, type Message, type Snapshot } from "../../base/proto/gen/raftpb.ts";
 import { EMPTY } from "../../base/proto/wire.ts";
 import { restoreConfiguration } from "./configuration.ts";
@@ -8,7 +8,7 @@ import { describeConfState, hex } from "./format.ts";
 import type { RaftState } from "./state.ts";
 import { newMessage, NONE } from "./types.ts";
 
-/** @returns code of the refusal, undefined when the message was handled */
+/** @returns an error code, or undefined if the message was handled */
 export function stepFollower(raft: RaftState, message: Message): RaftErrorCode | undefined {
   switch (message.type) {
     case MessageType.MsgProp:
@@ -45,7 +45,7 @@ export function stepFollower(raft: RaftState, message: Message): RaftErrorCode |
         const what = `received MsgTimeoutNow from ${hex(message.from)} and starts an election to get leadership.`;
         raft.logger.log("info", `${raft.hexId} [term ${raft.term}] ${what}`);
       }
-      // No pre-vote: the leader itself asked, so this is no return from a partition.
+      // Skip the pre-vote: the leader requested this election, so the node is not returning from a partition.
       startElection(raft, "CampaignTransfer");
       return undefined;
     case MessageType.MsgReadIndex:
@@ -70,7 +70,7 @@ export function stepFollower(raft: RaftState, message: Message): RaftErrorCode |
   }
 }
 
-/** Serves candidates and pre-candidates; each counts answers to its own kind of request only, others are stale. */
+/** Steps a candidate or pre-candidate. Each counts only responses to its own request type; the others are stale. */
 export function stepCandidate(raft: RaftState, message: Message): RaftErrorCode | undefined {
   switch (message.type) {
     case MessageType.MsgProp:
@@ -80,7 +80,7 @@ export function stepCandidate(raft: RaftState, message: Message): RaftErrorCode 
     case MessageType.MsgApp:
     case MessageType.MsgHeartbeat:
     case MessageType.MsgSnap:
-      // Someone else won this term.
+      // Another node won this term.
       raft.becomeFollower(message.term, message.from);
       handleLeader(raft, message);
       return undefined;
@@ -111,7 +111,7 @@ function handleAppend(raft: RaftState, message: Message): void {
   const { log } = raft;
   const response = newMessage(MessageType.MsgAppResp, message.from);
   if (message.index < log.committed) {
-    // What is committed matches for sure: an outdated message is answered with how far that is.
+    // Committed entries always match, so respond to a stale message with the commit index.
     response.index = log.committed;
     raft.send(response);
     return;
@@ -127,7 +127,7 @@ function handleAppend(raft: RaftState, message: Message): void {
     const theirs = `[logterm: ${message.logTerm}, index: ${message.index}]`;
     raft.logger.log("debug", `${raft.hexId} ${own} rejected MsgApp ${theirs} from ${hex(message.from)}`);
   }
-  // A guess where the logs may match: entries here of a later term than the leader's at that place cannot.
+  // Hint where the logs may match: local entries with a term above the leader's at that index cannot.
   const hint = log.findConflictByTerm(Math.min(message.index, log.lastIndex()), message.logTerm);
   response.index = message.index;
   response.reject = true;
@@ -157,7 +157,7 @@ function handleSnapshot(raft: RaftState, message: Message): void {
   raft.send(response);
 }
 
-/** Takes over a snapshot's state. @returns false when it is of no use: outdated, already covered by the log, or not for us */
+/** Restores a snapshot. @returns false if it is stale, already covered by the log, or does not include this node */
 function restore(raft: RaftState, snapshot: Snapshot): boolean {
   const { log } = raft;
   const { index, term, confState } = snapshot.metadata;
@@ -201,7 +201,7 @@ function forgetLeader(raft: RaftState): void {
   raft.lead = NONE;
 }
 
-/** Passes a request on to the leader: a copy, the message stays whose it was. */
+/** Forwards a copy of a request to the leader, keeping the original sender. */
 function forward(raft: RaftState, message: Message): void {
   const copy = newMessage(message.type, raft.lead);
   copy.from = message.from;

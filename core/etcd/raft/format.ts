@@ -1,4 +1,7 @@
-/** Raft's objects as text, in exactly the wording and order of etcd raft (util.go, tracker/, quorum/): logs, drills and tests quote it. */
+/**
+ * Formats Raft objects exactly as etcd raft does (util.go, tracker/, quorum/), because logs, drills and tests quote the
+ * output.
+ */
 import {
   ConfChangeTransition,
   ConfChangeType,
@@ -85,7 +88,7 @@ export function describeEntry(entry: Entry, format: EntryFormatter = quote): str
   return `${entry.term}/${entry.index} ${type}${payload === "" ? "" : ` ${payload}`}`;
 }
 
-/** One line for each entry, each ended by a newline. */
+/** One newline-terminated line per entry. */
 export function describeEntries(entries: readonly Entry[], format: EntryFormatter = quote): string {
   return entries.map((entry) => `${describeEntry(entry, format)}\n`).join("");
 }
@@ -122,7 +125,7 @@ export function describeMessage(message: Message, format: EntryFormatter = quote
   return text;
 }
 
-/** All that a Ready asks for, one part after the other; `<empty Ready>` for nothing. */
+/** Describes all parts of a Ready, or returns `<empty Ready>`. */
 export function describeReady(ready: Ready, format: EntryFormatter = quote): string {
   let text = "";
   if (ready.softState !== undefined) text += `${describeSoftState(ready.softState)}\n`;
@@ -141,7 +144,7 @@ export function describeReady(ready: Ready, format: EntryFormatter = quote): str
   return text === "" ? "<empty Ready>" : `Ready MustSync=${ready.mustSync}:\n${text}`;
 }
 
-/** `transition:X changes:{type:T node_id:n}`, as refused changes are logged. */
+/** `transition:X changes:{type:T node_id:n}`, as rejected changes are logged. */
 export function describeConfChange(change: AnyConfChange): string {
   const { transition, changes, context } = asConfChangeV2(change);
   let text = `transition:${TRANSITION_NAMES.get(transition) ?? transition}`;
@@ -160,7 +163,7 @@ export function describeConfiguration(configuration: Configuration): string {
   return autoLeave ? `${text} autoleave` : text;
 }
 
-/** What is told of a member's progress; both the live Progress and a status copy have it. */
+/** The fields that `describeProgress` prints. Both Progress and its status copy have them. */
 export interface DescribedProgress {
   readonly state: string;
   readonly match: number;
@@ -212,7 +215,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
 };
 const PRINTABLE = /^[\p{L}\p{M}\p{N}\p{P}\p{S} ]$/u;
 
-/** Bytes as Go's %q shows them: a quoted string, with what is not printable UTF-8 escaped. */
+/** Quotes bytes as Go's %q does, escaping everything that is not printable UTF-8. */
 export function quote(data: Buffer): string {
   let text = "";
   for (let at = 0; at < data.length;) {
@@ -237,7 +240,7 @@ function escapeCharacter(character: string): string {
   return code < 0x10000 ? `\\u${code.toString(16).padStart(4, "0")}` : `\\U${code.toString(16).padStart(8, "0")}`;
 }
 
-/** Bytes of the UTF-8 character at `at`; 0 when none is well formed there. */
+/** The byte length of the UTF-8 character at `at`; 0 if it is malformed. */
 function sequenceLength(data: Buffer, at: number): number {
   const lead = data[at]!;
   const length = lead < 0x80 ? 1 : lead < 0xc2 ? 0 : lead < 0xe0 ? 2 : lead < 0xf0 ? 3 : lead < 0xf5 ? 4 : 0;

@@ -1,4 +1,4 @@
-/** An immutable set of member ids in ascending order, so that every walk over members is the same on every run. */
+/** An immutable set of member IDs in ascending order, so that iteration over members is deterministic. */
 
 function ascending(left: bigint, right: bigint): number {
   return left < right ? -1 : left > right ? 1 : 0;
@@ -31,7 +31,7 @@ export class IdSet {
     return other.size === 0 ? this : IdSet.of([...this.ids, ...other.ids]);
   }
 
-  /** How many ids are in one of the two sets only. */
+  /** The size of the symmetric difference. */
   difference(other: IdSet): number {
     let count = 0;
     for (const id of this.ids) if (!other.has(id)) count++;

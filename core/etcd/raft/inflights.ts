@@ -1,4 +1,7 @@
-/** The window of MsgApps under way to one follower, bounded by count and by payload bytes (etcd raft, tracker/inflights.go). */
+/**
+ * The window of in-flight MsgApps to one follower, limited by count and by payload bytes (etcd raft,
+ * tracker/inflights.go).
+ */
 import { InvariantError } from "./errors.ts";
 
 const FIRST_CAPACITY = 8;
@@ -13,7 +16,7 @@ export class Inflights {
 
   /**
    * @param maxCount messages
-   * @param maxBytes payload bytes, soft: the message that reaches the bound still goes; 0 or Infinity for none
+   * @param maxBytes a soft limit on payload bytes: the message that reaches it is still sent; 0 or Infinity for none
    */
   constructor(
     readonly maxCount: number,
@@ -33,7 +36,7 @@ export class Inflights {
   }
 
   /**
-   * Notes a message whose last entry is `index`; indexes ascend.
+   * Records a message whose last entry is `index`. Indexes must ascend.
    * @throws InvariantError when full
    */
   add(index: number, bytes: number): void {
@@ -46,7 +49,7 @@ export class Inflights {
     this.heldBytes += bytes;
   }
 
-  /** Lets go of all messages whose last entry is at or before `index`. */
+  /** Frees all messages whose last entry is at or before `index`. */
   freeUpTo(index: number): void {
     const mask = this.indexes.length - 1;
     while (this.held > 0 && this.indexes[this.head]! <= index) {

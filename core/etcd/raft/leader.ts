@@ -1,4 +1,4 @@
-/** What a leader does with messages (Raft 5.3, 6; thesis 3.10, 6.2, 6.4). */
+/** Message handling for the leader (Raft 5.3, 6; thesis 3.10, 6.2, 6.4). */
 import { MessageType, type Message } from "../../base/proto/gen/raftpb.ts";
 import { admitConfChanges } from "./configuration.ts";
 import type { RaftErrorCode } from "./errors.ts";
@@ -10,7 +10,7 @@ import { appendProposals, broadcastAppend, handleAppendResponse, sendAppend } fr
 import type { RaftState } from "./state.ts";
 import { newMessage, NONE } from "./types.ts";
 
-/** @returns code of the refusal, undefined when the message was handled */
+/** @returns an error code, or undefined if the message was handled */
 export function stepLeader(raft: RaftState, message: Message): RaftErrorCode | undefined {
   switch (message.type) {
     case MessageType.MsgBeat:
@@ -49,7 +49,7 @@ function stepFromMember(raft: RaftState, message: Message): void {
       handleSnapshotStatus(raft, message, progress);
       break;
     case MessageType.MsgUnreachable:
-      // What was streamed is most likely lost: find out by probing where to go on.
+      // The in-flight messages are probably lost, so probe for where to resume.
       if (progress.state === "StateReplicate") progress.becomeProbe();
       logAbout(raft, "failed to send message to", message.from, "because it is unreachable ", progress);
       break;
@@ -60,7 +60,7 @@ function stepFromMember(raft: RaftState, message: Message): void {
 
 function propose(raft: RaftState, message: Message): RaftErrorCode | undefined {
   if (message.entries.length === 0) raft.fail(`${raft.hexId} stepped empty MsgProp`);
-  // A leader that was removed goes on leading what is in the log, but takes nothing new.
+  // A removed leader keeps replicating its log but accepts no new proposals.
   if (!raft.tracker.progress.has(raft.id)) return "raft.proposal_dropped";
   if (raft.transferee !== NONE) {
     if (raft.speaks("debug")) {
@@ -87,7 +87,7 @@ function checkQuorum(raft: RaftState): void {
 function handleHeartbeatResponse(raft: RaftState, message: Message, progress: Progress): void {
   progress.recentActive = true;
   progress.flowPaused = false;
-  // Also to one that is caught up but being probed: its answer to an empty message ends the probing.
+  // Also send to a caught-up follower in StateProbe: its response to an empty MsgApp moves it to StateReplicate.
   if (progress.match < raft.log.lastIndex() || progress.state === "StateProbe") {
     sendAppend(raft, message.from, progress, true);
   }
@@ -101,7 +101,7 @@ function handleSnapshotStatus(raft: RaftState, message: Message, progress: Progr
   progress.becomeProbe();
   const outcome = message.reject ? "failed" : "succeeded";
   logAbout(raft, `snapshot ${outcome}, resumed sending replication messages to`, message.from, "", progress);
-  // After success its MsgAppResp is on the way; after failure the next heartbeat is early enough.
+  // After a success, wait for the MsgAppResp; after a failure, wait for the next heartbeat.
   progress.flowPaused = true;
 }
 
@@ -132,7 +132,7 @@ function transferLeader(raft: RaftState, to: bigint, progress: Progress): void {
   }
   const target = hex(to);
   if (info) raft.logger.log("info", `${who} starts to transfer leadership to ${target}`);
-  // It has one election timeout from now to get done.
+  // The transfer must complete within one election timeout.
   raft.electionElapsed = 0;
   raft.transferee = to;
   if (progress.match === raft.log.lastIndex()) {

@@ -1,6 +1,6 @@
 /**
- * One node's log: storage, the unstable tail behind it, and how far it is committed, handed out and applied
- * (Raft 5.3; etcd raft, log.go). Always applied <= applying <= committed <= lastIndex.
+ * The Raft log of one node: stable storage, the unstable tail after it, and the committed, applying and applied indexes
+ * (Raft 5.3; etcd raft, log.go). Invariant: applied <= applying <= committed <= lastIndex.
  */
 import { EntryType, type Entry, type Snapshot } from "../../base/proto/gen/raftpb.ts";
 import { encodedSize } from "./entry-size.ts";
@@ -10,7 +10,7 @@ import type { RaftStorage } from "./storage.ts";
 import { isEmptySnapshot } from "./types.ts";
 import { Unstable } from "./unstable.ts";
 
-/** Where a log ends, or any place in it. */
+/** Identifies a log entry. */
 export interface EntryId {
   readonly term: number;
   readonly index: number;
@@ -19,14 +19,14 @@ export interface EntryId {
 export class RaftLog {
   readonly unstable: Unstable;
   committed: number;
-  /** Last index that was handed out to be applied. */
+  /** The last index passed to the driver to be applied. */
   applying: number;
   applied: number;
-  /** Encoded bytes handed out to be applied and not yet acknowledged. */
+  /** Encoded bytes that are being applied and are not yet acknowledged. */
   private applyingSize = 0;
   private applyingPaused = false;
 
-  /** @param maxApplyingSize encoded bytes that may be handed out before an acknowledgement; Infinity for no bound */
+  /** @param maxApplyingSize the limit on encoded bytes being applied at once; Infinity for none */
   constructor(
     readonly storage: RaftStorage,
     private readonly logger: RaftLogger,
@@ -83,15 +83,15 @@ export class RaftLog {
     return this.term(index) === term;
   }
 
-  /** Whether a log that ends at (index, term) is at least as up to date as this one (Raft 5.4.1). */
+  /** Whether a log whose last entry is (index, term) is at least as up to date as this one (Raft 5.4.1). */
   isUpToDate(index: number, term: number): boolean {
     const own = this.last();
     return term > own.term || (term === own.term && index >= own.index);
   }
 
   /**
-   * A follower's append behind entry (prevIndex, prevTerm), and the leader's commit index.
-   * @returns index of the last entry now known to equal the leader's; undefined when the logs do not match at prev
+   * On a follower, appends entries after (prevIndex, prevTerm) and takes the leader's commit index.
+   * @returns the index of the last entry now known to match the leader's; undefined if the logs do not match at prev
    */
   tryAppend(prevIndex: number, prevTerm: number, entries: readonly Entry[], commit: number): number | undefined {
     if (!this.matches(prevIndex, prevTerm)) return undefined;
@@ -108,7 +108,7 @@ export class RaftLog {
     return lastNew;
   }
 
-  /** Adds entries behind what is committed, replacing what stands there. @returns the last index */
+  /** Appends entries after the commit index, replacing existing ones from there on. @returns the last index */
   append(entries: readonly Entry[]): number {
     if (entries.length > 0) {
       const after = entries[0]!.index - 1;
@@ -119,8 +119,8 @@ export class RaftLog {
   }
 
   /**
-   * The greatest index <= `index` at which this log may match one that has `term` there: its own term is not above, or unknown.
-   * Lets a probe skip whole terms instead of single entries. The term is 0 where it is unknown.
+   * The greatest index <= `index` at which this log may match a log that has `term` there: the local term is <= `term`,
+   * or unknown. This lets a probe skip whole terms instead of single entries. An unknown term is returned as 0.
    */
   findConflictByTerm(index: number, term: number): EntryId {
     for (let at = index; at > 0; at--) {
@@ -139,7 +139,7 @@ export class RaftLog {
     return this.unstable.nextEntries();
   }
 
-  /** Entries here that storage has not confirmed, handed out or not. */
+  /** Whether there are entries that storage has not confirmed, including those being written. */
   hasUnstableEntries(): boolean {
     return this.unstable.entries.length > 0;
   }
@@ -148,13 +148,13 @@ export class RaftLog {
     return this.unstable.snapshot !== undefined;
   }
 
-  /** @param allowUnstable whether entries may be applied before the own storage holds them (a quorum does) */
+  /** @param allowUnstable whether entries may be applied before they are in local storage (a quorum has stored them) */
   hasNextCommitted(allowUnstable: boolean): boolean {
     if (this.applyingPaused || this.hasPendingSnapshot()) return false;
     return this.applying < this.appliableTo(allowUnstable);
   }
 
-  /** Committed entries not yet handed out, as far as the size bound lets. */
+  /** The committed entries not yet passed to the driver, up to the size limit. */
   nextCommitted(allowUnstable: boolean): Entry[] {
     if (!this.hasNextCommitted(allowUnstable)) return [];
     const room = this.maxApplyingSize - this.applyingSize;
@@ -169,7 +169,7 @@ export class RaftLog {
     return entries;
   }
 
-  /** Entries up to `index` (`size` encoded bytes) were handed out to be applied. */
+  /** Records that entries up to `index` (`size` encoded bytes) were passed to the driver to be applied. */
   acceptApplying(index: number, size: number, allowUnstable: boolean): void {
     if (this.committed < index) {
       fatal(
@@ -179,7 +179,7 @@ export class RaftLog {
     }
     this.applying = index;
     this.applyingSize += size;
-    // Fewer entries than could be applied means that the next one would go past the bound: wait for an acknowledgement.
+    // If fewer entries were taken than available, the next would exceed the limit: wait for an acknowledgment.
     this.applyingPaused = this.applyingSize >= this.maxApplyingSize || index < this.appliableTo(allowUnstable);
   }
 
@@ -197,7 +197,7 @@ export class RaftLog {
     this.applyingPaused = this.applyingSize >= this.maxApplyingSize;
   }
 
-  /** Never goes back. */
+  /** Never decreases the commit index. */
   commitTo(index: number): void {
     if (index <= this.committed) return;
     const last = this.lastIndex();
@@ -210,7 +210,10 @@ export class RaftLog {
     this.committed = index;
   }
 
-  /** Commits up to `index` if the entry there is of `term` (Raft 5.4.2: only the own term is committed by counting). */
+  /**
+   * Commits up to `index` if that entry has `term` (Raft 5.4.2: only entries of the current term are committed by
+   * counting replicas).
+   */
   tryCommit(index: number, term: number): boolean {
     if (term === 0 || index <= this.committed || !this.matches(index, term)) return false;
     this.commitTo(index);
@@ -227,7 +230,7 @@ export class RaftLog {
     return isEmptySnapshot(snapshot) ? undefined : snapshot;
   }
 
-  /** Starts over behind a received snapshot. */
+  /** Resets the log to start after a received snapshot. */
   restore(snapshot: Snapshot): void {
     const { index, term } = snapshot.metadata;
     if (this.logger.enabled("info")) {
@@ -237,13 +240,13 @@ export class RaftLog {
     this.unstable.restore(snapshot);
   }
 
-  /** Entries from `index` to the end, cut to `maxSize` encoded bytes; undefined when they are compacted. */
+  /** The entries from `index` on, limited to `maxSize` encoded bytes; undefined if they are compacted. */
   entriesFrom(index: number, maxSize: number): Entry[] | undefined {
     const last = this.lastIndex();
     return index > last ? [] : this.slice(index, last + 1, maxSize);
   }
 
-  /** Entries from `lo` up to and without `hi`, cut to `maxSize` encoded bytes, at least one; undefined when `lo` is compacted. */
+  /** The entries in [lo, hi), limited to `maxSize` encoded bytes but at least one; undefined if `lo` is compacted. */
   slice(lo: number, hi: number, maxSize: number): Entry[] | undefined {
     if (lo > hi) fatal(this.logger, `invalid slice ${lo} > ${hi}`);
     const first = this.firstIndex();
@@ -256,12 +259,12 @@ export class RaftLog {
 
     const cut = Math.min(hi, offset);
     const stable = this.stored(lo, cut, maxSize);
-    // Fewer than asked for: the size bound cut it off.
+    // Fewer entries than requested means that the size limit was reached.
     if (stable === undefined || hi <= offset || stable.length < cut - lo) return stable;
     const size = maxSize === Infinity ? 0 : encodedSize(stable);
     if (size >= maxSize) return stable;
     const tail = this.unstable.slice(offset, hi, maxSize - size);
-    // The tail always has one entry; alone it may be past the bound.
+    // The tail always has at least one entry, which alone may exceed the limit.
     if (tail.length === 1 && size + encodedSize(tail) > maxSize) return stable;
     return stable.concat(tail);
   }
@@ -297,7 +300,10 @@ export class RaftLog {
     }
   }
 
-  /** Position of the first entry that is not in this log: another is, or the log ends. `entries.length` if all are there. */
+  /**
+   * The position of the first entry that conflicts with this log or is beyond its end; `entries.length` if there is
+   * none.
+   */
   private firstDifference(entries: readonly Entry[]): number {
     const last = this.lastIndex();
     for (let position = 0; position < entries.length; position++) {

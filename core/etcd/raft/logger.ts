@@ -1,21 +1,21 @@
-/** Where consensus reports what it does. The wording is etcd raft's, which operators and run-books know. */
+/** The Raft logger interface. Messages match etcd raft's, which operators and runbooks rely on. */
 import { InvariantError } from "./errors.ts";
 
 export type LogLevel = "debug" | "info" | "warn" | "error" | "fatal";
 
 export interface RaftLogger {
-  /** Asked before a line is put together, so that silent levels cost nothing. */
+  /** Checked before a line is formatted, so that disabled levels cost nothing. */
   enabled(level: LogLevel): boolean;
   log(level: LogLevel, text: string): void;
 }
 
-/** Says nothing. */
+/** Discards all messages. */
 export const SILENT_LOGGER: RaftLogger = {
   enabled: () => false,
   log: () => undefined,
 };
 
-/** Reports a broken invariant and ends the call. @throws InvariantError always */
+/** Logs a violated invariant. @throws InvariantError always */
 export function fatal(logger: RaftLogger, text: string): never {
   if (logger.enabled("fatal")) logger.log("fatal", text);
   throw new InvariantError(text);

@@ -1,4 +1,7 @@
-/** Log, hard state and snapshot in memory: what etcd keeps beside its WAL, and what tests and simulations use as their disk. */
+/**
+ * The Raft log, hard state and snapshot in memory. A member keeps it alongside its WAL; tests and simulations use it as
+ * their disk.
+ */
 import type { ConfState, HardState } from "../../base/proto/gen/raftpb.ts";
 import { ConfState as ConfStateCodec, Entry, Snapshot, SnapshotMetadata } from "../../base/proto/gen/raftpb.ts";
 import { InvariantError, RaftError } from "./errors.ts";
@@ -10,7 +13,7 @@ export class MemoryStorage implements RaftStorage {
   private latest: Snapshot = Snapshot.create();
   /** log[i] has index log[head].index + i - head; log[head] only marks the index and term before the first entry. */
   private log: Entry[] = [Entry.create()];
-  /** How many were compacted and still take up a place. */
+  /** The number of compacted entries that still occupy a slot. */
   private head = 0;
 
   initialState(): { hardState: HardState | undefined; confState: ConfState } {
@@ -51,12 +54,12 @@ export class MemoryStorage implements RaftStorage {
   }
 
   /**
-   * Replaces everything by a received snapshot.
-   * @throws RaftError "raft.snapshot_out_of_date" when the one held is as new
+   * Replaces all contents with a received snapshot.
+   * @throws RaftError "raft.snapshot_out_of_date" if the stored snapshot is at least as new
    */
   applySnapshot(snapshot: Snapshot): void {
     const held = this.latest.metadata.index;
-    // A bootstrapping application may have set only the membership; index 0 never stands in the way.
+    // A bootstrapping application may have set only the membership, so a snapshot at index 0 can always be replaced.
     if (held !== 0 && held >= snapshot.metadata.index) throw new RaftError("raft.snapshot_out_of_date");
     this.latest = snapshot;
     this.log = [Entry.create({ term: snapshot.metadata.term, index: snapshot.metadata.index })];
@@ -81,26 +84,26 @@ export class MemoryStorage implements RaftStorage {
   }
 
   /**
-   * Drops all entries up to and with `index`, which must be applied.
-   * @throws RaftError "raft.compacted" when that was done before; InvariantError past the end
+   * Drops all entries up to and including `index`, which must be applied.
+   * @throws RaftError "raft.compacted" if they are already compacted; InvariantError if `index` is past the end
    */
   compact(index: number): void {
     if (index <= this.offset) throw new RaftError("raft.compacted");
     const last = this.lastIndex();
     if (index > last) throw new InvariantError(`compact ${index} is out of bound lastindex(${last})`);
     const place = this.placeOf(index);
-    // Neither the marker nor the places before it may hold on to payloads.
+    // Neither the marker nor the slots before it may retain payloads.
     const marker = Entry.create({ term: this.log[place]!.term, index });
     this.log.fill(marker, this.head, place + 1);
     this.head = place;
-    // A member compacts every few entries: what is kept moves only when half of the places are of no use.
+    // A member compacts every few entries, so the remaining entries are moved only when half of the slots are unused.
     if (this.head < this.log.length / 2) return;
     this.log = this.log.slice(this.head);
     this.head = 0;
   }
 
   /**
-   * Adds entries, replacing those that stand at the same or later indexes; what is already compacted is skipped.
+   * Appends entries, replacing existing ones at the same or later indexes. Compacted indexes are skipped.
    * @throws InvariantError on a gap
    */
   append(entries: readonly Entry[]): void {
@@ -113,7 +116,7 @@ export class MemoryStorage implements RaftStorage {
     if (position > this.log.length) {
       throw new InvariantError(`missing log entry [last: ${this.lastIndex()}, append at: ${start}]`);
     }
-    // Only to cut: setting an unchanged length would touch all the array's spare room, on every append.
+    // Set the length only to truncate: setting it unchanged would touch the array's spare capacity on every append.
     if (position < this.log.length) this.log.length = position;
     for (let at = skip; at < entries.length; at++) this.log.push(entries[at]!);
   }

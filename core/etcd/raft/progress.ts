@@ -1,11 +1,12 @@
 /**
- * What a leader knows of one follower, and the state machine that paces what it sends (etcd raft, tracker/progress.go).
- * Probe: one MsgApp, then wait. Replicate: stream optimistically within the window. Snapshot: wait until it is applied.
+ * The leader's view of one follower, and the state machine for its flow control (etcd raft, tracker/progress.go).
+ * Probe: send one MsgApp, then wait. Replicate: send optimistically within the in-flight window. Snapshot: wait until
+ * the snapshot is applied.
  */
 import { InvariantError } from "./errors.ts";
 import { Inflights } from "./inflights.ts";
 
-/** Names are those that etcd prints. */
+/** The names that etcd prints. */
 export type ProgressState = "StateProbe" | "StateReplicate" | "StateSnapshot";
 
 export interface InflightLimits {
@@ -14,18 +15,18 @@ export interface InflightLimits {
 }
 
 export class Progress {
-  /** Index up to which the follower's log is known to equal ours. */
+  /** The index up to which the follower's log is known to match the leader's. */
   match = 0;
-  /** Next entry to send; what lies between match and next is under way. Always above match. */
+  /** The next index to send; always above `match`. Entries between the two are in flight. */
   next: number;
   state: ProgressState = "StateProbe";
-  /** Index of the snapshot under way, 0 if none. */
+  /** The index of the snapshot being sent, or 0. */
   pendingSnapshot = 0;
-  /** Heard of since the last check of the quorum. */
+  /** Whether the follower has responded since the last quorum check. */
   recentActive = false;
-  /** No MsgApp until the next word of the follower: a probe is out, or the window is full. */
+  /** Send no MsgApp until the follower responds: a probe is in flight, or the window is full. */
   flowPaused = false;
-  /** Highest commit index told to the follower. */
+  /** The highest commit index sent to the follower. */
   private sentCommitIndex = 0;
 
   constructor(
@@ -52,7 +53,7 @@ export class Progress {
     return copy;
   }
 
-  /** Forgets everything, as a node does with each new term. */
+  /** Resets the progress, as a node does in each new term. */
   restart(match: number, next: number): void {
     this.enter("StateProbe");
     this.match = match;
@@ -75,7 +76,7 @@ export class Progress {
   }
 
   becomeProbe(): void {
-    // A snapshot that was delivered is trusted: probing goes on behind it.
+    // Assume that a delivered snapshot was applied, and probe after it.
     const base = this.state === "StateSnapshot" ? Math.max(this.match, this.pendingSnapshot) : this.match;
     this.enter("StateProbe");
     this.next = base + 1;
@@ -95,7 +96,7 @@ export class Progress {
   }
 
   /**
-   * A MsgApp with `count` entries (`bytes` of payload) starting at `next` went out.
+   * Records a sent MsgApp with `count` entries (`bytes` of payload) starting at `next`.
    * @throws InvariantError while a snapshot is pending
    */
   sentEntries(count: number, bytes: number): void {
@@ -104,7 +105,7 @@ export class Progress {
         this.next += count;
         this.inflights.add(this.next - 1, bytes);
       }
-      // With a full window this message is a probe: nothing more until the follower speaks.
+      // With a full window this message acts as a probe: pause until the follower responds.
       this.flowPaused = this.inflights.full;
     } else if (this.state === "StateProbe") {
       if (count > 0) this.flowPaused = true;
@@ -117,12 +118,12 @@ export class Progress {
     this.sentCommitIndex = index;
   }
 
-  /** Whether telling `commit` could move the follower's own commit index: not if all it can use is already on its way. */
+  /** Whether sending `commit` could advance the follower's commit index beyond what was already sent. */
   canBumpCommit(commit: number): boolean {
     return commit > this.sentCommitIndex && this.sentCommitIndex < this.next - 1;
   }
 
-  /** Takes an acknowledgement of `index`; false when it tells nothing new. */
+  /** Records an acknowledgment of `index`; returns false if it is stale. */
   acknowledge(index: number): boolean {
     if (index <= this.match) return false;
     this.match = index;
@@ -132,15 +133,15 @@ export class Progress {
   }
 
   /**
-   * Takes the refusal of a MsgApp that followed entry `rejected`; the logs may match at `hint`.
-   * @returns false when the refusal is stale (reordered or repeated) and nothing changed
+   * Handles the rejection of a MsgApp whose previous index was `rejected`; the logs may match at `hint`.
+   * @returns false if the rejection is stale (reordered or duplicated) and nothing changed
    */
   stepBack(rejected: number, hint: number): boolean {
     if (this.state === "StateReplicate") {
       if (rejected <= this.match) return false;
       this.next = this.match + 1;
     } else {
-      // Probes go one at a time, so a refusal must be about the last one.
+      // Probes are sent one at a time, so a current rejection must refer to the last one.
       if (rejected !== this.next - 1) return false;
       this.next = Math.max(Math.min(rejected, hint + 1), this.match + 1);
       this.flowPaused = false;

@@ -1,11 +1,14 @@
-/** Majorities, single and joint: which index is committed, who won a vote (Raft 5.3, 5.2; thesis 4.3). Pure functions. */
+/**
+ * Pure functions for majority and joint quorums: the committed index and the result of a vote (Raft 5.3, 5.2; thesis
+ * 4.3).
+ */
 import type { IdSet } from "./id-set.ts";
 
 export type VoteResult = "VotePending" | "VoteLost" | "VoteWon";
 
-/** Index up to which a voter has acknowledged; undefined when it has not said. */
+/** The index that a voter has acknowledged; undefined if it has not responded. */
 export type AckedIndex = (id: bigint) => number | undefined;
-/** A voter's answer; undefined when it has not said. */
+/** A voter's vote; undefined if it has not responded. */
 export type VoteOf = (id: bigint) => boolean | undefined;
 
 /** Both majorities must agree; `outgoing` is empty outside joint configurations. */
@@ -14,7 +17,7 @@ export interface JointVoters {
   readonly outgoing: IdSet;
 }
 
-/** Acks of one computation, in descending order. Kept between calls: this runs for every acknowledgement a leader gets. */
+/** A scratch array of acknowledged indexes in descending order, reused because this runs for every acknowledgment. */
 const sortedAcks: number[] = [];
 
 /** Largest index that a majority of `voters` has acknowledged. Infinity for no voters, so that an empty half of a joint pair is neutral. */
@@ -53,7 +56,7 @@ export function voteResult(voters: IdSet, voteOf: VoteOf): VoteResult {
   return granted + missing >= quorum ? "VotePending" : "VoteLost";
 }
 
-/** Both halves must win; one lost half loses the whole. */
+/** The vote must be won in both majorities; losing either one loses it. */
 export function jointVoteResult(joint: JointVoters, voteOf: VoteOf): VoteResult {
   const incoming = voteResult(joint.voters, voteOf);
   const outgoing = voteResult(joint.outgoing, voteOf);

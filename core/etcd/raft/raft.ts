@@ -1,4 +1,7 @@
-/** The raft node as a pure state machine: starts from storage, ticks, and steps messages by term, role and type (etcd raft, raft.go). */
+/**
+ * A Raft node as a pure state machine: starts from storage, ticks, and dispatches messages by term, role and type (etcd
+ * raft, raft.go).
+ */
 import { MessageType, type ConfState, type Message } from "../../base/proto/gen/raftpb.ts";
 import { asConfChangeV2, confChangeEntry } from "./conf-change.ts";
 import { applyConfChange, restoreConfiguration } from "./configuration.ts";
@@ -32,7 +35,7 @@ export class Raft extends RaftState {
     }
   }
 
-  /** One unit of time passes. */
+  /** Advances the logical clock by one tick. */
   tick(): void {
     if (this.role === "StateLeader") this.tickLeader();
     else this.tickElection();
@@ -51,7 +54,7 @@ export class Raft extends RaftState {
     if (this.electionElapsed >= this.electionTimeout) {
       this.electionElapsed = 0;
       if (this.checkQuorum) this.stepOwn(MessageType.MsgCheckQuorum);
-      // A transfer that took a whole election timeout has failed; go on leading.
+      // Abort a leadership transfer that has taken a whole election timeout.
       this.transferee = NONE;
     }
     if (this.role !== "StateLeader" || this.heartbeatElapsed < this.heartbeatTimeout) return;
@@ -66,8 +69,9 @@ export class Raft extends RaftState {
   }
 
   /**
-   * Takes a message: from a peer, from a storage thread, or (term 0) of its own. The message stays as it is.
-   * @returns code of the refusal, undefined when it was handled or is of no more interest
+   * Handles a message from a peer, from a storage thread, or from the node itself (term 0). The message is not
+   * modified.
+   * @returns an error code, or undefined if the message was handled or ignored
    */
   step(message: Message): RaftErrorCode | undefined {
     if (message.term > this.term) {
@@ -106,7 +110,7 @@ export class Raft extends RaftState {
     const { type } = message;
     if ((type === MessageType.MsgVote || type === MessageType.MsgPreVote) && ignoresForLease(this, message))
       return false;
-    // A pre-vote never changes the term; nor does its grant, which repeats the term asked for.
+    // A pre-vote request never changes the term. Neither does a granted pre-vote, which echoes the requested term.
     if (type === MessageType.MsgPreVote || (type === MessageType.MsgPreVoteResp && !message.reject)) return true;
     if (this.speaks("info")) {
       const what = `received a ${messageTypeName(type)} message with higher term from ${hex(message.from)}`;
@@ -120,19 +124,21 @@ export class Raft extends RaftState {
   private handleLowerTerm(message: Message): void {
     const { type } = message;
     if ((this.checkQuorum || this.preVote) && (type === MessageType.MsgHeartbeat || type === MessageType.MsgApp)) {
-      // With these options a node that is ahead in term (after a partition) could neither win nor be heard: its requests are
-      // ignored for the lease. The answer's term makes the old leader step down, and an election brings them together.
+      // With these options, a node whose term is ahead (after a partition) could neither win an election nor rejoin,
+      // because the leader lease makes the others ignore its vote requests. The term in this response makes the old
+      // leader step down, and the next election reunites them.
       this.send(newMessage(MessageType.MsgAppResp, message.from));
     } else if (type === MessageType.MsgPreVote) {
-      // Else clusters with and without pre-vote could wait for each other for ever.
+      // Otherwise a cluster that mixes nodes with and without pre-vote could deadlock.
       rejectVote(this, message);
     } else if (type === MessageType.MsgStorageAppendResp) {
       if (message.index !== 0 && this.speaks("info")) {
-        // In the later term the same place may have been overwritten, with the write still under way: not stable yet.
+        // The later term may have overwritten these entries with a write that is still in progress, so they are not
+        // stable yet.
         const what = `ignored entry appends from a ${messageTypeName(type)} message with lower term [term: ${message.term}]`;
         this.logger.log("info", `${this.hexId} [term: ${this.term}] ${what}`);
       }
-      // A snapshot holds committed state, which no term changes.
+      // A snapshot contains committed state, which is valid in any term.
       this.snapshotApplied(message);
     } else if (this.speaks("info")) {
       const what = `ignored a ${messageTypeName(type)} message with lower term from ${hex(message.from)}`;
@@ -159,8 +165,8 @@ export class Raft extends RaftState {
     this.log.appliedTo(applied, size);
     const { configuration } = this.tracker;
     if (!configuration.autoLeave || applied < this.pendingConfIndex || this.role !== "StateLeader") return;
-    // The joint configuration is in force everywhere that counts: leave it. If this is dropped (a transfer is under way),
-    // the next applied entry asks again.
+    // The joint configuration is committed and applied, so leave it. If the proposal is dropped (during a leadership
+    // transfer), the next applied entry retries it.
     const proposal = newMessage(MessageType.MsgProp, NONE);
     proposal.entries = [confChangeEntry(undefined)];
     const refusal = this.step(proposal);

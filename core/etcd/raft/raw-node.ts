@@ -1,6 +1,6 @@
 /**
- * A raft node for a driver: feed it ticks, proposals and messages, take a Ready, do what it says, acknowledge. Nothing here waits,
- * reads a clock or draws randomness of its own; the same calls in the same order give the same results. (etcd raft, rawnode.go)
+ * The driver's interface to a Raft node (etcd raft, rawnode.go): pass in ticks, proposals and messages, take a Ready,
+ * process it and acknowledge it. It is deterministic: it never blocks, reads no clock and has no randomness of its own.
  */
 import {
   ConfChange,
@@ -35,13 +35,13 @@ import {
 export class RawNode {
   private readonly raft: Raft;
   private readonly asynchronous: boolean;
-  /** What the last Ready showed; the next one shows only what differs. */
+  /** The state in the last Ready; the next one contains only what changed. */
   private shownLead: bigint;
   private shownRole: Role;
   private shownTerm: number;
   private shownVote: bigint;
   private shownCommit: number;
-  /** What `advance` acknowledges in the storage's name, fixed when the Ready was taken. */
+  /** The messages that `advance` steps on behalf of storage, determined when the Ready was taken. */
   private onAdvance: Message[] = [];
 
   /** @throws RaftError "raft.config_invalid"; InvariantError when storage contradicts itself */
@@ -59,21 +59,22 @@ export class RawNode {
     return this.raft.id;
   }
 
-  /** Of the entry at `index`, stored or not; undefined where the log does not reach so far, back or forth. */
+  /** The term of the entry at `index`, stable or not; undefined if it is compacted or beyond the last index. */
   termAt(index: number): number | undefined {
     return this.raft.log.term(index);
   }
 
   /**
-   * First members of a new cluster: one ConfChangeAddNode entry each, committed at term 1, as etcd's members all write them.
-   * @throws RaftError "raft.bootstrap_refused" without peers or when storage holds something
+   * Bootstraps a new cluster with one ConfChangeAddNode entry per peer, committed at term 1, as every etcd member
+   * writes them.
+   * @throws RaftError "raft.bootstrap_refused" if there are no peers or storage is not empty
    */
   bootstrap(peers: readonly BootstrapPeer[]): void {
     if (peers.length === 0)
       throw new RaftError("raft.bootstrap_refused", "must provide at least one peer to Bootstrap");
     const { raft } = this;
     if (raft.log.storage.lastIndex() !== 0) throw new RaftError("raft.bootstrap_refused");
-    // Nothing is stored yet, so the first Ready must show the hard state.
+    // Nothing is stored yet, so the first Ready must include the hard state.
     this.shownTerm = 0;
     this.shownVote = NONE;
     this.shownCommit = 0;
@@ -88,7 +89,8 @@ export class RawNode {
       data: ConfChange.encode(change),
     }));
     raft.log.append(entries);
-    // Applied twice: here, so that the node can campaign at once, and when the driver gets to the entries.
+    // The changes are applied twice: here, so that the node can campaign immediately, and when the driver applies the
+    // entries.
     raft.log.committed = entries.length;
     for (const change of changes) raft.applyConfChange(change);
   }
@@ -98,8 +100,9 @@ export class RawNode {
   }
 
   /**
-   * How many of the coming ticks a driver may tell late, but before the next message: a follower only counts them. They end halfway to the
-   * earliest election, so that one that was paused, and counts them afterwards, still hears its leader in time.
+   * How many upcoming ticks the driver may defer, provided that it delivers them before the next message; a follower
+   * only counts them. They stop halfway to the earliest election, so that a paused process that catches up on them
+   * still hears from its leader in time.
    */
   emptyTicks(): number {
     const { role, lead, electionTimeout, electionElapsed } = this.raft;
@@ -108,7 +111,7 @@ export class RawNode {
       : 0;
   }
 
-  /** Starts an election now, whatever the clock says; ignored by a leader and by whoever may not lead. */
+  /** Starts an election immediately. Ignored by a leader and by a node that is not promotable. */
   campaign(): void {
     this.raft.step(newMessage(MessageType.MsgHup, NONE));
   }
@@ -119,7 +122,7 @@ export class RawNode {
   }
 
   /**
-   * Proposes several entries at once, all or none; term and index are filled in by the leader. One batch makes one round of messages.
+   * Proposes several entries atomically, in one round of messages. The leader assigns their terms and indexes.
    * @throws RaftError "raft.proposal_dropped"; InvariantError on an empty batch
    */
   proposeBatch(entries: Entry[]): void {
@@ -130,7 +133,8 @@ export class RawNode {
   }
 
   /**
-   * Proposes a change of membership; undefined asks to leave a joint configuration. One that cannot go now becomes an empty entry.
+   * Proposes a configuration change; undefined proposes leaving a joint configuration. A change that is not allowed now
+   * becomes an empty entry.
    * @throws RaftError "raft.proposal_dropped"
    */
   proposeConfChange(change: AnyConfChange | undefined): void {
@@ -140,17 +144,17 @@ export class RawNode {
   }
 
   /**
-   * To be called for every committed configuration change when it is applied, unless the driver rejects it.
-   * @returns the membership from now on, to be stored with the next snapshot
-   * @throws InvariantError when it does not fit the active configuration
+   * The driver must call this when it applies a committed configuration change, unless it rejects the change.
+   * @returns the new membership, to be stored with the next snapshot
+   * @throws InvariantError if the change is invalid for the active configuration
    */
   applyConfChange(change: AnyConfChange): ConfState {
     return this.raft.applyConfChange(change);
   }
 
   /**
-   * Takes a message from a peer, or a response of a storage thread. It stays as it is and may be delivered again.
-   * Messages that claim to come from a storage thread are trusted: a transport must not let them in.
+   * Handles a message from a peer or a response from a storage thread. The message is not modified and may be delivered
+   * again. Messages that claim to come from a storage thread are trusted, so the transport must reject them.
    * @throws RaftError "raft.step_local_message" | "raft.step_peer_not_found" | "raft.proposal_dropped"
    */
   step(message: Message): void {
@@ -163,7 +167,7 @@ export class RawNode {
     this.stepOrThrow(message);
   }
 
-  /** Whether `ready()` would bring anything. */
+  /** Whether `ready()` would return any work. */
   hasReady(): boolean {
     const { raft } = this;
     const { log } = raft;
@@ -180,8 +184,8 @@ export class RawNode {
   }
 
   /**
-   * Takes out everything that is to be done. What it hands out counts as being done from here on.
-   * @throws InvariantError when the last one was not acknowledged by `advance` (without asynchronous storage writes)
+   * Returns all pending work, which counts as in progress from then on.
+   * @throws InvariantError if the last Ready was not acknowledged by `advance` (without asynchronous storage writes)
    */
   ready(): Ready {
     const { raft } = this;
@@ -206,7 +210,8 @@ export class RawNode {
   }
 
   /**
-   * The last Ready is done: written, sent, applied. Not with asynchronous storage writes, where responses say so.
+   * Acknowledges that the last Ready was written, sent and applied. With asynchronous storage writes, response messages
+   * do this instead.
    * @throws InvariantError with asynchronous storage writes
    */
   advance(): void {
@@ -216,7 +221,7 @@ export class RawNode {
     for (const message of steps) this.raft.step(message);
   }
 
-  /** Everything that can be seen; copies, so rather for the window than for every Ready. */
+  /** The full status. It copies data, so it is meant for the UI and not for every Ready. */
   status(): Status {
     return statusOf(this.raft);
   }
@@ -230,19 +235,21 @@ export class RawNode {
     return basicStatusOf(this.raft);
   }
 
-  /** Visits all tracked members in ascending order of id. The Progress is the live one: read only. */
+  /** Visits all tracked members in ascending order of ID. The Progress is the live object and must not be modified. */
   visitProgress(visit: (id: bigint, progress: Readonly<Progress>) => void): void {
     for (const [id, progress] of this.raft.tracker.members) visit(id, progress);
   }
 
-  /** A message to `id` could not be sent. */
+  /** Reports that a message to `id` could not be sent. */
   reportUnreachable(id: bigint): void {
     const message = newMessage(MessageType.MsgUnreachable, NONE);
     message.from = id;
     this.raft.step(message);
   }
 
-  /** The snapshot for `id` was delivered, or not. Needed: the leader sends it nothing until it hears of it. */
+  /**
+   * Reports whether the snapshot for `id` was delivered. Required: the leader pauses replication to `id` until then.
+   */
   reportSnapshot(id: bigint, failed: boolean): void {
     const message = newMessage(MessageType.MsgSnapStatus, NONE);
     message.from = id;
@@ -250,26 +257,32 @@ export class RawNode {
     this.raft.step(message);
   }
 
-  /** Asks the leader, wherever it is, to hand over to `id` (thesis 3.10). */
+  /** Asks the leader, local or remote, to transfer leadership to `id` (thesis 3.10). */
   transferLeader(id: bigint): void {
     const message = newMessage(MessageType.MsgTransferLeader, NONE);
     message.from = id;
     this.raft.step(message);
   }
 
-  /** A follower forgets who leads, keeping term and vote, so that it may grant votes and pre-votes before its timeout. */
+  /**
+   * Makes a follower forget its leader but keep its term and vote, so that it can grant votes and pre-votes before its
+   * election timeout.
+   */
   forgetLeader(): void {
     this.raft.step(newMessage(MessageType.MsgForgetLeader, NONE));
   }
 
-  /** Asks for a ReadState with this context in a later Ready. May get lost (no leader, lost message): ask again then. */
+  /**
+   * Requests a ReadState with this context in a later Ready. The request can be lost (no leader, dropped message), so
+   * the caller must retry.
+   */
   readIndex(context: Buffer): void {
     const message = newMessage(MessageType.MsgReadIndex, NONE);
     message.entries = [{ term: 0, index: 0, type: EntryType.EntryNormal, data: context }];
     this.raft.step(message);
   }
 
-  /** Fault injection and step mode: ticks until this node's next election, until term or role change. */
+  /** For fault injection and step mode: sets the election timeout in ticks, until the term or role changes. */
   setRandomizedElectionTimeout(ticks: number): void {
     this.raft.randomizedElectionTimeout = ticks;
   }
@@ -288,7 +301,7 @@ export class RawNode {
     return raft.log.committed !== this.shownCommit || raft.term !== this.shownTerm || raft.vote !== this.shownVote;
   }
 
-  /** Turns the writing and applying that `ready` asks for into messages to the storage threads. */
+  /** Converts the writes and applies in `ready` into messages to the storage threads. */
   private queueStorageWork(ready: Ready): void {
     const { raft } = this;
     const { hardState, snapshot } = ready;
@@ -297,7 +310,7 @@ export class RawNode {
       const write = newMessage(MessageType.MsgStorageAppend, APPEND_THREAD);
       write.from = raft.id;
       write.entries = ready.entries;
-      // Zeros where the hard state did not change: the writer then has none to save.
+      // The fields stay zero if the hard state did not change, so the append thread saves none.
       if (hardState !== undefined) {
         write.term = hardState.term;
         write.vote = hardState.vote;
@@ -306,7 +319,7 @@ export class RawNode {
       write.snapshot = snapshot;
       write.responses = responses;
       const written = this.writtenResponse(ready);
-      // After the leader's own acknowledgement, which finds its entries' terms faster while they are still unstable.
+      // This goes after the leader's self-acknowledgment, whose term lookup is faster while the entries are unstable.
       if (written !== undefined) responses.push(written);
       ready.messages.push(write);
     }
@@ -332,9 +345,10 @@ export class RawNode {
   }
 
   /**
-   * The writer's word that all handed out so far is stable. Named by the log's end and the current term: when the term has moved
-   * on meanwhile, another leader's entries may be on their way to the same places, and the word no longer counts. That is why it is
-   * also given with writes that carry no entries, as long as any are unstable: the first in a term makes up for those that were void.
+   * The append thread's confirmation that all entries passed to it so far are stable. It carries the last entry's ID
+   * and the current term. If the term has advanced by the time it arrives, it is ignored, because another leader's
+   * entries may be being written at the same indexes. For that reason, writes without entries also get one while any
+   * entries are unstable: the first in a term replaces the ignored ones.
    */
   private writtenResponse(ready: Ready): Message | undefined {
     const { raft } = this;
@@ -352,7 +366,7 @@ export class RawNode {
     return response;
   }
 
-  /** Has no term: what is committed does not depend on one. */
+  /** Carries no term, because committed entries are valid in any term. */
   private appliedResponse(ready: Ready): Message {
     const response = newMessage(MessageType.MsgStorageApplyResp, this.raft.id);
     response.from = APPLY_THREAD;

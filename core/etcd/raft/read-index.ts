@@ -1,17 +1,17 @@
-/** Linearizable reads without writing to the log (Raft 8, thesis 6.4): the leader's side. */
+/** The leader's side of ReadIndex: linearizable reads without writing to the Raft log (Raft 8, thesis 6.4). */
 import { MessageType, type Message } from "../../base/proto/gen/raftpb.ts";
 import { EMPTY } from "../../base/proto/wire.ts";
 import { broadcastHeartbeat } from "./heartbeat.ts";
 import type { RaftState } from "./state.ts";
 import { newMessage, NONE } from "./types.ts";
 
-/** A read request, from a follower or from this node itself. */
+/** Handles a read request from a follower or from this node. */
 export function handleReadIndex(raft: RaftState, request: Message): void {
   if (raft.hasCommittedInTerm()) startRead(raft, request);
   else raft.earlyReads.push(request);
 }
 
-/** To be called after each commit: requests that came before the first one of this term are taken up. */
+/** Starts the reads that arrived before the first commit of this term. Call it after each commit. */
 export function releaseEarlyReads(raft: RaftState): void {
   if (raft.earlyReads.length === 0) return;
   if (!raft.hasCommittedInTerm()) {
@@ -24,15 +24,15 @@ export function releaseEarlyReads(raft: RaftState): void {
   for (const request of requests) startRead(raft, request);
 }
 
-/** An echo of a heartbeat. */
+/** Handles the read context that a follower echoes in a heartbeat response. */
 export function handleReadEcho(raft: RaftState, from: bigint, context: Buffer): void {
   raft.reads.acknowledge(from, context);
   for (const read of raft.reads.takeConfirmed(raft.tracker.configuration)) answerRead(raft, read.request, read.index);
 }
 
 function startRead(raft: RaftState, request: Message): void {
-  // the only voter asks nobody; but it too has to wait for its term's first commit: what it acknowledged before a restart may be ahead
-  // of the commit index that it had saved
+  // A single voter needs no confirmation. It must still wait for the first commit of its term, because writes that it
+  // acknowledged before a restart may be ahead of its saved commit index.
   if (raft.tracker.isSingleton || raft.readOnlyOption === "lease-based") {
     answerRead(raft, request, raft.log.committed);
     return;

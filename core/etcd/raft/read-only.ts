@@ -1,6 +1,7 @@
 /**
- * Reads waiting for a leader to prove that it still leads (Raft 8, thesis 6.4). Each heartbeat carries the count of reads queued so
- * far; a quorum of echoes of count n confirms the first n. (etcd 3.6 sends the request's own bytes; followers only echo, so both mix.)
+ * Reads that wait for the leader to confirm its leadership (Raft 8, thesis 6.4). Each heartbeat carries the number of
+ * reads queued so far, and a quorum of responses that echo n confirms the first n. etcd 3.6 sends the request's own
+ * context instead; followers only echo it, so the two interoperate.
  */
 import type { Message } from "../../base/proto/gen/raftpb.ts";
 import { jointCommittedIndex, type JointVoters } from "./quorum.ts";
@@ -16,7 +17,7 @@ const CONTEXT_BYTES = 8;
 export class ReadOnlyQueue {
   private acks = new Map<bigint, number>();
   private waiting: PendingRead[] = [];
-  /** Reads confirmed so far; they come before the waiting ones in count. */
+  /** The number of reads confirmed so far. The positions of the waiting reads follow it. */
   private confirmed = 0;
 
   private readonly ackOf = (id: bigint): number | undefined => this.acks.get(id);
@@ -25,7 +26,7 @@ export class ReadOnlyQueue {
     return this.waiting.length;
   }
 
-  /** Drops everything, as a node does with each new term. */
+  /** Drops all reads, as a node does in each new term. */
   reset(): void {
     this.acks = new Map();
     this.waiting = [];
@@ -36,7 +37,9 @@ export class ReadOnlyQueue {
     this.waiting.push({ request, index: commit });
   }
 
-  /** Position up to which a heartbeat round that starts now confirms; as 8 bytes, little-endian. Undefined: nothing waits. */
+  /**
+   * The position that a heartbeat round started now will confirm, as 8 little-endian bytes; undefined if no read waits.
+   */
   heartbeatContext(): Buffer | undefined {
     if (this.waiting.length === 0) return undefined;
     const context = Buffer.allocUnsafe(CONTEXT_BYTES);
@@ -44,19 +47,19 @@ export class ReadOnlyQueue {
     return context;
   }
 
-  /** The leader counts itself for everything that waits. */
+  /** Records the leader's own acknowledgment of all waiting reads. */
   acknowledgeSelf(id: bigint): void {
     if (this.waiting.length > 0) this.acks.set(id, this.position);
   }
 
-  /** Takes an echo. One that is not ours (another length, a position never sent) counts for nothing. */
+  /** Records an echoed context. One that this leader did not send (wrong length or future position) is ignored. */
   acknowledge(from: bigint, context: Buffer): void {
     if (context.length !== CONTEXT_BYTES) return;
     const position = Number(context.readBigUInt64LE());
     if (position <= this.position && position > (this.acks.get(from) ?? 0)) this.acks.set(from, position);
   }
 
-  /** Takes out the reads that a quorum has confirmed meanwhile. */
+  /** Removes and returns the reads that a quorum has confirmed. */
   takeConfirmed(voters: JointVoters): PendingRead[] {
     const position = Math.min(jointCommittedIndex(voters, this.ackOf), this.position);
     if (position <= this.confirmed) return [];

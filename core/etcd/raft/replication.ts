@@ -1,4 +1,7 @@
-/** A leader's side of log replication: taking proposals, sending entries and snapshots, counting acknowledgements (Raft 5.3). */
+/**
+ * The leader's side of log replication: appends proposals, sends entries and snapshots, and counts acknowledgments
+ * (Raft 5.3).
+ */
 import { MessageType, type Entry, type Message } from "../../base/proto/gen/raftpb.ts";
 import { payloadSize } from "./entry-size.ts";
 import { InvariantError, isRaftError } from "./errors.ts";
@@ -9,8 +12,9 @@ import type { RaftState } from "./state.ts";
 import { isEmptySnapshot, newMessage } from "./types.ts";
 
 /**
- * Appends proposals to the leader's log, giving them term and index. The entries given stay as they are.
- * @returns false when the quota for uncommitted bytes is used up; one proposal always passes when nothing is pending
+ * Appends proposals to the leader's log with their term and index. The input entries are not modified.
+ * @returns false if the limit on uncommitted bytes would be exceeded; a proposal is always accepted if nothing is
+ *   uncommitted
  */
 export function appendProposals(raft: RaftState, proposals: readonly Entry[]): boolean {
   const size = payloadSize(proposals);
@@ -26,27 +30,27 @@ export function appendProposals(raft: RaftState, proposals: readonly Entry[]): b
   let index = raft.log.lastIndex();
   const entries: Entry[] = [];
   for (const { type, data } of proposals) entries.push({ term, index: ++index, type, data });
-  // The leader acknowledges to itself like any follower, once its own write is done.
+  // The leader acknowledges its own entries like a follower, once its write is durable.
   const ack = newMessage(MessageType.MsgAppResp, raft.id);
   ack.index = raft.log.append(entries);
   raft.send(ack);
   return true;
 }
 
-/** What was applied no longer counts against the quota. */
+/** Applied entries no longer count against the limit on uncommitted bytes. */
 export function reduceUncommittedSize(raft: RaftState, bytes: number): void {
   raft.uncommittedSize = Math.max(0, raft.uncommittedSize - bytes);
 }
 
-/** Sends a MsgApp to everyone else, empty where there is nothing new, unless they are paused. */
+/** Sends a MsgApp to all other members that are not paused, even if it has no entries. */
 export function broadcastAppend(raft: RaftState): void {
   for (const [id, progress] of raft.tracker.members) if (id !== raft.id) sendAppend(raft, id, progress, true);
 }
 
 /**
- * Sends what a follower lacks: entries as far as message size and window let, or a snapshot where entries are compacted.
- * @param evenIfEmpty an empty MsgApp still tells the commit index, and wakes a follower that is being probed
- * @returns whether something was sent
+ * Sends a follower its missing entries, within the message size and window limits, or a snapshot if they are compacted.
+ * @param evenIfEmpty an empty MsgApp still carries the commit index, and makes a probed follower respond
+ * @returns whether a message was sent
  */
 export function sendAppend(raft: RaftState, to: bigint, progress: Progress, evenIfEmpty: boolean): boolean {
   if (progress.paused) return false;
@@ -55,7 +59,8 @@ export function sendAppend(raft: RaftState, to: bigint, progress: Progress, even
   const prevTerm = log.term(prevIndex);
   if (prevTerm === undefined) return sendSnapshot(raft, to, progress);
   let entries: Entry[] | undefined = [];
-  // With a full window only empty messages go: if all that filled it was lost, the answer to one of them gets things moving.
+  // With a full window, only empty messages are sent. If all in-flight messages were lost, the response to an empty one
+  // restarts replication.
   if (progress.state !== "StateReplicate" || !progress.inflights.full) {
     entries = log.entriesFrom(progress.next, raft.maxMessageSize);
   }
@@ -108,12 +113,15 @@ function sendSnapshot(raft: RaftState, to: bigint, progress: Progress): boolean 
   return true;
 }
 
-/** Commits what a quorum holds, if it is of this term. @returns whether the commit index moved; followers should then hear of it */
+/**
+ * Commits the highest index that a quorum has stored, if its entry is from this term.
+ * @returns whether the commit index advanced, in which case the caller should broadcast it
+ */
 export function commitByQuorum(raft: RaftState): boolean {
   return raft.log.tryCommit(raft.tracker.committed(), raft.term);
 }
 
-/** An answer to MsgApp or MsgSnap, the leader's own included. */
+/** Handles a response to MsgApp or MsgSnap, including the leader's own. */
 export function handleAppendResponse(raft: RaftState, message: Message, progress: Progress): void {
   progress.recentActive = true;
   if (message.reject) handleRejection(raft, message, progress);
@@ -131,8 +139,8 @@ function handleRejection(raft: RaftState, message: Message, progress: Progress):
   }
   let probe = message.rejectHint;
   if (message.logTerm > 0) {
-    // The follower has logTerm at the hint, and terms never fall along a log: no entry of ours with a greater term can match
-    // at or before it. Skipping those takes one probe for each term instead of one for each entry.
+    // The follower has logTerm at the hint, and terms never decrease along a log, so no leader entry with a greater
+    // term can match at or before it. Skipping those entries takes one probe per term instead of one per entry.
     probe = raft.log.findConflictByTerm(message.rejectHint, message.logTerm).index;
   }
   if (!progress.stepBack(message.index, probe)) return;
@@ -146,7 +154,7 @@ function handleRejection(raft: RaftState, message: Message, progress: Progress):
 
 function handleAcknowledgement(raft: RaftState, message: Message, progress: Progress): void {
   const { from, index } = message;
-  // An acknowledgement of what is known already still ends probing (after ReportUnreachable, for one).
+  // A repeated acknowledgment of the match index still stops probing, for example after ReportUnreachable.
   const useful = progress.acknowledge(index) || (progress.match === index && progress.state === "StateProbe");
   if (!useful) return;
   switch (progress.state) {
@@ -154,7 +162,7 @@ function handleAcknowledgement(raft: RaftState, message: Message, progress: Prog
       progress.becomeReplicate();
       break;
     case "StateSnapshot":
-      // Whichever snapshot it took, possibly from elsewhere: what counts is that the log goes on from there.
+      // It does not matter which snapshot the follower applied, as long as the leader's log continues from there.
       if (progress.match + 1 < raft.log.firstIndex()) break;
       if (raft.speaks("debug")) {
         const what = "recovered from needing snapshot, resumed sending replication messages to";
@@ -174,7 +182,7 @@ function handleAcknowledgement(raft: RaftState, message: Message, progress: Prog
   } else if (!own && progress.canBumpCommit(raft.log.committed)) {
     sendAppend(raft, from, progress, true);
   }
-  // The window may have room for several messages now.
+  // The window may now have capacity for several messages.
   if (!own) {
     let more = true;
     while (more) more = sendAppend(raft, from, progress, false);

@@ -1,6 +1,7 @@
 /**
- * The state of one raft node and its elementary moves: outboxes, terms, roles. What happens on messages is in election.ts,
- * leader.ts, replication.ts, follower.ts, read-index.ts and configuration.ts; raft.ts puts them together. (etcd raft, raft.go)
+ * The state of one Raft node and its basic transitions: outboxes, terms and roles (etcd raft, raft.go). Message
+ * handling is in election.ts, leader.ts, replication.ts, follower.ts, read-index.ts and configuration.ts; raft.ts
+ * combines them.
  */
 import { MessageType, type HardState, type Message } from "../../base/proto/gen/raftpb.ts";
 import { InvariantError, RaftError } from "./errors.ts";
@@ -52,26 +53,31 @@ export class RaftState {
   vote = NONE;
   lead = NONE;
   role: Role = "StateFollower";
-  /** Target of a leadership transfer under way (thesis 3.10), else NONE. */
+  /** The target of the leadership transfer in progress (thesis 3.10), or NONE. */
   transferee = NONE;
-  /** At or behind the last configuration change in the log: no other may be proposed until it is applied. */
+  /** At or after the index of the last configuration change. No other change may be proposed until it is applied. */
   pendingConfIndex = 0;
-  /** Payload bytes that this leader took and has not yet seen applied; may be too small, never too big. */
+  /**
+   * Payload bytes that this leader has appended but not yet applied. May be an underestimate, never an overestimate.
+   */
   uncommittedSize = 0;
 
-  /** Ticks since an election timeout passed or, on a follower, since the leader was heard of. */
+  /** Ticks since the last election timeout or, on a follower, since the last message from the leader. */
   electionElapsed = 0;
   heartbeatElapsed = 0;
-  /** In [electionTimeout, 2*electionTimeout); drawn anew with each change of role or term. */
+  /** In [electionTimeout, 2*electionTimeout); chosen again at each change of role or term. */
   randomizedElectionTimeout = 0;
 
-  /** To others, to be sent at once. */
+  /** Messages to peers that can be sent immediately. */
   outbox: Message[] = [];
-  /** Votes and acknowledgements, own ones too: they promise durability, so they wait for the write of what they rest on. */
+  /**
+   * Votes and acknowledgments, including the node's own. They promise durability, so they wait until the underlying
+   * state is written.
+   */
   outboxAfterAppend: Message[] = [];
   readStates: ReadState[] = [];
   readonly reads = new ReadOnlyQueue();
-  /** Read requests that came before this leader's first commit; answered after it. */
+  /** Read requests that arrived before this leader's first commit, and are handled after it. */
   earlyReads: Message[] = [];
 
   constructor(config: RaftConfig) {
@@ -90,7 +96,7 @@ export class RaftState {
     this.forwardsProposals = !(config.disableProposalForwarding ?? false);
     this.validatesConfChanges = !(config.disableConfChangeValidation ?? false);
     this.stepsDownOnRemoval = config.stepDownOnRemoval ?? false;
-    // One entry a message is fine, but a bound of no bytes at all would never let anything be applied.
+    // maxSizePerMsg 0 means one entry per message, but an apply limit of 0 bytes would block all entries.
     const maxApplyingSize = config.maxCommittedSizePerReady || config.maxSizePerMsg || 1;
     this.log = new RaftLog(config.storage, this.logger, maxApplyingSize);
     this.tracker = new ProgressTracker({ maxMessages: config.maxInflightMsgs, maxBytes: config.maxInflightBytes ?? 0 });
@@ -100,7 +106,7 @@ export class RaftState {
     return { term: this.term, vote: this.vote, commit: this.log.committed };
   }
 
-  /** Takes over a saved hard state. @throws InvariantError when its commit index is not in the log */
+  /** Loads a saved hard state. @throws InvariantError if its commit index is not in the log */
   loadHardState(state: HardState): void {
     const { committed } = this.log;
     const last = this.log.lastIndex();
@@ -112,7 +118,7 @@ export class RaftState {
     this.vote = state.vote;
   }
 
-  /** Asked before a line is put together. */
+  /** Whether a log level is enabled. Checked before a line is formatted. */
   speaks(level: LogLevel): boolean {
     return this.logger.enabled(level);
   }
@@ -122,8 +128,8 @@ export class RaftState {
   }
 
   /**
-   * Queues a message, filling in sender and term. Campaign messages bring their term along, proposals and read requests have none,
-   * all others get the current one.
+   * Queues a message and fills in its sender and term. Vote messages already have a term, proposals and read requests
+   * have none, and all others get the current term.
    */
   send(message: Message): void {
     if (message.from === NONE) message.from = this.id;
@@ -144,7 +150,7 @@ export class RaftState {
       case MessageType.MsgAppResp:
       case MessageType.MsgVoteResp:
       case MessageType.MsgPreVoteResp:
-        // Rejections too: they may rest on a vote or on entries that are still being written.
+        // Rejections wait too: they may depend on a vote or on entries that are still being written.
         this.outboxAfterAppend.push(message);
         break;
       default:
@@ -171,7 +177,7 @@ export class RaftState {
     this.announce("candidate");
   }
 
-  /** Asks around first; neither term nor vote change. */
+  /** Starts the pre-vote phase; the term and the vote do not change. */
   becomePreCandidate(): void {
     if (this.role === "StateLeader") throw new InvariantError("invalid transition [leader -> pre-candidate]");
     this.tracker.resetVotes();
@@ -180,7 +186,7 @@ export class RaftState {
     this.announce("pre-candidate");
   }
 
-  /** The role only; a new leader's first entry comes from election.ts. */
+  /** Changes only the role; election.ts appends the new leader's first entry. */
   assumeLeadership(): void {
     if (this.role === "StateFollower") throw new InvariantError("invalid transition [follower -> leader]");
     this.reset(this.term);
@@ -190,7 +196,8 @@ export class RaftState {
     if (own === undefined) throw new InvariantError(`${this.hexId} became leader without being a member`);
     own.becomeReplicate();
     own.recentActive = true;
-    // There may be a change in the tail: none other until all of it is applied. Cheaper than to look for it.
+    // The tail may contain a configuration change, so allow no other until all of it is applied. This is cheaper than
+    // scanning it.
     this.pendingConfIndex = this.log.lastIndex();
   }
 
@@ -198,7 +205,7 @@ export class RaftState {
     if (this.speaks("info")) this.logger.log("info", `${this.hexId} became ${role} at term ${this.term}`);
   }
 
-  /** Whether the node may lead: a voter, and no snapshot on its way into the log. */
+  /** Whether the node can become leader: it is a voter and has no pending snapshot. */
   get promotable(): boolean {
     const own = this.tracker.progress.get(this.id);
     return own !== undefined && !own.isLearner && !this.log.hasPendingSnapshot();
@@ -208,7 +215,7 @@ export class RaftState {
     return this.electionElapsed >= this.randomizedElectionTimeout;
   }
 
-  /** Whether an entry of this term is committed: before that, a leader does not know which entries are (Raft 8). */
+  /** Whether an entry of this term is committed. Until then, a leader does not know the true commit index (Raft 8). */
   hasCommittedInTerm(): boolean {
     return this.log.matches(this.log.committed, this.term);
   }

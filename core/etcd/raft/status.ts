@@ -1,4 +1,6 @@
-/** What can be seen of a node from outside, copied out: cheap for the server's loop, complete for the window (etcd raft, status.go). */
+/**
+ * Copies of a node's status: a cheap one for the server's loop and a complete one for the UI (etcd raft, status.go).
+ */
 import type { HardState } from "../../base/proto/gen/raftpb.ts";
 import type { Progress, ProgressState } from "./progress.ts";
 import type { RaftState } from "./state.ts";
@@ -11,7 +13,7 @@ export interface BasicStatus {
   readonly softState: SoftState;
   /** Last index acknowledged as applied. */
   readonly applied: number;
-  /** Target of a leadership transfer under way, else NONE. */
+  /** The target of the leadership transfer in progress, or NONE. */
   readonly transferee: bigint;
 }
 
@@ -24,9 +26,9 @@ export interface ProgressStatus {
   readonly isLearner: boolean;
   readonly recentActive: boolean;
   readonly paused: boolean;
-  /** Index of the snapshot under way, 0 if none. */
+  /** The index of the snapshot being sent, or 0. */
   readonly pendingSnapshot: number;
-  /** Messages and payload bytes under way. */
+  /** In-flight messages and payload bytes. */
   readonly inflightCount: number;
   readonly inflightBytes: number;
   readonly inflightFull: boolean;
@@ -34,9 +36,9 @@ export interface ProgressStatus {
 
 export interface Status extends BasicStatus {
   readonly configuration: Configuration;
-  /** In ascending order of id; empty unless the node leads. */
+  /** In ascending order of ID; empty except on the leader. */
   readonly progress: readonly ProgressStatus[];
-  /** Answers to the last campaign of this node, in order of arrival. */
+  /** The votes in this node's last campaign, in order of arrival. */
   readonly votes: ReadonlyMap<bigint, boolean>;
   /** Ticks: an election starts when elapsed reaches the randomized timeout. On a leader elapsed counts towards its quorum check. */
   readonly electionElapsed: number;
@@ -47,7 +49,7 @@ export interface Status extends BasicStatus {
   readonly firstIndex: number;
   readonly lastIndex: number;
   readonly lastTerm: number;
-  /** Last index handed out to be applied. */
+  /** The last index passed to the driver to be applied. */
   readonly applying: number;
   /** First index that storage has not confirmed. */
   readonly unstableOffset: number;

@@ -1,17 +1,20 @@
-/** What a node reads of its stable state. Whoever drives the node writes there, guided by Ready. Semantics: etcd raft, storage.go. */
+/**
+ * The interface through which a node reads its stable state. The driver writes that state as each Ready directs (etcd
+ * raft, storage.go).
+ */
 import type { ConfState, Entry, HardState, Snapshot } from "../../base/proto/gen/raftpb.ts";
 
 /**
- * Stable log, hard state and snapshot. All reads are synchronous: the log's recent part is held in memory.
- * Any error other than those named ends the node.
+ * The stable log, hard state and snapshot. All reads are synchronous, because the recent part of the log is in memory.
+ * Any error other than the documented ones is fatal to the node.
  */
 export interface RaftStorage {
   /** Hard state (undefined: none saved yet) and membership as of the latest snapshot. Read once, at the start. */
   initialState(): { readonly hardState: HardState | undefined; readonly confState: ConfState };
   /**
-   * Consecutive entries from `lo` up to and without `hi`, at most `maxSize` encoded bytes of them, but always at least one.
-   * The array returned must not change later; neither side changes the entries.
-   * @throws RaftError "raft.compacted" when `lo` is gone; "raft.unavailable" when nothing is there
+   * The entries in [lo, hi), limited to `maxSize` encoded bytes but always at least one. The returned array must not
+   * change later, and neither side may modify the entries.
+   * @throws RaftError "raft.compacted" if `lo` is compacted; "raft.unavailable" if there are no entries
    */
   entries(lo: number, hi: number, maxSize: number): Entry[];
   /**
@@ -24,7 +27,7 @@ export interface RaftStorage {
   lastIndex(): number;
   /**
    * The latest snapshot, to be sent to a follower that is too far behind.
-   * @throws RaftError "raft.snapshot_temporarily_unavailable" to be asked again later
+   * @throws RaftError "raft.snapshot_temporarily_unavailable" if the node should retry later
    */
   snapshot(): Snapshot;
 }

@@ -1,19 +1,22 @@
-/** The active configuration and what is known of each member: progress, votes, quorum (etcd raft, tracker/tracker.go). */
+/** Tracks the active configuration and each member's progress and vote (etcd raft, tracker/tracker.go). */
 import type { ConfState } from "../../base/proto/gen/raftpb.ts";
 import { IdSet } from "./id-set.ts";
 import type { InflightLimits, Progress } from "./progress.ts";
 import { jointCommittedIndex, jointVoteResult, type JointVoters, type VoteResult } from "./quorum.ts";
 
-/** Who has a say. Immutable; changes make new ones. Learners never overlap with voters or outgoing voters. */
+/**
+ * The voters and learners. Immutable: a change creates a new one. Learners never overlap with voters or outgoing
+ * voters.
+ */
 export interface Configuration extends JointVoters {
   /** Incoming majority: the only one outside joint configurations. */
   readonly voters: IdSet;
   /** Outgoing majority of a joint configuration, else empty. */
   readonly outgoing: IdSet;
   readonly learners: IdSet;
-  /** Voters of the outgoing majority that turn learner when the joint configuration is left. */
+  /** Voters of the outgoing majority that become learners when the joint configuration is left. */
   readonly learnersNext: IdSet;
-  /** A joint configuration that the leader leaves by itself. */
+  /** Whether the leader leaves the joint configuration automatically. */
   readonly autoLeave: boolean;
 }
 
@@ -35,7 +38,7 @@ export function confStateOf(configuration: Configuration): ConfState {
   };
 }
 
-/** A configuration together with the progress of everyone in it. */
+/** A configuration with the progress of all its members. */
 export interface Membership {
   readonly configuration: Configuration;
   readonly progress: ReadonlyMap<bigint, Progress>;
@@ -50,7 +53,7 @@ export interface Tally {
 export class ProgressTracker implements Membership {
   configuration: Configuration = EMPTY_CONFIGURATION;
   progress: ReadonlyMap<bigint, Progress> = new Map();
-  /** All tracked members in ascending order of id: walks take this, so that runs repeat. */
+  /** All tracked members in ascending order of ID. Iterate over this to keep runs deterministic. */
   members: ReadonlyArray<readonly [bigint, Progress]> = [];
   /** Voters of both majorities. */
   voterIds: IdSet = IdSet.EMPTY;
@@ -70,7 +73,7 @@ export class ProgressTracker implements Membership {
     this.voterIds = next.configuration.voters.union(next.configuration.outgoing);
   }
 
-  /** True when one voter decides alone. */
+  /** Whether the configuration has a single voter. */
   get isSingleton(): boolean {
     return this.configuration.voters.size === 1 && this.configuration.outgoing.size === 0;
   }
@@ -79,12 +82,12 @@ export class ProgressTracker implements Membership {
     return this.configuration.outgoing.size > 0;
   }
 
-  /** Largest index that a quorum holds. */
+  /** The largest index that a quorum has stored. */
   committed(): number {
     return jointCommittedIndex(this.configuration, this.matchOf);
   }
 
-  /** Whether a quorum was heard of since its marks were last cleared. */
+  /** Whether a quorum has responded since the `recentActive` flags were last cleared. */
   quorumActive(): boolean {
     return jointVoteResult(this.configuration, this.activityOf) === "VoteWon";
   }
@@ -93,7 +96,7 @@ export class ProgressTracker implements Membership {
     this.votes.clear();
   }
 
-  /** The first answer of a member counts. */
+  /** Only a member's first vote counts. */
   recordVote(id: bigint, granted: boolean): void {
     if (!this.votes.has(id)) this.votes.set(id, granted);
   }

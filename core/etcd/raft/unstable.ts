@@ -1,6 +1,7 @@
 /**
- * The tail of the log that storage does not hold yet, and a received snapshot on its way there (etcd raft, log_unstable.go).
- * Handing out for writing marks entries as in progress; only the writer's answer (`stableTo`) lets go of them.
+ * The tail of the Raft log that is not yet in storage, and a received snapshot that is waiting to be stored (etcd raft,
+ * log_unstable.go). Entries passed to the writer are marked as in progress, and are dropped only when it confirms them
+ * (`stableTo`).
  */
 import type { Entry, Snapshot } from "../../base/proto/gen/raftpb.ts";
 import { sliceWithin } from "./entry-size.ts";
@@ -12,7 +13,7 @@ export class Unstable {
   /** entries[i] has index offset + i. Storage may hold other entries at these indexes; the next write replaces them. */
   entries: Entry[] = [];
   snapshotInProgress = false;
-  /** Index after the last entry that was handed out for writing. At least offset. */
+  /** The index after the last entry passed to the writer. At least `offset`. */
   offsetInProgress: number;
 
   constructor(
@@ -22,12 +23,12 @@ export class Unstable {
     this.offsetInProgress = offset;
   }
 
-  /** First index of the log if a snapshot decides it. */
+  /** The first index of the log, if there is an unstable snapshot. */
   firstIndex(): number | undefined {
     return this.snapshot === undefined ? undefined : this.snapshot.metadata.index + 1;
   }
 
-  /** Last index of the log if it lies here. */
+  /** The last index of the log, if there are unstable entries or an unstable snapshot. */
   lastIndex(): number | undefined {
     if (this.entries.length > 0) return this.offset + this.entries.length - 1;
     return this.snapshot?.metadata.index;
@@ -44,25 +45,25 @@ export class Unstable {
     return this.entries.length > this.offsetInProgress - this.offset;
   }
 
-  /** Entries not yet handed out, as an array of the caller's own. */
+  /** The entries not yet passed to the writer, as a new array. */
   nextEntries(): Entry[] {
     return this.hasNextEntries() ? this.entries.slice(this.offsetInProgress - this.offset) : [];
   }
 
-  /** The snapshot if it was not yet handed out. */
+  /** The snapshot, if it has not been passed to the writer yet. */
   nextSnapshot(): Snapshot | undefined {
     return this.snapshotInProgress ? undefined : this.snapshot;
   }
 
-  /** Everything here has now been handed out. */
+  /** Marks all entries and the snapshot as being written. */
   acceptInProgress(): void {
     if (this.entries.length > 0) this.offsetInProgress = this.offset + this.entries.length;
     if (this.snapshot !== undefined) this.snapshotInProgress = true;
   }
 
   /**
-   * Storage holds everything up to entry (index, term), and no write under way will change that. Ignored where another
-   * entry has taken the place meanwhile.
+   * Records that storage contains all entries up to (index, term), and that no pending write will change them. Ignored
+   * if that entry has since been replaced.
    */
   stableTo(index: number, term: number): void {
     const held = this.term(index);
@@ -93,7 +94,7 @@ export class Unstable {
     this.snapshotInProgress = false;
   }
 
-  /** Starts over behind a received snapshot. */
+  /** Resets the log to start after a received snapshot. */
   restore(snapshot: Snapshot): void {
     this.offset = snapshot.metadata.index + 1;
     this.offsetInProgress = this.offset;
@@ -102,7 +103,7 @@ export class Unstable {
     this.snapshotInProgress = false;
   }
 
-  /** Adds entries, dropping whatever stands at or behind the first one's index. */
+  /** Appends entries, dropping existing ones at or after the first new index. */
   truncateAndAppend(added: readonly Entry[]): void {
     const from = added[0]!.index;
     const end = this.offset + this.entries.length;
@@ -122,7 +123,7 @@ export class Unstable {
     for (const entry of added) this.entries.push(entry);
   }
 
-  /** Entries from `lo` up to and without `hi`, cut to `maxSize` encoded bytes, at least one. */
+  /** The entries in [lo, hi), limited to `maxSize` encoded bytes but at least one. */
   slice(lo: number, hi: number, maxSize: number): Entry[] {
     this.checkBounds(lo, hi);
     return sliceWithin(this.entries, lo - this.offset, hi - this.offset, maxSize);

@@ -1,16 +1,18 @@
 /**
- * When a candidate may ask for votes. With asynchronous storage writes a Ready hands out MsgVote at once, beside the append that
- * makes the candidate's term and the end of its log durable. A request that left before that append, and a crash that undoes it,
- * would leave a grant on its way for a log that no longer exists; the next life could win the same term with it and lack
- * committed entries (Raft paper 5.4.1 takes a candidate's log to be stable). etcd's server never meets this: it does not
- * use asynchronous writes, and a candidate there sends only after its save. This brings the same order back for the driver.
+ * Delays vote requests until the candidate's state is durable. With asynchronous storage writes, a Ready emits MsgVote
+ * together with the append that persists the candidate's term and log tail. If the request were sent first and a crash
+ * lost the append, a vote could be in flight for a log that no longer exists. The restarted node could use it to win
+ * the same term while missing committed entries (Raft 5.4.1 assumes that a candidate's log is stable). etcd's server is
+ * not affected: it does not use asynchronous writes, and its candidates send only after saving. This module restores
+ * that order for the driver.
  */
 import { Message, MessageType } from "../../base/proto/gen/raftpb.ts";
 import { APPEND_THREAD } from "./types.ts";
 
 /**
- * The messages of one Ready with every MsgVote moved among the responses of its MsgStorageAppend, so that it leaves when that write,
- * and all earlier ones, are durable. The given messages are not changed. MsgPreVote may leave at once: it promises nothing.
+ * Returns a Ready's messages with every MsgVote moved into the responses of its MsgStorageAppend, so that it is sent
+ * once that write and all earlier ones are durable. The input is not modified. MsgPreVote promises nothing and can be
+ * sent immediately.
  */
 export function votesAfterAppend(messages: readonly Message[]): readonly Message[] {
   const votes = messages.filter(({ type }) => type === MessageType.MsgVote);

@@ -1,4 +1,4 @@
-/** What can be wrong with a .snap file or a received database; texts are etcd's (server/etcdserver/api/snap). */
+/** Errors for .snap files and received databases, with etcd's messages (server/etcdserver/api/snap). */
 
 export type SnapErrorCode =
   | "snap.empty"

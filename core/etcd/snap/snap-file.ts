@@ -1,4 +1,4 @@
-/** One .snap file: its name and its bytes (etcd server/etcdserver/api/snap/snapshotter.go). Pure. */
+/** The name and encoding of a .snap file (etcd server/etcdserver/api/snap/snapshotter.go). No I/O. */
 import { crc32c } from "../../base/platform/crc32c.ts";
 import { Snapshot } from "../../base/proto/gen/raftpb.ts";
 import { SnapshotFile } from "../../base/proto/gen/snappb.ts";
@@ -7,23 +7,23 @@ import { SnapError } from "./snap-error.ts";
 
 const hex16 = (value: number): string => value.toString(16).padStart(16, "0");
 
-/** Term first: the reverse of a WAL segment's name. */
+/** `<term>-<index>.snap`, with 16 hex digits each. */
 export function snapName(term: number, index: number): string {
   return `${hex16(term)}-${hex16(index)}.snap`;
 }
 
-/** @returns undefined where the name is not one of `snapName` */
+/** @returns undefined if the name does not have the format of `snapName` */
 export function snapIndex(name: string): number | undefined {
   const match = /^[0-9a-f]+-([0-9a-f]+)\.snap$/i.exec(name);
   return match ? Number.parseInt(match[1] as string, 16) : undefined;
 }
 
-/** Of a database that a peer sent, waiting to become `db`. */
+/** The name of a database received from a peer, until it is renamed to `db`. */
 export function databaseName(index: number): string {
   return `${hex16(index)}.snap.db`;
 }
 
-/** @returns undefined where the name is not one of `databaseName` */
+/** @returns undefined if the name does not have the format of `databaseName` */
 export function databaseIndex(name: string): number | undefined {
   const match = /^([0-9a-f]+)\.snap\.db$/i.exec(name);
   return match ? Number.parseInt(match[1] as string, 16) : undefined;

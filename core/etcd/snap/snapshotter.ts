@@ -1,6 +1,6 @@
 /**
- * The snapshots of one member (member/snap): .snap files written by it, and databases received from peers
- * (etcd server/etcdserver/api/snap). What is no longer readable is set aside as *.broken, never deleted.
+ * Manages a member's snapshot directory (member/snap): its own .snap files and the databases received from peers (etcd
+ * server/etcdserver/api/snap). An unreadable .snap file is renamed to *.broken, never deleted.
  */
 import { join } from "node:path";
 import type { Clock } from "../../base/platform/clock.ts";
@@ -11,10 +11,10 @@ import { SnapError } from "./snap-error.ts";
 import { databaseIndex, databaseName, decodeSnapFile, encodeSnapFile, snapIndex, snapName } from "./snap-file.ts";
 
 export interface SnapshotterOptions {
-  /** with a clock to measure by */
+  /** durations are measured with `clock` */
   readonly meters?: DiskMeters;
   readonly clock?: Clock;
-  /** told about each file set aside or left over, for the log */
+  /** called for each broken or unexpected file, for the member's log */
   readonly onWarning?: (message: string, path: string, error?: Error) => void;
 }
 
@@ -70,7 +70,7 @@ export class Snapshotter {
     return undefined;
   }
 
-  /** The newest readable snapshot of those the WAL has recorded and committed. */
+  /** The newest readable snapshot among those that the WAL has recorded and committed. */
   loadNewest(recorded: readonly { readonly index: number; readonly term: number }[]): Promise<Snapshot | undefined> {
     return this.load(({ metadata }) =>
       recorded.some((each) => each.term === metadata.term && each.index === metadata.index),
@@ -89,7 +89,7 @@ export class Snapshotter {
     }
   }
 
-  /** Where the database for a snapshot at `index` stands. @throws SnapError snap.no_database */
+  /** The path of the received database for the snapshot at `index`. @throws SnapError snap.no_database */
   async databasePath(index: number): Promise<string> {
     const path = join(this.directory, databaseName(index));
     if (await this.disk.exists(path)) return path;
@@ -97,9 +97,9 @@ export class Snapshotter {
   }
 
   /**
-   * Stores a peer's database durably as `<index>.snap.db`; one that is there already is kept.
+   * Durably stores a peer's database as `<index>.snap.db`. An existing file with that name is kept.
    * @returns bytes received
-   * @throws DiskError, or what `chunks` throws; the partial file is removed
+   * @throws DiskError, or an error of `chunks`; the partial file is removed
    */
   async receiveDatabase(chunks: AsyncIterable<Buffer>, index: number): Promise<number> {
     const temporary = join(this.directory, `tmp${this.received++}`);
@@ -148,15 +148,15 @@ export class Snapshotter {
     });
   }
 
-  /** Deletes what a crash left of receiving and of defragmentation; for the start of a member. @returns paths */
+  /** At startup, deletes temporary files that a crash left during a transfer or a defragmentation. @returns paths */
   async removeLeftovers(): Promise<string[]> {
     return this.removeAll((name) => name.startsWith("tmp") || name.startsWith("db.tmp") || name === asidePath("db"));
   }
 
   /**
    * Keeps the `keep` newest .snap files, and as many received databases (--max-snapshots); 0 keeps all.
-   * @param needed index of the snapshot that a start would go on from. Nothing from there on is removed: a newer file does not count
-   * before the log has its record, and a received database may still wait for its turn.
+   * @param needed the index of the snapshot that a restart would recover from. Nothing at or after it is removed: a
+   *   newer file is not valid until the WAL records it, and a received database may not have been applied yet.
    * @returns paths removed
    */
   async purge(keep: number, needed: number): Promise<string[]> {
@@ -203,7 +203,7 @@ export class Snapshotter {
     } finally {
       await file.close();
     }
-    // beyond what etcd does: the WAL is going to name this file, so its name must survive as surely as its bytes
+    // Unlike etcd, sync the directory too: the WAL will refer to this file, so its name must also be durable.
     await this.disk.syncDirectory(this.directory);
   }
 

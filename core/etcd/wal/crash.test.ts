@@ -1,4 +1,7 @@
-/** Power cuts at every change of a busy log, many fates of unsynced sectors each: what was acknowledged is always read back. */
+/**
+ * Simulates a power failure at every disk operation of a busy WAL, with many outcomes for the unsynced sectors.
+ * Acknowledged records must always be read back.
+ */
 import { describe, expect, it } from "vitest";
 import { seededRandom } from "../../base/platform/random.ts";
 import { SimulatedDisk } from "../../base/platform/simulated-disk.ts";

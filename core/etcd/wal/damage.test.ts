@@ -1,6 +1,6 @@
 /**
- * Every way a small log can be damaged: it is recovered as etcd recovers it (a torn tail, a prefix of the truth) or refused
- * with file, offset, expected and found; never is anything else read from it.
+ * Corrupts a small WAL in every possible way. It must either be recovered as etcd recovers it (a torn tail leaves a
+ * valid prefix) or be rejected with the file, offset, expected and actual values. Wrong data is never returned.
  */
 import { beforeAll, describe, expect, it } from "vitest";
 import { seededRandom } from "../../base/platform/random.ts";

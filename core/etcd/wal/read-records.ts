@@ -1,5 +1,6 @@
 /**
- * What a log says, from a snapshot on (etcd server/storage/wal/wal.go: ReadAll, ValidSnapshotEntries, Verify). No writing here.
+ * Reads a WAL starting at a snapshot, without writing (etcd server/storage/wal/wal.go: ReadAll, ValidSnapshotEntries,
+ * Verify).
  */
 import { join } from "node:path";
 import type { Disk, DiskFile } from "../../base/platform/disk.ts";
@@ -14,12 +15,12 @@ import { segmentsOf, selectSegments } from "./segment-name.ts";
 import { WalError } from "./wal-error.ts";
 
 export interface WalContents {
-  /** as given to `createWal`; undefined where it was created without */
+  /** as passed to `Wal.create`; undefined if the WAL was created without metadata */
   readonly metadata: Buffer | undefined;
   readonly hardState: HardState;
-  /** entries after the snapshot, consecutive; later writes of an index have replaced earlier ones. May hold uncommitted ones */
+  /** consecutive entries after the snapshot, possibly uncommitted; a later write of an index replaces an earlier one */
   readonly entries: Entry[];
-  /** whether the log holds the snapshot it was opened at (etcd: `wal: snapshot not found`, which a writer overlooks) */
+  /** whether the WAL has a record of the starting snapshot (etcd: `wal: snapshot not found`, which a writer ignores) */
   readonly snapshotFound: boolean;
 }
 
@@ -151,7 +152,7 @@ export async function withSegments<T>(
   }
 }
 
-/** A torn tail is no error for who only reads: it may be a write that is going on. */
+/** Ignores a torn tail, which for a read-only reader may be a write in progress. */
 function untilTorn(run: () => void): void {
   try {
     run();
@@ -161,7 +162,7 @@ function untilTorn(run: () => void): void {
 }
 
 /**
- * Reads all from `snapshot` on without a lock; a torn tail ends the reading without error.
+ * Reads the WAL from `snapshot` on without locking it. Stops at a torn tail without an error.
  * @throws WalError
  */
 export async function readWal(
@@ -184,7 +185,7 @@ export async function walExists(disk: Disk, directory: string): Promise<boolean>
 }
 
 /**
- * Snapshots the log knows of and has committed: only such a `.snap` file may be loaded. In the order they were written.
+ * The committed snapshot records of the WAL, in write order. Only a `.snap` file that matches one may be loaded.
  * @throws WalError
  */
 export async function validSnapshotEntries(disk: Disk, directory: string): Promise<Snapshot[]> {
@@ -202,14 +203,17 @@ export async function validSnapshotEntries(disk: Disk, directory: string): Promi
   });
 }
 
-/** The furthest. It is the last one, too, but in logs where an earlier release wrote a member's own snapshot behind the leader's. */
+/**
+ * The snapshot with the highest index. It is usually the last, but a stored WAL can have a member's own older snapshot
+ * after the leader's.
+ */
 export function furthestSnapshot(recorded: readonly Snapshot[]): Snapshot | undefined {
   return recorded.toSorted((one, other) => one.index - other.index).at(-1);
 }
 
 /**
- * Reads through the log without keeping it, and returns its last hard state.
- * @throws WalError also wal.snapshot_not_found
+ * Reads the whole WAL and returns only its last hard state.
+ * @throws WalError, including wal.snapshot_not_found
  */
 export async function verifyWal(
   disk: Disk,

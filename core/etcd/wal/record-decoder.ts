@@ -1,6 +1,7 @@
 /**
- * Reads records from a run of segments, checking the running CRC, and tells a torn tail from damage exactly as etcd does
- * (server/storage/wal/decoder.go). Data of records are views of the chunks read: they hold about a mebibyte each alive.
+ * Decodes records from consecutive WAL segments, checks the running CRC, and distinguishes a torn tail from corruption
+ * exactly as etcd does (server/storage/wal/decoder.go). Record data is a view of a read chunk, so it keeps about 1 MiB
+ * alive.
  */
 import { crc32c } from "../../base/platform/crc32c.ts";
 import type { DiskFile } from "../../base/platform/disk.ts";
@@ -13,7 +14,7 @@ const CHUNK_BYTES = 1024 * 1024;
 
 const baseName = (path: string): string => path.slice(Math.max(path.lastIndexOf("/"), path.lastIndexOf("\\")) + 1);
 
-/** The generated codec's work for the three fields that there are: a start reads millions of records. */
+/** A specialized version of the generated codec for the three fields, because startup reads millions of records. */
 function decodeRecord(bytes: Buffer): Record {
   const reader = new Reader(bytes);
   const end = bytes.length;
@@ -59,7 +60,9 @@ export class RecordDecoder {
   private offset = 0;
   private running = 0;
 
-  /** @param start of the first file: a place between two records, with the running CRC there; default: its beginning */
+  /**
+   * @param start a record boundary in the first file and the running CRC at that point; default: the start of the file
+   */
   constructor(
     files: readonly DiskFile[],
     start: { readonly offset: number; readonly crc: number } = { offset: 0, crc: 0 },
@@ -69,7 +72,7 @@ export class RecordDecoder {
     this.running = start.crc;
   }
 
-  /** The running value after the last record. */
+  /** The running CRC after the last record. */
   get crc(): number {
     return this.running;
   }
@@ -85,7 +88,7 @@ export class RecordDecoder {
   }
 
   /**
-   * The next record; undefined at a clean end of the last segment. Crc records are checked and seed the running value.
+   * The next record; undefined at the clean end of the last segment. CRC records are checked and seed the running CRC.
    * @throws WalError wal.torn, wal.crc, wal.record
    */
   next(): Record | undefined {
@@ -98,7 +101,7 @@ export class RecordDecoder {
       const frame = word.length === 0 ? undefined : readFrameWord(word, 0);
       if (frame) return this.record(segment, frame.recordBytes, frame.padding);
       this.at++;
-      // the offset after the last segment stays: that is where a writer goes on
+      // Keep the offset in the last segment: the writer continues there.
       if (this.at < this.segments.length) this.offset = 0;
       else return undefined;
     }
@@ -150,7 +153,7 @@ export class RecordDecoder {
     this.running = computed;
   }
 
-  /** A reader that starts in the middle of the log has 0 and takes the segment's word for it. */
+  /** A reader that starts in the middle of the WAL has a CRC of 0 and accepts the segment's value. */
   private seed(segment: SegmentReader, record: Record): void {
     if (this.running !== 0 && this.running !== record.crc) throw this.mismatch(segment, record.crc, this.running);
     this.running = record.crc;

@@ -1,11 +1,11 @@
-/** Turns records into frames with the running CRC. Pure: bytes come out of `take`. */
+/** Encodes WAL records into frames with the running CRC. No I/O: `take` returns the bytes. */
 import { crc32c } from "../../base/platform/crc32c.ts";
 import type { Codec } from "../../base/proto/wire.ts";
 import { sizeUint, Writer } from "../../base/proto/wire.ts";
 import { FRAME_WORD_BYTES, paddingFor, recordTypes, writeFrameWord } from "./record.ts";
 
 const SLAB_BYTES = 256 * 1024;
-/** word, type, crc tag and its longest varint, data tag; data's length and padding come on top */
+/** The frame word, type, CRC tag, longest CRC varint and data tag. The data length and padding are extra. */
 const HEAD_ROOM = FRAME_WORD_BYTES + 2 + 6 + 1;
 const LONGEST_CRC = 5;
 
@@ -15,7 +15,7 @@ export class RecordEncoder {
   private taken = 0;
   private full: Buffer[] = [];
   private waiting = 0;
-  /** slabs left behind, oldest first, each with the bytes encoded in all up to its end */
+  /** filled slabs, oldest first, each with the total number of bytes encoded up to its end */
   private readonly left: { readonly slab: Buffer; readonly end: number }[] = [];
   private spare: Buffer | undefined;
   private encoded = 0;
@@ -46,7 +46,7 @@ export class RecordEncoder {
     } else this.appendBare(type);
   }
 
-  /** Appends the record that heads every segment: the running value itself. */
+  /** Appends the first record of every segment, which contains the running CRC. */
   encodeCrc(): void {
     this.appendBare(recordTypes.crc);
   }
@@ -61,7 +61,9 @@ export class RecordEncoder {
     return buffers;
   }
 
-  /** The oldest `bytes` of those taken are out of use: written, or nobody's. A slab of which all are serves again. */
+  /**
+   * Releases the oldest `bytes` that were taken, once they are written or discarded. A fully released slab is reused.
+   */
   release(bytes: number): void {
     this.released += bytes;
     for (let first = this.left[0]; first !== undefined && first.end <= this.released; first = this.left[0]) {
@@ -76,7 +78,7 @@ export class RecordEncoder {
     const { writer } = this;
     const buffer = writer.buffer;
     const start = writer.position;
-    // the data goes where it stands if the CRC's varint is as long as it nearly always is; a shorter one moves it down
+    // Place the data for a CRC varint of full length, which is nearly always right. A shorter CRC moves the data down.
     const dataAt = start + HEAD_ROOM + lengthBytes;
     writer.position = dataAt;
     writeData();
@@ -120,7 +122,7 @@ export class RecordEncoder {
   private reserve(bytes: number): void {
     if (this.writer.position + bytes <= this.slab.length) return;
     if (this.writer.position > this.taken) this.full.push(this.slab.subarray(this.taken, this.writer.position));
-    // a write of its bytes may still be on its way to the kernel
+    // Do not reuse the slab yet: a write of its bytes may still be pending.
     this.left.push({ slab: this.slab, end: this.encoded });
     const { spare } = this;
     if (bytes <= SLAB_BYTES && spare !== undefined) {

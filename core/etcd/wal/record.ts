@@ -7,9 +7,9 @@
 export const recordTypes = { metadata: 1, entry: 2, state: 3, crc: 4, snapshot: 5 } as const;
 
 export const FRAME_WORD_BYTES = 8;
-/** What a disk writes whole or not at all; the unit of torn-write detection. */
+/** The unit that a disk writes atomically, and the unit of torn-write detection. */
 const SECTOR_BYTES = 512;
-/** Where etcd starts a new segment: not 64 MiB. */
+/** etcd's segment size: 64 MB, not 64 MiB. */
 export const DEFAULT_SEGMENT_BYTES = 64_000_000;
 
 const TWO_32 = 4294967296;
@@ -25,7 +25,7 @@ export function writeFrameWord(buffer: Buffer, position: number, recordBytes: nu
   buffer.writeUInt32LE(((top << 24) | Math.floor(recordBytes / TWO_32)) >>> 0, position + 4);
 }
 
-/** @returns undefined for the zero word that ends a segment */
+/** @returns undefined for the zero word that terminates a segment */
 export function readFrameWord(buffer: Buffer, position: number): { recordBytes: number; padding: number } | undefined {
   const low = buffer.readUInt32LE(position);
   const high = buffer.readUInt32LE(position + 4);
@@ -35,7 +35,7 @@ export function readFrameWord(buffer: Buffer, position: number): { recordBytes: 
 }
 
 /**
- * Whether a frame that does not check can be a write that a crash tore: some sector's share of it is all zeros.
+ * Whether an invalid frame could be a torn write: its part of at least one sector is all zeros.
  * @param body record and padding, as read
  * @param offset of `body` in the file
  */

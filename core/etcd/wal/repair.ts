@@ -1,6 +1,6 @@
 /**
- * Drops a record that a crash cut short from the end of the last segment (etcd server/storage/wal/repair.go). Nothing else is
- * ever repaired: a checksum that differs is damage, and the member must be restored from its peers.
+ * Truncates a torn record at the end of the last WAL segment (etcd server/storage/wal/repair.go). Nothing else is
+ * repaired: a CRC mismatch is corruption, and the member must be restored from its peers.
  */
 import { join } from "node:path";
 import type { Disk, DiskFile } from "../../base/platform/disk.ts";
@@ -12,15 +12,15 @@ const COPY_BYTES = 1024 * 1024;
 
 export interface WalRepair {
   readonly path: string;
-  /** the file was cut here; undefined when nothing had to be done */
+  /** the offset at which the file was truncated; undefined if no repair was needed */
   readonly truncatedAt: number | undefined;
-  /** copy of the file as it was */
+  /** path of the backup of the original file */
   readonly copy: string | undefined;
 }
 
 /**
- * Repairs the last segment in `directory`. The log must not be open.
- * @throws WalError what cannot be repaired, as found; DiskError
+ * Repairs the last segment in `directory`. The WAL must not be open.
+ * @throws WalError the original error, if it cannot be repaired; DiskError
  */
 export async function repairWal(disk: Disk, directory: string): Promise<WalRepair> {
   const last = segmentsOf(await disk.list(directory), directory).at(-1);

@@ -1,10 +1,10 @@
-/** Names of segments: `<sequence>-<first raft index>.wal`, 16 hex digits each (etcd server/storage/wal/util.go). */
+/** WAL segment names: `<sequence>-<first Raft index>.wal`, 16 hex digits each (etcd server/storage/wal/util.go). */
 import { WalError } from "./wal-error.ts";
 
 export interface SegmentName {
   readonly name: string;
   readonly sequence: number;
-  /** first raft index the segment may hold */
+  /** the first Raft index that the segment may contain */
   readonly index: number;
 }
 
@@ -16,7 +16,7 @@ export function segmentName(sequence: number, index: number): SegmentName {
   return { name: `${hex16(sequence)}-${hex16(index)}.wal`, sequence, index };
 }
 
-/** @returns undefined for every other file of the directory: N.tmp, *.broken, strangers */
+/** @returns undefined for any other file in the directory, such as N.tmp or *.broken */
 export function parseSegmentName(name: string): SegmentName | undefined {
   const match = PATTERN.exec(name);
   if (!match) return undefined;
@@ -34,7 +34,7 @@ export function segmentsOf(names: readonly string[], directory: string): Segment
 }
 
 /**
- * The segments needed to read on from `index`: the last one whose name is not past it, and all after.
+ * The segments needed to read from `index` on: the last one that starts at or before it, and all later ones.
  * @throws WalError wal.file_not_found, wal.sequence
  */
 export function selectSegments(names: readonly string[], directory: string, index: number): SegmentName[] {

@@ -1,6 +1,7 @@
 /**
- * Keeps the next segment ready, so that a cut does not wait for its making (etcd server/storage/wal/file_pipeline.go).
- * The file is 0.tmp or 1.tmp in turn, at full length: then fdatasync of appends has no length to write.
+ * Preallocates the next WAL segment, so that a cut does not wait for it (etcd server/storage/wal/file_pipeline.go). The
+ * file alternates between 0.tmp and 1.tmp. It has its full length, so fdatasync after an append has no size change to
+ * write.
  */
 import { join } from "node:path";
 import type { Disk, DiskFile } from "../../base/platform/disk.ts";
@@ -17,18 +18,18 @@ export class SegmentPipeline {
     this.prepare();
   }
 
-  /** The prepared file; the next one is begun. @throws DiskError from making it */
+  /** Returns the prepared file and starts preparing the next. @throws DiskError if creating it failed */
   async take(): Promise<DiskFile> {
     const file = await (this.ready ?? this.make());
     this.prepare();
     return file;
   }
 
-  /** Removes the file that nobody took. */
+  /** Removes the unused prepared file. */
   async close(): Promise<void> {
     const { ready } = this;
     this.ready = undefined;
-    const file = await ready?.catch(() => undefined); // that it could not be made matters to nobody any more
+    const file = await ready?.catch(() => undefined); // a failure no longer matters
     if (!file) return;
     await file.close();
     await this.disk.remove(file.path);
@@ -36,14 +37,14 @@ export class SegmentPipeline {
 
   private prepare(): void {
     this.ready = this.make();
-    this.ready.catch(() => undefined); // told to who takes it, not to the process as an unhandled rejection
+    this.ready.catch(() => undefined); // `take` reports the error; this prevents an unhandled rejection
   }
 
   private async make(): Promise<DiskFile> {
     const file = await this.disk.open(join(this.directory, `${this.count % 2}.tmp`), "create");
     this.count++;
     try {
-      // what a crash left under this name may be longer than the head that is going to stand there
+      // A crash may have left a file with this name that is longer than the new segment header.
       await file.truncate(0);
       await file.allocate(this.segmentBytes);
     } catch (error) {

@@ -1,10 +1,12 @@
-/** What can be wrong with a write-ahead log. Texts are etcd's (server/storage/wal); the fields say where and what. */
+/**
+ * Write-ahead log (WAL) errors, with etcd's messages (server/storage/wal). The fields give the location and details.
+ */
 
 export type WalErrorCode =
-  /** the last record was cut short by a crash: repair may drop it */
+  /** a crash tore the last record; a repair can drop it */
   | "wal.torn"
   | "wal.crc"
-  /** a checked record whose content cannot be decoded */
+  /** a record that cannot be decoded */
   | "wal.record"
   | "wal.block_type"
   | "wal.metadata_conflict"
@@ -15,7 +17,7 @@ export type WalErrorCode =
   | "wal.sequence"
   | "wal.exists"
   | "wal.locked"
-  /** asked for something in the wrong state: save before readAll, readAll twice, anything after close */
+  /** a call in the wrong state: save before readAll, readAll twice, anything after close */
   | "wal.state"
   | "wal.snapshot_invalid"
   /** a write or fsync failed earlier; nothing more is accepted */

@@ -1,9 +1,9 @@
 /**
- * The write-ahead log of a member, byte for byte etcd 3.6's (server/storage/wal). A log is created, or opened at a snapshot
- * and read to its end; from then on it takes appends.
- * Group commit: a save resolves when its bytes are durable; while one fdatasync is in flight, what is saved meanwhile
- * gathers, goes out in one write and shares the next one. A failed write or fsync ends the log: what the kernel has
- * kept after it is unknown, so all later saves are refused.
+ * A member's write-ahead log (WAL), byte-compatible with etcd 3.6 (server/storage/wal). A WAL accepts appends after it
+ * is created, or after it is opened at a snapshot and read to the end.
+ * Group commit: a save resolves when its bytes are durable. Saves made during an fdatasync are batched into one write
+ * and share the next fdatasync. After a failed write or fsync, the state of the file is unknown, so all later saves are
+ * rejected.
  */
 import { basename, dirname, join } from "node:path";
 import type { Clock } from "../../base/platform/clock.ts";
@@ -24,12 +24,12 @@ export interface WalOptions {
   readonly segmentBytes?: number;
   /** --unsafe-no-fsync: saves resolve when written */
   readonly unsafeNoFsync?: boolean;
-  /** measures fsyncs; without it `onSync` says 0 */
+  /** used to time fsyncs; without it, `onSync` reports a duration of 0 */
   readonly clock?: Clock;
   readonly meters?: DiskMeters;
   /** after each fdatasync of appends: its duration, the highest index it made durable, the bytes it covered */
   readonly onSync?: (durationMs: number, lastIndex: number, bytes: number) => void;
-  /** a new segment took over */
+  /** called after a cut, with the path of the new segment */
   readonly onCut?: (path: string) => void;
 }
 
@@ -43,10 +43,10 @@ interface Batch {
   readonly buffers: Buffer[];
   bytes: number;
   lastIndex: number;
-  /** somebody waits for these bytes to be durable */
+  /** a caller is waiting for these bytes to be durable */
   mustSync: boolean;
   readonly waiters: Waiter[];
-  /** set when this segment is full: then the next batch begins with the head of that one */
+  /** set if this batch fills the segment; the next batch then starts with the new segment's header */
   next: { readonly name: SegmentName; readonly headBytes: number } | undefined;
 }
 
@@ -59,12 +59,12 @@ const emptyBatch = (lastIndex: number): Batch => ({
   next: undefined,
 });
 
-/** Unsynced records are written out when they have grown to this, as etcd's page writer does. */
+/** Unsynced records are written once they reach this size, as etcd's page writer does. */
 const UNSYNCED_BYTES_MAX = 128 * 1024;
-/** More bytes than that take the disk a while. */
+/** Syncs of more bytes than this are not expected to be quick. */
 const QUICK_BYTES = 32 * 1024;
 
-/** The lock is waited for only where nothing is written before it is there. */
+/** A locked segment. The lock is awaited only on paths that must not write before holding it. */
 interface HeldSegment {
   readonly name: SegmentName;
   readonly file: DiskFile;
@@ -81,9 +81,9 @@ export class Wal {
   private state = HardState.create();
   private lastEntry = 0;
 
-  /** in the tail file: end of what is written */
+  /** the end of the written data in the tail file */
   private written = 0;
-  /** in the segment being encoded: end of what is encoded */
+  /** the end of the encoded data in the segment being encoded */
   private encoded = 0;
   private encodedSequence: number;
   private queue: Batch[] = [];
@@ -93,7 +93,7 @@ export class Wal {
 
   private constructor(
     private readonly disk: Disk,
-    /** absolute path of the log's directory */
+    /** absolute path of the WAL directory */
     readonly directory: string,
     private held: HeldSegment[],
     private start: { index: number; term: number } | undefined,
@@ -104,8 +104,8 @@ export class Wal {
   }
 
   /**
-   * Makes a log in `directory`, which must not hold one; its parent must exist.
-   * Built beside it and renamed, so that it is there wholly or not at all.
+   * Creates a WAL in `directory`, which must not contain one; its parent must exist. The WAL is built in a temporary
+   * directory and renamed, so creation is atomic.
    * @throws WalError wal.exists; DiskError
    */
   static async create(
@@ -131,7 +131,7 @@ export class Wal {
       encoder.release(headBytes);
       await first.datasync();
     } finally {
-      await first.close(); // a directory with open files cannot be renamed everywhere
+      await first.close(); // some platforms cannot rename a directory that has open files
     }
     await disk.syncDirectory(building);
     await disk.remove(directory);
@@ -144,7 +144,7 @@ export class Wal {
   }
 
   /**
-   * Opens a log for writing; `readAll` must follow. A torn tail shows there: close, `repairWal`, open again.
+   * Opens a WAL for writing; `readAll` must follow. If that reports a torn tail, close it, call `repairWal` and reopen.
    * @throws WalError wal.file_not_found, wal.sequence, wal.locked
    */
   static async open(
@@ -165,8 +165,9 @@ export class Wal {
   }
 
   /**
-   * All from the snapshot on. When it resolves, all that is durable, what followed the last valid record is zeroed, and the log takes appends.
-   * @throws WalError; the log stays closed for writing then
+   * Reads everything after the snapshot. When it resolves, all of that is durable, the bytes after the last valid
+   * record are zeroed, and the WAL accepts appends.
+   * @throws WalError; the WAL then does not accept writes
    */
   async readAll(): Promise<WalContents> {
     const { start } = this;
@@ -178,7 +179,7 @@ export class Wal {
     const contents = fold.result();
     const { file } = this.tail;
     const size = file.size();
-    // a zero word may be followed by remains of a torn write, which new records would cover only in part
+    // Remains of a torn write may follow the zero word, and new records would only partly overwrite them.
     await file.truncate(decoder.lastOffset);
     await file.allocate(size);
     await this.syncWhatWasFound();
@@ -188,7 +189,10 @@ export class Wal {
     return contents;
   }
 
-  /** A killed writer's last records and names may be in the kernel's memory only, and raft acknowledges what it has without saving it again. */
+  /**
+   * Syncs the recovered WAL. A killed writer's last records and file names may be only in the page cache, and Raft
+   * acknowledges recovered entries without saving them again.
+   */
   private async syncWhatWasFound(): Promise<void> {
     if (this.options.unsafeNoFsync) return;
     await this.tail.file.datasync();
@@ -196,9 +200,11 @@ export class Wal {
   }
 
   /**
-   * Appends entries, then the hard state where given and not empty. The order of calls is the order in the log.
-   * @param mustSync whether to wait for the disk; by default as raft demands it: entries, or another term or vote
-   * @returns resolves when durable (without mustSync: at once; such a record goes out with the next that must)
+   * Appends entries, then the hard state if it is given and not empty. Records are written in call order.
+   * @param mustSync whether to wait for the disk; by default only when Raft requires it: for entries, a new term or a
+   *   new vote
+   * @returns resolves when durable; without mustSync it resolves immediately, and the records are synced with the next
+   *   save that needs it
    * @throws WalError wal.failed, wal.state, as a rejection
    */
   save(state: HardState | undefined, entries: readonly Entry[], mustSync?: boolean): Promise<void> {
@@ -236,7 +242,7 @@ export class Wal {
     return this.enqueue(encoder, true);
   }
 
-  /** Writes and syncs everything saved so far, also what did not have to be. */
+  /** Writes and syncs everything saved so far, including saves without mustSync. */
   sync(): Promise<void> {
     if (!this.encoder || this.failure || this.closed) return Promise.reject(this.refusal());
     return new Promise((resolve, reject) => {
@@ -247,7 +253,7 @@ export class Wal {
     });
   }
 
-  /** Bytes saved and not yet written: what a slow disk leaves waiting. */
+  /** Bytes saved but not yet written: the backlog of a slow disk. */
   get pendingBytes(): number {
     return this.queue.reduce((sum, batch) => sum + batch.bytes, 0);
   }
@@ -262,7 +268,7 @@ export class Wal {
     return this.held.map(({ name }) => name.name);
   }
 
-  /** Lets go of segments that lie wholly before `index`: they may be purged then. */
+  /** Unlocks the segments that are entirely before `index`, so that they can be purged. */
   async releaseLockTo(index: number): Promise<void> {
     const past = this.held.findIndex(({ name }) => name.index >= index);
     const keepFrom = past < 0 ? this.held.length - 1 : past - 1;
@@ -273,7 +279,7 @@ export class Wal {
   }
 
   /**
-   * Removes the oldest segments beyond the `keep` newest, up to the first that is held. 0 keeps all (--max-wals).
+   * Removes the oldest segments beyond the `keep` newest, stopping at the first locked one. 0 keeps all (--max-wals).
    * @returns paths removed
    */
   async purge(keep: number): Promise<string[]> {
@@ -290,10 +296,10 @@ export class Wal {
     return removed;
   }
 
-  /** Syncs what is saved, unless the log has failed, and lets everything go. */
+  /** Syncs pending saves unless the WAL has failed, then closes and unlocks all segments. */
   async close(): Promise<void> {
     if (this.closed) return;
-    if (this.encoder && !this.failure) await this.sync().catch(() => undefined); // told to the savers, and by `failure`
+    if (this.encoder && !this.failure) await this.sync().catch(() => undefined); // pending saves and `failure` report the error
     this.closed = true;
     await this.pumping;
     await this.pipeline?.close();
@@ -315,7 +321,7 @@ export class Wal {
 
   private refusal(): WalError {
     if (this.failure) return this.failure;
-    const text = this.closed ? "wal: closed" : "wal: not read to its end";
+    const text = this.closed ? "wal: closed" : "wal: readAll must complete before writing";
     return new WalError("wal.state", text, { path: this.directory });
   }
 
@@ -347,7 +353,10 @@ export class Wal {
     });
   }
 
-  /** Ends the segment here: the head of the next one is encoded now, so that later saves follow it in the CRC chain. */
+  /**
+   * Plans a cut after this batch. The next segment's header is encoded now, so that later saves follow it in the CRC
+   * chain.
+   */
   private planCut(encoder: RecordEncoder, batch: Batch): void {
     this.encodedSequence++;
     encoder.encodeCrc();
@@ -367,12 +376,12 @@ export class Wal {
   }
 
   private async pump(): Promise<void> {
-    // one turn later, so that all saves of this turn share the write
+    // Wait one microtask, so that all saves of this turn share the write.
     await Promise.resolve();
     try {
       for (let batch = this.queue[0]; batch && this.isDue(batch); batch = this.queue[0]) {
         const next = batch.next;
-        // what is saved from here on belongs to the next group
+        // Later saves go into the next batch.
         this.queue.shift();
         await this.writeOut(batch);
         for (const waiter of batch.waiters) waiter.resolve();
@@ -410,10 +419,10 @@ export class Wal {
   }
 
   private syncedIndex = 0;
-  /** the group synced last held no more than one entry */
+  /** whether the last synced batch had at most one entry */
   private wasSingle = false;
 
-  /** taken from the queue and not yet durable; its waiters must hear of a failure */
+  /** the batch that was dequeued but is not yet durable; its waiters must be rejected on failure */
   private writing: Batch | undefined;
 
   private async datasync(file: DiskFile, batch: Batch): Promise<void> {
@@ -421,7 +430,8 @@ export class Wal {
     const { clock, onSync } = this.options;
     const begun = clock?.monotonic() ?? 0;
     const isSingle = batch.lastIndex - this.syncedIndex <= 1;
-    // one entry after the other: whoever writes waits for this one, and nothing else will come meanwhile
+    // Single entries in a row suggest one sequential writer: it waits for this sync, so no other work will arrive
+    // meanwhile.
     const idle = isSingle && this.wasSingle && batch.bytes <= QUICK_BYTES;
     this.wasSingle = isSingle;
     this.syncedIndex = batch.lastIndex;
@@ -429,7 +439,10 @@ export class Wal {
     onSync?.((clock?.monotonic() ?? 0) - begun, batch.lastIndex, batch.bytes);
   }
 
-  /** The head is at the front of the queue: written to the prepared file, synced, and only then named. */
+  /**
+   * Starts a new segment. Its header, at the front of the queue, is written to the prepared file and synced before the
+   * rename.
+   */
   private async cut(next: { readonly name: SegmentName; readonly headBytes: number }): Promise<void> {
     const { pipeline } = this;
     const batch = this.queue[0];
@@ -443,7 +456,8 @@ export class Wal {
     const path = join(this.directory, next.name.name);
     await this.disk.rename(file.path, path);
     await this.disk.syncDirectory(this.directory);
-    // the segment before it is locked, and so is the database: nobody can come between, and writers need not wait
+    // The previous segment and the database are locked, so no other process can intervene and writers need not wait for
+    // this lock.
     const lock = this.disk.lock(path, "segment");
     lock.catch((error: unknown) => this.fail(error));
     this.held.push({ name: next.name, file: await this.disk.open(path, "write"), lock });
@@ -465,7 +479,7 @@ export class Wal {
   }
 }
 
-/** Takes the first `bytes` off a batch. The head was pushed whole, so it ends with a buffer. */
+/** Removes the first `bytes` from a batch. The header was pushed as a whole, so it ends at a buffer boundary. */
 function takeHead(batch: Batch, bytes: number): Buffer[] {
   const head: Buffer[] = [];
   let length = 0;
@@ -491,7 +505,7 @@ async function hold(disk: Disk, directory: string, name: SegmentName): Promise<H
 }
 
 async function letGo({ file, lock }: HeldSegment): Promise<void> {
-  await lock.then((held) => held.release()).catch(() => undefined); // one that was not to be had has ended the log
+  await lock.then((held) => held.release()).catch(() => undefined); // a failed lock has already failed the WAL
   await file.close();
 }
 

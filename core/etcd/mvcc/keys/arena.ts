@@ -1,16 +1,16 @@
 /**
- * Memory that the collector need not look into: blocks of cells of eight bytes, in one buffer that doubles when it is full. Millions of keys as
- * objects would make every collection long, and let the heap grow to several times their size between two of them.
- * What is given back serves later blocks of its size; the buffer does not shrink.
+ * An allocator for memory that the garbage collector does not scan: blocks of 8-byte cells in one buffer that doubles
+ * when full. Millions of keys as objects would make every collection slow, and let the heap grow to several times their
+ * size between collections. Freed blocks are reused for the same size class; the buffer never shrinks.
  */
 
-/** The number of a block's first cell. */
+/** The index of a block's first cell. */
 export type Address = number;
-/** No block is there. */
+/** The null address. */
 export const NONE: Address = 0;
 
 const FIRST_CELLS = 512;
-/** Larger blocks come in powers of two, so that there are few sizes to keep apart. */
+/** Larger blocks are rounded up to powers of two, to keep the number of size classes small. */
 const EXACT_CELLS_MAX = 32;
 
 const classOf = (cells: number): number =>
@@ -19,17 +19,17 @@ const cellsOf = (sizeClass: number): number =>
   sizeClass <= EXACT_CELLS_MAX ? sizeClass : 2 ** (sizeClass - EXACT_CELLS_MAX);
 
 export class Arena {
-  /** Views of all of it. `take` may put others in their place. */
+  /** Views of the whole buffer. `take` may replace them. */
   bytes = Buffer.alloc(8 * FIRST_CELLS);
   words = new Uint32Array(this.bytes.buffer);
   numbers = new Float64Array(this.bytes.buffer);
   bigints = new BigInt64Array(this.bytes.buffer);
   view = new DataView(this.bytes.buffer);
   private top = 1;
-  /** by class of size, the first of a list that runs through the blocks' first words */
+  /** the head of each size class's free list, which is linked through the first word of each block */
   private readonly givenBack = new Uint32Array(EXACT_CELLS_MAX + 32);
 
-  /** @returns a block that holds anything */
+  /** @returns an uninitialized block */
   take(cells: number): Address {
     const sizeClass = classOf(cells);
     const used = this.givenBack[sizeClass]!;

@@ -1,4 +1,7 @@
-/** All keys in byte order with their revisions, and which of them a compaction has to look at. Ranges are given as the wire spells them. */
+/**
+ * The key index: all keys in byte order with their revisions, and the keys that a compaction must visit. Ranges use the
+ * wire format.
+ */
 import { isOpenEnd } from "../key-range.ts";
 import type { RevisionSet } from "../revision.ts";
 import { NONE } from "./arena.ts";
@@ -7,19 +10,19 @@ import { KeyTree } from "./key-tree.ts";
 import { RecentLives } from "./recent-lives.ts";
 
 export class KeyIndex {
-  /** To read entries by; revisions are added here. */
+  /** Use this to read entries. Revisions are added through `record`. */
   readonly table = new KeyTable();
   private readonly tree = new KeyTree(this.table);
-  /** exactly those that have something to compact */
+  /** exactly the entries that have something to compact */
   private compactable: Entry[] = [];
   private readonly lives = new RecentLives();
 
-  /** keys that exist now */
+  /** the number of keys that currently exist */
   get liveCount(): number {
     return this.tree.living;
   }
 
-  /** Records a put or a tombstone. @param created and `version` count where it is the first revision of its key that is known */
+  /** Records a put or a tombstone. `created` and `version` are used only for the first known revision of a key. */
   record(key: Uint8Array, main: number, sub: number, dead: boolean, created = main, version = 1): Entry {
     const { table, tree } = this;
     const first = table.add(key, main, sub, created, version, dead);
@@ -40,7 +43,7 @@ export class KeyIndex {
     return entry;
   }
 
-  /** Visits entries of a range in key order, dead ones included, until `visit` returns false. */
+  /** Visits the entries of a range in key order, including deleted keys, until `visit` returns false. */
   scan(key: Buffer, rangeEnd: Buffer, visit: (entry: Entry) => boolean): void {
     if (rangeEnd.length > 0) return this.between(key, rangeEnd, (low, high) => this.tree.scan(low, high, visit));
     const sought = this.table.add(key);
@@ -49,7 +52,7 @@ export class KeyIndex {
     if (entry !== NONE) visit(entry);
   }
 
-  /** Keys of a range that exist at a revision. */
+  /** Counts the keys in a range that exist at a revision. */
   count(key: Buffer, rangeEnd: Buffer, at: number): number {
     const known =
       rangeEnd.length === 0 ? undefined : this.between(key, rangeEnd, (low, high) => this.countByLives(low, high, at));
@@ -75,9 +78,9 @@ export class KeyIndex {
   }
 
   /**
-   * The revisions that a compaction at `at` would keep for readers at `at`, as far as they are not newer than `upTo`
-   * (etcd's `Keep`, for HashKV).
-   * @returns whether any key lives at `at`
+   * Collects the revisions up to `upTo` that a compaction at `at` would keep for readers at `at` (etcd's `Keep`, for
+   * HashKV).
+   * @returns whether any key exists at `at`
    */
   keep(at: number, upTo: number, kept: RevisionSet): boolean {
     const { table } = this;
@@ -93,7 +96,7 @@ export class KeyIndex {
     return any;
   }
 
-  /** Gives `use` the bounds of a range as the tree takes them. */
+  /** Calls `use` with the bounds of a range as temporary table entries. */
   private between<T>(key: Buffer, rangeEnd: Buffer, use: (low: Entry, high: Entry) => T): T {
     const { table } = this;
     const low = table.add(key);
@@ -106,7 +109,7 @@ export class KeyIndex {
     }
   }
 
-  /** @returns undefined where that is too long ago */
+  /** @returns undefined if the revision is older than the tracked history */
   private countByLives(low: Entry, high: Entry, at: number): number | undefined {
     const { table } = this;
     const gained = this.lives.gainedSince(

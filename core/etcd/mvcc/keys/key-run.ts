@@ -1,11 +1,12 @@
 /**
- * Entries in the order of their keys, between two fences: a node of key-tree.ts. The keys lie all over their table, and each look at one
- * waits for memory. So beside an entry stands its head, the first bytes in which keys between these fences can differ; most steps of a search need no more.
+ * A sorted run of entries between two fence keys: a node of key-tree.ts. Keys are scattered across the table, so
+ * reading one is likely a cache miss. Each entry is therefore stored with its head: the first bytes after the fences'
+ * common prefix. Most search steps need only the head.
  */
 import { NONE } from "./arena.ts";
 import type { Entry, KeyTable } from "./key-table.ts";
 
-/** It has room for one more, which is the one that makes it split. */
+/** A run has capacity for one more entry, which triggers the split. */
 export const RUN_MAX = 128;
 const HEAD_BYTES = 4;
 
@@ -14,9 +15,9 @@ export class KeyRun {
   /** low <= key < high; NONE: to the end */
   low: Entry = NONE;
   high: Entry = NONE;
-  /** bytes with which every key between the fences begins */
+  /** length of the prefix common to all keys between the fences */
   private shared = 0;
-  /** head and entry of each */
+  /** (head, entry) pairs */
   private readonly marks = new Uint32Array(2 * (RUN_MAX + 1));
 
   constructor(protected readonly table: KeyTable) {}
@@ -31,7 +32,7 @@ export class KeyRun {
     return entries;
   }
 
-  /** @param key between the fences @returns where it stands, or the complement (~) of where it would go */
+  /** @param key between the fences @returns its index, or the complement (~) of its insertion point */
   search(key: Entry): number {
     const { marks, shared } = this;
     const head = this.table.bytesAt(key, shared);
@@ -61,7 +62,7 @@ export class KeyRun {
     this.marks.copyWithin(2 * at, 2 * at + 2, 2 * this.length--);
   }
 
-  /** Holds these from now on, and no others. */
+  /** Replaces the fences and all entries. */
   protected refill(low: Entry, high: Entry, entries: readonly Entry[]): void {
     const { table } = this;
     const most = high === NONE ? 0 : table.keyLength(low);

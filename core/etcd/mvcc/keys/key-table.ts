@@ -1,44 +1,44 @@
 /**
- * What is remembered of each key: its bytes, the newest revision, and a flat list of older ones. etcd keeps a list of
- * generations (server/storage/mvcc/key_index.go); here a tombstone in the list ends one, since create revision and
- * version of older revisions stand in their records and only the newest generation's are needed to write the next.
+ * Stores each key's bytes, its newest revision and a flat list of older revisions. etcd keeps a list of generations
+ * (server/storage/mvcc/key_index.go); here a tombstone in the list closes a generation. That suffices because older
+ * records contain their own create revision and version, and a write needs only those of the newest generation.
  *
- * Positions count revisions from the oldest remembered, 0, to the newest.
+ * A position is an index into a key's revisions, from 0 (the oldest retained) to the newest.
  */
 import { type Address, Arena } from "./arena.ts";
 import { OlderRevisions } from "./older-revisions.ts";
 
-/** A key in its table; valid until it is removed there. */
+/** A handle to a key in the table; valid until the key is removed. */
 export type Entry = Address;
 
-/** Called for each revision that a compaction forgets. */
+/** Called for each revision that a compaction removes. */
 export type Drop = (main: number, sub: number, dead: boolean) => void;
 
-// An entry's cells,
+// Offsets within an entry, in 8-byte cells.
 const CREATED = 0;
 const VERSION = 1;
 const LEASE = 2;
 const MAIN = 3;
-// its words,
+// Offsets in 4-byte words.
 const OLDER = 8;
 const CODE = 10;
 const TAG = 11;
 const KEY_LENGTH = 12;
-// and where its key's bytes begin.
+// Byte offset of the key.
 const KEY = 52;
-/** Zeros behind a key: it is read four bytes at a time. */
+/** Zero bytes after a key, because keys are read four bytes at a time. */
 const PADDING = 4;
 
 const cellsFor = (keyLength: number): number => (KEY + keyLength + PADDING + 7) >>> 3;
 export const SUB_MAX = 2 ** 31 - 1;
-/** What a revision has besides `main`, in one word. */
+/** Packs the sub-revision and the tombstone flag into one word. */
 const codeOf = (sub: number, dead: boolean): number => 2 * sub + (dead ? 1 : 0);
 
 export class KeyTable {
   private readonly arena = new Arena();
   private readonly older = new OlderRevisions(this.arena);
 
-  /** Also of a key that is only to be compared with others. @param created and `version`: of its newest generation */
+  /** Adds an entry, also for temporary search keys. `created` and `version` are those of its newest generation. */
   add(key: Uint8Array, main = 0, sub = 0, created = 0, version = 0, dead = false): Entry {
     const entry = this.arena.take(cellsFor(key.length));
     const { bytes, words, numbers, view } = this.arena;
@@ -60,7 +60,7 @@ export class KeyTable {
     this.arena.giveBack(entry, cellsFor(this.keyLength(entry)));
   }
 
-  /** A copy. */
+  /** Returns a copy of the key. */
   key(entry: Entry): Buffer {
     const key = Buffer.allocUnsafe(this.keyLength(entry));
     const start = 8 * entry + KEY;
@@ -77,7 +77,7 @@ export class KeyTable {
     return at < this.keyLength(entry) ? this.arena.view.getUint32(8 * entry + KEY + at) : 0;
   }
 
-  /** Byte order of two keys: negative where `one` comes first. @param from they agree before that, as far as both go */
+  /** Compares two keys bytewise; negative if `one` sorts first. @param from the length of their known common prefix */
   compare(one: Entry, other: Entry, from = 0): number {
     const { view } = this.arena;
     const length = this.keyLength(one);
@@ -98,7 +98,7 @@ export class KeyTable {
     return this.arena.numbers[entry + VERSION]!;
   }
 
-  /** Of the newest revision, where that is no tombstone. */
+  /** The lease of the newest revision, unless that is a tombstone. */
   lease(entry: Entry): bigint {
     return this.arena.bigints[entry + LEASE]!;
   }
@@ -107,7 +107,7 @@ export class KeyTable {
     this.arena.bigints[entry + LEASE] = lease;
   }
 
-  /** A number by which somebody else finds what belongs to the entry; 0 at first. */
+  /** A number with which the caller, such as the value cache, links its own data to the entry; initially 0. */
   tag(entry: Entry): number {
     return this.arena.words[2 * entry + TAG]!;
   }
@@ -121,12 +121,12 @@ export class KeyTable {
     return (this.arena.words[2 * entry + CODE]! & 1) === 1;
   }
 
-  /** Position of the newest revision; 0 where it is the only one. */
+  /** Position of the newest revision; 0 if it is the only one. */
   newest(entry: Entry): number {
     return this.older.count(2 * entry + OLDER);
   }
 
-  /** A put or a tombstone becomes its newest revision. */
+  /** Appends a put or a tombstone as the newest revision. */
   revise(entry: Entry, main: number, sub: number, dead: boolean): void {
     const wasDead = this.isDead(entry);
     this.older.push(2 * entry + OLDER, this.arena.numbers[entry + MAIN]!, this.arena.words[2 * entry + CODE]!);
@@ -148,16 +148,16 @@ export class KeyTable {
     return this.codeAt(entry, position) >>> 1;
   }
 
-  /** Position of what a read at `at` sees; -1 where the key does not exist then. */
+  /** Position of the revision that a read at `at` sees; -1 if the key does not exist at `at`. */
   liveAt(entry: Entry, at: number): number {
     const position = this.lastUpTo(entry, at);
     return position < 0 || this.deadAt(entry, position) ? -1 : position;
   }
 
   /**
-   * Forgets what a compaction at `at` makes unreachable. What is seen at `at` stays, and so does a tombstone exactly at
-   * it (etcd 3.4.34, 3.5.16 and later), so that a watch from there still sees the deletion.
-   * @returns true when nothing is left of the key: it is to be removed
+   * Drops the revisions that a compaction at `at` makes unreachable. The revision visible at `at` is kept. So is a
+   * tombstone at exactly `at` (etcd 3.4.34, 3.5.16 and later), so that a watch from there still sees the deletion.
+   * @returns true if no revision is left and the caller must remove the key
    */
   compact(entry: Entry, at: number, drop: Drop): boolean {
     let first = this.lastUpTo(entry, at);

@@ -1,28 +1,31 @@
-/** A table's entries in the order of their keys, for point lookups, range walks and counting: a B+ tree whose nodes know how many living keys they hold. */
+/**
+ * A B+tree of table entries in key order, for point lookups, range scans and counting. Each node stores the number of
+ * live keys below it.
+ */
 import { NONE } from "./arena.ts";
 import { KeyRun, RUN_MAX } from "./key-run.ts";
 import type { Entry, KeyTable } from "./key-table.ts";
 
 const RUN_MIN = 32;
-/** Left free in a node that is appended to: more of the same will follow, and little come between. */
+/** Slots left free when an append splits a node: more appends will follow, and few keys will be inserted in between. */
 const APPENDED_ROOM = 8;
 
-/** A leaf has entries. A branch has its children by their low fences, of which the first is its own. */
+/** A leaf holds entries. A branch holds its children's low fences; the first is also its own. */
 class Node extends KeyRun {
   living = 0;
   parent: Node | undefined = undefined;
-  /** of its level */
+  /** the next node on the same level */
   next: Node | undefined = undefined;
-  /** a leaf has none */
+  /** empty in a leaf */
   children: Node[] = [];
 
-  /** Of a leaf, how many keys stand before this one. */
+  /** In a leaf, the number of keys before this one. */
   placeOf(key: Entry): number {
     const at = this.search(key);
     return at >= 0 ? at : ~at;
   }
 
-  /** How many living keys its first entries hold. */
+  /** The number of live keys in the first `end` entries or children. */
   livingBefore(end: number): number {
     let living = 0;
     if (this.children.length > 0) for (let at = 0; at < end; at++) living += this.children[at]!.living;
@@ -40,13 +43,13 @@ class Node extends KeyRun {
 }
 
 /**
- * Keys are given as entries of the table, which need not be in the tree. It changes at the place of the key that was sought last, so that one search
- * serves to look and to change.
+ * Keys are passed as table entries, which need not be in the tree. Mutations apply at the position of the last `seek`,
+ * so one search serves both the lookup and the change.
  */
 export class KeyTree {
   private root: Node;
   private leaf: Node;
-  /** in `leaf`, as its search has said */
+  /** the result of the last search in `leaf` */
   private found = 0;
 
   constructor(private readonly table: KeyTable) {
@@ -57,26 +60,26 @@ export class KeyTree {
     return this.root.living;
   }
 
-  /** @returns NONE where the key is not there */
+  /** @returns NONE if the key is not in the tree */
   seek(key: Entry): Entry {
     this.leaf = this.leafOf(key);
     this.found = this.leaf.search(key);
     return this.found < 0 ? NONE : this.leaf.entryAt(this.found);
   }
 
-  /** The key that was sought, and not found. */
+  /** Inserts the key that the last `seek` did not find. */
   insert(entry: Entry): void {
     this.leaf.insert(~this.found, entry);
     if (!this.table.isDead(entry)) this.gain(1);
     if (this.leaf.length > RUN_MAX) this.split(this.leaf, ~this.found);
   }
 
-  /** The key that was found has come to life (1) or died (-1). */
+  /** Updates the live counts after the key found by the last `seek` was recreated (1) or deleted (-1). */
   gain(living: number): void {
     for (let node: Node | undefined = this.leaf; node !== undefined; node = node.parent) node.living += living;
   }
 
-  /** The key that was found, which is dead. */
+  /** Removes the key found by the last `seek`, whose newest revision must be a tombstone. */
   remove(): void {
     this.leaf.remove(this.found);
     for (let node = this.leaf; node.parent !== undefined; node = node.parent) {
@@ -91,7 +94,7 @@ export class KeyTree {
   /**
    * Visits low <= key < high in order.
    * @param high NONE: to the end
-   * @param visit returns false to stop. No key may come or go meanwhile.
+   * @param visit returns false to stop; must not add or remove keys
    */
   scan(low: Entry, high: Entry, visit: (entry: Entry) => boolean): void {
     if (high !== NONE && this.table.compare(low, high) >= 0) return;
@@ -104,7 +107,7 @@ export class KeyTree {
     }
   }
 
-  /** How many living keys stand in low <= key < high. */
+  /** The number of live keys in low <= key < high. */
   countLiving(low: Entry, high: Entry): number {
     return Math.max(0, (high === NONE ? this.living : this.livingBefore(high)) - this.livingBefore(low));
   }
@@ -126,14 +129,14 @@ export class KeyTree {
     return node;
   }
 
-  /** @param added where the entry stands that was one too many */
+  /** @param added the index of the entry that overflowed the node */
   private split(left: Node, added: number): void {
     const { table } = this;
     const { low, high, children } = left;
     const parent = left.parent ?? (this.root = new Node(table).hold(low, high, [low], [left]));
     const entries = left.entries();
     const cut = added === RUN_MAX ? RUN_MAX - APPENDED_ROOM : RUN_MAX / 2;
-    // a leaf's fence outlives the key that it is made of
+    // A leaf's fence is a copy, because it can outlive the original key.
     const fence = children.length > 0 ? entries[cut]! : table.add(table.key(entries[cut]!));
     const right = new Node(table).hold(fence, high, entries.slice(cut), children.slice(cut));
     left.hold(low, fence, entries.slice(0, cut), children.slice(0, cut));
@@ -144,7 +147,7 @@ export class KeyTree {
     if (parent.length > RUN_MAX) this.split(parent, at);
   }
 
-  /** Makes one of a child and the next, where there is room or one is empty. */
+  /** Merges a child with its right sibling if both fit in one node or one is empty. */
   private join(parent: Node, at: number): void {
     const [left, right] = [parent.children[at]!, parent.children[at + 1]!];
     if (left.length > 0 && right.length > 0 && left.length + right.length > RUN_MAX - RUN_MIN) return;

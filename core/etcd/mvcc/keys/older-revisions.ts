@@ -1,14 +1,15 @@
 /**
- * A key's revisions before its newest, oldest first. They stand in chunks of 1, 2, 4, ... of which each knows the one before, so that nothing is
- * copied when they grow and any of them is found in a few steps. A chunk has that link, a word for each revision's code, and then their main revisions.
+ * The revisions of a key before its newest one, oldest first. They are stored in chunks of 1, 2, 4, ... revisions, each
+ * linked to the previous chunk, so growth copies nothing and any revision is found in a few steps. A chunk holds the
+ * link, one code word per revision, and then the main revisions.
  */
 import { type Address, type Arena, NONE } from "./arena.ts";
 
-/** Of the chunk that holds this position. */
+/** The size of the chunk that holds this position. */
 const sizeAt = (position: number): number => 1 << (31 - Math.clz32(position + 1));
 const wordCells = (size: number): number => (size >>> 1) + 1;
 
-/** A list is named by the word of the arena that counts it; the next word has its last chunk. */
+/** A list is identified by the arena word that holds its length; the next word points to its last chunk. */
 export class OlderRevisions {
   constructor(private readonly arena: Arena) {}
 
@@ -44,7 +45,7 @@ export class OlderRevisions {
     words[list + 1] = chunk;
   }
 
-  /** Forgets so many of the oldest. */
+  /** Drops the first `oldest` revisions. */
   drop(list: number, oldest: number): void {
     const { arena } = this;
     const count = this.count(list);

@@ -1,17 +1,18 @@
 /**
- * The keys that were created or deleted lately. Kubernetes lists page by page at the revision of the first page, and each answer counts
- * all keys that are left. Walking them would make a list quadratic; with this the count of then follows from the count of now.
+ * A log of recent key creations and deletions. Kubernetes paginates a list at the revision of its first page, and each
+ * response counts all remaining keys. Scanning them would make a list quadratic; with this log, a past count is derived
+ * from the current one.
  */
 import type { Entry } from "./key-table.ts";
 
-/** at least so many, and at most twice as many */
+/** At least this many changes are kept, and at most twice as many. */
 export const LIVES_KEPT = 8192;
 
 export class RecentLives {
   private readonly entries: Entry[] = [];
-  /** in their order; negative where the key was deleted */
+  /** in order; negative for a deletion */
   private readonly revisions: number[] = [];
-  /** all that came after this revision is known */
+  /** all changes after this revision are known */
   private forgotten = 0;
 
   add(entry: Entry, revision: number, deleted: boolean): void {
@@ -20,7 +21,7 @@ export class RecentLives {
     this.revisions.push(deleted ? -revision : revision);
   }
 
-  /** How many more keys a range has now than at `revision`. @returns undefined where that is too long ago */
+  /** How many more keys a range has now than at `revision`. @returns undefined if the log does not go back that far */
   gainedSince(revision: number, isWithin: (entry: Entry) => boolean): number | undefined {
     if (revision < this.forgotten) return undefined;
     const { entries, revisions } = this;
@@ -30,7 +31,9 @@ export class RecentLives {
     return gained;
   }
 
-  /** Nobody reads before a compaction, and the entries of its dead keys are about to go. */
+  /**
+   * Drops compacted changes: no read can precede the compaction, and the entries of deleted keys are about to be freed.
+   */
   compact(revision: number): void {
     this.forget(this.revisions.findLastIndex((one) => Math.abs(one) <= revision) + 1);
   }

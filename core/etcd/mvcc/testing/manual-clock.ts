@@ -1,4 +1,4 @@
-/** A clock that moves when told, for tests of what waits. */
+/** A manually advanced clock, for testing code that uses timers. */
 import type { Clock, Timer } from "../../../base/platform/clock.ts";
 
 interface Alarm {
@@ -30,7 +30,7 @@ export class ManualClock implements Clock {
     return this.alarms.length;
   }
 
-  /** Lets `ms` pass; what falls due happens at its time, and promises settle in between. */
+  /** Advances by `ms`. Timers fire at their due times, and promises settle in between. */
   async advance(ms: number): Promise<void> {
     const end = this.elapsed + ms;
     for (;;) {

@@ -1,4 +1,4 @@
-/** A Backend without a file, for tests: one batch that is never written, commits that only run the hook. */
+/** An in-memory Backend for tests. It keeps one batch that is never written, and a commit only runs the hook. */
 import {
   bucketNames,
   type Backend,
@@ -62,7 +62,7 @@ export class MemoryBackend implements Backend {
   }
 
   keepTogether(): void {
-    // its commits write nothing
+    // Its commits write nothing.
   }
 
   pending(): number {
@@ -95,11 +95,11 @@ export class MemoryBackend implements Backend {
   }
 
   onFailure(): void {
-    // memory does not fail
+    // It never fails.
   }
 
   onCommitted(): void {
-    // nobody measures it
+    // Its commits are not measured.
   }
 
   close(): Promise<void> {
