@@ -22,7 +22,7 @@ interface Scene {
   readonly alarms: AlarmStore;
   readonly backend: MemoryBackend;
   readonly clock: ManualClock;
-  /** applies a request as it comes out of the log */
+  /** applies a request as if it came from the Raft log */
   apply(request: Partial<InternalRaftRequest>): ApplyResult | undefined;
 }
 
@@ -181,7 +181,7 @@ describe("txn", () => {
     ]) {
       expect(apply(request)?.error?.message).toBe(message);
     }
-    // what is not on the path does not count
+    // the branch that is not taken is not checked
     expect(apply(txn({ success: [putOp("y")], failure: [operation] }))?.error).toBeUndefined();
     expect([store.revision(), store.keyCount()]).toEqual([3, 2]);
   });

@@ -14,7 +14,7 @@ import { AlarmStore } from "./alarm-store.ts";
 import { createApplier } from "./applier.ts";
 import { Quota } from "./quota.ts";
 
-/** as a member writes it into the log */
+/** as a member writes it to the Raft log */
 const HASH = Buffer.from("$2a$04$tuN7LOx8MQ7KW4LHFCCbDuVR7ls1Jg5eOUj6vDviiyHeThGGw4tQK").toString("base64");
 const bytes = (text: string): Buffer => Buffer.from(text);
 const put = (key: string, rest: Partial<pb.PutRequest> = {}): pb.PutRequest =>
@@ -25,7 +25,7 @@ const range = (key: string): pb.RangeRequest => pb.RangeRequest.create({ key: by
 const remove = (key: string, prevKv = false): pb.DeleteRangeRequest =>
   pb.DeleteRangeRequest.create({ key: bytes(key), prevKv });
 
-/** @returns what the member answers to this user: "" or the error */
+/** @returns the error that this user gets, or "" on success */
 type Ask = (username: string, request: Partial<InternalRaftRequest>) => string;
 
 let ask: Ask;

@@ -64,7 +64,7 @@ describe("the store", () => {
     const hex = (bucket: "authUsers" | "authRoles", key: string): string | undefined =>
       backend.get(bucket, bytes(key))?.toString("hex");
     expect(hex("authUsers", "bob")).toBe("0a03626f6222020801");
-    // options stand there also where they say nothing
+    // options are stored even when they are empty
     expect(hex("authUsers", "al")).toBe(`0a02616c120a${bytes("hash of al").toString("hex")}1a01722200`);
     expect(hex("authRoles", "r")).toBe("0a017212031201611208080212016b1a0100");
     expect(backend.get("auth", bytes("authEnabled"))).toBeUndefined();

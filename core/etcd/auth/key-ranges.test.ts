@@ -55,7 +55,7 @@ describe("ranges", () => {
       .filter(([key, end]) => isValidRange(bytes(key), bytes(end)));
     fc.assert(
       fc.property(fc.array(range, { maxLength: 6 }), range, (held, [key, end]) => {
-        // keys of one letter, and behind all of them "no end"
+        // one-letter keys, with the unbounded end after all of them
         const within = (at: number, [k, e]: readonly [string, string]): boolean => {
           const from = k.charCodeAt(0) - 97;
           return e === "" ? at === from : at >= from && (e === "\0" || at < e.charCodeAt(0) - 97);

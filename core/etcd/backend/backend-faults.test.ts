@@ -110,7 +110,7 @@ describe("backend on a bad disk", () => {
           }
           await backend.close();
         } catch (error) {
-          if (!(error instanceof Error) || !/simulated|takes no writes/.test(error.message)) throw error;
+          if (!(error instanceof Error) || !/simulated|rejects writes/.test(error.message)) throw error;
         }
         disk.crash();
         await disk.makeDirectory("/d");

@@ -143,7 +143,7 @@ describe("backend", () => {
     const twice = new Promise<void>((resolve) =>
       backend.onCommitted((_, operations) => counts.push(operations) === 2 && resolve()),
     );
-    // what one turn puts stays together, also when it is more than a batch
+    // the writes of one turn are committed together, even if they exceed a batch
     for (let i = 0; i < 103; i++) backend.put("lease", b(`k${i}`), b("v"));
     await Promise.resolve();
     backend.put("lease", b("one more"), b("v"));
@@ -159,7 +159,7 @@ describe("backend", () => {
     backend.put("key", b("a"), b("1"));
     const commits = [backend.commit(), backend.commit(), backend.commit()];
     await Promise.all(commits);
-    // one in flight and one that gathered: not one for each call
+    // one commit in flight and one queued, not one per call
     expect(index).toBe(2);
     await backend.close();
     const last = index;

@@ -29,7 +29,7 @@ const APPENDED_FILL_PERCENT = 0.9;
 /** How long to insert writes into the tree before yielding to the event loop. One write takes 1 to 50 microseconds. */
 const TURN_MS = 4;
 /** Writes between two clock checks. */
-const WRITES_PER_LOOK = 50;
+const WRITES_PER_CLOCK_CHECK = 50;
 /** Bytes hashed or scanned before yielding to the event loop. */
 const BYTES_PER_TURN = 1024 * 1024;
 /** Pairs that `entries` reads ahead. */
@@ -437,7 +437,7 @@ function showPairs(leaf: Page, visit: PairVisitor): void {
 
 /** Writes a batch into the tree, bucket by bucket in key order, yielding to the event loop periodically. */
 async function writeBatch(transaction: Transaction, batch: WriteBuffer, clock: Clock): Promise<void> {
-  let sinceLook = 0;
+  let sinceClockCheck = 0;
   let turnBegan = clock.monotonic();
   for (const name of bucketNames) {
     const { writes } = batch.bucket(name);
@@ -447,8 +447,8 @@ async function writeBatch(transaction: Transaction, batch: WriteBuffer, clock: C
     for (const write of writes) {
       if (write.value === undefined) bucket.delete(write.key);
       else bucket.put(write.key, write.value);
-      if (++sinceLook < WRITES_PER_LOOK) continue;
-      sinceLook = 0;
+      if (++sinceClockCheck < WRITES_PER_CLOCK_CHECK) continue;
+      sinceClockCheck = 0;
       if (clock.monotonic() - turnBegan < TURN_MS) continue;
       await nextTurn();
       turnBegan = clock.monotonic();

@@ -106,7 +106,7 @@ export class Bucket implements CursorSource {
 
   setSequence(sequence: number): void {
     this.pages.mustBeWritable();
-    this.takeInRoot();
+    this.loadRoot();
     this.storedSequence = sequence;
   }
 
@@ -130,7 +130,7 @@ export class Bucket implements CursorSource {
     if (key.length === 0) throw new BboltError("bbolt.key_required", "key required");
     if (key.length > LARGEST_KEY_BYTES) throw new BboltError("bbolt.key_too_large", "key too large");
     if (value.length > LARGEST_VALUE_BYTES) throw new BboltError("bbolt.value_too_large", "value too large");
-    const leaf = leafFor(this.takeInRoot(), key, this.pages);
+    const leaf = leafFor(this.loadRoot(), key, this.pages);
     const found = leaf.search(key);
     if (found >= 0 && (leaf.flagsAt(found) & BUCKET_FLAG) !== 0)
       throw new BboltError("bbolt.incompatible_value", "incompatible value");
@@ -143,7 +143,7 @@ export class Bucket implements CursorSource {
     const found = this.find(key);
     if (found === undefined) return false;
     if (found.isBucket) throw new BboltError("bbolt.incompatible_value", "incompatible value");
-    return deleteFrom(this.takeInRoot(), key, this.pages);
+    return deleteFrom(this.loadRoot(), key, this.pages);
   }
 
   cursor(): Cursor {
@@ -173,7 +173,7 @@ export class Bucket implements CursorSource {
         ? new BboltError("bbolt.bucket_exists", "bucket already exists")
         : new BboltError("bbolt.incompatible_value", "incompatible value");
     const empty = new Node(true, []);
-    putInto(this.takeInRoot(), name, inlineValue(0, empty), BUCKET_FLAG, this.pages);
+    putInto(this.loadRoot(), name, inlineValue(0, empty), BUCKET_FLAG, this.pages);
     return this.bucket(name) as Bucket;
   }
 
@@ -193,7 +193,7 @@ export class Bucket implements CursorSource {
     for (const inner of nested) child.deleteBucket(inner);
     if (child.rootPage !== 0) freeTree(child.node ?? this.pages.page(child.rootPage), this.pages);
     this.opened.delete(name.toString("latin1"));
-    deleteFrom(this.takeInRoot(), name, this.pages);
+    deleteFrom(this.loadRoot(), name, this.pages);
   }
 
   /** All pairs in byte order, nested buckets (with their header as value) among them. */
@@ -236,7 +236,7 @@ export class Bucket implements CursorSource {
       yield* child.spillNested();
       if (child.node === undefined) continue;
       const header = yield* child.spill(child.node);
-      putInto(this.takeInRoot(), Buffer.from(name, "latin1"), header, BUCKET_FLAG, this.pages);
+      putInto(this.loadRoot(), Buffer.from(name, "latin1"), header, BUCKET_FLAG, this.pages);
     }
   }
 
@@ -260,7 +260,7 @@ export class Bucket implements CursorSource {
     return value;
   }
 
-  private takeInRoot(): Node {
+  private loadRoot(): Node {
     this.node ??= Node.fromPage(this.inline ?? this.pages.page(this.rootPage));
     return this.node;
   }

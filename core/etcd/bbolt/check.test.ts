@@ -27,7 +27,7 @@ async function make(): Promise<{ file: Buffer; database: Database; root: number;
 
 async function problems(file: Buffer): Promise<string[]> {
   disk.plant("/bent", file);
-  // a stored freelist is believed, so that the check has something to compare
+  // a stored freelist is trusted on open, which gives the check something to compare
   const database = await Database.open(disk, "/bent", { storesFreelist: true });
   try {
     return problemsOf(database);
@@ -97,14 +97,14 @@ describe("check", () => {
     const { root } = database.meta;
     await database.close();
     const file = disk.contentOf("/db");
-    // the last of its page: in order there, but looked for in the last page
+    // the last key of its page: in order there, but a lookup goes to the last page
     const leaf = childOf(file, root, 0) * 4096;
     const element = leaf + 16 + 16 * (file.readUInt16LE(leaf + 10) - 1);
     file.write("z", element + file.readUInt32LE(element + 4));
     disk.plant("/bent", file);
     const bent = await Database.open(disk, "/bent");
     const reader = bent.beginRead();
-    expect(() => [...everything(reader.root)]).toThrow(/bucket 7a[0-9a-f]+ is not where its name belongs/);
+    expect(() => [...everything(reader.root)]).toThrow(/bucket 7a[0-9a-f]+ is out of key order/);
     reader.rollback();
     await bent.close();
   });

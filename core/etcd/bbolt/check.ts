@@ -52,7 +52,7 @@ class CheckWalk {
       this.reached.addRange(freelist, this.database.pagesOf(freelist));
       this.stored = new Set(this.database.storedFreePages());
     } catch (error) {
-      yield sentence(error);
+      yield messageOf(error);
     }
   }
 
@@ -88,7 +88,7 @@ class CheckWalk {
       page = this.transaction.page(id);
     } catch (error) {
       this.reached.addRange(id, 1);
-      yield sentence(error);
+      yield messageOf(error);
       return;
     }
     let again = false;
@@ -110,7 +110,7 @@ class CheckWalk {
             decodeBucketHeader(page.valueAt(index), this.database.path, id * this.database.pageSize).rootPage,
           );
         } catch (error) {
-          yield sentence(error);
+          yield messageOf(error);
         }
       }
     }
@@ -167,7 +167,7 @@ function hex(key: Buffer | undefined): string {
   return key === undefined ? "" : key.toString("hex");
 }
 
-function sentence(error: unknown): string {
+function messageOf(error: unknown): string {
   if (error instanceof BboltError) return error.message;
   throw error;
 }
@@ -188,8 +188,7 @@ export function* everything(bucket: Bucket, names: readonly Buffer[] = []): Iter
     }
     const nested = bucket.bucket(key);
     // Iteration found the bucket but a lookup did not: its neighbors are out of order.
-    if (nested === undefined)
-      throw new BboltError("bbolt.tree_damaged", `bucket ${hex(key)} is out of key order`);
+    if (nested === undefined) throw new BboltError("bbolt.tree_damaged", `bucket ${hex(key)} is out of key order`);
     yield* everything(nested, [...names, key]);
   }
 }

@@ -73,7 +73,7 @@ describe("after a power cut", () => {
             const disk = new SimulatedDisk(random);
             disk.stopAfter(stop);
             let { acknowledged, attempted } = await live(disk, random, options, "", 8);
-            // a second and a third life on what the first one left
+            // reopen and crash twice more on the same disk
             for (let life = 0; life < 3; life++) {
               disk.crash();
               const database = await Database.open(disk, "/db", options);
@@ -123,7 +123,7 @@ describe("after a power cut", () => {
       await expect(change(database, random, 2)).rejects.toThrow(fault === "full" ? "ENOSPC" : "EIO");
       disk[fault] = false;
       expect(contentOf(database)).toBe(before);
-      expect(() => database.beginWrite()).toThrow("/db takes no writes since a commit failed");
+      expect(() => database.beginWrite()).toThrow("/db rejects writes because a commit failed");
       await database.close();
       disk.crash();
       const again = await Database.open(disk, "/db");

@@ -47,7 +47,7 @@ beforeAll(async () => {
   sound = disk.contentOf("/sound").subarray(0, hwm * 4096);
 });
 
-/** Opens, reads all, checks. @returns the content, or the refusal */
+/** Opens, reads and checks the file. @returns the content, or the error */
 async function read(file: Buffer, readOnly = false): Promise<string | BboltError> {
   disk.plant("/damaged", file);
   let database: Database | undefined;
@@ -89,7 +89,7 @@ describe("a damaged file", () => {
       return file;
     };
     expect(await read(spoil(1 - newestMeta))).toBe(content);
-    // the older state's pages were given up by the newer one only, so they are still there
+    // only the newer commit freed the older state's pages, so they are intact
     expect(await read(spoil(newestMeta))).toBe(contentBefore);
     const refused = await read(spoil(0, 1));
     expectNamed(refused);
@@ -140,7 +140,7 @@ describe("a damaged file", () => {
               expectNamed(result);
               refusedCount++;
             } else if (result !== content) {
-              // what nothing in the format can tell: where the last pair of a page is cut and ends, and whether a value is a bucket
+              // the format cannot detect corruption of the last pair's key and value sizes, or of the bucket flag
               const lastElement = 16 + 16 * (count - 1);
               const lastSizes = place >= lastElement + 8 && place < lastElement + 16;
               expect(lastSizes || (id === root && place % 16 === 0)).toBe(true);
@@ -166,11 +166,11 @@ describe("a damaged file", () => {
     expect((refused as BboltError).message).toContain(`page ${root}: multiple references`);
     const readOnly = await read(file, true);
     expectNamed(readOnly);
-    expect((readOnly as BboltError).message).toContain("goes round in a circle");
+    expect((readOnly as BboltError).message).toContain("contains a cycle");
     const opened = await Database.open(disk, "/damaged", { readOnly: true });
     expect(problemsOf(opened)).toContain(`page ${root}: multiple references (stack: [${root} ${root}])`);
     const lookup = opened.beginRead();
-    expect(() => lookup.bucket(Buffer.from("key"))?.get(Buffer.from("key 00000"))).toThrow("goes round in a circle");
+    expect(() => lookup.bucket(Buffer.from("key"))?.get(Buffer.from("key 00000"))).toThrow("contains a cycle");
     lookup.rollback();
     await opened.close();
   });
@@ -207,20 +207,20 @@ describe("a damaged file", () => {
     expectNamed(await read(Buffer.alloc(0), true));
   });
 
-  it("that was cut off while it was being made is made anew, when nothing else is in it", async () => {
+  it("that was cut off while it was being made is initialized again, when nothing else is in it", async () => {
     expect(await read(Buffer.alloc(16384))).toBe("");
     const other = Buffer.alloc(16384);
     other[9000] = 1;
     expectNamed(await read(other));
   });
 
-  it("that was cut off behind its meta pages is made anew too", async () => {
+  it("that was cut off behind its meta pages is initialized again too", async () => {
     const disk = new SimulatedDisk(seededRandom(1));
     await (await Database.open(disk, "/new")).close();
     const file = await disk.open("/new", "read");
     const fresh = Buffer.alloc(file.size());
     await file.read(fresh, 0);
-    // killed between two pages, or without power between two sectors
+    // killed between two pages, or a power failure between two sectors
     for (let end = 0; end <= fresh.length; end += 512) {
       expect(await read(fresh.subarray(0, end)), `${end} bytes`).toBe("");
       expect(

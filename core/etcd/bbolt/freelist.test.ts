@@ -109,6 +109,6 @@ describe("freelist", () => {
     );
     data.writeUInt16LE(5000, 10);
     expect(() => decodeFreelist(data, 9, 100, "db", 0)).toThrow("more ids than fit");
-    expect(() => decodeFreelist(data, 8, 100, "db", 0)).toThrow("carries another page's number");
+    expect(() => decodeFreelist(data, 8, 100, "db", 0)).toThrow("has the wrong page ID");
   });
 });

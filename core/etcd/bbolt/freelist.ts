@@ -241,7 +241,7 @@ export function encodeFreelist(id: number, ids: readonly number[], pages: number
 
 /**
  * @param data the whole freelist page with its overflow pages, aligned
- * @param hwm every id must be in 2..hwm-1
+ * @param hwm every ID must be in 2..hwm-1
  * @throws BboltError bbolt.freelist_damaged
  */
 export function decodeFreelist(data: Buffer, id: number, hwm: number, path: string, offset: number): number[] {

@@ -199,7 +199,13 @@ function checkElements(data: Buffer, id: number, leaf: boolean, count: number, o
         keySize,
       );
     if (end > length)
-      throw refused(origin, element, `element ${index} of page ${id} extends beyond the page`, `at most ${length}`, end);
+      throw refused(
+        origin,
+        element,
+        `element ${index} of page ${id} extends beyond the page`,
+        `at most ${length}`,
+        end,
+      );
     if (leaf && (words[at] as number) > BUCKET_FLAG)
       throw refused(origin, element, `flags in element ${index} of page ${id}`, "0 or 1", words[at] as number);
     if (index > 0 && compareRanges(data, previousStart, previousEnd, data, start, keyEnd) >= 0) {

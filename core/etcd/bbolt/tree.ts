@@ -28,7 +28,7 @@ export function childFor(found: number): number {
 }
 
 /** Loads a branch's child as a node. */
-function takeIn(parent: Node, index: number, pages: TreePages): Node {
+function loadChild(parent: Node, index: number, pages: TreePages): Node {
   const item = parent.items[index] as Item;
   item.child ??= Node.fromPage(pages.page(item.pgid));
   return item.child;
@@ -39,7 +39,7 @@ export function leafFor(root: Node, key: Uint8Array, pages: TreePages): Node {
   let node = root;
   for (let depth = 0; !node.leaf; depth++) {
     if (depth > DEEPEST_TREE) throw tooDeep(pages, node.pgid);
-    node = takeIn(node, childFor(node.search(key)), pages);
+    node = loadChild(node, childFor(node.search(key)), pages);
   }
   return node;
 }
@@ -59,7 +59,7 @@ export function* rebalance(root: Node, fillPercent: number, pages: TreePages): S
   yield* mergeChildren(root, threshold, pages, 0);
   let top = root;
   while (!top.leaf && top.shrunk && top.items.length <= 1) {
-    const only = top.items.length === 1 ? takeIn(top, 0, pages) : new Node(true, []);
+    const only = top.items.length === 1 ? loadChild(top, 0, pages) : new Node(true, []);
     release(top, pages);
     only.shrunk = true;
     top = only;
@@ -98,8 +98,8 @@ function tooSmall(node: Node, threshold: number): boolean {
 
 /** Moves all items of the right sibling into `left`. */
 function mergeInto(parent: Node, left: number, pages: TreePages): void {
-  const target = takeIn(parent, left, pages);
-  const source = takeIn(parent, left + 1, pages);
+  const target = loadChild(parent, left, pages);
+  const source = loadChild(parent, left + 1, pages);
   if (target.leaf !== source.leaf) {
     const kind = (node: Node): string => (node.leaf ? "leaf" : "branch");
     const what = `siblings ${target.pgid} and ${source.pgid} are of different types`;

@@ -178,7 +178,7 @@ export class Http2Channel implements MemberChannel {
       const opened = this.open(session, method, options, timeoutMs, handler);
       if (opened !== undefined) return opened;
       // The server's stream limit is reached: wait for a stream to close.
-      if (session.usable) await session.room();
+      if (session.usable) await session.waitForStream();
       else this.forget(session);
     }
   }

@@ -78,7 +78,7 @@ export class Http2Session implements ConnectionEvents, LinkEvents {
     return this.machine.ended;
   }
 
-  /** Opens a stream. Returns undefined if the stream limit is reached (wait with `room`) or the session is unusable. */
+  /** Opens a stream. Returns undefined if the stream limit is reached (wait with `waitForStream`) or the session is unusable. */
   open(fields: Pairs, changing: Pairs, handler: StreamHandler): Stream | undefined {
     const stream = this.machine.open(fields, changing);
     if (stream !== undefined) {
@@ -89,7 +89,7 @@ export class Http2Session implements ConnectionEvents, LinkEvents {
   }
 
   /** Resolves to true when a stream may be opened, or to false if the caller should stop waiting. */
-  room(): Promise<boolean> {
+  waitForStream(): Promise<boolean> {
     if (!this.usable || this.waiting.length >= WAITING_MAX) return Promise.resolve(false);
     return new Promise((resolve) => this.waiting.push(resolve));
   }

@@ -43,7 +43,7 @@ async function restart(): Promise<void> {
   service = await serveClients(server, { listenUrls: [`http://${address}`] });
 }
 
-/** Takes connections and says nothing, like a member that is stopped. */
+/** Accepts connections and never responds, like a paused member. */
 async function silentMember(): Promise<{ readonly address: string; readonly server: TcpServer }> {
   const silent = createTcp((socket) => socket.on("error", () => undefined)).listen(0, "127.0.0.1");
   await once(silent, "listening");

@@ -64,7 +64,7 @@ export class RetryingChannel implements Channel {
         if (over || !mayRepeat(path, error, members)) throw error;
       }
       if ((attempt + 1) % this.quorum === 0)
-        await pause(Math.min(PAUSE_MS * (1 + JITTER * (Math.random() * 2 - 1)), endsAt - performance.now()));
+        await sleep(Math.min(PAUSE_MS * (1 + JITTER * (Math.random() * 2 - 1)), endsAt - performance.now()));
     }
   }
 
@@ -80,6 +80,7 @@ export class RetryingChannel implements Channel {
   }
 }
 
-function pause(ms: number): Promise<void> {
+/** Unlike the shared `pause`, it needs no abort signal: the delay is short, and the next attempt checks the signal. */
+function sleep(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, Math.max(0, ms)));
 }

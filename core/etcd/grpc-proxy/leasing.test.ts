@@ -73,12 +73,12 @@ async function owner(options: Partial<ProxyOptions> = {}): Promise<Client> {
 
 const valueAt = async (client: Client, key: string): Promise<string | undefined> =>
   (await client.range({ key: bytes(key) })).kvs[0]?.value.toString();
-/** As the members know it: which keys are owned. */
+/** The owned keys, according to the members. */
 const owned = async (): Promise<string[]> =>
   (await member.range({ key: bytes("own/"), rangeEnd: bytes("own0"), keysOnly: true })).kvs.map(({ key }) =>
     key.toString().slice("own/".length),
   );
-/** Reads that got as far as the member: plain ones, and those that ask for a key. */
+/** Reads that reached the member: plain ones, and those that acquire a key. */
 let reads: () => number;
 
 describe("a proxy that owns keys", () => {
@@ -103,7 +103,7 @@ describe("a proxy that owns keys", () => {
     await client.put({ key: bytes("a"), value: bytes("3") });
     expect((await client.range({ key: bytes("a") })).kvs[0]).toMatchObject({ createRevision: 6, version: 1 });
     expect(reads()).toBe(before);
-    // of the past, and of many keys, the members know
+    // past revisions and multi-key ranges are read from the members
     expect((await client.range({ key: bytes("a"), revision: 4 })).kvs[0]!.value).toEqual(bytes("2"));
     expect((await client.range({ key: bytes("a"), rangeEnd: bytes("b") })).count).toBe(1);
     expect(reads()).toBe(before + 2);
@@ -124,13 +124,13 @@ describe("a proxy that owns keys", () => {
     const [one, two] = [await owner(), await owner()];
     await one.put({ key: bytes("a"), value: bytes("1") });
     expect(await valueAt(one, "a")).toBe("1");
-    // owned by one: two asks the member
+    // proxy one owns the key, so proxy two reads from the member
     expect(await valueAt(two, "a")).toBe("1");
     await two.put({ key: bytes("a"), value: bytes("2") });
     expect(await owned()).toEqual([]);
     expect(await valueAt(one, "a")).toBe("2");
     expect(await valueAt(two, "a")).toBe("2");
-    // who has given it back leaves it to others for a while
+    // a proxy that released a key does not reacquire it for a while
     expect(await owned()).toEqual(["a"]);
     await one.deleteRange({ key: bytes("a") });
     expect([await valueAt(one, "a"), await valueAt(two, "a")]).toEqual([undefined, undefined]);
@@ -241,7 +241,7 @@ describe("a proxy that owns keys", () => {
         else {
           const least = newest.get(key) ?? 0;
           const { header, kvs } = await client.range({ key: bytes(key) });
-          // a header from memory is that of the key's last change that the proxy knows of
+          // a cached header is that of the key's last change known to the proxy
           const seen = kvs[0]?.modRevision ?? header!.revision;
           const actual = (await member.range({ key: bytes(key), revision: Math.max(least, seen) })).kvs[0];
           expect(kvs[0]?.modRevision, `${key} at ${seen}, at least ${least}`).toBe(actual?.modRevision);

@@ -52,7 +52,7 @@ function logged(path: string, handler: Handler, log: Log): Handler {
     "grpc.method": method.name,
     "grpc.start_time": new Date().toISOString().replace(/\.\d+Z$/, "Z"),
   });
-  const tell = (fields: Record<string, unknown>, kind: "request" | "response", bytes: Buffer): void => {
+  const logPayload = (fields: Record<string, unknown>, kind: "request" | "response", bytes: Buffer): void => {
     const codec = (kind === "request" ? method.request : method.response) as Codec<unknown>;
     log.info(`server ${kind} payload logged as grpc.${kind}.content field`, {
       ...fields,
@@ -64,9 +64,9 @@ function logged(path: string, handler: Handler, log: Log): Handler {
       kind: "unary",
       handle: async (bytes, call) => {
         const fields = begun();
-        tell(fields, "request", bytes);
+        logPayload(fields, "request", bytes);
         const answer = await handler.handle(bytes, call);
-        tell(fields, "response", answer);
+        logPayload(fields, "response", answer);
         return answer;
       },
     };
@@ -76,10 +76,10 @@ function logged(path: string, handler: Handler, log: Log): Handler {
       kind: "server-stream",
       handle: (bytes, call) => {
         const fields = begun();
-        tell(fields, "request", bytes);
+        logPayload(fields, "request", bytes);
         return handler.handle(
           bytes,
-          sending(call, (message) => tell(fields, "response", message)),
+          sending(call, (message) => logPayload(fields, "response", message)),
         );
       },
     };
@@ -88,10 +88,10 @@ function logged(path: string, handler: Handler, log: Log): Handler {
     kind: "bidirectional",
     handle: (call) => {
       const fields = begun();
-      const told = sending(call, (message) => tell(fields, "response", message));
+      const observed = sending(call, (message) => logPayload(fields, "response", message));
       return handler.handle(
-        Object.defineProperty(told, "messages", {
-          value: reading(call, (message) => tell(fields, "request", message)),
+        Object.defineProperty(observed, "messages", {
+          value: reading(call, (message) => logPayload(fields, "request", message)),
         }),
       );
     },
@@ -99,11 +99,11 @@ function logged(path: string, handler: Handler, log: Log): Handler {
 }
 
 /** Wraps a call to observe the messages that it sends. */
-function sending<T extends StreamCall>(call: T, hear: (message: Buffer) => void): T {
+function sending<T extends StreamCall>(call: T, observe: (message: Buffer) => void): T {
   return Object.create(call, {
     send: {
       value: (message: Buffer) => {
-        hear(message);
+        observe(message);
         return call.send(message);
       },
     },
@@ -118,9 +118,9 @@ function sending<T extends StreamCall>(call: T, hear: (message: Buffer) => void)
   }) as T;
 }
 
-async function* reading(call: BidirectionalCall, hear: (message: Buffer) => void): AsyncGenerator<Buffer> {
+async function* reading(call: BidirectionalCall, observe: (message: Buffer) => void): AsyncGenerator<Buffer> {
   for await (const message of call.messages) {
-    hear(message);
+    observe(message);
     yield message;
   }
 }

@@ -4,6 +4,7 @@
  * MemberList.
  */
 import { hostname } from "node:os";
+import { pause } from "../../base/platform/pause.ts";
 import type { Channel } from "../client/index.ts";
 import {
   LeaseService,
@@ -23,6 +24,8 @@ import type { UpstreamWatches } from "./upstream-watches.ts";
 
 /** At most one attempt a second, as in etcd. */
 const RETRY_MS = 1000;
+/** The longest delay that setTimeout supports. A lease's TTL can exceed it. */
+const TIMER_MS_MAX = 2_147_483_647;
 
 export interface Registration {
   readonly prefix: string;
@@ -114,11 +117,12 @@ export class Roster {
     }
     this.log.info("registered session with lease", { addr: address, "lease-ttl": ttlSeconds });
     for (let expiresAt = performance.now() + ttl * 1000; ;) {
-      await pause((ttl * 1000) / 3, signal);
+      await pause(Math.min((ttl * 1000) / 3, TIMER_MS_MAX), signal);
       if (signal.aborted) return;
+      const leftMs = Math.max(0, expiresAt - performance.now());
       const renewed = await Promise.race([
         this.keepAlives.renew(lease).catch(() => undefined), // retried until the lease expires
-        pause(Math.max(0, expiresAt - performance.now()), signal).then(() => "late" as const),
+        pause(Math.min(leftMs, TIMER_MS_MAX), signal).then(() => "late" as const),
       ]);
       if (signal.aborted) return;
       if (renewed !== undefined && renewed !== "late" && renewed.TTL > 0)
@@ -189,20 +193,4 @@ export class Roster {
       this.log.warn("unmarshal endpoint update failed", { key: key.toString("utf8"), error: endpoint });
     else this.endpoints.set(key.toString("latin1"), endpoint);
   }
-}
-
-function pause(ms: number, signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    if (signal.aborted) {
-      resolve();
-      return;
-    }
-    const done = (): void => {
-      clearTimeout(timer);
-      signal.removeEventListener("abort", done);
-      resolve();
-    };
-    const timer = setTimeout(done, Math.min(ms, 2_147_483_647));
-    signal.addEventListener("abort", done, { once: true });
-  });
 }

@@ -105,7 +105,7 @@ class Proxy implements RunningProxy {
   private readonly https: Http1Server[] = [];
   private readonly closing: { close(): void }[] = [];
   private readonly stopping = new AbortController();
-  private carrier: Carrier | undefined;
+  private grpcServer: Carrier | undefined;
 
   constructor(private readonly options: ProxyOptions) {}
 
@@ -168,7 +168,7 @@ class Proxy implements RunningProxy {
       log,
     });
     const routes = routesOf(options.logPayloads ? withPayloadLog(table, log) : table);
-    const carrier = new Carrier(routes, {
+    const grpcServer = new Carrier(routes, {
       limits: {
         receiveBytesMax: RECEIVE_BYTES_MAX,
         sendBytesMax: SEND_BYTES_MAX,
@@ -178,7 +178,7 @@ class Proxy implements RunningProxy {
       onConnectionError: (error, peer) =>
         log.debug("client connection failed", { error: error.message, "remote-addr": peer }),
     });
-    this.carrier = carrier;
+    this.grpcServer = grpcServer;
     const http = this.newHttp();
     // HTTP/2 always means gRPC here, even over TLS. HTTP/1.1 connections are queued until their routes are ready.
     let waiting: Socket[] | undefined = [];
@@ -187,7 +187,7 @@ class Proxy implements RunningProxy {
       else if (waiting.length < PAGES_WAITING_MAX) waiting.push(socket.on("error", () => socket.destroy()));
       else socket.destroy();
     };
-    this.listeners[0]!.serve({ http2: (socket) => carrier.accept(socket), http1: accept });
+    this.listeners[0]!.serve({ http2: (socket) => grpcServer.accept(socket), http1: accept });
     const self = advertisedUrl === "" ? undefined : await this.self();
 
     const metrics = new ProxyMetrics({ cached, broadcasts, routes });
@@ -221,7 +221,7 @@ class Proxy implements RunningProxy {
     this.stopping.abort();
     await Promise.all(this.listeners.map((listener) => listener.close()));
     for (const http of this.https) http.close();
-    await this.carrier?.close(new EtcdError("Stopped"));
+    await this.grpcServer?.close(new EtcdError("Stopped"));
     for (const one of this.closing.reverse()) one.close();
   }
 

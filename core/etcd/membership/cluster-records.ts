@@ -2,11 +2,12 @@
  * Membership as stored in the backend: the buckets `members`, `members_removed` and `cluster`, and the ConfState and
  * storage version in `meta` (etcd server/storage/schema). JSON is encoded as Go does.
  */
+import { idHex } from "../../base/proto/id-hex.ts";
 import type { Backend, BucketName } from "../backend/backend.ts";
 import { RecordError } from "../backend/number-record.ts";
 import { ConfState } from "../../base/proto/gen/raftpb.ts";
 import { goJsonProperty, isGoJsonObject, parseGoJson, stringifyGoJson, type GoJson } from "./go-json.ts";
-import { decodeMember, encodeMember, formatId, parseId, type Member } from "./member.ts";
+import { decodeMember, encodeMember, parseId, type Member } from "./member.ts";
 import { MembershipError } from "./membership-error.ts";
 
 export interface DowngradeInfo {
@@ -123,7 +124,7 @@ export function saveStorageVersion(backend: Backend, version: string | undefined
 }
 
 function idKey(id: bigint): Buffer {
-  return Buffer.from(formatId(id));
+  return Buffer.from(idHex(id));
 }
 
 function ids(value: GoJson | undefined): bigint[] {

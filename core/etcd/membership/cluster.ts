@@ -3,6 +3,7 @@
  * All changes come from the Raft log, so it is the same on all members. Entries that the backend already contains
  * (`shouldApplyV3` false) are not written again but get the same response.
  */
+import { idHex } from "../../base/proto/id-hex.ts";
 import type { Backend } from "../backend/backend.ts";
 import { V2TreeMeters } from "../../base/platform/meters.ts";
 import { ConfChangeType, type ConfChange } from "../../base/proto/gen/raftpb.ts";
@@ -17,7 +18,7 @@ import {
   type DowngradeInfo,
 } from "./cluster-records.ts";
 import { readContext, validateChange } from "./conf-changes.ts";
-import { formatId, isStarted, type Attributes, type Member } from "./member.ts";
+import { isStarted, type Attributes, type Member } from "./member.ts";
 import { MembershipError } from "./membership-error.ts";
 import { encodeV2Snapshot, type ClusterState } from "./v2-snapshot.ts";
 
@@ -67,14 +68,14 @@ export class Cluster {
     this.removedIds = removed;
     this.clusterVersion = readClusterVersion(backend);
     this.downgrade = readDowngradeInfo(backend) ?? { enabled: false, targetVersion: "" };
-    for (const id of before.keys()) if (!members.has(id)) this.tell({ kind: "removed", id });
+    for (const id of before.keys()) if (!members.has(id)) this.notifyMemberChange({ kind: "removed", id });
     for (const member of members.values()) {
       const known = before.get(member.id);
-      if (known === undefined) this.tell({ kind: "added", member });
-      else if (known.peerUrls.join() !== member.peerUrls.join()) this.tell({ kind: "updated", member });
+      if (known === undefined) this.notifyMemberChange({ kind: "added", member });
+      else if (known.peerUrls.join() !== member.peerUrls.join()) this.notifyMemberChange({ kind: "updated", member });
     }
     if (this.clusterVersion !== undefined && this.clusterVersion !== versionBefore)
-      this.tellVersion(this.clusterVersion, versionBefore);
+      this.notifyVersionChange(this.clusterVersion, versionBefore);
   }
 
   /** Adopts the membership in a `.snap` file that is newer than the backend. etcd 3.4 and 3.5 keep membership there. */
@@ -82,7 +83,7 @@ export class Cluster {
     for (const member of state.members.values()) saveMember(this.backend, member);
     for (const id of state.removed) saveRemoval(this.backend, id);
     for (const id of this.byId.keys()) {
-      if (!state.members.has(id) && !state.removed.has(id)) this.backend.delete("members", Buffer.from(formatId(id)));
+      if (!state.members.has(id) && !state.removed.has(id)) this.backend.delete("members", Buffer.from(idHex(id)));
     }
     if (state.version !== undefined) saveClusterVersion(this.backend, state.version);
     this.restore(this.backend);
@@ -187,7 +188,7 @@ export class Cluster {
     this.count(change);
     if (!shouldApplyV3) return undefined;
     const made = this.make(change);
-    if (made !== undefined) this.tell(made);
+    if (made !== undefined) this.notifyMemberChange(made);
     return made;
   }
 
@@ -201,7 +202,7 @@ export class Cluster {
     const known = this.byId.get(change.nodeId);
     if (known === undefined) return "absent";
     if (!known.isLearner) return "known";
-    this.tell({ kind: "promoted", member: this.keep({ ...known, isLearner: false }, true) });
+    this.notifyMemberChange({ kind: "promoted", member: this.keep({ ...known, isLearner: false }, true) });
     return "forced";
   }
 
@@ -210,7 +211,7 @@ export class Cluster {
     const member = this.byId.get(id);
     if (member === undefined) {
       if (this.removedIds.has(id)) return;
-      throw new MembershipError("membership.unknown_member", `failed to update; member unknown: ${formatId(id)}`);
+      throw new MembershipError("membership.unknown_member", `failed to update; member unknown: ${idHex(id)}`);
     }
     this.meters.write("set");
     this.keep({ ...member, name: attributes.name, clientUrls: attributes.clientUrls }, shouldApplyV3);
@@ -221,7 +222,7 @@ export class Cluster {
     this.clusterVersion = version;
     this.meters.write("set");
     if (shouldApplyV3) saveClusterVersion(this.backend, version);
-    this.tellVersion(version, before);
+    this.notifyVersionChange(version, before);
   }
 
   setDowngradeInfo(info: DowngradeInfo, shouldApplyV3: boolean): void {
@@ -295,11 +296,11 @@ export class Cluster {
     return member;
   }
 
-  private tellVersion(version: string, before: string | undefined): void {
+  private notifyVersionChange(version: string, before: string | undefined): void {
     for (const listener of this.versionListeners) listener(version, before);
   }
 
-  private tell(change: MemberChange): void {
+  private notifyMemberChange(change: MemberChange): void {
     for (const listener of this.memberListeners) listener(change);
   }
 }

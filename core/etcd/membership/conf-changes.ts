@@ -2,9 +2,10 @@
  * Validates conf changes against the current membership (server/etcdserver/api/membership/cluster.go,
  * ValidateConfigurationChange).
  */
+import { idHex } from "../../base/proto/id-hex.ts";
 import { EtcdError } from "../../base/proto/errors.ts";
 import { type ConfChange, ConfChangeType } from "../../base/proto/gen/raftpb.ts";
-import { type ConfChangeContext, decodeContext, decodeMember, formatId, type Member } from "./member.ts";
+import { type ConfChangeContext, decodeContext, decodeMember, type Member } from "./member.ts";
 import { MembershipError } from "./membership-error.ts";
 
 /** The current and the removed members of the cluster. */
@@ -47,7 +48,7 @@ export function readContext(change: ConfChange): ConfChangeContext {
   } catch (error) {
     throw new MembershipError(
       "membership.bad_context",
-      `failed to unmarshal confChangeContext of member ${formatId(change.nodeId)}`,
+      `failed to unmarshal confChangeContext of member ${idHex(change.nodeId)}`,
       {
         cause: error,
       },

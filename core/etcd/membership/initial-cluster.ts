@@ -2,6 +2,7 @@
  * Parses `--initial-cluster` (`name=url,name=url,other=url`) and derives the initial members from it (etcd
  * client/pkg/types/urlsmap.go, urls.go).
  */
+import { idHex } from "../../base/proto/id-hex.ts";
 import { computeMemberId } from "./ids.ts";
 import type { Member } from "./member.ts";
 
@@ -34,7 +35,7 @@ export function bootstrapMembers(initialCluster: ReadonlyMap<string, readonly st
   const members = new Map<bigint, Member>();
   for (const [name, peerUrls] of initialCluster) {
     const id = computeMemberId(peerUrls, token);
-    if (members.has(id)) throw new InitialClusterError(`member exists with identical ID ${id.toString(16)}`);
+    if (members.has(id)) throw new InitialClusterError(`member exists with identical ID ${idHex(id)}`);
     members.set(id, { id, peerUrls, isLearner: false, name, clientUrls: [] });
   }
   return [...members.values()].sort((a, b) => (a.id < b.id ? -1 : 1));

@@ -26,7 +26,7 @@ export function logMembership(
   index: number,
   maxLearners: number,
 ): ConfState {
-  const { members, removed } = rosterOf(snapshot);
+  const { members, removed } = membersOf(snapshot);
   for (const entry of entries) {
     if (entry.index > index) break;
     if (entry.type !== EntryType.EntryConfChange) continue;
@@ -62,17 +62,17 @@ export function logMembership(
 }
 
 /** The voters and learners in the snapshot's ConfState, with their attributes from its v2 store. */
-function rosterOf(snapshot: Snapshot | undefined): {
+function membersOf(snapshot: Snapshot | undefined): {
   readonly members: Map<bigint, Member>;
   readonly removed: Set<bigint>;
 } {
   if (snapshot === undefined) return { members: new Map(), removed: new Set() };
   const { data, metadata } = snapshot;
-  const told = data === undefined || data.length === 0 ? undefined : decodeV2Snapshot(data);
+  const stored = data === undefined || data.length === 0 ? undefined : decodeV2Snapshot(data);
   const { voters, learners } = metadata.confState;
   const members = [...voters, ...learners].map((id): [bigint, Member] => {
-    const member = told?.members.get(id) ?? { id, name: "", peerUrls: [], clientUrls: [], isLearner: false };
+    const member = stored?.members.get(id) ?? { id, name: "", peerUrls: [], clientUrls: [], isLearner: false };
     return [id, { ...member, isLearner: learners.includes(id) }];
   });
-  return { members: new Map(members), removed: new Set(told?.removed) };
+  return { members: new Map(members), removed: new Set(stored?.removed) };
 }

@@ -1,8 +1,9 @@
+import { idHex } from "../../base/proto/id-hex.ts";
 import { describe, expect, it } from "vitest";
 import { computeClusterId, computeMemberId } from "./ids.ts";
 import { InitialClusterError, bootstrapMembers, parseInitialCluster, parseUrls } from "./initial-cluster.ts";
 import { GoJsonError } from "./go-json.ts";
-import { decodeContext, decodeMember, encodeMember, encodePromotion, formatId, parseId } from "./member.ts";
+import { decodeContext, decodeMember, encodeMember, encodePromotion, parseId } from "./member.ts";
 
 describe("member record", () => {
   it("is Go's JSON: full ids, HTML escaped, empty fields left out", () => {
@@ -34,11 +35,7 @@ describe("member record", () => {
   });
 
   it("prints ids in hex without padding", () => {
-    expect([formatId(0xabcn), parseId("abc"), parseId("ffffffffffffffff")]).toEqual([
-      "abc",
-      0xabcn,
-      0xffffffffffffffffn,
-    ]);
+    expect([idHex(0xabcn), parseId("abc"), parseId("ffffffffffffffff")]).toEqual(["abc", 0xabcn, 0xffffffffffffffffn]);
     for (const text of ["", "xyz", "0x1", "10000000000000000"]) expect(() => parseId(text)).toThrow(SyntaxError);
   });
 });

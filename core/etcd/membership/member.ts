@@ -2,6 +2,7 @@
  * A member of the cluster, and its JSON forms: in bucket `members`, in the context of a conf change, and split in two in
  * the v2 store (etcd server/etcdserver/api/membership/member.go). Field order and omissions are Go's, byte for byte.
  */
+import { idHex } from "../../base/proto/id-hex.ts";
 import {
   GoJsonError,
   goJsonProperty,
@@ -33,20 +34,19 @@ export interface ConfChangeContext {
   readonly isPromote: boolean;
 }
 
-/** Formats an ID as etcd prints it: hex without padding. */
-export function formatId(id: bigint): string {
-  return id.toString(16);
-}
+/** The name under which the etcd programs import `idHex`. */
+export { idHex as formatId };
 
 /** A member as Go's %+v prints it, in logs and errors. */
 export function formatMember({ id, peerUrls, isLearner, name, clientUrls }: Member): string {
   const attributes = `Attributes:{Name:${name} ClientURLs:[${clientUrls.join(" ")}]}`;
-  return `{ID:${formatId(id)} RaftAttributes:{PeerURLs:[${peerUrls.join(" ")}] IsLearner:${isLearner}} ${attributes}}`;
+  return `{ID:${idHex(id)} RaftAttributes:{PeerURLs:[${peerUrls.join(" ")}] IsLearner:${isLearner}} ${attributes}}`;
 }
 
 /** @throws SyntaxError */
 export function parseId(text: string): bigint {
-  if (!/^[0-9a-fA-F]{1,16}$/.test(text)) throw new SyntaxError(`membership: invalid member ID: ${JSON.stringify(text)}`);
+  if (!/^[0-9a-fA-F]{1,16}$/.test(text))
+    throw new SyntaxError(`membership: invalid member ID: ${JSON.stringify(text)}`);
   return BigInt(`0x${text}`);
 }
 

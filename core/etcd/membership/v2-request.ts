@@ -2,9 +2,10 @@
  * The two v2 requests that etcd 3.4 and 3.5 write unwrapped to the Raft log: member attributes and the cluster version
  * (etcd 3.5 server/etcdserver/apply_v2.go).
  */
+import { idHex } from "../../base/proto/id-hex.ts";
 import { Request } from "../../base/proto/gen/v2pb.ts";
 import type { Cluster } from "./cluster.ts";
-import { decodeAttributes, encodeAttributes, formatId, parseId, type Attributes } from "./member.ts";
+import { decodeAttributes, encodeAttributes, parseId, type Attributes } from "./member.ts";
 import { MembershipError } from "./membership-error.ts";
 
 const ATTRIBUTES_PATH = /^\/0\/members\/([0-9a-f]+)\/attributes$/;
@@ -13,7 +14,7 @@ export function attributesRequest(requestId: bigint, memberId: bigint, attribute
   return Request.create({
     ID: requestId,
     method: "PUT",
-    path: `/0/members/${formatId(memberId)}/attributes`,
+    path: `/0/members/${idHex(memberId)}/attributes`,
     val: encodeAttributes(attributes),
   });
 }

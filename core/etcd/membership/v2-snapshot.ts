@@ -3,6 +3,7 @@
  * (etcd server/etcdserver/api/membership/storev2.go, api/v2store). It never contains key-value data. Event history and
  * statistics are omitted, because readers unmarshal into a fresh store.
  */
+import { idHex } from "../../base/proto/id-hex.ts";
 import {
   GoJsonError,
   isGoJsonObject,
@@ -16,7 +17,6 @@ import {
   decodeRaftAttributes,
   encodeAttributes,
   encodeRaftAttributes,
-  formatId,
   parseId,
   type Member,
 } from "./member.ts";
@@ -77,11 +77,11 @@ class TreeBuilder {
 export function encodeV2Snapshot(state: ClusterState): Buffer {
   const tree = new TreeBuilder();
   for (const member of sortedById(state.members.values())) {
-    const path = `/0/members/${formatId(member.id)}`;
+    const path = `/0/members/${idHex(member.id)}`;
     tree.write(`${path}/raftAttributes`, encodeRaftAttributes(member));
     if (member.clientUrls.length > 0) tree.write(`${path}/attributes`, encodeAttributes(member));
   }
-  for (const id of state.removed) tree.write(`/0/removed_members/${formatId(id)}`, "");
+  for (const id of state.removed) tree.write(`/0/removed_members/${idHex(id)}`, "");
   if (state.version !== undefined) tree.write("/0/version", state.version);
   return Buffer.from(stringifyGoJson({ Root: nodeJson(tree.root), CurrentIndex: tree.index, CurrentVersion: 2 }));
 }
@@ -117,10 +117,10 @@ function memberOf(id: bigint, node: GoJson): Member {
   const files = new Map(children(node));
   for (const name of files.keys()) {
     if (name !== "raftAttributes" && name !== "attributes")
-      bad(`member ${formatId(id)}: unknown key ${JSON.stringify(name)}`);
+      bad(`member ${idHex(id)}: unknown key ${JSON.stringify(name)}`);
   }
   const raftAttributes = fileValue(files.get("raftAttributes"));
-  if (raftAttributes === undefined) return bad(`member ${formatId(id)}: raftAttributes key doesn't exist`);
+  if (raftAttributes === undefined) return bad(`member ${idHex(id)}: raftAttributes key doesn't exist`);
   const attributes = fileValue(files.get("attributes"));
   const published = attributes === undefined ? { name: "", clientUrls: [] } : decodeAttributes(attributes);
   return { id, ...decodeRaftAttributes(raftAttributes), ...published };

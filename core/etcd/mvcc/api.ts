@@ -122,7 +122,7 @@ export interface WatchNotice {
 /** One client's watchers. Buffers are bounded: a slow reader catches up from the backend and loses no events. */
 export interface WatchStream {
   /**
-   * @param id 0 = choose the next free id, from 0 up
+   * @param id 0 = choose the next free ID, from 0 up
    * @throws Error "mvcc: duplicate watch ID provided on the WatchStream" | "mvcc: watcher range is empty"
    */
   watch(id: number, options: WatchRequestOptions): number;

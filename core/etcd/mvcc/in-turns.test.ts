@@ -12,7 +12,7 @@ const LEASE = 7n;
 const all = [Buffer.of(0), Buffer.of(0)] as const;
 const now = { limit: 0, revision: 0, countOnly: false };
 const later = { ...now, mayWait: true };
-/** in the order of their writing, which is not their own */
+/** in write order, which differs from key order */
 const names = Array.from({ length: KEYS }, (_, at) => `k${(at * 7919) % KEYS}`);
 const sorted = names.toSorted();
 const pairs = sorted.map((name) => `${name}=of ${name}`);
@@ -63,7 +63,7 @@ describe("a large range", () => {
     expect([...backend.entries("key")].filter(({ value }) => value.includes("of "))).toEqual([]);
   });
 
-  it("begins anew when a received database takes the place of its own", async () => {
+  it("restarts when a received database replaces the current one", async () => {
     const [{ store }, ahead] = [await filled(), await filled()];
     ahead.write((transaction) => transaction.put(Buffer.from("z"), Buffer.from("new"), 0n));
     const reading = store.inTurns((view) => view.range(...all, later));
@@ -121,7 +121,7 @@ describe("a large deletion", () => {
       const { store } = slow;
       expect([remove(slow), remove(quick), quick.store.revision()]).toEqual([KEYS + 2, KEYS + 2, KEYS + 2]);
       await turn();
-      // it comes when a part is deleted already
+      // the watcher starts when part of the range is already deleted
       const stream = store.watchStream();
       stream.watch(0, { key: all[0], rangeEnd: all[1], startRevision: 0, noPut: false, noDelete: false });
       let turns = 0;

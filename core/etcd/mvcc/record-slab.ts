@@ -10,7 +10,7 @@ export class RecordSlab {
   private slab = Buffer.alloc(0);
   private used = 0;
 
-  /** An uninitialised buffer of `size` bytes. */
+  /** An uninitialized buffer of `size` bytes. */
   take(size: number): Buffer {
     if (size > OWN_BUFFER_BYTES) return Buffer.allocUnsafeSlow(size);
     if (this.used + size > this.slab.length) {

@@ -177,7 +177,7 @@ it("reads as a map kept for every revision would, through deletes, compactions a
           model.compacted = revision;
           const before = await subject.hash(0);
           await subject.clock.advance(1000);
-          // deleting what nobody can see does not change the hash; without living keys etcd's own rule makes it do so
+          // deleting invisible records does not change the hash, except under etcd's rule for a store without live keys
           if (model.now.size > 0) expect(await subject.hash(0)).toBe(before);
         } else {
           if (each.settled) await subject.clock.advance(1000);

@@ -52,7 +52,7 @@ describe("store", () => {
     expect(show(store.range(none, open, everything))).toEqual(["a=2 c2 m3 v2"]);
   });
 
-  it("reads at every revision, and a key that is put again starts anew", async () => {
+  it("reads at every revision, and a key that is put again starts at version 1", async () => {
     const store = await newStore();
     put(store, "a", "1");
     remove(store, "a");
@@ -83,7 +83,7 @@ describe("store", () => {
     expect(store.revision()).toBe(1);
     transaction.end();
     expect(store.revision()).toBe(2);
-    expect(() => transaction.end()).toThrow("ended");
+    expect(() => transaction.end()).toThrow("the transaction is closed");
   });
 
   it("refuses a second transaction while one is open", async () => {
@@ -158,7 +158,7 @@ describe("store", () => {
     const backend = new MemoryBackend();
     const store = await newStore(backend);
     for (const key of ["a", "b"]) {
-      // more in one revision than fit into one number with it
+      // more sub-revisions than fit in a packed revision
       const transaction = store.write();
       for (let count = 0; count < 4100; count++) transaction.put(bytes(`${key}${count}`), none, 0n);
       transaction.end();
@@ -218,7 +218,7 @@ describe("hash", () => {
     await store.compact(10);
     const between = await store.hashKv(20);
     await Promise.all([store.compact(20), ...Array.from({ length: 10 }, (_, index) => store.compact(21 + index))]);
-    // hashed with the compaction before it in mind: at 20, what was dropped at 10 does not count
+    // each hash starts at the previous compaction: at 20, records dropped at 10 are excluded
     expect(store.compactionHashes().map(({ revision, compactRevision }) => `${compactRevision}-${revision}`)).toEqual([
       "20-21",
       ...Array.from({ length: 9 }, (_, index) => `${21 + index}-${22 + index}`),
@@ -268,7 +268,7 @@ describe("a record under a revision that no transaction can have", () => {
     put(await newStore(backend), "a", "1");
     const damaged = backend.clone();
     damaged.put("key", encodeRevision(2, 2 ** 31), backend.get("key", encodeRevision(2, 0))!);
-    await expect(newStore(damaged)).rejects.toThrow('no revision: "00000000000000025f0000000080000000"');
+    await expect(newStore(damaged)).rejects.toThrow('invalid revision: "00000000000000025f0000000080000000"');
   });
 });
 

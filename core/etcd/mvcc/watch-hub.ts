@@ -27,7 +27,7 @@ const CATCH_UP_RECORDS_MAX = 1000;
 const CATCH_UP_BYTES_MAX = 1024 * 1024;
 const RECORDS_PER_READ = 100;
 /** the member itself */
-const nobody: WatchClient = { address: "", program: "" };
+const internalClient: WatchClient = { address: "", program: "" };
 
 export class WatchHub {
   private readonly synced = new WatcherGroup();
@@ -76,7 +76,7 @@ export class WatchHub {
     return states;
   }
 
-  stream(client: WatchClient = nobody): HubStream {
+  stream(client: WatchClient = internalClient): HubStream {
     const stream = new HubStream(this, ++this.streamsMade, client);
     this.streams.add(stream);
     return stream;
@@ -128,7 +128,7 @@ export class WatchHub {
       this.synced.watching(keyString(event.kv!.key), (watcher) => {
         if (watcher.minRevision <= revision && watcher.wants(event)) touched.push(watcher);
       });
-      for (const watcher of touched) this.tell(watcher, events, revision);
+      for (const watcher of touched) this.deliver(watcher, events, revision);
       return;
     }
     for (const event of events) {
@@ -136,10 +136,10 @@ export class WatchHub {
         if (watcher.minRevision <= revision && watcher.wants(event) && watcher.gather(event)) touched.push(watcher);
       });
     }
-    for (const watcher of touched) this.tell(watcher, watcher.takeGathered(), revision);
+    for (const watcher of touched) this.deliver(watcher, watcher.takeGathered(), revision);
   }
 
-  private tell(watcher: Watcher, events: readonly Event[], revision: number): void {
+  private deliver(watcher: Watcher, events: readonly Event[], revision: number): void {
     if (this.offer(watcher, events, revision)) watcher.minRevision = revision + 1;
     else {
       watcher.minRevision = revision;
@@ -217,7 +217,7 @@ export class WatchHub {
   private select(): Set<Watcher> {
     const batch = new Set<Watcher>();
     for (const watcher of this.lagging) {
-      if (watcher.stream.hasRoom) batch.add(watcher);
+      if (watcher.stream.hasCapacity) batch.add(watcher);
       if (batch.size >= CATCH_UP_WATCHERS_MAX) break;
     }
     return batch;
@@ -268,7 +268,7 @@ export class WatchHub {
 
   private offer(watcher: Watcher, events: readonly Event[], revision: number): boolean {
     const { stream } = watcher;
-    if (!stream.hasRoom) return false;
+    if (!stream.hasCapacity) return false;
     let bytes = 0;
     for (const { kv } of events) bytes += kv!.key.length + kv!.value.length;
     stream.push({ watchId: watcher.id, events, revision, compactRevision: 0 }, bytes);

@@ -84,7 +84,7 @@ export class HubStream implements WatchStream {
         notice = { ...next.notice, events };
       }
     }
-    if (this.hasRoom) this.hub.catchUpSoon();
+    if (this.hasCapacity) this.hub.catchUpSoon();
     return notice;
   }
 
@@ -114,7 +114,7 @@ export class HubStream implements WatchStream {
   }
 
   /** Whether the hub may queue a notice. One transaction may notify all of the stream's watchers. */
-  get hasRoom(): boolean {
+  get hasCapacity(): boolean {
     return this.waiting < Math.max(QUEUE_NOTICES_MAX, this.watchers.size) && this.queuedBytes < QUEUE_BYTES_MAX;
   }
 
@@ -122,7 +122,7 @@ export class HubStream implements WatchStream {
     return this.queue.length - this.head;
   }
 
-  /** Queues a notice. The hub has checked `hasRoom`, unless this is a compaction notice. */
+  /** Queues a notice. The hub has checked `hasCapacity`, unless this is a compaction notice. */
   push(notice: WatchNotice, bytes: number): void {
     const { meters } = this.hub;
     if (this.reader !== undefined) {

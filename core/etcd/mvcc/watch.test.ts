@@ -45,7 +45,7 @@ function show(notice: WatchNotice | undefined): string {
   return `${notice.watchId} ${notice.events.map((event) => `${event.type === 0 ? "put" : "del"} ${event.kv!.key}@${event.kv!.modRevision}`).join(", ")}`;
 }
 
-/** What stands ready, without waiting for more. */
+/** The queued notices, without waiting for more. */
 async function drain(stream: WatchStream, clock: ManualClock): Promise<string[]> {
   const seen: string[] = [];
   for (;;) {
@@ -172,7 +172,7 @@ describe("watch", () => {
     stream.watch(2, request("b"));
     for (const key of ["a", "a", "b", "a", "b", "b"]) put(store, key);
     expect(await drain(stream, clock)).toEqual(["1 put a@2, put a@3", "2 put b@4", "1 put a@5", "2 put b@6, put b@7"]);
-    // the first goes to the reader who waits
+    // the first notice goes to the waiting reader
     for (let count = 0; count < 4; count++) {
       const transaction = store.write();
       transaction.put(Buffer.from("a"), Buffer.alloc(30_000), 0n);
@@ -276,7 +276,7 @@ describe("watch", () => {
     expect(stream.progressAll()).toBeUndefined();
     for (let notice = stream.take(); notice !== undefined; notice = stream.take()) first.push(notice);
     expect(first.map(show)).toEqual(Array.from({ length: 1000 }, (_, id) => `${id} put a@2`));
-    // one list for all: what is encoded once must be the same
+    // all watchers share one list, so that it is encoded once
     expect(new Set(first.map((notice) => notice!.events)).size).toBe(1);
     expect(stream.progressAll()).toBe(3);
     expect(stream.take()).toBeUndefined();

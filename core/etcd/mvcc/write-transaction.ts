@@ -17,8 +17,8 @@ export class StoreTransaction implements WriteTransaction {
   private records: Buffer[] = nothing;
   private decoded: Event[] = nothing;
   /** the keys of the last deletion, and how many at the end of that list have no tombstone yet */
-  private doomed: KeyList = noKeys;
-  private unburied = 0;
+  private keysToDelete: KeyList = noKeys;
+  private pendingTombstones = 0;
   private reader: RangeReader | undefined;
   puts = 0;
   deletes = 0;
@@ -40,12 +40,12 @@ export class StoreTransaction implements WriteTransaction {
   }
 
   get changes(): number {
-    return this.records.length + this.unburied;
+    return this.records.length + this.pendingTombstones;
   }
 
   /** Whether work remains for later event loop turns. */
   get isLong(): boolean {
-    return this.unburied > 0 || this.reader?.isDone === false;
+    return this.pendingTombstones > 0 || this.reader?.isDone === false;
   }
 
   /**
@@ -54,7 +54,7 @@ export class StoreTransaction implements WriteTransaction {
    */
   work(watched: boolean): void {
     this.reader?.readOn();
-    this.bury(DELETES_PER_TURN);
+    this.writeTombstones(DELETES_PER_TURN);
     if (watched) this.events();
   }
 
@@ -72,14 +72,14 @@ export class StoreTransaction implements WriteTransaction {
 
   range(key: Buffer, rangeEnd: Buffer, options: RangeOptions): RangeResult {
     this.ranges++;
-    this.bury();
+    this.writeTombstones();
     this.reader ??= new RangeReader(this.keyspace, this.compacted);
     return this.reader.range(key, rangeEnd, options, this.revision());
   }
 
   put(key: Buffer, value: Buffer, lease: bigint): number {
     this.checkOpen();
-    this.bury();
+    this.writeTombstones();
     const before = this.leases.leaseOf(key);
     // Do the step that can fail first, so that a failure changes nothing.
     if (lease !== 0n) this.leases.attach(lease, key);
@@ -92,18 +92,18 @@ export class StoreTransaction implements WriteTransaction {
 
   deleteRange(key: Buffer, rangeEnd: Buffer): { deleted: number; revision: number } {
     this.checkOpen();
-    this.bury();
+    this.writeTombstones();
     this.deletes++;
     const living = this.keyspace.living(key, rangeEnd);
-    this.doom(living);
+    this.scheduleDeletion(living);
     return { deleted: living.length, revision: this.revision() };
   }
 
   deleteKeys(keys: KeyList): void {
     this.checkOpen();
-    this.bury();
+    this.writeTombstones();
     this.deletes += keys.length;
-    this.doom(keys);
+    this.scheduleDeletion(keys);
   }
 
   end(): void {
@@ -115,15 +115,15 @@ export class StoreTransaction implements WriteTransaction {
   /**
    * Writes up to `most` pending tombstones; by default all, because later operations in the transaction must see them.
    */
-  private bury(most = Infinity): void {
-    for (let left = Math.min(most, this.unburied); left > 0; left--)
-      this.deleteOne(this.doomed.at(this.doomed.length - this.unburied--));
+  private writeTombstones(most = Infinity): void {
+    for (let left = Math.min(most, this.pendingTombstones); left > 0; left--)
+      this.deleteOne(this.keysToDelete.at(this.keysToDelete.length - this.pendingTombstones--));
   }
 
-  private doom(keys: KeyList): void {
-    this.doomed = keys;
-    this.unburied = keys.length;
-    if (keys.length <= DELETES_PER_TURN) this.bury();
+  private scheduleDeletion(keys: KeyList): void {
+    this.keysToDelete = keys;
+    this.pendingTombstones = keys.length;
+    if (keys.length <= DELETES_PER_TURN) this.writeTombstones();
   }
 
   private eventOf(record: Buffer): Event {

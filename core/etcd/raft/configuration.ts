@@ -27,7 +27,7 @@ export function admitConfChanges(raft: RaftState, proposals: readonly Entry[]): 
       raft.pendingConfIndex = raft.log.lastIndex() + at + 1;
       continue;
     }
-    if (raft.speaks("info")) {
+    if (raft.isLogEnabled("info")) {
       const what = `conf change ${describeConfChange(change)} at config ${describeConfiguration(raft.tracker.configuration)}`;
       raft.logger.log("info", `${raft.hexId} ignoring ${what}: ${objection}`);
     }
@@ -91,7 +91,7 @@ function changeContext(raft: RaftState): ChangeContext {
 function switchTo(raft: RaftState, membership: Membership): ConfState {
   const { tracker } = raft;
   tracker.install(membership);
-  if (raft.speaks("info")) {
+  if (raft.isLogEnabled("info")) {
     const text = `${raft.hexId} switched to configuration ${describeConfiguration(tracker.configuration)}`;
     raft.logger.log("info", text);
   }

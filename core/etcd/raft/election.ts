@@ -1,6 +1,7 @@
 /** Elections: campaigns, votes, pre-votes, becoming leader (Raft 5.2, 5.4.1; thesis 3.10, 9.6). */
+import { idHex } from "../../base/proto/id-hex.ts";
 import { EntryType, MessageType, type Message } from "../../base/proto/gen/raftpb.ts";
-import { hex, messageTypeName } from "./format.ts";
+import { messageTypeName } from "./format.ts";
 import { appendProposals, broadcastAppend } from "./replication.ts";
 import type { RaftState } from "./state.ts";
 import { CAMPAIGN_TRANSFER, newMessage, NONE, type CampaignKind } from "./types.ts";
@@ -11,21 +12,22 @@ import { CAMPAIGN_TRANSFER, newMessage, NONE, type CampaignKind } from "./types.
  */
 export function startElection(raft: RaftState, kind: CampaignKind): void {
   if (raft.role === "StateLeader") {
-    if (raft.speaks("debug")) raft.logger.log("debug", `${raft.hexId} ignoring MsgHup because already leader`);
+    if (raft.isLogEnabled("debug")) raft.logger.log("debug", `${raft.hexId} ignoring MsgHup because already leader`);
     return;
   }
   if (!raft.promotable) {
-    if (raft.speaks("warn")) raft.logger.log("warn", `${raft.hexId} is unpromotable and can not campaign`);
+    if (raft.isLogEnabled("warn")) raft.logger.log("warn", `${raft.hexId} is unpromotable and can not campaign`);
     return;
   }
   if (raft.log.hasUnappliedConfChange()) {
-    if (raft.speaks("warn")) {
+    if (raft.isLogEnabled("warn")) {
       const why = "since there are still pending configuration changes to apply";
       raft.logger.log("warn", `${raft.hexId} cannot campaign at term ${raft.term} ${why}`);
     }
     return;
   }
-  if (raft.speaks("info")) raft.logger.log("info", `${raft.hexId} is starting a new election at term ${raft.term}`);
+  if (raft.isLogEnabled("info"))
+    raft.logger.log("info", `${raft.hexId} is starting a new election at term ${raft.term}`);
   campaign(raft, kind);
 }
 
@@ -45,10 +47,10 @@ function campaign(raft: RaftState, kind: CampaignKind): void {
       raft.send(own);
       continue;
     }
-    if (raft.speaks("info")) {
+    if (raft.isLogEnabled("info")) {
       const name = messageTypeName(requestType);
       const where = `[logterm: ${last.term}, index: ${last.index}]`;
-      raft.logger.log("info", `${raft.hexId} ${where} sent ${name} request to ${hex(id)} at term ${raft.term}`);
+      raft.logger.log("info", `${raft.hexId} ${where} sent ${name} request to ${idHex(id)} at term ${raft.term}`);
     }
     const request = newMessage(requestType, id);
     request.term = term;
@@ -67,7 +69,7 @@ function voteResponseType(requestType: number): number {
 export function ignoresForLease(raft: RaftState, request: Message): boolean {
   const inLease = raft.checkQuorum && raft.lead !== NONE && raft.electionElapsed < raft.electionTimeout;
   if (!inLease || (request.context !== undefined && CAMPAIGN_TRANSFER.equals(request.context))) return false;
-  if (raft.speaks("info")) {
+  if (raft.isLogEnabled("info")) {
     const remaining = raft.electionTimeout - raft.electionElapsed;
     logVote(raft, "ignored", "from", request, `: lease is not expired (remaining ticks: ${remaining})`);
   }
@@ -84,7 +86,7 @@ export function handleVoteRequest(raft: RaftState, request: Message): void {
     rejectVote(raft, request);
     return;
   }
-  if (raft.speaks("info")) logVote(raft, "cast", "for", request, "");
+  if (raft.isLogEnabled("info")) logVote(raft, "cast", "for", request, "");
   const grant = newMessage(voteResponseType(request.type), request.from);
   // Use the request's term, not the local one: a pre-candidate would ignore an older term.
   grant.term = request.term;
@@ -97,7 +99,7 @@ export function handleVoteRequest(raft: RaftState, request: Message): void {
 
 /** Rejects with the local term, so that a stale candidate catches up. */
 export function rejectVote(raft: RaftState, request: Message): void {
-  if (raft.speaks("info")) logVote(raft, "rejected", "from", request, "");
+  if (raft.isLogEnabled("info")) logVote(raft, "rejected", "from", request, "");
   const rejection = newMessage(voteResponseType(request.type), request.from);
   rejection.term = raft.term;
   rejection.reject = true;
@@ -106,23 +108,23 @@ export function rejectVote(raft: RaftState, request: Message): void {
 
 function logVote(raft: RaftState, verb: string, preposition: string, request: Message, tail: string): void {
   const last = raft.log.last();
-  const own = `[logterm: ${last.term}, index: ${last.index}, vote: ${hex(raft.vote)}]`;
+  const own = `[logterm: ${last.term}, index: ${last.index}, vote: ${idHex(raft.vote)}]`;
   const theirs = `[logterm: ${request.logTerm}, index: ${request.index}]`;
   const name = messageTypeName(request.type);
-  const text = `${raft.hexId} ${own} ${verb} ${name} ${preposition} ${hex(request.from)} ${theirs} at term ${raft.term}${tail}`;
+  const text = `${raft.hexId} ${own} ${verb} ${name} ${preposition} ${idHex(request.from)} ${theirs} at term ${raft.term}${tail}`;
   raft.logger.log("info", text);
 }
 
 /** Handles a candidate's MsgVoteResp or a pre-candidate's MsgPreVoteResp. */
 export function handleVoteResponse(raft: RaftState, response: Message): void {
   const name = messageTypeName(response.type);
-  if (raft.speaks("info")) {
+  if (raft.isLogEnabled("info")) {
     const what = response.reject ? `${name} rejection` : name;
-    raft.logger.log("info", `${raft.hexId} received ${what} from ${hex(response.from)} at term ${raft.term}`);
+    raft.logger.log("info", `${raft.hexId} received ${what} from ${idHex(response.from)} at term ${raft.term}`);
   }
   raft.tracker.recordVote(response.from, !response.reject);
   const { granted, rejected, result } = raft.tracker.tally();
-  if (raft.speaks("info")) {
+  if (raft.isLogEnabled("info")) {
     raft.logger.log("info", `${raft.hexId} has received ${granted} ${name} votes and ${rejected} vote rejections`);
   }
   if (result === "VoteLost") {

@@ -1,10 +1,11 @@
 /** Message handling for followers, candidates and pre-candidates (Raft 5.2, 5.3, 7). */
+import { idHex } from "../../base/proto/id-hex.ts";
 import { MessageType, type Message, type Snapshot } from "../../base/proto/gen/raftpb.ts";
 import { EMPTY } from "../../base/proto/wire.ts";
 import { restoreConfiguration } from "./configuration.ts";
 import { handleVoteResponse, startElection } from "./election.ts";
 import type { RaftErrorCode } from "./errors.ts";
-import { describeConfState, hex } from "./format.ts";
+import { describeConfState } from "./format.ts";
 import type { RaftState } from "./state.ts";
 import { newMessage, NONE } from "./types.ts";
 
@@ -13,13 +14,13 @@ export function stepFollower(raft: RaftState, message: Message): RaftErrorCode |
   switch (message.type) {
     case MessageType.MsgProp:
       if (raft.lead === NONE) {
-        if (raft.speaks("info"))
+        if (raft.isLogEnabled("info"))
           raft.logger.log("info", `${raft.hexId} no leader at term ${raft.term}; dropping proposal`);
         return "raft.proposal_dropped";
       }
       if (!raft.forwardsProposals) {
-        if (raft.speaks("info")) {
-          const text = `${raft.hexId} not forwarding to leader ${hex(raft.lead)} at term ${raft.term}; dropping proposal`;
+        if (raft.isLogEnabled("info")) {
+          const text = `${raft.hexId} not forwarding to leader ${idHex(raft.lead)} at term ${raft.term}; dropping proposal`;
           raft.logger.log("info", text);
         }
         return "raft.proposal_dropped";
@@ -41,8 +42,8 @@ export function stepFollower(raft: RaftState, message: Message): RaftErrorCode |
       forgetLeader(raft);
       return undefined;
     case MessageType.MsgTimeoutNow:
-      if (raft.speaks("info")) {
-        const what = `received MsgTimeoutNow from ${hex(message.from)} and starts an election to get leadership.`;
+      if (raft.isLogEnabled("info")) {
+        const what = `received MsgTimeoutNow from ${idHex(message.from)} and starts an election to get leadership.`;
         raft.logger.log("info", `${raft.hexId} [term ${raft.term}] ${what}`);
       }
       // Skip the pre-vote: the leader requested this election, so the node is not returning from a partition.
@@ -54,11 +55,11 @@ export function stepFollower(raft: RaftState, message: Message): RaftErrorCode |
       return undefined;
     case MessageType.MsgReadIndexResp:
       if (message.entries.length !== 1) {
-        if (raft.speaks("error")) {
+        if (raft.isLogEnabled("error")) {
           const count = `entries count: ${message.entries.length}`;
           raft.logger.log(
             "error",
-            `${raft.hexId} invalid format of MsgReadIndexResp from ${hex(message.from)}, ${count}`,
+            `${raft.hexId} invalid format of MsgReadIndexResp from ${idHex(message.from)}, ${count}`,
           );
         }
         return undefined;
@@ -74,7 +75,7 @@ export function stepFollower(raft: RaftState, message: Message): RaftErrorCode |
 export function stepCandidate(raft: RaftState, message: Message): RaftErrorCode | undefined {
   switch (message.type) {
     case MessageType.MsgProp:
-      if (raft.speaks("info"))
+      if (raft.isLogEnabled("info"))
         raft.logger.log("info", `${raft.hexId} no leader at term ${raft.term}; dropping proposal`);
       return "raft.proposal_dropped";
     case MessageType.MsgApp:
@@ -91,9 +92,9 @@ export function stepCandidate(raft: RaftState, message: Message): RaftErrorCode 
       if (raft.role === "StatePreCandidate") handleVoteResponse(raft, message);
       return undefined;
     case MessageType.MsgTimeoutNow:
-      if (raft.speaks("debug")) {
+      if (raft.isLogEnabled("debug")) {
         const where = `[term ${raft.term} state ${raft.role}]`;
-        raft.logger.log("debug", `${raft.hexId} ${where} ignored MsgTimeoutNow from ${hex(message.from)}`);
+        raft.logger.log("debug", `${raft.hexId} ${where} ignored MsgTimeoutNow from ${idHex(message.from)}`);
       }
       return undefined;
     default:
@@ -122,10 +123,10 @@ function handleAppend(raft: RaftState, message: Message): void {
     raft.send(response);
     return;
   }
-  if (raft.speaks("debug")) {
+  if (raft.isLogEnabled("debug")) {
     const own = `[logterm: ${log.term(message.index) ?? 0}, index: ${message.index}]`;
     const theirs = `[logterm: ${message.logTerm}, index: ${message.index}]`;
-    raft.logger.log("debug", `${raft.hexId} ${own} rejected MsgApp ${theirs} from ${hex(message.from)}`);
+    raft.logger.log("debug", `${raft.hexId} ${own} rejected MsgApp ${theirs} from ${idHex(message.from)}`);
   }
   // Hint where the logs may match: local entries with a term above the leader's at that index cannot.
   const hint = log.findConflictByTerm(Math.min(message.index, log.lastIndex()), message.logTerm);
@@ -147,7 +148,7 @@ function handleSnapshot(raft: RaftState, message: Message): void {
   const { log } = raft;
   const { snapshot } = message;
   const restored = snapshot !== undefined && restore(raft, snapshot);
-  if (raft.speaks("info")) {
+  if (raft.isLogEnabled("info")) {
     const where = `[index: ${snapshot?.metadata.index ?? 0}, term: ${snapshot?.metadata.term ?? 0}]`;
     const verb = restored ? "restored" : "ignored";
     raft.logger.log("info", `${raft.hexId} [commit: ${log.committed}] ${verb} snapshot ${where}`);
@@ -164,7 +165,7 @@ function restore(raft: RaftState, snapshot: Snapshot): boolean {
   if (index <= log.committed) return false;
   const members = [...confState.voters, ...confState.learners, ...confState.votersOutgoing];
   if (!members.includes(raft.id)) {
-    if (raft.speaks("warn")) {
+    if (raft.isLogEnabled("warn")) {
       const what = `attempted to restore snapshot but it is not in the ConfState ${describeConfState(confState)}`;
       raft.logger.log("warn", `${raft.hexId} ${what}; should never happen`);
     }
@@ -183,7 +184,7 @@ function restore(raft: RaftState, snapshot: Snapshot): boolean {
 }
 
 function logSnapshot(raft: RaftState, what: string, index: number, term: number): void {
-  if (!raft.speaks("info")) return;
+  if (!raft.isLogEnabled("info")) return;
   const last = raft.log.last();
   const where = `[commit: ${raft.log.committed}, lastindex: ${last.index}, lastterm: ${last.term}]`;
   raft.logger.log("info", `${raft.hexId} ${where} ${what} [index: ${index}, term: ${term}]`);
@@ -191,12 +192,12 @@ function logSnapshot(raft: RaftState, what: string, index: number, term: number)
 
 function forgetLeader(raft: RaftState): void {
   if (raft.readOnlyOption === "lease-based") {
-    if (raft.speaks("error")) raft.logger.log("error", "ignoring MsgForgetLeader due to ReadOnlyLeaseBased");
+    if (raft.isLogEnabled("error")) raft.logger.log("error", "ignoring MsgForgetLeader due to ReadOnlyLeaseBased");
     return;
   }
   if (raft.lead === NONE) return;
-  if (raft.speaks("info")) {
-    raft.logger.log("info", `${raft.hexId} forgetting leader ${hex(raft.lead)} at term ${raft.term}`);
+  if (raft.isLogEnabled("info")) {
+    raft.logger.log("info", `${raft.hexId} forgetting leader ${idHex(raft.lead)} at term ${raft.term}`);
   }
   raft.lead = NONE;
 }
@@ -211,5 +212,5 @@ function forward(raft: RaftState, message: Message): void {
 }
 
 function logNoLeader(raft: RaftState, what: string): void {
-  if (raft.speaks("info")) raft.logger.log("info", `${raft.hexId} no leader at term ${raft.term}; ${what}`);
+  if (raft.isLogEnabled("info")) raft.logger.log("info", `${raft.hexId} no leader at term ${raft.term}; ${what}`);
 }

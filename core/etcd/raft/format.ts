@@ -2,6 +2,7 @@
  * Formats Raft objects exactly as etcd raft does (util.go, tracker/, quorum/), because logs, drills and tests quote the
  * output.
  */
+import { idHex } from "../../base/proto/id-hex.ts";
 import {
   ConfChangeTransition,
   ConfChangeType,
@@ -43,11 +44,6 @@ export function messageTypeName(type: number): string {
   return MESSAGE_NAMES.get(type) ?? String(type);
 }
 
-/** Lower-case hexadecimal, as ids stand in logs. */
-export function hex(id: bigint): string {
-  return id.toString(16);
-}
-
 /** "∞" for the index that an empty majority commits. */
 export function describeIndex(index: number): string {
   return index === Infinity ? "∞" : String(index);
@@ -56,7 +52,7 @@ export function describeIndex(index: number): string {
 function describeTarget(id: bigint): string {
   if (id === NONE) return "None";
   if (id === APPEND_THREAD) return "AppendThread";
-  return id === APPLY_THREAD ? "ApplyThread" : hex(id);
+  return id === APPLY_THREAD ? "ApplyThread" : idHex(id);
 }
 
 function describeHardState(state: HardState): string {
@@ -197,7 +193,7 @@ export function describeQuorum({ voters, outgoing }: JointVoters, acked: AckedIn
     const behind = indexes.filter((other) => (other ?? 0) < (own ?? 0)).length;
     const bar =
       own === undefined ? `?${" ".repeat(ids.length)}` : `${"x".repeat(behind)}>${" ".repeat(ids.length - behind)}`;
-    return `${bar} ${describeIndex(own ?? 0).padStart(5)}    (id=${hex(id)})\n`;
+    return `${bar} ${describeIndex(own ?? 0).padStart(5)}    (id=${idHex(id)})\n`;
   });
   return `${" ".repeat(ids.length)}    idx\n${lines.join("")}`;
 }

@@ -1,4 +1,5 @@
 /** An immutable set of member IDs in ascending order, so that iteration over members is deterministic. */
+import { idHex } from "../../base/proto/id-hex.ts";
 
 function ascending(left: bigint, right: bigint): number {
   return left < right ? -1 : left > right ? 1 : 0;
@@ -41,6 +42,6 @@ export class IdSet {
 
   /** `(1 2 a)`: hexadecimal, as etcd prints configurations. */
   toString(): string {
-    return `(${this.ids.map((id) => id.toString(16)).join(" ")})`;
+    return `(${this.ids.map(idHex).join(" ")})`;
   }
 }

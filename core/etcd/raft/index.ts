@@ -1,23 +1,28 @@
 /**
- * Raft consensus with etcd raft's behaviour, as a pure state machine. For the driver of one node:
+ * Raft consensus as a pure state machine that behaves like etcd raft. A driver runs one node as follows:
  *
- *   const node = new RawNode({ id, electionTick: 10, heartbeatTick: 1, storage, random, maxSizePerMsg: 1 << 20, maxInflightMsgs: 512 });
- *   on a timer: node.tick();     on a message: node.step(message);     on a request: node.propose(data) or node.readIndex(context);
- *   then, while (node.hasReady()):
- *     const ready = node.ready();
- *     make ready.hardState, ready.entries and ready.snapshot durable and hand them to `storage`; send ready.messages (a leader before,
- *     all others after the write); apply ready.snapshot and ready.committedEntries, calling node.applyConfChange for each
- *     configuration change among them (decodeConfChange tells); answer reads of ready.readStates once their index is applied;
- *     node.advance();
+ * 1. Create a `RawNode` from a `RaftConfig`.
+ * 2. Call `tick()` on a timer, `step(message)` for each message, and `propose(data)` or `readIndex(context)` for each
+ *    request.
+ * 3. While `hasReady()`, take `ready()` and process it:
+ *    - Make `hardState`, `entries` and `snapshot` durable, and add them to `storage`.
+ *    - Send `messages`. A leader may do so before the write; all other nodes must wait for it.
+ *    - Apply `snapshot` and `committedEntries`. Call `applyConfChange` for each configuration change among them (see
+ *      `decodeConfChange`).
+ *    - Serve the reads in `readStates` once their index is applied.
+ *    - Call `advance()`.
  *
- * Two orders are the driver's to keep. A MsgSnap is stepped only when all committed entries handed out before are applied: raft takes on
- * the snapshot's membership at once, and an older change applied after it would undo it. And with asynchronous writes MsgVote waits
- * for the candidate's own disk: `votesAfterAppend`.
+ * The driver must keep two ordering rules:
  *
- * With `asyncStorageWrites` writing and applying are messages to APPEND_THREAD and APPLY_THREAD instead, each to be worked off in
- * order; their `responses` are then delivered (those to this node by `step`), and `advance` is not called.
+ * - Step a MsgSnap only after all committed entries from earlier Readys are applied. Raft adopts the snapshot's
+ *   membership immediately, and an older change applied afterward would undo it.
+ * - With asynchronous writes, send MsgVote only after the candidate's own write is durable (`votesAfterAppend`).
  *
- * Errors: RaftError (with `code` and etcd's text) for refusals; InvariantError when going on could lose data: stop the member.
+ * With `asyncStorageWrites`, writes and applies are messages to APPEND_THREAD and APPLY_THREAD. Each thread processes
+ * its messages in order and then delivers their `responses` (to this node with `step`). `advance` is not called.
+ *
+ * Expected errors are RaftErrors, with a `code` and etcd's message. An InvariantError means that continuing could lose
+ * data, so the member must stop.
  */
 export {
   APPEND_THREAD,

@@ -1,8 +1,9 @@
 /** Message handling for the leader (Raft 5.3, 6; thesis 3.10, 6.2, 6.4). */
+import { idHex } from "../../base/proto/id-hex.ts";
 import { MessageType, type Message } from "../../base/proto/gen/raftpb.ts";
 import { admitConfChanges } from "./configuration.ts";
 import type { RaftErrorCode } from "./errors.ts";
-import { describeProgress, hex } from "./format.ts";
+import { describeProgress } from "./format.ts";
 import { broadcastHeartbeat } from "./heartbeat.ts";
 import type { Progress } from "./progress.ts";
 import { handleReadEcho, handleReadIndex } from "./read-index.ts";
@@ -35,7 +36,8 @@ export function stepLeader(raft: RaftState, message: Message): RaftErrorCode | u
 function stepFromMember(raft: RaftState, message: Message): void {
   const progress = raft.tracker.progress.get(message.from);
   if (progress === undefined) {
-    if (raft.speaks("debug")) raft.logger.log("debug", `${raft.hexId} no progress available for ${hex(message.from)}`);
+    if (raft.isLogEnabled("debug"))
+      raft.logger.log("debug", `${raft.hexId} no progress available for ${idHex(message.from)}`);
     return;
   }
   switch (message.type) {
@@ -63,8 +65,8 @@ function propose(raft: RaftState, message: Message): RaftErrorCode | undefined {
   // A removed leader keeps replicating its log but accepts no new proposals.
   if (!raft.tracker.progress.has(raft.id)) return "raft.proposal_dropped";
   if (raft.transferee !== NONE) {
-    if (raft.speaks("debug")) {
-      const what = `transfer leadership to ${hex(raft.transferee)} is in progress; dropping proposal`;
+    if (raft.isLogEnabled("debug")) {
+      const what = `transfer leadership to ${idHex(raft.transferee)} is in progress; dropping proposal`;
       raft.logger.log("debug", `${raft.hexId} [term ${raft.term}] ${what}`);
     }
     return "raft.proposal_dropped";
@@ -76,7 +78,7 @@ function propose(raft: RaftState, message: Message): RaftErrorCode | undefined {
 
 function checkQuorum(raft: RaftState): void {
   if (!raft.tracker.quorumActive()) {
-    if (raft.speaks("warn")) {
+    if (raft.isLogEnabled("warn")) {
       raft.logger.log("warn", `${raft.hexId} stepped down to follower since quorum is not active`);
     }
     raft.becomeFollower(raft.term, NONE);
@@ -106,14 +108,15 @@ function handleSnapshotStatus(raft: RaftState, message: Message, progress: Progr
 }
 
 function transferLeader(raft: RaftState, to: bigint, progress: Progress): void {
-  const info = raft.speaks("info");
+  const info = raft.isLogEnabled("info");
   const who = `${raft.hexId} [term ${raft.term}]`;
   if (progress.isLearner) {
-    if (raft.speaks("debug")) raft.logger.log("debug", `${raft.hexId} is learner. Ignored transferring leadership`);
+    if (raft.isLogEnabled("debug"))
+      raft.logger.log("debug", `${raft.hexId} is learner. Ignored transferring leadership`);
     return;
   }
   if (raft.transferee !== NONE) {
-    const previous = hex(raft.transferee);
+    const previous = idHex(raft.transferee);
     if (raft.transferee === to) {
       if (info) {
         const text = `transfer leadership to ${previous} is in progress, ignores request to same node ${previous}`;
@@ -125,12 +128,12 @@ function transferLeader(raft: RaftState, to: bigint, progress: Progress): void {
     if (info) raft.logger.log("info", `${who} abort previous transferring leadership to ${previous}`);
   }
   if (to === raft.id) {
-    if (raft.speaks("debug")) {
+    if (raft.isLogEnabled("debug")) {
       raft.logger.log("debug", `${raft.hexId} is already leader. Ignored transferring leadership to self`);
     }
     return;
   }
-  const target = hex(to);
+  const target = idHex(to);
   if (info) raft.logger.log("info", `${who} starts to transfer leadership to ${target}`);
   // The transfer must complete within one election timeout.
   raft.electionElapsed = 0;
@@ -147,6 +150,6 @@ function transferLeader(raft: RaftState, to: bigint, progress: Progress): void {
 }
 
 function logAbout(raft: RaftState, what: string, id: bigint, why: string, progress: Progress): void {
-  if (!raft.speaks("debug")) return;
-  raft.logger.log("debug", `${raft.hexId} ${what} ${hex(id)} ${why}[${describeProgress(progress)}]`);
+  if (!raft.isLogEnabled("debug")) return;
+  raft.logger.log("debug", `${raft.hexId} ${what} ${idHex(id)} ${why}[${describeProgress(progress)}]`);
 }

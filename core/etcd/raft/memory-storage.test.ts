@@ -7,7 +7,7 @@ function entry(index: number, term: number, bytes = 0): Entry {
   return Entry.create({ index, term, data: Buffer.alloc(bytes) });
 }
 
-/** Begins behind index 3, holds 4 to 6 with these very terms. */
+/** Compacted up to index 3; contains entries 4 to 6, each with a term equal to its index. */
 function storage(): MemoryStorage {
   const held = new MemoryStorage();
   held.applySnapshot(Snapshot.create({ metadata: SnapshotMetadata.create({ index: 3, term: 3 }) }));

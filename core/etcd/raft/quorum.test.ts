@@ -14,7 +14,7 @@ function bruteForceCommitted(voters: IdSet, acked: ReadonlyMap<bigint, number>):
   return candidates.find((index) => reached(index) * 2 > voters.size) ?? 0;
 }
 
-/** By definition: what follows whatever the missing voters say. */
+/** By definition: the result that holds however the missing voters vote. */
 function bruteForceVote(voters: IdSet, votes: ReadonlyMap<bigint, boolean>): string {
   const outcomes = new Set<boolean>();
   const missing = voters.ids.filter((id) => !votes.has(id));

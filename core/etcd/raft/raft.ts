@@ -2,6 +2,7 @@
  * A Raft node as a pure state machine: starts from storage, ticks, and dispatches messages by term, role and type (etcd
  * raft, raft.go).
  */
+import { idHex } from "../../base/proto/id-hex.ts";
 import { MessageType, type ConfState, type Message } from "../../base/proto/gen/raftpb.ts";
 import { asConfChangeV2, confChangeEntry } from "./conf-change.ts";
 import { applyConfChange, restoreConfiguration } from "./configuration.ts";
@@ -9,7 +10,7 @@ import { handleVoteRequest, ignoresForLease, rejectVote, startElection } from ".
 import { encodedSize, payloadSize } from "./entry-size.ts";
 import { RaftError, type RaftErrorCode } from "./errors.ts";
 import { stepCandidate, stepFollower } from "./follower.ts";
-import { describeConfiguration, hex, messageTypeName } from "./format.ts";
+import { describeConfiguration, messageTypeName } from "./format.ts";
 import { stepLeader } from "./leader.ts";
 import { reduceUncommittedSize } from "./replication.ts";
 import { RaftState } from "./state.ts";
@@ -27,8 +28,8 @@ export class Raft extends RaftState {
     }
     if (config.applied !== undefined && config.applied > 0) this.log.appliedTo(config.applied, 0);
     this.becomeFollower(this.term, NONE);
-    if (this.speaks("info")) {
-      const peers = this.tracker.voterIds.ids.map(hex).join(",");
+    if (this.isLogEnabled("info")) {
+      const peers = this.tracker.voterIds.ids.map(idHex).join(",");
       const { committed, applied } = this.log;
       const log = `commit: ${committed}, applied: ${applied}, lastindex: ${last.index}, lastterm: ${last.term}`;
       this.logger.log("info", `newRaft ${this.hexId} [peers: [${peers}], term: ${this.term}, ${log}]`);
@@ -112,8 +113,8 @@ export class Raft extends RaftState {
       return false;
     // A pre-vote request never changes the term. Neither does a granted pre-vote, which echoes the requested term.
     if (type === MessageType.MsgPreVote || (type === MessageType.MsgPreVoteResp && !message.reject)) return true;
-    if (this.speaks("info")) {
-      const what = `received a ${messageTypeName(type)} message with higher term from ${hex(message.from)}`;
+    if (this.isLogEnabled("info")) {
+      const what = `received a ${messageTypeName(type)} message with higher term from ${idHex(message.from)}`;
       this.logger.log("info", `${this.hexId} [term: ${this.term}] ${what} [term: ${message.term}]`);
     }
     const fromLeader = type === MessageType.MsgApp || type === MessageType.MsgHeartbeat || type === MessageType.MsgSnap;
@@ -132,7 +133,7 @@ export class Raft extends RaftState {
       // Otherwise a cluster that mixes nodes with and without pre-vote could deadlock.
       rejectVote(this, message);
     } else if (type === MessageType.MsgStorageAppendResp) {
-      if (message.index !== 0 && this.speaks("info")) {
+      if (message.index !== 0 && this.isLogEnabled("info")) {
         // The later term may have overwritten these entries with a write that is still in progress, so they are not
         // stable yet.
         const what = `ignored entry appends from a ${messageTypeName(type)} message with lower term [term: ${message.term}]`;
@@ -140,8 +141,8 @@ export class Raft extends RaftState {
       }
       // A snapshot contains committed state, which is valid in any term.
       this.snapshotApplied(message);
-    } else if (this.speaks("info")) {
-      const what = `ignored a ${messageTypeName(type)} message with lower term from ${hex(message.from)}`;
+    } else if (this.isLogEnabled("info")) {
+      const what = `ignored a ${messageTypeName(type)} message with lower term from ${idHex(message.from)}`;
       this.logger.log("info", `${this.hexId} [term: ${this.term}] ${what} [term: ${message.term}]`);
     }
   }
@@ -172,8 +173,8 @@ export class Raft extends RaftState {
     const refusal = this.step(proposal);
     const where = `automatic transition out of joint configuration ${describeConfiguration(configuration)}`;
     if (refusal === undefined) {
-      if (this.speaks("info")) this.logger.log("info", `initiating ${where}`);
-    } else if (this.speaks("debug")) {
+      if (this.isLogEnabled("info")) this.logger.log("info", `initiating ${where}`);
+    } else if (this.isLogEnabled("debug")) {
       this.logger.log("debug", `not initiating ${where}: ${new RaftError(refusal).message}`);
     }
   }

@@ -16,7 +16,7 @@ export function releaseEarlyReads(raft: RaftState): void {
   if (raft.earlyReads.length === 0) return;
   if (!raft.hasCommittedInTerm()) {
     const text = "pending MsgReadIndex should be released only after first commit in current term";
-    if (raft.speaks("error")) raft.logger.log("error", text);
+    if (raft.isLogEnabled("error")) raft.logger.log("error", text);
     return;
   }
   const requests = raft.earlyReads;

@@ -2,10 +2,11 @@
  * The leader's side of log replication: appends proposals, sends entries and snapshots, and counts acknowledgments
  * (Raft 5.3).
  */
+import { idHex } from "../../base/proto/id-hex.ts";
 import { MessageType, type Entry, type Message } from "../../base/proto/gen/raftpb.ts";
 import { payloadSize } from "./entry-size.ts";
 import { InvariantError, isRaftError } from "./errors.ts";
-import { describeProgress, hex } from "./format.ts";
+import { describeProgress } from "./format.ts";
 import type { Progress } from "./progress.ts";
 import { releaseEarlyReads } from "./read-index.ts";
 import type { RaftState } from "./state.ts";
@@ -19,7 +20,7 @@ import { isEmptySnapshot, newMessage } from "./types.ts";
 export function appendProposals(raft: RaftState, proposals: readonly Entry[]): boolean {
   const size = payloadSize(proposals);
   if (raft.uncommittedSize > 0 && size > 0 && raft.uncommittedSize + size > raft.maxUncommittedSize) {
-    if (raft.speaks("warn")) {
+    if (raft.isLogEnabled("warn")) {
       const text = `${raft.hexId} appending new entries to log would exceed uncommitted entry size limit; dropping proposal`;
       raft.logger.log("warn", text);
     }
@@ -79,9 +80,9 @@ export function sendAppend(raft: RaftState, to: bigint, progress: Progress, even
 }
 
 function sendSnapshot(raft: RaftState, to: bigint, progress: Progress): boolean {
-  const debug = raft.speaks("debug");
+  const debug = raft.isLogEnabled("debug");
   if (!progress.recentActive) {
-    if (debug) raft.logger.log("debug", `ignore sending snapshot to ${hex(to)} since it is not recently active`);
+    if (debug) raft.logger.log("debug", `ignore sending snapshot to ${idHex(to)} since it is not recently active`);
     return false;
   }
   let snapshot;
@@ -90,7 +91,7 @@ function sendSnapshot(raft: RaftState, to: bigint, progress: Progress): boolean 
   } catch (error) {
     if (!isRaftError(error, "raft.snapshot_temporarily_unavailable")) throw error;
     if (debug) {
-      const text = `${raft.hexId} failed to send snapshot to ${hex(to)} because snapshot is temporarily unavailable`;
+      const text = `${raft.hexId} failed to send snapshot to ${idHex(to)} because snapshot is temporarily unavailable`;
       raft.logger.log("debug", text);
     }
     return false;
@@ -99,12 +100,12 @@ function sendSnapshot(raft: RaftState, to: bigint, progress: Progress): boolean 
   const { index, term } = snapshot.metadata;
   if (debug) {
     const where = `[firstindex: ${raft.log.firstIndex()}, commit: ${raft.log.committed}]`;
-    const what = `sent snapshot[index: ${index}, term: ${term}] to ${hex(to)} [${describeProgress(progress)}]`;
+    const what = `sent snapshot[index: ${index}, term: ${term}] to ${idHex(to)} [${describeProgress(progress)}]`;
     raft.logger.log("debug", `${raft.hexId} ${where} ${what}`);
   }
   progress.becomeSnapshot(index);
   if (debug) {
-    const text = `${raft.hexId} paused sending replication messages to ${hex(to)} [${describeProgress(progress)}]`;
+    const text = `${raft.hexId} paused sending replication messages to ${idHex(to)} [${describeProgress(progress)}]`;
     raft.logger.log("debug", text);
   }
   const message = newMessage(MessageType.MsgSnap, to);
@@ -129,12 +130,12 @@ export function handleAppendResponse(raft: RaftState, message: Message, progress
 }
 
 function handleRejection(raft: RaftState, message: Message, progress: Progress): void {
-  const debug = raft.speaks("debug");
+  const debug = raft.isLogEnabled("debug");
   if (debug) {
     const hint = `(rejected, hint: (index ${message.rejectHint}, term ${message.logTerm}))`;
     raft.logger.log(
       "debug",
-      `${raft.hexId} received MsgAppResp${hint} from ${hex(message.from)} for index ${message.index}`,
+      `${raft.hexId} received MsgAppResp${hint} from ${idHex(message.from)} for index ${message.index}`,
     );
   }
   let probe = message.rejectHint;
@@ -145,7 +146,7 @@ function handleRejection(raft: RaftState, message: Message, progress: Progress):
   }
   if (!progress.stepBack(message.index, probe)) return;
   if (debug) {
-    const text = `${raft.hexId} decreased progress of ${hex(message.from)} to [${describeProgress(progress)}]`;
+    const text = `${raft.hexId} decreased progress of ${idHex(message.from)} to [${describeProgress(progress)}]`;
     raft.logger.log("debug", text);
   }
   if (progress.state === "StateReplicate") progress.becomeProbe();
@@ -164,9 +165,9 @@ function handleAcknowledgement(raft: RaftState, message: Message, progress: Prog
     case "StateSnapshot":
       // It does not matter which snapshot the follower applied, as long as the leader's log continues from there.
       if (progress.match + 1 < raft.log.firstIndex()) break;
-      if (raft.speaks("debug")) {
+      if (raft.isLogEnabled("debug")) {
         const what = "recovered from needing snapshot, resumed sending replication messages to";
-        raft.logger.log("debug", `${raft.hexId} ${what} ${hex(from)} [${describeProgress(progress)}]`);
+        raft.logger.log("debug", `${raft.hexId} ${what} ${idHex(from)} [${describeProgress(progress)}]`);
       }
       progress.becomeProbe();
       progress.becomeReplicate();
@@ -189,8 +190,8 @@ function handleAcknowledgement(raft: RaftState, message: Message, progress: Prog
   }
 
   if (from === raft.transferee && progress.match === raft.log.lastIndex()) {
-    if (raft.speaks("info")) {
-      raft.logger.log("info", `${raft.hexId} sent MsgTimeoutNow to ${hex(from)} after received MsgAppResp`);
+    if (raft.isLogEnabled("info")) {
+      raft.logger.log("info", `${raft.hexId} sent MsgTimeoutNow to ${idHex(from)} after received MsgAppResp`);
     }
     raft.send(newMessage(MessageType.MsgTimeoutNow, from));
   }

@@ -3,9 +3,10 @@
  * handling is in election.ts, leader.ts, replication.ts, follower.ts, read-index.ts and configuration.ts; raft.ts
  * combines them.
  */
+import { idHex } from "../../base/proto/id-hex.ts";
 import { MessageType, type HardState, type Message } from "../../base/proto/gen/raftpb.ts";
 import { InvariantError, RaftError } from "./errors.ts";
-import { hex, messageTypeName } from "./format.ts";
+import { messageTypeName } from "./format.ts";
 import { RaftLog } from "./log.ts";
 import { fatal, SILENT_LOGGER, type LogLevel, type RaftLogger } from "./logger.ts";
 import { ReadOnlyQueue } from "./read-only.ts";
@@ -83,7 +84,7 @@ export class RaftState {
   constructor(config: RaftConfig) {
     validate(config);
     this.id = config.id;
-    this.hexId = hex(config.id);
+    this.hexId = idHex(config.id);
     this.logger = config.logger ?? SILENT_LOGGER;
     this.random = config.random;
     this.electionTimeout = config.electionTick;
@@ -119,7 +120,7 @@ export class RaftState {
   }
 
   /** Whether a log level is enabled. Checked before a line is formatted. */
-  speaks(level: LogLevel): boolean {
+  isLogEnabled(level: LogLevel): boolean {
     return this.logger.enabled(level);
   }
 
@@ -202,7 +203,7 @@ export class RaftState {
   }
 
   announce(role: string): void {
-    if (this.speaks("info")) this.logger.log("info", `${this.hexId} became ${role} at term ${this.term}`);
+    if (this.isLogEnabled("info")) this.logger.log("info", `${this.hexId} became ${role} at term ${this.term}`);
   }
 
   /** Whether the node can become leader: it is a voter and has no pending snapshot. */

@@ -52,7 +52,7 @@ describe("requests for votes with asynchronous writes", () => {
 
   it("a log that another node's vote was asked for is durable: nothing is asked while its end is only in memory", () => {
     const node = candidate();
-    // the leader's entry is on its way to the disk when this node stands for election
+    // the leader's entry is still being written when this node starts an election
     const entries = [Entry.create({ term: 1, index: 2, data: Buffer.from("x") })];
     const app: Message = { ...messageOf(MessageType.MsgApp, 2n), term: 1, logTerm: 1, index: 1, commit: 1, entries };
     node.step(app);

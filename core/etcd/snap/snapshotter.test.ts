@@ -232,7 +232,7 @@ describe("retention", () => {
     disk.plant(`${directory}/db`, Buffer.from("x"));
     disk.plant(`${directory}/tmp12`, Buffer.from("x"));
     expect(await snapshots.purge(0, 4)).toEqual([]);
-    // those of index 1 are the last that the log knows
+    // index 1 is the last snapshot that the WAL has recorded
     expect(await snapshots.purge(1, 1)).toEqual([]);
     expect((await snapshots.purge(2, 4)).length).toBe(4);
     expect(await snapshots.removeLeftovers()).toEqual([`${directory}/tmp12`]);

@@ -23,7 +23,7 @@ interface Acknowledged {
   created: boolean;
 }
 
-/** Saves in groups, cuts segments, records a snapshot; remembers what it was told to be durable. */
+/** Saves in groups, cuts segments and records a snapshot, tracking what was acknowledged as durable. */
 async function work(disk: SimulatedDisk, known: Acknowledged): Promise<void> {
   const wal = await Wal.create(disk, directory, Buffer.from("metadata"), options);
   known.created = true;

@@ -16,7 +16,9 @@ const closedName = "0000000000000000-0000000000000000.wal";
 let files: Map<string, Buffer>;
 let lastName: string;
 
-/** Two segments: one closed, one with records and a zero tail. Bodies without zeros, so that a torn sector is told by its zeros. */
+/**
+ * Two segments: one closed, one with records and a zero tail. Bodies contain no zeros, so zeros identify a torn sector.
+ */
 beforeAll(async () => {
   const disk = new SimulatedDisk(seededRandom(3));
   await disk.makeDirectory("/data");
@@ -167,7 +169,7 @@ describe("a flipped bit", () => {
           continue;
         }
         expect(error.path).toBe(`${directory}/${name}`);
-        // the head of a segment and the count of padding have no checksum: what is wrong there shows in what follows
+        // a segment's first record and the padding count have no checksum: corruption there shows up in later records
         const uncovered = start === 0 || position === start + 7;
         const next = starts[starts.indexOf(start) + 1] as number;
         if (uncovered) expect(error.offset).toSatisfy((offset: number) => offset >= start && offset < next + 8);
@@ -209,7 +211,7 @@ describe("segments", () => {
     const head = other.contentOf(`${directory}/${closedName}`);
     const swapped = Buffer.from(files.get(closedName) as Buffer);
     head.copy(swapped, 0, 0, frameStarts(head)[2]);
-    // the chain breaks first: a log is one chain
+    // the CRC chain, which spans the whole WAL, fails first
     expect((await read(plant(new Map([[closedName, swapped]])))).error?.code).toBe("wal.crc");
   });
 

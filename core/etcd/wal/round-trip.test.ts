@@ -38,7 +38,7 @@ describe("frames", () => {
     body[700] = 1;
     expect(looksTorn(body, 8)).toBe(false);
     expect(looksTorn(Buffer.alloc(0), 8)).toBe(false);
-    // a share may be small
+    // the record's part of a sector may be small
     const tail = Buffer.alloc(506, 1);
     tail.fill(0, 504);
     expect(looksTorn(tail, 8)).toBe(true);
@@ -89,7 +89,7 @@ describe("frames", () => {
   });
 
   it("without data are whole wherever a slab ends", () => {
-    // a byte more each time: the record that follows meets the end of the slab at each of its places
+    // grow by one byte each time, so that the slab boundary falls at every offset of the next record
     for (let more = 0; more < 64; more++) {
       const encoder = new RecordEncoder(0);
       encoder.encodeBytes(recordTypes.entry, Buffer.alloc(256 * 1024 - 80 + more));
@@ -186,7 +186,7 @@ describe("a log", () => {
           const entries = Array.from({ length: count }, (_, at) =>
             Entry.create({ term, index: model.length + at + 1, data }),
           );
-          // what is cut off is overwritten only when something comes in its place, so keep the model to that
+          // truncated entries are replaced only when a new entry is written, so the model does the same
           if (entries.length === 0) entries.push(Entry.create({ term, index: model.length + 1, data }));
           model.push(...entries);
           await wal.save(HardState.create({ term, vote: 7n, commit: 0 }), entries);

@@ -218,7 +218,7 @@ describe("segments", () => {
     const contents = await readWal(disk, directory, zero);
     expect(contents.entries.map((each) => each.index)).toEqual(Array.from({ length: 60 }, (_, at) => at + 1));
     expect(contents.hardState).toEqual(state(1, 1n, 0));
-    // a later segment alone: the state stands in its head
+    // a later segment alone: its header contains the hard state
     const late = await readWal(disk, directory, { index: 50, term: 1 });
     expect(late.hardState).toEqual(state(1, 1n, 0));
     expect(late.entries.map((each) => each.index)).toEqual([51, 52, 53, 54, 55, 56, 57, 58, 59, 60]);

@@ -158,7 +158,7 @@ export class Wal {
     try {
       for (const name of segments) held.push(await hold(disk, directory, name));
     } catch (error) {
-      await Promise.all(held.map(letGo));
+      await Promise.all(held.map(releaseSegment));
       throw error;
     }
     return new Wal(disk, directory, held, { index: snapshot.index, term: snapshot.term }, options);
@@ -275,7 +275,7 @@ export class Wal {
     if (keepFrom <= 0) return;
     const released = this.held.slice(0, keepFrom);
     this.held = this.held.slice(keepFrom);
-    await Promise.all(released.map(letGo));
+    await Promise.all(released.map(releaseSegment));
   }
 
   /**
@@ -303,7 +303,7 @@ export class Wal {
     this.closed = true;
     await this.pumping;
     await this.pipeline?.close();
-    await Promise.all(this.held.map(letGo));
+    await Promise.all(this.held.map(releaseSegment));
   }
 
   private get tail(): HeldSegment {
@@ -504,7 +504,7 @@ async function hold(disk: Disk, directory: string, name: SegmentName): Promise<H
   }
 }
 
-async function letGo({ file, lock }: HeldSegment): Promise<void> {
+async function releaseSegment({ file, lock }: HeldSegment): Promise<void> {
   await lock.then((held) => held.release()).catch(() => undefined); // a failed lock has already failed the WAL
   await file.close();
 }

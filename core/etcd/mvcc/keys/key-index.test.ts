@@ -28,7 +28,7 @@ it("counts the keys of every revision, also of those before the changes that it 
   const index = new KeyIndex();
   const living = new Set<string>();
   const counts = [0];
-  // so many changes a revision that what is forgotten ends in the midst of one
+  // enough changes per revision that the log is cut in the middle of one
   const changes = 1000;
   for (let main = 1; main * changes < 4 * LIVES_KEPT; main++) {
     for (let sub = 0; sub < changes; sub++) {

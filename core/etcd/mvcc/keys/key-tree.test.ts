@@ -5,7 +5,7 @@ import { NONE } from "./arena.ts";
 import { KeyTable } from "./key-table.ts";
 import { KeyTree } from "./key-tree.ts";
 
-/** A tree, and beside it which keys it should have and whether they live. */
+/** A tree, and a model of its keys and whether they are live. */
 class Both {
   private readonly table = new KeyTable();
   private readonly tree = new KeyTree(this.table);
@@ -30,7 +30,7 @@ class Both {
     this.model.delete(name);
   }
 
-  /** @param bounds each with the next is a range */
+  /** @param bounds each consecutive pair is a range */
   compare(bounds: readonly string[]): void {
     const sorted = [...this.model.keys()].sort();
     for (const [low, high] of [["", undefined] as const, ...bounds.map((one, at) => [one, bounds[at + 1]] as const)]) {
