@@ -1,19 +1,22 @@
 /**
- * Finds what an expression matches in steps that no text can multiply: all ways through it are followed at once, and of those that meet
- * only the first goes on (Thompson's automaton, with groups as Pike added them).
+ * Matches a regular expression in time linear in the input: all paths through the automaton are followed at once, and
+ * when two paths reach the same state only the first continues (Thompson's NFA simulation, with Pike's capture groups).
  */
 import { ExpressionError } from "./expression-error.ts";
 import type { Node } from "./tree.ts";
 
-/** Where a match begins and ends, and then the same of each group; -1 for one that took no part. */
+/** The start and end offsets of a match, then those of each group; -1 for a group that did not participate. */
 export type Bounds = readonly number[];
 
 type Step =
   | { readonly kind: "one" | "edge"; readonly pattern: RegExp; readonly next: Step; seen: number }
   | { readonly kind: "mark"; readonly bound: number; readonly next: Step; seen: number }
-  /** the preferred way last */
+  /** the preferred alternative is last */
   | { readonly kind: "fork"; readonly ways: Step[]; seen: number }
-  /** ends a repetition that may be left out, and so has to hold a character: nobody has come by its fork at this place */
+  /**
+   * ends an optional repetition, which must consume a character: it passes only if its fork was not visited at this
+   * position
+   */
   | { readonly kind: "since"; readonly fork: Step; readonly next: Step; seen: number }
   | { readonly kind: "end"; seen: number };
 
@@ -22,7 +25,7 @@ interface Way {
   readonly bounds: Bounds;
 }
 
-/** Each repetition that is counted takes steps of its own. */
+/** A counted repetition is unrolled, so each iteration adds steps. */
 const STEPS_MAX = 200_000;
 
 export class AllWays {
@@ -30,10 +33,13 @@ export class AllWays {
   private readonly numbers = new Map<Node, number>();
   private readonly first: Step;
   private steps = 0;
-  /** counts places in all texts, so that `seen` is never cleared */
+  /** counts positions across all inputs, so `seen` never needs clearing */
   private round = 0;
 
-  /** @param flags of all its parts @throws ExpressionError */
+  /**
+   * @param flags applied to every part
+   * @throws ExpressionError
+   */
   constructor(
     node: Node,
     private readonly flags: string,
@@ -42,7 +48,7 @@ export class AllWays {
     this.first = this.stepsOf(node, { kind: "end", seen: 0 });
   }
 
-  /** Of the matches that begin first at or after `from`, the longest. @param only it has to begin there */
+  /** The leftmost-longest match at or after `from`. @param only the match must start at `from` */
   find(text: string, from: number, only = false): Bounds | undefined {
     const unset = Array.from({ length: 2 * this.numbers.size + 1 }, () => -1);
     let best: Bounds | undefined;
@@ -77,7 +83,7 @@ export class AllWays {
     for (const inner of "parts" in node ? node.parts : "of" in node ? [node.of] : []) this.numberGroups(inner);
   }
 
-  /** @param next what comes after it */
+  /** @param next the step that follows the node */
   private stepsOf(node: Node, next: Step): Step {
     if (++this.steps > STEPS_MAX) throw new ExpressionError("Regular expression too big");
     switch (node.kind) {
@@ -124,7 +130,7 @@ export class AllWays {
   }
 }
 
-/** The match and what its groups hold. */
+/** The matched text, followed by the text of each group. */
 export function partsOf(text: string, bounds: Bounds): (string | undefined)[] {
   return Array.from({ length: bounds.length / 2 }, (_, group) =>
     bounds[2 * group]! < 0 ? undefined : text.slice(bounds[2 * group], bounds[2 * group + 1]),

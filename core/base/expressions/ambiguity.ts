@@ -1,10 +1,11 @@
 /**
- * Finds expressions such as `(a+)+b`. JavaScript's engine would try each of the 2^n ways to cut n letters into groups, and nothing could stop it.
- * An expression is one of these if its automaton can go from a state back to it in two ways while it reads the same text.
+ * Detects catastrophic backtracking, as in `(a+)+b`: JavaScript's engine would try all 2^n ways to split n characters
+ * into groups, and cannot be interrupted. An expression is ambiguous in this sense if its automaton has two different
+ * paths from a state back to itself on the same input.
  */
 import type { Node } from "./tree.ts";
 
-/** The characters of an expression as states, and which can follow which, once for each way to get there. */
+/** One state per character of the expression, and the successors of each state, listed once per path. */
 interface Automaton {
   readonly sources: string[];
   readonly next: number[][];
@@ -18,10 +19,10 @@ interface Ends {
 
 const NOTHING: Ends = { empty: true, first: [], last: [] };
 
-/** With more states than this it is taken for one, and not looked into: the work grows with their fourth power. */
+/** A larger automaton is assumed ambiguous without analysis: the work grows with the fourth power of the states. */
 const STATES_MAX = 100;
 
-/** @param ignoresCase then `(a|A)*` is one too */
+/** @param ignoresCase makes `(a|A)*` ambiguous too */
 export function isAmbiguous(node: Node, ignoresCase = false): boolean {
   if (!loops(node, false)) return false;
   const automaton: Automaton = { sources: [], next: [] };
@@ -37,7 +38,7 @@ export function isAmbiguous(node: Node, ignoresCase = false): boolean {
   return sources.some((_, state) => returnsTwice(state, next, meet));
 }
 
-/** Whether something that repeats holds a choice or something else that repeats. */
+/** Whether a repetition contains an alternation or another repetition. */
 function loops(node: Node, within: boolean): boolean {
   if (node.kind === "group") return loops(node.of, within);
   if (node.kind === "repeat") return within || loops(node.of, node.max > 1);
@@ -85,7 +86,7 @@ function build(node: Node, automaton: Automaton): Ends {
   }
 }
 
-/** Walks two readers from `state` over the same text, and looks whether they meet there again after they have parted. */
+/** Follows two paths from `state` over the same input, and checks whether they diverge and both return to `state`. */
 function returnsTwice(
   state: number,
   next: readonly (readonly number[])[],

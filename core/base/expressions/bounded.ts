@@ -1,4 +1,7 @@
-/** An expression on which JavaScript's engine could work for ever, and that `all-ways.ts` cannot take, is given up in time: the whole lab waits for it. */
+/**
+ * Time limit for expressions that may backtrack exponentially and that `nfa-matcher.ts` cannot handle. A search blocks
+ * the whole lab.
+ */
 import { createContext, Script } from "node:vm";
 import { AllWays } from "./all-ways.ts";
 import { isAmbiguous } from "./ambiguity.ts";
@@ -7,19 +10,19 @@ import { type Node, REPEATED_GROUP, treeOf } from "./tree.ts";
 
 const LIMIT_MS = 1000;
 
-interface Errand {
+interface Sandbox {
   work?: () => RegExpExecArray | null;
 }
-let errand: Errand | undefined;
+let sandbox: Sandbox | undefined;
 const call = new Script("work()");
 
-/** Only a script's time limit stops the engine. It costs a thread for each search, so other expressions go without. */
+/** Only a script timeout can interrupt the engine. It costs a thread per search, so safe expressions do not use it. */
 class Bounded extends RegExp {
   override exec(text: string): RegExpExecArray | null {
-    errand ??= createContext() as Errand;
-    errand.work = () => super.exec(text);
+    sandbox ??= createContext() as Sandbox;
+    sandbox.work = () => super.exec(text);
     try {
-      return call.runInContext(errand, { timeout: LIMIT_MS }) as RegExpExecArray | null;
+      return call.runInContext(sandbox, { timeout: LIMIT_MS }) as RegExpExecArray | null;
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== "ERR_SCRIPT_EXECUTION_TIMEOUT") throw error;
       throw new ExpressionError("exceeded the backtracking limit: the expression can be read in too many ways", true);
@@ -27,7 +30,7 @@ class Bounded extends RegExp {
   }
 }
 
-/** Escapes and sets, to be passed over; then what makes no difference to the number of ways: names of groups, and the mark of a lazy repetition. */
+/** Keeps escapes and character classes; removes group names and lazy modifiers, which do not affect ambiguity. */
 const TRIMMINGS = /(\\[^]|\[(?:\\[^]|[^\]\\])*\])|(?<=\()\?<\w+>|([*+?}])\?/g;
 
 function looksAroundInLoops(node: Node): boolean {
@@ -35,31 +38,31 @@ function looksAroundInLoops(node: Node): boolean {
   return "of" in node ? looksAroundInLoops(node.of) : "parts" in node && node.parts.some(looksAroundInLoops);
 }
 
-/** It fits the same texts as the source, though not the same parts of them. */
+/** The tree accepts the same inputs as the source, but may match different parts of them. */
 function trimmedTree(source: string): Node | undefined {
   const tree = /\\k</.test(source) ? undefined : treeOf(source.replace(TRIMMINGS, "$1$2"));
   return tree === undefined || looksAroundInLoops(tree) ? undefined : tree;
 }
 
-/** @returns false only where that is sure */
+/** @returns false only if the expression is known to be safe */
 export function mayTakeForEver(source: string, ignoresCase: boolean): boolean {
   if (!REPEATED_GROUP.test(source)) return false;
   const tree = trimmedTree(source);
   try {
     return tree === undefined || isAmbiguous(tree, ignoresCase);
   } catch (error) {
-    // a part that the tree has cut wrongly, as `\cJ`
+    // the tree split a token incorrectly, such as `\cJ`
     if (error instanceof SyntaxError) return true;
     throw error;
   }
 }
 
-/** As `new RegExp`; its searches may throw ExpressionError. */
+/** Like `new RegExp`, but a search may throw ExpressionError. */
 export function boundedExpression(source: string, flags: string): RegExp {
   return mayTakeForEver(source, flags.includes("i")) ? new Bounded(source, flags) : new RegExp(source, flags);
 }
 
-/** For who asks only whether a text fits, as Go's programs answer it: in time, whatever the expression. @throws SyntaxError */
+/** Returns a match test that, like Go's regexp, finishes in bounded time for any expression. @throws SyntaxError */
 export function testerOf(source: string): (text: string) => boolean {
   const expression = boundedExpression(source, "u");
   const tree = expression instanceof Bounded ? trimmedTree(source) : undefined;

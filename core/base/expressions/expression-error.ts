@@ -1,6 +1,6 @@
-/** What is the matter with an expression, in GNU's words. */
+/** An error in a regular expression, with GNU's message. */
 export class ExpressionError extends Error {
-  /** @param isFatal sed does not say where in the script it stands */
+  /** @param isFatal sed reports it without a position in the script */
   constructor(
     message: string,
     readonly isFatal = false,

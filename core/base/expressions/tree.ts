@@ -1,15 +1,15 @@
-/** A JavaScript expression as a tree, as far as `translate` writes such expressions. */
+/** The syntax tree of a JavaScript regular expression, for the subset that `translate` generates. */
 
 export type Node =
-  /** one character that this part lets through */
+  /** matches one character */
   | { readonly kind: "one"; readonly source: string }
-  /** a place, and no character */
+  /** a zero-width assertion */
   | { readonly kind: "edge"; readonly source: string }
   | { readonly kind: "sequence" | "choice"; readonly parts: readonly Node[] }
   | { readonly kind: "repeat"; readonly of: Node; readonly min: number; readonly max: number }
   | { readonly kind: "group"; readonly of: Node };
 
-/** Without one, no expression can be read in very many ways. */
+/** An expression without a repeated group cannot backtrack exponentially. */
 export const REPEATED_GROUP = /\)[*+{]/;
 const REPEAT = /[*+?]|\{(\d+)(?:(,)(\d*))?\}/y;
 const ONE = /\[(?:\\.|[^\]\\])*\]|\\u[\da-fA-F]{4}|\\x[\da-fA-F]{2}|\\[upP]\{[^}]*\}|\\[^]|[^]/uy;
@@ -67,7 +67,7 @@ class TreeReader {
       return holds ? { kind: "group", of: inner } : inner;
     }
     const [source = ""] = this.take(ONE) ?? [];
-    // what a group held is not in the tree
+    // the tree cannot represent backreferences
     if (/^\\[1-9]/.test(source)) return undefined;
     return { kind: /^(?:[$^]|\\[bB])$/.test(source) ? "edge" : "one", source };
   }
@@ -85,7 +85,7 @@ function repeated(of: Node, [sign, least, comma, most]: RegExpExecArray): Node {
   };
 }
 
-/** @returns undefined where a group must come again: no tree tells that */
+/** @returns undefined if the expression has a backreference, which the tree cannot represent */
 export function treeOf(source: string): Node | undefined {
   return new TreeReader(source).choice();
 }

@@ -1,6 +1,7 @@
 /**
- * How much of something useless the other side may do: a burst, and then a steady rate. For floods that cost us work and
- * the sender nothing (CVE-2019-9511 to 9518, CVE-2023-44487 "rapid reset", CVE-2025-8671 "made you reset").
+ * A token bucket that limits useless work caused by the peer: a burst, then a steady rate. It defends against floods
+ * that cost us work and the sender nothing (CVE-2019-9511 to 9518, CVE-2023-44487 "rapid reset", CVE-2025-8671 "made
+ * you reset").
  */
 export class Budget {
   private left: number;
@@ -13,7 +14,7 @@ export class Budget {
     this.left = burst;
   }
 
-  /** @param nowMs a monotonic clock. @returns false when it is used up */
+  /** @param nowMs a monotonic clock. @returns false if the budget is exhausted */
   spend(nowMs: number): boolean {
     if (this.left < 1) {
       this.left = Math.min(this.burst, this.left + ((nowMs - this.updatedAt) / 1000) * this.perSecond);
@@ -23,7 +24,7 @@ export class Budget {
     return this.left >= 0;
   }
 
-  /** Something useful happened, which pays for one useless thing. */
+  /** Refunds one token after useful work. */
   earn(): void {
     if (this.left < this.burst) this.left++;
   }

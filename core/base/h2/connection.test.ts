@@ -184,7 +184,7 @@ describe("a client that breaks the rules", () => {
     expect(faultOf(server)).toBe(code);
     const goaway = server.written().find(({ type }) => type === Frame.Goaway)!;
     expect(goaway.payload.readUInt32BE(4)).toBe(code);
-    // nothing more is heard
+    // further frames are ignored
     server.feed(headersOf(9, true));
     expect(server.streams.get(9)).toBeUndefined();
   });
@@ -263,7 +263,7 @@ describe("a client that breaks the rules", () => {
 });
 
 describe("floods", () => {
-  /** Feeds until the connection is ended; how many it took. */
+  /** Feeds frames until the connection fails, and returns how many it took. */
   function untilFault(server: Recorded, next: (index: number) => Buffer, most = 40_000): number {
     for (let index = 0; index < most; index++) {
       server.feed(next(index));
@@ -371,7 +371,7 @@ describe("garbage", () => {
 });
 
 describe("two machines", () => {
-  /** A client's machine joined to a recorded server's, bytes carried when asked. */
+  /** A client connection linked to a recorded server; `carry` transfers the pending bytes. */
   function joined(): { client: Connection; server: Recorded; carry: () => void; heard: string[] } {
     const server = new Recorded({}, false);
     const heard: string[] = [];

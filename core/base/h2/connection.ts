@@ -1,7 +1,7 @@
 /**
- * An HTTP/2 connection as a state machine (RFC 9113), either side of it: bytes in, calls to its owner and bytes out. It has
- * no socket, no clock and no timer; whoever has them hands in what was read and writes what `take` gives. All that the other
- * side can make it hold is bounded, and what it can make it do for nothing is on a budget.
+ * An HTTP/2 connection as a state machine (RFC 9113), for client or server: bytes in, callbacks and bytes out. It has
+ * no socket, clock or timer; the owner passes in what it reads and writes what `take` returns. All memory that the peer
+ * can make it hold is bounded, and useless work is rate-limited.
  */
 import { AscendingMap } from "../platform/ascending-map.ts";
 import { Budget } from "./budget.ts";
@@ -26,42 +26,42 @@ import { Setting } from "./settings.ts";
 import { Stream } from "./stream.ts";
 
 export interface ConnectionLimits {
-  /** streams of the other side at once */
+  /** maximum concurrent streams opened by the peer */
   readonly streamsMax: number;
-  /** whether SETTINGS say so; without, a stream too many is refused all the same */
+  /** whether SETTINGS advertise the limit; excess streams are refused either way */
   readonly tellStreamsMax: boolean;
-  /** bytes it may have in flight for one stream, and for all; at least 65535 */
+  /** bytes that the peer may have in flight per stream, and per connection; at least 65535 */
   readonly streamWindowBytes: number;
   readonly connectionWindowBytes: number;
-  /** largest header list taken, by RFC 9113's count */
+  /** largest header list accepted, measured as RFC 9113 defines */
   readonly headerListBytesMax: number;
 }
 
-/** What the owner is told. Calls come from within `receive`. */
+/** Callbacks to the owner. They are called from within `receive`. */
 export interface ConnectionEvents {
-  /** A request came (servers only); give the stream a handler. */
+  /** A request arrived (servers only); the owner must set the stream's handler. */
   onRequest(stream: Stream, head: RequestHead, list: HeaderList, ended: boolean): void;
-  /** The other side's first SETTINGS came, or later ones. */
+  /** The peer's SETTINGS arrived, for the first time or again. */
   onSettings(): void;
-  /** The other side pinged; it was answered. */
+  /** The peer sent a PING, which has been acknowledged. */
   onPing(): void;
   onPingAck(payload: Buffer): void;
-  /** It takes no new streams; those of ours above `lastId` were reset as refused. */
+  /** The peer accepts no new streams; our streams above `lastId` were reset as refused. */
   onGoaway(lastId: number, code: number, debug: string): void;
-  /** The connection is over, GOAWAY is in the output: write it and close. All streams were reset. */
+  /** The connection failed and all streams were reset. GOAWAY is in the output: write it and close. */
   onFault(fault: ConnectionFault): void;
 }
 
-/** Resets and errors of streams soon after they began, and frames that say nothing: a burst, then so many a second. */
+/** Limits on early stream resets and errors, and on frames without content: a burst, then a rate per second. */
 const RESETS = { burst: 1000, perSecond: 200 };
 const IDLE_FRAMES = { burst: 10_000, perSecond: 1000 };
-/** A stream reset later than this after it began was worth something, ms. */
+/** A reset within this many ms of opening a stream counts as a rapid reset. */
 const RAPID_MS = 50;
-/** CONTINUATION frames of one header block, beside those that its size needs (CVE-2024-27316). */
+/** CONTINUATION frames allowed per header block, beyond those that its size requires (CVE-2024-27316). */
 const CONTINUATIONS_MAX = 32;
-/** SETTINGS of one frame that are read; the known ones are six. */
+/** Maximum settings in one frame; only six are defined. */
 const SETTINGS_MAX = 128;
-/** Closed streams remembered, so that frames that crossed our reset are told from those that break the rules. */
+/** Closed streams to remember, to distinguish frames that crossed our reset from protocol violations. */
 const CLOSED_KEPT = 256;
 
 export class Connection {
@@ -73,24 +73,24 @@ export class Connection {
   private readonly streams = new AscendingMap<Stream>();
   private readonly resets = new Budget(RESETS.burst, RESETS.perSecond);
   private readonly idleFrames = new Budget(IDLE_FRAMES.burst, IDLE_FRAMES.perSecond);
-  /** twice the ids of closed streams, and one more where we reset it */
+  /** for each closed stream: 2 * ID, plus 1 if we reset it */
   private readonly closed = new Float64Array(CLOSED_KEPT);
   private closedAt = 0;
   /** bytes of the client's preface seen so far */
   private prefaceSeen: number;
   private greeted = false;
-  /** highest stream of the other side; those above it are idle */
+  /** highest stream ID opened by the peer; higher ones are idle */
   private lastPeerId = 0;
-  /** streams above this are not taken any more */
+  /** streams above this ID are no longer accepted */
   private acceptUpTo = STREAM_ID_MAX;
   private nextId: number;
   private over: ConnectionFault | undefined;
   private goneAway = false;
-  /** data taken and not told yet, of the connection's window */
+  /** bytes received that no WINDOW_UPDATE has returned to the connection window yet */
   private taken = 0;
   private receiveWindow: number;
   private now = 0;
-  /** a header block that goes on: its stream, flags of its HEADERS, and pieces */
+  /** an incomplete header block: its stream, the flags of its HEADERS frame, and its fragments */
   private blockId = 0;
   private blockFlags = 0;
   private blockPieces: Buffer[] = [];
@@ -120,7 +120,8 @@ export class Connection {
   }
 
   /**
-   * Takes what was read. Data are told as views of `chunk`. Never throws for what the other side did.
+   * Processes bytes read from the socket. Data is delivered as views of `chunk`. Never throws because of the peer's
+   * input.
    * @param nowMs a monotonic clock
    */
   receive(chunk: Buffer, nowMs: number): void {
@@ -135,7 +136,7 @@ export class Connection {
     }
   }
 
-  /** Frames to be written; call `giveBack` when they are. */
+  /** Returns the frames to write; call `giveBack` once they are written. */
   take(): Buffer {
     return this.sender.output.take();
   }
@@ -148,12 +149,12 @@ export class Connection {
     return this.sender.output.length;
   }
 
-  /** The socket takes no more (true), or more again. */
+  /** Sets whether the socket is applying backpressure. */
   block(blocked: boolean): void {
     this.sender.block(blocked);
   }
 
-  /** More data for the frames that the last `take` left no room for. */
+  /** Produces more DATA frames from queued data that did not fit before the last `take`. */
   pump(): void {
     this.sender.pump();
   }
@@ -166,17 +167,17 @@ export class Connection {
     return this.over !== undefined;
   }
 
-  /** The other side's first SETTINGS are here. */
+  /** Whether the peer's first SETTINGS have arrived. */
   get settled(): boolean {
     return this.greeted;
   }
 
-  /** GOAWAY came or was sent. */
+  /** Whether GOAWAY was received or sent. */
   get draining(): boolean {
     return this.goneAway;
   }
 
-  /** True once after headers or data went out. */
+  /** Whether headers or data were sent since the last call. */
   spokeSince(): boolean {
     const { spoke } = this.sender;
     this.sender.spoke = false;
@@ -184,9 +185,10 @@ export class Connection {
   }
 
   /**
-   * Opens a stream (clients) whose body is still to come; undefined where there may be no more of them, now or ever.
-   * @param fields one and the same array for requests of the same kind
-   * @param changing the fields that differ
+   * Opens a stream (clients only) and leaves it open for the body. Returns undefined if no stream can be opened,
+   * temporarily or permanently.
+   * @param fields the same array instance for all requests of one kind
+   * @param changing the fields that differ between requests
    */
   open(fields: Pairs, changing: Pairs): Stream | undefined {
     if (
@@ -203,7 +205,7 @@ export class Connection {
     return stream;
   }
 
-  /** Whether there will never be another stream on this connection. */
+  /** Whether this connection can never open another stream. */
   get exhausted(): boolean {
     return this.over !== undefined || this.goneAway || this.nextId > STREAM_ID_MAX;
   }
@@ -212,12 +214,12 @@ export class Connection {
     if (!stream.gone && !stream.localClosed) this.sender.headers(stream, fields, end, constant);
   }
 
-  /** @returns false: wait for `onDrain` before sending more. The bytes must stay as they are until then. */
+  /** @returns false if the caller must wait for `onDrain` before sending more. Do not modify the bytes until then. */
   data(stream: Stream, bytes: Buffer, end: boolean): boolean {
     return stream.gone || stream.localClosed || this.sender.data(stream, bytes, end);
   }
 
-  /** A message of gRPC with its prefix. @returns as `data` */
+  /** Sends a gRPC message with its prefix. @returns as `data` */
   message(stream: Stream, compressed: boolean, bytes: Buffer, end: boolean): boolean {
     return stream.gone || stream.localClosed || this.sender.message(stream, compressed, bytes, end);
   }
@@ -226,14 +228,14 @@ export class Connection {
     if (!stream.gone && !stream.localClosed) this.sender.trailers(stream, fields, constant);
   }
 
-  /** Ends a stream from this side; its handler is not called. */
+  /** Resets a stream from this side; its handler is not called. */
   reset(stream: Stream, code: ErrorCode): void {
     if (stream.gone || this.over !== undefined) return;
     this.sender.reset(stream.id, code);
     this.remove(stream, true);
   }
 
-  /** Data of the stream are out of the way: its window opens again. */
+  /** Reports that the owner has consumed stream data, which reopens the stream's window. */
   consumed(stream: Stream, bytes: number): void {
     stream.consumed += bytes;
     if (stream.gone || stream.remoteClosed || stream.consumed < this.limits.streamWindowBytes / 2) return;
@@ -246,12 +248,12 @@ export class Connection {
     if (this.over === undefined) this.sender.ping(false, payload, 0);
   }
 
-  /** Graceful end, first step: no limit to streams yet, the other side is only warned (6.8). */
+  /** Graceful shutdown, first step: warns the peer without limiting streams yet (6.8). */
   warnGoaway(debug: string): void {
     if (this.over === undefined) this.sender.goaway(STREAM_ID_MAX, ErrorCode.NoError, debug);
   }
 
-  /** Second step: streams that are open go on, new ones are not taken. */
+  /** Second step: open streams continue, and new ones are not accepted. */
   goaway(debug: string): void {
     if (this.over !== undefined || this.acceptUpTo < STREAM_ID_MAX) return;
     this.goneAway = true;
@@ -259,7 +261,7 @@ export class Connection {
     this.sender.goaway(this.lastPeerId, ErrorCode.NoError, debug);
   }
 
-  /** Ends the connection with GOAWAY; all streams are told. */
+  /** Closes the connection with GOAWAY and notifies all streams. */
   fail(fault: ConnectionFault): void {
     if (this.over !== undefined) return;
     this.sender.goaway(this.lastPeerId, fault.code, fault.message);
@@ -267,7 +269,7 @@ export class Connection {
     this.events.onFault(fault);
   }
 
-  /** The socket is gone; all streams are told. */
+  /** Reports that the socket has closed, and notifies all streams. */
   lost(): void {
     if (this.over === undefined) this.end(new ConnectionFault(ErrorCode.NoError, "connection lost"));
   }
@@ -337,7 +339,7 @@ export class Connection {
     }
   }
 
-  /** A frame that brings nothing. */
+  /** Charges the budget for a frame without content. */
   private idle(): void {
     if (!this.idleFrames.spend(this.now))
       throw new ConnectionFault(ErrorCode.EnhanceYourCalm, "too many frames without content");
@@ -367,7 +369,7 @@ export class Connection {
     this.receiveWindow -= length;
     if (this.receiveWindow < 0) throw new ConnectionFault(ErrorCode.FlowControlError, "connection window exceeded");
     this.taken += length;
-    // as grpc-go's: the connection's window does not wait for slow readers of single streams
+    // as in grpc-go, the connection window does not wait for slow readers of individual streams
     if (this.taken >= this.limits.connectionWindowBytes / 2) {
       this.sender.windowUpdate(0, this.taken);
       this.receiveWindow += this.taken;
@@ -515,7 +517,7 @@ export class Connection {
     if (ended) this.finished(stream);
   }
 
-  // ---- the small frames
+  // ---- control frames
 
   private onPriority(id: number, bytes: Buffer, start: number, end: number): void {
     if (id === 0) throw protocolError("PRIORITY on stream 0");
@@ -554,7 +556,7 @@ export class Connection {
     for (let at = start; at < end; at += 6)
       peer.apply(bytes.readUInt16BE(at), bytes.readUInt32BE(at + 2), this.role === "client");
     this.sender.encoder.limitTable(peer.headerTableSize);
-    // before any data that the new windows let out
+    // must precede any data that the new windows release
     this.sender.settingsAck();
     const wider = peer.initialWindowSize - windowBefore;
     if (wider !== 0)
@@ -622,7 +624,7 @@ export class Connection {
       throw new StreamFault(ErrorCode.FlowControlError, "stream window above 2^31-1");
   }
 
-  // ---- streams that end
+  // ---- closing streams
 
   /** Idle: never opened by either side. */
   private isIdle(id: number): boolean {
@@ -634,7 +636,7 @@ export class Connection {
     if (!stream.localClosed || stream.gone) return;
     if (stream.remoteClosed) this.remove(stream, false);
     else if (this.role === "server") {
-      // the answer is complete: the rest of the request is of no use (8.1)
+      // the response is complete, so the rest of the request is not needed (8.1)
       this.sender.reset(stream.id, ErrorCode.NoError);
       this.remove(stream, true);
     }

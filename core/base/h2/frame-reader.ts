@@ -1,7 +1,7 @@
-/** Bytes into frames, read where they lie: only a frame that was cut by the end of a read is copied. */
+/** Splits bytes into frames in place. Only a frame that spans two reads is copied. */
 import { ConnectionFault, ErrorCode, FRAME_BYTES_MAX, FRAME_HEADER_BYTES } from "./protocol.ts";
 
-/** The first three letters of an HTTP/1 answer, read as a length, and golang.org/x/net's word on it. */
+/** The first three bytes of an HTTP/1 response read as a frame length, and golang.org/x/net's error for it. */
 const HTTP1_LENGTH = 0x485454;
 const HTTP1_TEXT =
   "http2: failed reading the frame payload: http2: frame too large, note that the frame header looked like an HTTP/1.1 header";
@@ -17,13 +17,16 @@ export type FrameSink = (
 ) => void;
 
 export class FrameReader {
-  /** a frame that has begun: its header, then all of it */
+  /** an incomplete frame: first only its header, then the whole frame */
   private partial: Buffer | undefined;
   private filled = 0;
 
   constructor(private readonly sink: FrameSink) {}
 
-  /** @throws ConnectionFault FRAME_SIZE_ERROR for a frame above 16384 bytes, before it is read; and what the sink throws */
+  /**
+   * @throws Http2ConnectionError FRAME_SIZE_ERROR for a frame above 16384 bytes, before it is read; also any error from
+   *   the sink
+   */
   push(chunk: Buffer, from: number): void {
     let position = from;
     const end = chunk.length;
@@ -49,7 +52,7 @@ export class FrameReader {
     }
   }
 
-  /** True where no frame is cut. */
+  /** Whether no frame is partially read. */
   get idle(): boolean {
     return this.partial === undefined;
   }

@@ -1,7 +1,7 @@
-/** Header fields as HPACK gives them, with what RFC 9113 8.2 has against a name or value found once, when it is read. */
+/** Header fields as HPACK decodes them. Each is validated against RFC 9113 8.2 once, when it is read. */
 
 export class Field {
-  /** why a message with this field is malformed; undefined: it is not */
+  /** why a message with this field is malformed; undefined if the field is valid */
   readonly flaw: string | undefined;
 
   /** @param value Latin-1, as the bytes on the wire */
@@ -37,14 +37,14 @@ function flawOf(name: string, value: string): string | undefined {
   return undefined;
 }
 
-/** One header block. Lists of blocks that came before are shared: treat them as read-only. */
+/** One decoded header block. Repeated blocks share one list, so treat it as read-only. */
 export class HeaderList {
   readonly fields: Field[] = [];
-  /** the first flaw of its fields */
+  /** the first validation error among its fields */
   flaw: string | undefined;
-  /** it was longer than the limit; fields past it are left out */
+  /** the list exceeded the limit; fields past the limit are omitted */
   truncated = false;
-  /** what its reader made of it, kept so that a repeated block is read once */
+  /** the consumer's parsed form, cached so that a repeated block is parsed once */
   memo: unknown;
 
   get(name: string): string | undefined {

@@ -1,17 +1,17 @@
 /**
- * HPACK, the reading side (RFC 7541). Memory is bounded: the dynamic table has at most 4096 bytes, strings no more than the
- * list limit, and fields past that limit are read (the table must stay in step) but not kept.
+ * The HPACK decoder (RFC 7541). Memory is bounded: the dynamic table holds at most 4096 bytes, string lengths are
+ * limited, and fields past the list limit are decoded (to keep the table in sync) but discarded.
  */
 import { Field, HeaderList } from "./header-field.ts";
 import { DYNAMIC_FIRST, DynamicTable, STATIC_TABLE, TABLE_BYTES_DEFAULT } from "./hpack-table.ts";
 import { decodedBytesMax, decodeHuffman } from "./huffman.ts";
 import { ConnectionFault, ErrorCode } from "./protocol.ts";
 
-/** Blocks remembered with what they decode to, as long as the table stays as it is. */
+/** Size of the cache of decoded blocks, which is valid until the dynamic table changes. */
 const BLOCKS_KEPT = 64;
 const KEPT_BLOCK_BYTES_MAX = 256;
 
-/** Names that come with nearly every call, so that all share one string. */
+/** Names that occur in nearly every call, interned so that all share one string. */
 const KNOWN_NAMES: ReadonlyMap<string, string> = new Map(
   [
     "te",
@@ -35,15 +35,15 @@ export class HpackDecoder {
   private end = 0;
 
   /**
-   * @param listBytesMax largest header list, by RFC 9113's count (name, value and 32 each)
-   * @param stringBytesMax a longer string ends the connection, before it is decoded
+   * @param listBytesMax largest header list, measured as RFC 9113 defines (name + value + 32 per field)
+   * @param stringBytesMax a longer string fails the connection before it is decoded
    */
   constructor(
     private readonly listBytesMax: number,
     private readonly stringBytesMax = 4 * listBytesMax,
   ) {}
 
-  /** @throws ConnectionFault COMPRESSION_ERROR: the connection's table is lost with it */
+  /** @throws Http2ConnectionError COMPRESSION_ERROR, after which the dynamic table is unusable */
   decode(block: Buffer, start: number, end: number): HeaderList {
     const { table } = this;
     if (this.keptGeneration !== table.generation) {
@@ -111,7 +111,7 @@ export class HpackDecoder {
     const limit = (1 << prefixBits) - 1;
     let value = this.block[this.position++]! & limit;
     if (value < limit) return value;
-    // five more bytes hold any 32-bit number; no index, length or size of ours is longer
+    // five more bytes hold any 32-bit number, and no valid index, length or size is larger
     for (let shift = 0; shift <= 28; shift += 7) {
       if (this.position >= this.end) throw broken("integer cut short");
       const byte = this.block[this.position++]!;

@@ -1,15 +1,15 @@
 /**
- * HPACK, the writing side (RFC 7541). Fields go into the dynamic table unless they change with every call or are secrets;
- * strings are Huffman-coded where that makes them shorter.
+ * The HPACK encoder (RFC 7541). Fields are added to the dynamic table unless they change with every call or are secret.
+ * Strings are Huffman-coded if that makes them shorter.
  */
 import { Field } from "./header-field.ts";
 import { DYNAMIC_FIRST, DynamicTable, STATIC_TABLE, TABLE_BYTES_DEFAULT } from "./hpack-table.ts";
 import { encodeHuffman, huffmanBytes } from "./huffman.ts";
 
-/** Names and values in turn: [name, value, name, value, ...]; Latin-1. */
+/** Alternating names and values: [name, value, name, value, ...]; Latin-1. */
 export type Pairs = readonly string[];
 
-/** Fields whose values hardly ever come again. */
+/** Fields whose values rarely repeat. */
 const CHANGING: ReadonlySet<string> = new Set([
   "grpc-timeout",
   "content-length",
@@ -19,11 +19,11 @@ const CHANGING: ReadonlySet<string> = new Set([
   "grpc-status-details-bin",
   "location",
 ]);
-/** Fields that stay out of all tables on the way (7.1.3). */
+/** Fields that are never indexed, even by intermediaries (7.1.3). */
 const SECRET: ReadonlySet<string> = new Set(["authorization", "cookie", "set-cookie", "token"]);
 /** A longer value would push everything else out of the table. */
 const TABLED_VALUE_BYTES_MAX = 512;
-/** Blocks of constant fields kept as bytes. */
+/** Size of the cache of encoded constant blocks. */
 const CONSTANTS_KEPT = 64;
 
 const NONE: Pairs = [];
@@ -54,10 +54,10 @@ export class HpackEncoder {
   private readonly constants = new Map<Pairs, Constant>();
   private scratch = Buffer.allocUnsafeSlow(512);
   private length = 0;
-  /** smallest limit since the last block, if the limit changed: both are told (4.2) */
+  /** smallest limit since the last block, if the limit changed; both it and the final limit are sent (4.2) */
   private lowest: number | undefined;
 
-  /** SETTINGS_HEADER_TABLE_SIZE of the other side; in force with the next block. */
+  /** Applies the peer's SETTINGS_HEADER_TABLE_SIZE, starting with the next block. */
   limitTable(bytes: number): void {
     const limit = Math.min(bytes, TABLE_BYTES_DEFAULT);
     if (limit === this.table.limit) return;
@@ -65,7 +65,7 @@ export class HpackEncoder {
     this.table.resize(limit);
   }
 
-  /** A header block; it must be sent before the next one is made. The bytes are good until then. */
+  /** Encodes a header block. Send it before encoding the next one, which overwrites its bytes. */
   encode(fields: Pairs): Buffer {
     this.length = 0;
     this.updateSize();
@@ -74,8 +74,8 @@ export class HpackEncoder {
   }
 
   /**
-   * The same for fields that come again and again, as one and the same array: mostly it is bytes from the last time.
-   * @param changing fields after them
+   * Like `encode`, for an array instance that is sent repeatedly. It usually returns the cached bytes.
+   * @param changing fields to append
    */
   encodeConstant(fields: Pairs, changing: Pairs = NONE): Buffer {
     const block = this.constant(fields);
@@ -96,7 +96,8 @@ export class HpackEncoder {
       return known.block;
     const before = this.table.generation;
     const block = this.encode(fields);
-    // what was just put into the table is an index the next time: only then do the bytes stay the same
+    // a field that was just added to the table is encoded as an index next time, so cache only if the table did not
+    // change
     if (before === this.table.generation) {
       if (known === undefined && this.constants.size >= CONSTANTS_KEPT) this.constants.clear();
       this.constants.set(fields, { generation: before, block: Buffer.from(block) });

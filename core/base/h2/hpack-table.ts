@@ -1,4 +1,7 @@
-/** HPACK's tables (RFC 7541 2.3): the static one of appendix A, and the dynamic one that both ends of a direction keep alike. */
+/**
+ * HPACK's tables (RFC 7541 2.3): the static table of appendix A, and the dynamic table that encoder and decoder keep in
+ * sync.
+ */
 import { Field } from "./header-field.ts";
 
 const STATIC_TEXT = `:authority
@@ -79,14 +82,14 @@ const SLOTS = TABLE_BYTES_DEFAULT / 32;
 /** A ring of at most 128 entries and 4096 bytes, newest first. */
 export class DynamicTable {
   private readonly slots: (Field | undefined)[] = [];
-  /** entries ever added: the newest has this number less one */
+  /** total entries ever added; the newest has number `added - 1` */
   added = 0;
   count = 0;
   private bytes = 0;
-  /** changes with everything that may give an index another meaning */
+  /** incremented by every change that may alter the meaning of an index */
   generation = 0;
 
-  /** @param onEvict told of each entry that leaves, with its number */
+  /** @param onEvict called for each evicted entry, with its number */
   constructor(
     private limitBytes = TABLE_BYTES_DEFAULT,
     private readonly onEvict?: (field: Field, number: number) => void,
@@ -96,7 +99,7 @@ export class DynamicTable {
     return this.limitBytes;
   }
 
-  /** @param index 0 = the newest; undefined where there is none */
+  /** @param index 0 is the newest entry. @returns undefined if there is no such entry */
   at(index: number): Field | undefined {
     return index < this.count ? this.slots[(this.added - 1 - index) % SLOTS] : undefined;
   }

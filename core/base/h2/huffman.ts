@@ -1,6 +1,6 @@
 /**
- * HPACK's Huffman code (RFC 7541 appendix B). The code is canonical: symbols in order of length, then of value, get
- * consecutive codes, so the lengths tell it all.
+ * HPACK's Huffman code (RFC 7541 appendix B). The code is canonical: symbols ordered by length and then by value get
+ * consecutive codes, so the lengths define it completely.
  */
 
 /** Code lengths in bits of the symbols 0 to 255; the 257th, EOS, is thirty ones. */
@@ -19,10 +19,13 @@ const EOS = 256;
 const SHORTEST = 5;
 const LONGEST = 30;
 
-// No table of the decoder's states: making one cost the first request of a process 10 ms.
+// There is no decoder state table: building one added 10 ms to the first request of a process.
 /** by symbol */
 const codes = new Uint32Array(EOS + 1);
-/** by length: its symbols from the highest code down, and how many strings of so many bits are left above them to begin longer codes */
+/**
+ * by length: its symbols from the highest code down, and the number of higher bit strings that are prefixes of longer
+ * codes
+ */
 const symbols = Array.from({ length: LONGEST + 1 }, (): number[] => []);
 const longer = new Int32Array(LONGEST + 1);
 
@@ -33,17 +36,17 @@ for (let length = SHORTEST, next = 0; length <= LONGEST; length++, next *= 2) {
   longer[length] = 2 ** length - next;
 }
 
-/** Most bytes that `length` coded bytes stand for. */
+/** The maximum decoded size of `length` coded bytes. */
 export function decodedBytesMax(length: number): number {
   return Math.floor((length * 8) / 5);
 }
 
 /**
- * Decodes `from[start, end)` into `to`, which has room for `decodedBytesMax`; the number of bytes written, or -1 where it
- * is no Huffman string (EOS inside, or padding that is no prefix of EOS or longer than seven bits).
+ * Decodes `from[start, end)` into `to`, which must hold `decodedBytesMax` bytes. Returns the number of bytes written,
+ * or -1 if the input is invalid (it contains EOS, or its padding is not a prefix of EOS or is longer than seven bits).
  */
 export function decodeHuffman(from: Uint8Array, start: number, end: number, to: Uint8Array): number {
-  // inverted: long codes begin with ones, so that what is held stays a small number
+  // bits are inverted: long codes begin with ones, so the accumulator stays small
   let held = 0;
   let bits = 0;
   let length = SHORTEST;
@@ -68,14 +71,14 @@ export function decodeHuffman(from: Uint8Array, start: number, end: number, to: 
   return bits < 8 && held === 0 ? written : -1;
 }
 
-/** Bytes that a string of Latin-1 characters takes when coded. */
+/** The coded size of a Latin-1 string, in bytes. */
 export function huffmanBytes(text: string): number {
   let bits = 0;
   for (let index = 0; index < text.length; index++) bits += LENGTHS[text.charCodeAt(index) & 0xff]!;
   return (bits + 7) >> 3;
 }
 
-/** Writes the coded string at `position`; the position after it. */
+/** Writes the coded string at `position` and returns the position after it. */
 export function encodeHuffman(text: string, to: Uint8Array, position: number): number {
   let held = 0;
   let bits = 0;
@@ -83,7 +86,7 @@ export function encodeHuffman(text: string, to: Uint8Array, position: number): n
     const symbol = text.charCodeAt(index) & 0xff;
     let left = LENGTHS[symbol]!;
     const value = codes[symbol]!;
-    // at most 7 bits are held, so codes are taken in pieces that keep it below 32
+    // at most 7 bits are pending, and codes are added in pieces that keep the accumulator below 32 bits
     while (left > 0) {
       const take = Math.min(left, 24 - bits);
       held = (held << take) | ((value >>> (left - take)) & ((1 << take) - 1));

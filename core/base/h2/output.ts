@@ -1,4 +1,4 @@
-/** Frames on their way out, gathered into one buffer until the end of the turn. */
+/** Outgoing frames, collected in one buffer until the end of the event loop turn. */
 import { FRAME_HEADER_BYTES } from "./protocol.ts";
 
 const FIRST_BYTES = 512;
@@ -9,11 +9,11 @@ export class Output {
   private buffer: Buffer = Buffer.alloc(0);
   length = 0;
 
-  /** Room for `bytes` more; the buffer to write them to at `length`. */
+  /** Ensures capacity for `bytes` more and returns the buffer, to be written at `length`. */
   private grow(bytes: number): Buffer {
     const needed = this.length + bytes;
     if (needed > this.buffer.length) {
-      // who sent much sends much again: growing copies
+      // start at the size of the last batch: large batches tend to repeat, and growing requires a copy
       const first = this.buffer.length === 0 ? this.lastBytes : this.buffer.length * 2;
       const larger = Buffer.allocUnsafeSlow(Math.max(FIRST_BYTES, first, needed));
       this.buffer.copy(larger, 0, 0, this.length);
@@ -22,7 +22,7 @@ export class Output {
     return this.buffer;
   }
 
-  /** A frame's header; its payload follows with the other methods. */
+  /** Writes a frame header; write its payload with the other methods. */
   frame(length: number, type: number, flags: number, streamId: number): void {
     const to = this.grow(FRAME_HEADER_BYTES + length);
     const at = this.length;
@@ -60,13 +60,13 @@ export class Output {
     const count = end - start;
     const to = this.grow(count);
     let at = this.length;
-    // calls into native code cost more than a few dozen bytes
+    // a native call costs more than copying a few dozen bytes
     if (count <= 48) for (let index = start; index < end; index++) to[at++] = from[index]!;
     else to.set(start === 0 && end === from.length ? from : from.subarray(start, end), at);
     this.length += count;
   }
 
-  /** What was gathered; it belongs to the caller until it is given back. */
+  /** Returns the collected bytes. The caller owns them until it calls `giveBack`. */
   take(): Buffer {
     const taken = this.buffer.subarray(0, this.length);
     this.spare = this.buffer;
@@ -76,7 +76,7 @@ export class Output {
     return taken;
   }
 
-  /** The bytes taken last are out of use, so that their memory serves again. */
+  /** Releases the bytes from the last `take`, so that their buffer can be reused. */
   giveBack(): void {
     if (this.buffer.length === 0 && this.spare.length <= KEPT_BYTES_MAX) this.buffer = this.spare;
     this.spare = EMPTY;

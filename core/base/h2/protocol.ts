@@ -1,13 +1,13 @@
-/** Numbers of HTTP/2 (RFC 9113): frame types, flags, error codes, settings, and the errors that carry them. */
+/** HTTP/2 constants (RFC 9113): frame types, flags and error codes, and the error classes that carry those codes. */
 
 /** What a client sends before its first frame (3.4). */
 export const PREFACE = Buffer.from("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
 
 export const FRAME_HEADER_BYTES = 9;
-/** Longest payload as long as nothing else was agreed; we never agree to more. */
+/** The default maximum payload; we never advertise a larger one. */
 export const FRAME_BYTES_MAX = 16384;
 export const WINDOW_MAX = 2 ** 31 - 1;
-/** A window before SETTINGS say otherwise, and a connection's first one. */
+/** The initial window of a connection, and of a stream unless SETTINGS change it. */
 export const WINDOW_DEFAULT = 65535;
 export const STREAM_ID_MAX = 2 ** 31 - 1;
 
@@ -61,14 +61,14 @@ const ERROR_NAMES = [
   "HTTP_1_1_REQUIRED",
 ];
 
-/** "PROTOCOL_ERROR"; a code that RFC 9113 does not know is told as its number */
+/** "PROTOCOL_ERROR"; a code that RFC 9113 does not define is returned as a number */
 export function errorName(code: number): string {
   return ERROR_NAMES[code] ?? String(code);
 }
 
-/** The connection cannot go on (RFC 9113 5.4.1): GOAWAY with `code`, then its end. */
+/** A connection error (RFC 9113 5.4.1): send GOAWAY with `code`, then close. */
 export class ConnectionFault extends Error {
-  override readonly name = "ConnectionFault";
+  override readonly name = "Http2ConnectionError";
   constructor(
     readonly code: ErrorCode,
     message: string,
@@ -77,9 +77,9 @@ export class ConnectionFault extends Error {
   }
 }
 
-/** One stream cannot go on (5.4.2): RST_STREAM with `code`. */
+/** A stream error (5.4.2): send RST_STREAM with `code`. */
 export class StreamFault extends Error {
-  override readonly name = "StreamFault";
+  override readonly name = "Http2StreamError";
   constructor(
     readonly code: ErrorCode,
     message: string,

@@ -1,15 +1,15 @@
-/** What a header list says as a request, a response or trailers (RFC 9113 8.1 to 8.3), and what makes it malformed. */
+/** Parses and validates a header list as a request, a response or trailers (RFC 9113 8.1 to 8.3). */
 import type { HeaderList } from "./header-field.ts";
 
 export interface RequestHead {
   readonly method: string;
   readonly scheme: string;
-  /** "" where it was left out */
+  /** "" if omitted */
   readonly authority: string;
   readonly path: string;
-  /** -1 where it was not given */
+  /** -1 if omitted */
   readonly contentLength: number;
-  /** what its reader made of it, kept because repeated header blocks share their head */
+  /** the consumer's parsed form, cached because repeated header blocks share one head */
   memo: unknown;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The sending side of a connection: frames into one buffer, data within the other side's windows (RFC 9113 5.2), and
- * streams that wait for room served in turn, a frame each.
+ * The sending side of a connection. It writes frames to one buffer, keeps data within the peer's flow-control windows
+ * (RFC 9113 5.2), and serves waiting streams round-robin, one frame each.
  */
 import { HpackEncoder, type Pairs } from "./hpack-encoder.ts";
 import { Output } from "./output.ts";
@@ -9,29 +9,29 @@ import { Flag, Frame, FRAME_BYTES_MAX, WINDOW_DEFAULT, WINDOW_MAX } from "./prot
 import { PeerSettings } from "./settings.ts";
 import type { Stream } from "./stream.ts";
 
-/** Data gathered in one turn before the rest waits for the socket; with one frame more it is still a buffer that is kept. */
+/** Data collected in one turn before the rest waits for the socket. One more frame still fits in a reusable buffer. */
 const GATHERED_BYTES_MAX = 224 * 1024;
-/** A stream with less than this queued has room for more. */
+/** A stream with less than this queued accepts more without waiting. */
 const STREAM_ROOM_BYTES = 64 * 1024;
-/** Bytes before a message of gRPC: compressed flag and length. */
+/** Size of the gRPC message prefix: compressed flag and length. */
 const PREFIX_BYTES = 5;
 
 export class Sender {
   readonly output = new Output();
   readonly encoder = new HpackEncoder();
   readonly peer = new PeerSettings();
-  /** what the connection's window leaves */
+  /** remaining connection window */
   window = WINDOW_DEFAULT;
-  /** the socket has enough: data wait */
+  /** the socket is applying backpressure, so data is queued */
   private blocked = false;
   private readonly round: Stream[] = [];
-  /** headers or data went out since this was last cleared */
+  /** headers or data were sent since this was last cleared */
   spoke = false;
 
-  /** @param onFinished both sides of a stream are closed, or ours and it was asked for */
+  /** @param onFinished called when our side of a stream has closed */
   constructor(private readonly onFinished: (stream: Stream) => void) {}
 
-  /** A header block made of `fields`; its frames belong together. `constant`: `fields` is one and the same array every time. */
+  /** Sends `fields` as one contiguous header block. @param constant `fields` is the same array instance every time */
   headers(stream: Stream, fields: Pairs, end: boolean, constant: boolean, changing?: Pairs): void {
     this.spoke = true;
     const block = constant ? this.encoder.encodeConstant(fields, changing) : this.encoder.encode(fields);
@@ -55,8 +55,8 @@ export class Sender {
   }
 
   /**
-   * Data, now or when there is room; the bytes must stay as they are until then. @returns false: wait for `onDrain` before
-   * sending more.
+   * Sends data now, or queues it until the windows allow. Do not modify the bytes until they are sent.
+   * @returns false if the caller must wait for `onDrain` before sending more
    */
   data(stream: Stream, bytes: Buffer, end: boolean): boolean {
     if (bytes.length === 0 && !end) return true;
@@ -72,7 +72,7 @@ export class Sender {
     return this.queued(stream);
   }
 
-  /** A message of gRPC behind its prefix. @returns as `data` */
+  /** Sends a gRPC message with its prefix. @returns as `data` */
   message(stream: Stream, compressed: boolean, bytes: Buffer, end: boolean): boolean {
     const length = bytes.length + PREFIX_BYTES;
     if (stream.queue.length === 0 && length <= this.roomFor(stream)) {
@@ -95,7 +95,7 @@ export class Sender {
     return this.queued(stream);
   }
 
-  /** Trailers, after all that is queued. */
+  /** Sends trailers after all queued data. */
   trailers(stream: Stream, fields: Pairs, constant: boolean): void {
     if (stream.queue.length === 0) this.headers(stream, fields, true, constant);
     else stream.trailers = fields;
@@ -136,7 +136,7 @@ export class Sender {
     this.output.uint32(bytes);
   }
 
-  /** The other side allows more. @returns false where the window gets larger than allowed */
+  /** Increases a send window. @returns false if the window exceeds the maximum */
   widen(stream: Stream | undefined, bytes: number): boolean {
     if (stream === undefined) {
       this.window += bytes;
@@ -150,7 +150,7 @@ export class Sender {
     return true;
   }
 
-  /** The socket has enough (true), or takes more again. */
+  /** Sets whether the socket is applying backpressure. */
   block(blocked: boolean): void {
     this.blocked = blocked;
     if (!blocked) this.pump();
@@ -168,7 +168,7 @@ export class Sender {
     }
   }
 
-  /** Forgets what a stream that is gone had queued. */
+  /** Discards the queued data of a removed stream. */
   drop(stream: Stream): void {
     stream.queue.length = 0;
     stream.queuedBytes = 0;
@@ -198,7 +198,7 @@ export class Sender {
     else stream.handler?.onDrain();
   }
 
-  /** Bytes that may go out in one frame at once. */
+  /** Bytes that can be sent immediately in one frame. */
   private roomFor(stream: Stream): number {
     if (this.blocked || this.output.length >= GATHERED_BYTES_MAX) return -1;
     return Math.min(FRAME_BYTES_MAX, this.window, stream.sendWindow);

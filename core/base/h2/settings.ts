@@ -1,4 +1,4 @@
-/** SETTINGS (RFC 9113 6.5): what each side tells the other, and what is not a setting's value. */
+/** SETTINGS (RFC 9113 6.5): their identifiers, and validation of the peer's values. */
 import { TABLE_BYTES_DEFAULT } from "./hpack-table.ts";
 import { ConnectionFault, ErrorCode, FRAME_BYTES_MAX, WINDOW_DEFAULT, WINDOW_MAX } from "./protocol.ts";
 
@@ -11,7 +11,7 @@ export const Setting = {
   MaxHeaderListSize: 6,
 } as const;
 
-/** The other side's settings, as they hold from the start. */
+/** The peer's settings, initialized to the protocol defaults. */
 export class PeerSettings {
   headerTableSize = TABLE_BYTES_DEFAULT;
   maxConcurrentStreams = 4294967295;
@@ -19,7 +19,7 @@ export class PeerSettings {
   maxFrameSize = FRAME_BYTES_MAX;
   maxHeaderListSize = 4294967295;
 
-  /** @throws ConnectionFault for a value that is not allowed. Settings not known are ignored. */
+  /** @throws Http2ConnectionError for an invalid value. Unknown settings are ignored. */
   apply(id: number, value: number, fromServer: boolean): void {
     switch (id) {
       case Setting.HeaderTableSize:

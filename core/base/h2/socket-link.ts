@@ -1,22 +1,22 @@
 /**
- * A connection's machine joined to its socket, plain or TLS. What is to be sent in one turn of the event loop leaves in one
- * write; a socket that takes no more holds data back, and who sends without reading is not read any more.
+ * Connects the HTTP/2 state machine to a plain or TLS socket. Output from one event loop turn is sent in one write.
+ * Backpressure from the socket holds data back, and reading pauses if the peer sends without reading.
  */
 import type { Duplex } from "node:stream";
 import type { Connection } from "./connection.ts";
 
-/** What may wait for the other side to read before nothing more is read from it. */
+/** Reading pauses when this much output is waiting for the peer. */
 const UNSENT_BYTES_MAX = 1024 * 1024;
 
-/** From so many bytes on a write of their own costs less than the wait for the end of a long turn. */
+/** From this size on, a separate write costs less than waiting for the end of a long turn. */
 const MUCH_BYTES = 4 * 1024;
 
 export interface LinkEvents {
-  /** Something was read, at this monotonic time; the machine has it already. */
+  /** Data was read at this monotonic time; the state machine has already processed it. */
   onRead(nowMs: number): void;
-  /** All that was gathered is with the socket. */
+  /** All collected output has been passed to the socket. */
   onFlushed(): void;
-  /** The socket ended, failed or was closed; told once, after the machine's streams were. */
+  /** The socket ended, failed or was closed. Called once, after the streams were notified. */
   onGone(error: Error | undefined): void;
 }
 
@@ -37,15 +37,15 @@ export class SocketLink {
     socket.on("close", () => this.gone(undefined));
   }
 
-  /** Writes what is there once all that runs in this turn has had its say. */
+  /** Schedules a write for the end of this turn. */
   wantFlush(): void {
     if (this.flushing) return;
     this.flushing = true;
-    // microtasks settle calls, and what they send shall leave in the same write: next ticks run after them
+    // microtasks resolve calls, whose output should go in the same write; next ticks run after them
     queueMicrotask(this.flushSoon);
   }
 
-  /** Writes before the turn is over what is worth a write of its own: the other side begins with it while the rest is still made. */
+  /** Writes early if enough output has accumulated, so the peer can start on it while the rest is produced. */
   flushMuch(): void {
     if (this.machine.outputBytes >= MUCH_BYTES && !this.blocked) this.flush();
   }
@@ -59,7 +59,7 @@ export class SocketLink {
     if (this.over || socket.destroyed || socket.writableEnded) return;
     while (machine.outputBytes > 0 && !this.blocked) {
       const room = socket.write(machine.take());
-      // written at once: its memory serves again
+      // written synchronously, so the buffer can be reused
       if (socket.writableLength === 0) machine.giveBack();
       if (room) machine.pump();
       else {
@@ -81,7 +81,7 @@ export class SocketLink {
 
   private drained(): void {
     this.blocked = false;
-    // all was written: its memory serves again
+    // everything was written, so the buffer can be reused
     this.machine.giveBack();
     this.machine.block(false);
     this.flush();

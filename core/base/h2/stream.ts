@@ -1,16 +1,18 @@
-/** One stream of an HTTP/2 connection: its windows, what waits to be sent, and who is told of what comes. */
+/** One stream of an HTTP/2 connection: its windows, its send queue and its handler. */
 import type { HeaderList } from "./header-field.ts";
 import type { Pairs } from "./hpack-encoder.ts";
 
-/** The owner of a stream. Calls come from within `Connection.receive`, or from whatever ends the connection. */
+/**
+ * The owner of a stream. It is called from within `Connection.receive`, or from the call that closes the connection.
+ */
 export interface StreamHandler {
-  /** Headers, an interim answer's headers or trailers, as they came. */
+  /** Response headers or trailers, as received. */
   onHeaders(list: HeaderList, ended: boolean): void;
-  /** `bytes[start, end)`, part of what was read from the socket; tell `Connection.consumed` when it is out of the way. */
+  /** `bytes[start, end)` is a view of the socket's read buffer. Call `Connection.consumed` once it is processed. */
   onData(bytes: Buffer, start: number, end: number, ended: boolean): void;
-  /** Reset by the other side or by us, or its connection ended. No call comes after this one. */
+  /** The stream was reset by either side, or its connection closed. This is the last call. */
   onReset(code: number, byPeer: boolean): void;
-  /** All that was queued is out. */
+  /** All queued data has been sent. */
   onDrain(): void;
 }
 
@@ -18,31 +20,31 @@ export class Stream {
   handler: StreamHandler | undefined;
   /** this side sent END_STREAM */
   localClosed = false;
-  /** the other side did */
+  /** the peer sent END_STREAM */
   remoteClosed = false;
-  /** gone from the connection: reset, or closed by both */
+  /** removed from the connection: reset, or closed by both sides */
   gone = false;
-  /** data that were taken and not told to the sender yet */
+  /** bytes consumed that no WINDOW_UPDATE has returned to the peer yet */
   consumed = 0;
-  /** waiting for room; whole messages, sent from `queueAt` of the first on */
+  /** whole messages waiting for window space; the first is sent from offset `queueAt` */
   readonly queue: Buffer[] = [];
   queueAt = 0;
   queuedBytes = 0;
-  /** END_STREAM, or trailers, once the queue is out */
+  /** END_STREAM, or trailers, to send once the queue is empty */
   endQueued = false;
   trailers: Pairs | undefined;
-  /** in the connection's round of senders */
+  /** in the connection's round-robin queue */
   scheduled = false;
-  /** headers came */
+  /** headers were received */
   headed = false;
-  /** bytes of content-length still to come; -1: it was not given */
+  /** remaining bytes of content-length; -1 if it was omitted */
   contentLeft = -1;
 
   constructor(
     readonly id: number,
-    /** bytes the other side allows */
+    /** bytes that the peer allows us to send */
     public sendWindow: number,
-    /** bytes we allow */
+    /** bytes that we allow the peer to send */
     public receiveWindow: number,
     /** monotonic ms */
     readonly openedAt: number,

@@ -1,8 +1,8 @@
 /**
- * Names and addresses as one host of a lab sees them. Outside a lab nothing is rewritten.
- * Inside, `localhost` and `127.0.0.1` mean the host itself, hosts resolve by name, and where the system gives only one
- * loopback address a host's ports are other ports on it. URLs stay as they were written (ids are hashes of them); only
- * the moment of dialling or listening asks the book.
+ * Name and address resolution for one lab host. Outside a lab, nothing is rewritten. Inside, `localhost` and
+ * `127.0.0.1` mean the host itself, hosts resolve by name, and on a system with only one loopback address each host's
+ * ports map to other ports on it. URLs stay as written, because member IDs are hashes of them; the address book is
+ * consulted only when dialing or listening.
  */
 import type { StoredAddresses } from "./stored-addresses.ts";
 
@@ -12,11 +12,14 @@ export interface Address {
 }
 
 export interface AddressBook {
-  /** Where to dial for what is written as `address`. Port 0 asks for the address of a name, as its host knows it. */
+  /** The real address to dial for `address`. Port 0 looks up the address of a name as this host sees it. */
   resolve(address: Address): Address;
-  /** A part of Kubernetes tells of a connection that it has made: a cut link to that host ends it, now or later. Absent where nothing is cut. */
+  /**
+   * Registers a connection made by a Kubernetes component, so that a partition from that host closes it, now or later.
+   * Absent if partitions do not apply.
+   */
   dialled?(connection: Connection, address: Address): void;
-  /** To be asked before dialling an address that was read from etcd. Absent outside a lab. */
+  /** Consult this before dialing an address that was read from etcd. Absent outside a lab. */
   readonly stored?: StoredAddresses;
 }
 
@@ -25,22 +28,23 @@ export interface Connection {
   once(event: "close", listener: () => void): unknown;
 }
 
-/** What a program asks that listens, too. */
+/** The address book of a program that also listens. */
 export interface HostAddressBook extends AddressBook {
   /**
-   * Where to listen for what is written as `address`: in a lab all of a host's addresses are the one that it has there, never the machine's.
-   * @throws Error (EADDRNOTAVAIL) where the host has no such address
+   * The real address to listen on for `address`. In a lab, all of a host's addresses map to its one lab address, never
+   * to an external address of the computer.
+   * @throws Error (EADDRNOTAVAIL) if the host has no such address
    */
   listenAt(address: Address): Address;
   /** absent outside of a lab */
   readonly names?: LabNames;
 }
 
-/** What the hosts of a lab are called at this moment, in lower case, and their addresses. */
+/** The current names (in lower case) and addresses of a lab's hosts. */
 export interface LabNames {
   has(name: string): boolean;
   all(): readonly string[];
 }
 
-/** The book of a program outside a lab. */
+/** The address book of a program outside a lab. */
 export const plainAddressBook: HostAddressBook = { resolve: (address) => address, listenAt: (address) => address };

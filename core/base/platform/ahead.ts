@@ -1,4 +1,4 @@
-/** The same items, the next one asked for before this one is worked on: the disk reads meanwhile. */
+/** Yields the same items, but requests the next one before the current one is processed, so that disk reads overlap. */
 export async function* ahead<T>(items: AsyncIterable<T>): AsyncGenerator<T> {
   const source = items[Symbol.asyncIterator]();
   let next = source.next();
@@ -7,7 +7,7 @@ export async function* ahead<T>(items: AsyncIterable<T>): AsyncGenerator<T> {
       const { done, value } = await next;
       if (done === true) return;
       next = source.next();
-      // a failure is taken up where it is awaited, which may be never
+      // a rejection is handled where it is awaited, which may never happen
       next.catch(() => undefined);
       yield value;
     }

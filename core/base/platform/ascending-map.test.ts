@@ -37,7 +37,7 @@ it("takes no more room for many that come and go than for those that are there a
   const map = new AscendingMap<number>();
   for (let key = 0; key < 100_000; key++) {
     map.set(key, key);
-    // one of them stays for long
+    // some entries are long-lived
     if (key >= 100 && (key - 100) % 5000 !== 0) map.delete(key - 100);
   }
   expect(map.size).toBe(120);

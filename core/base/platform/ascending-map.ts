@@ -1,14 +1,14 @@
 /**
- * A map whose keys come in ascending order and mostly go in that order too: streams of a connection, requests on their way through
- * the log. V8's own Map leaves its old table behind each time that its places are used up, and with the table all that stood in it, which
- * one collection of the young generation after the other then takes for alive: half of all calls were moved into the old generation by it.
- * This one moves what is left within the same arrays.
+ * A map whose keys are inserted in ascending order and mostly deleted in that order too, such as the streams of a
+ * connection or requests waiting in the Raft log. V8's Map abandons its table whenever the slots run out, and
+ * young-generation collections keep treating the entries of that table as live: this promoted half of all calls to the
+ * old generation. This map compacts within the same arrays instead.
  */
 export class AscendingMap<T> {
   private readonly keys: number[] = [];
   /** undefined: deleted, or not in use yet */
   private readonly values: (T | undefined)[] = [];
-  /** places in use are [first, end), with gaps */
+  /** slots in use are [first, end), with gaps */
   private first = 0;
   private end = 0;
   private count = 0;
@@ -61,17 +61,17 @@ export class AscendingMap<T> {
     this.count = 0;
   }
 
-  /** Those there are now, by ascending key, in an array of the caller's own. */
+  /** The current values by ascending key, in a new array. */
   all(): T[] {
     return this.values.slice(this.first, this.end).filter((value) => value !== undefined);
   }
 
-  /** Place of the key, or of the first one above it. */
+  /** The slot of the key, or of the next higher key. */
   private placeOf(key: number): number {
     const { keys } = this;
     let low = this.first;
     let high = this.end;
-    // the newest and the oldest are asked for most
+    // the newest and oldest keys are looked up most often
     if (low < high && key > keys[high - 1]!) return high;
     if (low < high && key <= keys[low]!) return low;
     while (low < high) {
@@ -82,7 +82,7 @@ export class AscendingMap<T> {
     return low;
   }
 
-  /** Moves all that is left to the front. */
+  /** Moves the remaining entries to the front. */
   private close(): void {
     const { keys, values } = this;
     let to = 0;

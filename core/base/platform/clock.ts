@@ -1,7 +1,7 @@
-/** Time as the core sees it. Pure code takes a Clock; only `platform/node` and the simulators make one. */
+/** The clock interface. Deterministic code takes a Clock; only `platform/node` and the simulators create one. */
 
 export interface Timer {
-  /** Stops it; harmless when it has fired. */
+  /** Cancels the timer; does nothing if it has already fired. */
   cancel(): void;
 }
 

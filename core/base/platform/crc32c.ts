@@ -4,7 +4,7 @@
  */
 
 const slices = buildSlices();
-/** Fewer bytes are not worth a view. */
+/** For shorter inputs, creating a DataView costs more than it saves. */
 const SLICED_BYTES_MIN = 96;
 
 function buildSlices(): Int32Array {

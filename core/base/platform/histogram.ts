@@ -1,4 +1,4 @@
-/** A histogram as Prometheus has them: cumulative counts below fixed bounds. */
+/** A Prometheus histogram: cumulative counts for fixed upper bounds. */
 export class Histogram {
   private readonly counts: number[];
   sum = 0;

@@ -1,8 +1,11 @@
-/** The releases of Kubernetes that a lab's hosts can have. One program stands for all of them: what differs is what it says that it is. */
+/**
+ * The Kubernetes releases available on lab hosts. One program implements all of them; only the version it reports
+ * differs.
+ */
 
-/** What is installed on a new host. */
+/** The release installed on a new host. */
 export const KUBERNETES_VERSION = "v1.32.4";
-/** What the hosts' package archive has, oldest first. */
+/** The releases in the hosts' package repository, oldest first. */
 export const KUBERNETES_RELEASES: readonly string[] = [
   "v1.32.3",
   KUBERNETES_VERSION,
@@ -11,15 +14,15 @@ export const KUBERNETES_RELEASES: readonly string[] = [
   "v1.33.1",
   "v1.33.2",
 ];
-/** In a container's environment: the tag of its image. */
+/** Environment variable that holds the image tag in a container. */
 export const KUBERNETES_VARIABLE = "QUORUM_LAB_KUBERNETES";
 
 const numbersOf = (version: string): number[] => /^v?(\d+)\.(\d+)\.(\d+)/.exec(version)?.slice(1).map(Number) ?? [];
 
-/** The 32 of v1.32.4; NaN where it is no version. */
+/** 32 for v1.32.4; NaN for an invalid version. */
 export const kubernetesMinor = (version: string): number => numbersOf(version)[1] ?? NaN;
 
-/** Below 0 where `a` is older. */
+/** Negative if `a` is older. */
 export function compareReleases(a: string, b: string): number {
   const theirs = numbersOf(b);
   return (
@@ -29,6 +32,6 @@ export function compareReleases(a: string, b: string): number {
   );
 }
 
-/** How a part of Kubernetes names itself to an API server. */
+/** The User-Agent of a Kubernetes component. */
 export const userAgentOf = (program: string, version: string): string =>
   `${program}/${version} (linux/amd64) quorum-lab`;

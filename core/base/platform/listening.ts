@@ -1,20 +1,23 @@
-/** What all have in common that listen as a Go program does: which addresses are one, and the words for it. */
+/** Helpers for servers that listen as Go programs do: which addresses are equivalent, and Go's error messages. */
 import type { Address, HostAddressBook } from "./address-book.ts";
 
-/** All addresses of a host: "0.0.0.0", "[::]", or nothing before the colon. */
+/** Whether this is a wildcard address: "0.0.0.0", "[::]", or an empty host. */
 export function isEverywhere(host: string): boolean {
   return host === "" || host === "0.0.0.0" || /^\[?[0:]*:[0:]*\]?$/.test(host);
 }
 
-/** host:port as Go's listener tells its own address: it takes IPv6 and IPv4 at once where it takes all. */
+/** host:port as a Go listener reports it. A wildcard listener accepts both IPv6 and IPv4. */
 export function listenerAddress({ host, port }: Address): string {
   if (isEverywhere(host)) return `[::]:${port}`;
   return `${host === "localhost" ? "127.0.0.1" : host.includes(":") && !host.startsWith("[") ? `[${host}]` : host}:${port}`;
 }
 
-/** What node is to listen on: without a host it takes IPv6 and IPv4 at once, as Go does, or IPv4 alone where there is nothing else. */
+/**
+ * The address to pass to Node. Without a host it accepts IPv6 and IPv4, as Go does, or only IPv4 if IPv6 is
+ * unavailable.
+ */
 export function socketAddress({ host, port }: Address): { readonly host?: string; readonly port: number } {
-  // Go takes the IPv4 address of localhost
+  // Go uses the IPv4 address of localhost
   return isEverywhere(host) ? { port } : { host: host === "localhost" ? "127.0.0.1" : host, port };
 }
 
@@ -24,7 +27,10 @@ const REASONS: Readonly<Record<string, string>> = {
   EACCES: "permission denied",
 };
 
-/** The system's refusal as Go tells it: "listen tcp 127.0.0.1:2379: bind: address already in use". @param written host:port or a path */
+/**
+ * A bind error with Go's message: "listen tcp 127.0.0.1:2379: bind: address already in use". @param written host:port
+ * or a path
+ */
 export function listenFailure(error: NodeJS.ErrnoException, written: string, network: "tcp" | "unix" = "tcp"): Error {
   const reason = REASONS[error.code ?? ""];
   return reason === undefined
@@ -32,7 +38,7 @@ export function listenFailure(error: NodeJS.ErrnoException, written: string, net
     : Object.assign(new Error(`listen ${network} ${written}: bind: ${reason}`, { cause: error }), { code: error.code });
 }
 
-/** @param written host:port for the error's words. @throws Error where the host has no such address */
+/** @param written host:port for the error message. @throws Error if the host has no such address */
 export function placeFor(address: Address, book: HostAddressBook, written: string): Address {
   try {
     return book.listenAt(address);
@@ -42,15 +48,15 @@ export function placeFor(address: Address, book: HostAddressBook, written: strin
 }
 
 /**
- * Names of one place, as 127.0.0.1 and a host's own address are in a lab: a program that is told to listen on both listens once.
- * "All addresses" is no such name: on a real host, too, it is refused beside one of them.
+ * Detects aliases of one listen address, such as 127.0.0.1 and the host's own address in a lab: a program configured
+ * with both listens once. The wildcard address is not an alias; on a real host it also conflicts with a specific one.
  */
 export class ListeningPlaces {
   private readonly taken = new Set<string>();
 
-  /** @returns true for a further name of a place that is taken already. @param written the host as it was written */
+  /** @returns true if this is an alias of an address that is already in use. @param written the host as configured */
   has(at: Address, written: string): boolean {
-    // a port of 0 is another port each time
+    // port 0 picks a new port each time
     if (at.port === 0 || isEverywhere(written)) return false;
     const place = `${at.host}:${at.port}`;
     if (this.taken.has(place)) return true;

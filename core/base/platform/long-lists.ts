@@ -1,20 +1,20 @@
 /**
- * For lists whose length a user's data decide. `push(...list)` and `Math.max(...list)` lay every item on the call stack, and
- * fail from some 100,000 on.
+ * Helpers for lists whose length depends on user data. `push(...list)` and `Math.max(...list)` put every item on the
+ * call stack, and fail at about 100,000 items.
  */
 
 export function addAll<T>(list: T[], more: Iterable<T>): void {
   for (const item of more) list.push(item);
 }
 
-/** @param least what it is of no numbers */
+/** @param least the lower bound, returned for an empty list */
 export function largest(numbers: Iterable<number>, least = 0): number {
   let found = least;
   for (const number of numbers) if (number > found) found = number;
   return found;
 }
 
-/** The first `count` of what `sort(compare)` would give, without sorting the others. */
+/** The first `count` items in sorted order, without sorting the rest. */
 export function firstSorted<T>(items: Iterable<T>, count: number, compare: (one: T, other: T) => number): T[] {
   const kept: T[] = [];
   let bar: T | undefined;

@@ -1,10 +1,11 @@
 /**
- * What the parts of one member count while they work, for /metrics: plain numbers that cost nothing to keep. Their names
- * on the wire stand in `core/etcd/server/metrics.ts`. Durations are seconds unless said otherwise; bounds are etcd's.
+ * The counters and histograms that a member's components update for /metrics: plain numbers that are cheap to maintain.
+ * Their Prometheus names are defined with the metrics in `core/etcd/server`. Durations are in seconds unless noted;
+ * bucket bounds are etcd's.
  */
 import { Histogram, exponentialBounds } from "./histogram.ts";
 
-/** From a millisecond to eight seconds: most of what a disk does. */
+/** From a millisecond to eight seconds, which covers most disk operations. */
 const disk = (): Histogram => new Histogram(exponentialBounds(0.001, 2, 14));
 const long = (count: number): Histogram => new Histogram(exponentialBounds(0.01, 2, count));
 
@@ -14,11 +15,11 @@ export class StoreMeters {
   deletes = 0;
   /** write transactions with more than one operation */
   txns = 0;
-  /** keys and values put */
+  /** total size of the keys and values put */
   putBytes = 0;
-  /** events handed to streams of watchers */
+  /** events delivered to watch streams */
   events = 0;
-  /** events that wait for a stream's reader */
+  /** events waiting to be read from a watch stream */
   pendingEvents = 0;
   compactedKeys = 0;
   /** unix seconds; 0: none since the start */
@@ -44,7 +45,7 @@ export class DiskMeters {
   walBytes = 0;
   readonly walWrite = disk();
   readonly walSync = disk();
-  /** how long the last one took */
+  /** duration of the last WAL fsync */
   lastSyncMs = 0;
   readonly commit = disk();
   readonly commitRebalance = disk();
@@ -52,7 +53,7 @@ export class DiskMeters {
   readonly commitWrite = disk();
   readonly defragmentation = new Histogram(exponentialBounds(0.1, 2, 13));
   readonly backendSnapshot = long(17);
-  /** defragmentations under way */
+  /** defragmentations in progress */
   defragmenting = 0;
   readonly snapMarshalling = disk();
   readonly snapSave = disk();
@@ -61,7 +62,7 @@ export class DiskMeters {
   readonly receivedSave = new Histogram(exponentialBounds(0.1, 2, 10));
 }
 
-/** Durations by the kind of request, and by whether it went well. */
+/** Durations by request type and outcome. */
 class RequestTimes {
   private readonly succeeded = new Map<string, Histogram>();
   private readonly failed = new Map<string, Histogram>();
@@ -88,13 +89,13 @@ export class ServerMeters {
   slowReadIndexes = 0;
   heartbeatFailures = 0;
   learnersPromoted = 0;
-  /** by etcd's text of the reason */
+  /** by etcd's error message */
   readonly promotionsFailed = new Map<string, number>();
   /** received snapshots being applied */
   applyingSnapshots = 0;
   /** by operation as etcd names it, "LeaseGrant" */
   readonly applied = new RequestTimes(exponentialBounds(0.0001, 2, 20));
-  /** from a request to its answer, by its field in an entry, "leaseGrant" */
+  /** time from request to response, by the request's field name in a Raft entry, such as "leaseGrant" */
   readonly requests = new RequestTimes(exponentialBounds(0.001, 2, 14));
   /** ranges read for clients */
   readonly range = new Histogram(exponentialBounds(0.0001, 2, 20));
@@ -105,7 +106,7 @@ export class ServerMeters {
   }
 }
 
-/** Reads and writes of v2's tree, in which etcd keeps its membership beside the database, by etcd's name of the action. */
+/** Reads and writes of the v2 store, where etcd keeps membership in addition to the database, by etcd's action name. */
 export class V2TreeMeters {
   readonly reads = new Map<string, number>();
   readonly writes = new Map<string, number>();
@@ -119,7 +120,7 @@ export class V2TreeMeters {
   }
 }
 
-/** All of one member. */
+/** All metrics of one member. */
 export class Meters {
   readonly store = new StoreMeters();
   readonly leases = new LeaseMeters();

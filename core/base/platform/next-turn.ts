@@ -1,4 +1,4 @@
-/** Lets the event loop turn: raft's ticks and clients' requests go on while a long piece of work is done in parts. */
+/** Yields to the event loop, so that Raft ticks and client requests continue between the parts of a long task. */
 export function nextTurn(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }

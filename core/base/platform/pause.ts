@@ -1,4 +1,6 @@
-/** Ends after so many ms, or as soon as `signal` aborts; a loop that pauses a thousand times leaves no listener behind. */
+/**
+ * Resolves after `ms`, or as soon as `signal` aborts. It removes its abort listener, so it is safe to call in a loop.
+ */
 export function pause(ms: number, signal: AbortSignal): Promise<void> {
   if (signal.aborted) return Promise.resolve();
   return new Promise((resolve) => {

@@ -1,4 +1,4 @@
-/** Randomness as the core sees it: handed in, so that a seed replays a run. */
+/** The randomness interface. It is passed in as a parameter, so that a seed reproduces a run. */
 
 export interface Random {
   /** Uniform in [0, 1). */
@@ -8,8 +8,9 @@ export interface Random {
 }
 
 /**
- * A generator for simulations and faults (sfc32 over a mixed seed): good spread, no secrets.
- * @param seed any number; its low 32 bits and the rest both count
+ * A generator for simulations and faults (sfc32 over a mixed seed). It is well distributed but not suitable for
+ * secrets.
+ * @param seed any number; both its low 32 bits and the higher bits are used
  */
 export function seededRandom(seed: number): Random {
   let a = seed >>> 0;

@@ -1,8 +1,8 @@
 /**
- * A disk in memory that keeps only what it must: on `crash` unsynced writes are kept, lost or torn at 512-byte sectors,
- * and unsynced creations, renames and removals are lost from some point on, all drawn from a seed. It can be full, fail
- * fsync, take time, and stop at the n-th change. For tests of the WAL, of bbolt and of whole simulated clusters.
- * Without latency every call is done within the same macrotask.
+ * An in-memory disk that guarantees only what was synced. On `crash`, unsynced writes are kept, lost or torn at
+ * 512-byte sectors, and unsynced creations, renames and removals are lost from some point on, all determined by a seed.
+ * It can be full, fail fsync, add latency, and stop at the n-th change. It is used to test the WAL, bbolt and whole
+ * simulated clusters. Without latency, every call completes within the same macrotask.
  */
 import type { Clock } from "./clock.ts";
 import { type Disk, DiskError, type DiskFile, type HeldLock } from "./disk.ts";
@@ -13,7 +13,10 @@ export interface SimulatedDiskOptions {
   /** milliseconds a call takes, by its name (write, fdatasync, ...); needs `clock` */
   readonly latencyMs?: (operation: string, path: string) => number;
   readonly clock?: Clock;
-  /** true: a new file's name survives only after syncDirectory. False, as ext4, xfs and btrfs do: also after its own datasync */
+  /**
+   * true: a new file's name is durable only after syncDirectory; false: also after its own datasync, as on ext4, xfs
+   * and btrfs
+   */
   readonly strictNames?: boolean;
 }
 
@@ -25,7 +28,7 @@ type NameChange =
   | { readonly kind: "rename"; readonly from: string; readonly to: string }
   | { readonly kind: "remove"; readonly path: string };
 
-/** What a disk holds; one that was just bought: `emptyImage`. */
+/** The contents of a disk; a blank disk is `emptyImage`. */
 export type DiskImage = ReadonlyMap<string, Node>;
 export const emptyImage: DiskImage = new Map([["/", "directory"]]);
 
@@ -36,22 +39,22 @@ const isWithin = (path: string, directory: string): boolean =>
   path === directory || path.startsWith(directory === "/" ? "/" : `${directory}/`);
 
 export class SimulatedDisk implements Disk {
-  /** Every call that writes, resizes, syncs or names counts one. */
+  /** Counts every call that writes, resizes, syncs or changes a name. */
   changes = 0;
-  /** faults, to be set at any time */
+  /** faults, which can be set at any time */
   fsyncFails = false;
-  /** says that it has synced a file, and keeps it in a cache that a power cut empties */
+  /** reports a successful sync but keeps the data in a volatile cache */
   syncLies = false;
   full = false;
-  /** bytes of written blocks that fit; more is ENOSPC */
+  /** capacity for written blocks; exceeding it is ENOSPC */
   capacityBytes = Number.POSITIVE_INFINITY;
 
   private seen = new Map<string, Node>([["/", "directory"]]);
   private durable = new Map<string, Node>([["/", "directory"]]);
   private nameChanges: NameChange[] = [];
-  /** by file, as the real disk has them: another file may take the name of a locked one. Directories by path */
+  /** by inode, as on a real disk, so another file can take the name of a locked one; directories are locked by path */
   private readonly locks = new Set<SimulatedInode | string>();
-  /** handles and locks of an earlier life are dead */
+  /** incremented on each kill or crash, which invalidates earlier handles and locks */
   private life = 0;
   private stopAt = Number.POSITIVE_INFINITY;
 
@@ -60,12 +63,12 @@ export class SimulatedDisk implements Disk {
     private readonly options: SimulatedDiskOptions = {},
   ) {}
 
-  /** The `count`-th change from now on is begun, then everything fails with EIO until `crash` or `kill`. */
+  /** Starts the `count`-th change from now, then fails every call with EIO until `crash` or `kill`. */
   stopAfter(count: number): void {
     this.stopAt = this.changes + count;
   }
 
-  /** Power cut. What survives is what the next life finds; open files and locks are gone. */
+  /** Simulates a power failure: unsynced changes may be lost, and open files and locks are released. */
   crash(): void {
     const survivors = this.random.below(this.nameChanges.length + 1);
     for (const change of this.nameChanges.slice(0, survivors)) applyName(this.durable, change);
@@ -75,14 +78,16 @@ export class SimulatedDisk implements Disk {
     this.kill();
   }
 
-  /** kill -9: nothing written is lost, open files and locks are gone. */
+  /** Simulates kill -9: no written data is lost, and open files and locks are released. */
   kill(): void {
     this.life++;
     this.locks.clear();
     this.stopAt = Number.POSITIVE_INFINITY;
   }
 
-  /** Puts a durable file there, with its directories. @param size where it ends in a hole */
+  /**
+   * Creates a durable file and its parent directories. @param size larger than the content if the file ends in a hole
+   */
   plant(path: string, content: Uint8Array, size = content.length): void {
     const inode = SimulatedInode.holding(Buffer.from(content.buffer, content.byteOffset, content.length), size);
     for (const names of [this.seen, this.durable]) {
@@ -92,12 +97,12 @@ export class SimulatedDisk implements Disk {
     }
   }
 
-  /** All there is, as somebody copies a disk that nobody writes to. */
+  /** A copy of the current contents, including unsynced changes. */
   image(): DiskImage {
     return copied(this.seen);
   }
 
-  /** Holds this and nothing else, durably. */
+  /** Replaces all contents with the image, durably. */
   become(image: DiskImage): void {
     this.seen = new Map(copied(image));
     this.durable = new Map(this.seen);
@@ -164,7 +169,7 @@ export class SimulatedDisk implements Disk {
     await this.pass("fsync", path);
     this.count("fsync", path, () => {
       if (this.fsyncFails) throw diskError("fsync", path, "EIO");
-      // one journal: what came before in it is written with it
+      // there is one journal, so all earlier entries are committed too
       const last = this.nameChanges.findLastIndex((change) => touches(change, path));
       this.commitNames(last + 1);
     });
@@ -235,7 +240,7 @@ export class SimulatedDisk implements Disk {
     if (this.full) throw diskError("write", path, "ENOSPC");
     const room =
       this.capacityBytes === Number.POSITIVE_INFINITY ? this.capacityBytes : this.capacityBytes - this.usedBytes();
-    // what a full disk does: part of the write is there
+    // as on a full disk, part of the write succeeds
     const part = bytes.length <= room ? bytes : bytes.subarray(0, Math.max(0, Math.floor(room)));
     inode.write(part, position);
     if (part.length < bytes.length) throw diskError("write", path, "ENOSPC");
@@ -282,14 +287,14 @@ export class SimulatedDisk implements Disk {
     const delay = latencyMs?.(operation, path) ?? 0;
     if (delay > 0 && clock) await new Promise<void>((resolve) => clock.after(delay, resolve));
     else await Promise.resolve();
-    // what a process was about to do when it died is not done: it would take locks from its next life
+    // a call that was pending when its process was killed must not run: it could take locks from the restarted process
     if (life !== this.life) throw diskError(operation, path, "EIO");
   }
 
   private count(operation: string, path: string, apply: () => void): void {
     if (this.changes >= this.stopAt) throw diskError(operation, path, "EIO");
     this.changes++;
-    // the change at which the disk stops may or may not have reached it, but nobody hears that it has
+    // the change at which the disk stops may or may not be applied, but it is never reported as successful
     if (this.changes >= this.stopAt && (operation === "fdatasync" || operation === "fsync"))
       throw diskError(operation, path, "EIO");
     apply();

@@ -1,18 +1,18 @@
 /**
- * One file of a simulated disk: what a reader sees now, what would survive a power cut for sure, and the changes between
- * the two. Sparse: only blocks that were written take memory.
+ * One file on a simulated disk: its current contents, its durable contents, and the unsynced changes between them. It
+ * is sparse: only written blocks use memory.
  */
 import type { Random } from "./random.ts";
 
 const BLOCK_BYTES = 4096;
-/** What a disk writes whole or not at all. */
+/** The unit that a disk writes atomically. */
 const SIMULATED_SECTOR_BYTES = 512;
 
-/** Bytes with holes. Copies share what neither has written since. */
+/** A sparse, copy-on-write byte array. */
 class SparseBytes {
   size = 0;
   private blocks = new Map<number, Buffer>();
-  /** places of blocks that no copy has */
+  /** indexes of the blocks that are not shared with a copy */
   private own = new Set<number>();
 
   get usedBytes(): number {
@@ -103,7 +103,7 @@ export class SimulatedInode {
     if (size !== this.seen.size) this.change({ kind: "resize", size });
   }
 
-  /** A file that has always been there. @param size what is above the content is zeros */
+  /** Creates a durable file. @param size the content is padded with zeros to this size */
   static holding(content: Buffer, size: number): SimulatedInode {
     const inode = new SimulatedInode();
     inode.seen.write(content, 0);
@@ -112,7 +112,7 @@ export class SimulatedInode {
     return inode;
   }
 
-  /** Another file with what a reader sees of this one, durable. */
+  /** A durable copy of the current contents. */
   copy(): SimulatedInode {
     const twin = new SimulatedInode();
     twin.seen = this.seen.clone();
@@ -125,12 +125,16 @@ export class SimulatedInode {
     this.changes = [];
   }
 
-  /** A failed fsync: the kernel marks the pages clean, so that not even a later success writes them. */
+  /**
+   * Simulates a failed fsync: the kernel marks the pages clean, so a later successful fsync does not write them either.
+   */
   loseChanges(): void {
     this.changes = [];
   }
 
-  /** Power cut: each change not synced is kept, lost, or (a write) kept in some of its sectors only. */
+  /**
+   * Simulates a power failure: each unsynced change is kept, lost, or (for a write) kept in only some of its sectors.
+   */
   crash(random: Random): void {
     for (const change of this.changes) {
       const fate = random.below(4);
@@ -142,7 +146,7 @@ export class SimulatedInode {
     this.seen = this.durable.clone();
   }
 
-  /** Damage at rest, seen at once and durable. */
+  /** Corrupts a byte at rest; the change is visible immediately and durable. */
   flip(position: number, mask: number): void {
     const byte = Buffer.alloc(1);
     this.seen.read(byte, position);

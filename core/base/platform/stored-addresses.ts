@@ -1,22 +1,29 @@
 /**
- * Addresses that a program finds in etcd's data: members, webhooks, nodes. The data may be a production cluster's, and there are too many
- * ways into a lab to notice each. So a lab connects to such an address only if it is the lab's own or was entered in this lab.
+ * Guards addresses that a program reads from etcd's data: members, webhooks and nodes. The data may come from a
+ * production cluster, and it can enter a lab in too many ways to detect each one. So a lab connects to such an address
+ * only if it belongs to the lab or was entered in this lab.
  */
 export interface StoredAddresses {
-  /** @param owner the UID of the Kubernetes object that has the URL @returns why no connection may be made; undefined: it may */
+  /**
+   * @param owner the UID of the Kubernetes object that contains the URL
+   * @returns why the connection is blocked; undefined if it is allowed
+   */
   refusal(url: string, owner?: string): string | undefined;
   /** Records that the URL was entered in this lab. */
   register(url: string, owner?: string): void;
-  /** The URL leads to a host of the lab, on any port. */
+  /** Whether the URL points to a lab host, on any port. */
   isOnHost(url: string): boolean;
-  /** The lab is from a release that recorded nothing, and the URLs of its Kubernetes objects are still to be registered. */
+  /**
+   * Whether the lab's format predates the address file, so the URLs in its Kubernetes objects still need registering.
+   */
   needsMigration(): boolean;
   finishMigration(): void;
 }
 
 /**
- * For client URLs from a member list. The list of a cluster outside the lab, which the user named, is not the lab's data.
- * @param endpoints from which the list was fetched
+ * Checks a client URL from a member list. The list of an external cluster that the user named is not the lab's data, so
+ * it is not restricted.
+ * @param endpoints the endpoints from which the list was fetched
  */
 export function memberRefusal(
   stored: StoredAddresses | undefined,

@@ -1,4 +1,4 @@
-/** What can be the matter with a file or a connection, in the words of the C library and of Go. */
+/** The messages for file and connection errors, as the C library and Go print them. */
 
 const WORDS: Readonly<Record<string, string>> = {
   ENOENT: "No such file or directory",
@@ -29,12 +29,12 @@ export function fileError(error: unknown): string {
   return WORDS[code ?? ""] ?? message;
 }
 
-/** Go has the same words, without the capital. @returns undefined where it is no error of the system that has words here */
+/** Go's message, which is the C library's in lower case. @returns undefined if the error code is not in the table */
 export function goWords(error: unknown): string | undefined {
   return WORDS[(error as NodeJS.ErrnoException).code ?? ""]?.toLowerCase();
 }
 
-/** The system's words alone: node puts the code before them, and call and path behind. */
+/** Only the error description, without the code, call and path that Node adds. */
 export function goError(error: unknown): string {
   const { message } = error as Error;
   return goWords(error) ?? /^E[A-Z0-9]+: (.+?), \w+/.exec(message)?.[1] ?? message;

@@ -1,9 +1,9 @@
-/** Time zones by their names, as the engine knows them. */
+/** Named time zones, from the JavaScript engine's database. */
 
 const DAY_MS = 86_400_000;
 const clocks = new Map<string, Intl.DateTimeFormat>();
 
-/** @throws RangeError where there is no such zone */
+/** @throws RangeError if the zone is unknown */
 function clockOf(timeZone: string): Intl.DateTimeFormat {
   const parts = {
     year: "numeric",
@@ -27,7 +27,7 @@ export function isZone(name: string): boolean {
   }
 }
 
-/** How far a zone's clocks are ahead of UTC at a moment, ms. */
+/** The zone's offset from UTC at an instant, ms. */
 export function zoneOffset(zone: string, at: number): number {
   const parts = clockOf(zone).formatToParts(at);
   const part = (type: string): number => Number(parts.find((one) => one.type === type)!.value);
@@ -37,7 +37,10 @@ export function zoneOffset(zone: string, at: number): number {
   );
 }
 
-/** When the zone's clocks show this, the earliest first: never where they jump over it, twice where they go back. */
+/**
+ * The instants at which the zone's clocks show this time, earliest first: none if they skip it, two if they are set
+ * back.
+ */
 export function momentsOf(shown: number, zone: string): number[] {
   return [shown - DAY_MS, shown + DAY_MS]
     .map((near) => shown - zoneOffset(zone, near))

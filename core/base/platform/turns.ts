@@ -1,12 +1,15 @@
-/** A lab's window, hosts and terminals share one thread. Whoever may work without end and without waiting asks here now and then. */
+/**
+ * Cooperative scheduling. The UI backend, hosts and terminals share one thread, so code that may run for long without
+ * waiting must yield here periodically.
+ */
 
 const TURN_MS = 10;
 let since: number | undefined;
 
-/** @returns what to wait for where others have not had their turn for a while; else undefined */
+/** @returns a promise to await if the time slice is used up; otherwise undefined */
 export function othersTurn(): Promise<void> | undefined {
   if (since === undefined) {
-    // it counts from here until the others have had theirs
+    // the time slice runs from here until the event loop turns
     since = performance.now();
     setImmediate(() => (since = undefined));
   }

@@ -1,21 +1,21 @@
-/** Waiting for a file that another program has locked, as etcd's programs do. */
+/** Waits for a file that another program has locked, as etcd's programs do. */
 import type { Clock } from "./clock.ts";
 import { DiskError } from "./disk.ts";
 
-/** Each try may cost a process (platform/node/file-lock.ts). */
+/** Each attempt may start a process (platform/node/file-lock.ts). */
 const RETRY_MS = 100;
 
 export interface Waiting {
   readonly clock: Clock;
-  /** ends the waiting, which then rejects with the signal's reason */
+  /** aborts the wait, which then rejects with the signal's reason */
   readonly signal?: AbortSignal | undefined;
-  /** After so long the attempt's failure is passed on; default: never. */
+  /** After this long, the attempt's error is rethrown. The default is to wait forever. */
   readonly limitMs?: number;
-  /** is told once, when the waiting has taken this many ms */
+  /** called once, when the wait has lasted `afterMs` */
   readonly late?: { readonly afterMs: number; tell(waitedMs: number): void };
 }
 
-/** @param attempt fails with EWOULDBLOCK while somebody else has the lock; everything else that it throws is passed on */
+/** @param attempt fails with EWOULDBLOCK while another process holds the lock; any other error is rethrown */
 export async function untilUnlocked<T>(
   attempt: () => Promise<T>,
   { clock, signal, late, limitMs = Number.POSITIVE_INFINITY }: Waiting,

@@ -1,19 +1,19 @@
 /**
- * Pages of the web reach what listens on loopback: a browser sends their simple requests and opens their websockets anywhere, and by DNS
- * rebinding they even read the answers. etcd lets them in unless it is told otherwise. A lab's member has a browser beside it, so it
- * begins the other way round.
+ * Protects loopback listeners from web pages. A browser sends a page's simple requests and opens its WebSockets to any
+ * address, and with DNS rebinding the page can even read the responses. etcd allows this by default. A lab member runs
+ * next to a browser, so it denies it by default.
  */
 import { isIP } from "node:net";
 import type { LabNames } from "./address-book.ts";
 
 export interface VisitorRules {
-  /** names by which the host is known; addresses always are. Absent: any name */
+  /** allowed host names; IP addresses are always allowed. If absent, any name is allowed */
   readonly names?: Pick<LabNames, "has">;
-  /** of pages of other sites that may come in; "*": all */
+  /** allowed cross-site origins; "*" allows all */
   readonly origins: readonly string[];
 }
 
-/** @returns why this request is refused; undefined where it may come in */
+/** @returns why the request is rejected; undefined if it is allowed */
 export function refusalOf(
   headers: { readonly host?: string | undefined; readonly origin?: string | undefined },
   { names, origins }: VisitorRules,
@@ -21,9 +21,9 @@ export function refusalOf(
 ): string | undefined {
   const host = (headers.host ?? "").toLowerCase();
   const name = host.replace(/:\d*$/, "").replace(/^\[(.*)\]$/, "$1");
-  // over TLS the certificate has the name already
+  // over TLS, the certificate already verifies the name
   if (!isSecure && names !== undefined && name !== "" && isIP(name) === 0 && !names.has(name))
-    return `no host of this lab is called ${JSON.stringify(name)}; --host-whitelist names others`;
+    return `${JSON.stringify(name)} is not the name of a host in this lab; allow it with --host-whitelist`;
   const { origin } = headers;
   if (
     origin === undefined ||
@@ -32,5 +32,5 @@ export function refusalOf(
     origin.toLowerCase() === `http${isSecure ? "s" : ""}://${host}`
   )
     return undefined;
-  return `pages of ${JSON.stringify(origin)} may not come in; --cors names those that may`;
+  return `requests from the origin ${JSON.stringify(origin)} are not allowed; allow them with --cors`;
 }

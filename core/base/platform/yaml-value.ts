@@ -1,7 +1,10 @@
-/** A YAML document as a value. The library takes an alias that leads nowhere, or into itself, for well-formed, and fails only here. */
+/**
+ * Converts a YAML document to a value. The library parses undefined and recursive aliases without error, and fails only
+ * here.
+ */
 import { type Document, visit } from "yaml";
 
-/** @param refusal makes the caller's error of the words of Go's reader */
+/** @param refusal creates the caller's error from the message of Go's parser */
 export function yamlValue(document: Document, refusal: (words: string) => Error): unknown {
   visit(document, {
     Alias(_key, alias, path) {

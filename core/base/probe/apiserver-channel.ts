@@ -1,16 +1,17 @@
 /**
- * The private channel from an API server's process to the lab that started it: what it did, in words of etcd. It tells always, so
- * that who begins to look sees what was asked before. Observed facts with this process's clock (wall ms with fractions); no values of
- * objects, only their keys. An API server that nobody started this way has no channel and pays nothing for it.
+ * The private channel on which an API server reports its requests and etcd calls to the lab that started it. It always
+ * reports, so a view that is opened later shows earlier requests. Records are observed facts with this process's clock
+ * (wall-clock ms with fractions), and contain object keys but no values. An API server that was not started by a lab
+ * has no channel and no overhead.
  */
 
-/** In the environment of an API server whose host runs scheduler, controller manager and kubelet by themselves. */
+/** Set in the environment of an API server whose host runs the scheduler, controller manager and kubelet separately. */
 export const PARTS_APART = "QUORUM_LAB_PARTS_APART";
 
 /** From the API server to the lab. */
 export type ApiserverWord = ApiserverHello | ApiserverBatch;
 
-/** Once, when it serves; nothing is told before. */
+/** Sent once, when the server starts serving; it is the first message. */
 export interface ApiserverHello {
   readonly type: "hello";
   readonly pid: number;
@@ -27,36 +28,44 @@ export interface ApiserverHello {
 export interface ApiserverBatch {
   readonly type: "records";
   readonly records: readonly ApiserverRecord[];
-  /** records that did not fit since the last batch */
+  /** records dropped since the last batch because the buffer was full */
   readonly dropped: number;
 }
 
 export type ApiserverRecord = RequestFact | StreamFact | HeardFact | ToldFact | CachesFact;
 
-/** What became of one call to etcd. "conflict": the key was at another revision, so that the transaction did not do it. */
+/**
+ * The outcome of one etcd call. "conflict": the key was at another revision, so the transaction's comparison failed.
+ */
 export type EtcdOutcome = "done" | "conflict" | "compacted" | "future" | "unavailable" | "refused";
 
 /** One call to etcd that a request made. Puts and deletes are transactions on the key's mod_revision. */
 export interface EtcdOperation {
   readonly op: "get" | "range" | "put" | "delete" | "lease";
-  /** the key, or where a range begins; "" of a lease */
+  /** the key, or the start of a range; "" for a lease */
   readonly key: string;
-  /** mod_revision that a transaction asked for (0: the key must not be there), the revision that a range asked for (0: now) */
+  /**
+   * the mod_revision that a transaction expected (0: the key must not exist), or the revision that a range requested
+   * (0: latest)
+   */
   readonly asked: number;
-  /** the store's, as the answer's header has it: of a write that was done, the revision that it made; 0 where no answer came */
+  /**
+   * the store revision in the response header, which for a successful write is the revision it created; 0 if there was
+   * no response
+   */
   readonly revision: number;
-  /** mod_revision of the key that was found, of a get or a transaction that was not done; 0: none */
+  /** mod_revision of the key found by a get or a failed transaction; 0 if it does not exist */
   readonly found: number;
-  /** keys of a range's answer; 0 otherwise */
+  /** number of keys in a range response; otherwise 0 */
   readonly keys: number;
   readonly at: number;
   readonly ms: number;
   readonly outcome: EtcdOutcome;
-  /** etcd's words; "" where it was done */
+  /** etcd's error message; "" on success */
   readonly error: string;
 }
 
-/** An object that a request is about. */
+/** The object that a request refers to. */
 export interface ObjectName {
   /** "" for the core group */
   readonly group: string;
@@ -66,52 +75,55 @@ export interface ObjectName {
   readonly name: string;
 }
 
-/** One request, told when it is over. Those of the controllers in the same process come over no wire. */
+/** One request, reported when it completes. Requests from in-process controllers do not use HTTP. */
 export interface RequestFact extends ObjectName {
   readonly kind: "request";
-  /** counts up in one life of the process */
+  /** increases for the lifetime of the process */
   readonly id: number;
   readonly at: number;
   readonly ms: number;
   /** "http": from outside; "controller": from a controller, scheduler or kubelet, in this process or not */
   readonly from: "http" | "controller";
-  /** get, list, create, update, patch, delete, deletecollection; get where it is no resource */
+  /** get, list, create, update, patch, delete, deletecollection; get for a non-resource request */
   readonly verb: string;
   readonly subresource: string;
-  /** path and query; "" of a controller */
+  /** path and query; "" for an in-process controller */
   readonly uri: string;
   readonly user: string;
-  /** how the server knew the user: "client certificate", "token", ...; absent of its own controllers */
+  /** how the user was authenticated: "client certificate", "token", ...; absent for in-process controllers */
   readonly knownBy?: string;
-  /** the binding and role, or whatever else let it in; absent where it was refused or nobody was asked */
+  /** the binding and role, or another reason, that authorized it; absent if it was denied or not checked */
   readonly allowedBy?: string;
   /** admission plugins and webhooks that changed the object */
   readonly admitted?: readonly string[];
   /** the User-Agent, or the controller's name */
   readonly agent: string;
-  /** what kubectl says of itself: Kubectl-Command ("kubectl scale") and Kubectl-Session, which is one for all requests of one command */
+  /**
+   * kubectl's headers Kubectl-Command ("kubectl scale") and Kubectl-Session, which is the same for all requests of one
+   * command
+   */
   readonly command: string;
   readonly session: string;
-  /** HTTP's status; of a controller 0 where it was done */
+  /** the HTTP status; 0 for a successful request from an in-process controller */
   readonly code: number;
-  /** why it failed, as Kubernetes says it: Conflict, NotFound; "" otherwise */
+  /** the Kubernetes reason for a failure, such as Conflict or NotFound; otherwise "" */
   readonly reason: string;
-  /** the failure in words; "" otherwise */
+  /** the error message; otherwise "" */
   readonly message: string;
-  /** where what was read came from; "own": neither (discovery, health, OpenAPI) */
+  /** the source of the response; "own" means neither etcd nor the cache (discovery, health, OpenAPI) */
   readonly source: "etcd" | "cache" | "own";
-  /** resourceVersion of the object or list that was answered; "" where there is none */
+  /** resourceVersion of the returned object or list; "" if there is none */
   readonly resourceVersion: string;
-  /** objects of a list; -1 where it is none */
+  /** number of objects in a list; -1 if the response is not a list */
   readonly items: number;
-  /** what the written object belongs to: owners, or what an Event is about */
+  /** the owners of the written object, or the object that an Event is about */
   readonly owners: readonly ObjectName[];
   readonly operations: readonly EtcdOperation[];
-  /** operations that did not fit */
+  /** number of further operations that were omitted */
   readonly moreOperations: number;
 }
 
-/** A watch that a client holds open: told when it opens, when it has sent (at most once a second) and when it ends. */
+/** A client's watch, reported when it opens, after it sends events (at most once a second) and when it closes. */
 export interface StreamFact {
   readonly kind: "stream";
   readonly id: number;
@@ -125,18 +137,18 @@ export interface StreamFact {
   readonly command: string;
   readonly session: string;
   readonly openedAt: number;
-  /** resourceVersion as asked for; "" none */
+  /** the requested resourceVersion; "" if none */
   readonly asked: string;
   readonly events: number;
   readonly bookmarks: number;
   /** the newest resourceVersion that was sent; 0: none */
   readonly revision: number;
   readonly endedAt: number | null;
-  /** why it ended, in words; "" while it is open */
+  /** why it closed; "" while it is open */
   readonly ended: string;
 }
 
-/** An event of etcd reached this API server: its watch cache knows it now. */
+/** An etcd event reached this API server and was applied to its watch cache. */
 export interface HeardFact {
   readonly kind: "heard";
   readonly at: number;
@@ -146,7 +158,7 @@ export interface HeardFact {
   readonly created: boolean;
 }
 
-/** An event was sent to a client that watches, or to this process's controllers. */
+/** An event was sent to a watching client or to the in-process controllers. */
 export interface ToldFact {
   readonly kind: "told";
   readonly at: number;
@@ -159,18 +171,20 @@ export interface ToldFact {
 export interface CacheFact {
   readonly group: string;
   readonly resource: string;
-  /** the newest revision that it knows to be complete; 0: not filled yet */
+  /** the newest revision up to which the cache is complete; 0 if it is not initialized yet */
   readonly revision: number;
   readonly objects: number;
-  /** "filling": listing; "watching": fed by etcd; "cut off": its watch on etcd has ended, and listing anew does not succeed */
+  /**
+   * "filling": listing; "watching": receiving etcd events; "cut off": its etcd watch has failed, and so has relisting
+   */
   readonly state: "filling" | "watching" | "cut off";
   /** why it was cut off; "" otherwise */
   readonly failure: string;
-  /** clients and controllers that it feeds */
+  /** number of clients and controllers that watch it */
   readonly streams: number;
 }
 
-/** All caches, and etcd as this API server sees it: when something of it changed, at most once a second. */
+/** All caches, and this API server's view of etcd. Reported on change, at most once a second. */
 export interface CachesFact {
   readonly kind: "caches";
   readonly at: number;
@@ -178,18 +192,18 @@ export interface CachesFact {
   readonly etcd: EtcdSight;
 }
 
-/** etcd as an API server's own calls found it. */
+/** The state of etcd as observed by an API server's own calls. */
 export interface EtcdSight {
-  /** of the newest answer; 0: none yet */
+  /** from the latest response; 0 if there is none yet */
   readonly revision: number;
   readonly answeredAt: number;
-  /** the highest of any answer so far: above `revision` after a restore to the past */
+  /** the highest in any response so far; above `revision` after a restore of an older snapshot */
   readonly highest: number;
-  /** the revision from which the store went back in this process's life; 0: it never did */
+  /** the revision from which the store went backward while this process ran; 0 if it never did */
   readonly forgotten: number;
-  /** since the newest answer a call has failed */
+  /** the error of a call that failed after the latest response */
   readonly failure: string;
   readonly failedAt: number;
-  /** a write was refused since the last one that was done: NOSPACE, CORRUPT, no quorum; "" otherwise */
+  /** why a write was rejected since the last successful one: NOSPACE, CORRUPT, no quorum; otherwise "" */
   readonly refused: string;
 }

@@ -1,6 +1,6 @@
 /**
- * The one private channel between a member process and the lab that started it: records out, faults in. A member that
- * nobody started this way has no channel and pays nothing for it.
+ * The private channel between a member process and the lab that started it: records go out, faults come in. A member
+ * that was not started by a lab has no channel and no overhead.
  */
 import type { MemberFaults } from "./faults.ts";
 import type { ProbeBatch } from "./records.ts";
@@ -8,25 +8,30 @@ import type { ProbeBatch } from "./records.ts";
 /** From the lab to the member. */
 export type LabWord =
   | { readonly type: "faults"; readonly faults: MemberFaults }
-  /** off: only state and happenings; on: everything, sampled when it is too much */
-  /** step mode: messages wait to be let go, and raft's clock stands still */
+  /** step mode: messages are held until released, and the Raft clock is paused */
   | { readonly type: "step"; readonly on: boolean }
   | { readonly type: "letters"; readonly letters: readonly number[]; readonly fate: "delivered" | "dropped" }
-  /** lets raft's clock go on by so many ticks; "timer": until its own timer fires (a leader's heartbeat, anybody else's election) */
+  /**
+   * advances the Raft clock by this many ticks; "timer": until the next timer fires (heartbeat on a leader, otherwise
+   * election)
+   */
   | { readonly type: "ticks"; readonly count: number | "timer" }
+  /** off: report only state and timeline events; on: report everything, sampled under load */
   | { readonly type: "watch"; readonly level: "off" | "on" }
-  /** when it is told to stop, it does not wait for its clients. `allEnd`: nor for a peer to take over its leadership, since they stop too */
+  /**
+   * on shutdown, do not wait for clients. `allEnd`: do not transfer leadership either, because all members are stopping
+   */
   | { readonly type: "hurry"; readonly allEnd?: true }
-  /** watchers and leases are to be told, once a second */
+  /** report watchers and leases once a second */
   | { readonly type: "watching"; readonly on: boolean };
 
-/** From the lab to any of its programs, where the system has no signal that a process can catch. */
+/** From the lab to any of its programs, on systems where a process cannot catch signals. */
 export interface SignalWord {
   readonly type: "signal";
   readonly signal: "SIGINT" | "SIGTERM";
 }
 
-/** From the lab to any of its programs: the clock of its host is now so many ms ahead of the true time. */
+/** From the lab to any of its programs: the host's clock is now this many ms ahead of the real time. */
 export interface ClockWord {
   readonly type: "clock";
   readonly skewMs: number;
@@ -39,7 +44,7 @@ export type MemberWord =
 
 export interface LabChannel {
   send(word: MemberWord): void;
-  /** true while earlier words still wait to be taken; absent where that cannot be told */
+  /** true while earlier messages are still queued; absent if that is unknown */
   busy?(): boolean;
   onWord(listener: (word: LabWord) => void): void;
 }
@@ -53,12 +58,12 @@ export interface HostAddresses {
   readonly self: string;
   /** loopback address by host name; aliases included (host1, etcd-m1, ...) */
   readonly hosts: Readonly<Record<string, string>>;
-  /** where all hosts share 127.0.0.1: "host:port" as written -> real port. Empty where each has its own address */
+  /** if all hosts share 127.0.0.1: "host:port" as written -> real port. Empty if each has its own address */
   readonly ports: Readonly<Record<string, number>>;
-  /** by each host's own name the real folder of its files, where its /etc/hosts has more names */
+  /** the real root directory of each host, by name; its /etc/hosts may define more names */
   readonly roots?: Readonly<Record<string, string>>;
-  /** the system does not have these addresses: they stand for ports of 127.0.0.1 (folded-addresses.ts) */
+  /** the system does not have these addresses, so they map to ports on 127.0.0.1 (port-mapping.ts) */
   readonly folded?: boolean;
-  /** the real path of the lab's register of addresses (address-register.ts) */
+  /** the real path of the lab's address file (address-register.ts) */
   readonly register?: string;
 }

@@ -1,22 +1,22 @@
 /**
- * Faults as data: what the lab may ask of a member. A member is always told the whole set that is in force, so the
- * order of messages does not matter and healing is the empty set. Process faults (kill, stop) need no word here: the lab
- * does them to the process.
+ * The faults that a lab can inject into a member, as data. A member always receives the complete set of active faults,
+ * so each message replaces the previous one and healing is the empty set. Process faults (kill, stop) are not listed
+ * here: the lab applies them to the process directly.
  */
 
-/** One direction of one link: from the member that is told, to the peer named. */
+/** Faults on one direction of the link between this member and one peer. */
 export interface LinkFault {
-  /** nothing gets through, neither raft messages nor HTTP between the two */
+  /** blocks all traffic, both Raft messages and other HTTP requests */
   readonly cut: boolean;
   readonly delayMs: number;
   readonly jitterMs: number;
-  /** share of messages lost, 0..1 */
+  /** fraction of messages dropped, 0..1 */
   readonly loss: number;
-  /** share of messages sent twice, 0..1 */
+  /** fraction of messages sent twice, 0..1 */
   readonly duplicate: number;
-  /** share of messages held back behind the next one, 0..1 */
+  /** fraction of messages delayed until after the next one, 0..1 */
   readonly reorder: number;
-  /** bytes a second; 0 = no limit */
+  /** bytes per second; 0 = no limit */
   readonly bandwidth: number;
 }
 
@@ -41,14 +41,14 @@ export interface DiskFault {
 
 export const noDiskFault: DiskFault = { fsyncDelayMs: 0, fsyncFails: false, full: false };
 
-/** All faults of one member. `links` is keyed by the peer's id in lower-case hex: outgoing and incoming direction apart. */
+/** All faults of one member. `outgoing` and `incoming` are keyed by the peer's ID in lower-case hex. */
 export interface MemberFaults {
   readonly outgoing: Readonly<Record<string, LinkFault>>;
   readonly incoming: Readonly<Record<string, LinkFault>>;
   readonly disk: DiskFault;
-  /** 1 = real time; 10 = everything of raft's pace takes ten times as long */
+  /** 1 = real time; 10 = all Raft timing takes ten times as long */
   readonly slowMotion: number;
-  /** ms that the member's time of day is ahead of true time; negative: behind */
+  /** ms by which the member's wall clock is ahead of the real time; negative if it is behind */
   readonly clockSkewMs: number;
 }
 

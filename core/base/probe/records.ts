@@ -1,7 +1,7 @@
 /**
- * What a member tells its lab about itself: observed facts with the member's own clock, never a guess. The member keeps
- * a bounded ring; when there is more than fits, records are dropped, counted, and the count is told.
- * Times are wall milliseconds with fractions. Ids are lower-case hex, as etcd prints them.
+ * The records that a member reports to its lab: observed facts, timed by the member's own clock. The member buffers
+ * them in a bounded ring; on overflow it drops records and reports their number. Times are wall-clock milliseconds with
+ * fractions. IDs are lower-case hex, as etcd prints them.
  */
 
 export type Role = "leader" | "follower" | "candidate" | "pre-candidate" | "learner";
@@ -16,35 +16,37 @@ export interface PeerProgress {
   readonly inflight: number;
 }
 
-/** The member as a whole, told when something in it changed and at least once a second. */
+/** The member's overall state, reported on change and at least once a second. */
 export interface StateRecord {
   readonly kind: "state";
   readonly at: number;
   readonly role: Role;
   readonly term: number;
-  /** hex id or "" */
+  /** hex ID or "" */
   readonly vote: string;
   readonly lead: string;
   readonly firstIndex: number;
   readonly lastIndex: number;
-  /** the highest entry that a crash cannot take back */
+  /** the highest log index that survives a crash */
   readonly durableIndex: number;
   readonly commit: number;
   readonly applied: number;
   readonly revision: number;
   readonly compactRevision: number;
-  /** ticks since the leader was last heard of (or, of a leader, since its last quorum check), and the drawn timeout */
+  /**
+   * ticks since the last message from the leader (on a leader, since its last quorum check), and the randomized timeout
+   */
   readonly electionElapsed: number;
   readonly electionTimeout: number;
   readonly tickMs: number;
-  /** step mode: its clock stands still and its messages wait */
+  /** step mode: its Raft clock is paused and its messages are held */
   readonly stepping: boolean;
-  /** ids that granted or refused a vote in the running election */
+  /** IDs of the members that granted or rejected a vote in the current election */
   readonly votes: Readonly<Record<string, boolean>>;
   readonly progress: readonly PeerProgress[];
   readonly dbSize: number;
   readonly dbSizeInUse: number;
-  /** seconds of the last WAL fsync, as ms */
+  /** duration of the last WAL fsync */
   readonly fsyncMs: number;
   readonly watchers: number;
   readonly leases: number;
@@ -54,7 +56,7 @@ export interface StateRecord {
   readonly residentBytes: number;
 }
 
-/** A raft message leaving or reaching this member. */
+/** A Raft message that this member sent, received or dropped. */
 export interface MessageRecord {
   readonly kind: "message";
   readonly at: number;
@@ -74,23 +76,23 @@ export interface MessageRecord {
   readonly reason?: string;
 }
 
-/** An entry that was put into this member's log (not yet durable). */
+/** An entry appended to this member's Raft log (not yet durable). */
 export interface EntryRecord {
   readonly kind: "entry";
-  /** 0: it was in the log before somebody looked */
+  /** 0 if the entry was appended before reporting was turned on */
   readonly at: number;
   readonly index: number;
   readonly term: number;
   /** put, delete, txn, compact, lease-grant, lease-revoke, alarm, conf-change, attributes, cluster-version, no-op, v2, other */
   readonly operation: string;
-  /** the first key it touches, printable; "" where none */
+  /** the first key that it affects, in printable form; "" if none */
   readonly key: string;
   readonly bytes: number;
-  /** the request's id in hex, "" where none: joins the entry to the request records */
+  /** the request ID in hex, which links the entry to its request records; "" if none */
   readonly request: string;
 }
 
-/** Entries from `fromIndex` on were thrown away because a leader overwrote them. */
+/** Entries from `fromIndex` on were discarded because a leader overwrote them. */
 export interface TruncationRecord {
   readonly kind: "truncation";
   readonly at: number;
@@ -120,7 +122,7 @@ export interface AppliedRecord {
   readonly revision: number;
 }
 
-/** A client request on the member that took it. */
+/** A client request, on the member that received it. */
 export interface RequestRecord {
   readonly kind: "request";
   readonly at: number;
@@ -133,11 +135,11 @@ export interface RequestRecord {
 
 export type LetterFate = "waiting" | "delivered" | "dropped";
 
-/** In step mode: what became of a message that this member would send. Told always, never sampled. */
+/** In step mode, the state of a held outgoing Raft message. Always reported, never sampled. */
 export interface LetterRecord {
   readonly kind: "letter";
   readonly at: number;
-  /** counts up in one life of the member */
+  /** increases for the lifetime of the member process */
   readonly letter: number;
   readonly fate: LetterFate;
   readonly type: string;
@@ -152,7 +154,7 @@ export interface LetterRecord {
   readonly reject: boolean;
 }
 
-/** Things that happen seldom and that a timeline shows. */
+/** An infrequent event for the timeline. */
 export interface HappeningRecord {
   readonly kind: "happening";
   readonly at: number;
@@ -182,19 +184,22 @@ export interface HappeningRecord {
     | "stopping"
     | "failed";
   readonly term: number;
-  /** the other member that it is about, hex id; absent where there is none */
+  /** hex ID of the other member involved, if any */
   readonly peer?: string;
   /** one plain sentence without the member's name */
   readonly text: string;
 }
 
-/** What the member has measured since it started: counts and sums of ms, so that any span's mean can be told. Once a second. */
+/**
+ * Cumulative counts and sums (ms) since the member started, from which the mean of any interval follows. Reported once
+ * a second.
+ */
 export interface MetersRecord {
   readonly kind: "meters";
   readonly at: number;
   readonly fsync: readonly [count: number, sumMs: number];
   readonly backendCommit: readonly [count: number, sumMs: number];
-  /** by the other member's hex id */
+  /** by the peer's hex ID */
   readonly roundTrip: Readonly<Record<string, readonly [count: number, sumMs: number]>>;
   readonly committed: number;
   readonly pending: number;
@@ -205,24 +210,24 @@ export interface MetersRecord {
 
 /** One watcher of a client. Keys are base64. */
 export interface WatcherFact {
-  /** numbers the client's stream in this life of the member */
+  /** identifies the client's stream within this member process */
   readonly stream: number;
   readonly id: number;
-  /** address that the client called from; "" where it is the member's own */
+  /** the client's address; "" for the member's internal watchers */
   readonly client: string;
-  /** what the client calls itself, such as grpc-node-js/1.9 */
+  /** the client's user agent, such as grpc-node-js/1.9 */
   readonly program: string;
   readonly key: string;
   /** "" for one key; AA== (one zero byte) for everything from the key on */
   readonly rangeEnd: string;
-  /** as asked for; 0: from now */
+  /** as requested; 0 means from now */
   readonly startRevision: number;
-  /** the next revision that it has to be told of: what lies before was told or did not concern it */
+  /** the next revision to deliver; earlier ones were delivered or did not match */
   readonly nextRevision: number;
   readonly synced: boolean;
   readonly eventsSent: number;
   readonly progressNotify: boolean;
-  /** wall ms */
+  /** wall-clock ms */
   readonly since: number;
 }
 
@@ -230,14 +235,17 @@ export interface LeaseFact {
   /** hex */
   readonly id: string;
   readonly grantedSeconds: number;
-  /** ms; -1 on a member whose clock does not count */
+  /** ms; -1 on a member that does not track lease expiry */
   readonly leftMs: number;
   /** base64, the first few in key order */
   readonly keys: readonly string[];
   readonly keyCount: number;
 }
 
-/** Told once a second while the lab asks for it. Those furthest behind and those that end soonest come first. */
+/**
+ * Reported once a second while the lab requests it. The most lagging watchers and the soonest-expiring leases come
+ * first.
+ */
 export interface WatchingRecord {
   readonly kind: "watching";
   readonly at: number;
@@ -268,6 +276,6 @@ export type ProbeRecord =
 export interface ProbeBatch {
   readonly type: "records";
   readonly records: readonly ProbeRecord[];
-  /** records that did not fit since the last batch */
+  /** records dropped since the last batch because the buffer was full */
   readonly dropped: number;
 }

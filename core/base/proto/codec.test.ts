@@ -1,4 +1,4 @@
-/** The generated codecs against protobufjs as oracle: the same bytes, and the same message back. */
+/** Compares the generated codecs with protobufjs: they must encode the same bytes and decode the same message. */
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import fc from "fast-check";

@@ -92,7 +92,7 @@ const table = {
 
 export type EtcdErrorName = keyof typeof table;
 
-/** A status as gRPC knows it: what a client receives, and what a service throws when it has no name for it. */
+/** A gRPC status error: what a client receives, and what a service throws for an error that is not in etcd's table. */
 export class StatusError extends Error {
   override readonly name: string = "StatusError";
   constructor(
@@ -104,7 +104,7 @@ export class StatusError extends Error {
   }
 }
 
-/** An error that etcd has a name for. `message` is what the wire carries, `etcdserver: ` included. */
+/** An error from etcd's table. `message` is the text on the wire, including `etcdserver: `. */
 export class EtcdError extends StatusError {
   override readonly name = "EtcdError";
   constructor(
@@ -118,14 +118,14 @@ export class EtcdError extends StatusError {
 const texts: ReadonlySet<string> = new Set(Object.values(table).map(([, text]) => `etcdserver: ${text}`));
 
 /**
- * A status as etcd's Go client shows it: what it has a name for by its text alone, anything else in gRPC's form (etcd
+ * Formats a status as etcd's Go client does: only the message for a known etcd error, otherwise in gRPC's format (etcd
  * api/v3rpc/rpctypes: Error).
  */
 export function goErrorText(error: StatusError): string {
   return texts.has(error.message) ? error.message : goStatusText(error);
 }
 
-/** In gRPC's form, as Go prints a status. */
+/** Formats a status as grpc-go does. */
 export function goStatusText(error: StatusError): string {
   const name = Object.entries(Code).find(([, code]) => code === error.code)?.[0] ?? String(error.code);
   return `rpc error: code = ${name} desc = ${error.message}`;

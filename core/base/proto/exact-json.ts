@@ -1,6 +1,6 @@
 /**
- * JSON read without losing integers: JSON.parse rounds what exceeds 2^53, and ids and leases do. Numbers stay text; every
- * value knows where it stood, so that errors can say line and column as Go's protojson does.
+ * A JSON parser that preserves integers: JSON.parse rounds above 2^53, which member and lease IDs exceed. Numbers are
+ * kept as text, and every value records its position, so that errors can give line and column as Go's protojson does.
  */
 
 export interface JsonField {
@@ -16,7 +16,7 @@ export type JsonValue = { readonly at: number } & (
   | { readonly type: "number"; readonly text: string }
   | { readonly type: "string"; readonly value: string }
   | { readonly type: "array"; readonly items: readonly JsonValue[] }
-  /** duplicates are kept: whether they are allowed is the reader's business */
+  /** duplicate keys are kept; the caller decides whether they are allowed */
   | { readonly type: "object"; readonly fields: readonly JsonField[] }
 );
 
@@ -32,13 +32,13 @@ export class JsonError extends Error {
   }
 }
 
-/** Text that is no JSON, in the words of Go's encoding/json. */
+/** A JSON syntax error, with the message of Go's encoding/json. */
 export class JsonSyntaxError extends Error {
   override readonly name = "JsonSyntaxError";
   readonly code = "json.syntax";
 }
 
-/** "line 1:9" as protojson counts: both from 1. */
+/** "line 1:9"; both count from 1, as in protojson. */
 export function position(text: string, at: number): string {
   const before = text.slice(0, at);
   const line = before.split("\n").length;
@@ -50,10 +50,10 @@ const DEPTH_MAX = 200;
 
 const WHITE = /[ \t\r\n]*/y;
 const NUMBER = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
-// JSON forbids bare control characters in strings, so they must stand in the pattern
+// JSON forbids unescaped control characters in strings, so the pattern must name them
 const STRING = /"(?:[^"\\\x00-\x1f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*"/y;
 
-/** @throws JsonError where the text is not one JSON value */
+/** @throws JsonError if the text is not exactly one JSON value */
 export function parseJson(text: string): JsonValue {
   const parser = new Parser(text);
   const value = parser.value(0);
@@ -173,7 +173,7 @@ class Parser {
   }
 }
 
-/** What a character can mean to a value that is being read; the names follow what has been seen. */
+/** The scanner's state: what the next character may be. */
 type Expecting =
   | "value"
   | "value or ]"
@@ -194,15 +194,15 @@ type Expecting =
   | "literal"
   | "next";
 
-/** Where in the enclosing object or array a value stands. */
+/** The position of a value in its enclosing object or array. */
 type Place = "key" | "member" | "element";
 
 const LITERALS: Readonly<Record<string, string>> = { t: "true", f: "false", n: "null" };
 
 /**
- * Cuts a stream of text into the JSON values that stand in it one after the other, as a streaming gateway call sends
- * them; each is given out as soon as it is whole. Refuses what is no JSON at the character, and in the words, at which
- * Go's encoding/json does: grpc-gateway hands its decoder's errors on.
+ * Splits a text stream into consecutive JSON values, as a streaming gateway call sends them, and yields each as soon as
+ * it is complete. Invalid JSON is rejected at the same character and with the same message as in Go's encoding/json,
+ * because grpc-gateway passes its decoder's errors on.
  */
 export class JsonCutter {
   private text = "";
@@ -213,10 +213,10 @@ export class JsonCutter {
   private literal = "";
   private matched = 0;
 
-  /** @param charsMax longest value taken; beyond it `push` throws RangeError */
+  /** @param charsMax longest value accepted; beyond it, `push` throws RangeError */
   constructor(private readonly charsMax: number) {}
 
-  /** @throws JsonSyntaxError; RangeError where a value is too long. What was given out before stays valid. */
+  /** @throws JsonSyntaxError, or RangeError if a value is too long. Values yielded earlier remain valid. */
   *push(text: string): Generator<string> {
     this.text += text;
     while (this.at < this.text.length) {
@@ -230,7 +230,7 @@ export class JsonCutter {
         this.expecting = "value";
       }
       const ended = this.step(char);
-      // a number is over at the first character that is not of it, which belongs to what follows
+      // a number ends at the first other character, which belongs to the next token
       if (ended === "before") yield this.take(this.at);
       else {
         this.at++;
@@ -242,8 +242,8 @@ export class JsonCutter {
   }
 
   /**
-   * The stream is over.
-   * @returns a last value that only its end has ended, such as a number; undefined where nothing is left
+   * Signals the end of the stream.
+   * @returns a final value that only the end of input terminates, such as a number; undefined if there is none
    * @throws JsonSyntaxError "unexpected EOF"
    */
   end(): string | undefined {
@@ -424,7 +424,7 @@ function isDigit(char: string): boolean {
   return char >= "0" && char <= "9";
 }
 
-/** A character as Go quotes the byte it met. */
+/** Quotes the first byte of a character as Go does. */
 function quoted(char: string): string {
   if (char === "'") return "'\\''";
   if (char === '"') return "'\"'";
@@ -441,7 +441,7 @@ function quoted(char: string): string {
   };
   if (named[byte] !== undefined) return `'${named[byte]}'`;
   if (byte < 0x20 || byte === 0x7f) return `'\\x${byte.toString(16).padStart(2, "0")}'`;
-  // bytes past ASCII are taken for code points; those without a picture are written out
+  // non-ASCII bytes are treated as code points; unprintable ones are escaped
   if ((byte >= 0x80 && byte <= 0xa0) || byte === 0xad) return `'\\u00${byte.toString(16)}'`;
   return `'${String.fromCharCode(byte)}'`;
 }

@@ -1,6 +1,7 @@
 /**
- * What both ends of gRPC over HTTP/2 share (PROTOCOL-HTTP2 of the gRPC project): the five-byte message prefix, the
- * `grpc-timeout` header, percent-encoded `grpc-message`, and how HTTP statuses and RST_STREAM codes read as gRPC codes.
+ * The parts of gRPC over HTTP/2 that client and server share (PROTOCOL-HTTP2 of the gRPC project): the five-byte
+ * message prefix, the `grpc-timeout` header, percent-encoded `grpc-message`, and the mapping of HTTP statuses and
+ * RST_STREAM codes to gRPC codes.
  */
 import { Code, StatusError } from "./errors.ts";
 
@@ -16,27 +17,29 @@ export function frame(message: Uint8Array): Buffer {
   return framed;
 }
 
-/** Room for a message of which only the beginning is here: what a client may make a server hold by announcing it. */
+/**
+ * Initial buffer for an incomplete message. It limits the memory that a client can claim just by announcing a length.
+ */
 const FIRST_BODY_BYTES = 16 * 1024;
 
 /**
- * Cuts a byte stream into messages. Messages may be split anywhere; one that lies whole in a chunk is given as a view of
- * it, unless there is `memory`. Memory held is one message at most.
+ * Splits a byte stream into messages, which may be fragmented anywhere. A message that is entirely within one chunk is
+ * delivered as a view of it, unless `memory` is set. At most one message is buffered.
  */
 export class Deframer {
   private head: Buffer | undefined;
   private body: Buffer | undefined;
   private filled = 0;
-  /** first byte of the prefix: 1 where the message is compressed */
+  /** first byte of the prefix: 1 if the message is compressed */
   private format = 0;
 
   /** @param receiveBytesMax a longer message throws StatusError ResourceExhausted, with grpc-go's text, before it is read */
   constructor(
     private readonly receiveBytesMax: number,
     private readonly onMessage: (message: Buffer, compressed: boolean) => void,
-    /** messages up to this size get their memory at once */
+    /** messages up to this size are allocated in full immediately */
     private readonly firstBodyBytes = FIRST_BODY_BYTES,
-    /** where chunks do not outlive `push`: gives so many bytes, to which a message is copied */
+    /** for chunks that are valid only during `push`: allocates the buffer that a message is copied to */
     private readonly memory?: (bytes: number) => Buffer,
   ) {}
 
@@ -81,14 +84,14 @@ export class Deframer {
     return this.head === undefined && this.body === undefined;
   }
 
-  /** True in the middle of a message; a prefix that is cut short grpc-go takes for the end. */
+  /** True in the middle of a message body. grpc-go treats a truncated prefix as the end of the stream. */
   get inMessage(): boolean {
     return this.body !== undefined;
   }
 
   private length = 0;
 
-  /** Memory follows what came, not what was announced. */
+  /** The buffer grows with the bytes received, not with the announced length. */
   private grow(needed: number): void {
     const larger = Buffer.allocUnsafe(Math.min(this.length, Math.max(needed, 2 * this.body!.length)));
     larger.set(this.body!.subarray(0, this.filled));
@@ -117,7 +120,7 @@ export class Deframer {
 
 const UNIT_MS: Readonly<Record<string, number>> = { H: 3_600_000, M: 60_000, S: 1000, m: 1, u: 1e-3, n: 1e-6 };
 
-/** Milliseconds of a `grpc-timeout` value; undefined where it is malformed. */
+/** Parses a `grpc-timeout` value to milliseconds; undefined if it is malformed. */
 export function parseTimeout(value: string): number | undefined {
   const unit = UNIT_MS[value.slice(-1)];
   const digits = value.slice(0, -1);
@@ -139,7 +142,7 @@ export function formatTimeout(timeoutMs: number): string {
 
 const PLAIN_MESSAGE = /^[\x20-\x24\x26-\x7e]*$/;
 
-/** Percent-encodes the UTF-8 of a status message; what is printable ASCII stays. */
+/** Percent-encodes the UTF-8 of a status message, leaving printable ASCII unchanged. */
 export function encodeStatusMessage(message: string): string {
   if (PLAIN_MESSAGE.test(message)) return message;
   let encoded = "";
@@ -150,7 +153,7 @@ export function encodeStatusMessage(message: string): string {
   return encoded;
 }
 
-/** The reverse; what is not a valid escape is kept as it stands. */
+/** The inverse of `encodeStatusMessage`; invalid escapes are kept unchanged. */
 export function decodeStatusMessage(value: string): string {
   if (!value.includes("%")) return value;
   const bytes: number[] = [];
@@ -164,7 +167,7 @@ export function decodeStatusMessage(value: string): string {
   return Buffer.from(bytes).toString("utf8");
 }
 
-/** gRPC code of an HTTP answer that carries no `grpc-status`. */
+/** The gRPC code for an HTTP response without `grpc-status`. */
 export function codeOfHttpStatus(status: number): Code {
   switch (status) {
     case 400:
@@ -185,7 +188,7 @@ export function codeOfHttpStatus(status: number): Code {
   }
 }
 
-/** gRPC code of a stream that the other side reset. */
+/** The gRPC code for a stream that the peer reset. */
 export function codeOfReset(rstCode: number): Code {
   switch (rstCode) {
     case 7: // REFUSED_STREAM
@@ -201,7 +204,7 @@ export function codeOfReset(rstCode: number): Code {
   }
 }
 
-/** A code that came as a number over the wire; Unknown where gRPC has no such code. */
+/** Converts a number from the wire to a code; Unknown if gRPC does not define it. */
 export function codeOfNumber(value: number): Code {
   return Number.isInteger(value) && value >= 0 && value <= 16 ? (value as Code) : Code.Unknown;
 }

@@ -1,8 +1,11 @@
-/** A message of proto3 as bytes. Writing a hundred megabytes takes as long as followers wait for a leader, so a large one is written in parts. */
+/**
+ * Encodes a proto3 message, yielding to the event loop if it is large: encoding 100 MB takes as long as an election
+ * timeout.
+ */
 import { type Codec, Writer } from "./wire.ts";
 
 const BYTES_PER_TURN = 4 * 1024 * 1024;
-/** wire type of a message within a message */
+/** wire type of an embedded message */
 const DELIMITED = 2;
 
 export function encodeInTurns<T>(
@@ -31,7 +34,7 @@ async function writeInParts<T>(
     const value = message[field.key as keyof T];
     const inner = field.message?.();
     if (inner === undefined || value === undefined) {
-      // all its other fields are empty, and take no bytes
+      // all other fields are empty and encode to no bytes
       codec.write(codec.create({ [field.key]: value } as Partial<T>), writer);
       continue;
     }

@@ -26,7 +26,7 @@ export function toJson<T>(codec: Codec<T>, message: T): string {
   return `${text}}`;
 }
 
-/** `toJson` in pieces, of which each element of its own lists is one. */
+/** `toJson` in chunks, one for each element of the message's top-level lists. */
 export function* jsonPieces<T>(codec: Codec<T>, message: T): Generator<string> {
   let before = "{";
   for (const field of codec.fields) {
@@ -72,8 +72,8 @@ function enumName(type: EnumType, value: number): string | undefined {
 }
 
 /**
- * @param text one JSON value, as `JsonCutter` gives it out
- * @throws ProtoJsonError with protojson's text, JsonError where it is no JSON at all
+ * @param text one JSON value, as `JsonSplitter` yields it
+ * @throws ProtoJsonError with protojson's message, or JsonError if the text is not valid JSON
  */
 export function fromJson<T>(codec: Codec<T>, text: string): T {
   return new MessageReader(text).message(codec, parseJson(text));
@@ -147,7 +147,7 @@ class MessageReader {
       }
       case "enum": {
         if (value.type === "string") {
-          // a name that nobody knows is left out, as unknown fields are
+          // an unknown enum name is discarded, like an unknown field
           return field.enumeration!.values[value.value];
         } else if (value.type === "number") {
           const number = integer(value.text, "int32");
@@ -164,7 +164,7 @@ class MessageReader {
               : undefined;
         if (number === undefined) break;
         if (field.big) return number;
-        // limits and revisions: what exceeds 2^53 is as good as without limit, or as far in the future
+        // for limits and revisions, clamping at 2^53 is equivalent: still unlimited, or still in the future
         return Number(number > SAFE_MAX ? SAFE_MAX : number < -SAFE_MAX ? -SAFE_MAX : number);
       }
     }
@@ -199,7 +199,7 @@ class MessageReader {
   }
 }
 
-/** Standard or URL-safe alphabet, padded or not; undefined where it is neither. */
+/** Decodes the standard or URL-safe alphabet, padded or not; undefined if the text is invalid. */
 function base64(text: string): Buffer | undefined {
   if (!/^(?:[A-Za-z0-9+/]*|[A-Za-z0-9_-]*)={0,2}$/.test(text)) return undefined;
   const bare = text.replace(/=+$/, "");
@@ -207,7 +207,7 @@ function base64(text: string): Buffer | undefined {
   return Buffer.from(bare, "base64");
 }
 
-/** An exact integer, written plainly or with an exponent (1e3, 1.0); undefined where it is none or out of range. */
+/** Parses an exact integer, also in forms such as 1e3 and 1.0; undefined if it is not an integer or is out of range. */
 function integer(text: string, kind: string): bigint | undefined {
   const match = /^(-?)(\d+)(?:\.(\d+))?(?:[eE]([+-]?\d{1,3}))?$/.exec(text);
   if (match === null) return undefined;

@@ -5,8 +5,8 @@
  */
 
 /**
- * What is wrong with bytes that should have been a message. `reason` is what gogo's unmarshallers say of it, and so what etcd's
- * clients are told; `offset` counts from the start of the buffer given.
+ * A protobuf decoding error. `reason` is the message of gogo's unmarshalers, which etcd returns to its clients;
+ * `offset` is relative to the start of the given buffer.
  */
 export class WireError extends Error {
   override readonly name = "WireError";
@@ -23,7 +23,7 @@ const TOO_LONG = "proto: integer overflow";
 
 export type ScalarKind = "int32" | "int64" | "uint32" | "uint64" | "bool" | "bytes" | "string";
 
-/** How one field stands on the wire and in TypeScript; the JSON gateway and the printers read this table. */
+/** How one field is represented on the wire and in TypeScript; the JSON gateway and the printers read this table. */
 export interface FieldInfo {
   /** field number */
   readonly no: number;
@@ -33,9 +33,9 @@ export interface FieldInfo {
   readonly key: string;
   readonly kind: ScalarKind | "enum" | "message";
   readonly repeated: boolean;
-  /** true where the property is undefined unless set (messages, oneof members, proto2 optional) */
+  /** true if the property is undefined unless set (messages, oneof members, proto2 optional) */
   readonly optional: boolean;
-  /** true where the TypeScript type is bigint */
+  /** true if the TypeScript type is bigint */
   readonly big: boolean;
   readonly oneof?: string;
   readonly message?: () => Codec<unknown>;
@@ -54,10 +54,10 @@ export interface Codec<T> {
   readonly fields: readonly FieldInfo[];
   /** a message with proto defaults, overlaid with `init` */
   create(init?: Partial<T>): T;
-  /** bytes that `encode` will make */
+  /** the encoded size in bytes */
   size(message: T): number;
   encode(message: T): Buffer;
-  /** writes at the writer's position; the writer must have room for `size(message)` */
+  /** writes at the writer's position; the writer must have space for `size(message)` bytes */
   write(message: T, writer: Writer): void;
   /**
    * Decodes all of `bytes`. Fields of type bytes are views of it, not copies.
@@ -79,10 +79,10 @@ export interface MethodInfo<Req = unknown, Res = unknown> {
 
 const TWO_32 = 4294967296;
 
-/** One 64-bit number as its two halves: arithmetic on bigints makes a new one at each step. */
+/** A 64-bit number as two 32-bit halves, because every bigint operation allocates. */
 const wide = new BigUint64Array(1);
 const halves = new Uint32Array(wide.buffer);
-/** where the low half stands depends on the machine */
+/** the index of the low half depends on the CPU's byte order */
 const LOW = new Uint8Array(new Uint32Array([1]).buffer)[0] === 1 ? 0 : 1;
 const HIGH = 1 - LOW;
 
@@ -148,7 +148,7 @@ export class Writer {
 
 export class Reader {
   position: number;
-  /** of messages within messages */
+  /** nesting depth of embedded messages */
   depth = 0;
   readonly buffer: Buffer;
   constructor(bytes: Uint8Array) {
@@ -183,8 +183,8 @@ export class Reader {
   }
 
   /**
-   * Signed varint as a number. Clients may ask with any 64-bit number, for a revision say, and etcd takes it: one past the
-   * bound reads as the bound, which like the number itself is beyond everything that exists.
+   * Reads a signed varint as a number. etcd accepts any 64-bit value, for example as a revision. A value outside the
+   * safe integer range is clamped, which leaves it beyond anything that exists.
    */
   int(end: number): number {
     const start = this.position;
@@ -226,7 +226,7 @@ export class Reader {
     return this.big(end) !== 0n;
   }
 
-  /** 32-bit values are cut to their low half, as Go does. */
+  /** Truncates to the low 32 bits, as Go does. */
   uint32(end: number): number {
     return this.uint(end) % TWO_32;
   }
@@ -255,9 +255,9 @@ export class Reader {
   }
 
   /**
-   * Skips a field that `message` does not know, group and all.
+   * Skips a field that `message` does not define, including a whole group.
    * @param key its tag
-   * @throws WireError a number that no field has, a field that it does know on the wrong wire type, a group that ends nowhere
+   * @throws WireError for an invalid field number, a known field with the wrong wire type, or an unterminated group
    */
   skip(key: number, end: number, message: { readonly name: string; readonly fields: readonly FieldInfo[] }): void {
     const start = this.position;
@@ -277,7 +277,7 @@ export class Reader {
     }
   }
 
-  /** @returns how much deeper it is in groups now */
+  /** @returns the increase in group nesting depth */
   private skipValue(wireType: number, end: number): number {
     const start = this.position;
     switch (wireType) {
@@ -303,7 +303,7 @@ export class Reader {
   }
 }
 
-/** What Go's generator makes of a field's name: `range_end` is RangeEnd. */
+/** The Go name of a field: `range_end` becomes RangeEnd. */
 function goName(name: string): string {
   return name.replace(/(?:^|_)([a-z])/g, (_, letter: string) => letter.toUpperCase());
 }
@@ -377,5 +377,5 @@ export function readDelimited<T>(type: Codec<T>, reader: Reader, end: number): T
   return message;
 }
 
-/** Messages within messages; no transaction that passes the checks is half as deep, and the stack holds many times more. */
+/** Maximum message nesting. No valid transaction is half as deep, and the stack can hold many times more. */
 const DEPTH_MAX = 1000;

@@ -1,13 +1,13 @@
 /**
- * Calendar events: systemd's OnCalendar= (systemd.time(7)) and what cron shares with it, the walk to the next moment that
- * fits. Hosts of a lab live in UTC.
+ * Calendar events: systemd's OnCalendar= (systemd.time(7)), and the search for the next matching time, which cron also
+ * uses. Lab hosts use UTC.
  */
 import { isZone, momentsOf, zoneOffset } from "../platform/time-zones.ts";
 
 export interface CalendarTimes {
   readonly years: ReadonlySet<number> | undefined;
   readonly months: ReadonlySet<number> | undefined;
-  /** day of the month 1-31, day of the week 0-6 from Sunday on, and the days that the month has left with this one */
+  /** day of the month (1-31), day of the week (0-6, Sunday first), and days left in the month including this one */
   fitsDay(day: number, weekday: number, left: number): boolean;
   readonly hours: ReadonlySet<number> | undefined;
   readonly minutes: ReadonlySet<number> | undefined;
@@ -45,7 +45,7 @@ export interface CalendarEvent extends CalendarTimes {
   readonly normal: string;
 }
 
-/** One of the six numbers of a date and a time. */
+/** One of the six fields of a date and time. */
 interface Field {
   /** undefined: all */
   readonly values: ReadonlySet<number> | undefined;
@@ -112,7 +112,7 @@ function namesOf(days: ReadonlySet<number>): string {
   return days.size === 7 ? "" : runs.map((run) => run.replace(/ .* /, "..").replace(" ", ",")).join(",");
 }
 
-/** @returns none where they cannot be read */
+/** @returns an empty set if the text is invalid */
 function weekdaysOf(text: string): ReadonlySet<number> {
   const found = new Set<number>();
   for (const part of text.toLowerCase().split(",")) {
@@ -126,8 +126,8 @@ function weekdaysOf(text: string): ReadonlySet<number> {
 }
 
 /**
- * `*`, `5`, `1,3`, `1..5`, `0/15`, `8..18/2`; but no step behind a star, as cron has it.
- * @param downwards days are counted from the month's end, and a step leads towards it
+ * Parses `*`, `5`, `1,3`, `1..5`, `0/15` or `8..18/2`. Unlike in cron, a star cannot have a step.
+ * @param downwards days count from the end of the month, and a step moves toward it
  */
 function fieldOf(text: string, low: number, high: number, downwards = false): Field | undefined {
   if (text === "*") return { values: undefined, normal: text };
@@ -153,7 +153,7 @@ function fieldOf(text: string, low: number, high: number, downwards = false): Fi
   return { values, normal: [...parts].sort().join(",") };
 }
 
-/** The first second after `after` (wall ms) that fits; undefined when none comes. */
+/** The first matching second after `after` (wall-clock ms); undefined if there is none. */
 export function nextTime(times: CalendarTimes, after: number): number | undefined {
   const { zone } = times;
   if (zone === undefined) return nextShown(times, after);
@@ -168,7 +168,7 @@ export function nextTime(times: CalendarTimes, after: number): number | undefine
   return undefined;
 }
 
-/** The same on the face of a clock, which is read as UTC. */
+/** Like `nextTime`, for a local time that is represented as UTC. */
 function nextShown(times: CalendarTimes, after: number): number | undefined {
   const fits = (set: ReadonlySet<number> | undefined, value: number): boolean => set === undefined || set.has(value);
   let at = new Date(Math.floor(after / 1000) * 1000 + 1000);

@@ -1,4 +1,4 @@
-/** What Kubernetes says to a cron job's schedule that it cannot read, in the words of its parser (robfig/cron, ParseStandard). */
+/** Validates a CronJob schedule, with the error messages of Kubernetes' parser (robfig/cron, ParseStandard). */
 const FIELDS: readonly (readonly [low: number, high: number, names: readonly string[]])[] = [
   [0, 59, []],
   [0, 23, []],
@@ -8,7 +8,7 @@ const FIELDS: readonly (readonly [low: number, high: number, names: readonly str
 ];
 const NAMES = ["@yearly", "@annually", "@monthly", "@weekly", "@daily", "@midnight", "@hourly"];
 
-/** @returns undefined where there is nothing wrong */
+/** @returns undefined if the schedule is valid */
 export function cronProblem(text: string): string | undefined {
   if (text === "") return "empty spec string";
   if (text.startsWith("@")) return NAMES.includes(text) ? undefined : `unrecognized descriptor: ${text}`;

@@ -1,4 +1,6 @@
-/** Crontabs (crontab(5)): lines of five time fields or @daily and its like, environment settings, and commands. */
+/**
+ * Parses crontabs (crontab(5)): environment settings, and commands with five time fields or a nickname such as @daily.
+ */
 import type { CalendarTimes } from "./calendar.ts";
 
 const WEEKDAYS = ["sun", "mon", "tue", "wed", "thu", "fri", "sat"] as const;
@@ -37,8 +39,8 @@ const NICKNAMES: Readonly<Record<string, string>> = {
 const MONTHS = ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"] as const;
 
 /**
- * @param withUser lines name the user after the time, as /etc/crontab and /etc/cron.d do
- * @throws CrontabError as crontab(1) words it
+ * @param withUser lines name the user after the time, as in /etc/crontab and /etc/cron.d
+ * @throws CrontabError with the message of crontab(1)
  */
 export function parseCrontab(text: string, withUser: boolean): CronJob[] {
   const jobs: CronJob[] = [];
@@ -85,7 +87,7 @@ function parseLine(
   return { times, reboot, user, command, input: input.length === 0 ? "" : `${input.join("\n")}\n`, environment };
 }
 
-/** When a line of a cron job is due: five fields or @daily and its like. @throws CrontabError */
+/** Parses a cron schedule: five fields or a nickname such as @daily. @throws CrontabError */
 export function cronTimes(schedule: string): CalendarTimes {
   return timesOf((NICKNAMES[schedule] ?? schedule).trim().replaceAll("?", "*").split(/\s+/), 1);
 }
@@ -108,7 +110,7 @@ function timesOf(fields: readonly string[], line: number): CalendarTimes {
   const days = field(2, 1, 31, "day-of-month");
   const months = field(3, 1, 12, "month", MONTHS, 1);
   const weekdays = new Set([...field(4, 0, 7, "day-of-week", WEEKDAYS)].map((day) => day % 7));
-  // where both are restricted, either is enough
+  // if both fields are restricted, a match in either is enough
   const [anyDay, anyWeekday] = [fields[2]!.startsWith("*"), fields[4]!.startsWith("*")];
   return {
     years: undefined,

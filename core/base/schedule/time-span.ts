@@ -14,7 +14,7 @@ const SCALES: readonly (readonly [RegExp, number])[] = [
 
 const PART = /(\d*\.\d+|\d+)\s*([a-zA-Zµ]*)\s*/g;
 
-/** Milliseconds; Infinity for "infinity"; undefined when it is no span. */
+/** Milliseconds; Infinity for "infinity"; undefined if the text is invalid. */
 export function parseSpan(text: string): number | undefined {
   const whole = text.trim();
   if (whole === "infinity") return Number.POSITIVE_INFINITY;
@@ -38,7 +38,7 @@ const PARTS: readonly (readonly [string, number])[] = [
   ["s", 1],
 ];
 
-/** "1h 2min", the two largest units; "0" for nothing. */
+/** Formats the two largest units, as in "1h 2min"; "0" for zero. */
 export function formatSpan(ms: number): string {
   if (ms > 0 && ms < 1000) return `${Math.max(1, Math.round(ms))}ms`;
   let rest = Math.max(0, Math.floor(ms / 1000));

@@ -1,7 +1,7 @@
 /**
- * A fatal alert in a connection whose handshake just ended. node:tls judges certificates only then and can but hang up,
- * while Go's clients tell their users what an alert says ("remote error: tls: bad certificate"). So the one record that is
- * missing is written here, with the traffic secret that the library hands out (RFC 8446, sections 5.2, 7.1 and 7.3).
+ * Sends a fatal alert right after the handshake. node:tls verifies certificates only at that point and can only close
+ * the connection, but Go clients show the alert to the user ("remote error: tls: bad certificate"). So the missing
+ * record is built here, with the traffic secret that the TLS library exposes (RFC 8446, sections 5.2, 7.1 and 7.3).
  */
 import { createCipheriv, createHmac } from "node:crypto";
 import type { TLSSocket } from "node:tls";
@@ -30,11 +30,11 @@ const suites: Readonly<Record<string, Suite>> = {
   TLS_CHACHA20_POLY1305_SHA256: ["chacha20-poly1305", "sha256", 32],
 };
 
-/** Keeps the secret of a connection from node's "keylog" lines until it is known whether it is needed. */
+/** Keeps each connection's traffic secret, from Node's "keylog" lines, in case an alert must be sent. */
 export class TrafficSecrets {
   private readonly secrets = new WeakMap<TLSSocket, Buffer>();
 
-  /** @param label the secret that the next record of ours will be written with, "SERVER_TRAFFIC_SECRET_0" for a server */
+  /** @param label the secret that encrypts our next record; "SERVER_TRAFFIC_SECRET_0" for a server */
   constructor(private readonly label: string) {}
 
   note(line: Buffer, socket: TLSSocket): void {
@@ -43,8 +43,8 @@ export class TrafficSecrets {
   }
 
   /**
-   * The bytes of an alert that is the first record under the secret.
-   * @returns undefined where none can be made: the suite is unknown, or TLS 1.2 on a side that has spoken enciphered before
+   * Encodes an alert as the first record encrypted with the secret.
+   * @returns undefined if the cipher suite is unknown or the secret is unavailable, as in TLS 1.2
    */
   alert(socket: TLSSocket, description: number): Buffer | undefined {
     const secret = this.secrets.get(socket);
@@ -54,14 +54,14 @@ export class TrafficSecrets {
   }
 }
 
-/** An alert before anything is enciphered. */
+/** An unencrypted alert. */
 export function plainAlert(description: number): Buffer {
   return Buffer.from([RECORD.alert, 3, 3, 0, 2, FATAL, description]);
 }
 
 function encipher([cipher, hash, keyBytes]: Suite, secret: Buffer, description: number): Buffer {
   const key = expandLabel(hash, secret, "key", keyBytes);
-  // the nonce is the vector, because the number of the record is zero
+  // the nonce equals the IV, because the record's sequence number is zero
   const nonce = expandLabel(hash, secret, "iv", 12);
   const inner = Buffer.from([FATAL, description, RECORD.alert]);
   const header = Buffer.from([RECORD.applicationData, 3, 3, 0, inner.length + TAG_BYTES]);
@@ -70,7 +70,7 @@ function encipher([cipher, hash, keyBytes]: Suite, secret: Buffer, description: 
   return Buffer.concat([header, seal.update(inner), seal.final(), seal.getAuthTag()]);
 }
 
-/** HKDF-Expand-Label with an empty context, for as much as one round of the hash gives. */
+/** HKDF-Expand-Label with an empty context, for outputs of up to one hash length. */
 function expandLabel(hash: string, secret: Buffer, label: string, length: number): Buffer {
   const name = Buffer.from(`tls13 ${label}`);
   const info = Buffer.concat([Buffer.from([0, length, name.length]), name, Buffer.from([0, 1])]);

@@ -1,10 +1,13 @@
-/** Whom TLS trusts where nobody named an authority: those of the system's file, as with Go; never those that node brings along. */
+/**
+ * The CAs that are trusted if none is configured: the system bundle, as in Go. Node's bundled CAs are used only if that
+ * file is missing.
+ */
 import { existsSync } from "node:fs";
 import { devNull } from "node:os";
 import { rootCertificates } from "node:tls";
 import { readTlsFile } from "./tls-info.ts";
 
-/** Where Go looks for the system's authorities. */
+/** The paths where Go looks for the system CA bundle. */
 const systemBundles = [
   "/etc/ssl/certs/ca-certificates.crt",
   "/etc/pki/tls/certs/ca-bundle.crt",
@@ -22,9 +25,9 @@ export function systemAuthorities(): readonly string[] {
 }
 
 /**
- * Makes a TLS context that names its authorities itself. Before the first such one node fills a store with its own, 140 in up to 80 ms,
- * at which no context with `ca` looks. Started with --use-openssl-ca, as etcd and etcdctl are (tools/launcher.mjs), it reads them from
- * OpenSSL's files: from none, here.
+ * Creates a TLS context that specifies its own CAs. Before the first such context, Node loads its 140 bundled CAs (up
+ * to 80 ms), although a context with `ca` never uses them. With --use-openssl-ca, which etcd and etcdctl are started
+ * with (tools/launcher.mjs), Node reads OpenSSL's files instead, and this function points those at the null device.
  */
 export function withOwnAuthorities<T>(make: () => T): T {
   const names = ["SSL_CERT_FILE", "SSL_CERT_DIR"] as const;

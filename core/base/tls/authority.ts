@@ -1,6 +1,6 @@
 /**
- * A certificate authority small enough for a lab, written with node:crypto alone (RFC 5280). What it issues is accepted by Go's
- * crypto/x509 and by OpenSSL.
+ * A minimal certificate authority (CA) for labs, using only node:crypto (RFC 5280). Go's crypto/x509 and OpenSSL accept
+ * its certificates.
  */
 import {
   createHash,
@@ -54,7 +54,7 @@ export interface CertificateRequest extends Validity {
   readonly usages: readonly (keyof typeof USAGE)[];
 }
 
-/** ECDSA on P-256, which is made at once. */
+/** An ECDSA P-256 key, which is fast to generate. */
 export function newPrivateKey(): PrivateKey {
   const { publicKey, privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   return { key: privateKey, publicKey, pem: privateKey.export({ type: "sec1", format: "pem" }).toString() };
@@ -65,12 +65,12 @@ export async function newRsaKey(bits: number): Promise<PrivateKey> {
   return { key, publicKey: createPublicKey(key), pem: key.export({ type: "pkcs1", format: "pem" }).toString() };
 }
 
-/** From a day before `now`, because clocks differ, for so many days. */
+/** Valid from one day before `now`, to allow for clock skew, until `days` days after it. */
 export function validity(now: Date, days: number): Validity {
   return { notBefore: new Date(now.getTime() - DAY_MS), notAfter: new Date(now.getTime() + days * DAY_MS) };
 }
 
-/** Of the whole key, as the authorities of all labs have it. */
+/** Hashes the whole SubjectPublicKeyInfo, as the CAs of all existing labs do. */
 const keyId = (key: KeyObject): Buffer =>
   createHash("sha1")
     .update(key.export({ type: "spki", format: "der" }))
@@ -86,7 +86,7 @@ export class Authority {
     private readonly own: X509Certificate,
   ) {}
 
-  /** @param names that its certificate has beside its subject */
+  /** @param names subject alternative names for the CA certificate */
   static make(name: string, now: Date, days: number, own = newPrivateKey(), names: readonly string[] = []): Authority {
     const extensions = [
       basicConstraints(true, true),
@@ -101,17 +101,17 @@ export class Authority {
     );
   }
 
-  /** One that was made before, by whomever. @throws where the texts are no certificate and key */
+  /** Loads an existing CA. @throws if the certificate or key is invalid */
   static of(certificate: string, keyPem: string): Authority {
     return new Authority(certificate, keyPem, createPrivateKey(keyPem), new X509Certificate(certificate));
   }
 
-  /** Whether its key is that of its certificate. */
+  /** Whether the key matches the certificate. */
   get isWhole(): boolean {
     return this.own.checkPrivateKey(this.key);
   }
 
-  /** Whether this authority signed that certificate. */
+  /** Whether this CA signed the certificate. */
   issued(certificate: X509Certificate): boolean {
     return certificate.verify(this.own.publicKey);
   }
@@ -121,7 +121,7 @@ export class Authority {
     return this.leaf(subjectName({ name, organizations }), publicKey, usages, namesOf(hosts), { notBefore, notAfter });
   }
 
-  /** What somebody asked for who keeps his key to himself. @returns PEM */
+  /** Signs a certificate signing request. @returns PEM */
   sign({ subject, publicKey, extensions }: SigningRequest, usage: keyof typeof USAGE, span: Validity): string {
     return this.leaf(
       subject,

@@ -60,7 +60,7 @@ describe("whether a certificate is valid for a host, in Go's words", () => {
       for (const from of ["127.0.0.1", "127.0.1.2"]) expect(await hostProblem(own, from, book)).toBeUndefined();
       expect(await hostProblem(own, "127.0.1.3", book, noDns)).toContain("127.0.1.3");
     }
-    // a name that only the machine knows
+    // a name that only the system resolver knows
     expect(await hostProblem(names(["localhost"], []), "127.0.0.1", book)).toBeUndefined();
     expect(await hostProblem(names([], ["10.0.0.1"]), "127.0.0.1", book)).toBe(
       "x509: certificate is valid for 10.0.0.1, not 127.0.0.1",

@@ -1,4 +1,6 @@
-/** Names in a certificate, and whether it is valid for a host, with Go's rules and words (crypto/x509, verify.go). */
+/**
+ * The names in a certificate, and hostname verification with Go's rules and error messages (crypto/x509, verify.go).
+ */
 import type { X509Certificate } from "node:crypto";
 import { isIP } from "node:net";
 
@@ -28,14 +30,14 @@ export function namesOf(certificate: X509Certificate): CertificateNames {
   };
 }
 
-/** An address as Go prints it. (Only IPv6 has colons; node's own isIPv6 costs a short command 4 ms at its first call.) */
+/** Formats an address as Go does. Only IPv6 has colons; Node's isIPv6 would add 4 ms on its first call. */
 function shortest(address: string): string {
   if (!address.includes(":")) return address;
   const mapped = /^::ffff:(\d+\.\d+\.\d+\.\d+)$/i.exec(address);
   return mapped?.[1] ?? new URL(`http://[${address}]`).hostname.slice(1, -1);
 }
 
-/** @returns undefined where the certificate is valid for `host`, else what Go says about it */
+/** @returns undefined if the certificate is valid for `host`; otherwise Go's error message */
 export function hostnameProblem(names: CertificateNames, host: string): string | undefined {
   const bare = host.replace(/^\[(.*)\]$/, "$1").split("%")[0]!;
   if (isIP(bare) !== 0) {
@@ -53,7 +55,7 @@ export function hostnameProblem(names: CertificateNames, host: string): string |
   return `x509: certificate is valid for ${names.dnsNames.join(", ")}, not ${host}`;
 }
 
-/** A star stands for the whole leftmost label and for nothing else. */
+/** A wildcard matches only the whole leftmost label. */
 function matches(pattern: string, host: string): boolean {
   const labels = pattern.toLowerCase().split(".");
   const wanted = host.toLowerCase().replace(/\.$/, "").split(".");

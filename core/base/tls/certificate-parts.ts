@@ -1,16 +1,16 @@
-/** The parts of a certificate that node does not tell, or tells as text only (RFC 5280, 4.1). */
+/** The certificate fields that Node does not expose, or exposes only as text (RFC 5280, 4.1). */
 import type { X509Certificate } from "node:crypto";
 import { TAG, der, oidText, readDer } from "./der.ts";
 import { EXTENSION, type Extension, readExtensions } from "./extensions.ts";
 
 export interface CertificateParts {
-  /** 1, or 3 where there are extensions */
+  /** 1, or 3 if there are extensions */
   readonly version: number;
   readonly serial: Buffer;
   /** both as DER */
   readonly issuer: Buffer;
   readonly subject: Buffer;
-  /** of the signature, dotted */
+  /** the signature algorithm, as a dotted OID */
   readonly algorithm: string;
   readonly signature: Buffer;
   readonly extensions: readonly Extension[];
@@ -33,7 +33,7 @@ export function partsOf(certificate: X509Certificate): CertificateParts {
   };
 }
 
-/** The identifier that a certificate gives its own key. */
+/** The certificate's subject key identifier. */
 export function subjectKeyIdOf(extensions: readonly Extension[]): Buffer | undefined {
   const found = extensions.find(({ oid }) => oid === EXTENSION.subjectKeyId);
   return found === undefined ? undefined : readDer(found.value)[0]!.content;

@@ -10,7 +10,7 @@ const NOW = Date.now();
 const day = (count: number): number => NOW + count * DAY_MS;
 const trusted = Authority.make("ca", new Date(NOW), 1000);
 
-/** What a client that trusts one CA learns of a server whose certificate is valid for a year from that day. */
+/** The chain that a client trusting one CA gets from a server whose certificate is valid for a year from `from`. */
 async function chainOf(from: number, by = trusted, usage: "server" | "client" = "server"): Promise<PeerChain> {
   const { publicKey, pem: key } = newPrivateKey();
   const cert = by.issue({

@@ -1,6 +1,6 @@
 /**
- * Whether the peer's certificate comes from a trusted CA, and if not, why, in Go's words. OpenSSL checks dates by the machine's clock, and a
- * lab's host may have another time, so dates are checked here.
+ * Verifies that the peer's certificate chains to a trusted CA, with Go's error messages. OpenSSL checks validity dates
+ * against the real clock, but a lab host's clock may be skewed, so dates are checked here.
  */
 import { X509Certificate } from "node:crypto";
 import type { DetailedPeerCertificate, TLSSocket } from "node:tls";
@@ -11,29 +11,36 @@ export const PURPOSE = { server: "1.3.6.1.5.5.7.3.1", client: "1.3.6.1.5.5.7.3.2
 
 export const SELF_SIGNED = "DEPTH_ZERO_SELF_SIGNED_CERT";
 /**
- * Results of OpenSSL after which the chain is verified here. Node reports only the last error, so one about dates hides all others. And a
- * certificate with its CA's own subject, as Kubernetes' page on cfssl makes them, is self-signed to OpenSSL, while Go tries the signature.
+ * OpenSSL results after which the chain is verified here. Node reports only the last error, so a date error hides all
+ * others. Also, OpenSSL treats a certificate with the same subject as its CA (as in the Kubernetes cfssl guide) as
+ * self-signed, while Go checks the signature.
  */
 const INCONCLUSIVE: ReadonlySet<string> = new Set(["CERT_HAS_EXPIRED", "CERT_NOT_YET_VALID", SELF_SIGNED]);
 /** Node compares names only after the chain was verified. */
 const VERIFIED: ReadonlySet<string> = new Set(["", "ERR_TLS_CERT_ALTNAME_INVALID"]);
 const UNKNOWN_ISSUER = "UNABLE_TO_VERIFY_LEAF_SIGNATURE";
 
-/** What is known of a peer's certificate, whatever the time. */
+/** The time-independent result of verifying a peer's certificate. */
 export interface PeerChain {
-  /** from the peer's certificate to the trusted CA; only the peer's where there is a `code`; empty where it presented none */
+  /**
+   * the chain from the peer's certificate to the trusted CA; only the peer's certificate if `code` is set; empty if it
+   * sent none
+   */
   readonly path: readonly X509Certificate[];
-  /** why it is not trusted, as node names it; "": it is, while its dates allow */
+  /** Node's code for why it is not trusted; "" if it is trusted within its validity period */
   readonly code: string;
 }
 
 export interface ChainProblem {
   readonly code: string;
-  /** Go's words */
+  /** Go's error message */
   readonly text: string;
 }
 
-/** Call it before node's `getPeerX509Certificate`, after which a client's socket has no certificate. @param authorities PEM */
+/**
+ * Call this before Node's `getPeerX509Certificate`, which removes the certificate from a client socket.
+ * @param authorities PEM
+ */
 export function peerChain(socket: TLSSocket, authorities: string | Buffer | undefined, purpose: string): PeerChain {
   const presented = presentedChain(socket);
   const code = socket.authorized ? "" : String(socket.authorizationError);
@@ -46,7 +53,10 @@ export function peerChain(socket: TLSSocket, authorities: string | Buffer | unde
   return path.every((one) => allows(one, purpose)) ? { path, code: "" } : { path: leaf, code: "INVALID_PURPOSE" };
 }
 
-/** @param now ms since 1970, by the clock of the verifying host @returns undefined where the peer is trusted */
+/**
+ * @param now ms since 1970, by the clock of the verifying host
+ * @returns undefined if the peer is trusted
+ */
 export function chainProblem({ path, code }: PeerChain, now: number): ChainProblem | undefined {
   const problem = (why: string, certificate: X509Certificate): ChainProblem => ({
     code: why,
@@ -70,7 +80,7 @@ export function presentedChain(socket: TLSSocket): X509Certificate[] {
   return chain.map(({ raw }) => new X509Certificate(raw));
 }
 
-/** What is no certificate is passed over, as in a pool of Go's. */
+/** Invalid certificates are skipped, as in Go's CertPool. */
 export function certificatesIn(pem: string | Buffer | undefined): X509Certificate[] {
   return (pem?.toString().match(/-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g) ?? []).flatMap(
     (block) => {
@@ -102,7 +112,7 @@ function isSignedBy(certificate: X509Certificate, authority: X509Certificate): b
 }
 
 function allows(certificate: X509Certificate, purpose: string): boolean {
-  // undefined, whatever its type says, where the certificate names no usage: then it is good for any
+  // despite its type, this is undefined if the certificate lists no usages; it is then valid for any
   const usages = certificate.keyUsage as readonly string[] | undefined;
   return usages === undefined || usages.includes(purpose);
 }

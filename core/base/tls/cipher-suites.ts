@@ -1,7 +1,7 @@
-/** Cipher suites by the names that etcd's flags use (Go's crypto/tls), and what the TLS library here calls them. */
+/** Maps the cipher suite names in etcd's flags (Go's crypto/tls) to the names of Node's TLS library. */
 import { getCiphers } from "node:tls";
 
-/** The first ten are what Go offers where nothing is asked for. RC4 and 3DES are in no TLS library that Node comes with. */
+/** The first ten are Go's defaults. No TLS library that ships with Node supports RC4 or 3DES. */
 const suites: ReadonlyMap<string, string> = new Map([
   ["TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256", "ECDHE-ECDSA-AES128-GCM-SHA256"],
   ["TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256", "ECDHE-RSA-AES128-GCM-SHA256"],
@@ -13,7 +13,7 @@ const suites: ReadonlyMap<string, string> = new Map([
   ["TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA", "ECDHE-RSA-AES128-SHA"],
   ["TLS_ECDHE_ECDSA_WITH_AES_256_CBC_SHA", "ECDHE-ECDSA-AES256-SHA"],
   ["TLS_ECDHE_RSA_WITH_AES_256_CBC_SHA", "ECDHE-RSA-AES256-SHA"],
-  // the names without their hash are older ones
+  // the names without a hash suffix are legacy aliases
   ["TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305", "ECDHE-RSA-CHACHA20-POLY1305"],
   ["TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305", "ECDHE-ECDSA-CHACHA20-POLY1305"],
   ["TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA256", "ECDHE-RSA-AES128-SHA256"],
@@ -30,12 +30,12 @@ const suites: ReadonlyMap<string, string> = new Map([
   ["TLS_RSA_WITH_RC4_128_SHA", "RC4-SHA"],
 ]);
 
-/** Taken by etcd's flag, but TLS 1.3 always has all of them. */
+/** etcd's flag accepts these, but TLS 1.3 always enables all of them. */
 const tls13 = ["TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256"];
 
 const DEFAULT = [...suites.keys()].slice(0, 10);
 
-/** @returns what is wrong with the names, in etcd's words where etcd refuses it too */
+/** @returns the error for an invalid name, with etcd's message if etcd also rejects it */
 export function cipherSuiteProblem(names: readonly string[]): string | undefined {
   const here = new Set(getCiphers().map((name) => name.toUpperCase()));
   for (const name of names) {
@@ -47,7 +47,7 @@ export function cipherSuiteProblem(names: readonly string[]): string | undefined
   return undefined;
 }
 
-/** The cipher list for node:tls. @param names as `cipherSuiteProblem` took them; none: Go's default */
+/** The cipher list for node:tls. @param names validated by `cipherSuiteProblem`; if empty, Go's default */
 export function cipherList(names: readonly string[]): string {
   const chosen = names.length === 0 ? DEFAULT : names;
   return [...tls13, ...chosen.flatMap((name) => suites.get(name) ?? [])].join(":");

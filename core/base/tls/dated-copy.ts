@@ -1,6 +1,6 @@
 /**
- * A certificate again, the same in all but its days: the same names, uses and key. Signed anew by its authority, which may be itself
- * (RFC 5280 4.1: tbsCertificate, signatureAlgorithm, signatureValue).
+ * Reissues a certificate with a different validity period and the same names, usages and key. It is signed again by its
+ * CA, which may be the certificate itself (RFC 5280 4.1: tbsCertificate, signatureAlgorithm, signatureValue).
  */
 import { X509Certificate, createPrivateKey } from "node:crypto";
 import { DerError, TAG, der, derInteger, derTime, readDer, type DerValue } from "./der.ts";
@@ -15,9 +15,10 @@ const END = "-----END CERTIFICATE-----\n";
 
 /**
  * @param certificate PEM; certificates that follow the first are kept
- * @param authority PEM. @param authorityKey PEM
- * @param serial absent: that of the certificate
- * @throws DerError when it is no certificate, or the key not its authority's
+ * @param authority the CA certificate, PEM
+ * @param authorityKey the CA key, PEM
+ * @param serial defaults to the certificate's serial number
+ * @throws DerError if there is no certificate, or the key is not that of its CA
  */
 export function datedCopy(
   certificate: Buffer,
@@ -32,7 +33,7 @@ export function datedCopy(
   const first = new X509Certificate(text.slice(0, end) + END);
   const key = createPrivateKey(authorityKey);
   if (!first.verify(new X509Certificate(authority).publicKey) || !new X509Certificate(authority).checkPrivateKey(key))
-    throw new DerError("the certificate is not signed by this authority's key");
+    throw new DerError("the certificate is not signed by this CA's key");
   const signer = signerOf(key);
   const parts = valuesOf(valuesOf(first.raw, 0), 0).map((part) => der(part.tag, part.content));
   // version?, serial, signature, issuer, validity, ...

@@ -1,10 +1,10 @@
 /**
- * ASN.1 DER, as much of it as X.509 needs: a writer of nested values and a reader that walks them (ITU-T X.690). With the two files that
- * make certificates these are 290 lines. `@peculiar/x509` would take their place with 17 packages, 240 kB in each program and 50 ms for
- * each start that needs it.
+ * The subset of ASN.1 DER that X.509 needs: a writer and a reader of nested values (ITU-T X.690). The lab's CA and the
+ * `openssl` and `cfssl` commands all build on it. `@peculiar/x509` could replace it, but would add 17 packages, 240 kB
+ * to each program, and 50 ms to each start that needs it.
  */
 
-/** A value that is no DER. */
+/** Invalid DER, or an invalid certificate structure. */
 export class DerError extends Error {
   override readonly name = "DerError";
   readonly code = "tls.der";
@@ -35,7 +35,7 @@ export function der(tag: number, ...contents: readonly Buffer[]): Buffer {
   return Buffer.concat([Buffer.from([tag, 0x80 | length.length, ...length]), body]);
 }
 
-/** A whole number that is not negative, from its big-endian bytes. */
+/** A non-negative integer, from its big-endian bytes. */
 export function derInteger(bytes: Buffer): Buffer {
   let start = 0;
   while (start < bytes.length - 1 && bytes[start] === 0) start++;
@@ -72,7 +72,7 @@ export function oidText(content: Buffer): string {
   return [top, first - top * 40, ...rest].join(".");
 }
 
-/** UTCTime up to 2049, GeneralizedTime after, as RFC 5280 asks; whole seconds. */
+/** UTCTime up to 2049 and GeneralizedTime after, as RFC 5280 requires; whole seconds. */
 export function derTime(at: Date): Buffer {
   const text = `${at.toISOString().replace(/\.\d+/, "").replace(/[-:T]/g, "")}`;
   return at.getUTCFullYear() < 2050
@@ -80,12 +80,15 @@ export function derTime(at: Date): Buffer {
     : der(TAG.generalizedTime, Buffer.from(text));
 }
 
-/** @param unused bits at the end that do not count */
+/** @param unused the number of padding bits at the end */
 export function derBitString(bytes: Buffer, unused = 0): Buffer {
   return der(TAG.bitString, Buffer.from([unused]), bytes);
 }
 
-/** A list of flags, each by its place: the first bit is the highest of the first byte; what follows the last one set is left out. */
+/**
+ * A bit string with these positions set. Position 0 is the highest bit of the first byte; trailing zero bits are
+ * omitted.
+ */
 export function derFlags(places: readonly number[]): Buffer {
   const last = Math.max(-1, ...places);
   const bytes = Buffer.alloc(Math.floor(last / 8) + 1);
@@ -98,7 +101,7 @@ export interface DerValue {
   readonly content: Buffer;
 }
 
-/** The values that stand one after the other in `bytes`. @throws DerError */
+/** Reads the consecutive values in `bytes`. @throws DerError */
 export function readDer(bytes: Buffer): DerValue[] {
   const values: DerValue[] = [];
   let at = 0;
@@ -112,7 +115,7 @@ export function readDer(bytes: Buffer): DerValue[] {
       length = bytes.readUIntBE(at, count);
       at += count;
     } else if (length === 0x80 || length < 0) throw new DerError("a value without a length");
-    if (at + length > bytes.length) throw new DerError("a value ends after its data");
+    if (at + length > bytes.length) throw new DerError("a value is longer than the remaining data");
     values.push({ tag, content: bytes.subarray(at, at + length) });
     at += length;
   }

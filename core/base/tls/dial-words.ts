@@ -1,4 +1,4 @@
-/** What goes wrong with a request before it has an answer, in the words of Go's net, tls and x509 packages. */
+/** Translates errors that occur before a response into the messages of Go's net, tls and x509 packages. */
 import { alertNumber, isPlainTextAnswer } from "./openssl-alerts.ts";
 import { tlsErrorText } from "./tls-words.ts";
 

@@ -1,11 +1,11 @@
-/** Distinguished names: whom a certificate is for, and who signed it (RFC 5280, 4.1.2.4). */
+/** Distinguished names: the subject and issuer of a certificate (RFC 5280, 4.1.2.4). */
 import { TAG, der, derOid, oidText, readDer } from "./der.ts";
 
 export interface NamePart {
-  /** dotted */
+  /** dotted OID */
   readonly type: string;
   readonly value: string;
-  /** stands in one set with the part before it, as in O=a + OU=b */
+  /** is in the same set as the previous part, as in O=a + OU=b */
   readonly joined?: boolean;
 }
 
@@ -36,17 +36,19 @@ const identifiers: ReadonlyMap<string, string> = new Map(
   ]),
 );
 
-/** @param name short, long or dotted; undefined where nobody knows it */
+/** @param name short, long or dotted. @returns undefined for an unknown name */
 export function attributeType(name: string): string | undefined {
   return identifiers.get(name) ?? (/^\d+(\.\d+)+$/.test(name) ? name : undefined);
 }
 
-/** CN; the dotted form of what has no name */
+/** The short name, such as CN, or the dotted OID if there is none. */
 export function attributeName(type: string): string {
   return shortNames.get(type) ?? type;
 }
 
-/** Country and serial number are printable by law, mail addresses and domains are IA5. */
+/**
+ * The standard requires PrintableString for country and serial number, and IA5String for email addresses and domains.
+ */
 const FIXED: Readonly<Record<string, number>> = {
   "2.5.4.5": TAG.printableString,
   "2.5.4.6": TAG.printableString,
@@ -55,8 +57,8 @@ const FIXED: Readonly<Record<string, number>> = {
 };
 
 /**
- * @param text OpenSSL writes UTF-8 where the kind is not fixed, Go wherever a value has more than printable letters. In its canonical
- * form, by which names are compared, all is UTF-8.
+ * @param text OpenSSL uses UTF8String unless the type is fixed; Go uses it only for values that are not a valid
+ *   PrintableString. The canonical form, used to compare names, is all UTF8String.
  */
 export function derName(parts: readonly NamePart[], text: "utf8" | "printable" | "canonical" = "utf8"): Buffer {
   const sets: Buffer[][] = [];
@@ -70,7 +72,7 @@ export function derName(parts: readonly NamePart[], text: "utf8" | "printable" |
   return der(TAG.sequence, ...sets.map((set) => der(TAG.set, ...set.sort(Buffer.compare))));
 }
 
-/** @param name the whole value. @throws DerError */
+/** @param name the complete DER value. @throws DerError */
 export function readName(name: Buffer): NamePart[] {
   return readDer(readDer(name)[0]!.content).flatMap((set) =>
     readDer(set.content).map(({ content }, at) => {

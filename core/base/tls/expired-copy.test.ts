@@ -28,7 +28,7 @@ describe.skipIf(!hasOpenssl)(`an expired copy of a certificate (${needsOpenssl})
     expect(copy.publicKey.equals(original.publicKey)).toBe(true);
     const other = new TestAuthority(folder, "other");
     expect(() => expiredCopy(before, readFileSync(other.caFile), readFileSync(join(folder, "other.key")), now)).toThrow(
-      "not signed by this authority",
+      "not signed by this CA",
     );
   });
 });

@@ -1,4 +1,4 @@
-/** Extensions of certificates and of requests for them (RFC 5280, 4.2): their numbers and the values that they have most often. */
+/** Extensions of certificates and signing requests (RFC 5280, 4.2): their OIDs, and builders for common values. */
 import { type KeyObject, createHash } from "node:crypto";
 import { TAG, der, derFlags, derInteger, derOid, oidText, readDer } from "./der.ts";
 
@@ -11,7 +11,7 @@ export const EXTENSION = {
   extendedKeyUsage: "2.5.29.37",
 } as const;
 
-/** Places of key usages in their list of flags. */
+/** Bit positions of the key usages. */
 export const KEY_USAGE = {
   digitalSignature: 0,
   nonRepudiation: 1,
@@ -27,7 +27,7 @@ export const KEY_USAGE = {
 export const PURPOSE = { serverAuth: "1.3.6.1.5.5.7.3.1", clientAuth: "1.3.6.1.5.5.7.3.2" } as const;
 
 export interface Extension {
-  /** dotted */
+  /** dotted OID */
   readonly oid: string;
   readonly critical: boolean;
   readonly value: Buffer;
@@ -69,7 +69,7 @@ export function keyUsage(usages: readonly (keyof typeof KEY_USAGE)[], critical: 
   return { oid: EXTENSION.keyUsage, critical, value: derFlags(usages.map((usage) => KEY_USAGE[usage])) };
 }
 
-/** @param purposes dotted */
+/** @param purposes dotted OIDs */
 export function extendedKeyUsage(purposes: readonly string[], critical = false): Extension {
   return { oid: EXTENSION.extendedKeyUsage, critical, value: der(TAG.sequence, ...purposes.map(derOid)) };
 }
@@ -87,7 +87,7 @@ export function alternativeNames(names: readonly Buffer[], critical = false): Ex
   return { oid: EXTENSION.alternativeName, critical, value: der(TAG.sequence, ...names) };
 }
 
-/** The usual identifier of a key: SHA-1 of its bits alone, without what says of which kind they are (RFC 5280, 4.2.1.2). */
+/** The standard key identifier: the SHA-1 of the public key bits, without the algorithm (RFC 5280, 4.2.1.2). */
 export function usualKeyId(publicKey: KeyObject): Buffer {
   const [, bits] = readDer(readDer(publicKey.export({ type: "spki", format: "der" }))[0]!.content);
   return createHash("sha1").update(bits!.content.subarray(1)).digest();

@@ -19,7 +19,7 @@ describe.skipIf(!hasOpenssl)(`https with Go's verdicts (${needsOpenssl})`, () =>
   });
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-  /** Two connections by one agent. @returns what both came to, and how many requests the server has seen */
+  /** Makes two connections with one agent. @returns both results, and the number of requests that the server saw */
   async function asked({ certFile, keyFile }: Pair, options: RequestOptions = {}): Promise<readonly [string, number]> {
     let seen = 0;
     const server = createServer(

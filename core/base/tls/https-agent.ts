@@ -1,11 +1,11 @@
-/** node's agent for https, with Go's verdict on the server's certificate, by the clock of the client's host. */
+/** An HTTPS agent that verifies the server's certificate as Go does, using the clock of the client's host. */
 import { Agent, type AgentOptions, type RequestOptions } from "node:https";
 import { type ConnectionOptions, type TLSSocket, checkServerIdentity, connect } from "node:tls";
 import { PURPOSE, chainProblem, peerChain } from "./chain-problem.ts";
 import { processTime } from "../platform/node/process-time.ts";
 
 export class HttpsAgent extends Agent {
-  /** @param authorities PEM, as the requests or the context have it */
+  /** @param authorities the CA certificates (PEM) that the requests or the context use */
   constructor(
     private readonly authorities: string | Buffer | undefined,
     options: AgentOptions = {},
@@ -14,12 +14,12 @@ export class HttpsAgent extends Agent {
     super(options);
   }
 
-  /** No session is taken up again: node would not look at the server's names then. */
+  /** Sessions are never resumed, because Node would then skip hostname verification. */
   override createConnection(request: RequestOptions): TLSSocket {
     const options = request as ConnectionOptions;
     const socket = connect({ ...options, rejectUnauthorized: false });
     if (options.rejectUnauthorized === false) return socket;
-    // in the same turn in which node would end it, before a byte of the request is sent
+    // in the same turn in which Node would reject it, before any of the request is sent
     return socket.once("secureConnect", () => {
       const refusal = this.refusal(socket, options);
       if (refusal !== undefined) socket.destroy(refusal);

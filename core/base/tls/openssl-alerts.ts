@@ -46,5 +46,8 @@ export function opensslAlert(error: Error): { readonly name: string; readonly li
   return { name, line: `error:${code}:SSL routines:ssl3_read_bytes:${protocol} alert ${name}` };
 }
 
-/** Whether the server answered in plain text. OpenSSL writes the reason with spaces, BoringSSL in capitals with underscores. */
+/**
+ * Whether the server responded in plain text. OpenSSL writes the reason with spaces, BoringSSL in capitals with
+ * underscores.
+ */
 export const isPlainTextAnswer = (error: Error): boolean => /wrong[ _]version[ _]number/i.test(error.message);

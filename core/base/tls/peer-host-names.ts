@@ -1,9 +1,12 @@
-/** Whether an address is one that a certificate speaks of, asking DNS where it names hosts (listener_tls.go, checkCertSAN). */
+/** Checks a peer's address against the SANs of its certificate, resolving DNS names (listener_tls.go, checkCertSAN). */
 import { lookup, reverse } from "node:dns/promises";
 import type { HostAddressBook } from "../platform/address-book.ts";
 import { type CertificateNames, hostnameProblem } from "./certificate-names.ts";
 
-/** @param among asks DNS, also in a lab: its hosts dial the names that the machine knows @returns undefined where it is, else etcd's words */
+/**
+ * @param among queries DNS, even in a lab, because its hosts can dial names that the computer resolves
+ * @returns undefined if the address matches; otherwise etcd's error message
+ */
 export async function hostProblem(
   names: CertificateNames,
   remoteAddress: string,
@@ -25,7 +28,7 @@ export async function hostProblem(
   return `tls: ${JSON.stringify(address)} does not match any of DNSNames [${dnsNames.map((name) => JSON.stringify(name)).join(" ")}]${error === undefined ? "" : ` (${error})`}`;
 }
 
-/** The hosts of a lab all dial from 127.0.0.1, so who comes from there may be any of them. */
+/** All lab hosts dial from 127.0.0.1, so a connection from that address may come from any of them. */
 function namesInLab(address: string, book: HostAddressBook): readonly string[] {
   return (
     book.names?.all().filter((host) => address === "127.0.0.1" || book.resolve({ host, port: 0 }).host === address) ??
@@ -40,7 +43,7 @@ async function isAmong(
   const wildcards = dnsNames.filter((name) => name.startsWith("*.")).map((name) => name.slice(1));
   const names = dnsNames.filter((name) => !name.startsWith("*."));
   let error: string | undefined;
-  // names first: they need no reverse zone, which on many machines is asked for in vain
+  // forward lookups first: they need no reverse zone, which many systems lack
   for (const name of names) {
     try {
       if ((await lookup(name, { all: true })).some((one) => one.address === address))

@@ -1,15 +1,15 @@
-/** node:http's connections to http URLs, over the system's sockets or over a network of the caller's. */
+/** An HTTP agent that connects through system sockets or through a network that the caller provides. */
 import { Agent, type AgentOptions, type ClientRequestArgs } from "node:http";
 import type { Duplex } from "node:stream";
 
 export interface Destination {
   readonly host: string;
   readonly port: number;
-  /** whether the system is to ask now and then if the other side is still there, which ends the connection when it is not */
+  /** whether to send TCP keepalives, which close the connection if the peer is gone */
   readonly keepAlive: boolean;
 }
 
-/** Opens a connection; it says "connect" when it is there, or "error". A simulated network gives its own. */
+/** Opens a connection that emits "connect" or "error". A simulated network provides its own. */
 export type Connect = (destination: Destination) => Duplex;
 
 class ConnectingAgent extends Agent {
@@ -20,13 +20,13 @@ class ConnectingAgent extends Agent {
     super(settings);
   }
 
-  // called by node for each connection of its own
+  // Node calls this for each new connection
   override createConnection({ host, port }: ClientRequestArgs): Duplex {
     return this.connect({ host: host ?? "", port: Number(port), keepAlive: this.settings.keepAlive === true });
   }
 }
 
-/** @param connect absent: the system's */
+/** @param connect defaults to system sockets */
 export function plainAgent(options: AgentOptions, connect?: Connect): Agent {
   return connect === undefined ? new Agent(options) : new ConnectingAgent(connect, options);
 }

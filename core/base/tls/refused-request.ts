@@ -1,4 +1,4 @@
-/** An HTTP request that fails as one does whose connection fails, but opens none. */
+/** An HTTP request that fails with a connection error without opening a connection. */
 import { type ClientRequest, request } from "node:http";
 import { Duplex } from "node:stream";
 

@@ -2,7 +2,7 @@
 import type { Rejection } from "./tls-gate.ts";
 
 interface RejectionLine {
-  /** a client that only goes away is not worth more than debug */
+  /** a client that just disconnects is logged at debug level */
   readonly level: "debug" | "warn";
   readonly fields: Readonly<Record<string, unknown>>;
 }

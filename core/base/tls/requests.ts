@@ -1,4 +1,4 @@
-/** Requests for certificates as Kubernetes has them: PEM, with a name and groups for a subject. */
+/** Certificate signing requests as Kubernetes uses them: PEM, with a user name and groups as the subject. */
 import { attributeName, attributeType, derName, readName } from "./distinguished-name.ts";
 import { DerError } from "./der.ts";
 import { generalName, pem } from "./self-signed.ts";
@@ -43,7 +43,7 @@ export function requestPem(
   );
 }
 
-/** @throws DerError, or node's error where its key is none */
+/** @throws DerError, or Node's error if the public key is invalid */
 export function requestOfPem(text: string): ReadRequest {
   const body = /-----BEGIN CERTIFICATE REQUEST-----([^-]*)-----END/.exec(text)?.[1];
   if (body === undefined) throw new DerError("PEM block type must be CERTIFICATE REQUEST");

@@ -1,15 +1,18 @@
-/** Serials of a certificate revocation list in DER (RFC 5280, section 5), as --client-crl-file and --peer-crl-file name one. */
+/**
+ * Reads the serial numbers in a DER certificate revocation list (RFC 5280, section 5), for --client-crl-file and
+ * --peer-crl-file.
+ */
 import { DerError, TAG, type DerValue, readDer } from "./der.ts";
 
 const MALFORMED = "x509: malformed crl";
 
-/** @returns serials in lower-case hex, two digits a byte. @throws DerError with Go's words; a PEM file is none */
+/** @returns serials in lower-case hex, two digits per byte. @throws DerError with Go's message; PEM is not accepted */
 export function revokedSerials(bytes: Buffer): ReadonlySet<string> {
   try {
     const [list] = readDer(bytes);
     const [body] = readDer(sequence(list));
     const parts = readDer(sequence(body));
-    // version is optional; signature algorithm, issuer and the time of issue are not; the time of the next issue is again
+    // version is optional; signature algorithm, issuer and thisUpdate are required; nextUpdate is optional
     let at = parts[0]?.tag === TAG.integer ? 1 : 0;
     sequence(parts[at++]);
     sequence(parts[at++]);

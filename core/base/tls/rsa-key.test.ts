@@ -12,7 +12,8 @@ describe("a new RSA key", () => {
     expect(verify("sha256", text, createPublicKey(key), sign("sha256", text, key))).toBe(true);
   });
 
-  // a signature does not tell: where the short way gives a wrong one, OpenSSL takes the long one without a word
+  // a valid signature is not enough: if the CRT parameters are wrong, OpenSSL silently falls back to the private
+  // exponent
   it.skipIf(!hasOpenssl)(`is sound in all its numbers (${needsOpenssl})`, async () => {
     const input = (await rsaKey(2048)).export({ type: "pkcs1", format: "pem" });
     expect(spawnSync("openssl", ["rsa", "-check", "-noout"], { input, encoding: "utf8" }).stdout).toBe("RSA key ok\n");

@@ -1,6 +1,7 @@
 /**
- * A new RSA key. From 2048 bits on OpenSSL 3 makes one by the rules of FIPS 186-4, which takes three times as long as finding two primes
- * (420 ms and 130 on a slow machine), and a kubeadm lab needs dozens. So OpenSSL finds the primes, and the rest is RFC 8017, 3.2.
+ * Generates RSA keys quickly. For 2048 bits and more, OpenSSL 3 follows FIPS 186-4, which takes three times as long as
+ * finding two primes (420 ms against 130 ms on a slow computer), and a kubeadm lab needs dozens of keys. So OpenSSL
+ * only finds the primes, and the rest follows RFC 8017, 3.2.
  */
 import { createPrivateKey, generateKeyPair, generatePrime, type KeyObject } from "node:crypto";
 import { promisify } from "node:util";
@@ -8,7 +9,7 @@ import { promisify } from "node:util";
 const E = 65_537n;
 const SLOW_FROM_BITS = 2048;
 
-/** In the background: a large key takes seconds, in which a lab goes on. @throws where OpenSSL refuses the size */
+/** Runs in the background, because a large key takes seconds. @throws if OpenSSL rejects the size */
 export async function rsaKey(bits: number): Promise<KeyObject> {
   if (!(bits >= SLOW_FROM_BITS && bits % 2 === 0))
     return (await promisify(generateKeyPair)("rsa", { modulusLength: bits })).privateKey;
@@ -19,7 +20,7 @@ export async function rsaKey(bits: number): Promise<KeyObject> {
   return createPrivateKey({ format: "jwk", key: { kty: "RSA", ...key } });
 }
 
-/** Its two highest bits are set, so that the product of two has all of its own. */
+/** A prime with its two highest bits set, so that the product of two has the full bit length. */
 async function factor(bits: number): Promise<bigint> {
   for (;;) {
     const prime = await new Promise<bigint>((resolve, reject) =>
@@ -29,7 +30,7 @@ async function factor(bits: number): Promise<bigint> {
   }
 }
 
-/** By Euclid. */
+/** The modular inverse, by the extended Euclidean algorithm. */
 function inverse(value: bigint, modulus: bigint): bigint {
   let [rest, nextRest, times, nextTimes] = [modulus, value % modulus, 0n, 1n];
   while (nextRest !== 0n)

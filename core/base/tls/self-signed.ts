@@ -1,6 +1,6 @@
 /**
- * The certificate of --auto-tls and --peer-auto-tls (client/pkg/transport/listener.go, SelfCert): ECDSA on P-521, its own
- * authority, organization "etcd", valid for the hosts of the listen URLs. Written with node:crypto alone.
+ * The certificate for --auto-tls and --peer-auto-tls (client/pkg/transport/listener.go, SelfCert): self-signed, ECDSA
+ * P-521, organization "etcd", valid for the hosts of the listen URLs. Uses only node:crypto.
  */
 import { generateKeyPairSync, randomBytes } from "node:crypto";
 import { isIP, isIPv4 } from "node:net";

@@ -1,4 +1,4 @@
-/** What is signed in X.509: certificates (RFC 5280, 4.1) and requests for them (RFC 2986). */
+/** The signed structures of X.509: certificates (RFC 5280, 4.1) and certificate signing requests (RFC 2986). */
 import { type KeyObject, createPublicKey, sign, verify } from "node:crypto";
 import { DerError, TAG, der, derBitString, derInteger, derOid, derTime, oidText, readDer } from "./der.ts";
 import { type Extension, derExtensions, readExtensions } from "./extensions.ts";
@@ -19,7 +19,7 @@ const ECDSA: Readonly<Record<Digest, string>> = {
 };
 const ED25519 = "1.3.101.112";
 const EXTENSION_REQUEST = "1.2.840.113549.1.9.14";
-/** What a request may tell beside, for an authority that asks for it. */
+/** Optional attributes of a request, which some CAs require. */
 const ATTRIBUTES: Readonly<Record<string, string>> = {
   unstructuredName: "1.2.840.113549.1.9.2",
   challengePassword: "1.2.840.113549.1.9.7",
@@ -31,7 +31,7 @@ export interface Signer {
   signed(body: Buffer): Buffer;
 }
 
-/** @throws DerError for a kind of key that signs nothing here */
+/** @throws DerError for an unsupported key type */
 export function signerOf(key: KeyObject, digest: Digest = "sha256"): Signer {
   const [algorithm, hash] =
     key.asymmetricKeyType === "rsa"
@@ -41,7 +41,7 @@ export function signerOf(key: KeyObject, digest: Digest = "sha256"): Signer {
         : key.asymmetricKeyType === "ed25519"
           ? [der(TAG.sequence, derOid(ED25519)), null]
           : [undefined, null];
-  if (algorithm === undefined) throw new DerError(`an authority with a key of type ${String(key.asymmetricKeyType)}`);
+  if (algorithm === undefined) throw new DerError(`unsupported CA key type ${String(key.asymmetricKeyType)}`);
   return { algorithm, signed: (body) => der(TAG.sequence, body, algorithm, derBitString(sign(hash, body, key))) };
 }
 
@@ -54,7 +54,7 @@ export interface CertificateBody {
   readonly notBefore: Date;
   readonly notAfter: Date;
   readonly publicKey: KeyObject;
-  /** none: the certificate is of version 1 */
+  /** if empty, the certificate is version 1 */
   readonly extensions: readonly Extension[];
 }
 
@@ -108,19 +108,19 @@ export function signRequest({ subject, publicKey, extensions, attributes }: Sign
 export interface ReadRequest extends SigningRequest {
   /** DER */
   readonly raw: Buffer;
-  /** dotted */
+  /** dotted OID */
   readonly algorithm: string;
   readonly signature: Buffer;
-  /** whether the key in it signed it */
+  /** whether the signature verifies with the request's own public key */
   readonly holds: boolean;
 }
 
-/** @throws DerError, or node's error where its key is none */
+/** @throws DerError, or Node's error if the public key is invalid */
 export function readRequest(request: Buffer): ReadRequest {
   const [body, algorithm, signature] = readDer(readDer(request)[0]?.content ?? Buffer.alloc(0));
   const parts = readDer(body?.content ?? Buffer.alloc(0)).map(({ tag, content }) => der(tag, content));
   if (signature === undefined || parts.length < 3)
-    throw new DerError("a request has a body, an algorithm and a signature");
+    throw new DerError("a certificate request must have a body, an algorithm and a signature");
   const oid = oidText(readDer(algorithm!.content)[0]!.content);
   const hash = (Object.keys(RSA) as Digest[]).find((one) => RSA[one] === oid || ECDSA[one] === oid) ?? null;
   const publicKey = createPublicKey({ key: parts[2]!, type: "spki", format: "der" });

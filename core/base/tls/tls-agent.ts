@@ -1,17 +1,20 @@
-/** node:http's connections to https URLs, through a TlsDialer: what is verified, and how failures read, is the dialler's. */
+/**
+ * An agent for https URLs that connects through a TlsDialer, which does the verification and produces the error
+ * messages.
+ */
 import { Agent, type AgentOptions, type ClientRequestArgs } from "node:http";
 import { connect, type NetConnectOpts } from "node:net";
 import type { Duplex } from "node:stream";
 import type { TlsDialer } from "./tls-dial.ts";
 
-/** What a request tells the agent beside node's options. */
+/** Request options that the agent reads in addition to Node's. */
 export interface SecureTarget {
-  /** the host as it stands in the URL: the name that the certificate must be valid for */
+  /** the host in the URL, for which the certificate must be valid */
   readonly verifiedHost?: string;
   readonly handshakeMs?: number;
 }
 
-/** As in etcd's transports. Neither the timeout of a request nor its abortion counts before it has a socket. */
+/** As in etcd's transports. A request's own timeout and abort signal have no effect until it has a socket. */
 const HANDSHAKE_MS = 10_000;
 
 type Created = (error: Error | null, socket?: Duplex) => void;
@@ -24,7 +27,7 @@ export class TlsAgent extends Agent {
     super(options);
   }
 
-  // called by node for each connection of its own; the socket comes later, through `created`
+  // Node calls this for each new connection; the socket is passed to `created` later
   override createConnection(options: ClientRequestArgs & SecureTarget, created: Created): undefined {
     const raw = connect(options as NetConnectOpts);
     const fail = (error: Error): void => {
@@ -35,7 +38,7 @@ export class TlsAgent extends Agent {
     raw.once("connect", () => {
       raw.removeListener("error", fail);
       raw.setNoDelay(true);
-      // a member that is paused, or waits for a quorum, takes the connection and says nothing
+      // a member that is paused or waiting for a quorum accepts the connection but never responds
       let late: NodeJS.Timeout | undefined = setTimeout(() => {
         late = undefined;
         fail(new Error("net/http: TLS handshake timeout"));

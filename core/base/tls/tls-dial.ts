@@ -1,4 +1,7 @@
-/** TLS for connections that this side opens (client/pkg/transport, ClientConfig): handshake and verdict, in Go's words. */
+/**
+ * TLS for outgoing connections (client/pkg/transport, ClientConfig): handshake and verification, with Go's error
+ * messages.
+ */
 import { isIP, type Socket } from "node:net";
 import { connect, createSecureContext, type SecureContext, type TLSSocket } from "node:tls";
 import { ALERT, TrafficSecrets } from "./alert.ts";
@@ -28,14 +31,14 @@ export class TlsDialer {
   private readonly authorities: readonly string[] | undefined;
   private readonly secrets = new TrafficSecrets("CLIENT_HANDSHAKE_TRAFFIC_SECRET");
   private pair: KeyPair | undefined;
-  /** of the last handshake; good for the next one while the files say the same */
+  /** from the last handshake; reused while the files are unchanged */
   private last: { readonly pair: KeyPair | undefined; readonly context: SecureContext } | undefined;
 
   /**
-   * @param protocols for ALPN; none: nothing is said
-   * @param read how to get at a file that `info` names
-   * @param now the time of day on the dialing host
-   * @throws TlsError where the files are not such that one could ever dial with them
+   * @param protocols for ALPN; if empty, ALPN is not used
+   * @param read reads a file that `info` names
+   * @param now the wall-clock time on the dialing host
+   * @throws TlsError if the TLS files are unusable
    */
   constructor(
     readonly info: TlsInfo,
@@ -58,8 +61,8 @@ export class TlsDialer {
   }
 
   /**
-   * The handshake on a connected socket; the result takes over the socket, and so do failures.
-   * @param host as it stands in the URL
+   * Performs the handshake on a connected socket. The result owns the socket; on failure, the socket is destroyed.
+   * @param host the host in the URL
    * @throws HandshakeError, TlsError
    */
   handshake(raw: Socket, host: string): Promise<TLSSocket> {
@@ -72,7 +75,7 @@ export class TlsDialer {
           secureContext: this.context(),
           ...(this.protocols.length > 0 ? { ALPNProtocols: [...this.protocols] } : {}),
           servername: isIP(name) === 0 ? name : "",
-          // judged below, so that the words are Go's and the other side gets its alert
+          // verified below, so that errors have Go's messages and the peer receives an alert
           rejectUnauthorized: false,
           checkServerIdentity: () => undefined,
         });
@@ -116,7 +119,7 @@ export class TlsDialer {
     return context;
   }
 
-  /** Read for each handshake: a renewed certificate counts at once. */
+  /** Runs for each handshake, so a renewed certificate takes effect immediately. */
   private reload(): void {
     const { info } = this;
     if (isEmpty(info)) return;

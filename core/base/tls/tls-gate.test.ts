@@ -1,4 +1,4 @@
-/** Both ends of TLS: who is let in, who is not, and what either end is told. */
+/** Tests both ends of TLS: which connections are accepted or rejected, and the error that each end reports. */
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { type AddressInfo, type Server, connect, createServer } from "node:net";

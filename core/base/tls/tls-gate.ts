@@ -1,7 +1,7 @@
 /**
- * TLS for accepted connections (client/pkg/transport/listener_tls.go): handshake, then the checks that etcd makes of the
- * other side's certificate. What comes through is an ordinary socket; what does not is told to the log and ends.
- * Files are read again for each handshake, the authorities only once, as etcd does it.
+ * TLS for incoming connections (client/pkg/transport/listener_tls.go): the handshake, then etcd's checks of the peer's
+ * certificate. An accepted connection is passed on as an ordinary socket; a rejected one is reported and closed. As in
+ * etcd, the key pair is reloaded for each handshake and the CA file is read only once.
  */
 import { constants } from "node:crypto";
 import type { Socket } from "node:net";
@@ -27,33 +27,33 @@ import {
 import { tlsErrorText } from "./tls-words.ts";
 import { processTime } from "../platform/node/process-time.ts";
 
-/** A connection that did not come through. */
+/** A rejected connection. */
 export interface Rejection {
   readonly remote: string;
   readonly serverName: string;
-  /** of the certificate shown, if any */
+  /** from the presented certificate, if any */
   readonly names: CertificateNames | undefined;
-  /** Go's words */
+  /** Go's error message */
   readonly error: string;
 }
 
-interface TlsGateOptions {
+interface TlsAcceptorOptions {
   readonly info: TlsInfo;
-  /** compare the other side's address with its certificate: on peer and metrics URLs, not on client URLs */
+  /** check the peer's address against its certificate; true on peer and metrics URLs, false on client URLs */
   readonly checkSan: boolean;
-  /** in a lab it says whose names those of a certificate are */
+  /** in a lab, resolves the names in a certificate to lab hosts */
   readonly addressBook?: HostAddressBook | undefined;
-  /** protocols that may be agreed on, in the order of preference among those that are offered */
+  /** supported ALPN protocols, in order of preference */
   readonly protocols: readonly string[];
   readonly accepted: (socket: TLSSocket) => void;
   readonly rejected: (rejection: Rejection) => void;
-  /** a certificate that could not be read for a handshake */
+  /** called if the certificate cannot be read for a handshake */
   readonly unreadable?: (error: TlsError) => void;
 }
 
 const HANDSHAKE_MS = 10_000;
-/** How long a rejected client may take to read why, ms. */
-const FAREWELL_MS = 1000;
+/** How long a rejected client has to read the alert, ms. */
+const ALERT_GRACE_MS = 1000;
 
 interface Handshake {
   readonly raw: Socket;
@@ -64,12 +64,15 @@ interface Handshake {
 const commonNames = new WeakMap<object, string>();
 const verified = new WeakMap<object, TLSSocket>();
 
-/** With --client-cert-auth, the common name of the verified certificate that a client showed; undefined for any other socket. */
+/** With --client-cert-auth, the common name of the client's verified certificate; undefined for any other socket. */
 export function verifiedCommonName(socket: object): string | undefined {
   return commonNames.get(socket);
 }
 
-/** With --client-cert-auth, the common names of all certificates from the client's to its authority's; v2 takes any of them for a user. */
+/**
+ * With --client-cert-auth, the common names in the client's chain up to the CA; the v2 API accepts any of them as the
+ * user.
+ */
 export function verifiedChainNames(socket: object): readonly string[] {
   const names: string[] = [];
   const seen = new Set<string>();
@@ -83,7 +86,7 @@ export function verifiedChainNames(socket: object): readonly string[] {
   return names;
 }
 
-/** What stands for a client's connection further in, stands for its certificate too. */
+/** Associates a connection's verified certificate with an object that wraps the connection. */
 export function passCommonName(from: object, to: object): void {
   const name = commonNames.get(from);
   if (name !== undefined) commonNames.set(to, name);
@@ -95,12 +98,12 @@ export class TlsGate {
   private readonly server: Server;
   private readonly authorities: readonly string[] | undefined;
   private readonly secrets = new TrafficSecrets("SERVER_TRAFFIC_SECRET_0");
-  /** connections in their handshake, by what tells them apart */
+  /** connections with a handshake in progress, by address and ports */
   private readonly pending = new Map<string, Handshake>();
   private pair: KeyPair;
 
-  /** @throws TlsError where the files are not such that one could ever listen with them */
-  constructor(private readonly options: TlsGateOptions) {
+  /** @throws TlsError if the TLS files are unusable */
+  constructor(private readonly options: TlsAcceptorOptions) {
     const { info } = options;
     if (info.keyFile === "" || info.certFile === "")
       throw new TlsError(`KeyFile and CertFile must both be present[key: ${info.keyFile}, cert: ${info.certFile}]`);
@@ -111,7 +114,7 @@ export class TlsGate {
     this.server = withOwnAuthorities(() =>
       createServer({
         ...this.context(),
-        // judged below: node would hang up without a word
+        // verified below, because Node would close the connection without an alert
         requestCert: asksClients(info),
         rejectUnauthorized: false,
         handshakeTimeout: HANDSHAKE_MS,
@@ -119,7 +122,7 @@ export class TlsGate {
       }),
     );
     if (asksClients(info)) this.server.on("keylog", (line, socket) => this.secrets.note(line, socket));
-    this.server.on("secureConnection", (socket) => void this.judge(socket));
+    this.server.on("secureConnection", (socket) => void this.verifyClient(socket));
     this.server.on("tlsClientError", (error: NodeJS.ErrnoException, socket) => {
       const { remote, local } = this.settle(socket);
       const route = `read tcp ${local}->${remote}`;
@@ -133,7 +136,7 @@ export class TlsGate {
     });
   }
 
-  /** Takes a fresh connection, or one whose first bytes were put back. */
+  /** Accepts a new connection, or one whose first bytes were pushed back. */
   accept(raw: Socket): void {
     try {
       this.reload();
@@ -141,16 +144,16 @@ export class TlsGate {
       if (!(error instanceof TlsError)) throw error;
       this.options.unreadable?.(error);
       this.options.rejected({ remote: addressOf(raw), serverName: "", names: undefined, error: error.message });
-      // the client has said nothing yet that would need an answer of more than this
+      // the handshake has not started, so an unencrypted alert is enough
       raw.once("error", () => raw.destroy());
-      raw.once("data", () => this.farewell(raw, plainAlert(ALERT.internalError)));
+      raw.once("data", () => this.closeWithAlert(raw, plainAlert(ALERT.internalError)));
       raw.setTimeout(HANDSHAKE_MS, () => raw.destroy());
       return;
     }
     const key = keyOf(raw);
     this.pending.set(key, { raw, remote: addressOf(raw), local: hostPort(raw.localAddress, raw.localPort) });
     raw.once("close", () =>
-      // a turn later: the TLS layer tells of its failure after the socket's end
+      // wait one turn: the TLS layer reports its error after the socket closes
       setImmediate(() => {
         if (this.pending.get(key)?.raw === raw) this.pending.delete(key);
       }),
@@ -158,7 +161,7 @@ export class TlsGate {
     this.server.emit("connection", raw);
   }
 
-  /** Ends handshakes under way. */
+  /** Aborts handshakes in progress. */
   close(): void {
     for (const { raw } of this.pending.values()) raw.destroy();
   }
@@ -177,26 +180,26 @@ export class TlsGate {
       ...contextOptions(info),
       ...this.pair,
       ca: [...(this.authorities ?? [])],
-      // a session taken up again would not show its certificate: Go's clients never do it
+      // a resumed session would not present its certificate, and Go clients never resume
       ...(asksClients(info) ? { secureOptions: constants.SSL_OP_NO_TICKET } : {}),
     };
   }
 
-  /** Takes a handshake off the list of those under way. */
+  /** Removes a handshake from the pending list. */
   private settle(socket: Socket): Handshake {
     let key = keyOf(socket);
-    // a socket that is gone does not know any more whence it came
+    // a destroyed socket no longer has its remote address
     if (!this.pending.has(key)) key = [...this.pending].find(([, { raw }]) => raw.destroyed)?.[0] ?? key;
     const handshake = this.pending.get(key) ?? { raw: socket, remote: addressOf(socket), local: "" };
     this.pending.delete(key);
     return handshake;
   }
 
-  private async judge(socket: TLSSocket): Promise<void> {
+  private async verifyClient(socket: TLSSocket): Promise<void> {
     const { raw, remote } = this.settle(socket);
     const { info, checkSan, accepted } = this.options;
     const ignore = (): void => undefined;
-    // errors belong to the new owner from the moment it has the socket
+    // ignore errors until the new owner takes over the socket
     socket.on("error", ignore);
     const chain = asksClients(info) ? peerChain(socket, this.authorities?.join("\n"), PURPOSE.client) : undefined;
     const certificate = chain?.path[0];
@@ -209,7 +212,7 @@ export class TlsGate {
           : socket.getProtocol() === "TLSv1.3"
             ? this.secrets.alert(socket, alert)
             : plainAlert(alert);
-      if (bytes !== undefined && raw !== socket) this.farewell(raw, bytes);
+      if (bytes !== undefined && raw !== socket) this.closeWithAlert(raw, bytes);
       else socket.destroy();
     };
     if (asksClients(info)) {
@@ -247,7 +250,7 @@ export class TlsGate {
     accepted(socket);
   }
 
-  /** What etcd looks at when the handshake is over: the address, and the list of what is revoked. */
+  /** The checks that etcd makes after the handshake: the peer's address and the revocation list. */
   private async lateProblem(
     socket: TLSSocket,
     names: CertificateNames,
@@ -267,17 +270,17 @@ export class TlsGate {
     }
   }
 
-  /** Writes `bytes` beside the TLS layer and closes, leaving the client time to read them. */
-  private farewell(raw: Socket, bytes: Buffer): void {
+  /** Writes `bytes` directly to the socket, bypassing TLS, and closes it after giving the client time to read them. */
+  private closeWithAlert(raw: Socket, bytes: Buffer): void {
     raw.on("error", () => raw.destroy());
     raw.end(bytes);
     raw.resume();
-    const timer = setTimeout(() => raw.destroy(), FAREWELL_MS);
+    const timer = setTimeout(() => raw.destroy(), ALERT_GRACE_MS);
     raw.once("close", () => clearTimeout(timer));
   }
 }
 
-/** What cannot be together. @throws TlsError */
+/** Rejects conflicting options. @throws TlsError */
 function checkInfo(info: TlsInfo): void {
   if ((info.clientKeyFile === "") !== (info.clientCertFile === "")) {
     throw new TlsError(

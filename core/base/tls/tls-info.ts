@@ -1,6 +1,7 @@
 /**
- * What a listener or a dialler knows about TLS (client/pkg/transport/listener.go, TLSInfo): names of files, which are read
- * again for each handshake, so that a renewed certificate counts without a restart. Error texts are Go's.
+ * The TLS configuration of a listener or dialer (client/pkg/transport/listener.go, TLSInfo). It holds file names, and
+ * the key pair is reloaded for each handshake, so a renewed certificate takes effect without a restart. Error messages
+ * are Go's.
  */
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import type { SecureContextOptions, SecureVersion } from "node:tls";
@@ -8,7 +9,7 @@ import { cipherList } from "./cipher-suites.ts";
 import { readFileSync } from "../platform/permissions/fs.ts";
 import { unreadWords } from "../platform/system-words.ts";
 
-/** TLS cannot be set up with this; the message is Go's or etcd's. */
+/** An invalid TLS configuration; the message is Go's or etcd's. */
 export class TlsError extends Error {
   override readonly name: string = "TlsError";
   readonly code = "tls.setup";
@@ -17,7 +18,7 @@ export class TlsError extends Error {
 export interface TlsInfo {
   readonly certFile: string;
   readonly keyFile: string;
-  /** for dialling; empty: the pair above */
+  /** for dialing; if empty, the pair above is used */
   readonly clientCertFile: string;
   readonly clientKeyFile: string;
   readonly trustedCaFile: string;
@@ -29,12 +30,12 @@ export interface TlsInfo {
   /** Go's names; empty: Go's default */
   readonly cipherSuites: readonly string[];
   readonly minVersion: SecureVersion;
-  /** undefined: the highest there is */
+  /** undefined: the highest supported */
   readonly maxVersion: SecureVersion | undefined;
-  /** made on the spot: whoever dials with it does not ask who answers */
+  /** the certificate is auto-generated, so the dialer does not verify the server */
   readonly selfCert: boolean;
   readonly insecureSkipVerify: boolean;
-  /** the name that the other side's certificate must be valid for; empty: the host dialled */
+  /** the name that the server's certificate must be valid for; if empty, the dialed host */
   readonly serverName: string;
 }
 
@@ -61,12 +62,12 @@ export function isEmpty(info: TlsInfo): boolean {
   return info.certFile === "" && info.keyFile === "";
 }
 
-/** As Go prints it, for the log. */
+/** Formats the configuration as etcd logs it. */
 export function describe(info: TlsInfo): string {
   return `cert = ${info.certFile}, key = ${info.keyFile}, client-cert=${info.clientCertFile}, client-key=${info.clientKeyFile}, trusted-ca = ${info.trustedCaFile}, client-cert-auth = ${info.clientCertAuth}, crl-file = ${info.crlFile}`;
 }
 
-/** Clients must show a certificate. */
+/** Whether clients must present a certificate. */
 export function asksClients(info: TlsInfo): boolean {
   return info.trustedCaFile !== "" || info.clientCertAuth;
 }
@@ -86,8 +87,8 @@ export interface KeyPair {
 }
 
 /**
- * Reads and checks a certificate with its key, as Go's tls.X509KeyPair does.
- * @param known is the answer while the files say the same: the check takes as long as a handshake
+ * Reads and checks a certificate and its key, as Go's tls.X509KeyPair does.
+ * @param known returned if the files are unchanged, because the check takes as long as a handshake
  * @throws TlsError
  */
 export function readPair(
@@ -102,7 +103,7 @@ export function readPair(
   return pair;
 }
 
-/** Go takes a key under any label that ends in PRIVATE KEY, and cfssl has made up one that OpenSSL does not know. */
+/** Go accepts any PEM label that ends in PRIVATE KEY, and cfssl uses one that OpenSSL does not recognize. */
 const withUsualLabel = (key: Buffer): Buffer =>
   Buffer.from(key.toString("latin1").replaceAll(" Ed25519 PRIVATE KEY-----", " PRIVATE KEY-----"), "latin1");
 
@@ -110,7 +111,7 @@ function labels(pem: Buffer): string[] {
   return [...pem.toString("latin1").matchAll(/-----BEGIN ([A-Z0-9 ]+)-----/g)].map((match) => match[1]!);
 }
 
-/** @throws TlsError where the key is not that of the certificate, or one of them is none */
+/** @throws TlsError if the certificate or key is invalid, or they do not match */
 export function checkPair({ cert, key: asWritten }: KeyPair): void {
   const key = withUsualLabel(asWritten);
   const kinds = labels(cert);
@@ -153,7 +154,7 @@ function parseCertificate(pem: Buffer): X509Certificate {
   }
 }
 
-/** The authorities of a PEM file, one PEM text each; none is no error. @throws TlsError */
+/** The CA certificates in a PEM file, one string each. A file without any is not an error. @throws TlsError */
 export function readAuthorities(file: string, read: (name: string) => Buffer = readTlsFile): string[] {
   const text = read(file).toString("latin1");
   const blocks = text.match(/-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g) ?? [];
@@ -161,14 +162,14 @@ export function readAuthorities(file: string, read: (name: string) => Buffer = r
   return blocks;
 }
 
-/** Everything of node:tls's options but the key material. */
+/** All node:tls options except the key material. */
 export function contextOptions(info: TlsInfo): SecureContextOptions {
   return {
     minVersion: info.minVersion,
     ...(info.maxVersion === undefined ? {} : { maxVersion: info.maxVersion }),
     ciphers: cipherList(info.cipherSuites),
     honorCipherOrder: true,
-    // a certificate in the pool is trusted, whoever signed it
+    // trust every certificate in the pool, even if it is not a root
     ...{ allowPartialTrustChain: true },
   };
 }

@@ -1,4 +1,7 @@
-/** What failed in TLS, in Go's words, because tools and people search for those (crypto/tls alert.go, crypto/x509). */
+/**
+ * TLS errors with Go's messages, because those are what tools match and people search for (crypto/tls alert.go,
+ * crypto/x509).
+ */
 import type { X509Certificate } from "node:crypto";
 import { alertNumber } from "./openssl-alerts.ts";
 
@@ -49,7 +52,7 @@ const errors: Readonly<Record<string, string>> = {
   EPIPE: "EOF",
 };
 
-/** An error of node:tls or its socket as Go would say it; undefined where it is none of TLS. */
+/** Go's message for an error from node:tls or its socket; undefined if it is not a TLS error. */
 export function tlsErrorText(error: NodeJS.ErrnoException): string | undefined {
   const number = alertNumber(error);
   if (number !== undefined) return `remote error: tls: ${alerts[number] ?? `alert(${number})`}`;
@@ -80,7 +83,7 @@ const verdicts: Readonly<Record<string, string>> = {
   CERT_CHAIN_TOO_LONG: "x509: too many intermediates for path length constraint",
 };
 
-/** Why a certificate was not taken. @param code node's authorizationError */
+/** Go's message for a failed certificate verification. @param code Node's authorizationError */
 export function verdictText(code: string, certificate: X509Certificate, now: Date): string {
   const at = (time: string): string => `${new Date(time).toISOString().slice(0, 19)}Z`;
   const current = `${now.toISOString().slice(0, 19)}Z`;

@@ -1,4 +1,4 @@
-/** Frames made and read by hand, and a recorder of what a connection tells its owner; for tests. */
+/** Test helpers that build and parse raw frames, and record a connection's callbacks. */
 import { Connection, type ConnectionEvents, type ConnectionLimits } from "../connection.ts";
 import { type ConnectionFault, Flag, Frame, PREFACE } from "../protocol.ts";
 import type { RequestHead } from "../request-head.ts";
@@ -79,7 +79,7 @@ export const LIMITS: ConnectionLimits = {
   headerListBytesMax: 16384,
 };
 
-/** A server's connection that has been greeted, with a clock that stands still. */
+/** A server connection that has received the client preface, with a fixed clock. */
 export class Recorded implements ConnectionEvents {
   readonly machine: Connection;
   readonly streams = new Map<number, SeenStream>();
@@ -87,7 +87,7 @@ export class Recorded implements ConnectionEvents {
   pings = 0;
   goaways: number[] = [];
   now = 1000;
-  /** whether data are told as taken at once */
+  /** whether received data is reported as consumed immediately */
   consumes = true;
 
   constructor(limits: Partial<ConnectionLimits> = {}, greet = true) {
@@ -101,7 +101,7 @@ export class Recorded implements ConnectionEvents {
     for (const piece of pieces) this.machine.receive(piece, this.now);
   }
 
-  /** Frames written since it was last asked. */
+  /** Frames written since the last call. */
   written(): ReadFrame[] {
     return readFrames(Buffer.from(this.machine.take()));
   }
@@ -122,13 +122,13 @@ export class Recorded implements ConnectionEvents {
     stream.handler = handler;
   }
   onSettings(): void {
-    // nothing to see
+    // not recorded
   }
   onPing(): void {
     this.pings++;
   }
   onPingAck(): void {
-    // nothing to see
+    // not recorded
   }
   onGoaway(lastId: number): void {
     this.goaways.push(lastId);

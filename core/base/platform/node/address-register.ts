@@ -9,16 +9,19 @@ export const REGISTER_VERSION = 1;
 
 interface Line {
   readonly url?: string;
-  /** the UID of the Kubernetes object for which alone the URL counts */
+  /** the UID of the only Kubernetes object for which the URL is allowed */
   readonly owner?: string;
-  /** whether the objects of a lab from before this file existed are still to be recorded; the last line that has it counts */
+  /**
+   * whether the existing objects of a lab that had no such file still need recording; the last line with this field
+   * wins
+   */
   readonly migrate?: boolean;
 }
 
 export class AddressRegister {
   constructor(private readonly path: string) {}
 
-  /** @param isOlder the lab was created by a release without this file */
+  /** @param isOlder the lab's format predates this file */
   create(isOlder: boolean): void {
     if (!existsSync(this.path))
       writeFileSync(this.path, `${JSON.stringify({ version: REGISTER_VERSION, ...(isOlder && { migrate: true }) })}\n`);
@@ -41,13 +44,13 @@ export class AddressRegister {
   }
 
   private append(line: Line): void {
-    // in a saved lab from someone else it could be a link to another file
+    // in an imported lab, the file could be a symbolic link to another file
     const file = openSync(
       this.path,
       constants.O_WRONLY | constants.O_APPEND | constants.O_CREAT | constants.O_NOFOLLOW,
     );
     try {
-      // the leading newline ends a line that a crash cut off
+      // the leading newline terminates a line that a crash truncated
       writeSync(file, `\n${JSON.stringify(line)}\n`);
     } finally {
       closeSync(file);
@@ -63,7 +66,7 @@ export class AddressRegister {
         try {
           return [JSON.parse(line) as Line];
         } catch {
-          // cut off by a crash: its URL stays refused
+          // truncated by a crash, so its URL stays blocked
           return [];
         }
       });

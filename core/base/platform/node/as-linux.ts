@@ -1,4 +1,7 @@
-/** Calls of node:fs whose outcome depends on the system or on node's version. A lab's hosts are Linux everywhere, and these answer so. */
+/**
+ * Wrappers for node:fs calls whose behavior depends on the OS or the Node version. They behave as on Linux, like all
+ * lab hosts.
+ */
 import fs from "node:fs";
 import { join } from "node:path";
 import { linksAreFiles, lstatSync } from "./links.ts";
@@ -8,8 +11,8 @@ const WORDS = { EISDIR: "illegal operation on a directory", ENOTDIR: "not a dire
 const refusal = (code: keyof typeof WORDS, syscall: string, path: string): Error =>
   Object.assign(new Error(`${code}: ${WORDS[code]}, ${syscall} '${path}'`), { code, syscall, path });
 
-/** undefined: nothing is there */
-function isFolder(path: string): boolean | undefined {
+/** undefined if the path does not exist */
+function isDirectory(path: string): boolean | undefined {
   try {
     return fs.lstatSync(path).isDirectory();
   } catch {
@@ -17,10 +20,13 @@ function isFolder(path: string): boolean | undefined {
   }
 }
 
-/** A copy is new, and scripts keep or delete backups by their age. Windows, and the later versions of node everywhere, give it the source's times. */
+/**
+ * Gives a copy the current time, because scripts rotate backups by age. Windows, and newer Node versions on any OS,
+ * keep the source's times.
+ */
 export function markNew(copy: string): void {
   const stats = fs.lstatSync(copy);
-  // the kernel's clock for files is a little behind: by node's, a copy would be newer than what is written next
+  // the kernel's file clock lags slightly; with Node's clock, the copy would look newer than the next file written
   const now = process.platform === "win32" ? Date.now() : stats.ctimeMs;
   if (stats.isFile() && stats.mtimeMs !== now) fs.utimesSync(copy, now / 1000, now / 1000);
 }
@@ -30,11 +36,11 @@ export function copyFileSync(from: string, to: string, mode?: number): void {
   markNew(to);
 }
 
-/** Windows lets a folder be opened for writing. */
+/** Windows allows opening a directory for writing. */
 export function openSync(path: string, flags: string | number = "r", mode?: number): number {
   const writes =
     typeof flags === "number" ? (flags & (fs.constants.O_WRONLY | fs.constants.O_RDWR)) !== 0 : flags !== "r";
-  if (process.platform === "win32" && writes && isFolder(path) === true) throw refusal("EISDIR", "open", path);
+  if (process.platform === "win32" && writes && isDirectory(path) === true) throw refusal("EISDIR", "open", path);
   return fs.openSync(path, flags, mode);
 }
 
@@ -47,27 +53,27 @@ export function truncateSync(path: string, length?: number): void {
   }
 }
 
-/** macOS and Windows say of a folder that it is not permitted. */
+/** macOS and Windows report EPERM for a directory. */
 export function unlinkSync(path: string): void {
   try {
     fs.unlinkSync(path);
   } catch (error) {
-    throw (error as NodeJS.ErrnoException).code === "EPERM" && isFolder(path) === true
+    throw (error as NodeJS.ErrnoException).code === "EPERM" && isDirectory(path) === true
       ? refusal("EISDIR", "unlink", path)
       : error;
   }
 }
 
-/** Windows says of a file that it is not there. */
+/** Windows reports ENOENT for a regular file. */
 export function rmdirSync(path: string): void {
   try {
     fs.rmdirSync(path);
   } catch (error) {
-    throw isFolder(path) === false ? refusal("ENOTDIR", "rmdir", path) : error;
+    throw isDirectory(path) === false ? refusal("ENOTDIR", "rmdir", path) : error;
   }
 }
 
-/** Where links are files, their entries tell of links all the same. */
+/** If symbolic links are stored as files, their entries are still reported as links. */
 export function readdirSync(
   path: string,
   options?: { readonly withFileTypes?: boolean },

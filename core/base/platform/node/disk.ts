@@ -1,7 +1,7 @@
 /**
- * The real disk. fsync and big writes run on libuv's threads (but see sync-pace.ts). `readSync` blocks, which the page cache makes short; so do
- * small writes into what a file already has, because handing one to a thread costs many times the copy that it is (a
- * WAL group is such a write: 85 µs by way of a thread, under 10 at once).
+ * The real disk. fsync and large writes run on libuv's threads (but see fsync-policy.ts). `readSync` blocks, briefly
+ * thanks to the page cache. Small writes within a file's current length also block, because passing one to a thread
+ * costs many times more than the copy (a WAL batch takes 85 µs through a thread and under 10 µs directly).
  */
 import { closeSync, constants, fdatasyncSync, fstatSync, readSync, writeSync, writevSync } from "node:fs";
 import type { FileHandle } from "node:fs/promises";
@@ -13,9 +13,9 @@ import { mkdir, open, readdir, rename, renameSync, rm, stat } from "../permissio
 import { nameWithinHost, withinHost } from "../permissions/within-host.ts";
 import { goError } from "../system-words.ts";
 
-/** Of the largest pages that a system has. */
+/** Covers both bbolt meta pages at the largest page size of any system. */
 const BOTH_META_PAGES = 2 * 64 * 1024;
-/** Copied into the page cache on the spot. */
+/** Writes up to this size are copied into the page cache synchronously. */
 const SMALL_WRITE_BYTES = 64 * 1024;
 
 function codeOf(error: unknown): string {
@@ -84,7 +84,7 @@ class NodeDiskFile implements DiskFile {
           ? writevSync(this.handle.fd, group, offset)
           : (await this.handle.writev(group, offset)).bytesWritten;
         if (bytesWritten < wanted) {
-          // a short write is how a nearly full disk answers; the rest is tried once so that the real error surfaces
+          // a nearly full disk causes a short write; retry the rest once to surface the real error
           const rest = Buffer.concat(group).subarray(bytesWritten);
           const second = await this.handle.write(rest, 0, rest.length, offset + bytesWritten);
           if (second.bytesWritten < rest.length)
@@ -129,7 +129,7 @@ class NodeDiskFile implements DiskFile {
 async function lock(path: string, kind: LockKind): Promise<HeldLock> {
   const file = await lockFile(withinHost(path), kind);
   if (file === undefined) throw heldElsewhere(path);
-  // among those who read there is nobody to keep out
+  // shared locks exclude no other reader, so they need no named lock
   const name = kind === "read" ? undefined : await lockByName(file.identity);
   if (name === "taken") {
     closeSync(file.fd);
@@ -145,9 +145,9 @@ async function lock(path: string, kind: LockKind): Promise<HeldLock> {
 }
 
 /**
- * Real etcd's programs wait for the lock of the file that they have opened, and never look whether it has been replaced meanwhile: so
- * `etcdutl defrag`, when a running member defragments itself, would put a copy of the old database in the place of the live one.
- * They are to find none in a file that has no name any more.
+ * Zeroes the meta pages of an unlinked database. Upstream etcd tools wait for the lock on the file they opened and
+ * never check whether it was replaced in the meantime. If a running member defragments while `etcdutl defrag` waits,
+ * the tool would replace the live database with a copy of the old one.
  */
 function voidWhenNameless(fd: number): void {
   const { nlink, size } = fstatSync(fd);

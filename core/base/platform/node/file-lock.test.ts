@@ -1,4 +1,7 @@
-/** Locks as other programs see them: flock(1), and perl's fcntl for those that etcd takes on its log. */
+/**
+ * Tests locks as other programs see them: with flock(1), and with Perl's fcntl for the locks that etcd takes on WAL
+ * files.
+ */
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
@@ -12,11 +15,11 @@ import { isLocked, lockFileNow } from "./file-lock.ts";
 const isThere = (program: string): boolean => spawnSync(program, ["--version"]).error === undefined;
 const hasBoth = process.platform === "linux" && isThere("flock") && isThere("perl");
 
-/** Opens the file itself, as any program does, and takes an open file's lock on it; waits then until its input ends. */
+/** Opens the file itself, takes an open file description lock on it, and waits for the end of its input. */
 const ofdLock =
   'open(my $f, "+<", $ARGV[0]) or exit 2; my $l = pack("s x30", 1); fcntl($f, 37, $l) or exit 1; $| = 1; print "held"; <STDIN>';
 
-/** What takes the lock and keeps it while `rest` runs or reads. */
+/** The command that takes the lock and holds it while `rest` runs or reads. */
 const ways: Readonly<Record<LockKind, (file: string) => readonly [program: string, args: readonly string[]]>> = {
   write: (file) => ["flock", ["-n", "-x", file, "-c", "echo held; cat"]],
   read: (file) => ["flock", ["-n", "-s", file, "-c", "echo held; cat"]],
@@ -38,7 +41,7 @@ describe.skipIf(!hasBoth)(hasBoth ? "a lock on a file" : "a lock on a file (need
     rmSync(folder, { recursive: true, force: true });
   });
 
-  /** Whether another program gets it now. */
+  /** Whether another program can take the lock now. */
   const isFreeFor = (kind: LockKind): boolean => {
     const [program, args] = ways[kind](file);
     return spawnSync(program, args, { input: "" }).status === 0;
@@ -57,7 +60,7 @@ describe.skipIf(!hasBoth)(hasBoth ? "a lock on a file" : "a lock on a file (need
     ["read", "read", true],
     ["read", "write", false],
     ["segment", "segment", false],
-    // two kinds that know nothing of each other, so etcd's programs and ours have to take the same
+    // the two lock types do not exclude each other, so our programs must take the same type as etcd's
     ["segment", "write", true],
   ])("of ours, %s, beside a program that wants to %s: %s", async (ours, theirs, both) => {
     const lock = await nodeDisk.lock(file, ours);
@@ -118,12 +121,12 @@ describe.skipIf(!hasBoth)(hasBoth ? "a lock on a file" : "a lock on a file (need
     const other = await heldByAnother("write");
     vi.stubEnv("PATH", folder);
     vi.resetModules();
-    // files of tests that come after this one in the same process find the programs again
+    // reset the cache of missing programs for later test files in this process
     onTestFinished(() => void vi.resetModules());
     const { nodeDisk: poor } = await import("./disk.ts");
     const { weakLocks } = await import("./file-lock.ts");
     await expect(poor.lock(file)).rejects.toMatchObject({ code: "EWOULDBLOCK" });
-    expect(weakLocks()).toBe("there is neither flock(1) nor perl");
+    expect(weakLocks()).toBe("neither flock(1) nor perl is installed");
     other.stdin!.end();
     await once(other, "exit");
     const lock = await poor.lock(file);

@@ -1,8 +1,8 @@
 /**
- * Locks as etcd and bbolt take them, so that their programs and ours keep out of each other's files. Node has neither flock(2) nor
- * fcntl(2). But such a lock belongs to the open file and not to the process that asked for it: a child that inherits the
- * descriptor takes it and ends, and it stays ours until we close the file or die, however that happens. macOS takes the lock while
- * opening, and so does Windows, on a stand-in.
+ * File locks compatible with etcd and bbolt, so that their programs and ours exclude each other. Node has neither
+ * flock(2) nor fcntl(2). However, such a lock belongs to the open file, not to the process that requested it: a child
+ * process inherits the descriptor, takes the lock and exits, and we hold the lock until we close the file or exit for
+ * any reason. macOS takes the lock during open, and so does Windows, on a separate lock file.
  */
 import { spawn, spawnSync, type SpawnOptions } from "node:child_process";
 import { closeSync, constants, fstatSync, openSync, readFileSync, statSync } from "node:fs";
@@ -10,10 +10,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { LockKind } from "../disk.ts";
 
-/** A lock, which closing `fd` ends. */
+/** A lock, released by closing `fd`. */
 export interface LockedFile {
   readonly fd: number;
-  /** no other file has it while this one is open */
+  /** unique while this file is open */
   readonly identity: FileIdentity;
 }
 
@@ -22,50 +22,55 @@ export interface FileIdentity {
   readonly ino: bigint;
 }
 
-interface Way {
+interface LockCommand {
   readonly command: string;
   readonly args: readonly string[];
-  /** exit code that says that somebody else has the lock */
+  /** the exit code that means another process holds the lock */
   readonly held: number;
 }
 
 /** The file is the child's standard input; the exit code is the errno. */
-const perl = (text: string): Way => ({ command: "perl", args: ["-e", text], held: 11 });
-const flock = (...args: readonly string[]): Way => ({ command: "flock", args: [...args, "-n", "0"], held: 1 });
+const perl = (text: string): LockCommand => ({ command: "perl", args: ["-e", text], held: 11 });
+const flock = (...args: readonly string[]): LockCommand => ({ command: "flock", args: [...args, "-n", "0"], held: 1 });
 
-/** Tried in this order, the quickest first. */
-const waysTo: Readonly<Record<LockKind, readonly Way[]>> = {
+/** Tried in this order, fastest first. */
+const lockCommands: Readonly<Record<LockKind, readonly LockCommand[]>> = {
   write: [flock("-x"), perl("exit(flock(STDIN, 6) ? 0 : $!+0)")],
   read: [flock("-s"), perl("exit(flock(STDIN, 5) ? 0 : $!+0)")],
   segment: [
-    // 37 is F_OFD_SETLK, and a struct flock that is zero but for its type means the whole file; a kernel that does not know it says EINVAL
+    // 37 is F_OFD_SETLK; a struct flock that is zero except for its type locks the whole file; a kernel without it
+    // returns EINVAL
     perl(
       'my $l = pack("s x30", 1); exit(0) if fcntl(STDIN, 37, $l); exit($!+0) if $! != 22; exit(flock(STDIN, 6) ? 0 : $!+0)',
     ),
-    // of util-linux 2.41 and later; busybox answers 1 to what it does not know
+    // requires util-linux 2.41 or later; busybox exits with 1 for an unknown option
     { ...flock("--fcntl", "-E", "11", "-x"), held: 11 },
     flock("-x"),
   ],
 };
 
-/** Where open(2) takes flock's lock along: O_EXLOCK or O_SHLOCK, and O_NONBLOCK, which makes it answer at once. */
+/** Systems where open(2) can take the flock: O_EXLOCK or O_SHLOCK, plus O_NONBLOCK so that it does not wait. */
 const isBsd = /^(darwin|.*bsd)$/.test(process.platform);
 const openingFlags: Readonly<Record<LockKind, number>> = { write: 0x24, read: 0x14, segment: 0x24 };
 
-/** libuv's UV_FS_O_EXLOCK and UV_FS_O_TEMPORARY on Windows: nobody else can open the file, and it goes when it is closed. */
-const ALONE_AND_PASSING = 0x1000_0000 | 0x40;
+/**
+ * libuv's UV_FS_O_EXLOCK and UV_FS_O_TEMPORARY on Windows: no other process can open the file, and it is deleted on
+ * close.
+ */
+const EXCLUSIVE_TEMPORARY = 0x1000_0000 | 0x40;
 
 const absent = new Set<string>();
 let weakness: string | undefined;
 
-/** Why locks taken so far may hold among programs of ours only; undefined: they hold for etcd too. */
+/** Why the locks taken so far may exclude only our own programs; undefined if they also exclude upstream etcd. */
 export function weakLocks(): string | undefined {
   return weakness;
 }
 
 /**
- * Locks the file that is at `path` when this is done: whoever had it before may have put another in its place.
- * @returns undefined when another program has it. @throws NodeJS.ErrnoException it cannot be opened
+ * Locks the file that is at `path` on return; the previous holder may have replaced it in the meantime.
+ * @returns undefined if another program holds the lock
+ * @throws NodeJS.ErrnoException if the file cannot be opened
  */
 export async function lockFile(path: string, kind: LockKind): Promise<LockedFile | undefined> {
   const locking = lock(path, kind);
@@ -74,7 +79,7 @@ export async function lockFile(path: string, kind: LockKind): Promise<LockedFile
   return step.value;
 }
 
-/** The same, on the spot. */
+/** The synchronous version of `lockFile`. */
 export function lockFileNow(path: string, kind: LockKind): LockedFile | undefined {
   const locking = lock(path, kind);
   let step = locking.next();
@@ -86,12 +91,12 @@ export function lockFileNow(path: string, kind: LockKind): LockedFile | undefine
   return step.value;
 }
 
-/** Whether locks taken so far keep at least programs of ours out. */
+/** Whether the locks taken so far exclude at least our own programs. */
 export function locksHold(): boolean {
   return weakness === undefined || process.platform === "win32";
 }
 
-/** Whether somebody has a "segment" lock on the file, found out by taking it for a moment. */
+/** Whether any process holds a "segment" lock on the file, tested by briefly taking it. */
 export function isHeld(path: string): boolean {
   try {
     const file = lockFileNow(path, "segment");
@@ -103,7 +108,7 @@ export function isHeld(path: string): boolean {
   }
 }
 
-/** The same, as far as it is known without starting a program; costs next to nothing. */
+/** Like `isHeld`, but cheap: it uses only what can be determined without starting a process. */
 export function isLocked(path: string): boolean {
   if (process.platform !== "linux") return isHeld(path);
   const found = statSync(path, { bigint: true, throwIfNoEntry: false });
@@ -111,18 +116,18 @@ export function isLocked(path: string): boolean {
 }
 
 /** A program to run on an open file. */
-interface Errand {
-  readonly way: Way;
+interface LockAttempt {
+  readonly way: LockCommand;
   readonly fd: number;
 }
 
-/** Its exit code; null: a signal ended it; an error: it could not be run. */
+/** The exit code; null if it was killed by a signal; an error if it could not be started. */
 type Outcome = number | null | NodeJS.ErrnoException;
 
-/** Says what to run, and is told how that ended. */
-function* lock(path: string, kind: LockKind): Generator<Errand, LockedFile | undefined, Outcome> {
+/** Yields the commands to run and receives their outcomes. */
+function* lock(path: string, kind: LockKind): Generator<LockAttempt, LockedFile | undefined, Outcome> {
   for (;;) {
-    const file = process.platform === "win32" ? openStandIn(path, kind) : open(path, kind);
+    const file = process.platform === "win32" ? openLockFile(path, kind) : open(path, kind);
     if (file === undefined) return undefined;
     let isOurs = false;
     try {
@@ -144,7 +149,7 @@ function open(path: string, kind: LockKind): LockedFile | undefined {
     const { code } = error as NodeJS.ErrnoException;
     if (isBsd && (code === "EAGAIN" || code === "EWOULDBLOCK")) return undefined;
     if (!isBsd || (code !== "ENOTSUP" && code !== "EOPNOTSUPP")) throw error;
-    weakness = `the file system of ${path} knows no locks`;
+    weakness = `the file system of ${path} does not support locks`;
     fd = openSync(path, flags);
   }
   const { dev, ino } = fstatSync(fd, { bigint: true });
@@ -152,19 +157,20 @@ function open(path: string, kind: LockKind): LockedFile | undefined {
 }
 
 /**
- * Windows' lock keeps everybody from opening a file, its holder too, and the folder of an open file cannot be moved. So the lock is taken on
- * an empty file elsewhere that is named after this one. It cannot be shared: who reads only looks that nobody writes.
+ * A Windows lock prevents every process, including its holder, from opening the file, and the directory of an open file
+ * cannot be moved. So the lock is taken on an empty file elsewhere, named after this one. It cannot be shared: a reader
+ * only checks that there is no writer.
  */
-function openStandIn(path: string, kind: LockKind): LockedFile | undefined {
+function openLockFile(path: string, kind: LockKind): LockedFile | undefined {
   const { dev, ino } = statSync(path, { bigint: true });
   let fd: number;
   try {
     fd = openSync(
       join(tmpdir(), `quorum-lab-lock-${dev}-${ino}`),
-      constants.O_RDWR | constants.O_CREAT | ALONE_AND_PASSING,
+      constants.O_RDWR | constants.O_CREAT | EXCLUSIVE_TEMPORARY,
     );
   } catch (error) {
-    // EPERM: its holder is closing it just now
+    // EPERM: the holder is closing it right now
     if (["EBUSY", "EPERM"].includes((error as NodeJS.ErrnoException).code ?? "")) return undefined;
     throw error;
   }
@@ -173,27 +179,29 @@ function openStandIn(path: string, kind: LockKind): LockedFile | undefined {
   return open(path, kind);
 }
 
-/** @throws NodeJS.ErrnoException there is no room for a child: that says nothing about the lock */
-function* take({ fd, identity }: LockedFile, kind: LockKind): Generator<Errand, boolean, Outcome> {
+/** @throws NodeJS.ErrnoException if resources are too low to start a child, which says nothing about the lock */
+function* take({ fd, identity }: LockedFile, kind: LockKind): Generator<LockAttempt, boolean, Outcome> {
   if (process.platform === "win32") weakness = "node cannot take the locks that etcd takes on Windows";
   if (process.platform !== "linux") return true;
   let refusal: number | undefined;
-  for (const way of waysTo[kind]) {
+  for (const way of lockCommands[kind]) {
     if (absent.has(way.command)) continue;
     const outcome = yield { way, fd };
     if (outcome === 0) return true;
-    // one that was killed told nothing: whoever waits for the lock asks again
+    // a killed child gives no result; a caller that waits for the lock will retry
     if (outcome === way.held || outcome === null) return false;
     if (typeof outcome === "number") refusal ??= outcome;
     else if (outcome.code === "ENOENT" || outcome.code === "EACCES") absent.add(way.command);
     else throw outcome;
   }
   weakness =
-    refusal === undefined ? "there is neither flock(1) nor perl" : `the file system knows no locks (${refusal})`;
+    refusal === undefined
+      ? "neither flock(1) nor perl is installed"
+      : `the file system does not support locks (${refusal})`;
   return !isListed(identity, kind);
 }
 
-function run({ way, fd }: Errand): Promise<Outcome> {
+function run({ way, fd }: LockAttempt): Promise<Outcome> {
   return new Promise((resolve) => {
     const child = spawn(way.command, way.args, optionsFor(fd));
     child.once("error", resolve);
@@ -201,7 +209,7 @@ function run({ way, fd }: Errand): Promise<Outcome> {
   });
 }
 
-/** Apart from the terminal, whose Ctrl-C is meant for us, and from settings of perl's that are meant for other programs. */
+/** Detaches the child from the terminal, whose Ctrl-C is meant for us, and from the user's Perl settings. */
 function optionsFor(fd: number): SpawnOptions & { readonly stdio: [number, "ignore", "ignore"] } {
   return { stdio: [fd, "ignore", "ignore"], detached: true, env: { PATH: process.env.PATH ?? "/usr/bin:/bin" } };
 }
@@ -211,7 +219,10 @@ function isAt(path: string, { identity }: LockedFile): boolean {
   return found !== undefined && found.dev === identity.dev && found.ino === identity.ino;
 }
 
-/** Whether the kernel lists a lock of somebody else's: the next best, where none can be taken. It tells nothing of other containers. */
+/**
+ * Whether the kernel lists a conflicting lock: the fallback if none can be taken. Locks in other containers are not
+ * listed.
+ */
 function isListed({ dev, ino }: FileIdentity, kind: LockKind): boolean {
   const major = ((dev >> 8n) & 0xfffn) | ((dev >> 32n) & ~0xfffn);
   const minor = (dev & 0xffn) | ((dev >> 12n) & ~0xffn);
@@ -221,6 +232,6 @@ function isListed({ dev, ino }: FileIdentity, kind: LockKind): boolean {
     const locks = readFileSync("/proc/locks", "latin1").split("\n");
     return locks.some((line) => line.includes(place) && (kind !== "read" || line.includes(" WRITE ")));
   } catch {
-    return false; // no /proc: nothing is known
+    return false; // no /proc, so the state is unknown
   }
 }

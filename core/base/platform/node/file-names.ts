@@ -1,12 +1,13 @@
 /**
- * Names that a host may give its files and Windows refuses, such as backup-12:00:00.db. There each character that is in the way is stored as
- * its twin in Unicode's private area, as Cygwin and WSL do. A stored name stands for itself too.
+ * Encodes file names that are valid on a lab host but not on Windows, such as backup-12:00:00.db. On Windows, each
+ * invalid character is stored as its counterpart in Unicode's private use area, as Cygwin and WSL do. Encoding a stored
+ * name leaves it unchanged.
  */
 import { join } from "node:path";
 
 const isWindows = process.platform === "win32";
 const TWINS = 0xf0_00;
-/** Forbidden characters, a dot or blank at the end, and the first letter of a device's name. */
+/** Forbidden characters, a trailing dot or space, and the first letter of a device name. */
 const REFUSED = /[<>:"|?*\\]|[^ -\uffff]|[. ]$|^(?=(?:con|prn|aux|nul|com\d|lpt\d) *(?:\.|$))./gi;
 
 export function storedName(name: string): string {
@@ -15,7 +16,10 @@ export function storedName(name: string): string {
     : name;
 }
 
-/** Of a name, or a path with slashes. Only what `storedName` writes is read back: no twin becomes a slash or "..". */
+/**
+ * Decodes a name, or a path with slashes. Only what `storedName` produces is decoded, so no character becomes a slash
+ * or "..".
+ */
 export function shownName(stored: string): string {
   if (!isWindows) return stored;
   return stored.replace(/[^/]+/g, (name) => {
@@ -24,7 +28,7 @@ export function shownName(stored: string): string {
   });
 }
 
-/** The real path of `path`, which has slashes, below a real folder. */
-export function storedPath(folder: string, path: string): string {
-  return join(folder, ...path.split("/").map(storedName));
+/** The real path of the slash-separated `path` under a real directory. */
+export function storedPath(directory: string, path: string): string {
+  return join(directory, ...path.split("/").map(storedName));
 }

@@ -1,6 +1,6 @@
 /**
- * A path of a tree whose folders lie somewhere else, resolved name by name. Links are followed in the tree's own names, so that
- * nothing which a user or a program writes there can lead out of it.
+ * Resolves a path, component by component, in a virtual tree whose directories are stored elsewhere. Symbolic links are
+ * resolved within the tree, so no link that a user or program creates can escape it.
  */
 import type { Stats } from "node:fs";
 import { posix, sep } from "node:path";
@@ -14,13 +14,13 @@ class TreePathError extends Error {
 }
 
 export interface Places {
-  /** The real path of these names below the tree's root. */
+  /** The real path of these components under the tree's root. */
   placeOf(parts: readonly string[]): string;
-  /** A link's target in the tree's names. */
+  /** A link's target as a path in the tree. */
   shown(target: string): string;
 }
 
-/** Of a tree that is one real folder. */
+/** The mapping of a tree that is stored in one real directory. */
 export function placesBelow(root: string): Places {
   return {
     placeOf: (parts) => [root, ...parts.map(storedName)].join(sep),
@@ -33,12 +33,12 @@ export function placesBelow(root: string): Places {
   };
 }
 
-/** @returns the real path of what `name` leads to, whether it is there or not */
+/** @returns the real path that `name` resolves to, whether or not it exists */
 export function followLinks(name: string, cwd: string, places: Places): string {
   let pending = posix.resolve("/", cwd, name).split("/").filter(Boolean);
   let done: string[] = [];
   let links = 0;
-  /** a real path that is not there: below it the disk is not asked */
+  /** a real path that does not exist; paths under it need no disk access */
   let missing: string | undefined;
   while (pending.length > 0) {
     const [next, ...rest] = pending as [string, ...string[]];
@@ -67,7 +67,7 @@ function entryAt(path: string): Stats | undefined {
   try {
     return lstatSync(path, { throwIfNoEntry: false });
   } catch (error) {
-    // below a file there is nothing
+    // a path under a regular file does not exist
     if ((error as NodeJS.ErrnoException).code === "ENOTDIR") return undefined;
     throw error;
   }

@@ -1,4 +1,7 @@
-/** An HTTP/1.1 server that does not listen: somebody who has looked at a connection first hands it over, with `emit("connection")`. */
+/**
+ * An HTTP/1.1 server that does not listen. The caller inspects each connection first and passes it on with
+ * `emit("connection")`.
+ */
 import { createServer, type RequestListener, type Server, type ServerOptions } from "node:http";
 
 /** Longest wait for a request's headers, ms; etcd's ReadHeaderTimeout. */
@@ -6,7 +9,8 @@ const HEADERS_TIMEOUT_MS = 300_000;
 
 export function handedServer(options: ServerOptions, serve: RequestListener): Server {
   const server = createServer({ headersTimeout: HEADERS_TIMEOUT_MS, requestTimeout: 0, ...options }, serve);
-  // node keeps no time limit of a connection until it has heard this. Its timer holds no process alive, but it runs until the server is closed
+  // Node enforces connection timeouts only after this event. Its timer does not keep the process alive, but runs until
+  // the server is closed
   server.emit("listening");
   return server;
 }

@@ -1,6 +1,7 @@
 /**
- * People are root on the hosts of a lab, and a slip such as `cp admin.conf ~/.kube` leaves a file where a folder belongs. Programs that need the place
- * say so. What the lab does there unasked is left undone: a lab that does not open cannot be mended.
+ * Handles paths that have the wrong file type. Users are root on lab hosts, and a mistake such as `cp admin.conf
+ * ~/.kube` leaves a file where a directory belongs. Programs that need the path report the error. The lab skips its own
+ * automatic work there, because a lab that fails to open cannot be repaired.
  */
 import { readdirSync, type Stats, statSync } from "node:fs";
 
@@ -8,13 +9,13 @@ interface Tree {
   real(name: string): string;
 }
 
-/** A file for a folder, a folder for a file, or links in a circle. */
+/** A file instead of a directory, a directory instead of a file, or a symbolic link loop. */
 const CODES = new Set(["ENOTDIR", "EEXIST", "EISDIR", "ELOOP"]);
 
 export const isInTheWay = (error: unknown): error is Error =>
   CODES.has((error as NodeJS.ErrnoException | undefined)?.code ?? "");
 
-/** @returns undefined where something is in the way */
+/** @returns undefined on a path conflict */
 export function unlessInTheWay<T>(work: () => T): T | undefined {
   try {
     return work();
@@ -24,10 +25,10 @@ export function unlessInTheWay<T>(work: () => T): T | undefined {
   }
 }
 
-/** @returns undefined where the name leads to nothing, for whatever reason */
+/** @returns undefined if the path is missing or has a conflict */
 export const statAt = (tree: Tree, name: string): Stats | undefined =>
   unlessInTheWay(() => statSync(tree.real(name), { throwIfNoEntry: false }));
 
-/** @returns none where the name leads to no folder */
-export const namesAt = (tree: Tree, folder: string): string[] =>
-  statAt(tree, folder)?.isDirectory() === true ? readdirSync(tree.real(folder)) : [];
+/** @returns an empty list if the path is not a directory */
+export const namesAt = (tree: Tree, directory: string): string[] =>
+  statAt(tree, directory)?.isDirectory() === true ? readdirSync(tree.real(directory)) : [];

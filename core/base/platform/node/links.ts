@@ -1,12 +1,13 @@
 /**
- * Symbolic links in a lab's folder, with node's names for the calls. Making one takes a right on Windows that most users lack, so there a link
- * is a small file with a mark and its target. The lab follows the links of its hosts itself anyway.
+ * Symbolic links in a lab directory, with the function names of node:fs. On Windows, creating one requires a privilege
+ * that most users lack, so a link is stored as a small file with a marker and its target. The lab resolves its hosts'
+ * links itself anyway.
  */
 import * as fs from "node:fs";
 
 export const linksAreFiles = process.platform === "win32";
 
-/** With a byte that no text has. */
+/** Contains a NUL byte, which no text file has. */
 const MARK = "!<symlink>\0";
 const TARGET_BYTES_MAX = 1024;
 
@@ -33,6 +34,6 @@ function targetIn(path: string, stats: fs.Stats): string | undefined {
     const text = fs.readFileSync(path, "utf8");
     return text.startsWith(MARK) ? text.slice(MARK.length) : undefined;
   } catch {
-    return undefined; // gone, or in use: whoever opens it is told
+    return undefined; // deleted or in use; a later open reports the error
   }
 }

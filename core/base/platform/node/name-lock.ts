@@ -1,13 +1,13 @@
 /**
- * A lock by a name that one process can have and that the kernel frees when it dies: an abstract socket, or a pipe on Windows. It keeps
- * programs of ours apart where file locks cannot be taken, and those that came before this one knew no other. It holds in one network namespace
- * only, and says nothing to a real etcd.
+ * A named lock that one process can hold and that the kernel releases when the process exits: an abstract socket, or a
+ * named pipe on Windows. It separates our programs where file locks are unavailable, and it is the only lock that older
+ * builds take. It works within one network namespace only, and upstream etcd ignores it.
  */
 import { createServer } from "node:net";
 import type { HeldLock } from "../disk.ts";
 import type { FileIdentity } from "./file-lock.ts";
 
-/** @returns "taken" when another process has it; undefined where the system has no such names */
+/** @returns "taken" if another process holds it; undefined if the system has no such names */
 export async function lockByName({ dev, ino }: FileIdentity): Promise<HeldLock | "taken" | undefined> {
   const name = `quorum-lab-lock-${dev}-${ino}`;
   const address =

@@ -1,7 +1,7 @@
 /** How many files and connections a process may have open. */
 import { readFileSync } from "node:fs";
 
-/** Of this process (RLIMIT_NOFILE); undefined where the system does not tell, or there is no limit. */
+/** This process's RLIMIT_NOFILE; undefined if it is unknown or unlimited. */
 export function openFilesMax(): number | undefined {
   if (process.platform !== "linux") return undefined;
   try {

@@ -1,16 +1,17 @@
 /**
- * A fault of ours in the background of one host must not end every member, terminal and exam of the process that shows labs.
- * That process holds nothing that a cluster has acknowledged. A member does, and so ends at once, as etcd does.
+ * Keeps the UI backend running after an uncaught error: a bug in one host's background task must not stop every member,
+ * terminal and exam. That process holds no data that a cluster has acknowledged. A member does, so it crashes
+ * immediately, as etcd does.
  */
 import { describeUnexpected } from "./source-stack.ts";
 
-/** Different faults that are told: one in a timer may come for ever, with other words each time. */
+/** Maximum distinct errors to report: an error in a timer may repeat forever with a different message each time. */
 const TOLD_MAX = 10;
 
-/** From now on the process goes on after an error that nobody caught. @param tell gets the stack, once for each fault */
+/** Makes the process continue after uncaught errors. @param tell receives the stack, once per distinct error */
 export function outliveOwnFaults(tell: (stack: string) => void): void {
   const told = new Set<string>();
-  // both, since Electron only warns of a rejection that nobody handles
+  // both events, because Electron only warns about an unhandled rejection
   for (const event of ["uncaughtException", "unhandledRejection"])
     process.on(event, (error: unknown) => {
       const stack = describeUnexpected(error);

@@ -1,4 +1,7 @@
-/** rename(2), on Windows too. There an open file can be moved, but it cannot be replaced and its folder cannot be moved: both take several steps. */
+/**
+ * rename(2) that also works on Windows. There, an open file can be moved, but replacing it or moving its directory
+ * takes several steps.
+ */
 import * as fs from "node:fs";
 import { join } from "node:path";
 import { asidePath } from "../disk.ts";
@@ -9,10 +12,10 @@ export function renameSync(from: string, to: string): void {
   } catch (error) {
     if (process.platform !== "win32" || !["EPERM", "EBUSY"].includes((error as NodeJS.ErrnoException).code ?? ""))
       throw error;
-    const isFolder = fs.lstatSync(from).isDirectory();
+    const isDirectory = fs.lstatSync(from).isDirectory();
     const there = fs.lstatSync(to, { throwIfNoEntry: false });
-    if (isFolder && there?.isDirectory() !== false) moveFolder(from, to);
-    else if (!isFolder && there?.isFile() === true) replaceOpen(from, to);
+    if (isDirectory && there?.isDirectory() !== false) moveDirectory(from, to);
+    else if (!isDirectory && there?.isFile() === true) replaceOpen(from, to);
     else throw error;
   }
 }
@@ -29,8 +32,8 @@ function replaceOpen(from: string, to: string): void {
   fs.unlinkSync(aside);
 }
 
-/** @throws ENOTEMPTY where something is in `to` */
-function moveFolder(from: string, to: string): void {
+/** @throws ENOTEMPTY if `to` is not empty */
+function moveDirectory(from: string, to: string): void {
   const names = fs.readdirSync(from);
   if (fs.existsSync(to)) fs.rmdirSync(to);
   fs.mkdirSync(to);

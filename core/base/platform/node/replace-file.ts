@@ -1,16 +1,17 @@
-/** A file's new content in one step: whoever is killed in the midst, or finds the disk full, leaves the old file, or none. */
+/** Replaces a file atomically. If the process is killed or the disk is full, the old file (if any) is left intact. */
 import { chmodSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { renameSync } from "./rename.ts";
 
-/** For one writer at a time. @param mode default: that of the file in whose place it comes, or 0644 */
+/** Not safe for concurrent writers. @param mode defaults to the mode of the replaced file, or 0644 */
 export function replaceFile(path: string, content: string | Uint8Array, mode?: number): void {
-  // a dot: where every file of a folder counts, as a kubelet's manifests do, this one does not. What is left of it is written over next time
+  // the leading dot hides it from programs that read a whole directory, such as the kubelet; a leftover is overwritten
+  // next time
   const fresh = join(dirname(path), `.${basename(path)}.new`);
   try {
     const wanted = mode ?? statSync(path, { throwIfNoEntry: false })?.mode;
     writeFileSync(fresh, content, { mode: (wanted ?? 0o644) & 0o777 });
-    // a host's users are to read it, whatever this machine's umask is
+    // the host's users must be able to read it regardless of this process's umask
     if (wanted !== undefined && (wanted & 0o055 & ~statSync(fresh).mode) !== 0) chmodSync(fresh, wanted & 0o755);
     renameSync(fresh, path);
   } catch (error) {

@@ -1,4 +1,4 @@
-/** Chance that nobody can guess, for secrets such as tokens. */
+/** Cryptographically secure randomness, for secrets such as tokens. */
 import { randomInt } from "node:crypto";
 import type { Random } from "../random.ts";
 

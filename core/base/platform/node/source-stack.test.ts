@@ -15,7 +15,7 @@ const tool = (name: string): Promise<Tools> =>
 let folder: string;
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), "quorum-stack-"));
-  const contents = `import { nameSources, describeUnexpected } from "./core/ground/platform/node/source-stack.ts";
+  const contents = `import { nameSources, describeUnexpected } from "./core/base/platform/node/source-stack.ts";
 nameSources();
 const word = "é ü";
 function broken(): never {

@@ -1,16 +1,16 @@
 /**
- * Stacks of built programs that name the source: the build leaves a map beside each script. It is read when the first stack is shown,
- * which most processes never do; node's own switch would read it at every start.
+ * Maps stack traces of built programs to source locations, using the source map next to each script. A map is loaded
+ * only when the first stack is printed, which most processes never do; Node's own option would load it at every start.
  */
 import { readFileSync } from "node:fs";
 import { SourceMap, type SourceMapPayload } from "node:module";
 
 const PLACE = /((?:\/|[A-Za-z]:)[^():\n]+\.m?js):(\d+):(\d+)/g;
 
-/** From where a script lies to the project. */
+/** The relative path from a script's directory to the project root. */
 const UP = /^(?:\.\.\/)+/;
 
-/** by script; undefined where there is none */
+/** by script; undefined if it has no source map */
 const maps = new Map<string, SourceMap | undefined>();
 
 function mapOf(script: string): SourceMap | undefined {
@@ -19,14 +19,14 @@ function mapOf(script: string): SourceMap | undefined {
     try {
       map = new SourceMap(JSON.parse(readFileSync(`${script}.map`, "utf8")) as SourceMapPayload);
     } catch {
-      // a stack without it is still a stack
+      // without a map, the stack is left as it is
     }
     maps.set(script, map);
   }
   return maps.get(script);
 }
 
-/** The stack with a place of the source for each of a built script; those without a map stay as they are. */
+/** Replaces locations in built scripts with source locations; those without a map are unchanged. */
 export function sourceStack(stack: string): string {
   return stack.replace(PLACE, (place, script: string, line: string, column: string) => {
     const found = mapOf(script)?.findEntry(Number(line) - 1, Number(column) - 1);
@@ -36,12 +36,12 @@ export function sourceStack(stack: string): string {
   });
 }
 
-/** For an error that nobody expected, and that ends the program. */
+/** Formats an unexpected error, with a source-mapped stack. */
 export function describeUnexpected(error: unknown): string {
   return error instanceof Error ? sourceStack(error.stack ?? error.message) : String(error);
 }
 
-/** Stacks of what nobody catches, which node shows, name the source from now on. */
+/** Makes Node print source-mapped stacks for uncaught errors. */
 export function nameSources(): void {
   process.on("uncaughtExceptionMonitor", (error) => {
     if (error instanceof Error && error.stack !== undefined) error.stack = sourceStack(error.stack);

@@ -1,32 +1,32 @@
 /**
- * Whether to wait for an fdatasync on the spot or to hand it to a thread. A thread keeps the event loop free, but its two
- * changes of thread cost more time and CPU than the sync of a few small writes on a disk with a write-back cache, which
- * takes 0.1 to 0.3 ms. So where there is nothing else to do it is done on the spot while the disk has lately shown itself quick, and the first slow one sends
- * the next ones to threads again: a disk that stalls holds up the loop once, for as long as etcd's own raft loop, which
- * always waits for its fdatasync.
+ * Decides whether fdatasync runs synchronously or on a thread. A thread keeps the event loop free, but its two context
+ * switches cost more time and CPU than syncing a few small writes on a disk with a write-back cache (0.1 to 0.3 ms). So
+ * when the member has no other work and recent syncs were fast, the sync runs inline. The first slow one switches back
+ * to threads: a stalling disk blocks the loop once, for as long as it would block etcd's Raft loop, which always waits
+ * for its fdatasync.
  */
 
-/** Up to this long, on average, it is not worth a thread, ms. */
+/** Average duration below which a thread is not worthwhile, ms. */
 const QUICK_MS = 1;
-/** A single one this long counts as a stall, ms. */
+/** A single sync this long counts as a stall, ms. */
 const STALL_MS = 8;
-/** This many by thread, after a stall and at the beginning, before the average is believed. */
+/** Syncs that run on a thread at startup and after a stall, before the average is trusted. */
 const PROBATION = 16;
-/** weight of the newest in the average */
+/** weight of the newest sample in the moving average */
 const WEIGHT = 1 / 8;
-/** A change of threads and back, when others want the processors too, is no fault of the disk, ms. */
+/** Allowance for the two context switches under CPU contention, which are not disk time, ms. */
 const HAND_OVER_MS = 0.5;
 
 export class SyncPace {
   private average = 0;
   private left = PROBATION;
 
-  /** Whether the next sync is to be waited for on the spot. */
+  /** Whether the next sync should run inline. */
   get onTheSpot(): boolean {
     return this.left === 0 && this.average < QUICK_MS;
   }
 
-  /** Takes note of how long one took. */
+  /** Records the duration of a sync. */
   took(ms: number, byThread: boolean): void {
     const own = byThread ? Math.max(0, ms - HAND_OVER_MS) : ms;
     if (ms >= STALL_MS) {

@@ -1,6 +1,7 @@
 /**
- * `node:fs` for programs that may run on a lab's host: the same calls, which there heed and keep owners and rights as a kernel would, and
- * fail with the same errors. For all other paths they are node's own. It teaches; it is no wall against whoever sits at the terminal.
+ * `node:fs` for programs that may run on a lab host. For paths on a host, the calls enforce and record ownership and
+ * permissions as a kernel would, and fail with the same errors. For other paths they are plain Node calls. This is for
+ * teaching; it is not a security boundary against the user at the terminal.
  */
 import fs from "node:fs";
 import * as linux from "../node/as-linux.ts";
@@ -23,12 +24,15 @@ export {
 
 const { R_OK, W_OK, O_WRONLY, O_RDWR, O_CREAT } = fs.constants;
 
-/** Looks at a call before it is made; the arguments are those behind the path. @throws what the kernel would answer */
+/**
+ * Checks a call before it is made; `rest` is the arguments after the path. @throws the error that the kernel would
+ * return
+ */
 type Rule = (file: HostFile, ...rest: never[]) => Afterwards;
 type Options = { readonly mode?: number; readonly recursive?: boolean } | undefined;
 type Call = (...args: unknown[]) => unknown;
 
-/** @param instead of node's own, where that does not answer as Linux does */
+/** @param instead replaces Node's function if that does not behave as on Linux */
 function guarded<Name extends keyof typeof fs>(
   name: Name,
   call: string,
@@ -74,7 +78,7 @@ const renaming: Rule = (file, to: string) => {
   return () => steps.forEach((step) => step?.());
 };
 
-/** A file that is there keeps its mode, as with cp(1); node would give it that of the source. */
+/** An existing target keeps its mode, as with cp(1); Node would copy the mode of the source. */
 const copying: Rule = (file, to: string) => {
   file.need(R_OK);
   const target = HostFile.at(to, "open");
@@ -150,13 +154,13 @@ export function chmodSync(path: string, mode: number): void {
   else file.chmod(mode);
 }
 
-/** Of a link itself. Owners on this machine are never changed. */
+/** Does not follow symbolic links, and never changes the real owner on disk. */
 export function chownSync(path: string, uid: number, gid: number): void {
   lstatSync(path);
   HostFile.at(path, "chown")?.chown(uid, gid);
 }
 
-/** As `cp -p`, tar and gzip do: a copy gets the owner of its original where root makes it. */
+/** When run as root, gives a copy the owner of its original, as `cp -p`, tar and gzip do. */
 export function keepOwner(path: string, { uid, gid }: { readonly uid: number; readonly gid: number }): void {
   if (currentUser().uid === 0) chownSync(path, uid, gid);
 }

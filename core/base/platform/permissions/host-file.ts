@@ -1,4 +1,4 @@
-/** The rules of path_resolution(7), chmod(2) and chown(2) for one path on a lab's host, asked for the current user. */
+/** Applies the rules of path_resolution(7), chmod(2) and chown(2) to one path on a lab host, for the current user. */
 import { chmodSync, constants, lstatSync, readdirSync, type Stats } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { Owners } from "./owners.ts";
@@ -10,10 +10,10 @@ const STICKY = 0o1000;
 const UMASK = 0o022;
 const WINDOWS = process.platform === "win32";
 
-/** What is left to note when the call has succeeded. */
+/** Bookkeeping to run after the call has succeeded. */
 export type Afterwards = (() => void) | undefined;
 
-/** Where a file is missing nothing is refused here: the real call says so. */
+/** A missing file is never rejected here; the real call reports it. */
 export class HostFile {
   private readonly user: User;
 
@@ -26,9 +26,9 @@ export class HostFile {
   }
 
   /**
-   * @param call the system call, for errors
-   * @returns undefined for what lies on no host, and for open files
-   * @throws EACCES where a folder on the way may not be entered
+   * @param call the system call, for error messages
+   * @returns undefined for a path outside all hosts, and for a file descriptor
+   * @throws EACCES if a parent directory lacks search permission
    */
   static at(name: unknown, call: string): HostFile | undefined {
     if (typeof name !== "string") return undefined;
@@ -41,9 +41,9 @@ export class HostFile {
     return file;
   }
 
-  /** Puts the host's owner and mode in the place of this machine's. */
+  /** Replaces the real owner and mode with those on the lab host. */
   overlay(stats: Stats, path = this.path): Stats {
-    // Windows tells 0666 of everything
+    // Windows reports 0666 for everything
     const usual = WINDOWS && !stats.isSymbolicLink() ? (stats.isDirectory() ? 0o755 : 0o644) : stats.mode & 0o7777;
     const { uid, gid, mode = usual } = this.owners.get(path);
     return Object.assign(stats, { uid, gid, mode: (stats.mode & ~0o7777) | mode });
@@ -54,7 +54,7 @@ export class HostFile {
       const stats = lstatSync(path, { throwIfNoEntry: false });
       return stats && this.overlay(stats, path);
     } catch {
-      // below a file there is nothing
+      // a path under a regular file does not exist
       return undefined;
     }
   }
@@ -67,18 +67,18 @@ export class HostFile {
     if ((granted & rights) !== rights) this.refuse("EACCES");
   }
 
-  /** @param mode undefined for a link, which has none */
+  /** @param mode undefined for a symbolic link, which has no mode */
   create(mode: number | undefined, withParents = false): Afterwards {
     if (this.stats() !== undefined) return undefined;
     const made = [this.path];
     while (withParents && made[0] !== this.owners.root && this.stats(dirname(made[0]!)) === undefined)
       made.unshift(dirname(made[0]!));
-    const folder = this.stats(dirname(made[0]!));
-    if (folder === undefined) return undefined;
+    const directory = this.stats(dirname(made[0]!));
+    if (directory === undefined) return undefined;
     this.need(W_OK, dirname(made[0]!));
-    // noted first: a program that is killed in between must not find its own file to be root's
+    // record the owner first, so a program that is killed in between does not find its file owned by root
     for (const path of made)
-      this.owners.set(path, { uid: this.user.uid, gid: folder.mode & SET_GROUP ? folder.gid : this.user.gid });
+      this.owners.set(path, { uid: this.user.uid, gid: directory.mode & SET_GROUP ? directory.gid : this.user.gid });
     return mode === undefined ? undefined : () => made.forEach((path) => this.keepMode(mode & ~UMASK, path));
   }
 
@@ -87,7 +87,7 @@ export class HostFile {
     return () => this.owners.forget(this.path);
   }
 
-  /** A second name for it, as link(2) gives, and rename(2) before it takes the first away. */
+  /** Adds a second name, as link(2) does, and as rename(2) does before it removes the first. */
   name(to: HostFile | undefined): Afterwards {
     if (to?.owners !== this.owners) return to?.create(undefined);
     to.need(W_OK, dirname(to.path));
@@ -105,7 +105,7 @@ export class HostFile {
     this.keepMode(mode);
   }
 
-  /** -1 leaves an id as it is. */
+  /** -1 leaves an ID unchanged. */
   chown(uid: number, gid: number): void {
     const before = this.owners.get(this.path);
     const after = { ...before, ...(uid >= 0 && { uid }), ...(gid >= 0 && { gid }) };
@@ -117,7 +117,10 @@ export class HostFile {
     this.owners.set(this.path, after);
   }
 
-  /** On the disk whoever runs the lab may always read and write, as a host's root may, and nobody else may write. */
+  /**
+   * On disk, the user who runs the lab always keeps read and write access, like a host's root, and no other user can
+   * write.
+   */
   keepMode(wanted: number, path = this.path): void {
     const stats = lstatSync(path, { throwIfNoEntry: false });
     if (stats === undefined || stats.isSymbolicLink()) return;
@@ -130,9 +133,9 @@ export class HostFile {
   private needRemovable(path: string, withContents: boolean): void {
     const stats = this.stats(path);
     if (stats === undefined) return;
-    const folder = dirname(path);
-    this.need(W_OK | X_OK, folder);
-    if (this.stats(folder)!.mode & STICKY && !this.owns(path) && !this.owns(folder)) this.refuse("EPERM");
+    const directory = dirname(path);
+    this.need(W_OK | X_OK, directory);
+    if (this.stats(directory)!.mode & STICKY && !this.owns(path) && !this.owns(directory)) this.refuse("EPERM");
     if (!withContents || !stats.isDirectory()) return;
     this.need(R_OK, path);
     for (const name of readdirSync(path)) this.needRemovable(join(path, name), true);

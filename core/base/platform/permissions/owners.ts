@@ -1,9 +1,11 @@
 /**
- * Who owns the files of a lab's host. On the disk they all belong to whoever runs the lab, who need not be root and must always get at
- * them; so owners, and modes that the disk cannot have, stand in a file beside the tree. What is not listed is root's.
+ * File ownership on a lab host. On disk, all files belong to the user who runs the lab, who need not be root and must
+ * always have access. So owners, and modes that cannot be set on disk, are stored in a file next to the tree. Unlisted
+ * files belong to root.
  *
- * Below its version it is a log of JSON lines, `[path, {uid, gid, mode}]` or `[path, null]`, of which the last for a path counts. The lab and the host's
- * etcd both append to it, and each reads it again when the other has. Paths are the host's own, so it holds for a copy of the lab too.
+ * After a version line, that file is a log of JSON lines, `[path, {uid, gid, mode}]` or `[path, null]`; the last line
+ * for a path wins. The lab and the host's etcd both append to it, and each reloads it after the other has written.
+ * Paths are relative to the host's root, so the file is also valid in a copy of the lab.
  */
 import { appendFileSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, sep } from "node:path";
@@ -25,15 +27,15 @@ const HEADING = JSON.stringify({ version: OWNERS_VERSION });
 const VARIABLE = "QUORUM_LAB_USER";
 const trees = new Map<string, Owners>();
 
-/** Each begins with a line break, so that one which was cut off spoils no other. */
+/** Each line starts with a newline, so a truncated line does not corrupt the next. */
 const textOf = (lines: readonly Line[]): string => lines.map((line) => `\n${JSON.stringify(line)}`).join("");
 
-/** Paths that are given to it are real ones. */
+/** All methods take real paths. */
 export class Owners {
   private readonly table = new Map<string, Ownership>();
   private size = 0;
 
-  /** From now on rights count below `root`. */
+  /** Starts enforcing permissions under `root`. */
   constructor(
     readonly root: string,
     private readonly file: string,
@@ -41,13 +43,13 @@ export class Owners {
     trees.set(root, this);
   }
 
-  /** Up to date. @returns undefined where the path lies on no host */
+  /** The up-to-date table for the host that contains `path`; undefined if no host does. */
   static around(path: string): Owners | undefined {
     for (const [root, owners] of trees) if (path === root || path.startsWith(root + sep)) return owners.read();
     return undefined;
   }
 
-  /** In a process that was started with {@link environment}. */
+  /** Call this in a process that was started with {@link environment}. */
   static inherit(env: Readonly<Record<string, string | undefined>>): void {
     if (env[VARIABLE] === undefined) return;
     const { root, file, user } = JSON.parse(env[VARIABLE]) as { root: string; file: string; user: User };
@@ -55,7 +57,7 @@ export class Owners {
     becomeUser(user);
   }
 
-  /** For a process that is to run on this host. */
+  /** The environment for a process that will run on this host. */
   environment(user: User): Record<string, string> {
     return { [VARIABLE]: JSON.stringify({ root: this.root, file: this.file, user }) };
   }
@@ -70,7 +72,7 @@ export class Owners {
     this.append([[this.key(path), uid === 0 && gid === 0 && mode === undefined ? null : { uid, gid, mode }]]);
   }
 
-  /** `to` and all below it is owned as `from` is. */
+  /** Copies the ownership of the tree at `from` to `to`. */
   copy(from: string, to: string): void {
     const copies = this.below(from).map(([key, ownership]): Line => [
       this.key(to) + key.slice(this.key(from).length),
@@ -83,12 +85,12 @@ export class Owners {
     this.append(this.below(path).map(([key]) => [key, null]));
   }
 
-  /** Whether no owner or mode was ever written down. */
+  /** Whether no owner or mode has ever been recorded. */
   isNew(): boolean {
     return this.read().size <= HEADING.length;
   }
 
-  /** Makes the file, or drops the lines that no longer count; while no other process has it. */
+  /** Creates the file, or drops superseded lines. No other process may be using it. */
   compact(): void {
     const text = HEADING + textOf([...this.read().table]);
     if (Buffer.byteLength(text) === this.size) return;
@@ -137,7 +139,7 @@ export class Owners {
       try {
         this.take(JSON.parse(line) as Line);
       } catch {
-        // its writer was killed in the midst of it
+        // the writer was killed in the middle of this line
       }
     }
     return this;

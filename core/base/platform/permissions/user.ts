@@ -1,15 +1,18 @@
-/** Who a program of a lab's host runs as. Like a process's ids, it is inherited by all that the program starts. */
+/**
+ * The user that a program on a lab host runs as. Like a process's IDs, it is inherited by everything that the program
+ * starts.
+ */
 import { AsyncLocalStorage } from "node:async_hooks";
 
 export interface User {
   readonly name: string;
   readonly uid: number;
   readonly gid: number;
-  /** with `gid` */
+  /** includes `gid` */
   readonly groups: readonly number[];
   readonly home: string;
   readonly shell: string;
-  /** the real folder of the user's host: on other hosts everybody arrives as root */
+  /** the real root directory of the user's host; on other hosts the user acts as root */
   readonly tree: string;
 }
 
@@ -22,17 +25,19 @@ export function currentUser(): User {
   return acting.getStore() ?? ofProcess;
 }
 
-/** Where all is done by root the storage is never entered: that would slow every promise of the process. */
+/**
+ * AsyncLocalStorage is not entered while everything runs as root, because it slows down every promise in the process.
+ */
 export function asUser<T>(user: User, work: () => T): T {
   return user === currentUser() ? work() : acting.run(user, work);
 }
 
-/** For a program that has a process to itself. */
+/** Sets the user for a program that has its own process. */
 export function becomeUser(user: User): void {
   ofProcess = user;
 }
 
-/** When no host is left: promises are quick again. */
+/** Call this when no host is left, to remove the overhead on promises. */
 export function forgetUsers(): void {
   acting.disable();
 }

@@ -1,12 +1,13 @@
 /**
- * For paths that a program has put together itself, such as those below a data-dir. A link on the way is followed as its host would: the
- * machine would follow it above the host's root, or on Windows not at all. Paths that lie on no host stay as they are.
+ * Resolves paths that a program builds itself, such as those under a data directory. Symbolic links are followed as the
+ * lab host would; the OS would follow them out of the host's root, or on Windows not at all. Paths outside all hosts
+ * are unchanged.
  */
 import { basename, dirname, join, resolve } from "node:path";
 import { followLinks, placesBelow } from "../node/follow-links.ts";
 import { Owners } from "./owners.ts";
 
-/** @returns the real path of what `path` leads to */
+/** @returns the real path that `path` resolves to */
 export function withinHost(path: string): string {
   const whole = resolve(path);
   const root = Owners.around(whole)?.root;
@@ -15,8 +16,8 @@ export function withinHost(path: string): string {
   return followLinks(places.shown(whole), "/", places);
 }
 
-/** The same for the name itself, which may be a link: what is renamed or removed. */
+/** Like `withinHost`, but does not follow a link in the last component. Use it to rename or remove. */
 export function nameWithinHost(path: string): string {
-  const [folder, followed] = [dirname(path), withinHost(dirname(path))];
-  return followed === folder ? path : join(followed, basename(path));
+  const [directory, followed] = [dirname(path), withinHost(dirname(path))];
+  return followed === directory ? path : join(followed, basename(path));
 }
