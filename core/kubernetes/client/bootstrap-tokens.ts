@@ -1,4 +1,7 @@
-/** Bootstrap tokens (k8s.io/cluster-bootstrap): secrets in kube-system by which a joining node and its cluster come to believe each other. Pure. */
+/**
+ * Bootstrap tokens (k8s.io/cluster-bootstrap): Secrets in kube-system with which a joining node and the cluster
+ * authenticate each other. Pure.
+ */
 import { createHmac } from "node:crypto";
 import { textAt } from "../server/kube-object.ts";
 

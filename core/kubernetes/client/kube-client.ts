@@ -1,4 +1,7 @@
-/** The way of a cluster's own parts to an API server: JSON over HTTPS, and watches. What is refused, or not answered, is an ApiError. */
+/**
+ * The API client of the cluster's own components: JSON over HTTPS, and watches. Error responses and connection failures
+ * throw ApiError.
+ */
 import type { ClientRequest, IncomingMessage } from "node:http";
 import { type Agent, request } from "node:https";
 import { isIP } from "node:net";

@@ -1,4 +1,4 @@
-/** kubeconfig files as the parts of a cluster read them and kubeadm writes them: one server, and who one is to it. */
+/** kubeconfig files as cluster components read them and kubeadm writes them: one server and one set of credentials. */
 import { goError } from "../../base/platform/system-words.ts";
 import { posix } from "node:path";
 import { parse } from "yaml";

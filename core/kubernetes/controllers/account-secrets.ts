@@ -1,4 +1,7 @@
-/** Secrets that ask for a lasting token of a service account (kubernetes pkg/controller/serviceaccount) are filled, and go with their account. */
+/**
+ * Populates long-lived service account token Secrets, and deletes them with their account (kubernetes
+ * pkg/controller/serviceaccount).
+ */
 import type { KeyObject } from "node:crypto";
 import type { KubeObject } from "../schema/index.ts";
 import { at, type JsonMap } from "../server/kube-object.ts";

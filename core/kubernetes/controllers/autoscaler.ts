@@ -1,9 +1,10 @@
 /**
- * HorizontalPodAutoscalers (kubernetes pkg/controller/podautoscaler). There are no metrics here, as in a cluster without metrics-server:
- * what is left to do is to keep the number of replicas within its bounds, and to say why nothing more happens.
+ * The HorizontalPodAutoscaler controller (kubernetes pkg/controller/podautoscaler). As in a cluster without
+ * metrics-server, there are no metrics, so it only keeps the replica count within its bounds and reports why it cannot
+ * scale.
  */
 import type { KubeObject } from "../schema/index.ts";
-import { at, isMap, type JsonMap, listAt, numberAt, sameJson, textAt } from "../server/kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, numberAt, sameJson, textAt } from "../server/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
 import { withCondition } from "../server/conditions.ts";
 
@@ -52,7 +53,7 @@ async function targetOf(cluster: Cluster, scaler: KubeObject): Promise<Target | 
 
 /** Why the first metric has no value. */
 function noMetric(scaler: KubeObject): { readonly reason: string; readonly why: string; readonly what: string } {
-  const metric = listAt(scaler, "spec.metrics").find(isMap) ?? {};
+  const metric = listAt(scaler, "spec.metrics").find(isPlainObject) ?? {};
   const type = textAt(metric, "type");
   const source = `${type.charAt(0).toLowerCase()}${type.slice(1)}`;
   const reason = `FailedGet${type}Metric`;
@@ -145,7 +146,7 @@ async function write(
   changed: JsonMap,
   conditions: readonly Condition[],
 ): Promise<void> {
-  const before = isMap(scaler["status"]) ? scaler["status"] : {};
+  const before = isPlainObject(scaler["status"]) ? scaler["status"] : {};
   const now = cluster.now();
   const status = {
     desiredReplicas: 0,

@@ -1,6 +1,6 @@
 /**
- * The roles that every cluster has from the first moment, and to whom they are bound (kubernetes
- * plugin/pkg/auth/authorizer/rbac/bootstrappolicy), as many as somebody here can have.
+ * The default RBAC roles and bindings, for the users and components that exist in a lab (kubernetes
+ * plugin/pkg/auth/authorizer/rbac/bootstrappolicy).
  */
 import type { JsonMap } from "../server/kube-object.ts";
 

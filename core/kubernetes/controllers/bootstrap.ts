@@ -1,4 +1,7 @@
-/** What every cluster has from the first moment: system namespaces, the service "kubernetes", roles and their bindings (kubernetes pkg/controlplane). */
+/**
+ * Creates the initial objects of a cluster: system namespaces, the "kubernetes" Service, roles and bindings (kubernetes
+ * pkg/controlplane).
+ */
 import { type JsonMap, listAt } from "../server/kube-object.ts";
 import { SYSTEM_CLASSES } from "../server/admission/pod-priority.ts";
 import { CLUSTER_BINDINGS, CLUSTER_ROLES, ROLES } from "./bootstrap-policy.ts";

@@ -1,4 +1,7 @@
-/** Requests for certificates (kubernetes pkg/controller/certificates): those of kubelets are approved by RBAC, and what is approved is signed. */
+/**
+ * The CSR controllers (kubernetes pkg/controller/certificates): they approve kubelet requests that RBAC allows, and
+ * sign approved requests.
+ */
 import type { Authority } from "../../base/tls/authority.ts";
 import { subjectOf } from "../../base/tls/requests.ts";
 import type { KubeObject } from "../schema/index.ts";

@@ -1,6 +1,6 @@
 /**
- * The cluster as controllers see it: mirrors of some resources, fed by watches, and ways to write. Controllers look at the whole and
- * mend what is not as it should be; a write is followed by a look only when the mirror has come to it.
+ * The controllers' view of the cluster: a watch-fed cache per resource, and methods to write. Controllers reconcile
+ * against the whole cache. After a write, the next sync waits until the cache has caught up with it.
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { type KubeObject, RESOURCES } from "../schema/index.ts";
@@ -110,7 +110,7 @@ export class Cluster {
     await Promise.all(ended);
   }
 
-  /** Looks after each change, as long as the mirrors tell the truth. @param look returns the ms until it has to look although nothing changes */
+  /** Syncs after each change while the caches are current. @param look returns the ms until the next timed sync */
   repeat(look: () => Promise<number>): void {
     let told = "";
     const rounds = new Rounds(this.clock, async () => {
@@ -156,7 +156,7 @@ export class Cluster {
     return this.mirrors.get(plural)!.labelled(namespace, labels);
   }
 
-  /** Of any resource: from its mirror where that shows all of it, else as the API server lists it. @param namespace "": all */
+  /** Lists a resource from its cache if that is complete, otherwise from the API server. @param namespace "": all */
   async list(group: string, plural: string, namespace: string): Promise<readonly KubeObject[]> {
     const mirror = this.mirrors.get(plural);
     if (mirror?.group !== group || !mirror.live || Object.keys(mirror.fields).length > 0)
@@ -179,7 +179,7 @@ export class Cluster {
     return [...this.mirrors.values()].every(({ live }) => live);
   }
 
-  /** Waits until the mirrors show what was written, or a while. */
+  /** Waits, up to a timeout, until the caches reflect the writes. */
   async settle(): Promise<void> {
     const behind = (): boolean =>
       [...this.mirrors.values()].some(({ live, revision, written }) => live && revision < written);
@@ -317,7 +317,7 @@ export class Cluster {
         mirror.set(object);
         if (!mirror.live) fresh.add(object);
       } else if (!mirror.live) {
-        // the end of what was there: what the mirror had beyond it is gone
+        // end of the initial events: cached objects that were not among them have been deleted
         for (const known of mirror.all()) if (!fresh.has(known)) mirror.delete(known);
         // the store was restored to an earlier time
         if (revision < mirror.revision) mirror.revision = mirror.written = 0;

@@ -1,4 +1,7 @@
-/** Disruption budgets: how many of their pods may be evicted just now (kubernetes pkg/controller/disruption). */
+/**
+ * The PodDisruptionBudget controller: computes how many pods can currently be evicted (kubernetes
+ * pkg/controller/disruption).
+ */
 import type { KubeObject } from "../schema/index.ts";
 import { isReady, withStatusCondition } from "../server/conditions.ts";
 import { covers, withBudgetStatus } from "../server/eviction.ts";

@@ -1,4 +1,7 @@
-/** How controllers reach the API: within the API server's own process (inner-door.ts), or as programs with a kubeconfig (outer-door.ts). */
+/**
+ * The interface through which controllers access the API: in process (in-process-access.ts), or over HTTPS with a
+ * kubeconfig (remote-access.ts).
+ */
 import type { KubeObject, ResourceType } from "../schema/index.ts";
 import type { DeleteOptions } from "../server/delete-options.ts";
 import type { JsonMap } from "../server/kube-object.ts";

@@ -1,9 +1,9 @@
 /**
- * Endpoints that somebody wrote for a service without a selector, as for an etcd outside of the cluster, are told to clients of today
- * as slices (kubernetes pkg/controller/endpointslicemirroring): here one for each subset.
+ * Mirrors the manually created Endpoints of a Service without a selector, such as an external etcd, to one
+ * EndpointSlice per subset (kubernetes pkg/controller/endpointslicemirroring).
  */
 import type { KubeObject } from "../schema/index.ts";
-import { at, isMap, type JsonMap, listAt, sameJson } from "../server/kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, sameJson } from "../server/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
 import { ownerOf } from "./pods.ts";
 
@@ -13,9 +13,9 @@ const NAME = "endpointslice-controller";
 function contentOf(subset: unknown): { readonly endpoints: JsonMap[]; readonly ports: JsonMap[] } {
   const told = (field: string, ready: boolean): JsonMap[] =>
     listAt(subset, field)
-      .filter(isMap)
+      .filter(isPlainObject)
       .map(({ ip, ...rest }) => ({ addresses: [ip], conditions: { ready }, ...rest }));
-  const ports = listAt(subset, "ports").filter(isMap);
+  const ports = listAt(subset, "ports").filter(isPlainObject);
   return {
     endpoints: [...told("addresses", true), ...told("notReadyAddresses", false)],
     ports: ports.map((port) => ({ name: "", ...port })),

@@ -1,6 +1,6 @@
 /** Endpoints of services: the addresses of the ready pods that they select (kubernetes pkg/controller/endpoint). */
 import type { KubeObject } from "../schema/index.ts";
-import { at, isMap, type JsonMap, listAt, sameJson, textAt } from "../server/kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, sameJson, textAt } from "../server/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
 import { isReady } from "../server/conditions.ts";
 import type { Labels } from "./mirror.ts";
@@ -15,7 +15,7 @@ function targetPort(pod: KubeObject, port: JsonMap): number | undefined {
   if (typeof target === "number") return target;
   const named = listAt(pod, "spec.containers")
     .flatMap((container) => listAt(container, "ports"))
-    .filter(isMap);
+    .filter(isPlainObject);
   const found = named.find((one) => one["name"] === target)?.["containerPort"];
   return typeof found === "number" ? found : undefined;
 }
@@ -32,7 +32,7 @@ function behind(service: KubeObject, selected: readonly KubeObject[]): Behind {
     .filter((pod) => !hasEnded(pod) && textAt(pod, "status.podIP") !== "")
     .sort((a, b) => (a.metadata.name! < b.metadata.name! ? -1 : 1));
   const ports = listAt(service, "spec.ports")
-    .filter(isMap)
+    .filter(isPlainObject)
     .flatMap((port) => {
       const number = chosen[0] === undefined ? undefined : targetPort(chosen[0], port);
       return number === undefined
@@ -130,7 +130,7 @@ async function syncSlice(cluster: Cluster, { service, pods, ports }: Behind): Pr
 export async function syncEndpoints(cluster: Cluster, served: Set<string>): Promise<void> {
   for (const service of cluster.all("services")) {
     const selector = at(service, "spec.selector");
-    if (!isMap(selector) || textAt(service, "spec.type") === "ExternalName") continue;
+    if (!isPlainObject(selector) || textAt(service, "spec.type") === "ExternalName") continue;
     const { name = "", namespace = "" } = service.metadata;
     const found = behind(service, cluster.labelled("pods", namespace, selector as Labels));
     const subsets = subsetsOf(found);

@@ -1,6 +1,6 @@
 /**
- * The garbage collector (kubernetes pkg/controller/garbagecollector): objects whose owners are all gone are deleted; an owner that is
- * deleted in the foreground waits for those that block it, and one that orphans lets them go.
+ * The garbage collector (kubernetes pkg/controller/garbagecollector): deletes objects whose owners no longer exist.
+ * Foreground deletion waits for blocking dependents, and orphan deletion removes their owner references.
  */
 import type { KubeObject, OwnerReference } from "../schema/index.ts";
 import { sameJson } from "../server/kube-object.ts";

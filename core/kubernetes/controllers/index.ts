@@ -1,6 +1,7 @@
 /**
- * What an API server does by itself: it makes what every cluster has. Where a host has no kubelet that would run the other parts of a
- * control plane, they work in its process too: controller manager and scheduler, each led by whoever holds its Lease, and a pretended node.
+ * The controllers inside the API server process. They always create the cluster's initial objects. On a host without a
+ * kubelet to run the rest of the control plane, the process also runs the controller manager and scheduler, each with
+ * Lease-based leader election, and a simulated node.
  */
 import type { Clock } from "../../base/platform/clock.ts";
 import type { Api } from "../server/api.ts";
@@ -39,7 +40,7 @@ export interface ControllersOptions extends ApiAddress {
 const SERVICE_MS = 10_000;
 
 export class Controllers {
-  /** for the API server's own objects: it has no mirrors, so an object that cannot be listed does not hold it up */
+  /** for the API server's own objects: it has no caches, so an object that cannot be listed does not block it */
   private readonly own: Cluster;
   private readonly cluster: Cluster;
   private readonly leaders: Leader[] = [];
@@ -90,7 +91,7 @@ export class Controllers {
   private elect(name: string): () => boolean {
     const { clock, identity, log } = this.options;
     const onChange = (leads: boolean): void => {
-      log(leads ? `${name}: became leader (lease kube-system/${name})` : `${name}: leads no more`);
+      log(leads ? `${name}: became leader (lease kube-system/${name})` : `${name}: lost leadership`);
       this.cluster.wake();
     };
     const leader = new Leader({ door: this.cluster.door, clock, name, identity, onChange });

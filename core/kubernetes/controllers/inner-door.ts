@@ -1,4 +1,4 @@
-/** The API for controllers in the API server's own process: nobody asks who they are. */
+/** API access for controllers inside the API server process, without authentication. */
 import type { KubeObject } from "../schema/index.ts";
 import { noSuchResource } from "../server/api-error.ts";
 import type { Api, Resource } from "../server/api.ts";

@@ -1,4 +1,7 @@
-/** Leader election by a Lease object (client-go tools/leaderelection): the holder renews; others take it when it was not renewed in time. */
+/**
+ * Leader election with a Lease object (client-go tools/leaderelection): the holder renews it, and another candidate
+ * acquires it when it expires.
+ */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError } from "../server/api-error.ts";
@@ -108,7 +111,7 @@ export class Leader {
   private write(lease: KubeObject, spec: JsonMap): Promise<KubeObject> {
     return this.options.door.change(GROUP, "leases", lease, "", this.options.name, (found) => {
       if (found.metadata.resourceVersion !== lease.metadata.resourceVersion)
-        throw new ApiError(409, "Conflict", "another one was faster");
+        throw new ApiError(409, "Conflict", "another candidate acquired the lease first");
       return { ...found, spec: { ...(found["spec"] as JsonMap), ...spec } };
     });
   }

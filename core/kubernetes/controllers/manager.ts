@@ -1,4 +1,4 @@
-/** All controllers of a controller manager. They go by level, not by edge: every change has them look at all there is. */
+/** The controller manager. Its controllers are level-triggered: every change makes them reconcile all objects. */
 import { UNANSWERED } from "../client/kube-client.ts";
 import { ApiError } from "../server/api-error.ts";
 import { syncAutoscalers } from "./autoscaler.ts";

@@ -1,4 +1,4 @@
-/** The objects of one resource as a watch has told them, found by name, by who controls them, and by their labels. Pure. */
+/** A watch-fed cache of one resource, indexed by name, controller and labels, like an informer's store. Pure. */
 import type { KubeObject } from "../schema/index.ts";
 
 export type Labels = Readonly<Record<string, string>>;

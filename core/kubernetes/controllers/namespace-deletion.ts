@@ -1,4 +1,7 @@
-/** A namespace that is being deleted is emptied, and its conditions name what keeps it (kubernetes pkg/controller/namespace/deletion). */
+/**
+ * Deletes the contents of a terminating namespace, and reports what remains in its conditions (kubernetes
+ * pkg/controller/namespace/deletion).
+ */
 import { UNANSWERED } from "../client/kube-client.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError } from "../server/api-error.ts";

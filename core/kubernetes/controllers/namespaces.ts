@@ -1,4 +1,4 @@
-/** Every namespace has a service account "default" and the root certificate. */
+/** Gives every namespace the "default" service account and the root CA ConfigMap. */
 import { sameJson } from "../server/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
 

@@ -1,4 +1,4 @@
-/** Each node gets a /24 of the pods' range (kubernetes pkg/controller/nodeipam). */
+/** Allocates a /24 of the pod CIDR to each node (kubernetes pkg/controller/nodeipam). */
 import { type JsonMap, textAt } from "../server/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
 

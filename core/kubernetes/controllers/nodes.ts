@@ -1,6 +1,7 @@
 /**
- * The life of nodes (kubernetes pkg/controller/nodelifecycle, tainteviction, podgc). One whose lease is not renewed is not known to be ready, nor
- * are its pods; it gets taints, and pods that do not put up with them are deleted. They are gone only when its kubelet says so, or the node is.
+ * The node lifecycle controller (kubernetes pkg/controller/nodelifecycle, tainteviction, podgc). When a node's lease is
+ * not renewed, its Ready condition becomes Unknown, its pods become not ready, and it is tainted. Pods that do not
+ * tolerate the taints are deleted, but they disappear only when the kubelet confirms it or the node is deleted.
  */
 import type { KubeObject } from "../schema/index.ts";
 import { conditionOf, isReady, withStatusCondition } from "../server/conditions.ts";
@@ -13,7 +14,7 @@ import { patienceMs, taintsOf } from "./taints.ts";
 export const NODE_LEASES = "kube-node-lease";
 /** kubelet's own default. */
 export const NODE_LEASE_S = 40;
-/** How long the pods of a node that is gone are left: it may only be registering anew. */
+/** How long the pods of a deleted node are kept, because it may be about to register again. */
 const ORPHANED_MS = 40_000;
 
 const NAME = "node-controller";

@@ -1,12 +1,13 @@
 /**
- * The API for controllers that are programs of their own: over HTTPS, as whoever their kubeconfig says, and with the verbs that
- * Kubernetes' own roles allow them. A controller manager lets each controller write as a service account of its own.
+ * API access for controllers that run as separate programs: over HTTPS, as the user in their kubeconfig, and using only
+ * the verbs that the default Kubernetes roles allow. In a controller manager, each controller writes as its own service
+ * account.
  */
 import { type Asked, type KubeClient, MERGE_PATCH, pathOf } from "../client/kube-client.ts";
 import { type KubeObject, RESOURCES } from "../schema/index.ts";
 import { ApiError, noSuchResource } from "../server/api-error.ts";
 import type { DeleteOptions } from "../server/delete-options.ts";
-import { at, isMap, type JsonMap, listAt, sameJson, textAt } from "../server/kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, sameJson, textAt } from "../server/kube-object.ts";
 import type { Modify } from "../server/resource-store.ts";
 import type { Door, DoorSink, Fields, Kind } from "./door.ts";
 
@@ -288,7 +289,7 @@ function difference(before: JsonMap, after: JsonMap): JsonMap {
   const patch: JsonMap = {};
   for (const key of new Set([...Object.keys(before), ...Object.keys(after)])) {
     const [was, is] = [before[key], after[key]];
-    if (!sameJson(was, is)) patch[key] = isMap(was) && isMap(is) ? difference(was, is) : (is ?? null);
+    if (!sameJson(was, is)) patch[key] = isPlainObject(was) && isPlainObject(is) ? difference(was, is) : (is ?? null);
   }
   return patch;
 }

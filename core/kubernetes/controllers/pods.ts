@@ -1,6 +1,6 @@
-/** What controllers ask of pods, and pods made from a template. Pure. */
+/** Pod helpers for controllers: ownership, state, and creating pods from a template. Pure. */
 import type { KubeObject, OwnerReference } from "../schema/index.ts";
-import { at, isMap, type JsonMap, textAt } from "../server/kube-object.ts";
+import { at, isPlainObject, type JsonMap, textAt } from "../server/kube-object.ts";
 import { isReady } from "../server/conditions.ts";
 import { jsonText } from "../schema/json-text.ts";
 
@@ -33,8 +33,8 @@ export function podFrom(
   extra: { readonly labels?: Record<string, string>; readonly spec?: JsonMap } = {},
 ): JsonMap {
   const template = at(owner, "spec.template");
-  const metadata = isMap(template) && isMap(template["metadata"]) ? template["metadata"] : {};
-  const spec = isMap(template) && isMap(template["spec"]) ? template["spec"] : {};
+  const metadata = isPlainObject(template) && isPlainObject(template["metadata"]) ? template["metadata"] : {};
+  const spec = isPlainObject(template) && isPlainObject(template["spec"]) ? template["spec"] : {};
   return {
     apiVersion: "v1",
     kind: "Pod",
@@ -42,7 +42,7 @@ export function podFrom(
       generateName: `${owner.metadata.name!}-`,
       namespace: owner.metadata.namespace!,
       labels: { ...(metadata["labels"] as JsonMap | undefined), ...extra.labels },
-      ...(isMap(metadata["annotations"]) ? { annotations: metadata["annotations"] } : {}),
+      ...(isPlainObject(metadata["annotations"]) ? { annotations: metadata["annotations"] } : {}),
       ownerReferences: [ownerOf(owner)],
     },
     spec: { ...structuredClone(spec), ...extra.spec },
@@ -66,7 +66,7 @@ export function templateHash(template: unknown): string {
 
 function sorted(value: unknown): unknown {
   if (Array.isArray(value)) return (value as unknown[]).map(sorted);
-  if (!isMap(value)) return value;
+  if (!isPlainObject(value)) return value;
   return Object.fromEntries(
     Object.entries(value)
       .sort(([a], [b]) => (a < b ? -1 : 1))

@@ -1,4 +1,7 @@
-/** How much of each ResourceQuota is used (kubernetes pkg/controller/resourcequota). Admission refuses by what is written here. */
+/**
+ * Computes the usage of each ResourceQuota (kubernetes pkg/controller/resourcequota). Admission enforces quotas from
+ * this status.
+ */
 import { at, type JsonMap, sameJson } from "../server/kube-object.ts";
 import { countedBy, usedOf } from "../server/admission/quota-usage.ts";
 import type { Cluster } from "./cluster.ts";

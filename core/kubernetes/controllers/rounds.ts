@@ -1,4 +1,7 @@
-/** Looks again and again, one look at a time: soon after a change, otherwise when the last look said. */
+/**
+ * Runs a sync function repeatedly, never concurrently: soon after a change, or after the delay that the last sync
+ * returned.
+ */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 
 /** Changes that come within this time are looked at together. The first of them counts: a steady stream must not put the look off. */

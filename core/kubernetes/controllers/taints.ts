@@ -1,13 +1,13 @@
-/** Taints of nodes, and what pods put up with. Pure. */
+/** Node taints and pod tolerations. Pure. */
 import type { KubeObject } from "../schema/index.ts";
-import { isMap, type JsonMap, listAt, numberAt, textAt } from "../server/kube-object.ts";
+import { isPlainObject, type JsonMap, listAt, numberAt, textAt } from "../server/kube-object.ts";
 
-export const taintsOf = (node: KubeObject): JsonMap[] => listAt(node, "spec.taints").filter(isMap);
+export const taintsOf = (node: KubeObject): JsonMap[] => listAt(node, "spec.taints").filter(isPlainObject);
 
 /** The first of a pod's tolerations that is about this taint. */
 export function tolerationOf(pod: KubeObject, taint: JsonMap): JsonMap | undefined {
   return listAt(pod, "spec.tolerations")
-    .filter(isMap)
+    .filter(isPlainObject)
     .find((one) => {
       if (textAt(one, "effect") !== "" && one["effect"] !== taint["effect"]) return false;
       if (textAt(one, "key") === "") return one["operator"] === "Exists";

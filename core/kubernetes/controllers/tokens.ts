@@ -1,11 +1,14 @@
-/** Bootstrap tokens (kubernetes pkg/controller/bootstrap): each signs the map cluster-info, and goes when its time is over. */
+/**
+ * The bootstrap token controllers (kubernetes pkg/controller/bootstrap): they sign the cluster-info ConfigMap with each
+ * token, and delete expired tokens.
+ */
 import { secretText, SIGNATURE_KEY, signatureOf, TOKEN_TYPE } from "../client/bootstrap-tokens.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { type JsonMap, sameJson, textAt } from "../server/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
 
 const SIGNER = "bootstrap-signer";
-/** Somebody may have edited the map, which no mirror shows. */
+/** The ConfigMap is not cached, so manual edits are found only by checking it periodically. */
 const LOOK_MS = 30_000;
 /** kubeadm makes the map right after the first token. */
 const MISSING_MS = 500;

@@ -1,9 +1,10 @@
 /**
- * Claims and volumes find each other (kubernetes pkg/controller/volume/persistentvolume, pvcprotection, pvprotection): the smallest
- * volume that satisfies a claim is bound to it, both ways. Nothing is provisioned: there is no storage behind any of them.
+ * Binds each PersistentVolumeClaim to the smallest volume that satisfies it (kubernetes
+ * pkg/controller/volume/persistentvolume, pvcprotection, pvprotection). Nothing is provisioned, and no volume has real
+ * storage.
  */
 import { type KubeObject, parseQuantity } from "../schema/index.ts";
-import { at, isMap, type JsonMap, listAt, sameJson, textAt } from "../server/kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, sameJson, textAt } from "../server/kube-object.ts";
 import { matchesLabels, selectorOf } from "../server/selectors.ts";
 import type { Cluster } from "./cluster.ts";
 import { hasEnded } from "./pods.ts";
@@ -22,7 +23,7 @@ const phaseOf = (object: KubeObject): string => textAt(object, "status.phase");
 function isFor(volume: KubeObject, claim: KubeObject): boolean {
   const reference = at(volume, "spec.claimRef");
   if (
-    !isMap(reference) ||
+    !isPlainObject(reference) ||
     reference["name"] !== claim.metadata.name ||
     reference["namespace"] !== claim.metadata.namespace
   )
@@ -97,12 +98,13 @@ async function syncVolume(cluster: Cluster, volume: KubeObject): Promise<void> {
     if (phaseOf(volume) !== "Bound") await release(cluster, "persistentvolumes", volume, "kubernetes.io/pv-protection");
     return;
   }
-  if (!isMap(reference) || (reference["uid"] ?? "") === "") return void (await setPhase(cluster, volume, "Available"));
+  if (!isPlainObject(reference) || (reference["uid"] ?? "") === "")
+    return void (await setPhase(cluster, volume, "Available"));
   const claim = cluster.get("persistentvolumeclaims", String(reference["namespace"]), String(reference["name"]));
   if (claim !== undefined && claim.metadata.uid === reference["uid"]) return;
   const policy = textAt(volume, "spec.persistentVolumeReclaimPolicy");
   if (policy === "Recycle") {
-    // the pod that would empty it is pretended, too
+    // the recycler pod is simulated too
     await cluster.change("", "persistentvolumes", volume, "", NAME, (found) =>
       withSpec(found, { claimRef: undefined }),
     );

@@ -1,6 +1,6 @@
 /**
- * Protobuf written from the end to the beginning, so that a message's length is known when its prefix is due. The type table is
- * interpreted, so there is no generated size function to ask.
+ * Writes protobuf backward, so that a message's length is known when its prefix is written. The type table is
+ * interpreted, so there is no generated size function.
  */
 export class BackWriter {
   private buffer = Buffer.allocUnsafe(512);

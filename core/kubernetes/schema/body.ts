@@ -1,18 +1,22 @@
-/** Reads a whole object as its type: the typed decoding of read.ts for what is built in, pruning by schema for custom resources. */
+/**
+ * Reads a whole object as its type: typed decoding (read.ts) for built-in types, and schema pruning for custom
+ * resources.
+ */
 import { ShapeError, type KubeObject } from "./object.ts";
-import { isObject, readMessage } from "./read.ts";
+import { isPlainObject } from "../../base/proto/plain-object.ts";
+import { readMessage } from "./read.ts";
 import type { Schema } from "./schema.ts";
 import { messageNamed, messageOf } from "./table/registry.ts";
 
 type Json = Record<string, unknown>;
 
 function prune(schema: Json, value: unknown, path: string, unknown: string[], top: boolean): unknown {
-  if (Array.isArray(value) && isObject(schema["items"])) {
+  if (Array.isArray(value) && isPlainObject(schema["items"])) {
     const { items } = schema as { items: Json };
     return value.map((one, index) => prune(items, one, `${path}[${index}]`, unknown, false));
   }
-  if (!isObject(value)) return value;
-  const properties = isObject(schema["properties"]) ? schema["properties"] : {};
+  if (!isPlainObject(value)) return value;
+  const properties = isPlainObject(schema["properties"]) ? schema["properties"] : {};
   const rest = schema["additionalProperties"];
   const result: Json = {};
   for (const [name, one] of Object.entries(value)) {
@@ -21,10 +25,10 @@ function prune(schema: Json, value: unknown, path: string, unknown: string[], to
     const ours =
       (top || schema["x-kubernetes-embedded-resource"] === true) && ["apiVersion", "kind", "metadata"].includes(name);
     // a null where none is allowed is taken for nothing
-    if (one === null && isObject(known) && known["nullable"] !== true) continue;
-    if (isObject(known) && !ours) result[name] = prune(known, one, inner, unknown, false);
+    if (one === null && isPlainObject(known) && known["nullable"] !== true) continue;
+    if (isPlainObject(known) && !ours) result[name] = prune(known, one, inner, unknown, false);
     else if (ours || schema["x-kubernetes-preserve-unknown-fields"] === true || rest === true) result[name] = one;
-    else if (isObject(rest)) result[name] = prune(rest, one, inner, unknown, false);
+    else if (isPlainObject(rest)) result[name] = prune(rest, one, inner, unknown, false);
     else unknown.push(`unknown field ${JSON.stringify(inner)}`);
   }
   return result;
@@ -45,7 +49,7 @@ export function readObject(json: Json, schema?: Schema): { object: KubeObject; u
     return { object: { kind, apiVersion, metadata: {}, ...value } as KubeObject, unknown };
   }
   const given = json["metadata"] ?? {};
-  if (!isObject(given))
+  if (!isPlainObject(given))
     throw new ShapeError(`json: cannot unmarshal ${typeof given} into Go struct field .metadata of type v1.ObjectMeta`);
   const metadata = readMessage(messageNamed("meta.ObjectMeta"), given);
   const unknown = metadata.unknown.map((text) => text.replace('"', '"metadata.'));

@@ -1,6 +1,6 @@
 /**
- * Protobuf to JSON by the type table, as Kubernetes' unmarshallers and JSON encoder together give it. Unknown field numbers are skipped,
- * as Go skips them. Every damage is named with its offset from the start of the buffer given.
+ * Converts protobuf to JSON using the type table, with the same result as Kubernetes' unmarshalers and JSON encoder.
+ * Unknown field numbers are skipped, as in Go. Errors give their offset from the start of the buffer.
  */
 import { DecodeError } from "./object.ts";
 import { complete } from "./read.ts";

@@ -1,9 +1,10 @@
 /**
- * What Kubernetes fills in when nobody said: the defaulting functions of core, apps, batch, rbac and discovery, by message, applied
- * wherever that message stands. Objects are changed in place. Custom resources take theirs from the `default`s of their schema.
+ * The defaulting functions of core, apps, batch, rbac and discovery, by message type, applied wherever that message
+ * occurs. Objects are modified in place. Custom resources use the `default` values in their schema.
  */
 import type { KubeObject } from "./object.ts";
-import { fieldsOf, isObject } from "./read.ts";
+import { isPlainObject } from "../../base/proto/plain-object.ts";
+import { fieldsOf } from "./read.ts";
 import type { Schema } from "./schema.ts";
 import type { FieldType, Message } from "./table/define.ts";
 import { messageNamed, messageOf } from "./table/registry.ts";
@@ -26,18 +27,18 @@ function set(object: Json, values: Json): void {
 }
 
 function objects(value: unknown): Json[] {
-  return Array.isArray(value) ? value.filter(isObject) : [];
+  return Array.isArray(value) ? value.filter(isPlainObject) : [];
 }
 
 function inner(object: Json, name: string): Json {
   const value = object[name];
-  if (isObject(value)) return value;
+  if (isPlainObject(value)) return value;
   return (object[name] = {});
 }
 
 function ifThere(object: Json, name: string, values: Json): void {
   const value = object[name];
-  if (isObject(value)) set(value, values);
+  if (isPlainObject(value)) set(value, values);
 }
 
 /** `registry:5000/app:1.2@sha256:...`: the tag, "latest" where there is none; "" of a digest, and of what names no image, as `$IMAGE` */
@@ -76,12 +77,12 @@ function pod(object: Json): void {
   set(status, { phase: "Pending" });
   if (status["podIP"] !== undefined && status["podIP"] !== "") set(status, { podIPs: [{ ip: status["podIP"] }] });
   const { spec } = object;
-  if (!isObject(spec)) return;
+  if (!isPlainObject(spec)) return;
   set(spec, { enableServiceLinks: true });
   for (const one of [...objects(spec["containers"]), ...objects(spec["initContainers"])]) {
     const resources = inner(one, "resources");
     const limits = resources["limits"];
-    if (isObject(limits) && Object.keys(limits).length > 0) set(inner(resources, "requests"), limits);
+    if (isPlainObject(limits) && Object.keys(limits).length > 0) set(inner(resources, "requests"), limits);
     if (spec["hostNetwork"] === true)
       for (const port of objects(one["ports"])) set(port, { hostPort: port["containerPort"] });
   }
@@ -89,8 +90,8 @@ function pod(object: Json): void {
 
 function templateLabels(spec: Json): Json | undefined {
   const template = spec["template"];
-  const metadata = isObject(template) && isObject(template["metadata"]) ? template["metadata"] : {};
-  return isObject(metadata["labels"]) ? metadata["labels"] : undefined;
+  const metadata = isPlainObject(template) && isPlainObject(template["metadata"]) ? template["metadata"] : {};
+  return isPlainObject(metadata["labels"]) ? metadata["labels"] : undefined;
 }
 
 function labelsFromTemplate(object: Json, spec: Json): void {
@@ -106,7 +107,7 @@ function volume(object: Json): void {
   ifThere(object, "hostPath", { type: "" });
   for (const name of ["secret", "configMap", "downwardAPI", "projected"]) ifThere(object, name, { defaultMode: 0o644 });
   const projected = object["projected"];
-  for (const source of objects(isObject(projected) ? projected["sources"] : undefined)) {
+  for (const source of objects(isPlainObject(projected) ? projected["sources"] : undefined)) {
     ifThere(source, "serviceAccountToken", { expirationSeconds: 3600 });
   }
 }
@@ -178,7 +179,7 @@ const DEFAULTS: Readonly<Record<string, (object: Json) => void>> = {
     labelsFromTemplate(object, spec);
     const labels = templateLabels(spec);
     const { selector } = spec;
-    if (labels !== undefined && !(isObject(selector) && Object.keys(selector).length > 0))
+    if (labels !== undefined && !(isPlainObject(selector) && Object.keys(selector).length > 0))
       spec["selector"] = { ...labels };
   },
   "core.PersistentVolumeClaimSpec": (claim) => set(claim, { volumeMode: "Filesystem" }),
@@ -220,7 +221,7 @@ const DEFAULTS: Readonly<Record<string, (object: Json) => void>> = {
   },
   "autoscaling.HorizontalPodAutoscaler": (object) => {
     const annotations = inner(object, "metadata")["annotations"];
-    const others = isObject(annotations) && annotations["autoscaling.alpha.kubernetes.io/metrics"] !== undefined;
+    const others = isPlainObject(annotations) && annotations["autoscaling.alpha.kubernetes.io/metrics"] !== undefined;
     set(inner(object, "spec"), { minReplicas: 1, ...(others ? {} : { targetCPUUtilizationPercentage: BUSY }) });
   },
   "autoscaling2.HorizontalPodAutoscalerSpec": (spec) => {
@@ -269,7 +270,7 @@ const DEFAULTS: Readonly<Record<string, (object: Json) => void>> = {
       ["defaultRequest", "default"],
       ["defaultRequest", "min"],
     ] as const)
-      if (isObject(item[from])) set(inner(item, to), item[from]);
+      if (isPlainObject(item[from])) set(inner(item, to), item[from]);
   },
   "admissionregistration.MutatingWebhook": (hook) => set(hook, { ...WEBHOOK, reinvocationPolicy: "Never" }),
   "admissionregistration.ValidatingWebhook": (hook) => set(hook, WEBHOOK),
@@ -300,9 +301,9 @@ const DEFAULTS: Readonly<Record<string, (object: Json) => void>> = {
 };
 
 function descend(type: FieldType, value: unknown): void {
-  if (type.kind === "message" && isObject(value)) defaultMessage(messageNamed(type.name), value);
+  if (type.kind === "message" && isPlainObject(value)) defaultMessage(messageNamed(type.name), value);
   else if (type.kind === "list" && Array.isArray(value)) for (const one of value as unknown[]) descend(type.of, one);
-  else if (type.kind === "map" && isObject(value)) for (const one of Object.values(value)) descend(type.of, one);
+  else if (type.kind === "map" && isPlainObject(value)) for (const one of Object.values(value)) descend(type.of, one);
 }
 
 /** The owner first, so that what it adds gets its own defaults too. */
@@ -312,18 +313,18 @@ function defaultMessage(message: Message, object: Json): void {
 }
 
 function defaultFromSchema(schema: Json, value: unknown): void {
-  if (isObject(value)) {
-    const properties = isObject(schema["properties"]) ? schema["properties"] : {};
+  if (isPlainObject(value)) {
+    const properties = isPlainObject(schema["properties"]) ? schema["properties"] : {};
     for (const [name, one] of Object.entries(properties)) {
-      if (!isObject(one)) continue;
+      if (!isPlainObject(one)) continue;
       if (value[name] === undefined && one["default"] !== undefined) value[name] = structuredClone(one["default"]);
       if (value[name] === null && one["nullable"] !== true && one["default"] !== undefined)
         value[name] = structuredClone(one["default"]);
       defaultFromSchema(one, value[name]);
     }
     const rest = schema["additionalProperties"];
-    if (isObject(rest)) for (const one of Object.values(value)) defaultFromSchema(rest, one);
-  } else if (Array.isArray(value) && isObject(schema["items"])) {
+    if (isPlainObject(rest)) for (const one of Object.values(value)) defaultFromSchema(rest, one);
+  } else if (Array.isArray(value) && isPlainObject(schema["items"])) {
     for (const one of value as unknown[]) defaultFromSchema(schema["items"], one);
   }
 }

@@ -3,6 +3,7 @@
  * strings, numbers and structs always present, pointers, lists and maps only if set, map keys sorted.
  * @throws DecodeError for JSON that does not fit the type (callers that use readObject first never see it)
  */
+import { isPlainObject } from "../../base/proto/plain-object.ts";
 import { goJson } from "./go-text.ts";
 import { BackWriter } from "./back-writer.ts";
 import { DecodeError } from "./object.ts";
@@ -11,12 +12,6 @@ import type { Field, FieldType, Message, Scalar, Special } from "./table/define.
 import { messageNamed } from "./table/registry.ts";
 import { parseTime } from "./times.ts";
 import { isNumeric, jsonText } from "./json-text.ts";
-
-type Json = Record<string, unknown>;
-
-function isObject(value: unknown): value is Json {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
-}
 
 function wrong(expected: string, value: unknown, path: string): DecodeError {
   return new DecodeError(0, expected, Array.isArray(value) ? "array" : value === null ? "null" : typeof value, path);
@@ -106,7 +101,7 @@ function writeSpecial(out: BackWriter, special: Special, value: unknown, path: s
       else writeSchema(out, 1, value, path);
       return;
     case "SchemaOrBool":
-      if (isObject(value)) writeSchema(out, 2, value, path);
+      if (isPlainObject(value)) writeSchema(out, 2, value, path);
       intField(out, 1, value === false ? 0 : 1);
       return;
     case "SchemaOrStrings":
@@ -157,7 +152,7 @@ function writeField(out: BackWriter, field: Field, value: unknown, path: string)
   }
   if (type.kind === "map") {
     if (value === undefined || value === null) return;
-    if (!isObject(value)) throw wrong("object", value, path);
+    if (!isPlainObject(value)) throw wrong("object", value, path);
     for (const key of Object.keys(value).sort(byBytes).reverse()) {
       const before = out.length;
       const wire = writeValue(out, type.of, value[key], `${path}[${key}]`);
@@ -178,7 +173,7 @@ export function byBytes(a: string, b: string): number {
 }
 
 function writeMessage(out: BackWriter, message: Message, value: unknown, path: string): void {
-  if (!isObject(value)) throw wrong("object", value, path);
+  if (!isPlainObject(value)) throw wrong("object", value, path);
   for (let index = message.fields.length - 1; index >= 0; index--) {
     const field = message.fields[index];
     if (field === undefined) continue;

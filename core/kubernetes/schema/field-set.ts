@@ -3,7 +3,7 @@
  * an object or map, `k:{keys}` of a keyed list, `v:value` of a set; "." says that the path itself is a member.
  */
 import { byBytes } from "./encode.ts";
-import { isObject } from "./read.ts";
+import { isPlainObject } from "../../base/proto/plain-object.ts";
 import type { ListSchema, Schema } from "./schema.ts";
 import { isNumeric, jsonText, jsonValue } from "./json-text.ts";
 
@@ -45,7 +45,7 @@ export function stepsOf(path: string): string[] {
 
 /** Canonical JSON: keys sorted, as structured-merge-diff writes them. */
 function canonical(value: unknown): string {
-  if (!isObject(value)) return jsonText(value);
+  if (!isPlainObject(value)) return jsonText(value);
   const parts = Object.keys(value).sort(byBytes);
   return `{${parts.map((key) => `${JSON.stringify(key)}:${canonical(value[key])}`).join(",")}}`;
 }
@@ -53,7 +53,7 @@ function canonical(value: unknown): string {
 /** The step to an element of a keyed list or a set; undefined where a key is missing, so that the element has no name. */
 export function stepTo(element: unknown, schema: ListSchema): string | undefined {
   if (schema.list === "set") return `v:${canonical(element)}`;
-  if (!isObject(element)) return undefined;
+  if (!isPlainObject(element)) return undefined;
   const keys: Json = {};
   for (const key of schema.keys) {
     const value = element[key] ?? schema.keyDefault(key);
@@ -79,7 +79,7 @@ function collect(value: unknown, schema: Schema | undefined, holders: boolean, p
   };
   if (holders) whole();
   if (
-    isObject(value) &&
+    isPlainObject(value) &&
     (schema?.kind === "any" || ((schema?.kind === "object" || schema?.kind === "map") && !schema.atomic))
   ) {
     const inner = (name: string): Schema | undefined =>
@@ -123,7 +123,7 @@ export function child(
 ): { value: unknown; schema: Schema | undefined; key: string | number } | undefined {
   if (step.startsWith("f:")) {
     const name = step.slice(2);
-    if (!isObject(value) || !Object.hasOwn(value, name)) return undefined;
+    if (!isPlainObject(value) || !Object.hasOwn(value, name)) return undefined;
     const inner = schema?.kind === "object" ? schema.field(name) : schema?.kind === "map" ? schema.element() : schema;
     return { value: value[name], schema: inner, key: name };
   }
@@ -173,7 +173,7 @@ function tidy(node: Json): Json {
 export function fromFieldsV1(fields: unknown): FieldSet {
   const paths = new Set<string>();
   const walk = (node: unknown, path: string): void => {
-    if (!isObject(node)) return;
+    if (!isPlainObject(node)) return;
     const names = Object.keys(node);
     if (names.length === 0 || names.includes(".")) {
       if (path !== "") paths.add(path);

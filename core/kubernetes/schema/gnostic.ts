@@ -1,11 +1,11 @@
 /**
- * Swagger 2 in the protobuf form of gnostic (openapiv2/OpenAPIv2.proto), which is the only one that kubectl accepts. Only the parts that
- * openapi.ts writes are known here; numbers are the fields' in that file. What has no field of its own (`x-...`) goes as YAML text, and
- * JSON is YAML.
+ * Encodes Swagger 2 in gnostic's protobuf form (openapiv2/OpenAPIv2.proto), the only form that kubectl accepts. It
+ * covers only the parts that openapi.ts writes, with the field numbers of that .proto file. Extensions (`x-...`) are
+ * encoded as YAML text, for which JSON is valid.
  */
 import { BackWriter } from "./back-writer.ts";
 import type { Json } from "./openapi-definitions.ts";
-import { isObject } from "./read.ts";
+import { isPlainObject } from "../../base/proto/plain-object.ts";
 import { jsonText } from "./json-text.ts";
 
 type Body = (out: BackWriter) => void;
@@ -57,7 +57,7 @@ function named(
   value: unknown,
   write: (out: BackWriter, no: number, value: unknown) => void,
 ): void {
-  if (!isObject(value)) return;
+  if (!isPlainObject(value)) return;
   for (const [name, one] of Object.entries(value).toReversed()) {
     message(out, no, (inner) => {
       write(inner, 2, one);
@@ -71,16 +71,16 @@ function extensions(out: BackWriter, no: number, value: Json): void {
 }
 
 function schema(out: BackWriter, no: number, value: unknown): void {
-  const object = isObject(value) ? value : {};
+  const object = isPlainObject(value) ? value : {};
   message(out, no, (inner) => {
     extensions(inner, 31, object);
     any(inner, 30, object["example"]);
     const properties = object["properties"];
-    if (isObject(properties)) message(inner, 25, (list) => named(list, 1, properties, schema));
-    if (isObject(object["items"])) message(inner, 23, (list) => schema(list, 1, object["items"]));
+    if (isPlainObject(properties)) message(inner, 25, (list) => named(list, 1, properties, schema));
+    if (isPlainObject(object["items"])) message(inner, 23, (list) => schema(list, 1, object["items"]));
     if (typeof object["type"] === "string") message(inner, 22, (type) => text(type, 1, object["type"]));
     const rest = object["additionalProperties"];
-    if (isObject(rest)) message(inner, 21, (item) => schema(item, 1, rest));
+    if (isPlainObject(rest)) message(inner, 21, (item) => schema(item, 1, rest));
     else if (typeof rest === "boolean") {
       message(inner, 21, (item) => {
         item.varint(rest ? 1 : 0);
@@ -111,7 +111,7 @@ function schema(out: BackWriter, no: number, value: unknown): void {
 }
 
 function parameter(out: BackWriter, no: number, value: unknown): void {
-  if (!isObject(value)) return;
+  if (!isPlainObject(value)) return;
   message(out, no, (item) =>
     message(item, 1, (kind) => {
       if (value["in"] === "body") {
@@ -153,7 +153,7 @@ function parameters(out: BackWriter, no: number, value: unknown): void {
 }
 
 function response(out: BackWriter, no: number, value: unknown): void {
-  if (!isObject(value)) return;
+  if (!isPlainObject(value)) return;
   message(out, no, (item) =>
     message(item, 1, (answer) => {
       if (value["schema"] !== undefined) message(answer, 2, (inner) => schema(inner, 1, value["schema"]));
@@ -163,7 +163,7 @@ function response(out: BackWriter, no: number, value: unknown): void {
 }
 
 function operation(out: BackWriter, no: number, value: unknown): void {
-  if (!isObject(value)) return;
+  if (!isPlainObject(value)) return;
   message(out, no, (inner) => {
     extensions(inner, 13, value);
     message(inner, 9, (list) => named(list, 1, value["responses"], response));
@@ -176,7 +176,7 @@ function operation(out: BackWriter, no: number, value: unknown): void {
 }
 
 function pathItem(out: BackWriter, no: number, value: unknown): void {
-  if (!isObject(value)) return;
+  if (!isPlainObject(value)) return;
   message(out, no, (inner) => {
     parameters(inner, 9, value["parameters"]);
     operation(inner, 8, value["patch"]);
@@ -190,7 +190,7 @@ function pathItem(out: BackWriter, no: number, value: unknown): void {
 /** An openapi.v2.Document of what openapiV2Json made. */
 export function encodeSwagger(document: Json): Buffer {
   const out = new BackWriter();
-  const info = isObject(document["info"]) ? document["info"] : {};
+  const info = isPlainObject(document["info"]) ? document["info"] : {};
   message(out, 9, (list) => named(list, 1, document["definitions"], schema));
   message(out, 8, (list) => named(list, 2, document["paths"], pathItem));
   message(out, 2, (inner) => {

@@ -1,12 +1,14 @@
-/** JSON values as Go prints them: for errors that carry what they are about, and where bytes count. */
-import { isObject } from "./read.ts";
+/**
+ * Formats JSON values as Go does, for error messages that include a value and for output that must match byte for byte.
+ */
+import { isPlainObject } from "../../base/proto/plain-object.ts";
 import { jsonText } from "./json-text.ts";
 
 /** With %v: `map[a:1 b:[x y]]` */
 export function goText(value: unknown): string {
   if (value === null || value === undefined) return "<nil>";
   if (Array.isArray(value)) return `[${value.map(goText).join(" ")}]`;
-  if (isObject(value))
+  if (isPlainObject(value))
     return `map[${Object.keys(value)
       .sort()
       .map((key) => `${key}:${goText(value[key])}`)
@@ -18,7 +20,7 @@ export function goText(value: unknown): string {
 export function goSource(value: unknown): string {
   if (value === null || value === undefined) return "interface {}(nil)";
   if (Array.isArray(value)) return `[]interface {}{${value.map(goSource).join(", ")}}`;
-  if (isObject(value))
+  if (isPlainObject(value))
     return `map[string]interface {}{${Object.keys(value)
       .sort()
       .map((key) => `${JSON.stringify(key)}:${goSource(value[key])}`)

@@ -1,6 +1,6 @@
 /**
- * What Kubernetes' objects are: resources, bytes, defaults, rules, patches, schemas and field ownership. Pure functions over plain JSON.
- * All of it is read from one table of types (table/*.ts).
+ * The Kubernetes object model: resources, encoding, defaults, validation, patches, schemas and field ownership. These
+ * are pure functions over plain JSON, all driven by one type table (table/*.ts).
  */
 export * from "./object.ts";
 export { readObject } from "./body.ts";

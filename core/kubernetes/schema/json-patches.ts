@@ -1,12 +1,15 @@
-/** JSON merge patch (RFC 7396) and JSON patch (RFC 6902), with the errors that Kubernetes answers. Inputs are not changed. */
+/**
+ * JSON merge patch (RFC 7396) and JSON patch (RFC 6902), with the errors that Kubernetes returns. Inputs are not
+ * modified.
+ */
 import { isDeepStrictEqual } from "node:util";
 import { PatchError } from "./object.ts";
-import { isObject } from "./read.ts";
+import { isPlainObject } from "../../base/proto/plain-object.ts";
 
 /** RFC 7396: null removes, objects merge, all else replaces. */
 export function jsonMerge(original: unknown, patch: unknown): unknown {
-  if (!isObject(patch)) return structuredClone(patch);
-  const result: Record<string, unknown> = isObject(original) ? { ...original } : {};
+  if (!isPlainObject(patch)) return structuredClone(patch);
+  const result: Record<string, unknown> = isPlainObject(original) ? { ...original } : {};
   for (const [name, value] of Object.entries(patch)) {
     if (value === null) delete result[name];
     else result[name] = jsonMerge(result[name], value);
@@ -15,7 +18,7 @@ export function jsonMerge(original: unknown, patch: unknown): unknown {
 }
 
 function steps(pointer: unknown): string[] {
-  if (typeof pointer !== "string") throw new PatchError("the path of a JSON patch operation must be text");
+  if (typeof pointer !== "string") throw new PatchError("the path of a JSON patch operation must be a string");
   if (pointer === "") return [];
   if (!pointer.startsWith("/"))
     throw new PatchError(`jsonpatch: path ${JSON.stringify(pointer)} does not start with "/"`);
@@ -27,7 +30,7 @@ function steps(pointer: unknown): string[] {
 
 function indexIn(step: string, end: number, operation: string): number {
   if (!/^-?\d+$/.test(step))
-    throw new PatchError(`jsonpatch ${operation} operation: ${JSON.stringify(step)} is no index of a list`, 422);
+    throw new PatchError(`jsonpatch ${operation} operation: ${JSON.stringify(step)} is not a list index`, 422);
   // the library that Kubernetes uses counts negative indices from the end
   const index = Number(step) < 0 ? end + Number(step) : Number(step);
   if (index < 0 || index > end)
@@ -46,7 +49,7 @@ function find(document: unknown, path: readonly string[], operation: string, poi
   let at = document;
   for (const step of path) {
     if (Array.isArray(at)) at = at[indexIn(step, at.length - 1, operation)] as unknown;
-    else if (isObject(at) && Object.hasOwn(at, step)) at = at[step];
+    else if (isPlainObject(at) && Object.hasOwn(at, step)) at = at[step];
     else throw missing(operation, pointer);
   }
   return at;
@@ -62,7 +65,7 @@ function change(document: unknown, kind: Change, pointer: unknown, value: unknow
   if (Array.isArray(holder)) {
     if (kind === "add") holder.splice(last === "-" ? holder.length : indexIn(last, holder.length, operation), 0, value);
     else holder.splice(indexIn(last, holder.length - 1, operation), 1, ...(kind === "replace" ? [value] : []));
-  } else if (isObject(holder)) {
+  } else if (isPlainObject(holder)) {
     // what is replaced need not be there: so does the library that Kubernetes uses
     if (kind === "remove" && !Object.hasOwn(holder, last)) throw missing(operation, String(pointer));
     if (kind === "remove") delete holder[last];
@@ -77,7 +80,7 @@ function change(document: unknown, kind: Change, pointer: unknown, value: unknow
 export function jsonPatch(original: unknown, operations: readonly unknown[]): unknown {
   let document: unknown = structuredClone(original);
   for (const one of operations) {
-    if (!isObject(one)) throw new PatchError("a JSON patch is a list of operations");
+    if (!isPlainObject(one)) throw new PatchError("a JSON patch must be a list of operations");
     const { op, path, from } = one;
     const value = structuredClone(one["value"]);
     const pointer = String(path);

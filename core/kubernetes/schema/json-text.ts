@@ -1,6 +1,7 @@
 /**
- * JSON with exact 64-bit integers. In an object, an integer that fits int64 but not a double is a bigint; every other number is a number.
- * JSON.parse would round such an integer and JSON.stringify throws for it, so whatever reads or writes objects uses these two.
+ * JSON with exact 64-bit integers. In an object, an integer that fits int64 but not a double is a bigint; every other
+ * number is a number. JSON.parse would round such an integer and JSON.stringify throws for it, so use these functions
+ * to read and write objects.
  */
 import { randomUUID } from "node:crypto";
 

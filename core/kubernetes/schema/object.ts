@@ -1,6 +1,6 @@
 /**
- * The shapes that the schema and the server share: an API object as plain JSON, what is wrong with one, and a resource of the API.
- * Names and wording are those of Kubernetes' apimachinery (meta/v1, util/validation/field).
+ * Types that the schema and the server share: an API object as plain JSON, its errors, and an API resource. Names and
+ * messages follow Kubernetes' apimachinery (meta/v1, util/validation/field).
  */
 
 /** Who wrote which fields: one entry of `metadata.managedFields`. */

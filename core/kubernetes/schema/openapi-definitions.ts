@@ -1,6 +1,7 @@
-/** The type table as JSON schemas: what both versions of OpenAPI call definitions, by Kubernetes' names for them. */
+/** Converts the type table to JSON schemas: the definitions for OpenAPI v2 and v3, under their Kubernetes names. */
 import { definitionName, messageNamed, messageOf } from "./table/registry.ts";
-import { fieldsOf, isObject } from "./read.ts";
+import { isPlainObject } from "../../base/proto/plain-object.ts";
+import { fieldsOf } from "./read.ts";
 import type { KubeObject } from "./object.ts";
 import { RESOURCES } from "./resources.ts";
 import type { Field, FieldType, Special } from "./table/define.ts";
@@ -45,11 +46,11 @@ const SPECIALS: Readonly<Record<Special, { name: string; schema: Json }>> = {
   SchemaOrArray: { name: `${EXT}.JSONSchemaPropsOrArray`, schema: { description: "One schema or several." } },
   SchemaOrBool: {
     name: `${EXT}.JSONSchemaPropsOrBool`,
-    schema: { description: "A schema, or whether anything goes." },
+    schema: { description: "A schema, or a boolean that allows or forbids any value." },
   },
   SchemaOrStrings: {
     name: `${EXT}.JSONSchemaPropsOrStringArray`,
-    schema: { description: "A schema, or names of fields." },
+    schema: { description: "A schema, or a list of field names." },
   },
 };
 
@@ -113,8 +114,11 @@ export class Definitions {
     const fields = [...fieldsOf(message).values()];
     const kinds = kindsOf(name);
     if (kinds.length > 0) {
-      properties["apiVersion"] = { description: "Group and version of this form of the object.", type: "string" };
-      properties["kind"] = { description: "What it is.", type: "string" };
+      properties["apiVersion"] = {
+        description: "The group and version of this representation of the object.",
+        type: "string",
+      };
+      properties["kind"] = { description: "The kind of resource that this object represents.", type: "string" };
     }
     for (const field of fields) properties[field.name] = this.field(field);
     const required = fields.filter((field) => field.required).map((field) => field.name);
@@ -129,17 +133,17 @@ export class Definitions {
   /** A custom resource's kind. @returns its name, such as `com.example.stable.v1.CronTab` */
   custom(gvk: Gvk, openAPIV3Schema: unknown): string {
     const name = `${gvk.group.split(".").reverse().join(".")}.${gvk.version}.${gvk.kind}`;
-    const schema = isObject(openAPIV3Schema)
+    const schema = isPlainObject(openAPIV3Schema)
       ? (this.plain(openAPIV3Schema) as Json)
       : { type: "object", "x-kubernetes-preserve-unknown-fields": true };
-    const properties = isObject(schema["properties"]) ? schema["properties"] : {};
+    const properties = isPlainObject(schema["properties"]) ? schema["properties"] : {};
     const metadata: Json = { $ref: `${this.dialect.prefix}${this.message("meta.ObjectMeta")}` };
     this.made[name] = {
       ...schema,
       properties: {
         ...properties,
-        apiVersion: { description: "Group and version of this form of the object.", type: "string" },
-        kind: { description: "What it is.", type: "string" },
+        apiVersion: { description: "The group and version of this representation of the object.", type: "string" },
+        kind: { description: "The kind of resource that this object represents.", type: "string" },
         metadata: this.dialect.three ? { allOf: [metadata] } : metadata,
       },
       "x-kubernetes-group-version-kind": [gvk],
@@ -149,7 +153,7 @@ export class Definitions {
 
   /** OpenAPI 2 knows less than a definition may say: what it lacks is left out, so that nothing valid is refused. */
   private plain(value: unknown): unknown {
-    if (this.dialect.three || !isObject(value)) return value;
+    if (this.dialect.three || !isPlainObject(value)) return value;
     const result: Json = {};
     const open = value["x-kubernetes-preserve-unknown-fields"] === true || value["nullable"] === true;
     for (const [key, one] of Object.entries(value)) {
@@ -169,7 +173,7 @@ export class Definitions {
       )
         continue;
       if (open && (key === "type" || key === "items" || key === "properties")) continue;
-      if (key === "properties" && isObject(one))
+      if (key === "properties" && isPlainObject(one))
         result[key] = Object.fromEntries(Object.entries(one).map(([name, each]) => [name, this.plain(each)]));
       else if (key === "items" || key === "additionalProperties") result[key] = this.plain(one);
       else result[key] = one;
@@ -207,9 +211,9 @@ export interface CustomKind extends Gvk {
 /** The served versions of the definitions given. */
 export function customKinds(crds: readonly KubeObject[]): CustomKind[] {
   return crds.flatMap((crd) => {
-    const spec = isObject(crd["spec"]) ? crd["spec"] : {};
-    const names = isObject(spec["names"]) ? spec["names"] : {};
-    const versions = Array.isArray(spec["versions"]) ? spec["versions"].filter(isObject) : [];
+    const spec = isPlainObject(crd["spec"]) ? crd["spec"] : {};
+    const names = isPlainObject(spec["names"]) ? spec["names"] : {};
+    const versions = Array.isArray(spec["versions"]) ? spec["versions"].filter(isPlainObject) : [];
     return versions
       .filter((version) => version["served"] === true)
       .map((version) => ({
@@ -218,7 +222,7 @@ export function customKinds(crds: readonly KubeObject[]): CustomKind[] {
         kind: String(names["kind"]),
         plural: String(names["plural"]),
         namespaced: spec["scope"] === "Namespaced",
-        schema: isObject(version["schema"]) ? version["schema"]["openAPIV3Schema"] : undefined,
+        schema: isPlainObject(version["schema"]) ? version["schema"]["openAPIV3Schema"] : undefined,
       }));
   });
 }

@@ -1,7 +1,7 @@
 /**
- * The OpenAPI documents that kubectl asks for: version 2 whole (validation and explain of old ones, and everyone's fallback), version 3 by
- * group version. Operations are described as far as clients look at them: which kind they are about, and that `dryRun`, `fieldManager`
- * and `fieldValidation` are understood.
+ * The OpenAPI documents that kubectl requests: v2 as one document (used by older clients for validation and explain,
+ * and as a fallback), and v3 per group version. Operations describe only what clients read: their kind, and support for
+ * `dryRun`, `fieldManager` and `fieldValidation`.
  */
 import { createHash } from "node:crypto";
 import { encodeSwagger } from "./gnostic.ts";
@@ -78,12 +78,12 @@ class Paths {
     const writes = action === "post" || action === "put" || action === "patch";
     const parameters = writes
       ? [
-          this.query("dryRun", "All: check, but do not store."),
-          this.query("fieldManager", "Who makes the change."),
-          this.query("fieldValidation", "What to do about unknown fields: Ignore, Warn or Strict."),
+          this.query("dryRun", "All: process the request without persisting it."),
+          this.query("fieldManager", "The name of the manager that makes the change."),
+          this.query("fieldValidation", "How to handle unknown fields: Ignore, Warn or Strict."),
         ]
       : action === "delete"
-        ? [this.query("dryRun", "All: check, but do not store.")]
+        ? [this.query("dryRun", "All: process the request without persisting it.")]
         : [];
     const answers = ["application/json", "application/vnd.kubernetes.protobuf"];
     const takes = action === "patch" ? patchesOf(kind) : answers;

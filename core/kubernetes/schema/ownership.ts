@@ -1,7 +1,7 @@
 /**
- * Who owns which field: server-side apply, and the tracking of every other write, with the entries of `metadata.managedFields`.
- * Behaviour of apimachinery's managedfields and structured-merge-diff: an applier owns what it applied, fields that it no longer applies
- * and nobody else owns are removed, an applied value that differs from what another manager owns is a conflict.
+ * Field ownership in `metadata.managedFields`: server-side apply, and tracking for all other writes. It follows
+ * apimachinery's managedfields and structured-merge-diff: an applier owns the fields it applied; fields that it stops
+ * applying are removed unless another manager owns them; changing a field that another manager owns is a conflict.
  */
 import { isDeepStrictEqual } from "node:util";
 import {
@@ -17,7 +17,8 @@ import {
   valueAt,
 } from "./field-set.ts";
 import type { KubeObject, ManagedFieldsEntry } from "./object.ts";
-import { complete, isObject } from "./read.ts";
+import { isPlainObject } from "../../base/proto/plain-object.ts";
+import { complete } from "./read.ts";
 import { schemaOf, type Schema } from "./schema.ts";
 
 type Json = Record<string, unknown>;
@@ -175,8 +176,8 @@ export function trackUpdate(
 function overlay(live: unknown, applied: unknown, schema: Schema | undefined): unknown {
   if (applied === undefined) return live;
   if (
-    isObject(applied) &&
-    isObject(live) &&
+    isPlainObject(applied) &&
+    isPlainObject(live) &&
     (schema?.kind === "object" || schema?.kind === "map" || schema?.kind === "any")
   ) {
     if ((schema.kind === "object" || schema.kind === "map") && schema.atomic) return applied;
@@ -236,7 +237,7 @@ function removeAt(value: unknown, schema: Schema | undefined, steps: readonly st
   const found = child(at, node, last);
   if (found === undefined) return;
   if (Array.isArray(at) && typeof found.key === "number") at.splice(found.key, 1);
-  else if (isObject(at)) delete at[found.key];
+  else if (isPlainObject(at)) delete at[found.key];
 }
 
 /**

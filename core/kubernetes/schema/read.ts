@@ -1,8 +1,9 @@
 /**
- * JSON bodies as Kubernetes' typed decoding reads them and its encoder prints them again: wrong types are refused with Go's words,
- * unknown fields are dropped and named (for `fieldValidation`), quantities and times become canonical, and what has no `omitempty`
- * (`status: {}`, `resources: {}`) is there even if nobody wrote it.
+ * Normalizes a JSON body as Kubernetes' typed decoding and re-encoding would. Wrong types are rejected with Go's
+ * messages, unknown fields are dropped and reported (for `fieldValidation`), quantities and times become canonical, and
+ * fields without `omitempty` (`status: {}`, `resources: {}`) are always present.
  */
+import { isPlainObject } from "../../base/proto/plain-object.ts";
 import { ShapeError } from "./object.ts";
 import { canonicalQuantity } from "./quantity.ts";
 import type { Field, FieldType, Message, Scalar, Special } from "./table/define.ts";
@@ -14,21 +15,17 @@ type Json = Record<string, unknown>;
 
 const ZERO: Readonly<Record<Scalar, unknown>> = { string: "", bool: false, int32: 0, int64: 0, double: 0, bytes: null };
 
-export function isObject(value: unknown): value is Json {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
-}
-
 function completeValue(type: FieldType, value: unknown): unknown {
-  if (type.kind === "message") return isObject(value) ? complete(messageNamed(type.name), value) : value;
+  if (type.kind === "message") return isPlainObject(value) ? complete(messageNamed(type.name), value) : value;
   if (type.kind === "special" && type.special.startsWith("SchemaOr")) {
     const schema = messageNamed("apiextensions.JSONSchemaProps");
-    if (isObject(value)) return complete(schema, value);
+    if (isPlainObject(value)) return complete(schema, value);
     return Array.isArray(value)
-      ? value.map((one) => (isObject(one) ? complete(schema, one) : (one as unknown)))
+      ? value.map((one) => (isPlainObject(one) ? complete(schema, one) : (one as unknown)))
       : value;
   }
   if (type.kind === "list" && Array.isArray(value)) return value.map((one) => completeValue(type.of, one));
-  if (type.kind === "map" && isObject(value) && type.of.kind !== "scalar") {
+  if (type.kind === "map" && isPlainObject(value) && type.of.kind !== "scalar") {
     return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, completeValue(type.of, one)]));
   }
   return value;
@@ -48,7 +45,7 @@ function isEmpty(field: Field, value: unknown): boolean {
   if (value === undefined || value === null) return true;
   if (field.pointer) return false;
   if (field.type.kind === "list") return Array.isArray(value) && value.length === 0;
-  if (field.type.kind === "map") return isObject(value) && Object.keys(value).length === 0;
+  if (field.type.kind === "map") return isPlainObject(value) && Object.keys(value).length === 0;
   return field.type.kind === "scalar" && (value === ZERO[field.type.scalar] || value === "");
 }
 
@@ -135,7 +132,7 @@ class Reading {
           one === null ? this.empty(type.of) : this.value(owner, type.of, one, `${path}[${index}]`),
         );
       case "map":
-        if (!isObject(value)) throw this.wrong(owner, type, value, path);
+        if (!isPlainObject(value)) throw this.wrong(owner, type, value, path);
         return Object.fromEntries(
           Object.entries(value).map(([key, one]) => [
             key,
@@ -143,7 +140,7 @@ class Reading {
           ]),
         );
       case "message":
-        if (!isObject(value)) throw this.wrong(owner, type, value, path);
+        if (!isPlainObject(value)) throw this.wrong(owner, type, value, path);
         return this.message(messageNamed(type.name), value, path);
     }
   }
@@ -220,10 +217,10 @@ class Reading {
       case "SchemaOrBool":
       case "SchemaOrStrings": {
         const schema = messageNamed("apiextensions.JSONSchemaProps");
-        if (isObject(value)) return this.message(schema, value, path);
+        if (isPlainObject(value)) return this.message(schema, value, path);
         if (!Array.isArray(value)) return value;
         return value.map((one, index) =>
-          isObject(one) ? this.message(schema, one, `${path}[${index}]`) : (one as unknown),
+          isPlainObject(one) ? this.message(schema, one, `${path}[${index}]`) : (one as unknown),
         );
       }
       default:

@@ -1,8 +1,10 @@
 /**
- * How a type is merged and owned, whatever declared it: the type table for what is built in, the JSON schema of a definition
- * (`x-kubernetes-list-type` and friends) for custom resources. Nodes are made when asked for, since types may contain themselves.
+ * The merge and ownership schema of a type, from the type table for built-in types or from the JSON schema
+ * (`x-kubernetes-list-type` and related keys) for custom resources. Nodes are created lazily, because types can be
+ * recursive.
  */
-import { isObject, fieldsOf } from "./read.ts";
+import { isPlainObject } from "../../base/proto/plain-object.ts";
+import { fieldsOf } from "./read.ts";
 import type { FieldType, Message, Patch } from "./table/define.ts";
 import { messageNamed, messageOf } from "./table/registry.ts";
 
@@ -123,30 +125,30 @@ function fromOpenapi(json: Json): Schema {
   if (json["x-kubernetes-int-or-string"] === true) return SCALAR;
   if (json["type"] === "array") {
     const items = json["items"];
-    const element = isObject(items) ? items : {};
+    const element = isPlainObject(items) ? items : {};
     const declared = json["x-kubernetes-list-type"];
     const keys = json["x-kubernetes-list-map-keys"];
-    const inner = isObject(element["properties"]) ? element["properties"] : {};
+    const inner = isPlainObject(element["properties"]) ? element["properties"] : {};
     return {
       kind: "list",
       list: declared === "map" || declared === "set" ? declared : "atomic",
       keys: Array.isArray(keys) ? keys.map(String) : [],
-      keyDefault: (key) => (isObject(inner[key]) ? inner[key]["default"] : undefined),
+      keyDefault: (key) => (isPlainObject(inner[key]) ? inner[key]["default"] : undefined),
       element: () => fromOpenapi(element),
       patch,
     };
   }
   const atomic = json["x-kubernetes-map-type"] === "atomic";
-  if (isObject(additional)) return { kind: "map", atomic, element: () => fromOpenapi(additional), patch };
-  if (isObject(properties) || json["type"] === "object") {
+  if (isPlainObject(additional)) return { kind: "map", atomic, element: () => fromOpenapi(additional), patch };
+  if (isPlainObject(properties) || json["type"] === "object") {
     const open = json["x-kubernetes-preserve-unknown-fields"] === true;
-    const known = isObject(properties) ? properties : {};
+    const known = isPlainObject(properties) ? properties : {};
     return {
       kind: "object",
       atomic,
       field: (name) => {
         const one = known[name];
-        return isObject(one) ? fromOpenapi(one) : open ? ANY : undefined;
+        return isPlainObject(one) ? fromOpenapi(one) : open ? ANY : undefined;
       },
     };
   }

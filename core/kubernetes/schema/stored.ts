@@ -1,12 +1,13 @@
 /**
- * The bytes of objects: `k8s\0`, then runtime.Unknown with the type beside the message. The same envelope is what etcd keeps for built-in
- * types and what HTTP bodies of `application/vnd.kubernetes.protobuf` are; custom resources are kept as JSON.
+ * The binary encoding of objects: `k8s\0`, then a runtime.Unknown with the type and the message. This envelope is used
+ * both for built-in types in etcd and for `application/vnd.kubernetes.protobuf` HTTP bodies. Custom resources are
+ * stored as JSON.
  */
 import { BackWriter } from "./back-writer.ts";
 import { decodeMessage } from "./decode.ts";
 import { encodeMessage } from "./encode.ts";
 import { DecodeError, type KubeObject } from "./object.ts";
-import { isObject } from "./read.ts";
+import { isPlainObject } from "../../base/proto/plain-object.ts";
 import { define, type Message } from "./table/define.ts";
 import { messageOf } from "./table/registry.ts";
 import { jsonText, jsonValue } from "./json-text.ts";
@@ -186,9 +187,9 @@ export function decodeStored(value: Buffer): KubeObject {
   } catch (error) {
     throw new DecodeError(0, "JSON", error instanceof Error ? error.message : String(error));
   }
-  if (!isObject(parsed) || typeof parsed["kind"] !== "string" || typeof parsed["apiVersion"] !== "string") {
+  if (!isPlainObject(parsed) || typeof parsed["kind"] !== "string" || typeof parsed["apiVersion"] !== "string") {
     throw new DecodeError(0, "an object with apiVersion and kind", "other JSON");
   }
-  if (!isObject(parsed["metadata"])) throw new DecodeError(0, "metadata", typeof parsed["metadata"], "metadata");
+  if (!isPlainObject(parsed["metadata"])) throw new DecodeError(0, "metadata", typeof parsed["metadata"], "metadata");
   return parsed as KubeObject;
 }

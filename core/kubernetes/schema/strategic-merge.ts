@@ -1,12 +1,12 @@
 /**
- * Strategic merge patches, which kubectl sends for built-in types: lists of objects merge by the key that the type table names; `$patch`
- * (replace, delete, merge), `$retainKeys`, `$deleteFromPrimitiveList/x` and `$setElementOrder/x` say what plain JSON cannot.
- * Behaviour of apimachinery's strategicpatch. Inputs are not changed.
+ * Strategic merge patch, which kubectl sends for built-in types (apimachinery's strategicpatch). Lists of objects merge
+ * by the key in the type table; `$patch` (replace, delete, merge), `$retainKeys`, `$deleteFromPrimitiveList/x` and
+ * `$setElementOrder/x` express what plain JSON cannot. Inputs are not modified.
  */
 import { isDeepStrictEqual } from "node:util";
 import { goText } from "./go-text.ts";
 import { PatchError } from "./object.ts";
-import { isObject } from "./read.ts";
+import { isPlainObject } from "../../base/proto/plain-object.ts";
 import { schemaOf, type Schema } from "./schema.ts";
 import { jsonText } from "./json-text.ts";
 
@@ -18,8 +18,9 @@ const DELETE_FROM = "$deleteFromPrimitiveList/";
 const ORDER = "$setElementOrder/";
 
 function strip(value: unknown): unknown {
-  if (Array.isArray(value)) return value.filter((one) => !(isObject(one) && one[DIRECTIVE] !== undefined)).map(strip);
-  if (!isObject(value)) return value;
+  if (Array.isArray(value))
+    return value.filter((one) => !(isPlainObject(one) && one[DIRECTIVE] !== undefined)).map(strip);
+  if (!isPlainObject(value)) return value;
   const result: Json = {};
   for (const [name, one] of Object.entries(value)) {
     if (name === DIRECTIVE || name === RETAIN || name.startsWith(DELETE_FROM) || name.startsWith(ORDER) || one === null)
@@ -76,8 +77,8 @@ function keyOf(schema: Schema | undefined): string | undefined {
 }
 
 function mergeValue(original: unknown, patch: unknown, schema: Schema | undefined, order: unknown): unknown {
-  if (isObject(patch)) {
-    if (schema?.patch?.strategies.includes("replace") === true || !isObject(original))
+  if (isPlainObject(patch)) {
+    if (schema?.patch?.strategies.includes("replace") === true || !isPlainObject(original))
       return strip(mergeObject({}, patch, schema));
     return mergeObject(original, patch, schema);
   }
@@ -99,14 +100,15 @@ function mergeList(
   element: Schema | undefined,
   order: unknown,
 ): unknown[] {
-  if (patch.some((one) => isObject(one) && one[DIRECTIVE] === "replace" && Object.keys(one).length === 1))
+  if (patch.some((one) => isPlainObject(one) && one[DIRECTIVE] === "replace" && Object.keys(one).length === 1))
     return strip(patch) as unknown[];
   let result = [...list];
   for (const one of patch) {
-    if (!isObject(one)) throw new PatchError(`expected objects in a list that is merged by ${JSON.stringify(key)}`);
+    if (!isPlainObject(one))
+      throw new PatchError(`expected objects in a list that is merged by ${JSON.stringify(key)}`);
     const value = one[key];
     if (value === undefined) throw new PatchError(`map: ${jsonText(one)} does not contain declared merge key: ${key}`);
-    const same = (there: unknown): boolean => isObject(there) && there[key] === value;
+    const same = (there: unknown): boolean => isPlainObject(there) && there[key] === value;
     if (one[DIRECTIVE] === "delete") {
       result = result.filter((there) => !same(there));
       continue;
@@ -137,8 +139,8 @@ function sort(
   order: unknown,
   key: string | undefined,
 ): unknown[] {
-  const idOf = (one: unknown): unknown => (key === undefined ? one : isObject(one) ? one[key] : undefined);
-  const named = patch.filter((one) => !(isObject(one) && one[DIRECTIVE] !== undefined));
+  const idOf = (one: unknown): unknown => (key === undefined ? one : isPlainObject(one) ? one[key] : undefined);
+  const named = patch.filter((one) => !(isPlainObject(one) && one[DIRECTIVE] !== undefined));
   const wanted = (Array.isArray(order) ? order : named).map(idOf);
   const rank = (one: unknown): number => wanted.indexOf(idOf(one));
   if (named.some((one) => rank(one) < 0)) {

@@ -2,7 +2,7 @@
  * YAML as kubectl prints it (sigs.k8s.io/yaml over goyaml.v2, a libyaml): names in natural order, lists not indented, text that could be
  * read as something else in double quotes, long lines folded after 80 columns.
  */
-import { isObject } from "./read.ts";
+import { isPlainObject } from "../../base/proto/plain-object.ts";
 
 const WIDTH = 80;
 const SIMPLE_KEY_MAX = 128;
@@ -256,7 +256,7 @@ class Writer {
         this.put("- ");
         this.inner(one, indent, true);
       });
-    } else if (isObject(value)) {
+    } else if (isPlainObject(value)) {
       const names = Object.keys(value)
         .filter((name) => value[name] !== undefined)
         .sort(compareKeys);
@@ -271,7 +271,7 @@ class Writer {
         this.put(":");
         const one = value[name];
         if (Array.isArray(one) && one.length > 0) this.node(one, indent, false);
-        else if (isObject(one) && Object.keys(one).length > 0) this.node(one, indent + 2, false);
+        else if (isPlainObject(one) && Object.keys(one).length > 0) this.node(one, indent + 2, false);
         else {
           this.put(" ");
           this.inner(one, indent, true);

@@ -1,12 +1,12 @@
-/** Amounts of CPU, memory and the like, as scheduler and admission add them up. Pure. */
+/** Arithmetic on resource quantities such as CPU and memory, for the scheduler and admission. Pure. */
 import { parseQuantity, printQuantity, type Quantity } from "../schema/index.ts";
-import { at, isMap, type JsonMap, listAt, textAt } from "./kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, textAt } from "./kube-object.ts";
 
 export const NOTHING: Quantity = { nanos: 0n, format: "decimal" };
 
 /** @returns undefined where nothing is said of it */
 export function amountIn(amounts: unknown, name: string): Quantity | undefined {
-  return isMap(amounts) && amounts[name] !== undefined ? parseQuantity(String(amounts[name])) : undefined;
+  return isPlainObject(amounts) && amounts[name] !== undefined ? parseQuantity(String(amounts[name])) : undefined;
 }
 
 export const counted = (count: number): Quantity => ({ nanos: BigInt(count) * 1_000_000_000n, format: "decimal" });
@@ -22,7 +22,7 @@ export function sum(amounts: readonly (Quantity | undefined)[]): Quantity {
 export const amountText = (amount: Quantity | undefined): string => printQuantity(amount ?? NOTHING);
 
 export const containersOf = (pod: unknown): JsonMap[] =>
-  [...listAt(pod, "spec.initContainers"), ...listAt(pod, "spec.containers")].filter(isMap);
+  [...listAt(pod, "spec.initContainers"), ...listAt(pod, "spec.containers")].filter(isPlainObject);
 
 /** What a pod needs at its most: its containers together, or the greediest of those that run before them, with the sidecars that are up by then. */
 export function podAmount(pod: unknown, which: "requests" | "limits", name: string): Quantity {

@@ -1,6 +1,6 @@
 /**
- * Answers in the form that the client asked for: JSON, YAML or protobuf; objects whole, as rows of a Table, or their metadata alone
- * (apiserver pkg/endpoints/handlers/negotiation, response.go).
+ * Content negotiation and responses: JSON, YAML or protobuf, with whole objects, Table rows or only metadata (apiserver
+ * pkg/endpoints/handlers/negotiation, response.go).
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Clock } from "../../base/platform/clock.ts";

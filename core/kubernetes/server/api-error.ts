@@ -1,6 +1,6 @@
 /**
- * Errors as the Kubernetes API tells them: a Status object with Kubernetes' own words (apimachinery pkg/api/errors). Whatever
- * refuses a request throws an ApiError; its status goes on the wire as it is.
+ * API errors: a Status object with Kubernetes' messages (apimachinery pkg/api/errors). Code that rejects a request
+ * throws an ApiError, whose status is sent unchanged.
  */
 
 /** Which object an error is about. */

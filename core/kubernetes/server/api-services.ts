@@ -8,7 +8,7 @@ import { ApiError } from "./api-error.ts";
 import type { Api, Resource } from "./api.ts";
 import { conditionOf, withStatusCondition } from "./conditions.ts";
 import type { GroupVersion } from "./discovery.ts";
-import { at, isMap, type JsonMap, listAt, numberAt, textAt, timeText } from "./kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt, timeText } from "./kube-object.ts";
 import { EVERYTHING } from "./list-options.ts";
 import type { WatchSink } from "./reads.ts";
 import { controllerAct } from "./trace-act.ts";
@@ -48,7 +48,7 @@ export class ApiServices {
     const sink: WatchSink = {
       event: (type, object) => {
         if (type === "BOOKMARK") return;
-        if (type === "DELETED" || !isMap(at(object, "spec.service"))) remote.delete(object.metadata.name!);
+        if (type === "DELETED" || !isPlainObject(at(object, "spec.service"))) remote.delete(object.metadata.name!);
         else remote.set(object.metadata.name!, object);
         this.checkIn(0);
       },

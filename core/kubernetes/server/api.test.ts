@@ -347,7 +347,7 @@ describe("watches", () => {
     end();
   });
 
-  it("end when the store's watch ends, and the cache fills anew", async () => {
+  it("end when the store's watch ends, and the cache is filled again", async () => {
     const { errors } = await watched({ resourceVersion: "0" });
     store.breakWatches(new StoreError("compacted", "etcdserver: mvcc: required revision has been compacted"));
     expect(errors).toEqual([410]);

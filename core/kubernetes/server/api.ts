@@ -1,6 +1,6 @@
 /**
- * All resources of one API server: the built-in ones and those of CustomResourceDefinitions, each with its reads and writes over
- * its store. HTTP and the controllers both come in here.
+ * All resources of one API server, built-in and custom, each with its store, reads and writes. This is the entry point
+ * for both HTTP requests and in-process controllers.
  */
 import type { Clock } from "../../base/platform/clock.ts";
 import type { KubeObject } from "../schema/index.ts";

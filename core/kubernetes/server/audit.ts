@@ -1,9 +1,10 @@
 /**
- * The audit log (apiserver pkg/audit, audit.k8s.io/v1): who asked for what and what became of it, a JSON document a line. A policy
- * decides what is told; without one nothing is. Bodies are never told: levels above Metadata are told as Metadata.
+ * The audit log (apiserver pkg/audit, audit.k8s.io/v1): the user, request and result, as one JSON document per line. A
+ * policy selects what is logged; without one, nothing is. Bodies are never logged: levels above Metadata are logged as
+ * Metadata.
  */
 import type { User } from "./identity.ts";
-import { isMap, type JsonMap, listAt, microTimeText, textAt } from "./kube-object.ts";
+import { isPlainObject, type JsonMap, listAt, microTimeText, textAt } from "./kube-object.ts";
 import type { RequestInfo } from "./request.ts";
 import { jsonText } from "../schema/json-text.ts";
 
@@ -36,7 +37,7 @@ const STAGES = ["RequestReceived", "ResponseStarted", "ResponseComplete", "Panic
 
 /** @param value of the YAML file. @throws AuditPolicyError */
 export function auditPolicy(value: unknown): AuditPolicy {
-  if (!isMap(value) || value["kind"] !== "Policy" || value["apiVersion"] !== "audit.k8s.io/v1")
+  if (!isPlainObject(value) || value["kind"] !== "Policy" || value["apiVersion"] !== "audit.k8s.io/v1")
     throw new AuditPolicyError(`no kind "Policy" of "audit.k8s.io/v1" in it`);
   const rules = listAt(value, "rules");
   if (rules.length === 0) throw new AuditPolicyError("loaded illegal policy with 0 rules");
@@ -58,7 +59,7 @@ export function auditPolicy(value: unknown): AuditPolicy {
         users: texts(rule, "users"),
         groups: texts(rule, "userGroups"),
         verbs: texts(rule, "verbs"),
-        resources: listAt(rule, "resources").filter(isMap),
+        resources: listAt(rule, "resources").filter(isPlainObject),
         namespaces: texts(rule, "namespaces"),
         paths: texts(rule, "nonResourceURLs"),
         omit: texts(rule, "omitStages"),

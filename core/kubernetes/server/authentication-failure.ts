@@ -1,4 +1,7 @@
-/** The reasons that kube-apiserver logs for a 401 (apiserver pkg/authentication). The client is told only "Unauthorized". */
+/**
+ * The reasons that kube-apiserver logs for a 401 (apiserver pkg/authentication). The client receives only
+ * "Unauthorized".
+ */
 import type { X509Certificate } from "node:crypto";
 import { partsOf, subjectKeyIdOf } from "../../base/tls/certificate-parts.ts";
 import { readDer } from "../../base/tls/der.ts";

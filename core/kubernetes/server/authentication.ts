@@ -1,6 +1,7 @@
 /**
- * Who sent a request (apiserver pkg/authentication, in kube-apiserver's order): a front proxy that names him in headers, a client
- * certificate, a bearer token of the token file, of a service account or of a joining node; otherwise nobody in particular.
+ * Authenticates a request (apiserver pkg/authentication, in kube-apiserver's order): front proxy headers, a client
+ * certificate, or a bearer token (from the token file, of a service account, or a bootstrap token). Otherwise the
+ * request is anonymous.
  */
 import type { X509Certificate } from "node:crypto";
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http";

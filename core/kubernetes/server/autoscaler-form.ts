@@ -1,10 +1,11 @@
 /**
- * HorizontalPodAutoscalers of autoscaling/v1, which know one metric: how busy the CPU is. What is stored is version 2; whatever it has
- * beyond the first travels in annotations, so that an old client that writes one back loses nothing (kubernetes pkg/apis/autoscaling/v1).
+ * Converts HorizontalPodAutoscalers between autoscaling/v1, whose only metric is CPU utilization, and the stored v2.
+ * Fields that v1 lacks are kept in annotations, so an old client loses nothing when it writes an object back
+ * (kubernetes pkg/apis/autoscaling/v1).
  */
 import type { KubeObject } from "../schema/index.ts";
 import type { StoredForm } from "./event-form.ts";
-import { at, isMap, type JsonMap, listAt } from "./kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt } from "./kube-object.ts";
 
 const PREFIX = "autoscaling.alpha.kubernetes.io/";
 
@@ -48,7 +49,7 @@ function renamed(metric: JsonMap, which: Which, older: boolean): JsonMap {
   const made: JsonMap = { type: metric["type"] };
   for (const [source, names] of Object.entries(SOURCES)) {
     const given = metric[source];
-    if (!isMap(given)) continue;
+    if (!isPlainObject(given)) continue;
     const of: JsonMap = {};
     for (const [first, second] of names.map(
       (pair) => pair.map((name) => name.replace("@", which)) as [string, string],
@@ -57,7 +58,7 @@ function renamed(metric: JsonMap, which: Which, older: boolean): JsonMap {
       if (value !== undefined) put(of, older ? first : second, value);
     }
     const target = of["target"];
-    if (!older && which === "target" && isMap(target))
+    if (!older && which === "target" && isPlainObject(target))
       target["type"] =
         target["averageUtilization"] !== undefined
           ? "Utilization"
@@ -80,8 +81,8 @@ const cpu = (which: Which, averageUtilization: unknown): JsonMap => ({
 function fromStored(object: KubeObject): KubeObject {
   const { metrics: _, behavior, ...spec } = (object["spec"] ?? {}) as JsonMap;
   const { currentMetrics: __, conditions, ...status } = (object["status"] ?? {}) as JsonMap;
-  const metrics = listAt(object, "spec.metrics").filter(isMap);
-  const current = listAt(object, "status.currentMetrics").filter(isMap);
+  const metrics = listAt(object, "spec.metrics").filter(isPlainObject);
+  const current = listAt(object, "status.currentMetrics").filter(isPlainObject);
   const busy = metrics.find((metric) => use(metric, "target") !== undefined);
   const kept: Record<string, unknown> = {
     metrics: metrics.filter((metric) => metric !== busy).map((metric) => renamed(metric, "target", true)),
@@ -118,7 +119,7 @@ function toStored(object: KubeObject): KubeObject {
   const metrics = (name: string, which: Which): JsonMap[] =>
     [kept(name)]
       .flat()
-      .filter(isMap)
+      .filter(isPlainObject)
       .map((metric) => renamed(metric, which, false));
   const current = metrics("current-metrics", "current");
   const conditions = kept("conditions");
@@ -130,7 +131,7 @@ function toStored(object: KubeObject): KubeObject {
     spec: {
       ...spec,
       metrics: [...(target === undefined ? [] : [cpu("target", target)]), ...metrics("metrics", "target")],
-      ...(isMap(behavior) ? { behavior } : {}),
+      ...(isPlainObject(behavior) ? { behavior } : {}),
     },
     status: {
       ...status,

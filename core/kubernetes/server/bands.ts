@@ -1,6 +1,6 @@
 /**
- * Kubernetes keeps the low end of a range for those who name a port or an address, such as 10.96.0.10 of the cluster's DNS: it draws from
- * there only when all above is taken (KEP-3070, KEP-3668).
+ * Kubernetes reserves the low band of a range for explicitly requested ports and addresses, such as 10.96.0.10 for
+ * cluster DNS. Dynamic allocation uses it only when the upper band is full (KEP-3070, KEP-3668).
  */
 
 /** How many at the low end are kept: one in `share`, at least 16, at most `most`; none of a range no larger than 16. */

@@ -1,7 +1,10 @@
-/** A pod gets its node, which no other change can give it (kubernetes pkg/registry/core/pod/storage, BindingREST). */
+/**
+ * The binding subresource: the only update that can assign a pod to a node (kubernetes pkg/registry/core/pod/storage,
+ * BindingREST).
+ */
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError } from "./api-error.ts";
-import { at, isMap, type JsonMap, listAt, textAt } from "./kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, textAt } from "./kube-object.ts";
 import type { WriteContext, Writes } from "./writes.ts";
 
 /** @param now RFC 3339. @throws ApiError 409 where it cannot have one */
@@ -13,7 +16,7 @@ export function bound(pod: KubeObject, node: string, now: string): KubeObject {
       name,
       kind: "pods/binding",
     });
-  const others = listAt(pod, "status.conditions").filter((one) => isMap(one) && one["type"] !== "PodScheduled");
+  const others = listAt(pod, "status.conditions").filter((one) => isPlainObject(one) && one["type"] !== "PodScheduled");
   const conditions = [
     ...others,
     { type: "PodScheduled", status: "True", lastProbeTime: null, lastTransitionTime: now },
@@ -53,7 +56,7 @@ export async function bind(
   await pods.change(namespace, textAt(binding, "metadata.name"), "binding", context, (pod) => {
     // a scheduler means the pod that it saw, not a later one of that name
     if (uid !== "") pod.metadata.uid = uid;
-    if (isMap(annotations))
+    if (isPlainObject(annotations))
       pod.metadata.annotations = { ...pod.metadata.annotations, ...(annotations as Record<string, string>) };
     return bound(pod, node, now);
   });

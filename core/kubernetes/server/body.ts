@@ -1,12 +1,13 @@
 /**
- * The body of a request: read up to Kubernetes' limit, and made an object or a patch from JSON, YAML or protobuf. What is neither is
- * refused in the words of Go's decoders (apiserver pkg/endpoints/handlers, transformDecodeError and patch.go).
+ * Reads a request body up to Kubernetes' size limit, and decodes it from JSON, YAML or protobuf as an object or a
+ * patch. Invalid bodies are rejected with the messages of Go's decoders (apiserver pkg/endpoints/handlers,
+ * transformDecodeError and patch.go).
  */
 import type { IncomingMessage } from "node:http";
 import { JsonCutter, JsonSyntaxError } from "../../base/proto/exact-json.ts";
 import { ApiError, badRequest, internal, tooLarge, unsupportedMediaType } from "./api-error.ts";
 import type { Kinds } from "./kinds.ts";
-import { isMap, type JsonMap } from "./kube-object.ts";
+import { isPlainObject, type JsonMap } from "./kube-object.ts";
 import { PROTOBUF } from "./request.ts";
 import type { ServedType } from "./served-type.ts";
 import { isNumeric, jsonValue } from "../schema/json-text.ts";
@@ -113,7 +114,7 @@ export async function parseObject(
   else throw unsupportedMediaType(TYPES);
   // Go's null is an empty object of the type
   if (value === null && wanted.custom !== true) return {};
-  if (value !== null && !isMap(value))
+  if (value !== null && !isPlainObject(value))
     return unread(`json: cannot unmarshal ${goKind(value)} into Go value of type ${HEAD}`);
   for (const field of ["apiVersion", "kind"]) {
     const said = value?.[field];
@@ -152,7 +153,7 @@ export async function parsePatch(body: Buffer, type: PatchType): Promise<unknown
   };
   const value = apply ? await yamlOf(body, refuse) : jsonOf(body.toString("utf8"), refuse);
   const list = type === "application/json-patch+json";
-  const fits = value === null || (list ? Array.isArray(value) : isMap(value));
+  const fits = value === null || (list ? Array.isArray(value) : isPlainObject(value));
   const unread = `json: cannot unmarshal ${goKind(value)} into Go value of type ${list ? "[]handlers.jsonPatchOp" : "map[string]interface {}"}`;
   if (!fits) refuse(apply ? `error unmarshaling JSON: while decoding JSON: ${unread}` : unread);
   return value ?? (list ? [] : {});
@@ -171,7 +172,7 @@ export async function deleteBody(
   const value = jsonOf(body.toString("utf8"), (fault) => {
     throw internal(`couldn't get version/kind; json parse error: ${fault}`);
   });
-  if (!isMap(value))
+  if (!isPlainObject(value))
     throw internal(
       `couldn't get version/kind; json parse error: json: cannot unmarshal ${goKind(value)} into Go value of type ${HEAD}`,
     );

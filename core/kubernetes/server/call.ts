@@ -1,4 +1,4 @@
-/** One HTTP request while it is being answered. */
+/** The context of one HTTP request while it is being handled. */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { type Cause, invalidOptions } from "./api-error.ts";
 import { mediaType, parseObject, readBody } from "./body.ts";

@@ -1,4 +1,4 @@
-/** Addresses of services: a free one of --service-cluster-ip-range (kubernetes pkg/registry/core/service). IPv4. */
+/** Allocates Service cluster IPs from --service-cluster-ip-range (kubernetes pkg/registry/core/service). IPv4 only. */
 import { freePlace, keptOf } from "./bands.ts";
 
 export class ClusterIps {

@@ -1,6 +1,7 @@
 /**
- * Compaction as API servers do it (apiserver pkg/storage/etcd3/compact.go): every interval one of them wins the key
- * `compact_rev_key` and compacts to the revision of one interval ago, so that a client has that long to come back.
+ * etcd compaction by API servers (apiserver pkg/storage/etcd3/compact.go). Every interval, one of them wins a
+ * transaction on `compact_rev_key` and compacts to the revision of one interval ago, so clients have that long to
+ * resume.
  */
 import type { Client } from "../../etcd/client/index.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";

@@ -1,6 +1,7 @@
 /**
- * How the control plane's parts are, as `kubectl get componentstatuses` asks (kubernetes pkg/registry/core/componentstatus): each is
- * asked at that moment, and nothing of it is stored. Deprecated since 1.19, and still what many type first.
+ * The health of the control-plane components, for `kubectl get componentstatuses` (kubernetes
+ * pkg/registry/core/componentstatus). Each is probed on request, and nothing is stored. Deprecated since 1.19, but
+ * still widely used.
  */
 import { internal } from "./api-error.ts";
 import type { KubeObject } from "../schema/index.ts";

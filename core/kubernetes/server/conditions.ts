@@ -1,10 +1,10 @@
 /** The conditions in an object's status. Pure. */
 import type { KubeObject } from "../schema/index.ts";
-import { isMap, type JsonMap, listAt } from "./kube-object.ts";
+import { isPlainObject, type JsonMap, listAt } from "./kube-object.ts";
 
 export function conditionOf(object: KubeObject, type: string): JsonMap | undefined {
   return listAt(object, "status.conditions")
-    .filter(isMap)
+    .filter(isPlainObject)
     .find((one) => one["type"] === type);
 }
 
@@ -12,7 +12,7 @@ export const isReady = (object: KubeObject): boolean => conditionOf(object, "Rea
 
 /** A condition in a list of them; its transition time moves with its status only. */
 export function withCondition(conditions: readonly unknown[], next: JsonMap, now: string): JsonMap[] {
-  const known = conditions.filter(isMap);
+  const known = conditions.filter(isPlainObject);
   const before = known.find((one) => one["type"] === next["type"]);
   const lastTransitionTime =
     before !== undefined && before["status"] === next["status"] ? before["lastTransitionTime"] : now;

@@ -1,6 +1,6 @@
 /**
- * The token with which a client asks for the next page of a list (apiserver pkg/storage/continue.go): base64url of JSON with the
- * revision of the whole list and the key where the page begins, relative to the list's prefix.
+ * The continue token for paginated lists (apiserver pkg/storage/continue.go): base64url-encoded JSON with the list's
+ * revision and the next page's start key, relative to the list's prefix.
  */
 import { badRequest } from "./api-error.ts";
 

@@ -1,6 +1,6 @@
 /** additionalPrinterColumns of custom resources (apiextensions-apiserver pkg/registry/customresource/tableconvertor). */
 import { age } from "../schema/durations.ts";
-import { isMap, type JsonMap } from "./kube-object.ts";
+import { isPlainObject, type JsonMap } from "./kube-object.ts";
 import { AGE, type Column } from "./columns.ts";
 import { jsonText } from "../schema/json-text.ts";
 
@@ -13,7 +13,7 @@ function find(object: unknown, path: string): unknown {
       ? step.slice(1).replaceAll("\\", "")
       : step.slice(1, -1).replace(/^['"]|['"]$/g, "");
     if (Array.isArray(here)) here = (here as unknown[])[Number(name)];
-    else if (isMap(here)) here = here[name];
+    else if (isPlainObject(here)) here = here[name];
     else return undefined;
   }
   return here;

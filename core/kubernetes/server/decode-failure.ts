@@ -1,4 +1,7 @@
-/** Why a stored value is no object, as kube-apiserver's decoders report it. Damage that they have no common message for keeps our description. */
+/**
+ * Why a stored value cannot be decoded, as kube-apiserver's decoders report it. Corruption for which they have no
+ * common message keeps our description.
+ */
 const MAGIC = Buffer.from("k8s\0");
 /** The fields of runtime.Unknown, the envelope of every protobuf value, by number. */
 const ENVELOPE_FIELDS = [undefined, "TypeMeta", "Raw", "ContentEncoding", "ContentType"];

@@ -1,10 +1,11 @@
 /**
- * CustomResourceDefinitions as Kubernetes keeps them: JSON of apiextensions.k8s.io/v1beta1, which has not been served since 1.22. What
- * all versions have in common stands once, beside them (apiextensions-apiserver pkg/apis/apiextensions/v1).
+ * Converts CustomResourceDefinitions to and from their storage form: JSON of apiextensions.k8s.io/v1beta1, which has
+ * not been served since 1.22. Fields that all versions share are stored once, at the top level (apiextensions-apiserver
+ * pkg/apis/apiextensions/v1).
  */
 import type { KubeObject } from "../schema/index.ts";
 import type { StoredForm } from "./event-form.ts";
-import { isMap, type JsonMap, listAt, sameJson } from "./kube-object.ts";
+import { isPlainObject, type JsonMap, listAt, sameJson } from "./kube-object.ts";
 
 const STORED = "apiextensions.k8s.io/v1beta1";
 const SERVED = "apiextensions.k8s.io/v1";
@@ -27,14 +28,16 @@ function columnsRenamed(version: JsonMap, from: string, to: string): JsonMap {
   if (!Array.isArray(columns)) return version;
   return {
     ...version,
-    additionalPrinterColumns: columns.filter(isMap).map(({ [from]: path, ...column }) => ({ ...column, [to]: path })),
+    additionalPrinterColumns: columns
+      .filter(isPlainObject)
+      .map(({ [from]: path, ...column }) => ({ ...column, [to]: path })),
   };
 }
 
 function toStored(object: KubeObject): KubeObject {
   const { group, names, scope, conversion, preserveUnknownFields } = (object["spec"] ?? {}) as JsonMap;
   const versions = listAt(object, "spec.versions")
-    .filter(isMap)
+    .filter(isPlainObject)
     .map((version) => columnsRenamed(version, "jsonPath", "JSONPath"));
   const common: JsonMap = {};
   for (const [field, above] of SHARED) {
@@ -43,8 +46,8 @@ function toStored(object: KubeObject): KubeObject {
     common[above] = first;
     for (const version of versions) delete version[field];
   }
-  const { webhook, ...rest } = (isMap(conversion) ? conversion : { strategy: "None" }) as JsonMap;
-  const { clientConfig, conversionReviewVersions } = (isMap(webhook) ? webhook : {}) as JsonMap;
+  const { webhook, ...rest } = (isPlainObject(conversion) ? conversion : { strategy: "None" }) as JsonMap;
+  const { clientConfig, conversionReviewVersions } = (isPlainObject(webhook) ? webhook : {}) as JsonMap;
   const spec = present({
     group,
     version: versions[0]?.["name"],
@@ -67,7 +70,7 @@ function fromStored(object: KubeObject): KubeObject {
   if (object.apiVersion !== STORED) return object;
   const { group, version, names, scope, conversion, preserveUnknownFields, ...above } = (object["spec"] ??
     {}) as JsonMap;
-  const given = listAt(object, "spec.versions").filter(isMap);
+  const given = listAt(object, "spec.versions").filter(isPlainObject);
   const versions = (given.length > 0 ? given : [{ name: version, served: true, storage: true }]).map((one) =>
     columnsRenamed(
       present({ ...one, ...Object.fromEntries(SHARED.map(([field, name]) => [field, above[name] ?? one[field]])) }),
@@ -79,7 +82,7 @@ function fromStored(object: KubeObject): KubeObject {
     webhookClientConfig: clientConfig,
     conversionReviewVersions,
     ...rest
-  } = (isMap(conversion) ? conversion : { strategy: "None" }) as JsonMap;
+  } = (isPlainObject(conversion) ? conversion : { strategy: "None" }) as JsonMap;
   const webhook =
     clientConfig === undefined && conversionReviewVersions === undefined
       ? undefined

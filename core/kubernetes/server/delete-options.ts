@@ -1,4 +1,4 @@
-/** What a DELETE asks for (apimachinery meta/v1, DeleteOptions), from its body or its query. */
+/** Parses DeleteOptions (apimachinery meta/v1) from the body or query of a DELETE request. */
 import { type Cause, invalidOptions } from "./api-error.ts";
 import { at, type JsonMap } from "./kube-object.ts";
 

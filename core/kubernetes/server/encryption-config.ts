@@ -1,7 +1,7 @@
 /** --encryption-provider-config: an EncryptionConfiguration as YAML, checked as kube-apiserver checks it. */
 import { parse } from "yaml";
 import { type Cipher, type Provider, type Transformer, transformerOf } from "./encryption.ts";
-import { isMap, type JsonMap } from "./kube-object.ts";
+import { isPlainObject, type JsonMap } from "./kube-object.ts";
 import { type ServedType, typeName } from "./served-type.ts";
 
 /** The second is from before Kubernetes 1.13: it is still taken, and still stands in guides. */
@@ -39,7 +39,10 @@ export function parseEncryptionConfig(text: string): TransformerFor {
       cause: error,
     });
   }
-  if (!isMap(config) || !KINDS.some(([kind, version]) => config["kind"] === kind && config["apiVersion"] === version)) {
+  if (
+    !isPlainObject(config) ||
+    !KINDS.some(([kind, version]) => config["kind"] === kind && config["apiVersion"] === version)
+  ) {
     return fail('no kind "EncryptionConfiguration" of apiVersion "apiserver.config.k8s.io/v1"');
   }
   const resources = Array.isArray(config["resources"]) ? (config["resources"] as JsonMap[]) : [];
@@ -74,11 +77,11 @@ function providerOf(provider: JsonMap, fail: (why: string) => never): Provider {
   const [name] = names as [string];
   if (name === "identity") return { cipher: "identity" };
   if (name === "kms")
-    return fail("kms: this server has no KMS providers; aescbc, aesgcm, secretbox and identity are there");
+    return fail("kms: this server does not support KMS providers; use aescbc, aesgcm, secretbox or identity");
   if (!(name in SIZES)) return fail(`provider: unknown field "${name}"`);
   const cipher = name as Cipher;
   const body = provider[name];
-  const keys = isMap(body) && Array.isArray(body["keys"]) ? (body["keys"] as JsonMap[]) : [];
+  const keys = isPlainObject(body) && Array.isArray(body["keys"]) ? (body["keys"] as JsonMap[]) : [];
   if (keys.length === 0) return fail(`${cipher}.keys: Required value: at least one key is required`);
   return {
     cipher,

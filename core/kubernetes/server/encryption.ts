@@ -1,6 +1,7 @@
 /**
- * Encryption at rest (apiserver pkg/storage/value): what seals a value on its way to etcd and opens it on its way back. The first
- * provider writes, all of them read. A sealed value begins with `k8s:enc:<provider>:v1:<key name>:`.
+ * Encryption at rest (apiserver pkg/storage/value): transformers that encrypt values written to etcd and decrypt values
+ * read from it. The first provider is used for writes, and all are used for reads. An encrypted value begins with
+ * `k8s:enc:<provider>:v1:<key name>:`.
  */
 import { createCipheriv, createDecipheriv, randomBytes } from "node:crypto";
 import { openBox, sealBox } from "./secretbox.ts";

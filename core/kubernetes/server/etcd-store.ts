@@ -1,6 +1,7 @@
 /**
- * The store in etcd, by the requests that kube-apiserver sends (apiserver pkg/storage/etcd3/store.go, etcd client/v3/kubernetes):
- * a write is a transaction on the key's mod_revision, a watch has prev_kv, progress_notify and the metadata hasleader.
+ * The etcd storage backend, using the same requests as kube-apiserver (apiserver pkg/storage/etcd3/store.go, etcd
+ * client/v3/kubernetes). A write is a transaction on the key's mod_revision; a watch sets prev_kv, progress_notify and
+ * the hasleader metadata.
  */
 import type { Client, Watches } from "../../etcd/client/index.ts";
 import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";

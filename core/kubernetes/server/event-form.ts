@@ -1,6 +1,6 @@
 /**
- * Events of events.k8s.io: the same objects as the core group's, under other names of their fields (kubernetes pkg/apis/events/v1). What
- * is stored is the core group's form, so that both groups show one and the same event.
+ * Converts Events between events.k8s.io and the core group, which differ only in field names (kubernetes
+ * pkg/apis/events/v1). The core form is stored, so both groups serve the same objects.
  */
 import type { KubeObject } from "../schema/index.ts";
 import type { JsonMap } from "./kube-object.ts";

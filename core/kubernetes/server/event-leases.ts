@@ -1,6 +1,6 @@
 /**
- * Leases for objects that go by themselves, events above all (apiserver pkg/storage/etcd3/lease_manager.go): one lease serves the
- * objects of a short while, so that thousands of events do not need thousands of leases.
+ * etcd leases for objects with a TTL, mainly Events (apiserver pkg/storage/etcd3/lease_manager.go). One lease is reused
+ * for a short period, so that thousands of events do not need thousands of leases.
  */
 import type { Client } from "../../etcd/client/index.ts";
 import type { Clock } from "../../base/platform/clock.ts";

@@ -1,4 +1,7 @@
-/** An eviction: the deletion of a pod that asks its disruption budget first (kubernetes pkg/registry/core/pod/storage/eviction.go). */
+/**
+ * The eviction subresource: deletes a pod if its disruption budget allows it (kubernetes
+ * pkg/registry/core/pod/storage/eviction.go).
+ */
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError } from "./api-error.ts";
 import type { Api } from "./api.ts";

@@ -1,6 +1,6 @@
 /**
- * The HTTP surface of an API server: who asks, whether he may, and then the resource, or one of the pages beside them. All of it in
- * terms of node's request and response, which an HTTPS server or a test hands in.
+ * The HTTP handler of an API server: authenticates, authorizes, and routes to a resource or a non-resource endpoint. It
+ * takes Node's request and response objects, from an HTTPS server or a test.
  */
 import { type IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";

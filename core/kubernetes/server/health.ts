@@ -1,4 +1,4 @@
-/** /healthz, /livez and /readyz (apiserver pkg/server/healthz): named checks, and the one that asks etcd. */
+/** /healthz, /livez and /readyz (apiserver pkg/server/healthz): named checks, including the etcd check. */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { KeyValueStore } from "./key-value-store.ts";
 

@@ -1,10 +1,10 @@
 /**
- * Who asks, and whether he may: client certificates (CN is the user, O are groups), bearer tokens, and RBAC over the roles and
- * bindings that are stored (kubernetes plugin/pkg/auth/authorizer/rbac).
+ * Users and authorization: identities from client certificates (CN is the user, O the groups) and bearer tokens, and
+ * RBAC over the stored roles and bindings (kubernetes plugin/pkg/auth/authorizer/rbac).
  */
 import { forbidden } from "./api-error.ts";
 import type { KubeObject } from "../schema/index.ts";
-import { at, isMap, type JsonMap, listAt, textAt } from "./kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, textAt } from "./kube-object.ts";
 
 export interface User {
   readonly name: string;
@@ -89,7 +89,7 @@ export interface Rules {
 export function rbac(source: RoleSource): Authorize {
   return async (user, attributes, by) => {
     if (user.groups.includes(MASTERS)) {
-      by?.(`the group ${MASTERS}, which may do everything`);
+      by?.(`the group ${MASTERS}, which has unrestricted access`);
       return true;
     }
     if (attributes.path !== "" && attributes.verb === "get" && ALWAYS.test(attributes.path)) return true;
@@ -149,7 +149,7 @@ async function* granted(
     cluster ? "" : (binding.metadata.namespace ?? ""),
   );
   const role = roles.find(({ metadata }) => metadata.name === textAt(binding, "roleRef.name"));
-  for (const rule of listAt(role, "rules")) if (isMap(rule)) yield [rule, binding];
+  for (const rule of listAt(role, "rules")) if (isPlainObject(rule)) yield [rule, binding];
 }
 
 function isSubject(subject: unknown, user: User, namespace: string): boolean {

@@ -1,6 +1,7 @@
 /**
- * The readiness check "informer-sync" (apiserver pkg/server/healthz): admission, authorization and authentication read some resources
- * through informers, and the server is not ready until each of them has been listed once. Here the watch caches stand for the informers.
+ * The "informer-sync" readiness check (apiserver pkg/server/healthz). Admission, authorization and authentication read
+ * some resources through informers, and the server is not ready until each has been listed once. Here the watch caches
+ * act as the informers.
  */
 import type { Api } from "./api.ts";
 

@@ -1,6 +1,6 @@
 /**
- * What an API server needs of etcd, and no more: keys and values at revisions, transactions on one key, watches. etcd itself
- * is behind it (etcd-store.ts), and a map in tests.
+ * The minimal storage interface of an API server: keys and values at revisions, single-key transactions, and watches.
+ * It is implemented by etcd (etcd-store.ts), and by an in-memory store in tests.
  */
 
 export interface KeyValue {

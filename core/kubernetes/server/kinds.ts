@@ -1,4 +1,7 @@
-/** What the server takes from the table of kinds (core/kubernetes/schema); handed in, so that its own logic can be tried without. */
+/**
+ * The server's interface to the type table (core/kubernetes/schema). It is injected, so that the server can be tested
+ * without it.
+ */
 import type { FieldError, KubeObject, ManagedFieldsEntry } from "../schema/index.ts";
 
 /** How the objects of one type are built; what it is made of is the table's business. */

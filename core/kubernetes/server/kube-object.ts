@@ -1,13 +1,12 @@
-/** Reading and comparing objects of the API, which are plain JSON, by paths that may lead nowhere. */
+/** Reads fields of API objects (plain JSON) by paths that may not exist, and compares objects. */
+import { isPlainObject } from "../../base/proto/plain-object.ts";
 import { isNumeric } from "../schema/json-text.ts";
+
+export { isPlainObject, isPlainObject as isMap };
 
 export type JsonMap = Record<string, unknown>;
 
-export function isMap(value: unknown): value is JsonMap {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
-}
-
-/** Paths are asked for by the million, and a name that is cut out anew is looked up slowly. Some come from clients, so there is an end. */
+/** Caches split paths, because lookups with freshly split strings are slow. It is bounded: clients supply some paths. */
 const knownSteps = new Map<string, readonly string[]>();
 const KNOWN_PATHS_MAX = 2000;
 
@@ -20,11 +19,11 @@ function stepsOf(path: string): readonly string[] {
   return steps;
 }
 
-/** What stands at a path such as "spec.replicas"; undefined where there is nothing. */
+/** The value at a path such as "spec.replicas"; undefined if there is none. */
 export function at(value: unknown, path: string): unknown {
   let here = value;
   for (const step of stepsOf(path)) {
-    if (!isMap(here)) return undefined;
+    if (!isPlainObject(here)) return undefined;
     here = here[step];
   }
   return here;
@@ -35,12 +34,13 @@ export function listAt(value: unknown, path: string): readonly unknown[] {
   return Array.isArray(found) ? (found as readonly unknown[]) : [];
 }
 
+/** A scalar as text; "" for anything else. */
 export function textAt(value: unknown, path: string): string {
   const found = at(value, path);
   return typeof found === "string" || isNumeric(found) || typeof found === "boolean" ? String(found) : "";
 }
 
-export function numberAt(value: unknown, path: string, otherwise: number): number {
+export function numberAt(value: unknown, path: string, otherwise = 0): number {
   const found = at(value, path);
   return isNumeric(found) ? Number(found) : otherwise;
 }
@@ -55,7 +55,7 @@ export function microTimeText(ms: number): string {
   return new Date(ms).toISOString().replace(/Z$/, "000Z");
 }
 
-/** Whether two JSON values say the same; the order of fields does not count. */
+/** Whether two JSON values are equal, ignoring the order of fields. */
 export function sameJson(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (Array.isArray(a) || Array.isArray(b)) {
@@ -63,7 +63,7 @@ export function sameJson(a: unknown, b: unknown): boolean {
       Array.isArray(a) && Array.isArray(b) && a.length === b.length && a.every((one, index) => sameJson(one, b[index]))
     );
   }
-  if (!isMap(a) || !isMap(b)) return false;
+  if (!isPlainObject(a) || !isPlainObject(b)) return false;
   const keys = Object.keys(a).filter((key) => a[key] !== undefined);
   return (
     keys.length === Object.keys(b).filter((key) => b[key] !== undefined).length &&

@@ -1,13 +1,14 @@
 /**
- * The way to a node's kubelet, for logs, streams and its own pages (kubernetes pkg/kubelet/client, apimachinery util/proxy): HTTPS to
- * the node's address and port, with this server's certificate. Where nobody listens there the client is told what dialling said.
+ * The API server's client for kubelets: logs, streams and proxied requests (kubernetes pkg/kubelet/client, apimachinery
+ * util/proxy). It connects over HTTPS to the node's address and port with this server's client certificate, and returns
+ * dial errors to the caller.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { type ConnectionOptions, checkServerIdentity, type TLSSocket } from "node:tls";
 import type { Address, AddressBook } from "../../base/platform/address-book.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError, badRequest, internal, internalError } from "./api-error.ts";
-import { isMap, listAt, numberAt, textAt } from "./kube-object.ts";
+import { isPlainObject, listAt, numberAt, textAt } from "./kube-object.ts";
 import { dialWords } from "../../base/tls/dial-words.ts";
 import { HttpsAgent } from "../../base/tls/https-agent.ts";
 
@@ -53,7 +54,7 @@ export class KubeletDoor {
 
   /** @param path without its first slash @throws ApiError 500 */
   placeOn(node: KubeObject, path: string, query: URLSearchParams): KubeletPlace {
-    const addresses = listAt(node, "status.addresses").filter(isMap);
+    const addresses = listAt(node, "status.addresses").filter(isPlainObject);
     const host = this.credentials.addressTypes
       .map((type) => addresses.find((one) => one["type"] === type))
       .find((one) => one !== undefined);

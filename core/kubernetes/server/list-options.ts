@@ -1,4 +1,4 @@
-/** The query of a read or a watch (apimachinery meta/v1, ListOptions), checked. */
+/** Parses and validates the query of a read or watch (apimachinery meta/v1, ListOptions). */
 import { ApiError, badRequest, internal } from "./api-error.ts";
 import { type ContinueToken, parseContinue } from "./continue-token.ts";
 import {

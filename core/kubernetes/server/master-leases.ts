@@ -1,7 +1,7 @@
 /**
- * The addresses of all API servers that live, behind the service "kubernetes" (kubernetes pkg/controlplane/reconcilers/lease.go): each
- * keeps a key of its own under <prefix>/masterleases/ that etcd lets go fifteen seconds after its last word, and each writes the
- * endpoints to what it finds there.
+ * Keeps the addresses of all running API servers in the endpoints of the "kubernetes" Service (kubernetes
+ * pkg/controlplane/reconcilers/lease.go). Each server renews its own key under <prefix>/masterleases/, which expires 15
+ * seconds after the last renewal, and sets the endpoints from the keys it finds there.
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { KubeObject } from "../schema/index.ts";
@@ -9,7 +9,7 @@ import { ApiError } from "./api-error.ts";
 import type { Api, Resource } from "./api.ts";
 import { endOf, type KeyValueStore, StoreError } from "./key-value-store.ts";
 import type { Kinds } from "./kinds.ts";
-import { isMap, type JsonMap, listAt, sameJson, textAt } from "./kube-object.ts";
+import { isPlainObject, type JsonMap, listAt, sameJson, textAt } from "./kube-object.ts";
 import type { WriteContext } from "./writes.ts";
 
 export interface MasterLeasesOptions {
@@ -142,7 +142,7 @@ export class MasterLeases {
   }
 }
 
-/** Makes it, or mends what stands there. @throws ApiError */
+/** Creates the object, or corrects the existing one. @throws ApiError */
 async function put({ reads, writes }: Resource, object: KubeObject, fields: readonly string[]): Promise<void> {
   let found: KubeObject;
   try {
@@ -162,8 +162,8 @@ async function put({ reads, writes }: Resource, object: KubeObject, fields: read
 /** What counts of it: defaults that were filled in do not. */
 function shape(value: unknown): unknown {
   if (!Array.isArray(value)) return value;
-  return value.filter(isMap).map((one): JsonMap => ({
-    addresses: listAt(one, "addresses").map((address) => (isMap(address) ? textAt(address, "ip") : address)),
+  return value.filter(isPlainObject).map((one): JsonMap => ({
+    addresses: listAt(one, "addresses").map((address) => (isPlainObject(address) ? textAt(address, "ip") : address)),
     ports: listAt(one, "ports").map((port) => textAt(port, "port")),
     port: one["port"],
   }));

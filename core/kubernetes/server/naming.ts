@@ -1,13 +1,13 @@
 /**
- * A CustomResourceDefinition is served once its names are accepted, which the API server says in its status after it was made (kubernetes
- * apiextensions-apiserver pkg/controller/status, pkg/controller/establish). Pure.
+ * Sets the NamesAccepted and Established conditions of a new CustomResourceDefinition, after which it is served
+ * (kubernetes apiextensions-apiserver pkg/controller/status, pkg/controller/establish). Pure.
  */
 import type { KubeObject } from "../schema/index.ts";
-import { at, isMap, type JsonMap, listAt } from "./kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt } from "./kube-object.ts";
 
 export function isEstablished(crd: KubeObject): boolean {
   return listAt(crd, "status.conditions").some(
-    (one) => isMap(one) && one["type"] === "Established" && one["status"] === "True",
+    (one) => isPlainObject(one) && one["type"] === "Established" && one["status"] === "True",
   );
 }
 

@@ -1,10 +1,11 @@
 /**
- * What nodes may do (kubernetes plugin/pkg/auth/authorizer/node): a kubelet reads the secrets and config maps of the pods that are bound
- * to its node, asks for tokens of their accounts, and writes about itself (the admission plugin NodeRestriction).
+ * The Node authorizer (kubernetes plugin/pkg/auth/authorizer/node). A kubelet can read the Secrets and ConfigMaps of
+ * the pods bound to its node, request tokens for their service accounts, and modify its own objects (admission plugin
+ * NodeRestriction).
  */
 import type { KubeObject } from "../schema/index.ts";
 import { allows, type Attributes, type Authorize, type User } from "./identity.ts";
-import { isMap, type JsonMap, listAt, textAt } from "./kube-object.ts";
+import { isPlainObject, type JsonMap, listAt, textAt } from "./kube-object.ts";
 
 const NODES = "system:nodes";
 const PREFIX = "system:node:";
@@ -55,7 +56,7 @@ function namesIn(pod: KubeObject, resource: string): Set<string> {
   for (const secret of listAt(pod, "spec.imagePullSecrets")) if (resource === "secrets") add(textAt(secret, "name"));
   const [key, reference, variable] =
     resource === "secrets" ? ["secret", "secretRef", "secretKeyRef"] : ["configMap", "configMapRef", "configMapKeyRef"];
-  for (const volume of listAt(pod, "spec.volumes").filter(isMap)) {
+  for (const volume of listAt(pod, "spec.volumes").filter(isPlainObject)) {
     if (resource === "persistentvolumeclaims") add(textAt(volume, "persistentVolumeClaim.claimName"));
     else if (resource !== "serviceaccounts")
       for (const one of [volume, ...listAt(volume, "projected.sources")])

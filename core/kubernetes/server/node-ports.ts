@@ -1,4 +1,4 @@
-/** The ports of services on the nodes: --service-node-port-range (kubernetes pkg/registry/core/service/portallocator). */
+/** Allocates Service node ports from --service-node-port-range (kubernetes pkg/registry/core/service/portallocator). */
 import { freePlace, keptOf } from "./bands.ts";
 
 export const USUAL_NODE_PORTS = "30000-32767";

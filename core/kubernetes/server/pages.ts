@@ -1,4 +1,7 @@
-/** What an API server answers beside its resources: health, version, discovery, OpenAPI, metrics, and whom its tokens come from. */
+/**
+ * The non-resource endpoints of an API server: health, version, discovery, OpenAPI, metrics, and service account issuer
+ * discovery.
+ */
 import { createHash } from "node:crypto";
 import type { ServerResponse } from "node:http";
 import { methodNotAllowed, noSuchResource } from "./api-error.ts";

@@ -1,7 +1,7 @@
 /** The columns of each built-in kind, as `kubectl get` prints them (kubernetes pkg/printers/internalversion/printers.go). */
 import type { KubeObject } from "../schema/index.ts";
 import { age, humanDuration } from "../schema/durations.ts";
-import { at, isMap, type JsonMap, listAt, numberAt, textAt } from "./kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt } from "./kube-object.ts";
 import { labelSelectorText, selectorOf } from "./selectors.ts";
 import { AGE, type Column, NAME } from "./columns.ts";
 import { requestState } from "./signing-requests.ts";
@@ -27,14 +27,15 @@ const size = (name: string, type: "integer" | "string", ...paths: readonly strin
     paths
       .map((path) => at(object, path))
       .reduce<number>(
-        (sum, found) => sum + (isMap(found) ? Object.keys(found).length : Array.isArray(found) ? found.length : 0),
+        (sum, found) =>
+          sum + (isPlainObject(found) ? Object.keys(found).length : Array.isArray(found) ? found.length : 0),
         0,
       ),
 });
 
-const maps = (value: unknown, path: string): readonly JsonMap[] => listAt(value, path).filter(isMap);
+const maps = (value: unknown, path: string): readonly JsonMap[] => listAt(value, path).filter(isPlainObject);
 const pairs = (value: unknown): string =>
-  isMap(value) && Object.keys(value).length > 0
+  isPlainObject(value) && Object.keys(value).length > 0
     ? Object.entries(value)
         .map(([key, one]) => `${key}=${String(one)}`)
         .sort()
@@ -108,13 +109,13 @@ function podStatus(pod: KubeObject): string {
     const waiting = textAt(status, "state.waiting.reason");
     const ended = at(status, "state.terminated");
     if (waiting !== "") reason = waiting;
-    else if (isMap(ended))
+    else if (isPlainObject(ended))
       reason =
         textAt(ended, "reason") ||
         (numberAt(ended, "signal", 0) !== 0
           ? `Signal:${numberAt(ended, "signal", 0)}`
           : `ExitCode:${numberAt(ended, "exitCode", 0)}`);
-    else if (status["ready"] === true && isMap(at(status, "state.running"))) running = true;
+    else if (status["ready"] === true && isPlainObject(at(status, "state.running"))) running = true;
   }
   if (reason === "Completed" && running)
     reason = maps(pod, "status.conditions").some((one) => one["type"] === "Ready" && one["status"] === "True")
@@ -266,7 +267,7 @@ function hosts(ingress: KubeObject): string {
 
 function classParameters(ingressClass: KubeObject): string {
   const given = at(ingressClass, "spec.parameters");
-  if (!isMap(given)) return NONE;
+  if (!isPlainObject(given)) return NONE;
   const group = textAt(given, "apiGroup");
   return `${textAt(given, "kind")}${group === "" ? "" : `.${group}`}/${textAt(given, "name")}`;
 }
@@ -301,7 +302,9 @@ const created: Column = { name: "Created At", type: "date", cell: ({ metadata })
 
 function jobStatus(job: KubeObject): string {
   const is = (type: string): boolean =>
-    listAt(job, "status.conditions").some((one) => isMap(one) && one["type"] === type && one["status"] === "True");
+    listAt(job, "status.conditions").some(
+      (one) => isPlainObject(one) && one["type"] === type && one["status"] === "True",
+    );
   for (const end of ["Complete", "Failed"]) if (is(end)) return end;
   if (job.metadata.deletionTimestamp !== undefined) return "Terminating";
   return ["Suspended", "FailureTarget"].find(is) ?? "Running";

@@ -1,7 +1,8 @@
 /**
- * Reading the objects of one resource: get, list and watch with the meanings of resourceVersion (Kubernetes documentation, "API
- * concepts, resource versions"; apiserver pkg/storage/cacher). A get that must be current reads etcd. A list that must be current
- * asks etcd only for its revision, and comes from the watch cache once that has reached it (ConsistentListFromCache, since 1.31).
+ * Get, list and watch for one resource, with Kubernetes' resourceVersion semantics (Kubernetes documentation, "API
+ * concepts, resource versions"; apiserver pkg/storage/cacher). A consistent get reads from etcd. A consistent list
+ * fetches only the current revision from etcd, and is served from the watch cache once that has caught up
+ * (ConsistentListFromCache, since 1.31).
  */
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError, notFound, type Status, tooLargeResourceVersion } from "./api-error.ts";

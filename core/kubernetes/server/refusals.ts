@@ -1,6 +1,6 @@
 /**
- * What is said to an object that is not of the type it is sent for, or does not fit it (apiserver pkg/endpoints/handlers, apimachinery pkg/runtime
- * and managedfields).
+ * Errors for an object of the wrong type, one that does not fit its schema, and apply conflicts (apiserver
+ * pkg/endpoints/handlers, apimachinery pkg/runtime and managedfields).
  */
 import { goSource, goText, type KubeObject, type ManagedFieldsEntry, type ShapeError } from "../schema/index.ts";
 import { ApiError, badRequest, invalid } from "./api-error.ts";

@@ -1,4 +1,6 @@
-/** What /metrics tells of this server: requests, watches and the process, by kube-apiserver's names (apiserver pkg/endpoints/metrics). */
+/**
+ * The request, watch and process metrics in /metrics, with kube-apiserver's names (apiserver pkg/endpoints/metrics).
+ */
 import { Histogram } from "../../base/platform/histogram.ts";
 import { VERSION } from "./discovery.ts";
 import { histogramText, LATENCY_BOUNDS, metricText } from "./metrics-text.ts";

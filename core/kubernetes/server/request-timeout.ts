@@ -1,6 +1,6 @@
 /**
- * How long a request may wait for etcd (apiserver pkg/endpoints/handlers/finisher and pkg/server/filters/timeout.go). A write fails with its
- * call to etcd, after 34 s. A read has 60 s, and is then answered by a filter that knows no content types.
+ * Request timeouts (apiserver pkg/endpoints/handlers/finisher and pkg/server/filters/timeout.go). A write times out
+ * with its etcd call, after 34 s. A read times out after 60 s, in a filter that does no content negotiation.
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { ApiError } from "./api-error.ts";

@@ -1,4 +1,6 @@
-/** What an HTTP request is about: the parts of its path and its verb, as authorization names them (apiserver pkg/endpoints/request). */
+/**
+ * Parses an HTTP request into the verb and path components that authorization uses (apiserver pkg/endpoints/request).
+ */
 
 export interface RequestInfo {
   readonly path: string;

@@ -1,6 +1,6 @@
 /**
- * The objects of one resource in the store: values encoded and sealed, resourceVersion taken from the key's revision, writes
- * repeated on what another writer left (apiserver pkg/storage/etcd3/store.go, GuaranteedUpdate).
+ * Stores the objects of one resource: encodes and encrypts values, derives resourceVersion from the key's revision, and
+ * retries updates on conflict (apiserver pkg/storage/etcd3/store.go, GuaranteedUpdate).
  */
 import {
   alreadyExists,
@@ -188,7 +188,7 @@ export class ResourceStore {
       if (current === undefined) throw notFound(this.type, name);
     }
     throw internal(
-      `${this.type.plural} "${name}" could not be updated in ${RETRIES} attempts: others write it all the time`,
+      `${this.type.plural} "${name}" could not be updated in ${RETRIES} attempts: too many concurrent updates`,
     );
   }
 

@@ -1,6 +1,6 @@
 /**
- * Questions about who may do what, and about who one is (authorization.k8s.io, authentication.k8s.io): they are answered and stored
- * nowhere. Kubernetes' pkg/registry/authorization and pkg/registry/authentication.
+ * Access, token and identity reviews (authorization.k8s.io, authentication.k8s.io), which are evaluated but never
+ * stored (kubernetes pkg/registry/authorization and pkg/registry/authentication).
  */
 import { aggregate } from "./admission/write.ts";
 import { tokenFailures } from "./authentication-failure.ts";
@@ -8,7 +8,7 @@ import type { Clock } from "../../base/platform/clock.ts";
 import { badRequest, internalError } from "./api-error.ts";
 import type { Authentication } from "./authentication.ts";
 import { type Attributes, type Authorize, type Rules, type User } from "./identity.ts";
-import { isMap, type JsonMap, listAt, textAt, timeText } from "./kube-object.ts";
+import { isPlainObject, type JsonMap, listAt, textAt, timeText } from "./kube-object.ts";
 
 export interface ReviewsOptions {
   readonly authorize: Authorize;
@@ -127,9 +127,9 @@ function subject(body: JsonMap): User {
 }
 
 function attributes(body: JsonMap): Attributes {
-  const spec = isMap(body["spec"]) ? body["spec"] : {};
+  const spec = isPlainObject(body["spec"]) ? body["spec"] : {};
   const get = (path: string): string => textAt(spec, path);
-  if (isMap(spec["nonResourceAttributes"]))
+  if (isPlainObject(spec["nonResourceAttributes"]))
     return {
       verb: get("nonResourceAttributes.verb"),
       group: "",
@@ -139,7 +139,7 @@ function attributes(body: JsonMap): Attributes {
       name: "",
       path: get("nonResourceAttributes.path"),
     };
-  if (!isMap(spec["resourceAttributes"]))
+  if (!isPlainObject(spec["resourceAttributes"]))
     throw badRequest(
       "spec.resourceAttributes: Invalid value: null: exactly one of nonResourceAttributes or resourceAttributes must be specified",
     );

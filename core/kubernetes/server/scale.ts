@@ -1,7 +1,7 @@
-/** The /scale of what has replicas, as autoscaling/v1 Scale. */
+/** The /scale subresource of workloads, as an autoscaling/v1 Scale. */
 import type { KubeObject } from "../schema/index.ts";
 import { invalid } from "./api-error.ts";
-import { at, isMap, type JsonMap, numberAt } from "./kube-object.ts";
+import { at, isPlainObject, type JsonMap, numberAt } from "./kube-object.ts";
 import { labelSelectorText, ownPods } from "./selectors.ts";
 import { part } from "./strategies.ts";
 import { jsonText } from "../schema/json-text.ts";
@@ -40,7 +40,7 @@ export function scaled(object: KubeObject, scale: JsonMap): KubeObject {
     ]);
   }
   part(object, "spec")["replicas"] = replicas;
-  const version = isMap(scale["metadata"]) ? scale["metadata"]["resourceVersion"] : undefined;
+  const version = isPlainObject(scale["metadata"]) ? scale["metadata"]["resourceVersion"] : undefined;
   if (typeof version === "string" && version !== "") object.metadata.resourceVersion = version;
   return object;
 }

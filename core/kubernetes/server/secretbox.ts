@@ -1,6 +1,6 @@
 /**
- * XSalsa20-Poly1305, NaCl's secretbox (D. J. Bernstein, "Cryptography in NaCl"; "Extending the Salsa20 nonce"): node:crypto has
- * none. A box is the 16 bytes of the authenticator and then the text.
+ * XSalsa20-Poly1305, NaCl's secretbox, which node:crypto lacks (D. J. Bernstein, "Cryptography in NaCl"; "Extending the
+ * Salsa20 nonce"). A box is the 16-byte authenticator followed by the ciphertext.
  */
 import { timingSafeEqual } from "node:crypto";
 

@@ -1,4 +1,4 @@
-/** The text of a label selector, read and refused as apimachinery's pkg/labels does. */
+/** Parses a label selector, with the syntax and errors of apimachinery's pkg/labels. */
 import { badRequest } from "./api-error.ts";
 import type { LabelSelector, Requirement } from "./selectors.ts";
 

@@ -1,7 +1,7 @@
 /** Label and field selectors (apimachinery pkg/labels, pkg/fields): their text, their object form, and whether they match. */
 import { badRequest } from "./api-error.ts";
 import type { KubeObject } from "../schema/index.ts";
-import { at, isMap, type JsonMap } from "./kube-object.ts";
+import { at, isPlainObject, type JsonMap } from "./kube-object.ts";
 
 export interface Requirement {
   readonly key: string;
@@ -20,8 +20,8 @@ const WORDS: Readonly<Record<string, Requirement["operator"]>> = {
 
 /** From a metav1.LabelSelector. undefined matches nothing; an empty one matches everything. */
 export function selectorOf(value: unknown): LabelSelector | undefined {
-  if (!isMap(value)) return undefined;
-  const labels = isMap(value["matchLabels"]) ? value["matchLabels"] : {};
+  if (!isPlainObject(value)) return undefined;
+  const labels = isPlainObject(value["matchLabels"]) ? value["matchLabels"] : {};
   const expressions = Array.isArray(value["matchExpressions"]) ? (value["matchExpressions"] as JsonMap[]) : [];
   return [
     ...Object.entries(labels).map(([key, wanted]) => ({ key, operator: "=" as const, values: [String(wanted)] })),

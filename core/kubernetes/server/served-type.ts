@@ -6,7 +6,7 @@ import { DEFINITION_FORM } from "./definition-form.ts";
 import { EVENT_FORM, type StoredForm } from "./event-form.ts";
 import { JOB_FORM, STATEFUL_SET_FORM } from "./filled-forms.ts";
 import type { Kinds, KindSchema } from "./kinds.ts";
-import { at, isMap, type JsonMap, listAt, textAt } from "./kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, textAt } from "./kube-object.ts";
 
 export interface ServedType extends ResourceType {
   /** made by a CustomResourceDefinition, stored as JSON */
@@ -70,12 +70,12 @@ export function customTypes(crd: KubeObject, kinds: Pick<Kinds, "schemaOfCrd">):
   // conversion webhooks are never called: such objects keep the version in which they were written, and say so
   const convertsByName = textAt(crd, "spec.conversion.strategy") !== "Webhook" && storage !== "";
   return listAt(crd, "spec.versions")
-    .filter((version): version is JsonMap => isMap(version) && version["served"] === true)
+    .filter((version): version is JsonMap => isPlainObject(version) && version["served"] === true)
     .map((version) => {
       const subresources: Subresource[] = [];
-      if (isMap(at(version, "subresources.scale")))
+      if (isPlainObject(at(version, "subresources.scale")))
         subresources.push({ name: "scale", group: "autoscaling", version: "v1", kind: "Scale", verbs: CHANGE });
-      if (isMap(at(version, "subresources.status"))) subresources.push({ name: "status", kind, verbs: CHANGE });
+      if (isPlainObject(at(version, "subresources.status"))) subresources.push({ name: "status", kind, verbs: CHANGE });
       const form = convertsByName
         ? versionForm(`${group}/${String(version["name"])}`, `${group}/${storage}`)
         : undefined;
@@ -95,8 +95,8 @@ export function customTypes(crd: KubeObject, kinds: Pick<Kinds, "schemaOfCrd">):
         subresources,
         custom: true,
         ...(form !== undefined && { form }),
-        schema: kinds.schemaOfCrd(isMap(openapi) ? openapi : undefined),
-        columns: listAt(version, "additionalPrinterColumns").filter(isMap),
+        schema: kinds.schemaOfCrd(isPlainObject(openapi) ? openapi : undefined),
+        columns: listAt(version, "additionalPrinterColumns").filter(isPlainObject),
         selectable: listAt(version, "selectableFields").map((field) => textAt(field, "jsonPath").replace(/^\./, "")),
       };
     });

@@ -1,13 +1,13 @@
 /**
- * Tokens of service accounts (kubernetes pkg/serviceaccount): JWTs that this server signs for a TokenRequest, and the judging of those
- * that come back. A token holds while its account is there with the same uid, and the pod, secret or node that it is bound to.
+ * Service account tokens (kubernetes pkg/serviceaccount): signs JWTs for TokenRequests and validates presented ones. A
+ * token is valid while its account exists with the same UID, as does any pod, Secret or node that it is bound to.
  */
 import { createHash, createPublicKey, type KeyObject, sign, verify } from "node:crypto";
 import type { Clock } from "../../base/platform/clock.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError, badRequest, conflict, invalid, notFound } from "./api-error.ts";
 import type { User } from "./identity.ts";
-import { at, isMap, type JsonMap, listAt, numberAt, textAt, timeText } from "./kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt, timeText } from "./kube-object.ts";
 
 export interface ServiceAccountKeys {
   /** --service-account-issuer; the first one signs */
@@ -111,7 +111,7 @@ export class ServiceAccountTokens {
     const wanted = listAt(request, "spec.audiences").map(String);
     const audiences = wanted.length > 0 ? wanted : this.keys.audiences;
     const reference = at(request, "spec.boundObjectRef");
-    const bound = isMap(reference) ? await this.bound(account, reference) : {};
+    const bound = isPlainObject(reference) ? await this.bound(account, reference) : {};
     const now = Math.floor(this.clock.now() / 1000);
     const claims = {
       aud: audiences,
@@ -127,7 +127,7 @@ export class ServiceAccountTokens {
       kind: "TokenRequest",
       apiVersion: "authentication.k8s.io/v1",
       metadata: { name, namespace, creationTimestamp: timeText(now * 1000) },
-      spec: { audiences, expirationSeconds: seconds, boundObjectRef: isMap(reference) ? reference : null },
+      spec: { audiences, expirationSeconds: seconds, boundObjectRef: isPlainObject(reference) ? reference : null },
       status: { token: signed(this.keys.signing!, claims), expirationTimestamp: timeText((now + seconds) * 1000) },
     };
   }
@@ -277,7 +277,7 @@ function text(list: readonly string[]): string {
 function parsed(segment: string): JsonMap | undefined {
   try {
     const value = JSON.parse(Buffer.from(segment, "base64url").toString("utf8")) as unknown;
-    return isMap(value) ? value : undefined;
+    return isPlainObject(value) ? value : undefined;
   } catch (error) {
     if (error instanceof SyntaxError) return undefined;
     throw error;

@@ -1,8 +1,11 @@
-/** CertificateSigningRequests as the server keeps them (kubernetes pkg/registry/certificates): who asked is its to say, and what was asked stays. */
+/**
+ * The storage strategy of CertificateSigningRequests (kubernetes pkg/registry/certificates): the server sets the
+ * requester, and the spec is immutable.
+ */
 import { requestOfPem } from "../../base/tls/requests.ts";
 import type { ReadRequest } from "../../base/tls/signed.ts";
 import type { KubeObject } from "../schema/index.ts";
-import { isMap, type JsonMap, listAt, textAt } from "./kube-object.ts";
+import { isPlainObject, type JsonMap, listAt, textAt } from "./kube-object.ts";
 
 export const SIGNING_REQUESTS = "certificatesigningrequests.certificates.k8s.io";
 
@@ -22,7 +25,7 @@ export function requestState(request: JsonMap): string {
 /** The path `approval` changes the conditions and no more; `status` all but what was decided there. */
 export function keepDecisions(object: KubeObject, old: KubeObject, subresource: string, now: string): void {
   const isDecision = ({ type }: JsonMap): boolean => type === "Approved" || type === "Denied";
-  const [sent, kept] = [object, old].map((one) => listAt(one, "status.conditions").filter(isMap)) as [
+  const [sent, kept] = [object, old].map((one) => listAt(one, "status.conditions").filter(isPlainObject)) as [
     JsonMap[],
     JsonMap[],
   ];

@@ -1,4 +1,4 @@
-/** What /metrics reports of the storage layer, by kube-apiserver's names (apiserver pkg/storage/etcd3/metrics). */
+/** The storage metrics in /metrics, with kube-apiserver's names (apiserver pkg/storage/etcd3/metrics). */
 import type { Clock } from "../../base/platform/clock.ts";
 import { Histogram } from "../../base/platform/histogram.ts";
 import { histogramText, LATENCY_BOUNDS, metricText } from "./metrics-text.ts";

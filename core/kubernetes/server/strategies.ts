@@ -1,10 +1,11 @@
 /**
- * What the API server itself writes into an object of a certain kind before it is stored (kubernetes pkg/registry/*, strategy.go, and
- * the admission plugins ServiceAccount and DefaultTolerationSeconds). Pure: what needs other objects is in admission/.
+ * Per-kind fields that the API server sets before it stores an object (kubernetes pkg/registry, each strategy.go, and
+ * the admission plugins ServiceAccount and DefaultTolerationSeconds). Pure: logic that needs other objects is in
+ * admission/.
  */
 import { jobLabels, type KubeObject, MIRROR } from "../schema/index.ts";
 import { labelJob, nameClaims } from "./filled-forms.ts";
-import { isMap, type JsonMap, listAt, sameJson, textAt } from "./kube-object.ts";
+import { isPlainObject, type JsonMap, listAt, sameJson, textAt } from "./kube-object.ts";
 import { type ServedType, typeName } from "./served-type.ts";
 
 interface Strategy {
@@ -17,7 +18,7 @@ interface Strategy {
 /** A part of an object that is written in place; it is made where it is missing. */
 export function part(object: JsonMap, name: string): JsonMap {
   const found = object[name];
-  if (isMap(found)) return found;
+  if (isPlainObject(found)) return found;
   const made: JsonMap = {};
   object[name] = made;
   return made;
@@ -28,8 +29,9 @@ const EVICTED_AFTER_S = 300;
 export function qosClass(pod: KubeObject): string {
   const containers = [...listAt(pod, "spec.containers"), ...listAt(pod, "spec.initContainers")];
   const amounts = (container: unknown, which: string): JsonMap => {
-    const found = isMap(container) && isMap(container["resources"]) ? container["resources"][which] : undefined;
-    return isMap(found) ? found : {};
+    const found =
+      isPlainObject(container) && isPlainObject(container["resources"]) ? container["resources"][which] : undefined;
+    return isPlainObject(found) ? found : {};
   };
   const sizes = containers.map((container) => ({
     limits: amounts(container, "limits"),
@@ -52,7 +54,7 @@ export function isMirror({ metadata }: KubeObject): boolean {
 
 function tolerateSilence(pod: KubeObject): void {
   const spec = part(pod, "spec");
-  const tolerations = listAt(spec, "tolerations").filter(isMap);
+  const tolerations = listAt(spec, "tolerations").filter(isPlainObject);
   for (const key of ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"]) {
     // without a key or an effect, a toleration is one for all
     if (
@@ -110,7 +112,7 @@ const namespaces: Strategy = {
 };
 
 function takeStringData(secret: KubeObject): void {
-  if (isMap(secret["stringData"])) {
+  if (isPlainObject(secret["stringData"])) {
     const data = part(secret, "data");
     for (const [key, value] of Object.entries(secret["stringData"]))
       data[key] = Buffer.from(String(value)).toString("base64");
@@ -124,7 +126,7 @@ const services: Strategy = {
   },
   update(service, old) {
     const spec = part(service, "spec");
-    const before = isMap(old["spec"]) ? old["spec"] : {};
+    const before = isPlainObject(old["spec"]) ? old["spec"] : {};
     if (spec["type"] === "ExternalName") {
       for (const field of [
         "clusterIP",
@@ -135,22 +137,22 @@ const services: Strategy = {
         "externalTrafficPolicy",
       ])
         delete spec[field];
-      for (const port of listAt(spec, "ports").filter(isMap)) delete port["nodePort"];
+      for (const port of listAt(spec, "ports").filter(isPlainObject)) delete port["nodePort"];
       return;
     }
     // what was given stays given, also where an applied file does not name it
     for (const field of ["clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy"]) spec[field] ??= before[field];
-    const ports = listAt(before, "ports").filter(isMap);
-    for (const port of listAt(spec, "ports").filter(isMap)) {
+    const ports = listAt(before, "ports").filter(isPlainObject);
+    for (const port of listAt(spec, "ports").filter(isPlainObject)) {
       const same = ports.find((one) => one["port"] === port["port"] && (one["name"] ?? "") === (port["name"] ?? ""));
       if (spec["type"] !== "ClusterIP" && same?.["nodePort"] !== undefined) port["nodePort"] ??= same["nodePort"];
     }
   },
 };
 
-/** Objects may lie in etcd in each version that was ever the one for storage. */
+/** etcd may hold objects in any version that was ever the storage version. */
 function storedVersions(crd: KubeObject): unknown[] {
-  const now = listAt(crd, "spec.versions").filter((one) => isMap(one) && one["storage"] === true);
+  const now = listAt(crd, "spec.versions").filter((one) => isPlainObject(one) && one["storage"] === true);
   return [...new Set([...listAt(crd, "status.storedVersions"), ...now.map((one) => textAt(one, "name"))])];
 }
 
@@ -171,7 +173,7 @@ const nodes: Strategy = {
     const taints = listAt(node, "spec.taints");
     if (
       !taints.some(
-        (taint) => isMap(taint) && taint["key"] === NOT_READY["key"] && taint["effect"] === NOT_READY["effect"],
+        (taint) => isPlainObject(taint) && taint["key"] === NOT_READY["key"] && taint["effect"] === NOT_READY["effect"],
       )
     )
       part(node, "spec")["taints"] = [...taints, { ...NOT_READY }];
@@ -255,7 +257,7 @@ const STRATEGIES: Readonly<Record<string, Strategy>> = {
         reason: "Local",
         message: "Local APIServices are always available",
       };
-      service["status"] = isMap(part(service, "spec")["service"])
+      service["status"] = isPlainObject(part(service, "spec")["service"])
         ? {}
         : { conditions: [{ ...local, lastTransitionTime: service.metadata.creationTimestamp }] };
     },

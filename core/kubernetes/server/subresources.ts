@@ -1,4 +1,4 @@
-/** The paths below an object that have a meaning of their own: status, scale, log, exec, tokens and the like (kubernetes pkg/registry, each kind's rest.go). */
+/** Subresources such as status, scale, log, exec and token (kubernetes pkg/registry, each kind's rest.go). */
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError, badRequest, methodNotAllowed, noSuchResource, notFound } from "./api-error.ts";
 import { type Answers, sendText } from "./answers.ts";
@@ -9,9 +9,9 @@ import { type Call, objectOf, writeContext } from "./call.ts";
 import { deleteOptions } from "./delete-options.ts";
 import { evict } from "./eviction.ts";
 import type { Kinds } from "./kinds.ts";
-import { isMap, type JsonMap, textAt } from "./kube-object.ts";
+import { isPlainObject, type JsonMap, textAt } from "./kube-object.ts";
 import type { KubeletDoor, KubeletPlace } from "./kubelet-door.ts";
-import { isPretended, podLog } from "./pod-log.ts";
+import { isSimulated, podLog } from "./pod-log.ts";
 import { scaled, scaleOf } from "./scale.ts";
 import { type ServiceAccountTokens, tokensOrNone } from "./service-account-tokens.ts";
 import { jsonText, jsonValue } from "../schema/json-text.ts";
@@ -84,7 +84,7 @@ export class Subresources {
         const body = await objectOf(call, kinds, known);
         if (textAt(body, "metadata.name") !== name)
           throw badRequest("name in URL does not match name in Eviction object");
-        const how = deleteOptions(isMap(body["deleteOptions"]) ? body["deleteOptions"] : undefined, query);
+        const how = deleteOptions(isPlainObject(body["deleteOptions"]) ? body["deleteOptions"] : undefined, query);
         await evict(this.options.api, namespace, name, how, writeContext(call), this.options.now());
         await answers.plain(call, 201, DONE);
         return;
@@ -124,7 +124,7 @@ export class Subresources {
     if (verb !== "create") throw methodNotAllowed();
     const binding = await objectOf(call, kinds, { kind: "Binding" });
     // as of every object that is made at such a path
-    if (isMap(binding["metadata"])) delete binding["metadata"]["uid"];
+    if (isPlainObject(binding["metadata"])) delete binding["metadata"]["uid"];
     await bind(api.named("", "pods")!.writes, namespace, binding, writeContext(call), this.options.now());
     await answers.plain(call, 201, DONE);
   }
@@ -143,15 +143,15 @@ export class Subresources {
   }
 
   private async log(call: Call, pod: KubeObject): Promise<void> {
-    if (isPretended(pod) || textAt(pod, "spec.nodeName") === "") sendText(call.response, 200, podLog(pod, call.query));
+    if (isSimulated(pod) || textAt(pod, "spec.nodeName") === "") sendText(call.response, 200, podLog(pod, call.query));
     else await this.options.kubelets.pass(await this.place(call, pod), call.response);
   }
 
   private async place({ info, query }: Call, pod: KubeObject): Promise<KubeletPlace> {
     const name = textAt(pod, "spec.nodeName");
-    if (isPretended(pod))
+    if (isSimulated(pod))
       throw badRequest(
-        `pod ${pod.metadata.name ?? ""} is pretended on node ${name}: no container of it runs, so there is nothing for ${info.subresource} to reach`,
+        `pod ${pod.metadata.name ?? ""} is simulated on node ${name}: its containers do not run, so ${info.subresource} is not available`,
       );
     const nodes = this.options.api.named("", "nodes")!;
     const node = name === "" ? undefined : await nodes.reads.get("", name).catch(orUndefined);

@@ -1,4 +1,4 @@
-/** One request as it is followed: what it asked of etcd, where its answer came from, how it ended. */
+/** The trace of one request: its etcd calls, the source of its response, and its result. */
 import type { Clock } from "../../base/platform/clock.ts";
 import type { EtcdOperation, ObjectName, RequestFact } from "../../base/probe/apiserver-channel.ts";
 import { ApiError } from "./api-error.ts";

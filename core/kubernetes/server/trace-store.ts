@@ -1,4 +1,4 @@
-/** The store with an eye on it: each call is noted for the request that made it, and what it says of etcd is remembered. */
+/** A store wrapper that records each call in the current request's trace, and tracks the observed state of etcd. */
 import type { Client } from "../../etcd/client/index.ts";
 import type { EtcdOperation } from "../../base/probe/apiserver-channel.ts";
 import type { KeyValue, KeyValueStore, KeyWatchListener, Page, Written } from "./key-value-store.ts";

@@ -1,4 +1,4 @@
-/** One open watch as it is followed: how much was sent on it, up to which revision, and why it ended. */
+/** The trace of one watch: how many events it sent, up to which revision, and why it closed. */
 import type { Clock } from "../../base/platform/clock.ts";
 import type { StreamFact, ToldFact } from "../../base/probe/apiserver-channel.ts";
 

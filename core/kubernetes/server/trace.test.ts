@@ -109,7 +109,7 @@ describe("what an API server tells", () => {
     trace.start();
     expect(records("stream")).toMatchObject([{ id: 1, user: "kubernetes-admin", asked: "12", endedAt: null }]);
     trace.close();
-    stream.end("the client went away");
+    stream.end("the client disconnected");
     clock.go(5000);
     expect(records("stream")).toHaveLength(1);
   });
@@ -232,14 +232,14 @@ describe("what an API server tells", () => {
     stream.open();
     stream.sent("MODIFIED", 9);
     stream.sent("BOOKMARK", 12);
-    stream.end("its time was over");
+    stream.end("the watch timed out");
     stream.sent("MODIFIED", 13);
     expect(records("told")).toMatchObject([{ stream: 1, revision: 9, type: "MODIFIED" }]);
     expect(records("stream").at(-1)).toMatchObject({
       events: 2,
       bookmarks: 1,
       revision: 12,
-      ended: "its time was over",
+      ended: "the watch timed out",
     });
   });
 

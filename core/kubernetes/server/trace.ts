@@ -1,6 +1,6 @@
 /**
- * What this API server does, told to the lab that started it (probe/apiserver-channel.ts): a request with all calls to etcd that were
- * made on its behalf, found by the asynchronous context that they run in. Without a lab nothing is followed and nothing is kept.
+ * Reports this API server's activity to the lab that started it (probe/apiserver-channel.ts): each request with all of
+ * its etcd calls, linked by their async context. Outside a lab, nothing is traced or retained.
  */
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { Clock, Timer } from "../../base/platform/clock.ts";

@@ -1,7 +1,7 @@
 /**
- * The objects of one resource in memory, kept fresh by one watch on etcd, and a window of the last events (apiserver
- * pkg/storage/cacher). It serves lists, reads that ask for no more than "not older than", and all watches. It knows nothing of etcd's
- * revisions but what its watch tells: after a restore to an older revision it goes on with what it has, as Kubernetes' does.
+ * The watch cache (apiserver pkg/storage/cacher): the objects of one resource in memory, updated by one etcd watch,
+ * plus a window of recent events. It serves lists, "not older than" reads, and all watches. It learns revisions only
+ * from its watch, so after a restore to an older revision it keeps serving its stale contents, as in Kubernetes.
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { CacheFact } from "../../base/probe/apiserver-channel.ts";
@@ -241,7 +241,7 @@ export class WatchCache {
     }
   }
 
-  /** All watches end, so that clients list anew; the objects stay, for reads that do not mind. */
+  /** Closes all watches so that clients relist. The objects are kept for reads that accept stale data. */
   private lost(error: ApiError): void {
     this.watcher = undefined;
     if (this.closed) return;

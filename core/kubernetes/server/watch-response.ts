@@ -1,6 +1,6 @@
 /**
- * A watch as an HTTP answer: one JSON document a line, or one protobuf message after its length, each sent at once (apiserver
- * pkg/endpoints/handlers/watch.go).
+ * Streams a watch as an HTTP response: one JSON document per line, or length-prefixed protobuf messages, each sent
+ * immediately (apiserver pkg/endpoints/handlers/watch.go).
  */
 import type { ServerResponse } from "node:http";
 import type { Clock } from "../../base/platform/clock.ts";
@@ -51,7 +51,7 @@ export async function answerWatch(
     if (Math.min(newsBytes, response.writableLength) > WAITING_MAX) response.destroy();
   };
   let finish!: () => void;
-  let why = "its time was over";
+  let why = "the watch timed out";
   const done = new Promise<void>((resolve) => (finish = resolve));
   const sink: WatchSink = {
     event: (type, object) => {
@@ -59,13 +59,13 @@ export async function answerWatch(
       send(type, object);
     },
     error: (status: Status) => {
-      why = status.message ?? "the server ended it";
+      why = status.message ?? "the server closed the watch";
       send("ERROR", status);
       finish();
     },
   };
   response.once("close", () => {
-    if (!over) why = "the client went away";
+    if (!over) why = "the client disconnected";
     finish();
   });
   const end = await resource.reads.watch(namespace, options, sink).catch((error: unknown) => {

@@ -1,13 +1,14 @@
 /**
- * Changing the objects of one resource: create, update, patch, delete, as the generic registry does (apiserver
- * pkg/registry/generic/registry/store.go): defaults, rules, optimistic concurrency, finalizers, graceful deletion, managed fields.
+ * Create, update, patch and delete for one resource, as in the generic registry (apiserver
+ * pkg/registry/generic/registry/store.go): defaults, validation, optimistic concurrency, finalizers, graceful deletion
+ * and managed fields.
  */
 import { type FieldError, type KubeObject, type ObjectMeta, PatchError, ShapeError } from "../schema/index.ts";
 import { ApiError, badRequest, conflict, invalid, notFound, type Status } from "./api-error.ts";
 import type { PatchType } from "./body.ts";
 import type { DeleteOptions } from "./delete-options.ts";
 import type { Kinds } from "./kinds.ts";
-import { isMap, type JsonMap, listAt, numberAt, sameJson, textAt } from "./kube-object.ts";
+import { isPlainObject, type JsonMap, listAt, numberAt, sameJson, textAt } from "./kube-object.ts";
 import type { Modify, ResourceStore } from "./resource-store.ts";
 import { groupVersion, type ServedType, typeName } from "./served-type.ts";
 import { badOutcome, conflicts, otherType, otherTypeApplied, untyped } from "./refusals.ts";
@@ -348,7 +349,7 @@ export class Writes {
   /** The applied configuration, whose every field must be one of the type's. @throws ApiError 400, 500 */
   private applied(patch: JsonMap): KubeObject {
     const { metadata } = patch;
-    const applied = { ...patch, metadata: isMap(metadata) ? { ...metadata } : {} } as unknown as KubeObject;
+    const applied = { ...patch, metadata: isPlainObject(metadata) ? { ...metadata } : {} } as unknown as KubeObject;
     if (applied.kind !== this.type.kind || applied.apiVersion !== groupVersion(this.type))
       throw otherTypeApplied(applied);
     if (applied.metadata.managedFields !== undefined) throw badRequest("metadata.managedFields must be nil");
@@ -454,7 +455,7 @@ export class Writes {
       if (typeof metadata.generation === "number") metadata.generation++;
     }
     if (typeName(this.type) === "namespaces")
-      object["status"] = { ...(isMap(object["status"]) ? object["status"] : {}), phase: "Terminating" };
+      object["status"] = { ...(isPlainObject(object["status"]) ? object["status"] : {}), phase: "Terminating" };
     return object;
   }
 
@@ -508,7 +509,7 @@ export class Writes {
           );
         }
       case "application/apply-patch+yaml":
-        throw badRequest("an apply is no patch of this kind");
+        throw badRequest("an apply patch is not valid here");
     }
   }
 

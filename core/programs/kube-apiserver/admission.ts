@@ -1,4 +1,4 @@
-/** Which admission plugins are on, and how a webhook is called. */
+/** Determines the enabled admission plugins, and calls webhooks. */
 import { once } from "node:events";
 import type { IncomingMessage } from "node:http";
 import { request } from "node:https";
@@ -39,7 +39,8 @@ export function pluginsOf(flags: FlagValues): {
       .filter(Boolean)) {
       if (![...USUAL_PLUGINS, ...FURTHER_PLUGINS, ...FIXED, ...IDLE].includes(name))
         throw new FlagError(`${flag} plugin ${JSON.stringify(name)} is unknown`);
-      if ((enables ? IDLE : FIXED).includes(name)) unheeded.push(`--${flag}=${name} is accepted and does nothing here`);
+      if ((enables ? IDLE : FIXED).includes(name))
+        unheeded.push(`--${flag}=${name} is accepted but has no effect in the lab`);
       if (enables) on.add(name);
       else on.delete(name);
     }

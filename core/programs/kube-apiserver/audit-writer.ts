@@ -1,4 +1,4 @@
-/** Where the audit log goes: a file that is appended to, or the standard output. */
+/** Appends the audit log to a file, or writes it to standard output. */
 import { createWriteStream, mkdirSync } from "node:fs";
 import { dirname } from "node:path";
 import type { Log } from "./log.ts";

@@ -1,4 +1,7 @@
-/** How the parts of the control plane are asked for their health: the store by a read, the others at the ports that kubeadm gives them. */
+/**
+ * Health probes for the control-plane components: a read for etcd, and HTTP requests to the kubeadm ports for the
+ * others.
+ */
 import { get } from "node:https";
 import type { ComponentHealth, Components } from "../../kubernetes/server/component-statuses.ts";
 import { EtcdHealth } from "../../kubernetes/server/health.ts";

@@ -1,4 +1,4 @@
-/** What an API server holds of one etcd cluster: the connection, the store on it, and the compactor of its history. */
+/** An API server's link to one etcd cluster: the connection, the store and the compactor. */
 import { Client, connectPatiently, Watches } from "../../etcd/client/index.ts";
 import type { AddressBook } from "../../base/platform/address-book.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";

@@ -1,4 +1,7 @@
-/** --etcd-servers-overrides: resources that are kept in another etcd, as the events of large clusters are (apiserver pkg/server/options/etcd.go). */
+/**
+ * --etcd-servers-overrides: stores some resources in another etcd cluster, as large clusters do with Events (apiserver
+ * pkg/server/options/etcd.go).
+ */
 import { isEvent, type ServedType } from "../../kubernetes/server/served-type.ts";
 import { FlagError } from "./flags.ts";
 

@@ -48,7 +48,7 @@ describe("kube-apiserver's flags", () => {
   it("are taken as kubeadm writes them, and those without effect are named", () => {
     const flags = parseFlags(KUBEADM);
     expect(flags["service-account-issuer"]).toBe("https://kubernetes.default.svc.cluster.local");
-    expect(flags.unheeded).toEqual(["--allow-privileged=true is accepted and does nothing here"]);
+    expect(flags.unheeded).toEqual(["--allow-privileged=true is accepted but has no effect in the lab"]);
   });
 
   it("may come several times where they are lists", () => {

@@ -1,6 +1,7 @@
 /**
- * kube-apiserver's flags, as many as teach something about etcd or appear in kubeadm's manifest, with Kubernetes' names and defaults.
- * Those that do nothing here are taken and named in the log, what Kubernetes has not is refused. Our own begin with `quorum-lab-`.
+ * kube-apiserver's flags, with Kubernetes' names and defaults. Those that teach something about etcd or appear in
+ * kubeadm's manifest are implemented. Other upstream flags are accepted and logged as having no effect; unknown flags
+ * are rejected. Our own flags begin with `quorum-lab-`.
  */
 import { USUAL_NODE_PORTS } from "../../kubernetes/server/node-ports.ts";
 
@@ -21,7 +22,11 @@ interface Flag {
 }
 
 const flag = (kind: Kind, value: string, help: string): Flag => ({ kind, value, help });
-const quiet = (value = "", kind: Kind = "text"): Flag => ({ kind, value, help: "accepted, without effect here" });
+const quiet = (value = "", kind: Kind = "text"): Flag => ({
+  kind,
+  value,
+  help: "accepted, but has no effect in the lab",
+});
 const list = (value: string, help: string): Flag => ({ kind: "text", value, help, list: true });
 
 /** Flags that a real one knows, as "name=default". */
@@ -38,7 +43,7 @@ const FLAGS = {
   "etcd-servers": flag("text", "", "List of etcd servers to connect with (scheme://ip:port), comma separated."),
   "etcd-servers-overrides": list(
     "",
-    "Resources that are kept in another etcd, comma separated. Each is group/resource#servers, where servers are URLs, semicolon separated.",
+    "Resources to store in another etcd cluster, comma separated. Each is group/resource#servers, where servers are URLs, semicolon separated.",
   ),
   "etcd-cafile": flag("text", "", "SSL Certificate Authority file used to secure etcd communication."),
   "etcd-certfile": flag("text", "", "SSL certification file used to secure etcd communication."),
@@ -109,13 +114,9 @@ const FLAGS = {
   "quorum-lab-controllers": flag(
     "boolean",
     "true",
-    "Run the lab's small controllers, scheduler and pretended kubelet in this process, leader-elected by Lease objects.",
+    "Run the lab's controllers, scheduler and simulated kubelet in this process, with leader election through Lease objects.",
   ),
-  "quorum-lab-node": flag(
-    "text",
-    "",
-    "Name of the node that is pretended on this host; the host's own name where it is empty.",
-  ),
+  "quorum-lab-node": flag("text", "", "Name of the simulated node on this host. Defaults to the host's name."),
   "enable-admission-plugins": list("", "admission plugins that should be enabled in addition to default enabled ones."),
   "disable-admission-plugins": list(
     "",
@@ -196,7 +197,7 @@ const FLAGS = {
   "quorum-lab-root-ca": flag(
     "text",
     "",
-    "What pods verify this server by (kube-controller-manager's --root-ca-file); the file of --client-ca-file where it is empty.",
+    "The CA bundle with which pods verify this server (kube-controller-manager's --root-ca-file). Defaults to --client-ca-file.",
   ),
 } satisfies Readonly<Record<string, Flag>>;
 
@@ -314,7 +315,7 @@ function unheeded(given: ReadonlyMap<string, string>): string[] {
   const lines: string[] = [];
   for (const [name, text] of given) {
     if (text === IDLE[name]?.value) continue;
-    lines.push(`--${name}=${text} is accepted and does nothing here`);
+    lines.push(`--${name}=${text} is accepted but has no effect in the lab`);
   }
   return lines;
 }

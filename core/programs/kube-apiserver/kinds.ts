@@ -1,4 +1,4 @@
-/** The table of kinds as the server takes it. */
+/** Adapts the type table to the server's Kinds interface. */
 import {
   applyDefaults,
   decodeProtobuf,

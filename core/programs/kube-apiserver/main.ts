@@ -4,7 +4,7 @@ import { kubeApiserver } from "./run.ts";
 
 const NODE = "--quorum-lab-node";
 
-/** On a lab's host, names resolve as there, and the node that is pretended has the host's name. */
+/** On a lab host, names resolve through its address book, and the simulated node has the host's name. */
 void runAsProcess((io) => {
   const host = hostOf(io.env);
   const named = host === undefined || io.argv.some((word) => word === NODE || word.startsWith(`${NODE}=`));

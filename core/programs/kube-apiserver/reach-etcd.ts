@@ -1,4 +1,7 @@
-/** An API server that has never reached its etcd says whom it dials, and gives up: a wrong --etcd-servers is not to look like a slow start. */
+/**
+ * Waits for etcd at startup. It logs the addresses that it dials and eventually gives up, so a wrong --etcd-servers
+ * does not look like a slow start.
+ */
 import type { Client } from "../../etcd/client/index.ts";
 import { StatusError } from "../../base/proto/errors.ts";
 import { MaintenanceService } from "../../base/proto/gen/etcdserverpb.ts";

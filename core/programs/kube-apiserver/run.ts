@@ -1,4 +1,4 @@
-/** The program `kube-apiserver`: its command line. What it does stands in serve.ts. */
+/** The command line of `kube-apiserver`. The server itself is in serve.ts. */
 import { VERSION } from "../../kubernetes/server/discovery.ts";
 import { EncryptionConfigError } from "../../kubernetes/server/encryption-config.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";

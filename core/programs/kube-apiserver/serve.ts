@@ -1,4 +1,7 @@
-/** One API server at work: everything made and joined, served until it is told to end, and taken down in an order that loses nothing. */
+/**
+ * Runs one API server: creates and connects its components, serves until it is stopped, and shuts down in an order that
+ * loses no data.
+ */
 import { randomUUID } from "node:crypto";
 import { createServer, type Server } from "node:https";
 import type { AddressInfo, Socket } from "node:net";
@@ -159,9 +162,7 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     if (settings.verbosity >= 2) log(`http: TLS handshake error: ${error.message}`);
     socket.destroy();
   });
-  log(
-    `Version: ${VERSION.gitVersion}; a teaching API server: pods and nodes are pretended, everything in etcd is real`,
-  );
+  log(`Version: ${VERSION.gitVersion}; a teaching API server: pods and nodes are simulated, the data in etcd is real`);
   for (const line of settings.unheeded) log(line, "W");
   if (settings.audit.path !== "" && settings.audit.policy === undefined)
     log("No audit policy file provided, no events will be recorded for log backend", "W");

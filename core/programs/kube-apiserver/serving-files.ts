@@ -1,6 +1,6 @@
 /**
- * The serving certificate is read again when its files change, as kube-apiserver does (apiserver
- * pkg/server/dynamiccertificates): who renews it need not restart the server.
+ * Reloads the serving certificate when its files change, so renewal needs no restart (apiserver
+ * pkg/server/dynamiccertificates).
  */
 import { statSync } from "node:fs";
 import type { Clock, Timer } from "../../base/platform/clock.ts";

@@ -1,4 +1,4 @@
-/** Flags as what they mean, with the files that they name read and checked. */
+/** Converts flags to settings, and reads and validates the files that they name. */
 import { createPrivateKey, createPublicKey, type KeyObject, randomBytes, X509Certificate } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { hostname } from "node:os";

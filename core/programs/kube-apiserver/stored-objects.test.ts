@@ -1,4 +1,4 @@
-/** The server's own logic together with the real table of kinds, which its other tests go without. */
+/** Tests the server with the real type table, which its other tests do not use. */
 import { beforeEach, expect, it } from "vitest";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import { Cluster } from "../../kubernetes/controllers/cluster.ts";

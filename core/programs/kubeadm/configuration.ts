@@ -1,4 +1,4 @@
-/** What kubeadm is told of a cluster and of one node (kubeadm.k8s.io/v1beta4), with its defaults. Pure. */
+/** kubeadm's cluster and node configuration (kubeadm.k8s.io/v1beta4), with its defaults. Pure. */
 import { KUBERNETES_VERSION, kubernetesMinor } from "../../base/platform/kubernetes-versions.ts";
 import type { JsonMap } from "../../kubernetes/server/kube-object.ts";
 import { parseDuration } from "../go/duration.ts";

@@ -1,6 +1,6 @@
 /**
- * kubeadm, as a program of a lab's hosts. It does what Kubernetes' own does, by the same means: it writes files, calls systemctl, and
- * asks the API server and etcd. `files` is what it writes on a host, `cluster` what it writes into a cluster, `commands` what is typed.
+ * kubeadm for lab hosts. Like upstream kubeadm, it writes files, runs systemctl, and calls the API server and etcd.
+ * `files` has what it writes on a host, `cluster` what it writes to the cluster, and `commands` the command line.
  */
 import { kubernetesMinor } from "../../base/platform/kubernetes-versions.ts";
 import { type Command, commandName, findCommand, firstWord } from "../cobra/command.ts";

@@ -1,4 +1,4 @@
-/** Starting a node's kubelet, and waiting for it and for what it starts. */
+/** Starts a node's kubelet, and waits for it and its static Pods to become healthy. */
 import { once } from "node:events";
 import { get, type IncomingMessage } from "node:http";
 import { dialWords } from "../../base/tls/dial-words.ts";

@@ -1,4 +1,4 @@
-/** The host as kubeadm has it: its files, its commands, its name and address, and time to wait. */
+/** kubeadm's interface to its host: files, commands, name, address and timers. */
 import { goWords } from "../../base/platform/system-words.ts";
 import { posix } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
@@ -140,7 +140,7 @@ export class Machine {
         if (waited >= timeoutMs) throw error;
         if (waited > HINT_MS && !hinted)
           this.warn(
-            `lab: kubeadm tries for ${Math.round(timeoutMs / 1000)} s, and Ctrl-C ends it. So far: ${(error as Error).message}`,
+            `lab: kubeadm retries for up to ${Math.round(timeoutMs / 1000)} s; press Ctrl-C to cancel. Last error: ${(error as Error).message}`,
           );
         hinted ||= waited > HINT_MS;
       }

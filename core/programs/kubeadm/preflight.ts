@@ -1,4 +1,4 @@
-/** What is looked at before anything is changed. Each check has the name by which --ignore-preflight-errors knows it. */
+/** The pre-flight checks. Each has the name that --ignore-preflight-errors uses. */
 import { once } from "node:events";
 import { connect } from "node:net";
 import { currentUser } from "../../base/platform/permissions/user.ts";

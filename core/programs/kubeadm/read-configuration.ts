@@ -1,9 +1,12 @@
-/** A Plan from --config and the flags over it; v1beta3 is read too, as most guides still have it. */
+/**
+ * Builds a Plan from --config and the flags that override it. v1beta3 is also accepted, because most guides still use
+ * it.
+ */
 import { isIP } from "node:net";
 import { parseAllDocuments } from "yaml";
 import { yamlValue } from "../../base/platform/yaml-value.ts";
 import { kubernetesMinor } from "../../base/platform/kubernetes-versions.ts";
-import { at, isMap, type JsonMap, listAt, numberAt, textAt } from "../../kubernetes/server/kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt } from "../../kubernetes/server/kube-object.ts";
 import type { FlagSet } from "../cobra/flags.ts";
 import {
   API_VERSION,
@@ -44,7 +47,7 @@ const BESIDE_CONFIG =
 
 function unknownFields(value: unknown, part: string, path: string): string[] {
   const known = FIELDS[part]?.split(" ");
-  if (known === undefined || !isMap(value)) return [];
+  if (known === undefined || !isPlainObject(value)) return [];
   return Object.entries(value).flatMap(([name, inner]) =>
     known.includes(name) ? unknownFields(inner, name, `${path}${name}.`) : [`${path}${name}`],
   );
@@ -62,7 +65,7 @@ export function readDocuments(text: string, warn: (line: string) => void, strict
     const value = yamlValue(document, (words) => new KubeadmError(`error converting YAML to JSON: ${words}`));
     if (value === null) continue;
     const [apiVersion, kind] = [textAt(value, "apiVersion"), textAt(value, "kind")];
-    if (!isMap(value) || apiVersion === "" || kind === "")
+    if (!isPlainObject(value) || apiVersion === "" || kind === "")
       throw new KubeadmError(
         `invalid configuration for GroupVersionKind ${apiVersion.includes("/") ? apiVersion : `/${apiVersion}`}, Kind=${kind}: kind and apiVersion is mandatory information that must be specified`,
       );
@@ -88,7 +91,7 @@ export function readDocuments(text: string, warn: (line: string) => void, strict
 
 /** v1beta3 has flags as a map; v1beta4, where one may stand twice, as a list. Mixing them up is the commonest mistake. */
 function withArgumentLists(value: unknown, isOld: boolean, field: string): unknown {
-  if (!isMap(value)) return value;
+  if (!isPlainObject(value)) return value;
   if (!/^(kubeletE|e)xtraArgs$/.test(field))
     return Object.fromEntries(
       Object.entries(value).flatMap(([name, one]) =>

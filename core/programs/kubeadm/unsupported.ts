@@ -1,4 +1,7 @@
-/** What Kubernetes' kubeadm has and the lab's does not. It is refused by name, so that nobody takes it for a typing mistake. */
+/**
+ * The upstream kubeadm commands and flags that the lab does not implement. They are rejected by name, so the error does
+ * not suggest a typo.
+ */
 import { KubeadmError } from "./machine.ts";
 
 const COMMANDS = [

@@ -1,6 +1,6 @@
 /**
- * kubectl's tree of commands: finding one, its flags, its help, and what is said when something fails. Like cobra's, with kubectl's own
- * words for unknown commands and flags.
+ * kubectl's command tree: lookup, flags, help and error output. It works like cobra, with kubectl's messages for
+ * unknown commands and flags.
  */
 import { firstWord } from "../cobra/command.ts";
 import { type FlagDefinition, FlagError, FlagSet } from "../cobra/flags.ts";

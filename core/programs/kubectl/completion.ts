@@ -1,4 +1,4 @@
-/** Words that may come next on a kubectl command line: verbs, flags, types, names. The server is asked for the last two. */
+/** Tab completion for kubectl: verbs, flags, resource types and names. The last two come from the server. */
 import { commandNames, flagNames } from "./command.ts";
 import { root } from "./root.ts";
 

@@ -1,8 +1,8 @@
 /**
- * What kubectl says when something fails, and how it exits: the texts of kubectl's pkg/cmd/util/helpers.go (checkErr,
- * StandardErrorMessage), which scripts match.
+ * kubectl's error messages and exit codes, which scripts match on (kubectl pkg/cmd/util/helpers.go: checkErr,
+ * StandardErrorMessage).
  */
-import { isObject, textOf } from "./objects/json.ts";
+import { isPlainObject, textOf } from "./objects/json.ts";
 
 /** A failure whose text kubectl prints after `error: `, or as it is where the text has a beginning of its own. */
 export class KubectlError extends Error {
@@ -143,7 +143,7 @@ export function failureText(error: unknown): string {
 }
 
 export function statusOf(body: unknown, code: number): Status {
-  if (isObject(body) && body["kind"] === "Status") return body as unknown as Status;
+  if (isPlainObject(body) && body["kind"] === "Status") return body as unknown as Status;
   if (code === 503)
     return { code, reason: "ServiceUnavailable", message: "the server is currently unable to handle the request" };
   if (code === 504)
@@ -163,5 +163,5 @@ export function statusOf(body: unknown, code: number): Status {
 /** @param what a verb or flag that ours has not */
 export const needsRealKubectl = (what: string): KubectlError =>
   new KubectlError(
-    `${what} needs Kubernetes' own kubectl, 1.31 or newer, on your machine. It is given no links, plugins or addresses that lead out of this host.`,
+    `${what} needs Kubernetes' own kubectl, 1.31 or newer, installed on your computer. The lab does not pass it links, plugins or addresses that point outside this host.`,
   );

@@ -1,4 +1,4 @@
-/** kubectl as a program of a lab's hosts: a client of an API server over HTTPS that says what kubectl 1.32 says. */
+/** The built-in kubectl for lab hosts: an HTTPS client of the API server whose output matches kubectl 1.32. */
 import type { Program } from "../program.ts";
 import { runKubectl } from "./command.ts";
 import { root } from "./root.ts";

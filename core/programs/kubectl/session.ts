@@ -1,4 +1,6 @@
-/** One call of kubectl: its flags, its streams, and, from when they are needed, its configuration, connection and the server's resources. */
+/**
+ * One kubectl invocation: its flags and streams, and its lazily loaded configuration, connection and discovery data.
+ */
 import { readFileSync } from "../../base/platform/permissions/fs.ts";
 import { unreadWords } from "../../base/platform/system-words.ts";
 import type { FlagSet } from "../cobra/flags.ts";

@@ -1,4 +1,7 @@
-/** What the scheduler makes of one pod: a node, pods that have to make room, or the sentence that says why it waits. Pure. */
+/**
+ * The scheduling decision for one pod: a node, pods to preempt, or the message that explains why it stays pending.
+ * Pure.
+ */
 import type { KubeObject } from "../../schema/index.ts";
 import { numberAt, textAt } from "../../server/kube-object.ts";
 import { isMirror } from "../../server/strategies.ts";

@@ -1,7 +1,10 @@
-/** Whether a pod fits on a node, and how well (kubernetes pkg/scheduler/framework/plugins, in their order and with their words). Pure. */
+/**
+ * Filters and scores nodes for a pod (kubernetes pkg/scheduler/framework/plugins, in the same order and with the same
+ * messages). Pure.
+ */
 import type { KubeObject } from "../../schema/index.ts";
 import { amountIn, containersOf, podAmount, sum } from "../../server/amounts.ts";
-import { at, isMap, type JsonMap, listAt, numberAt, textAt } from "../../server/kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt } from "../../server/kube-object.ts";
 import { matchesLabels, selectorOf } from "../../server/selectors.ts";
 import { taintsOf, tolerationOf } from "../taints.ts";
 
@@ -174,7 +177,7 @@ export function misfit(pod: KubeObject, place: Place, all: readonly Place[], vol
 export function score(pod: KubeObject, { node, pods }: Place, all: readonly Place[]): number {
   const weigh = (which: string, holds: (one: JsonMap) => boolean): number =>
     listAt(pod, `spec.affinity.${which}.${PREFERRED}`)
-      .filter(isMap)
+      .filter(isPlainObject)
       .filter(holds)
       .reduce((total, one) => total + numberAt(one, "weight", 0), 0);
   const near = (one: JsonMap): boolean => neighbours(one["podAffinityTerm"], pod, node, all) > 0;

@@ -1,4 +1,4 @@
-/** The scheduler: a node for each pod that has none, the most important pods first. */
+/** The scheduler: assigns a node to each unscheduled pod, highest priority first. */
 import type { KubeObject } from "../../schema/index.ts";
 import { bound } from "../../server/binding.ts";
 import { conditionOf, withStatusCondition } from "../../server/conditions.ts";
@@ -23,12 +23,12 @@ export const SCHEDULED = {
 /** All that decides about a pod that waits. */
 interface Situation {
   readonly places: readonly Place[];
-  /** as mirrors hold them: a change makes another object */
+  /** as the caches hold them: a change creates a new object */
   readonly objects: readonly KubeObject[];
 }
 
 export class Scheduler {
-  /** nodes by the uid of pods that have been bound, and of which the mirror does not say so yet */
+  /** nodes by pod UID, for bindings that the cache does not show yet */
   private readonly assumed = new Map<string, string>();
 
   private situation: Situation = { places: [], objects: [] };

@@ -1,6 +1,7 @@
 /**
- * Whether the image of a pretended container could be pulled. There is no registry to ask, so every image is there unless it plainly
- * is not: a slip of the pen in a well-known name, a tag that such an image has not, or a name that says so. Pure.
+ * Decides whether the image of a simulated container can be pulled. There is no registry, so every image exists unless
+ * it clearly does not: a typo in a well-known name, an impossible tag for such an image, or a name that says it is
+ * missing. Pure.
  */
 
 const WELL_KNOWN =

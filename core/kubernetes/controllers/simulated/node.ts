@@ -1,8 +1,11 @@
-/** The node of a host that has no kubelet: it is registered and sends heartbeats, and everything that is written of it says that it is pretended. */
+/**
+ * The simulated node of a host without a kubelet. It registers and sends heartbeats, and its status states that it is
+ * simulated.
+ */
 import { KUBERNETES_VERSION } from "../../../base/platform/kubernetes-versions.ts";
 import { isReady, withCondition } from "../../server/conditions.ts";
 import { type JsonMap, listAt, microTimeText } from "../../server/kube-object.ts";
-import { PRETENDED } from "../../server/pod-log.ts";
+import { SIMULATED_RUNTIME } from "../../server/pod-log.ts";
 import type { Cluster } from "../cluster.ts";
 import { NODE_LEASE_S, NODE_LEASES } from "../nodes.ts";
 
@@ -95,7 +98,7 @@ export class PretendedNode {
         type: "Ready",
         status: "True",
         reason: "KubeletReady",
-        message: "a pretended kubelet is posting ready status: no container runs here",
+        message: "a simulated kubelet is posting ready status: no container runs here",
         lastHeartbeatTime: now,
       },
       now,
@@ -113,9 +116,9 @@ export class PretendedNode {
         machineID: "",
         systemUUID: "",
         bootID: "",
-        kernelVersion: "pretended",
-        osImage: "Quorum Lab (pretended node)",
-        containerRuntimeVersion: PRETENDED,
+        kernelVersion: "simulated",
+        osImage: "Quorum Lab (simulated node)",
+        containerRuntimeVersion: SIMULATED_RUNTIME,
         kubeletVersion: KUBERNETES_VERSION,
         kubeProxyVersion: KUBERNETES_VERSION,
         operatingSystem: "linux",

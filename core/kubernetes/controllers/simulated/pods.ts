@@ -1,6 +1,6 @@
 /**
- * A kubelet's work for the pods that are bound to its node. No container runs, and everything that is written of them says so. What is
- * real is how that travels: through the API server and etcd.
+ * Simulates a kubelet's handling of the pods bound to its node. No container runs, and the pods' statuses and events
+ * say so. The updates themselves are real: they go through the API server and etcd.
  */
 import type { KubeObject } from "../../schema/index.ts";
 import { ApiError } from "../../server/api-error.ts";
@@ -62,7 +62,7 @@ export class PretendedPods {
       if (deletionGracePeriodSeconds === 0) return IDLE_MS;
       const left = Date.parse(deletionTimestamp) - deletionGracePeriodSeconds * 1000 + START_MS - now;
       if (left > 0) return left;
-      await cluster.tell(pod, "Normal", "Killing", "Stopping the pretended containers", NAME);
+      await cluster.tell(pod, "Normal", "Killing", "Stopping the simulated containers", NAME);
       await cluster.remove("", "pods", pod, NAME, { grace: 0, propagation: "" });
       return IDLE_MS;
     }

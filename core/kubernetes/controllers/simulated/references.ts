@@ -1,4 +1,4 @@
-/** The config maps and secrets that a pod names, and what a kubelet says where one is missing. */
+/** Finds the ConfigMaps and Secrets that a pod references, and gives the kubelet's message if one is missing. */
 import type { KubeObject } from "../../schema/index.ts";
 import { containersOf } from "../../server/amounts.ts";
 import { at, type JsonMap, listAt, textAt } from "../../server/kube-object.ts";

@@ -9,7 +9,7 @@ import { stepOf } from "./status.ts";
 
 const shell = (text: string): JsonMap => ({ command: ["sh", "-c", text] });
 
-it("a pretended container takes the time and ends with the code that its command says", () => {
+it("a simulated container runs for the time and exits with the code that its command specifies", () => {
   expect(runOf({ command: ["date"] }, "either")).toEqual({ ms: 1000, exitCode: 0 });
   expect(runOf(shell("sleep 5; sleep 1m; exit 3"), "serve")).toEqual({ ms: 65_000, exitCode: 3 });
   expect(runOf({ command: ["false"] }, "end")).toEqual({ ms: 1000, exitCode: 1 });

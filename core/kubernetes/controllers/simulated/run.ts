@@ -1,6 +1,6 @@
 /**
- * What a pretended container would do. Nothing runs, so its spec is read for what is plain to see: the time that its command sleeps,
- * the code that it exits with, a probe that cannot succeed. Whatever is not plain goes well. Pure.
+ * Predicts the behavior of a simulated container from obvious patterns in its spec: how long its command sleeps, its
+ * exit code, and probes that cannot succeed. Anything else is assumed to succeed. Pure.
  */
 import { at, type JsonMap, listAt, numberAt, textAt } from "../../server/kube-object.ts";
 import { officialName } from "./images.ts";

@@ -1,8 +1,11 @@
-/** What has become of a pretended pod by now: the states, back-off and events that a kubelet would report of such a spec. Pure. */
+/**
+ * Computes the current status of a simulated pod: the states, back-off and events that a kubelet would report for its
+ * spec. Pure.
+ */
 import type { KubeObject } from "../../schema/index.ts";
 import { conditionOf, withCondition } from "../../server/conditions.ts";
-import { at, isMap, type JsonMap, listAt, numberAt, textAt, timeText } from "../../server/kube-object.ts";
-import { PRETENDED } from "../../server/pod-log.ts";
+import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt, timeText } from "../../server/kube-object.ts";
+import { SIMULATED_RUNTIME } from "../../server/pod-log.ts";
 import { pullProblem } from "./images.ts";
 import { failureOf, runOf } from "./run.ts";
 
@@ -58,13 +61,12 @@ class Stepper {
 
   step(): Step {
     const { pod, around, ip } = this;
-    const [first, main] = ["initContainers", "containers"].map((list) => listAt(pod, `spec.${list}`).filter(isMap)) as [
-      JsonMap[],
-      JsonMap[],
-    ];
+    const [first, main] = ["initContainers", "containers"].map((list) =>
+      listAt(pod, `spec.${list}`).filter(isPlainObject),
+    ) as [JsonMap[], JsonMap[]];
     const known = (list: string, { name, image }: JsonMap): JsonMap =>
       listAt(pod, `status.${list}`)
-        .filter(isMap)
+        .filter(isPlainObject)
         .find((one) => one["name"] === name) ?? {
         ...{ name, image, imageID: "", ready: false, started: false, restartCount: 0, lastState: {} },
         state: { waiting: { reason: first.length > 0 ? "PodInitializing" : "ContainerCreating" } },
@@ -86,7 +88,7 @@ class Stepper {
     );
     // one that was added to look around is started once
     const guests = listAt(pod, "spec.ephemeralContainers")
-      .filter(isMap)
+      .filter(isPlainObject)
       .map((spec) => this.next({ ...spec, restartPolicy: "Never" }, known("ephemeralContainerStatuses", spec), false));
     const failed = inits.some((one) => exitOf(one) !== undefined && exitOf(one) !== 0);
     const ended = statuses.every((one) => exitOf(one) !== undefined);
@@ -235,13 +237,13 @@ class Stepper {
     this.events.push([
       "Normal",
       "Started",
-      `Started container ${name} (pretended: image ${image} was not pulled, nothing runs)`,
+      `Started container ${name} (simulated: image ${image} was not pulled, nothing runs)`,
     ]);
     const [unready, unstarted] = [failureOf(spec, "readiness", this.ip), failureOf(spec, "startup", this.ip)];
     if (unready !== undefined) this.events.push(["Warning", "Unhealthy", `Readiness probe failed: ${unready.output}`]);
     return {
       ...before,
-      containerID: `${PRETENDED}/${this.pod.metadata.uid!}/${name}`,
+      containerID: `${SIMULATED_RUNTIME}/${this.pod.metadata.uid!}/${name}`,
       ready: !isFirst && unready === undefined && unstarted === undefined,
       started: unstarted === undefined,
       restartCount: numberAt(before, "restartCount", 0) + Number(before["containerID"] !== undefined),

@@ -1,4 +1,4 @@
-/** A pod is available when it has been ready for as long as its set asks (minReadySeconds). Pure. */
+/** A pod is available once it has been ready for its workload's minReadySeconds. Pure. */
 import type { KubeObject } from "../../schema/index.ts";
 import { conditionOf, isReady } from "../../server/conditions.ts";
 import { numberAt, textAt } from "../../server/kube-object.ts";

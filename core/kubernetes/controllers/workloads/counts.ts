@@ -1,4 +1,4 @@
-/** Numbers of pods, as specs ask for them and statuses tell them. Pure. */
+/** Helpers for the pod counts in specs and statuses. Pure. */
 import type { JsonMap } from "../../server/kube-object.ts";
 
 /** "25%" or 1, of so many. */

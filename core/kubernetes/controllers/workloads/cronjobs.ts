@@ -1,8 +1,17 @@
-/** Cron jobs: a job for each time that is due (kubernetes pkg/controller/cronjob). */
+/** The CronJob controller: creates a Job for each scheduled time (kubernetes pkg/controller/cronjob). */
 import type { KubeObject } from "../../schema/index.ts";
 import { type CalendarTimes, nextTime } from "../../../base/schedule/calendar.ts";
 import { cronTimes } from "../../../base/schedule/crontab.ts";
-import { at, isMap, type JsonMap, listAt, numberAt, sameJson, textAt, timeText } from "../../server/kube-object.ts";
+import {
+  at,
+  isPlainObject,
+  type JsonMap,
+  listAt,
+  numberAt,
+  sameJson,
+  textAt,
+  timeText,
+} from "../../server/kube-object.ts";
 import type { Cluster } from "../cluster.ts";
 import { isFinished } from "./jobs.ts";
 import { ownerOf } from "../pods.ts";
@@ -45,7 +54,7 @@ export async function syncCronJobs(cluster: Cluster, told: Map<string, number>):
 async function syncOne(cluster: Cluster, cron: KubeObject, told: Map<string, number>): Promise<number> {
   const jobs = cluster.ownedBy("jobs", cron);
   const before = (at(cron, "status") ?? {}) as JsonMap;
-  const known = listAt(before, "active").filter(isMap);
+  const known = listAt(before, "active").filter(isPlainObject);
   // a job that somebody made from this one's template is left alone
   const started = jobs.filter((job) => known.some(({ uid }) => uid === job.metadata.uid));
   const running = started.filter((job) => !isFinished(job));
@@ -114,7 +123,7 @@ async function syncOne(cluster: Cluster, cron: KubeObject, told: Map<string, num
 
 function conditionOf(job: KubeObject): string {
   const found = listAt(job, "status.conditions").find(
-    (one) => isMap(one) && ["Complete", "Failed"].includes(String(one["type"])) && one["status"] === "True",
+    (one) => isPlainObject(one) && ["Complete", "Failed"].includes(String(one["type"])) && one["status"] === "True",
   );
   return textAt(found, "type");
 }

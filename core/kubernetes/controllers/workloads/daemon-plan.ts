@@ -1,4 +1,4 @@
-/** Where a daemon set makes pods and which it takes away, and what it says of itself (kubernetes pkg/controller/daemon). Pure. */
+/** Computes which pods a DaemonSet creates and deletes, and its status (kubernetes pkg/controller/daemon). Pure. */
 import type { KubeObject } from "../../schema/index.ts";
 import { isReady } from "../../server/conditions.ts";
 import { at, type JsonMap, listAt, sameJson, textAt } from "../../server/kube-object.ts";

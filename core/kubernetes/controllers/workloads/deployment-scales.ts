@@ -1,4 +1,4 @@
-/** How many replicas each set of a deployment should have now (kubernetes pkg/controller/deployment). Pure. */
+/** Computes the next replica count of each ReplicaSet of a Deployment (kubernetes pkg/controller/deployment). Pure. */
 import type { KubeObject } from "../../schema/index.ts";
 import { at, numberAt, textAt } from "../../server/kube-object.ts";
 import { share } from "./counts.ts";

@@ -1,7 +1,7 @@
-/** What a deployment says of itself: its counts, whether it is available, and whether its rollout gets on in time. Pure. */
+/** Computes a Deployment's status: its replica counts and its Available and Progressing conditions. Pure. */
 import type { KubeObject } from "../../schema/index.ts";
 import { conditionOf } from "../../server/conditions.ts";
-import { at, isMap, type JsonMap, listAt, numberAt, textAt, timeText } from "../../server/kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt, timeText } from "../../server/kube-object.ts";
 import { positive } from "./counts.ts";
 import { availableOf, leewayOf, replicasOf, sum, wantedBy } from "./deployment-scales.ts";
 
@@ -54,7 +54,7 @@ function progressOf(
     return { status: "True", reason: "NewReplicaSetCreated", message: `Created new replica set ${name}`, again: true };
   if ([replicas, updated, available].every((count) => count === wantedBy(deployment)))
     return { status: "True", reason: DONE, message: `ReplicaSet ${name} has successfully progressed.` };
-  // pods that fail after a rollout do not begin it anew
+  // pods that fail after a rollout do not restart it
   if (before === DONE && replicas === updated) return undefined;
   const had = (field: string): number => numberAt(deployment, `status.${field}`, 0);
   const gained = ["updatedReplicas", "readyReplicas", "availableReplicas"].some((field) => counts[field]! > had(field));
@@ -99,7 +99,7 @@ export function statusOf(deployment: KubeObject, sets: Sets, now: number): JsonM
     availableReplicas: available,
     unavailableReplicas: sum(all, replicasOf) - available,
   };
-  let conditions: readonly JsonMap[] = listAt(deployment, "status.conditions").filter(isMap);
+  let conditions: readonly JsonMap[] = listAt(deployment, "status.conditions").filter(isPlainObject);
   const say = (type: string, saying: Saying | undefined): void =>
     void (conditions = withSaying(conditions, type, saying, now));
   say(

@@ -1,6 +1,9 @@
-/** Deployments: a ReplicaSet for each template, and the way from the old ones to the new one (kubernetes pkg/controller/deployment). */
+/**
+ * The Deployment controller: one ReplicaSet per template, and the rollout from old to new (kubernetes
+ * pkg/controller/deployment).
+ */
 import type { KubeObject } from "../../schema/index.ts";
-import { at, isMap, type JsonMap, numberAt, sameJson } from "../../server/kube-object.ts";
+import { at, isPlainObject, type JsonMap, numberAt, sameJson } from "../../server/kube-object.ts";
 import type { Cluster } from "../cluster.ts";
 import { hasEnded, ownerOf, templateHash } from "../pods.ts";
 import {
@@ -34,9 +37,9 @@ function handedDown({ metadata: { annotations = {} } }: KubeObject, revision: nu
 
 /** A template without the label that tells templates apart. */
 function bare(template: unknown): unknown {
-  if (!isMap(template)) return template;
-  const metadata = isMap(template["metadata"]) ? { ...template["metadata"] } : {};
-  const labels = isMap(metadata["labels"]) ? { ...metadata["labels"] } : {};
+  if (!isPlainObject(template)) return template;
+  const metadata = isPlainObject(template["metadata"]) ? { ...template["metadata"] } : {};
+  const labels = isPlainObject(metadata["labels"]) ? { ...metadata["labels"] } : {};
   delete labels[HASH];
   delete metadata["creationTimestamp"];
   return { ...template, metadata: { ...metadata, labels } };

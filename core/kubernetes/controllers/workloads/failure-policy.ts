@@ -1,4 +1,4 @@
-/** What a job's podFailurePolicy says of a pod that has failed (kubernetes pkg/controller/job/pod_failure_policy.go). Pure. */
+/** Evaluates a Job's podFailurePolicy for a failed pod (kubernetes pkg/controller/job/pod_failure_policy.go). Pure. */
 import type { KubeObject } from "../../schema/index.ts";
 import { conditionOf } from "../../server/conditions.ts";
 import { at, listAt, numberAt, textAt } from "../../server/kube-object.ts";

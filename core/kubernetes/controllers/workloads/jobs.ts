@@ -1,9 +1,19 @@
 /**
- * Jobs: pods until enough of them have succeeded (kubernetes pkg/controller/job). Each pod carries a finalizer until its end has been
- * written into the job's status, so that none is counted twice and none that is deleted is forgotten.
+ * The Job controller: creates pods until enough have succeeded (kubernetes pkg/controller/job). Each pod has a
+ * finalizer until its result is recorded in the Job's status, so that no pod is counted twice and no deleted pod is
+ * missed.
  */
 import type { KubeObject } from "../../schema/index.ts";
-import { at, isMap, type JsonMap, listAt, numberAt, sameJson, textAt, timeText } from "../../server/kube-object.ts";
+import {
+  at,
+  isPlainObject,
+  type JsonMap,
+  listAt,
+  numberAt,
+  sameJson,
+  textAt,
+  timeText,
+} from "../../server/kube-object.ts";
 import type { Cluster } from "../cluster.ts";
 import { isReady } from "../../server/conditions.ts";
 import { hasEnded, podFrom } from "../pods.ts";
@@ -42,7 +52,7 @@ const endOf = (pod: KubeObject): number =>
 
 export function isFinished(job: KubeObject): boolean {
   return listAt(job, "status.conditions").some(
-    (one) => isMap(one) && ["Complete", "Failed"].includes(String(one["type"])) && one["status"] === "True",
+    (one) => isPlainObject(one) && ["Complete", "Failed"].includes(String(one["type"])) && one["status"] === "True",
   );
 }
 
@@ -71,7 +81,7 @@ export function planJob(job: KubeObject, pods: readonly KubeObject[], now: numbe
   const before = at(job, "status");
   const indexed = textAt(job, "spec.completionMode") === "Indexed";
   const completions = at(job, "spec.completions") as number | undefined;
-  const conditions = listAt(job, "status.conditions").filter(isMap);
+  const conditions = listAt(job, "status.conditions").filter(isPlainObject);
   const is = (type: string): boolean => conditions.some((one) => one["type"] === type && one["status"] === "True");
   const events: (readonly ["Normal" | "Warning", string, string])[] = [];
   const condition = (type: string, status: string, reason: string, message: string): void => {
@@ -258,7 +268,7 @@ async function expire(cluster: Cluster, job: KubeObject): Promise<number> {
   const seconds = at(job, "spec.ttlSecondsAfterFinished");
   if (typeof seconds !== "number") return Infinity;
   const ended = listAt(job, "status.conditions")
-    .filter(isMap)
+    .filter(isPlainObject)
     .find((one) => (one["type"] === "Complete" || one["type"] === "Failed") && one["status"] === "True");
   const left = Date.parse(textAt(ended, "lastTransitionTime")) + seconds * 1000 - cluster.clock.now();
   if (left > 0) return left;
@@ -282,7 +292,7 @@ function podOf(job: KubeObject, index: number | undefined): JsonMap {
   const path = `metadata.labels['${INDEX}']`;
   const env = { name: "JOB_COMPLETION_INDEX", valueFrom: { fieldRef: { fieldPath: path } } };
   const containers = listAt(pod.spec, "containers")
-    .filter(isMap)
+    .filter(isPlainObject)
     .map((one) => ({ ...one, env: [...listAt(one, "env"), env] }));
   const [labels, annotations] = ["labels", "annotations"].map((field) => ({
     ...(pod.metadata[field] as JsonMap | undefined),

@@ -1,7 +1,7 @@
 /**
- * Who controls what follows from labels (kubernetes pkg/controller, ControllerRefManager): an owner lets go of what its selector no longer
- * matches, and takes on what it matches and nobody controls. So a pod is taken out of service by a label, and a set that was deleted with
- * --cascade=orphan finds its pods again.
+ * Adopts and releases objects by label (kubernetes pkg/controller, ControllerRefManager). An owner releases objects
+ * that its selector no longer matches, and adopts matching objects without a controller. So relabeling takes a pod out
+ * of service, and a workload recreated after --cascade=orphan adopts its old pods.
  */
 import { type KubeObject, type OwnerReference } from "../../schema/index.ts";
 import { at } from "../../server/kube-object.ts";

@@ -1,4 +1,7 @@
-/** ReplicaSets, and the ReplicationControllers that were before them: as many pods as they ask for (kubernetes pkg/controller/replicaset). */
+/**
+ * The controller for ReplicaSets and ReplicationControllers: maintains the desired number of pods (kubernetes
+ * pkg/controller/replicaset).
+ */
 import type { KubeObject } from "../../schema/index.ts";
 import { conditionOf, isReady } from "../../server/conditions.ts";
 import { at, numberAt, sameJson } from "../../server/kube-object.ts";

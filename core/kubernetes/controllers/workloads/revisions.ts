@@ -1,9 +1,10 @@
 /**
- * The templates that daemon sets and stateful sets have had, as ControllerRevisions (kubernetes pkg/controller/history): `kubectl rollout
- * history` lists them and `undo` goes back to one, which then becomes the newest again.
+ * Stores the template history of DaemonSets and StatefulSets as ControllerRevisions (kubernetes
+ * pkg/controller/history). `kubectl rollout history` lists them, and `undo` restores one, which then becomes the
+ * newest.
  */
 import { applyDefaults, type KubeObject, readObject, ShapeError } from "../../schema/index.ts";
-import { at, isMap, type JsonMap, numberAt, sameJson, textAt } from "../../server/kube-object.ts";
+import { at, isPlainObject, type JsonMap, numberAt, sameJson, textAt } from "../../server/kube-object.ts";
 import type { Cluster } from "../cluster.ts";
 import { ownerOf, templateHash } from "../pods.ts";
 import { claim } from "./ownership.ts";
@@ -18,7 +19,7 @@ function dataOf(set: KubeObject): JsonMap {
 /** The template that a revision keeps; undefined where there is none of that name. */
 function templateOf(revision: KubeObject | undefined): JsonMap | undefined {
   const template = at(revision, "data.spec.template");
-  if (!isMap(template)) return undefined;
+  if (!isPlainObject(template)) return undefined;
   const { $patch: _, ...rest } = template;
   return rest;
 }

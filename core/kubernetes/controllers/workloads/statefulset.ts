@@ -1,9 +1,9 @@
 /**
- * StatefulSets: pods with ordinals that keep their names, made one after the other and taken away from the last (kubernetes
- * pkg/controller/statefulset). A pod below an update's partition is made from the template that the others had before.
+ * The StatefulSet controller: pods with stable names, created in ordinal order and deleted in reverse (kubernetes
+ * pkg/controller/statefulset). A pod below an update's partition is created from the previous template.
  */
 import type { KubeObject } from "../../schema/index.ts";
-import { at, isMap, type JsonMap, listAt, numberAt, sameJson, textAt } from "../../server/kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, numberAt, sameJson, textAt } from "../../server/kube-object.ts";
 import type { Cluster } from "../cluster.ts";
 import { isReady } from "../../server/conditions.ts";
 import { isActive, ownerOf, podFrom } from "../pods.ts";
@@ -136,7 +136,7 @@ function earlierVersion(cluster: Cluster, set: KubeObject, name: string): KubeOb
 
 /** The claims of the pod of that name, where they are missing: they stay when it goes. @returns false where one is refused */
 async function makeClaims(cluster: Cluster, set: KubeObject, pod: string): Promise<boolean> {
-  for (const template of listAt(set, "spec.volumeClaimTemplates").filter(isMap)) {
+  for (const template of listAt(set, "spec.volumeClaimTemplates").filter(isPlainObject)) {
     const name = claimName(template, pod);
     if (cluster.get("persistentvolumeclaims", set.metadata.namespace!, name) !== undefined) continue;
     const metadata = {
@@ -167,7 +167,7 @@ function podNamed(set: KubeObject, revision: string, name: string): JsonMap {
     persistentVolumeClaim: { claimName: claimName(template, name) },
   }));
   const others = listAt(set, "spec.template.spec.volumes").filter(
-    (one) => !volumes.some((volume) => isMap(one) && one["name"] === volume.name),
+    (one) => !volumes.some((volume) => isPlainObject(one) && one["name"] === volume.name),
   );
   const labels = {
     "apps.kubernetes.io/pod-index": /\d+$/.exec(name)![0],

@@ -1,4 +1,4 @@
-/** The rules of roles and who has them (pkg/apis/rbac/validation). */
+/** Validation of roles and role bindings (pkg/apis/rbac/validation). */
 import type { KubeObject } from "../object.ts";
 import { type Findings, items, missing, part } from "./findings.ts";
 import { strings } from "./printed.ts";

@@ -1,6 +1,6 @@
-/** The rules of one container: ports, environment, mounts, probes, resources. */
+/** Validation of a container: ports, environment, mounts, probes and resources. */
 import { parseQuantity } from "../quantity.ts";
-import { isObject } from "../read.ts";
+import { isPlainObject } from "../../../base/proto/plain-object.ts";
 import { validateDownward } from "./downward.ts";
 import { type Findings, items, type Json, missing, part } from "./findings.ts";
 import { Printed } from "./printed.ts";
@@ -56,7 +56,7 @@ function handler(findings: Findings, path: string, value: Json): void {
 }
 
 function probe(findings: Findings, path: string, value: unknown): void {
-  if (!isObject(value)) return;
+  if (!isPlainObject(value)) return;
   handler(findings, path, value);
   for (const name of ["initialDelaySeconds", "timeoutSeconds", "periodSeconds", "successThreshold", "failureThreshold"])
     findings.notNegative(`${path}.${name}`, value[name]);
@@ -72,11 +72,11 @@ function variable(findings: Findings, where: string, one: Json): void {
       "a valid environment variable name must consist only of printable ASCII characters other than '='",
     );
   const from = one["valueFrom"];
-  if (!isObject(from)) return;
+  if (!isPlainObject(from)) return;
   validateDownward(findings, `${where}.valueFrom`, from, false);
   for (const ref of ["configMapKeyRef", "secretKeyRef"])
-    if (isObject(from[ref])) findings.given(`${where}.valueFrom.${ref}`, from[ref], "key");
-  if (!VALUE_SOURCES.some((source) => isObject(from[source])))
+    if (isPlainObject(from[ref])) findings.given(`${where}.valueFrom.${ref}`, from[ref], "key");
+  if (!VALUE_SOURCES.some((source) => isPlainObject(from[source])))
     findings.invalid(
       `${where}.valueFrom`,
       "",
@@ -88,7 +88,7 @@ function variable(findings: Findings, where: string, one: Json): void {
 
 function wholeSources(findings: Findings, path: string, all: readonly Json[]): void {
   for (const [index, source] of all.entries()) {
-    const refs = ["configMapRef", "secretRef"].filter((ref) => isObject(source[ref]));
+    const refs = ["configMapRef", "secretRef"].filter((ref) => isPlainObject(source[ref]));
     if (refs.length === 0) findings.invalid(path, "", "must specify one of: `configMapRef` or `secretRef`");
     for (const ref of refs) {
       const field = `${path}[${index}].${ref}.name`;
@@ -108,7 +108,7 @@ function devices(findings: Findings, path: string, all: readonly Json[], volumes
       if (all.slice(0, index).some((other) => other[field] === device[field]))
         findings.invalid(`${where}.${field}`, device[field], "must be unique");
     if (volume === undefined) findings.add("FieldValueNotFound", `${where}.name`, "", name);
-    else if (!isObject(volume["persistentVolumeClaim"] ?? volume["ephemeral"]))
+    else if (!isPlainObject(volume["persistentVolumeClaim"] ?? volume["ephemeral"]))
       findings.invalid(
         `${where}.name`,
         name,
@@ -120,7 +120,7 @@ function devices(findings: Findings, path: string, all: readonly Json[], volumes
 /** @param owner a pod's spec, or a container */
 export function validateSeccomp(findings: Findings, path: string, owner: Json): void {
   const profile = part(owner, "securityContext")["seccompProfile"];
-  if (!isObject(profile)) return;
+  if (!isPlainObject(profile)) return;
   const where = `${path}.securityContext.seccompProfile`;
   const { type, localhostProfile: file } = profile;
   if (missing(profile, "type")) findings.required(`${where}.type`, "type is required when seccompProfile is set");
@@ -178,7 +178,7 @@ export function validateContainer(
   devices(findings, `${path}.volumeDevices`, items(one["volumeDevices"]), volumes);
   for (const name of ["livenessProbe", "readinessProbe", "startupProbe"]) probe(findings, `${path}.${name}`, one[name]);
   for (const [name, hook] of Object.entries(part(one, "lifecycle")))
-    if (isObject(hook)) handler(findings, `${path}.lifecycle.${name}`, hook);
+    if (isPlainObject(hook)) handler(findings, `${path}.lifecycle.${name}`, hook);
   resources(findings, `${path}.resources`, part(one, "resources"));
   for (const name of ["runAsUser", "runAsGroup"])
     findings.between(`${path}.securityContext.${name}`, part(one, "securityContext")[name], 0);

@@ -1,9 +1,12 @@
-/** The values of a custom resource against the JSON schema of its definition, with the wording of Kubernetes' structural validation. */
+/**
+ * Validates a custom resource against the JSON schema of its definition, with the messages of Kubernetes' structural
+ * validation.
+ */
 import { testerOf } from "../../../base/expressions/bounded.ts";
 import { ExpressionError } from "../../../base/expressions/expression-error.ts";
 import { isDeepStrictEqual } from "node:util";
 import type { FieldError } from "../object.ts";
-import { isObject } from "../read.ts";
+import { isPlainObject } from "../../../base/proto/plain-object.ts";
 import type { Json } from "./findings.ts";
 import { isNumeric, jsonText } from "../json-text.ts";
 
@@ -61,7 +64,7 @@ function bounds(schema: Json, value: unknown, field: string, into: FieldError[])
         value: value.length,
       });
     }
-  } else if (isObject(value)) {
+  } else if (isPlainObject(value)) {
     const size = Object.keys(value).length;
     if (size < (limit("minProperties") ?? 0)) bad(`should have at least ${limit("minProperties")} properties`);
     if (size > (limit("maxProperties") ?? Infinity)) bad(`should have at most ${limit("maxProperties")} properties`);
@@ -113,20 +116,20 @@ export function validateSchema(schema: Json, value: unknown, field: string, into
     });
   }
   bounds(schema, value, field, into);
-  if (Array.isArray(value) && isObject(schema["items"])) {
+  if (Array.isArray(value) && isPlainObject(schema["items"])) {
     for (const [index, one] of (value as unknown[]).entries())
       validateSchema(schema["items"], one, `${field}[${index}]`, into);
   }
-  if (isObject(value)) {
+  if (isPlainObject(value)) {
     const required = Array.isArray(schema["required"]) ? schema["required"].map(String) : [];
     for (const name of required) {
       if (value[name] === undefined)
         into.push({ field: field === "" ? name : `${field}.${name}`, type: "FieldValueRequired", detail: "" });
     }
-    const properties = isObject(schema["properties"]) ? schema["properties"] : {};
+    const properties = isPlainObject(schema["properties"]) ? schema["properties"] : {};
     for (const [name, one] of Object.entries(value)) {
-      const rule = isObject(properties[name]) ? properties[name] : schema["additionalProperties"];
-      if (isObject(rule) && !(field === "" && ["apiVersion", "kind", "metadata"].includes(name))) {
+      const rule = isPlainObject(properties[name]) ? properties[name] : schema["additionalProperties"];
+      if (isPlainObject(rule) && !(field === "" && ["apiVersion", "kind", "metadata"].includes(name))) {
         validateSchema(rule, one, field === "" ? name : `${field}.${name}`, into);
       }
     }

@@ -1,4 +1,4 @@
-/** The rules of configuration and secrets (pkg/apis/core/validation). */
+/** Validation of ConfigMaps and Secrets (pkg/apis/core/validation). */
 import type { KubeObject } from "../object.ts";
 import { type Findings, part } from "./findings.ts";
 

@@ -1,7 +1,7 @@
-/** The rules of a custom resource's definition (apiextensions-apiserver, validation). */
+/** Validation of CustomResourceDefinitions (apiextensions-apiserver, validation). */
 import { isDeepStrictEqual } from "node:util";
 import type { KubeObject } from "../object.ts";
-import { isObject } from "../read.ts";
+import { isPlainObject } from "../../../base/proto/plain-object.ts";
 import { Findings, items, type Json, missing, part, texts } from "./findings.ts";
 
 const TYPES = ["array", "boolean", "integer", "number", "object", "string"];
@@ -38,8 +38,8 @@ function typed(findings: Findings, path: string, schema: Json, place: string): v
   if (missing(schema, "type") && !free) findings.required(`${path}.type`, `must not be empty ${place}`);
   findings.oneOf(`${path}.type`, schema["type"], TYPES);
   for (const [name, one] of Object.entries(part(schema, "properties")))
-    typed(findings, `${path}.properties[${name}]`, isObject(one) ? one : {}, "for specified object fields");
-  if (isObject(schema["items"])) typed(findings, `${path}.items`, schema["items"], "for specified array items");
+    typed(findings, `${path}.properties[${name}]`, isPlainObject(one) ? one : {}, "for specified object fields");
+  if (isPlainObject(schema["items"])) typed(findings, `${path}.items`, schema["items"], "for specified array items");
 }
 
 function version(findings: Findings, all: readonly Json[], index: number): void {
@@ -52,7 +52,7 @@ function version(findings: Findings, all: readonly Json[], index: number): void 
   for (const [at, each] of items(one["additionalPrinterColumns"]).entries())
     column(findings, `${placeOf("additionalPrinterColumns", "additionalPrinterColumns")}[${at}]`, each);
   const schema = part(one, "schema")["openAPIV3Schema"];
-  if (!isObject(schema)) return findings.required(`${path}.schema.openAPIV3Schema`, "schemas are required");
+  if (!isPlainObject(schema)) return findings.required(`${path}.schema.openAPIV3Schema`, "schemas are required");
   const root = `${placeOf("schema", "validation")}.openAPIV3Schema`;
   typed(findings, root, schema, "at the root");
   if (!missing(schema, "type") && schema["type"] !== "object")

@@ -1,5 +1,5 @@
-/** The rules of what a pod tells its containers of itself, in variables and in files. */
-import { isObject } from "../read.ts";
+/** Validation of downward API references in environment variables and volumes. */
+import { isPlainObject } from "../../../base/proto/plain-object.ts";
 import { type Findings, type Json, missing } from "./findings.ts";
 
 const OWN_FIELDS =
@@ -15,7 +15,7 @@ export function validateDownward(
   { fieldRef, resourceFieldRef }: Json,
   inVolume: boolean,
 ): void {
-  if (isObject(fieldRef)) {
+  if (isPlainObject(fieldRef)) {
     const own = String(fieldRef["fieldPath"] ?? "");
     if (own === "") findings.required(`${path}.fieldRef.fieldPath`);
     else if (!OWN_FIELDS.test(own))
@@ -25,7 +25,7 @@ export function validateDownward(
         `error converting fieldPath: field label not supported: ${own}`,
       );
   }
-  if (!isObject(resourceFieldRef)) return;
+  if (!isPlainObject(resourceFieldRef)) return;
   const { resource } = resourceFieldRef;
   if (inVolume && missing(resourceFieldRef, "containerName"))
     findings.required(`${path}.resourceFieldRef.containerName`);

@@ -1,6 +1,9 @@
-/** The rules of events (pkg/apis/core/validation/events.go). Those that are written through events.k8s.io have to say more. */
+/**
+ * Validation of Events (pkg/apis/core/validation/events.go). Those written through events.k8s.io have more required
+ * fields.
+ */
 import type { KubeObject } from "../object.ts";
-import { isObject } from "../read.ts";
+import { isPlainObject } from "../../../base/proto/plain-object.ts";
 import { type Findings, missing, part, qualified } from "./findings.ts";
 
 export function event(findings: Findings, object: KubeObject): void {
@@ -11,7 +14,7 @@ export function event(findings: Findings, object: KubeObject): void {
       findings.invalid("involvedObject.namespace", about, "does not match event.namespace");
     return;
   }
-  if (isObject(series)) {
+  if (isPlainObject(series)) {
     if (Number(series["count"] ?? 0) < 2) findings.invalid("series.count", "", "should be at least 2");
     findings.given("series", series, "lastObservedTime");
   }

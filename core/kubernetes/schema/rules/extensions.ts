@@ -1,4 +1,4 @@
-/** The rules of what extends a cluster: runtime classes, other servers, requests for certificates. */
+/** Validation of RuntimeClasses, APIServices and CertificateSigningRequests. */
 import type { KubeObject } from "../object.ts";
 import { type Findings, items, part, texts, validateLabels } from "./findings.ts";
 import { toleration } from "./pod.ts";

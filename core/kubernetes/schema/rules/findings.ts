@@ -1,6 +1,6 @@
-/** Gathers what is wrong with an object, and the rules for names and labels that everything shares (apimachinery's util/validation). */
+/** Collects the validation errors of an object, and validates names and labels (apimachinery's util/validation). */
 import type { FieldError, FieldErrorType } from "../object.ts";
-import { isObject } from "../read.ts";
+import { isPlainObject } from "../../../base/proto/plain-object.ts";
 import { isNumeric } from "../json-text.ts";
 
 export type Json = Record<string, unknown>;
@@ -108,12 +108,12 @@ export class Findings {
 }
 
 export function items(value: unknown): Json[] {
-  return Array.isArray(value) ? value.filter(isObject) : [];
+  return Array.isArray(value) ? value.filter(isPlainObject) : [];
 }
 
 export function part(object: Json, name: string): Json {
   const value = object[name];
-  return isObject(value) ? value : {};
+  return isPlainObject(value) ? value : {};
 }
 
 export function texts(value: unknown): string[] {
@@ -136,7 +136,7 @@ export function qualified(findings: Findings, field: string, value: unknown): vo
 }
 
 export function validateLabels(findings: Findings, field: string, labels: unknown): void {
-  if (!isObject(labels)) return;
+  if (!isPlainObject(labels)) return;
   for (const [key, value] of Object.entries(labels)) {
     qualified(findings, field, key);
     if (typeof value === "string") findings.name(field, value, "labelValue");

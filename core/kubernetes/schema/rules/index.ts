@@ -1,6 +1,7 @@
 /**
- * The rules of the API that people meet, with Kubernetes' own wording (pkg/apis/*\/validation, util/validation). Not every rule of every
- * corner is here; what is refused is refused with the right words.
+ * API validation for the rules that users commonly encounter, with Kubernetes' messages (each group's validation
+ * package in pkg/apis, and util/validation). Not every rule is implemented, but those that are give the upstream
+ * message.
  */
 import type { FieldError, FieldErrorType, KubeObject } from "../object.ts";
 import { RESOURCES } from "../resources.ts";

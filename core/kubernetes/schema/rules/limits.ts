@@ -1,4 +1,4 @@
-/** The rules of what holds pods back: taints of nodes, budgets, ranges of limits, quotas. */
+/** Validation of node taints, PodDisruptionBudgets, LimitRanges and ResourceQuotas. */
 import type { KubeObject } from "../object.ts";
 import { type Findings, items, missing, part, qualified, texts } from "./findings.ts";
 import { EFFECTS } from "./pod.ts";

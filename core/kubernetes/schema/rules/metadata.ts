@@ -1,4 +1,4 @@
-/** The rules of metadata, which all objects share (apimachinery pkg/api/validation/objectmeta.go). */
+/** Validation of object metadata (apimachinery pkg/api/validation/objectmeta.go). */
 import { isDeepStrictEqual } from "node:util";
 import type { KubeObject } from "../object.ts";
 import { groupOf } from "../table/registry.ts";

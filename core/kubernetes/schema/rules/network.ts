@@ -1,7 +1,7 @@
-/** The rules of services and their endpoints, ingresses and network policies (pkg/apis/core and networking, validation). */
+/** Validation of Services, endpoints, Ingresses and NetworkPolicies (pkg/apis/core and networking, validation). */
 import { BlockList, isIP } from "node:net";
 import type { KubeObject } from "../object.ts";
-import { isObject } from "../read.ts";
+import { isPlainObject } from "../../../base/proto/plain-object.ts";
 import { type Findings, items, type Json, missing, part, qualified, texts, validateLabels } from "./findings.ts";
 import { intOrString, Printed } from "./printed.ts";
 import { validateSelector } from "./selectors.ts";
@@ -147,13 +147,15 @@ export function ingressClass(findings: Findings, object: KubeObject): void {
 
 function ingressBackend(findings: Findings, field: string, backend: Json): void {
   const { service: named, resource } = backend;
-  if (isObject(named) === isObject(resource))
+  if (isPlainObject(named) === isPlainObject(resource))
     findings.invalid(
       field,
       "",
-      isObject(named) ? "cannot set both resource and service backends" : "resource or service backend is required",
+      isPlainObject(named)
+        ? "cannot set both resource and service backends"
+        : "resource or service backend is required",
     );
-  else if (isObject(named)) {
+  else if (isPlainObject(named)) {
     const port = part(named, "port");
     if (named["name"] === undefined || named["name"] === "") findings.required(`${field}.service.name`);
     else findings.name(`${field}.service.name`, named["name"], "dns1035");
@@ -168,7 +170,7 @@ function ingressBackend(findings: Findings, field: string, backend: Json): void 
 export function ingress(findings: Findings, object: KubeObject): void {
   const spec = part(object, "spec");
   const rules = items(spec["rules"]);
-  if (rules.length === 0 && !isObject(spec["defaultBackend"]))
+  if (rules.length === 0 && !isPlainObject(spec["defaultBackend"]))
     findings.invalid(
       "spec",
       new Printed("[]networking.IngressRule(nil)"),
@@ -176,12 +178,12 @@ export function ingress(findings: Findings, object: KubeObject): void {
     );
   if (spec["ingressClassName"] !== undefined)
     findings.name("spec.ingressClassName", spec["ingressClassName"], "subdomain");
-  if (isObject(spec["defaultBackend"])) ingressBackend(findings, "spec.defaultBackend", spec["defaultBackend"]);
+  if (isPlainObject(spec["defaultBackend"])) ingressBackend(findings, "spec.defaultBackend", spec["defaultBackend"]);
   for (const [index, rule] of rules.entries()) {
     const host = typeof rule["host"] === "string" ? rule["host"].replace(/^\*\./, "") : "";
     if (host !== "") findings.name(`spec.rules[${index}].host`, host, "subdomain");
     const paths = items(part(rule, "http")["paths"]);
-    if (isObject(rule["http"]) && paths.length === 0) findings.required(`spec.rules[${index}].http.paths`);
+    if (isPlainObject(rule["http"]) && paths.length === 0) findings.required(`spec.rules[${index}].http.paths`);
     for (const [at, path] of paths.entries()) ingressPath(findings, `spec.rules[${index}].http.paths[${at}]`, path);
   }
 }
@@ -239,7 +241,7 @@ function policyPeer(findings: Findings, path: string, peer: Json): void {
   for (const name of ["podSelector", "namespaceSelector"])
     validateSelector(findings, `${path}.${name}`, part(peer, name));
   const { ipBlock } = peer;
-  if (!isObject(ipBlock)) return;
+  if (!isPlainObject(ipBlock)) return;
   if (missing(ipBlock, "cidr")) return findings.required(`${path}.ipBlock.cidr`);
   range(findings, `${path}.ipBlock.cidr`, String(ipBlock["cidr"]));
   const whole = rangeIn(String(ipBlock["cidr"]));

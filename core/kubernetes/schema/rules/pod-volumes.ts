@@ -1,5 +1,5 @@
-/** The rules of a pod's volumes. */
-import { isObject } from "../read.ts";
+/** Validation of a pod's volumes. */
+import { isPlainObject } from "../../../base/proto/plain-object.ts";
 import { validateDownward } from "./downward.ts";
 import { type Findings, items, type Json, part, validateLabels } from "./findings.ts";
 import { validateClaimSpec, validateSource } from "./storage.ts";
@@ -42,7 +42,7 @@ function downwardFiles(findings: Findings, path: string, source: Json): void {
   for (const file of items(source["items"])) {
     findings.given(path, file, "path");
     validateDownward(findings, path, file, true);
-    if (!isObject(file["fieldRef"] ?? file["resourceFieldRef"]))
+    if (!isPlainObject(file["fieldRef"] ?? file["resourceFieldRef"]))
       findings.required(path, "one of fieldRef and resourceFieldRef is required");
   }
 }
@@ -52,19 +52,19 @@ const OWN_SOURCES: Readonly<Record<string, (findings: Findings, path: string, so
   downwardAPI: downwardFiles,
   ephemeral(findings, path, { volumeClaimTemplate: template }) {
     const where = `${path}.volumeClaimTemplate`;
-    if (!isObject(template)) return findings.required(where);
+    if (!isPlainObject(template)) return findings.required(where);
     validateLabels(findings, `${where}.metadata.labels`, part(template, "metadata")["labels"]);
     validateClaimSpec(findings, `${where}.spec`, part(template, "spec"));
   },
   projected(findings, path, { sources }) {
     for (const [index, one] of items(sources).entries())
       for (const kind of ["secret", "configMap"])
-        if (isObject(one[kind])) findings.given(`${path}.sources[${index}].${kind}`, one[kind], "name");
+        if (isPlainObject(one[kind])) findings.given(`${path}.sources[${index}].${kind}`, one[kind], "name");
   },
 };
 
 function volume(findings: Findings, where: string, one: Json): void {
-  const [first, ...more] = VOLUME_SOURCES.filter((name) => isObject(one[name]));
+  const [first, ...more] = VOLUME_SOURCES.filter((name) => isPlainObject(one[name]));
   if (first === undefined) return findings.required(where, "must specify a volume type");
   for (const extra of more) findings.forbidden(`${where}.${extra}`, "may not specify more than 1 volume type");
   validateSource(findings, where, first, part(one, first));

@@ -1,6 +1,6 @@
-/** The rules of a pod's spec, wherever one stands: its containers and volumes together, and where it may run. */
+/** Validation of a pod spec, in a pod or a template: its containers, volumes and scheduling constraints. */
 import { type KubeObject, MIRROR } from "../object.ts";
-import { isObject } from "../read.ts";
+import { isPlainObject } from "../../../base/proto/plain-object.ts";
 import { validateContainer, validateSeccomp } from "./container.ts";
 import { type Findings, items, type Json, missing, part, qualified, validateLabels } from "./findings.ts";
 import { validateVolumes } from "./pod-volumes.ts";
@@ -80,7 +80,7 @@ export function validatePodSpec(findings: Findings, path: string, spec: Json): v
   validateLabels(findings, `${path}.nodeSelector`, spec["nodeSelector"]);
   validateSeccomp(findings, path, spec);
   const nodes = part(part(spec, "affinity"), "nodeAffinity")["requiredDuringSchedulingIgnoredDuringExecution"];
-  if (isObject(nodes))
+  if (isPlainObject(nodes))
     validateNodeSelector(
       findings,
       `${path}.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution`,

@@ -1,4 +1,4 @@
-/** The rules of what chooses objects by their labels, and nodes by theirs. */
+/** Validation of label selectors and node selectors. */
 import { type Findings, items, type Json, qualified, texts, validateLabels } from "./findings.ts";
 
 /** @param compares a node's labels can be compared as numbers too */

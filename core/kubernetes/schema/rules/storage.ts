@@ -1,7 +1,7 @@
-/** The rules of volumes and claims, and of the drivers and classes behind them (pkg/apis/core and storage, validation). */
+/** Validation of volumes, claims, CSI drivers and storage classes (pkg/apis/core and storage, validation). */
 import type { KubeObject } from "../object.ts";
 import { parseQuantity } from "../quantity.ts";
-import { isObject } from "../read.ts";
+import { isPlainObject } from "../../../base/proto/plain-object.ts";
 import { type Findings, items, type Json, missing, part, qualified, texts } from "./findings.ts";
 import { Printed } from "./printed.ts";
 import { validateNodeSelector, validateSelector } from "./selectors.ts";
@@ -79,7 +79,8 @@ export function validateClaimSpec(findings: Findings, path: string, spec: Json):
   if (storage === undefined) findings.required(`${path}.resources[storage]`);
   size(findings, `${path}.resources[storage]`, storage);
   for (const name of ["dataSource", "dataSourceRef"])
-    if (isObject(spec[name]) && !missing(spec[name], "kind")) findings.given(`${path}.${name}`, spec[name], "name");
+    if (isPlainObject(spec[name]) && !missing(spec[name], "kind"))
+      findings.given(`${path}.${name}`, spec[name], "name");
 }
 
 export function volume(findings: Findings, object: KubeObject): void {
@@ -97,16 +98,16 @@ export function volume(findings: Findings, object: KubeObject): void {
   }
   size(findings, "spec.capacity[storage]", storage);
   const { nodeAffinity } = spec;
-  if (isObject(nodeAffinity)) {
-    if (isObject(nodeAffinity["required"]))
+  if (isPlainObject(nodeAffinity)) {
+    if (isPlainObject(nodeAffinity["required"]))
       validateNodeSelector(findings, "spec.nodeAffinity.required", nodeAffinity["required"]);
     else findings.required("spec.nodeAffinity.required", "must specify required node constraints");
   }
-  const kind = VOLUME_SOURCES.find((name) => isObject(spec[name]));
+  const kind = VOLUME_SOURCES.find((name) => isPlainObject(spec[name]));
   if (kind === undefined) return findings.required("spec", "must specify a volume type");
   validateSource(findings, "spec", kind, part(spec, kind));
   if (kind === "csi") findings.given("spec.csi", part(spec, kind), "volumeHandle");
-  if (kind === "local" && !isObject(nodeAffinity))
+  if (kind === "local" && !isPlainObject(nodeAffinity))
     findings.required("spec.nodeAffinity", "Local volume requires node affinity");
 }
 

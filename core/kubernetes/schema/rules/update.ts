@@ -1,8 +1,8 @@
-/** What may not change once an object is there. */
+/** Validation of updates: the fields that are immutable after creation. */
 import { isDeepStrictEqual } from "node:util";
 import { type FieldError, type KubeObject, MIRROR } from "../object.ts";
 import { parseQuantity } from "../quantity.ts";
-import { isObject } from "../read.ts";
+import { isPlainObject } from "../../../base/proto/plain-object.ts";
 import { messageOf } from "../table/registry.ts";
 import { Findings, items, type Json, part, texts } from "./findings.ts";
 import { validateMetadataUpdate } from "./metadata.ts";
@@ -75,7 +75,7 @@ const CLAIM_TEXT =
   "spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims";
 
 function at(object: Json, path: string): unknown {
-  return path.split(".").reduce<unknown>((value, name) => (isObject(value) ? value[name] : undefined), object);
+  return path.split(".").reduce<unknown>((value, name) => (isPlainObject(value) ? value[name] : undefined), object);
 }
 
 function same(a: unknown, b: unknown): boolean {
@@ -101,7 +101,7 @@ function keep(
   else
     findings.invalid(
       field,
-      path === "spec.selector" && isObject(value) ? labelSelector(value) : value,
+      path === "spec.selector" && isPlainObject(value) ? labelSelector(value) : value,
       "field is immutable",
     );
 }

@@ -1,4 +1,4 @@
-/** The rules of webhooks' configurations (kubernetes pkg/apis/admissionregistration). */
+/** Validation of webhook configurations (kubernetes pkg/apis/admissionregistration). */
 import type { KubeObject } from "../object.ts";
 import { type Findings, items, type Json, missing, part, qualified, texts } from "./findings.ts";
 import { strings } from "./printed.ts";

@@ -1,7 +1,10 @@
-/** The rules of what makes pods: deployments and their like, jobs, autoscalers (pkg/apis/apps, batch and autoscaling, validation). */
+/**
+ * Validation of Deployments and other workloads, Jobs and autoscalers (pkg/apis/apps, batch and autoscaling,
+ * validation).
+ */
 import { cronProblem } from "../../../base/schedule/cron-problem.ts";
 import { jobLabels, type KubeObject } from "../object.ts";
-import { isObject } from "../read.ts";
+import { isPlainObject } from "../../../base/proto/plain-object.ts";
 import { type Findings, items, type Json, part, validateLabels } from "./findings.ts";
 import { validatePodSpec } from "./pod.ts";
 import { intOrString, labelMap, labelSelector, Printed } from "./printed.ts";
@@ -30,7 +33,7 @@ function matches(selector: Json, labels: Json): boolean {
 function selection(findings: Findings, { kind }: KubeObject, spec: Json, labels: Json): void {
   const { selector } = spec;
   const unlike = (): void => findings.invalid("spec.template.metadata.labels", labelMap(labels), UNLIKE);
-  if (!isObject(selector)) {
+  if (!isPlainObject(selector)) {
     // the schema asks a daemon set's clients for it
     if (kind !== "DaemonSet") findings.required("spec.selector");
     unlike();
@@ -141,7 +144,7 @@ export function replicationController(findings: Findings, object: KubeObject): v
   findings.notNegative("spec.minReadySeconds", spec["minReadySeconds"]);
   if (!chooses) findings.required("spec.selector");
   findings.notNegative("spec.replicas", spec["replicas"]);
-  if (!isObject(spec["template"])) {
+  if (!isPlainObject(spec["template"])) {
     findings.required("spec.template");
     return;
   }
@@ -177,7 +180,7 @@ export function job(findings: Findings, object: KubeObject): void {
   const labels = part(part(part(spec, "template"), "metadata"), "labels");
   const { selector } = spec;
   const { name = "", uid } = object.metadata;
-  if (spec["manualSelector"] !== true && isObject(selector) && uid !== undefined) {
+  if (spec["manualSelector"] !== true && isPlainObject(selector) && uid !== undefined) {
     const own = jobLabels(name, uid);
     for (const [label, value] of Object.entries(own))
       if (labels[label] !== value)
@@ -186,8 +189,8 @@ export function job(findings: Findings, object: KubeObject): void {
       findings.invalid("spec.selector", labelSelector(selector), "`selector` not auto-generated");
   }
   jobSpec(findings, "spec", spec);
-  if (spec["manualSelector"] === true && !isObject(selector)) findings.required("spec.selector");
-  if (isObject(selector) ? !matches(selector, labels) : spec["manualSelector"] === true)
+  if (spec["manualSelector"] === true && !isPlainObject(selector)) findings.required("spec.selector");
+  if (isPlainObject(selector) ? !matches(selector, labels) : spec["manualSelector"] === true)
     findings.invalid("spec.template.metadata.labels", labelMap(labels), UNLIKE);
 }
 

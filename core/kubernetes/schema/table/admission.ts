@@ -1,17 +1,17 @@
-/** Webhooks that are asked before an object is written. Notation: define.ts. */
+/** Admission webhook configurations. Notation: define.ts. */
 import { type Api, resourcesOf } from "./api.ts";
 import { define } from "./define.ts";
 
 const webhook = (name: string, last: string): string => `
-message ${name}WebhookConfiguration ; Webhooks that may ${name === "Mutating" ? "change or " : ""}refuse what is written.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
+message ${name}WebhookConfiguration ; Webhooks that may ${name === "Mutating" ? "change or " : ""}reject write requests.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
 2 webhooks []admissionregistration.${name}Webhook map=name patch=merge:name
 
 message ${name}Webhook
 1 name string ! required
-2 clientConfig admissionregistration.WebhookClientConfig ! required ; Where it is reached.
-3 rules []admissionregistration.RuleWithOperations ; What it is asked about.
-4 failurePolicy string * ; Fail or Ignore, when it does not answer.
+2 clientConfig admissionregistration.WebhookClientConfig ! required ; How it is reached.
+3 rules []admissionregistration.RuleWithOperations ; The operations and resources that the webhook is called for.
+4 failurePolicy string * ; How a failed call is handled: Fail or Ignore.
 5 namespaceSelector meta.LabelSelector *
 6 sideEffects string * ! required
 7 timeoutSeconds int32 *
@@ -26,7 +26,7 @@ const admission = define(
 ${webhook("Validating", "10 objectSelector meta.LabelSelector *\n11 matchConditions []admissionregistration.MatchCondition map=name patch=merge:name")}
 message MatchCondition
 1 name string ! required
-2 expression string ! required ; In CEL.
+2 expression string ! required ; A CEL expression.
 
 message Rule
 1 apiGroups []string

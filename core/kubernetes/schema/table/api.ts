@@ -1,8 +1,8 @@
 /**
- * A version of an API group: its types, and what of them is served. Each file of this folder that exports some as `apis` is found by
- * itself. Resources carry discovery's facts (names, short names, categories, verbs, subresources) and the storage prefix below
- * `/registry/`, with the renames that Kubernetes has compiled in (nodes live under `minions`, services under `services/specs`, endpoints
- * under `services/endpoints`).
+ * An API group version: its types and the resources that it serves. Every file in this directory that exports `apis` is
+ * discovered automatically. A resource has its discovery data (names, short names, categories, verbs, subresources) and
+ * its storage prefix under `/registry/`, including Kubernetes' built-in overrides (nodes are stored under `minions`,
+ * services under `services/specs`, endpoints under `services/endpoints`).
  */
 import type { ResourceType, Subresource } from "../object.ts";
 import type { Message } from "./define.ts";

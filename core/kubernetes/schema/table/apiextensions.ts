@@ -7,56 +7,56 @@ const apiextensions = define(
   `
 message CustomResourceColumnDefinition
 1 name string ! required ; The name.
-2 type string ! required ; Which kind it is.
+2 type string ! required ; The type.
 3 format string
-4 description string ; What it is for.
-5 priority int32 ; Higher goes first.
+4 description string ; A description.
+5 priority int32 ; The priority; a higher value takes precedence.
 6 jsonPath string ! required
 
 message CustomResourceConversion
-1 strategy string ! required ; How the old is replaced.
+1 strategy string ! required ; The strategy to use.
 2 webhook apiextensions.WebhookConversion *
 
 message CustomResourceDefinition ; Adds a new kind of object to the API.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 spec apiextensions.CustomResourceDefinitionSpec ! required ; What is wanted.
-3 status apiextensions.CustomResourceDefinitionStatus ! ; What was observed; written by the system.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 spec apiextensions.CustomResourceDefinitionSpec ! required ; The desired state.
+3 status apiextensions.CustomResourceDefinitionStatus ! ; The observed state, populated by the system.
 
 message CustomResourceDefinitionCondition
-1 type string ! required ; Which kind it is.
-2 status string ! required ; What was observed; written by the system.
-3 lastTransitionTime Time ! ; When it last changed.
-4 reason string ; Why, in one word for programs.
-5 message string ; Why, in words for people.
-6 observedGeneration int64 ; The generation that this was observed at.
+1 type string ! required ; The type.
+2 status string ! required ; The status.
+3 lastTransitionTime Time ! ; The time of the last status change.
+4 reason string ; A machine-readable reason.
+5 message string ; A human-readable message.
+6 observedGeneration int64 ; The generation of the object that this status is based on.
 
-message CustomResourceDefinitionNames ; What the new kind is called.
-1 plural string ! required ; Name in paths.
-2 singular string ; Name for one.
+message CustomResourceDefinitionNames ; The names of a custom resource.
+1 plural string ! required ; The plural name, used in URLs.
+2 singular string ; The singular name.
 3 shortNames []string ; Short names for kubectl.
 4 kind string ! required ; The kind.
 5 listKind string
 6 categories []string ; Groups such as "all".
 
-message CustomResourceDefinitionSpec ; What the new kind is.
+message CustomResourceDefinitionSpec ; The specification of a custom resource.
 1 group string ! required ; The API group.
-3 names apiextensions.CustomResourceDefinitionNames ! required ; What it is called.
+3 names apiextensions.CustomResourceDefinitionNames ! required ; Its names.
 4 scope string ! required ; Namespaced or Cluster.
 7 versions []apiextensions.CustomResourceDefinitionVersion ! required ; The versions.
 9 conversion apiextensions.CustomResourceConversion *
 10 preserveUnknownFields bool
 
 message CustomResourceDefinitionStatus
-1 conditions []apiextensions.CustomResourceDefinitionCondition ! map=type ; Aspects of the state, each true, false or unknown.
+1 conditions []apiextensions.CustomResourceDefinitionCondition ! map=type ; The current conditions, each True, False or Unknown.
 2 acceptedNames apiextensions.CustomResourceDefinitionNames !
 3 storedVersions []string !
-4 observedGeneration int64 ; The generation that this was observed at.
+4 observedGeneration int64 ; The generation of the object that this status is based on.
 
-message CustomResourceDefinitionVersion ; One version of the new kind.
+message CustomResourceDefinitionVersion ; One version of a custom resource.
 1 name string ! required ; The name.
-2 served bool ! required ; Whether it can be asked for.
-3 storage bool ! required ; Whether it is the one that is stored.
-4 schema apiextensions.CustomResourceValidation * ; What values are allowed.
+2 served bool ! required ; Whether the API serves this version.
+3 storage bool ! required ; Whether this is the storage version.
+4 schema apiextensions.CustomResourceValidation * ; The schema used for validation.
 5 subresources apiextensions.CustomResourceSubresources *
 6 additionalPrinterColumns []apiextensions.CustomResourceColumnDefinition
 7 deprecated bool
@@ -71,22 +71,22 @@ message CustomResourceSubresourceScale
 message CustomResourceSubresourceStatus
 
 message CustomResourceSubresources
-1 status apiextensions.CustomResourceSubresourceStatus * ; What was observed; written by the system.
+1 status apiextensions.CustomResourceSubresourceStatus * ; The observed state, populated by the system.
 2 scale apiextensions.CustomResourceSubresourceScale *
 
 message CustomResourceValidation
 1 openAPIV3Schema apiextensions.JSONSchemaProps *
 
 message ExternalDocumentation
-1 description string ; What it is for.
+1 description string ; A description.
 2 url string
 
-message JSONSchemaProps ; A JSON schema: what values are allowed.
+message JSONSchemaProps ; A JSON schema.
 1 id string
 2 $schema string
 3 $ref string *
-4 description string ; What it is for.
-5 type string ; Which kind it is.
+4 description string ; A description.
+5 type string ; The type.
 6 format string
 7 title string
 8 default JSON *
@@ -105,7 +105,7 @@ message JSONSchemaProps ; A JSON schema: what values are allowed.
 21 maxProperties int64 *
 22 minProperties int64 *
 23 required []string
-24 items SchemaOrArray * ; The parts of it.
+24 items SchemaOrArray * ; The items.
 25 allOf []apiextensions.JSONSchemaProps
 26 oneOf []apiextensions.JSONSchemaProps
 27 anyOf []apiextensions.JSONSchemaProps
@@ -131,16 +131,16 @@ message SelectableField
 1 jsonPath string ! required
 
 message ServiceReference
-1 namespace string ! required ; The namespace it is in.
+1 namespace string ! required ; The namespace.
 2 name string ! required ; The name.
 3 path string * ; The path.
 4 port int32 * ; The port.
 
 message ValidationRule
 1 rule string ! required
-2 message string ; Why, in words for people.
+2 message string ; A human-readable message.
 3 messageExpression string
-4 reason string * ; Why, in one word for programs.
+4 reason string * ; A machine-readable reason.
 5 fieldPath string
 6 optionalOldSelf bool *
 

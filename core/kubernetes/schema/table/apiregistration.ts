@@ -1,14 +1,14 @@
-/** Groups that other servers serve. Notation: define.ts. */
+/** APIServices, which register aggregated API servers. Notation: define.ts. */
 import { type Api, resourcesOf } from "./api.ts";
 import { define } from "./define.ts";
 
 const registration = define(
   "apiregistration",
   `
-message APIService ; Names the server behind a version of a group.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 spec apiregistration.APIServiceSpec ! ; What is wanted.
-3 status apiregistration.APIServiceStatus ! ; What was observed; written by the system.
+message APIService ; Registers the server for an API group version.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 spec apiregistration.APIServiceSpec ! ; The desired state.
+3 status apiregistration.APIServiceStatus ! ; The observed state, populated by the system.
 
 message APIServiceCondition
 1 type string ! required
@@ -18,7 +18,7 @@ message APIServiceCondition
 5 message string
 
 message APIServiceSpec
-1 service apiregistration.ServiceReference * ; Absent: the API server itself.
+1 service apiregistration.ServiceReference * ; The service to call; if unset, the API server handles the group itself.
 2 group string
 3 version string
 4 insecureSkipTLSVerify bool

@@ -1,57 +1,57 @@
-/** Who is it? Tokens made and judged. Notation: define.ts. */
+/** Authentication: token requests and reviews. Notation: define.ts. */
 import { type Api, resourcesOf } from "./api.ts";
 import { define } from "./define.ts";
 
 const authentication = define(
   "authentication",
   `
-message BoundObjectReference ; The object that a token lives and dies with.
+message BoundObjectReference ; The object that a token is bound to.
 1 kind string ; Pod, Secret or Node.
 2 apiVersion string ; Group and version of the kind.
 3 name string ; The name.
-4 uid string ; Unique in time and space; given by the server.
+4 uid string ; A unique ID, assigned by the server.
 
-message SelfSubjectReview ; Asks who you are.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 status authentication.SelfSubjectReviewStatus ! ; What was observed; written by the system.
+message SelfSubjectReview ; Returns the identity of the requesting user.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 status authentication.SelfSubjectReviewStatus ! ; The observed state, populated by the system.
 
 message SelfSubjectReviewStatus
-1 userInfo authentication.UserInfo ! ; Who sent the request.
+1 userInfo authentication.UserInfo ! ; The user that sent the request.
 
-message TokenRequest ; Asks for a token of a service account.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 spec authentication.TokenRequestSpec ! required ; What is wanted.
-3 status authentication.TokenRequestStatus ! ; What was observed; written by the system.
+message TokenRequest ; Requests a token for a service account.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 spec authentication.TokenRequestSpec ! required ; The desired state.
+3 status authentication.TokenRequestStatus ! ; The observed state, populated by the system.
 
 message TokenRequestSpec
-1 audiences []string ! required ; Who is to accept the token.
-3 boundObjectRef authentication.BoundObjectReference * ! ; What the token lives and dies with.
-4 expirationSeconds int64 * ! default=3600 ; How long it is to hold.
+1 audiences []string ! required ; The intended audiences of the token.
+3 boundObjectRef authentication.BoundObjectReference * ! ; The object that the token is bound to; the token is valid only while it exists.
+4 expirationSeconds int64 * ! default=3600 ; The requested lifetime of the token.
 
 message TokenRequestStatus
 1 token string ! required ; The token.
-2 expirationTimestamp Time ! required ; When it ends.
+2 expirationTimestamp Time ! required ; When the token expires.
 
-message TokenReview ; Asks whose token this is.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 spec authentication.TokenReviewSpec ! required ; What is wanted.
-3 status authentication.TokenReviewStatus ! ; What was observed; written by the system.
+message TokenReview ; Authenticates a token.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 spec authentication.TokenReviewSpec ! required ; The desired state.
+3 status authentication.TokenReviewStatus ! ; The observed state, populated by the system.
 
 message TokenReviewSpec
 1 token string ; The token.
-2 audiences []string ; Who asks.
+2 audiences []string ; The audiences that the caller accepts.
 
 message TokenReviewStatus
-1 authenticated bool ; Whether the token holds.
-2 user authentication.UserInfo ! ; Whose it is.
-3 error string ; Why it could not be judged.
-4 audiences []string ; Those of the token that were asked for.
+1 authenticated bool ; Whether the token is valid.
+2 user authentication.UserInfo ! ; The user that the token belongs to.
+3 error string ; Why the token could not be checked.
+4 audiences []string ; The token's audiences that match the requested ones.
 
-message UserInfo ; A user as the server knows him.
+message UserInfo ; An authenticated user.
 1 username string ; The name.
-2 uid string ; Tells users of the same name apart.
-3 groups []string ; The groups that he is in.
-4 extra map[[]string] ; What else is known of him.
+2 uid string ; Distinguishes users that have the same name.
+3 groups []string ; The groups that the user belongs to.
+4 extra map[[]string] ; Additional information about the user.
 `,
 );
 

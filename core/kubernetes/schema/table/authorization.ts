@@ -1,4 +1,4 @@
-/** May I do this? Notation: define.ts. */
+/** Authorization: access and rules reviews. Notation: define.ts. */
 import { type Api, resourcesOf } from "./api.ts";
 import { define } from "./define.ts";
 
@@ -13,21 +13,21 @@ message LabelSelectorAttributes
 1 rawSelector string
 2 requirements []meta.LabelSelectorRequirement
 
-message LocalSubjectAccessReview ; Asks whether somebody may do something in a namespace.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 spec authorization.SubjectAccessReviewSpec ! required ; What is wanted.
-3 status authorization.SubjectAccessReviewStatus ! ; What was observed; written by the system.
+message LocalSubjectAccessReview ; Checks whether a user or group can perform an action in a namespace.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 spec authorization.SubjectAccessReviewSpec ! required ; The desired state.
+3 status authorization.SubjectAccessReviewStatus ! ; The observed state, populated by the system.
 
 message NonResourceAttributes
 1 path string ; The path.
 2 verb string
 
-message NonResourceRule ; What may be done to paths.
+message NonResourceRule ; The actions allowed on non-resource URLs.
 1 verbs []string ! required
 2 nonResourceURLs []string
 
-message ResourceAttributes ; What would be done to which resource.
-1 namespace string ; The namespace it is in.
+message ResourceAttributes ; The action and resource to check.
+1 namespace string ; The namespace.
 2 verb string
 3 group string ; The API group.
 4 version string ; The version.
@@ -37,52 +37,52 @@ message ResourceAttributes ; What would be done to which resource.
 8 fieldSelector authorization.FieldSelectorAttributes *
 9 labelSelector authorization.LabelSelectorAttributes *
 
-message ResourceRule ; What may be done to resources.
+message ResourceRule ; The actions allowed on resources.
 1 verbs []string ! required
 2 apiGroups []string
 3 resources []string
 4 resourceNames []string
 
-message SelfSubjectAccessReview ; Asks whether you may do something.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 spec authorization.SelfSubjectAccessReviewSpec ! required ; What is wanted.
-3 status authorization.SubjectAccessReviewStatus ! ; What was observed; written by the system.
+message SelfSubjectAccessReview ; Checks whether the current user can perform an action.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 spec authorization.SelfSubjectAccessReviewSpec ! required ; The desired state.
+3 status authorization.SubjectAccessReviewStatus ! ; The observed state, populated by the system.
 
 message SelfSubjectAccessReviewSpec
 1 resourceAttributes authorization.ResourceAttributes *
 2 nonResourceAttributes authorization.NonResourceAttributes *
 
-message SelfSubjectRulesReview ; Asks what you may do in a namespace.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 spec authorization.SelfSubjectRulesReviewSpec ! required ; What is wanted.
-3 status authorization.SubjectRulesReviewStatus ! ; What was observed; written by the system.
+message SelfSubjectRulesReview ; Lists the actions that the current user can perform in a namespace.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 spec authorization.SelfSubjectRulesReviewSpec ! required ; The desired state.
+3 status authorization.SubjectRulesReviewStatus ! ; The observed state, populated by the system.
 
 message SelfSubjectRulesReviewSpec
-1 namespace string ; The namespace it is about.
+1 namespace string ; The namespace to evaluate rules for.
 
-message SubjectAccessReview ; Asks whether somebody may do something.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 spec authorization.SubjectAccessReviewSpec ! required ; What is wanted.
-3 status authorization.SubjectAccessReviewStatus ! ; What was observed; written by the system.
+message SubjectAccessReview ; Checks whether a user or group can perform an action.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 spec authorization.SubjectAccessReviewSpec ! required ; The desired state.
+3 status authorization.SubjectAccessReviewStatus ! ; The observed state, populated by the system.
 
 message SubjectAccessReviewSpec
 1 resourceAttributes authorization.ResourceAttributes *
 2 nonResourceAttributes authorization.NonResourceAttributes *
-3 user string ; Whom it is about.
-4 groups []string ; The groups that he is in.
-5 extra map[[]string] ; What else is known of him.
-6 uid string ; Tells users of the same name apart.
+3 user string ; The user to check.
+4 groups []string ; The groups that the user belongs to.
+5 extra map[[]string] ; Additional information about the user.
+6 uid string ; Distinguishes users that have the same name.
 
 message SubjectAccessReviewStatus
-1 allowed bool ! required ; Whether it may be done.
-2 reason string ; Why, in one word for programs.
+1 allowed bool ! required ; Whether the action is allowed.
+2 reason string ; A machine-readable reason.
 3 evaluationError string
 4 denied bool
 
 message SubjectRulesReviewStatus
 1 resourceRules []authorization.ResourceRule ! required
 2 nonResourceRules []authorization.NonResourceRule ! required
-3 incomplete bool ! required ; Whether there may be more.
+3 incomplete bool ! required ; Whether the list of rules is incomplete.
 4 evaluationError string
 `,
 );

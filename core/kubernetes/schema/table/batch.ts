@@ -5,16 +5,16 @@ import { define } from "./define.ts";
 const batch = define(
   "batch",
   `
-message CronJob ; Makes jobs by a timetable.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 spec batch.CronJobSpec ! required ; What is wanted.
-3 status batch.CronJobStatus ! ; What was observed; written by the system.
+message CronJob ; Creates jobs on a schedule.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 spec batch.CronJobSpec ! required ; The desired state.
+3 status batch.CronJobStatus ! ; The observed state, populated by the system.
 
-message CronJobSpec ; What a cron job should do.
-1 schedule string ! required ; The timetable, as cron writes it.
+message CronJobSpec ; The specification of a cron job.
+1 schedule string ! required ; The schedule, in cron format.
 2 startingDeadlineSeconds int64 *
 3 concurrencyPolicy string
-4 suspend bool * ; Whether it waits.
+4 suspend bool * ; Whether it is suspended.
 5 jobTemplate batch.JobTemplateSpec ! required
 6 successfulJobsHistoryLimit int32 *
 7 failedJobsHistoryLimit int32 *
@@ -26,29 +26,29 @@ message CronJobStatus
 5 lastSuccessfulTime Time *
 
 message Job ; Runs pods until enough have succeeded.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 spec batch.JobSpec ! ; What is wanted.
-3 status batch.JobStatus ! ; What was observed; written by the system.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 spec batch.JobSpec ! ; The desired state.
+3 status batch.JobStatus ! ; The observed state, populated by the system.
 
 message JobCondition
-1 type string ! required ; Which kind it is.
-2 status string ! required ; What was observed; written by the system.
-3 lastProbeTime Time ! ; When it was last looked at.
-4 lastTransitionTime Time ! ; When it last changed.
-5 reason string ; Why, in one word for programs.
-6 message string ; Why, in words for people.
+1 type string ! required ; The type.
+2 status string ! required ; The status.
+3 lastProbeTime Time ! ; When the condition was last probed.
+4 lastTransitionTime Time ! ; The time of the last status change.
+5 reason string ; A machine-readable reason.
+6 message string ; A human-readable message.
 
-message JobSpec ; What a job should do.
-1 parallelism int32 * ; How many pods at once.
-2 completions int32 * ; How many must succeed.
-3 activeDeadlineSeconds int64 * ; After how many seconds it is ended.
-4 selector meta.LabelSelector * ; Which objects it is about.
+message JobSpec ; The specification of a job.
+1 parallelism int32 * ; The maximum number of pods that run at the same time.
+2 completions int32 * ; The number of pods that must succeed.
+3 activeDeadlineSeconds int64 * ; Seconds after which it is terminated.
+4 selector meta.LabelSelector * ; The selector for the objects that this applies to.
 5 manualSelector bool *
-6 template core.PodTemplateSpec ! required ; What is made from it.
-7 backoffLimit int32 * ; How many failures until it is given up.
+6 template core.PodTemplateSpec ! required ; The template that pods are created from.
+7 backoffLimit int32 * ; The number of retries before the job is marked as failed.
 8 ttlSecondsAfterFinished int32 *
 9 completionMode string *
-10 suspend bool * ; Whether it waits.
+10 suspend bool * ; Whether it is suspended.
 11 podFailurePolicy batch.PodFailurePolicy *
 12 backoffLimitPerIndex int32 *
 13 maxFailedIndexes int32 *
@@ -56,9 +56,9 @@ message JobSpec ; What a job should do.
 15 managedBy string *
 16 successPolicy batch.SuccessPolicy *
 
-message JobStatus ; How far a job is.
-1 conditions []batch.JobCondition patch=merge:type ; Aspects of the state, each true, false or unknown.
-2 startTime Time * ; When it began.
+message JobStatus ; The observed state of a job.
+1 conditions []batch.JobCondition patch=merge:type ; The current conditions, each True, False or Unknown.
+2 startTime Time * ; The start time.
 3 completionTime Time *
 4 active int32 ; How many are running.
 5 succeeded int32 ; How many succeeded.
@@ -70,11 +70,11 @@ message JobStatus ; How far a job is.
 11 terminating int32 *
 
 message JobTemplateSpec
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 spec batch.JobSpec ! ; What is wanted.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 spec batch.JobSpec ! ; The desired state.
 
 message PodFailurePolicy
-1 rules []batch.PodFailurePolicyRule ! required ; What is allowed.
+1 rules []batch.PodFailurePolicyRule ! required ; The rules.
 
 message PodFailurePolicyOnExitCodesRequirement
 1 containerName string *
@@ -82,8 +82,8 @@ message PodFailurePolicyOnExitCodesRequirement
 3 values []int32 ! required list=set ; The values compared with.
 
 message PodFailurePolicyOnPodConditionsPattern
-1 type string ! required ; Which kind it is.
-2 status string ! ; What was observed; written by the system.
+1 type string ! required ; The type.
+2 status string ! ; The status.
 
 message PodFailurePolicyRule
 1 action string ! required
@@ -91,7 +91,7 @@ message PodFailurePolicyRule
 3 onPodConditions []batch.PodFailurePolicyOnPodConditionsPattern
 
 message SuccessPolicy
-1 rules []batch.SuccessPolicyRule ! required ; What is allowed.
+1 rules []batch.SuccessPolicyRule ! required ; The rules.
 
 message SuccessPolicyRule
 1 succeededIndexes string *

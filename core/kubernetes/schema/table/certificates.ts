@@ -1,13 +1,13 @@
-/** Requests for certificates. Notation: define.ts. */
+/** CertificateSigningRequests. Notation: define.ts. */
 import { type Api, GET_PUT_PATCH, resourcesOf } from "./api.ts";
 import { define } from "./define.ts";
 
 const certificates = define(
   "certificates",
   `
-message CertificateSigningRequest ; Asks a signer for a certificate, which it gives when somebody has approved.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 spec certificates.CertificateSigningRequestSpec ! required ; What is asked for, and by whom. It cannot be changed.
+message CertificateSigningRequest ; Requests a certificate from a signer, which issues it after approval.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 spec certificates.CertificateSigningRequestSpec ! required ; The request and the requester. It is immutable.
 3 status certificates.CertificateSigningRequestStatus ! ; Whether it is approved, and the certificate.
 
 message CertificateSigningRequestCondition
@@ -20,13 +20,13 @@ message CertificateSigningRequestCondition
 
 message CertificateSigningRequestSpec
 1 request bytes ! required ; The request as PEM.
-2 username string ; Who asked; written by the server.
+2 username string ; The requesting user, populated by the server.
 3 uid string
 4 groups []string
 5 usages []string ; What the certificate may be used for, such as client auth.
 6 extra map[[]string]
-7 signerName string ! required ; Who is to sign, such as kubernetes.io/kube-apiserver-client.
-8 expirationSeconds int32 * ; How long it is to be valid; ten minutes at least.
+7 signerName string ! required ; The requested signer, such as kubernetes.io/kube-apiserver-client.
+8 expirationSeconds int32 * ; The requested validity period; at least ten minutes.
 
 message CertificateSigningRequestStatus
 1 conditions []certificates.CertificateSigningRequestCondition map=type

@@ -1,21 +1,21 @@
-/** Leases, by which controllers elect a leader and nodes say that they live. Notation: define.ts. */
+/** Leases, used for leader election and node heartbeats. Notation: define.ts. */
 import { type Api, resourcesOf } from "./api.ts";
 import { define } from "./define.ts";
 
 const coordination = define(
   "coordination",
   `
-message Lease ; Says who holds something, and until when.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 spec coordination.LeaseSpec ! ; What is wanted.
+message Lease ; A lock that expires unless its holder renews it.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 spec coordination.LeaseSpec ! ; The desired state.
 
-message LeaseSpec ; Who holds a lease.
-1 holderIdentity string * ; Who holds it.
-2 leaseDurationSeconds int32 * ; For how long it counts as held without a renewal.
-3 acquireTime MicroTime * ; When the holder got it.
-4 renewTime MicroTime * ; When the holder last said so.
-5 leaseTransitions int32 * ; How often it changed hands.
-6 strategy string * ; How the old is replaced.
+message LeaseSpec ; The specification of a lease.
+1 holderIdentity string * ; The identity of the holder.
+2 leaseDurationSeconds int32 * ; How long the lease is valid after a renewal.
+3 acquireTime MicroTime * ; When the holder acquired the lease.
+4 renewTime MicroTime * ; When the holder last renewed the lease.
+5 leaseTransitions int32 * ; How many times the holder has changed.
+6 strategy string * ; The strategy to use.
 7 preferredHolder string *
 `,
 );

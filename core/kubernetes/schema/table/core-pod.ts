@@ -1,21 +1,21 @@
-/** Core group: pods, where they may run, and their state. Notation: define.ts. */
+/** Core group: pods, their scheduling constraints and their status. Notation: define.ts. */
 import { define } from "./define.ts";
 
 export const corePod = define(
   "core",
   `
-message Affinity ; Where a pod wants to be, and not to be.
+message Affinity ; Affinity and anti-affinity rules for scheduling.
 1 nodeAffinity core.NodeAffinity *
 2 podAffinity core.PodAffinity *
 3 podAntiAffinity core.PodAntiAffinity *
 
-message Binding ; Puts a pod on a node.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
+message Binding ; Binds a pod to a node.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
 2 target core.ObjectReference ! required
 
 message EvictionResponder atomic
 1 name string ! required ; The name.
-2 priority int32 * ! required ; Higher goes first.
+2 priority int32 * ! required ; The priority; a higher value takes precedence.
 
 message HostAlias
 1 ip string ! required
@@ -24,7 +24,7 @@ message HostAlias
 message HostIP
 1 ip string ! required
 
-message NodeAffinity ; Which nodes a pod wants.
+message NodeAffinity ; Rules for the nodes that a pod is scheduled on.
 1 requiredDuringSchedulingIgnoredDuringExecution core.NodeSelector *
 2 preferredDuringSchedulingIgnoredDuringExecution []core.PreferredSchedulingTerm
 
@@ -41,11 +41,11 @@ message NodeSelectorTerm atomic
 2 matchFields []core.NodeSelectorRequirement
 
 message Pod ; One or more containers that run together on one node.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 spec core.PodSpec ! ; What is wanted.
-3 status core.PodStatus ! ; What was observed; written by the system.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 spec core.PodSpec ! ; The desired state.
+3 status core.PodStatus ! ; The observed state, populated by the system.
 
-message PodAffinity ; Which pods a pod wants to be near.
+message PodAffinity ; Rules for scheduling a pod near other pods.
 1 requiredDuringSchedulingIgnoredDuringExecution []core.PodAffinityTerm
 2 preferredDuringSchedulingIgnoredDuringExecution []core.WeightedPodAffinityTerm
 
@@ -57,18 +57,18 @@ message PodAffinityTerm
 5 matchLabelKeys []string
 6 mismatchLabelKeys []string
 
-message PodAntiAffinity ; Which pods a pod wants to be away from.
+message PodAntiAffinity ; Rules for scheduling a pod away from other pods.
 1 requiredDuringSchedulingIgnoredDuringExecution []core.PodAffinityTerm
 2 preferredDuringSchedulingIgnoredDuringExecution []core.WeightedPodAffinityTerm
 
 message PodCondition
-1 type string ! required ; Which kind it is.
-2 status string ! required ; What was observed; written by the system.
-3 lastProbeTime Time ! ; When it was last looked at.
-4 lastTransitionTime Time ! ; When it last changed.
-5 reason string ; Why, in one word for programs.
-6 message string ; Why, in words for people.
-7 observedGeneration int64 ; The generation that this was observed at.
+1 type string ! required ; The type.
+2 status string ! required ; The status.
+3 lastProbeTime Time ! ; When the condition was last probed.
+4 lastTransitionTime Time ! ; The time of the last status change.
+5 reason string ; A machine-readable reason.
+6 message string ; A human-readable message.
+7 observedGeneration int64 ; The generation of the object that this status is based on.
 
 message PodDNSConfig
 1 nameservers []string
@@ -107,7 +107,7 @@ message PodSchedulingGate
 message PodSchedulingGroup
 1 podGroupName string *
 
-message PodSecurityContext ; The rights that a pod's containers share.
+message PodSecurityContext ; The security settings that a pod's containers share.
 1 seLinuxOptions core.SELinuxOptions *
 2 runAsUser int64 *
 3 runAsNonRoot bool *
@@ -122,32 +122,32 @@ message PodSecurityContext ; The rights that a pod's containers share.
 12 supplementalGroupsPolicy string *
 13 seLinuxChangePolicy string *
 
-message PodSpec ; What a pod should be.
+message PodSpec ; The desired state of a pod.
 1 volumes []core.Volume map=name patch=merge,retainKeys:name ; Directories that containers can mount.
-2 containers []core.Container ! required map=name patch=merge:name ; The programs that run.
-3 restartPolicy string ; When ended containers are started again: Always, OnFailure or Never.
-4 terminationGracePeriodSeconds int64 * ; Seconds to end in before being killed.
-5 activeDeadlineSeconds int64 * ; After how many seconds it is ended.
-6 dnsPolicy string ; Where names are looked up.
+2 containers []core.Container ! required map=name patch=merge:name ; The containers.
+3 restartPolicy string ; When containers are restarted after they exit: Always, OnFailure or Never.
+4 terminationGracePeriodSeconds int64 * ; Seconds allowed for graceful termination before being killed.
+5 activeDeadlineSeconds int64 * ; Seconds after which it is terminated.
+6 dnsPolicy string ; The DNS policy.
 7 nodeSelector map[string] atomic ; Labels that the node must have.
-8 serviceAccountName string ; Who the pod is, for the API.
-9 serviceAccount string ; Old name of serviceAccountName.
+8 serviceAccountName string ; The service account that the pod runs as.
+9 serviceAccount string ; A deprecated alias of serviceAccountName.
 10 nodeName string ; The node that it runs on.
 11 hostNetwork bool ; Uses the network of the node.
-12 hostPID bool ; Sees the processes of the node.
-13 hostIPC bool ; Shares memory with the node.
-14 securityContext core.PodSecurityContext * ; Rights and identities.
-15 imagePullSecrets []core.LocalObjectReference map=name patch=merge:name ; Secrets with which images are fetched.
-16 hostname string ; The host name inside.
+12 hostPID bool ; Uses the PID namespace of the node.
+13 hostIPC bool ; Uses the IPC namespace of the node.
+14 securityContext core.PodSecurityContext * ; Privilege and access control settings.
+15 imagePullSecrets []core.LocalObjectReference map=name patch=merge:name ; Secrets used to pull images.
+16 hostname string ; The hostname.
 17 subdomain string
-18 affinity core.Affinity * ; Where it wants to be.
-19 schedulerName string ; Which scheduler places it.
-20 initContainers []core.Container map=name patch=merge:name ; Programs that run first, one after the other.
+18 affinity core.Affinity * ; The pod's scheduling constraints.
+19 schedulerName string ; The scheduler that schedules the pod.
+20 initContainers []core.Container map=name patch=merge:name ; Containers that run in order before the others start.
 21 automountServiceAccountToken bool *
-22 tolerations []core.Toleration ; Taints that it puts up with.
+22 tolerations []core.Toleration ; The taints that the pod tolerates.
 23 hostAliases []core.HostAlias map=ip patch=merge:ip
-24 priorityClassName string ; The class that gives its priority.
-25 priority int32 * ; Higher goes first.
+24 priorityClassName string ; The pod's priority class.
+25 priority int32 * ; The priority; a higher value takes precedence.
 26 dnsConfig core.PodDNSConfig *
 27 shareProcessNamespace bool *
 28 readinessGates []core.PodReadinessGate
@@ -162,19 +162,19 @@ message PodSpec ; What a pod should be.
 37 hostUsers bool *
 38 schedulingGates []core.PodSchedulingGate map=name patch=merge:name
 39 resourceClaims []core.PodResourceClaim map=name patch=merge,retainKeys:name
-40 resources core.ResourceRequirements * ; How much is asked for and the most that is allowed.
+40 resources core.ResourceRequirements * ; Resource requests and limits.
 41 hostnameOverride string *
 43 schedulingGroup core.PodSchedulingGroup *
 44 evictionResponders []core.EvictionResponder map=name patch=merge:name
 
-message PodStatus ; What is known of a pod; may lag behind.
-1 phase string ; Where it is in its life.
-2 conditions []core.PodCondition map=type patch=merge:type ; Aspects of the state, each true, false or unknown.
-3 message string ; Why, in words for people.
-4 reason string ; Why, in one word for programs.
+message PodStatus ; The observed state of a pod; it may be out of date.
+1 phase string ; The lifecycle phase.
+2 conditions []core.PodCondition map=type patch=merge:type ; The current conditions, each True, False or Unknown.
+3 message string ; A human-readable message.
+4 reason string ; A machine-readable reason.
 5 hostIP string ; The address of the node.
 6 podIP string ; The address of the pod.
-7 startTime Time * ; When it began.
+7 startTime Time * ; The start time.
 8 containerStatuses []core.ContainerStatus ; State of each container.
 9 qosClass string ; Guaranteed, Burstable or BestEffort.
 10 initContainerStatuses []core.ContainerStatus
@@ -184,26 +184,26 @@ message PodStatus ; What is known of a pod; may lag behind.
 14 resize string
 15 resourceClaimStatuses []core.PodResourceClaimStatus map=name patch=merge,retainKeys:name
 16 hostIPs []core.HostIP patch=merge:ip
-17 observedGeneration int64 ; The generation that this was observed at.
+17 observedGeneration int64 ; The generation of the object that this status is based on.
 18 extendedResourceClaimStatus core.PodExtendedResourceClaimStatus *
 19 allocatedResources map[Quantity]
-20 resources core.ResourceRequirements * ; How much is asked for and the most that is allowed.
+20 resources core.ResourceRequirements * ; Resource requests and limits.
 21 nodeAllocatableResourceClaimStatuses []core.NodeAllocatableResourceClaimStatus map=resourceClaimName patch=merge:resourceClaimName
 22 volumeHealth []core.PodVolumeHealth map=name
 
-message PodTemplate ; A template that pods can be made from.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 template core.PodTemplateSpec ! ; What is made from it.
+message PodTemplate ; A template for creating pods.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 template core.PodTemplateSpec ! ; The template that pods are created from.
 
-message PodTemplateSpec ; What pods made from this are like.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 spec core.PodSpec ! ; What is wanted.
+message PodTemplateSpec ; The metadata and spec of pods created from a template.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 spec core.PodSpec ! ; The desired state.
 
 message PreferredSchedulingTerm
 1 weight int32 ! required
 2 preference core.NodeSelectorTerm ! required
 
-message Toleration ; A taint that a pod puts up with.
+message Toleration ; Allows a pod to tolerate matching taints.
 1 key string ; The key.
 2 operator string ; How key and values are compared.
 3 value string ; The value.

@@ -8,7 +8,7 @@ message AWSElasticBlockStoreVolumeSource
 1 volumeID string ! required
 2 fsType string
 3 partition int32
-4 readOnly bool ; May not be written.
+4 readOnly bool ; Whether the volume is read-only.
 
 message AttachedVolume
 1 name string ! required ; The name.
@@ -19,24 +19,24 @@ message AzureDiskVolumeSource
 2 diskURI string ! required
 3 cachingMode string * default="ReadWrite"
 4 fsType string * default="ext4"
-5 readOnly bool * default=false ; May not be written.
+5 readOnly bool * default=false ; Whether the volume is read-only.
 6 kind string * default="Shared" ; The kind.
 
 message AzureFilePersistentVolumeSource
 1 secretName string ! required
 2 shareName string ! required
-3 readOnly bool ; May not be written.
+3 readOnly bool ; Whether the volume is read-only.
 4 secretNamespace string * !
 
 message AzureFileVolumeSource
 1 secretName string ! required
 2 shareName string ! required
-3 readOnly bool ; May not be written.
+3 readOnly bool ; Whether the volume is read-only.
 
 message CSIPersistentVolumeSource
 1 driver string ! required
 2 volumeHandle string ! required
-3 readOnly bool ; May not be written.
+3 readOnly bool ; Whether the volume is read-only.
 4 fsType string
 5 volumeAttributes map[string]
 6 controllerPublishSecretRef core.SecretReference *
@@ -47,7 +47,7 @@ message CSIPersistentVolumeSource
 
 message CSIVolumeSource
 1 driver string ! required
-2 readOnly bool * ; May not be written.
+2 readOnly bool * ; Whether the volume is read-only.
 3 fsType string *
 4 volumeAttributes map[string]
 5 nodePublishSecretRef core.LocalObjectReference *
@@ -58,7 +58,7 @@ message CephFSPersistentVolumeSource
 3 user string
 4 secretFile string
 5 secretRef core.SecretReference *
-6 readOnly bool ; May not be written.
+6 readOnly bool ; Whether the volume is read-only.
 
 message CephFSVolumeSource
 1 monitors []string ! required
@@ -66,18 +66,18 @@ message CephFSVolumeSource
 3 user string
 4 secretFile string
 5 secretRef core.LocalObjectReference *
-6 readOnly bool ; May not be written.
+6 readOnly bool ; Whether the volume is read-only.
 
 message CinderPersistentVolumeSource
 1 volumeID string ! required
 2 fsType string
-3 readOnly bool ; May not be written.
+3 readOnly bool ; Whether the volume is read-only.
 4 secretRef core.SecretReference *
 
 message CinderVolumeSource
 1 volumeID string ! required
 2 fsType string
-3 readOnly bool ; May not be written.
+3 readOnly bool ; Whether the volume is read-only.
 4 secretRef core.LocalObjectReference *
 
 message ClusterTrustBundleProjection
@@ -85,23 +85,23 @@ message ClusterTrustBundleProjection
 2 signerName string *
 3 labelSelector meta.LabelSelector *
 4 path string ! required ; The path.
-5 optional bool * ; Whether it may be missing.
+5 optional bool * ; Whether the referenced object or key may be missing.
 6 user int64 *
 
 message ConfigMapProjection
 1 - core.LocalObjectReference inline
-2 items []core.KeyToPath ; The parts of it.
-4 optional bool * ; Whether it may be missing.
+2 items []core.KeyToPath ; The items.
+4 optional bool * ; Whether the referenced object or key may be missing.
 
 message ConfigMapVolumeSource ; A config map as files.
 1 - core.LocalObjectReference inline
-2 items []core.KeyToPath ; The parts of it.
+2 items []core.KeyToPath ; The items.
 3 defaultMode int32 * ; Permission bits of the files.
-4 optional bool * ; Whether it may be missing.
+4 optional bool * ; Whether the referenced object or key may be missing.
 5 defaultUser int64 *
 
 message DownwardAPIProjection
-1 items []core.DownwardAPIVolumeFile ; The parts of it.
+1 items []core.DownwardAPIVolumeFile ; The items.
 
 message DownwardAPIVolumeFile
 1 path string ! required ; The path.
@@ -111,11 +111,11 @@ message DownwardAPIVolumeFile
 5 user int64 *
 
 message DownwardAPIVolumeSource
-1 items []core.DownwardAPIVolumeFile ; The parts of it.
+1 items []core.DownwardAPIVolumeFile ; The items.
 2 defaultMode int32 * ; Permission bits of the files.
 3 defaultUser int64 *
 
-message EmptyDirVolumeSource ; An empty directory that lives as long as the pod.
+message EmptyDirVolumeSource ; An empty directory that shares the pod's lifetime.
 1 medium string
 2 sizeLimit Quantity *
 3 mode int32 *
@@ -127,21 +127,21 @@ message FCVolumeSource
 1 targetWWNs []string
 2 lun int32 *
 3 fsType string
-4 readOnly bool ; May not be written.
+4 readOnly bool ; Whether the volume is read-only.
 5 wwids []string
 
 message FlexPersistentVolumeSource
 1 driver string ! required
 2 fsType string
 3 secretRef core.SecretReference *
-4 readOnly bool ; May not be written.
+4 readOnly bool ; Whether the volume is read-only.
 5 options map[string]
 
 message FlexVolumeSource
 1 driver string ! required
 2 fsType string
 3 secretRef core.LocalObjectReference *
-4 readOnly bool ; May not be written.
+4 readOnly bool ; Whether the volume is read-only.
 5 options map[string]
 
 message FlockerVolumeSource
@@ -152,7 +152,7 @@ message GCEPersistentDiskVolumeSource
 1 pdName string ! required
 2 fsType string
 3 partition int32
-4 readOnly bool ; May not be written.
+4 readOnly bool ; Whether the volume is read-only.
 
 message GitRepoVolumeSource
 1 repository string ! required
@@ -162,17 +162,17 @@ message GitRepoVolumeSource
 message GlusterfsPersistentVolumeSource
 1 endpoints string ! required
 2 path string ! required ; The path.
-3 readOnly bool ; May not be written.
+3 readOnly bool ; Whether the volume is read-only.
 4 endpointsNamespace string *
 
 message GlusterfsVolumeSource
 1 endpoints string ! required
 2 path string ! required ; The path.
-3 readOnly bool ; May not be written.
+3 readOnly bool ; Whether the volume is read-only.
 
 message HostPathVolumeSource ; A file or directory of the node itself.
 1 path string ! required ; The path.
-2 type string * ; Which kind it is.
+2 type string * ; The type.
 
 message ISCSIPersistentVolumeSource
 1 targetPortal string ! required
@@ -180,7 +180,7 @@ message ISCSIPersistentVolumeSource
 3 lun int32 ! required
 4 iscsiInterface string default="default"
 5 fsType string
-6 readOnly bool ; May not be written.
+6 readOnly bool ; Whether the volume is read-only.
 7 portals []string
 8 chapAuthDiscovery bool
 10 secretRef core.SecretReference *
@@ -193,7 +193,7 @@ message ISCSIVolumeSource
 3 lun int32 ! required
 4 iscsiInterface string default="default"
 5 fsType string
-6 readOnly bool ; May not be written.
+6 readOnly bool ; Whether the volume is read-only.
 7 portals []string
 8 chapAuthDiscovery bool
 10 secretRef core.LocalObjectReference *
@@ -219,40 +219,40 @@ message LocalVolumeSource
 
 message ModifyVolumeStatus
 1 targetVolumeAttributesClassName string
-2 status string ! required ; What was observed; written by the system.
+2 status string ! required ; The status.
 
 message NFSVolumeSource
 1 server string ! required
 2 path string ! required ; The path.
-3 readOnly bool ; May not be written.
+3 readOnly bool ; Whether the volume is read-only.
 
 message ObjectFieldSelector atomic
 1 apiVersion string ; Group and version of the kind.
 2 fieldPath string ! required
 
 message PersistentVolume ; Storage that outlives pods.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 spec core.PersistentVolumeSpec ! ; What is wanted.
-3 status core.PersistentVolumeStatus ! ; What was observed; written by the system.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 spec core.PersistentVolumeSpec ! ; The desired state.
+3 status core.PersistentVolumeStatus ! ; The observed state, populated by the system.
 
-message PersistentVolumeClaim ; A wish for storage.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 spec core.PersistentVolumeClaimSpec ! ; What is wanted.
-3 status core.PersistentVolumeClaimStatus ! ; What was observed; written by the system.
+message PersistentVolumeClaim ; A request for persistent storage.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 spec core.PersistentVolumeClaimSpec ! ; The desired state.
+3 status core.PersistentVolumeClaimStatus ! ; The observed state, populated by the system.
 
 message PersistentVolumeClaimCondition
-1 type string ! required ; Which kind it is.
-2 status string ! required ; What was observed; written by the system.
-3 lastProbeTime Time ! ; When it was last looked at.
-4 lastTransitionTime Time ! ; When it last changed.
-5 reason string ; Why, in one word for programs.
-6 message string ; Why, in words for people.
+1 type string ! required ; The type.
+2 status string ! required ; The status.
+3 lastProbeTime Time ! ; When the condition was last probed.
+4 lastTransitionTime Time ! ; The time of the last status change.
+5 reason string ; A machine-readable reason.
+6 message string ; A human-readable message.
 
 message PersistentVolumeClaimSpec
 1 accessModes []string
-2 resources core.VolumeResourceRequirements ! ; How much is asked for and the most that is allowed.
+2 resources core.VolumeResourceRequirements ! ; Resource requests and limits.
 3 volumeName string
-4 selector meta.LabelSelector * ; Which objects it is about.
+4 selector meta.LabelSelector * ; The selector for the objects that this applies to.
 5 storageClassName string *
 6 volumeMode string *
 7 dataSource core.TypedLocalObjectReference *
@@ -260,10 +260,10 @@ message PersistentVolumeClaimSpec
 9 volumeAttributesClassName string *
 
 message PersistentVolumeClaimStatus
-1 phase string ; Where it is in its life.
+1 phase string ; The lifecycle phase.
 2 accessModes []string
-3 capacity map[Quantity] ; All that there is.
-4 conditions []core.PersistentVolumeClaimCondition map=type patch=merge:type ; Aspects of the state, each true, false or unknown.
+3 capacity map[Quantity] ; The total capacity.
+4 conditions []core.PersistentVolumeClaimCondition map=type patch=merge:type ; The current conditions, each True, False or Unknown.
 5 allocatedResources map[Quantity]
 7 allocatedResourceStatuses map[string]
 8 currentVolumeAttributesClassName string *
@@ -271,12 +271,12 @@ message PersistentVolumeClaimStatus
 10 healthStatus core.VolumeHealthStatus *
 
 message PersistentVolumeClaimTemplate
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 spec core.PersistentVolumeClaimSpec ! required ; What is wanted.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 spec core.PersistentVolumeClaimSpec ! required ; The desired state.
 
 message PersistentVolumeClaimVolumeSource
 1 claimName string ! required
-2 readOnly bool ; May not be written.
+2 readOnly bool ; Whether the volume is read-only.
 
 message PersistentVolumeSource
 1 gcePersistentDisk core.GCEPersistentDiskVolumeSource *
@@ -303,7 +303,7 @@ message PersistentVolumeSource
 22 csi core.CSIPersistentVolumeSource *
 
 message PersistentVolumeSpec
-1 capacity map[Quantity] ; All that there is.
+1 capacity map[Quantity] ; The total capacity.
 2 - core.PersistentVolumeSource inline
 3 accessModes []string
 4 claimRef core.ObjectReference *
@@ -315,9 +315,9 @@ message PersistentVolumeSpec
 10 volumeAttributesClassName string *
 
 message PersistentVolumeStatus
-1 phase string ; Where it is in its life.
-2 message string ; Why, in words for people.
-3 reason string ; Why, in one word for programs.
+1 phase string ; The lifecycle phase.
+2 message string ; A human-readable message.
+3 reason string ; A machine-readable reason.
 4 lastPhaseTransitionTime Time *
 
 message PhotonPersistentDiskVolumeSource
@@ -337,12 +337,12 @@ message PodCertificateProjection
 message PodVolumeHealth
 1 name string ! required ; The name.
 2 healthConditions []core.VolumeHealthCondition map=status,reason patch=merge:status
-3 lastTransitionTime Time ! ; When it last changed.
+3 lastTransitionTime Time ! ; The time of the last status change.
 
 message PortworxVolumeSource
 1 volumeID string ! required
 2 fsType string
-3 readOnly bool ; May not be written.
+3 readOnly bool ; Whether the volume is read-only.
 
 message ProjectedVolumeSource ; Several sources in one directory.
 1 sources []core.VolumeProjection !
@@ -352,30 +352,30 @@ message ProjectedVolumeSource ; Several sources in one directory.
 message QuobyteVolumeSource
 1 registry string ! required
 2 volume string ! required
-3 readOnly bool ; May not be written.
+3 readOnly bool ; Whether the volume is read-only.
 4 user string
 5 group string ; The API group.
 6 tenant string
 
 message RBDPersistentVolumeSource
 1 monitors []string ! required
-2 image string ! required ; The image that is run.
+2 image string ! required ; The image name.
 3 fsType string
 4 pool string default="rbd"
 5 user string default="admin"
 6 keyring string default="/etc/ceph/keyring"
 7 secretRef core.SecretReference *
-8 readOnly bool ; May not be written.
+8 readOnly bool ; Whether the volume is read-only.
 
 message RBDVolumeSource
 1 monitors []string ! required
-2 image string ! required ; The image that is run.
+2 image string ! required ; The image name.
 3 fsType string
 4 pool string default="rbd"
 5 user string default="admin"
 6 keyring string default="/etc/ceph/keyring"
 7 secretRef core.LocalObjectReference *
-8 readOnly bool ; May not be written.
+8 readOnly bool ; Whether the volume is read-only.
 
 message ResourceFieldSelector atomic
 1 containerName string
@@ -392,7 +392,7 @@ message ScaleIOPersistentVolumeSource
 7 storageMode string default="ThinProvisioned"
 8 volumeName string
 9 fsType string default="xfs"
-10 readOnly bool ; May not be written.
+10 readOnly bool ; Whether the volume is read-only.
 
 message ScaleIOVolumeSource
 1 gateway string ! required
@@ -404,22 +404,22 @@ message ScaleIOVolumeSource
 7 storageMode string default="ThinProvisioned"
 8 volumeName string
 9 fsType string default="xfs"
-10 readOnly bool ; May not be written.
+10 readOnly bool ; Whether the volume is read-only.
 
 message SecretProjection
 1 - core.LocalObjectReference inline
-2 items []core.KeyToPath ; The parts of it.
-4 optional bool * ; Whether it may be missing.
+2 items []core.KeyToPath ; The items.
+4 optional bool * ; Whether the referenced object or key may be missing.
 
 message SecretReference atomic
 1 name string ; The name.
-2 namespace string ; The namespace it is in.
+2 namespace string ; The namespace.
 
 message SecretVolumeSource ; A secret as files.
 1 secretName string
-2 items []core.KeyToPath ; The parts of it.
+2 items []core.KeyToPath ; The items.
 3 defaultMode int32 * ; Permission bits of the files.
-4 optional bool * ; Whether it may be missing.
+4 optional bool * ; Whether the referenced object or key may be missing.
 5 defaultUser int64 *
 
 message ServiceAccountTokenProjection
@@ -432,14 +432,14 @@ message StorageOSPersistentVolumeSource
 1 volumeName string
 2 volumeNamespace string
 3 fsType string
-4 readOnly bool ; May not be written.
+4 readOnly bool ; Whether the volume is read-only.
 5 secretRef core.ObjectReference *
 
 message StorageOSVolumeSource
 1 volumeName string
 2 volumeNamespace string
 3 fsType string
-4 readOnly bool ; May not be written.
+4 readOnly bool ; Whether the volume is read-only.
 5 secretRef core.LocalObjectReference *
 
 message TypedLocalObjectReference atomic
@@ -451,7 +451,7 @@ message TypedObjectReference
 1 apiGroup string * ! ; The group of the kind.
 2 kind string ! required ; The kind.
 3 name string ! required ; The name.
-4 namespace string * ; The namespace it is in.
+4 namespace string * ; The namespace.
 
 message Volume ; A directory that a pod's containers can mount.
 1 name string ! required ; The name.
@@ -462,17 +462,17 @@ message VolumeDevice
 2 devicePath string ! required
 
 message VolumeHealthCondition
-1 status string ! required ; What was observed; written by the system.
-2 reason string ! required ; Why, in one word for programs.
-3 message string ; Why, in words for people.
+1 status string ! required ; The status.
+2 reason string ! required ; A machine-readable reason.
+3 message string ; A human-readable message.
 
 message VolumeHealthStatus
 1 healthConditions []core.VolumeHealthCondition map=status,reason patch=merge:status
-2 lastTransitionTime Time ! ; When it last changed.
+2 lastTransitionTime Time ! ; The time of the last status change.
 
-message VolumeMount ; Where a container sees a volume.
+message VolumeMount ; Where a volume is mounted in a container.
 1 name string ! required ; The name.
-2 readOnly bool ; May not be written.
+2 readOnly bool ; Whether the volume is read-only.
 3 mountPath string ! required ; The path inside the container.
 4 subPath string ; A path inside the volume.
 5 mountPropagation string *
@@ -483,7 +483,7 @@ message VolumeMount ; Where a container sees a volume.
 message VolumeMountStatus
 1 name string ! required ; The name.
 2 mountPath string ! required ; The path inside the container.
-3 readOnly bool ; May not be written.
+3 readOnly bool ; Whether the volume is read-only.
 4 recursiveReadOnly string *
 5 volumeStatus core.VolumeStatus *
 
@@ -499,12 +499,12 @@ message VolumeProjection
 6 podCertificate core.PodCertificateProjection *
 
 message VolumeResourceRequirements
-1 limits map[Quantity] ; The most of each resource.
-2 requests map[Quantity] ; How much of each resource is set aside.
+1 limits map[Quantity] ; The limit for each resource.
+2 requests map[Quantity] ; The amount requested of each resource.
 
 message VolumeSource
 1 hostPath core.HostPathVolumeSource * ; A path of the node.
-2 emptyDir core.EmptyDirVolumeSource * ; A directory that lives as long as the pod.
+2 emptyDir core.EmptyDirVolumeSource * ; A directory that shares the pod's lifetime.
 3 gcePersistentDisk core.GCEPersistentDiskVolumeSource *
 4 awsElasticBlockStore core.AWSElasticBlockStoreVolumeSource *
 5 gitRepo core.GitRepoVolumeSource *
@@ -532,10 +532,10 @@ message VolumeSource
 27 storageos core.StorageOSVolumeSource *
 28 csi core.CSIVolumeSource *
 29 ephemeral core.EphemeralVolumeSource *
-30 image core.ImageVolumeSource * ; The image that is run.
+30 image core.ImageVolumeSource * ; The image name.
 
 message VolumeStatus
-1 image core.ImageVolumeStatus * ; The image that is run.
+1 image core.ImageVolumeStatus * ; The image name.
 
 message VsphereVirtualDiskVolumeSource
 1 volumePath string ! required

@@ -10,29 +10,29 @@ const core = define(
   "core",
   `
 message ClientIPConfig
-1 timeoutSeconds int32 * ; Seconds until a look counts as failed.
+1 timeoutSeconds int32 * ; The timeout, in seconds.
 
 message ComponentCondition
-1 type string ! required ; Which kind it is.
-2 status string ! required ; What was observed; written by the system.
-3 message string ; What the component says of itself.
-4 error string ; Why it could not be asked.
+1 type string ! required ; The type.
+2 status string ! required ; The status.
+3 message string ; The message that the component reported.
+4 error string ; The error from the health check.
 
-message ComponentStatus ; How a part of the control plane is.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 conditions []core.ComponentCondition map=type patch=merge:type ; Aspects of the state, each true, false or unknown.
+message ComponentStatus ; The health of a control-plane component.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 conditions []core.ComponentCondition map=type patch=merge:type ; The current conditions, each True, False or Unknown.
 
 message ConfigMap ; Configuration as keys and values, not secret.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
 2 data map[string] ; Keys and values.
 3 binaryData map[bytes] ; Keys and values that are not text.
 4 immutable bool * ; Whether it can no longer be changed.
 
 message ConfigMapNodeConfigSource
-1 namespace string ! required ; The namespace it is in.
+1 namespace string ! required ; The namespace.
 2 name string ! required ; The name.
-3 uid string ; Unique in time and space; given by the server.
-4 resourceVersion string ; Version of the object as stored: etcd's revision of its key.
+3 uid string ; A unique ID, assigned by the server.
+4 resourceVersion string ; The version of the stored object: the etcd revision that last modified its key.
 5 kubeletConfigKey string ! required
 
 message DaemonEndpoint
@@ -41,7 +41,7 @@ message DaemonEndpoint
 message EndpointAddress atomic ; One address behind a service.
 1 ip string ! required
 2 targetRef core.ObjectReference *
-3 hostname string ; The host name inside.
+3 hostname string ; The hostname.
 4 nodeName string * ; The node that it runs on.
 
 message EndpointPort atomic ; One port behind a service.
@@ -56,19 +56,19 @@ message EndpointSubset ; Addresses that have the same ports.
 3 ports []core.EndpointPort ; Ports, by number and name.
 
 message Endpoints ; The addresses behind a service.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
 2 subsets []core.EndpointSubset ; Addresses with their ports.
 
 message Event ; Something that happened to an object.
-1 metadata meta.ObjectMeta ! required ; Name, labels, versions and owners of the object.
+1 metadata meta.ObjectMeta ! required ; Standard object metadata.
 2 involvedObject core.ObjectReference ! required ; The object that it happened to.
-3 reason string ; Why, in one word for programs.
-4 message string ; Why, in words for people.
-5 source core.EventSource ! ; Where it comes from.
-6 firstTimestamp Time ! ; First time.
-7 lastTimestamp Time ! ; Last time.
-8 count int32 ; How often.
-9 type string ; Which kind it is.
+3 reason string ; A machine-readable reason.
+4 message string ; A human-readable message.
+5 source core.EventSource ! ; The component that reported the event.
+6 firstTimestamp Time ! ; When the event was first recorded.
+7 lastTimestamp Time ! ; When the event was last recorded.
+8 count int32 ; The number of occurrences.
+9 type string ; The type.
 10 eventTime MicroTime !
 11 series core.EventSeries *
 12 action string
@@ -77,7 +77,7 @@ message Event ; Something that happened to an object.
 15 reportingInstance string !
 
 message EventSeries
-1 count int32 ; How often.
+1 count int32 ; The number of occurrences.
 2 lastObservedTime MicroTime !
 
 message EventSource
@@ -85,11 +85,11 @@ message EventSource
 2 host string
 
 message LimitRange ; Bounds and defaults for resources in a namespace.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 spec core.LimitRangeSpec ! ; What is wanted.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 spec core.LimitRangeSpec ! ; The desired state.
 
 message LimitRangeItem
-1 type string ! required ; Which kind it is.
+1 type string ! required ; The type.
 2 max map[Quantity]
 3 min map[Quantity]
 4 default map[Quantity]
@@ -97,48 +97,48 @@ message LimitRangeItem
 6 maxLimitRequestRatio map[Quantity]
 
 message LimitRangeSpec
-1 limits []core.LimitRangeItem ! required ; The most of each resource.
+1 limits []core.LimitRangeItem ! required ; The limit for each resource.
 
 message LinuxContainerUser
-1 uid int64 ! required ; Unique in time and space; given by the server.
+1 uid int64 ! required ; A unique ID, assigned by the server.
 2 gid int64 ! required
 3 supplementalGroups []int64
 
 message LoadBalancerIngress
 1 ip string
-2 hostname string ; The host name inside.
+2 hostname string ; The hostname.
 3 ipMode string *
 4 ports []core.PortStatus ; Ports, by number and name.
 
 message LoadBalancerStatus
 1 ingress []core.LoadBalancerIngress
 
-message Namespace ; A room for names; most objects live in one.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 spec core.NamespaceSpec ! ; What is wanted.
-3 status core.NamespaceStatus ! ; What was observed; written by the system.
+message Namespace ; A scope for names; most objects belong to one.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 spec core.NamespaceSpec ! ; The desired state.
+3 status core.NamespaceStatus ! ; The observed state, populated by the system.
 
 message NamespaceCondition
-1 type string ! required ; Which kind it is.
-2 status string ! required ; What was observed; written by the system.
-4 lastTransitionTime Time ! ; When it last changed.
-5 reason string ; Why, in one word for programs.
-6 message string ; Why, in words for people.
+1 type string ! required ; The type.
+2 status string ! required ; The status.
+4 lastTransitionTime Time ! ; The time of the last status change.
+5 reason string ; A machine-readable reason.
+6 message string ; A human-readable message.
 
-message NamespaceSpec ; What a namespace should be.
-1 finalizers []string ; Who must let go before it can be removed.
+message NamespaceSpec ; The desired state of a namespace.
+1 finalizers []string ; Finalizers that must be removed before the object is deleted.
 
-message NamespaceStatus ; Where a namespace is in its life.
-1 phase string ; Where it is in its life.
-2 conditions []core.NamespaceCondition map=type patch=merge:type ; Aspects of the state, each true, false or unknown.
+message NamespaceStatus ; The observed state of a namespace.
+1 phase string ; The lifecycle phase.
+2 conditions []core.NamespaceCondition map=type patch=merge:type ; The current conditions, each True, False or Unknown.
 
 message Node ; A machine that runs pods.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 spec core.NodeSpec ! ; What is wanted.
-3 status core.NodeStatus ! ; What was observed; written by the system.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 spec core.NodeSpec ! ; The desired state.
+3 status core.NodeStatus ! ; The observed state, populated by the system.
 
 message NodeAddress
-1 type string ! required ; Which kind it is.
+1 type string ! required ; The type.
 2 address string ! required
 
 message NodeAllocatableMappedResources
@@ -152,17 +152,17 @@ message NodeAllocatableOverheadResources
 
 message NodeAllocatableResourceClaimStatus
 1 resourceClaimName string ! required
-2 containers []string list=set ; The programs that run.
+2 containers []string list=set ; The containers.
 4 mapping []core.NodeAllocatableMappedResources map=name patch=merge:name
 5 overhead []core.NodeAllocatableOverheadResources map=name patch=merge:name
 
 message NodeCondition
-1 type string ! required ; Which kind it is.
-2 status string ! required ; What was observed; written by the system.
+1 type string ! required ; The type.
+2 status string ! required ; The status.
 3 lastHeartbeatTime Time !
-4 lastTransitionTime Time ! ; When it last changed.
-5 reason string ; Why, in one word for programs.
-6 message string ; Why, in words for people.
+4 lastTransitionTime Time ! ; The time of the last status change.
+5 reason string ; A machine-readable reason.
+6 message string ; A human-readable message.
 
 message NodeConfigSource
 2 configMap core.ConfigMapNodeConfigSource * ; The config map used.
@@ -190,25 +190,25 @@ message NodeRuntimeHandlerFeatures
 1 recursiveReadOnlyMounts bool *
 2 userNamespaces bool *
 
-message NodeSpec ; What a node is.
+message NodeSpec ; The specification of a node.
 1 podCIDR string
 2 externalID string
 3 providerID string
-4 unschedulable bool ; No new pods come here.
-5 taints []core.Taint ; What keeps pods away.
+4 unschedulable bool ; Whether scheduling of new pods is disabled.
+5 taints []core.Taint ; The node's taints.
 6 configSource core.NodeConfigSource *
 7 podCIDRs []string list=set patch=merge
 8 podPreemptionPolicy core.NodePodPreemptionPolicy *
 
-message NodeStatus ; What is known of a node.
-1 capacity map[Quantity] ; All that there is.
-2 allocatable map[Quantity] ; What pods can have.
-3 phase string ; Where it is in its life.
-4 conditions []core.NodeCondition map=type patch=merge:type ; Aspects of the state, each true, false or unknown.
+message NodeStatus ; The observed state of a node.
+1 capacity map[Quantity] ; The total capacity.
+2 allocatable map[Quantity] ; The resources available to pods.
+3 phase string ; The lifecycle phase.
+4 conditions []core.NodeCondition map=type patch=merge:type ; The current conditions, each True, False or Unknown.
 5 addresses []core.NodeAddress map=type patch=merge:type ; Addresses.
 6 daemonEndpoints core.NodeDaemonEndpoints !
-7 nodeInfo core.NodeSystemInfo ! ; What the node says of itself.
-8 images []core.ContainerImage ; Images that are there.
+7 nodeInfo core.NodeSystemInfo ! ; System information that the node reports.
+8 images []core.ContainerImage ; The images on the node.
 9 volumesInUse []string
 10 volumesAttached []core.AttachedVolume
 11 config core.NodeConfigStatus *
@@ -217,9 +217,9 @@ message NodeStatus ; What is known of a node.
 14 declaredFeatures []string
 
 message NodeSwapStatus
-1 capacity int64 * ; All that there is.
+1 capacity int64 * ; The total capacity.
 
-message NodeSystemInfo ; What a node says of itself.
+message NodeSystemInfo ; System information that a node reports.
 1 machineID string ! required
 2 systemUUID string ! required
 3 bootID string ! required
@@ -235,11 +235,11 @@ message NodeSystemInfo ; What a node says of itself.
 
 message ObjectReference atomic ; Names another object.
 1 kind string ; The kind.
-2 namespace string ; The namespace it is in.
+2 namespace string ; The namespace.
 3 name string ; The name.
-4 uid string ; Unique in time and space; given by the server.
+4 uid string ; A unique ID, assigned by the server.
 5 apiVersion string ; Group and version of the kind.
-6 resourceVersion string ; Version of the object as stored: etcd's revision of its key.
+6 resourceVersion string ; The version of the stored object: the etcd revision that last modified its key.
 7 fieldPath string
 
 message PortStatus
@@ -247,36 +247,36 @@ message PortStatus
 2 protocol string ! required ; TCP, UDP or SCTP.
 3 error string *
 
-message ReplicationController ; Keeps a number of pods running; replica sets came after it.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 spec core.ReplicationControllerSpec ! ; What is wanted.
-3 status core.ReplicationControllerStatus ! ; What was observed; written by the system.
+message ReplicationController ; Keeps a number of pods running; superseded by ReplicaSet.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 spec core.ReplicationControllerSpec ! ; The desired state.
+3 status core.ReplicationControllerStatus ! ; The observed state, populated by the system.
 
 message ReplicationControllerCondition
-1 type string ! required ; Which kind it is.
-2 status string ! required ; What was observed; written by the system.
-3 lastTransitionTime Time ! ; When it last changed.
-4 reason string ; Why, in one word for programs.
-5 message string ; Why, in words for people.
+1 type string ! required ; The type.
+2 status string ! required ; The status.
+3 lastTransitionTime Time ! ; The time of the last status change.
+4 reason string ; A machine-readable reason.
+5 message string ; A human-readable message.
 
 message ReplicationControllerSpec
-1 replicas int32 * default=1 ; How many are wanted, or are there.
+1 replicas int32 * default=1 ; The number of replicas.
 2 selector map[string] atomic ; Labels of the pods that belong to it.
-3 template core.PodTemplateSpec * ; What is made from it.
+3 template core.PodTemplateSpec * ; The template that pods are created from.
 4 minReadySeconds int32 default=0 ; How long a new pod must be ready to count as available.
 
 message ReplicationControllerStatus
-1 replicas int32 ! required ; How many are wanted, or are there.
+1 replicas int32 ! required ; The number of replicas.
 2 fullyLabeledReplicas int32 ; Pods that have all labels of the template.
-3 observedGeneration int64 ; The generation that this was observed at.
+3 observedGeneration int64 ; The generation of the object that this status is based on.
 4 readyReplicas int32 ; Pods that are ready.
 5 availableReplicas int32 ; Pods that have been ready for long enough.
-6 conditions []core.ReplicationControllerCondition map=type patch=merge:type ; Aspects of the state, each true, false or unknown.
+6 conditions []core.ReplicationControllerCondition map=type patch=merge:type ; The current conditions, each True, False or Unknown.
 
 message ResourceQuota ; How much a namespace may use.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 spec core.ResourceQuotaSpec ! ; What is wanted.
-3 status core.ResourceQuotaStatus ! ; What was observed; written by the system.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 spec core.ResourceQuotaSpec ! ; The desired state.
+3 status core.ResourceQuotaStatus ! ; The observed state, populated by the system.
 
 message ResourceQuotaSpec
 1 hard map[Quantity]
@@ -295,22 +295,22 @@ message ScopedResourceSelectorRequirement
 2 operator string ! required ; How key and values are compared.
 3 values []string ; The values compared with.
 
-message Secret ; Keys and values that only some may read.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
+message Secret ; Sensitive data as keys and values.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
 2 data map[bytes] ; Keys and values.
-3 type string ; Which kind it is.
-4 stringData map[string] ; Values as plain text; written only, merged into data.
+3 type string ; The type.
+4 stringData map[string] ; Values as plain text; write-only, merged into data.
 5 immutable bool * ; Whether it can no longer be changed.
 
-message Service ; A name and address in front of the pods that a selector chooses.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 spec core.ServiceSpec ! ; What is wanted.
-3 status core.ServiceStatus ! ; What was observed; written by the system.
+message Service ; A stable name and address for the pods that a selector matches.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 spec core.ServiceSpec ! ; The desired state.
+3 status core.ServiceStatus ! ; The observed state, populated by the system.
 
-message ServiceAccount ; Who a pod is, for the API.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
+message ServiceAccount ; An identity for processes that run in pods.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
 2 secrets []core.ObjectReference map=name patch=merge:name
-3 imagePullSecrets []core.LocalObjectReference ; Secrets with which images are fetched.
+3 imagePullSecrets []core.LocalObjectReference ; Secrets used to pull images.
 4 automountServiceAccountToken bool *
 
 message ServicePort ; One port of a service.
@@ -321,16 +321,16 @@ message ServicePort ; One port of a service.
 5 nodePort int32 ; The port on every node.
 6 appProtocol string *
 
-message ServiceSpec ; What a service should be.
+message ServiceSpec ; The desired state of a service.
 1 ports []core.ServicePort map=port,protocol patch=merge:port ; Ports, by number and name.
-2 selector map[string] atomic ; Which objects it is about.
+2 selector map[string] atomic ; The selector for the objects that this applies to.
 3 clusterIP string ; The address of the service.
-4 type string ; Which kind it is.
+4 type string ; The type.
 5 externalIPs []string
-7 sessionAffinity string ; Whether a client keeps its pod.
+7 sessionAffinity string ; Whether a client is always routed to the same pod.
 8 loadBalancerIP string
 9 loadBalancerSourceRanges []string
-10 externalName string ; The name that this one stands for.
+10 externalName string ; The DNS name that this service is an alias for.
 11 externalTrafficPolicy string
 12 healthCheckNodePort int32
 13 publishNotReadyAddresses bool
@@ -343,14 +343,14 @@ message ServiceSpec ; What a service should be.
 22 internalTrafficPolicy string *
 23 trafficDistribution string *
 
-message ServiceStatus ; What is known of a service.
+message ServiceStatus ; The observed state of a service.
 1 loadBalancer core.LoadBalancerStatus !
-2 conditions []meta.Condition map=type patch=merge:type ; Aspects of the state, each true, false or unknown.
+2 conditions []meta.Condition map=type patch=merge:type ; The current conditions, each True, False or Unknown.
 
 message SessionAffinityConfig
 1 clientIP core.ClientIPConfig *
 
-message Taint ; Keeps pods away that do not tolerate it.
+message Taint ; Repels pods that do not tolerate it.
 1 key string ! required ; The key.
 2 value string ; The value.
 3 effect string ! required ; NoSchedule, PreferNoSchedule or NoExecute.

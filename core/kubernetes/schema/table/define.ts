@@ -1,15 +1,20 @@
 /**
- * The notation of the type table, and what is made of it.
+ * The notation of the type table, and its parser.
  *
- *     message DeploymentSpec ; What a deployment should be.
- *     1 replicas int32 * ; How many pods are wanted.
- *     2 selector meta.LabelSelector * ! required ; Which pods belong to it.
+ *     message DeploymentSpec ; The desired state of a deployment.
+ *     1 replicas int32 * ; The number of replicas.
+ *     2 selector meta.LabelSelector * ! required ; The selector for its pods.
  *
- * A field has its protobuf number, its JSON name and its type (a scalar, a special form, `pkg.Message`, `[]T`, or `map[T]` with string
- * keys), then flags: `*` may be absent although it has no zero (a Go pointer), `!` stands in JSON even if empty (no omitempty),
- * `required` by the API's schema, `inline` its fields stand among the parent's in JSON, `map=k1,k2` a list keyed by those fields,
- * `list=set`, `atomic` owned and replaced as one, `patch=strategies:mergeKey` of a strategic merge patch, `default=JSON`.
- * Lists without a flag are atomic.
+ * A field has its protobuf number, its JSON name and its type (a scalar, a special form, `pkg.Message`, `[]T`, or
+ * `map[T]` with string keys), then flags:
+ * - `*`: unset is distinct from the zero value (a Go pointer)
+ * - `!`: appears in JSON even if empty (no omitempty)
+ * - `required`: required by the API's schema
+ * - `inline`: its fields appear among the parent's in JSON
+ * - `map=k1,k2`: a list keyed by those fields; `list=set`: a set; lists without a flag are atomic
+ * - `atomic`: owned and replaced as a whole
+ * - `patch=strategies:mergeKey`: for strategic merge patch
+ * - `default=JSON`: the default value
  */
 
 export type Scalar = "string" | "bool" | "int32" | "int64" | "double" | "bytes";

@@ -7,8 +7,8 @@ const discovery = define(
   `
 message Endpoint ; One address behind a service, with its state.
 1 addresses []string ! required list=set ; Addresses.
-2 conditions discovery.EndpointConditions ! ; Aspects of the state, each true, false or unknown.
-3 hostname string * ; The host name inside.
+2 conditions discovery.EndpointConditions ! ; The current conditions, each True, False or Unknown.
+3 hostname string * ; The hostname.
 4 targetRef core.ObjectReference *
 5 deprecatedTopology map[string]
 6 nodeName string * ; The node that it runs on.
@@ -31,7 +31,7 @@ message EndpointPort atomic
 4 appProtocol string *
 
 message EndpointSlice ; A part of the addresses behind a service.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
 2 endpoints []discovery.Endpoint !
 3 ports []discovery.EndpointPort ! ; Ports, by number and name.
 4 addressType string ! required

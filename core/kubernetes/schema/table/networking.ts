@@ -6,36 +6,36 @@ const networking = define(
   "networking",
   `
 message HTTPIngressPath ; Where requests for one path go.
-1 path string ; The beginning of the path, or all of it.
-2 backend networking.IngressBackend ! required ; Who answers.
+1 path string ; The path or path prefix to match.
+2 backend networking.IngressBackend ! required ; The backend that receives the requests.
 3 pathType string * ! required ; How the path is compared: Exact, Prefix or ImplementationSpecific.
 
 message HTTPIngressRuleValue
-1 paths []networking.HTTPIngressPath ! required ; Which path goes where.
+1 paths []networking.HTTPIngressPath ! required ; Maps paths to backends.
 
 message IPBlock ; A range of addresses.
 1 cidr string ! required ; The range, as 10.0.0.0/8.
-2 except []string ; Ranges within it that do not count.
+2 except []string ; Ranges to exclude.
 
-message Ingress ; Lets requests from outside in to services, by host and path.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 spec networking.IngressSpec ! ; What is wanted.
-3 status networking.IngressStatus ! ; What was observed; written by the system.
+message Ingress ; Routes external requests to services by host and path.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 spec networking.IngressSpec ! ; The desired state.
+3 status networking.IngressStatus ! ; The observed state, populated by the system.
 
-message IngressBackend ; Who answers: a service or another resource.
+message IngressBackend ; A backend: a service or another resource.
 3 resource core.TypedLocalObjectReference * ; A resource of another kind.
 4 service networking.IngressServiceBackend * ; A service.
 
-message IngressClass ; A kind of ingress, and the controller that looks after it.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 spec networking.IngressClassSpec ! ; What is wanted.
+message IngressClass ; A class of ingress and the controller that implements it.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 spec networking.IngressClassSpec ! ; The desired state.
 
 message IngressClassParametersReference ; An object with settings for the controller.
 1 apiGroup string * ; The group of the kind.
 2 kind string ! required ; The kind.
 3 name string ! required ; The name.
 4 scope string * ! ; Cluster or Namespace.
-5 namespace string * ; The namespace it is in.
+5 namespace string * ; The namespace.
 
 message IngressClassSpec
 1 controller string ; The controller's name, such as example.com/ingress-controller.
@@ -52,45 +52,45 @@ message IngressLoadBalancerStatus
 message IngressPortStatus
 1 port int32 ! required ; The port.
 2 protocol string ! required ; TCP, UDP or SCTP.
-3 error string * ; What is wrong with it.
+3 error string * ; The problem with the port, if any.
 
-message IngressRule ; What happens to requests for one host.
-1 host string ; The host; every host where none is named.
+message IngressRule ; The routing rules for one host.
+1 host string ; The host; if unset, the rule applies to all hosts.
 2 - networking.IngressRuleValue inline
 
 message IngressRuleValue
-1 http networking.HTTPIngressRuleValue * ; Which path goes where.
+1 http networking.HTTPIngressRuleValue * ; Maps paths to backends.
 
 message IngressServiceBackend ; A port of a service.
 1 name string ! required ; The name.
 2 port networking.ServiceBackendPort ! ; The port.
 
-message IngressSpec ; What an ingress should do.
-1 defaultBackend networking.IngressBackend * ; Who answers what no rule is about.
+message IngressSpec ; The specification of an ingress.
+1 defaultBackend networking.IngressBackend * ; The backend for requests that match no rule.
 2 tls []networking.IngressTLS ; Certificates, by host.
-3 rules []networking.IngressRule ; What happens to requests, by host.
+3 rules []networking.IngressRule ; The routing rules, by host.
 4 ingressClassName string * ; The class, and so the controller, that it is for.
 
 message IngressStatus
-1 loadBalancer networking.IngressLoadBalancerStatus ! ; Where it is reached.
+1 loadBalancer networking.IngressLoadBalancerStatus ! ; How it is reached.
 
 message IngressTLS
 1 hosts []string ; The hosts that the certificate is for.
 2 secretName string ; The secret with certificate and key.
 
-message NetworkPolicy ; Which connections pods may have.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 spec networking.NetworkPolicySpec ! ; What is wanted.
+message NetworkPolicy ; The network traffic that is allowed for a set of pods.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 spec networking.NetworkPolicySpec ! ; The desired state.
 
-message NetworkPolicyEgressRule ; Connections that pods may open.
-1 ports []networking.NetworkPolicyPort ; To which ports; to all where none is named.
-2 to []networking.NetworkPolicyPeer ; To whom; to everybody where nobody is named.
+message NetworkPolicyEgressRule ; Allowed outgoing traffic.
+1 ports []networking.NetworkPolicyPort ; The destination ports; if empty, all ports.
+2 to []networking.NetworkPolicyPeer ; The destinations; if empty, all destinations.
 
-message NetworkPolicyIngressRule ; Connections that pods may be sent.
-1 ports []networking.NetworkPolicyPort ; To which ports; to all where none is named.
-2 from []networking.NetworkPolicyPeer ; From whom; from everybody where nobody is named.
+message NetworkPolicyIngressRule ; Allowed incoming traffic.
+1 ports []networking.NetworkPolicyPort ; The destination ports; if empty, all ports.
+2 from []networking.NetworkPolicyPeer ; The sources; if empty, all sources.
 
-message NetworkPolicyPeer ; Who is at the other end.
+message NetworkPolicyPeer ; A source or destination of traffic.
 1 podSelector meta.LabelSelector * ; Pods with these labels.
 2 namespaceSelector meta.LabelSelector * ; In namespaces with these labels.
 3 ipBlock networking.IPBlock * ; Or a range of addresses.
@@ -101,10 +101,10 @@ message NetworkPolicyPort
 3 endPort int32 * ; The last port of a range.
 
 message NetworkPolicySpec
-1 podSelector meta.LabelSelector ! required ; The pods that it is about; all where it is empty.
-2 ingress []networking.NetworkPolicyIngressRule ; What may come in.
-3 egress []networking.NetworkPolicyEgressRule ; What may go out.
-4 policyTypes []string ; Whether it is about Ingress, Egress or both.
+1 podSelector meta.LabelSelector ! required ; The pods that the policy applies to; if empty, all pods in the namespace.
+2 ingress []networking.NetworkPolicyIngressRule ; The rules for incoming traffic.
+3 egress []networking.NetworkPolicyEgressRule ; The rules for outgoing traffic.
+4 policyTypes []string ; Whether the policy covers Ingress, Egress or both.
 
 message ServiceBackendPort atomic
 1 name string ; The port's name.

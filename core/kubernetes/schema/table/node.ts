@@ -1,4 +1,4 @@
-/** Ways to run containers. Notation: define.ts. */
+/** RuntimeClasses. Notation: define.ts. */
 import { type Api, resourcesOf } from "./api.ts";
 import { define } from "./define.ts";
 
@@ -8,11 +8,11 @@ const node = define(
 message Overhead
 1 podFixed map[Quantity]
 
-message RuntimeClass ; Names a container runtime that pods can ask for.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
+message RuntimeClass ; A container runtime configuration that pods can select.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
 2 handler string ! required ; Its name in the configuration of the nodes' runtime.
-3 overhead node.Overhead * ; What a pod costs beside its containers.
-4 scheduling node.Scheduling * ; Which nodes have it.
+3 overhead node.Overhead * ; The resources that a pod uses in addition to its containers.
+4 scheduling node.Scheduling * ; The nodes that support this runtime class.
 
 message Scheduling
 1 nodeSelector map[string] atomic

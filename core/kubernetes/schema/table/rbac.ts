@@ -1,4 +1,4 @@
-/** Roles and who has them. Notation: define.ts. */
+/** Roles and role bindings. Notation: define.ts. */
 import { type Api, resourcesOf } from "./api.ts";
 import { define } from "./define.ts";
 
@@ -8,42 +8,42 @@ const rbac = define(
 message AggregationRule
 1 clusterRoleSelectors []meta.LabelSelector
 
-message ClusterRole ; What may be done everywhere, or to things outside of namespaces.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 rules []rbac.PolicyRule ! ; What is allowed.
+message ClusterRole ; A set of permissions for all namespaces or for cluster-scoped resources.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 rules []rbac.PolicyRule ! ; The rules.
 3 aggregationRule rbac.AggregationRule *
 
-message ClusterRoleBinding ; Gives a role to somebody everywhere.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 subjects []rbac.Subject ; Who gets the role.
-3 roleRef rbac.RoleRef ! required ; The role given; cannot be changed.
+message ClusterRoleBinding ; Grants a cluster role to subjects in the whole cluster.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 subjects []rbac.Subject ; The subjects that the role is granted to.
+3 roleRef rbac.RoleRef ! required ; The role to grant. It is immutable.
 
 message PolicyRule ; Verbs that are allowed on resources.
 1 verbs []string ! required ; get, list, watch, create, update, patch, delete or *.
 2 apiGroups []string ; Groups of the resources; "" is core.
-3 resources []string ; How much is asked for and the most that is allowed.
+3 resources []string ; The resources that the rule applies to.
 4 resourceNames []string ; Only these names.
 5 nonResourceURLs []string
 
-message Role ; What may be done in one namespace.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 rules []rbac.PolicyRule ! ; What is allowed.
+message Role ; A set of permissions in one namespace.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 rules []rbac.PolicyRule ! ; The rules.
 
-message RoleBinding ; Gives a role to somebody in one namespace.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
-2 subjects []rbac.Subject ; Who gets the role.
-3 roleRef rbac.RoleRef ! required ; The role given; cannot be changed.
+message RoleBinding ; Grants a role to subjects in one namespace.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
+2 subjects []rbac.Subject ; The subjects that the role is granted to.
+3 roleRef rbac.RoleRef ! required ; The role to grant. It is immutable.
 
-message RoleRef atomic ; The role that is given.
+message RoleRef atomic ; A reference to the role to grant.
 1 apiGroup string ! ; The group of the kind.
 2 kind string ! required ; The kind.
 3 name string ! required ; The name.
 
-message Subject atomic ; Somebody that a role is given to.
+message Subject atomic ; A user, group or service account that a role is granted to.
 1 kind string ! required ; The kind.
 2 apiGroup string ; The group of the kind.
 3 name string ! required ; The name.
-4 namespace string ; The namespace it is in.
+4 namespace string ; The namespace.
 `,
 );
 

@@ -1,4 +1,6 @@
-/** Finds messages: by name, and by the apiVersion and kind that an object carries. Lists of resources are made here. */
+/**
+ * Looks up messages by name, or by an object's apiVersion and kind. It also generates the list type of each resource.
+ */
 import type { Api } from "./api.ts";
 import * as catalogue from "./catalogue.ts";
 import { define, type Message } from "./define.ts";
@@ -16,7 +18,7 @@ const messages = new Map([...meta, ...APIS.flatMap((api) => api.messages)].map((
 for (const api of APIS) {
   for (const { listKind, kind } of api.resources.filter(({ verbs }) => verbs.includes("list"))) {
     const doc = `${listKind} is a list of ${kind} objects.`;
-    const text = `message ${listKind} ; ${doc}\n1 metadata meta.ListMeta ! ; Of the list as a whole.\n2 items []${api.package}.${kind} ! required ; The objects.`;
+    const text = `message ${listKind} ; ${doc}\n1 metadata meta.ListMeta ! ; Standard list metadata.\n2 items []${api.package}.${kind} ! required ; The objects.`;
     for (const message of define(api.package, text)) messages.set(message.name, message);
   }
 }
@@ -33,7 +35,7 @@ function packageOf(group: string, version: string): string | undefined {
 /** @throws RangeError for a name that the table has not: a mistake in the table */
 export function messageNamed(name: string): Message {
   const message = messages.get(name);
-  if (message === undefined) throw new RangeError(`no message ${name} in the table of types`);
+  if (message === undefined) throw new RangeError(`no message ${name} in the type table`);
   return message;
 }
 

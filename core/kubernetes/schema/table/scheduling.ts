@@ -6,10 +6,10 @@ const scheduling = define(
   "scheduling",
   `
 message PriorityClass ; Names a priority of pods.
-1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
+1 metadata meta.ObjectMeta ! ; Standard object metadata.
 2 value int32 ! ; The value.
 3 globalDefault bool
-4 description string ; What it is for.
+4 description string ; A description.
 5 preemptionPolicy string *
 `,
 );

@@ -1,9 +1,9 @@
 /**
- * Expressions in CEL: the rules of custom resources (x-kubernetes-validations), and the conditions of webhooks. The library is loaded when the first
- * is met.
+ * CEL expressions: the validation rules of custom resources (x-kubernetes-validations) and the match conditions of
+ * webhooks. The library is loaded on first use.
  */
 import type { Cause } from "../api-error.ts";
-import { at, isMap, type JsonMap, listAt, textAt } from "../kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, textAt } from "../kube-object.ts";
 
 export type Evaluate = (expression: string, variables: JsonMap) => unknown;
 
@@ -26,7 +26,7 @@ export function typed(value: unknown, schema?: unknown): unknown {
   if (typeof value === "number")
     return Number.isInteger(value) && at(schema, "type") !== "number" ? BigInt(value) : value;
   if (Array.isArray(value)) return value.map((one) => typed(one, at(schema, "items")));
-  return isMap(value)
+  return isPlainObject(value)
     ? Object.fromEntries(Object.entries(value).map(([name, one]) => [name, typed(one, schemaOfField(schema, name))]))
     : value;
 }
@@ -43,7 +43,7 @@ export async function brokenRules(
   warn: (text: string) => void,
   path = "",
 ): Promise<Cause[]> {
-  if (!isMap(schema) || object === undefined || object === null) return [];
+  if (!isPlainObject(schema) || object === undefined || object === null) return [];
   const causes: Cause[] = [];
   for (const rule of listAt(schema, "x-kubernetes-validations")) {
     const expression = textAt(rule, "rule").trim();
@@ -59,7 +59,7 @@ export async function brokenRules(
         worded !== "" ? String(evaluate(worded, variables)) : textAt(rule, "message") || `failed rule: ${expression}`;
     } catch (error) {
       const { code, summary = String(error) } = error as { readonly code?: string; readonly summary?: string };
-      if (code !== "no_such_key") warn(`the lab cannot check the rule ${JSON.stringify(expression)}: ${summary}`);
+      if (code !== "no_such_key") warn(`the lab cannot evaluate the rule ${JSON.stringify(expression)}: ${summary}`);
       if (code !== "no_such_key") continue;
       message = `${summary.replace(/^N/, "n")} evaluating rule: ${textAt(rule, "message") || expression}`;
     }
@@ -73,13 +73,13 @@ export async function brokenRules(
   if (Array.isArray(object))
     for (const [index, one] of object.entries())
       causes.push(...(await brokenRules(schema["items"], one, undefined, warn, `${path}[${index}]`)));
-  if (isMap(object))
+  if (isPlainObject(object))
     for (const [name, one] of Object.entries(object))
       causes.push(
         ...(await brokenRules(
           schemaOfField(schema, name),
           one,
-          isMap(old) ? old[name] : undefined,
+          isPlainObject(old) ? old[name] : undefined,
           warn,
           `${path}.${name}`,
         )),

@@ -1,4 +1,6 @@
-/** A claim grows only where its storage class allows it (admission plugin PersistentVolumeClaimResize). */
+/**
+ * Allows a claim to be expanded only if its storage class permits it (admission plugin PersistentVolumeClaimResize).
+ */
 import { amountIn, NOTHING } from "../amounts.ts";
 import { forbidden } from "../api-error.ts";
 import { at, textAt } from "../kube-object.ts";

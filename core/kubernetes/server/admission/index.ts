@@ -1,13 +1,13 @@
 /**
- * What depends on other objects when one is written (kubernetes plugin/pkg/admission). First plugins may change the object, then the
- * rules of its kind are looked at, then plugins may refuse it.
+ * Admission control (kubernetes plugin/pkg/admission): mutating plugins run first, then the object is validated, then
+ * validating plugins may reject it.
  */
 import { subjectOf } from "../../../base/tls/requests.ts";
 import type { KubeObject } from "../../schema/index.ts";
 import { containersOf } from "../amounts.ts";
 import { goBytes } from "../../schema/go-text.ts";
 import { ApiError, forbidden, invalid, notFound } from "../api-error.ts";
-import { at, isMap, type JsonMap, listAt, textAt } from "../kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, textAt } from "../kube-object.ts";
 import { isEvent, typeName } from "../served-type.ts";
 import { requestIn, SIGNING_REQUESTS } from "../signing-requests.ts";
 import { isMirror, part, qosClass } from "../strategies.ts";
@@ -106,7 +106,7 @@ export class StandardAdmission implements Admission {
         ? isNew
         : operation !== "DELETE" &&
           subresource === "" &&
-          isMap(at(object, "spec.template") ?? at(object, "spec.jobTemplate"));
+          isPlainObject(at(object, "spec.template") ?? at(object, "spec.jobTemplate"));
     if (makesPods && type.namespaced && ways.plugins.has("PodSecurity"))
       checkSecurity(write, await ways.find("", "namespaces", "", namespace));
     if (ways.plugins.has("ValidatingAdmissionWebhook")) await askWebhooks("validating", write, ways);
@@ -199,6 +199,6 @@ export class StandardAdmission implements Admission {
 function giveRuntime(spec: JsonMap, runtime: KubeObject): void {
   const [overhead, selector] = [at(runtime, "overhead.podFixed"), at(runtime, "scheduling.nodeSelector")];
   if (overhead !== undefined) spec["overhead"] = overhead;
-  if (isMap(selector)) Object.assign(part(spec, "nodeSelector"), selector);
+  if (isPlainObject(selector)) Object.assign(part(spec, "nodeSelector"), selector);
   spec["tolerations"] = [...listAt(spec, "tolerations"), ...listAt(runtime, "scheduling.tolerations")];
 }

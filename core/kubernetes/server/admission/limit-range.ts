@@ -1,15 +1,18 @@
-/** LimitRanges (admission plugin LimitRanger): containers that say nothing get the defaults of their namespace, and nobody goes beyond its bounds. Pure. */
+/**
+ * Applies a namespace's default requests and limits to containers, and enforces its bounds (admission plugin
+ * LimitRanger). Pure.
+ */
 import type { KubeObject, Quantity } from "../../schema/index.ts";
 import { amountIn, amountText, containersOf, podAmount } from "../amounts.ts";
 import { forbidden } from "../api-error.ts";
-import { at, isMap, type JsonMap, listAt, textAt } from "../kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, textAt } from "../kube-object.ts";
 import { part } from "../strategies.ts";
 import { aggregate, type Write } from "./write.ts";
 
 type Amounts = (which: "requests" | "limits", name: string) => Quantity | undefined;
 
 const itemsOf = (ranges: readonly KubeObject[]): JsonMap[] =>
-  ranges.flatMap((range) => listAt(range, "spec.limits")).filter(isMap);
+  ranges.flatMap((range) => listAt(range, "spec.limits")).filter(isPlainObject);
 const namesIn = (item: JsonMap, field: string): string[] => Object.keys((item[field] ?? {}) as JsonMap).sort();
 
 export function giveLimits(pod: KubeObject, ranges: readonly KubeObject[]): void {
@@ -19,7 +22,7 @@ export function giveLimits(pod: KubeObject, ranges: readonly KubeObject[]): void
       ["containers", "container"],
       ["initContainers", "init container"],
     ] as const) {
-      for (const container of listAt(pod, `spec.${list}`).filter(isMap)) {
+      for (const container of listAt(pod, `spec.${list}`).filter(isPlainObject)) {
         for (const [from, to] of [
           ["defaultRequest", "requests"],
           ["default", "limits"],

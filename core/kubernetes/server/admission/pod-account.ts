@@ -1,10 +1,10 @@
 /**
- * A pod's service account: it has to be there, and its token is mounted into every container (admission plugin ServiceAccount). A namespace
- * gets its account "default" a moment after it was made, so that one is waited for.
+ * Requires a pod's service account to exist, and mounts its token in every container (admission plugin ServiceAccount).
+ * The "default" account is created shortly after its namespace, so the plugin waits for it.
  */
 import type { KubeObject } from "../../schema/index.ts";
 import { forbidden } from "../api-error.ts";
-import { at, isMap, type JsonMap, listAt, textAt } from "../kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, textAt } from "../kube-object.ts";
 import type { ServedType } from "../served-type.ts";
 import { isMirror, part } from "../strategies.ts";
 
@@ -58,7 +58,7 @@ export async function giveAccount(type: ServedType, pod: KubeObject, ways: Accou
 }
 
 function mountToken(spec: JsonMap, ways: AccountWays): void {
-  const containers = [...listAt(spec, "initContainers"), ...listAt(spec, "containers")].filter(isMap);
+  const containers = [...listAt(spec, "initContainers"), ...listAt(spec, "containers")].filter(isPlainObject);
   const without = containers.filter(
     (container) => !listAt(container, "volumeMounts").some((mount) => at(mount, "mountPath") === PLACE),
   );

@@ -1,4 +1,4 @@
-/** How urgent a pod is, by its PriorityClass (admission plugin Priority). */
+/** Sets a pod's priority from its PriorityClass (admission plugin Priority). */
 import type { KubeObject } from "../../schema/index.ts";
 import { forbidden } from "../api-error.ts";
 import { type JsonMap, numberAt, textAt } from "../kube-object.ts";

@@ -1,8 +1,11 @@
-/** The Pod Security Standards (admission plugin PodSecurity), as a namespace's labels ask for them, with the words of their latest version. Pure. */
+/**
+ * Enforces the Pod Security Standards that a namespace's labels select, with the messages of their latest version
+ * (admission plugin PodSecurity). Pure.
+ */
 import type { KubeObject } from "../../schema/index.ts";
 import { containersOf } from "../amounts.ts";
 import { forbidden } from "../api-error.ts";
-import { at, isMap, type JsonMap, listAt, textAt } from "../kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, textAt } from "../kube-object.ts";
 import type { Write } from "./write.ts";
 
 /** @returns what is wrong; false: nothing */
@@ -118,7 +121,7 @@ const noCapabilities: Check = (pod) => {
 const volumeTypes: Check = (pod) => {
   const typesOf = (volume: JsonMap): string[] => Object.keys(volume).filter((key) => !SAFE_VOLUMES.includes(key));
   const some = listAt(pod, "spec.volumes")
-    .filter(isMap)
+    .filter(isPlainObject)
     .filter((one) => typesOf(one).length > 0);
   const types = distinct(some.flatMap(typesOf));
   return (
@@ -170,7 +173,7 @@ const LEVELS: Readonly<Record<string, readonly Check[]>> = {
 export function checkSecurity({ type, object, context }: Write, namespace: KubeObject | undefined): void {
   const pod =
     object.kind === "Pod" ? object : (at(object, "spec.template") ?? at(object, "spec.jobTemplate.spec.template"));
-  if (!isMap(pod) || type.custom) return;
+  if (!isPlainObject(pod) || type.custom) return;
   const labels = namespace?.metadata.labels ?? {};
   const violation = (mode: string): string | undefined => {
     const level = labels[`${LABEL}/${mode}`] ?? "";

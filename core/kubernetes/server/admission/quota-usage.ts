@@ -1,4 +1,7 @@
-/** What the names in a ResourceQuota count (kubernetes pkg/quota/v1/evaluator), for admission and for the controller alike. Pure. */
+/**
+ * Computes usage for each resource name in a ResourceQuota, for both admission and the controller (kubernetes
+ * pkg/quota/v1/evaluator). Pure.
+ */
 import type { KubeObject, Quantity } from "../../schema/index.ts";
 import { amountIn, amountText, counted, NOTHING, podAmount, sum } from "../amounts.ts";
 import { at, listAt, textAt } from "../kube-object.ts";

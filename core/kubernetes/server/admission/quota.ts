@@ -1,6 +1,7 @@
 /**
- * ResourceQuotas (admission plugin ResourceQuota). What a new object takes is added to the quota's status by a transaction before the
- * object is written, so that two API servers do not give away the same; the controller counts anew when something goes.
+ * Enforces ResourceQuotas (admission plugin ResourceQuota). A transaction adds a new object's usage to the quota's
+ * status before the object is written, so two API servers cannot grant the same capacity. The controller recomputes
+ * usage after deletions.
  */
 import type { KubeObject, Quantity } from "../../schema/index.ts";
 import { amountIn, amountText, containersOf, sum } from "../amounts.ts";

@@ -1,9 +1,9 @@
-/** A service gets its address and its ports on the nodes (kubernetes pkg/registry/core/service). */
+/** Allocates a Service's cluster IP and node ports (kubernetes pkg/registry/core/service). */
 import { isIP } from "node:net";
 import type { KubeObject } from "../../schema/index.ts";
 import { type ApiError, internalError, invalid } from "../api-error.ts";
 import type { ClusterIps } from "../cluster-ips.ts";
-import { isMap, type JsonMap, listAt, numberAt, textAt } from "../kube-object.ts";
+import { isPlainObject, type JsonMap, listAt, numberAt, textAt } from "../kube-object.ts";
 import type { NodePorts } from "../node-ports.ts";
 import { part } from "../strategies.ts";
 import type { Lookups, Write } from "./write.ts";
@@ -14,7 +14,7 @@ export interface AddressWays extends Lookups {
   readonly draw: () => number;
 }
 
-const portsOf = (service: unknown): JsonMap[] => listAt(service, "spec.ports").filter(isMap);
+const portsOf = (service: unknown): JsonMap[] => listAt(service, "spec.ports").filter(isPlainObject);
 const nodePortsOf = (service: unknown): number[] => [
   ...portsOf(service).map((port) => numberAt(port, "nodePort", 0)),
   numberAt(service, "spec.healthCheckNodePort", 0),
@@ -81,7 +81,7 @@ export class ServiceAddresses {
     const spec = part(write.object, "spec");
     const asked = textAt(spec, "clusterIP");
     // without an address and without pods of its own it may name addresses of either kind
-    const either = asked === "None" && !isMap(spec["selector"]);
+    const either = asked === "None" && !isPlainObject(spec["selector"]);
     const six = listAt(spec, "ipFamilies").indexOf("IPv6");
     if (!either && spec["ipFamilyPolicy"] === "RequireDualStack")
       throw refusal(

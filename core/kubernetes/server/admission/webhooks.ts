@@ -1,10 +1,11 @@
 /**
- * Webhooks (admission plugins MutatingAdmissionWebhook and ValidatingAdmissionWebhook). One with a URL is called. One behind a service
- * cannot answer, as pods are pretended: its failurePolicy decides, just as at work when its pods are down.
+ * Admission webhooks (plugins MutatingAdmissionWebhook and ValidatingAdmissionWebhook). A webhook with a URL is called.
+ * One behind a Service cannot respond, because pods are simulated, so its failurePolicy applies, as in production when
+ * its pods are down.
  */
 import { jsonPatch, type KubeObject } from "../../schema/index.ts";
 import { ApiError, internalError } from "../api-error.ts";
-import { at, isMap, type JsonMap, listAt, numberAt, textAt } from "../kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt } from "../kube-object.ts";
 import { matchesLabels, selectorOf } from "../selectors.ts";
 import { evaluator, typed } from "./cel.ts";
 import type { Lookups, Write } from "./write.ts";
@@ -31,7 +32,7 @@ export async function askWebhooks(
   const changed: string[] = [];
   const hooks = (await ways.cached(GROUP, `${stage}webhookconfigurations`)).flatMap((configuration) =>
     listAt(configuration, "webhooks")
-      .filter(isMap)
+      .filter(isPlainObject)
       .map((hook) => ({ hook, configuration })),
   );
   for (const { hook, configuration } of hooks) {

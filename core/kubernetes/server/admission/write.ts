@@ -1,4 +1,4 @@
-/** One write as admission sees it, and what admission may ask of the rest of the server. */
+/** A write request as admission sees it, and the lookups that admission can make in the rest of the server. */
 import type { KubeObject } from "../../schema/index.ts";
 import type { Modify } from "../resource-store.ts";
 import type { ServedType } from "../served-type.ts";

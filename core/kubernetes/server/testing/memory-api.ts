@@ -1,4 +1,4 @@
-/** The API on a store in memory, with ids and chance that are the same each time. */
+/** The API on an in-memory store, with deterministic IDs and randomness. */
 import type { Clock } from "../../../base/platform/clock.ts";
 import { Api, type ApiOptions } from "../api.ts";
 import { ClusterIps } from "../cluster-ips.ts";

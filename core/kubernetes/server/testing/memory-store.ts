@@ -1,4 +1,4 @@
-/** A KeyValueStore in memory, with revisions, compaction and watches: what the server's pure parts are tested on. */
+/** An in-memory KeyValueStore with revisions, compaction and watches, for the server's unit tests. */
 import {
   type KeyEvent,
   type KeyValue,

@@ -1,11 +1,14 @@
-/** Kinds without a table: objects are JSON, nothing is filled in and nothing is refused. For tests of the server's own logic. */
+/**
+ * Kinds without the type table: objects are plain JSON, with no defaulting or validation. For tests of the server's own
+ * logic.
+ */
 import type { KubeObject } from "../../schema/index.ts";
 import type { Kinds } from "../kinds.ts";
-import { isMap, type JsonMap } from "../kube-object.ts";
+import { isPlainObject, type JsonMap } from "../kube-object.ts";
 
 function merge(original: unknown, patch: unknown): unknown {
-  if (!isMap(patch)) return patch;
-  const result: JsonMap = isMap(original) ? { ...original } : {};
+  if (!isPlainObject(patch)) return patch;
+  const result: JsonMap = isPlainObject(original) ? { ...original } : {};
   for (const [key, value] of Object.entries(patch)) {
     if (value === null) delete result[key];
     else result[key] = merge(result[key], value);

@@ -1,6 +1,8 @@
-/** What the warnings of several kinds look for. A path is where the warning says that it is; "" is the object itself. */
+/**
+ * Checks that the warnings of several kinds share. A path is the field that the warning names; "" is the object itself.
+ */
 import { amountIn, amountText } from "../amounts.ts";
-import { at, isMap, listAt, textAt } from "../kube-object.ts";
+import { at, isPlainObject, listAt, textAt } from "../kube-object.ts";
 
 export type Warnings = Iterable<string>;
 /** What to say of each name that is out of date. */
@@ -15,7 +17,7 @@ export function itemsOf(value: unknown, field: string, path: string): (readonly 
 
 /** @param say the path of a key that the map has */
 export function* keysIn(map: unknown, advice: Advice, say: (key: string) => string): Warnings {
-  if (isMap(map))
+  if (isPlainObject(map))
     for (const [key, words] of Object.entries(advice)) if (map[key] !== undefined) yield `${say(key)}: ${words}`;
 }
 

@@ -1,4 +1,7 @@
-/** Warnings on their way to a client (apiserver pkg/endpoints/filters, warning): each once, and not more than a client's headers hold. */
+/**
+ * The Warning headers of a response (apiserver pkg/endpoints/filters, warning): deduplicated, and truncated to fit a
+ * client's header limit.
+ */
 const LETTERS_MAX = 4096;
 /** of each, where all are too many */
 const SHORTENED = 256;

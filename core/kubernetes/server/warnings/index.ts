@@ -1,7 +1,10 @@
-/** What a client is told of an object that is taken, but has something out of date or without effect (each strategy's WarningsOnCreate and -Update). */
+/**
+ * Warnings for accepted objects with deprecated or ineffective fields (each strategy's WarningsOnCreate and
+ * WarningsOnUpdate).
+ */
 import { checkPair, TlsError } from "../../../base/tls/tls-info.ts";
 import type { KubeObject } from "../../schema/index.ts";
-import { at, isMap, listAt, sameJson, textAt } from "../kube-object.ts";
+import { at, isPlainObject, listAt, sameJson, textAt } from "../kube-object.ts";
 import { type ServedType, typeName } from "../served-type.ts";
 import {
   annotationsIn,
@@ -93,7 +96,7 @@ const WARNINGS: Readonly<Record<string, Warn>> = {
     old === undefined && slice["addressType"] === "FQDN" ? ["spec.addressType: FQDN endpoints are deprecated"] : [],
   secrets(secret) {
     const data = secret["data"];
-    if (secret["type"] !== "kubernetes.io/tls" || !isMap(data)) return [];
+    if (secret["type"] !== "kubernetes.io/tls" || !isPlainObject(data)) return [];
     const bytes = (name: string): Buffer => Buffer.from(typeof data[name] === "string" ? data[name] : "", "base64");
     try {
       checkPair({ cert: bytes("tls.crt"), key: bytes("tls.key") });

@@ -1,4 +1,7 @@
-/** What is allowed in a pod or its template, and is out of date or hardly what was meant (kubernetes pkg/api/pod, warnings). */
+/**
+ * Warnings for fields of a pod or pod template that are valid but deprecated or probably unintended (kubernetes
+ * pkg/api/pod, warnings).
+ */
 import { at, numberAt, textAt } from "../kube-object.ts";
 import {
   annotationsIn,

@@ -1,4 +1,4 @@
-/** CoreDNS and kube-proxy. Their objects are kubeadm's, and their pods are pretended as all others are. */
+/** The CoreDNS and kube-proxy add-ons. Their objects match kubeadm's, and their pods are simulated. */
 import { parse } from "yaml";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import type { JsonMap } from "../../../kubernetes/server/kube-object.ts";

@@ -1,4 +1,7 @@
-/** admin.conf has its permissions from a ClusterRoleBinding, which can be deleted. super-admin.conf needs none, and creates it. */
+/**
+ * admin.conf gets its permissions from a ClusterRoleBinding, which can be deleted. super-admin.conf needs none, and is
+ * used to create it.
+ */
 import { ApiError } from "../../../kubernetes/server/api-error.ts";
 import { CLUSTER_ADMINS } from "../configuration.ts";
 import { ADMIN_CONFIG, kubeconfigPath } from "../files/certificates.ts";

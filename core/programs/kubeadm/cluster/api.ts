@@ -1,4 +1,4 @@
-/** kubeadm's way to the API server. In a dry run it says what it would write. */
+/** kubeadm's API client. In a dry run, it prints what it would write. */
 import { userAgentOf } from "../../../base/platform/kubernetes-versions.ts";
 import { KubeClient, MERGE_PATCH, pathOf, UNANSWERED } from "../../../kubernetes/client/kube-client.ts";
 import { type Access, readAccess } from "../../../kubernetes/client/kubeconfig.ts";
@@ -89,7 +89,7 @@ export class Api {
   /** @throws ApiError 409 where it is there */
   async create(object: KubeObject): Promise<KubeObject> {
     const type = typeOf(object.kind);
-    if (this.machine.isDry) return this.pretend("CREATE", object);
+    if (this.machine.isDry) return this.printDryRun("CREATE", object);
     return this.patiently(() => this.client.call("POST", pathOf(type, object.metadata.namespace), { body: object }));
   }
 
@@ -104,7 +104,7 @@ export class Api {
   }
 
   async patch(object: KubeObject): Promise<KubeObject> {
-    if (this.machine.isDry) return this.pretend("PATCH", object);
+    if (this.machine.isDry) return this.printDryRun("PATCH", object);
     const { namespace, name } = object.metadata;
     return this.patiently(() =>
       this.client.call("PATCH", pathOf(typeOf(object.kind), namespace, name!), { body: object, type: MERGE_PATCH }),
@@ -115,7 +115,7 @@ export class Api {
     await this.patiently(() => this.client.call("DELETE", pathOf(typeOf(kind), namespace, name)));
   }
 
-  private pretend(action: string, object: KubeObject): KubeObject {
+  private printDryRun(action: string, object: KubeObject): KubeObject {
     const { plural, group, version } = typeOf(object.kind);
     this.machine.say(
       `[dryrun] Would perform action ${action} on resource "${plural}" in API group "${group || "core"}/${version}"\n[dryrun] Attached object:\n${yamlText(object)}`,

@@ -1,4 +1,7 @@
-/** What a cluster keeps of how it was made, for nodes that join and for upgrades; and what is written on a node. */
+/**
+ * Uploads and downloads the cluster and kubelet configuration, for joins and upgrades; also annotates, labels and
+ * taints the node.
+ */
 import { type JsonMap, listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import {

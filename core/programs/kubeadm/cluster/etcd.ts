@@ -1,4 +1,4 @@
-/** kubeadm's dealings with etcd: whether it is healthy, a new member by way of a learner, and one less. */
+/** kubeadm's etcd operations: checking health, adding a member as a learner and promoting it, and removing a member. */
 import { Client, connectPatiently } from "../../../etcd/client/index.ts";
 import { StatusError } from "../../../base/proto/errors.ts";
 import { ClusterService, MaintenanceService, type Member } from "../../../base/proto/gen/etcdserverpb.ts";

@@ -1,4 +1,7 @@
-/** The keys that all control planes share, carried from one to the next in a secret that is encrypted and lives for two hours. */
+/**
+ * Transfers the certificates and keys that all control-plane nodes share, in an encrypted Secret that expires after two
+ * hours.
+ */
 import { createCipheriv, createDecipheriv, randomBytes } from "node:crypto";
 import { type JsonMap } from "../../../kubernetes/server/kube-object.ts";
 import { type ClusterConfiguration, NODE_TOKEN_GROUP } from "../configuration.ts";

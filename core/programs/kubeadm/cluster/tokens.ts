@@ -1,4 +1,7 @@
-/** What lets a node join: a token, the roles that it has, and the public map by which the node finds and believes its cluster. */
+/**
+ * Token-based joining: the bootstrap token, its RBAC rules, and the cluster-info ConfigMap with which a node discovers
+ * and validates the cluster.
+ */
 import { createHash, randomInt, X509Certificate } from "node:crypto";
 import { SIGNATURE_KEY, signatureOf, TOKEN_FORM, TOKEN_TYPE } from "../../../kubernetes/client/bootstrap-tokens.ts";
 import type { Access } from "../../../kubernetes/client/kubeconfig.ts";

@@ -1,4 +1,7 @@
-/** `kubeadm certs`: when the certificates of a control plane end, and new ones; `kubeadm kubeconfig`: one for a user. */
+/**
+ * `kubeadm certs` checks expiration and renews the control-plane certificates; `kubeadm kubeconfig` generates a user's
+ * kubeconfig.
+ */
 import type { Command } from "../../cobra/command.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
@@ -17,7 +20,7 @@ import { CONFIG, flag, KUBECONFIG, plain } from "./phases.ts";
 const FLAGS = [
   CONFIG,
   KUBECONFIG,
-  flag.string("cert-dir", "where certificates are kept", { default: DEFAULT_CLUSTER.certificatesDir }),
+  flag.string("cert-dir", "the directory where certificates are stored", { default: DEFAULT_CLUSTER.certificatesDir }),
 ];
 
 /** Certificates that have ended are what this is for: the cluster may well not answer. */
@@ -115,21 +118,21 @@ function renewal(name: string, short: string): Command {
 export const certs: Command = {
   use: "certs",
   aliases: ["certificates"],
-  short: "Look at the certificates of a control plane, and renew them",
+  short: "Inspect and renew the control-plane certificates",
   commands: [
-    plain("certificate-key", "Make a key for --certificate-key", [], (machine) => machine.say(newCertificateKey())),
+    plain("certificate-key", "Generate a key for --certificate-key", [], (machine) => machine.say(newCertificateKey())),
     plain(
       "check-expiration",
-      "Show when each ends",
+      "Show when each certificate expires",
       [...FLAGS, flag.string("output", "text, json or yaml", { shorthand: "o", default: "text" })],
       checkExpiration,
     ),
     {
       use: "renew",
-      short: "Make new ones",
+      short: "Renew certificates",
       commands: [
-        renewal("all", "All of these"),
-        ...renewable(DEFAULT_CLUSTER).map(({ name, title }) => renewal(name, `The ${title}`)),
+        renewal("all", "Renew all certificates"),
+        ...renewable(DEFAULT_CLUSTER).map(({ name, title }) => renewal(name, `Renew the ${title}`)),
       ],
     },
   ],
@@ -138,16 +141,21 @@ export const certs: Command = {
 const USER_FLAGS = [
   CONFIG,
   KUBECONFIG,
-  flag.string("client-name", "the user's name"),
-  flag.strings("org", "the user's groups"),
-  { name: "validity-period", kind: "duration", default: "8760h", usage: "how long its certificate is valid" } as const,
+  flag.string("client-name", "the name of the user (the certificate's CN)"),
+  flag.strings("org", "the user's groups (the certificate's O)"),
+  {
+    name: "validity-period",
+    kind: "duration",
+    default: "8760h",
+    usage: "the validity period of the client certificate",
+  } as const,
 ];
 
 export const kubeconfig: Command = {
   use: "kubeconfig",
-  short: "Make kubeconfigs",
+  short: "Generate kubeconfig files",
   commands: [
-    plain("user", "Print one for a further user", USER_FLAGS, async (machine, flags) => {
+    plain("user", "Print a kubeconfig for an additional user", USER_FLAGS, async (machine, flags) => {
       if (!flags.changed("client-name")) throw new KubeadmError('required flag(s) "client-name" not set');
       const plan = {
         cluster: await clusterFor(machine, flags, "", true),

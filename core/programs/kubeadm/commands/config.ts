@@ -1,4 +1,4 @@
-/** `kubeadm config`: defaults to begin a file with, whether a file is good, and the images that it needs. */
+/** `kubeadm config`: prints defaults, validates and migrates configuration files, and lists and pulls images. */
 import type { JsonMap } from "../../../kubernetes/server/kube-object.ts";
 import type { Command } from "../../cobra/command.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
@@ -64,8 +64,8 @@ function migrate(machine: Machine, flags: FlagSet): void {
 
 const IMAGE_FLAGS = [
   CONFIG,
-  flag.string("kubernetes-version", "of this version"),
-  flag.string("image-repository", "from this registry"),
+  flag.string("kubernetes-version", "the Kubernetes version of the control plane"),
+  flag.string("image-repository", "the registry to pull images from"),
 ];
 
 function listImages(machine: Machine, flags: FlagSet): void {
@@ -81,35 +81,38 @@ async function pullImages(machine: Machine, flags: FlagSet): Promise<void> {
 
 export const config: Command = {
   use: "config",
-  short: "Files for --config",
+  short: "Manage configuration files for --config",
   commands: [
     {
       use: "images",
-      short: "The images of a control plane",
+      short: "Manage the control-plane images",
       commands: [
-        plain("list", "Show them", IMAGE_FLAGS, listImages),
+        plain("list", "List the images", IMAGE_FLAGS, listImages),
         plain(
           "pull",
-          "Fetch them; a lab's hosts have them all",
-          [...IMAGE_FLAGS, flag.string("cri-socket", "where the container runtime is reached")],
+          "Pull the images (lab hosts already have them all)",
+          [...IMAGE_FLAGS, flag.string("cri-socket", "the path of the CRI socket")],
           pullImages,
         ),
       ],
     },
     plain(
       "migrate",
-      "Write a file anew for the newest API version",
-      [flag.string("old-config", "the file"), flag.string("new-config", "where to; absent: it is printed")],
+      "Convert a configuration file to the newest API version",
+      [
+        flag.string("old-config", "the configuration file to convert"),
+        flag.string("new-config", "the output file (default: standard output)"),
+      ],
       migrate,
     ),
     {
       use: "print",
       short: "Defaults",
       commands: [
-        plain("init-defaults", "For kubeadm init", [], initDefaults),
-        plain("join-defaults", "For kubeadm join", [], joinDefaults),
+        plain("init-defaults", "Print the defaults for kubeadm init", [], initDefaults),
+        plain("join-defaults", "Print the defaults for kubeadm join", [], joinDefaults),
       ],
     },
-    plain("validate", "Say what is wrong with a file", [CONFIG], validate),
+    plain("validate", "Validate a configuration file", [CONFIG], validate),
   ],
 };

@@ -1,4 +1,4 @@
-/** `kubeadm init`: the first control plane of a cluster. */
+/** `kubeadm init`: sets up the first control-plane node of a cluster. */
 import { kubeconfigText, readAccess } from "../../../kubernetes/client/kubeconfig.ts";
 import { at, listAt } from "../../../kubernetes/server/kube-object.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
@@ -134,7 +134,7 @@ const PHASES: readonly Phase<Run>[] = [
   },
   {
     name: "preflight",
-    short: "Look whether the host is fit",
+    short: "Run pre-flight checks",
     async run({ machine, plan }) {
       machine.say("[preflight] Running pre-flight checks");
       await runChecks(
@@ -147,25 +147,25 @@ const PHASES: readonly Phase<Run>[] = [
   },
   {
     name: "certs",
-    short: "Make the certificates",
+    short: "Generate the certificates",
     run: ({ machine, plan }) =>
       machine.say(`[certs] Using certificateDir folder "${machine.placed(plan.cluster.certificatesDir)}"`),
     phases: [
       ...CERTIFICATES.map((one): Phase<Run> => ({
         name: one.name,
-        short: `The ${one.title}`,
+        short: `Generate the ${one.title}`,
         run: ({ machine, plan }) => ensureCertificate(machine, plan, one),
       })),
       {
         name: "sa",
-        short: "The key that signs tokens of service accounts",
+        short: "Generate the key that signs service account tokens",
         run: ({ machine, plan }) => ensureAccountKey(machine, plan),
       },
     ],
   },
   {
     name: "kubeconfig",
-    short: "Make the kubeconfigs",
+    short: "Generate the kubeconfig files",
     run: ({ machine }) => machine.say(`[kubeconfig] Using kubeconfig folder "${machine.placed(KUBERNETES_FOLDER)}"`),
     phases: KUBECONFIGS.map((one) => ({
       name: one.name,
@@ -175,11 +175,11 @@ const PHASES: readonly Phase<Run>[] = [
   },
   {
     name: "etcd",
-    short: "Write the manifest of etcd",
+    short: "Generate the static Pod manifest for etcd",
     phases: [
       {
         name: "local",
-        short: "For a member on this host",
+        short: "Generate the manifest for a local etcd member",
         run({ machine, plan }) {
           const folder = plan.cluster.etcd.local?.dataDir;
           if (folder === undefined) return;
@@ -193,7 +193,7 @@ const PHASES: readonly Phase<Run>[] = [
   },
   {
     name: "control-plane",
-    short: "Write the manifests of the control plane",
+    short: "Generate the static Pod manifests for the control plane",
     run: ({ machine }) => machine.say(`[control-plane] Using manifest folder "${machine.placed(MANIFESTS)}"`),
     phases: COMPONENTS.map((name) => ({
       name: name.replace("kube-", ""),
@@ -206,7 +206,7 @@ const PHASES: readonly Phase<Run>[] = [
   },
   {
     name: "kubelet-start",
-    short: "Configure the kubelet and start it",
+    short: "Write the kubelet configuration and start the kubelet",
     async run({ machine, plan, kubelet }) {
       writeKubeletFlags(machine, plan);
       writeKubeletConfig(machine, plan.node, kubelet);
@@ -222,16 +222,16 @@ const PHASES: readonly Phase<Run>[] = [
   },
   {
     name: "upload-config",
-    short: "Keep the configuration in the cluster",
+    short: "Upload the configuration to ConfigMaps",
     phases: [
       {
         name: "kubeadm",
-        short: "The ClusterConfiguration",
+        short: "Upload the ClusterConfiguration",
         run: (run) => asAdmin(run, (api) => uploadCluster(run.machine, api, run.plan.cluster)),
       },
       {
         name: "kubelet",
-        short: "That of the kubelets",
+        short: "Upload the kubelet configuration",
         run: (run) =>
           asAdmin(run, async (api) => {
             await uploadKubelet(run.machine, api, run.kubelet);
@@ -245,7 +245,7 @@ const PHASES: readonly Phase<Run>[] = [
   },
   {
     name: "upload-certs",
-    short: "Put the shared certificates into the secret kubeadm-certs",
+    short: "Upload the shared certificates to the kubeadm-certs Secret",
     async run(run) {
       const { machine, flags, plan, certificateKey } = run;
       if (!flags.bool("upload-certs")) return machine.say("[upload-certs] Skipping phase. Please see --upload-certs");
@@ -256,12 +256,12 @@ const PHASES: readonly Phase<Run>[] = [
   },
   {
     name: "mark-control-plane",
-    short: "Give the node its role and its taint",
+    short: "Label and taint the node as a control-plane node",
     run: (run) => asAdmin(run, (api) => markControlPlane(run.machine, api, run.plan.node)),
   },
   {
     name: "bootstrap-token",
-    short: "Let nodes join",
+    short: "Create the bootstrap tokens that nodes use to join",
     run: (run) =>
       asAdmin(run, async (api) => {
         const { machine, flags, tokens } = run;
@@ -275,8 +275,14 @@ const PHASES: readonly Phase<Run>[] = [
   },
   {
     name: "kubelet-finalize",
-    short: "Let the kubelet keep its own certificate",
-    phases: [{ name: "enable-client-cert-rotation", short: "In its own folder", run: finalizeKubelet }],
+    short: "Update the kubelet's settings after TLS bootstrap",
+    phases: [
+      {
+        name: "enable-client-cert-rotation",
+        short: "Enable kubelet client certificate rotation",
+        run: finalizeKubelet,
+      },
+    ],
   },
   {
     name: "addon",
@@ -290,32 +296,32 @@ const PHASES: readonly Phase<Run>[] = [
       },
     ],
   },
-  { name: "show-join-command", short: "Say how other nodes join", run: showJoinCommand },
+  { name: "show-join-command", short: "Show the join command", run: showJoinCommand },
 ];
 
 export const init = commandOf<Run>({
   use: "init",
-  short: "Set up the first control plane of a cluster",
+  short: "Set up the first control-plane node of a cluster",
   phaseFlags: INIT_PHASE_FLAGS,
   phases: PHASES,
   flags: [
     ...NODE_FLAGS,
     KUBECONFIG,
-    flag.strings("apiserver-cert-extra-sans", "further names and addresses for the API server's certificate"),
-    flag.string("cert-dir", "where certificates are kept", { default: "/etc/kubernetes/pki" }),
-    flag.string(
-      "control-plane-endpoint",
-      "the address or name, with its port, at which all control planes are reached",
+    flag.strings(
+      "apiserver-cert-extra-sans",
+      "extra Subject Alternative Names (DNS names or IP addresses) for the API server's certificate",
     ),
-    flag.string("image-repository", "where images come from", { default: "registry.k8s.io" }),
-    flag.string("kubernetes-version", "the version of the control plane", { default: "stable-1" }),
-    flag.string("pod-network-cidr", "the range of pods' addresses, of which each node gets a part"),
-    flag.string("service-cidr", "the range of services' addresses", { default: "10.96.0.0/12" }),
-    flag.string("service-dns-domain", "the domain of services", { default: "cluster.local" }),
-    flag.bool("skip-certificate-key-print", "do not print the key of the shared certificates"),
+    flag.string("cert-dir", "the directory where certificates are stored", { default: "/etc/kubernetes/pki" }),
+    flag.string("control-plane-endpoint", "a stable IP address or DNS name, with its port, for the control plane"),
+    flag.string("image-repository", "the registry to pull images from", { default: "registry.k8s.io" }),
+    flag.string("kubernetes-version", "the Kubernetes version of the control plane", { default: "stable-1" }),
+    flag.string("pod-network-cidr", "the IP range of the pod network, from which each node is allocated a CIDR"),
+    flag.string("service-cidr", "the IP range for services", { default: "10.96.0.0/12" }),
+    flag.string("service-dns-domain", "the DNS domain for services", { default: "cluster.local" }),
+    flag.bool("skip-certificate-key-print", "do not print the key that encrypts the shared certificates"),
     flag.bool("skip-token-print", "do not print the bootstrap token"),
-    { name: "token-ttl", kind: "duration", default: "24h", usage: "how long the token lives; 0: for ever" },
-    flag.bool("upload-certs", "put the shared certificates into the secret kubeadm-certs"),
+    { name: "token-ttl", kind: "duration", default: "24h", usage: "how long until the token expires; 0 means never" },
+    flag.bool("upload-certs", "upload the shared certificates to the kubeadm-certs Secret"),
   ],
   begin(machine, flags) {
     const documents = documentsOf(machine, flags);

@@ -1,4 +1,4 @@
-/** `kubeadm join`: one more worker, or one more control plane. */
+/** `kubeadm join`: adds a worker or control-plane node. */
 import { type Access, kubeconfigText } from "../../../kubernetes/client/kubeconfig.ts";
 import { isReady } from "../../../kubernetes/server/conditions.ts";
 import { at, type JsonMap, listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
@@ -233,14 +233,14 @@ const withEtcd = (run: Joining, plan: Plan, work: (etcd: StackedEtcd) => Promise
   run.ask(run.admin, async (api) => work(await StackedEtcd.find(run.machine, api, plan)));
 
 const PHASES: readonly Phase<Joining>[] = [
-  { name: "preflight", short: "Look whether the host is fit, and find the cluster", run: preflight },
+  { name: "preflight", short: "Run pre-flight checks and discover the cluster", run: preflight },
   {
     name: "control-plane-prepare",
-    short: "Write the files of a control plane",
+    short: "Prepare the host to serve a control plane",
     phases: [
       ofControlPlane(
         "download-certs",
-        "The shared certificates, from the secret kubeadm-certs",
+        "Download the shared certificates from the kubeadm-certs Secret",
         async (run, { cluster, node }) => {
           if (node.certificateKey !== "")
             await wrapped(
@@ -249,21 +249,21 @@ const PHASES: readonly Phase<Joining>[] = [
             );
         },
       ),
-      ofControlPlane("certs", "Its own certificates", async ({ machine }, plan) => {
+      ofControlPlane("certs", "Generate this node's certificates", async ({ machine }, plan) => {
         const folder = machine.placed(plan.cluster.certificatesDir);
         machine.say(`[certs] Using certificateDir folder "${folder}"`);
         for (const one of CERTIFICATES) await ensureCertificate(machine, plan, one, true);
         machine.say(`[certs] Valid certificates and keys now exist in "${folder}"`);
         await ensureAccountKey(machine, plan);
       }),
-      ofControlPlane("kubeconfig", "Its kubeconfigs", async ({ machine }, plan) => {
+      ofControlPlane("kubeconfig", "Generate this node's kubeconfig files", async ({ machine }, plan) => {
         machine.say(
           `[kubeconfig] Generating kubeconfig files\n[kubeconfig] Using kubeconfig folder "${machine.placed(KUBERNETES_FOLDER)}"`,
         );
         for (const one of KUBECONFIGS)
           if (one.name !== "super-admin" && one.name !== "kubelet") await ensureKubeconfig(machine, plan, one);
       }),
-      ofControlPlane("control-plane", "Its manifests", ({ machine }, plan) => {
+      ofControlPlane("control-plane", "Generate this node's static Pod manifests", ({ machine }, plan) => {
         machine.say(`[control-plane] Using manifest folder "${machine.placed(MANIFESTS)}"`);
         for (const name of COMPONENTS) {
           machine.say(`[control-plane] Creating static Pod manifest for "${name}"`);
@@ -281,12 +281,12 @@ const PHASES: readonly Phase<Joining>[] = [
     }),
     hidden: true,
   },
-  { name: "kubelet-start", short: "Configure the kubelet and start it", run: startKubelet },
+  { name: "kubelet-start", short: "Write the kubelet configuration and start the kubelet", run: startKubelet },
   {
     name: "control-plane-join",
-    short: "Become a control plane",
+    short: "Join as a control-plane node",
     phases: [
-      ofControlPlane("etcd", "Add a member to etcd", async (run, plan) => {
+      ofControlPlane("etcd", "Add a local etcd member", async (run, plan) => {
         if (plan.cluster.etcd.external !== undefined)
           run.machine.say("[control-plane-join] Using external etcd - no local stacked instance added");
         else if (run.machine.isDry) run.machine.say(`[etcd] Would add etcd member: https://${plan.node.address}:2380`);
@@ -296,7 +296,7 @@ const PHASES: readonly Phase<Joining>[] = [
             withEtcd(run, plan, (etcd) => etcd.join()),
           );
       }),
-      ofControlPlane("mark-control-plane", "Give the node its role and its taint", (run) =>
+      ofControlPlane("mark-control-plane", "Label and taint the node as a control-plane node", (run) =>
         run.ask(run.admin, (api) => markControlPlane(run.machine, api, run.node)),
       ),
     ],
@@ -336,12 +336,12 @@ export const join = commandOf<Joining>({
   phases: PHASES,
   flags: [
     ...NODE_FLAGS,
-    flag.bool("control-plane", "become a control plane, not a worker"),
-    flag.string("discovery-file", "a kubeconfig that says where the cluster is, and its authority"),
-    flag.string("discovery-token", "the token by which the cluster is believed"),
-    flag.strings("discovery-token-ca-cert-hash", "the key that the cluster's authority must have, as sha256:HEX"),
-    flag.bool("discovery-token-unsafe-skip-ca-verification", "believe whatever authority the cluster has"),
-    flag.string("tls-bootstrap-token", "the token with which the kubelet asks for its certificate"),
+    flag.bool("control-plane", "join as a control-plane node instead of a worker"),
+    flag.string("discovery-file", "a kubeconfig file with the cluster's address and CA"),
+    flag.string("discovery-token", "the token used to validate the cluster information"),
+    flag.strings("discovery-token-ca-cert-hash", "the expected hash of the cluster CA's public key, as sha256:HEX"),
+    flag.bool("discovery-token-unsafe-skip-ca-verification", "join without verifying the cluster CA"),
+    flag.string("tls-bootstrap-token", "the token with which the kubelet requests its certificate"),
   ],
   begin: (machine, flags, phase) => new Joining(machine, flags, phase),
   end({ machine, isControlPlane }) {

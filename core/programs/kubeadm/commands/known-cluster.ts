@@ -1,4 +1,4 @@
-/** The cluster as a node that belongs to it finds it, for the commands that tend one. */
+/** Loads the cluster's configuration on a node that has joined, for the maintenance commands. */
 import { parse } from "yaml";
 import { listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
 import type { FlagSet } from "../../cobra/flags.ts";

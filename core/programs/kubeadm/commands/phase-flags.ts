@@ -1,4 +1,7 @@
-/** Which of a command's flags each of its phases takes when it is run by itself: those of the real phase, and any other that changes its result. */
+/**
+ * The flags that each phase accepts when it is run alone: those of the upstream phase, and any other that affects its
+ * result.
+ */
 
 /** Flag names by the path of a phase; "" stands for every phase. */
 export type PhaseFlags = Readonly<Record<string, string>>;

@@ -1,4 +1,4 @@
-/** Commands that consist of phases: all are run in their order, some are left out, or one is run by itself. */
+/** Commands that consist of phases, which run in order, can be skipped, or can be run individually. */
 import type { Command } from "../../cobra/command.ts";
 import type { FlagDefinition, FlagSet } from "../../cobra/flags.ts";
 import { KubeadmError, Machine, wrapped } from "../machine.ts";
@@ -48,28 +48,28 @@ export const flag = {
   }),
 };
 
-export const CONFIG = flag.string("config", "a file with kubeadm's configuration");
-export const KUBECONFIG = flag.string("kubeconfig", "the kubeconfig by which the cluster is reached", {
+export const CONFIG = flag.string("config", "the path of a kubeadm configuration file");
+export const KUBECONFIG = flag.string("kubeconfig", "the kubeconfig file used to reach the cluster", {
   default: "/etc/kubernetes/admin.conf",
 });
-export const DRY_RUN = flag.bool("dry-run", "change nothing, and say what would be done");
-export const IGNORE = flag.strings("ignore-preflight-errors", "checks whose errors are shown as warnings, or all");
+export const DRY_RUN = flag.bool("dry-run", "do not apply any changes; print what would be done");
+export const IGNORE = flag.strings(
+  "ignore-preflight-errors",
+  "checks whose errors are shown as warnings; 'all' means every check",
+);
 export const PATCHES = flag.string(
   "patches",
-  "a folder of patches, named as kube-apiserver0+merge.yaml or kubeletconfiguration.json",
+  "a directory of patch files, with names such as kube-apiserver0+merge.yaml or kubeletconfiguration.json",
 );
 export const NODE_FLAGS: readonly FlagDefinition[] = [
   CONFIG,
   DRY_RUN,
   IGNORE,
   PATCHES,
-  flag.string("apiserver-advertise-address", "the address at which this node's API server is reached"),
+  flag.string("apiserver-advertise-address", "the IP address that this node's API server advertises"),
   { name: "apiserver-bind-port", kind: "int", default: "6443", usage: "the port of this node's API server" },
-  flag.string(
-    "certificate-key",
-    "the key with which the shared certificates are encrypted in the secret kubeadm-certs",
-  ),
-  flag.string("cri-socket", "where the container runtime is reached"),
+  flag.string("certificate-key", "the key that encrypts the shared certificates in the kubeadm-certs Secret"),
+  flag.string("cri-socket", "the path of the CRI socket"),
   flag.string("node-name", "the node's name"),
   flag.string("token", "the bootstrap token, such as abcdef.0123456789abcdef"),
 ];
@@ -132,23 +132,18 @@ export function commandOf<Run extends { readonly skipPhases?: readonly string[];
           use: name,
           short: words,
           commands: [
-            single("all", "All of these", name),
+            single("all", "Run all of these phases", name),
             ...below.map((one) => single(one.name, one.short, `${name}/${one.name}`)),
           ],
         };
-  const whole = plain(
-    use,
-    short,
-    [...flags, flag.strings("skip-phases", "phases that are left out")],
-    async (machine, given) => {
-      const run = await begin(machine, given);
-      const skipped = given.changed("skip-phases") ? given.strings("skip-phases") : (run.skipPhases ?? []);
-      const unknown = skipped.find((one) => !pathsOf(phases).includes(one));
-      if (unknown !== undefined) throw new KubeadmError(`invalid phase name: ${unknown}`);
-      await walk(run, phases, "", (path) => !skipped.some((one) => isBelow(path, one)));
-      workflow.end?.(run);
-    },
-  );
+  const whole = plain(use, short, [...flags, flag.strings("skip-phases", "phases to skip")], async (machine, given) => {
+    const run = await begin(machine, given);
+    const skipped = given.changed("skip-phases") ? given.strings("skip-phases") : (run.skipPhases ?? []);
+    const unknown = skipped.find((one) => !pathsOf(phases).includes(one));
+    if (unknown !== undefined) throw new KubeadmError(`invalid phase name: ${unknown}`);
+    await walk(run, phases, "", (path) => !skipped.some((one) => isBelow(path, one)));
+    workflow.end?.(run);
+  });
   const shown = phases.filter(({ hidden }) => hidden !== true);
   const list = shown.flatMap((one) => [
     `${one.name.padEnd(31)}${one.short}`,
@@ -156,7 +151,7 @@ export function commandOf<Run extends { readonly skipPhases?: readonly string[];
   ]);
   return {
     ...whole,
-    long: `${short}\n\nIts phases:\n${list.join("\n")}`,
+    long: `${short}\n\nPhases:\n${list.join("\n")}`,
     commands: [{ use: "phase", short: "Run a single phase", commands: shown.map(ofPhase) }],
   };
 }

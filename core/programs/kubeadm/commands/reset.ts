@@ -1,4 +1,4 @@
-/** `kubeadm reset`: a host leaves its cluster, and its member leaves etcd. */
+/** `kubeadm reset`: removes a host from its cluster, and its member from etcd. */
 import { listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import { Api } from "../cluster/api.ts";
@@ -103,16 +103,16 @@ async function cleanNode({ machine, flags, emptied }: Run): Promise<void> {
 
 export const reset = commandOf<Run>({
   use: "reset",
-  short: "Undo what kubeadm init or kubeadm join did to this host",
+  short: "Revert the changes that kubeadm init or kubeadm join made to this host",
   phaseFlags: RESET_PHASE_FLAGS,
   flags: [
     DRY_RUN,
     IGNORE,
     KUBECONFIG,
-    flag.string("cert-dir", "where certificates are kept", { default: "/etc/kubernetes/pki" }),
-    flag.bool("cleanup-tmp-dir", "empty /etc/kubernetes/tmp too"),
-    flag.string("cri-socket", "where the container runtime is reached"),
-    flag.bool("force", "do not ask", { shorthand: "f" }),
+    flag.string("cert-dir", "the directory where certificates are stored", { default: "/etc/kubernetes/pki" }),
+    flag.bool("cleanup-tmp-dir", "also clean up /etc/kubernetes/tmp"),
+    flag.string("cri-socket", "the path of the CRI socket"),
+    flag.bool("force", "do not prompt for confirmation", { shorthand: "f" }),
   ],
   async begin(machine, flags) {
     const kubeconfig = flags.string("kubeconfig");
@@ -126,7 +126,7 @@ export const reset = commandOf<Run>({
   phases: [
     {
       name: "preflight",
-      short: "Ask, and look whether it may be done",
+      short: "Prompt for confirmation and run pre-flight checks",
       async run({ machine, flags }) {
         if (!flags.bool("force") && !machine.isDry) {
           machine.warn(
@@ -140,10 +140,10 @@ export const reset = commandOf<Run>({
     },
     {
       name: "remove-etcd-member",
-      short: "Remove this host's member from etcd, and delete its data",
+      short: "Remove the local etcd member and delete its data",
       run: removeEtcdMember,
     },
-    { name: "cleanup-node", short: "Stop all pods, and delete their files", run: cleanNode },
+    { name: "cleanup-node", short: "Stop all pods and delete their files", run: cleanNode },
   ],
   end: ({ machine }) =>
     machine.say(`

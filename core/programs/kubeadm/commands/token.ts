@@ -14,12 +14,12 @@ const ask = <T>(machine: Machine, flags: FlagSet, work: (api: Api) => Promise<T>
 
 const CREATE_FLAGS = [
   KUBECONFIG,
-  flag.string("certificate-key", "with --print-join-command: the command for a control plane"),
-  flag.string("description", "what it is for"),
-  flag.strings("groups", "who has it is in these", NODE_TOKEN_GROUP),
-  flag.bool("print-join-command", "print the whole command with which a node joins"),
-  { name: "ttl", kind: "duration", default: "24h", usage: "how long it lives; 0: for ever" } as const,
-  flag.strings("usages", "what it may be used for", "signing,authentication"),
+  flag.string("certificate-key", "with --print-join-command, print the command for a control-plane node"),
+  flag.string("description", "a description of the token's purpose"),
+  flag.strings("groups", "extra groups that the token authenticates as", NODE_TOKEN_GROUP),
+  flag.bool("print-join-command", "print the full join command instead of only the token"),
+  { name: "ttl", kind: "duration", default: "24h", usage: "how long until the token expires; 0 means never" } as const,
+  flag.strings("usages", "the ways in which the token can be used", "signing,authentication"),
 ];
 
 async function create(machine: Machine, flags: FlagSet): Promise<void> {
@@ -92,11 +92,13 @@ async function list(machine: Machine, flags: FlagSet): Promise<void> {
 
 export const token: Command = {
   use: "token",
-  short: "Tokens with which nodes join",
+  short: "Manage bootstrap tokens",
   commands: [
-    plain("create [token]", "Make one", CREATE_FLAGS, create),
-    plain("delete [token-value] ...", "Delete some", [KUBECONFIG], remove),
-    plain("generate", "Print one that no cluster knows", [], (machine) => machine.say(newToken())),
-    plain("list", "Show all", [KUBECONFIG], list),
+    plain("create [token]", "Create a bootstrap token", CREATE_FLAGS, create),
+    plain("delete [token-value] ...", "Delete bootstrap tokens", [KUBECONFIG], remove),
+    plain("generate", "Generate and print a token without creating it on the server", [], (machine) =>
+      machine.say(newToken()),
+    ),
+    plain("list", "List the bootstrap tokens", [KUBECONFIG], list),
   ],
 };

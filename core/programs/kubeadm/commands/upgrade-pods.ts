@@ -1,4 +1,4 @@
-/** The static pods of one control plane, brought to another version one after the other; where one does not come back, all are put back. */
+/** Upgrades the static Pods of one control-plane node one at a time. If one fails to restart, all are rolled back. */
 import { isReady } from "../../../kubernetes/server/conditions.ts";
 import { type Api, SYSTEM } from "../cluster/api.ts";
 import { durationMs, KUBERNETES_FOLDER, type Plan } from "../configuration.ts";

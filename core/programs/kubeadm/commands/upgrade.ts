@@ -1,4 +1,7 @@
-/** `kubeadm upgrade`: what there is to upgrade to, the first control plane, and every other node. */
+/**
+ * `kubeadm upgrade`: `plan` lists the available versions, `apply` upgrades the first control-plane node, and `node`
+ * each other node.
+ */
 import { compareReleases, KUBERNETES_RELEASES, kubernetesMinor } from "../../../base/platform/kubernetes-versions.ts";
 import { isReady } from "../../../kubernetes/server/conditions.ts";
 import { textAt } from "../../../kubernetes/server/kube-object.ts";
@@ -129,7 +132,7 @@ async function preflight(run: Run): Promise<void> {
 
 const CONTROL_PLANE_PHASE: Phase<Run> = {
   name: "control-plane",
-  short: "Replace the static pods of this host",
+  short: "Upgrade the static Pods on this host",
   async run({ machine, flags, plan, isControlPlane, ask }) {
     if (!isControlPlane) return machine.say("[upgrade/control-plane] Skipping phase. Not a control plane node.");
     machine.say(
@@ -144,7 +147,7 @@ const CONTROL_PLANE_PHASE: Phase<Run> = {
 
 const KUBELET_PHASE: Phase<Run> = {
   name: "kubelet-config",
-  short: "Write the cluster's configuration for this host's kubelet",
+  short: "Upgrade this node's kubelet configuration",
   async run({ machine, plan, ask }) {
     writeKubeletConfig(machine, plan.node, await ask(downloadKubelet));
     machine.say("[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!");
@@ -180,18 +183,18 @@ const FLAGS = [
   IGNORE,
   KUBECONFIG,
   PATCHES,
-  flag.bool("certificate-renewal", "renew the certificates of what is upgraded", { default: "true" }),
-  flag.bool("etcd-upgrade", "upgrade etcd too", { default: "true" }),
+  flag.bool("certificate-renewal", "renew the certificates of the upgraded components", { default: "true" }),
+  flag.bool("etcd-upgrade", "also upgrade etcd", { default: "true" }),
 ];
 
 const apply = commandOf<Run>({
   use: "apply [version]",
-  short: "Upgrade the cluster, and its first control plane",
+  short: "Upgrade the cluster and its first control-plane node",
   phaseFlags: UPGRADE_PHASE_FLAGS,
   flags: [
     ...FLAGS,
-    flag.bool("force", "although some requirements are not met; does not ask", { shorthand: "f" }),
-    flag.bool("yes", "do not ask", { shorthand: "y" }),
+    flag.bool("force", "upgrade even if some requirements are not met; implies --yes", { shorthand: "f" }),
+    flag.bool("yes", "do not prompt for confirmation", { shorthand: "y" }),
   ],
   begin(machine, flags) {
     const [version] = flags.args;
@@ -204,20 +207,20 @@ const apply = commandOf<Run>({
     return begin(machine, flags, "upgrade", version.replace(/^v?/, "v"));
   },
   phases: [
-    { name: "preflight", short: "Look whether the cluster is healthy and the version allowed", run: preflight },
+    { name: "preflight", short: "Check that the cluster is healthy and the version is allowed", run: preflight },
     CONTROL_PLANE_PHASE,
     {
       name: "upload-config",
-      short: "Keep the configuration in the cluster",
+      short: "Upload the configuration to ConfigMaps",
       phases: [
         {
           name: "kubeadm",
-          short: "The ClusterConfiguration",
+          short: "Upload the ClusterConfiguration",
           run: ({ machine, plan, ask }) => ask((api) => uploadCluster(machine, api, plan.cluster)),
         },
         {
           name: "kubelet",
-          short: "That of the kubelets",
+          short: "Upload the kubelet configuration",
           run: ({ machine, ask }) => ask(async (api) => uploadKubelet(machine, api, await downloadKubelet(api))),
         },
       ],
@@ -225,7 +228,7 @@ const apply = commandOf<Run>({
     KUBELET_PHASE,
     {
       name: "bootstrap-token",
-      short: "Let nodes join",
+      short: "Configure the RBAC rules for bootstrap tokens",
       run: ({ machine, ask }) => ask((api) => allowJoining(machine, api)),
     },
     ADDON_PHASE,
@@ -240,14 +243,14 @@ const apply = commandOf<Run>({
 
 const node = commandOf<Run>({
   use: "node",
-  short: "Bring this node to the version that the cluster has been upgraded to",
+  short: "Upgrade this node to the cluster's version",
   phaseFlags: UPGRADE_PHASE_FLAGS,
   flags: FLAGS,
   begin: (machine, flags) => begin(machine, flags, "upgrade"),
   phases: [
     {
       name: "preflight",
-      short: "Look whether the host is fit",
+      short: "Run pre-flight checks",
       run: ({ machine }) => machine.say("[upgrade/preflight] Running pre-flight checks"),
     },
     CONTROL_PLANE_PHASE,
@@ -258,7 +261,7 @@ const node = commandOf<Run>({
 
 const plan = plain(
   "plan [version]",
-  "Show what the cluster can be upgraded to",
+  "Show the versions that the cluster can be upgraded to",
   [IGNORE, KUBECONFIG],
   async (machine, flags) => {
     machine.say("[preflight] Running pre-flight checks.");

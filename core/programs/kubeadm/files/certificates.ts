@@ -1,4 +1,4 @@
-/** The certificates and kubeconfigs of a control plane: which there are, and how each is made, or kept where it is there and fits. */
+/** The certificates and kubeconfigs of a control-plane node. Each is generated, or reused if it exists and is valid. */
 import { X509Certificate } from "node:crypto";
 import { isIP } from "node:net";
 import {

@@ -1,5 +1,5 @@
-/** What kubeadm gives a kubelet: its configuration, which all nodes share, and the flags of one node. Pure. */
-import { isMap, type JsonMap } from "../../../kubernetes/server/kube-object.ts";
+/** The kubelet files that kubeadm writes: the configuration that all nodes share, and the flags of one node. Pure. */
+import { isPlainObject, type JsonMap } from "../../../kubernetes/server/kube-object.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import {
   type ClusterConfiguration,
@@ -24,7 +24,7 @@ const UNSET =
   "nodeStatusUpdateFrequency runtimeRequestTimeout shutdownGracePeriod shutdownGracePeriodCriticalPods streamingConnectionIdleTimeout syncFrequency volumeStatsAggPeriod";
 
 function merged(under: unknown, over: unknown): unknown {
-  if (!isMap(under) || !isMap(over)) return over ?? under;
+  if (!isPlainObject(under) || !isPlainObject(over)) return over ?? under;
   return Object.fromEntries(Object.keys({ ...under, ...over }).map((name) => [name, merged(under[name], over[name])]));
 }
 

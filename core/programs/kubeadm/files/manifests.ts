@@ -1,6 +1,6 @@
 /**
- * The static pods of a control plane. Kubernetes' own kubeadm judges them byte for byte, but for etcd's image and the names that two flags have in
- * it. Pure.
+ * The static Pod manifests of the control plane. Tests compare them with upstream kubeadm byte for byte, except for
+ * etcd's image and the names of two of its flags. Pure.
  */
 import type { JsonMap } from "../../../kubernetes/server/kube-object.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";

@@ -1,4 +1,7 @@
-/** Certificates that are there (cmd/kubeadm/app/phases/certs/renewal): when they end, and new ones with the same names. */
+/**
+ * Reads the expiration of existing certificates, and renews them with the same names
+ * (cmd/kubeadm/app/phases/certs/renewal).
+ */
 import { X509Certificate } from "node:crypto";
 import { partsOf } from "../../../base/tls/certificate-parts.ts";
 import { PURPOSE } from "../../../base/tls/extensions.ts";

@@ -1,6 +1,6 @@
 /**
- * Requests to an API server: HTTPS with the lab's address book, credentials, impersonation, and answers that are no success as
- * StatusError. What goes wrong before an answer is told in the words of Go's net, tls and x509 packages, as kubectl tells it.
+ * kubectl's API client: HTTPS through the lab's address book, with credentials and impersonation. Error responses throw
+ * StatusError. Connection errors have the messages of Go's net, tls and x509 packages, as in kubectl.
  */
 import { goJson } from "../../../kubernetes/schema/go-text.ts";
 import { randomUUID } from "node:crypto";
@@ -10,7 +10,7 @@ import { isIP } from "node:net";
 import { checkServerIdentity, type PeerCertificate } from "node:tls";
 import type { ProgramIo } from "../../program.ts";
 import { ConnectionError, KubectlError, type Status, statusOf, StatusError } from "../failures.ts";
-import { isObject, type Json } from "../objects/json.ts";
+import { isPlainObject, type Json } from "../objects/json.ts";
 import { klogLine } from "./klog.ts";
 import type { Target } from "./target.ts";
 import { dialWords } from "../../../base/tls/dial-words.ts";
@@ -84,7 +84,7 @@ export class ApiClient {
     try {
       return jsonValue(text) as T;
     } catch (error) {
-      throw new KubectlError(`the server's answer is no JSON: ${(error as Error).message}`);
+      throw new KubectlError(`the server's response is not valid JSON: ${(error as Error).message}`);
     }
   }
 
@@ -95,7 +95,7 @@ export class ApiClient {
     try {
       for await (const chunk of answer) {
         size += (chunk as Buffer).length;
-        if (size > BODY_BYTES_MAX) throw new KubectlError(`the server's answer has more than ${BODY_BYTES_MAX} bytes`);
+        if (size > BODY_BYTES_MAX) throw new KubectlError(`the server's response exceeds ${BODY_BYTES_MAX} bytes`);
         parts.push(chunk as Buffer);
       }
     } catch (error) {
@@ -283,7 +283,7 @@ async function* quietly(answer: IncomingMessage, broken: () => Error, signal: Ab
 function readStatus(body: string, code: number): Status {
   try {
     const parsed: unknown = JSON.parse(body);
-    return statusOf(isObject(parsed) ? parsed : body, code);
+    return statusOf(isPlainObject(parsed) ? parsed : body, code);
   } catch (error) {
     if (error instanceof SyntaxError) return statusOf(body, code);
     throw error;

@@ -1,6 +1,9 @@
-/** Which resources the server has (aggregated discovery, apidiscovery.k8s.io/v2), and what the words of a command line mean by them. */
+/**
+ * Discovers the server's resources (aggregated discovery, apidiscovery.k8s.io/v2), and maps command-line arguments to
+ * them.
+ */
 import { ConnectionError, KubectlError } from "../failures.ts";
-import { isObject, type Json, listAt, mapsAt, textAt } from "../objects/json.ts";
+import { isPlainObject, type Json, listAt, mapsAt, textAt } from "../objects/json.ts";
 import type { ApiClient } from "./api-client.ts";
 import { klogLine } from "./klog.ts";
 
@@ -196,7 +199,7 @@ function plain(document: Json): Mapping[] {
   const [group, version] = groupVersion.includes("/")
     ? (groupVersion.split("/") as [string, string])
     : (["", groupVersion] as const);
-  const resources = mapsAt(document, "resources").filter(isObject);
+  const resources = mapsAt(document, "resources").filter(isPlainObject);
   return resources.flatMap((resource) => {
     const plural = textAt(resource, "name");
     if (plural.includes("/")) return [];

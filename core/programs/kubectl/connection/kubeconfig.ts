@@ -1,12 +1,12 @@
 /**
- * The kubeconfig: which server, whose credentials, which namespace (client-go tools/clientcmd). Files of `$KUBECONFIG` are merged, the
- * first that says something wins; a change goes into the file that the changed entry stands in.
+ * Reads and updates the kubeconfig (client-go tools/clientcmd). The files in `$KUBECONFIG` are merged, and the first to
+ * set a value wins. A change is written to the file that contains the entry.
  */
 import { dirname, posix } from "node:path";
 import { parse } from "yaml";
 import type { ProgramIo } from "../../program.ts";
 import { KubectlError } from "../failures.ts";
-import { byText, isObject, type Json, textAt } from "../objects/json.ts";
+import { byText, isPlainObject, type Json, textAt } from "../objects/json.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "../../../base/platform/permissions/fs.ts";
 import { goWords, unreadWords } from "../../../base/platform/system-words.ts";
@@ -64,18 +64,18 @@ export class Kubeconfig {
       throw new KubectlError(`error loading config file "${this.shownPath(file)}": ${reason}`);
     }
     if (document === null || document === undefined) document = {};
-    if (!isObject(document))
-      throw new KubectlError(`error loading config file "${this.shownPath(file)}": it is no map`);
+    if (!isPlainObject(document))
+      throw new KubectlError(`error loading config file "${this.shownPath(file)}": expected a YAML mapping`);
     this.documents.set(file, document);
     for (const section of ["clusters", "users", "contexts"] as const) {
       const list = document[section];
       if (!Array.isArray(list)) continue;
       for (const entry of list) {
-        if (!isObject(entry)) continue;
+        if (!isPlainObject(entry)) continue;
         const name = String(entry["name"]);
         const value = entry[INNER[section]];
         if (this[section].some((one) => one.name === name)) continue;
-        this[section].push({ name, value: isObject(value) ? value : {}, file });
+        this[section].push({ name, value: isPlainObject(value) ? value : {}, file });
       }
     }
     const current = document["current-context"];
@@ -106,7 +106,7 @@ export class Kubeconfig {
   put(section: Section, name: string, value: Json | undefined, file = this.fileOf(section, name)): void {
     this.change(file, (document) => {
       const list = Array.isArray(document[section]) ? (document[section] as unknown[]) : [];
-      const others = list.filter((one) => !(isObject(one) && one["name"] === name));
+      const others = list.filter((one) => !(isPlainObject(one) && one["name"] === name));
       const entries = value === undefined ? others : [...others, { [INNER[section]]: value, name }];
       document[section] =
         entries.length === 0 ? null : entries.sort((a, b) => byText(textAt(a, "name"), textAt(b, "name")));

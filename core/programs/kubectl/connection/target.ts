@@ -1,4 +1,6 @@
-/** Which server is asked, as whom and in which namespace: the kubeconfig's current context, with the command line's flags over it. */
+/**
+ * Resolves the server, credentials and namespace from the kubeconfig's current context and the flags that override it.
+ */
 import { isAbsolute, posix } from "node:path";
 import type { FlagSet } from "../../cobra/flags.ts";
 import { parseDuration } from "../../go/duration.ts";

@@ -1,4 +1,4 @@
-/** Jobs, and those that start them by a timetable. */
+/** Describes Jobs and CronJobs. */
 import { humanDuration } from "../../../kubernetes/schema/durations.ts";
 import { at, type Json, mapsAt, numberAt, textAt } from "../objects/json.ts";
 import { controllerOf, type Describer, type Page, selectorText, timeText } from "./page.ts";

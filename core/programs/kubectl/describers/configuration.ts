@@ -1,4 +1,4 @@
-/** What configures pods, and who may do what. */
+/** Describes ConfigMaps, Secrets, service accounts, roles and role bindings. */
 import { type Json, listAt, mapAt, mapsAt, textAt, textOf } from "../objects/json.ts";
 import { listAll } from "../objects/targets.ts";
 import type { Describer } from "./page.ts";

@@ -1,16 +1,16 @@
-/** The containers of a pod or a template: what they are to run, and how they are. */
+/** Describes the containers of a pod or template: their spec and status. */
 import { parseQuantity } from "../../../kubernetes/schema/quantity.ts";
-import { at, isObject, type Json, listAt, mapAt, mapsAt, numberAt, textAt, textOf } from "../objects/json.ts";
+import { at, isPlainObject, type Json, listAt, mapAt, mapsAt, numberAt, textAt, textOf } from "../objects/json.ts";
 import { type Page, timeText } from "./page.ts";
 
 const go = (value: unknown): string => (value === true ? "True" : "False");
 
 function state(page: Page, title: string, value: Json): void {
   const ended = value["terminated"];
-  if (isObject(value["running"])) {
+  if (isPlainObject(value["running"])) {
     page.line(2, `${title}:`, "Running");
     page.line(3, "Started:", timeText(textAt(value, "running.startedAt")));
-  } else if (isObject(ended)) {
+  } else if (isPlainObject(ended)) {
     page.line(2, `${title}:`, "Terminated");
     for (const name of ["reason", "message"])
       if (textAt(ended, name) !== "") page.line(3, `${name === "reason" ? "Reason" : "Message"}:`, textAt(ended, name));
@@ -27,13 +27,15 @@ function state(page: Page, title: string, value: Json): void {
 function probe(value: Json): string {
   const times = `delay=${numberAt(value, "initialDelaySeconds")}s timeout=${numberAt(value, "timeoutSeconds")}s period=${numberAt(value, "periodSeconds")}s #success=${numberAt(value, "successThreshold")} #failure=${numberAt(value, "failureThreshold")}`;
   const of = (name: string): string => textAt(value, name);
-  if (isObject(value["exec"])) return `exec [${listAt(value, "exec.command").map(textOf).join(" ")}] ${times}`;
-  if (isObject(value["httpGet"])) {
+  if (isPlainObject(value["exec"])) return `exec [${listAt(value, "exec.command").map(textOf).join(" ")}] ${times}`;
+  if (isPlainObject(value["httpGet"])) {
     const path = encodeURI(of("httpGet.path").replace(/^(?=[^/])/, "/")).replace(/[?#]/g, encodeURIComponent);
     return `http-get ${of("httpGet.scheme").toLowerCase()}://${of("httpGet.host")}:${of("httpGet.port")}${path} ${times}`;
   }
-  if (isObject(value["tcpSocket"])) return `tcp-socket ${of("tcpSocket.host")}:${of("tcpSocket.port")} ${times}`;
-  return isObject(value["grpc"]) ? `grpc <pod>:${of("grpc.port")} ${of("grpc.service")} ${times}` : `unknown ${times}`;
+  if (isPlainObject(value["tcpSocket"])) return `tcp-socket ${of("tcpSocket.host")}:${of("tcpSocket.port")} ${times}`;
+  return isPlainObject(value["grpc"])
+    ? `grpc <pod>:${of("grpc.port")} ${of("grpc.service")} ${times}`
+    : `unknown ${times}`;
 }
 
 /** What kubectl can tell without the kubelet. */
@@ -64,7 +66,7 @@ function environment(page: Page, container: Json, pod: unknown): void {
   const from = mapsAt(container, "envFrom");
   if (from.length > 0) page.line(2, "Environment Variables from:");
   for (const one of from) {
-    const [kind, source] = isObject(one["secretRef"])
+    const [kind, source] = isPlainObject(one["secretRef"])
       ? ["Secret", one["secretRef"]]
       : ["ConfigMap", mapAt(one, "configMapRef")];
     const prefix = textAt(one, "prefix");
@@ -80,18 +82,18 @@ function environment(page: Page, container: Json, pod: unknown): void {
   for (const one of all) {
     const source = one["valueFrom"];
     const name = `${textAt(one, "name")}:`;
-    if (!isObject(source))
+    if (!isPlainObject(source))
       textAt(one, "value")
         .split("\n")
         .forEach((part, index) => page.line(3, index === 0 ? name : "", part));
-    else if (isObject(source["fieldRef"])) {
+    else if (isPlainObject(source["fieldRef"])) {
       const path = textAt(source, "fieldRef.fieldPath");
       page.line(
         3,
         name,
         `${KNOWN_FIELDS.test(path) ? textAt(pod, path) : ""} (${textAt(source, "fieldRef.apiVersion")}:${path})`,
       );
-    } else if (isObject(source["resourceFieldRef"]))
+    } else if (isPlainObject(source["resourceFieldRef"]))
       page.line(
         3,
         name,
@@ -99,8 +101,10 @@ function environment(page: Page, container: Json, pod: unknown): void {
       );
     else {
       const secret = source["secretKeyRef"];
-      const ref = isObject(secret) ? secret : mapAt(source, "configMapKeyRef");
-      const what = isObject(secret) ? `in secret '${textAt(ref, "name")}'` : `of config map '${textAt(ref, "name")}'`;
+      const ref = isPlainObject(secret) ? secret : mapAt(source, "configMapKeyRef");
+      const what = isPlainObject(secret)
+        ? `in secret '${textAt(ref, "name")}'`
+        : `of config map '${textAt(ref, "name")}'`;
       page.line(
         3,
         name,
@@ -150,7 +154,7 @@ export function describeContainers(
     }
     if (status !== undefined) {
       state(page, "State", mapAt(status, "state"));
-      if (isObject(at(status, "lastState.terminated"))) state(page, "Last State", mapAt(status, "lastState"));
+      if (isPlainObject(at(status, "lastState.terminated"))) state(page, "Last State", mapAt(status, "lastState"));
       page.line(2, "Ready:", go(status["ready"]));
       page.line(2, "Restart Count:", String(numberAt(status, "restartCount")));
     }
@@ -164,7 +168,7 @@ export function describeContainers(
     }
     for (const name of ["Liveness", "Readiness", "Startup"]) {
       const found = container[`${name.toLowerCase()}Probe`];
-      if (isObject(found)) page.line(2, `${name}:`, probe(found));
+      if (isPlainObject(found)) page.line(2, `${name}:`, probe(found));
     }
     environment(page, container, pod);
     const mounts = [...mapsAt(container, "volumeMounts")].sort((a, b) =>

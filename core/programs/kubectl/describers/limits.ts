@@ -1,4 +1,4 @@
-/** What a namespace may have, and each thing in it: quotas and limit ranges, on their own pages and on that of the namespace. */
+/** Describes ResourceQuotas, LimitRanges, and the namespaces that contain them. */
 import { printQuantity } from "../../../kubernetes/schema/quantity.ts";
 import { amountIn, NOTHING } from "../../../kubernetes/server/amounts.ts";
 import { type Json, listAt, mapAt, mapsAt, textAt, textOf } from "../objects/json.ts";

@@ -1,4 +1,4 @@
-/** Nodes: their state, the pods on them, and what those have asked for of what there is. */
+/** Describes nodes: their status, pods and allocated resources. */
 import { amountIn, amountText, podAmount, sum } from "../../../kubernetes/server/amounts.ts";
 import { pathOf } from "../connection/discovery.ts";
 import { isReason, StatusError } from "../failures.ts";

@@ -1,9 +1,12 @@
-/** The page that a describer writes: lines of cells, indented by levels, and the parts that nearly all pages have (kubectl pkg/describe). */
+/**
+ * The output of a describer: indented lines of cells, and the sections that most descriptions share (kubectl
+ * pkg/describe).
+ */
 import { humanDuration } from "../../../kubernetes/schema/durations.ts";
 import { MIRROR } from "../../../kubernetes/schema/object.ts";
 import { pathOf } from "../connection/discovery.ts";
 import type { Info } from "../objects/infos.ts";
-import { byText, isObject, mapsAt, textAt, textOf } from "../objects/json.ts";
+import { byText, isPlainObject, mapsAt, textAt, textOf } from "../objects/json.ts";
 import { seenText } from "../objects/events.ts";
 import type { Session } from "../session.ts";
 
@@ -41,7 +44,7 @@ export class Page {
   }
 
   annotations(title: string, map: unknown): void {
-    const shown = isObject(map)
+    const shown = isPlainObject(map)
       ? Object.entries(map)
           .filter(([key]) => key !== NOT_SHOWN)
           .sort(([a], [b]) => (a < b ? -1 : 1))
@@ -163,7 +166,7 @@ export function controllerOf({ object }: Info): string {
 
 /** Sorted by key, "key=value" each. */
 function pairsOf(map: unknown): string[] {
-  return isObject(map)
+  return isPlainObject(map)
     ? Object.entries(map)
         .sort(([a], [b]) => byText(a, b))
         .map(([key, value]) => `${key}=${textOf(value)}`)
@@ -176,7 +179,7 @@ export const pairsText = (map: unknown): string => pairsOf(map).join(",") || "<n
 /** A label selector as one text: "app=web,tier in (a,b)"; "<none>" where it chooses all. */
 export function selectorText(selector: unknown): string {
   const keyOf = (requirement: string): string => /[^!= ]+/.exec(requirement)?.[0] ?? "";
-  const labels = isObject(selector) ? pairsOf(selector["matchLabels"]) : [];
+  const labels = isPlainObject(selector) ? pairsOf(selector["matchLabels"]) : [];
   const expressions = mapsAt(selector, "matchExpressions").map((one) => {
     const [key, operator] = [textAt(one, "key"), textAt(one, "operator")];
     const values = Array.isArray(one["values"]) ? `(${[...one["values"]].map(textOf).sort().join(",")})` : "";

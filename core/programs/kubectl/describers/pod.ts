@@ -1,4 +1,4 @@
-/** Pods, and the templates of pods that workloads have. */
+/** Describes pods and pod templates. */
 import { at, byText, type Json, mapAt, mapsAt, textAt } from "../objects/json.ts";
 import { describeContainers, describeSeccomp } from "./containers.ts";
 import { ago, controllerOf, type Describer, type Page, selectorText, timeText } from "./page.ts";

@@ -1,5 +1,5 @@
-/** Rules for pods: who may reach them, how many may be taken away, and which go first. */
-import { at, isObject, type Json, listAt, mapsAt, numberAt, textAt, textOf } from "../objects/json.ts";
+/** Describes NetworkPolicies, PodDisruptionBudgets and PriorityClasses. */
+import { at, isPlainObject, type Json, listAt, mapsAt, numberAt, textAt, textOf } from "../objects/json.ts";
 import { type Describer, type Page, pairsText, selectorText } from "./page.ts";
 
 const WAYS = [
@@ -19,7 +19,7 @@ function rule(page: Page, allowed: Json, { title, field, other }: (typeof WAYS)[
     page.line(2, `${title}:`);
     if (namespaceSelector !== undefined) page.line(3, `NamespaceSelector: ${selectorText(namespaceSelector)}`);
     if (podSelector !== undefined) page.line(3, `PodSelector: ${selectorText(podSelector)}`);
-    if (!isObject(ipBlock)) continue;
+    if (!isPlainObject(ipBlock)) continue;
     page.line(3, "IPBlock:");
     page.line(4, `CIDR: ${textAt(ipBlock, "cidr")}`);
     page.line(4, `Except: ${listAt(ipBlock, "except").map(textOf).join(", ")}`);

@@ -1,5 +1,5 @@
-/** Services, what is behind them, and the ingresses before them. */
-import { at, isObject, type Json, listAt, mapAt, mapsAt, numberAt, textAt, textOf } from "../objects/json.ts";
+/** Describes Services, their endpoints, and Ingresses. */
+import { at, isPlainObject, type Json, listAt, mapAt, mapsAt, numberAt, textAt, textOf } from "../objects/json.ts";
 import { listAll } from "../objects/targets.ts";
 import type { Session } from "../session.ts";
 import { type Describer, selectorText } from "./page.ts";
@@ -110,7 +110,7 @@ export const describeSlice: Describer = async (page, info, session) => {
     page.line(2, "Conditions:");
     page.line(3, "Ready:", textAt(endpoint, "conditions.ready") || "<unset>");
     page.line(2, "Hostname:", textAt(endpoint, "hostname") || "<unset>");
-    if (isObject(endpoint["targetRef"]))
+    if (isPlainObject(endpoint["targetRef"]))
       page.line(2, "TargetRef:", `${textAt(endpoint, "targetRef.kind")}/${textAt(endpoint, "targetRef.name")}`);
     page.line(2, "NodeName:", textAt(endpoint, "nodeName") || "<unset>");
     page.line(2, "Zone:", textAt(endpoint, "zone") || "<unset>");
@@ -120,7 +120,7 @@ export const describeSlice: Describer = async (page, info, session) => {
 
 async function backend(session: Session, namespace: string, target: Json): Promise<string> {
   const resource = target["resource"];
-  if (isObject(resource))
+  if (isPlainObject(resource))
     return `APIGroup: ${textAt(resource, "apiGroup") || "<none>"}, Kind: ${textAt(resource, "kind")}, Name: ${textAt(resource, "name")}`;
   const service = mapAt(target, "service");
   const name = textAt(service, "name");
@@ -145,7 +145,7 @@ export const describeIngressClass: Describer = async (page, info, session) => {
   page.head(info, { namespace: false });
   page.line(0, "Controller:", textAt(object, "spec.controller"));
   const parameters = at(object, "spec.parameters");
-  if (isObject(parameters)) {
+  if (isPlainObject(parameters)) {
     page.line(0, "Parameters:");
     for (const [title, field] of [
       ["APIGroup", "apiGroup"],
@@ -171,7 +171,7 @@ export const describeIngress: Describer = async (page, info, session) => {
   );
   page.line(0, "Ingress Class:", textAt(object, "spec.ingressClassName") || "<none>");
   const fallback = at(object, "spec.defaultBackend");
-  const otherwise = isObject(fallback) ? await backend(session, namespace, fallback) : "<default>";
+  const otherwise = isPlainObject(fallback) ? await backend(session, namespace, fallback) : "<default>";
   page.line(0, "Default backend:", otherwise);
   const tls = mapsAt(object, "spec.tls");
   if (tls.length > 0) page.line(0, "TLS:");

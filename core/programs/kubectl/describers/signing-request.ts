@@ -1,4 +1,4 @@
-/** A request for a certificate: what somebody reads before approving it. */
+/** Describes CertificateSigningRequests. */
 import { readDer } from "../../../base/tls/der.ts";
 import { attributeName, readName } from "../../../base/tls/distinguished-name.ts";
 import { EXTENSION } from "../../../base/tls/extensions.ts";

@@ -1,4 +1,4 @@
-/** Claims, the volumes that they are bound to, and where those come from. */
+/** Describes PersistentVolumeClaims, PersistentVolumes, StorageClasses and CSINodes. */
 import { at, listAt, mapAt, mapsAt, textAt, textOf } from "../objects/json.ts";
 import { listAll } from "../objects/targets.ts";
 import { ago, type Describer, type Page, pairsText, timeText } from "./page.ts";

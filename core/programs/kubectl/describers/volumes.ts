@@ -1,5 +1,5 @@
-/** Where the files of a volume come from, in a pod or in a persistent volume. */
-import { at, isObject, type Json, mapAt, mapsAt, textAt } from "../objects/json.ts";
+/** Describes the source of a volume, in a pod or a PersistentVolume. */
+import { at, isPlainObject, type Json, mapAt, mapsAt, textAt } from "../objects/json.ts";
 import type { Page } from "./page.ts";
 
 /** A title, the field, and what stands there without it. */
@@ -22,12 +22,12 @@ function projected(page: Page, volume: Json): void {
       ["secret", "SecretName", "SecretOptionalName"],
       ["configMap", "ConfigMapName", "ConfigMapOptional"],
     ] as const) {
-      if (!isObject(source[field])) continue;
+      if (!isPlainObject(source[field])) continue;
       page.line(2, `${title}:`, textAt(source, `${field}.name`));
       page.line(2, `${optional}:`, textAt(source, `${field}.optional`) || "<nil>");
     }
-    if (isObject(source["downwardAPI"])) page.line(2, "DownwardAPI:", "true");
-    else if (isObject(source["serviceAccountToken"]))
+    if (isPlainObject(source["downwardAPI"])) page.line(2, "DownwardAPI:", "true");
+    else if (isPlainObject(source["serviceAccountToken"]))
       page.line(2, "TokenExpirationSeconds:", textAt(source, "serviceAccountToken.expirationSeconds"));
   }
 }
@@ -43,7 +43,7 @@ function downward(page: Page, volume: Json): void {
 
 /** kubectl gives the lists of a volume their indent behind the title. */
 function indentedList(page: Page, title: string, map: unknown, separator: string): void {
-  const lines = Object.entries(isObject(map) ? map : {}).map((pair) => pair.join(separator));
+  const lines = Object.entries(isPlainObject(map) ? map : {}).map((pair) => pair.join(separator));
   for (const [index, line] of (lines.length === 0 ? ["<none>"] : lines.sort()).entries())
     page.line(2, index === 0 ? `${title}:` : "", `    ${line}`);
 }
@@ -115,7 +115,7 @@ const SOURCES: Readonly<Record<string, Source>> = {
 };
 
 export function describeVolumeSource(page: Page, volume: unknown): void {
-  const kind = Object.keys(SOURCES).find((name) => isObject(at(volume, name)));
+  const kind = Object.keys(SOURCES).find((name) => isPlainObject(at(volume, name)));
   if (kind === undefined) return page.line(1, "<unknown>");
   const [{ what, fields, more }, source] = [SOURCES[kind]!, mapAt(volume, kind)];
   page.line(2, "Type:", what);

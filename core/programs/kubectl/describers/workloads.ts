@@ -1,4 +1,4 @@
-/** Deployments, and the sets that keep pods running. */
+/** Describes Deployments, ReplicaSets, DaemonSets, StatefulSets and autoscalers. */
 import { listAll } from "../objects/targets.ts";
 import { at, type Json, mapsAt, numberAt, textAt } from "../objects/json.ts";
 import type { Session } from "../session.ts";

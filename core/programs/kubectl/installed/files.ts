@@ -1,4 +1,7 @@
-/** Files of a host, for a program that follows links as the machine does and asks for no rights of the host. */
+/**
+ * Prepares a lab host's files for the installed kubectl, which follows symbolic links on the real file system and
+ * ignores the host's permissions.
+ */
 import { basename, join, posix, resolve } from "node:path";
 import { parse } from "yaml";
 import {

@@ -1,4 +1,4 @@
-/** Where the user's kubectl lies. */
+/** Finds the kubectl that is installed on the user's computer. */
 import { statSync } from "node:fs";
 import { delimiter, isAbsolute, join, resolve } from "node:path";
 

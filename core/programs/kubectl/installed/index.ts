@@ -1,7 +1,8 @@
 /**
- * Kubernetes' own kubectl on a lab's hosts, where the user has one. It knows nothing of hosts, so it is handed what it needs: a kubeconfig
- * made of the host's, and the real places of the files that the line names. It never sees a host's kubeconfig itself, whose `exec` could
- * start any program of the machine. Ours does what needs the host's own programs, and all that could not be handed over safely.
+ * Runs upstream kubectl on lab hosts if the user has it installed. It is not aware of lab hosts, so it receives a
+ * kubeconfig derived from the host's and the real paths of the files on the command line. It never sees the host's own
+ * kubeconfig, whose `exec` could start any program on the computer. The built-in kubectl handles commands that need the
+ * host's programs or cannot be delegated safely.
  */
 import type { Program, ProgramIo } from "../../program.ts";
 import { KubectlError } from "../failures.ts";
@@ -24,9 +25,9 @@ export function installedKubectl(search: Search): Program {
     if (minor !== undefined && minor >= OLDEST_MINOR) return program;
     const why =
       minor === undefined
-        ? "none is installed on your machine"
-        : `your machine's is 1.${minor}, too old for this cluster`;
-    unsaid = `lab: this kubectl is the lab's own, as ${why}. It knows the usual commands; ${VARIABLE} names another.\n`;
+        ? "none is installed on your computer"
+        : `the one on your computer is 1.${minor}, too old for this cluster`;
+    unsaid = `lab: using the lab's built-in kubectl, because ${why}. It supports the common commands; set ${VARIABLE} to use another one.\n`;
     return undefined;
   };
   return async (io) => {

@@ -1,4 +1,4 @@
-/** A line that was typed on a host, as a kubectl of the machine has to be given it. */
+/** Translates a command line from a lab host for the installed kubectl. */
 import { firstWord } from "../../cobra/command.ts";
 import { FlagError, FlagSet } from "../../cobra/flags.ts";
 import type { ProgramIo } from "../../program.ts";

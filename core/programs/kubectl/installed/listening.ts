@@ -1,4 +1,4 @@
-/** `port-forward` and `proxy` listen where their host is, and never on a network of the machine. */
+/** Makes `port-forward` and `proxy` listen on their lab host's address, never on an external interface. */
 import type { Address } from "../../../base/platform/address-book.ts";
 import type { ProgramIo } from "../../program.ts";
 import { NotHandedOver } from "./files.ts";

@@ -1,4 +1,4 @@
-/** One run of the machine's kubectl, in an empty folder of its own and with a host's streams. */
+/** Runs the installed kubectl once, in an empty temporary directory and with the host's standard streams. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

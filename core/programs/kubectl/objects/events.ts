@@ -1,4 +1,4 @@
-/** When an event was seen: those of the two APIs for events say it in different fields. */
+/** The time at which an event was seen, which the two Event APIs store in different fields. */
 import { age } from "../../../kubernetes/schema/durations.ts";
 import { type Json, textAt } from "./json.ts";
 

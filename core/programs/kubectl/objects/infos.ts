@@ -1,4 +1,4 @@
-/** An object together with where it lives. */
+/** An object together with its resource mapping, namespace and name. */
 import type { Mapping } from "../connection/discovery.ts";
 import { KubectlError } from "../failures.ts";
 import type { Session } from "../session.ts";

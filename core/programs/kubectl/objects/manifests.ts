@@ -1,10 +1,13 @@
-/** Manifests as `-f` names them: files, folders, stdin; YAML or JSON, several documents, lists taken apart. */
+/**
+ * Reads the manifests that `-f` names: files, directories or stdin, in YAML or JSON, with multiple documents. Lists are
+ * flattened.
+ */
 import { join } from "node:path/posix";
 import { type Document, parseAllDocuments } from "yaml";
 import { addAll } from "../../../base/platform/long-lists.ts";
 import { KubectlError } from "../failures.ts";
 import type { Session } from "../session.ts";
-import { isObject, type Json, type KubeObject, mapsAt, textAt } from "./json.ts";
+import { isPlainObject, type Json, type KubeObject, mapsAt, textAt } from "./json.ts";
 import { readdirSync, statSync } from "../../../base/platform/permissions/fs.ts";
 import type { ProgramOutput } from "../../program.ts";
 import { goError } from "../../../base/platform/system-words.ts";
@@ -69,7 +72,7 @@ function documentsOf(text: string, source: string): Json[] {
       (words) => new KubectlError(`error parsing ${source}: error converting YAML to JSON: ${words}`),
     );
     if (value === null) continue;
-    if (!isObject(value))
+    if (!isPlainObject(value))
       throw new KubectlError(
         `error parsing ${source}: error converting YAML to JSON: json: cannot unmarshal ${Array.isArray(value) ? "array" : typeof value} into Go value of type map[string]interface {}`,
       );
@@ -119,6 +122,9 @@ function objectsOf(document: Json, source: string, check: boolean): Manifest[] {
   }
   if (textAt(document, "kind").endsWith("List") && Array.isArray(document["items"]))
     return mapsAt(document, "items").flatMap((item) => objectsOf(item, source, check));
-  const object = { ...document, metadata: isObject(document["metadata"]) ? document["metadata"] : {} } as KubeObject;
+  const object = {
+    ...document,
+    metadata: isPlainObject(document["metadata"]) ? document["metadata"] : {},
+  } as KubeObject;
   return [{ source, object }];
 }

@@ -1,6 +1,6 @@
 /**
- * Which objects a command line means: `pods`, `pod web db`, `pod/web svc/db`, `-f file`, `-l app=web`, `--all`. kubectl's
- * resource.Builder, with its refusals.
+ * Resolves the objects that a command line refers to: `pods`, `pod web db`, `pod/web svc/db`, `-f file`, `-l app=web`,
+ * `--all`. It follows kubectl's resource.Builder, including its errors.
  */
 import { parseLabelSelector } from "../../../kubernetes/server/selector-text.ts";
 import { matchesLabels } from "../../../kubernetes/server/selectors.ts";

@@ -1,6 +1,6 @@
 /** `-o custom-columns=NAME:.metadata.name,...` (kubectl pkg/cmd/get/customcolumn.go). */
 import { KubectlError } from "../failures.ts";
-import { isObject, sorted } from "../objects/json.ts";
+import { isPlainObject, sorted } from "../objects/json.ts";
 import { JsonPath, relaxed } from "./jsonpath.ts";
 
 export interface CustomColumn {
@@ -32,7 +32,7 @@ export function readColumnFile(text: string): CustomColumn[] {
 export function goValue(value: unknown): string {
   if (value === null || value === undefined) return "<nil>";
   if (Array.isArray(value)) return `[${value.map(goValue).join(" ")}]`;
-  if (isObject(value))
+  if (isPlainObject(value))
     return `map[${Object.entries(sorted(value) as object)
       .map(([name, one]) => `${name}:${goValue(one)}`)
       .join(" ")}]`;

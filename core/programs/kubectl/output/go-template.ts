@@ -1,6 +1,9 @@
-/** `-o go-template`: the part of Go's text/template that people type at kubectl: fields, range, if, with, variables, pipelines, functions. */
+/**
+ * `-o go-template`: the subset of Go's text/template commonly used with kubectl: fields, range, if, with, variables,
+ * pipelines and functions.
+ */
 import { KubectlError } from "../failures.ts";
-import { isObject, sorted } from "../objects/json.ts";
+import { isPlainObject, sorted } from "../objects/json.ts";
 import { goValue } from "./custom-columns.ts";
 
 type Node =
@@ -82,14 +85,14 @@ class Parser {
 
 function truth(value: unknown): boolean {
   if (Array.isArray(value)) return value.length > 0;
-  if (isObject(value)) return Object.keys(value).length > 0;
+  if (isPlainObject(value)) return Object.keys(value).length > 0;
   return value !== undefined && value !== null && value !== false && value !== 0 && value !== "";
 }
 
 function size(value: unknown): number {
   return Array.isArray(value)
     ? value.length
-    : isObject(value)
+    : isPlainObject(value)
       ? Object.keys(value).length
       : typeof value === "string"
         ? Buffer.byteLength(value)
@@ -130,7 +133,7 @@ const FUNCTIONS: Readonly<Record<string, (...values: readonly unknown[]) => unkn
   index: (value, ...keys) =>
     keys.reduce(
       (here: unknown, key) =>
-        Array.isArray(here) ? (here as unknown[])[Number(key)] : isObject(here) ? here[String(key)] : undefined,
+        Array.isArray(here) ? (here as unknown[])[Number(key)] : isPlainObject(here) ? here[String(key)] : undefined,
       value,
     ),
   print: (...values) => values.map(shown).join(""),
@@ -138,7 +141,7 @@ const FUNCTIONS: Readonly<Record<string, (...values: readonly unknown[]) => unkn
   printf: (format, ...values) => formatted(String(format), values),
   base64decode: (value) => Buffer.from(String(value), "base64").toString("utf8"),
   exists: (value, ...keys) =>
-    keys.reduce((here: unknown, key) => (isObject(here) ? here[String(key)] : undefined), value) !== undefined,
+    keys.reduce((here: unknown, key) => (isPlainObject(here) ? here[String(key)] : undefined), value) !== undefined,
 };
 
 class Scope {
@@ -165,7 +168,7 @@ function fieldOf(value: unknown, path: string): unknown {
   return path
     .split(".")
     .filter((step) => step !== "")
-    .reduce((here, step) => (isObject(here) ? here[step] : undefined), value);
+    .reduce((here, step) => (isPlainObject(here) ? here[step] : undefined), value);
 }
 
 function operand(word: string, scope: Scope): unknown {
@@ -237,7 +240,7 @@ function block(node: Node & { kind: "block" }, scope: Scope): string {
   if (node.of === "range") {
     const pairs: [unknown, unknown][] = Array.isArray(value)
       ? [...(value as unknown[]).entries()]
-      : isObject(value)
+      : isPlainObject(value)
         ? Object.entries(sorted(value) as object)
         : [];
     if (pairs.length > 0) return pairs.map(([key, one]) => run(node.body, bind(scope.inner(one), [key, one]))).join("");

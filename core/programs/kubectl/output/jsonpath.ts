@@ -1,7 +1,7 @@
 /** JSONPath templates of kubectl (client-go util/jsonpath): `{range .items[*]}{.metadata.name}{"\n"}{end}`. */
 import { goJson } from "../../../kubernetes/schema/go-text.ts";
 import { KubectlError } from "../failures.ts";
-import { isObject, sorted } from "../objects/json.ts";
+import { isPlainObject, sorted } from "../objects/json.ts";
 import { isNumeric } from "../../../kubernetes/schema/json-text.ts";
 
 type Step =
@@ -157,7 +157,7 @@ function readTemplate(template: string): Piece[] {
 
 function children(value: unknown): unknown[] {
   if (Array.isArray(value)) return value as unknown[];
-  return isObject(value) ? Object.values(sorted(value) as object) : [];
+  return isPlainObject(value) ? Object.values(sorted(value) as object) : [];
 }
 
 function descendants(value: unknown): unknown[] {
@@ -187,7 +187,9 @@ function sliced(list: readonly unknown[], step: Step & { kind: "slice" }): unkno
 function apply(values: readonly unknown[], step: Step, root: unknown): unknown[] {
   switch (step.kind) {
     case "field":
-      return values.flatMap((value) => (isObject(value) && Object.hasOwn(value, step.name) ? [value[step.name]] : []));
+      return values.flatMap((value) =>
+        isPlainObject(value) && Object.hasOwn(value, step.name) ? [value[step.name]] : [],
+      );
     case "wildcard":
       return values.flatMap(children);
     case "recursive":

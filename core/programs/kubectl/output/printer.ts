@@ -1,10 +1,10 @@
-/** `-o`: how the object that a command made or changed is printed; without it a line such as `pod/web created`. */
+/** `-o`: prints the object that a command created or changed. The default is a line such as `pod/web created`. */
 import { goJson } from "../../../kubernetes/schema/go-text.ts";
 import { flag } from "../command.ts";
 import { type Mapping, objectName } from "../connection/discovery.ts";
 import { klogLine } from "../connection/klog.ts";
 import { KubectlError } from "../failures.ts";
-import { isObject, type Json, mapsAt, nameOf, sorted } from "../objects/json.ts";
+import { isPlainObject, type Json, mapsAt, nameOf, sorted } from "../objects/json.ts";
 import type { Session } from "../session.ts";
 import { GoTemplate } from "./go-template.ts";
 import { JsonPath } from "./jsonpath.ts";
@@ -16,9 +16,11 @@ export const OUTPUT_FLAGS = [
     "json, yaml, name, jsonpath=, jsonpath-as-json=, jsonpath-file=, go-template=, go-template-file=",
     { shorthand: "o" },
   ),
-  flag.string("template", "a template, for -o go-template and -o jsonpath"),
-  flag.bool("show-managed-fields", "show who owns which fields"),
-  flag.bool("allow-missing-template-keys", "a template may name what is not there", { default: "true" }),
+  flag.string("template", "template for -o go-template and -o jsonpath"),
+  flag.bool("show-managed-fields", "include managedFields in the output"),
+  flag.bool("allow-missing-template-keys", "ignore fields and keys that a template names but the object lacks", {
+    default: "true",
+  }),
 ];
 
 const FORMATS = [
@@ -41,7 +43,7 @@ export type ObjectPrinter = (object: Json, mapping?: Mapping) => string;
 function withoutManagedFields(object: Json): Json {
   const metadata = object["metadata"];
   const plain: Json =
-    isObject(metadata) && metadata["managedFields"] !== undefined
+    isPlainObject(metadata) && metadata["managedFields"] !== undefined
       ? {
           ...object,
           metadata: Object.fromEntries(Object.entries(metadata).filter(([name]) => name !== "managedFields")),
@@ -125,9 +127,13 @@ function plainName(object: Json): string {
 
 export type DryRun = "none" | "client" | "server";
 
-export const DRY_RUN_FLAG = flag.string("dry-run", "none, client (send nothing) or server (store nothing)", {
-  default: "none",
-});
+export const DRY_RUN_FLAG = flag.string(
+  "dry-run",
+  "none, client (do not send the request) or server (do not persist it)",
+  {
+    default: "none",
+  },
+);
 
 export function dryRunOf(session: Session): DryRun {
   if (!session.flags.has("dry-run")) return "none";

@@ -9,16 +9,16 @@ import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 
 const apiResources: KubectlCommand = {
   name: "api-resources",
-  short: "Print the resources that the server has",
+  short: "Print the API resources that the server supports",
   flags: [
-    flag.string("api-group", "of one group"),
-    flag.bool("namespaced", "only those with a namespace, or without", { default: "true" }),
-    flag.bool("no-headers", "no headers"),
+    flag.string("api-group", "only resources in this API group"),
+    flag.bool("namespaced", "only namespaced resources (true) or cluster-scoped ones (false)", { default: "true" }),
+    flag.bool("no-headers", "do not print headers"),
     flag.string("output", "name or wide", { shorthand: "o" }),
     flag.string("sort-by", "name or kind"),
-    flag.strings("verbs", "only those with these verbs"),
-    flag.strings("categories", "only those of these categories"),
-    flag.bool("cached", "from the cache"),
+    flag.strings("verbs", "only resources that support these verbs"),
+    flag.strings("categories", "only resources in these categories"),
+    flag.bool("cached", "use the cached list of resources"),
   ],
   run: async (session) => {
     const { flags } = session;
@@ -64,7 +64,7 @@ const apiResources: KubectlCommand = {
 
 const apiVersions: KubectlCommand = {
   name: "api-versions",
-  short: "Print the API versions that the server has",
+  short: "Print the API versions that the server supports",
   run: async (session) => {
     session.print(
       [...new Set((await session.discovery.all()).map(apiVersionOf))]
@@ -78,8 +78,11 @@ const apiVersions: KubectlCommand = {
 
 const version: KubectlCommand = {
   name: "version",
-  short: "Print the versions of client and server",
-  flags: [flag.bool("client", "only the client's"), flag.string("output", "json or yaml", { shorthand: "o" })],
+  short: "Print the client and server versions",
+  flags: [
+    flag.bool("client", "print only the client version"),
+    flag.string("output", "json or yaml", { shorthand: "o" }),
+  ],
   run: async (session) => {
     const { flags } = session;
     const output = flags.string("output");
@@ -103,7 +106,7 @@ const version: KubectlCommand = {
 
 const clusterInfo: KubectlCommand = {
   name: "cluster-info",
-  short: "Say where the control plane is",
+  short: "Show the addresses of the control plane and cluster services",
   run: async (session) => {
     await session.discovery.all();
     const { server } = session.target;

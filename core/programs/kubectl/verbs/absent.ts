@@ -1,12 +1,12 @@
-/** Verbs that only Kubernetes' own kubectl has. */
+/** Verbs that only upstream kubectl implements. */
 import type { KubectlCommand } from "../command.ts";
 import { needsRealKubectl } from "../failures.ts";
 
 const SHORT = {
   attach: "Attach to a running container",
   debug: "Add a container for troubleshooting",
-  kustomize: "Print what a kustomization makes",
-  "port-forward": "Forward ports of this host to a pod",
+  kustomize: "Build a kustomization",
+  "port-forward": "Forward local ports to a pod",
   proxy: "Run a proxy to the API server",
 };
 

@@ -1,4 +1,4 @@
-/** `kubectl apply`: the three-way merge of what was applied last, what is written and what lives, or the server's own apply. */
+/** `kubectl apply`: a three-way merge of the last applied, new and live configurations, or server-side apply. */
 import { goJson } from "../../../kubernetes/schema/go-text.ts";
 import { flag, type KubectlCommand } from "../command.ts";
 import { pathOf } from "../connection/discovery.ts";
@@ -84,7 +84,7 @@ function run(session: Session): Promise<undefined> {
 const viewLastApplied: KubectlCommand = {
   name: "view-last-applied",
   use: "(TYPE [NAME | -l label] | TYPE/NAME | -f FILENAME)",
-  short: "Show what was applied last",
+  short: "Show the last applied configuration",
   flags: [
     ...FILE_FLAGS,
     SELECTOR_FLAG,
@@ -109,19 +109,19 @@ const viewLastApplied: KubectlCommand = {
 export const apply: KubectlCommand = {
   name: "apply",
   use: "(-f FILENAME)",
-  short: "Make objects be as files say, whether they are there or not",
+  short: "Apply a configuration, creating objects that do not exist",
   examples: ["kubectl apply -f web.yaml", "kubectl apply -f - < web.yaml", "kubectl apply --server-side -f web.yaml"],
   flags: [
     ...FILE_FLAGS,
     ...OUTPUT_FLAGS,
     DRY_RUN_FLAG,
     manager("kubectl-client-side-apply"),
-    flag.bool("server-side", "let the server merge"),
-    flag.bool("force-conflicts", "take fields from other managers"),
+    flag.bool("server-side", "use server-side apply"),
+    flag.bool("force-conflicts", "take ownership of conflicting fields from other managers"),
     SELECTOR_FLAG,
     VALIDATE_FLAG,
     RECORD_FLAG,
-    flag.bool("overwrite", "resolve conflicts in favour of what is written", { default: "true" }),
+    flag.bool("overwrite", "resolve conflicts in favor of the applied configuration", { default: "true" }),
   ],
   run,
   commands: [viewLastApplied],

@@ -1,7 +1,7 @@
-/** `kubectl auth`: who one is to the server, and what one may do. */
+/** `kubectl auth whoami` and `can-i`. */
 import { flag, type KubectlCommand } from "../command.ts";
 import { KubectlError } from "../failures.ts";
-import { byText, isObject, type Json, listAt, mapsAt, textAt } from "../objects/json.ts";
+import { byText, isPlainObject, type Json, listAt, mapsAt, textAt } from "../objects/json.ts";
 import { tableText } from "../output/tabwriter.ts";
 import type { Session } from "../session.ts";
 
@@ -93,7 +93,7 @@ async function canI(session: Session): Promise<number> {
   const answer = await client.send("POST", "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews", {
     body: { kind: "SelfSubjectAccessReview", apiVersion: "authorization.k8s.io/v1", spec },
   });
-  const allowed = isObject(answer["status"]) && answer["status"]["allowed"] === true;
+  const allowed = isPlainObject(answer["status"]) && answer["status"]["allowed"] === true;
   const reason = textAt(answer, "status.reason");
   if (!flags.bool("quiet")) session.print(allowed ? "yes\n" : `no${reason === "" ? "" : ` - ${reason}`}\n`);
   return allowed ? 0 : 1;
@@ -101,31 +101,31 @@ async function canI(session: Session): Promise<number> {
 
 export const auth: KubectlCommand = {
   name: "auth",
-  short: "Ask about authorization",
+  short: "Inspect authorization",
   commands: [
     {
       name: "can-i",
       use: "VERB [TYPE | TYPE/NAME | NONRESOURCEURL]",
-      short: "Ask whether something is allowed",
+      short: "Check whether an action is allowed",
       flags: [
-        flag.bool("list", "all that is allowed"),
-        flag.bool("no-headers", "no headers"),
-        flag.bool("quiet", "only by the exit code", { shorthand: "q" }),
-        flag.bool("all-namespaces", "in all namespaces", { shorthand: "A" }),
-        flag.string("subresource", "such as log"),
+        flag.bool("list", "list all allowed actions"),
+        flag.bool("no-headers", "do not print headers"),
+        flag.bool("quiet", "print nothing; only set the exit code", { shorthand: "q" }),
+        flag.bool("all-namespaces", "check in all namespaces", { shorthand: "A" }),
+        flag.string("subresource", "subresource, such as log"),
       ],
       run: canI,
     },
     {
       name: "whoami",
-      short: "Say who you are to the server",
+      short: "Show the user that the server authenticates you as",
       run: async (session) => {
         const answer = await session.client.send("POST", "/apis/authentication.k8s.io/v1/selfsubjectreviews", {
           body: { kind: "SelfSubjectReview", apiVersion: "authentication.k8s.io/v1" },
         });
         const info = mapsAt({ one: [answer] }, "one")[0]!;
         const extra = Object.entries(
-          (isObject(info["status"]) && isObject(info["status"]["userInfo"])
+          (isPlainObject(info["status"]) && isPlainObject(info["status"]["userInfo"])
             ? info["status"]["userInfo"]["extra"]
             : undefined) ?? {},
         );

@@ -1,4 +1,4 @@
-/** `kubectl certificate`: requests for certificates are approved or denied. */
+/** `kubectl certificate`: approves or denies certificate signing requests. */
 import type { KubectlCommand } from "../command.ts";
 import { pathOf } from "../connection/discovery.ts";
 import { KubectlError } from "../failures.ts";
@@ -7,7 +7,7 @@ import { mapAt, mapsAt } from "../objects/json.ts";
 const decision = (name: string, type: "Approved" | "Denied", reason: string): KubectlCommand => ({
   name,
   use: "NAME...",
-  short: `Say that a request for a certificate is ${type.toLowerCase()}`,
+  short: `Mark a certificate signing request as ${type.toLowerCase()}`,
   run: async (session) => {
     if (session.args.length === 0)
       throw new KubectlError("one or more CSRs must be specified as <name> or -f <filename>");
@@ -36,6 +36,6 @@ const decision = (name: string, type: "Approved" | "Denied", reason: string): Ku
 
 export const certificate: KubectlCommand = {
   name: "certificate",
-  short: "Decide on requests for certificates",
+  short: "Approve or deny certificate signing requests",
   commands: [decision("approve", "Approved", "KubectlApprove"), decision("deny", "Denied", "KubectlDeny")],
 };

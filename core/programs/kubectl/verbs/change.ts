@@ -1,11 +1,11 @@
-/** Verbs that change what stands on the server: scale, autoscale, patch, replace. */
+/** Verbs that modify existing objects: scale, autoscale, patch and replace. */
 import { isDeepStrictEqual } from "node:util";
 import { jsonMerge, jsonPatch } from "../../../kubernetes/schema/json-patches.ts";
 import { strategicMerge } from "../../../kubernetes/schema/strategic-merge.ts";
 import { flag, type KubectlCommand } from "../command.ts";
 import { pathOf } from "../connection/discovery.ts";
 import { isReason, KubectlError, StatusError, throwAll, withSource } from "../failures.ts";
-import { isObject, type Json, numberAt, textAt, withAt } from "../objects/json.ts";
+import { isPlainObject, type Json, numberAt, textAt, withAt } from "../objects/json.ts";
 import { eachOfFiles, meant } from "../objects/targets.ts";
 import { DRY_RUN_FLAG, dryRunOf, OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
 import { deletedText, untilGone } from "./delete.ts";
@@ -18,7 +18,7 @@ import { parseObjectYaml } from "../../../kubernetes/server/yaml-object.ts";
 const scale: KubectlCommand = {
   name: "scale",
   use: "--replicas=COUNT (-f FILENAME | TYPE NAME)",
-  short: "Change how many pods a deployment or replica set has",
+  short: "Set the number of replicas of a deployment or replica set",
   required: ["replicas"],
   flags: [
     ...FILE_FLAGS,
@@ -27,9 +27,9 @@ const scale: KubectlCommand = {
     ...OUTPUT_FLAGS,
     DRY_RUN_FLAG,
     RECORD_FLAG,
-    flag.int("replicas", -1, "how many"),
-    flag.int("current-replicas", -1, "only if it has as many now"),
-    flag.string("resource-version", "only at this version"),
+    flag.int("replicas", -1, "the desired number of replicas"),
+    flag.int("current-replicas", -1, "scale only if this is the current number of replicas"),
+    flag.string("resource-version", "scale only if this is the current resource version"),
     flag.duration("timeout", "0s", "how long to wait"),
   ],
   run: async (session) => {
@@ -61,7 +61,7 @@ const scale: KubectlCommand = {
 const autoscale: KubectlCommand = {
   name: "autoscale",
   use: "(-f FILENAME | TYPE NAME | TYPE/NAME) [--min=MINPODS] --max=MAXPODS [--cpu-percent=CPU]",
-  short: "Have the number of pods follow what they have to do",
+  short: "Scale the number of pods automatically with the load",
   examples: [
     "kubectl autoscale deployment web --min=2 --max=10",
     "kubectl autoscale deployment web --max=5 --cpu-percent=80",
@@ -72,10 +72,10 @@ const autoscale: KubectlCommand = {
     ...OUTPUT_FLAGS,
     DRY_RUN_FLAG,
     manager("kubectl-autoscale"),
-    flag.int("min", -1, "the least number of pods"),
-    flag.int("max", -1, "the greatest number of pods"),
-    flag.int("cpu-percent", -1, "how busy the pods should be, of the CPU that they ask for"),
-    flag.string("name", "the autoscaler's name; that of what is scaled unless said"),
+    flag.int("min", -1, "the minimum number of pods"),
+    flag.int("max", -1, "the maximum number of pods"),
+    flag.int("cpu-percent", -1, "the target CPU utilization, as a percentage of the requested CPU"),
+    flag.string("name", "the autoscaler's name; defaults to the name of the target"),
   ],
   run: async (session) => {
     const { flags } = session;
@@ -137,7 +137,7 @@ function patched(object: Json, kind: string, body: unknown): Json {
 const patchVerb: KubectlCommand = {
   name: "patch",
   use: "(-f FILENAME | TYPE NAME) [-p PATCH|--patch-file FILE]",
-  short: "Change fields of objects by a patch",
+  short: "Update fields of objects with a patch",
   flags: [
     ...FILE_FLAGS,
     ...OUTPUT_FLAGS,
@@ -145,7 +145,7 @@ const patchVerb: KubectlCommand = {
     manager("kubectl-patch"),
     RECORD_FLAG,
     flag.string("patch", "the patch, JSON or YAML", { shorthand: "p" }),
-    flag.string("patch-file", "a file with the patch"),
+    flag.string("patch-file", "a file that contains the patch"),
     flag.string("type", "json, merge or strategic", { default: "strategic" }),
     flag.string("subresource", "status or scale"),
   ],
@@ -177,7 +177,7 @@ const patchVerb: KubectlCommand = {
               session,
               info,
               kind as PatchKind,
-              isObject(body) ? recorded(session, body) : body,
+              isPlainObject(body) ? recorded(session, body) : body,
               {},
               flags.string("subresource"),
             );
@@ -198,7 +198,7 @@ const patchVerb: KubectlCommand = {
 const replace: KubectlCommand = {
   name: "replace",
   use: "-f FILENAME",
-  short: "Replace objects by what files say",
+  short: "Replace objects with the contents of files",
   flags: [
     ...FILE_FLAGS,
     ...OUTPUT_FLAGS,
@@ -206,8 +206,8 @@ const replace: KubectlCommand = {
     VALIDATE_FLAG,
     SAVE_FLAG,
     manager("kubectl-replace"),
-    flag.bool("force", "delete, then create"),
-    flag.int("grace-period", -1, "seconds that it is given to end"),
+    flag.bool("force", "delete the object, then create it again"),
+    flag.int("grace-period", -1, "seconds allowed for graceful termination"),
   ],
   run: (session) => {
     const { flags, client } = session;

@@ -1,4 +1,4 @@
-/** Verbs that reach into a pod's containers: logs, exec and cp. */
+/** Verbs that access a pod's containers: logs, exec and cp. */
 import { posix } from "node:path";
 import { createInterface } from "node:readline";
 import { Readable } from "node:stream";
@@ -6,12 +6,12 @@ import { flag, type KubectlCommand } from "../command.ts";
 import { pathOf } from "../connection/discovery.ts";
 import { KubectlError, StatusError } from "../failures.ts";
 import { EXEC_FLAGS, givenGlobalFlags } from "../global-flags.ts";
-import { isObject, type Json, mapAt, mapsAt, textAt, textOf } from "../objects/json.ts";
+import { isPlainObject, type Json, mapAt, mapsAt, textAt, textOf } from "../objects/json.ts";
 import type { Session } from "../session.ts";
 import { selectorText } from "../describers/page.ts";
 
 const nameOf = (pod: Json): string => textAt(pod, "metadata.name");
-const container = flag.string("container", "which container", { shorthand: "c" });
+const container = flag.string("container", "container name", { shorthand: "c" });
 
 async function podsPath(session: Session, pod?: Json, below?: string): Promise<string> {
   return pathOf(await session.discovery.resolve("pods"), session.namespace, pod && nameOf(pod), below);
@@ -27,7 +27,7 @@ async function podsOf(session: Session, word: string): Promise<readonly Json[]> 
   const mapping = await session.discovery.resolve(type);
   const object = await session.client.get(pathOf(mapping, session.namespace, name));
   if (mapping.kind === "Pod") return [object];
-  const selector = isObject(object["spec"]) ? object["spec"]["selector"] : undefined;
+  const selector = isPlainObject(object["spec"]) ? object["spec"]["selector"] : undefined;
   if (selector === undefined) throw new KubectlError(`selector for *v1.${mapping.kind} not implemented`);
   // services and replication controllers have plain labels there
   const pods = await labelled(session, selectorText(mapping.group === "" ? { matchLabels: selector } : selector));
@@ -101,17 +101,17 @@ async function printLog(session: Session, pod: Json, name: string): Promise<void
 const logs: KubectlCommand = {
   name: "logs",
   use: "[-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]",
-  short: "Print what a container wrote",
+  short: "Print the logs of a container",
   flags: [
     container,
-    flag.string("selector", "of all pods with these labels", { shorthand: "l" }),
-    flag.bool("follow", "go on as more comes", { shorthand: "f" }),
-    flag.bool("previous", "of the container that ran before", { shorthand: "p" }),
-    flag.int("tail", -1, "only so many last lines"),
-    flag.bool("all-containers", "of all its containers"),
-    flag.bool("prefix", "with pod and container before each line"),
-    flag.bool("timestamps", "with times"),
-    flag.duration("since", "0s", "only as old as this"),
+    flag.string("selector", "print the logs of all pods that match this label selector", { shorthand: "l" }),
+    flag.bool("follow", "stream the logs", { shorthand: "f" }),
+    flag.bool("previous", "print the logs of the previous instance of the container", { shorthand: "p" }),
+    flag.int("tail", -1, "number of most recent lines to print"),
+    flag.bool("all-containers", "print the logs of all containers in the pod"),
+    flag.bool("prefix", "prefix each line with the pod and container name"),
+    flag.bool("timestamps", "include timestamps"),
+    flag.duration("since", "0s", "only logs newer than this duration"),
   ],
   run: async (session) => {
     const pods = await loggedPods(session);

@@ -1,4 +1,4 @@
-/** `kubectl delete`: asks the server to, and waits until the objects are gone. */
+/** `kubectl delete`: deletes objects and waits until they are gone. */
 import { setTimeout as pause } from "node:timers/promises";
 import { flag, type KubectlCommand } from "../command.ts";
 import { pathOf, qualified } from "../connection/discovery.ts";
@@ -99,24 +99,24 @@ async function run(session: Session): Promise<undefined> {
 export const remove: KubectlCommand = {
   name: "delete",
   use: "([-f FILENAME] | TYPE [(NAME | -l label | --all)])",
-  short: "Delete objects by files, names, labels",
+  short: "Delete objects by file, name or label selector",
   flags: [
     ...FILE_FLAGS,
     SELECTOR_FLAG,
     ALL_FLAG,
     ALL_NAMESPACES_FLAG,
     DRY_RUN_FLAG,
-    flag.string("cascade", "background, orphan or foreground: what becomes of the objects that it owns", {
+    flag.string("cascade", "background, orphan or foreground: how dependents are deleted", {
       default: "background",
     }),
     FIELD_SELECTOR_FLAG,
-    flag.bool("force", "do not wait for the kubelet's word"),
-    flag.int("grace-period", -1, "seconds that it is given to end"),
-    flag.bool("ignore-not-found", "what is not there is no failure"),
-    flag.bool("now", "a grace period of one second"),
+    flag.bool("force", "remove the object immediately, without waiting for the kubelet"),
+    flag.int("grace-period", -1, "seconds allowed for graceful termination"),
+    flag.bool("ignore-not-found", "treat a missing object as success"),
+    flag.bool("now", "use a grace period of one second"),
     flag.string("output", "name", { shorthand: "o" }),
-    flag.duration("timeout", "0s", "how long to wait; 0 for as long as it takes"),
-    flag.bool("wait", "wait until it is gone", { default: "true" }),
+    flag.duration("timeout", "0s", "how long to wait; 0 means no timeout"),
+    flag.bool("wait", "wait until the object is deleted", { default: "true" }),
   ],
   run,
 };

@@ -1,4 +1,4 @@
-/** `kubectl describe`: an object for people, and the events about it. */
+/** `kubectl describe`: a human-readable description of an object and its events. */
 import { flag, type KubectlCommand } from "../command.ts";
 import { describeCronJob, describeJob } from "../describers/batch.ts";
 import {
@@ -31,7 +31,7 @@ import {
 } from "../describers/workloads.ts";
 import { isReason, KubectlError, throwAll } from "../failures.ts";
 import type { Info } from "../objects/infos.ts";
-import { isObject, type Json, textOf } from "../objects/json.ts";
+import { isPlainObject, type Json, textOf } from "../objects/json.ts";
 import { infosOf, meant } from "../objects/targets.ts";
 import { tabbed } from "../output/tabwriter.ts";
 import type { Session } from "../session.ts";
@@ -61,9 +61,9 @@ function outline(value: Json, level: number): string {
     .map((name) => {
       const one = value[name];
       const head = `${indent}${heading(name)}:`;
-      if (isObject(one)) return `${head}\n${outline(one, level + 1)}`;
+      if (isPlainObject(one)) return `${head}\n${outline(one, level + 1)}`;
       if (Array.isArray(one))
-        return `${head}\n${one.map((item) => (isObject(item) ? outline(item, level + 1) : `${indent}  ${told(item)}\n`)).join("")}`;
+        return `${head}\n${one.map((item) => (isPlainObject(item) ? outline(item, level + 1) : `${indent}  ${told(item)}\n`)).join("")}`;
       return `${head}\t${told(one)}\n`;
     })
     .join("");
@@ -143,13 +143,13 @@ async function describeByBeginning(session: Session, errors: readonly unknown[])
 export const describe: KubectlCommand = {
   name: "describe",
   use: "(-f FILENAME | TYPE [NAME_PREFIX | -l label] | TYPE/NAME)",
-  short: "Show objects in detail, with the events about them",
+  short: "Show details of objects and their events",
   flags: [
     ...FILE_FLAGS,
     SELECTOR_FLAG,
     ALL_NAMESPACES_FLAG,
-    flag.bool("show-events", "with events", { default: "true" }),
-    flag.int("chunk-size", 500, "how many objects are asked for at a time"),
+    flag.bool("show-events", "show related events", { default: "true" }),
+    flag.int("chunk-size", 500, "number of objects per list request"),
   ],
   run: async (session) => {
     const { flags, args } = session;

@@ -44,7 +44,7 @@ function shown(object: KubeObject, other: KubeObject | undefined, when: string):
 export const diff: KubectlCommand = {
   name: "diff",
   use: "-f FILENAME",
-  short: "Show what apply would change; exits with 1 where that is something",
+  short: "Show what apply would change; exits with 1 if there are differences",
   flags: FILE_FLAGS,
   run: async (session) => {
     const { flags, io } = session;

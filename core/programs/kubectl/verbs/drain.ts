@@ -1,4 +1,4 @@
-/** `kubectl drain`: which pods may be driven off a node, and driving them off. */
+/** `kubectl drain`: selects the pods that can be evicted from a node, and evicts them. */
 import { setTimeout as pause } from "node:timers/promises";
 import { formatDuration } from "../../go/duration.ts";
 import { MIRROR } from "../../../kubernetes/schema/object.ts";
@@ -139,16 +139,16 @@ async function drainNode(session: Session, node: string): Promise<readonly strin
 export const drain: KubectlCommand = {
   name: "drain",
   use: "NODE",
-  short: "Drive all pods off a node, ahead of maintenance",
+  short: "Drain a node in preparation for maintenance",
   flags: [
     DRY_RUN_FLAG,
     SELECTOR_FLAG,
-    flag.bool("ignore-daemonsets", "leave pods of daemon sets"),
-    flag.bool("force", "also pods that nobody makes again"),
-    flag.bool("delete-emptydir-data", "also pods whose data is lost with them"),
-    flag.int("grace-period", -1, "seconds that each is given to end"),
+    flag.bool("ignore-daemonsets", "ignore pods that a DaemonSet manages"),
+    flag.bool("force", "also evict pods that have no controller"),
+    flag.bool("delete-emptydir-data", "also evict pods with emptyDir volumes, whose data is deleted"),
+    flag.int("grace-period", -1, "seconds allowed for each pod's graceful termination"),
     flag.duration("timeout", "0s", "how long to wait"),
-    flag.string("pod-selector", "only pods with these labels"),
+    flag.string("pod-selector", "only pods that match this label selector"),
     flag.bool("disable-eviction", "delete rather than evict"),
   ],
   run: async (session) => {

@@ -1,10 +1,10 @@
-/** `kubectl edit`: an object goes to the editor and back, until the server takes it. */
+/** `kubectl edit`: opens an object in the editor, and reopens it until the server accepts the result. */
 import { goJson } from "../../../kubernetes/schema/go-text.ts";
 import { existsSync, readFileSync, rmSync, writeFileSync } from "../../../base/platform/permissions/fs.ts";
 import { flag, type KubectlCommand } from "../command.ts";
 import { objectName } from "../connection/discovery.ts";
 import { KubectlError, StatusError, throwAll } from "../failures.ts";
-import { isObject, sorted, withAt } from "../objects/json.ts";
+import { isPlainObject, sorted, withAt } from "../objects/json.ts";
 import { meant } from "../objects/targets.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { FILE_FLAGS, manager, RECORD_FLAG, VALIDATE_FLAG } from "./flags.ts";
@@ -19,10 +19,10 @@ const HEAD =
 export const edit: KubectlCommand = {
   name: "edit",
   use: "(TYPE NAME | -f FILENAME)",
-  short: "Edit an object of the server in the editor",
+  short: "Edit an object on the server",
   flags: [
     ...FILE_FLAGS,
-    flag.string("output", "the form in the editor: yaml or json", { shorthand: "o", default: "yaml" }),
+    flag.string("output", "the format to edit in: yaml or json", { shorthand: "o", default: "yaml" }),
     manager("kubectl-edit"),
     RECORD_FLAG,
     VALIDATE_FLAG,
@@ -34,7 +34,7 @@ export const edit: KubectlCommand = {
     const { infos, errors } = await meant(session, session.args, { namesNeeded: false });
     throwAll(errors);
     if (infos.length === 0) throw new KubectlError("edit cancelled, no objects found");
-    if (io.spawn === undefined) throw new KubectlError("there is no shell here to run an editor in");
+    if (io.spawn === undefined) throw new KubectlError("cannot start an editor without a shell");
     for (const info of infos) {
       const name = `/tmp/kubectl-edit-${process.pid}${Date.now() % 1e6}.${form}`;
       const real = io.path(name);
@@ -65,7 +65,7 @@ export const edit: KubectlCommand = {
         text = plain;
         try {
           const wanted: unknown = parseObjectYaml(plain);
-          if (!isObject(wanted)) throw new KubectlError("the edited file is no object");
+          if (!isPlainObject(wanted)) throw new KubectlError("the edited file does not contain an object");
           const made = threeWayPatch(clean, recorded(session, wanted), clean);
           await patch(session, info, made.kind, made.patch, { fieldValidation: validationOf(session) });
           session.print(`${objectName(info.mapping, info.name)} edited\n`);

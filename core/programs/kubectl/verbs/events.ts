@@ -1,4 +1,4 @@
-/** `kubectl events`: what has happened, the oldest first. */
+/** `kubectl events`: lists events, oldest first. */
 import { flag, type KubectlCommand } from "../command.ts";
 import { pathOf } from "../connection/discovery.ts";
 import { KubectlError } from "../failures.ts";
@@ -21,9 +21,9 @@ export const events: KubectlCommand = {
   short: "List events",
   flags: [
     ALL_NAMESPACES_FLAG,
-    flag.string("for", "only of this object"),
-    flag.strings("types", "only of these types"),
-    flag.bool("no-headers", "without a head"),
+    flag.string("for", "only events for this object"),
+    flag.strings("types", "only events of these types"),
+    flag.bool("no-headers", "do not print headers"),
   ],
   run: async (session) => {
     const { flags } = session;

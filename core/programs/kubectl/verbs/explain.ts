@@ -1,8 +1,8 @@
-/** `kubectl explain`: what the fields of a type mean, from the server's OpenAPI v3 document (kubectl pkg/explain/v2). */
+/** `kubectl explain`: field documentation from the server's OpenAPI v3 document (kubectl pkg/explain/v2). */
 import { flag, type KubectlCommand } from "../command.ts";
 import { apiVersionOf } from "../connection/discovery.ts";
 import { KubectlError } from "../failures.ts";
-import { at, isObject, type Json, listAt, mapAt, mapsAt, textAt } from "../objects/json.ts";
+import { at, isPlainObject, type Json, listAt, mapAt, mapsAt, textAt } from "../objects/json.ts";
 
 const WIDTH = 76;
 const DEPTH_MAX = 12;
@@ -14,11 +14,11 @@ function target(schemas: Schemas, property: Json): Json {
   const reference = textAt(property, "$ref") || textAt(mapsAt(property, "allOf")[0], "$ref");
   if (reference !== "") {
     const found = schemas[reference.split("/").at(-1)!];
-    return isObject(found) ? found : {};
+    return isPlainObject(found) ? found : {};
   }
-  const inner = isObject(property["items"])
+  const inner = isPlainObject(property["items"])
     ? property["items"]
-    : isObject(property["additionalProperties"])
+    : isPlainObject(property["additionalProperties"])
       ? property["additionalProperties"]
       : undefined;
   return inner === undefined ? property : target(schemas, inner);
@@ -30,11 +30,13 @@ function typeOf(schemas: Schemas, property: Json): string {
   if (reference !== "") {
     const found = target(schemas, property);
     const plain = textAt(found, "type");
-    return plain === "" || plain === "object" || isObject(found["properties"]) ? reference.split(".").at(-1)! : plain;
+    return plain === "" || plain === "object" || isPlainObject(found["properties"])
+      ? reference.split(".").at(-1)!
+      : plain;
   }
   if (property["type"] === "array")
-    return `[]${isObject(property["items"]) ? typeOf(schemas, property["items"]) : "Object"}`;
-  if (isObject(property["additionalProperties"]))
+    return `[]${isPlainObject(property["items"]) ? typeOf(schemas, property["items"]) : "Object"}`;
+  if (isPlainObject(property["additionalProperties"]))
     return `map[string]${typeOf(schemas, property["additionalProperties"])}`;
   if (property["type"] === "object") return "Object";
   return textAt(property, "type") || (property["x-kubernetes-int-or-string"] === true ? "IntOrString" : "Object");
@@ -76,11 +78,11 @@ function allFields(schemas: Schemas, schema: Json, indent: number, seen: readonl
 export const explain: KubectlCommand = {
   name: "explain",
   use: "TYPE [--recursive=FALSE|TRUE] [--api-version=api-version-group]",
-  short: "Say what the fields of a type mean",
+  short: "Show the documentation of a resource and its fields",
   examples: ["kubectl explain pods", "kubectl explain deployment.spec.replicas"],
   flags: [
-    flag.bool("recursive", "all fields below"),
-    flag.string("api-version", "of this group and version"),
+    flag.bool("recursive", "also list nested fields"),
+    flag.string("api-version", "the API group and version to explain"),
     flag.string("output", "plaintext", { default: "plaintext" }),
   ],
   run: async (session) => {
@@ -103,11 +105,11 @@ export const explain: KubectlCommand = {
       `/openapi/v3/${mapping.group === "" ? "api" : "apis"}/${apiVersionOf(mapping)}`,
     );
     const schemas = at(document, "components.schemas");
-    if (!isObject(schemas))
+    if (!isPlainObject(schemas))
       throw new KubectlError(`couldn't find resource for "${apiVersionOf(mapping)}, Kind=${mapping.kind}"`);
     let schema = Object.values(schemas).find(
       (one): one is Json =>
-        isObject(one) &&
+        isPlainObject(one) &&
         mapsAt(one, "x-kubernetes-group-version-kind").some(
           (gvk) => gvk["kind"] === mapping.kind && gvk["group"] === mapping.group && gvk["version"] === mapping.version,
         ),
@@ -118,7 +120,7 @@ export const explain: KubectlCommand = {
     let field: Json | undefined;
     for (const name of fields) {
       const next: unknown = mapAt(schema, "properties")[name];
-      if (!isObject(next)) {
+      if (!isPlainObject(next)) {
         session.print(text);
         throw new KubectlError(`field ${JSON.stringify(name)} does not exist`);
       }

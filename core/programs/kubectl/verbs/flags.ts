@@ -4,24 +4,24 @@ import { flag } from "../command.ts";
 import { KubectlError } from "../failures.ts";
 
 /** Known, so that its refusal can say what is missing. */
-export const KUSTOMIZE_FLAG = flag.string("kustomize", "a folder with a kustomization", {
+export const KUSTOMIZE_FLAG = flag.string("kustomize", "a kustomization directory", {
   shorthand: "k",
   hidden: true,
 });
 export const FILE_FLAGS = [
   KUSTOMIZE_FLAG,
-  flag.strings("filename", "files, folders or - that name the objects", { shorthand: "f" }),
-  flag.bool("recursive", "folders with what is in them", { shorthand: "R" }),
+  flag.strings("filename", "files or directories that contain the objects, or - for stdin", { shorthand: "f" }),
+  flag.bool("recursive", "process directories recursively", { shorthand: "R" }),
 ];
-export const SELECTOR_FLAG = flag.string("selector", "only objects with these labels", { shorthand: "l" });
+export const SELECTOR_FLAG = flag.string("selector", "only objects that match this label selector", { shorthand: "l" });
 export const ALL_FLAG = flag.bool("all", "all objects of the type");
-export const ALL_NAMESPACES_FLAG = flag.bool("all-namespaces", "of all namespaces", { shorthand: "A" });
+export const ALL_NAMESPACES_FLAG = flag.bool("all-namespaces", "across all namespaces", { shorthand: "A" });
 export const manager = (name: string): ReturnType<typeof flag.string> =>
-  flag.string("field-manager", "who makes the change", { default: name });
-export const FIELD_SELECTOR_FLAG = flag.string("field-selector", "only objects whose fields are so");
+  flag.string("field-manager", "the name of the field manager", { default: name });
+export const FIELD_SELECTOR_FLAG = flag.string("field-selector", "only objects that match this field selector");
 export const VALIDATE_FLAG = flag.string("validate", "strict, warn or ignore", { default: "strict" });
-export const SAVE_FLAG = flag.bool("save-config", "keep what was written in an annotation");
-export const RECORD_FLAG = flag.bool("record", "note this line as the cause of the change", { hidden: true });
+export const SAVE_FLAG = flag.bool("save-config", "save the configuration in an annotation");
+export const RECORD_FLAG = flag.bool("record", "record this command as the cause of the change", { hidden: true });
 
 /** Of words such as name=value. */
 export const pairsOf = (words: readonly string[]): Record<string, string> =>

@@ -1,11 +1,11 @@
-/** `kubectl get`: tables that the server prints, objects in any other form, and both as they change. */
+/** `kubectl get`: prints server-side tables or objects in other formats, and watches them. */
 import { addAll } from "../../../base/platform/long-lists.ts";
 import { parseQuantity } from "../../../kubernetes/schema/quantity.ts";
 import { flag, type KubectlCommand } from "../command.ts";
 import { type Mapping, objectName, pathOf } from "../connection/discovery.ts";
 import { isReason, KubectlError, StatusError, throwAll } from "../failures.ts";
 import {
-  isObject,
+  isPlainObject,
   type Json,
   type KubeObject,
   listAt,
@@ -415,7 +415,7 @@ async function run(session: Session): Promise<undefined> {
 }
 
 function isCategory(args: readonly string[], wanted: readonly Wanted[]): boolean {
-  return args.length === 1 && isObject(wanted[0]) && args[0] === "all";
+  return args.length === 1 && isPlainObject(wanted[0]) && args[0] === "all";
 }
 
 export const get: KubectlCommand = {
@@ -431,22 +431,22 @@ export const get: KubectlCommand = {
   ],
   flags: [
     ...OUTPUT_FLAGS,
-    flag.bool("all-namespaces", "of all namespaces", { shorthand: "A" }),
-    flag.int("chunk-size", 500, "how many objects are asked for at a time; 0 for all"),
-    flag.string("field-selector", "only objects whose fields are so: metadata.name=web"),
-    flag.strings("filename", "files that name the objects", { shorthand: "f" }),
+    flag.bool("all-namespaces", "across all namespaces", { shorthand: "A" }),
+    flag.int("chunk-size", 500, "number of objects per list request; 0 disables paging"),
+    flag.string("field-selector", "only objects that match this field selector, such as metadata.name=web"),
+    flag.strings("filename", "files that identify the objects", { shorthand: "f" }),
     KUSTOMIZE_FLAG,
-    flag.bool("ignore-not-found", "what is not there is no failure"),
-    flag.strings("label-columns", "labels that get columns of their own", { shorthand: "L" }),
-    flag.bool("no-headers", "no headers"),
-    flag.bool("output-watch-events", "say what happened to each object that is watched"),
-    flag.string("raw", "a path of the server to ask for as it is"),
-    flag.bool("recursive", "folders with what is in them", { shorthand: "R" }),
-    flag.string("selector", "only objects with these labels", { shorthand: "l" }),
-    flag.bool("server-print", "let the server make the table", { default: "true" }),
+    flag.bool("ignore-not-found", "treat a missing object as success"),
+    flag.strings("label-columns", "labels to show as columns", { shorthand: "L" }),
+    flag.bool("no-headers", "do not print headers"),
+    flag.bool("output-watch-events", "print the type of each watch event"),
+    flag.string("raw", "a raw URI to request from the server"),
+    flag.bool("recursive", "process directories recursively", { shorthand: "R" }),
+    flag.string("selector", "only objects that match this label selector", { shorthand: "l" }),
+    flag.bool("server-print", "request the table from the server", { default: "true" }),
     flag.bool("show-kind", "show each object's type"),
     flag.bool("show-labels", "show labels as the last column"),
-    flag.string("sort-by", "a path to sort by: .metadata.creationTimestamp"),
+    flag.string("sort-by", "a JSONPath to sort by, such as .metadata.creationTimestamp"),
     flag.string("subresource", "status or scale"),
     flag.bool("watch", "list, then watch for changes", { shorthand: "w" }),
     flag.bool("watch-only", "watch for changes without listing first"),

@@ -1,4 +1,4 @@
-/** What kubectl notes on objects: what was applied last, and the line that changed them. */
+/** The annotations that kubectl writes: the last applied configuration and the change cause. */
 import { goJson } from "../../../kubernetes/schema/go-text.ts";
 import { type Json, type KubeObject, sorted, withAt } from "../objects/json.ts";
 import type { Session } from "../session.ts";

@@ -100,7 +100,7 @@ function verb(name: "label" | "annotate", field: "labels" | "annotations", done:
   return {
     name,
     use: "[--overwrite] (-f FILENAME | TYPE NAME) KEY_1=VAL_1 ... KEY_N=VAL_N",
-    short: `Change the ${field} of objects`,
+    short: `Update the ${field} of objects`,
     flags: [
       ...FILE_FLAGS,
       SELECTOR_FLAG,
@@ -109,11 +109,11 @@ function verb(name: "label" | "annotate", field: "labels" | "annotations", done:
       ...OUTPUT_FLAGS,
       DRY_RUN_FLAG,
       manager(`kubectl-${name}`),
-      flag.bool("overwrite", "change values that are there"),
+      flag.bool("overwrite", "overwrite existing values"),
       FIELD_SELECTOR_FLAG,
       RECORD_FLAG,
-      flag.string("resource-version", "only at this version"),
-      flag.bool("list", "only list them"),
+      flag.string("resource-version", "update only if this is the current resource version"),
+      flag.bool("list", "only list the current values"),
     ],
     run,
   };

@@ -56,14 +56,14 @@ function taintChange(session: Session, word: string): TaintChange {
 const taint: KubectlCommand = {
   name: "taint",
   use: "NODE NAME KEY_1=VAL_1:TAINT_EFFECT_1 ...",
-  short: "Change the taints of nodes",
+  short: "Update the taints of nodes",
   flags: [
     ALL_FLAG,
     SELECTOR_FLAG,
     ...OUTPUT_FLAGS,
     DRY_RUN_FLAG,
     manager("kubectl-taint"),
-    flag.bool("overwrite", "change taints that are there"),
+    flag.bool("overwrite", "overwrite existing taints"),
   ],
   run: async (session) => {
     const words = session.args.filter((arg) => !/[:=]|-$/.test(arg));
@@ -113,7 +113,7 @@ const taint: KubectlCommand = {
 };
 
 export const nodeCommands: readonly KubectlCommand[] = [
-  cordonVerb("cordon", "Let no new pods onto a node"),
-  cordonVerb("uncordon", "Let pods onto a node again"),
+  cordonVerb("cordon", "Mark a node as unschedulable"),
+  cordonVerb("uncordon", "Mark a node as schedulable"),
   taint,
 ];

@@ -1,4 +1,4 @@
-/** `kubectl run`, `expose` and `top`: pods made, reached and measured. */
+/** `kubectl run`, `expose` and `top`. */
 import { jsonMerge } from "../../../kubernetes/schema/json-patches.ts";
 import { flag, type KubectlCommand } from "../command.ts";
 import { pathOf } from "../connection/discovery.ts";
@@ -28,7 +28,7 @@ const MAKING_FLAGS = [
   DRY_RUN_FLAG,
   RECORD_FLAG,
   SAVE_FLAG,
-  flag.string("overrides", "JSON that is merged into what is made"),
+  flag.string("overrides", "JSON to merge into the generated object"),
 ];
 
 const metadataOf = (session: Session, more: Json): Json => ({
@@ -104,20 +104,20 @@ const run: KubectlCommand = {
   flags: [
     ...MAKING_FLAGS,
     manager("kubectl-run"),
-    flag.string("image", "what to run"),
+    flag.string("image", "the image to run"),
     flag.string("image-pull-policy", "Always, IfNotPresent or Never"),
     flag.strings("annotations", "name=value", { whole: true }),
-    flag.bool("privileged", "with all rights on its node"),
+    flag.bool("privileged", "run the container in privileged mode"),
     flag.strings("env", "name=value", { whole: true }),
-    flag.string("port", "the port that is open"),
+    flag.string("port", "the port that the container exposes"),
     flag.string("labels", "labels, instead of run=NAME", { shorthand: "l" }),
     flag.string("restart", "Always, OnFailure or Never", { default: "Always" }),
-    flag.bool("command", "what follows is the command, not its arguments"),
-    flag.bool("expose", "with a service for its port"),
-    flag.bool("rm", "delete it when it ended"),
-    flag.bool("stdin", "with stdin", { shorthand: "i" }),
-    flag.bool("tty", "with a terminal", { shorthand: "t" }),
-    flag.bool("quiet", "say little", { shorthand: "q" }),
+    flag.bool("command", "use the extra arguments as the command instead of its arguments"),
+    flag.bool("expose", "also create a service for the port"),
+    flag.bool("rm", "delete the pod after it exits"),
+    flag.bool("stdin", "keep stdin open", { shorthand: "i" }),
+    flag.bool("tty", "allocate a TTY", { shorthand: "t" }),
+    flag.bool("quiet", "suppress prompt messages", { shorthand: "q" }),
   ],
   run: async (session) => {
     const { flags, args } = session;
@@ -184,21 +184,21 @@ function exposedPorts({ flags }: Session, { mapping: { kind }, object }: Info): 
 const expose: KubectlCommand = {
   name: "expose",
   use: "(-f FILENAME | TYPE NAME) [--port=port] [--protocol=TCP|UDP] [--target-port=number-or-name] [--name=name] [--type=type]",
-  short: "Make a service for a pod, deployment or replica set",
+  short: "Create a service for a pod, deployment or replica set",
   flags: [
     ...FILE_FLAGS,
     ...MAKING_FLAGS,
     manager("kubectl-expose"),
     flag.string("port", "the service's port"),
-    flag.string("target-port", "the pods' port"),
+    flag.string("target-port", "the port on the pods"),
     flag.string("name", "the service's name"),
     flag.string("type", "ClusterIP, NodePort or LoadBalancer"),
     flag.string("protocol", "TCP or UDP"),
-    flag.string("selector", "which pods"),
+    flag.string("selector", "the label selector for the service"),
     flag.string("labels", "the service's labels", { shorthand: "l" }),
-    flag.string("external-ip", "an address outside by which it is reached"),
+    flag.string("external-ip", "an external IP address for the service"),
     flag.string("session-affinity", "None or ClientIP"),
-    flag.string("cluster-ip", "the service's address"),
+    flag.string("cluster-ip", "the service's cluster IP"),
   ],
   run: async (session) => {
     const { flags } = session;
@@ -233,25 +233,41 @@ const expose: KubectlCommand = {
 
 async function noMetrics(session: Session): Promise<undefined> {
   if ((await session.discovery.all()).some(({ group }) => group === "metrics.k8s.io"))
-    throw new KubectlError("metrics are served here, and this kubectl does not show them");
+    throw new KubectlError("the Metrics API is available, but this kubectl cannot display it");
   throw new KubectlError("Metrics API not available");
 }
 
-const TOP_FLAGS = [SELECTOR_FLAG, flag.string("sort-by", "cpu or memory"), flag.bool("no-headers", "no headers")];
+const TOP_FLAGS = [
+  SELECTOR_FLAG,
+  flag.string("sort-by", "cpu or memory"),
+  flag.bool("no-headers", "do not print headers"),
+];
 const POD_FLAGS = [
   ...TOP_FLAGS,
   ALL_NAMESPACES_FLAG,
   FIELD_SELECTOR_FLAG,
-  flag.bool("containers", "each container"),
-  flag.bool("sum", "and their sum"),
+  flag.bool("containers", "show the usage of each container"),
+  flag.bool("sum", "also print the total"),
 ];
 
 const top: KubectlCommand = {
   name: "top",
-  short: "Show what nodes or pods use",
+  short: "Show the resource usage of nodes or pods",
   commands: [
-    { name: "node", aliases: ["nodes", "no"], short: "Show what nodes use", flags: TOP_FLAGS, run: noMetrics },
-    { name: "pod", aliases: ["pods", "po"], short: "Show what pods use", flags: POD_FLAGS, run: noMetrics },
+    {
+      name: "node",
+      aliases: ["nodes", "no"],
+      short: "Show the resource usage of nodes",
+      flags: TOP_FLAGS,
+      run: noMetrics,
+    },
+    {
+      name: "pod",
+      aliases: ["pods", "po"],
+      short: "Show the resource usage of pods",
+      flags: POD_FLAGS,
+      run: noMetrics,
+    },
   ],
 };
 

@@ -1,6 +1,6 @@
 /**
- * `kubectl rollout history|undo|pause|resume`: earlier templates, which a deployment's replica sets and the others' ControllerRevisions keep
- * (polymorphichelpers).
+ * `kubectl rollout history|undo|pause|resume`. Earlier templates come from a Deployment's ReplicaSets, or from
+ * ControllerRevisions for other workloads (polymorphichelpers).
  */
 import { flag, type KubectlCommand } from "../command.ts";
 import { objectName } from "../connection/discovery.ts";
@@ -8,7 +8,7 @@ import { Page } from "../describers/page.ts";
 import { describeTemplate } from "../describers/pod.ts";
 import { KubectlError, throwAll } from "../failures.ts";
 import type { Info } from "../objects/infos.ts";
-import { isObject, type Json, type KubeObject, mapAt, mapsAt, numberAt, textAt, withAt } from "../objects/json.ts";
+import { isPlainObject, type Json, type KubeObject, mapAt, mapsAt, numberAt, textAt, withAt } from "../objects/json.ts";
 import { listAll, meant } from "../objects/targets.ts";
 import { DRY_RUN_FLAG, dryRunOf, OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
 import type { Session } from "../session.ts";
@@ -66,8 +66,8 @@ async function rolling(session: Session): Promise<readonly Info[]> {
 const history: KubectlCommand = {
   name: "history",
   use: "(TYPE NAME | TYPE/NAME)",
-  short: "Show earlier revisions",
-  flags: [...FILE_FLAGS, SELECTOR_FLAG, flag.int("revision", 0, "this one in detail")],
+  short: "Show the rollout history",
+  flags: [...FILE_FLAGS, SELECTOR_FLAG, flag.int("revision", 0, "show the details of this revision")],
   run: async (session) => {
     for (const info of await rolling(session)) {
       const revisions = await revisionsOf(session, info);
@@ -107,8 +107,13 @@ const notes = (annotations: Revision["annotations"], ofTools: boolean): Json =>
 const undo: KubectlCommand = {
   name: "undo",
   use: "(TYPE NAME | TYPE/NAME)",
-  short: "Go back to an earlier revision",
-  flags: [...FILE_FLAGS, SELECTOR_FLAG, DRY_RUN_FLAG, flag.int("to-revision", 0, "which; 0 is the one before")],
+  short: "Roll back to an earlier revision",
+  flags: [
+    ...FILE_FLAGS,
+    SELECTOR_FLAG,
+    DRY_RUN_FLAG,
+    flag.int("to-revision", 0, "the revision to roll back to; 0 means the previous one"),
+  ],
   run: async (session) => {
     for (const info of await rolling(session)) {
       const to = session.flags.int("to-revision");
@@ -145,7 +150,7 @@ const undo: KubectlCommand = {
         resultPrinter(session)(info.mapping, info.object, page.text);
         continue;
       }
-      if (isObject(info.object["spec"]) && info.object["spec"]["paused"] === true)
+      if (isPlainObject(info.object["spec"]) && info.object["spec"]["paused"] === true)
         throw new KubectlError(
           `cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again`,
         );
@@ -166,7 +171,7 @@ function paused(name: "pause" | "resume", done: string): KubectlCommand {
   return {
     name,
     use: "RESOURCE",
-    short: wanted ? "Carry no changes out until it is resumed" : "Carry changes out again",
+    short: wanted ? "Pause a rollout" : "Resume a paused rollout",
     flags: [...FILE_FLAGS, SELECTOR_FLAG, ...OUTPUT_FLAGS],
     run: async (session) => {
       for (const info of await rolling(session)) {

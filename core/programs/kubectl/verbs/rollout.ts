@@ -1,4 +1,4 @@
-/** `kubectl rollout status|restart` and `kubectl wait`: what becomes of a change. */
+/** `kubectl rollout status|restart` and `kubectl wait`. */
 import { setTimeout as pause } from "node:timers/promises";
 import { flag, type KubectlCommand } from "../command.ts";
 import { pathOf, qualified } from "../connection/discovery.ts";
@@ -140,19 +140,19 @@ const STATUS: Readonly<Record<string, (object: Json, name: string, revision: num
 export const rollout: KubectlCommand = {
   name: "rollout",
   use: "SUBCOMMAND",
-  short: "Look at and steer how a change spreads",
+  short: "Manage the rollout of a workload",
   commands: [
     ...rollbackCommands,
     {
       name: "status",
       use: "(TYPE NAME | TYPE/NAME)",
-      short: "Show how far a change has spread",
+      short: "Show the status of a rollout",
       flags: [
         ...FILE_FLAGS,
         SELECTOR_FLAG,
-        flag.bool("watch", "until it is over", { shorthand: "w", default: "true" }),
+        flag.bool("watch", "watch until the rollout is done", { shorthand: "w", default: "true" }),
         flag.duration("timeout", "0s", "how long to wait"),
-        flag.int("revision", 0, "of this revision"),
+        flag.int("revision", 0, "show the status of this revision"),
       ],
       run: async (session) => {
         if (session.args.length === 0 && session.flags.strings("filename").length === 0)
@@ -177,7 +177,7 @@ export const rollout: KubectlCommand = {
     {
       name: "restart",
       use: "RESOURCE",
-      short: "Start all pods of a deployment, daemon set or stateful set anew, as if its template had changed",
+      short: "Restart all pods of a deployment, daemon set or stateful set, as if its template had changed",
       flags: [...FILE_FLAGS, SELECTOR_FLAG, ...OUTPUT_FLAGS],
       run: async (session) => {
         if (session.args.length === 0 && session.flags.strings("filename").length === 0)
@@ -213,15 +213,15 @@ const LOOK_MS = 500;
 export const wait: KubectlCommand = {
   name: "wait",
   use: "([-f FILENAME] | resource.group/resource.name) --for=(create|delete|condition=NAME[=VALUE]|jsonpath='{PATH}'=VALUE)",
-  short: "Wait until objects are so",
+  short: "Wait for a condition on objects",
   flags: [
     ...FILE_FLAGS,
     SELECTOR_FLAG,
     FIELD_SELECTOR_FLAG,
     ALL_FLAG,
     ALL_NAMESPACES_FLAG,
-    flag.string("for", "what to wait for"),
-    flag.duration("timeout", "30s", "how long"),
+    flag.string("for", "the condition to wait for"),
+    flag.duration("timeout", "30s", "how long to wait"),
     ...OUTPUT_FLAGS,
   ],
   run: async (session) => {

@@ -1,4 +1,4 @@
-/** `kubectl set`: one thing about objects is changed, and only what differs then is sent. */
+/** `kubectl set`: updates one aspect of objects, and sends only the difference as a patch. */
 import { isDeepStrictEqual } from "node:util";
 import { flag, type KubectlCommand } from "../command.ts";
 import { pathOf } from "../connection/discovery.ts";
@@ -21,7 +21,7 @@ const FLAGS = [
   RECORD_FLAG,
   manager("kubectl-set"),
 ];
-const CONTAINERS_FLAG = flag.string("containers", "which containers; * stands for anything", {
+const CONTAINERS_FLAG = flag.string("containers", "the containers to change; * is a wildcard", {
   shorthand: "c",
   default: "*",
 });
@@ -72,7 +72,7 @@ function apart({ args }: Session): [objects: readonly string[], changes: readonl
 const image: KubectlCommand = {
   name: "image",
   use: "(-f FILENAME | TYPE NAME) CONTAINER_NAME_1=CONTAINER_IMAGE_1 ...",
-  short: "Change the images of a pod template",
+  short: "Update the images of a pod template",
   flags: FLAGS,
   run(session) {
     const [words, changes] = apart(session);
@@ -124,16 +124,16 @@ function variableText(variable: Json): string {
 const env: KubectlCommand = {
   name: "env",
   use: "RESOURCE/NAME KEY_1=VAL_1 ... KEY_N=VAL_N",
-  short: "Change the environment of a pod template",
+  short: "Update the environment variables of a pod template",
   flags: [
     ...FLAGS,
     CONTAINERS_FLAG,
     flag.strings("env", "name=value", { shorthand: "e", whole: true }),
-    flag.string("from", "a config map or secret, whose keys become variables"),
-    flag.strings("keys", "only these keys of it"),
-    flag.string("prefix", "what the names begin with"),
-    flag.bool("list", "only list them"),
-    flag.bool("overwrite", "change values that are there", { default: "true" }),
+    flag.string("from", "a config map or secret whose keys become variables"),
+    flag.strings("keys", "import only these keys"),
+    flag.string("prefix", "a prefix for the variable names"),
+    flag.bool("list", "only list the variables"),
+    flag.bool("overwrite", "overwrite existing values", { default: "true" }),
   ],
   async run(session) {
     const { flags } = session;
@@ -180,7 +180,7 @@ const env: KubectlCommand = {
 const resources: KubectlCommand = {
   name: "resources",
   use: "(-f FILENAME | TYPE NAME) [--limits=LIMITS] [--requests=REQUESTS]",
-  short: "Change what the containers of a pod template ask for",
+  short: "Update the resource requests and limits of a pod template",
   flags: [
     ...FLAGS,
     CONTAINERS_FLAG,
@@ -213,7 +213,7 @@ const serviceAccount: KubectlCommand = {
   name: "serviceaccount",
   aliases: ["sa"],
   use: "(-f FILENAME | TYPE NAME) SERVICE_ACCOUNT",
-  short: "Change the service account of a pod template",
+  short: "Update the service account of a pod template",
   flags: FLAGS,
   run(session) {
     const name = session.args.at(-1);
@@ -230,12 +230,12 @@ const serviceAccount: KubectlCommand = {
 const selector: KubectlCommand = {
   name: "selector",
   use: "(-f FILENAME | TYPE NAME) EXPRESSIONS",
-  short: "Change the selector of a service",
+  short: "Set the selector of a service",
   flags: FLAGS,
   run(session) {
     const labels = session.args.at(-1)?.split(",") ?? [""];
     if (!labels.every((label) => /^[^=!\s]+=[^=\s]*$/.test(label)))
-      throw new KubectlError("a service's selector has the form label=value,label=value");
+      throw new KubectlError("a service's selector must have the form label=value,label=value");
     return setEach(session, session.args.slice(0, -1), "selector updated", ({ mapping, object }) => {
       if (mapping.kind !== "Service") throw new KubectlError("setting a selector is only supported for Services");
       mapAt(object, "spec")["selector"] = pairsOf(labels);

@@ -1,10 +1,11 @@
 /**
- * The patch of `kubectl apply`: what was applied last and is no longer written goes, what is written comes, all else stays. Built-in types
- * by strategic merge, whose list keys the type table names; others by JSON merge patch (apimachinery strategicpatch, jsonmergepatch).
+ * Computes the patch for `kubectl apply`: it removes fields that were applied before and are now absent, sets the new
+ * ones, and leaves the rest. Built-in types use a strategic merge patch with the list keys of the type table; others
+ * use a JSON merge patch (apimachinery strategicpatch, jsonmergepatch).
  */
 import { isDeepStrictEqual } from "node:util";
 import { type Schema, schemaOf } from "../../../kubernetes/schema/schema.ts";
-import { isObject, type Json, textAt } from "../objects/json.ts";
+import { isPlainObject, type Json, textAt } from "../objects/json.ts";
 
 function fieldOf(schema: Schema | undefined, name: string): Schema | undefined {
   if (schema?.kind === "object") return schema.field(name);
@@ -19,9 +20,9 @@ function diffMap(last: Json, wanted: Json, live: Json, schema: Schema | undefine
     const there = live[name];
     if (value === null) {
       if (there !== undefined && there !== null) patch[name] = null;
-    } else if (isObject(value) && isObject(there)) {
+    } else if (isPlainObject(value) && isPlainObject(there)) {
       const before = last[name];
-      const inner = diffMap(isObject(before) ? before : {}, value, there, own);
+      const inner = diffMap(isPlainObject(before) ? before : {}, value, there, own);
       if (Object.keys(inner).length > 0) patch[name] = inner;
     } else if (Array.isArray(value) && schema !== undefined && own?.patch?.strategies.includes("merge") === true) {
       Object.assign(
@@ -44,16 +45,16 @@ function diffList(
 ): Json {
   const key = schema.patch?.key;
   const same = (a: unknown, b: unknown): boolean =>
-    key === undefined ? isDeepStrictEqual(a, b) : isObject(a) && isObject(b) && a[key] === b[key];
+    key === undefined ? isDeepStrictEqual(a, b) : isPlainObject(a) && isPlainObject(b) && a[key] === b[key];
   const gone = last.filter((one) => !wanted.some((each) => same(each, one)) && live.some((each) => same(each, one)));
   const element = schema.kind === "list" ? schema.element() : undefined;
   const changed: unknown[] = [];
   for (const one of wanted) {
     const there = live.find((each) => same(each, one));
     if (there === undefined) changed.push(one);
-    else if (key !== undefined && isObject(one) && isObject(there)) {
+    else if (key !== undefined && isPlainObject(one) && isPlainObject(there)) {
       const before = last.find((each) => same(each, one));
-      const inner = diffMap(isObject(before) ? before : {}, one, there, element);
+      const inner = diffMap(isPlainObject(before) ? before : {}, one, there, element);
       if (Object.keys(inner).length > 0) changed.push({ ...inner, [key]: one[key] });
     }
   }

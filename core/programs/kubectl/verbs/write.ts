@@ -1,4 +1,4 @@
-/** Requests that change objects, as the verbs send them: patches by content type, creation, and what a dry run adds. */
+/** The write requests that verbs send: create, patch by content type, and their dry-run options. */
 import { type Mapping, pathOf } from "../connection/discovery.ts";
 import { KubectlError } from "../failures.ts";
 import type { Info } from "../objects/infos.ts";

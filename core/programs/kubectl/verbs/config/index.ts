@@ -80,7 +80,7 @@ function given(session: Session, section: Section, name: string): Json {
   return fields;
 }
 
-const EMBED_FLAG = flag.bool("embed-certs", "the files' content stands in the kubeconfig");
+const EMBED_FLAG = flag.bool("embed-certs", "embed the contents of the files in the kubeconfig");
 
 function setCluster(session: Session, name: string): string {
   const { flags } = session;
@@ -195,20 +195,20 @@ function setProperty(session: Session, path: string, value?: string): string {
 export const config: KubectlCommand = {
   name: "config",
   use: "SUBCOMMAND",
-  short: "Look at and change the kubeconfig",
+  short: "View and modify the kubeconfig",
   commands: [
     ...showCommands,
-    command("use-context", "CONTEXT_NAME", "Make a context the current one", useContext, { aliases: ["use"] }),
-    command("set-cluster", "NAME", "Change or make a cluster", setCluster, {
-      flags: [EMBED_FLAG, flag.string("proxy-url", "the proxy on the way there")],
+    command("use-context", "CONTEXT_NAME", "Set the current context", useContext, { aliases: ["use"] }),
+    command("set-cluster", "NAME", "Set a cluster entry", setCluster, {
+      flags: [EMBED_FLAG, flag.string("proxy-url", "the URL of the proxy for this cluster")],
     }),
-    command("set-credentials", "NAME", "Change or make a user", setCredentials, { flags: [EMBED_FLAG] }),
-    command("set-context", "[NAME | --current] [--namespace=namespace]", "Change or make a context", setContext, {
-      flags: [flag.bool("current", "the current one")],
+    command("set-credentials", "NAME", "Set a user entry", setCredentials, { flags: [EMBED_FLAG] }),
+    command("set-context", "[NAME | --current] [--namespace=namespace]", "Set a context entry", setContext, {
+      flags: [flag.bool("current", "modify the current context")],
     }),
     command("rename-context", "CONTEXT_NAME NEW_NAME", "Rename a context", renameContext),
-    command("set", "PROPERTY_NAME PROPERTY_VALUE", "Set one value", setProperty),
-    command("unset", "PROPERTY_NAME", "Take one value or entry away", setProperty),
+    command("set", "PROPERTY_NAME PROPERTY_VALUE", "Set a single value", setProperty),
+    command("unset", "PROPERTY_NAME", "Unset a single value or entry", setProperty),
     ...(["clusters", "contexts", "users"] as const).map(deleter),
   ],
 };

@@ -1,4 +1,4 @@
-/** Commands of `kubectl config` that only look. */
+/** The read-only subcommands of `kubectl config`. */
 import { posix } from "node:path";
 import { flag, type KubectlCommand } from "../../command.ts";
 import { FILE_FIELDS, type Kubeconfig, type Named, type Section } from "../../connection/kubeconfig.ts";
@@ -49,9 +49,9 @@ const view: KubectlCommand = {
   short: "Show the kubeconfig",
   flags: [
     ...OUTPUT_FLAGS.map((one) => (one.name === "output" ? { ...one, default: "yaml" } : one)),
-    flag.bool("raw", "with what is secret"),
-    flag.bool("minify", "only what the current context uses"),
-    flag.bool("flatten", "with the content of the files that it names"),
+    flag.bool("raw", "include sensitive data"),
+    flag.bool("minify", "show only the entries that the current context uses"),
+    flag.bool("flatten", "embed the contents of referenced files"),
   ],
   run: async (session) => {
     const { flags } = session;
@@ -89,7 +89,7 @@ export const showCommands: readonly KubectlCommand[] = [
   {
     name: "get-contexts",
     short: "List the contexts of the kubeconfig",
-    flags: [flag.bool("no-headers", "no headers"), flag.string("output", "name", { shorthand: "o" })],
+    flags: [flag.bool("no-headers", "do not print headers"), flag.string("output", "name", { shorthand: "o" })],
     run: (session) => {
       const all = session.readConfig();
       const contexts = [...all.contexts]

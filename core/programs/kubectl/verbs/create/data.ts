@@ -14,7 +14,7 @@ type Pair = readonly [key: string, value: Buffer];
 
 const DATA_FLAGS = [
   flag.strings("from-literal", "key=value", { whole: true }),
-  flag.strings("from-file", "a file, key=file, or a folder"),
+  flag.strings("from-file", "a file, key=file, or a directory"),
   flag.strings("from-env-file", "a file of key=value lines"),
 ];
 const KEY_RULE =
@@ -109,8 +109,8 @@ const generic = generator({
 const tls = generator({
   ...SECRET,
   name: "tls",
-  short: "Create a secret with a certificate and its key",
-  flags: [flag.string("cert", "file of the certificate"), flag.string("key", "file of the key")],
+  short: "Create a TLS secret from a certificate and its key",
+  flags: [flag.string("cert", "path of the certificate"), flag.string("key", "path of the private key")],
   make(session) {
     const paths = [session.flags.string("cert"), session.flags.string("key")] as const;
     if (paths.includes("")) throw new KubectlError("key and cert must be specified");
@@ -130,10 +130,10 @@ const tls = generator({
 const dockerRegistry = generator({
   ...SECRET,
   name: "docker-registry",
-  short: "Create a secret with which images are pulled",
+  short: "Create a secret for pulling images from a registry",
   flags: [
     flag.string("docker-server", "the registry", { default: "https://index.docker.io/v1/" }),
-    ...["username", "password", "email"].map((name) => flag.string(`docker-${name}`, `the ${name} there`)),
+    ...["username", "password", "email"].map((name) => flag.string(`docker-${name}`, `the ${name} for the registry`)),
   ],
   make({ flags }) {
     const [server, username, password, email] = ["server", "username", "password", "email"].map((name) =>

@@ -1,4 +1,7 @@
-/** What the commands below `kubectl create` have in common: one name, an object that is made of it and of flags, and its way to the server. */
+/**
+ * The logic that the `kubectl create` subcommands share: build an object from a name and flags, and send it to the
+ * server.
+ */
 import type { KubectlCommand } from "../../command.ts";
 import { KubectlError, StatusError } from "../../failures.ts";
 import type { Json, KubeObject } from "../../objects/json.ts";

@@ -1,4 +1,4 @@
-/** `kubectl create`: from files, and by generators for the small kinds. */
+/** `kubectl create`: from files, or with a generator subcommand for common kinds. */
 import type { KubectlCommand } from "../../command.ts";
 import { StatusError, withSource } from "../../failures.ts";
 import { eachOfFiles } from "../../objects/targets.ts";

@@ -11,9 +11,9 @@ export const budget = generator({
   type: ["policy/v1", "PodDisruptionBudget"],
   short: "Create a pod disruption budget",
   flags: [
-    flag.string("selector", "which pods it is about"),
-    flag.string("min-available", "how many must stay, as a number or percentage"),
-    flag.string("max-unavailable", "how many may be missing"),
+    flag.string("selector", "label selector for the pods that the budget covers"),
+    flag.string("min-available", "the minimum number or percentage of available pods"),
+    flag.string("max-unavailable", "the maximum number or percentage of unavailable pods"),
   ],
   make({ flags }) {
     const [selector, least, missing] = [
@@ -31,7 +31,9 @@ export const budget = generator({
       throw new KubectlError(`invalid format specified for ${least === "" ? "max-unavailable" : "min-available"}`);
     const labels = selector.split(",").map((one) => /^([^=!\s]+)\s*==?\s*([^=\s]*)$/.exec(one.trim())?.slice(1));
     if (labels.includes(undefined))
-      throw new KubectlError("this kubectl takes a selector of the form label=value here; others go into a manifest");
+      throw new KubectlError(
+        "this kubectl supports only selectors of the form label=value here; use a manifest for others",
+      );
     const spec = {
       [least === "" ? "maxUnavailable" : "minAvailable"]: amount.endsWith("%") ? amount : Number(amount),
       selector: { matchLabels: Object.fromEntries(labels as [string, string][]) },
@@ -45,7 +47,10 @@ export const quota = generator({
   aliases: ["resourcequota"],
   type: ["v1", "ResourceQuota"],
   short: "Create a resource quota",
-  flags: [flag.strings("hard", "resource=quantity"), flag.strings("scopes", "which pods it is about")],
+  flags: [
+    flag.strings("hard", "resource=quantity"),
+    flag.strings("scopes", "the scopes that select the pods that the quota covers"),
+  ],
   make: ({ flags }) => ({
     spec: filled({ hard: amountsOf(flags.strings("hard")), scopes: flags.strings("scopes") }),
     status: {},
@@ -58,9 +63,9 @@ export const priorityClass = generator({
   type: ["scheduling.k8s.io/v1", "PriorityClass"],
   short: "Create a priority class",
   flags: [
-    flag.int("value", 0, "the priority"),
-    flag.bool("global-default", "pods that name none have it"),
-    flag.string("description", "what it is for"),
+    flag.int("value", 0, "the priority value"),
+    flag.bool("global-default", "use as the default for pods without a priority class"),
+    flag.string("description", "a description of the priority class"),
     flag.string("preemption-policy", "PreemptLowerPriority or Never", { default: "PreemptLowerPriority" }),
   ],
   make: ({ flags }) =>

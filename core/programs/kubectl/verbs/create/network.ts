@@ -23,7 +23,7 @@ function serviceOf(type: string, own: KubectlCommand["flags"] = [], required: re
   return generator({
     name: type.toLowerCase(),
     type: ["v1", "Service"],
-    short: `Create a service of the type ${type}`,
+    short: `Create a ${type} service`,
     failed: `${type} service:`,
     required,
     flags: [flag.strings("tcp", "port:targetPort"), ...own],
@@ -51,8 +51,8 @@ export const service: KubectlCommand = {
   aliases: ["svc"],
   short: "Create a service",
   commands: [
-    serviceOf("ClusterIP", [flag.string("clusterip", "its address, or None")]),
-    serviceOf("ExternalName", [flag.string("external-name", "the name that it stands for")], ["external-name"]),
+    serviceOf("ClusterIP", [flag.string("clusterip", "the cluster IP, or None for a headless service")]),
+    serviceOf("ExternalName", [flag.string("external-name", "the external name of the service")], ["external-name"]),
     serviceOf("LoadBalancer"),
     serviceOf("NodePort", [flag.int("node-port", 0, "the port on each node")]),
   ],
@@ -111,7 +111,7 @@ export const ingress = generator({
   failed: "ingress:",
   flags: [
     flag.strings("rule", "host/path=service:port[,tls[=secret]]", { whole: true }),
-    flag.string("default-backend", "service:port for what no rule is about"),
+    flag.string("default-backend", "service:port for requests that match no rule"),
     flag.string("class", "the ingress class"),
     flag.strings("annotation", "name=value", { whole: true }),
   ],

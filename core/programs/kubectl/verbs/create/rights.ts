@@ -52,9 +52,9 @@ async function resourceRules(session: Session): Promise<Json[]> {
 }
 
 const ROLE_FLAGS = [
-  flag.strings("verb", "what may be done"),
-  flag.strings("resource", "to which resources: pods, deployments.apps"),
-  flag.strings("resource-name", "to which objects"),
+  flag.strings("verb", "the verbs that the rule allows"),
+  flag.strings("resource", "the resources that the rule applies to, such as pods or deployments.apps"),
+  flag.strings("resource-name", "the object names that the rule applies to"),
 ];
 
 const role = generator({
@@ -71,8 +71,8 @@ const clusterRole = generator({
   short: "Create a cluster role",
   flags: [
     ...ROLE_FLAGS,
-    flag.strings("non-resource-url", "to which paths"),
-    flag.string("aggregation-rule", "it is the sum of the roles with these labels"),
+    flag.strings("non-resource-url", "the non-resource URLs that the rule applies to"),
+    flag.string("aggregation-rule", "aggregate the cluster roles that match this label selector"),
   ],
   async make(session) {
     const { flags } = session;
@@ -96,9 +96,9 @@ const clusterRole = generator({
 });
 
 export const SUBJECT_FLAGS = [
-  flag.strings("group", "groups that get it", { whole: true }),
-  flag.strings("serviceaccount", "service accounts that get it: namespace:name", { whole: true }),
-  flag.strings("user", "users that get it", { whole: true }),
+  flag.strings("group", "groups to bind to the role", { whole: true }),
+  flag.strings("serviceaccount", "service accounts to bind to the role, as namespace:name", { whole: true }),
+  flag.strings("user", "users to bind to the role", { whole: true }),
 ];
 
 export function subjectsOf({ flags }: Session): Json[] {
@@ -129,10 +129,10 @@ const BINDING_FLAGS = [flag.string("clusterrole", "the cluster role"), ...SUBJEC
 const token: KubectlCommand = {
   name: "token",
   use: "SERVICE_ACCOUNT_NAME",
-  short: "Ask for a token of a service account",
+  short: "Request a service account token",
   flags: [
-    flag.strings("audience", "whom it is for", { whole: true }),
-    flag.duration("duration", "0s", "how long it is valid"),
+    flag.strings("audience", "the audience of the token", { whole: true }),
+    flag.duration("duration", "0s", "the lifetime of the token"),
   ],
   run: async (session) => {
     const { flags } = session;
@@ -166,7 +166,7 @@ export const rightsCommands: readonly KubectlCommand[] = [
   generator({
     name: "rolebinding",
     type: [RBAC, "RoleBinding"],
-    short: "Bind a role",
+    short: "Create a role binding",
     failed: "rolebinding:",
     flags: [flag.string("role", "the role"), ...BINDING_FLAGS],
     make: binding,
@@ -174,7 +174,7 @@ export const rightsCommands: readonly KubectlCommand[] = [
   generator({
     name: "clusterrolebinding",
     type: [RBAC, "ClusterRoleBinding"],
-    short: "Bind a cluster role",
+    short: "Create a cluster role binding",
     failed: "clusterrolebinding:",
     required: ["clusterrole"],
     flags: BINDING_FLAGS,

@@ -28,8 +28,8 @@ export const deployment = generator({
   required: ["image"],
   flags: [
     flag.strings("image", "images to run"),
-    flag.int("replicas", 1, "how many pods", { shorthand: "r" }),
-    flag.int("port", -1, "the port that is open"),
+    flag.int("replicas", 1, "the number of replicas", { shorthand: "r" }),
+    flag.int("port", -1, "the port that the container exposes"),
   ],
   make(session, name) {
     const { flags } = session;
@@ -62,7 +62,7 @@ export const job = generator({
   failed: "job:",
   flags: [
     flag.string("image", "the image to run"),
-    flag.string("from", "the cron job whose template is taken: cronjob/name"),
+    flag.string("from", "the cron job to create the job from, as cronjob/name"),
   ],
   async make(session, name) {
     const { flags } = session;
@@ -107,7 +107,7 @@ export const cronJob = generator({
   required: ["image", "schedule"],
   flags: [
     flag.string("image", "the image to run"),
-    flag.string("schedule", "when: five fields, as cron has them"),
+    flag.string("schedule", "the schedule, in cron format"),
     flag.string("restart", "the pods' restart policy"),
   ],
   make(session, name) {
