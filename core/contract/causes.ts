@@ -1,39 +1,40 @@
 /**
- * Why something happened, from what the members and the lab told: the event before it that brought it about. A follower campaigns
- * because its leader died, was cut off, stepped down or handed over; a leader is elected because it campaigned; others follow because it was elected.
- * What had been mended by then explains nothing, and where no told event explains it, nothing is guessed.
+ * Finds the earlier timeline event that caused an event. A follower starts an election because its leader crashed, was
+ * partitioned, stepped down or transferred leadership; a leader is elected because it started an election; the others
+ * follow because it was elected. A fault that had already been removed explains nothing, and no cause is guessed when
+ * no recorded event fits.
  */
 import { ALL_PEERS, type LabState, type TimelineEvent } from "./state.ts";
 
-/** A leader missed for longer than this was missed for another reason: the longest election timeout at the slowest pace. */
+/** How far back to search for a cause: the longest election timeout at the maximum slowdown. */
 const LOOK_BACK_MS = 10 * 60_000;
 
-/** A part that has lost what it needs ends within this time. */
+/** A component that has lost a dependency exits within this time. */
 const NEEDED_MS = 120_000;
 
-/** What is over may still show so much later: an election timeout has begun before. */
+/** A resolved cause can still have effects for this long, because an election timer may already be running. */
 const LINGERS_MS = 2000;
 
-/** The lab may hear of a process's end after the peers that it had connections to. */
+/** The lab may learn of a process exit this much later than the peers that were connected to the process. */
 const HEARD_LATE_MS = 200;
 
-/** Causes of causes that are told. */
+/** Maximum length of a chain of causes. */
 const CHAIN_MAX = 8;
 
 type Match = (earlier: TimelineEvent) => boolean;
 
-/** A fault of the link between these two, in whichever direction. */
+/** Whether the event is a fault on the link between these two hosts, in either direction. */
 function isBetween(event: TimelineEvent, a: string, b: string): boolean {
   const goes = (from: string, to: string): boolean =>
     event.host === from && (event.peer === to || event.peer === ALL_PEERS);
   return event.what === "link-fault" && (goes(a, b) || goes(b, a));
 }
 
-/** A handover explains the next election, and no later one. */
+/** A leadership transfer explains only the next election. */
 const handsOver = (earlier: TimelineEvent, leader: string, { term }: TimelineEvent): boolean =>
   earlier.what === "hands-over" && earlier.host === leader && earlier.term >= term - 1;
 
-/** Whether `later` tells that a fault is mended, or a member, a part or a node back. */
+/** Whether `later` reports that the fault was removed, or that the member, component or node has recovered. */
 function ends(later: TimelineEvent, { what, host, peer }: TimelineEvent): boolean {
   if (what === "down" || what === "failed" || what === "stopping") return later.what === "up" && later.host === host;
   if (what === "stepped-down" || what === "leader-lost")
@@ -52,7 +53,7 @@ function ends(later: TimelineEvent, { what, host, peer }: TimelineEvent): boolea
 const isGone = ({ what, host }: TimelineEvent, who: string): boolean =>
   host === who && (what === "down" || what === "failed");
 
-/** Why a leader was not heard any more. */
+/** Matches the events that explain why a member lost contact with its leader. */
 function missed(event: TimelineEvent, leader: string): Match | undefined {
   if (leader === "") return undefined;
   const { host } = event;
@@ -60,29 +61,29 @@ function missed(event: TimelineEvent, leader: string): Match | undefined {
     if (handsOver(earlier, leader, event)) return true;
     if (isGone(earlier, leader)) return true;
     if (earlier.host === leader && (earlier.what === "stepped-down" || earlier.what === "disk-fault")) return true;
-    // either direction will do: what does not reach the leader is not answered
+    // either direction counts: the leader cannot respond to a message that it does not receive
     return isBetween(earlier, leader, host);
   };
 }
 
 const isDown = ({ what, peer }: TimelineEvent, part: string): boolean => what === "part-down" && peer === part;
 
-/** A fault of this part, or of its whole host. */
+/** Whether the event is a fault of this component or of its whole host. */
 const strikes = ({ what, peer }: TimelineEvent, part: string): boolean =>
   what === "part-fault" && (peer === part || peer === ALL_PEERS);
 
-/** A host's API server is gone, or cannot write: its member is gone, or has no leader. */
+/** Whether the host's API server is down, or cannot write because its member is down or has no leader. */
 const stopsTheApi = (event: TimelineEvent): boolean =>
   isDown(event, "kube-apiserver") || ["down", "leader-lost", "stepped-down"].includes(event.what);
 
-/** A part fails by a wrong setting, or because what it needs on its own host is gone. */
+/** A component fails because it is misconfigured, or because a dependency on the same host is down. */
 function brings(earlier: TimelineEvent, { peer: part, tone, at }: TimelineEvent): boolean {
   if (strikes(earlier, part)) return true;
   if (tone !== "bad" || at - earlier.at > NEEDED_MS) return false;
   return part === "kube-apiserver" ? earlier.what === "down" : part.startsWith("kube-") && stopsTheApi(earlier);
 }
 
-/** What must have happened before for `event` to be explained by it; undefined: nothing explains it. */
+/** Matches the earlier events that can explain `event`; undefined if none can. */
 function explains(
   event: TimelineEvent,
   timeline: readonly TimelineEvent[],
@@ -91,7 +92,7 @@ function explains(
   const peer = hostOf(event.peer);
   switch (event.what) {
     case "campaign":
-      // it had no leader any more: it goes on with what it began when it missed the last one, or has only just started
+      // no known leader: the member is retrying the election that began when it lost the leader, or has just started
       if (event.peer === "")
         return (earlier) =>
           earlier.host === event.host &&
@@ -113,7 +114,7 @@ function explains(
         if (handsOver(earlier, event.host, event)) return true;
         if (earlier.what === "link-fault") return earlier.host === event.host || earlier.peer === event.host;
         if (earlier.host === event.host) return false;
-        // it has heard of the next leader's term, or is still in its own and misses its followers
+        // it has seen the next leader's term, or is still in its own term and has lost its followers
         return earlier.term === event.term && (earlier.what === "leader-elected" || earlier.what === "down");
       };
     case "peer-inactive":
@@ -137,7 +138,7 @@ function explains(
       const holder = timeline.findLast(
         ({ what, peer: part, at }) => what === "part-leads" && part === event.peer && at < event.at,
       )?.host;
-      // who is ended gives the lease back first, so another may have it before that end is seen
+      // a holder that is stopped releases the lease first, so another may acquire it before the exit is observed
       return (earlier) => earlier.host === holder && (isDown(earlier, event.peer) || strikes(earlier, event.peer));
     }
     case "node-lost":
@@ -149,7 +150,7 @@ function explains(
   }
 }
 
-/** Ids and hosts to hosts. */
+/** Maps member IDs and host names to host names. */
 function hostsOf(state: Pick<LabState, "members">): (id: string) => string {
   const hosts = new Map(
     state.members.flatMap((member) => [[member.id, member.host] as const, [member.host, member.host] as const]),
@@ -157,7 +158,7 @@ function hostsOf(state: Pick<LabState, "members">): (id: string) => string {
   return (id) => (id === "" ? "" : (hosts.get(id) ?? ""));
 }
 
-/** The latest told event that explains this one. */
+/** The most recent event that explains this one. */
 export function causeOf(
   state: Pick<LabState, "members" | "timeline">,
   event: TimelineEvent,
@@ -167,7 +168,7 @@ export function causeOf(
   if (match === undefined) return undefined;
   const latest = ({ what }: TimelineEvent): number =>
     event.at + (what === "down" && event.what === "peer-inactive" ? HEARD_LATE_MS : 0);
-  // who has lost a lease does not have it again by being back
+  // a component that lost its lease does not regain it by recovering
   const wasOver = (earlier: TimelineEvent): boolean =>
     event.what !== "part-leads" &&
     timeline.some((later) => later.at >= earlier.at && later.at < event.at - LINGERS_MS && ends(later, earlier));
@@ -180,13 +181,13 @@ export function causeOf(
           earlier.id !== event.id &&
           match(earlier),
       )
-      // members' batches overlap, so the order of the list is not that of time
+      // batches from different members overlap, so the list is not in chronological order
       .sort((a, b) => a.at - b.at)
       .findLast((earlier) => !wasOver(earlier))
   );
 }
 
-/** What explains it, what explains that, and so on: the nearest first. */
+/** The chain of causes, direct cause first. */
 export function causesOf(state: Pick<LabState, "members" | "timeline">, event: TimelineEvent): TimelineEvent[] {
   const chain: TimelineEvent[] = [];
   for (
@@ -198,7 +199,7 @@ export function causesOf(state: Pick<LabState, "members" | "timeline">, event: T
   return chain;
 }
 
-/** What this event explains, in order of time. */
+/** The events that this one explains, in chronological order. */
 export function effectsOf(state: Pick<LabState, "members" | "timeline">, event: TimelineEvent): TimelineEvent[] {
   return state.timeline
     .filter(

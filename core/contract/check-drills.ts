@@ -1,21 +1,21 @@
-/** Checks of what a window asks of drills. */
+/** Validates the arguments of the drill commands. */
 import { DRILL_TOPICS, type DrillCommands, EXAM_TASKS_MAX } from "./drills.ts";
 import { anyText, bad, type Check, integer, list, oneOf, record, text } from "./shapes.ts";
 
 const RECORDS_MAX = 200;
-/** all learners' records together; a frame has a limit of its own */
+/** Total for all learners' records. A frame has its own limit. */
 const RECORDS_CHARS_MAX = 3_500_000;
 const SEED_MAX = 4_294_967_295;
 
 const none = record<Record<string, never>>({});
 const seed = integer(0, SEED_MAX);
-const name = text(/^[a-z0-9][a-z0-9-]{0,63}$/, "a drill's name");
+const name = text(/^[a-z0-9][a-z0-9-]{0,63}$/, "a drill name");
 
 const records: Check<readonly string[]> = (value, field) => {
   const given = list(anyText(RECORDS_CHARS_MAX), RECORDS_MAX)(value, field);
   return given.reduce((sum, one) => sum + one.length, 0) <= RECORDS_CHARS_MAX
     ? given
-    : bad(`${field}: longer than ${RECORDS_CHARS_MAX} characters together`);
+    : bad(`${field}: longer than ${RECORDS_CHARS_MAX} characters in total`);
 };
 
 type Args<K extends keyof DrillCommands> = DrillCommands[K]["args"];

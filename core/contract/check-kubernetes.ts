@@ -1,4 +1,4 @@
-/** Checks of what the Kubernetes view asks for. */
+/** Validates the arguments of the Kubernetes view's commands. */
 import type { KubernetesCommands } from "./kubernetes.ts";
 import {
   anyText,
@@ -18,11 +18,11 @@ import {
 type Args<K extends keyof KubernetesCommands> = KubernetesCommands[K]["args"];
 
 const NAME_CHARS_MAX = 512;
-const requestId = text(/^[a-zA-Z0-9.-]{1,63}\/\d{1,9}\/\d{1,15}$/, "a request's name");
-/** Below the root: "deployments", "services/specs". */
+const requestId = text(/^[a-zA-Z0-9.-]{1,63}\/\d{1,9}\/\d{1,15}$/, "a request name");
+/** A resource path below the registry root, such as "deployments" or "services/specs". */
 const place: Check<string> = (value, name) => {
   const words = anyText(NAME_CHARS_MAX)(value, name);
-  return words !== "" && words.split("/").every((part) => part !== "") ? words : bad(`${name}: wanted a part of a key`);
+  return words !== "" && words.split("/").every((part) => part !== "") ? words : bad(`${name}: expected a resource path`);
 };
 
 export const kubernetesChecks: { readonly [K in keyof KubernetesCommands]: (args: unknown) => Args<K> } = {

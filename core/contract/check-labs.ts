@@ -1,14 +1,14 @@
-/** Checks of what a window asks of the library of labs. */
+/** Validates the arguments of the lab library's commands. */
 import { type LabShape, type LabsCommands, nameProblem, PLAIN_SHAPE, settledShape, shapeProblem } from "./labs.ts";
 import { anyText, bad, type Check, integer, oneOf, record, text, truth } from "./shapes.ts";
 
 const PATH_CHARS_MAX = 4096;
 const count = integer(0, 9);
 
-/** A folder's name in the library, or ~ and a number for a lab that lies elsewhere. */
-const labId = text(/^(?:[a-z0-9][a-z0-9-]{0,63}|~\d{1,4})$/, "a lab's id");
-/** The lab of a drill or a tour can be shown, and nothing else be done with it. */
-const shownId = text(/^(?:[a-z0-9][a-z0-9-]{0,63}|~\d{1,4}|(?:drill|tour)~\d{1,9})$/, "a lab's id");
+/** A directory name in the library, or ~ and a number for a lab that is stored elsewhere. */
+const labId = text(/^(?:[a-z0-9][a-z0-9-]{0,63}|~\d{1,4})$/, "a lab ID");
+/** Also accepts the lab of a drill or a tour, which can only be displayed. */
+const shownId = text(/^(?:[a-z0-9][a-z0-9-]{0,63}|~\d{1,4}|(?:drill|tour)~\d{1,9})$/, "a lab ID");
 
 const name: Check<string> = (value, field) => {
   const given = anyText(1000)(value, field);
@@ -36,7 +36,7 @@ const shape: Check<LabShape> = (value, field) => {
 
 const absolute: Check<string> = (value, field) => {
   const path = anyText(PATH_CHARS_MAX)(value, field);
-  return /^(\/|[A-Za-z]:[\\/])/.test(path) && !path.includes("\0") ? path : bad(`${field}: wanted an absolute path`);
+  return /^(\/|[A-Za-z]:[\\/])/.test(path) && !path.includes("\0") ? path : bad(`${field}: expected an absolute path`);
 };
 
 type Args<K extends keyof LabsCommands> = LabsCommands[K]["args"];

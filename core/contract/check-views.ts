@@ -1,4 +1,4 @@
-/** Checks of what the Snapshots, Member and Watchers views ask for, and of faults that are done to files. */
+/** Validates the arguments of the Snapshots, Member and Watchers views' commands, and of file faults. */
 import type { DataDirCommands } from "./data-dir.ts";
 import type { FileFaultCommands } from "./file-faults.ts";
 import { fileFaultKinds } from "./host-faults/index.ts";
@@ -27,24 +27,24 @@ type ViewCommands = SnapshotCommands & DataDirCommands & MemberPageCommands & Wa
 type Args<K extends keyof ViewCommands> = ViewCommands[K]["args"];
 
 const PATH_CHARS_MAX = 4096;
-/** rows of one answer */
+/** Maximum rows in one reply. */
 const LIMIT_MAX = 1000;
 const position = integer(0, Number.MAX_SAFE_INTEGER);
 const limit = integer(1, LIMIT_MAX);
-const leaseId = text(/^[0-9a-f]{1,16}$/, "a lease in hex");
+const leaseId = text(/^[0-9a-f]{1,16}$/, "a lease ID in hex");
 const hostOrNone: Check<string> = (value, name) => (value === "" ? "" : host(value, name));
 
 const absolute: Check<string> = (value, name) => {
   const path = anyText(PATH_CHARS_MAX)(value, name);
-  return path.startsWith("/") && !path.includes("\0") ? path : bad(`${name}: wanted an absolute path`);
+  return path.startsWith("/") && !path.includes("\0") ? path : bad(`${name}: expected an absolute path`);
 };
-/** Below a data-dir: no way up, no root. */
+/** A path inside a data directory: relative, and without "." or "..". */
 const below: Check<string> = (value, name) => {
   const path = anyText(PATH_CHARS_MAX)(value, name);
   const parts = path.split("/");
   return parts.every((part) => part !== "" && part !== "." && part !== "..") && !path.includes("\0")
     ? path
-    : bad(`${name}: wanted a path below the data-dir`);
+    : bad(`${name}: expected a path inside the data directory`);
 };
 
 const onFile = record<SnapshotSide>({ host, path: absolute });
@@ -53,7 +53,7 @@ const side: Check<SnapshotSide> = (value) => {
     host: hostOrNone,
     path: (path, name) => (path === "" ? "" : absolute(path, name)),
   })(value);
-  return (one.host === "") === (one.path === "") ? one : bad("path: a file has a host and a path");
+  return (one.host === "") === (one.path === "") ? one : bad("path: a file needs both a host and a path");
 };
 const file = { host, file: below };
 

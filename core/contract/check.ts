@@ -1,6 +1,6 @@
 /**
- * The border between a window and the host: every command and its arguments are checked here, at run time, before the lab
- * sees them. Nothing passes that is not of the declared shape and within its bounds; fields that nobody declared are dropped.
+ * The trust boundary between the UI and the backend: every command is validated here at run time, before the lab sees
+ * it. Arguments must have the declared type and be within bounds; undeclared fields are dropped.
  */
 import { drillChecks } from "./check-drills.ts";
 import { kubernetesChecks } from "./check-kubernetes.ts";
@@ -31,7 +31,7 @@ import {
 import { SKEW_MS_MAX, SLOWDOWN_MAX } from "./state.ts";
 import { INPUT_CHARS_MAX } from "./terminal-input.ts";
 
-/** One frame from a window, in bytes of JSON. A value of etcd's default limit (1.5 MiB) fits as base64. */
+/** Maximum size of a frame from the UI, in bytes of JSON. A value at etcd's default limit (1.5 MiB) fits as base64. */
 export const WINDOW_FRAME_BYTES_MAX = 4 * 1024 * 1024;
 
 const VALUE_CHARS_MAX = 3 * 1024 * 1024;
@@ -49,9 +49,9 @@ const linkFault = record<Commands["fault.link"]["args"]>({
 
 function checkLinkFault(value: unknown): Commands["fault.link"]["args"] {
   const args = linkFault(value);
-  if (args.from === args.to) bad("to: a link has two ends");
+  if (args.from === args.to) bad("to: a link needs two different hosts");
   const { highest } = linkFaults[args.kind].amount ?? { highest: Infinity };
-  if (args.amount > highest) bad(`amount: of ${args.kind} it is 0 to ${highest}`);
+  if (args.amount > highest) bad(`amount: expected 0 to ${highest} for ${args.kind}`);
   return args;
 }
 
@@ -132,14 +132,14 @@ function isCommandName(value: unknown): value is CommandName {
 }
 
 /**
- * The arguments of a command, checked.
- * @throws CommandError "bad-argument", naming the argument and what was wanted
+ * Returns the validated arguments of a command.
+ * @throws CommandError "bad-argument", naming the argument and what was expected
  */
 export function checkArgs<K extends CommandName>(name: K, args: unknown): Commands[K]["args"] {
   return checks[name](args);
 }
 
-/** A frame from a window, taken apart. `id` is null where there is none to answer to. */
+/** A parsed frame from the UI. `id` is null if the frame has no valid ID to reply to. */
 export type CheckedFrame =
   | { readonly ok: true; readonly id: number; readonly name: CommandName; readonly args: unknown }
   | {
@@ -149,14 +149,14 @@ export type CheckedFrame =
       readonly message: string;
     };
 
-/** Checks a whole frame. Never throws: whatever a window sends, the answer says what was wrong with it. */
+/** Validates a whole frame. Never throws for bad input: the result describes the problem. */
 export function checkFrame(value: unknown): CheckedFrame {
   if (typeof value !== "object" || value === null)
-    return { ok: false, id: null, code: "bad-argument", message: "frame: wanted an object" };
+    return { ok: false, id: null, code: "bad-argument", message: "frame: expected an object" };
   const frame = value as Readonly<Record<string, unknown>>;
   const frameId = frame["id"];
   if (typeof frameId !== "number" || !Number.isSafeInteger(frameId) || frameId < 0) {
-    return { ok: false, id: null, code: "bad-argument", message: "id: wanted a whole number" };
+    return { ok: false, id: null, code: "bad-argument", message: "id: expected an integer" };
   }
   const refuse = (code: "bad-argument" | "unknown-command", message: string): CheckedFrame => ({
     ok: false,
@@ -164,10 +164,10 @@ export function checkFrame(value: unknown): CheckedFrame {
     code,
     message,
   });
-  if (frame["type"] !== "command") return refuse("bad-argument", 'type: wanted "command"');
+  if (frame["type"] !== "command") return refuse("bad-argument", 'type: expected "command"');
   const name = frame["name"];
   if (!isCommandName(name))
-    return refuse("unknown-command", `no command is called ${JSON.stringify(name)?.slice(0, 80)}`);
+    return refuse("unknown-command", `unknown command ${JSON.stringify(name)?.slice(0, 80)}`);
   try {
     return { ok: true, id: frameId, name, args: checkArgs(name, frame["args"]) };
   } catch (error) {

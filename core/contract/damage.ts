@@ -1,10 +1,10 @@
-/** Something on a disk that is not as it should be, as precisely as it is known. */
+/** Corruption found in a file, located as precisely as possible. */
 export interface Damage {
-  /** as the host sees it */
+  /** path on the host */
   readonly file: string;
-  /** byte in the file; null where it concerns the whole */
+  /** byte offset; null if the whole file is affected */
   readonly offset: number | null;
-  /** "" where nothing can be named */
+  /** "" if unknown */
   readonly expected: string;
   readonly found: string;
   /** one plain sentence */

@@ -1,10 +1,10 @@
-/** What really is on a member's disk: its files, the records of its log, the pages of its database. Read only, a page at a time. */
+/** Read-only, paginated views of a member's data directory: its files, WAL records and database pages. */
 import type { Damage } from "./damage.ts";
 
 export type DataFileKind = "wal" | "snap" | "database" | "other";
 
 export interface DataFile {
-  /** below the data-dir */
+  /** relative to the data directory */
   readonly name: string;
   readonly kind: DataFileKind;
   readonly bytes: number;
@@ -13,24 +13,24 @@ export interface DataFile {
 
 /** One record of a WAL segment. */
 export interface WalRow {
-  /** of its frame in the file */
+  /** offset of its frame in the file */
   readonly offset: number;
   readonly bytes: number;
   readonly type: "metadata" | "entry" | "state" | "crc" | "snapshot";
-  /** hex, the running CRC after it */
+  /** the running CRC after this record, in hex */
   readonly crc: string;
-  /** 0 where the record has none */
+  /** 0 if the record has none */
   readonly term: number;
   readonly index: number;
-  /** of an entry: put, delete, txn, conf-change, ...; "" otherwise */
+  /** for an entry: put, delete, txn, conf-change, ...; otherwise "" */
   readonly operation: string;
-  /** what it says, in one line */
+  /** one-line summary */
   readonly words: string;
 }
 
 export interface DatabaseMeta {
   readonly page: number;
-  /** "" where it is valid; otherwise what is wrong with it */
+  /** why the meta page is invalid; "" if it is valid */
   readonly problem: string;
   readonly txid: number;
   readonly root: number;
@@ -43,10 +43,10 @@ export interface BucketView {
   readonly name: string;
   readonly keys: number;
   readonly branchPages: number;
-  /** overflow pages are counted with their first */
+  /** a leaf and its overflow pages count as one */
   readonly leafPages: number;
   readonly depth: number;
-  /** the bucket lies inside its parent's leaf */
+  /** the bucket is stored inside its parent's leaf page */
   readonly inline: boolean;
 }
 
@@ -65,35 +65,35 @@ export type PageKind = "meta" | "freelist" | "branch" | "leaf" | "overflow" | "f
 export interface PageRow {
   readonly id: number;
   readonly kind: PageKind;
-  /** "" where it belongs to none */
+  /** "" if the page belongs to no bucket */
   readonly bucket: string;
-  /** elements in it */
+  /** number of elements */
   readonly count: number;
-  /** further pages that belong to it */
+  /** number of overflow pages */
   readonly overflow: number;
-  /** share of the page that is in use, 0 to 1 */
+  /** fraction of the page that is in use, 0 to 1 */
   readonly fill: number;
 }
 
-/** One pair of a page or bucket, or one child of a branch. */
+/** One key-value pair of a page or bucket, or one child of a branch page. */
 export interface PairRow {
   /** printable */
   readonly key: string;
-  /** base64: to go on after it */
+  /** base64; the cursor for the next request */
   readonly rawKey: string;
   readonly bytes: number;
-  /** what it means, in one line */
+  /** one-line summary */
   readonly words: string;
-  /** of a branch: the child's page; 0 otherwise */
+  /** for a branch: the child's page; otherwise 0 */
   readonly child: number;
 }
 
 export interface PageView extends PageRow {
-  /** of the first byte in the file */
+  /** file offset of the page */
   readonly offset: number;
   readonly facts: readonly (readonly [name: string, value: string])[];
   readonly pairs: readonly PairRow[];
-  /** pairs that are not in `pairs` because there are too many */
+  /** number of pairs omitted from `pairs` because of the limit */
   readonly more: number;
   /** the page's first bytes, base64 */
   readonly head: string;
@@ -104,23 +104,26 @@ export interface SnapFileView {
   readonly index: number;
   readonly bytes: number;
   readonly crc: string;
-  /** hex ids */
+  /** member IDs in hex */
   readonly voters: readonly string[];
   readonly learners: readonly string[];
-  /** the members as JSON, cut where long */
+  /** the membership as JSON, truncated if long */
   readonly data: string;
   readonly dataBytes: number;
 }
 
 interface FileArgs {
   readonly host: string;
-  /** below the data-dir, as `disk.files` names it */
+  /** relative to the data directory, as returned by `disk.files` */
   readonly file: string;
 }
 
 export interface DataDirCommands {
   "disk.files": { args: { host: string }; reply: { directory: string; files: readonly DataFile[]; more: number } };
-  /** Records in file order from the `from`th on. What ends the reading is told: the file's end, unwritten zeros, or damage. */
+  /**
+   * Records in file order, starting at number `from`. Reading stops at the end of the file, at unwritten zeros, or at
+   * corruption, which is reported in `damage`.
+   */
   "disk.wal": {
     args: FileArgs & { from: number; limit: number };
     reply: { rows: readonly WalRow[]; total: number; end: number; fileBytes: number; damage: Damage | null };
@@ -132,7 +135,7 @@ export interface DataDirCommands {
     reply: { rows: readonly PageRow[]; total: number; txid: number };
   };
   "disk.page": { args: FileArgs & { page: number }; reply: { page: PageView | null; damage: Damage | null } };
-  /** Pairs of a bucket in key order after a key (base64, "" from the first). */
+  /** Pairs of a bucket in key order, after the key `after` (base64; "" starts at the first). */
   "disk.pairs": {
     args: FileArgs & { bucket: string; after: string; limit: number };
     reply: { pairs: readonly PairRow[]; more: boolean; damage: Damage | null };

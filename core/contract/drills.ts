@@ -1,15 +1,18 @@
 /**
- * Drills as a window knows them: the catalogue, the one that runs, and what is left of it. The words between a window and
- * whoever runs drills above the labs (core/drills/service).
+ * The protocol between the UI and the drill service (core/drills): the list of drills, the running drill and its
+ * report.
  */
 
 export type DrillFlavour = "systemd" | "kubeadm";
 
 export const DRILL_TOPICS = ["set-up", "backup", "troubleshooting", "security", "maintenance"] as const;
-/** "": none; of an exam: all */
+/** "" means no topic; for an exam, all topics */
 export type DrillTopic = (typeof DRILL_TOPICS)[number] | "";
 
-/** Where a drill's downtime is measured: at the Kubernetes API if it starts with one, otherwise by its workload's writes to etcd. */
+/**
+ * Where downtime is measured: at the Kubernetes API if the drill starts with one, otherwise on the workload's writes to
+ * etcd.
+ */
 export type DrillService = "etcd" | "kubernetes";
 
 /** The best attempt so far: most points, then least time. */
@@ -18,26 +21,26 @@ export interface DrillResult {
   /** 0 to 100 */
   readonly points: number;
   readonly seconds: number;
-  /** wall ms when it ended */
+  /** wall ms when it finished */
   readonly at: number;
 }
 
 export interface DrillSummary {
-  /** what commands name it by */
+  /** identifies the drill in commands */
   readonly name: string;
   readonly title: string;
   /** 1 easy to 5 expert */
   readonly level: number;
-  /** how long a practised person needs */
+  /** time that an experienced operator needs */
   readonly minutes: number;
   readonly flavour: DrillFlavour;
   readonly topic: DrillTopic;
-  /** it can be a task of an exam */
+  /** the drill can be an exam task */
   readonly examined: boolean;
   readonly hosts: number;
-  /** of the hosts: how many form the cluster at the start */
+  /** number of hosts that form the initial cluster */
   readonly members: number;
-  /** a workload writes, so that what is lost and how long can be told */
+  /** a workload writes during the drill, so data loss and downtime can be measured */
   readonly writes: boolean;
   readonly checks: number;
   readonly hints: number;
@@ -45,42 +48,44 @@ export interface DrillSummary {
   readonly why: string;
   readonly best: DrillResult | null;
   readonly attempts: number;
-  /** why its folder cannot be read; "" otherwise */
+  /** why the drill's directory cannot be read; otherwise "" */
   readonly problem: string;
 }
 
-/** What a set-up does, in this order; some drills leave some out. */
+/** The setup steps, in order. Some drills skip some. */
 export type SetupStep = "hosts" | "before" | "members" | "workload" | "scene" | "hand-over";
 
-/** ending: what is on its way to green is waited for, then all is looked at for the last time. failed: the set-up did not come to its end. */
+/**
+ * ending: waiting for checks that are about to pass, before the final evaluation. failed: the setup did not complete.
+ */
 export type DrillPhase = "set-up" | "open" | "ending" | "over" | "failed";
 
 export interface DrillCheck {
   readonly id: string;
   readonly name: string;
   readonly passed: boolean;
-  /** what was seen when it was looked at last */
+  /** what the last evaluation found */
   readonly reason: string;
-  /** wall ms when it first went green; null: never */
+  /** wall ms when it first passed; null if it never did */
   readonly greenAt: number | null;
 }
 
-/** What can be told while it runs, without asking the store. */
+/** Live figures, available without querying etcd. */
 export interface DrillFigures {
   readonly acknowledged: number;
-  /** ms without service, the longest and in all */
+  /** downtime in ms: the longest outage and the total */
   readonly longestMs: number;
   readonly totalMs: number;
-  /** wall ms since when the service is unavailable; null: it is available */
+  /** wall ms when the current outage began; null if the service is available */
   readonly downSince: number | null;
   readonly commands: number;
-  /** dangerous acts that cost points */
+  /** dangerous actions that cost points */
   readonly dangers: number;
 }
 
-/** The drill that runs, or whose debrief is being read. */
+/** The drill that is running, or whose debrief is displayed. */
 export interface DrillView {
-  /** of its lab, as `labs.open` takes it */
+  /** ID of its lab, for `labs.open` */
   readonly id: string;
   readonly name: string;
   readonly title: string;
@@ -89,13 +94,13 @@ export interface DrillView {
   readonly flavour: DrillFlavour;
   readonly seed: number;
   readonly phase: DrillPhase;
-  /** why it failed; "" otherwise */
+  /** why the drill failed; otherwise "" */
   readonly problem: string;
-  /** of the set-up: begun so far, and when (wall ms); the last one is under way */
+  /** the setup steps started so far, with their start times (wall ms); the last one is in progress */
   readonly steps: readonly { readonly step: SetupStep; readonly at: number }[];
-  /** wall ms of the hand-over; 0 before it */
+  /** wall ms when the learner took over; 0 before that */
   readonly startedAt: number;
-  /** where its shell is */
+  /** the host of the learner's shell */
   readonly host: string;
   /** Markdown */
   readonly why: string;
@@ -107,7 +112,7 @@ export interface DrillView {
   /** hints taken, as Markdown */
   readonly hints: readonly string[];
   readonly hintsLeft: number;
-  /** points that a hint and a dangerous act cost */
+  /** penalty points for a hint and for a dangerous action */
   readonly hintCosts: number;
   readonly dangerCosts: number;
   readonly figures: DrillFigures;
@@ -117,11 +122,11 @@ export interface DrillView {
 export interface DrillDanger {
   readonly at: number;
   readonly host: string;
-  /** what was seen */
+  /** what was observed */
   readonly text: string;
-  /** what it costs at work */
+  /** the consequences in production */
   readonly words: string;
-  /** it costs points: it does not belong to the task */
+  /** the action costs points, because the task does not require it */
   readonly counts: boolean;
 }
 
@@ -132,11 +137,11 @@ export interface DrillLine {
   readonly text: string;
 }
 
-/** A fault that came while the learner worked. */
+/** A fault that was injected while the learner was working. */
 export interface DrillFault {
   readonly text: string;
   readonly at: number;
-  /** wall ms; null: it was not */
+  /** wall ms; null if it has not happened */
   readonly foundAt: number | null;
   readonly mendedAt: number | null;
 }
@@ -145,12 +150,15 @@ export interface DrillFault {
 export interface DrillReport {
   readonly passed: boolean;
   readonly points: number;
-  /** how the points came to be, one line each */
+  /** score breakdown, one line per item */
   readonly account: readonly string[];
   readonly startedAt: number;
   readonly endedAt: number;
   readonly checks: readonly DrillCheck[];
-  /** null: no workload. `names` are the first of what is lost; `known` is false where no member could be asked; `expected`: the drill does not require them to survive */
+  /**
+   * null without a workload. `names`: the first lost keys. `known`: false if no member could be queried. `expected`:
+   * the drill does not require the writes to survive.
+   */
   readonly rpo: {
     readonly acknowledged: number;
     readonly lost: number;
@@ -165,7 +173,7 @@ export interface DrillReport {
     readonly totalMs: number;
     readonly outages: readonly { readonly from: number; readonly to: number | null; readonly error: string }[];
   } | null;
-  /** of a chaos day; empty otherwise */
+  /** only for a chaos day; otherwise empty */
   readonly faults: readonly DrillFault[];
   readonly commands: number;
   readonly dangers: readonly DrillDanger[];
@@ -174,50 +182,50 @@ export interface DrillReport {
   /** Markdown */
   readonly debrief: string;
   readonly links: readonly string[];
-  /** tempting wrong ways, and what they cost */
+  /** tempting mistakes and their consequences */
   readonly wrongWays: readonly { readonly title: string; readonly costs: string }[];
-  /** why the attempt could not be written to the learner's record; "" when it was */
+  /** why the attempt could not be written to the learner's record; "" if it was written */
   readonly notKept: string;
 }
 
 export const EXAM_TASKS_MAX = 20;
 
 export interface ExamWish {
-  /** at the most */
+  /** maximum number of tasks */
   readonly tasks: number;
-  /** the highest */
+  /** maximum level */
   readonly level: number;
   readonly topic: DrillTopic;
-  /** 0: one is drawn */
+  /** 0 picks a random seed */
   readonly seed: number;
 }
 
 export interface ExamView {
   readonly seed: number;
   readonly minutes: number;
-  /** on the clock when it last stood still */
+  /** time remaining when the clock was last paused */
   readonly leftMs: number;
-  /** wall ms since when it runs; null: no task is open */
+  /** wall ms when the clock was last started; null if no task is open */
   readonly runsSince: number | null;
   readonly tasks: readonly {
     readonly name: string;
     readonly title: string;
     readonly minutes: number;
-    /** per cent of the whole */
+    /** percent of the total */
     readonly weight: number;
     readonly done: boolean;
-    /** 0 to 100; null before the exam's end */
+    /** 0 to 100; null until the exam is over */
     readonly mark: { readonly points: number; readonly missed: readonly string[] } | null;
   }[];
   readonly passMark: number;
-  /** per cent; null before its end */
+  /** percent; null until the exam is over */
   readonly result: { readonly points: number; readonly passed: boolean } | null;
 }
 
 export type ReportFormat = "markdown" | "html" | "json";
 export type OverviewFormat = "markdown" | "csv" | "json";
 
-/** A file for the learner or the teacher, made by the host, kept by whoever asked. */
+/** A file for the learner or the teacher. The backend generates it, and the UI saves it. */
 export interface DrillFile {
   readonly name: string;
   readonly type: string;
@@ -226,24 +234,27 @@ export interface DrillFile {
 
 export interface DrillCommands {
   "drills.list": { args: Record<string, never>; reply: { drills: readonly DrillSummary[]; learner: string } };
-  /** Over this learner's record and those that others gave (each the text of a drills.json). */
+  /** Summarizes this learner's record and the given ones (each the text of a drills.json). */
   "drills.overview": { args: { format: OverviewFormat; records: readonly string[] }; reply: DrillFile };
-  /** The drill as it is, as soon as its version is not `after`, or after some seconds without a change. -1: at once. */
+  /** Long poll: replies as soon as the version differs from `after`, or after a few seconds. -1 replies at once. */
   "drill.now": { args: { after: number }; reply: { version: number; drill: DrillView | null; exam: ExamView | null } };
-  /** Answers when the set-up has begun; its lab can be shown (`labs.open`) from the hand-over on. seed 0: one is drawn. */
+  /**
+   * Replies when the setup has started. The lab can be displayed (`labs.open`) once the setup is complete. Seed 0 picks
+   * a random seed.
+   */
   "drill.start": { args: { name: string; seed: number }; reply: { id: string } };
   "drill.hint": { args: Record<string, never>; reply: { hint: string | null } };
-  /** Looks at every check now. */
+  /** Evaluates every check now. */
   "drill.check": { args: Record<string, never>; reply: null };
-  /** Answers when the end has begun. */
+  /** Submits the drill. Replies when the final evaluation has started. */
   "drill.finish": { args: Record<string, never>; reply: null };
-  /** Ends the drill's lab, whatever the phase; windows that show it go back to where they were. */
+  /** Closes the drill's lab in any phase. Windows that show it return to their previous lab. */
   "drill.leave": { args: Record<string, never>; reply: null };
-  /** The same drill anew. seed 0: another one is drawn. */
+  /** Restarts the same drill. Seed 0 picks a new random seed. */
   "drill.again": { args: { seed: number }; reply: { id: string } };
-  /** Draws an exam. While it lasts, `drill.start` begins one of its tasks, of which no check, hint or debrief is told. */
+  /** Creates an exam. During an exam, `drill.start` starts one of its tasks, without checks, hints or a debrief. */
   "drill.exam": { args: ExamWish; reply: null };
-  /** Hands it in; one that is over is put away. */
+  /** Submits the exam, or dismisses one that is already over. */
   "drill.exam.end": { args: Record<string, never>; reply: null };
   "drill.export": { args: { format: ReportFormat }; reply: DrillFile };
 }

@@ -1,6 +1,6 @@
 /**
- * What a lab offers to whoever carries the contract: the loopback server, Electron's main process, a test. A carrier adds
- * nothing to it: it checks arguments (`check.ts`), numbers replies and drops windows that do not read.
+ * The interface that a lab offers to a transport: the loopback server, Electron's main process or a test. A transport
+ * only validates arguments (`check.ts`), numbers replies and disconnects windows that stop reading.
  */
 import type { CommandName, HostFrame } from "./protocol.ts";
 import type { LabState } from "./state.ts";
@@ -8,36 +8,41 @@ import type { LabState } from "./state.ts";
 export type ChangesFrame = Extract<HostFrame, { type: "changes" }>;
 
 export interface LabHost {
-  /** The state after frame `seq`. Taken and subscribed to in one turn, nothing is missed and nothing comes twice. */
+  /** The state after frame `seq`. Call this and `subscribe` in the same tick to get every later frame exactly once. */
   snapshot(): { seq: number; state: LabState };
-  /** Frames in order, `seq` going up by one. Returns the way to stop. A listener never throws. */
+  /** Delivers frames in order, `seq` increasing by one. Returns the unsubscribe function. A listener must not throw. */
   subscribe(listener: (frame: ChangesFrame) => void): () => void;
   /**
-   * Does what a window asked for. `args` were checked by `check.ts`.
-   * @throws CommandError, or any error: its `code` (where it is a string) and message reach the window.
+   * Executes a command from the UI. `args` have been validated by `check.ts`.
+   * @throws CommandError, or any error: the UI receives its message, and its `code` if that is a string
    */
   execute(name: CommandName, args: unknown): Promise<unknown>;
 }
 
-/** A window's own view of several labs: it shows one at a time. */
+/** The backend of one window, which shows one of several labs at a time. */
 export interface WindowHost extends LabHost {
-  /** Another lab is shown, or the same one anew: what comes next are its frames, from its snapshot on. One listener. */
+  /**
+   * Called when the window switches to another lab or its lab is reopened. The next frames are that lab's, starting
+   * from its snapshot. Only one listener is supported.
+   */
   onReplaced(listener: () => void): void;
-  /** the window is gone */
+  /** Call when the window has closed. */
   close(): void;
 }
 
-/** Where each window may show a lab of its own. */
+/** A backend with several labs, where each window can show a different one. */
 export interface LabHosts {
   forWindow(): WindowHost;
 }
 
 /**
- * A command that could not be done. Codes in use: "bad-argument", "unknown-command", "busy" (of the carrier);
- * "unknown-host", "unknown-fault", "unknown-terminal", "unavailable" (no member serves), "user-needed" (auth is on and
- * nobody was given, or one that may not), "failed" (of the lab); "unknown-lab", "lab-running" (somebody has it open, and what
- * was asked needs it closed), "lab-shown" (a window shows it), "bad-archive", "no-library" (of the library of labs);
- * "no-drills" (this host has none), "no-drill" (none runs), "drill-running" (one does already), "unknown-drill".
+ * A command failed. The codes in use:
+ * - transport: "bad-argument", "unknown-command", "busy"
+ * - lab: "unknown-host", "unknown-fault", "unknown-terminal", "unavailable" (no member is serving), "user-needed" (auth
+ *   is enabled, and the user is missing or lacks permission), "failed"
+ * - library: "unknown-lab", "lab-running" (the lab is open, and the command needs it closed), "lab-shown" (a window
+ *   shows it), "bad-archive", "no-library"
+ * - drills: "no-drills" (this backend has none), "no-drill" (none is running), "drill-running", "unknown-drill"
  */
 export class CommandError extends Error {
   readonly code: string;

@@ -1,49 +1,49 @@
 /**
- * The keys of the last minutes: every key with the steps of its life, by the time at which the lab saw them, so that the past is there
- * also after a compaction, after a restore, and where there is no cluster. Bounded: what was longest ago is folded into what came
- * after it, long values are told by their size alone. Pure.
+ * The recent versions of every key, indexed by the time at which the lab saw them. This keeps past values available
+ * after a compaction or a restore, and without a cluster. Memory is bounded: the oldest versions are merged into later
+ * ones, and only the size of a long value is kept. Pure.
  */
 import type { Commands, KeyDetail, KeyRevision, KeySummary } from "./protocol.ts";
 
-/** Longer values are not kept, only how long they are. */
+/** For a longer value, only the size is recorded. */
 export const KEPT_VALUE_BYTES = 16 * 1024;
-/** What all of it takes in memory at most, as far as that can be told. */
+/** Limit on the estimated memory use. */
 const BYTES_MAX = 64 * 1024 * 1024;
-/** Where it was too much it is made to fit into this part of it, so that it is not too much again at once. */
+/** When over the limit, shrink to this fraction of it, so that it is not exceeded again at once. */
 const ROOM = 0.7;
-/** Measured with V8: a step with its numbers; a key with its place in the map. */
+/** Measured on V8: one version with its numbers, and one key with its map entry. */
 const STEP_BYTES = 160;
 const KEY_BYTES = 150;
-/** Where changes are too many, each key keeps one in so many ms. */
+/** Time resolutions in ms. When there are too many changes, each key keeps one version per interval. */
 const GRAINS = [0, 250, 1000, 5000, 15_000, 60_000] as const;
-/** A key that has changed this often within the time that is kept has a grain of its own. */
+/** A key with this many retained versions is limited to one version per BUSY_MS. */
 const BUSY_STEPS = 100;
 const BUSY_MS = 250;
-/** How often what is too old goes. */
+/** How often expired versions are removed. */
 const SWEEP_MS = 30_000;
 const COUNTS_MAX = 200;
 
 export interface KeyStep {
-  /** wall ms: when the lab saw it */
+  /** wall ms when the lab saw it */
   readonly at: number;
   readonly revision: number;
   readonly createRevision: number;
-  /** 0: it was deleted */
+  /** 0 for a deletion */
   readonly version: number;
   readonly lease: string;
-  /** -1: it was not read */
+  /** -1 if the value was not read */
   readonly valueBytes: number;
-  /** base64; null: too long to be kept */
+  /** base64; null if the value was not recorded */
   readonly value: string | null;
 }
 
-/** How exact it is: before `until` changes may be shown up to `ms` late. */
+/** Before `until`, a change may be shown up to `ms` late. */
 export interface Grain {
   readonly ms: number;
   readonly until: number;
 }
 
-/** Keys were followed from here to there. */
+/** A period during which key changes were recorded. */
 export interface KeySpan {
   readonly from: number;
   readonly to: number;
@@ -70,14 +70,14 @@ function isSame(a: KeyStep | undefined, b: KeyStep): boolean {
   );
 }
 
-/** The state of a key at a moment: its last step by then. */
+/** The key's latest version at the given time. */
 function stepAt(steps: readonly KeyStep[], at: number): KeyStep | undefined {
   let last = steps.length - 1;
   while (last >= 0 && steps[last]!.at > at) last--;
   return steps[last];
 }
 
-/** Of a sorted list, the first place that is not before `name`. */
+/** The first index in a sorted list whose element is not less than `name`. */
 function placeOf(names: readonly string[], name: string): number {
   let low = 0;
   let high = names.length;
@@ -95,12 +95,12 @@ function summaryOf(name: string, step: KeyStep): KeySummary {
 }
 
 export class KeyBook {
-  /** by the key's bytes as characters, which sort as bytes do */
+  /** indexed by the key as a binary string, which sorts in byte order */
   private readonly lives = new Map<string, KeyStep[]>();
   private names: readonly string[] = [];
-  /** since `names` was sorted */
+  /** keys added since `names` was sorted */
   private readonly news = new Set<string>();
-  /** `names` has some that are no more */
+  /** `names` contains keys that have been removed */
   private gone = false;
   private followed: KeySpan[] = [];
   private bytes = 0;
@@ -108,7 +108,7 @@ export class KeyBook {
   private grain = 0;
   private coarse: Grain = { ms: 0, until: 0 };
   private sweptAt = 0;
-  /** there are more names than there is room for: a part of them would be taken for all */
+  /** the keys alone exceed the limit, so nothing is recorded: a subset would be mistaken for the whole keyspace */
   private full = false;
   private readonly counts = new Map<string, number>();
 
@@ -124,7 +124,7 @@ export class KeyBook {
     return this.followed;
   }
 
-  /** How much of the time between two moments it knows, and how exactly. */
+  /** Which parts of a period are covered, and at what resolution. */
   factsOf(from: number, to: number): { readonly spans: readonly KeySpan[]; readonly grain: Grain } {
     const within = this.followed.filter((span) => span.from < to && span.to > from);
     return {
@@ -133,25 +133,25 @@ export class KeyBook {
     };
   }
 
-  /** Were keys followed at this moment, and is that still here? */
+  /** Whether keys were recorded at this time, and are still retained. */
   covers(at: number): boolean {
     return this.followed.some((span) => span.from <= at && at <= span.to);
   }
 
-  /** From here on all changes are told. */
+  /** Marks that every change is recorded from this time on. */
   follow(from: number): void {
     if (this.full || this.followed.at(-1)?.to === Number.POSITIVE_INFINITY) return;
     this.followed.push({ from, to: Number.POSITIVE_INFINITY });
   }
 
-  /** Nothing is told any more. */
+  /** Marks that recording has stopped. */
   pause(at: number): void {
     this.followed = this.followed.flatMap((span) =>
       span.to <= at ? [span] : span.from < at ? [{ ...span, to: at }] : [],
     );
   }
 
-  /** @param key its bytes as characters */
+  /** @param key as a binary string */
   write(key: string, step: KeyStep): void {
     if (this.full) return;
     const steps = this.lives.get(key);
@@ -165,11 +165,14 @@ export class KeyBook {
       }
       steps.push(kept);
       this.bytes += sizeOf(kept);
-    } else if (step.version > 0) this.begin(key, [kept]); // of what was not there nothing needs to be known
+    } else if (step.version > 0) this.begin(key, [kept]); // the deletion of an unknown key needs no record
     if (this.bytes > this.bytesMax || step.at - this.sweptAt > SWEEP_MS) this.sweep(step.at);
   }
 
-  /** What the store held at `at`, read whole while it went on changing: whatever else is here has ended by then. */
+  /**
+   * Merges a full read of the store as of `at`, taken while changes continued. Keys that are not in `rows` count as
+   * deleted by then.
+   */
   settle(rows: ReadonlyMap<string, KeyStep>, at: number): void {
     this.full = false;
     for (const [name, row] of rows) {
@@ -185,7 +188,7 @@ export class KeyBook {
     this.sweep(at);
   }
 
-  /** How long the value is that this revision of the key has; undefined: not known. @param key base64 */
+  /** The value size of this revision of the key; undefined if unknown. @param key base64 */
   sizeAt(key: string, revision: number): number | undefined {
     const last = this.lives.get(atob(key))?.at(-1);
     return last?.revision === revision && last.valueBytes >= 0 ? last.valueBytes : undefined;
@@ -224,7 +227,7 @@ export class KeyBook {
       : { ...summaryOf(name, step), value: step.value ?? "", ...(step.value === null && { unkept: true }) };
   }
 
-  /** Newest first. What a store that was restored since had there before is of another life. */
+  /** Newest first. Stops at a restore, because the earlier versions belong to a different history. */
   history(key: string, limit: number, at: number): readonly KeyRevision[] {
     const told: KeyRevision[] = [];
     for (const step of (this.lives.get(atob(key)) ?? []).toReversed()) {
@@ -242,8 +245,8 @@ export class KeyBook {
   }
 
   /**
-   * Keys behind `after` as lines of JSON, for a file of what lies between two moments.
-   * @returns `next` is what to go on behind; null: that was all
+   * Serializes the keys after `after` as JSON lines, for a recording file that covers `from` to `to`.
+   * @returns `next` is the cursor for the next call; null when complete
    */
   lines({
     from,
@@ -273,7 +276,7 @@ export class KeyBook {
     return { text, next: null };
   }
 
-  /** From a file. */
+  /** Builds one from the contents of a recording file. */
   static of(
     keys: Iterable<KeptKey>,
     { spans, grain }: { readonly spans: readonly KeySpan[]; readonly grain: Grain },
@@ -291,7 +294,7 @@ export class KeyBook {
     this.bytes += KEY_BYTES + name.length + steps.reduce((sum, step) => sum + sizeOf(step), 0);
   }
 
-  /** Puts a step that was read late where it belongs, if it is news there. */
+  /** Inserts a version that was read late at its position in time, unless it is already there. */
   private insert(steps: KeyStep[], step: KeyStep, at: number): void {
     if (isSame(stepAt(steps, at), step)) return;
     const place = steps.findIndex((one) => one.at >= at);
@@ -331,7 +334,7 @@ export class KeyBook {
     const merged: string[] = [];
     let at = 0;
     for (const name of this.names) {
-      // one that came back is among the news
+      // a key that was created again is in `fresh`
       if (!this.lives.has(name) || this.news.has(name)) continue;
       while (at < fresh.length && fresh[at]! < name) merged.push(fresh[at++]!);
       merged.push(name);
@@ -342,7 +345,10 @@ export class KeyBook {
     return (this.names = merged);
   }
 
-  /** What is too old goes; where it is too much, first what lies close together, then the older half of the time, then values. */
+  /**
+   * Removes expired versions. While over the limit, it coarsens the time resolution, then drops the older half of the
+   * period, then drops values.
+   */
   private sweep(now: number): void {
     this.sweptAt = now;
     this.counts.clear();
@@ -363,7 +369,10 @@ export class KeyBook {
     }
   }
 
-  /** Of each key: the state at `from`, and of what came later the last step in each grain of time. In place: there may be many. */
+  /**
+   * Keeps, for each key, its state at `from` and then the last version of each interval. Works in place, because there
+   * may be many keys.
+   */
   private thin(from: number, now: number): void {
     const grain = GRAINS[this.grain]!;
     this.bytes = 0;
@@ -378,7 +387,7 @@ export class KeyBook {
           (next.at <= from || (kept > 0 && grain > 0 && Math.floor(next.at / grain) === Math.floor(step.at / grain)))
         )
           continue;
-        // what was gone by then is as if it had never been
+        // a key that was already deleted by then is dropped
         if (kept === 0 && step.version === 0) continue;
         const fitting = this.fitting(step);
         steps[kept++] = fitting;

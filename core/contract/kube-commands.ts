@@ -1,29 +1,29 @@
-/** Requests put together to the commands that made them. Pure: the window groups what it was told. */
+/** Groups API requests into the commands that issued them. Pure: the UI groups the requests that it has received. */
 import { KUBE_REQUESTS_MAX, type KubeRequest } from "./kubernetes.ts";
 
 export interface KubeCommand {
-  /** stable while it grows */
+  /** does not change as requests are added */
   readonly id: string;
   readonly host: string;
   readonly at: number;
-  /** from its first request's beginning to its last one's end, ms */
+  /** ms from the start of the first request to the end of the last */
   readonly ms: number;
-  /** "kubectl scale", or what the client calls itself */
+  /** "kubectl scale", or the client's user agent name */
   readonly words: string;
   readonly user: string;
   readonly from: KubeRequest["from"];
   readonly requests: readonly KubeRequest[];
-  /** the one that it was made for: its last write, or the last thing that it read */
+  /** the command's main request: its last write, or else its last read */
   readonly main: KubeRequest;
-  /** revisions that it made, in order */
+  /** the revisions that it created, in order */
   readonly revisions: readonly number[];
-  /** requests that were refused or failed; reads of what is not there are none */
+  /** number of rejected or failed requests, excluding reads of missing objects */
   readonly failed: number;
 }
 
-/** A client that names no session: what it asks within this time is one command. */
+/** Without a session ID, requests that are less than this far apart form one command. */
 const GAP_MS = 1500;
-/** Of the requests that are kept, so many of the last ones are kept whatever they are. */
+/** This many of the newest requests are always retained, heartbeats included. */
 const NEWEST = 200;
 
 /** "kubectl/v1.30.1 (linux/amd64) kubernetes/abc" is kubectl. */
@@ -31,30 +31,33 @@ export function agentName(agent: string): string {
   return agent.split("/")[0]?.trim() ?? "";
 }
 
-/** A request that is part of a client's getting to know the server. */
+/** Whether the request is not for a resource, such as API discovery. */
 export function isHousekeeping(request: KubeRequest): boolean {
   return request.from === "http" && request.resource === "";
 }
 
-/** Somebody asked for it: no controller, no kubelet that tells of its node, and no kubectl that does not say what it does, as a drill's checks do. */
+/**
+ * Whether a user issued the request. Excludes controllers, kubelets, and a kubectl that does not name its command, as
+ * in a drill's checks.
+ */
 export function isByHand({ from, agent, command }: KubeRequest): boolean {
   const name = agentName(agent);
   return from === "http" && name !== "kubelet" && (name !== "kubectl" || command !== "");
 }
 
-/** A write of a Lease: heartbeats and elections, which go on all the time. */
+/** A request for a Lease: node heartbeats and leader election, which never stop. */
 function isLease(request: KubeRequest): boolean {
   return request.resource === "leases" && request.group === "coordination.k8s.io";
 }
 
-/** A controller's heartbeat, which says nothing of what somebody did. */
+/** A periodic Lease request that no user issued. */
 export function isHeartbeat(request: KubeRequest): boolean {
   return isLease(request) && !isByHand(request);
 }
 
 /**
- * The requests that are kept when more come, bounded. Heartbeats never end: but for the newest ones they make room first, so that what
- * somebody asked minutes ago is still there.
+ * Appends requests to a bounded list. Heartbeats are evicted first, except for the newest, so that a user's requests
+ * from minutes ago are still there.
  */
 export function keptRequests(before: readonly KubeRequest[], more: readonly KubeRequest[]): readonly KubeRequest[] {
   const all = [...before, ...more];
@@ -62,7 +65,7 @@ export function keptRequests(before: readonly KubeRequest[], more: readonly Kube
   return all.filter((request, at) => at >= all.length - NEWEST || !isHeartbeat(request)).slice(-KUBE_REQUESTS_MAX);
 }
 
-/** @param requests in order of time. @returns newest first */
+/** @param requests in chronological order @returns newest first */
 export function commandsOf(requests: readonly KubeRequest[]): KubeCommand[] {
   const groups: { key: string; end: number; requests: KubeRequest[] }[] = [];
   const open = new Map<string, (typeof groups)[number]>();
@@ -113,12 +116,12 @@ function commandOf({
 
 const WRITES: ReadonlySet<string> = new Set(["create", "update", "patch", "delete", "deletecollection"]);
 
-/** It asked for a write, whatever came of it. */
+/** Whether the request is a write, successful or not. */
 export function isWrite({ verb, resource }: KubeRequest): boolean {
   return resource !== "" && WRITES.has(verb);
 }
 
-/** @param requests one at least */
+/** @param requests at least one */
 export function mainOf(requests: readonly KubeRequest[]): KubeRequest {
   return requests.findLast(isWrite) ?? requests.findLast((request) => !isHousekeeping(request)) ?? requests[0]!;
 }
@@ -127,7 +130,7 @@ export function isDoneWrite({ op, outcome }: KubeRequest["operations"][number]):
   return (op === "put" || op === "delete") && outcome === "done";
 }
 
-/** What a client looks for and does not find before it creates it is no failure. */
+/** A 404 on a read is not a failure: clients check for an object before they create it. */
 function isFailure({ code, verb }: KubeRequest): boolean {
   return code >= 400 && !(code === 404 && (verb === "get" || verb === "watch"));
 }

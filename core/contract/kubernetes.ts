@@ -1,6 +1,6 @@
 /**
- * The Kubernetes view: objects beside the keys they live in, and what the API servers told of their requests, watches and caches.
- * Everything was read from members or told by an API server; what nobody told is not in it.
+ * Types of the Kubernetes view: objects with their etcd keys, and the requests, watches and caches that API servers
+ * report. Everything was read from a member or reported by an API server; nothing is inferred.
  */
 import type {
   ApiserverHello,
@@ -14,107 +14,110 @@ import type {
 
 export type { CacheFact, EtcdOperation, EtcdSight, ObjectName, RequestFact, StreamFact };
 
-/** How many keys one look at all of them reads; more are said to be more. */
+/** Maximum keys read by one scan of the registry. The reply indicates whether there are more. */
 export const REGISTRY_KEYS_MAX = 50_000;
-/** Requests that the lab keeps, and a window: those of the last minutes. */
+/** Maximum recent requests that the lab and the UI retain. */
 export const KUBE_REQUESTS_MAX = 2000;
-/** Bytes of a value that come with an object. */
+/** Maximum bytes of the raw value that are sent with an object. */
 export const VALUE_BYTES_MAX = 16 * 1024;
 
-/** Where a key lies below the root: "/registry/services/specs/default/web" is "services/specs", "default", "web". */
+/** The parts of a key below the root: "/registry/services/specs/default/web" is "services/specs", "default", "web". */
 export interface RegistryPlace {
-  /** the part between root and object; "" of a key that is no object, such as /registry/health */
+  /** the path between the root and the object; "" for a key that is not an object, such as /registry/health */
   readonly resource: string;
-  /** "" where it has none */
+  /** "" if not namespaced */
   readonly namespace: string;
   readonly name: string;
 }
 
 export interface ResourceCount {
   readonly resource: string;
-  /** Deployment; "" where no built-in type is kept there (custom resources say it in each object) */
+  /** such as Deployment; "" if the resource is not built in (custom resources have their kind in each object) */
   readonly kind: string;
   readonly count: number;
-  /** by namespace, in order; empty where it has none */
+  /** counts by namespace, sorted; empty if not namespaced */
   readonly namespaces: readonly (readonly [namespace: string, count: number])[];
 }
 
-/** protobuf: behind `k8s\0`; json: of custom resources; encrypted: behind `k8s:enc:`, only an API server with the key can read it */
+/**
+ * protobuf: prefix `k8s\0`. json: custom resources. encrypted: prefix `k8s:enc:`, readable only by an API server that
+ * has the key.
+ */
 export type StoredForm = "protobuf" | "json" | "encrypted" | "unknown";
 
 export interface ObjectSummary extends RegistryPlace {
   /** base64 */
   readonly key: string;
-  /** "" where the value cannot be read */
+  /** "" if the value cannot be decoded */
   readonly kind: string;
   readonly apiVersion: string;
-  /** metadata.creationTimestamp; "" unknown */
+  /** metadata.creationTimestamp; "" if unknown */
   readonly created: string;
-  /** its deletion was asked for */
+  /** metadata.deletionTimestamp is set */
   readonly deleting: boolean;
   readonly createRevision: number;
-  /** which is its resourceVersion */
+  /** equals the object's resourceVersion */
   readonly modRevision: number;
   readonly version: number;
-  /** hex; "" none */
+  /** hex; "" if none */
   readonly lease: string;
   readonly valueBytes: number;
   readonly form: StoredForm;
-  /** of an encrypted value: aescbc, aesgcm, secretbox, kms, and the key's name */
+  /** for an encrypted value: the provider (aescbc, aesgcm, secretbox, kms) and the key name */
   readonly provider: string;
   readonly keyName: string;
-  /** why it could not be decoded; "" otherwise */
+  /** why the value could not be decoded; otherwise "" */
   readonly problem: string;
 }
 
 export interface ObjectDetail extends ObjectSummary {
-  /** the object without managedFields; "" where it cannot be read */
+  /** the object without managedFields; "" if it cannot be decoded */
   readonly yaml: string;
-  /** metadata.managedFields; "" none */
+  /** metadata.managedFields; "" if none */
   readonly managed: string;
   /** base64, the first VALUE_BYTES_MAX bytes */
   readonly value: string;
   readonly owners: readonly ObjectName[];
 }
 
-/** A request with the API server that served it. `life` counts the lives of that API server in this lab. */
+/** A request and the API server that served it. `life` numbers the API server processes started in this lab. */
 export interface KubeRequest extends RequestFact {
   readonly host: string;
   readonly life: number;
 }
 
-/** One API server as it told last. */
+/** The last reported state of one API server. */
 export interface ApiserverView {
   readonly host: string;
   readonly life: number;
-  /** wall ms of its last word */
+  /** wall ms of its last message */
   readonly at: number;
-  /** its process lives */
+  /** its process is running */
   readonly runs: boolean;
   readonly hello: Omit<ApiserverHello, "type">;
   readonly caches: readonly CacheFact[];
-  /** null until it has told */
+  /** null until reported */
   readonly etcd: EtcdSight | null;
-  /** open ones, and those that ended last */
+  /** open streams, and the most recently closed ones */
   readonly streams: readonly StreamFact[];
-  /** records that did not fit */
+  /** number of records dropped because of the buffer limit */
   readonly missed: number;
 }
 
-/** Of a write: what became of its revision. */
+/** How the revision created by a write propagated. */
 export interface WrittenRevision {
   readonly revision: number;
   readonly key: string;
-  /** place in raft's log, when members told enough to find it */
+  /** its Raft log entry, if the members' records identify it */
   readonly entry: {
     readonly index: number;
     readonly term: number;
     readonly committedAt: number;
     readonly applied: readonly { readonly host: string; readonly at: number }[];
   } | null;
-  /** watch caches that heard of it */
+  /** watch caches that received it */
   readonly heard: readonly { readonly host: string; readonly at: number }[];
-  /** clients and controllers that were told */
+  /** clients and controllers that were sent a watch event */
   readonly told: readonly {
     readonly host: string;
     readonly at: number;
@@ -125,14 +128,16 @@ export interface WrittenRevision {
   }[];
 }
 
-/** A request of a command, or one that a controller made because of what was written before. */
+/** A request of a command, or one that a controller made in reaction to an earlier write. */
 export interface FollowedRequest {
   readonly request: KubeRequest;
-  /** 0: of the command itself */
+  /** 0 for the command's own requests */
   readonly depth: number;
-  /** the revision that it answers to; 0 of the command itself */
+  /** the revision that it reacts to; 0 for the command's own requests */
   readonly cause: number;
-  /** how that is known: its transaction names the revision of what it read, or its object belongs to the one written */
+  /**
+   * how the cause is known: its transaction compared against that revision, or its object is owned by the one written
+   */
   readonly because: "command" | "compared" | "owned";
   readonly written: readonly WrittenRevision[];
 }
@@ -154,14 +159,14 @@ export type CertificateUse =
 
 export interface HeldCertificate {
   readonly use: CertificateUse;
-  /** of the certificate, or of the kubeconfig that has it */
+  /** path of the certificate, or of the kubeconfig that contains it */
   readonly path: string;
   readonly subject: string;
-  /** hosts and addresses that it is valid for */
+  /** the subject alternative names */
   readonly names: string;
-  /** wall ms; null: the file holds no certificate */
+  /** expiry in wall ms; null if the file contains no certificate */
   readonly endsAt: number | null;
-  /** path of the one that has signed it; "": none of this host's */
+  /** path of the CA certificate that signed it; "" if that CA is not on this host */
   readonly authority: string;
 }
 
@@ -172,7 +177,7 @@ export interface KubernetesCommands {
     args: { revision: number };
     reply: { resources: readonly ResourceCount[]; others: number; whole: boolean; revision: number };
   };
-  /** Objects of one resource, one namespace of it ("": all), after a key (base64, exclusive). */
+  /** Objects of one resource in one namespace ("": all), after a key (base64, exclusive). */
   "kubernetes.objects": {
     args: { resource: string; namespace: string; after: string; limit: number; revision: number };
     reply: { objects: readonly ObjectSummary[]; more: boolean; count: number; revision: number };
@@ -181,19 +186,19 @@ export interface KubernetesCommands {
     args: { key: string; revision: number };
     reply: { found: ObjectDetail | null; revision: number };
   };
-  /** What is known now; changes come as long as a window looks at "kubernetes". */
+  /** The current trace. Updates follow while a window is subscribed to "kubernetes". */
   "kubernetes.trace": {
     args: Record<string, never>;
     reply: { apiservers: readonly ApiserverView[]; requests: readonly KubeRequest[] };
   };
-  /** Requests of one API server's life, and what came of them. */
+  /** The given requests (named by `requestName`) and their consequences. */
   "kubernetes.follow": {
     args: { requests: readonly string[] };
     reply: { requests: readonly FollowedRequest[]; more: boolean };
   };
 }
 
-/** Names a request among those of all API servers. */
+/** Identifies a request across all API servers. */
 export function requestName({ host, life, id }: Pick<KubeRequest, "host" | "life" | "id">): string {
   return `${host}/${life}/${id}`;
 }

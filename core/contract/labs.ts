@@ -1,40 +1,43 @@
 /**
- * The library of labs: what a lab is made of, the templates, and what a window may ask of the library. Pure, so that the
- * command line, the host and the window judge a shape alike.
+ * The lab library: a lab's shape, the templates and the library commands. Pure, so that the CLI, the backend and the UI
+ * validate a shape in the same way.
  */
 
-/** The etcd that a lab's hosts have installed. Labs from before there was a choice have 3.6. */
+/** The etcd version installed on a lab's hosts. Version 1 of lab.json implies 3.6. */
 export type LabEtcd = "3.7" | "3.6";
 
-/** Which way of telling etcd its flags a lab's hosts use. */
+/** How a lab's hosts configure etcd. */
 export type FlagStyle = "3.6" | "3.4";
 
-/** How a lab's hosts run their control plane: units of systemd, or static pods of a kubelet as kubeadm sets them up. */
+/** How the hosts run the control plane: as systemd units, or as static pods set up by kubeadm. */
 export type Flavour = "systemd" | "kubeadm";
 
-/** What a new lab consists of. Its hosts are m1, m2, ... in this order: voters, learners, spare ones. */
+/** The configuration of a new lab. Its hosts are m1, m2, ... in this order: voters, learners, spare hosts. */
 export interface LabShape {
-  /** members of the first cluster that vote */
+  /** voting members of the initial cluster */
   readonly voters: number;
   /** members that join as learners as soon as there is a leader */
   readonly learners: number;
-  /** hosts on which etcd is still to be set up: no unit, no configuration */
+  /** hosts on which etcd is not set up yet: no unit, no configuration */
   readonly spare: number;
-  /** clients and peers speak TLS and show certificates of the lab's own authority */
+  /** clients and peers use mTLS, with certificates from the lab's own CA */
   readonly tls: boolean;
-  /** auth is on: user root, and a user with a sample role */
+  /** auth is enabled, with the user root and a user with a sample role */
   readonly auth: boolean;
   readonly etcd: LabEtcd;
-  /** 3.6: a configuration file; 3.4: flags on the unit's command line, under the names that 3.4 had */
+  /** 3.6: a configuration file; 3.4: flags on the unit's command line, with their 3.4 names */
   readonly flags: FlagStyle;
   readonly flavour: Flavour;
-  /** kube-apiserver runs on every host with a member. Otherwise it is installed there, and not enabled: three of them take 200 MB */
+  /**
+   * kube-apiserver runs on every host with a member. Otherwise it is installed but not enabled, because three of them
+   * use 200 MB.
+   */
   readonly kubernetes: boolean;
-  /** of kubeadm's hosts, all of them spare: its packages are installed and nothing is set up, not a certificate */
+  /** kubeadm only, with all hosts spare: the packages are installed, but nothing is set up, not even certificates */
   readonly empty?: true;
 }
 
-/** A shape with what follows from its other parts: kubeadm's hosts have an API server, and etcd with kubeadm's certificates. */
+/** Applies the implied settings: kubeadm hosts always have an API server, and etcd with TLS. */
 export function settledShape(shape: LabShape): LabShape {
   const { empty, ...rest } = shape;
   if (shape.flavour !== "kubeadm") return rest;
@@ -44,21 +47,21 @@ export function settledShape(shape: LabShape): LabShape {
 const HOSTS_MAX = 9;
 export const LEARNERS_MAX = 2;
 
-/** Why no lab can have this shape; "" when one can. */
+/** Why the shape is invalid; "" if it is valid. */
 export function shapeProblem(shape: LabShape): string {
   const counts = [shape.voters, shape.learners, shape.spare];
-  if (counts.some((one) => !Number.isInteger(one) || one < 0)) return "hosts are counted in whole numbers";
+  if (counts.some((one) => !Number.isInteger(one) || one < 0)) return "host counts must be non-negative integers";
   const hosts = shape.voters + shape.learners + shape.spare;
-  if (hosts < 1 || hosts > HOSTS_MAX) return `a lab has 1 to ${HOSTS_MAX} hosts`;
-  if (!["3.7", "3.6"].includes(shape.etcd)) return "a lab has etcd 3.7 or 3.6";
-  if (shape.learners > LEARNERS_MAX) return `a lab has at most ${LEARNERS_MAX} learners`;
-  if (shape.learners > 0 && shape.voters === 0) return "a learner needs members that vote";
+  if (hosts < 1 || hosts > HOSTS_MAX) return `a lab must have 1 to ${HOSTS_MAX} hosts`;
+  if (!["3.7", "3.6"].includes(shape.etcd)) return "the etcd version must be 3.7 or 3.6";
+  if (shape.learners > LEARNERS_MAX) return `a lab can have at most ${LEARNERS_MAX} learners`;
+  if (shape.learners > 0 && shape.voters === 0) return "a learner requires at least one voting member";
   if (shape.learners > 1 && shape.flags === "3.4")
-    return "with the flags of 3.4 a cluster has at most one learner (--max-learners came later)";
-  if (shape.flavour === "kubeadm" && shape.flags === "3.4") return "kubeadm's manifest has the flags of 3.6";
+    return "3.4 flags allow at most one learner (etcd 3.4 has no --max-learners)";
+  if (shape.flavour === "kubeadm" && shape.flags === "3.4") return "kubeadm's manifest requires 3.6 flags";
   if (shape.auth && (shape.kubernetes || shape.flavour === "kubeadm"))
-    return "kube-apiserver has no password for etcd: with auth there is no Kubernetes";
-  if (shape.auth && shape.voters === 0) return "without members there is nobody to ask who somebody is";
+    return "auth cannot be combined with Kubernetes: kube-apiserver cannot use an etcd password";
+  if (shape.auth && shape.voters === 0) return "auth requires at least one voting member";
   return "";
 }
 
@@ -81,7 +84,7 @@ export interface LabTemplate {
 /** kubeadm does not install 3.7 yet. */
 export const usualEtcd = (flavour: Flavour): LabEtcd => (flavour === "kubeadm" ? "3.6" : "3.7");
 
-/** Three members in plaintext: what other shapes differ from. */
+/** Three members without TLS: the base of all other shapes. */
 export const PLAIN_SHAPE: LabShape = {
   voters: 3,
   learners: 0,
@@ -94,7 +97,7 @@ export const PLAIN_SHAPE: LabShape = {
   kubernetes: false,
 };
 
-/** The first is what one gets who says nothing. */
+/** The first is the default. */
 export const LAB_TEMPLATES: readonly LabTemplate[] = [
   { id: "three", shape: PLAIN_SHAPE },
   { id: "single", shape: { ...PLAIN_SHAPE, voters: 1 } },
@@ -119,54 +122,54 @@ export const LAB_TEMPLATES: readonly LabTemplate[] = [
   },
 ];
 
-/** Users of a lab with auth. Known to all: these are labs on loopback, and what is practised is the use of them. */
+/** Users and passwords of a lab with auth. They are not secret: labs listen on loopback and are for practice. */
 export const LAB_USERS = { root: "quorum", app: "quorum" } as const;
-/** what the user app may read and write */
+/** The prefix that the user app may read and write. */
 export const APP_PREFIX = "/app/";
 
 const LAB_NAME_CHARS_MAX = 60;
 
-/** Why a lab cannot be called this; "" when it can. */
+/** Why the lab name is invalid; "" if it is valid. */
 export function nameProblem(name: string): string {
   if (name.trim() === "") return "a lab needs a name";
-  if (name !== name.trim()) return "a name neither begins nor ends with a blank";
-  if (name.length > LAB_NAME_CHARS_MAX) return `a name has at most ${LAB_NAME_CHARS_MAX} characters`;
-  return /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}/\\]/u.test(name) ? "a name has no slashes and no invisible characters" : "";
+  if (name !== name.trim()) return "a name must not begin or end with whitespace";
+  if (name.length > LAB_NAME_CHARS_MAX) return `a name can have at most ${LAB_NAME_CHARS_MAX} characters`;
+  return /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}/\\]/u.test(name) ? "a name must not contain slashes or invisible characters" : "";
 }
 
 export interface LabSummary {
-  /** stable as long as the lab exists; what commands name it by */
+  /** identifies the lab in commands; never changes */
   readonly id: string;
   readonly name: string;
   readonly folder: string;
-  /** absent of a lab that cannot be read */
+  /** null if the lab cannot be read */
   readonly shape: LabShape | null;
-  /** why it cannot be read; "" otherwise */
+  /** why the lab cannot be read; otherwise "" */
   readonly problem: string;
-  /** what its folder takes on the disk */
+  /** disk usage of its directory */
   readonly bytes: number;
   readonly createdAt: number;
   /** wall ms when it was last opened or closed; 0: never */
   readonly usedAt: number;
   /** elsewhere: another process has it open */
   readonly state: "stopped" | "running" | "elsewhere";
-  /** the window that asks shows it */
+  /** the requesting window shows it */
   readonly shown: boolean;
   /** how many windows show it */
   readonly windows: number;
-  /** it does not lie in the library's folder, which is all that is ever deleted from */
+  /** the lab is outside the library directory, so it cannot be deleted from here */
   readonly outside: boolean;
 }
 
-/** How the id of a tour's lab begins. */
+/** Prefix of a tour lab's ID. */
 export const TOUR_LAB = "tour~";
 
-/** The lab of a drill or a tour, which ends with that and is in no library. */
+/** Whether this is the lab of a drill or a tour, which is in no library and is deleted afterwards. */
 export function isPassingLab(id: string): boolean {
   return /^(?:drill|tour)~/.test(id);
 }
 
-/** What becomes of the lab that a window leaves. */
+/** What happens to a window's previous lab when it switches to another. */
 export type LeftLab = "runs" | "stops";
 
 /** Bytes of a saved lab's files; both are 0 until its manifest has been read. */
@@ -179,24 +182,26 @@ export interface LabsCommands {
   "labs.list": { args: Record<string, never>; reply: { labs: readonly LabSummary[]; folder: string; saved: string } };
   "labs.create": { args: { name: string; shape: LabShape }; reply: { id: string } };
   /**
-   * A copy of its folder as it is with all members ended. One that runs is refused ("lab-running") unless it may be stopped for the copy; then it
-   * starts again.
+   * Copies a stopped lab's directory. A running lab is rejected ("lab-running") unless `stopFirst` is set; then it is
+   * stopped, copied and started again.
    */
   "labs.clone": { args: { id: string; name: string; stopFirst: boolean }; reply: { id: string } };
   "labs.rename": { args: { id: string; name: string }; reply: null };
-  /** `confirm` is the lab's name, typed by whoever means it. */
+  /** `confirm` is the lab's name, typed by the user. */
   "labs.delete": { args: { id: string; confirm: string }; reply: null };
-  /** One file in the folder of saved labs. Of one that runs as with clone. */
+  /** Writes one archive to the saved-labs directory. A running lab is handled as in `labs.clone`. */
   "labs.save": { args: { id: string; stopFirst: boolean }; reply: { path: string; bytes: number } };
-  /** A lab from such a file, under a name of its own choice or, with "", the one that it was saved under. */
+  /** Creates a lab from such an archive. The name "" keeps the saved name. */
   "labs.import": { args: { path: string; name: string }; reply: { id: string; name: string } };
   /** Of this window's `labs.import`; null if none is running. */
   "labs.importProgress": { args: Record<string, never>; reply: ImportProgress | null };
   /** Makes this window's `labs.import` fail, and removes what it has unpacked. */
   "labs.cancelImport": { args: Record<string, never>; reply: null };
-  /** This window shows that lab from now on; it is started where it does not run. A snapshot of it comes before the answer. */
+  /** Shows that lab in this window, and starts it if necessary. Its snapshot frame arrives before the reply. */
   "labs.open": { args: { id: string; left: LeftLab }; reply: null };
-  /** Starts a lab for a tour, in place of the last one. It is deleted when the last window goes from it to another, or with `labs.endTour`. */
+  /**
+   * Starts a tour lab, replacing the previous one. It is deleted when the last window leaves it, or by `labs.endTour`.
+   */
   "labs.beginTour": { args: { shape: LabShape }; reply: { id: string } };
   "labs.endTour": { args: Record<string, never>; reply: null };
   "labs.stop": { args: { id: string }; reply: null };

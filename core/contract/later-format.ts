@@ -1,11 +1,14 @@
-/** What is said of a stored file that a later release wrote. It stays as it is: whoever wrote over it would lose what this release does not know. */
+/**
+ * The error text for a file that a newer release wrote. Such a file is never overwritten, because that would lose the
+ * data that this release does not understand.
+ */
 
 /**
- * @param version as the file has it
- * @param known the latest that this release reads
- * @returns "" when this release knows it, or when it is no version at all
+ * @param version the version found in the file
+ * @param known the newest version that this release reads
+ * @returns "" if this release supports the version, or if it is not a number
  */
 export function laterFormat(version: unknown, known: number): string {
   if (typeof version !== "number" || version <= known) return "";
-  return `was written by a later release of Quorum Lab: it has version ${version} of its format, and this release reads up to ${known}`;
+  return `was written by a later release of Quorum Lab: its format version is ${version}, and this release reads up to ${known}`;
 }

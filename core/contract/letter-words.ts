@@ -1,39 +1,39 @@
-/** A waiting message in words: what it asks or answers, with the numbers that decide what its receiver will do with it. */
+/** Describes a Raft message held in step mode, with the numbers that determine how the receiver will handle it. */
 import type { WaitingLetter } from "./state.ts";
 
-/** Without sender and receiver. */
+/** The description omits the sender and the receiver. */
 export function letterWords(letter: WaitingLetter): string {
   const { type, term, logTerm, index, commit, reject, entryCount } = letter;
-  const last = `last entry ${index} of term ${logTerm}`;
+  const last = `last entry ${index} (term ${logTerm})`;
   switch (type) {
     case "MsgApp":
       return entryCount === 0
-        ? `append nothing after ${index} (term ${logTerm}), commit ${commit}`
+        ? `empty append after ${index} (term ${logTerm}), commit ${commit}`
         : `append ${entriesWords(letter)} after ${index} (term ${logTerm}), commit ${commit}`;
     case "MsgAppResp":
-      return reject ? `refuses: has no entry ${index} like that` : `has entries up to ${index}`;
+      return reject ? `append rejected: no matching entry at ${index}` : `append accepted up to ${index}`;
     case "MsgVote":
-      return `asks for a vote in term ${term}, ${last}`;
+      return `vote request for term ${term}, ${last}`;
     case "MsgPreVote":
-      return `asks whether it would get a vote in term ${term}, ${last}`;
+      return `pre-vote request for term ${term}, ${last}`;
     case "MsgVoteResp":
-      return reject ? `no vote in term ${term}` : `votes for it in term ${term}`;
+      return reject ? `vote rejected in term ${term}` : `vote granted for term ${term}`;
     case "MsgPreVoteResp":
-      return reject ? `would not vote for it, is in term ${term}` : `would vote for it in term ${term}`;
+      return reject ? `pre-vote rejected in term ${term}` : `pre-vote granted for term ${term}`;
     case "MsgHeartbeat":
-      return `heartbeat of term ${term}, commit ${commit}`;
+      return `heartbeat in term ${term}, commit ${commit}`;
     case "MsgHeartbeatResp":
-      return `answers the heartbeat`;
+      return "heartbeat response";
     case "MsgProp":
-      return `passes on ${entriesWords(letter)}`;
+      return `forwarded proposal: ${entriesWords(letter)}`;
     case "MsgSnap":
-      return `the whole database as of entry ${index}`;
+      return `snapshot at index ${index}`;
     case "MsgReadIndex":
-      return "asks how far a read must go";
+      return "read index request";
     case "MsgReadIndexResp":
-      return `a read must go to ${index}`;
+      return `read index response: ${index}`;
     case "MsgTimeoutNow":
-      return "campaign now";
+      return "leadership transfer: start an election now";
     default:
       return type;
   }

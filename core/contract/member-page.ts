@@ -1,44 +1,44 @@
-/** One member in depth: what it was told to do, what it measures of itself, what it writes to its log. */
+/** Types of the member page: one member's configuration, metrics and log. */
 
 export interface Setting {
   readonly name: string;
   readonly value: string;
-  /** where it was given: the command line, the config file, the environment */
+  /** where it was set: the command line, the config file or the environment */
   readonly source: "command" | "file" | "environment";
 }
 
 export interface MemberConfiguration {
-  /** the words of the unit's ExecStart */
+  /** the unit's ExecStart command line */
   readonly command: string;
-  /** path on the host; "" where it has none */
+  /** path on the host; "" if there is none */
   readonly configFile: string;
   readonly given: readonly Setting[];
-  /** as the member itself told at its last start, in its words; empty where it has not started since the journal began */
+  /** as the member logged them at its last start; empty if the journal has no start */
   readonly effective: readonly (readonly [name: string, value: string])[];
-  /** wall ms of that start; 0: none */
+  /** wall ms of that start; 0 if there is none */
   readonly effectiveAt: number;
   /** the unit or the config file was changed after the member started */
   readonly stale: boolean;
 }
 
-/** What was measured in the time before `at`. Means are over what happened in between; -1 where nothing did. */
+/** Metrics for the interval that ends at `at`. A mean is -1 if the interval had no observations. */
 export interface MeterSample {
   /** wall ms */
   readonly at: number;
   readonly fsyncMs: number;
   /** backend commit */
   readonly commitMs: number;
-  /** entries committed a second */
+  /** entries committed per second */
   readonly committed: number;
   readonly pending: number;
   readonly dbBytes: number;
   readonly dbBytesInUse: number;
   readonly residentBytes: number;
-  /** round trips to other members, ms, by hex id */
+  /** round-trip times to the other members in ms, by hex ID */
   readonly roundTripMs: Readonly<Record<string, number>>;
 }
 
-/** Samples kept of each member: ten minutes of one a second. */
+/** Samples kept per member: one per second for ten minutes. */
 export const SAMPLES_MAX = 600;
 
 export type LogLevel = "debug" | "info" | "warn" | "error" | "fatal" | "other";
@@ -49,11 +49,11 @@ export interface LogLineView {
   readonly at: number;
   readonly level: LogLevel;
   readonly message: string;
-  /** the rest of the line's fields, name=value */
+  /** the line's remaining fields, as name=value */
   readonly detail: string;
 }
 
-/** Lines that one answer or one change carries at most. */
+/** Maximum lines in one reply or change. */
 export const LOG_LINES_MAX = 2000;
 
 export interface MemberPageCommands {

@@ -1,4 +1,4 @@
-/** The parts of a control plane beside etcd, as they stand among a host's services, and what people call them. */
+/** The control-plane components other than etcd: their service names on a host, and their display names. */
 import type { ServiceView } from "./state.ts";
 
 export const PART_WORDS = {

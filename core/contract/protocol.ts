@@ -1,6 +1,6 @@
 /**
- * The words between host and window. The same over Electron's IPC and over a WebSocket: every frame is one JSON value.
- * The host checks every command at run time (`check.ts`); the window trusts the host.
+ * The protocol between the backend and the UI. It is the same over Electron's IPC and over a WebSocket: every frame is
+ * one JSON value. The backend validates every command at run time (`check.ts`); the UI trusts the backend.
  */
 import type { DiskFaultKind } from "./host-faults/index.ts";
 import type { LinkFaultKind } from "./link-faults/index.ts";
@@ -27,34 +27,34 @@ import type {
 import type { WatchingCommands, WatchingView } from "./watching.ts";
 import type { PartName } from "./parts.ts";
 
-/** A key as a list shows it. Keys and values travel as base64: they are bytes. */
+/** A key in a list. Keys and values are bytes, so they are sent as base64. */
 export interface KeySummary {
   readonly key: string;
   readonly createRevision: number;
   readonly modRevision: number;
   readonly version: number;
   readonly lease: string;
-  /** -1: not read, because the values before it were so long */
+  /** -1 if the value was not read, because earlier values used up the read limit */
   readonly valueBytes: number;
 }
 
 export interface KeyDetail extends KeySummary {
   readonly value: string;
-  /** of the past: it was too long to be recorded, or was left out */
+  /** in a recording: the value was too long to record, or was omitted */
   readonly unkept?: true;
 }
 
-/** One step in a key's life; a tombstone has version 0 and no value. */
+/** One revision of a key. A tombstone has version 0 and no value. */
 export interface KeyRevision {
   readonly revision: number;
   readonly version: number;
   readonly value: string;
   readonly deleted: boolean;
-  /** its value is too long to be told with the rest: `keys.get` has it; of the past: or it was not recorded */
+  /** the value is too long to include, so use `keys.get`; in a recording, it may not have been recorded */
   readonly unkept?: true;
 }
 
-/** Every command: its arguments and its answer. */
+/** Every command, with its arguments and its reply. */
 export interface Commands
   extends
     KubernetesCommands,
@@ -66,60 +66,73 @@ export interface Commands
     LabsCommands,
     DrillCommands,
     RecordingCommands {
-  /** Kill -9, stop with SIGSTOP, continue, stop and start as the service manager does. */
+  /** SIGKILL, SIGSTOP and SIGCONT; then stop, start and restart through the service manager. */
   "member.kill": { args: { host: string }; reply: null };
   "member.pause": { args: { host: string }; reply: null };
   "member.resume": { args: { host: string }; reply: null };
   "member.stop": { args: { host: string }; reply: null };
   "member.start": { args: { host: string }; reply: null };
   "member.restart": { args: { host: string }; reply: null };
-  /** Starts or stops a part of the control plane: its unit, or its static pod by moving the manifest. */
+  /** Starts or stops a control-plane component: its unit, or its static pod by moving the manifest. */
   "part.turn": { args: { host: string; part: PartName; on: boolean }; reply: null };
-  /** A wrong setting in the part's file, which stays until it is undone or mended by hand. */
+  /** Puts a wrong setting in the component's configuration. It stays until it is undone or fixed by hand. */
   "fault.part": { args: { host: string; part: PartName }; reply: ActiveFault };
-  /** One direction of one link. `amount` as in ActiveFault. Setting it again replaces it. */
+  /** A fault on one direction of a link, with `amount` as in ActiveFault. Setting it again replaces it. */
   "fault.link": { args: { from: string; to: string; kind: LinkFaultKind; amount: number }; reply: ActiveFault };
   "fault.disk": { args: { host: string; kind: DiskFaultKind; amount: number }; reply: ActiveFault };
-  /** Cuts a member off from all others, both directions. */
+  /** Isolates a member from all others, in both directions. */
   "fault.isolate": { args: { host: string }; reply: null };
-  /** switches the whole host off; undoing it switches it on */
+  /** Powers off the whole host. Undoing the fault powers it on. */
   "fault.power": { args: { host: string }; reply: null };
-  /** Splits the cluster: these on one side, all others on the other, both directions; among these nothing is cut any more. */
+  /** Partitions `side` from all other hosts, in both directions. Cuts within `side` are removed. */
   "fault.partition": { args: { side: readonly string[] }; reply: null };
-  /** What a member believes the time of day to be: `amount` ms ahead, behind where below 0, true where 0. */
+  /** Sets a host's clock `amount` ms ahead. A negative amount sets it behind, and 0 resets it. */
   "fault.skew": { args: { host: string; amount: number }; reply: null };
-  /** How many times slower than real time raft goes, 1 to SLOWDOWN_MAX, on all members alike; 1 is real time. */
+  /** Slows Raft on all members by a factor of 1 to SLOWDOWN_MAX; 1 is real time. */
   "fault.pace": { args: { slowdown: number }; reply: null };
-  /** Step mode: raft's clocks stand still and its messages wait; off lets all go. */
+  /** Step mode pauses Raft's timers and holds its messages. Turning it off releases all held messages. */
   "step.set": { args: { on: boolean }; reply: null };
-  /** Lets waiting messages go, or loses them, in the order given. */
+  /** Delivers or drops held messages, in the given order. */
   "step.settle": { args: { letters: readonly string[]; fate: "delivered" | "dropped" }; reply: null };
-  /** Moves raft's clock by ticks, at one host or (host "") at all; count 0: until the host's own timer fires. */
+  /**
+   * Advances Raft's clock by `count` ticks on one host, or on all (host ""). Count 0 advances until the host's timer
+   * fires.
+   */
   "step.ticks": { args: { host: string; count: number }; reply: null };
   "fault.undo": { args: { id: string }; reply: null };
   "fault.heal": { args: Record<string, never>; reply: null };
-  /** Keys under a prefix (base64), after a key (base64, exclusive), as of a revision (0 = now). `namesOnly`: no value is read for its size. */
+  /**
+   * Keys under a prefix (base64), after a key (base64, exclusive), at a revision (0: current). `namesOnly` skips
+   * reading values to find their sizes.
+   */
   "keys.list": {
     args: { prefix: string; after: string; limit: number; revision: number; namesOnly?: boolean };
-    /** `late`, of the past: there were so many changes that one may be shown up to so many ms late */
+    /** `late`, in a recording: changes were so frequent that one may be shown up to this many ms late */
     reply: { keys: readonly KeySummary[]; more: boolean; count: number; revision: number; late?: number };
   };
   "keys.get": { args: { key: string; revision: number }; reply: { found: KeyDetail | null; revision: number } };
-  /** Newest first, back to the last compaction. `unsearched`: there was no time to look for lives before its present one. */
+  /**
+   * Newest first, back to the last compaction. `unsearched`: the search for earlier generations of the key timed out.
+   */
   "keys.history": {
     args: { key: string; limit: number };
     reply: { revisions: readonly KeyRevision[]; compactRevision: number; unsearched?: boolean };
   };
   "keys.put": { args: { key: string; value: string }; reply: { revision: number } };
   "keys.delete": { args: { key: string }; reply: { revision: number; deleted: number } };
-  /** The user that the lab itself reads and writes keys as, kept in memory only; an empty name: none. Refused when the cluster does. */
+  /**
+   * Sets the user for the lab's own key reads and writes, in memory only. An empty name clears it. Fails if the cluster
+   * rejects the credentials.
+   */
   "keys.user": { args: { name: string; password: string }; reply: null };
-  /** What the user chose in the window, as the window writes it: the next page gets it back. */
+  /** Stores the UI settings, as serialized by the UI. The next page load receives them. */
   "window.keep": { args: { settings: string }; reply: null };
-  /** How the entry at this place of the log came to be; null when it is too long ago or nobody looked. */
+  /** The trace of the Raft log entry at this index and term; null if it is too old or was not traced. */
   "request.way": { args: { index: number; term: number }; reply: { way: RequestWay | null } };
   "terminal.open": { args: { host: string; columns: number; rows: number }; reply: { id: string } };
-  /** Back to a terminal that is still open (window reloaded or reconnected): its newest output, at most TERMINAL_REPLAY_BYTES. */
+  /**
+   * Reattaches to an open terminal after a reload or reconnect. Returns its latest output, up to TERMINAL_REPLAY_BYTES.
+   */
   "terminal.attach": { args: { id: string; columns: number; rows: number }; reply: { replay: string } };
   "terminal.input": { args: { id: string; data: string }; reply: null };
   "terminal.resize": { args: { id: string; columns: number; rows: number }; reply: null };
@@ -128,18 +141,18 @@ export interface Commands
 
 export type CommandName = keyof Commands;
 
-/** How much of a terminal's output the host keeps for a window that comes back. */
+/** How much terminal output the backend keeps for a window that reattaches. */
 export const TERMINAL_REPLAY_BYTES = 65_536;
 
-/** What changed. Each carries only what changed; the window's store applies them with one pure function. */
+/** An incremental update. The UI's store applies each with the pure function `reduce`. */
 export type Change =
-  /** the lab has another name */
+  /** the lab was renamed */
   | { readonly type: "lab"; readonly lab: LabState["lab"] }
   | { readonly type: "member"; readonly member: MemberView }
   | { readonly type: "member-removed"; readonly host: string }
   | { readonly type: "mail"; readonly mail: MailView }
   | { readonly type: "faults"; readonly faults: readonly ActiveFault[] }
-  /** entries appended or overwritten on one member, and how far its disk is */
+  /** entries appended or overwritten on one member, and its durable index */
   | {
       readonly type: "log";
       readonly host: string;
@@ -154,16 +167,16 @@ export type Change =
   | {
       readonly type: "messages";
       readonly marks: readonly MessageMark[];
-      /** messages seen but not in `marks`, because there were too many to draw */
+      /** messages omitted from `marks`, because there were too many to draw */
       readonly unsampled: number;
     }
-  /** keys changed (base64), for views that show them; empty `keys` means: too many, ask again */
+  /** the changed keys (base64), for views that show them; empty `keys` means too many to list, so reload */
   | { readonly type: "keys"; readonly revision: number; readonly keys: readonly string[] }
-  /** the hosts' snapshot files, whole, whenever something about them changed */
+  /** the full list of the hosts' snapshot files, sent whenever it changes */
   | { readonly type: "snapshots"; readonly snapshots: readonly SnapshotView[]; readonly searched: boolean }
   | { readonly type: "meters"; readonly host: string; readonly sample: MeterSample }
   | { readonly type: "watching"; readonly watching: WatchingView }
-  /** API servers that told something new, and requests that ended, while a window looks */
+  /** API server updates and completed requests, sent while a window is subscribed */
   | {
       readonly type: "kubernetes";
       readonly apiservers: readonly ApiserverView[];
@@ -176,7 +189,10 @@ export type Change =
   | { readonly type: "terminal.output"; readonly id: string; readonly data: string }
   | { readonly type: "terminal.closed"; readonly id: string; readonly code: number };
 
-/** From host to window. `seq` starts at the snapshot's and goes up by one a frame: a gap means reconnect. */
+/**
+ * From the backend to the UI. `seq` starts at the snapshot's and increases by one per frame; after a gap, the UI must
+ * resync.
+ */
 export type HostFrame =
   | { readonly type: "snapshot"; readonly seq: number; readonly at: number; readonly state: LabState }
   | { readonly type: "changes"; readonly seq: number; readonly at: number; readonly changes: readonly Change[] }
@@ -188,24 +204,27 @@ export type HostFrame =
       readonly error: { readonly code: string; readonly message: string };
     };
 
-/** From window to host. */
+/** From the UI to the backend. */
 export interface WindowFrame {
   readonly type: "command";
-  /** chosen by the window, answered with the same */
+  /** chosen by the UI, and repeated in the reply */
   readonly id: number;
   readonly name: CommandName;
   readonly args: unknown;
 }
 
-/** What the renderer is given, whichever the carrier: `window.quorumLab` in Electron, a WebSocket in a browser. */
+/** The UI's connection to the backend: `window.quorumLab` in Electron, a WebSocket in a browser. */
 export interface HostLink {
   send(frame: WindowFrame): void;
   onFrame(listener: (frame: HostFrame) => void): void;
-  /** true while the host can be reached; the carrier reconnects by itself and a new snapshot follows */
+  /**
+   * `connected` is true while the backend is reachable. The transport reconnects automatically, and a new snapshot
+   * follows.
+   */
   onConnection(listener: (connected: boolean, reason: DisconnectReason) => void): void;
-  /** asks for a new snapshot, because a frame was missed */
+  /** Requests a new snapshot after a missed frame. */
   resync(): void;
 }
 
-/** Why there is no connection: the host is away (it will be tried again), or it does not know this window's token (it will not). */
+/** away: the backend is unreachable, and the UI retries. refused: it rejected the token, and the UI does not retry. */
 export type DisconnectReason = "" | "away" | "refused";

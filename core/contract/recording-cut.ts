@@ -1,9 +1,9 @@
-/** What goes into a file of a recording: the wanted span, without what somebody wants left out. Pure. */
+/** Prepares a recording for saving: trims it to the selected period and redacts what the user omits. Pure. */
 import type { LeftOut, RecordedChange, RecordedFrame, Segment } from "./recording.ts";
 import { Replay } from "./replay.ts";
 import type { LabState, LogEntryView, MailView, TimelineEvent } from "./state.ts";
 
-/** From this moment to that one: the first state is made by going through what lies before. */
+/** Trims a segment to a period. The new key frame is computed by replaying the frames before `from`. */
 export function cutSegment(segment: Segment, from: number, to: number): Segment {
   if (from <= segment.key.at) return { key: segment.key, frames: segment.frames.filter((frame) => frame.at <= to) };
   const replay = new Replay(segment);
@@ -14,7 +14,7 @@ export function cutSegment(segment: Segment, from: number, to: number): Segment 
   };
 }
 
-/** Leaves the same things out of all segments of one file, with the same number for the same key. */
+/** Redacts all segments of one file consistently: the same key always gets the same number. */
 export class Censor {
   private readonly numbers = new Map<string, string>();
   private readonly withoutTerminals: boolean;
@@ -31,7 +31,7 @@ export class Censor {
         at: key.at,
         state: this.state(key.state),
         terminals: this.withoutTerminals || this.withoutKeys ? {} : key.terminals,
-        // who watches what and what a lease ends names keys in every row
+        // every row of the watchers and leases contains keys
         ...(key.views !== undefined && { views: this.withoutKeys ? { ...key.views, watching: {} } : key.views }),
         ...(key.answers !== undefined && {
           answers: {
@@ -50,7 +50,7 @@ export class Censor {
 
   private change(change: RecordedChange): RecordedChange[] {
     switch (change.type) {
-      // a line that was typed has keys in it too
+      // typed commands contain keys too
       case "terminal.output":
         return this.withoutTerminals || this.withoutKeys ? [] : [change];
       case "watching":

@@ -1,4 +1,4 @@
-/** A recording as a file: its header, its segments, and the checks by which a damaged, cut or foreign one is refused. */
+/** The recording file format: header, segments, and the checks that reject a corrupt, truncated or foreign file. */
 import { CommandError } from "./host.ts";
 import { KeyBook, type KeptKey } from "./key-book.ts";
 import { type PackedMember, pack, readMember, RecordingError, unpack } from "./recording-pack.ts";
@@ -6,11 +6,11 @@ import { checkFacts, checkFrame, checkKeptKey, checkKeyFrame } from "./recording
 import type { KeyFrame, RecordedFrame, RecordingFacts, Segment, SegmentSpan } from "./recording.ts";
 
 const FORMAT = "quorum-lab-recording";
-/** Since 2 the keys of the store follow the segments. */
+/** In version 2, the store's keys follow the segments. */
 const VERSION = 2;
-/** Unpacked, all parts of keys: what a window can hold. */
+/** Limit on the total uncompressed size of the key parts, which the UI must hold in memory. */
 const KEYS_BYTES_MAX = 256 * 1024 * 1024;
-/** Far more than is ever saved. */
+/** Far larger than any recording that the app saves. */
 export const FILE_BYTES_MAX = 256 * 1024 * 1024;
 
 /** The first line of a file. */
@@ -18,7 +18,7 @@ interface Header extends RecordingFacts {
   readonly format: typeof FORMAT;
   readonly version: number;
   readonly segments: readonly { readonly from: number; readonly to: number }[];
-  /** how many parts of keys follow the segments */
+  /** number of key parts after the segments */
   readonly keyParts?: number;
 }
 
@@ -41,11 +41,11 @@ function parsed<T>(line: string, check: (value: unknown) => T, file: string, off
   }
 }
 
-/** @param offset of the packed segment in the file, for the words of a refusal */
+/** @param offset of the compressed segment in the file, for error messages */
 export function readSegment(text: string, file: string, offset: number): Segment {
   const lines = text.split("\n");
   if (lines.pop() !== "" || lines.length === 0)
-    throw new RecordingError(file, offset, "whole lines", "none, or one that is cut off");
+    throw new RecordingError(file, offset, "complete lines", "none, or a truncated line");
   const key: KeyFrame = parsed(lines[0]!, checkKeyFrame, file, offset, "a key frame in line 1");
   const frames: RecordedFrame[] = [];
   let last = key.at;
@@ -60,8 +60,8 @@ export function readSegment(text: string, file: string, offset: number): Segment
         throw new RecordingError(
           file,
           offset,
-          `an event in line ${at + 2} that was not told before`,
-          `number ${event.id} again`,
+          `a new event ID in line ${at + 2}`,
+          `ID ${event.id} again`,
         );
       events.add(event.id);
     }
@@ -70,7 +70,7 @@ export function readSegment(text: string, file: string, offset: number): Segment
   return { key, frames };
 }
 
-/** Parts of a file in their order, to be put one behind the other. `segments` and `keys` are packed. */
+/** The parts of a file, in order, to be concatenated. `segments` and `keys` are already compressed. */
 export async function writeFileParts(
   facts: RecordingFacts,
   segments: readonly { readonly from: number; readonly to: number; readonly packed: Uint8Array<ArrayBuffer> }[],
@@ -88,14 +88,14 @@ export async function writeFileParts(
 
 export interface OpenedRecording {
   readonly facts: RecordingFacts;
-  /** ids are their places */
+  /** a segment's ID is its index */
   readonly segments: readonly SegmentSpan[];
-  /** the states that the segments begin with */
+  /** the key frame of each segment */
   readonly keys: readonly KeyFrame[];
-  /** what the store held; null: it is not in the file */
+  /** the store's contents; null if the file does not include them */
   readonly book: KeyBook | null;
   readonly file: string;
-  /** of the whole file */
+  /** size of the whole file */
   readonly bytes: number;
   packedSegment(id: number): Uint8Array<ArrayBuffer>;
 }
@@ -115,14 +115,14 @@ function checkHeader(value: unknown): Header {
 }
 
 /**
- * Reads a file whole: every part is unpacked and its checksum compared.
- * @param file its name, for the words of a refusal
+ * Reads a whole file, decompressing every part and verifying its checksum.
+ * @param file its name, for error messages
  * @throws RecordingError
  */
 export async function openRecording(bytes: Uint8Array<ArrayBuffer>, file: string): Promise<OpenedRecording> {
   if (bytes.length === 0) throw new RecordingError(file, 0, "a recording", "an empty file");
   const first = readMember(bytes, 0, file);
-  const header = parsed(await unpack(first, file), checkHeader, file, 0, `the header of a recording`);
+  const header = parsed(await unpack(first, file), checkHeader, file, 0, "a recording header");
   const members: PackedMember[] = [];
   const keys: KeyFrame[] = [];
   let offset = first.end;
@@ -148,7 +148,7 @@ export async function openRecording(bytes: Uint8Array<ArrayBuffer>, file: string
     if (unpacked > KEYS_BYTES_MAX)
       throw new RecordingError(file, offset, `at most ${KEYS_BYTES_MAX} bytes of keys`, "more");
     const lines = (await unpack(member, file)).split("\n");
-    if (lines.pop() !== "") throw new RecordingError(file, offset, "whole lines", "one that is cut off");
+    if (lines.pop() !== "") throw new RecordingError(file, offset, "complete lines", "a truncated line");
     for (const [line, text] of lines.entries())
       kept.push(parsed(text, checkKeptKey, file, offset, `a key in line ${line + 1}`));
     offset = member.end;

@@ -1,19 +1,20 @@
 /**
- * How recordings are packed. A file is a row of gzip members (RFC 1952): first the header, then a segment each, all lines of JSON,
- * so that `gunzip -c` reads it. Each member tells its own length in an extra field "QL", as BGZF does, so that damage has an
- * offset and a segment is found without reading those before it. Pure but for the platform's own (de)compression streams.
+ * Compression of recordings. A file is a sequence of gzip members (RFC 1952), the header first and then one per
+ * segment, all JSON lines, so `gunzip -c` can read it. As in BGZF, each member stores its length in an extra field
+ * ("QL"), so that corruption can be reported with an offset and a segment can be found without reading earlier ones.
+ * Pure, except for the platform's compression streams.
  */
 import { CommandError } from "./host.ts";
 
-/** 10 bytes of gzip, 2 of the extra field's length, 4 of the sub-field's head, 4 of the member's length. */
+/** 10 bytes of gzip header, 2 for the extra field's length, 4 for the subfield header, 4 for the member's length. */
 const HEAD = 20;
-/** CRC-32 and length of what is packed. */
+/** CRC-32 and length of the uncompressed data. */
 const TAIL = 8;
 const MAGIC = [0x1f, 0x8b, 8, 4] as const;
-/** A segment is closed long before; whatever claims more is no segment. */
+/** Segments are closed well below this size, so a member that claims more is invalid. */
 const UNPACKED_MAX = 64 * 1024 * 1024;
 
-/** A file that is not what it should be. `offset` counts bytes from its beginning. */
+/** An invalid recording file. `offset` is in bytes from the start of the file. */
 export class RecordingError extends CommandError {
   constructor(
     readonly file: string,
@@ -40,19 +41,19 @@ const table = Uint32Array.from({ length: 256 }, (_, n) => {
   return value;
 });
 
-/** CRC-32 as gzip has it. */
+/** CRC-32 as used by gzip. */
 function crc32(bytes: Uint8Array): number {
   let value = 0xffffffff;
   for (const byte of bytes) value = table[(value ^ byte) & 0xff]! ^ (value >>> 8);
   return (value ^ 0xffffffff) >>> 0;
 }
 
-/** @param crc of the unpacked bytes, as `size` is their number */
+/** `crc` and `size` are those of the uncompressed data. */
 export function wrapMember(deflated: Uint8Array, crc: number, size: number): Uint8Array<ArrayBuffer> {
   const member = new Uint8Array(HEAD + deflated.length + TAIL);
   const view = new DataView(member.buffer);
   member.set(MAGIC);
-  // no time, no file name, system unknown
+  // no timestamp, no file name, operating system unknown
   member[9] = 0xff;
   view.setUint16(10, 8, true);
   member.set([0x51, 0x4c], 12);
@@ -68,7 +69,7 @@ function hex(bytes: Uint8Array): string {
   return [...bytes].map((byte) => byte.toString(16).padStart(2, "0")).join(" ");
 }
 
-/** The member at this offset. @throws RecordingError when none stands there whole */
+/** Reads the gzip member at this offset. @throws RecordingError if there is no complete member there */
 export function readMember(bytes: Uint8Array<ArrayBuffer>, offset: number, file: string): PackedMember {
   const left = bytes.length - offset;
   const head = bytes.subarray(offset, offset + HEAD);
@@ -76,15 +77,15 @@ export function readMember(bytes: Uint8Array<ArrayBuffer>, offset: number, file:
   if (!right)
     throw new RecordingError(file, offset, "a part of a recording (1f 8b 08 04 ... 51 4c)", hex(head.subarray(0, 14)));
   if (left < HEAD + TAIL)
-    throw new RecordingError(file, offset, `at least ${HEAD + TAIL} bytes`, `${left}: the file is cut off`);
+    throw new RecordingError(file, offset, `at least ${HEAD + TAIL} bytes`, `${left}: the file is truncated`);
   const view = new DataView(bytes.buffer, bytes.byteOffset + offset, left);
   const length = view.getUint32(16, true);
   if (length < HEAD + TAIL)
     throw new RecordingError(file, offset + 16, `a length of at least ${HEAD + TAIL}`, String(length));
-  if (length > left) throw new RecordingError(file, offset, `${length} bytes`, `${left}: the file is cut off`);
+  if (length > left) throw new RecordingError(file, offset, `${length} bytes`, `${left}: the file is truncated`);
   const size = view.getUint32(length - 4, true);
   if (size > UNPACKED_MAX)
-    throw new RecordingError(file, offset + length - 4, `at most ${UNPACKED_MAX} bytes unpacked`, String(size));
+    throw new RecordingError(file, offset + length - 4, `at most ${UNPACKED_MAX} uncompressed bytes`, String(size));
   return {
     offset,
     end: offset + length,
@@ -94,7 +95,7 @@ export function readMember(bytes: Uint8Array<ArrayBuffer>, offset: number, file:
   };
 }
 
-/** Through a stream of the platform's; no more than `max` bytes come out. */
+/** Pipes bytes through a compression stream, with the output limited to `max` bytes. */
 async function through(
   bytes: Uint8Array<ArrayBuffer>,
   stream: CompressionStream | DecompressionStream,
@@ -102,7 +103,7 @@ async function through(
 ): Promise<Uint8Array<ArrayBuffer>> {
   const writer = stream.writable.getWriter();
   const written = writer.write(bytes).then(() => writer.close());
-  // what goes wrong shows at the reading end
+  // errors surface on the reading side
   written.catch(() => undefined);
   const parts: Uint8Array[] = [];
   let size = 0;
@@ -126,7 +127,7 @@ async function through(
   return whole;
 }
 
-/** What a member holds. @throws RecordingError when it is not what was packed */
+/** Decompresses a member. @throws RecordingError if it is corrupt */
 export async function unpack(member: PackedMember, file: string): Promise<string> {
   let bytes: Uint8Array<ArrayBuffer>;
   try {
@@ -135,12 +136,12 @@ export async function unpack(member: PackedMember, file: string): Promise<string
     throw new RecordingError(
       file,
       member.offset + HEAD,
-      "packed bytes",
+      "compressed data",
       error instanceof Error ? error.message : String(error),
     );
   }
   if (bytes.length !== member.size)
-    throw new RecordingError(file, member.end - 4, `${member.size} bytes unpacked`, String(bytes.length));
+    throw new RecordingError(file, member.end - 4, `${member.size} uncompressed bytes`, String(bytes.length));
   const crc = crc32(bytes);
   if (crc !== member.crc)
     throw new RecordingError(file, member.end - 8, `CRC-32 ${member.crc.toString(16)}`, crc.toString(16));
@@ -160,7 +161,7 @@ export async function pack(text: string): Promise<Uint8Array<ArrayBuffer>> {
   );
 }
 
-/** As far as these first bytes go. */
+/** Whether the given bytes, however few, match the start of a recording. */
 export function beginsAsRecording(head: Uint8Array): boolean {
   return (
     MAGIC.every((byte, at) => at >= head.length || head[at] === byte) &&

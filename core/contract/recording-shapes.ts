@@ -1,6 +1,6 @@
 /**
- * Whether what stands in a recording is what a window can show. A file may come from anybody: what would break the window or
- * bring it to draw without end is refused. Fields that this version does not know pass; their names are not checked.
+ * Validates the contents of a recording. The file is untrusted: anything that could crash the UI or make it render
+ * without bound is rejected. Unknown fields are accepted and not checked.
  */
 import type { KeptKey } from "./key-book.ts";
 import { bad, BASE64 } from "./shapes.ts";
@@ -22,7 +22,7 @@ const HOSTS_MAX = 100;
 const MANY = 10_000;
 const SEGMENTS_MAX = 100_000;
 
-const words: Shape = (value, name) => typeof value === "string" || bad(`${name}: wanted text`);
+const words: Shape = (value, name) => typeof value === "string" || bad(`${name}: expected a string`);
 const amount: Shape = (value, name) =>
   (typeof value === "number" && Number.isFinite(value)) || bad(`${name}: wanted a number`);
 const truth: Shape = (value, name) => typeof value === "boolean" || bad(`${name}: wanted true or false`);
@@ -30,7 +30,7 @@ const truth: Shape = (value, name) => typeof value === "boolean" || bad(`${name}
 const upTo =
   (chars: number): Shape =>
   (value, name) =>
-    (typeof value === "string" && value.length <= chars) || bad(`${name}: wanted text of at most ${chars} characters`);
+    (typeof value === "string" && value.length <= chars) || bad(`${name}: expected a string of at most ${chars} characters`);
 
 const one =
   (...allowed: readonly string[]): Shape =>
@@ -54,14 +54,14 @@ const list =
     for (const [at, item] of value.entries()) shape(item, `${name}[${at}]`);
   };
 
-/** A list in which no two are named alike: what is drawn is told apart by it. */
+/** A list whose items have unique names, which the UI uses as rendering keys. */
 const distinct =
   (shape: Shape, most: number, nameOf: (item: Readonly<Record<string, unknown>>) => unknown): Shape =>
   (value, name) => {
     list(shape, most)(value, name);
     const items = value as readonly Readonly<Record<string, unknown>>[];
     const names = new Set(items.map(nameOf));
-    if (names.size < items.length) bad(`${name}: wanted no two alike`);
+    if (names.size < items.length) bad(`${name}: expected no duplicates`);
   };
 
 function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
@@ -375,7 +375,7 @@ const keyStep = fields({
 });
 const keptKey = fields({ key: keyText, steps: list(keyStep, MANY) });
 
-/** @throws CommandError "bad-argument", naming the field and what was wanted */
+/** @throws CommandError "bad-argument", naming the field and what was expected */
 export function checkKeyFrame(value: unknown): KeyFrame {
   keyFrame(value, "key");
   return value as KeyFrame;
@@ -387,16 +387,16 @@ export function checkFrame(value: unknown): RecordedFrame {
   return value as RecordedFrame;
 }
 
-/** One key of the store and the steps of its life, in order of time. @throws CommandError */
+/** Validates one key and its versions, which must be in chronological order. @throws CommandError */
 export function checkKeptKey(value: unknown): KeptKey {
   keptKey(value, "key");
   const { steps } = value as KeptKey;
   if (steps.length === 0 || steps.some((step, at) => at > 0 && step.at < steps[at - 1]!.at))
-    bad("key.steps: wanted some, in order of time");
+    bad("key.steps: expected at least one, in chronological order");
   return value as KeptKey;
 }
 
-/** Of a file's header, with its list of segments. @throws CommandError */
+/** Validates a file's header, including its list of segments. @throws CommandError */
 export function checkFacts(value: unknown): RecordingFacts {
   facts(value, "header");
   const { from, to, segments } = value as RecordingFacts & {

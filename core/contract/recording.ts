@@ -1,6 +1,6 @@
 /**
- * The last minutes of a lab, and files of them: what a recording consists of and what a window asks a lab for. A recording is a
- * row of segments. Each begins with the whole state, so any moment is reached by reading one segment and no other.
+ * Types and commands for recordings of a lab's last minutes. A recording is a sequence of segments. Each starts with
+ * the full state, so seeking to any time reads only one segment.
  */
 import type { MeterSample } from "./member-page.ts";
 import type { Grain, KeySpan } from "./key-book.ts";
@@ -9,15 +9,15 @@ import type { SnapshotView } from "./snapshots.ts";
 import type { LabState, RequestWay } from "./state.ts";
 import type { WatchingView } from "./watching.ts";
 
-/** What a lab keeps at most, packed, in its memory. The oldest goes first. */
+/** Limit on the compressed recording in memory. The oldest segment is dropped first. */
 export const RECORDING_BYTES_MAX = 32 * 1024 * 1024;
-/** How far one can go back at most. */
+/** Maximum duration of a recording. */
 export const RECORDING_MS_MAX = 15 * 60_000;
-/** The newest output of each terminal that a segment begins with, characters. */
+/** Characters of each terminal's latest output in a key frame. */
 export const TERMINAL_TAIL_CHARS = 16_384;
 export const NOTE_CHARS_MAX = 2000;
 
-/** What is recorded. The rest is told to whoever looks at that moment (samples, lines of logs) and is not part of the past. */
+/** The changes that are recorded. The others, such as samples and log lines, go only to live subscribers. */
 export type RecordedChange = Extract<
   Change,
   {
@@ -39,31 +39,31 @@ export type RecordedChange = Extract<
   }
 >;
 
-/** How often each member's watchers and leases are recorded: between two moments leases count down by themselves. */
+/** How often each member's watchers and leases are recorded. In between, the UI counts the leases down itself. */
 export const WATCHING_EVERY_MS = 5000;
 
-/** What has no place in the lab's state and is told as a whole each time: what was told last. */
+/** The latest values of the data that is not in LabState and is always sent in full. */
 export interface Views {
   /** by host */
   readonly watching: Readonly<Record<string, WatchingView>>;
-  /** null: nobody had searched for them yet */
+  /** null if no search had run yet */
   readonly snapshots: readonly SnapshotView[] | null;
 }
 
 export const NO_VIEWS: Views = { watching: {}, snapshots: null };
 
-/** How much of what follows a segment has with it. */
+/** Maximum request traces, and samples per member, in a segment. */
 export const WAYS_RECORDED = 256;
 export const SAMPLES_RECORDED = 180;
 
 /**
- * What a window does not hear of but asks for, as the lab knew it when the segment ended. Each part carries its own time, so it is good
- * for any moment of the segment.
+ * Data that the UI requests rather than receives as changes, as of the end of the segment. Each item has its own
+ * timestamp, so it is valid for any time in the segment.
  */
 export interface Answers {
-  /** of the last requests, in the order in which they were first heard of */
+  /** traces of the latest requests, in the order first seen */
   readonly ways: readonly RequestWay[];
-  /** by host, in order of time */
+  /** by host, in chronological order */
   readonly samples: Readonly<Record<string, readonly MeterSample[]>>;
 }
 
@@ -74,14 +74,14 @@ export interface KeyFrame {
   readonly state: LabState;
   /** newest output by terminal */
   readonly terminals: Readonly<Record<string, string>>;
-  /** absent in recordings of earlier versions */
+  /** optional in the file format */
   readonly answers?: Answers;
-  /** absent in recordings of earlier versions */
+  /** optional in the file format */
   readonly views?: Views;
 }
 
 export interface RecordedFrame {
-  /** wall ms, never before the frame in front of it */
+  /** wall ms; never earlier than the previous frame */
   readonly at: number;
   readonly changes: readonly RecordedChange[];
 }
@@ -92,39 +92,39 @@ export interface Segment {
 }
 
 export interface SegmentSpan {
-  /** ascending in the life of a lab */
+  /** ascending while the lab is open */
   readonly id: number;
   readonly from: number;
-  /** of the newest: how far it reaches by now */
+  /** for the newest segment: how far it extends so far */
   readonly to: number;
 }
 
-/** How much there is. */
+/** The extent of the recording. */
 export interface RecordingSpan {
-  /** in order of time; empty before the first change */
+  /** in chronological order; empty before the first change */
   readonly segments: readonly SegmentSpan[];
-  /** what they take in memory */
+  /** memory used */
   readonly bytes: number;
 }
 
 /**
- * What can be left out of a file: terminals hold what was typed and printed, values too; keys are names in entries and letters, and
- * with them goes all that the store held; values are the store's.
+ * What can be omitted from a file. terminals: input and output, which may include values. keys: key names in entries
+ * and held messages, and with them the store's contents. values: the store's values.
  */
 export type LeftOut = "terminals" | "keys" | "values";
 
-/** What a file says about itself. */
+/** The metadata of a recording file. */
 export interface RecordingFacts {
   /** the lab's name */
   readonly lab: string;
-  /** of the program that wrote it */
+  /** the program that wrote it */
   readonly product: string;
   readonly from: number;
   readonly to: number;
   readonly savedAt: number;
   readonly note: string;
   readonly leftOut: readonly LeftOut[];
-  /** when it knows what the store held; absent: it never does */
+  /** the periods for which the file has the store's contents; absent if it has none */
   readonly keys?: KeyFacts;
 }
 
@@ -133,22 +133,21 @@ export interface KeyFacts {
   readonly grain: Grain;
 }
 
-/** Of the past the store's content is asked with the same words as of now, and the moment. */
+/** A query of past keys takes the arguments of the live query, plus a time. */
 type AtMoment<K extends "keys.list" | "keys.get" | "keys.history"> = {
   args: Commands[K]["args"] & { at: number };
   reply: Commands[K]["reply"];
 };
 
 export interface RecordingCommands {
-  /** Of the lab's own last minutes, or of the file where the host shows one. */
+  /** The extent of the lab's own recording, or of the file if the backend shows one. */
   "recording.span": { args: Record<string, never>; reply: RecordingSpan };
-  /** One segment, packed as it stands in a file (`recording-pack.ts`), base64. "gone": it was the oldest and was dropped meanwhile. */
   "recording.keys.list": AtMoment<"keys.list">;
   "recording.keys.get": AtMoment<"keys.get">;
   "recording.keys.history": AtMoment<"keys.history">;
   /**
-   * What the store held from one moment to another, for a file: some keys behind `after` (base64; null: from the first), packed as a
-   * part of a file. `next` null: there are no more.
+   * The store's contents during a period, for saving: a batch of keys after `after` (base64; null starts at the first),
+   * compressed as a part of a file. `next` is null after the last batch.
    */
   "recording.keys.read": {
     args: { from: number; to: number; after: string | null; values: boolean };

@@ -1,6 +1,6 @@
 /**
- * State and change to state: the one place where a change is applied, for the window's store, the host and the tests. Pure;
- * what a change does not touch keeps its identity, so that a view can tell by `===` that nothing of its own is new.
+ * The reducer that applies a change to the state, shared by the UI's store, the backend and the tests. Pure. Unchanged
+ * parts keep their identity, so a view can detect changes with `===`.
  */
 import type { Change } from "./protocol.ts";
 import type { LabState, LogEntryView, LogView, MemberView } from "./state.ts";
@@ -8,7 +8,7 @@ import { LOG_WINDOW, OVERWRITTEN_WINDOW, TIMELINE_WINDOW } from "./state.ts";
 
 type LogChange = Extract<Change, { type: "log" }>;
 
-/** m2 before m10: by the number at the end, then by name. */
+/** Sorts m2 before m10: by trailing number, then by name. */
 export function compareHosts(a: string, b: string): number {
   const numberOf = (host: string): number => Number(/\d+$/.exec(host)?.[0] ?? 0);
   return numberOf(a) - numberOf(b) || (a < b ? -1 : a > b ? 1 : 0);
@@ -20,7 +20,7 @@ function withMember(members: readonly MemberView[], member: MemberView): readonl
   return [...members, member].sort((a, b) => compareHosts(a.host, b.host));
 }
 
-/** Entries as they come in are almost always behind the last one; anything else is put where it belongs. */
+/** New entries almost always follow the last one. Any others are merged by index. */
 function withEntries(entries: readonly LogEntryView[], appended: readonly LogEntryView[]): readonly LogEntryView[] {
   const first = appended[0];
   if (first === undefined) return entries;
@@ -29,7 +29,7 @@ function withEntries(entries: readonly LogEntryView[], appended: readonly LogEnt
   const byIndex = new Map(entries.map((entry) => [entry.index, entry]));
   for (const entry of appended) {
     const known = byIndex.get(entry.index);
-    // told once more because somebody looks again: when it was first seen stays
+    // an entry that is resent for a new subscriber keeps its original timestamp
     if (entry.at > 0 || known?.term !== entry.term) byIndex.set(entry.index, entry);
   }
   return [...byIndex.values()].sort((a, b) => a.index - b.index);
@@ -60,7 +60,7 @@ function withLog(logs: readonly LogView[], change: LogChange): readonly LogView[
   return at >= 0 ? logs.with(at, after) : [...logs, after].sort((a, b) => compareHosts(a.host, b.host));
 }
 
-/** The state after one change. What has no place in the state is an event for whoever looks, and changes nothing here. */
+/** The state after one change. Transient changes are only events for subscribers, and leave the state as it is. */
 export function reduce(state: LabState, change: Change): LabState {
   switch (change.type) {
     case "member":

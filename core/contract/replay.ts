@@ -1,4 +1,4 @@
-/** A segment of a recording, gone through: the state at any of its moments, from the same function that makes the live one. */
+/** Replays a segment of a recording to any point in time, using the same reducer as the live state. */
 import type { Change } from "./protocol.ts";
 import {
   type Answers,
@@ -12,7 +12,7 @@ import {
 import { reduce } from "./reduce.ts";
 import type { LabState } from "./state.ts";
 
-/** The newest output of terminals after one more change. @returns the same object when it says nothing of them */
+/** Applies a change to the terminals' latest output. @returns the same object if the change does not affect it */
 export function withTail(tails: Readonly<Record<string, string>>, change: Change): Readonly<Record<string, string>> {
   if (change.type === "terminal.output")
     return { ...tails, [change.id]: ((tails[change.id] ?? "") + change.data).slice(-TERMINAL_TAIL_CHARS) };
@@ -20,7 +20,10 @@ export function withTail(tails: Readonly<Record<string, string>>, change: Change
   return Object.fromEntries(Object.entries(tails).filter(([id]) => id !== change.id));
 }
 
-/** What was told last of watchers, leases and snapshot files, after one more change. @returns the same object when it says nothing of them */
+/**
+ * Applies a change to the latest watchers, leases and snapshot files. @returns the same object if the change does not
+ * affect them
+ */
 export function withViews(views: Views, change: Change): Views {
   if (change.type === "watching")
     return { ...views, watching: { ...views.watching, [change.watching.host]: change.watching } };
@@ -58,14 +61,14 @@ export class Replay {
     return this.reached;
   }
 
-  /** The frames not yet gone through. */
+  /** The frames not replayed yet. */
   get rest(): readonly RecordedFrame[] {
     return this.segment.frames.slice(this.next);
   }
 
   /**
-   * To this moment, backwards too.
-   * @returns what was passed on the way, in order; nothing where it went back
+   * Seeks to this time, forward or backward.
+   * @returns the changes applied, in order; none when seeking backward
    */
   moveTo(at: number): readonly RecordedChange[] {
     const back = at < this.reached;

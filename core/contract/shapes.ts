@@ -1,7 +1,7 @@
 /**
- * What an argument from a window may look like: small checks, put together to those of a command (`check.ts`, `check-views.ts`). The
- * compiler holds them against the types that `protocol.ts` tells, with comments, to who reads. A library of schemas, such as valibot, would
- * replace these 80 lines, and turn those types into what is inferred from it.
+ * Small validators that are combined to check command arguments (`check.ts`, `check-views.ts`). The compiler checks
+ * them against the documented types in `protocol.ts`. A schema library such as valibot would replace these 80 lines,
+ * but the types would then be inferred from the schemas.
  */
 import { CommandError } from "./host.ts";
 
@@ -25,14 +25,14 @@ export function base64(charsMax: number, emptyAllowed: boolean): Check<string> {
   return (value, name) => {
     if (typeof value !== "string" || !BASE64.test(value)) bad(`${name}: wanted base64`);
     if (value.length > charsMax) bad(`${name}: longer than ${charsMax} characters of base64`);
-    if (value === "" && !emptyAllowed) bad(`${name}: is empty`);
+    if (value === "" && !emptyAllowed) bad(`${name}: must not be empty`);
     return value;
   };
 }
 
 export function anyText(charsMax: number): Check<string> {
   return (value, name) => {
-    if (typeof value !== "string") bad(`${name}: wanted text`);
+    if (typeof value !== "string") bad(`${name}: expected a string`);
     if (value.length > charsMax) bad(`${name}: longer than ${charsMax} characters`);
     return value;
   };
@@ -42,7 +42,7 @@ export function integer(min: number, max: number): Check<number> {
   return (value, name) =>
     typeof value === "number" && Number.isSafeInteger(value) && value >= min && value <= max
       ? value
-      : bad(`${name}: wanted a whole number from ${min} to ${max}`);
+      : bad(`${name}: expected an integer from ${min} to ${max}`);
 }
 
 export function amount(max: number): Check<number> {
@@ -80,8 +80,8 @@ export function record<T extends object>(shape: Shape<T>): (value: unknown) => T
   };
 }
 
-export const host = text(HOST_NAME, "a host's name");
-export const id = text(IDENTIFIER, "an id");
+export const host = text(HOST_NAME, "a host name");
+export const id = text(IDENTIFIER, "an ID");
 export const key = base64(KEY_CHARS_MAX, false);
 export const revision = integer(0, Number.MAX_SAFE_INTEGER);
 export const onHost = record<{ host: string }>({ host });

@@ -1,15 +1,17 @@
-/** Snapshot files of a lab, what they hold, and what differs between two of them: read by the lab from the hosts' files. */
+/**
+ * Types and commands for the snapshot files on a lab's hosts: their contents, and the differences between two of them.
+ */
 import type { Damage } from "./damage.ts";
 
 /**
- * file: what `etcdctl snapshot save` wrote, or a copy of a database; database: a member's own `member/snap/db`, or one that it
- * received from its leader; raft: a `.snap` file, which holds the members and no keys.
+ * file: written by `etcdctl snapshot save`, or a copy of a database. database: a member's own `member/snap/db`, or one
+ * received from its leader. raft: a `.snap` file, which has the membership but no keys.
  */
 export type SnapshotKind = "file" | "database" | "raft";
 
-/** What a database says, as `etcdutl snapshot status` prints it. */
+/** The status of a database, as `etcdutl snapshot status` prints it. */
 export interface SnapshotReport {
-  /** CRC-32C over all buckets, hex without leading zeros; "" where it was not counted */
+  /** CRC-32C over all buckets, in hex without leading zeros; "" if not computed */
   readonly hash: string;
   readonly revision: number;
   readonly keys: number;
@@ -17,39 +19,41 @@ export interface SnapshotReport {
   readonly size: number;
   /** storage version; "" before 3.6 */
   readonly version: string;
-  /** raft term and index that it stands at */
+  /** the Raft term and index of its last applied entry */
   readonly term: number;
   readonly index: number;
-  /** names of the members it knows; a member without one is there with its id */
+  /** member names; a member without a name is listed by its ID */
   readonly members: readonly string[];
 }
 
 export interface SnapshotView {
   readonly host: string;
-  /** as the host sees it */
+  /** path on the host */
   readonly path: string;
   readonly kind: SnapshotKind;
   readonly bytes: number;
-  /** wall ms: last written */
+  /** modification time, wall ms */
   readonly at: number;
-  /** waiting: nobody has read it yet; checking: it is being read; live: a running member writes to it, read only when asked */
+  /**
+   * waiting: not read yet. checking: being read. live: a running member writes to it, so it is read only on request.
+   */
   readonly state: "waiting" | "checking" | "sound" | "damaged" | "live";
-  /** the SHA-256 that etcdctl puts at the end; none: a copy of a database has none */
+  /** status of the SHA-256 that etcdctl appends; a copy of a database has none */
   readonly digest: "right" | "wrong" | "none" | "unread";
   readonly report: SnapshotReport | null;
   readonly damage: Damage | null;
 }
 
-/** One side of a comparison: a file, or ("" host and path) the cluster as it is now. */
+/** One side of a comparison: a file, or the live cluster if host and path are "". */
 export interface SnapshotSide {
   readonly host: string;
   readonly path: string;
 }
 
-/** A piece of a file on its way from a window to a host. */
+/** A chunk of a file that the UI uploads to a host. */
 export interface SnapshotPart extends SnapshotSide {
   readonly offset: number;
-  /** base64, of at most PART_BYTES */
+  /** base64 of at most PART_BYTES bytes */
   readonly data: string;
   readonly last: boolean;
 }
@@ -58,7 +62,7 @@ export const PART_BYTES = 768 * 1024;
 
 export type DifferenceKind = "added" | "changed" | "removed";
 
-/** A comparison that was made and is kept for a while. Counts are of all, `rows` of those that can be asked for. */
+/** A cached comparison. The counts cover all keys, and `rows` only those that can be fetched. */
 export interface SnapshotDiff {
   readonly id: string;
   readonly from: SnapshotSide;
@@ -69,13 +73,13 @@ export interface SnapshotDiff {
   readonly changed: number;
   readonly removed: number;
   readonly same: number;
-  /** of all kinds that were asked for */
+  /** number of available rows, of all kinds */
   readonly rows: number;
   /** wall ms */
   readonly at: number;
 }
 
-/** One key that differs; 0 and -1 where a side does not have it. */
+/** One key that differs. A side without the key has revision 0 and size -1. */
 export interface DifferenceRow {
   readonly kind: DifferenceKind;
   /** base64 */
@@ -86,25 +90,25 @@ export interface DifferenceRow {
   readonly toBytes: number;
 }
 
-/** A value of one side, base64; null where that side has no such key. */
+/** The value on one side, base64; null if that side does not have the key. */
 export type SideValue = string | null;
 
-/** Rows of a comparison that the lab keeps; a larger one is counted whole and says that it was cut. */
+/** Maximum rows kept for a comparison. A larger one is counted in full, but its rows are truncated. */
 export const DIFF_ROWS_MAX = 250_000;
 
 export interface SnapshotCommands {
-  /** Looks through the hosts' files now. */
+  /** Searches the hosts' files now. */
   "snapshots.list": { args: Record<string, never>; reply: { snapshots: readonly SnapshotView[]; searched: boolean } };
-  /** Reads one now, a member's own database too. */
+  /** Reads one file now, even a member's live database. */
   "snapshots.inspect": { args: SnapshotSide; reply: { snapshot: SnapshotView } };
-  /** As `etcdctl snapshot save PATH` on that host. */
+  /** Runs `etcdctl snapshot save PATH` on that host. */
   "snapshots.save": { args: SnapshotSide; reply: { output: string } };
-  /** Copies a file of the user's to that host, part after part. */
+  /** Uploads a user's file to that host, one chunk per call. */
   "snapshots.receive": { args: SnapshotPart; reply: null };
-  /** The command line that restores this host's member from it, for the terminal. */
+  /** Returns the command line that restores this host's member from the file, for the terminal. */
   "snapshots.restore": { args: SnapshotSide; reply: { command: string } };
   "snapshots.diff": { args: { from: SnapshotSide; to: SnapshotSide }; reply: { diff: SnapshotDiff } };
-  /** Rows in the order of keys, those of the named kinds only. */
+  /** Rows of the given kinds, in key order. */
   "snapshots.rows": {
     args: { id: string; kinds: readonly DifferenceKind[]; from: number; limit: number };
     reply: { rows: readonly DifferenceRow[]; total: number };

@@ -1,7 +1,6 @@
 /**
- * What the window knows: one snapshot of the lab, then changes with sequence numbers. Everything in it was observed; what
- * is not known is absent, and what may be stale carries the time it was seen.
- * Pure types: the renderer imports this folder and nothing else of the core.
+ * The lab state that the UI holds: one snapshot, then changes with sequence numbers. Everything in it was observed.
+ * Unknown data is absent, and data that may be stale has the time of its observation.
  */
 import type { HostFaultKind } from "./host-faults/index.ts";
 import type { LinkFaultKind } from "./link-faults/index.ts";
@@ -10,10 +9,10 @@ import type { HappeningRecord, PeerProgress, Role } from "../base/probe/records.
 
 export type { PeerProgress, Role };
 
-/** What the lab knows of a member's process. */
+/** The state of a member's process. */
 export type ProcessState = "starting" | "running" | "paused" | "stopped" | "killed" | "failed";
 
-/** The last state record of a member, and when it reached the lab. */
+/** A member's last state record. Its durable index is in LogView. */
 export interface RaftView {
   readonly role: Role;
   readonly term: number;
@@ -39,32 +38,32 @@ export interface RaftView {
   readonly keys: number;
   readonly alarms: readonly string[];
   readonly residentBytes: number;
-  /** wall ms, the member's clock */
+  /** wall ms, by the member's clock */
   readonly observedAt: number;
 }
 
 export interface MemberView {
   /** the host's name, which is also the member's: m1, m2, ... */
   readonly host: string;
-  /** no member yet: etcd is still to be set up on this host */
+  /** etcd is not set up on this host yet */
   readonly spare?: boolean;
-  /** member id in hex; "" until known */
+  /** member ID in hex; "" until known */
   readonly id: string;
   readonly clusterId: string;
-  /** as shown to a user outside the lab: http://127.0.1.1:2379 */
+  /** the URL for clients outside the lab, such as http://127.0.1.1:2379 */
   readonly clientUrl: string;
   readonly peerUrl: string;
   readonly process: ProcessState;
   /** wall ms of the last change of `process` */
   readonly processSince: number;
   readonly pid: number | null;
-  /** the last line of the member's log when it failed; "" otherwise */
+  /** the last line of the member's log if it failed; otherwise "" */
   readonly failure: string;
-  /** absent until the first record; not live unless process is running */
+  /** null until the first record; stale unless the process is running */
   readonly raft: RaftView | null;
-  /** faults that cannot be made here now, each with the reason; absent: all can */
+  /** faults that cannot be injected here now, each with the reason; absent if there are none */
   readonly impossible?: ImpossibleFaults;
-  /** how many of the certificates in its files had expired at the last glance; absent: none */
+  /** number of expired certificates in the host's files at the last poll; absent if none */
   readonly expired?: number;
 }
 
@@ -80,30 +79,33 @@ export type FaultKind =
   | "misconfigured";
 
 export interface ActiveFault {
-  /** stable while it is in force */
+  /** stable while the fault is active */
   readonly id: string;
   readonly kind: FaultKind;
-  /** the member it is on; of a link its sender; "" where it is on all */
+  /** the affected host; for a link, the sender; "" if all hosts are affected */
   readonly host: string;
-  /** receiver of a link's direction; "" for process and disk faults */
+  /** for a link, the receiver; "" for process and disk faults */
   readonly to: string;
-  /** delay in ms, loss 0..1, bytes a second, times slower, ms ahead (a clock behind: below 0); 0 where it has no amount */
+  /**
+   * latency in ms, a probability from 0 to 1, bytes per second, a slowdown factor, or clock skew in ms (negative:
+   * behind); 0 if the fault has no amount
+   */
   readonly amount: number;
   readonly since: number;
   /** one plain sentence: "m2 to m5 is cut" */
   readonly text: string;
-  /** which part of the control plane is misconfigured */
+  /** the affected control-plane component */
   readonly part?: string;
 }
 
-/** Raft's pace at its slowest: a hundredth. */
+/** Maximum slowdown factor of Raft. */
 export const SLOWDOWN_MAX = 100;
-/** A clock at its furthest from the true one: ten years, in ms. */
+/** Maximum clock skew: ten years, in ms. */
 export const SKEW_MS_MAX = 10 * 365 * 24 * 3_600_000;
 
 export type EntryState = "pending" | "durable" | "overwritten";
 
-/** One entry as one member holds it. */
+/** One entry of a member's Raft log. */
 export interface LogEntryView {
   readonly index: number;
   readonly term: number;
@@ -113,7 +115,7 @@ export interface LogEntryView {
   readonly at: number;
 }
 
-/** The newest entries a member holds (at most LOG_WINDOW), ascending; what was overwritten stays, marked, for a while. */
+/** The newest entries of a member's Raft log (at most LOG_WINDOW), ascending, and those recently overwritten. */
 export interface LogView {
   readonly host: string;
   readonly entries: readonly LogEntryView[];
@@ -122,7 +124,7 @@ export interface LogView {
   readonly durableIndex: number;
 }
 
-/** One thing that a member told of a request on its way. */
+/** One step of a request, as reported by a member. */
 export interface WayStep {
   readonly step:
     | "received"
@@ -138,19 +140,19 @@ export interface WayStep {
     | "answered"
     | "watched"
     | "failed";
-  /** who told it; "" of "watched", which the lab's own watch tells */
+  /** the reporting host; "" for "watched", which comes from the lab's own watch */
   readonly host: string;
-  /** the member at the message's other end, hex id; "" where it is no message */
+  /** hex ID of the member at the other end of the message; "" if the step is not a message */
   readonly peer: string;
   /** wall ms with fractions */
   readonly at: number;
-  /** why it was dropped or failed; "" otherwise */
+  /** why it was dropped or failed; otherwise "" */
   readonly detail: string;
 }
 
-/** A request's way through the cluster, steps in order of time. What no member told is not in it. */
+/** A request's path through the cluster, in chronological order. It contains only reported steps. */
 export interface RequestWay {
-  /** id in hex; term/index where nobody asked for the entry */
+  /** request ID in hex; term/index for an entry without a request */
   readonly request: string;
   readonly operation: string;
   readonly key: string;
@@ -160,15 +162,15 @@ export interface RequestWay {
 }
 
 export const LOG_WINDOW = 512;
-/** how many overwritten entries a LogView keeps, newest first to go last */
+/** Maximum overwritten entries in a LogView. The oldest are dropped first. */
 export const OVERWRITTEN_WINDOW = 64;
 
-/** `peer` of what is between one member and all others. */
+/** The `peer` of an event between one member and all others. */
 export const ALL_PEERS = "*";
 
 /** One line of the timeline. */
 export interface TimelineEvent {
-  /** ascending, unique in the lab's life */
+  /** ascending, and unique while the lab is open */
   readonly id: number;
   readonly at: number;
   /** "" when it concerns the lab as a whole */
@@ -188,7 +190,10 @@ export interface TimelineEvent {
   readonly term: number;
   readonly text: string;
   readonly tone: "plain" | "good" | "warn" | "bad";
-  /** what it is to other events (`causes.ts`): a member's own word, or what the lab did or saw; "" where nothing follows from it */
+  /**
+   * the event type used by `causes.ts`, reported by a member or by the lab; "" if it cannot cause other events.
+   * "mended" (a fault was removed) is stored in recordings.
+   */
   readonly what:
     | HappeningRecord["what"]
     | "down"
@@ -202,11 +207,14 @@ export interface TimelineEvent {
     | "node-lost"
     | "evicted"
     | "";
-  /** the other member it is about, hex id or host; of a link its receiver, ALL_PEERS of a member that is cut off; of a part its name; "" where there is none */
+  /**
+   * the other member involved, as hex ID or host; for a link, the receiver; for an isolated member, ALL_PEERS; for a
+   * component, its name; otherwise ""
+   */
   readonly peer: string;
 }
 
-/** A message between members (`from` and `to` are host names), for the moving marks. Sampled when there are too many; the sample says so. */
+/** A message between members (`from` and `to` are host names), for the animation. Sampled when there are too many. */
 export interface MessageMark {
   readonly id: number;
   readonly at: number;
@@ -220,7 +228,7 @@ export interface MessageMark {
   readonly reject: boolean;
   readonly outcome: "delivered" | "dropped";
   readonly reason: string;
-  /** so many of a kind that went this way within moments are told as one, with all that they carried; absent: one */
+  /** number of similar messages on this route that were merged into this mark, payloads included; absent means one */
   readonly like?: number;
 }
 
@@ -229,7 +237,7 @@ export interface ServiceView {
   readonly name: string;
   readonly active: "active" | "inactive" | "failed" | "activating";
   readonly detail: string;
-  /** a kubelet runs it from a manifest; absent: it is a unit */
+  /** a static pod; absent for a systemd unit */
   readonly pod?: true;
 }
 
@@ -238,14 +246,14 @@ export interface TerminalView {
   readonly host: string;
 }
 
-/** A message that its sender would have sent, were the lab not stepped. */
+/** A Raft message that step mode holds at its sender. */
 export interface WaitingLetter {
-  /** unique in the lab: sender's host/number */
+  /** unique in the lab: sending host/number */
   readonly id: string;
   readonly at: number;
   /** host */
   readonly from: string;
-  /** hex id of the receiver */
+  /** hex ID of the receiver */
   readonly to: string;
   readonly type: string;
   readonly term: number;
@@ -258,23 +266,23 @@ export interface WaitingLetter {
   readonly reject: boolean;
 }
 
-/** Step mode: while it is on, raft's clocks stand still and messages wait. */
+/** Step mode: while it is on, Raft's timers are paused and its messages are held. */
 export interface MailView {
   readonly stepping: boolean;
-  /** in the order in which they were written */
+  /** in the order sent */
   readonly letters: readonly WaitingLetter[];
 }
 
-/** All of it at one instant. */
+/** The complete state at one point in time. */
 export interface LabState {
   readonly lab: {
-    /** in the library of labs; absent: the lab belongs to none */
+    /** ID in the lab library; absent if the lab is in none */
     readonly id?: string;
     readonly name: string;
     readonly folder: string;
     readonly version: string;
     readonly startedAt: number;
-    /** this is no lab but a recording of one, opened from this file; absent of a lab */
+    /** present if this is a recording opened from a file, rather than a live lab */
     readonly recording?: RecordingFacts & { readonly file: string };
   };
   readonly members: readonly MemberView[];

@@ -1,9 +1,9 @@
-/** How much input a terminal accepts, and how the window splits it into commands. */
+/** How much input a terminal accepts, and how the UI splits it into commands. */
 
 /** The largest `data` of one `terminal.input` command. */
 export const INPUT_CHARS_MAX = 256 * 1024;
 
-/** The largest paste. The window refuses a larger one as a whole, because a truncated script or file does harm. */
+/** The largest paste. The UI rejects a larger one as a whole, because a truncated script or file does harm. */
 export const PASTE_CHARS_MAX = 4 * 1024 * 1024;
 
 /** Parts that each fit into one command. A surrogate pair is never split. */

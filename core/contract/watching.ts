@@ -1,9 +1,9 @@
-/** Who watches what on a member, and the leases, as the members themselves tell them while somebody looks. */
+/** A member's watchers and leases, which it reports while a window is subscribed. */
 import type { LeaseFact, WatcherFact } from "../base/probe/records.ts";
 
 export type { LeaseFact, WatcherFact };
 
-/** What one member told last. */
+/** The last report of one member. */
 export interface WatchingView {
   readonly host: string;
   /** wall ms */
@@ -12,17 +12,17 @@ export interface WatchingView {
   readonly watchers: readonly WatcherFact[];
   readonly watcherCount: number;
   readonly streamCount: number;
-  /** this member's clock counts for leases: it leads */
+  /** this member is the leader, so its clock determines lease expiry */
   readonly timesLeases: boolean;
   readonly leases: readonly LeaseFact[];
   readonly leaseCount: number;
 }
 
-/** What a window wants to be told of as long as it looks. */
+/** A topic that a window can subscribe to. */
 export type LookTopic = "watching" | "snapshots" | "journal" | "kubernetes";
 
 export interface WatchingCommands {
-  /** A window begins or ends to look. `viewer` is the window's own name for itself; `host` is for "journal" only. */
+  /** Subscribes or unsubscribes. `viewer` is an ID that the window chooses; `host` applies only to "journal". */
   "view.look": { args: { viewer: string; topic: LookTopic; host: string; on: boolean }; reply: null };
   "lease.revoke": { args: { lease: string }; reply: null };
 }

@@ -5,13 +5,13 @@ export const fault: FileFaultEntry = {
   does: "damage",
   part: "kube-apiserver",
   verb: "expire-apiserver",
-  usage: "the certificate that A's API server shows",
+  usage: "expire the serving certificate of A's API server",
   hard: true,
   ofDisk: false,
   window: {
     icon: "certificate",
     menu: "Expire API server's certificate",
-    title: (host) => `Let the certificate of ${host}'s API server expire`,
+    title: (host) => `Expire the API server certificate of ${host}`,
     badge: "expired",
   },
 };

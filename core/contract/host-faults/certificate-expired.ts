@@ -4,13 +4,13 @@ export const fault: FileFaultEntry = {
   at: 8,
   does: "damage",
   verb: "expire-certificate",
-  usage: "A's certificates, in a lab with TLS",
+  usage: "expire A's etcd certificates (labs with TLS)",
   hard: true,
   ofDisk: false,
   window: {
     icon: "certificate",
     menu: "Expire certificate",
-    title: (host) => `Let the certificate of ${host} expire`,
+    title: (host) => `Expire the certificate of ${host}`,
     badge: "expired",
   },
 };

@@ -5,7 +5,7 @@ export const fault: AskingFaultEntry = {
   does: "skew",
   verb: "skew-clock",
   words: "SECONDS",
-  usage: "A's time of day is ahead; below 0 behind, 0 true",
+  usage: "set A's clock ahead (negative: behind; 0: reset)",
   hard: false,
   ofDisk: false,
   window: {

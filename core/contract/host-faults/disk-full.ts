@@ -4,7 +4,7 @@ export const fault: DiskFaultEntry = {
   at: 3,
   does: "disk",
   verb: "full-disk",
-  usage: "no write of A finds space",
+  usage: "fill A's disk, so that every write fails",
   hard: true,
   ofDisk: true,
   text: (host) => `the disk of ${host} is full`,

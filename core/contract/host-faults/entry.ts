@@ -1,55 +1,58 @@
-/** A fault of one host: its disk, its files, its clock. Each is a file of this folder that exports one as `fault`, and is found by itself. */
+/**
+ * A fault of one host's disk, files or clock. Each is a file in this directory that exports `fault`; the build adds it
+ * to the generated catalogue.ts.
+ */
 import type { DiskFault } from "../../base/probe/faults.ts";
 import type { Amount } from "../link-faults/entry.ts";
 import type { PartName } from "../parts.ts";
 
 interface Common {
-  /** its place in lists */
+  /** sort position in lists */
   readonly at: number;
   /** `fault VERB A` in the terminal */
   readonly verb: string;
-  /** what that takes after the host */
+  /** the arguments after the host, as shown in the usage */
   readonly words?: string;
-  /** a line in the usage of `fault` */
+  /** its description in the usage of `fault` */
   readonly usage: string;
-  /** it befalls this part and not the member, and is offered where there is one */
+  /** the fault affects this component instead of the member, and is offered only on hosts that have it */
   readonly part?: PartName;
-  /** worse than slow or skewed: told in red */
+  /** more severe than slowness or skew: shown in red */
   readonly hard: boolean;
-  /** the member does without some of its disk, which explains what it does next */
+  /** the fault affects the member's storage, so it can explain the member's later events */
   readonly ofDisk: boolean;
   readonly window: {
     readonly icon: string;
-    /** in the menu of this host */
+    /** label in the host's menu */
     readonly menu: string;
     title(host: string): string;
-    /** its name in one short word */
+    /** short label */
     readonly badge: string;
-    /** it begins a group in menus */
+    /** starts a new group in menus */
     readonly separated?: boolean;
-    /** its line in menus is red */
+    /** its menu item is red */
     readonly tone?: "bad";
   };
 }
 
-/** What the member's disk does from then on: core/etcd/server/faulty-disk.ts. */
+/** Changes how the member's disk behaves. Implemented by the faulty disk in core/etcd/server. */
 export interface DiskFaultEntry extends Common {
   readonly does: "disk";
-  /** absent: there is no more or less of it */
-  readonly amount?: Amount & { /** of the slider */ readonly label: string; readonly hint: string };
-  /** while it is in force */
+  /** absent if the fault has no magnitude */
+  readonly amount?: Amount & { /** the slider's label and help text */ readonly label: string; readonly hint: string };
+  /** describes the fault while it is active */
   text(host: string, amount: number): string;
-  /** what `dmesg` shows of it */
+  /** lines that `dmesg` shows */
   readonly kernel?: readonly string[];
   apply(disk: DiskFault, amount: number): DiskFault;
 }
 
-/** Damage to files, which the file of the same name in core/lab/faults/damage does. */
+/** Damages files. Implemented by the file of the same name in core/lab/faults/damage. */
 export interface FileFaultEntry extends Common {
   readonly does: "damage";
 }
 
-/** One that asks for more than an amount, with a command and a dialog of its own. */
+/** A fault that needs more than an amount, and has its own command and dialog. */
 export interface AskingFaultEntry extends Common {
   readonly does: "flip" | "skew";
 }

@@ -1,4 +1,4 @@
-/** All faults of one host, by name. */
+/** All host faults, by name. */
 import * as catalogue from "./catalogue.ts";
 import type { DiskFaultEntry, FileFaultEntry, HostFaultEntry } from "./entry.ts";
 

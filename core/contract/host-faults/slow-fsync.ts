@@ -5,7 +5,7 @@ export const fault: DiskFaultEntry = {
   does: "disk",
   verb: "slow-disk",
   words: "MS",
-  usage: "every fsync of A takes longer",
+  usage: "add latency to every fsync on A",
   hard: false,
   ofDisk: true,
   amount: {
@@ -16,10 +16,10 @@ export const fault: DiskFaultEntry = {
     usual: 50,
     most: 2000,
     step: 10,
-    label: "Added to each fsync, in ms",
-    hint: "An append counts only after its fsync. A slow follower lags; a slow leader slows every write.",
+    label: "Added fsync latency in ms",
+    hint: "A WAL append is durable only after its fsync. A slow follower lags; a slow leader slows every write.",
   },
-  text: (host, amount) => `every fsync of ${host} takes ${amount} ms longer`,
+  text: (host, amount) => `every fsync on ${host} takes ${amount} ms longer`,
   apply: (disk, amount) => ({ ...disk, fsyncDelayMs: amount }),
   window: {
     icon: "disk",

@@ -4,13 +4,13 @@ export const fault: FileFaultEntry = {
   at: 5,
   does: "damage",
   verb: "torn-write",
-  usage: "the last write of A's log, as a crash tears it; A must not run",
+  usage: "tear A's last WAL write, as a crash would; etcd must be stopped",
   hard: true,
   ofDisk: true,
   window: {
     icon: "torn",
     menu: "Tear the last write",
-    title: (host) => `Tear the last write of ${host}'s log`,
+    title: (host) => `Tear the last WAL write of ${host}`,
     badge: "torn",
   },
 };

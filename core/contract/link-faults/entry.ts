@@ -1,16 +1,19 @@
-/** A fault of one direction of a link. Each is a file of this folder that exports one as `fault`, and is found by itself. */
+/**
+ * A fault on one direction of a link. Each is a file in this directory that exports `fault`; the build adds it to the
+ * generated catalogue.ts.
+ */
 import type { LinkFault } from "../../base/probe/faults.ts";
 
-/** How much of it there is. */
+/** The magnitude of a fault. */
 export interface Amount {
-  /** in the usage of `fault`, and what is missing where it is not given */
+  /** the placeholder in the usage of `fault`, and the unit that the error for a missing amount names */
   readonly word: "MS" | "PERCENT" | "BYTES";
-  readonly unit: "milliseconds" | "percent" | "bytes a second";
-  /** what one of these is to the fault itself */
+  readonly unit: "milliseconds" | "percent" | "bytes per second";
+  /** converts `unit` to the fault's internal unit */
   readonly one: number;
-  /** in the fault's own measure */
+  /** the maximum, in the internal unit */
   readonly highest: number;
-  /** of the window's slider */
+  /** default, maximum and step of the UI's slider */
   readonly usual: number;
   readonly most: number;
   readonly step: number;
@@ -21,26 +24,26 @@ export const share: Amount = { word: "PERCENT", unit: "percent", one: 0.01, high
 export const percent = (amount: number): string => `${Math.round(amount * 1000) / 10}%`;
 
 export interface LinkFaultEntry {
-  /** its place in lists */
+  /** sort position in lists */
   readonly at: number;
-  /** absent: there is no more or less of it */
+  /** absent if the fault has no magnitude */
   readonly amount?: Amount;
-  /** a line in the usage of `fault` */
+  /** its description in the usage of `fault` */
   readonly usage: string;
-  /** while it is in force */
+  /** describes the fault while it is active */
   text(from: string, to: string, amount: number): string;
-  /** what the member that sends does from then on; core/etcd/peer/link-faults.ts does it */
+  /** updates the link settings of the sending member, whose peer transport (core/etcd/peer) applies them */
   apply(link: LinkFault, amount: number): LinkFault;
   readonly window: {
     readonly icon: string;
-    /** in a menu of this link */
+    /** label in the link's menu */
     readonly menu: string;
     title(from: string, to: string): string;
-    /** its name in one short word */
+    /** short label */
     readonly badge: string;
-    /** at the link itself, where that says more than the badge */
+    /** label drawn on the link, if it is more informative than the badge */
     readonly mark?: (amount: number) => string;
-    /** of the slider, and what follows from it */
+    /** the slider's label and help text */
     readonly label?: string;
     readonly hint?: string;
   };

@@ -1,4 +1,4 @@
-/** All faults of links, by name: `fault NAME A B`. */
+/** All link faults, by name: `fault NAME A B`. */
 import * as catalogue from "./catalogue.ts";
 import type { LinkFaultEntry } from "./entry.ts";
 

@@ -3,16 +3,16 @@ import { type LinkFaultEntry, percent, share } from "./entry.ts";
 export const fault: LinkFaultEntry = {
   at: 4,
   amount: share,
-  usage: "so many messages between A and B are lost",
-  text: (from, to, amount) => `${from} to ${to} loses ${percent(amount)} of its messages`,
+  usage: "drop this percentage of messages between A and B",
+  text: (from, to, amount) => `${from} to ${to} has ${percent(amount)} packet loss`,
   apply: (link, amount) => ({ ...link, loss: amount }),
   window: {
     icon: "loss",
     menu: "Lose...",
     badge: "loss",
-    title: (from, to) => `Lose messages ${from} to ${to}`,
+    title: (from, to) => `Add packet loss from ${from} to ${to}`,
     mark: (amount) => `${Math.round(amount * 100)} % lost`,
-    label: "Share lost in %",
-    hint: "Each message of this direction is lost with this chance. Raft sends again; appends get slower.",
+    label: "Packet loss in %",
+    hint: "Drops each message in this direction with this probability. Raft retransmits, so replication slows down.",
   },
 };
