@@ -65,7 +65,7 @@ describe("why", () => {
     expect(causeOf(state, killed)).toBeUndefined();
   });
 
-  test("a fault that was mended explains nothing any more, and neither does the death of a member that is back", () => {
+  test("a fault that was removed explains nothing any more, and neither does the death of a member that is back", () => {
     const [cut, slow] = [event(0, "m1", "link-fault", { peer: "m2" }), event(10, "m1", "disk-fault")];
     const [killed, back] = [event(20, "m1", "down"), event(30, "m1", "up")];
     const lost = event(9000, "m2", "leader-lost", { peer: "a1" });

@@ -35,7 +35,7 @@ import { INPUT_CHARS_MAX } from "./terminal-input.ts";
 export const WINDOW_FRAME_BYTES_MAX = 4 * 1024 * 1024;
 
 const VALUE_CHARS_MAX = 3 * 1024 * 1024;
-const LETTERS_MAX = 4096;
+const HELD_MESSAGES_MAX = 4096;
 const SETTINGS_CHARS_MAX = 64 * 1024;
 const columns = integer(2, 1000);
 const rows = integer(1, 1000);
@@ -92,7 +92,7 @@ const checks: { readonly [K in CommandName]: (args: unknown) => Commands[K]["arg
   "fault.pace": record<Commands["fault.pace"]["args"]>({ slowdown: integer(1, SLOWDOWN_MAX) }),
   "step.set": record<Commands["step.set"]["args"]>({ on: truth }),
   "step.settle": record<Commands["step.settle"]["args"]>({
-    letters: list(id, LETTERS_MAX),
+    letters: list(id, HELD_MESSAGES_MAX),
     fate: oneOf("delivered", "dropped"),
   }),
   "step.ticks": record<Commands["step.ticks"]["args"]>({

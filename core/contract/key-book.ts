@@ -99,7 +99,7 @@ export class KeyBook {
   private readonly lives = new Map<string, KeyStep[]>();
   private names: readonly string[] = [];
   /** keys added since `names` was sorted */
-  private readonly news = new Set<string>();
+  private readonly added = new Set<string>();
   /** `names` contains keys that have been removed */
   private gone = false;
   private followed: KeySpan[] = [];
@@ -290,7 +290,7 @@ export class KeyBook {
 
   private begin(name: string, steps: KeyStep[]): void {
     this.lives.set(name, steps);
-    this.news.add(name);
+    this.added.add(name);
     this.bytes += KEY_BYTES + name.length + steps.reduce((sum, step) => sum + sizeOf(step), 0);
   }
 
@@ -329,18 +329,18 @@ export class KeyBook {
   }
 
   private sorted(): readonly string[] {
-    if (this.news.size === 0 && !this.gone) return this.names;
-    const fresh = [...this.news].sort();
+    if (this.added.size === 0 && !this.gone) return this.names;
+    const fresh = [...this.added].sort();
     const merged: string[] = [];
     let at = 0;
     for (const name of this.names) {
       // a key that was created again is in `fresh`
-      if (!this.lives.has(name) || this.news.has(name)) continue;
+      if (!this.lives.has(name) || this.added.has(name)) continue;
       while (at < fresh.length && fresh[at]! < name) merged.push(fresh[at++]!);
       merged.push(name);
     }
     while (at < fresh.length) merged.push(fresh[at++]!);
-    this.news.clear();
+    this.added.clear();
     this.gone = false;
     return (this.names = merged);
   }
@@ -397,7 +397,7 @@ export class KeyBook {
       if (kept > 0) this.bytes += bytes;
       else {
         this.lives.delete(name);
-        this.news.delete(name);
+        this.added.delete(name);
         this.gone = true;
       }
     }
@@ -412,7 +412,7 @@ export class KeyBook {
     this.full = true;
     this.lives.clear();
     this.names = [];
-    this.news.clear();
+    this.added.clear();
     this.followed = [];
     this.bytes = 0;
   }

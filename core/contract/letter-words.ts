@@ -2,14 +2,14 @@
 import type { WaitingLetter } from "./state.ts";
 
 /** The description omits the sender and the receiver. */
-export function letterWords(letter: WaitingLetter): string {
-  const { type, term, logTerm, index, commit, reject, entryCount } = letter;
+export function letterWords(message: WaitingLetter): string {
+  const { type, term, logTerm, index, commit, reject, entryCount } = message;
   const last = `last entry ${index} (term ${logTerm})`;
   switch (type) {
     case "MsgApp":
       return entryCount === 0
         ? `empty append after ${index} (term ${logTerm}), commit ${commit}`
-        : `append ${entriesWords(letter)} after ${index} (term ${logTerm}), commit ${commit}`;
+        : `append ${entriesText(message)} after ${index} (term ${logTerm}), commit ${commit}`;
     case "MsgAppResp":
       return reject ? `append rejected: no matching entry at ${index}` : `append accepted up to ${index}`;
     case "MsgVote":
@@ -25,7 +25,7 @@ export function letterWords(letter: WaitingLetter): string {
     case "MsgHeartbeatResp":
       return "heartbeat response";
     case "MsgProp":
-      return `forwarded proposal: ${entriesWords(letter)}`;
+      return `forwarded proposal: ${entriesText(message)}`;
     case "MsgSnap":
       return `snapshot at index ${index}`;
     case "MsgReadIndex":
@@ -39,7 +39,7 @@ export function letterWords(letter: WaitingLetter): string {
   }
 }
 
-function entriesWords({ entries, entryCount }: WaitingLetter): string {
+function entriesText({ entries, entryCount }: WaitingLetter): string {
   const shown = entries.map(
     ({ operation, key, term }) =>
       `${key === "" ? operation : `${operation} ${key}`}${term > 0 ? ` (term ${term})` : ""}`,

@@ -182,14 +182,14 @@ describe("a recording's file", () => {
       ...segment(0),
       key: { at: 0, state: { ...empty, members: [{ host: "m1" }] }, terminals: {} },
     } as unknown as Segment;
-    expect((await refusal(await file([broken]))).found).toContain("key.state.members[0].id: wanted text");
+    expect((await refusal(await file([broken]))).found).toContain("key.state.members[0].id: expected text");
     const lines = segmentText(segment(0)).replace('"type":"log"', '"type":"explode"');
     expect(() => readSegment(lines, "a.qrec", 7)).toThrow(
-      'a.qrec: at offset 7: expected a frame in line 2, found frame.changes[0].type: wanted a change, found "explode"',
+      'a.qrec: at offset 7: expected a frame in line 2, found frame.changes[0].type: expected a change, found "explode"',
     );
     const twice = { ...empty, terminals: [...empty.terminals, ...empty.terminals] };
     expect((await refusal(await file([{ ...segment(0), key: { at: 0, state: twice, terminals: {} } }]))).found).toBe(
-      "key.state.terminals: wanted no two alike",
+      "key.state.terminals: expected no two alike",
     );
     const again = { ...segment(0), frames: [...segment(0).frames, { ...segment(0).frames[9]!, at: 11_000 }] };
     expect(() => readSegment(segmentText(again), "a.qrec", 0)).toThrow(

@@ -24,8 +24,8 @@ const SEGMENTS_MAX = 100_000;
 
 const words: Shape = (value, name) => typeof value === "string" || bad(`${name}: expected a string`);
 const amount: Shape = (value, name) =>
-  (typeof value === "number" && Number.isFinite(value)) || bad(`${name}: wanted a number`);
-const truth: Shape = (value, name) => typeof value === "boolean" || bad(`${name}: wanted true or false`);
+  (typeof value === "number" && Number.isFinite(value)) || bad(`${name}: expected a number`);
+const truth: Shape = (value, name) => typeof value === "boolean" || bad(`${name}: expected true or false`);
 
 const upTo =
   (chars: number): Shape =>
@@ -35,7 +35,7 @@ const upTo =
 const one =
   (...allowed: readonly string[]): Shape =>
   (value, name) =>
-    (typeof value === "string" && allowed.includes(value)) || bad(`${name}: wanted one of ${allowed.join(", ")}`);
+    (typeof value === "string" && allowed.includes(value)) || bad(`${name}: expected one of ${allowed.join(", ")}`);
 
 const orNull =
   (shape: Shape): Shape =>
@@ -50,7 +50,7 @@ const ifThere =
 const list =
   (shape: Shape, most: number): Shape =>
   (value, name) => {
-    if (!Array.isArray(value) || value.length > most) bad(`${name}: wanted a list of at most ${most}`);
+    if (!Array.isArray(value) || value.length > most) bad(`${name}: expected a list of at most ${most}`);
     for (const [at, item] of value.entries()) shape(item, `${name}[${at}]`);
   };
 
@@ -71,7 +71,7 @@ function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
 function fields(shapes: Readonly<Record<string, Shape>>): Shape {
   const all = Object.entries(shapes);
   return (value, name) => {
-    if (!isObject(value)) return bad(`${name}: wanted an object`);
+    if (!isObject(value)) return bad(`${name}: expected an object`);
     for (const [field, shape] of all) shape(value[field], `${name}.${field}`);
   };
 }
@@ -80,7 +80,7 @@ const named =
   (shape: Shape, most: number): Shape =>
   (value, name) => {
     if (!isObject(value) || Object.keys(value).length > most)
-      return bad(`${name}: wanted an object of at most ${most} fields`);
+      return bad(`${name}: expected an object of at most ${most} fields`);
     for (const [field, item] of Object.entries(value)) shape(item, `${name}.${field}`);
   };
 
@@ -213,7 +213,7 @@ const state = fields({
 });
 
 const keyText: Shape = (value, name) =>
-  (typeof value === "string" && BASE64.test(value)) || bad(`${name}: wanted base64`);
+  (typeof value === "string" && BASE64.test(value)) || bad(`${name}: expected base64`);
 const watcher = fields({
   stream: amount,
   id: amount,
@@ -296,7 +296,7 @@ const changes: { readonly [K in RecordedChange["type"]]: Shape } = {
 const change: Shape = (value, name) => {
   const type = isObject(value) ? value["type"] : undefined;
   if (typeof type !== "string" || !Object.hasOwn(changes, type))
-    return bad(`${name}.type: wanted a change, found ${JSON.stringify(type) ?? "none"}`);
+    return bad(`${name}.type: expected a change, found ${JSON.stringify(type) ?? "none"}`);
   changes[type as RecordedChange["type"]](value, name);
 };
 
@@ -402,11 +402,11 @@ export function checkFacts(value: unknown): RecordingFacts {
   const { from, to, segments } = value as RecordingFacts & {
     readonly segments: readonly { readonly from: number; readonly to: number }[];
   };
-  if (segments.length === 0) bad("header.segments: wanted at least one");
+  if (segments.length === 0) bad("header.segments: expected at least one");
   let last = from;
   for (const [at, span] of segments.entries()) {
     if (span.from < last || span.to < span.from || span.to > to)
-      bad(`header.segments[${at}]: wanted times in order from ${last} to ${to}`);
+      bad(`header.segments[${at}]: expected times in order from ${last} to ${to}`);
     last = span.to;
   }
   return value as RecordingFacts;

@@ -153,5 +153,6 @@ export interface RecordingCommands {
     args: { from: number; to: number; after: string | null; values: boolean };
     reply: { packed: string; next: string | null; facts: KeyFacts };
   };
+  /** One segment, compressed as in a file (`recording-pack.ts`), base64. Fails with "gone" if it has been dropped. */
   "recording.read": { args: { segment: number }; reply: { packed: string } };
 }

@@ -18,12 +18,12 @@ export function bad(what: string): never {
 export type Check<T> = (value: unknown, name: string) => T;
 
 export function text(pattern: RegExp, wanted: string): Check<string> {
-  return (value, name) => (typeof value === "string" && pattern.test(value) ? value : bad(`${name}: wanted ${wanted}`));
+  return (value, name) => (typeof value === "string" && pattern.test(value) ? value : bad(`${name}: expected ${wanted}`));
 }
 
 export function base64(charsMax: number, emptyAllowed: boolean): Check<string> {
   return (value, name) => {
-    if (typeof value !== "string" || !BASE64.test(value)) bad(`${name}: wanted base64`);
+    if (typeof value !== "string" || !BASE64.test(value)) bad(`${name}: expected base64`);
     if (value.length > charsMax) bad(`${name}: longer than ${charsMax} characters of base64`);
     if (value === "" && !emptyAllowed) bad(`${name}: must not be empty`);
     return value;
@@ -49,19 +49,19 @@ export function amount(max: number): Check<number> {
   return (value, name) =>
     typeof value === "number" && Number.isFinite(value) && value >= 0 && value <= max
       ? value
-      : bad(`${name}: wanted 0 to ${max}`);
+      : bad(`${name}: expected 0 to ${max}`);
 }
 
 export function oneOf<T extends string>(...allowed: readonly T[]): Check<T> {
-  return (value, name) => allowed.find((one) => one === value) ?? bad(`${name}: wanted one of ${allowed.join(", ")}`);
+  return (value, name) => allowed.find((one) => one === value) ?? bad(`${name}: expected one of ${allowed.join(", ")}`);
 }
 
 export const truth: Check<boolean> = (value, name) =>
-  typeof value === "boolean" ? value : bad(`${name}: wanted true or false`);
+  typeof value === "boolean" ? value : bad(`${name}: expected true or false`);
 
 export function list<T>(check: Check<T>, most: number): Check<readonly T[]> {
   return (value, name) => {
-    if (!Array.isArray(value) || value.length > most) bad(`${name}: wanted a list of at most ${most}`);
+    if (!Array.isArray(value) || value.length > most) bad(`${name}: expected a list of at most ${most}`);
     return value.map((one, at) => check(one, `${name}[${at}]`));
   };
 }
@@ -70,7 +70,7 @@ type Shape<T> = { readonly [K in keyof T]: Check<T[K]> };
 
 export function record<T extends object>(shape: Shape<T>): (value: unknown) => T {
   return (value) => {
-    if (typeof value !== "object" || value === null || Array.isArray(value)) bad("arguments: wanted an object");
+    if (typeof value !== "object" || value === null || Array.isArray(value)) bad("arguments: expected an object");
     const given = value as Readonly<Record<string, unknown>>;
     const out: Record<string, unknown> = {};
     for (const [name, check] of Object.entries(shape) as [string, Check<unknown>][]) {

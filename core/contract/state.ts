@@ -5,7 +5,7 @@
 import type { HostFaultKind } from "./host-faults/index.ts";
 import type { LinkFaultKind } from "./link-faults/index.ts";
 import type { RecordingFacts } from "./recording.ts";
-import type { HappeningRecord, PeerProgress, Role } from "../base/probe/records.ts";
+import type { HappeningRecord, PeerProgress, Role, StateRecord } from "../base/probe/records.ts";
 
 export type { PeerProgress, Role };
 
@@ -13,31 +13,7 @@ export type { PeerProgress, Role };
 export type ProcessState = "starting" | "running" | "paused" | "stopped" | "killed" | "failed";
 
 /** A member's last state record. Its durable index is in LogView. */
-export interface RaftView {
-  readonly role: Role;
-  readonly term: number;
-  readonly vote: string;
-  readonly lead: string;
-  readonly firstIndex: number;
-  readonly lastIndex: number;
-  readonly commit: number;
-  readonly applied: number;
-  readonly revision: number;
-  readonly compactRevision: number;
-  readonly electionElapsed: number;
-  readonly electionTimeout: number;
-  readonly tickMs: number;
-  readonly stepping: boolean;
-  readonly votes: Readonly<Record<string, boolean>>;
-  readonly progress: readonly PeerProgress[];
-  readonly dbSize: number;
-  readonly dbSizeInUse: number;
-  readonly fsyncMs: number;
-  readonly watchers: number;
-  readonly leases: number;
-  readonly keys: number;
-  readonly alarms: readonly string[];
-  readonly residentBytes: number;
+export interface RaftView extends Omit<StateRecord, "kind" | "at" | "durableIndex"> {
   /** wall ms, by the member's clock */
   readonly observedAt: number;
 }

@@ -1,4 +1,4 @@
-/** Labs that are opened after years: their certificates are good again, and nothing else about them is new. */
+/** Opening a lab after years renews its certificates and changes nothing else. */
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -106,7 +106,7 @@ const same = ({ subject, issuer, subjectAltName, keyUsage, publicKey }: X509Cert
 
 describe("certificates of a lab that is opened", () => {
   it.each(["systemd", "kubeadm"] as const)(
-    "after a year and after ten are made anew, with the same names, keys and authorities (%s)",
+    "after a year and after ten are renewed, with the same names, keys and authorities (%s)",
     async (flavour) => {
       await openAndClose("lab", 0, flavour);
       const first = certificates("lab");

@@ -1,4 +1,4 @@
-/** What a window may ask of a lab. Arguments were checked at the border. */
+/** Executes the UI's commands on a lab. The arguments have already been validated by the transport. */
 import { CommandError } from "../contract/host.ts";
 import type { CommandName, Commands } from "../contract/protocol.ts";
 import type { DrillCommands } from "../contract/drills.ts";
@@ -20,7 +20,7 @@ import type { Registry } from "./registry/registry.ts";
 import { receivePart } from "./snapshots/receive-file.ts";
 import type { Snapshots } from "./snapshots/snapshots.ts";
 
-/** What commands are carried out on: the parts of a lab that they ask. */
+/** The parts of a lab that the commands use. */
 export interface CommandedParts {
   readonly hosts: LabHosts;
   readonly seen: Observation;
@@ -31,12 +31,12 @@ export interface CommandedParts {
   readonly snapshots: Snapshots;
   readonly disk: DataDir;
   readonly logs: MemberLogs;
-  readonly lookouts: Lookouts;
+  readonly subscriptions: Lookouts;
   readonly registry: Registry;
   readonly terminals: LabTerminals;
 }
 
-/** `window.keep` is done by whoever carries the contract. */
+/** The transport handles `window.keep`. */
 type OwnCommand = Exclude<CommandName, keyof LabsCommands | keyof DrillCommands | "window.keep">;
 type Handlers = {
   readonly [K in OwnCommand]: (
@@ -52,13 +52,13 @@ const handlers: Handlers = {
   "member.pause": (lab, { host }) => done(lab.faults.pause(host)),
   "member.resume": (lab, { host }) => done(lab.faults.resume(host)),
   "member.stop": async (lab, { host }) => done(await lab.hosts.machine(host).stopMember()),
-  // a member without a quorum takes long to be ready; the window sees by itself when it is
+  // a member without quorum takes long to become ready; the UI sees that in the state
   "member.start": (lab, { host }) =>
-    begun(lab, host, "the start of etcd has failed", lab.hosts.machine(host).startMember()),
+    begun(lab, host, "failed to start etcd", lab.hosts.machine(host).startMember()),
   "member.restart": (lab, { host }) =>
-    begun(lab, host, "the restart of etcd has failed", lab.hosts.machine(host).restartMember()),
+    begun(lab, host, "failed to restart etcd", lab.hosts.machine(host).restartMember()),
   "part.turn": (lab, { host, part, on }) =>
-    begun(lab, host, `the ${on ? "start" : "stop"} of ${part} has failed`, lab.hosts.machine(host).turnPart(part, on)),
+    begun(lab, host, `failed to ${on ? "start" : "stop"} ${part}`, lab.hosts.machine(host).turnPart(part, on)),
   "fault.part": (lab, { host, part }) => lab.faults.misconfigure(host, part),
   "fault.link": (lab, { from, to, kind, amount }) => lab.faults.link(from, to, kind, amount),
   "fault.disk": (lab, { host, kind, amount }) => lab.faults.disk(host, kind, amount),
@@ -100,7 +100,7 @@ const handlers: Handlers = {
   "member.samples": (lab, { host }) => ({ samples: lab.seen.metersOf(lab.hosts.machine(host).name).list() }),
   "member.log": (lab, { host, limit }) => lab.logs.newest(lab.hosts.machine(host), limit),
   "view.look": (lab, { viewer, topic, host, on }) =>
-    done(lab.lookouts.set(viewer, topic, topic === "journal" ? lab.hosts.machine(host).name : "", on)),
+    done(lab.subscriptions.set(viewer, topic, topic === "journal" ? lab.hosts.machine(host).name : "", on)),
   "kubernetes.resources": (lab, args) => lab.registry.objects.resources(args),
   "kubernetes.objects": (lab, args) => lab.registry.objects.objects(args),
   "kubernetes.object": (lab, args) => lab.registry.objects.object(args),
@@ -126,7 +126,7 @@ const handlers: Handlers = {
   "terminal.close": async (lab, { id }) => done(await lab.terminals.close(id)),
 };
 
-/** Answers at once. A failure that comes later than the answer stands in the timeline. */
+/** Replies within 300 ms. A later failure is reported in the timeline. */
 async function begun(lab: CommandedParts, host: string, otherwise: string, work: Promise<void>): Promise<null> {
   const { files } = lab.hosts.machine(host);
   const soon = new Promise<void>((resolve) => setTimeout(resolve, 300).unref());
@@ -144,8 +144,8 @@ function isOwn(name: CommandName): name is OwnCommand {
 
 /** @throws CommandError */
 export async function executeCommand(lab: CommandedParts, name: CommandName, args: unknown): Promise<unknown> {
-  if (name.startsWith("drill")) throw new CommandError("no-drills", "this lab stands alone: there are no drills here");
-  if (!isOwn(name)) throw new CommandError("no-library", "this lab stands alone: there is no library of labs here");
+  if (name.startsWith("drill")) throw new CommandError("no-drills", "drills are not available in a standalone lab");
+  if (!isOwn(name)) throw new CommandError("no-library", "the lab library is not available in a standalone lab");
   try {
     return await (handlers[name] as (lab: CommandedParts, args: unknown) => unknown)(lab, args);
   } catch (error) {

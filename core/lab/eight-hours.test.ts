@@ -1,4 +1,4 @@
-/** Eight hours of a busy lab in seconds: what its host keeps is as much at the end as after the first two. */
+/** Simulates eight hours of a busy lab in seconds: the backend retains no more at the end than after two hours. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

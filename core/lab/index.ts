@@ -1,4 +1,4 @@
-/** The lab, for whoever carries it: the command line program, Electron's main process, tests. */
+/** The lab module's entry point, for the CLI, Electron's main process and tests. */
 export { createLab, Lab } from "./lab.ts";
 export type { LabOptions } from "./startup/lab-options.ts";
 export type { PublishedPort } from "./published-ports.ts";

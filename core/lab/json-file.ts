@@ -7,7 +7,7 @@ import { LabFolderError } from "./library/lab-file.ts";
 /**
  * @param check throws a CommandError that names the invalid field
  * @returns undefined if the file does not exist
- * @throws LabFolderError "lab-unreadable"
+ * @throws LabDirectoryError "lab-unreadable"
  */
 export function readJsonFile<T>(path: string, check: (value: unknown) => T): T | undefined {
   if (!existsSync(path)) return undefined;

@@ -1,4 +1,7 @@
-/** The program is killed while it works on a lab: the next one finds every lab as it was, or as it was to be, without anybody's help. */
+/**
+ * When the program is killed while it modifies a lab, the next run finds either the old or the new state, without
+ * manual repair.
+ */
 import { existsSync, lstatSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

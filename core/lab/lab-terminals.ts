@@ -1,4 +1,4 @@
-/** The terminals of a lab's windows: shell sessions by id, and the newest output of each for a window that comes back. */
+/** A lab's terminals: shell sessions by ID, each with its latest output for a window that reattaches. */
 import { History } from "../userland/line-editor/history.ts";
 import { TerminalSession } from "../userland/terminal-session.ts";
 import type { LabHostMachine } from "../hosts/lab-host.ts";
@@ -15,7 +15,7 @@ interface OpenTerminal {
   replay: string;
 }
 
-/** One line with what works on this host, faint but for the commands; short enough for the narrow terminal beside a drill. */
+/** One line of suggested commands, short enough for the narrow terminal next to a drill. */
 function greeting(host: LabHostMachine): string {
   const faint = (words: string): string => `\x1b[90m${words}\x1b[0m`;
   return `${faint("Try ")}${firstLines(host).join(faint(", "))}${faint(" or ")}help${faint(".")}\r\n`;
@@ -63,7 +63,7 @@ export class LabTerminals {
   }
 
   attach(id: string, columns: number, rows: number): string {
-    // what is still to be told would come twice: in the replay and as output
+    // otherwise pending output would arrive twice: in the replay and as a change
     this.feed.flush();
     const terminal = this.find(id);
     const { replay } = terminal;
@@ -102,7 +102,7 @@ export class LabTerminals {
 
   private find(id: string): OpenTerminal {
     const terminal = this.open.get(id);
-    if (terminal === undefined) throw new CommandError("unknown-terminal", `no terminal is called ${id}`);
+    if (terminal === undefined) throw new CommandError("unknown-terminal", `unknown terminal ${id}`);
     return terminal;
   }
 }

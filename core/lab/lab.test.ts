@@ -127,7 +127,7 @@ describe("a lab", () => {
     expect(lab.snapshot().state.faults).toEqual([]);
     await lab.execute("member.kill", { host: "m2" });
     await expect.poll(() => processes(lab)[1]).toBe("killed");
-    await expect(lab.execute("member.kill", { host: "m2" })).rejects.toThrow("no etcd runs on m2");
+    await expect(lab.execute("member.kill", { host: "m2" })).rejects.toThrow("etcd is not running on m2");
     await lab.execute("member.start", { host: "m2" });
     await expect.poll(() => processes(lab)[1]).toBe("running");
     expect(members).toHaveLength(4);

@@ -1,6 +1,7 @@
 /**
- * A lab: hosts with a member each, faults, telemetry, keys and terminals, as one thing that a window or a script uses. It
- * owns a folder, which can be opened again later, and every process it starts ends with it. `opening` puts it together.
+ * A lab: hosts with one member each, faults, telemetry, keys and terminals, behind one object for the UI and for
+ * scripts. It owns a directory, which can be reopened later, and closing it stops every process that it started.
+ * `startup/` assembles it.
  */
 import type { Clock } from "../base/platform/clock.ts";
 import type { LabHostMachine } from "../hosts/lab-host.ts";
@@ -21,7 +22,7 @@ import type { Snapshots } from "./snapshots/snapshots.ts";
 const POLL_MS = 50;
 const CLOSE_GRACE_MS = 3000;
 
-/** @throws LabFolderError when the folder is in use or cannot be read */
+/** @throws LabDirectoryError if the directory is in use or cannot be read */
 export async function createLab(options: LabOptions): Promise<Lab> {
   const folder = await LabFolder.take(options);
   let lab: Lab | undefined;
@@ -44,7 +45,7 @@ export class Lab implements LabHost {
   readonly faults: LabFaults;
   readonly keys: Keys;
   readonly snapshots: Snapshots;
-  /** where hosts can be reached from outside, and which port of which host is there */
+  /** each published address, and the host and port that it forwards to */
   readonly published: { readonly at: string; readonly leadsTo: string }[] = [];
   private readonly ports = new PublishedPorts();
   private closing: Promise<void> | undefined;
@@ -66,24 +67,23 @@ export class Lab implements LabHost {
   /** Starts what ran when the lab was closed (in a new lab, what is enabled), without waiting for it. */
   start(): void {
     this.parts.keeper.boot();
-    this.parts.founding?.begin();
+    this.parts.bootstrap?.begin();
   }
 
-  /** Resolves when the faults that need a running program, such as a paused member, are in force again. */
+  /** Resolves when the faults that need a running program, such as a paused member, are active again. */
   async whenRestored(signal?: AbortSignal): Promise<void> {
     while (this.parts.keeper.isRestoring && signal?.aborted !== true)
       await new Promise<void>((resolve) => this.clock.after(POLL_MS, resolve));
   }
 
   /**
-   * Resolves when learners have joined, auth is on and kubeadm has done its part, where the lab is to have them; with false when that does not come
-   * about in time.
+   * Resolves to true when the bootstrap (learners, auth, kubeadm's last phases) is complete, or to false on timeout.
    */
   async whenFounded(timeoutMs: number): Promise<boolean> {
-    return this.parts.founding?.within(timeoutMs) ?? true;
+    return this.parts.bootstrap?.within(timeoutMs) ?? true;
   }
 
-  /** @throws CommandError "unknown-host"; the system's error where it cannot listen */
+  /** @throws CommandError "unknown-host"; a system error if it cannot listen */
   async publish(ports: readonly PublishedPort[]): Promise<void> {
     for (const port of ports) {
       const target = this.machine(port.host).addressBook.resolve({ host: port.host, port: port.hostPort });
@@ -101,7 +101,7 @@ export class Lab implements LabHost {
     feed.setLab({ ...feed.state.lab, name });
   }
 
-  /** Resolves with true when a member answers linearizable reads, with false when none does in time. */
+  /** Resolves to true when a member serves linearizable reads, or to false on timeout. */
   async waitForLeader(timeoutMs: number, signal?: AbortSignal): Promise<boolean> {
     const deadline = this.clock.monotonic() + timeoutMs;
     while (this.clock.monotonic() < deadline && signal?.aborted !== true) {
@@ -124,7 +124,7 @@ export class Lab implements LabHost {
     this.look();
     return () => {
       stop();
-      if (!feed.watched) this.parts.lookouts.clear();
+      if (!feed.watched) this.parts.subscriptions.clear();
       this.look();
     };
   }
@@ -139,8 +139,8 @@ export class Lab implements LabHost {
   }
 
   /**
-   * Ends every process. Members are asked first, so that the folder can be opened again as it was left; `discard` kills
-   * them, for a lab that nobody will open again.
+   * Stops every process. Members are stopped gracefully, so that the lab can be reopened as it was left. `discard`
+   * kills them, for a lab that will not be opened again.
    */
   close(how: "keep" | "discard" = "keep"): Promise<void> {
     this.closing ??= this.closeAll(how === "keep" ? CLOSE_GRACE_MS : 0);
@@ -148,13 +148,13 @@ export class Lab implements LabHost {
   }
 
   private async closeAll(graceMs: number): Promise<void> {
-    const { founding, services, glances, terminals, snapshots, logs, registry, follower, keys, seen, keeper } =
+    const { bootstrap, services, poller, terminals, snapshots, logs, registry, follower, keys, seen, keeper } =
       this.parts;
     keeper.close();
-    founding?.end();
+    bootstrap?.end();
     services.end();
     this.ports.close();
-    glances.set(false);
+    poller.set(false);
     await terminals.closeAll();
     await snapshots.close();
     logs.close();
@@ -169,20 +169,20 @@ export class Lab implements LabHost {
       for (const id of this.faults.deletedInUse()) this.faults.deleteAgain(id);
       if (graceMs > 0) this.home.remember({ usedAt: this.clock.now() });
     } catch (error) {
-      // a full disk, or one that is gone: the lab is closed all the same
+      // close the lab even if the disk is full or gone
       if ((error as NodeJS.ErrnoException).code === undefined) throw error;
     } finally {
       this.home.release();
     }
   }
 
-  /** Members tell everything only while a window looks. */
+  /** Members send detailed telemetry only while a window is subscribed. */
   private look(): void {
-    const { seen, follower, glances } = this.parts;
+    const { seen, follower, poller } = this.parts;
     const { watched } = seen.feed;
     for (const host of this.hosts) host.member.send({ type: "watch", level: watched ? "on" : "off" });
     if (watched) follower.begin();
     else follower.end();
-    glances.set(watched);
+    poller.set(watched);
   }
 }

@@ -1,14 +1,14 @@
 /**
- * Ports of this machine that lead to a host of a lab, because its user has said so for that lab: a lab itself listens on loopback alone.
- * What comes in there is passed on as it is, so that programs on other machines talk to the member itself.
+ * Forwards ports of the user's computer to a lab's hosts, on explicit request; a lab itself listens only on loopback.
+ * Traffic is passed through unchanged, so that remote clients talk to the member itself.
  */
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import type { Address } from "../base/platform/address-book.ts";
 
 export interface PublishedPort {
-  /** an address of this machine; undefined: all of them */
+  /** a local address; undefined for all addresses */
   readonly address: string | undefined;
-  /** 0: any that is free */
+  /** 0 picks a free port */
   readonly port: number;
   readonly host: string;
   readonly hostPort: number;
@@ -17,7 +17,7 @@ export interface PublishedPort {
 const FORM = /^(?:(?<address>\[[\da-f:.]+\]|[^:[\]]+):)?(?<port>\d{1,5}):(?<host>[\w.-]+):(?<hostPort>\d{1,5})$/i;
 const PORT_MAX = 65_535;
 
-/** @param text [ADDRESS:]PORT:HOST:HOSTPORT, as docker writes it. @returns undefined when it is something else */
+/** @param text [ADDRESS:]PORT:HOST:HOSTPORT, as in Docker @returns undefined if it is invalid */
 export function readPublishedPort(text: string): PublishedPort | undefined {
   const { address, port, host, hostPort } = FORM.exec(text)?.groups ?? {};
   if (host === undefined || Number(port) > PORT_MAX || Number(hostPort) > PORT_MAX || Number(hostPort) === 0)
@@ -29,7 +29,7 @@ export class PublishedPorts {
   private readonly servers: Server[] = [];
   private readonly sockets = new Set<Socket>();
 
-  /** @returns where it listens. @throws the system's error when it cannot */
+  /** @returns the listen address @throws a system error if it cannot listen */
   open({ address, port }: PublishedPort, target: Address): Promise<string> {
     const server = createServer({ allowHalfOpen: true }, (visitor) => this.passOn(visitor, target));
     this.servers.push(server);
@@ -55,7 +55,7 @@ export class PublishedPorts {
     ] as const) {
       this.sockets.add(socket);
       socket.setNoDelay(true).once("close", () => this.sockets.delete(socket));
-      // who breaks off takes the other along; who ends has still to hear what the other says
+      // an error destroys both sockets; a half-close leaves the other direction open
       socket.on("error", () => other.destroy());
       socket.pipe(other);
     }

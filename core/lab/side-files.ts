@@ -1,6 +1,6 @@
 /**
- * The files that a lab keeps beside its hosts' trees: journals, owners, and what faults have replaced. Each is a list of records, of which
- * the first has the version of its format. A file without one is of version 1.
+ * Checks the format versions of the files that a lab keeps next to its hosts' trees: journals, owners, addresses,
+ * faults and state. The first record of each file has the version; a file without one is version 1.
  */
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -13,11 +13,11 @@ import { FAULTS_FILE, FAULTS_VERSION } from "./faults/undo-records.ts";
 import { LabFolderError } from "./library/lab-file.ts";
 import { STATE_FILE, STATE_VERSION } from "./startup/state-file.ts";
 
-/** The version is the first field, so that it can be read whatever a later format puts behind it. */
+/** The version is the first field, so that it can be read whatever a later format puts after it. */
 const HEAD = /^[\s[]*\{\s*"version":\s*(\d+)/;
 const HEAD_BYTES = 64;
 
-/** To be asked before anything in the folder is changed. @throws LabFolderError "lab-unreadable" */
+/** Call before changing anything in the directory. @throws LabDirectoryError "lab-unreadable" */
 export function refuseLaterSideFiles(folder: string): void {
   for (const path of filesIn(join(folder, "journal"))) refuseLater(path, JOURNAL_VERSION);
   for (const path of filesIn(join(folder, "owners"))) refuseLater(path, OWNERS_VERSION);

@@ -1,4 +1,4 @@
-/** Whatever root has done to the files of a host, its lab opens and starts, and lets somebody in to mend them. */
+/** Whatever root has done to a host's files, the lab still opens, starts, and provides a shell to repair them. */
 import { cpSync, lstatSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join, relative, sep } from "node:path";

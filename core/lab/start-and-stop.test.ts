@@ -1,4 +1,4 @@
-/** A member that does not start or end when it is asked to: whoever asked is told, however late, and its data stays where it is. */
+/** When a member fails to start or stop, the failure is reported, however late, and its data is left in place. */
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -66,7 +66,7 @@ it("a unit that fails after the window's answer is told in the timeline", async 
   await type("touch /tmp/now");
   await expect
     .poll(failures, PATIENT)
-    .toContainEqual(expect.stringMatching(/^the restart of etcd has failed: Job for etcd.service failed/));
+    .toContainEqual(expect.stringMatching(/^failed to restart etcd: Job for etcd.service failed/));
 });
 
 it("so is a pod that the kubelet never starts", async () => {
@@ -77,7 +77,7 @@ it("so is a pod that the kubelet never starts", async () => {
   skipMinute();
   await expect
     .poll(failures, PATIENT)
-    .toContain("the start of etcd has failed: after 45 s the kubelet has not started etcd: see journalctl -u kubelet");
+    .toContain("failed to start etcd: after 45 s the kubelet has not started etcd: see journalctl -u kubelet");
 });
 
 it("a pod that outlasts its restart is told of, and has its manifest back", async () => {
@@ -88,7 +88,7 @@ it("a pod that outlasts its restart is told of, and has its manifest back", asyn
   skipMinute();
   await expect
     .poll(failures, PATIENT)
-    .toContainEqual(expect.stringMatching(/^the restart of etcd has failed: after 45 s etcd still runs/));
+    .toContainEqual(expect.stringMatching(/^failed to restart etcd: after 45 s etcd still runs/));
   etcd.end(0, null);
   await expect
     .poll(() => host.view(), PATIENT)

@@ -8,8 +8,8 @@ export const fault: LinkFaultEntry = {
   apply: (link, amount) => ({ ...link, bandwidth: amount }),
   window: {
     icon: "narrow",
-    menu: "Narrow...",
-    badge: "narrow",
+    menu: "Limit bandwidth...",
+    badge: "limited",
     title: (from, to) => `Limit bandwidth from ${from} to ${to}`,
     label: "Bytes per second",
     hint: "Limits the bandwidth in this direction. Snapshots and large values take longer, and heartbeats queue behind them.",

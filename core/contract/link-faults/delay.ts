@@ -9,8 +9,8 @@ export const fault: LinkFaultEntry = {
   apply: (link, amount) => ({ ...link, delayMs: link.delayMs + amount }),
   window: {
     icon: "clock",
-    menu: "Delay...",
-    badge: "delay",
+    menu: "Add latency...",
+    badge: "latency",
     title: (from, to) => `Add latency from ${from} to ${to}`,
     mark: (amount) => `+${amount.toLocaleString("en-US")} ms`,
     label: "Latency in ms",

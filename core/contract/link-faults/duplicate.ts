@@ -8,8 +8,8 @@ export const fault: LinkFaultEntry = {
   apply: (link, amount) => ({ ...link, duplicate: amount }),
   window: {
     icon: "copy",
-    menu: "Double...",
-    badge: "twice",
+    menu: "Duplicate...",
+    badge: "duplicate",
     title: (from, to) => `Duplicate messages from ${from} to ${to}`,
     label: "Duplicated messages in %",
     hint: "Delivers each message in this direction twice with this probability. Raft tolerates duplicates, so nothing changes.",

@@ -8,10 +8,10 @@ export const fault: LinkFaultEntry = {
   apply: (link, amount) => ({ ...link, loss: amount }),
   window: {
     icon: "loss",
-    menu: "Lose...",
+    menu: "Packet loss...",
     badge: "loss",
     title: (from, to) => `Add packet loss from ${from} to ${to}`,
-    mark: (amount) => `${Math.round(amount * 100)} % lost`,
+    mark: (amount) => `${Math.round(amount * 100)} % loss`,
     label: "Packet loss in %",
     hint: "Drops each message in this direction with this probability. Raft retransmits, so replication slows down.",
   },

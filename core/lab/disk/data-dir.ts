@@ -1,6 +1,6 @@
 /**
- * A member's data-dir as the window explores it. Everything is read with the formats' own readers, read only, while the member may
- * run; a file is named below the data-dir and cannot lead out of the host's tree.
+ * Lets the UI explore a member's data directory. Files are read with the formats' own readers, read-only, while the
+ * member may be running. File names are relative to the data directory and cannot escape the host's file tree.
  */
 import { readdir, stat } from "node:fs/promises";
 import { join, posix } from "node:path";
@@ -8,6 +8,7 @@ import { BboltError } from "../../etcd/bbolt/errors.ts";
 import { nodeDisk } from "../../base/platform/node/disk.ts";
 import { DiskError } from "../../base/platform/disk.ts";
 import { SnapshotFile } from "../../base/proto/gen/snappb.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import { decodeSnapFile } from "../../etcd/snap/snap-file.ts";
 import type { Damage } from "../../contract/damage.ts";
 import type { DatabaseView, DataFile, DataFileKind, PageView, PairRow, SnapFileView } from "../../contract/data-dir.ts";
@@ -32,7 +33,7 @@ export class DataDir {
   private wal = new WalRecords();
   private readonly maps = new Map<string, PageMap>();
 
-  /** Somebody changed bytes where they stood: nothing that was read before counts. */
+  /** Clears the caches after a file was modified in place. */
   forget(): void {
     this.wal = new WalRecords();
     this.maps.clear();
@@ -117,7 +118,7 @@ export class DataDir {
     const read = (): Promise<{ pairs: PairRow[]; more: boolean }> =>
       stableRead(real, (_, transaction) => {
         const found = transaction.bucket(Buffer.from(bucket));
-        if (found === undefined) throw new CommandError("failed", `no bucket is called ${bucket}`);
+        if (found === undefined) throw new CommandError("failed", `unknown bucket ${bucket}`);
         const cursor = found.cursor();
         const start = Buffer.from(after, "base64");
         let valid = after === "" ? cursor.first() : cursor.seek(start);
@@ -157,7 +158,7 @@ export class DataDir {
     });
   }
 
-  /** @param older one that was made before will do: who pages through a list wants one list */
+  /** @param older accept a cached map, so that pagination stays consistent */
   private async mapOf(real: string, older: boolean): Promise<PageMap> {
     const known = this.maps.get(real);
     if (known !== undefined && older) return known;
@@ -177,12 +178,12 @@ export class DataDir {
   }
 }
 
-/** @param name below the data-dir */
+/** @param name relative to the data directory */
 export function kindOf(name: string): DataFileKind {
   if (/^member\/wal\/[^/]+\.wal$/.test(name)) return "wal";
   if (/^member\/snap\/[^/]+\.snap$/.test(name)) return "snap";
   if (/^member\/snap\/(?:db|[^/]+\.snap\.db)$/.test(name)) return "database";
-  // a --wal-dir of its own may lie anywhere below
+  // a separate --wal-dir can be in any subdirectory
   return name.endsWith(".wal") ? "wal" : "other";
 }
 
@@ -201,14 +202,13 @@ async function snapView(real: string): Promise<SnapFileView> {
     const bytes = Buffer.alloc(file.size());
     await file.read(bytes, 0);
     const { metadata, data } = decodeSnapFile(bytes, real);
-    const hex = (ids: readonly bigint[]): string[] => ids.map((id) => id.toString(16));
     return {
       term: metadata.term,
       index: metadata.index,
       bytes: bytes.length,
       crc: SnapshotFile.decode(bytes).crc.toString(16).padStart(8, "0"),
-      voters: hex(metadata.confState.voters),
-      learners: hex(metadata.confState.learners),
+      voters: metadata.confState.voters.map(idHex),
+      learners: metadata.confState.learners.map(idHex),
       data: data?.subarray(0, SNAP_TEXT_BYTES_MAX).toString("utf8") ?? "",
       dataBytes: data?.length ?? 0,
     };
@@ -217,7 +217,7 @@ async function snapView(real: string): Promise<SnapFileView> {
   }
 }
 
-/** What is damaged is told as such; a member that never holds still is told in words. */
+/** Returns corruption as a result. Throws a CommandError if the member writes too fast for a consistent read. */
 async function guarded<T>(
   shown: string,
   real: string,

@@ -1,9 +1,12 @@
-/** What an entry of the log says, in one line: etcd's requests, conf changes, and what older members wrote. */
+/**
+ * One-line summaries of Raft log entries: etcd requests, configuration changes, and the v2 requests of older members.
+ */
 import type { RequestOp, TxnRequest } from "../../base/proto/gen/etcdserverpb.ts";
 import { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
 import { ConfChange, ConfChangeType, ConfChangeV2, type Entry, EntryType } from "../../base/proto/gen/raftpb.ts";
 import { Request as V2Request } from "../../base/proto/gen/v2pb.ts";
 import { WireError } from "../../base/proto/wire.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import { printable } from "./printable.ts";
 
 export interface EntryWords {
@@ -14,7 +17,6 @@ export interface EntryWords {
 const changeNames = new Map<number, string>(
   Object.entries(ConfChangeType).map(([name, value]) => [value as number, name.replace("ConfChange", "")]),
 );
-const hex = (id: bigint): string => BigInt.asUintN(64, id).toString(16);
 const bytes = (n: number): string => `${n} ${n === 1 ? "byte" : "bytes"}`;
 const more = (n: number): string => (n > 1 ? ` and ${n - 1} more` : "");
 
@@ -23,7 +25,7 @@ export function entryWords(entry: Entry): EntryWords {
   try {
     if (entry.type === EntryType.EntryConfChange) return confChange(ConfChange.decode(data));
     if (entry.type === EntryType.EntryConfChangeV2) return confChangeV2(ConfChangeV2.decode(data));
-    if (data.length === 0) return { operation: "no-op", words: "empty: a new leader's first entry" };
+    if (data.length === 0) return { operation: "no-op", words: "empty entry of a new leader" };
     return request(InternalRaftRequest.decode(data));
   } catch (error) {
     if (error instanceof WireError) return v2(data);
@@ -34,19 +36,19 @@ export function entryWords(entry: Entry): EntryWords {
 function confChange(change: ConfChange): EntryWords {
   return {
     operation: "conf-change",
-    words: `${changeNames.get(change.type) ?? change.type} ${hex(change.nodeId)}${context(change.context)}`,
+    words: `${changeNames.get(change.type) ?? change.type} ${idHex(change.nodeId)}${context(change.context)}`,
   };
 }
 
 function confChangeV2(change: ConfChangeV2): EntryWords {
-  const words = change.changes.map((one) => `${changeNames.get(one.type) ?? one.type} ${hex(one.nodeId)}`).join(", ");
+  const words = change.changes.map((one) => `${changeNames.get(one.type) ?? one.type} ${idHex(one.nodeId)}`).join(", ");
   return {
     operation: "conf-change",
     words: words === "" ? "leave the joint configuration" : words + context(change.context),
   };
 }
 
-/** The member's JSON that goes with the change. */
+/** The member JSON attached to the change. */
 function context(data: Buffer | undefined): string {
   return data === undefined || data.length === 0 ? "" : `: ${printable(data, 300)}`;
 }
@@ -68,18 +70,18 @@ function request(request: InternalRaftRequest): EntryWords {
   if (put !== undefined)
     return {
       operation: "put",
-      words: `${printable(put.key)} = ${bytes(put.value.length)}${put.lease === 0n ? "" : `, lease ${hex(put.lease)}`}`,
+      words: `${printable(put.key)} = ${bytes(put.value.length)}${put.lease === 0n ? "" : `, lease ${idHex(put.lease)}`}`,
     };
   if (deleteRange !== undefined) return { operation: "delete", words: range(deleteRange.key, deleteRange.rangeEnd) };
   if (txn !== undefined) return { operation: "txn", words: transaction(txn) };
   if (compaction !== undefined)
     return {
       operation: "compact",
-      words: `up to revision ${compaction.revision}${compaction.physical ? ", at once" : ""}`,
+      words: `up to revision ${compaction.revision}${compaction.physical ? ", physical" : ""}`,
     };
   if (leaseGrant !== undefined)
-    return { operation: "lease-grant", words: `${hex(leaseGrant.ID)} for ${leaseGrant.TTL} s` };
-  if (leaseRevoke !== undefined) return { operation: "lease-revoke", words: hex(leaseRevoke.ID) };
+    return { operation: "lease-grant", words: `${idHex(leaseGrant.ID)} for ${leaseGrant.TTL} s` };
+  if (leaseRevoke !== undefined) return { operation: "lease-revoke", words: idHex(leaseRevoke.ID) };
   if (leaseCheckpoint !== undefined) {
     const first = leaseCheckpoint.checkpoints[0];
     return {
@@ -87,20 +89,20 @@ function request(request: InternalRaftRequest): EntryWords {
       words:
         first === undefined
           ? ""
-          : `${hex(first.ID)}: ${first.remainingTTL} s left${more(leaseCheckpoint.checkpoints.length)}`,
+          : `${idHex(first.ID)}: ${first.remainingTTL} s left${more(leaseCheckpoint.checkpoints.length)}`,
     };
   }
   if (alarm !== undefined)
     return {
       operation: "alarm",
-      words: `${["get", "activate", "deactivate"][alarm.action] ?? alarm.action} ${["none", "NOSPACE", "CORRUPT"][alarm.alarm] ?? alarm.alarm} on ${hex(alarm.memberID)}`,
+      words: `${["get", "activate", "deactivate"][alarm.action] ?? alarm.action} ${["none", "NOSPACE", "CORRUPT"][alarm.alarm] ?? alarm.alarm} on ${idHex(alarm.memberID)}`,
     };
   if (clusterVersionSet !== undefined) return { operation: "cluster-version", words: clusterVersionSet.ver };
   if (clusterMemberAttrSet !== undefined) {
     const { memberID, memberAttributes } = clusterMemberAttrSet;
     return {
       operation: "attributes",
-      words: `${hex(memberID)} is ${memberAttributes?.name ?? ""} at ${memberAttributes?.clientUrls.join(", ") ?? ""}`,
+      words: `${idHex(memberID)} is ${memberAttributes?.name ?? ""} at ${memberAttributes?.clientUrls.join(", ") ?? ""}`,
     };
   }
   if (downgradeInfoSet !== undefined)
@@ -108,7 +110,7 @@ function request(request: InternalRaftRequest): EntryWords {
   return rest(request);
 }
 
-/** Requests about users and roles, by the name that etcd's own message gives them. */
+/** Auth requests, named after their field in etcd's InternalRaftRequest. */
 function rest(request: InternalRaftRequest): EntryWords {
   const found = Object.entries(request).find(
     ([name, value]) => name !== "header" && name !== "ID" && value !== undefined,
@@ -138,18 +140,18 @@ function operation(op: RequestOp): string {
 function range(key: Buffer, end: Buffer): string {
   if (end.length === 0) return printable(key);
   return end.length === 1 && end[0] === 0
-    ? `${printable(key)} and all after it`
+    ? `${printable(key)} and all later keys`
     : `${printable(key)} up to ${printable(end)}`;
 }
 
-/** A bare v2 request, as 3.4 and 3.5 write attributes and version. */
+/** A bare v2 request, which 3.4 and 3.5 write for member attributes and the cluster version. */
 function v2(data: Buffer): EntryWords {
   try {
     const { method, path, val } = V2Request.decode(data);
     return { operation: "v2", words: `${method} ${path}${val === "" ? "" : ` = ${val.slice(0, 200)}`}` };
   } catch (error) {
     if (error instanceof WireError)
-      return { operation: "unknown", words: `${bytes(data.length)} that no version of etcd writes` };
+      return { operation: "unknown", words: `${bytes(data.length)} in an unknown format` };
     throw error;
   }
 }

@@ -1,4 +1,6 @@
-/** Every page of a database: what kind it is, whose, how full. A few bytes a page, made by one walk over the trees. */
+/**
+ * The type, bucket and fill level of every database page. Built in one walk over the trees, at a few bytes per page.
+ */
 import { type Bucket, decodeBucketHeader } from "../../etcd/bbolt/bucket.ts";
 import type { Database } from "../../etcd/bbolt/database.ts";
 import { DEEPEST_TREE, type Page } from "../../etcd/bbolt/page.ts";
@@ -65,7 +67,7 @@ export class PageMap {
     const { root, freelist } = transaction.meta;
     for (const meta of [0, 1]) this.mark(meta, "meta", 0, 0, 0, 1);
     if (freelist !== undefined) this.mark(freelist, "freelist", 0, 0, database.pagesOf(freelist) - 1, 1);
-    // the root of all buckets belongs to none
+    // the root bucket's pages belong to no named bucket
     await this.tree(transaction, root, 0, { keys: 0, branchPages: 0, leafPages: 0, depth: 0 }, 1);
     for (const { key, isBucket, value } of transaction.root.entries())
       if (isBucket) await this.bucket(transaction, key, value);
@@ -113,7 +115,7 @@ function inlineCount(bucket: Bucket | undefined): number {
   return count;
 }
 
-/** Elements and their bytes lie without gaps from the front. */
+/** Elements and their data are packed from the start of the page, without gaps. */
 function fillOf(page: Page): number {
   const last = page.count - 1;
   if (last < 0) return 16 / page.data.length;

@@ -1,4 +1,4 @@
-/** One page of a database as it stands in the file: its header, and what lies in it. */
+/** One database page as it is stored in the file: its header and its contents. */
 import type { Database } from "../../etcd/bbolt/database.ts";
 import { decodeFreelist } from "../../etcd/bbolt/freelist.ts";
 import { decodeMetaPage, isBadMeta } from "../../etcd/bbolt/meta.ts";
@@ -21,8 +21,8 @@ export async function pageView(database: Database, transaction: Transaction, row
   const count = await database.diskFile.read(bytes, offset);
   const header = readPageHeader(bytes);
   const facts: Facts = [
-    ["id in its header", Number.isFinite(header.id) ? String(header.id) : "more than 2^53"],
-    ["type in its header", `${pageTypeName(header.flags)} (0x${header.flags.toString(16)})`],
+    ["header ID", Number.isFinite(header.id) ? String(header.id) : "more than 2^53"],
+    ["header type", `${pageTypeName(header.flags)} (0x${header.flags.toString(16)})`],
     ["count", String(header.count)],
     ["overflow", String(header.overflow)],
   ];
@@ -30,7 +30,7 @@ export async function pageView(database: Database, transaction: Transaction, row
   if (row.kind === "meta") return { ...view, facts: [...facts, ...metaFacts(bytes, row.id)], pairs: [], more: 0 };
   if (row.kind === "freelist")
     return { ...view, facts: [...facts, ...freelistFacts(database, row)], pairs: [], more: 0 };
-  // what a free page holds is of an earlier time: its header is all that is told
+  // the contents of a free page are stale, so only its header is shown
   if (row.kind === "free" || row.kind === "overflow")
     return { ...view, facts: row.kind === "free" ? facts : [], pairs: [], more: 0 };
   const page = transaction.page(row.id);
@@ -69,7 +69,7 @@ function freelistFacts(database: Database, row: PageRow): Facts {
   const ids = decodeFreelist(data, row.id, meta.hwm, path, row.id * pageSize);
   return [
     ["free pages", String(ids.length)],
-    ["their numbers", ids.slice(0, FREE_IDS_MAX).join(" ") + (ids.length > FREE_IDS_MAX ? " …" : "")],
+    ["page IDs", ids.slice(0, FREE_IDS_MAX).join(" ") + (ids.length > FREE_IDS_MAX ? " …" : "")],
   ];
 }
 
@@ -91,7 +91,7 @@ function pairsOf(page: Page, bucket: string): PairRow[] {
         key: printable(key),
         rawKey,
         bytes: page.valueSizeAt(at),
-        words: bucketWords(page.valueAt(at)),
+        words: bucketText(page.valueAt(at)),
         child: bucketRoot(page.valueAt(at)),
       });
     else pairs.push(pairRow(bucket, key, page.valueAt(at)));
@@ -113,7 +113,7 @@ function bucketRoot(header: Buffer): number {
   return header.length >= 8 ? Number(header.readBigUInt64LE(0)) : 0;
 }
 
-function bucketWords(header: Buffer): string {
+function bucketText(header: Buffer): string {
   const root = bucketRoot(header);
-  return root === 0 ? "a bucket, in here" : `a bucket, its root is page ${root}`;
+  return root === 0 ? "inline bucket" : `bucket with root page ${root}`;
 }

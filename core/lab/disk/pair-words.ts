@@ -1,4 +1,4 @@
-/** What a pair of etcd's buckets means, in one line (etcd server/storage/schema). */
+/** One-line summaries of the key-value pairs in etcd's buckets (etcd server/storage/schema). */
 import { isTombstone, mainOf, subOf } from "../../etcd/mvcc/revision.ts";
 import { AlarmMember } from "../../base/proto/gen/etcdserverpb.ts";
 import { Role, User } from "../../base/proto/gen/authpb.ts";
@@ -6,15 +6,15 @@ import { Lease } from "../../base/proto/gen/leasepb.ts";
 import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { ConfState } from "../../base/proto/gen/raftpb.ts";
 import { WireError } from "../../base/proto/wire.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import { printable } from "./printable.ts";
 
-const hex = (id: bigint): string => BigInt.asUintN(64, id).toString(16);
 
-/** A key as it is shown. */
+/** Formats a bucket key for display. */
 export function keyWords(bucket: string, key: Buffer): string {
   if (bucket === "key" && (key.length === 17 || isTombstone(key)))
     return `${mainOf(key)}_${subOf(key)}${isTombstone(key) ? " deleted" : ""}`;
-  if (bucket === "lease" && key.length === 8) return hex(key.readBigInt64BE(0));
+  if (bucket === "lease" && key.length === 8) return idHex(key.readBigInt64BE(0));
   return printable(key, 96);
 }
 
@@ -31,8 +31,8 @@ function decoded(bucket: string, key: Buffer, value: Buffer): string {
   switch (bucket) {
     case "key": {
       const kv = KeyValue.decode(value);
-      if (isTombstone(key)) return `${printable(kv.key)} is gone`;
-      const lease = kv.lease === 0n ? "" : `, lease ${hex(kv.lease)}`;
+      if (isTombstone(key)) return `tombstone for ${printable(kv.key)}`;
+      const lease = kv.lease === 0n ? "" : `, lease ${idHex(kv.lease)}`;
       return `${printable(kv.key)}, version ${kv.version}, created at ${kv.createRevision}${lease} = ${printable(kv.value, 80)}`;
     }
     case "lease": {
@@ -40,10 +40,10 @@ function decoded(bucket: string, key: Buffer, value: Buffer): string {
       return `${TTL} s${remainingTTL > 0 ? `, ${remainingTTL} s left at its last checkpoint` : ""}`;
     }
     case "meta":
-      return metaWords(key.toString("latin1"), value);
+      return metaText(key.toString("latin1"), value);
     case "alarm": {
       const { memberID, alarm } = AlarmMember.decode(key);
-      return `${["none", "NOSPACE", "CORRUPT"][alarm] ?? alarm} on ${hex(memberID)}`;
+      return `${["none", "NOSPACE", "CORRUPT"][alarm] ?? alarm} on ${idHex(memberID)}`;
     }
     case "authUsers": {
       const { roles } = User.decode(value);
@@ -56,12 +56,12 @@ function decoded(bucket: string, key: Buffer, value: Buffer): string {
   }
 }
 
-function metaWords(name: string, value: Buffer): string {
+function metaText(name: string, value: Buffer): string {
   if (name === "confState" && value.length > 0) {
-    // JSON in 3.5 and later; protobuf in what may come
+    // JSON since 3.5; protobuf as a fallback
     const text = value.toString("utf8");
     if (text.startsWith("{")) return text;
-    return `voters ${ConfState.decode(value).voters.map(hex).join(", ")}`;
+    return `voters ${ConfState.decode(value).voters.map(idHex).join(", ")}`;
   }
   if (name === "scheduledCompactRev" || name === "finishedCompactRev")
     return value.length >= 17 ? `revision ${mainOf(value)}` : printable(value);

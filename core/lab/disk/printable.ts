@@ -1,4 +1,4 @@
-/** Bytes as a line that can be read: text as it is, other bytes as \xNN; not endless. */
+/** Formats bytes as one readable line of limited length: text as it is, other bytes as \xNN. */
 const CHARS_MAX = 200;
 
 export function printable(bytes: Buffer, most = CHARS_MAX): string {

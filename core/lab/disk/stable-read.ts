@@ -1,7 +1,7 @@
 /**
- * Reading the database of a member that goes on writing. bbolt writes the next state beside the last one, so what the current
- * meta page leads to stays whole until the transaction after the next; as long as no new meta page has come when a reading is done,
- * it read one state. Otherwise it is done again. Nothing is locked and nothing held.
+ * Reads the database of a running member without taking locks. bbolt is copy-on-write, so the pages reachable from the
+ * current meta page stay intact until the transaction after the next. A read is therefore consistent if no new meta
+ * page has appeared when it completes; otherwise it is retried.
  */
 import { Database } from "../../etcd/bbolt/database.ts";
 import { BboltError } from "../../etcd/bbolt/errors.ts";
@@ -13,13 +13,13 @@ const TRIES = 8;
 const CACHE_BYTES = 2 * 1024 * 1024;
 
 export class NeverStill extends Error {
-  override readonly name = "NeverStill";
+  override readonly name = "UnstableReadError";
   constructor() {
-    super("the member writes faster than its database can be read: look again when it is quieter");
+    super("the database is changing too fast to be read: try again when there are fewer writes");
   }
 }
 
-/** @throws BboltError, DiskError: damage that is there in a state that held still; NeverStill */
+/** @throws BboltError or DiskError for persistent corruption; UnstableReadError */
 export async function stableRead<T>(
   real: string,
   read: (database: Database, transaction: Transaction) => T | Promise<T>,
@@ -32,7 +32,7 @@ export async function stableRead<T>(
       damage = undefined;
     } catch (error) {
       if (!(error instanceof BboltError)) throw error;
-      // pages that were written over look like damage: only what is there a second time is
+      // overwritten pages look like corruption, so an error counts only if it repeats
       if (damage?.message === error.message) throw error;
       damage = error;
     }

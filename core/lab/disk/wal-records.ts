@@ -1,6 +1,6 @@
 /**
- * The records of one WAL segment, any of them by its number. Only every so-manyth place is remembered, with the running CRC
- * there, so that a page is read from the nearest of them; a segment that has grown is read on from where it ended.
+ * Random access to the records of a WAL segment. The offset and running CRC of every STRIDE-th record are cached, so a
+ * page is read from the nearest checkpoint. A segment that has grown is scanned from its previous end.
  */
 import { nodeDisk } from "../../base/platform/node/disk.ts";
 import type { DiskFile } from "../../base/platform/disk.ts";
@@ -8,6 +8,7 @@ import { Entry, HardState } from "../../base/proto/gen/raftpb.ts";
 import { Metadata } from "../../base/proto/gen/v2pb.ts";
 import { type Record, Snapshot } from "../../base/proto/gen/walpb.ts";
 import { WireError } from "../../base/proto/wire.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import { RecordDecoder } from "../../etcd/wal/record-decoder.ts";
 import { recordTypes } from "../../etcd/wal/record.ts";
 import type { Damage } from "../../contract/damage.ts";
@@ -29,7 +30,7 @@ interface Segment {
 const STRIDE = 256;
 const RECORDS_PER_TURN = 4096;
 const SEGMENTS_MAX = 16;
-/** a write that is going on is whole by then */
+/** Time for a write in progress to complete. */
 const SETTLE_MS = 60;
 
 const typeNames = new Map<number, WalRow["type"]>(
@@ -47,7 +48,7 @@ export interface WalPage {
 export class WalRecords {
   private readonly segments = new Map<string, Segment>();
 
-  /** @param shown the file as the host sees it. @throws DiskError */
+  /** @param shown the file's path on the host @throws DiskError */
   async page(real: string, shown: string, from: number, limit: number): Promise<WalPage> {
     const file = await nodeDisk.open(real, "read");
     try {
@@ -78,7 +79,9 @@ export class WalRecords {
     return segment;
   }
 
-  /** Counts what came since the last time. What is overwritten in place (a restored member) is counted anew. */
+  /**
+   * Counts the records added since the last call. A file that has shrunk (a restored member) is counted from the start.
+   */
   private async readOn(file: DiskFile, segment: Segment, shown: string): Promise<Damage | null> {
     if (file.size() < segment.end.offset) Object.assign(segment, { places: [], total: 0, end: { offset: 0, crc: 0 } });
     const decoder = new RecordDecoder([file], segment.end);
@@ -137,17 +140,17 @@ function rowOf(record: Record, offset: number, bytes: number, crc: number): WalR
           ...row,
           term,
           index: commit,
-          words: `commit ${commit}, vote ${vote === 0n ? "none" : vote.toString(16)}`,
+          words: `commit ${commit}, vote ${vote === 0n ? "none" : idHex(vote)}`,
         };
       }
       case "snapshot": {
         const { term, index } = Snapshot.decode(data);
-        return { ...row, term, index, words: `a snapshot stands at ${index}` };
+        return { ...row, term, index, words: `snapshot at index ${index}` };
       }
       case "crc":
-        return { ...row, words: "the CRC that this segment goes on from" };
+        return { ...row, words: "initial CRC of this segment" };
       case "metadata":
-        return { ...row, words: metadataWords(data) };
+        return { ...row, words: metadataText(data) };
     }
   } catch (error) {
     if (error instanceof WireError) return { ...row, words: `cannot be decoded: ${error.message}` };
@@ -155,7 +158,7 @@ function rowOf(record: Record, offset: number, bytes: number, crc: number): WalR
   }
 }
 
-function metadataWords(data: Buffer): string {
+function metadataText(data: Buffer): string {
   const { nodeID, clusterID } = Metadata.decode(data);
-  return `member ${nodeID.toString(16)} of cluster ${clusterID.toString(16)}`;
+  return `member ${idHex(nodeID)} of cluster ${idHex(clusterID)}`;
 }

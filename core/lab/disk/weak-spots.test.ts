@@ -66,6 +66,6 @@ describe("where a database is hurt", () => {
     const path = await store("none.db", 0);
     await expect(
       weakSpot({ real: path, shown: "/db", kind: "database", region: "end", offset: 0 }, new WalRecords()),
-    ).rejects.toThrow("/db holds no value yet");
+    ).rejects.toThrow("/db has no values yet");
   });
 });

@@ -1,6 +1,6 @@
 /**
- * Which byte of a file to damage so that it teaches something: the bytes that a format guards, and the one kind that nothing guards
- * (a value in the database: bbolt has checksums in its meta pages alone). Reads only.
+ * Chooses an instructive byte to corrupt: one that the file format protects, or the one kind that nothing protects (a
+ * database value, since bbolt has checksums only in its meta pages). Read-only.
  */
 import { openSync, readSync, closeSync, fstatSync } from "node:fs";
 import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
@@ -12,14 +12,14 @@ import { PageMap } from "./page-map.ts";
 import { stableRead } from "./stable-read.ts";
 import type { WalRecords } from "./wal-records.ts";
 
-/** A page's flags in its header, and the transaction number in a meta page (bbolt's db.go, page.go). */
+/** Offsets of the flags in a page header and of the transaction ID in a meta page (bbolt's db.go, page.go). */
 const PAGE_FLAGS_AT = 8;
 const META_TXID_AT = 16 + 48;
 const SECTOR_BYTES = 512;
-/** records looked through for one that lies across two sectors */
+/** How many records to search for one that crosses a sector boundary. */
 const LAST_RECORDS = 256;
 
-/** Where the byte is, and what stands there in words. */
+/** The byte's offset, and a description of what is stored there. */
 export interface Spot {
   readonly offset: number;
   readonly what: string;
@@ -27,15 +27,15 @@ export interface Spot {
 
 export interface SpotQuery {
   readonly real: string;
-  /** as the host sees it */
+  /** path on the host */
   readonly shown: string;
   readonly kind: DataFileKind;
   readonly region: FileRegion;
-  /** of region "offset" */
+  /** used with region "offset" */
   readonly offset: number;
 }
 
-/** @throws CommandError "failed" where there is no such place; what the formats' readers throw */
+/** @throws CommandError "failed" if there is no such byte; the errors of the format readers */
 export async function weakSpot(query: SpotQuery, wal: WalRecords): Promise<Spot> {
   const size = sizeOf(query.real);
   if (query.region === "offset") {
@@ -50,18 +50,18 @@ export async function weakSpot(query: SpotQuery, wal: WalRecords): Promise<Spot>
 
 async function walSpot({ real, shown, region }: SpotQuery, wal: WalRecords): Promise<Spot> {
   const { total } = await wal.page(real, shown, 0, 1);
-  if (total === 0) throw new CommandError("failed", `${shown} holds no whole record`);
-  // the very first record only says which CRC the file begins with
+  if (total === 0) throw new CommandError("failed", `${shown} has no complete record`);
+  // skip the first record, which only holds the initial CRC
   const at = { start: Math.min(1, total - 1), middle: Math.floor(total / 2), end: total - 1, offset: 0 }[region];
   const row = (await wal.page(real, shown, at, 1)).rows[0];
-  if (row === undefined) throw new CommandError("failed", `${shown} was written over meanwhile`);
+  if (row === undefined) throw new CommandError("failed", `${shown} was overwritten while it was being read`);
   return {
     offset: row.offset + FRAME_WORD_BYTES + Math.floor(bodyBytes(real, row) / 2),
-    what: `in record ${at + 1} of ${total}, ${recordWords(row)}`,
+    what: `in record ${at + 1} of ${total}, ${recordText(row)}`,
   };
 }
 
-function recordWords({ type, index, operation }: WalRow): string {
+function recordText({ type, index, operation }: WalRow): string {
   return type === "entry" ? `entry ${index} (${operation})` : type;
 }
 
@@ -99,11 +99,11 @@ async function databaseSpot({ real, shown, region }: SpotQuery): Promise<Spot> {
       if (start !== undefined)
         return { offset: start + within, what: `in the value of ${key.toString("utf8")} at revision ${modRevision}` };
     }
-    throw new CommandError("failed", `${shown} holds no value yet`);
+    throw new CommandError("failed", `${shown} has no values yet`);
   });
 }
 
-/** Where in the file these bytes stand, in a page that is in use. */
+/** The file offset of these bytes, in a page that is in use. */
 function placeOf(real: string, pageSize: number, map: PageMap, bytes: Buffer): number | undefined {
   for (let id = map.total - 1; id > 1; id--) {
     const row = map.row(id);
@@ -114,25 +114,25 @@ function placeOf(real: string, pageSize: number, map: PageMap, bytes: Buffer): n
   return undefined;
 }
 
-/** What a write that a crash tore leaves out: from a sector's start, inside a record, to the end of what was written. */
+/** The range that a torn write loses: from a sector boundary inside a record to the end of the written data. */
 export interface Tear {
-  /** of the torn record */
+  /** offset of the torn record */
   readonly recordAt: number;
   readonly from: number;
   readonly to: number;
 }
 
-/** @throws CommandError "failed" where nothing was written */
+/** @throws CommandError "failed" if nothing has been written */
 export async function lastWrite(real: string, shown: string, wal: WalRecords): Promise<Tear> {
   const { total, end } = await wal.page(real, shown, 0, 1);
   const { rows } = await wal.page(real, shown, Math.max(0, total - LAST_RECORDS), LAST_RECORDS);
   const last = rows.at(-1);
-  if (last === undefined) throw new CommandError("failed", `${shown} holds no whole record`);
+  if (last === undefined) throw new CommandError("failed", `${shown} has no complete record`);
   for (const { offset, bytes } of rows.toReversed()) {
     const boundary = Math.floor((offset + bytes - 1) / SECTOR_BYTES) * SECTOR_BYTES;
     if (boundary > offset + FRAME_WORD_BYTES) return { recordAt: offset, from: boundary, to: end };
   }
-  // all that was ever written lies in one sector: its last record's body is gone
+  // no record crosses a sector boundary, so the body of the last record is lost instead
   return { recordAt: last.offset, from: last.offset + FRAME_WORD_BYTES, to: end };
 }
 

@@ -34,7 +34,7 @@ describe("the board of faults", () => {
     faults.slowMotion(2);
     expect(faults.list()).toHaveLength(2);
     for (const wrong of [0, 1, 101, Number.NaN])
-      expect(() => faults.slowMotion(wrong)).toThrow("raft goes 1 to 100 times slower");
+      expect(() => faults.slowMotion(wrong)).toThrow("the slowdown must be 1 to 100 times slower");
     for (const { id } of faults.list()) faults.undo(id);
     expect(faults.membersFaults("m1", ids, none)).toEqual(noMemberFaults);
   });
@@ -74,12 +74,12 @@ describe("the board of faults", () => {
     for (const { id } of faults.list()) faults.undo(id);
     expect(faults.membersFaults("m1", ids, none)).toEqual(noMemberFaults);
   });
-  it("splits the cluster, and mends what is within the side that is named", () => {
+  it("splits the cluster, and heals what is within the side that is named", () => {
     const faults = new FaultBoard(["m1", "m2", "m3", "m4"], () => 7);
     faults.partition(["m4"]);
     expect(faults.list()).toHaveLength(6);
-    const { mended } = faults.partition(["m3", "m4"]);
-    expect(mended.map((fault) => fault.id).sort()).toEqual(["cut:m3>m4", "cut:m4>m3"]);
+    const { healed } = faults.partition(["m3", "m4"]);
+    expect(healed.map((fault) => fault.id).sort()).toEqual(["cut:m3>m4", "cut:m4>m3"]);
     expect(
       faults
         .list()

@@ -1,6 +1,6 @@
 /**
- * The faults in force: set, listed, undone. From them comes, for each member, the whole set that
- * it is to be told; process faults are on the board too, but are done to the process.
+ * The set of active faults, from which each member's complete fault settings are derived. Process faults are listed
+ * here too, but are applied to the process.
  */
 import { type LinkFault, type MemberFaults, noDiskFault, noLinkFault } from "../../base/probe/faults.ts";
 import { type DiskFaultKind, diskFaults, hostFaults, isHostFault } from "../../contract/host-faults/index.ts";
@@ -8,14 +8,14 @@ import { CommandError } from "../../contract/host.ts";
 import { isLinkFault, type LinkFaultKind, linkFaults } from "../../contract/link-faults/index.ts";
 import { type ActiveFault, type FaultKind, SKEW_MS_MAX, SLOWDOWN_MAX } from "../../contract/state.ts";
 
-/** id of the one fault that is on all members */
+/** ID of the slow-motion fault, which affects all members. */
 export const SLOW_MOTION = "slow-motion";
-/** id of step mode, while it is on */
+/** ID of the step-mode fault. */
 export const STEP_MODE = "step-mode";
-/** What slow motion takes a message's way to last, ms: about what there is between two machines and a disk. */
+/** The message latency in ms that slow motion multiplies: roughly a network hop plus a disk write. */
 const STRETCHED_MS = 5;
 
-/** What a lab stores of a fault; its id and text follow from that. */
+/** The stored form of a fault. Its ID and text are derived from this. */
 export type StoredFault = Pick<ActiveFault, "kind" | "host" | "to" | "amount" | "since">;
 
 export class FaultBoard {
@@ -38,7 +38,7 @@ export class FaultBoard {
   link(from: string, to: string, kind: LinkFaultKind, amount: number): ActiveFault {
     this.known(from);
     this.known(to);
-    if (from === to) throw new CommandError("bad-argument", "a link has two ends");
+    if (from === to) throw new CommandError("bad-argument", "a link needs two different hosts");
     if (linkFaults[kind].amount !== undefined && amount <= 0)
       throw new CommandError("bad-argument", `a ${kind} fault needs an amount above 0`);
     return this.put(`${kind}:${from}>${to}`, kind, from, to, amount, linkFaults[kind].text(from, to, amount));
@@ -51,72 +51,72 @@ export class FaultBoard {
 
   paused(host: string): ActiveFault {
     this.known(host);
-    return this.put(`paused:${host}`, "paused", host, "", 0, `the process of ${host} is stopped`);
+    return this.put(`paused:${host}`, "paused", host, "", 0, `etcd on ${host} is paused`);
   }
 
   off(host: string, reboots = false): ActiveFault {
     this.known(host);
-    return this.put(`off:${host}`, "powered-off", host, "", 0, reboots ? `${host} reboots` : `${host} is switched off`);
+    return this.put(`off:${host}`, "powered-off", host, "", 0, reboots ? `${host} is rebooting` : `${host} is switched off`);
   }
 
-  /** Raft's ticks and messages so many times slower, everywhere. @param slowdown 2 to SLOWDOWN_MAX */
+  /** Slows Raft's ticks and messages on all members. @param slowdown 2 to SLOWDOWN_MAX */
   slowMotion(slowdown: number): ActiveFault {
     if (!Number.isFinite(slowdown) || slowdown <= 1 || slowdown > SLOWDOWN_MAX)
-      throw new CommandError("bad-argument", `raft goes 1 to ${SLOWDOWN_MAX} times slower`);
-    return this.put(SLOW_MOTION, "slow-motion", "", "", slowdown, `raft goes ${slowdown} times slower`);
+      throw new CommandError("bad-argument", `the slowdown must be 1 to ${SLOWDOWN_MAX}`);
+    return this.put(SLOW_MOTION, "slow-motion", "", "", slowdown, `Raft runs ${slowdown} times slower`);
   }
 
   stepMode(): ActiveFault {
-    return this.put(STEP_MODE, "step-mode", "", "", 0, "step mode: raft's clocks stand still, its messages wait");
+    return this.put(STEP_MODE, "step-mode", "", "", 0, "step mode: Raft messages and timers are paused");
   }
 
-  /** @param skewMs ahead of true time, below 0 behind */
+  /** @param skewMs how far the clock is ahead; negative if behind */
   skew(host: string, skewMs: number): ActiveFault {
     this.known(host);
     if (!Number.isFinite(skewMs) || skewMs === 0 || Math.abs(skewMs) > SKEW_MS_MAX)
-      throw new CommandError("bad-argument", "a clock is ahead or behind by up to ten years");
+      throw new CommandError("bad-argument", "clock skew must be non-zero and at most ten years");
     return this.put(
       `clock-skew:${host}`,
       "clock-skew",
       host,
       "",
       skewMs,
-      `the clock of ${host} is ${spanWords(Math.abs(skewMs))} ${skewMs > 0 ? "ahead" : "behind"}`,
+      `the clock of ${host} is ${durationText(Math.abs(skewMs))} ${skewMs > 0 ? "ahead" : "behind"}`,
     );
   }
 
-  /** Cuts `host` off from all others, both directions. */
+  /** Isolates `host` from all others, in both directions. */
   isolate(host: string): ActiveFault[] {
     return this.partition([host]).cut;
   }
 
-  /** These on one side, all others on the other; among these nothing is cut any more. */
-  partition(side: readonly string[]): { readonly cut: ActiveFault[]; readonly mended: ActiveFault[] } {
+  /** Partitions `side` from all other hosts, and removes the cuts within `side`. */
+  partition(side: readonly string[]): { readonly cut: ActiveFault[]; readonly healed: ActiveFault[] } {
     for (const host of side) this.known(host);
     const inside = new Set(side);
-    const mended = this.list().filter(
+    const healed = this.list().filter(
       (fault) => fault.kind === "cut" && inside.has(fault.host) && inside.has(fault.to),
     );
-    for (const fault of mended) this.faults.delete(fault.id);
+    for (const fault of healed) this.faults.delete(fault.id);
     const others = this.hosts.filter((host) => !inside.has(host));
     const cut = [...inside].flatMap((host) =>
       others.flatMap((other) => [this.link(host, other, "cut", 0), this.link(other, host, "cut", 0)]),
     );
-    return { cut, mended };
+    return { cut, healed };
   }
 
-  /** With a cut in either direction no connection stands. */
+  /** A cut in either direction prevents a connection. */
   isCut(a: string, b: string): boolean {
     return this.faults.has(`cut:${a}>${b}`) || this.faults.has(`cut:${b}>${a}`);
   }
 
-  /** Takes up a fault that was made elsewhere: on a host's files. */
+  /** Adds a fault that was created elsewhere, such as a file fault. */
   keep(fault: ActiveFault): ActiveFault {
     this.faults.set(fault.id, fault);
     return fault;
   }
 
-  /** @throws CommandError if no such fault can be made */
+  /** @throws CommandError if the fault is invalid */
   restore({ kind, host, to, amount, since }: StoredFault): ActiveFault {
     const make = (): ActiveFault => {
       if (isLinkFault(kind)) return this.link(host, to, kind, amount);
@@ -128,24 +128,24 @@ export class FaultBoard {
     return this.keep({ ...make(), since });
   }
 
-  /** @returns what was undone */
+  /** @returns the removed fault */
   undo(id: string): ActiveFault {
     const fault = this.faults.get(id);
-    if (fault === undefined) throw new CommandError("unknown-fault", `no fault is called ${id}`);
+    if (fault === undefined) throw new CommandError("unknown-fault", `unknown fault ${id}`);
     this.faults.delete(id);
     return fault;
   }
 
-  /** No error when it is not there. */
+  /** Like `undo`, but ignores a missing fault. */
   drop(id: string): boolean {
     return this.faults.delete(id);
   }
 
   /**
-   * All that the member of `host` is to do. The sender of a link holds messages back; a cut is told to both ends, so that
-   * what is on its way is lost too.
-   * @param ids member ids by host; a peer whose id is not known yet is left out
-   * @param deaf hosts whose members take no words: then the other end does what it can
+   * The complete fault settings for the member on `host`. The sender applies a link fault. A cut is applied at both
+   * ends, so that messages in flight are lost too.
+   * @param ids member IDs by host; a peer whose ID is not known yet is omitted
+   * @param deaf hosts whose members do not accept lab messages; the receiver applies their faults as far as it can
    */
   membersFaults(host: string, ids: ReadonlyMap<string, string>, deaf: ReadonlySet<string>): MemberFaults {
     const outgoing: Record<string, LinkFault> = {};
@@ -181,12 +181,12 @@ export class FaultBoard {
   }
 
   private known(host: string): void {
-    if (!this.hosts.includes(host)) throw new CommandError("unknown-host", `no host is called ${host}`);
+    if (!this.hosts.includes(host)) throw new CommandError("unknown-host", `unknown host ${host}`);
   }
 }
 
-/** Whole units, the largest that fits. */
-function spanWords(ms: number): string {
+/** Formats a duration in the largest unit that divides it. */
+function durationText(ms: number): string {
   const units = [
     [86_400_000, "day"],
     [3_600_000, "hour"],

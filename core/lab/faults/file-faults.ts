@@ -42,7 +42,7 @@ export class FileFaults {
   private readonly folder: string;
   private count: number;
 
-  /** @param now wall ms @throws LabFolderError */
+  /** @param now wall ms @throws LabDirectoryError */
   constructor(
     folder: string,
     private readonly now: () => number,
@@ -60,7 +60,7 @@ export class FileFaults {
     return this.records.has(id);
   }
 
-  /** @throws CommandError "failed"; what the formats' readers throw */
+  /** @throws CommandError "failed"; the errors of the format readers */
   async flip(host: LabHostMachine, flip: Flip): Promise<ActiveFault> {
     return this.apply("flipped-bit", host, await flipBit(host, flip));
   }
@@ -160,7 +160,7 @@ export class FileFaults {
 
   private find(id: string): UndoRecord {
     const record = this.records.get(id);
-    if (record === undefined) throw new CommandError("unknown-fault", `no fault is called ${id}`);
+    if (record === undefined) throw new CommandError("unknown-fault", `unknown fault ${id}`);
     return record;
   }
 
@@ -197,7 +197,7 @@ export class FileFaults {
 
   private apply(kind: FaultKind, host: LabHostMachine, { text, changes }: Wound, part?: PartName): ActiveFault {
     let id: string;
-    // earlier releases kept originals after a failed undo, and reused the number
+    // skip an ID whose originals still exist: a stored lab may have originals without an undo record
     do id = `${kind}:${host.name}:${++this.count}`;
     while (existsSync(this.originalsOf(id)) && readdirSync(this.originalsOf(id)).length > 0);
     const fault: ActiveFault = {

@@ -1,6 +1,6 @@
 /**
- * What a lab's faults do beside standing on the board: members are told, files are damaged and mended, processes are stopped, and
- * the timeline says so. This is the desk that shells and windows have in front of them.
+ * Applies and undoes a lab's faults: updates the members, damages and restores files, signals processes and writes
+ * timeline events. Both the shells and the UI inject faults through this class.
  */
 import type { BitPlace, FaultDesk } from "../../userland/world.ts";
 import type { ChangeFeed } from "../observation/change-feed.ts";
@@ -28,18 +28,18 @@ export interface FaultParts {
   readonly names: readonly string[];
   readonly now: () => number;
   readonly hosts: readonly LabHostMachine[];
-  /** @throws CommandError where no host has this name */
+  /** @throws CommandError if no host has this name */
   machine(host: string): LabHostMachine;
   readonly mail: Mail;
   readonly feed: ChangeFeed;
   note(what: Note): void;
-  /** files of a host are not what they were */
+  /** called when a fault has modified a host's files */
   filesChanged(): void;
-  /** the list of faults has changed */
+  /** called when the list of faults has changed */
   faultsChanged(): void;
 }
 
-/** What it strikes: a part, all that runs on a host, or the link to another. */
+/** The fault's target: a component, everything on a host, or the link to another host. */
 const peerOf = ({ part, to, kind }: ActiveFault): string => (kind === "powered-off" ? ALL_PEERS : (part ?? to));
 
 function whatOf({ part, to, kind }: ActiveFault): TimelineEvent["what"] {
@@ -51,9 +51,9 @@ export class LabFaults implements FaultDesk {
   private readonly board: FaultBoard;
   private readonly files: FileFaults;
   private readonly reboots = new WeakSet<ActiveFault>();
-  /** by the id of a fault that deleted a data directory: the process that has its files open */
+  /** for each data-deleted fault, by ID: the process that has the deleted files open */
   private readonly inUse = new Map<string, number | undefined>();
-  /** by the same ids: the directory is back on its host until the member has started */
+  /** by the same IDs: directories that are temporarily back on their hosts until the member has started */
   private readonly reinstated = new Map<string, () => void>();
 
   constructor(private readonly parts: FaultParts) {
@@ -67,13 +67,13 @@ export class LabFaults implements FaultDesk {
     return this.board.list();
   }
 
-  /** The faults to store with the lab. File faults have a file of their own, and a reboot ends by itself. */
+  /** The faults to store in state.json. File faults have their own file, and a reboot is temporary. */
   lasting(): StoredFault[] {
     const lasting = this.list().filter((fault) => !this.files.has(fault.id) && !this.reboots.has(fault));
     return lasting.map(({ kind, host, to, amount, since }) => ({ kind, host, to, amount, since }));
   }
 
-  /** Before the hosts boot. @throws CommandError */
+  /** Call before the hosts boot. @throws CommandError */
   restore(faults: readonly StoredFault[]): void {
     for (const { kind, host } of faults.map((fault) => this.board.restore(fault))) {
       if (kind === "powered-off") this.parts.machine(host).off = true;
@@ -83,7 +83,7 @@ export class LabFaults implements FaultDesk {
     this.tell();
   }
 
-  /** After the hosts have booted, so that dmesg shows the disk faults again. */
+  /** Call after the hosts have booted, so that dmesg shows the disk faults again. */
   logDiskErrors(): void {
     for (const { kind, host } of this.list()) {
       const entry = isHostFault(kind) ? hostFaults[kind] : undefined;
@@ -92,7 +92,7 @@ export class LabFaults implements FaultDesk {
     }
   }
 
-  /** The ids of faults whose member still runs on the data directory that they deleted. */
+  /** The IDs of the faults whose member is still running on the deleted data directory. */
   deletedInUse(): string[] {
     const isInUse = ({ id, host }: ActiveFault): boolean =>
       this.inUse.get(id) !== undefined && this.inUse.get(id) === this.parts.machine(host).member.pid;
@@ -127,7 +127,7 @@ export class LabFaults implements FaultDesk {
     return this.faulted(this.board.disk(host, kind, amount));
   }
 
-  /** @param skewMs ahead of true time, below 0 behind, 0 true again */
+  /** @param skewMs how far the clock is ahead; negative if behind; 0 resets it */
   skew(host: string, skewMs: number): void {
     this.checkPossible(host, "clock-skew");
     if (skewMs !== 0) this.faulted(this.board.skew(host, skewMs));
@@ -151,15 +151,15 @@ export class LabFaults implements FaultDesk {
     return fault;
   }
 
-  /** A unit reads its settings when it starts; a kubelet sees by itself that a manifest has changed. */
+  /** Makes the component reload its files. A unit must be restarted; the kubelet detects a changed manifest itself. */
   private reread({ host, part, kind }: ActiveFault): void {
-    // it reads its certificate when it starts, and is started again by whoever runs it
+    // it reads its certificate only at startup, and its supervisor restarts it
     if (kind === "apiserver-expired") this.parts.machine(host).apiservers.kill();
     if (part !== "kubelet" && part !== "haproxy") return;
     const { off, services } = this.parts.machine(host);
     if (off) return;
     services.resetFailed(part);
-    // that it fails is the fault, and its journal says so
+    // the failure is the intended effect, and the journal reports it
     services.restart(part).catch(() => undefined);
   }
 
@@ -177,7 +177,7 @@ export class LabFaults implements FaultDesk {
     if (reason !== undefined) throw new CommandError("failed", `${host}: ${reason}`);
   }
 
-  /** 1: real time. */
+  /** A slowdown of 1 is real time. */
   pace(slowdown: number): void {
     if (slowdown === 1) {
       if (this.board.find(SLOW_MOTION) !== undefined) this.undo(SLOW_MOTION);
@@ -194,12 +194,12 @@ export class LabFaults implements FaultDesk {
     this.parts.note({
       host: "",
       kind: "fault",
-      text: on ? "step mode: raft's clocks stand still, its messages wait" : "step mode is off: what waited has gone",
+      text: on ? "step mode: Raft messages and timers are paused" : "step mode is off: all held messages were released",
       tone: on ? "warn" : "good",
     });
   }
 
-  /** @param count 0: until the host's own timer fires */
+  /** @param count 0 advances until the host's timer fires */
   ticks(host: string, count: number): void {
     if (host !== "") this.parts.machine(host);
     this.parts.mail.ticks(host, count === 0 ? "timer" : count);
@@ -218,9 +218,9 @@ export class LabFaults implements FaultDesk {
     this.changed();
   }
 
-  /** These on one side, all others on the other, both directions. */
+  /** Partitions `side` from all other hosts, in both directions. */
   partition(side: readonly string[]): void {
-    const { cut, mended } = this.board.partition(side);
+    const { cut, healed } = this.board.partition(side);
     const names = side.length < 2 ? (side[0] ?? "") : `${side.slice(0, -1).join(", ")} and ${side.at(-1)!}`;
     const verb = side.length === 1 ? "is" : "are";
     if (cut.length > 0)
@@ -233,11 +233,11 @@ export class LabFaults implements FaultDesk {
           what: "link-fault",
           peer: ALL_PEERS,
         });
-    else if (mended.length > 0)
+    else if (healed.length > 0)
       this.parts.note({
         host: "",
         kind: "fault",
-        text: "nobody is cut off any more",
+        text: "the network partition is healed",
         tone: "good",
         what: "mended",
         peer: ALL_PEERS,
@@ -245,7 +245,7 @@ export class LabFaults implements FaultDesk {
     this.changed();
   }
 
-  /** The whole machine, not only its etcd. */
+  /** Powers off the whole host, not only its etcd. */
   async powerOff(host: string): Promise<void> {
     const machine = this.parts.machine(host);
     this.faulted(this.board.off(host));
@@ -258,19 +258,19 @@ export class LabFaults implements FaultDesk {
     if (!reboots) return void machine.switchOff(SHUTDOWN_GRACE_MS);
     this.reboots.add(fault);
     machine.reboot(() => {
-      // somebody may have healed it meanwhile, or pulled its plug
+      // the fault may have been undone in the meantime, or replaced by a power-off
       if (this.board.find(fault.id) === fault) this.undo(fault.id);
     });
   }
 
-  /** @returns "" or a remark. @throws CommandError with the reason; the fault then stays in force */
+  /** @returns "" or a remark @throws CommandError with the reason; the fault then stays active */
   undo(id: string): string {
     if (id === STEP_MODE && this.board.find(id) !== undefined) {
       this.step(false);
       return "";
     }
     const { fault, remark } = this.revert(id);
-    const over = fault.kind === "powered-off" ? `${fault.host} is on again` : `no longer: ${fault.text}`;
+    const over = fault.kind === "powered-off" ? `${fault.host} is switched on again` : `fault removed: ${fault.text}`;
     this.parts.note({
       host: fault.host,
       kind: "fault",
@@ -298,7 +298,7 @@ export class LabFaults implements FaultDesk {
     return { fault, remark };
   }
 
-  /** @throws CommandError that names each fault which stays in force, after all others are undone */
+  /** @throws CommandError that names each fault that stays active, after all others have been undone */
   heal(): void {
     this.step(false);
     // newest first, since faults may have changed the same file; hosts last, so that they boot with their files restored
@@ -310,7 +310,7 @@ export class LabFaults implements FaultDesk {
     const failures: string[] = [];
     for (const { id, host } of faults) {
       try {
-        // resuming a process takes its fault off the board
+        // resuming a process removes its fault from the list
         if (this.board.find(id) !== undefined) this.revert(id);
       } catch (error) {
         if (!(error instanceof CommandError)) throw error;
@@ -319,7 +319,7 @@ export class LabFaults implements FaultDesk {
       }
     }
     if (faults.length > failures.length) {
-      // no number: a member that is cut off is one fault to its reader, and four links here
+      // no count: an isolated member is one fault to the user, but four links here
       const text =
         failures.length > 0
           ? "the other faults are healed"
@@ -357,10 +357,10 @@ export class LabFaults implements FaultDesk {
   private signalled(host: string, signal: "SIGKILL" | "SIGSTOP" | "SIGCONT"): void {
     const machine = this.parts.machine(host);
     const { pid } = machine.member;
-    if (pid === undefined || !machine.signal(pid, signal)) throw new CommandError("failed", `no etcd runs on ${host}`);
+    if (pid === undefined || !machine.signal(pid, signal)) throw new CommandError("failed", `etcd is not running on ${host}`);
   }
 
-  /** A process stands still, or does no longer: a fault like others, which is listed and which healing ends. */
+  /** Records that a process was paused or resumed. A pause is listed and healed like any other fault. */
   processTurned(host: string, paused: boolean): void {
     if (paused) this.board.paused(host);
     else if (!this.board.drop(`paused:${host}`)) return;
@@ -387,7 +387,7 @@ export class LabFaults implements FaultDesk {
     this.parts.faultsChanged();
   }
 
-  /** Every member is told all that is in force for it. */
+  /** Sends every member its complete fault settings. */
   tell(): void {
     const ids = new Map(
       this.parts.hosts.filter((host) => host.member.id !== "").map((host) => [host.name, host.member.id]),

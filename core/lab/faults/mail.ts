@@ -1,20 +1,20 @@
 /**
- * Step mode as the lab sees it: what waits at each member, in the order in which it was written, until somebody lets it go or drops
- * it. The letters lie with the members; here is what they told of them.
+ * The lab's side of step mode: tracks the held Raft messages in the order sent, until the user delivers or drops them.
+ * The members hold the messages; this class has only their descriptions.
  */
 import type { LabWord } from "../../base/probe/channel.ts";
 import type { LetterRecord } from "../../base/probe/records.ts";
 import { CommandError } from "../../contract/host.ts";
 import type { MailView, WaitingLetter } from "../../contract/state.ts";
 
-/** The names that letters have in the lab: host/number. */
+/** The lab-wide ID of a held message: host/number. */
 function idOf(host: string, letter: number): string {
   return `${host}/${letter}`;
 }
 
 export interface MailOptions {
   readonly hosts: readonly string[];
-  /** to the member of a host, if it listens */
+  /** sends to the host's member, if it is listening */
   readonly send: (host: string, word: LabWord) => void;
   readonly onChange: (mail: MailView) => void;
 }
@@ -29,19 +29,19 @@ export class Mail {
     return { stepping: this.stepping, letters: [...this.letters.values()] };
   }
 
-  /** On: raft's clocks stand still everywhere, and messages wait. Off: all that waits goes. */
+  /** On: pauses Raft's timers and holds messages on all members. Off: releases all held messages. */
   step(on: boolean): void {
     this.stepping = on;
     for (const host of this.options.hosts) this.brief(host);
     this.changed();
   }
 
-  /** A member that has just come is told how things are; what it had written in an earlier life is lost. */
+  /** Sends the current mode to a member, such as one that has just started. */
   brief(host: string): void {
     this.options.send(host, { type: "step", on: this.stepping });
   }
 
-  /** A member told of a letter. */
+  /** Handles a member's report of a held message. */
   accept(host: string, record: LetterRecord): void {
     const { letter, fate, at, type, to, term, logTerm, index, entries, entryCount, commit, reject } = record;
     const id = idOf(host, letter);
@@ -51,22 +51,22 @@ export class Mail {
     this.changed();
   }
 
-  /** Its process ended: what lay there is gone. */
+  /** The member's process has exited, so its held messages are lost. */
   lost(host: string): void {
     for (const letter of [...this.letters.values()]) if (letter.from === host) this.letters.delete(letter.id);
     this.changed();
   }
 
-  /** Lets letters go, or drops them, one after the other in the order given. @throws CommandError for one that does not wait */
+  /** Delivers or drops messages in the given order. @throws CommandError if one of them is not held */
   settle(ids: readonly string[], fate: "delivered" | "dropped"): void {
     const wanted = ids.map((id) => this.letters.get(id) ?? unknown(id));
     for (const { id, from } of wanted)
       this.options.send(from, { type: "letters", letters: [Number(id.slice(from.length + 1))], fate });
   }
 
-  /** Raft's clock goes on by so many ticks, at one member or ("") at all. */
+  /** Advances Raft's clock by `count` ticks on one member, or on all (host ""). */
   ticks(host: string, count: number | "timer"): void {
-    if (!this.stepping) throw new CommandError("failed", "raft's clock runs by itself: step mode is off");
+    if (!this.stepping) throw new CommandError("failed", "cannot advance Raft's clock: step mode is off");
     for (const one of host === "" ? this.options.hosts : [host]) this.options.send(one, { type: "ticks", count });
   }
 
@@ -76,5 +76,5 @@ export class Mail {
 }
 
 function unknown(id: string): never {
-  throw new CommandError("failed", `no message ${id} waits`);
+  throw new CommandError("failed", `message ${id} is not held`);
 }

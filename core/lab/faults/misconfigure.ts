@@ -1,4 +1,6 @@
-/** A slip of the finger in the settings of a part of the control plane: one that people make, and find with the part's own log. */
+/**
+ * Puts a realistic typo in a control-plane component's configuration, one that can be found from the component's log.
+ */
 import { readFileSync } from "node:fs";
 import type { LabHostMachine } from "../../hosts/lab-host.ts";
 import { CommandError } from "../../contract/host.ts";
@@ -15,16 +17,16 @@ const SLIPS: Readonly<Record<PartName, readonly [file: string, right: RegExp, wr
   haproxy: ["/etc/haproxy/haproxy.cfg", /^(\s*server\s+\S+\s+\S+):6443\b/gm, "$1:6433"],
 };
 
-/** Says what is to change, and changes nothing. @throws CommandError "failed" */
+/** Plans the change without making it. @throws CommandError "failed" */
 export function misconfigure(host: LabHostMachine, part: PartName): Wound {
   const [file, right, wrong] = SLIPS[part];
   const real = existing(host, file);
   const before = readFileSync(real, "utf8");
   const after = before.replace(right, wrong);
   if (after === before)
-    throw new CommandError("failed", `${file} on ${host.name} does not have the setting that would be made wrong`);
+    throw new CommandError("failed", `${file} on ${host.name} does not have the setting that this fault changes`);
   return {
-    text: `the ${PART_WORDS[part]} of ${host.name} has a wrong setting`,
+    text: `the ${PART_WORDS[part]} on ${host.name} is misconfigured`,
     changes: [{ how: "moved", real, instead: Buffer.from(after) }],
   };
 }

@@ -39,12 +39,12 @@ export const FAULTS_VERSION = 1;
 /** Holds a directory for each fault, with the files and directories that it moved away. */
 export const ORIGINALS = "run/deleted";
 
-/** @throws LabFolderError */
+/** @throws LabDirectoryError */
 export function readUndoRecords(folder: string): readonly UndoRecord[] {
   const check = (value: unknown): readonly UndoRecord[] =>
     Array.isArray(value) && value.every(isRecord)
       ? value.map(({ fault, undo }) => ({ fault, undo }))
-      : bad("it is not a list of faults with their undo");
+      : bad("it is not a list of faults with undo records");
   return readJsonFile(join(folder, FAULTS_FILE), check) ?? [];
 }
 

@@ -1,6 +1,7 @@
 /**
- * A key's history, newest first. Each version names the revision before which the one before it stood, so its present life is read step by
- * step, at a cost that does not depend on the store. Earlier lives only a watch from the past tells, which has to pass all that was ever written.
+ * Reads a key's history, newest first. The current generation is read one version at a time, each at the revision
+ * before the next, so the cost does not depend on the size of the store. Earlier generations need a watch from a past
+ * revision, which scans everything written since.
  */
 import type { Client } from "../../etcd/client/index.ts";
 import { EtcdError, StatusError } from "../../base/proto/errors.ts";
@@ -11,16 +12,16 @@ import { rangeAt } from "./range-pages.ts";
 
 type History = Commands["keys.history"]["reply"];
 
-/** Earlier lives are searched for at most so long. */
+/** Time limit of the search for earlier generations. */
 const SEARCH_MS = 2000;
-/** A watch that has not caught up does not answer a question for its progress: it is asked again. */
+/** An unsynced watch ignores a progress request, so the request is repeated at this interval. */
 const PROGRESS_MS = 25;
 const EVENT_DELETE = 1;
-/** Of all values, in base64: older ones than fit are named without them. */
+/** Limit on all values together, in base64 characters. Older versions are listed without their values. */
 const CHARS_MAX = 4 * 1024 * 1024;
 const COMPACTED = new EtcdError("Compacted").message;
 
-/** The newest has its value however long it is. */
+/** The newest version always keeps its value. */
 function withoutLong(newestFirst: readonly KeyRevision[]): KeyRevision[] {
   let chars = 0;
   return newestFirst.map((step, at) => {
@@ -29,7 +30,7 @@ function withoutLong(newestFirst: readonly KeyRevision[]): KeyRevision[] {
   });
 }
 
-/** Back to its creation, the last compaction or the limit. */
+/** Reads back to the key's creation, the last compaction or the limit. */
 async function presentLife(client: Client, key: Buffer, limit: number): Promise<KeyRevision[]> {
   const steps: KeyRevision[] = [];
   let chars = 0;
@@ -58,13 +59,13 @@ async function presentLife(client: Client, key: Buffer, limit: number): Promise<
 interface Search {
   readonly key: Buffer;
   readonly from: number;
-  /** the first revision that is not wanted */
+  /** the first revision to exclude */
   readonly before: number;
   readonly limit: number;
   readonly signal: AbortSignal;
 }
 
-/** @returns the steps; or the revision of a compaction that lies behind `from`; null: the signal came first */
+/** @returns the versions; the compaction revision if `from` has been compacted; null if aborted */
 async function watched(
   client: Client,
   { key, from, before, limit, signal }: Search,
@@ -72,7 +73,7 @@ async function watched(
   let steps: KeyRevision[] = [];
   const stream = client.watch({ signal });
   let asking: NodeJS.Timeout | undefined;
-  // a stream that has ended says so where it is read
+  // errors of a closed stream surface on the reading side
   const askProgress = (): void =>
     void stream.write(pb.WatchRequest.create({ progressRequest: {} })).catch(() => undefined);
   try {
@@ -114,13 +115,13 @@ export async function keyHistory(client: Client, key: Buffer, limit: number, sea
   if (life.length === limit) return { revisions: withoutLong(life), compactRevision: 0 };
   const before = life.at(-1)?.revision ?? Infinity;
   const signal = AbortSignal.timeout(searchMs);
-  // a watch from the very beginning is refused with the revision of the last compaction
+  // a watch from a compacted revision is rejected with the revision of the last compaction
   for (let compactRevision = 0; ;) {
     const from = compactRevision + 1;
     const earlier =
       from >= before ? [] : await watched(client, { key, from, before, limit: limit - life.length, signal });
     if (typeof earlier === "number") compactRevision = earlier;
-    // of a search that was cut short the newest are missing: the rest would seem to join on
+    // discard the results of an incomplete search: they lack the newest versions, and the gap would not be visible
     else
       return {
         revisions: withoutLong([...life, ...(earlier ?? [])]),

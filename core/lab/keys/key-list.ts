@@ -1,11 +1,12 @@
-/** One page of the keys below a prefix. Values are read only for those sizes that are wanted and that nobody knows. */
+/** Lists one page of the keys under a prefix. Values are read only when their sizes are needed and not yet known. */
 import type { Client } from "../../etcd/client/index.ts";
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { prefixEnd } from "../../base/proto/prefix-end.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import type { Commands, KeySummary } from "../../contract/protocol.ts";
 import { rangeAt, rangePages } from "./range-pages.ts";
 
-/** Of values, read for their sizes alone: some pages of long ones. */
+/** Limit on the values that are read only for their sizes: a few pages of large ones. */
 const BYTES_MAX = 4 * 1024 * 1024;
 const ZERO = Buffer.from([0]);
 
@@ -18,7 +19,7 @@ export function summary(kv: KeyValue): KeySummary {
     createRevision: kv.createRevision,
     modRevision: kv.modRevision,
     version: kv.version,
-    lease: kv.lease === 0n ? "" : BigInt.asUintN(64, kv.lease).toString(16),
+    lease: kv.lease === 0n ? "" : idHex(kv.lease),
     valueBytes: kv.value.length,
   };
 }
@@ -55,7 +56,7 @@ export async function listKeys(
   });
   const now = page.header?.revision ?? 0;
   const revision = args.revision === 0 ? now : args.revision;
-  // of a later page the store counts only what is behind it
+  // for a later page, the store counts only the keys after the cursor
   const { count } = args.after === "" ? page : await rangeAt(client, { ...all, revision, countOnly: true });
   const keys = page.kvs
     .map(summary)

@@ -1,4 +1,4 @@
-/** The lab's own look into the store: lists, values and histories of keys, through the client API as any client has it. */
+/** The lab's own access to the store: lists keys and reads values and histories through the ordinary client API. */
 import {
   type Channel,
   type ChannelOptions,
@@ -17,13 +17,13 @@ import { ServingChannel } from "./serving-channel.ts";
 import { SignedInChannel } from "./signed-in-channel.ts";
 
 const CALL_MS = 5000;
-/** Pings that come oftener than every five seconds end a connection: members enforce it (embed: grpc-keepalive-min-time). */
+/** Members close a connection that pings more often than every five seconds (embed: grpc-keepalive-min-time). */
 const CHANNEL: ChannelOptions = { dialTimeoutMs: 1000, keepaliveTimeMs: 7000, keepaliveTimeoutMs: 2000 };
 const ZERO = Buffer.from([0]);
 
 const bytes = (text: string): Buffer => Buffer.from(text, "base64");
 
-/** What a cluster with auth says to who gave no user, or one that may not. */
+/** The errors of a cluster with auth when the user is missing or lacks permission. */
 const WANTS_USER: ReadonlySet<string> = new Set(
   (["UserEmpty", "InvalidAuthToken", "PermissionDenied", "AuthFailed", "UserNotFound"] as const).map(
     (reason) => new EtcdError(reason).message,
@@ -36,13 +36,13 @@ export class Keys {
   private as: User | undefined;
   private userChanged: (() => void) | undefined;
 
-  /** @param hosts a channel to each; called once */
+  /** @param hosts one channel factory per host; each is called once */
   constructor(hosts: readonly ((options: ChannelOptions) => MemberChannel)[]) {
     this.channel = new ServingChannel(hosts.map((open) => open(CHANNEL)));
     this.client = new Client(this.channel);
   }
 
-  /** For who reads more than keys; another one after `setUser`. */
+  /** The underlying client. `setUser` replaces it. */
   get connection(): Client {
     return this.client;
   }
@@ -52,22 +52,22 @@ export class Keys {
   }
 
   /**
-   * Reads and writes as this user from now on; undefined: as nobody. Kept in memory only.
-   * @throws CommandError "user-needed" when the cluster does not know this user, "unavailable"
+   * Sets the user for all later requests; undefined means no user. Kept in memory only.
+   * @throws CommandError "user-needed" if the cluster rejects the credentials; "unavailable"
    */
   async setUser(user: User | undefined): Promise<void> {
     if (user !== undefined) await this.answer(new Credentials(user, this.channel).refresh({ timeoutMs: CALL_MS }));
     this.assume(user);
   }
 
-  /** The same without asking the cluster: it may not serve yet. */
+  /** Like `setUser`, but without verifying the credentials, because the cluster may not be serving yet. */
   assume(user: User | undefined): void {
     this.client = new Client(user === undefined ? this.channel : new SignedInChannel(this.channel, user));
     this.as = user;
     this.userChanged?.();
   }
 
-  /** @param listener told when somebody else reads from now on */
+  /** @param listener called when the user changes */
   onUser(listener: () => void): void {
     this.userChanged = listener;
   }
@@ -77,7 +77,7 @@ export class Keys {
     await this.answer(this.client.leaseRevoke({ ID: BigInt.asIntN(64, BigInt(`0x${id}`)) }, { timeoutMs: CALL_MS }));
   }
 
-  /** @param knownSize how long a value is, where the lab has seen it: the API tells that by the value alone */
+  /** @param knownSize value sizes that the lab has already seen; the API reveals a size only by returning the value */
   async list(args: Commands["keys.list"]["args"], knownSize?: KnownSize): Promise<Commands["keys.list"]["reply"]> {
     return this.answer(listKeys(this.client, args, knownSize));
   }
@@ -121,7 +121,10 @@ export class Keys {
     this.channel.close();
   }
 
-  /** A store that nobody serves is told apart from one that says no. @throws CommandError "user-needed", "unavailable", "failed" */
+  /**
+   * Distinguishes an unavailable store from a rejected request. @throws CommandError "user-needed", "unavailable",
+   * "failed"
+   */
   async answer<T>(call: Promise<T>): Promise<T> {
     try {
       return await call;
@@ -132,7 +135,7 @@ export class Keys {
         throw new CommandError("user-needed", error.message, { cause: error });
       if (error instanceof StatusError && error.code !== Code.Unavailable && error.code !== Code.DeadlineExceeded)
         throw new CommandError("failed", error.message, { cause: error });
-      throw new CommandError("unavailable", `no member answered: ${message}`, { cause: error });
+      throw new CommandError("unavailable", `no member responded: ${message}`, { cause: error });
     }
   }
 }

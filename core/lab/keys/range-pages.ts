@@ -1,26 +1,26 @@
 /**
- * A range of keys in answers that are no burden. etcd limits an answer by its rows and not by its bytes, and nobody knows how long the next
- * values are: a thousand rows after some short ones may be a gigabyte, over which a member misses its heartbeats.
+ * Reads a key range in small pages. etcd limits a response by rows, not by bytes, and value sizes are not known in
+ * advance: a thousand rows can be a gigabyte, enough to make a member miss its heartbeats.
  */
 import type { Client } from "../../etcd/client/index.ts";
 import { Code, StatusError } from "../../base/proto/errors.ts";
 import { RangeRequest, type RangeResponse } from "../../base/proto/gen/etcdserverpb.ts";
 
 const CALL_MS = 5000;
-/** Rows with values: of the first page, and of any. */
+/** Rows with values: in the first page, and in any page at most. */
 const FIRST_ROWS = 8;
 const VALUE_ROWS_MAX = 48;
 const KEY_ROWS_MAX = 1000;
-/** Wanted of one page. */
+/** Target size of a page. */
 const PAGE_BYTES = 1024 * 1024;
 
 export interface Pages {
   readonly start: Buffer;
   readonly end: Buffer;
-  /** 0: now */
+  /** 0 for the current revision */
   readonly revision: number;
   readonly limit?: number;
-  /** of values, in all: after so many, pages have keys alone */
+  /** total for all values; later pages contain only keys */
   readonly bytesMax?: number;
 }
 
@@ -29,7 +29,10 @@ export interface Page {
   readonly keysOnly: boolean;
 }
 
-/** What was at a revision is the same on every member that has come so far: only one that has not needs to ask the leader. */
+/**
+ * Tries a serializable read first: every member that has reached the revision has the same data. Only a member that
+ * lags needs a linearizable read.
+ */
 export async function rangeAt(
   client: Client,
   request: Partial<RangeRequest> & { readonly revision: number },
@@ -45,7 +48,7 @@ export async function rangeAt(
   }
 }
 
-/** Each page as it comes, all of one revision. Ends with the range or at the limit. */
+/** Yields pages, all at the same revision, until the end of the range or the limit. */
 export async function* rangePages(
   client: Client,
   { start, end, revision, limit = Infinity, bytesMax = Infinity }: Pages,

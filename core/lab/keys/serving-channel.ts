@@ -1,7 +1,8 @@
 /**
- * A channel to a cluster that people break on purpose: while a majority serves, it gets an answer. etcd's client goes round the members, and
- * one that is cut off or paused would hold every third call until its time is up. This one stays with a member as long as that serves, so
- * that pages belong together even where a restore has left two clusters. It moves on from one that is gone, has no leader or, for a read, is silent.
+ * A channel that gets a response as long as a majority is serving. etcd's client uses round robin, so one partitioned
+ * or paused member would block every third call until its deadline. This channel sticks to one member while it serves,
+ * which also keeps pages consistent when a restore has left two clusters. It fails over when the member is unreachable,
+ * has no leader, or does not respond to a read.
  */
 import {
   type CallOptions,
@@ -15,12 +16,12 @@ import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
 import { KVService, type RangeRequest } from "../../base/proto/gen/etcdserverpb.ts";
 import type { MethodInfo } from "../../base/proto/wire.ts";
 
-/** A read that has no answer by then goes to the next member as well. */
+/** A read without a response after this long is also sent to the next member. */
 const SILENT_MS = 1000;
-/** Between two rounds over members without a leader: at first, and at most. */
+/** Initial and maximum backoff between rounds when no member has a leader. */
 const AGAIN_MS = 50;
 const AGAIN_MS_MAX = 800;
-/** So long a call without a time of its own waits for a leader. */
+/** How long a call without its own timeout waits for a leader. */
 const PATIENCE_MS = 5000;
 const NO_LEADER = new EtcdError("NoLeader").message;
 
@@ -45,7 +46,7 @@ export class ServingChannel implements Channel {
   private serving = 0;
   private closed = false;
 
-  /** @param members one or more; they are closed with it */
+  /** @param members at least one; they are closed with this channel */
   constructor(private readonly members: readonly Channel[]) {
     this.endpoint = members.map((member) => member.endpoint).join(",");
   }
@@ -87,14 +88,14 @@ export class ServingChannel implements Channel {
             this.serving = outcome.at;
             return outcome.answer;
           }
-          // who tries a write again by hand is to reach another one
+          // so that a manual retry of the write reaches another member
           if (outcome.at === this.serving && (outcome.error as StatusError).code === Code.DeadlineExceeded)
             this.serving = this.inTurn()[1] ?? 0;
           if (!this.mayGoOn(method, outcome.error)) throw outcome.error;
           errors.push(outcome.error);
         }
         if (unanswered.size > 0) continue;
-        // where nobody listens there is no election to wait for
+        // if no member is reachable, there is no election to wait for
         const refusal = errors.find((error) => !isUnreached(error));
         if (refusal === undefined || performance.now() + againMs >= endsAt) throw refusal ?? errors[0];
         await pause(againMs, asked.signal);
@@ -104,7 +105,10 @@ export class ServingChannel implements Channel {
     }
   }
 
-  /** At the member that answered last. It ends where that has had no leader for three elections. */
+  /**
+   * Uses the member that responded last. The stream fails when that member has had no leader for three election
+   * timeouts.
+   */
   stream<Request, Response>(
     method: MethodInfo<Request, Response>,
     options: CallOptions = {},
@@ -126,7 +130,7 @@ export class ServingChannel implements Channel {
     return this.members.map((_, step) => (this.serving + step) % this.members.length);
   }
 
-  /** That it has no leader a member says before it has done anything: even a write may be sent again. */
+  /** A member reports "no leader" before it processes the request, so even a write can then be retried. */
   private mayGoOn({ service, name }: { readonly service: string; readonly name: string }, error: unknown): boolean {
     return (
       error instanceof StatusError &&

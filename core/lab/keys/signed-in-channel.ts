@@ -1,6 +1,7 @@
 /**
- * A channel of somebody who has a password, with a token from the first call on. A client certificate has a name, too, and a
- * call without a token would be judged by that one: refused, and not for its token (etcd's server/auth, AuthInfoFromTLS).
+ * A channel that authenticates with a password, and has a token from the first call. Without a token, etcd would
+ * authorize the call by the client certificate's name, and reject it with an error that does not trigger a token
+ * refresh (etcd's server/auth, AuthInfoFromTLS).
  */
 import {
   authenticated,
@@ -28,7 +29,7 @@ export class SignedInChannel implements Channel {
     request: Request,
     options: CallOptions = {},
   ): Promise<Response> {
-    // none while auth is off, which may be over by the next call
+    // there is no token while auth is disabled, but it may be enabled before the next call
     if (this.credentials.metadata()["token"] === undefined) await this.credentials.refresh(options);
     return this.inner.unary(method, request, options);
   }

@@ -1,6 +1,6 @@
 /**
- * A lab whose addresses were taken meanwhile gets others, and files of its hosts that name the old ones must name the new. What members
- * have told each other, the URLs of initial-cluster, stays: it leads on to today's addresses by the hosts' books.
+ * Rewrites the hosts' files when a lab gets new addresses because its old ones are in use. The URLs that members have
+ * exchanged (initial-cluster) do not change: the hosts' address books map them to the current addresses.
  */
 import { existsSync, readFileSync } from "node:fs";
 import { namesAt, statAt } from "../../base/platform/node/in-the-way.ts";
@@ -12,7 +12,7 @@ import { CONFIG_FILE } from "../../hosts/member/member-files.ts";
 import { ADMIN_CONFIG, ROOT_CONFIG } from "../../hosts/apiserver/kubernetes-pki.ts";
 import type { ReplacedFile } from "../faults/file-faults.ts";
 
-/** Folders whose files name the addresses at which their host listens, and files that do. */
+/** The directories and files that contain a host's listen addresses. */
 const ADDRESSED_FOLDERS = ["/etc/systemd/system", "/etc/kubernetes/manifests"];
 const ADDRESSED_FILES = [
   CONFIG_FILE,
@@ -29,10 +29,10 @@ const ADDRESS_LINE = /(--advertise-address[=\s]|advertise-address\.endpoint:|^\s
 const PORT_LINE = /(--secure-port[=\s]|^\s*port:\s)/;
 
 export class AddressMove {
-  /** address:port before, and now */
+  /** old and new address:port */
   private readonly pairs: readonly (readonly [from: string, to: string])[];
 
-  /** @param before the addresses of each host that its files may name, more than one where an earlier move was cut off */
+  /** @param before the addresses that each host's files may contain; several if an earlier move was interrupted */
   constructor(
     private readonly before: readonly HostAddress[],
     private readonly now: readonly HostAddress[],
@@ -48,7 +48,7 @@ export class AddressMove {
       .filter(([from, to]) => from !== to);
   }
 
-  /** the lab is where it was */
+  /** the addresses have not changed */
   get isNone(): boolean {
     return this.pairs.length === 0;
   }
@@ -56,7 +56,7 @@ export class AddressMove {
   /** Rewrites a host's files, and the originals of those that faults have replaced. */
   apply(host: string, tree: HostFiles, replaced: readonly ReplacedFile[]): void {
     const inside = ADDRESSED_FOLDERS.flatMap((folder) => namesAt(tree, folder).map((name) => `${folder}/${name}`));
-    // a file that links lead to is rewritten once: what one move has written is not for a second one to find
+    // rewrite each link target only once, so that a new address is not replaced a second time
     const paths = new Set(
       [...inside, ...ADDRESSED_FILES].filter((name) => statAt(tree, name)?.isFile()).map((name) => tree.real(name)),
     );
@@ -68,13 +68,13 @@ export class AddressMove {
       );
   }
 
-  /** 127.0.0.1 is every host's own, wherever the lab is. */
+  /** 127.0.0.1 is never replaced: it means the local host in every lab. */
   addressFor(old: string): string {
     const host = old === "127.0.0.1" ? undefined : this.before.find((one) => one.address === old)?.host;
     return this.now.find((one) => one.host === host)?.address ?? old;
   }
 
-  /** The text of a file of that host. */
+  /** Rewrites the text of one of that host's files. */
   text(host: string, text: string): string {
     const own = this.now.find((one) => one.host === host);
     const past = own === undefined ? [] : this.before.filter((one) => one.host === host);
@@ -82,7 +82,7 @@ export class AddressMove {
       .split("\n")
       .map((line) => {
         let moved = line;
-        // all at once: what one pair has written is not for the next one to find
+        // in one pass, so that a new address is not replaced a second time
         if (URL_LINE.test(line))
           moved = moved.replace(
             /\/\/[\d.]+:\d+/g,

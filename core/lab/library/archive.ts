@@ -1,8 +1,8 @@
 /**
- * A lab as one file: a tar.gz that any tar reads. Its first entry, manifest.json, lists everything that follows, each file
- * with its SHA-256; all else lies below `lab/`. What is opened is unpacked beside the library and moved in when everything
- * was found to be as the manifest says. Nothing in an archive can name a place outside: no `..`, no absolute path, no link
- * that leads out of its host's tree, links only among hosts' files, and files are written before any link is made.
+ * A saved lab: a standard tar.gz. Its first entry, manifest.json, lists all other entries, with a SHA-256 for each
+ * file; those are under `lab/`. An archive is unpacked into a temporary directory, and becomes a lab only if it matches
+ * the manifest. No entry can escape: `..` and absolute paths are rejected, links may exist only in a host's tree and
+ * must stay inside it, and all files are written before any link is created.
  */
 import { createHash } from "node:crypto";
 import { closeSync, createReadStream, createWriteStream, existsSync, openSync, readdirSync, rmSync } from "node:fs";
@@ -22,9 +22,9 @@ import { ArchiveError, readTar, type TarEntry, writeTar } from "../../userland/t
 
 export { ArchiveError };
 export const ARCHIVE_ENDING = ".quorum-lab.tar.gz";
-/** Of the same file, saved in the window: for a double click macOS and Windows look at the last ending alone. */
+/** The extension when saved from the UI. For a double click, macOS and Windows consider only the last extension. */
 export const DOCUMENT_ENDING = ".qlab";
-/** behind the name of a file that is not whole yet */
+/** Suffix of an incomplete file. */
 const PART = ".part";
 
 const FORMAT = "quorum-lab";
@@ -33,23 +33,23 @@ const MANIFEST = "manifest.json";
 const TOP = "lab/";
 const ENTRIES_MAX = 200_000;
 const MANIFEST_BYTES_MAX = 64 * 1024 * 1024;
-/** of all files together, unpacked */
+/** Limit on the total unpacked size. */
 const BYTES_MAX = 64 * 1024 ** 3;
 const CHUNK = 256 * 1024;
 
-/** For work that takes long. */
+/** Cancellation and progress of a long operation. */
 export interface Progress {
   readonly signal?: AbortSignal;
-  /** told how many bytes of the files are done, first when there is room for all of them */
+  /** reports the bytes unpacked so far; first called after the free-space check */
   readonly onProgress?: (done: number, total: number) => void;
 }
 
-/** Earlier releases wrote neither `modifiedAt` nor `absoluteTarget`, and ignore them. */
+/** `modifiedAt` and `absoluteTarget` are optional in manifest version 1, and a reader may ignore them. */
 interface ListedEntry extends Omit<TreeEntry, "modifiedAt"> {
   readonly modifiedAt?: number;
-  /** of a link that is absolute on its host; `target` is always relative */
+  /** for a link that is absolute on its host; `target` is always relative */
   readonly absoluteTarget?: string;
-  /** hex; "" of what is no file */
+  /** hex; "" if the entry is not a file */
   readonly sha256: string;
 }
 
@@ -58,14 +58,14 @@ export interface Manifest {
   readonly version: typeof VERSION;
   readonly name: string;
   readonly savedAt: number;
-  /** of the program that saved it */
+  /** version of the program that saved it */
   readonly program: string;
   readonly entries: readonly ListedEntry[];
 }
 
 /**
  * Saves a lab that no process has open.
- * @param path where the file goes; it is not there before, and appears when it is whole
+ * @param path must not exist yet; the file appears only when it is complete
  * @returns its size in bytes
  */
 export async function saveArchive(
@@ -108,7 +108,7 @@ export async function saveArchive(
     }
   });
   try {
-    // whoever saved a lab may delete it: what they keep is on the disk
+    // flush, because the user may delete the lab once it is saved
     await pipeline(archive, createGzip({ level: 6 }), createWriteStream(part, { flush: true }), { signal });
     await rename(part, path);
   } catch (error) {
@@ -120,16 +120,19 @@ export async function saveArchive(
   return (await stat(path)).size;
 }
 
-/** Whoever writes it has it locked; what nobody has was left by a process that was killed, and is written over. @returns keeps it as long as it is open */
+/**
+ * Locks the partial file. An unlocked one was left by a killed process, and is overwritten. @returns a file descriptor
+ * that holds the lock while it is open
+ */
 function takePart(part: string): number {
-  // private keys and hashes of passwords will be in it
+  // it will contain private keys and password hashes
   closeSync(openSync(part, "a", 0o600));
   const own = lockFileNow(part, "segment");
   if (own === undefined) throw new ArchiveError(`another process is writing ${part}`);
   return own.fd;
 }
 
-/** Removes what processes left that were killed while they saved a lab. */
+/** Removes the partial files of processes that were killed while saving a lab. */
 export function sweepParts(folder: string): void {
   for (const name of existsSync(folder) ? readdirSync(folder) : []) {
     if (![ARCHIVE_ENDING, DOCUMENT_ENDING].some((ending) => name.endsWith(ending + PART))) continue;
@@ -149,8 +152,8 @@ async function hashOf(path: string, signal: AbortSignal | undefined): Promise<st
 
 /**
  * Unpacks an archive.
- * @param folder empty; left as it is, half filled, where the archive is refused: the caller removes it
- * @throws ArchiveError naming the entry and what is wrong with it
+ * @param folder must be empty; if the archive is rejected, the caller removes what was unpacked
+ * @throws ArchiveError naming the entry and the problem
  */
 export async function openArchive(path: string, folder: string, progress: Progress = {}): Promise<Manifest> {
   const source = createReadStream(path, { highWaterMark: CHUNK });
@@ -170,13 +173,13 @@ export async function openArchive(path: string, folder: string, progress: Progre
     const { code } = error as NodeJS.ErrnoException;
     if (code === "ENOENT" || code === "EISDIR" || code === "EACCES")
       throw new ArchiveError(
-        `${path}: ${code === "ENOENT" ? "no such file" : code === "EISDIR" ? "is a folder" : "permission denied"}`,
+        `${path}: ${code === "ENOENT" ? "no such file" : code === "EISDIR" ? "is a directory" : "permission denied"}`,
         { cause: error },
       );
     if (code === "ENOSPC" || code === "EDQUOT")
       throw new ArchiveError("not enough disk space to unpack the lab", { cause: error });
     if (code?.startsWith("Z_") === true || code === "ERR_BUFFER_TOO_LARGE")
-      throw new ArchiveError("this is no gzip file, or it was damaged", { cause: error });
+      throw new ArchiveError("not a gzip file, or the file is corrupt", { cause: error });
     throw error;
   } finally {
     await entries.return(undefined);
@@ -196,7 +199,7 @@ async function next(entries: Entries): Promise<readonly [TarEntry, AsyncIterable
 async function readManifest(entries: Entries): Promise<Manifest> {
   const [head, data] = (await next(entries)) ?? [];
   if (head?.path !== MANIFEST || data === undefined || head.kind !== "file" || head.size > MANIFEST_BYTES_MAX)
-    throw new ArchiveError("this is no saved lab: it does not begin with manifest.json");
+    throw new ArchiveError("not a saved lab: the archive does not begin with manifest.json");
   const parts: Buffer[] = [];
   for await (const part of data) parts.push(part);
   const text = Buffer.concat(parts).toString("utf8");
@@ -204,7 +207,7 @@ async function readManifest(entries: Entries): Promise<Manifest> {
   try {
     value = JSON.parse(text) as Partial<Manifest>;
   } catch (error) {
-    throw new ArchiveError("its manifest is no JSON", { cause: error });
+    throw new ArchiveError("the manifest is not valid JSON", { cause: error });
   }
   const later = value.format === FORMAT ? laterFormat(value.version, VERSION) : "";
   if (later !== "") throw new ArchiveError(`this saved lab ${later}`);
@@ -214,26 +217,26 @@ async function readManifest(entries: Entries): Promise<Manifest> {
     typeof value.name !== "string" ||
     !Array.isArray(value.entries)
   )
-    throw new ArchiveError("this is no saved lab: its manifest is none");
-  if (value.entries.length > ENTRIES_MAX) throw new ArchiveError(`it has more than ${ENTRIES_MAX} entries`);
+    throw new ArchiveError("not a saved lab: the manifest is invalid");
+  if (value.entries.length > ENTRIES_MAX) throw new ArchiveError(`the archive has more than ${ENTRIES_MAX} entries`);
   const seen = new Set<string>();
   let bytes = 0;
   for (const entry of value.entries as Partial<ListedEntry>[]) {
     checkPath(entry.path);
-    if (seen.has(entry.path)) throw new ArchiveError(`${entry.path}: stands there twice`);
-    // what is in a folder comes after it, and what is no folder has nothing in it
+    if (seen.has(entry.path)) throw new ArchiveError(`${entry.path}: duplicate entry`);
+    // an entry's parent must be a directory that was listed before it
     const parent = posix.dirname(entry.path);
-    if (parent !== "." && !seen.has(`${parent}/`)) throw new ArchiveError(`${entry.path}: comes before its folder`);
+    if (parent !== "." && !seen.has(`${parent}/`)) throw new ArchiveError(`${entry.path}: listed before its parent directory`);
     seen.add(entry.path);
     if (entry.kind === "folder") seen.add(`${entry.path}/`);
     else if (entry.kind === "link") checkLink(entry.path, entry);
     else if (entry.kind !== "file" || !/^[0-9a-f]{64}$/.test(entry.sha256 ?? ""))
-      throw new ArchiveError(`${entry.path}: neither a file, nor a folder, nor a link`);
+      throw new ArchiveError(`${entry.path}: not a file, a directory or a link`);
     if (!Number.isSafeInteger(entry.size) || entry.size! < 0)
-      throw new ArchiveError(`${entry.path}: has a size that it cannot have`);
+      throw new ArchiveError(`${entry.path}: invalid size`);
     bytes += entry.size!;
   }
-  if (bytes > BYTES_MAX) throw new ArchiveError(`unpacked it would take ${Math.round(bytes / 1024 ** 3)} GiB`);
+  if (bytes > BYTES_MAX) throw new ArchiveError(`the archive is too large: ${Math.round(bytes / 1024 ** 3)} GiB unpacked`);
   return value as Manifest;
 }
 
@@ -241,16 +244,16 @@ function checkPath(path: unknown): asserts path is string {
   const parts = typeof path === "string" ? path.split("/") : [];
   const wrong = (part: string): boolean =>
     part === "" || part === "." || part === ".." || part.length > 255 || part.includes("\0");
-  // a host's files may have any name of Linux: `storedPath` keeps Windows from reading a folder or a drive into it
+  // a host's files may have any Linux name: `storedPath` keeps Windows from reading one as a directory or a drive
   const ofTheLab = parts[0] === "hosts" ? parts.slice(0, 2) : parts;
   if (parts.length === 0 || parts.some(wrong) || ofTheLab.some((part) => /\\|^[A-Za-z]:/.test(part)))
-    throw new ArchiveError(`${String(path).slice(0, 200)}: a path that leads out of the lab`);
+    throw new ArchiveError(`${String(path).slice(0, 200)}: the path points outside the lab`);
 }
 
 function checkLink(path: string, { target, absoluteTarget }: Partial<ListedEntry>): void {
   const used = absoluteTarget ?? target;
   if (typeof used !== "string" || used.startsWith("/") !== (absoluteTarget !== undefined) || !staysOnHost(path, used))
-    throw new ArchiveError(`${path}: a link that leads out of its host`);
+    throw new ArchiveError(`${path}: the link points outside its host`);
 }
 
 async function unpack(
@@ -276,14 +279,14 @@ async function unpack(
       head.kind === listed.kind &&
       head.size === (listed.kind === "file" ? listed.size : 0) &&
       (listed.kind !== "link" || head.target === listed.target);
-    if (!same) throw new ArchiveError(`${listed.path}: the archive is not as its manifest says`);
+    if (!same) throw new ArchiveError(`${listed.path}: the archive does not match its manifest`);
     const to = storedPath(folder, listed.path);
     if (listed.kind === "folder") await makeFolder(to, listed.mode);
     else if (listed.kind === "link") links.push(listed);
     else await unpackFile(data, listed, to, advance);
   }
   if ((await next(entries)) !== undefined)
-    throw new ArchiveError("there is more in the archive than its manifest says");
+    throw new ArchiveError("the archive has entries that are not in its manifest");
   for (const { path, target, absoluteTarget } of links)
     symlinkSync(storedTarget(folder, path, absoluteTarget ?? target), storedPath(folder, path));
 }
@@ -309,5 +312,5 @@ async function unpackFile(
     await file.close();
   }
   if (hash.digest("hex") !== listed.sha256)
-    throw new ArchiveError(`${listed.path}: its SHA-256 is not the one in the manifest`);
+    throw new ArchiveError(`${listed.path}: its SHA-256 does not match the manifest`);
 }

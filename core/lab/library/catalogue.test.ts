@@ -284,7 +284,7 @@ describe("a saved lab", () => {
     expect(path).toMatch(/gift-\d{4}-\d\d-\d\d\.quorum-lab\.tar\.gz$/);
     expect(statSync(path).size).toBe(bytes);
     expect((await catalogue.save(id)).path).not.toBe(path);
-    await expect(catalogue.save(id, path)).rejects.toThrow("is there already");
+    await expect(catalogue.save(id, path)).rejects.toThrow("already exists");
     const opened = await catalogue.import(path, "");
     expect(opened).toEqual({ id: "gift-2", name: "gift (2)" });
     const root = join(catalogue.folderOf(opened.id), "hosts/m1");
@@ -444,7 +444,7 @@ describe("a saved lab", () => {
     [
       "a host that leads out, in lab.json",
       replaceLabFile((text) => text.replaceAll('"m1"', '"../../m1"')),
-      "names a host that can be none",
+      "has an invalid host name",
     ],
     [
       "an address that is not on loopback",

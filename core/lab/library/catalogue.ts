@@ -1,6 +1,6 @@
 /**
- * The library of labs: a folder with a folder for each. Everything here is about labs that nobody has open; what must not be
- * touched while somebody does is done under the lab's own lock. Nothing outside the library's folder is ever deleted.
+ * The lab library on disk: one subdirectory per lab. These operations are for labs that are not open, and take the
+ * lab's lock where that matters. Nothing outside the library directory is ever deleted.
  */
 import { randomBytes } from "node:crypto";
 import { existsSync, lstatSync, mkdirSync, readdirSync, realpathSync, renameSync, rmSync } from "node:fs";
@@ -25,20 +25,20 @@ import { copyLab, isChild, sizeOnDisk } from "./copy-tree.ts";
 import { repairLinks } from "./host-links.ts";
 
 export interface CatalogueOptions {
-  /** the library; made where it is not there */
+  /** the library directory; created if missing */
   readonly folder: string;
-  /** where saved labs go */
+  /** the directory for saved labs */
   readonly saved: string;
-  /** of this program, for the manifest of saved labs */
+  /** this program's version, for the manifests of saved labs */
   readonly version: string;
   readonly now: () => number;
 }
 
-/** What is told of a lab without knowing who looks. */
+/** A lab summary without the window-specific fields. */
 export type LabEntry = Omit<LabSummary, "shown" | "windows">;
 
 const ID = /^[a-z0-9][a-z0-9-]{0,63}$/;
-/** Folders on their way in or out, which are no labs yet or any more. */
+/** Temporary directories of labs that are being created or deleted. */
 const PASSING = /^\.(?:new|gone)-/;
 const NAMES_TRIED = 1000;
 
@@ -47,7 +47,7 @@ const failed = (message: string, cause?: unknown): CommandError => new CommandEr
 export class LabCatalogue {
   readonly folder: string;
   readonly saved: string;
-  /** labs elsewhere that were opened by their folder: ~1, ~2, ... */
+  /** labs outside the library that were opened by path: ~1, ~2, ... */
   private readonly outside: string[] = [];
 
   constructor(private readonly options: CatalogueOptions) {
@@ -56,7 +56,7 @@ export class LabCatalogue {
     this.saved = options.saved;
   }
 
-  /** The id of the lab in this folder, which may lie anywhere. */
+  /** The ID of the lab in this directory, which may be outside the library. */
   idOf(folder: string): string {
     const parent = join(folder, "..");
     const inside =
@@ -77,16 +77,16 @@ export class LabCatalogue {
       : ID.test(id)
         ? join(this.folder, id)
         : undefined;
-    if (folder === undefined || !isFolder(folder)) throw new CommandError("unknown-lab", `no lab is called ${id}`);
+    if (folder === undefined || !isFolder(folder)) throw new CommandError("unknown-lab", `unknown lab ${id}`);
     return folder;
   }
 
-  /** @throws CommandError "unknown-lab", or "failed" where it cannot be read */
+  /** @throws CommandError "unknown-lab", or "failed" if it cannot be read */
   fileOf(id: string): LabFile {
     return readFile(this.folderOf(id), id);
   }
 
-  /** Blocks of addresses of all labs but this one; the first belongs to the lab that people begin with. */
+  /** The address blocks of all other labs. Block 1 is reserved for the default lab. */
   otherBlocks(id: string): ReadonlySet<number> {
     const blocks = this.everyId().flatMap((other) => {
       const file = other === id ? undefined : tryRead(this.folderOf(other));
@@ -95,7 +95,7 @@ export class LabCatalogue {
     return new Set(id.startsWith("~") ? blocks : [1, ...blocks]);
   }
 
-  /** By id or, where there is just one, by name. @throws CommandError "unknown-lab" */
+  /** Finds a lab by ID, or by name if that is unique. @throws CommandError "unknown-lab" */
   find(given: string): string {
     const ids = this.ids();
     if (ids.includes(given)) return given;
@@ -103,22 +103,22 @@ export class LabCatalogue {
     if (named.length > 1)
       throw new CommandError(
         "unknown-lab",
-        `more than one lab is called ${given}: say which by its id, ${named.join(" or ")}`,
+        `more than one lab is named ${given}: use its ID, ${named.join(" or ")}`,
       );
     if (named[0] === undefined)
       throw new CommandError(
         "unknown-lab",
-        `no lab is called ${given}${ids.length === 0 ? ": the library is empty" : `; there are ${ids.join(", ")}`}`,
+        `unknown lab ${given}${ids.length === 0 ? ": the library is empty" : `; available labs: ${ids.join(", ")}`}`,
       );
     return named[0];
   }
 
-  /** The id of the lab with this name, which is made where there is none. @throws CommandError */
+  /** The ID of the lab with this name, which is created if it does not exist. @throws CommandError */
   findOrCreate(name: string, shape: LabShape): string {
     return this.ids().find((id) => nameOf(this.folderOf(id)) === name) ?? this.create(name, shape);
   }
 
-  /** @param isRunning of this process; what another one has open is seen by its lock */
+  /** @param isRunning whether this process runs the lab; other processes are detected by the lock */
   list(isRunning: (id: string) => boolean): Promise<LabEntry[]> {
     const outside = this.outside.flatMap((folder, at) => (isFolder(folder) ? [`~${at + 1}`] : []));
     return Promise.all([...outside, ...this.ids()].map((id) => this.entry(id, isRunning(id))));
@@ -133,7 +133,7 @@ export class LabCatalogue {
     return this.put(name, (folder) => this.describe(folder, name, shape));
   }
 
-  /** The folder of a new lab that is in no list. Whoever opens it deletes it; after a program that was killed, `sweep` does. */
+  /** Creates the directory of an unlisted lab. The caller deletes it; if the program is killed, `sweep` does. */
   unlisted(name: string, shape: LabShape): string {
     const folder = this.draft();
     this.describe(folder, name, shape);
@@ -141,8 +141,8 @@ export class LabCatalogue {
   }
 
   /**
-   * A copy of a lab that nobody has open.
-   * @throws CommandError "lab-running" when somebody has
+   * Copies a lab that is not open.
+   * @throws CommandError "lab-running" if it is open
    */
   async clone(id: string, name: string, signal?: AbortSignal): Promise<string> {
     this.checkName(name);
@@ -161,7 +161,7 @@ export class LabCatalogue {
     }
   }
 
-  /** Of a lab that nobody has open; one that runs here is renamed by itself. @throws CommandError */
+  /** Renames a lab that is not open. For a running lab, use `Lab.rename`. @throws CommandError */
   rename(id: string, name: string): void {
     const folder = this.folderOf(id);
     this.checkRename(id, name);
@@ -173,27 +173,27 @@ export class LabCatalogue {
     }
   }
 
-  /** @throws CommandError when another lab has this name, or none can */
+  /** @throws CommandError if the name is invalid or already in use */
   checkRename(id: string, name: string): void {
     this.checkName(name, id);
   }
 
   /**
-   * For good. Only a real folder directly in the library's own is deleted, never through a link, and only when its name was
-   * typed.
+   * Deletes a lab permanently. It must be a real directory directly in the library, not a link, and `confirm` must be
+   * its name.
    * @throws CommandError
    */
   async delete(id: string, confirm: string): Promise<void> {
     const folder = this.folderOf(id);
     if (id.startsWith("~"))
-      throw failed(`this lab lies in ${folder}, outside the library: it is not deleted from here`);
+      throw failed(`this lab is in ${folder}, outside the library, so it cannot be deleted from here`);
     const real = realpathSync(folder);
     if (lstatSync(folder).isSymbolicLink() || !isChild(this.folder, real) || real !== join(this.folder, id))
-      throw failed(`${folder} is a link to somewhere else: it is not deleted from here`);
-    if (!hasLab(folder)) throw failed(`${folder} is no lab`);
+      throw failed(`${folder} is a symbolic link, so it cannot be deleted from here`);
+    if (!hasLab(folder)) throw failed(`${folder} is not a lab`);
     const name = nameOf(folder);
-    if (confirm !== name) throw failed(`the name that was typed is not ${name}`);
-    // the lock keeps everybody out until the folder is out of sight; it goes with it
+    if (confirm !== name) throw failed(`the confirmation does not match the lab name ${name}`);
+    // the lock keeps other processes out until the directory is renamed, and is deleted with it
     const unlock = lock(folder);
     try {
       const gone = join(this.folder, `.gone-${id}-${randomBytes(4).toString("hex")}`);
@@ -205,8 +205,8 @@ export class LabCatalogue {
   }
 
   /**
-   * One file in the folder of saved labs, or at `path`.
-   * @throws CommandError "lab-running" when somebody has the lab open
+   * Writes an archive to the saved-labs directory, or to `path`.
+   * @throws CommandError "lab-running" if the lab is open
    */
   async save(
     id: string,
@@ -219,7 +219,7 @@ export class LabCatalogue {
     try {
       const file = readFile(folder, id);
       const target = path ?? this.savePath(file.name, ending);
-      if (existsSync(target)) throw failed(`${target} is there already`);
+      if (existsSync(target)) throw failed(`${target} already exists`);
       const bytes = await saveArchive(
         folder,
         target,
@@ -236,9 +236,9 @@ export class LabCatalogue {
   }
 
   /**
-   * A lab from a file that `save` wrote, here or elsewhere.
-   * @param wanted its name; "" takes that of the file, with a number where another lab has it
-   * @throws CommandError "bad-archive" with what is wrong, naming the entry; the signal's reason
+   * Creates a lab from an archive that `save` wrote, on any computer.
+   * @param wanted its name; "" keeps the saved name, with a number appended if that is in use
+   * @throws CommandError "bad-archive", naming the entry and the problem; the signal's reason
    */
   async import(
     path: string,
@@ -257,7 +257,7 @@ export class LabCatalogue {
           if (!(error instanceof LabFolderError)) throw error;
           throw new ArchiveError(error.message.replaceAll(made, "the saved lab"), { cause: error });
         }
-        if (file === undefined) throw new ArchiveError("there is no lab.json in it");
+        if (file === undefined) throw new ArchiveError("the archive has no lab.json");
         if (name === "") name = this.freeName(file.name);
         const { usedAt: _, ...rest } = file;
         writeLabFile(made, { ...rest, name, copied: true });
@@ -310,7 +310,7 @@ export class LabCatalogue {
 
   private checkFree(name: string, except?: string): void {
     const other = this.everyId().find((id) => id !== except && nameOf(this.folderOf(id)) === name);
-    if (other !== undefined) throw failed(`another lab is called ${name} already`);
+    if (other !== undefined) throw failed(`a lab named ${name} already exists`);
   }
 
   private freeName(name: string): string {
@@ -319,7 +319,7 @@ export class LabCatalogue {
       const one = n === 1 ? name : `${name} (${n})`;
       if (!taken.has(one)) return one;
     }
-    throw failed(`too many labs are called ${name}`);
+    throw failed(`too many labs are named ${name}`);
   }
 
   private everyId(): string[] {
@@ -335,7 +335,7 @@ export class LabCatalogue {
     throw failed(`too many files in ${this.saved}`);
   }
 
-  /** A folder that is no lab yet, in the library so that moving it in is one step. */
+  /** Creates a temporary directory inside the library, so that one rename turns it into a lab. */
   private draft(): string {
     const folder = join(this.folder, `.new-${randomBytes(8).toString("hex")}`);
     mkdirSync(folder, { mode: 0o700 });
@@ -354,8 +354,9 @@ export class LabCatalogue {
   }
 
   /**
-   * A lab with much in it. Its folder is locked as long as it is no lab, by which others know that somebody is at it.
-   * @param make returns its name
+   * Creates a lab whose contents take long to write. The temporary directory is locked, so that other processes know
+   * that it is in use.
+   * @param make fills the directory and returns the lab's name
    */
   private async fill(make: (folder: string) => Promise<string>): Promise<string> {
     const made = this.draft();
@@ -378,7 +379,7 @@ export class LabCatalogue {
     }
   }
 
-  /** Gives a finished folder its place. @returns the id */
+  /** Moves a completed directory into place. @returns the lab's ID */
   private move(made: string, name: string): string {
     const slug = slugOf(name);
     for (let n = 1; n < NAMES_TRIED; n++) {
@@ -388,10 +389,13 @@ export class LabCatalogue {
       renameSync(made, folder);
       return id;
     }
-    throw failed(`too many labs are called ${name}`);
+    throw failed(`too many labs are named ${name}`);
   }
 
-  /** What an interrupted copy or deletion left, which may be most of what a disk has. Called once, before anything else is under way. */
+  /**
+   * Removes the leftovers of interrupted copies and deletions, which can be large. Call once, before any other
+   * operation.
+   */
   async sweep(): Promise<void> {
     for (const name of readdirSync(this.folder)) {
       const folder = join(this.folder, name);
@@ -399,7 +403,7 @@ export class LabCatalogue {
         PASSING.test(name) &&
         (isAbandoned(folder, name.startsWith(".gone-")) ||
           (isOld(folder, this.options.now()) && !(isFolder(folder) && isOpen(folder))));
-      // what cannot be removed is no reason not to begin
+      // a failed cleanup must not prevent startup
       if (isLeft) await rm(folder, { recursive: true, force: true }).catch(() => undefined);
     }
     sweepParts(this.saved);
@@ -408,11 +412,14 @@ export class LabCatalogue {
 
 const OLD_MS = 24 * 3600 * 1000;
 
-/** Whoever was at it is no more. @param isGone its lock may have been the first that was deleted */
+/**
+ * Whether the process that used the directory has exited. @param isGone it was being deleted, so its lock may be
+ * missing
+ */
 const isAbandoned = (folder: string, isGone: boolean): boolean =>
   isFolder(folder) && (isGone || wasLocked(folder)) && !isOpen(folder);
 
-/** Another process may be at it just now; a day later it is not. */
+/** Another process may be using a recent directory, but not one that is a day old. */
 function isOld(folder: string, now: number): boolean {
   const stat = lstatSync(folder, { throwIfNoEntry: false });
   return stat !== undefined && stat.isDirectory() && now - stat.mtimeMs > OLD_MS;
@@ -422,7 +429,7 @@ function isFolder(path: string): boolean {
   return lstatSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 }
 
-/** A folder's name that every file system takes: letters, digits and dashes. */
+/** A directory name that is valid on every file system: letters, digits and dashes. */
 function slugOf(name: string): string {
   const plain = name
     .normalize("NFKD")
@@ -437,7 +444,7 @@ function slugOf(name: string): string {
   );
 }
 
-/** "" of what cannot be read */
+/** "" if the lab cannot be read */
 function nameOf(folder: string): string {
   return tryRead(folder)?.name ?? "";
 }

@@ -1,4 +1,4 @@
-/** A lab's folder as a list of what is in it, its size on the disk, and a copy of it. Links are never followed. */
+/** Lists, measures and copies a lab's directory. Links are never followed. */
 import { constants, existsSync } from "node:fs";
 import { chmod, copyFile, lstat, mkdir, readdir, utimes } from "node:fs/promises";
 import { join, posix, relative, sep } from "node:path";
@@ -9,20 +9,20 @@ import { portableTarget, storedTarget } from "./host-links.ts";
 import { isLockFile } from "./lab-file.ts";
 
 export interface TreeEntry {
-  /** below the lab's folder, with slashes */
+  /** relative to the lab's directory, with forward slashes */
   readonly path: string;
   readonly kind: "folder" | "file" | "link";
   /** permission bits */
   readonly mode: number;
-  /** bytes of a file */
+  /** file size in bytes */
   readonly size: number;
   /** wall ms */
   readonly modifiedAt: number;
-  /** where a link leads, as its host sees it; "" of others */
+  /** a link's target as its host sees it; otherwise "" */
   readonly target: string;
 }
 
-/** Sockets and the like are of a process, not of a lab. */
+/** Skips sockets and other special files, which belong to a process rather than to the lab. */
 export async function* walkLab(folder: string): AsyncGenerator<TreeEntry> {
   yield* walk(folder, "");
 }
@@ -33,7 +33,7 @@ async function* walk(folder: string, at: string): AsyncGenerator<TreeEntry> {
     if (isTemporary(folder, path)) continue;
     const entry = lstatSync(storedPath(folder, path));
     const { mode, size, mtimeMs } = entry;
-    // Windows keeps no modes: elsewhere its scripts are still to run, and its keys to be their owner's alone
+    // Windows has no modes: on other systems, scripts must still be executable and keys private
     const common = { path, modifiedAt: Math.floor(mtimeMs), mode: process.platform === "win32" ? 0o700 : mode & 0o777 };
     if (entry.isDirectory()) {
       yield { ...common, kind: "folder", size: 0, target: "" };
@@ -52,7 +52,7 @@ function isTemporary(folder: string, path: string): boolean {
   return posix.dirname(path) === "run" ? path !== ORIGINALS : isLockFile(path);
 }
 
-/** What the folder takes on the disk, bytes. */
+/** Disk usage of the directory in bytes. */
 export async function sizeOnDisk(folder: string): Promise<number> {
   let bytes = 0;
   const pending = [folder];
@@ -71,7 +71,7 @@ export async function sizeOnDisk(folder: string): Promise<number> {
           if (stat.isDirectory()) pending.push(path);
           return stat;
         });
-        // Windows counts no blocks
+        // Windows reports no blocks
         bytes += blocks > 0 || size === 0 ? blocks * 512 : size;
       } catch (error) {
         if (!isGone(error)) throw error;
@@ -81,19 +81,19 @@ export async function sizeOnDisk(folder: string): Promise<number> {
   return bytes;
 }
 
-/** A running lab's files come and go. */
+/** The files of a running lab can disappear at any time. */
 function isGone(error: unknown): boolean {
   const { code } = error as NodeJS.ErrnoException;
   return code === "ENOENT" || code === "ENOTDIR";
 }
 
-/** With its mode, whatever this machine's umask is: a host's users have to get in as before. */
+/** Sets the mode regardless of the umask, so that a host's users keep their access. */
 export async function makeFolder(path: string, mode: number): Promise<void> {
   await mkdir(path, { mode: 0o700 });
   await chmod(path, (mode & 0o755) | 0o700);
 }
 
-/** @param target an empty folder. Where the file system can, files share their blocks until one of them is written. */
+/** Uses copy-on-write if the file system supports it. @param target an empty directory */
 export async function copyLab(source: string, target: string, signal?: AbortSignal): Promise<void> {
   for await (const entry of walkLab(source)) {
     signal?.throwIfAborted();
@@ -107,7 +107,7 @@ export async function copyLab(source: string, target: string, signal?: AbortSign
   }
 }
 
-/** Whether `path` lies directly in `folder`. */
+/** Whether `path` is directly inside `folder`. */
 export function isChild(folder: string, path: string): boolean {
   const way = relative(folder, path);
   return way !== "" && way !== ".." && !way.includes(sep) && !way.includes("/");

@@ -1,11 +1,11 @@
-/** What the readers of files throw, as damage with the place it is at, in the host's own names. */
+/** Converts the errors of the file readers into `Damage`, with the location and the path on the host. */
 import { BboltError } from "../../etcd/bbolt/errors.ts";
 import { DiskError } from "../../base/platform/disk.ts";
 import { SnapError } from "../../etcd/snap/snap-error.ts";
 import { WalError } from "../../etcd/wal/wal-error.ts";
 import type { Damage } from "../../contract/damage.ts";
 
-/** A whole page holds a record that cannot be what its bucket holds. */
+/** An intact page contains a record that is not valid for its bucket. */
 export class UnreadableRecord extends Error {
   override readonly name = "UnreadableRecord";
   constructor(
@@ -19,7 +19,7 @@ export class UnreadableRecord extends Error {
   }
 }
 
-/** @param file as the host sees it. @throws what is no word about a file */
+/** @param file path on the host @throws `error` itself if it is not a file error */
 export function damageOf(error: unknown, file: string, real: string): Damage {
   if (error instanceof BboltError || error instanceof WalError || error instanceof SnapError) {
     const { offset, expected = "", found = "" } = error;

@@ -1,6 +1,6 @@
 /**
- * Several labs at a time: those that run in this process, the library that they come from, and the windows, each of which
- * shows one. What a window leaves goes on running or is stopped, as its user said; a lab ends with its process at the latest.
+ * Manages the labs that run in this process, the library, and the windows, each of which shows one lab. When a window
+ * leaves a lab, the user chooses whether it keeps running. No lab outlives the process.
  */
 import { CommandError, type LabHosts, type WindowHost } from "../../contract/host.ts";
 import { isPassingLab, type LabsCommands, type LabSummary, TOUR_LAB } from "../../contract/labs.ts";
@@ -18,13 +18,13 @@ import { PLAIN_SHAPE } from "../../contract/labs.ts";
 
 export interface DeskOptions {
   readonly catalogue: LabCatalogue;
-  /** opens the lab in that folder, without starting it. @throws LabFolderError */
+  /** opens the lab in that directory without starting it @throws LabDirectoryError */
   readonly open: (folder: string, id: string) => Promise<Lab>;
-  /** made when a window first asks for drills; absent: there are none */
+  /** called on the first drill command; absent if drills are not available */
   readonly drills?: MakeDrillsHost;
 }
 
-/** Labs that run at a time: nine members each, with a process of their own each, are many. */
+/** Maximum running labs. Each can have nine member processes. */
 const RUNNING_MAX = 8;
 const SNAPSHOTS_LAB = "Opened snapshots";
 
@@ -34,10 +34,10 @@ type Reply<K extends keyof LabsCommands> = LabsCommands[K]["reply"];
 export class LabDesk implements LabHosts {
   private readonly running = new Map<string, Lab>();
   private readonly windows = new Set<LabWindow>();
-  /** the library's lab that a window showed before that of a drill or a tour */
+  /** the library lab that each window showed before a drill or a tour */
   private readonly before = new Map<LabWindow, string>();
   private drills: Promise<DrillsHost> | undefined;
-  /** one after the other for each lab: what is being closed cannot be opened meanwhile */
+  /** serializes the operations on each lab, so that it cannot be opened while it is closing */
   private readonly queues = new Map<string, Promise<unknown>>();
   private readonly tour: TourLab;
   private readonly imports: Imports;
@@ -51,14 +51,14 @@ export class LabDesk implements LabHosts {
     this.tour = new TourLab({ ...options, vacate: (id) => this.vacate(id) });
   }
 
-  /** @param folder of the lab that windows show first. @throws LabFolderError */
+  /** @param folder directory of the lab that windows show first @throws LabDirectoryError */
   static async begin(options: DeskOptions, folder: string): Promise<LabDesk> {
     const id = options.catalogue.idOf(folder);
-    const desk = new LabDesk(options, id);
+    const manager = new LabDesk(options, id);
     const lab = await options.open(folder, id);
-    desk.running.set(id, lab);
+    manager.running.set(id, lab);
     await options.catalogue.sweep();
-    return desk;
+    return manager;
   }
 
   /** The lab that a new window shows. */
@@ -79,14 +79,17 @@ export class LabDesk implements LabHosts {
     return window;
   }
 
-  /** Puts a saved lab into the library and starts it. @returns its id @throws CommandError */
+  /** Imports a saved lab into the library and starts it. @returns its ID @throws CommandError */
   async takeSavedLab(path: string): Promise<string> {
     const { id } = await this.imports.run(path, "");
     await this.inTurn(id, () => this.start(id));
     return id;
   }
 
-  /** Starts the lab in a directory unless it runs already. A directory without a lab gets a new one. @throws CommandError, LabFolderError */
+  /**
+   * Starts the lab in a directory unless it is already running. A directory without a lab gets a new one. @throws
+   * CommandError, LabDirectoryError
+   */
   async openDirectory(directory: string): Promise<{ readonly id: string; readonly lab: Lab }> {
     const id =
       [...this.running].find(([, lab]) => lab.folder === directory)?.[0] ?? this.options.catalogue.idOf(directory);
@@ -100,7 +103,10 @@ export class LabDesk implements LabHosts {
     return { id, lab: await this.inTurn(id, async () => this.running.get(id) ?? create()) };
   }
 
-  /** Copies a snapshot into the lab that is kept for them, where a restore costs nobody's work. @returns that lab's id @throws CommandError */
+  /**
+   * Copies a snapshot into a dedicated lab, where a restore cannot destroy the user's work. @returns that lab's ID
+   * @throws CommandError
+   */
   async takeSnapshot(path: string): Promise<string> {
     const id = this.options.catalogue.findOrCreate(SNAPSHOTS_LAB, { ...PLAIN_SHAPE, voters: 1 });
     await this.inTurn(id, async () => copyToHome(path, (await this.start(id)).machine("m1").files));
@@ -150,7 +156,7 @@ export class LabDesk implements LabHosts {
       case "labs.open":
         return this.open(window, args as Args<"labs.open">);
       case "labs.beginTour":
-        if (this.closed) throw new CommandError("failed", "the program ends");
+        if (this.closed) throw new CommandError("failed", "the app is shutting down");
         return { id: await this.inTurn(TOUR_LAB, () => this.tour.begin((args as Args<"labs.beginTour">).shape)) };
       case "labs.endTour":
         return this.endTour();
@@ -184,9 +190,9 @@ export class LabDesk implements LabHosts {
     return this.inTurn(id, async () => {
       this.checkUnseen(id, "be deleted");
       const name = this.running.get(id)?.name;
-      // before anything is stopped
+      // check before anything is stopped
       if (name !== undefined && name !== confirm)
-        throw new CommandError("failed", `the name that was typed is not ${name}`);
+        throw new CommandError("failed", `the confirmation does not match the lab name ${name}`);
       if (id.startsWith("~")) await this.options.catalogue.delete(id, confirm);
       await this.end(id);
       await this.options.catalogue.delete(id, confirm);
@@ -202,7 +208,7 @@ export class LabDesk implements LabHosts {
     } else if (isPassingLab(id)) this.before.set(window, before);
     else if (left === "stops" && before !== id) {
       await this.inTurn(before, async () => {
-        // another window still looks at it
+        // another window still shows it
         if (this.shownIn(before).length > 0) return;
         if (before === this.home) this.home = id;
         await this.end(before);
@@ -224,7 +230,7 @@ export class LabDesk implements LabHosts {
   /** @throws CommandError */
   private drillsHost(): Promise<DrillsHost> {
     const { drills, catalogue } = this.options;
-    if (drills === undefined || this.closed) throw new CommandError("no-drills", "there are no drills here");
+    if (drills === undefined || this.closed) throw new CommandError("no-drills", "drills are not available here");
     this.drills ??= drills({
       vacate: (id) => this.vacate(id),
       takenBlocks: () => catalogue.otherBlocks("drill"),
@@ -253,15 +259,15 @@ export class LabDesk implements LabHosts {
   private stop(id: string): Promise<null> {
     return this.inTurn(id, async () => {
       this.checkUnseen(id, "be stopped");
-      if (!this.running.has(id)) throw new CommandError("failed", "this lab does not run here");
+      if (!this.running.has(id)) throw new CommandError("failed", "this lab is not running in this process");
       await this.end(id);
       return null;
     });
   }
 
   /**
-   * Does something with a lab's folder while nobody has it open: one that runs here is ended for it, where that was allowed,
-   * and started again, with its windows.
+   * Runs an action on a lab's directory while the lab is closed. With `stopFirst`, a running lab is closed for the
+   * action, then restarted and shown in its windows again.
    */
   private still<T>(id: string, stopFirst: boolean, action: () => Promise<T>): Promise<T> {
     return this.inTurn(id, async () => {
@@ -269,7 +275,7 @@ export class LabDesk implements LabHosts {
       if (!stopFirst)
         throw new CommandError(
           "lab-running",
-          "this lab runs: a copy of files that are being written would be no copy of anything",
+          "this lab is running: stop it first, or the copy would be inconsistent",
         );
       const windows = this.shownIn(id);
       await this.running.get(id)!.close();
@@ -292,14 +298,14 @@ export class LabDesk implements LabHosts {
 
   /** @throws CommandError when no further lab can start */
   private checkCapacity(): void {
-    if (this.closed) throw new CommandError("failed", "the program ends");
+    if (this.closed) throw new CommandError("failed", "the app is shutting down");
     if (this.running.size >= RUNNING_MAX)
-      throw new CommandError("failed", `${RUNNING_MAX} labs run already: stop one first`);
+      throw new CommandError("failed", `${RUNNING_MAX} labs are already running: stop one first`);
   }
 
   private async begin(id: string): Promise<Lab> {
     const folder = this.options.catalogue.folderOf(id);
-    // what cannot be read is said before anything is made of it
+    // report an unreadable lab before anything is created in it
     this.options.catalogue.fileOf(id);
     try {
       const lab = await this.options.open(folder, id);
@@ -325,10 +331,10 @@ export class LabDesk implements LabHosts {
     if (this.shownIn(id).length > 0)
       throw new CommandError(
         "lab-shown",
-        `a window shows this lab: let it show another one before this one can ${what}`,
+        `a window shows this lab: switch it to another lab before this one can ${what}`,
       );
     if (this.running.has(id) && this.running.size === 1)
-      throw new CommandError("lab-shown", `this is the only lab that runs: open another one before it can ${what}`);
+      throw new CommandError("lab-shown", `this is the only running lab: open another one before it can ${what}`);
   }
 
   private shownIn(id: string): LabWindow[] {

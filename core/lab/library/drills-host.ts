@@ -1,6 +1,6 @@
 /**
- * How drills, which stand above labs, are reached from the desk below them: whoever carries both hands the desk a way to make
- * this. A drill runs on a lab of its own that belongs to no library; windows can show it like any other.
+ * How the lab manager reaches the drills, which it may not import: the CLI or Electron gives it a factory for this
+ * interface. A drill runs in its own lab, outside the library, and windows show it like any other.
  */
 import type { DrillCommands } from "../../contract/drills.ts";
 import type { Lab } from "../lab.ts";
@@ -8,22 +8,22 @@ import type { Lab } from "../lab.ts";
 export interface DrillsHost {
   /** @throws CommandError */
   execute(name: keyof DrillCommands, args: unknown): Promise<unknown>;
-  /** the lab of the drill that was handed over, by its id */
+  /** the lab with this ID, once its drill's setup is complete */
   labOf(id: string): Lab | undefined;
   close(): Promise<void>;
 }
 
-/** What drills need of the desk. */
+/** What drills need from the lab manager. */
 export interface DrillsDoor {
-  /** No window shows this lab any more: it is about to end. */
+  /** Switches all windows away from this lab, which is about to close. */
   vacate(id: string): void;
-  /** blocks of addresses that labs of the library have */
+  /** the address blocks that the library's labs use */
   takenBlocks(): ReadonlySet<number>;
 }
 
-export type MakeDrillsHost = (door: DrillsDoor) => Promise<DrillsHost>;
+export type MakeDrillsHost = (manager: DrillsDoor) => Promise<DrillsHost>;
 
-/** No id of a library's lab looks like this. */
+/** Never matches the ID of a library lab. */
 const DRILL_LAB = /^drill~\d{1,9}$/;
 
 export function isDrillLab(id: string): boolean {

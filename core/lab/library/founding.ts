@@ -1,7 +1,7 @@
 /**
- * The second part of a new lab's foundation, which needs a leader: learners are added and started, one after the other, and
- * auth is turned on, by the same requests that etcdctl would send; kubeadm writes what it would into the cluster.
- * What was interrupted goes on at the next opening.
+ * The setup steps of a new lab that need a leader: adding and starting learners one at a time, enabling auth with the
+ * requests that etcdctl would send, and running the last phases of `kubeadm init`. An interrupted bootstrap resumes
+ * when the lab is next opened.
  */
 import type { Client } from "../../etcd/client/index.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
@@ -33,7 +33,7 @@ const RETRY_MS = 1000;
 
 const texts = (...names: ConstructorParameters<typeof EtcdError>[0][]): ReadonlySet<string> =>
   new Set(names.map((name) => new EtcdError(name).message));
-/** Said of what an earlier attempt has done already. */
+/** Errors that mean that an earlier attempt has already completed the step. */
 const DONE_BEFORE = texts("UserAlreadyExists", "RoleAlreadyExists", "PeerUrlExists");
 
 export class Founding {
@@ -63,7 +63,7 @@ export class Founding {
     return this.done === undefined ? false : Promise.race([this.done, late]);
   }
 
-  /** Tries until it is done or the lab ends: a lab may be opened with too few members to have a leader. */
+  /** Retries until it succeeds or the lab closes, because a lab may be opened without quorum. */
   private async run(): Promise<boolean> {
     let told = "";
     while (!this.over) {
@@ -79,7 +79,7 @@ export class Founding {
         await this.pause(POLL_MS);
       } catch (error) {
         const message = error instanceof Error ? error.message : String(error);
-        if (!this.over && message !== told) this.options.note("", `setting the lab up waits: ${message}`, "warn");
+        if (!this.over && message !== told) this.options.note("", `lab setup failed and will be retried: ${message}`, "warn");
         told = message;
         await this.pause(RETRY_MS);
       }
@@ -109,8 +109,8 @@ export class Founding {
   }
 
   /**
-   * The last phases of `kubeadm init`, by the program itself; the first also gives admin.conf its permissions.
-   * These control planes get no taint: there are no workers.
+   * Runs the last phases of `kubeadm init` with kubeadm itself; the first also gives admin.conf its permissions. These
+   * control-plane nodes get no taint, because there are no workers.
    */
   private async finishKubeadm(): Promise<void> {
     const { voters, learners, world } = this.options;
@@ -129,7 +129,7 @@ export class Founding {
       ].map((document) => `apiVersion: kubeadm.k8s.io/v1beta4\n${document}\n`);
       const steps = phases.map((phase) => {
         const line = `kubeadm init phase ${phase} --config $C`;
-        // as in a cluster that is older than a day: drills count Secrets
+        // delete the token, as in a cluster that is more than a day old: drills count Secrets
         return phase === "bootstrap-token"
           ? `T=$(${line}) && kubeadm token delete $(sed -n 's/.*Using token: //p' <<< "$T")`
           : line;
@@ -164,7 +164,7 @@ export class Founding {
     await ask(client.call(AuthService.UserAdd, { name: "app", password: LAB_USERS.app }, within));
     await ask(client.call(AuthService.UserGrantRole, { user: "app", role: "app" }, within));
     await ask(client.call(AuthService.AuthEnable, {}, within));
-    this.options.note("", `auth is on: root may do everything, app may read and write ${APP_PREFIX}`, "good");
+    this.options.note("", `auth is enabled: root has full access, app can read and write ${APP_PREFIX}`, "good");
   }
 
   private async ask(call: Promise<unknown>): Promise<void> {

@@ -1,7 +1,7 @@
-/** Whether a saved lab fits on the disk, asked before anything is unpacked. */
+/** Checks that a saved lab fits on the disk before anything is unpacked. */
 import { statfs } from "node:fs/promises";
 
-/** Left free for the lab's members and for the rest of the machine. */
+/** Left free for the lab's members and for other programs. */
 const RESERVE_BYTES = 64 * 1024 ** 2;
 
 /** @param sizes of the files and directories that are to be created in `folder` @returns "" if they fit */

@@ -1,4 +1,7 @@
-/** A file that a user hands to the app, as by a double click: what it is, and where a snapshot goes. */
+/**
+ * A file that the user opens with the app, such as by a double click: detects its type, and copies a snapshot to a
+ * host.
+ */
 import { statSync } from "node:fs";
 import { copyFile, open, rename, utimes } from "node:fs/promises";
 import { parse } from "node:path";
@@ -10,7 +13,10 @@ import type { HostFiles } from "../../userland/world.ts";
 const HEAD_BYTES = 80;
 const GZIP = 0x1f8b;
 
-/** By its first bytes: snapshots have no ending of their own. @throws CommandError for any other file; the system's error */
+/**
+ * Detects the type from the first bytes, because snapshots have no standard extension. @throws CommandError for any
+ * other file; a system error
+ */
 export async function kindOfFile(path: string): Promise<"recording" | "saved lab" | "snapshot"> {
   const head = Buffer.alloc(HEAD_BYTES);
   const file = await open(path, "r");
@@ -18,10 +24,13 @@ export async function kindOfFile(path: string): Promise<"recording" | "saved lab
   if (beginsAsRecording(head)) return "recording";
   if (head.readUInt16BE(0) === GZIP) return "saved lab";
   if (!isBadMeta(decodeMetaPage(head))) return "snapshot";
-  throw new CommandError("failed", `${path} is neither a snapshot of etcd, nor a saved lab, nor a recording`);
+  throw new CommandError("failed", `${path} is not an etcd snapshot, a saved lab or a recording`);
 }
 
-/** Copies a file into a host's /root, beside others of its name. One that came before, and has the same size and time, is not copied again. */
+/**
+ * Copies a file into a host's /root, with a number appended if the name is taken. Does nothing if a copy with the same
+ * size and modification time exists.
+ */
 export async function copyToHome(path: string, files: HostFiles): Promise<void> {
   const { name, ext } = parse(path);
   const { size, mtime } = statSync(path);

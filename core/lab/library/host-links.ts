@@ -1,6 +1,7 @@
 /**
- * The symbolic links of a lab's hosts, when the lab changes its place. An absolute link is stored with the real path of its host's root in
- * front, so that programs of this machine can follow it; that prefix is wrong once the lab has been moved or copied.
+ * Keeps the hosts' symbolic links valid when a lab is moved or copied. An absolute link is stored with the real path of
+ * its host's root as a prefix, so that programs on the user's computer can follow it; that prefix is wrong at the new
+ * location.
  */
 import { existsSync, readdirSync, realpathSync, renameSync, rmSync } from "node:fs";
 import { join, posix } from "node:path";
@@ -24,8 +25,8 @@ function rootOf(folder: string, host: string): string {
 }
 
 /**
- * Whether a link at `path` with this target stays on its host when the operating system follows it. A target that goes first up and then down
- * leads where its text says, provided that every link on the way is such a link too.
+ * Whether a link at `path` with this target stays on its host when the operating system follows it. A target with `..`
+ * only at the start resolves lexically, provided that every link along the path meets the same condition.
  * @param target as the host sees it
  */
 export function staysOnHost(path: string, target: string): boolean {
@@ -36,7 +37,10 @@ export function staysOnHost(path: string, target: string): boolean {
   return names.slice(0, up).every((name) => name === "..") && up < path.slice(home.top.length + 1).split("/").length;
 }
 
-/** The link at `path` in a form that does not depend on the lab's place. @returns undefined outside the hosts, where a lab has no links */
+/**
+ * The target of the link at `path`, in a form that does not depend on the lab's location. @returns undefined outside
+ * the hosts, where a lab has no links
+ */
 export function portableTarget(folder: string, path: string, stored: string): string | undefined {
   const home = homeOf(path);
   if (home === undefined) return undefined;
@@ -70,7 +74,7 @@ export function storedTarget(folder: string, path: string, target: string): stri
   return target.startsWith("/") && !linksAreFiles ? rootOf(folder, homeOf(path)!.host) + target : target;
 }
 
-/** Removes the host's root, also one from an earlier place of the lab. @param earlier that place, if it is known */
+/** Strips the host's root, including one from an earlier location of the lab. @param earlier that location, if known */
 function shownTarget(folder: string, host: string, stored: string, earlier?: string): string {
   if (linksAreFiles || !stored.startsWith("/")) return stored;
   const root = rootOf(folder, host);
@@ -78,7 +82,7 @@ function shownTarget(folder: string, host: string, stored: string, earlier?: str
     const shown = placesBelow(known).shown(stored);
     if (shown !== stored) return shown;
   }
-  // earlier releases copied links between hosts with the root of the source
+  // a stored lab may have links that were copied from another host, with that host's root
   const roots = [...stored.matchAll(/\/hosts\/([a-z0-9-]+)(?=\/|$)/g)].filter(([, name]) =>
     existsSync(join(folder, "hosts", name!)),
   );
@@ -87,8 +91,8 @@ function shownTarget(folder: string, host: string, stored: string, earlier?: str
 }
 
 /**
- * Makes the absolute links of a locked lab point into its present place. Each link is replaced in one step.
- * @param earlier the real path at which the links were made, if it is known
+ * Makes the absolute links of a locked lab point into its current location. Each link is replaced atomically.
+ * @param earlier the real path at which the links were created, if known
  */
 export function repairLinks(folder: string, earlier?: string): void {
   if (linksAreFiles) return;

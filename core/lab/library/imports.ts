@@ -1,4 +1,4 @@
-/** Saved labs that are being unpacked for windows: how far each is, and how it is cancelled. */
+/** Tracks the saved labs that are being unpacked, for progress reports and cancellation. */
 import { CommandError } from "../../contract/host.ts";
 import type { ImportProgress } from "../../contract/labs.ts";
 import type { LabCatalogue } from "./catalogue.ts";
@@ -6,7 +6,7 @@ import type { LabCatalogue } from "./catalogue.ts";
 type Imported = Awaited<ReturnType<LabCatalogue["import"]>>;
 
 interface Running {
-  /** the window that asked for it, if one did */
+  /** the window that requested it, if any */
   readonly owner: object | undefined;
   readonly abort: AbortController;
   progress: ImportProgress;

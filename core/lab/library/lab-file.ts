@@ -1,4 +1,4 @@
-/** lab.json: what a lab must remember of itself between two openings, and the lock that keeps it to one process. */
+/** lab.json, which holds a lab's persistent metadata, and the lock that limits a lab to one process. */
 import { randomBytes } from "node:crypto";
 import {
   closeSync,
@@ -23,23 +23,26 @@ import { isEtcdMinor } from "../../base/platform/etcd-versions.ts";
 export interface LabFile {
   readonly name: string;
   readonly createdAt: number;
-  /** all that it has had, those that the members first wrote down to begin with; none: it was made and has not been opened yet */
+  /** every address that the lab has had, oldest first; empty if it has never been opened */
   readonly original: readonly HostAddress[];
-  /** as they are now */
+  /** the current addresses */
   readonly addresses: readonly HostAddress[];
-  /** absent of labs from before there were shapes: all hosts vote, in plaintext */
+  /** optional in version 1; without it, all hosts are voters without TLS */
   readonly shape?: LabShape;
   /** wall ms when it was last opened or closed */
   readonly usedAt?: number;
-  /** a copy of another lab, which has these addresses too: it takes others when it is opened */
+  /** a copy of another lab that has the same addresses, so it gets new ones when it is opened */
   readonly copied?: boolean;
-  /** its learners have joined and auth is on, where the shape says so */
+  /** the bootstrap is complete: learners have joined and auth is enabled, if the shape has them */
   readonly founded?: boolean;
-  /** its kubeadm hosts have been given scheduler and controller manager as pods, which earlier releases ran inside the API server */
+  /**
+   * the kubeadm hosts have static pods for the scheduler and the controller manager; without this field, they are added
+   * when the lab is opened
+   */
   readonly parts?: true;
-  /** its first opening has begun and has not come to its end: all that this has made is to be made anew */
+  /** the first opening was started but not completed, so everything that it created must be created again */
   readonly begun?: boolean;
-  /** addresses to which it was to go over when that was cut off: some files may name them already */
+  /** the target addresses of an interrupted move; some files may already contain them */
   readonly moving?: readonly HostAddress[];
 }
 
@@ -49,19 +52,19 @@ export class LabFolderError extends Error {
     message: string,
   ) {
     super(message);
-    this.name = "LabFolderError";
+    this.name = "LabDirectoryError";
   }
 }
 
 const FILE = "lab.json";
 /**
- * Of all that lies in a lab's folder: whoever changes the form of any of it gives it the next number. 2 is a lab of etcd 3.7, whose
- * data the programs of earlier releases cannot run; one of 3.6 stays 1, and stays theirs to open. 3 is a lab of empty hosts, on which
- * they would write a kubelet's configuration.
+ * The format version of a lab's whole directory: increment it when any file's format changes. A lab is written with the
+ * lowest version that fits, so that older releases can open it where that is safe. 1: etcd 3.6. 2: etcd 3.7, whose data
+ * a version 1 reader cannot run. 3: empty hosts, on which a version 2 reader would write a kubelet configuration.
  */
 const VERSION = 3;
 const LOCK = "lab.lock";
-/** At the lock of a holder who cannot be seen from here. */
+/** Retries before concluding that a process in another container holds the lock. */
 const LOOKS = 3;
 
 /** @param name of a file in a lab's directory */
@@ -71,7 +74,7 @@ export function hasLab(folder: string): boolean {
   return existsSync(join(folder, FILE));
 }
 
-/** @throws LabFolderError "lab-unreadable"; undefined where there is no such file */
+/** @returns undefined if the file does not exist @throws LabDirectoryError "lab-unreadable" */
 export function readLabFile(folder: string): LabFile | undefined {
   const path = join(folder, FILE);
   if (!existsSync(path)) return undefined;
@@ -90,7 +93,10 @@ export function readLabFile(folder: string): LabFile | undefined {
   return upToDate(file);
 }
 
-/** Labs from before there was Kubernetes in them say nothing of it, nor do those of before 3.7 of their etcd. */
+/**
+ * Fills in the fields that are optional in version 1: the API server port, the Kubernetes settings and the etcd
+ * version.
+ */
 function upToDate(file: LabFile): LabFile {
   const host = (one: HostAddress): HostAddress => ({
     ...one,
@@ -105,7 +111,10 @@ function upToDate(file: LabFile): LabFile {
   };
 }
 
-/** The names of hosts become folders and the addresses are listened on: a file from somewhere else must not lead out. */
+/**
+ * Validates the file. Host names become directories and the addresses are listened on, so an untrusted file must not
+ * point outside the lab or loopback.
+ */
 function fileProblem(value: unknown): string {
   const file = value as (Partial<LabFile> & { readonly version?: unknown }) | null;
   const later = laterFormat(file?.version, VERSION);
@@ -115,12 +124,12 @@ function fileProblem(value: unknown): string {
     !Array.isArray(file.addresses) ||
     !Array.isArray(file.original)
   )
-    return "is of no version that this program knows";
+    return "has an unknown format version";
   if (typeof file.name !== "string" || typeof file.createdAt !== "number" || nameProblem(file.name) !== "")
-    return "has no name that a lab can have";
-  if (file.moving !== undefined && !Array.isArray(file.moving)) return "moves to addresses that are none";
+    return "has an invalid lab name";
+  if (file.moving !== undefined && !Array.isArray(file.moving)) return 'has an invalid "moving" field';
   for (const one of [...file.addresses, ...file.original, ...(file.moving ?? [])] as Partial<HostAddress>[]) {
-    if (!/^[a-z0-9]([a-z0-9-]{0,30}[a-z0-9])?$/.test(String(one.host))) return "names a host that can be none";
+    if (!/^[a-z0-9]([a-z0-9-]{0,30}[a-z0-9])?$/.test(String(one.host))) return "has an invalid host name";
     if (
       !/^127\.\d{1,3}\.\d{1,3}\.\d{1,3}$/.test(String(one.address)) ||
       !isPort(one.clientPort) ||
@@ -145,7 +154,7 @@ function fileProblem(value: unknown): string {
   const known =
     isEtcdMinor(etcd) && (flags === "3.6" || flags === "3.4") && (flavour === "systemd" || flavour === "kubeadm");
   if (!known || [tls, auth, kubernetes].some((one) => typeof one !== "boolean"))
-    return "has a shape that this program does not know";
+    return "has an unknown shape";
   const given = {
     voters: Number(voters),
     learners: Number(learners),
@@ -158,18 +167,18 @@ function fileProblem(value: unknown): string {
     kubernetes,
   };
   const problem = shapeProblem(given);
-  if (problem !== "") return `has a shape that no lab can have: ${problem}`;
+  if (problem !== "") return `has an invalid shape: ${problem}`;
   const hosts = given.voters + given.learners + given.spare;
   return file.addresses.length === 0 || file.addresses.length === hosts
     ? ""
-    : `has ${file.addresses.length} hosts, and its shape has ${hosts}`;
+    : `has ${file.addresses.length} hosts, but its shape has ${hosts}`;
 }
 
 function isPort(value: unknown): boolean {
   return Number.isInteger(value) && Number(value) > 0 && Number(value) < 65536;
 }
 
-/** Hosts m1, m2, ... of a lab from before there were shapes. */
+/** The shape of a version 1 lab that has no `shape` field. */
 function earlyShape(hosts: number): LabShape {
   return { ...PLAIN_SHAPE, voters: hosts, etcd: "3.6" };
 }
@@ -184,17 +193,17 @@ export function writeLabFile(folder: string, file: LabFile): void {
   replaceFile(join(folder, FILE), `${JSON.stringify({ version, ...file }, null, 2)}\n`);
 }
 
-/** Whether somebody has had the lab open and has not closed it, alive or dead. */
+/** Whether a process opened the lab and has not closed it. The process may have died. */
 export function wasLocked(folder: string): boolean {
   return existsSync(join(folder, LOCK));
 }
 
-/** Whether anybody has the lab open, in another container too. */
+/** Whether any process has the lab open, including one in another container. */
 export function isOpen(folder: string): boolean {
   return holderOf(join(folder, LOCK)) !== undefined || isLocked(join(folder, LOCK));
 }
 
-/** The process that has the lock at `path`; undefined: none that can be seen from here. */
+/** The PID that holds the lock at `path`; undefined if no visible process does. */
 function holderOf(path: string): number | undefined {
   let text: string;
   try {
@@ -206,20 +215,21 @@ function holderOf(path: string): number | undefined {
   const [number, start = ""] = text.split(" ");
   const holder = Number(number);
   if (!(holder > 0 && alive(holder))) return undefined;
-  // the number may be another process's by now; where no start is known, as on macOS and Windows, the lock on the file tells
+  // the PID may have been reused; if start times are not available, as on macOS and Windows, the file lock decides
   const started = startOf(holder);
   const isSame = start !== "" && started !== "" ? start === started : isHeld(path) || !locksHold();
   return isSame ? holder : undefined;
 }
 
 /**
- * The lock is a file with the holder's process and the time at which that process started, so that a number that was given
- * again is not taken for the holder. It appears with its content at once (a link to a finished file). Processes of another container
- * have other numbers: that their holder lives is told by its lock on the file.
- * @returns gives the folder free, also where it has been moved to. @throws LabFolderError when a living process has it
+ * The lock file contains the holder's PID and start time, so that a reused PID is not mistaken for the holder. It is
+ * created atomically, as a hard link to a complete file. PIDs from another container mean nothing here, so the holder
+ * also keeps a file lock to show that it is alive.
+ * @returns a function that releases the lock; it takes the directory's new path if that has been moved
+ * @throws LabDirectoryError if a live process holds the lock
  */
 export function lockLab(folder: string): (now?: string) => void {
-  // data, journals and keys of a whole cluster: nobody else's on this machine
+  // it holds a whole cluster's data, journals and private keys, so other users get no access
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   const path = join(folder, LOCK);
   const own = `${path}.${process.pid}.${randomBytes(4).toString("hex")}`;
@@ -256,17 +266,17 @@ export function lockLab(folder: string): (now?: string) => void {
       if (holder !== undefined)
         throw new LabFolderError(
           "lab-locked",
-          `the lab in ${folder} is open in process ${holder}; close it there, or give another folder with --lab`,
+          `the lab in ${folder} is open in process ${holder}; close it there, or choose another directory with --lab`,
         );
       if (isHeld(path)) {
-        // somebody else may be looking just now, as this one does
+        // another process may be probing the lock at the same moment
         if (tries < LOOKS) continue;
         throw new LabFolderError(
           "lab-locked",
-          `the lab in ${folder} is open in another container; close it there, or give another folder with --lab`,
+          `the lab in ${folder} is open in another container; close it there, or choose another directory with --lab`,
         );
       }
-      // of two that find a dead holder's lock, one takes it away; what it took is looked at once more, lest it was the other's new one
+      // two processes may find the same stale lock: rename it, then check that it was not the other one's new lock
       const taken = `${own}.old`;
       try {
         renameSync(path, taken);
@@ -282,12 +292,12 @@ export function lockLab(folder: string): (now?: string) => void {
     try {
       rmSync(own, { force: true });
     } catch {
-      // it is no lock: clearDead takes it away some day
+      // it is not the lock itself, and clearDead removes it later
     }
   }
 }
 
-/** What processes left that were killed while they took the lock. */
+/** Removes the files of processes that were killed while they were acquiring the lock. */
 function clearDead(folder: string): void {
   for (const name of readdirSync(folder)) {
     if (!name.startsWith(`${LOCK}.`)) continue;
@@ -296,20 +306,20 @@ function clearDead(folder: string): void {
   }
 }
 
-/** @returns whether it is the same file. @throws EEXIST */
+/** Creates the lock file. @returns whether it is a hard link to `own` @throws EEXIST */
 function put(own: string, path: string, text: string): boolean {
   try {
     linkSync(own, path);
     return true;
   } catch (error) {
-    // a file system without links
+    // a file system without hard links
     if (!["EPERM", "ENOTSUP", "ENOSYS"].includes((error as NodeJS.ErrnoException).code ?? "")) throw error;
     writeFileSync(path, text, { flag: "wx" });
     return false;
   }
 }
 
-/** Only the lock that was taken: another may stand in its place when this one was thought dead. */
+/** Removes only this process's lock: another process may have replaced it after considering it stale. */
 function release(path: string, text: string): void {
   try {
     if (readFileSync(path, "utf8") === text) rmSync(path, { force: true });
@@ -327,7 +337,7 @@ function alive(pid: number): boolean {
   return true;
 }
 
-/** When a process started, in the kernel's ticks since boot; "" where the system does not tell (field 22 of /proc/PID/stat). */
+/** A process's start time in clock ticks since boot (field 22 of /proc/PID/stat); "" if not available. */
 function startOf(pid: number): string {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, "latin1");

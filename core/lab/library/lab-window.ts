@@ -1,4 +1,4 @@
-/** One window among several: the lab that it shows now, and the way to another. */
+/** The backend of one window: forwards to the lab that it currently shows, and can switch to another. */
 import { type ChangesFrame, type WindowHost } from "../../contract/host.ts";
 import type { DrillCommands } from "../../contract/drills.ts";
 import type { LabsCommands } from "../../contract/labs.ts";
@@ -6,7 +6,7 @@ import type { CommandName } from "../../contract/protocol.ts";
 import type { LabState } from "../../contract/state.ts";
 import type { Lab } from "../lab.ts";
 
-/** What is no one lab's. */
+/** Commands that do not belong to a single lab. */
 export type DeskCommand = keyof LabsCommands | keyof DrillCommands;
 
 export interface LabWindowOptions {
@@ -25,7 +25,7 @@ export class LabWindow implements WindowHost {
     private readonly options: LabWindowOptions,
   ) {}
 
-  /** the id of the lab that it shows */
+  /** the ID of the lab that it shows */
   get shows(): string {
     return this.id;
   }
@@ -48,7 +48,7 @@ export class LabWindow implements WindowHost {
   }
 
   execute(name: CommandName, args: unknown): Promise<unknown> {
-    return isOfDesk(name) ? this.options.command(name, args) : this.lab.execute(name, args);
+    return isManagerCommand(name) ? this.options.command(name, args) : this.lab.execute(name, args);
   }
 
   show(lab: Lab, id: string): void {
@@ -66,6 +66,6 @@ export class LabWindow implements WindowHost {
   }
 }
 
-function isOfDesk(name: CommandName): name is DeskCommand {
+function isManagerCommand(name: CommandName): name is DeskCommand {
   return name.startsWith("labs.") || name.startsWith("drill");
 }

@@ -1,4 +1,7 @@
-/** The lab of a tour: made for it and deleted after it, so that a tour may kill and overwrite without asking whose work that is. One at a time. */
+/**
+ * The temporary lab of a tour, so that a tour can kill members and overwrite data without risking the user's work.
+ * There is one at a time.
+ */
 import { rm } from "node:fs/promises";
 import { CommandError } from "../../contract/host.ts";
 import { type LabShape, TOUR_LAB } from "../../contract/labs.ts";
@@ -8,18 +11,18 @@ import type { LabCatalogue } from "./catalogue.ts";
 export interface TourLabOptions {
   readonly catalogue: LabCatalogue;
   readonly open: (folder: string, id: string) => Promise<Lab>;
-  /** No window is to show this lab any more: it is about to end. */
+  /** Switches all windows away from this lab, which is about to close. */
   readonly vacate: (id: string) => void;
 }
 
-/** Its user lets one call finish before the next. */
+/** Callers must not overlap calls. */
 export class TourLab {
   private current: { readonly id: string; readonly lab: Lab } | undefined;
   private made = 0;
 
   constructor(private readonly options: TourLabOptions) {}
 
-  /** Starts a new one in place of the last. @returns its id */
+  /** Starts a new tour lab, replacing the previous one. @returns its ID */
   async begin(shape: LabShape): Promise<string> {
     await this.end();
     const id = `${TOUR_LAB}${++this.made}`;

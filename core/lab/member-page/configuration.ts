@@ -1,14 +1,18 @@
-/** What a host's member was told to do: the flags of its unit, its config file, its environment; and what it said it took. */
+/**
+ * A member's configuration: the flags of its unit, its config file and its environment, and the effective values that
+ * it logged.
+ */
 import { readFileSync, statSync } from "node:fs";
 import { parseEtcdYaml } from "../../programs/etcd-yaml.ts";
 import type { MemberConfiguration, Setting } from "../../contract/member-page.ts";
 import type { LabHostMachine } from "../../hosts/lab-host.ts";
 import { parseUnit } from "../../hosts/units/unit-file.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
+import { isPlainObject } from "../../base/proto/plain-object.ts";
 
-/** etcd's first line with what it runs with. */
+/** The log message in which etcd lists its effective configuration. */
 const STARTING = "starting an etcd server";
-/** Not settings of the member: who wrote the line, when and where. */
+/** Fields of the log line that are not settings. */
 const OF_THE_LINE: ReadonlySet<string> = new Set([
   "level",
   "ts",
@@ -59,13 +63,13 @@ function fileSettings(real: string): Setting[] {
   try {
     value = parseEtcdYaml(decodeYaml(readFileSync(real)));
   } catch {
-    // etcd itself will say what is wrong with the file; here it sets nothing
+    // etcd itself reports an invalid file; here it contributes no settings
     return [];
   }
   const settings: Setting[] = [];
   const add = (prefix: string, record: object): void => {
     for (const [name, one] of Object.entries(record)) {
-      if (typeof one === "object" && one !== null && !Array.isArray(one)) add(`${prefix}${name}.`, one);
+      if (isPlainObject(one)) add(`${prefix}${name}.`, one);
       else
         settings.push({
           name: `${prefix}${name}`,
@@ -86,7 +90,7 @@ async function lastStart(host: LabHostMachine): Promise<{ fields: [string, strin
     const told = Object.entries(fields).filter(([name]) => !OF_THE_LINE.has(name));
     return { fields: told.map(([name, value]) => [name, host.files.shownText(textOf(value))]), at: line.at };
   } catch (error) {
-    // longer than the journal keeps of a line
+    // the journal has truncated the line
     if (error instanceof SyntaxError) return { fields: [], at: line.at };
     throw error;
   }

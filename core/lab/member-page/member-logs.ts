@@ -1,4 +1,7 @@
-/** Members' logs for windows: the newest lines on demand, new ones as they come while somebody looks. Bounded, and what was left out is counted. */
+/**
+ * Members' logs for the UI: the newest lines on request, and new lines while a window is subscribed. Bounded; omitted
+ * lines are counted.
+ */
 import type { JournalLine } from "../../userland/world.ts";
 import { LOG_LINES_MAX, type LogLineView } from "../../contract/member-page.ts";
 import type { LabHostMachine } from "../../hosts/lab-host.ts";
@@ -6,7 +9,7 @@ import { logLine } from "../../hosts/log-lines.ts";
 
 const UNIT = "etcd.service";
 const TELL_MS = 150;
-/** new lines told at once; a member that writes more says so */
+/** Maximum new lines in one change. The rest are counted as missed. */
 const NEW_LINES_MAX = 400;
 
 interface Following {
@@ -18,7 +21,7 @@ interface Following {
 
 export class MemberLogs {
   private readonly following = new Map<string, Following>();
-  /** numbers lines by the object, so that a line is the same one in an answer and in a change */
+  /** assigns IDs by object identity, so that a line has the same ID in a reply and in a change */
   private readonly ids = new WeakMap<JournalLine, number>();
   private nextId = 1;
 

@@ -1,4 +1,4 @@
-/** The last minutes of a member's own measurements, a sample for each record that it told. */
+/** A member's metrics of the last minutes, with one sample per reported record. */
 import type { MetersRecord } from "../../base/probe/records.ts";
 import { type MeterSample, SAMPLES_MAX } from "../../contract/member-page.ts";
 
@@ -12,7 +12,7 @@ export class MeterHistory {
     return this.samples;
   }
 
-  /** undefined for the first record of a member's life: there is nothing yet to measure from. */
+  /** Returns undefined for the first record after a start, which has no baseline. */
   add(record: MetersRecord): MeterSample | undefined {
     const before = this.last;
     this.last = record;
@@ -36,7 +36,7 @@ export class MeterHistory {
   }
 }
 
-/** -1 where nothing happened in between, or the member began anew. */
+/** -1 if the interval had no observations, or the member restarted. */
 function mean(before: Totals, after: Totals): number {
   const count = after[0] - before[0];
   return count > 0 ? (after[1] - before[1]) / count : -1;

@@ -1,6 +1,6 @@
 /**
- * The lab's one ordered stream of changes. What happens within a frame's time is gathered and told at once; the state is
- * made from the same changes by the same function as in the window, so a snapshot and the stream cannot differ.
+ * The lab's single ordered stream of changes, batched into frames. The state is computed from the same changes by the
+ * same reducer as in the UI, so a snapshot and the stream cannot diverge.
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { ChangesFrame } from "../../contract/host.ts";
@@ -22,17 +22,20 @@ import {
 import { Marks } from "./marks.ts";
 import { Pace } from "./pace.ts";
 
-/** Between two frames, ms: thirty a second are as live as sixty, for half of what drawing takes. */
+/** Minimum ms between frames. 30 per second look as live as 60, at half the rendering cost. */
 const FRAME_MS = 33;
-/** What happens after a quiet time waits only for what comes with it, ms. */
+/** After an idle period, a change waits only this many ms for related changes. */
 const GATHER_MS = 2;
-/** What only says that time went by may wait so long for something to go along with: a lab at rest is told with its heartbeats, ms. */
+/**
+ * An update in which only time has advanced may wait this many ms for another frame, so an idle lab sends frames only
+ * with its heartbeats.
+ */
 const CALM_MS = 3000;
-/** Of a follower's time to its election: when so much is gone, it has missed its leader's heartbeats. */
+/** A follower that has used up this fraction of its election timeout has missed heartbeats. */
 const ALONE_SHARE = 0.3;
-/** Another of these is news at once, ... */
+/** A change in one of these fields is sent at once. */
 const WHO = ["role", "term", "vote", "lead"] as const satisfies readonly (keyof RaftView)[];
-/** ... and these are numbers that go on. */
+/** Changes in these counters are throttled. */
 const HOW_FAR = [
   "firstIndex",
   "lastIndex",
@@ -40,9 +43,9 @@ const HOW_FAR = [
   "applied",
   "revision",
 ] as const satisfies readonly (keyof RaftView)[];
-/** Characters of one terminal's output in one frame's change; more makes another change. */
+/** Terminal output is merged into one change up to this many characters. */
 const OUTPUT_CHARS = 64 * 1024;
-/** Keys named in one frame; more means: ask again. */
+/** Maximum keys listed in one frame. With more, the UI reloads its keys. */
 const KEYS_MAX = 64;
 
 export type PassingChange = Extract<Change, { type: "snapshots" | "meters" | "watching" | "journal" | "kubernetes" }>;
@@ -72,11 +75,11 @@ export class ChangeFeed {
   private mail: MailView | undefined;
   private services: readonly ServiceView[] | undefined;
   private terminals: readonly TerminalView[] | undefined;
-  /** what is told once and kept nowhere: samples, watchers, lines of logs, snapshot files */
-  private passing: Change[] = [];
+  /** transient changes, which are not part of the state: samples, watchers, log lines, snapshot files */
+  private transient: Change[] = [];
   private keys: { revision: number; keys: Set<string>; all: boolean } | undefined;
-  /** terminal output and ends, in order */
-  private terminalWords: Change[] = [];
+  /** terminal output and exits, in order */
+  private terminalChanges: Change[] = [];
 
   constructor(
     private readonly clock: Clock,
@@ -100,26 +103,26 @@ export class ChangeFeed {
     return () => this.listeners.delete(listener);
   }
 
-  /** Gets every frame, yet counts as nobody who looks: recording makes no member tell more. */
+  /** The recorder gets every frame but does not count as a subscriber, so recording causes no extra telemetry. */
   record(recorder: (frame: ChangesFrame) => void): void {
     this.recorder = recorder;
   }
 
-  /** It is another than before: told at once. */
+  /** A change to the member's process or host, which is sent at once. */
   member(view: MemberView): void {
     this.members.set(view.host, view);
     this.arm(this.memberPace.need(this.clock.monotonic()));
   }
-  /** It has told of itself again. */
+  /** A new state report from the member. */
   observed(view: MemberView): void {
     const before = this.members.get(view.host) ?? this.current.members.find((known) => known.host === view.host);
     this.members.set(view.host, view);
     const now = this.clock.monotonic();
-    const news = newsIn(view.raft, before?.raft ?? null);
-    this.arm(news === "who" ? this.memberPace.need(now) : this.memberPace.want(now, news === "how far" ? 0 : CALM_MS));
+    const change = changeIn(view.raft, before?.raft ?? null);
+    this.arm(change === "who" ? this.memberPace.need(now) : this.memberPace.want(now, change === "how far" ? 0 : CALM_MS));
   }
 
-  /** entries put behind what `host` holds */
+  /** Entries appended to the Raft log of `host`. */
   appended(host: string, entries: readonly LogEntryView[]): void {
     const log = this.logOf(host);
     log.appended.push(...entries);
@@ -134,12 +137,12 @@ export class ChangeFeed {
     this.arm();
   }
   durable(host: string, index: number): void {
-    if (!this.isNews(host, { appended: [], truncatedFrom: 0, firstIndex: 0, durableIndex: index })) return;
+    if (!this.hasChanged(host, { appended: [], truncatedFrom: 0, firstIndex: 0, durableIndex: index })) return;
     const log = this.logOf(host);
     log.durableIndex = Math.max(log.durableIndex, index);
   }
   compacted(host: string, firstIndex: number): void {
-    if (!this.isNews(host, { appended: [], truncatedFrom: 0, firstIndex, durableIndex: 0 })) return;
+    if (!this.hasChanged(host, { appended: [], truncatedFrom: 0, firstIndex, durableIndex: 0 })) return;
     const log = this.logOf(host);
     log.firstIndex = Math.max(log.firstIndex, firstIndex);
   }
@@ -179,7 +182,7 @@ export class ChangeFeed {
     this.terminals = terminals;
     this.arm();
   }
-  /** @param keys base64; none: any may have changed */
+  /** @param keys base64; empty if any key may have changed */
   keysChanged(revision: number, keys: readonly string[]): void {
     this.keys ??= { revision, keys: new Set(), all: false };
     this.keys.all ||= keys.length === 0 || this.keys.keys.size > KEYS_MAX;
@@ -188,32 +191,34 @@ export class ChangeFeed {
     for (const key of keys) this.keys.keys.add(key);
     this.arm();
   }
-  /** For whoever looks; nothing of it is in the state. Of two that say all of the same thing the later one is told. */
+  /**
+   * Sends a transient change to the subscribers. A pending full report is replaced by a later one of the same thing.
+   */
   pass(change: PassingChange): void {
-    // snapshot files are told only when something about them changed: whoever comes later is to know them, too
+    // snapshot files are sent only when they change, so they must be recorded even without subscribers
     if (this.listeners.size === 0 && change.type !== "snapshots") return;
     if (change.type !== "meters" && change.type !== "journal" && change.type !== "kubernetes") {
       const same = (one: Change): boolean =>
         one.type === change.type &&
         (one.type !== "watching" || (change.type === "watching" && one.watching.host === change.watching.host));
-      this.passing = this.passing.filter((one) => !same(one));
+      this.transient = this.transient.filter((one) => !same(one));
     }
-    this.passing.push(change);
+    this.transient.push(change);
     this.arm(change.type === "meters" ? CALM_MS : 0);
   }
   terminalOutput(id: string, data: string): void {
-    const last = this.terminalWords.at(-1);
+    const last = this.terminalChanges.at(-1);
     if (last?.type === "terminal.output" && last.id === id && last.data.length < OUTPUT_CHARS) {
-      this.terminalWords[this.terminalWords.length - 1] = { ...last, data: last.data + data };
-    } else this.terminalWords.push({ type: "terminal.output", id, data });
+      this.terminalChanges[this.terminalChanges.length - 1] = { ...last, data: last.data + data };
+    } else this.terminalChanges.push({ type: "terminal.output", id, data });
     this.arm();
   }
   terminalClosed(id: string, code: number): void {
-    this.terminalWords.push({ type: "terminal.closed", id, code });
+    this.terminalChanges.push({ type: "terminal.closed", id, code });
     this.arm();
   }
 
-  /** Tells now what has been gathered. */
+  /** Sends all pending changes now. */
   flush(): void {
     const now = this.clock.monotonic();
     for (const pace of [this.memberPace, this.markPace]) pace.need(now);
@@ -227,7 +232,7 @@ export class ChangeFeed {
     const now = this.clock.monotonic();
     const changes = this.take(now);
     if (changes.length > 0) this.flushedAt = now;
-    // what may wait longer waits on
+    // changes that are not due yet stay pending
     const next = Math.min(this.memberPace.dueAt, this.markPace.dueAt);
     if (next !== Infinity) this.arm(next - now);
     if (changes.length === 0) return;
@@ -244,7 +249,7 @@ export class ChangeFeed {
     this.recorder = undefined;
   }
 
-  /** @param wait what there is to tell may wait so long, ms */
+  /** @param wait how long the pending changes may wait, in ms */
   private arm(wait = 0): void {
     const now = this.clock.monotonic();
     const at = Math.max(now + Math.max(GATHER_MS, wait), this.flushedAt + FRAME_MS);
@@ -274,7 +279,7 @@ export class ChangeFeed {
       this.members.clear();
     }
     for (const { host, log } of this.logs.splice(0))
-      if (this.isNews(host, log))
+      if (this.hasChanged(host, log))
         changes.push({ type: "log", host, ...log, appended: log.appended.slice(-LOG_WINDOW) });
     if (this.faults !== undefined) changes.push({ type: "faults", faults: this.faults });
     if (this.mail !== undefined) changes.push({ type: "mail", mail: this.mail });
@@ -293,17 +298,17 @@ export class ChangeFeed {
         keys: this.keys.all || this.keys.keys.size > KEYS_MAX ? [] : [...this.keys.keys],
       });
     }
-    changes.push(...this.passing, ...this.terminalWords);
-    this.passing = [];
+    changes.push(...this.transient, ...this.terminalChanges);
+    this.transient = [];
     this.mail = undefined;
     this.faults = this.services = this.terminals = this.keys = undefined;
     this.timeline = [];
-    this.terminalWords = [];
+    this.terminalChanges = [];
     return changes;
   }
 
-  /** Members tell again and again how far their disks are. */
-  private isNews(host: string, log: PendingLog): boolean {
+  /** Members report their durable index repeatedly, even if it has not changed. */
+  private hasChanged(host: string, log: PendingLog): boolean {
     const known = this.current.logs.find((one) => one.host === host);
     if (
       known === undefined ||
@@ -316,8 +321,8 @@ export class ChangeFeed {
   }
 }
 
-/** What a member's word of itself has that is new. One that stands for election, or whose clock is moved by hand, is watched closely. */
-function newsIn(now: RaftView | null, before: RaftView | null): "who" | "how far" | "" {
+/** Classifies what is new in a member's report. Every report of a candidate, or of a member in step mode, is urgent. */
+function changeIn(now: RaftView | null, before: RaftView | null): "who" | "how far" | "" {
   if (now === null || before === null || now.stepping || now.role.endsWith("candidate")) return "who";
   if (WHO.some((name) => now[name] !== before[name]) || now.alarms.join() !== before.alarms.join()) return "who";
   const alone = now.role !== "leader" && now.electionElapsed > now.electionTimeout * ALONE_SHARE;

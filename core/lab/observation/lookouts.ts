@@ -1,13 +1,15 @@
-/** Which windows look at what: the lab watches closely only what somebody looks at. */
+/** Tracks which windows are subscribed to which topics, so that the lab collects detailed data only on demand. */
 import type { LookTopic } from "../../contract/watching.ts";
 
-/** Windows that can look at once; more are not counted. */
+/** Maximum subscribers per topic. Further ones are ignored. */
 const VIEWERS_MAX = 64;
 
 export class Lookouts {
   private readonly viewers = new Map<string, Set<string>>();
 
-  /** @param onTurn told when the first begins and when the last ends to look. `host` is "" where the topic has none */
+  /**
+   * @param onTurn called when a topic gets its first subscriber or loses its last. `host` is "" if the topic has none.
+   */
   constructor(private readonly onTurn: (topic: LookTopic, host: string, on: boolean) => void) {}
 
   set(viewer: string, topic: LookTopic, host: string, on: boolean): void {
@@ -25,7 +27,7 @@ export class Lookouts {
     return this.viewers.has(`${topic} ${host}`);
   }
 
-  /** No window is there any more: whoever did not say that it ended has ended. */
+  /** Drops all remaining subscriptions, when the last window has gone. */
   clear(): void {
     for (const name of [...this.viewers.keys()]) {
       this.viewers.delete(name);

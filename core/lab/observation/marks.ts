@@ -1,34 +1,34 @@
 /**
- * Messages as marks that an eye can follow. What goes the same way between two pictures is one mark, which says how many it stands for
- * and covers what they carried. Heartbeats that come many times a second are told like a pulse, all ways in one beat: between two beats
- * the window rests, and a laptop with it. Seldom ones are told one by one.
+ * Reduces messages to marks that the UI can animate. Similar messages on one route between two frames are merged into
+ * one mark, with their count and combined payload. Frequent heartbeats are sent as one pulse for all routes, so that
+ * the UI is idle in between and saves power. Infrequent heartbeats are sent individually.
  */
 import type { MessageMark } from "../../contract/state.ts";
 
-/** From one told heartbeat to the next, ms; ... */
+/** Interval between heartbeat pulses, in ms. */
 const BEAT_MS = 3000;
-/** ... one that is due so soon goes along, so that all ways keep one time, ... */
+/** A heartbeat that is due within this time joins the pulse, which keeps all routes in sync. */
 const ALONG_MS = 150;
-/** ... and the first waits so long for those of the other ways. */
+/** The first heartbeat of a pulse waits this long for those of the other routes. */
 const TOGETHER_MS = 40;
-/** Heartbeats that are further apart than this are told one by one. */
+/** Heartbeats that are further apart than this are sent individually. */
 const SELDOM_MS = 400;
-/** Marks told at once; the rest is counted. */
+/** Maximum marks per frame. The rest are only counted. */
 const MARKS_MAX = 48;
-/** Ways that are remembered: beyond that those go on which nothing went lately. */
+/** With more routes than this, idle ones are removed. */
 const WAYS_MAX = 512;
 
 interface Way {
   seenAt: number;
   toldAt: number;
   gathered: MessageMark | undefined;
-  /** it goes with the next picture; a heartbeat else waits for the next of its kind, and is never told late */
+  /** send with the next frame; otherwise a heartbeat waits to be merged into the next one, and is never sent late */
   ready: boolean;
 }
 
 const isBeat = (mark: MessageMark): boolean => mark.type.startsWith("MsgHeartbeat");
 
-/** Both as one, in the order in which they were sent. */
+/** Merges two marks, given in the order sent. */
 function join(mark: MessageMark, next: MessageMark): MessageMark {
   const both = { ...next, bytes: mark.bytes + next.bytes, like: (mark.like ?? 1) + 1 };
   if (mark.entries === 0) return both;
@@ -48,7 +48,7 @@ export class Marks {
   private readonly ways = new Map<string, Way>();
   private missed = 0;
 
-  /** @returns how long it may wait, ms; infinite: until the next one of its kind */
+  /** @returns how long the mark may wait, in ms; Infinity means until the next message of its kind */
   add(mark: MessageMark, now: number): number {
     const key = `${mark.from} ${mark.to} ${mark.type} ${mark.term} ${mark.reject} ${mark.outcome}`;
     let way = this.ways.get(key);
@@ -61,12 +61,12 @@ export class Marks {
     return !way.ready ? Infinity : beat ? TOGETHER_MS : 0;
   }
 
-  /** There were so many more, of which nothing is known. */
+  /** Counts messages whose records were dropped. */
   miss(count: number): void {
     this.missed += count;
   }
 
-  /** What is to be in the picture now. */
+  /** Takes the marks for the current frame. */
   take(now: number): { readonly marks: readonly MessageMark[]; readonly unsampled: number } {
     const ready: MessageMark[] = [];
     for (const [key, way] of this.ways) {
@@ -75,7 +75,7 @@ export class Marks {
         Object.assign(way, { gathered: undefined, ready: false, toldAt: now });
       } else if (this.ways.size > WAYS_MAX && now - way.seenAt > BEAT_MS) this.ways.delete(key);
     }
-    // when there are too many, the telling ones go first: lost ones, votes, entries; heartbeats last
+    // if there are too many, prefer the informative ones: dropped messages, votes, entries, and heartbeats last
     const marks = ready.length <= MARKS_MAX ? ready : ready.sort((a, b) => weight(b) - weight(a)).slice(0, MARKS_MAX);
     const unsampled = this.missed + ready.slice(marks.length).reduce((sum, mark) => sum + (mark.like ?? 1), 0);
     this.missed = 0;

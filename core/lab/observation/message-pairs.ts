@@ -1,11 +1,11 @@
 /**
- * Joins what the sender told of a message with what its receiver told. A mark is made when the second word arrives, or at
- * once for one that was dropped; a message whose end nobody saw makes none.
+ * Matches the sender's record of a message with the receiver's. A mark is created when the second record arrives, or at
+ * once for a dropped message. A message with an unknown outcome gets no mark.
  */
 import type { MessageRecord } from "../../base/probe/records.ts";
 import type { MessageMark } from "../../contract/state.ts";
 
-/** Words waiting for their other half; the oldest go first. */
+/** Maximum unmatched records. The oldest are evicted first. */
 const WAITING_MAX = 4096;
 const WAIT_MS = 5000;
 
@@ -19,7 +19,7 @@ export class MessagePairs {
   private count = 0;
   private nextId = 1;
 
-  /** @returns a mark when this record settles what became of a message */
+  /** @returns a mark if this record determines the outcome of a message */
   accept(record: MessageRecord, now: number): MessageMark | undefined {
     if (record.direction === "dropped") return this.mark(record, record.at, "dropped", record.reason ?? "");
     const key = `${record.direction} ${identity(record)}`;
@@ -41,7 +41,7 @@ export class MessagePairs {
     if (list === undefined) this.waiting.set(key, [{ record, since: now }]);
     else list.push({ record, since: now });
     this.count++;
-    // a Map keeps the order in which keys came, so the first is about the oldest
+    // a Map iterates in insertion order, so the first entry is roughly the oldest
     for (const [oldKey, old] of this.waiting) {
       if (this.count <= WAITING_MAX && now - old[0]!.since < WAIT_MS) break;
       this.count -= old.length;

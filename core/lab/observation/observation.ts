@@ -1,4 +1,7 @@
-/** What a lab has seen: its state with every change, the timeline, the ways of requests, members' numbers, and a recording of it all. */
+/**
+ * Everything that a lab observes: its state and changes, the timeline, request traces, member metrics, and the
+ * recording.
+ */
 import type { Clock } from "../../base/platform/clock.ts";
 import type { MetersRecord } from "../../base/probe/records.ts";
 import { type Answers, SAMPLES_RECORDED, WAYS_RECORDED } from "../../contract/recording.ts";
@@ -10,12 +13,12 @@ import { ChangeFeed } from "./change-feed.ts";
 import { RequestWays } from "./request-ways.ts";
 import { type LabNames, Timeline } from "./timeline.ts";
 
-/** What happened, for the timeline. */
+/** A timeline event, before it gets its ID, time and term. */
 export type Note = Pick<TimelineEvent, "host" | "kind" | "text" | "tone"> &
   Partial<Pick<TimelineEvent, "what" | "peer">>;
 
 interface KnownHosts extends LabNames {
-  /** the term of that host's member; 0: it has none, or there is no such host */
+  /** the term of that host's member; 0 if it has none or the host does not exist */
   termOn(host: string): number;
 }
 
@@ -23,7 +26,7 @@ export class Observation {
   readonly feed: ChangeFeed;
   readonly timeline: Timeline;
   readonly ways = new RequestWays();
-  /** the last minutes */
+  /** records the last minutes */
   readonly recorder: Recorder;
   private readonly meters = new Map<string, MeterHistory>();
 
@@ -58,7 +61,7 @@ export class Observation {
     if (sample !== undefined) this.feed.pass({ type: "meters", host, sample });
   }
 
-  /** What windows ask for and are not told: a recording has to bring it along. */
+  /** The data that the UI gets on request rather than as changes, which a recording must include separately. */
   private answers(): Answers {
     return {
       ways: this.ways.latest(WAYS_RECORDED),

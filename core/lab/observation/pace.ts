@@ -1,34 +1,37 @@
-/** What goes on and on is told some five times a second, because quicker than that nobody reads it; after a quiet time at once. */
+/**
+ * Limits continuous updates to about five per second, as fast as they can be read. After an idle period, an update is
+ * sent at once.
+ */
 
-/** From one time to the next, ms. */
+/** Minimum interval in ms. */
 const PACE_MS = 200;
 
 export class Pace {
   private toldAt = -Infinity;
   private due = Infinity;
 
-  /** There is something to tell, in its pace and not before `patience` ms. @returns in how many ms that is */
+  /** Schedules a throttled update, no sooner than `patience` ms from now. @returns the delay in ms */
   want(now: number, patience = 0): number {
     return this.need(now, Math.max(patience, this.toldAt + PACE_MS - now));
   }
 
-  /** There is something to tell that has no pace. @returns in how many ms that is */
+  /** Schedules an update that bypasses the throttle. @returns the delay in ms */
   need(now: number, patience = 0): number {
     this.due = Math.min(this.due, now + patience);
     return patience;
   }
 
-  /** When there is something to tell; infinite: not by itself. */
+  /** When the next update is due; Infinity if none is scheduled. */
   get dueAt(): number {
     return this.due;
   }
 
-  /** Something else is told now: what is not quite due goes along, and both have one time from then on. */
+  /** Whether an update that is almost due may join a frame that is sent now, which synchronizes the two. */
   isNear(now: number): boolean {
     return now - this.toldAt >= PACE_MS / 2;
   }
 
-  /** @param something there was something to tell */
+  /** @param something whether an update was sent */
   told(now: number, something: boolean): void {
     if (something) this.toldAt = now;
     this.due = Infinity;

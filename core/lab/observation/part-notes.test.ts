@@ -30,11 +30,11 @@ it("a part is told of when it begins, leads and ends, and other units are not", 
     ),
   ).toEqual([
     "the scheduler runs",
-    "the scheduler has taken the lease, and works",
-    "the scheduler has failed with exit code 1: why",
+    "the scheduler acquired the leader lease",
+    "the scheduler failed with exit code 1: why",
   ]);
   expect(told(pod("active", "leads"), pod("active", "running")).at(-1)).toBe(
-    "the scheduler has lost the lease, and was started anew",
+    "the scheduler lost the leader lease and was restarted",
   );
   expect(told(pod("active", "running"), [])).toEqual(["the scheduler runs", "the scheduler has ended"]);
   expect(told(pod("active", "leads"), [], pod("active", "running")).slice(1)).toEqual([
@@ -46,7 +46,7 @@ it("a part is told of when it begins, leads and ends, and other units are not", 
 it("a unit that is started again and again has failed once", () => {
   const waits = [unit("kubelet", "activating", "auto-restart")];
   const runs = [unit("kubelet", "active")];
-  expect(told(waits, runs, waits, runs, waits)).toEqual(["the kubelet has failed: see journalctl -u kubelet"]);
+  expect(told(waits, runs, waits, runs, waits)).toEqual(["the kubelet failed: see journalctl -u kubelet"]);
   expect(told(waits, runs, runs, runs).at(-1)).toBe("the kubelet runs");
 });
 
@@ -61,10 +61,10 @@ it("the node controller's writes say that a node is lost and a pod evicted; thos
   const own = { ...status, verb: "patch", user: "system:node:m2" };
   expect([said({ ...status, code: 409 }), said(own), said(own)]).toEqual([
     undefined,
-    "node m2 is heard of again",
+    "node m2 is reporting its status again",
     undefined,
   ]);
   expect(said({ resource: "pods", verb: "delete", name: "web" })).toBe(
-    "pod shop/web is evicted by a taint of its node",
+    "pod shop/web was evicted because of a node taint",
   );
 });

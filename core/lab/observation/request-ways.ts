@@ -1,21 +1,20 @@
 /**
- * The ways of the last requests through the cluster, joined from what the members told of them: taken, proposed, in a log, sent,
- * on disk, acknowledged, committed, applied, answered, and told to a watcher, which is the lab's own. Only what was told is in a way:
- * nothing is made up.
- * A member's own records come in its own order; those of different members come as their batches do, so a way is put in
- * order of time only when it is asked for. All members' clocks are this machine's.
+ * Traces of recent requests through the cluster, joined from the members' records: received, proposed, appended, sent,
+ * durable, acknowledged, committed, applied, answered, and seen by the lab's own watch. Only reported steps are
+ * included. Each member's records arrive in order, but batches from different members interleave, so a trace is sorted
+ * only when it is requested. All members use this computer's clock.
  */
 import type { EntryRecord, MessageRecord, ProbeRecord, RequestRecord } from "../../base/probe/records.ts";
 import type { RequestWay, WayStep } from "../../contract/state.ts";
 
-/** Ways kept; the oldest go first. */
+/** Maximum traces. The oldest are evicted first. */
 const WAYS_MAX = 1024;
-/** How many places of the log are kept with the revision that the store had behind them. */
+/** Maximum pairs of a Raft index and the store revision after applying it. */
 const MARKS_MAX = 2048;
-/** How many answers of a watch are kept, and how many keys of each. */
+/** Maximum watch responses, and maximum keys of each. */
 const NOTICES_MAX = 512;
 const NOTICE_KEYS_MAX = 256;
-/** One way has at most this many steps: nine members, every step once and some room. */
+/** Maximum steps per trace: every step once on nine members, plus a margin. */
 const STEPS_MAX = 96;
 
 interface Way {
@@ -24,18 +23,18 @@ interface Way {
   key: string;
   index: number;
   term: number;
-  /** step and member (and other end) -> what was told of it, first word only */
+  /** by step, host and peer; only the first report counts */
   readonly steps: Map<string, WayStep>;
 }
 
-/** What a watch told: of these keys, up to this revision. */
+/** A watch response: these keys changed, up to this revision. */
 interface Notice {
   readonly revision: number;
   readonly keys: ReadonlySet<string>;
   readonly at: number;
 }
 
-/** What came first where clocks tell the same time. */
+/** The order of steps that have the same timestamp. */
 const ORDER: readonly WayStep["step"][] = [
   "received",
   "proposed",
@@ -53,7 +52,7 @@ const ORDER: readonly WayStep["step"][] = [
 ];
 
 function inOrder(steps: WayStep[]): WayStep[] {
-  // whoever has an entry from another puts it in its log after that, and not before it is sent
+  // a follower appends an entry after it has arrived, whereas the leader appends it before sending it
   const followers = new Set(steps.filter(({ step }) => step === "arrived").map(({ host }) => host));
   const rank = ({ step, host }: WayStep): number =>
     step === "appended" && followers.has(host) ? ORDER.indexOf("arrived") + 0.5 : ORDER.indexOf(step);
@@ -65,12 +64,12 @@ type Passing = Exclude<
   { readonly kind: "state" | "happening" | "truncation" | "letter" | "meters" | "watching" }
 >;
 
-/** Records that tell of a request on its way. */
+/** Whether the record can contribute to a request trace. */
 export function isPassing(record: ProbeRecord): record is Passing {
   return OF_THE_WAY[record.kind];
 }
 
-/** every kind there is: the compiler asks for a new one here too */
+/** Lists every kind, so that the compiler requires an entry for a new one. */
 const OF_THE_WAY: Readonly<Record<ProbeRecord["kind"], boolean>> = {
   request: true,
   entry: true,
@@ -87,18 +86,18 @@ const OF_THE_WAY: Readonly<Record<ProbeRecord["kind"], boolean>> = {
 };
 
 export class RequestWays {
-  /** in the order in which they were first heard of */
+  /** in the order first seen */
   private readonly ways: Way[] = [];
   private readonly byRequest = new Map<string, Way>();
-  /** those that are in a log, by their place, of one place the last written first: there may have been several terms */
+  /** appended requests by Raft index, newest first, because an index may be written in several terms */
   private readonly byIndex = new Map<number, Way[]>();
-  /** the places in `byIndex`, in order: in a rush members tell of few of thousands of entries */
+  /** the keys of `byIndex`, sorted; under load, members report only a few of thousands of entries */
   private readonly places: number[] = [];
-  /** by index, revisions never going down */
+  /** sorted by index; revisions never decrease */
   private marks: { readonly index: number; readonly revision: number }[] = [];
   private readonly notices: Notice[] = [];
 
-  /** @param id the id of the host's member, in hex; "" while it is unknown */
+  /** @param id the hex ID of the host's member; "" while it is unknown */
   accept(host: string, id: string, record: Passing): void {
     switch (record.kind) {
       case "request":
@@ -124,8 +123,8 @@ export class RequestWays {
   }
 
   /**
-   * The way of the entry that made this revision by writing this key (printable). Members tell the revision behind batches of entries:
-   * null where those do not tell one entry from another.
+   * The trace of the entry that created this revision by writing this key (printable). Members report revisions only
+   * per batch of entries, so this is null if the entry is ambiguous.
    */
   ofRevision(revision: number, key: string): RequestWay | null {
     const above = this.marks.findIndex((mark) => mark.revision >= revision);
@@ -134,12 +133,12 @@ export class RequestWays {
     const last = this.marks[above]!.index;
     const within = this.ways.filter((way) => way.index > below.index && way.index <= last);
     const found = last === below.index + 1 ? within : within.filter((way) => way.key === key);
-    // one place may have been written in two terms: the later one stands
+    // an index may have been written in two terms: the later one wins
     const way = found.at(-1);
     return way === undefined || found.some((one) => one.index !== way.index) ? null : this.of(way.index, way.term);
   }
 
-  /** A watch of the lab's own told of changes. @param keys base64 */
+  /** Records a response of the lab's own watch. @param keys base64 */
   watched(revision: number, keys: readonly string[], at: number): void {
     if (keys.length === 0) return;
     this.notices.push({
@@ -158,7 +157,7 @@ export class RequestWays {
     return { request, operation, key, index, term, steps: inOrder(steps) };
   }
 
-  /** The first that surely told of it: members tell the revision behind batches of entries. */
+  /** The first watch response that certainly includes the write. Members report revisions only per batch of entries. */
   private noticeOf({ key, index, steps }: Way): Notice | undefined {
     const made = this.marks[this.markAt(index)];
     if (made === undefined || key === "" || index === 0) return undefined;
@@ -166,13 +165,13 @@ export class RequestWays {
     return this.notices.find((one) => one.revision >= made.revision && one.at >= begun && one.keys.has(key));
   }
 
-  /** The way of the entry at `index` of `term`, its steps in order of time; null: not seen. */
+  /** The trace of the entry at this index and term, in chronological order; null if it was not seen. */
   of(index: number, term: number): RequestWay | null {
     const way = this.byIndex.get(index)?.find((one) => one.term === term);
     return way === undefined ? null : this.told(way);
   }
 
-  /** Of the last ones that came into a log, so many at most. */
+  /** The traces of the last `count` appended requests, at most. */
   latest(count: number): readonly RequestWay[] {
     return this.ways
       .filter((way) => way.index > 0)
@@ -180,13 +179,13 @@ export class RequestWays {
       .map((way) => this.told(way));
   }
 
-  /** What does not fit between its neighbours is of a store that was restored: those are forgotten. */
+  /** Records the revision at an index. Earlier records that contradict it predate a restore, and are dropped. */
   private mark(index: number, revision: number): void {
     const { marks } = this;
     const at = this.markAt(index);
     if (marks[at]?.index === index && marks[at]!.revision === revision) return;
     if (at === 0 && marks.length > 0) {
-      // a log that begins anew
+      // the Raft log has started over
       this.marks = [{ index, revision }];
       return;
     }
@@ -199,7 +198,7 @@ export class RequestWays {
     if (this.marks.length > MARKS_MAX) this.marks.splice(0, this.marks.length - MARKS_MAX);
   }
 
-  /** Where the first mark at `index` or after it stands. */
+  /** The position of the first mark at or after `index`. */
   private markAt(index: number): number {
     let [low, high] = [0, this.marks.length];
     while (low < high) {
@@ -216,9 +215,9 @@ export class RequestWays {
   }
 
   private entry(host: string, record: EntryRecord): void {
-    // what nobody asked for (a new leader's empty entry) goes its way too, under its place in the log
+    // an entry without a request (a new leader's empty entry) is traced too, by its term and index
     const request = record.request === "" ? `${record.term}/${record.index}` : record.request;
-    // told because somebody began to look: it says nothing of when
+    // resent for a new subscriber, without a timestamp
     if (record.at === 0) return;
     const way = this.wayOf(request, record.operation, record.key);
     way.term = record.term;
@@ -246,12 +245,15 @@ export class RequestWays {
     }
   }
 
-  /** `host` has come as far as `index` with its disk, its commit or its state. */
+  /** The durable, commit or applied index of `host` has reached `index`. */
   private reached(host: string, step: "durable" | "committed" | "applied", index: number, at: number): void {
     this.downFrom(index, `appended ${host} `, (way) => this.note(way, { step, host, peer: "", at, detail: "" }));
   }
 
-  /** To those up to `index` that have come to `before`, the last one first, until `tell` says that this was told: then it was of all before, too. */
+  /**
+   * Calls `tell` for the traces up to `index` that have the step `before`, newest first. Stops when it returns false:
+   * that trace already had the new step, so all earlier ones have it too.
+   */
   private downFrom(index: number, before: string, tell: (way: Way) => boolean): void {
     for (let at = this.placesUpTo(index) - 1; at >= 0 && this.places[at]! > index - WAYS_MAX; at--) {
       for (const way of this.byIndex.get(this.places[at]!)!) if (way.steps.has(before) && !tell(way)) return;
@@ -281,7 +283,7 @@ export class RequestWays {
     else if (this.byIndex.delete(way.index)) this.places.splice(this.places.indexOf(way.index), 1);
   }
 
-  /** Returns false where this was told before. */
+  /** Returns false if the step was already recorded. */
   private note(way: Way, step: WayStep): boolean {
     const key = `${step.step} ${step.host} ${step.peer}`;
     if (way.steps.has(key)) return false;

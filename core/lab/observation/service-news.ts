@@ -1,4 +1,4 @@
-/** Tells windows and the timeline how the parts of a control plane stand, once for all that changed at one moment. */
+/** Reports the status of control-plane components to the UI and the timeline, batching simultaneous changes. */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { LabHostMachine } from "../../hosts/lab-host.ts";
 import type { Observation } from "./observation.ts";
@@ -20,7 +20,7 @@ export class ServiceNews {
     if (!this.ended) this.soon ??= this.clock.after(0, () => this.tell());
   }
 
-  /** Parts that end with the lab are no news. */
+  /** Stops reporting, so that components that stop with the lab cause no events. */
   end(): void {
     this.ended = true;
     this.soon?.cancel();

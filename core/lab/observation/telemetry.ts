@@ -1,4 +1,4 @@
-/** What members tell, merged into the lab's changes. Nothing is made up: what no member told does not appear. */
+/** Merges the members' telemetry into the lab's changes. Only reported data appears; nothing is inferred. */
 import type { Clock } from "../../base/platform/clock.ts";
 import type { MemberWord } from "../../base/probe/channel.ts";
 import type {
@@ -20,10 +20,10 @@ import { isPassing, type RequestWays } from "./request-ways.ts";
 import type { Timeline } from "./timeline.ts";
 
 export interface TelemetryEvents {
-  /** the member of `host` has told its ids */
+  /** the member on `host` has reported its IDs */
   onHello(host: string, id: string, clusterId: string): void;
   onRaft(host: string, raft: RaftView): void;
-  /** between two words of itself: how far it has come */
+  /** progress between two full state reports */
   onProgress(host: string, numbers: Partial<Pick<RaftView, "commit" | "applied" | "revision">>): void;
   onMeters(host: string, record: MetersRecord): void;
   onWatching(host: string, record: WatchingRecord): void;
@@ -31,7 +31,7 @@ export interface TelemetryEvents {
 
 export class Telemetry {
   private readonly pairs = new MessagePairs();
-  /** member ids by host */
+  /** member IDs by host */
   private readonly ids = new Map<string, string>();
 
   constructor(
@@ -67,7 +67,7 @@ export class Telemetry {
       }
     }
     this.append(host, entries);
-    // of several states in one batch only the last is still true
+    // only the last state in a batch is current
     if (state !== undefined) this.acceptState(host, state);
     if (progress !== undefined) this.events.onProgress(host, progress);
   }
@@ -98,11 +98,11 @@ export class Telemetry {
         return;
       case "happening":
         this.timeline.happened(host, record);
-        // who may read which keys is another matter from now on
+        // enabling or disabling auth changes which keys can be read
         if (record.what === "auth-turned") this.feed.keysChanged(0, []);
         return;
       case "request":
-        // its way is in the ways
+        // already added to the request traces
         return;
     }
   }
@@ -127,12 +127,8 @@ export class Telemetry {
   }
 }
 
-function raftView(record: StateRecord): RaftView {
-  const view: Record<string, unknown> = { ...record, observedAt: record.at };
-  delete view["kind"];
-  delete view["at"];
-  delete view["durableIndex"];
-  return view as unknown as RaftView;
+function raftView({ kind: _kind, durableIndex: _durableIndex, at, ...view }: StateRecord): RaftView {
+  return { ...view, observedAt: at };
 }
 
 function entryView(record: EntryRecord): LogEntryView {

@@ -1,4 +1,4 @@
-/** Lines of the timeline, from what members tell and from what the lab does. */
+/** Builds timeline events from the members' reports and the lab's own actions. */
 import type { HappeningRecord } from "../../base/probe/records.ts";
 import type { TimelineEvent } from "../../contract/state.ts";
 
@@ -33,18 +33,18 @@ const LOOKS: Readonly<Record<HappeningRecord["what"], Look>> = {
 
 const MEMBER_ID = /\b[0-9a-f]{12,16}\b/g;
 
-/** How a lab's users call what members know by other names. */
+/** Translates the IDs and paths that members use into the names that users know. */
 export interface LabNames {
-  /** who has a member's id now; undefined: nobody that is known */
+  /** the host whose member currently has this ID; undefined if there is none */
   hostOf(id: string): string | undefined;
-  /** with paths as that host has them, not as this machine does */
+  /** replaces real paths with the paths on that host */
   shownOn(host: string, text: string): string;
 }
 
 export class Timeline {
   private nextId: number;
 
-  /** @param firstId above all ids of the lab's earlier lives */
+  /** @param firstId greater than all IDs from earlier runs of the lab */
   constructor(
     firstId: number,
     private readonly tell: (event: TimelineEvent) => void,
@@ -55,7 +55,7 @@ export class Timeline {
 
   happened(host: string, record: HappeningRecord): void {
     const [kind, tone] = LOOKS[record.what];
-    // members know each other by id, and after a restore nobody has the old ones any more
+    // resolve member IDs now, because they change with a restore
     const text = this.names.shownOn(host, record.text).replace(MEMBER_ID, (id) => this.names.hostOf(id) ?? id);
     this.add({ at: record.at, host, kind, term: record.term, text, tone, what: record.what, peer: record.peer ?? "" });
   }

@@ -1,4 +1,4 @@
-/** zlib on its threads, quick rather than small: recording goes on all the time. */
+/** Compresses on zlib's thread pool, favoring speed over size, because recording is always on. */
 import { promisify } from "node:util";
 import { deflateRaw } from "node:zlib";
 

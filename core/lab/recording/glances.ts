@@ -1,11 +1,11 @@
 /**
- * What nobody tells unasked and the recording is to have all the same: watchers, leases, certificates and snapshot files, at a pace that
- * costs next to nothing, and only while a window is there.
+ * Polls the data that a recording needs but nothing pushes: watchers, leases, certificates and snapshot files. It polls
+ * at a low rate, and only while a window is connected.
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { WATCHING_EVERY_MS } from "../../contract/recording.ts";
 
-/** The hosts' files are searched at every so many glances at watchers. */
+/** Snapshot files are searched for on every third poll. */
 const SNAPSHOTS_EVERY = 3;
 
 export class Glances {

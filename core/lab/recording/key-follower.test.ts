@@ -14,7 +14,7 @@ import { type Event, Event as Events, KeyValue } from "../../base/proto/gen/mvcc
 import { KeyBook } from "../../contract/key-book.ts";
 import { KeyFollower } from "./key-follower.ts";
 
-/** As much of a store as a follower uses: its life can begin anew, its connection can end. */
+/** The part of a store that a follower uses. It can be restored, and its connection can fail. */
 class Store {
   clusterId = 1n;
   revision = 1;

@@ -1,11 +1,13 @@
 /**
- * Follows all keys while a window is there: tells it which changed, and writes the book of what they were. Over lost connections and
- * pauses it goes on where it was, for the store keeps what was missed; a store that was restored to an earlier time is read anew.
+ * Watches all keys while a window is connected, reports which ones changed, and writes their versions to the key change
+ * log. After a disconnect or a pause it resumes from its last revision. If the store was restored to an earlier state,
+ * it reads the whole store again.
  */
 import type { Client } from "../../etcd/client/index.ts";
 import type { Clock } from "../../base/platform/clock.ts";
 import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import type { Event } from "../../base/proto/gen/mvccpb.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import { type KeyBook, type KeyStep, KEPT_VALUE_BYTES } from "../../contract/key-book.ts";
 import { rangePages } from "../keys/range-pages.ts";
 import { holdsSecret } from "./secrets.ts";
@@ -15,23 +17,23 @@ const ZERO = Buffer.from([0]);
 const AGAIN_MS = 500;
 const AGAIN_MS_MAX = 30_000;
 const CALL_MS = 5000;
-/** Further behind, reading the store costs less than hearing all that happened. */
+/** When more revisions behind than this, reading the whole store is cheaper than catching up. */
 const CATCH_UP_MAX = 20_000;
-/** Revisions a second from which hearing of each would be taken from those who write them, and below which it goes on. */
+/** Revisions per second above which the watch pauses so as not to slow down writers, and below which it resumes. */
 const RUSH = 4000;
 const CALM = 2000;
-/** The pace is taken over at least this long, ms. */
+/** Minimum interval in ms for measuring the write rate. */
 const PACE_MS = 250;
-/** Of values, when the store is read whole; then keys alone. */
+/** Limit on the values of a full read. After that, only keys are read. */
 const READ_BYTES_MAX = 32 * 1024 * 1024;
-/** Between two pages, so that reading a large store is no burden to those who work with it. */
+/** Pause between pages, so that reading a large store does not slow down its clients. */
 const BREATH_MS = 2;
 
 export interface KeyFollowerOptions {
   readonly client: () => Client;
   readonly clock: Clock;
   readonly book: KeyBook;
-  /** base64; none: any may have changed */
+  /** `keys` are base64; empty if any key may have changed */
   readonly onKeys: (revision: number, keys: readonly string[]) => void;
 }
 
@@ -53,21 +55,21 @@ function factsOf({
     revision: modRevision,
     createRevision,
     version,
-    lease: lease === 0n ? "" : BigInt.asUintN(64, lease).toString(16),
-    // a copy: what is read from the network lies in large blocks
+    lease: lease === 0n ? "" : idHex(lease),
+    // a copy, because a slice would keep a large network buffer alive
     value: value.length <= KEPT_VALUE_BYTES && !holdsSecret(value) ? value.toString("base64") : null,
   };
 }
 
 export class KeyFollower {
   private stop: AbortController | undefined;
-  /** the revision to go on with; 0: the store is to be read */
+  /** the revision to resume from; 0 if the store must be read in full */
   private next = 0;
   private clusterId = 0n;
-  /** the book has what the store held when following began */
+  /** the change log has the store's full contents from the start of the watch */
   private whole = false;
   private readings = 0;
-  /** where the store was when its pace was taken last */
+  /** the revision and time of the last rate measurement */
   private passed = { revision: 0, at: 0 };
 
   constructor(private readonly options: KeyFollowerOptions) {}
@@ -89,7 +91,7 @@ export class KeyFollower {
     this.options.book.pause(this.options.clock.now());
   }
 
-  /** Somebody else reads from now on, who may see other keys. */
+  /** Starts over after a change of user, who may see different keys. */
   restart(): void {
     if (this.stop === undefined) return;
     this.end();
@@ -98,17 +100,17 @@ export class KeyFollower {
   }
 
   private async follow(signal: AbortSignal): Promise<void> {
-    // a window that comes is to ask for what it shows
+    // a newly connected window must reload the keys that it shows
     let told = false;
     while (!signal.aborted) {
       try {
-        // asked first in any case: the watch then goes to a member that serves
+        // always read first, so that the watch goes to a member that is serving
         if (this.isOther(await this.head())) this.next = 0;
         const from = this.next;
         let rush = false;
         for await (const response of this.watch(signal)) {
           if (response.canceled) {
-            // compacted away: what was missed is unknown, so everything may have changed
+            // compacted: the missed changes are unknown, so any key may have changed
             this.next = 0;
             told = false;
             break;
@@ -117,7 +119,7 @@ export class KeyFollower {
           if (response.created) {
             this.clusterId = response.header?.clusterId ?? 0n;
             this.passed = { revision, at: this.options.clock.monotonic() };
-            // what changed before this watch stood is unknown; from here on nothing is missed, also over a lost connection
+            // changes before this watch are unknown; from here on none is missed, even across a reconnect
             if (from === 0) this.next = revision + 1;
             if (from === 0 || !told) this.options.onKeys(revision, []);
             told = true;
@@ -131,14 +133,14 @@ export class KeyFollower {
         }
         if (rush) await this.sitOut(signal);
       } catch {
-        // no member serves just now; it is tried again, and then so is what a window could not read meanwhile
+        // no member is serving: retry, and then make the UI reload what it could not read in the meantime
         told = false;
       }
       if (!signal.aborted) await this.pause(AGAIN_MS);
     }
   }
 
-  /** @returns revisions a second since the last time; 0 where that was just now */
+  /** @returns revisions per second since the last measurement; 0 if that was too recent */
   private paceTo(revision: number): number {
     const now = this.options.clock.monotonic();
     const ms = now - this.passed.at;
@@ -148,7 +150,10 @@ export class KeyFollower {
     return pace;
   }
 
-  /** Until the store is calmer its keys are known to change and not to whom; what is missed is heard afterwards, or read where it was too much. */
+  /**
+   * Waits until the write rate drops, reporting only that keys have changed. Afterwards the watch catches up, or the
+   * store is read again if too much was missed.
+   */
   private async sitOut(signal: AbortSignal): Promise<void> {
     const { book, clock, onKeys } = this.options;
     book.pause(clock.now());
@@ -185,7 +190,10 @@ export class KeyFollower {
     );
   }
 
-  /** A store that is another cluster's or that has not come as far was restored; one that went on for too long is no better. */
+  /**
+   * Whether a full read is needed: the store was restored (another cluster ID or a lower revision), or is too far
+   * ahead.
+   */
   private isOther(header: pb.ResponseHeader | undefined): boolean {
     if (header === undefined) return false;
     return (
@@ -203,7 +211,7 @@ export class KeyFollower {
     ).header;
   }
 
-  /** The whole store as of the revision at which the watch began; where that fails, as it is some time later. */
+  /** Reads the whole store at the revision where the watch started, or at the current revision on a retry. */
   private async readAll(revision: number, signal: AbortSignal): Promise<void> {
     const { book, clock } = this.options;
     const mine = ++this.readings;
@@ -218,7 +226,7 @@ export class KeyFollower {
         this.whole = true;
         return;
       } catch {
-        // away, compacted meanwhile, or not to be read by this user: until it is read the past has no keys, and says so
+        // unavailable, compacted or permission denied: until a read succeeds, keys are reported as not recorded
         await this.pause(wait);
         if (signal.aborted || mine !== this.readings) return;
       }

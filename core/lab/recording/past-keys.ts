@@ -1,6 +1,6 @@
 /**
- * What the store held at a moment of the past. The book of the last minutes knows it also after a restore; what that does not have
- * (a time when no window was there, a long value, an older life) the store itself is asked for, by revision.
+ * The store's contents at a past time. The key change log has them even after a restore. What it lacks (periods without
+ * a window, long values, older history) is read from the store by revision.
  */
 import { crc32 } from "node:zlib";
 import { CommandError } from "../../contract/host.ts";
@@ -11,7 +11,7 @@ import type { KnownSize } from "../keys/key-list.ts";
 import type { Keys } from "../keys/keys.ts";
 import { deflateQuickly } from "./deflate.ts";
 
-/** Characters of JSON in one part of a file, about. */
+/** Approximate characters of JSON in one part of a file. */
 const PART_CHARS = 2_000_000;
 
 type Args<K extends keyof Commands> = Commands[K]["args"];
@@ -20,11 +20,11 @@ type Reply<K extends keyof Commands> = Commands[K]["reply"];
 export class PastKeys {
   constructor(
     private readonly book: KeyBook,
-    /** absent: there is a recording and no store */
+    /** absent for a recording file, which has no store */
     private readonly store?: Pick<Keys, "list" | "get" | "history">,
   ) {}
 
-  /** Who followed the keys knows how long their values are. */
+  /** The change log knows value sizes without reading the store. */
   readonly knownSize: KnownSize = (key, revision) => this.book.sizeAt(key, revision);
 
   async list({ at, ...args }: Args<"recording.keys.list">): Promise<Reply<"keys.list">> {
@@ -48,7 +48,7 @@ export class PastKeys {
     const revisions = this.book.history(args.key, args.limit, at);
     const newest = revisions[0];
     const stored = newest === undefined ? null : await this.store?.history(args).catch(() => null);
-    // the store's reaches further back, if it is of the same life
+    // the store's history goes further back; use it if it matches the recorded one
     const older = stored?.revisions.filter((one) => one.revision <= newest!.revision) ?? [];
     const same =
       older[0] !== undefined &&
@@ -72,5 +72,5 @@ export class PastKeys {
 }
 
 function notRecorded(): never {
-  throw new CommandError("gone", "keys were not recorded at this moment");
+  throw new CommandError("gone", "keys were not recorded at this time");
 }

@@ -1,6 +1,7 @@
 /**
- * The last minutes of a lab, in bounded memory: segments that begin with the whole state and go on with what changed. A segment
- * that is full is packed beside the loop; what is over the bound in bytes or in time goes, the oldest first.
+ * Records a lab's last minutes in bounded memory, as segments that start with the full state and continue with changes.
+ * A full segment is compressed off the event loop. The oldest segments are dropped when the size or time limit is
+ * exceeded.
  */
 import { crc32 } from "node:zlib";
 import type { Clock } from "../../base/platform/clock.ts";
@@ -20,33 +21,33 @@ import {
 import { withTail, withViews } from "../../contract/replay.ts";
 import type { LabState } from "../../contract/state.ts";
 
-/** A segment ends after this, ... */
+/** A segment is closed after this time, ... */
 const SEGMENT_MS_MAX = 15_000;
 /** ... or, when it has grown to this many characters of JSON, ... */
 const SEGMENT_CHARS = 2_000_000;
-/** ... but not before this, so that whole states do not outweigh the changes between them, unless ... */
+/** ... but not before this time, so that key frames do not outweigh the changes between them, unless ... */
 const SEGMENT_MS_MIN = 2000;
-/** ... a flood makes it this large. */
+/** ... a burst makes it this large. */
 const SEGMENT_CHARS_MAX = 8_000_000;
 
-/** What is asked for at a pace comes a little before or after it. */
+/** Tolerance for the timing of periodic reports. */
 const SLACK_MS = 500;
 
 const PASSED_BY: ReadonlySet<Change["type"]> = new Set<Change["type"]>(["keys", "meters", "journal", "kubernetes"]);
 
 export interface RecorderOptions {
   readonly clock: Clock;
-  /** the state at the beginning, and after each frame that is given */
+  /** returns the state: initially, and after each frame */
   readonly state: () => LabState;
-  /** what windows ask for, as it is known now; absent: nothing of it is recorded */
+  /** returns the current traces and samples; if absent, they are not recorded */
   readonly answers?: () => Answers;
-  /** raw deflate (RFC 1951); rejecting costs the segment, never the lab */
+  /** raw deflate (RFC 1951); a rejection loses only that segment */
   readonly deflate: (bytes: Buffer) => Promise<Buffer>;
   readonly bytesMax?: number;
   readonly msMax?: number;
 }
 
-/** One that is being written (`packed` absent, no `text`), waits to be packed (`text`), or is packed. */
+/** A segment. Until `packed` is set, it is being written or is waiting for compression. */
 interface Kept {
   readonly id: number;
   readonly from: number;
@@ -60,12 +61,12 @@ function isRecorded(change: Change): change is RecordedChange {
   return !PASSED_BY.has(change.type);
 }
 
-/** A recording is of a lab, not of the place and the library that it lies in. */
+/** Removes the lab's directory and library ID, which do not belong in a recording. */
 function placeless({ id: _, ...lab }: LabState["lab"]): LabState["lab"] {
   return { ...lab, folder: "" };
 }
 
-/** Where the lab lies on this machine is nobody else's matter. */
+/** A recording must not reveal local paths. */
 function withoutFolder(state: LabState): LabState {
   return { ...state, lab: placeless(state.lab) };
 }
@@ -74,7 +75,7 @@ export class Recorder {
   private readonly kept: Kept[] = [];
   private nextId = 1;
   private bytes = 0;
-  /** as it was before the frame that comes next */
+  /** the state before the next frame */
   private before: LabState;
   private tails: Readonly<Record<string, string>> = {};
   private views: Views = NO_VIEWS;
@@ -85,7 +86,7 @@ export class Recorder {
     this.before = options.state();
   }
 
-  /** One frame of the feed, after it was put into the state. */
+  /** Records one frame of the feed, after it has been applied to the state. */
   take(frame: ChangesFrame): void {
     if (this.stopped) return;
     const changes = frame.changes
@@ -96,7 +97,7 @@ export class Recorder {
     this.before = this.options.state();
     if (changes.length === 0) return;
     const open = this.openAt(frame.at, before);
-    // a wall clock may be set back; a recording's time only goes on
+    // the wall clock can go back, but a recording's time must not
     open.to = Math.max(open.to, frame.at);
     this.write(open, JSON.stringify({ at: open.to, changes }));
     for (const change of changes) {
@@ -119,22 +120,24 @@ export class Recorder {
     };
   }
 
-  /** One segment, packed. @throws CommandError "gone" */
+  /** One segment, compressed. @throws CommandError "gone" */
   async read(id: number): Promise<Buffer> {
     const one = this.kept.find((kept) => kept.id === id);
     if (one === undefined)
-      throw new CommandError("gone", "this part of the recording was dropped: the lab keeps its last minutes only");
+      throw new CommandError("gone", "this part of the recording was dropped: the lab keeps only the last few minutes");
     return one.packed ?? this.pack(one);
   }
 
-  /** Nothing is kept any more. */
+  /** Stops recording and discards everything. */
   stop(): void {
     this.stopped = true;
     this.kept.length = 0;
     this.bytes = 0;
   }
 
-  /** Watchers and leases are told once a second while a window looks: that is more than the past needs. */
+  /**
+   * Watchers and leases are reported every second while a window is subscribed, which is more than a recording needs.
+   */
   private isSoon(change: RecordedChange): boolean {
     if (change.type !== "watching") return false;
     const last = this.views.watching[change.watching.host]?.at;
@@ -177,7 +180,7 @@ export class Recorder {
       this.bytes -= one.chars;
       one.lines = [];
       one.chars = 0;
-      // what could not be packed is missing, and the span says so
+      // a segment that failed to compress is dropped, and the span shows the gap
       if (packed === undefined) this.kept.splice(at, 1);
       else {
         one.packed = packed;
@@ -189,7 +192,7 @@ export class Recorder {
   private async pack(one: Kept): Promise<Buffer> {
     const [key = "", ...frames] = one.lines;
     const { answers } = this.options;
-    // what became of the requests of this time is known only at its end
+    // the outcome of the segment's requests is known only at its end
     const first = answers === undefined ? key : `${key.slice(0, -1)},"answers":${JSON.stringify(answers())}}`;
     const bytes = Buffer.from(`${[first, ...frames].join("\n")}\n`);
     const deflated = await this.options.deflate(bytes);
@@ -198,7 +201,7 @@ export class Recorder {
 
   private drop(now: number): void {
     const { bytesMax = RECORDING_BYTES_MAX, msMax = RECORDING_MS_MAX } = this.options;
-    // the one that is being written stays, whatever it takes: it is bounded by itself
+    // the open segment is always kept; it has its own size limit
     while (this.kept.length > 1 && (this.bytes > bytesMax || this.kept[1]!.from < now - msMax)) {
       const [oldest] = this.kept.splice(0, 1);
       this.bytes -= oldest!.packed?.length ?? oldest!.chars;

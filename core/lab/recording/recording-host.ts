@@ -1,4 +1,7 @@
-/** A recording's file in the place of a lab: the same contract, without any cluster. Its window shows the past and nothing else. */
+/**
+ * A backend that serves a recording file instead of a lab: the same contract, without a cluster. Its window shows only
+ * the past.
+ */
 import { open } from "node:fs/promises";
 import { basename } from "node:path";
 import { type ChangesFrame, CommandError, type LabHost } from "../../contract/host.ts";
@@ -9,7 +12,7 @@ import { RecordingError } from "../../contract/recording-pack.ts";
 import type { LabState } from "../../contract/state.ts";
 import { PastKeys } from "./past-keys.ts";
 
-/** @throws RecordingError, or the system's error when the file cannot be read */
+/** @throws RecordingError, or a system error if the file cannot be read */
 export async function openRecordingFile(path: string): Promise<RecordingHost> {
   const file = await open(path, "r");
   try {
@@ -38,7 +41,7 @@ export class RecordingHost implements LabHost {
     return { seq: 0, state: this.state };
   }
 
-  /** Nothing ever changes in it. */
+  /** A recording never changes. */
   subscribe(_listener: (frame: ChangesFrame) => void): () => void {
     return () => undefined;
   }
@@ -67,7 +70,7 @@ export class RecordingHost implements LabHost {
       case "view.look":
         return null;
       default:
-        throw new CommandError("recorded", "this is a recording: there is no cluster behind it");
+        throw new CommandError("recorded", "this is a recording: there is no live cluster");
     }
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Values that no recording keeps, since its file is given to others: Kubernetes' Secrets as its API server stores them, and private keys.
- * A recording tells how long they were. What else is a secret, only its owner knows.
+ * Detects values that are never recorded, because recordings are shared: Kubernetes Secrets as the API server stores
+ * them, and private keys. Only their size is recorded. Other secrets cannot be detected.
  */
 
 /** k8s, 0, then runtime.Unknown with TypeMeta{apiVersion: v1, kind: Secret} (apimachinery's protobuf serializer) */

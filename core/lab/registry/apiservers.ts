@@ -1,4 +1,7 @@
-/** What the API servers of a lab told: how each is now, and the last requests of all of them. Bounded; the oldest go first. */
+/**
+ * Collects the API servers' reports: the current state of each, and their recent requests. Bounded; the oldest are
+ * evicted first.
+ */
 import type {
   ApiserverHello,
   ApiserverRecord,
@@ -13,7 +16,7 @@ import type { ApiserverView, KubeRequest } from "../../contract/kubernetes.ts";
 
 const HEARD_MAX = 6000;
 const TOLD_MAX = 6000;
-/** Streams of one API server that have ended and are still shown. */
+/** Maximum closed streams that are still shown per API server. */
 const ENDED_MAX = 40;
 const STREAMS_MAX = 600;
 
@@ -23,7 +26,7 @@ export type Told = Pick<ToldFact, "at" | "stream" | "revision"> & { readonly hos
     "from" | "agent" | "command"
   >;
 
-/** What one API server is known for, in one life. */
+/** The state of one API server process. */
 interface Server {
   readonly host: string;
   readonly life: number;
@@ -38,14 +41,14 @@ interface Server {
 export class Apiservers {
   private readonly servers = new Map<string, Server>();
   private lives = 0;
-  /** in the order in which they ended */
+  /** in order of completion */
   requests: readonly KubeRequest[] = [];
   readonly heard: Heard[] = [];
   readonly told: Told[] = [];
 
   constructor(private readonly now: () => number) {}
 
-  /** @returns the requests that this word told of */
+  /** @returns the requests reported in this message */
   accept(host: string, word: ApiserverWord): readonly KubeRequest[] {
     if (word.type === "hello") {
       const { type: _, ...hello } = word;
@@ -74,7 +77,7 @@ export class Apiservers {
     return requests;
   }
 
-  /** @returns whether that is news */
+  /** @returns whether the state changed */
   turned(host: string, runs: boolean): boolean {
     const server = this.servers.get(host);
     if (server === undefined || server.runs === runs) return false;
@@ -96,7 +99,7 @@ export class Apiservers {
     }));
   }
 
-  /** Where the API servers keep their objects; Kubernetes' own place as long as none has said. */
+  /** The API servers' etcd prefix; Kubernetes' default until one has reported it. */
   get root(): string {
     return [...this.servers.values()].at(-1)?.hello.root ?? "/registry";
   }
@@ -137,6 +140,6 @@ function forgetEnded(streams: Map<number, StreamFact>): void {
 
 function keep<T>(all: T[], more: readonly T[], most: number): void {
   all.push(...more);
-  // by quarters: moving a long list for each newcomer would cost more than the quarter
+  // trim in batches, because shifting a long list for every item would cost more than the extra quarter
   if (all.length > most * 1.25) all.splice(0, all.length - most);
 }

@@ -1,4 +1,7 @@
-/** The certificates of a host as they lie there now: who has signed each, found by its signature, and what it is for, known by its place. */
+/**
+ * The certificates currently on a host, each with its CA (found by verifying the signature) and its purpose (known from
+ * its path).
+ */
 import { X509Certificate } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
 import { namesAt } from "../../base/platform/node/in-the-way.ts";
@@ -26,11 +29,14 @@ const PLACES: Readonly<Record<CertificateUse, readonly string[]>> = {
   "kubelet-server": ["/var/lib/kubelet/pki/kubelet.crt"],
 };
 
-/** A kubelet signs its own, which nobody checks: at work, too, it expires unnoticed. */
+/**
+ * Excludes the kubelet's self-signed serving certificate: nothing verifies it, and in production it also expires
+ * unnoticed.
+ */
 const CHECKED = Object.entries(PLACES).flatMap(([use, paths]) => (use === "kubelet-server" ? [] : paths));
-/** Most hosts have none of them, and then nothing below is looked for. */
+/** Most hosts have none of these, so their files need not be looked up. */
 const FOLDERS = [K, ETCD, "/root/.kube"];
-/** Each lies in one that stands before it. */
+/** Parents come before their subdirectories. */
 const INNER_FOLDERS = [`${K}/pki`, `${K}/pki/etcd`];
 
 export function certificateMap(files: HostFiles): HeldCertificate[] {
@@ -55,7 +61,7 @@ export function certificateMap(files: HostFiles): HeldCertificate[] {
   }));
 }
 
-/** Asked again and again: a certificate is parsed only when its file has changed. */
+/** Polled often, so a certificate is parsed only when its file has changed. */
 export class ExpiredCertificates {
   private readonly known = new Map<string, { readonly held: Buffer; readonly endsAt: number }>();
 
@@ -81,13 +87,16 @@ export class ExpiredCertificates {
   }
 }
 
-/** @returns what should be a certificate: the file, or what a kubeconfig has or names; undefined: there is no such file */
+/**
+ * @returns the certificate's bytes: the file itself, or what a kubeconfig embeds or refers to; undefined if the file
+ *   does not exist
+ */
 function heldAt(files: HostFiles, path: string): Buffer | undefined {
   const read = (name: string): Buffer | undefined => {
     try {
       const real = files.real(name);
       const stat = statSync(real, { throwIfNoEntry: false });
-      // people can put anything there, and reading a pipe or gigabytes would hold the lab up
+      // users can put anything there, and reading a pipe or a huge file would block the lab
       return stat?.isFile() === true ? (stat.size > FILE_BYTES_MAX ? NOTHING : readFileSync(real)) : undefined;
     } catch {
       return undefined;

@@ -1,6 +1,10 @@
-/** One key of /registry as the object that it holds. What cannot be read says why: sealed, of a kind nobody knows, damaged. */
+/**
+ * Decodes a /registry value into its object. An unreadable value gets a reason: encrypted, of an unknown kind, or
+ * corrupt.
+ */
 import type * as Schema from "../../kubernetes/schema/index.ts";
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import {
   type ObjectDetail,
   type ObjectName,
@@ -12,15 +16,15 @@ import type { Places } from "./places.ts";
 
 const ENCRYPTED = "k8s:enc:";
 const PROTOBUF = "k8s\0";
-/** where the name of a key ends at the latest */
+/** The encryption key's name ends within this many bytes. */
 const HEAD_BYTES = 200;
 
-/** Of a sealed value: `k8s:enc:aescbc:v1:key1:` names provider and key; undefined of any other. */
+/** The provider and key name of an encrypted value (`k8s:enc:aescbc:v1:key1:`); undefined for any other value. */
 function sealOf(value: Buffer): { readonly provider: string; readonly keyName: string } | undefined {
   const head = value.subarray(0, HEAD_BYTES).toString("latin1");
   if (!head.startsWith(ENCRYPTED)) return undefined;
   const [provider = "", , keyName = ""] = head.slice(ENCRYPTED.length).split(":");
-  // kms keeps its key's name within the value
+  // kms stores its key name inside the value
   return { provider, keyName: provider === "kms" ? "" : keyName };
 }
 
@@ -34,7 +38,7 @@ interface Read {
   readonly object: Schema.KubeObject | undefined;
 }
 
-/** @throws nothing: what is wrong is in the summary */
+/** Never throws: a problem is reported in the summary. */
 export function readObject(kv: KeyValue, places: Places, decode: (typeof Schema)["decodeStored"]): Read {
   const key = kv.key.toString("utf8");
   const place = places.of(key) ?? { resource: "", namespace: "", name: key };
@@ -61,7 +65,7 @@ export function readObject(kv: KeyValue, places: Places, decode: (typeof Schema)
       createRevision: kv.createRevision,
       modRevision: kv.modRevision,
       version: kv.version,
-      lease: kv.lease === 0n ? "" : BigInt.asUintN(64, kv.lease).toString(16),
+      lease: kv.lease === 0n ? "" : idHex(kv.lease),
       valueBytes: kv.value.length,
       form: sealed !== undefined ? "encrypted" : formOf(kv.value),
       provider: sealed?.provider ?? "",

@@ -1,7 +1,7 @@
 /**
- * What came of a command: the revisions that its requests made, who heard of them, and what controllers wrote because of them. A
- * controller's write counts as a consequence only where that can be known: its transaction compared with a revision of the chain, or its
- * object belongs to one that the chain wrote last. Pure over what was told.
+ * Traces the consequences of a command: the revisions that its requests created, the watchers that received them, and
+ * the writes that controllers made in reaction. A controller's write counts only with evidence: its transaction
+ * compared against a revision of the chain, or its object's owner was last written by the chain. Pure.
  */
 import { isDoneWrite } from "../../contract/kube-commands.ts";
 import {
@@ -14,17 +14,17 @@ import {
 import type { Heard, Told } from "./apiservers.ts";
 
 const FOLLOWED_MAX = 250;
-/** What comes later than this after the command is none of its doing, ms. */
+/** Requests that start more than this many ms after the command are not attributed to it. */
 const SPAN_MS = 60_000;
-/** Clocks tell whole ms, and a word of the past may have the same ms. */
+/** Tolerance for timestamps, which are in whole ms. */
 const SLACK_MS = 5;
 
 export interface Records {
-  /** all requests, those that ended first in front */
+  /** all requests, in order of completion */
   readonly requests: readonly KubeRequest[];
   readonly heard: readonly Heard[];
   readonly told: readonly Told[];
-  /** the entry that made a revision by writing a key */
+  /** the entry that created a revision by writing a key */
   entryOf(revision: number, key: string): WrittenRevision["entry"];
 }
 
@@ -49,7 +49,7 @@ function inTime(a: KubeRequest, b: KubeRequest): number {
   return a.at - b.at || firstRevision(a) - firstRevision(b) || a.id - b.id;
 }
 
-/** Of requests within one ms the store's order is known. */
+/** Orders requests that started in the same ms. */
 function firstRevision({ operations }: KubeRequest): number {
   return operations.find(isDoneWrite)?.revision ?? 0;
 }
@@ -59,7 +59,7 @@ class Chain {
   more = false;
   /** depth by revision */
   private readonly depths = new Map<number, number>();
-  /** the last revision of each object, and whether the chain made it */
+  /** the last revision of each object, and whether the chain created it */
   private readonly last = new Map<string, { readonly revision: number; readonly ours: boolean }>();
 
   constructor(private readonly known: Records) {}
@@ -70,7 +70,7 @@ class Chain {
       this.add(request, (this.depths.get(cause.revision) ?? 0) + 1, cause.revision, cause.because);
       return;
     }
-    // somebody else's write: what is done to that object from here on answers to it and not to the chain
+    // an unrelated write: later changes to that object are reactions to it, not to the chain
     const revision = request.operations.filter(isDoneWrite).at(-1)?.revision;
     if (revision !== undefined && this.last.has(nameOf(request)))
       this.last.set(nameOf(request), { revision, ours: false });
@@ -114,7 +114,7 @@ class Chain {
   ): { readonly revision: number; readonly because: "compared" | "owned" } | undefined {
     const compared = request.operations.filter(isDoneWrite).find(({ asked }) => asked > 0 && this.depths.has(asked));
     if (compared !== undefined) return { revision: compared.asked, because: "compared" };
-    // a status tells of what is, not of what its owner wants
+    // a status update reports the observed state, and is not caused by a write to the owner
     if (request.subresource !== "") return undefined;
     for (const owner of request.owners) {
       const last = this.last.get(nameOf(owner));

@@ -1,4 +1,6 @@
-/** The objects under /registry, read from whatever member serves, as any client reads. The types are loaded when somebody looks first. */
+/**
+ * Reads the objects under /registry from any serving member, as an ordinary client. The schema is loaded on first use.
+ */
 import type { Client } from "../../etcd/client/index.ts";
 import type { RangeRequest, RangeResponse } from "../../base/proto/gen/etcdserverpb.ts";
 import { prefixEnd } from "../../base/proto/prefix-end.ts";
@@ -14,7 +16,7 @@ import { Places } from "./places.ts";
 
 const CALL_MS = 5000;
 const PAGE = 5000;
-/** Of one answer to a window. */
+/** Maximum objects in one reply. */
 const OBJECTS_MAX = 500;
 const ZERO = Buffer.from([0]);
 
@@ -27,7 +29,7 @@ export class Objects {
   private loading: Promise<Schema> | undefined;
   private places: Places | undefined;
 
-  /** @param answer turns failures of calls into what a window is told. @param root such as /registry */
+  /** @param answer converts failed calls into errors for the UI @param root such as /registry */
   constructor(
     private readonly client: () => Client,
     private readonly answer: <T>(call: Promise<T>) => Promise<T>,
@@ -44,7 +46,7 @@ export class Objects {
     let more = true;
     for (let key: Buffer = prefix; more && read < REGISTRY_KEYS_MAX;) {
       const page = await this.range({ key, rangeEnd: prefixEnd(prefix), limit: PAGE, keysOnly: true, revision: at });
-      // the pages that follow are of the same moment
+      // read the following pages at the same revision
       at = at === 0 ? (page.header?.revision ?? 0) : at;
       for (const kv of page.kvs) {
         const place = places.of(kv.key.toString("utf8"));

@@ -1,4 +1,6 @@
-/** Which part of a key below /registry is the resource, which the namespace and which the name (kube/schema/resources.ts has the renames). */
+/**
+ * Splits a key under /registry into resource, namespace and name. The storage prefixes are in core/kubernetes/schema.
+ */
 import type { RegistryPlace } from "../../contract/kubernetes.ts";
 import type { RESOURCES } from "../../kubernetes/schema/index.ts";
 
@@ -12,7 +14,7 @@ export class Places {
     readonly root: string,
     resources: readonly Known[],
   ) {
-    // several versions of a resource are kept in one place: the first one names it
+    // several versions of a resource share one prefix: the first one wins
     this.byPrefix = new Map(
       [...resources]
         .reverse()
@@ -21,19 +23,19 @@ export class Places {
     );
   }
 
-  /** "" for custom resources, which say it in each object */
+  /** "" for custom resources, which have their kind in each object */
   kindOf(resource: string): string {
     return this.byPrefix.get(resource)?.kind ?? "";
   }
 
-  /** undefined: not below the root, or no object */
+  /** undefined if the key is not under the root, or is not an object */
   of(key: string): RegistryPlace | undefined {
     const prefix = `${this.root}/`;
     if (!key.startsWith(prefix)) return undefined;
     const parts = key.slice(prefix.length).split("/");
     const two = parts.slice(0, 2).join("/");
     const known = this.byPrefix.get(two) ?? this.byPrefix.get(parts[0] ?? "");
-    // a group that a CustomResourceDefinition made has a dot in its name
+    // the group of a CustomResourceDefinition has a dot in its name
     const depth = this.byPrefix.has(two) || (known === undefined && (parts[0] ?? "").includes(".")) ? 2 : 1;
     const resource = parts.slice(0, depth).join("/");
     const rest = parts.slice(depth);
@@ -46,7 +48,7 @@ export class Places {
       : { resource, namespace: "", name: rest.join("/") };
   }
 
-  /** Where the objects of a resource, or of one namespace of it, begin. */
+  /** The key prefix of a resource's objects, optionally within one namespace. */
   prefixOf(resource: string, namespace: string): string {
     return `${this.root}/${resource}/${namespace === "" ? "" : `${namespace}/`}`;
   }

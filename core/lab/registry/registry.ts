@@ -1,4 +1,4 @@
-/** The lab's eye on Kubernetes: objects in their keys, API servers as they told, commands followed through both. */
+/** The backend of the Kubernetes view: stored objects, the API servers' reports, and commands traced through both. */
 import type { Client } from "../../etcd/client/index.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { ApiserverWord } from "../../base/probe/apiserver-channel.ts";
@@ -10,9 +10,9 @@ import { Objects } from "./objects.ts";
 import type { Note } from "../observation/observation.ts";
 import { NodeNotes } from "../observation/part-notes.ts";
 
-/** News are gathered so long before windows are told. */
+/** Updates are batched for this long before they are sent to the UI. */
 const GATHER_MS = 150;
-/** Requests of one change; of more only the last are told. */
+/** Maximum requests in one change. Only the newest are sent. */
 const REQUESTS_MAX = 400;
 
 export interface RegistryOptions {
@@ -45,12 +45,12 @@ export class Registry {
     this.tellSoon();
   }
 
-  /** An API server's process began or ended. */
+  /** An API server's process started or exited. */
   turned(host: string, runs: boolean): void {
     if (this.servers.turned(host, runs) && this.looking) this.tellSoon();
   }
 
-  /** Whether windows are told of news; API servers tell the lab always. */
+  /** Turns updates to the UI on or off. API servers always report to the lab. */
   look(on: boolean): void {
     this.looking = on;
     if (on) return;

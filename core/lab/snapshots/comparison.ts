@@ -1,10 +1,10 @@
-/** What differs between two sets of keys. Pure. */
+/** Compares two sets of keys. Pure. */
 import { DIFF_ROWS_MAX, type DifferenceKind, type DifferenceRow } from "../../contract/snapshots.ts";
 import type { KeyAt, KeyState } from "./key-state.ts";
 
 export interface Difference {
   readonly kind: DifferenceKind;
-  /** one char a byte */
+  /** binary string */
   readonly key: string;
   readonly from: KeyAt | undefined;
   readonly to: KeyAt | undefined;
@@ -15,11 +15,11 @@ export interface Comparison {
   readonly changed: number;
   readonly removed: number;
   readonly same: number;
-  /** in the order of keys, at most DIFF_ROWS_MAX */
+  /** in key order, at most DIFF_ROWS_MAX */
   readonly rows: readonly Difference[];
 }
 
-/** A key is the same when it was written by the same revision, or holds the same bytes: a restored cluster counts anew. */
+/** Compares values by size and CRC, not by revision, because a restored cluster reuses revisions. */
 function isSame(from: KeyAt, to: KeyAt): boolean {
   return from.bytes === to.bytes && from.crc === to.crc;
 }

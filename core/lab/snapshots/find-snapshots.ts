@@ -1,6 +1,6 @@
 /**
- * Finds the snapshot files of one host: what a name or the first bytes say is a database, wherever it lies. Bounded, and it
- * follows no links: nothing that a user makes there leads out of the host's tree or round in it.
+ * Finds the snapshot files anywhere on a host, by name or by their first bytes. The search is bounded and follows no
+ * links, so it cannot leave the host's tree or loop.
  */
 import { type FileHandle, lstat, open, readdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -19,11 +19,11 @@ export interface FoundFile {
 const ENTRIES_MAX = 20_000;
 const DEPTH_MAX = 12;
 const FOUND_MAX = 100;
-/** Heads that are remembered, so that files which did not change are not opened again. */
+/** Maximum cached header checks, which avoid reopening unchanged files. */
 const HEADS_MAX = 4000;
 const HEAD_BYTES = 80;
 const SECOND_META = 4096;
-/** bytes of the smallest database there is: four pages */
+/** A smaller file cannot be a database, which has at least four pages. */
 const DATABASE_BYTES_MIN = 4096;
 
 const SAYS_SNAPSHOT = /\.db$|^snapshot/i;
@@ -33,7 +33,7 @@ const MEMBERS_OWN = /(?:^|[\\/])member[\\/]snap[\\/]([^\\/]+)$/;
 export class SnapshotFinder {
   private readonly heads = new Map<string, boolean>();
 
-  /** @param root the host's real folder. Files that vanish meanwhile are left out. */
+  /** Files that disappear during the search are skipped. @param root the host's real directory */
   async find(root: string): Promise<FoundFile[]> {
     const found: FoundFile[] = [];
     const folders: { path: string; depth: number }[] = [{ path: root, depth: 0 }];
@@ -105,7 +105,7 @@ function entriesOf(path: string) {
   return readdir(path, { withFileTypes: true });
 }
 
-/** Gone or not to be read meanwhile: there is nothing to show. */
+/** The file has disappeared or is not readable, so it is skipped. */
 function isGone(error: unknown): boolean {
   return ["ENOENT", "ENOTDIR", "EACCES", "EPERM", "ELOOP"].includes((error as NodeJS.ErrnoException).code ?? "");
 }

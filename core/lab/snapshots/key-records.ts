@@ -1,4 +1,4 @@
-/** The records of a database's bucket `key`, in turns, so that a large file does not keep others waiting. */
+/** Reads the records of a database's `key` bucket in batches, so that a large file does not block the event loop. */
 import type { Transaction } from "../../etcd/bbolt/transaction.ts";
 import { isRevision, isTombstone, mainOf, subOf } from "../../etcd/mvcc/revision.ts";
 import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
@@ -9,16 +9,16 @@ export interface KeyRecord {
   readonly main: number;
   readonly sub: number;
   readonly tombstone: boolean;
-  /** one char a byte */
+  /** binary string */
   readonly key: string;
   readonly value: Buffer;
 }
 
-/** Read before others get a turn. */
+/** Limits of one batch. */
 const ENTRIES_PER_TURN = 1000;
 const BYTES_PER_TURN = 4 * 1024 * 1024;
 
-/** The entries of a bucket, as many at a time as are no burden. */
+/** Yields entries in batches, and lets the event loop run between them. */
 export async function* inTurns<T extends { readonly value: Buffer }>(entries: Iterable<T>): AsyncGenerator<T[]> {
   let batch: T[] = [];
   let bytes = 0;
@@ -33,7 +33,7 @@ export async function* inTurns<T extends { readonly value: Buffer }>(entries: It
   yield batch;
 }
 
-/** @throws UnreadableRecord what a sound page holds is no revision, or no key and value */
+/** @throws UnreadableRecord if an intact page contains an invalid revision or key-value pair */
 export async function* keyRecords(transaction: Transaction): AsyncGenerator<KeyRecord[]> {
   for await (const batch of inTurns(transaction.bucket(Buffer.from("key"))?.entries() ?? [])) {
     yield batch.map(({ key, value }) => {

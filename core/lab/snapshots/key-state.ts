@@ -1,4 +1,7 @@
-/** The live keys of one side of a comparison: of a snapshot file, or of the cluster as it is now. Values are not kept, only where they stand. */
+/**
+ * The live keys on one side of a comparison: a snapshot file or the current cluster. Only each value's revision, size
+ * and CRC are kept.
+ */
 import { Database } from "../../etcd/bbolt/database.ts";
 import type { Client } from "../../etcd/client/index.ts";
 import { encodeRevision } from "../../etcd/mvcc/revision.ts";
@@ -18,13 +21,13 @@ export interface KeyAt {
 
 export interface KeyState {
   readonly revision: number;
-  /** keys one char a byte */
+  /** by key, as a binary string */
   readonly keys: ReadonlyMap<string, KeyAt>;
 }
 
 const ZERO = Buffer.from([0]);
 
-/** Keys of a side beyond this are refused: a window could not show them either. */
+/** A side with more keys is rejected; the UI could not show them anyway. */
 const KEYS_MAX = 2_000_000;
 
 export class TooManyKeys extends Error {
@@ -51,7 +54,7 @@ export async function fileKeys(real: string): Promise<KeyState> {
   });
 }
 
-/** All pages as of the first one's revision. @throws StatusError, TooManyKeys */
+/** Reads all pages at the first page's revision. @throws StatusError, TooManyKeys */
 export async function liveKeys(client: Client): Promise<KeyState> {
   const keys = new Map<string, KeyAt>();
   let revision = 0;
@@ -69,7 +72,7 @@ export async function liveKeys(client: Client): Promise<KeyState> {
   return { revision, keys };
 }
 
-/** The value that a file holds for a revision; undefined where it holds none. */
+/** The value that a file has at a revision; undefined if it has none. */
 export async function fileValue(real: string, { main, sub }: KeyAt): Promise<Buffer | undefined> {
   return withDatabase(real, (transaction) => {
     const record = transaction.bucket(Buffer.from("key"))?.get(encodeRevision(main, sub));

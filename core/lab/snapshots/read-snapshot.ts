@@ -1,6 +1,6 @@
 /**
- * Reads one snapshot file whole: the digest that etcdctl put at its end, every page, and what `etcdutl snapshot status` says.
- * Damage is told with file, offset, expected and found; nothing is written and nothing locked.
+ * Verifies a whole snapshot file: the digest that etcdctl appends, every page, and the figures of `etcdutl snapshot
+ * status`. Corruption is reported with file, offset, and expected and found values. Nothing is written or locked.
  */
 import { createHash } from "node:crypto";
 import { Database } from "../../etcd/bbolt/database.ts";
@@ -11,6 +11,7 @@ import type { Transaction } from "../../etcd/bbolt/transaction.ts";
 import { crc32c } from "../../base/platform/crc32c.ts";
 import type { DiskFile } from "../../base/platform/disk.ts";
 import { nodeDisk } from "../../base/platform/node/disk.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import { decodeSnapFile } from "../../etcd/snap/snap-file.ts";
 import type { Damage } from "../../contract/damage.ts";
 import type { SnapshotReport, SnapshotView } from "../../contract/snapshots.ts";
@@ -25,13 +26,13 @@ const SECTOR_BYTES = 512;
 const READ_BYTES = 1024 * 1024;
 const LIVE_TRIES = 8;
 
-/** @param shown the file as the host sees it. @throws DiskError where it cannot be opened */
+/** @param shown the file's path on the host @throws DiskError if it cannot be opened */
 export async function readSnapshot(real: string, shown: string): Promise<SnapshotReading> {
   const file = await nodeDisk.open(real, "read");
   try {
     const { digest, damage: cut } = await checkDigest(file, shown);
     try {
-      // page by page first: it names the place of what is wrong, where the digest only knows that something is
+      // page errors take precedence: they locate the corruption, whereas the digest only detects it
       const meta = await findMeta(file, real);
       const needed = meta.hwm * meta.pageSize;
       if (file.size() < needed)
@@ -55,8 +56,8 @@ export async function readSnapshot(real: string, shown: string): Promise<Snapsho
 }
 
 /**
- * A database in a data-dir, whose member may be writing it: what was found counts only if no other state was written meanwhile, because pages
- * that are written over look like damage. @throws NeverStill, DiskError
+ * Reads a database that its member may be writing. The result counts only if no transaction was committed in the
+ * meantime, because overwritten pages look like corruption. @throws UnstableReadError, DiskError
  */
 export async function readDatabase(real: string, shown: string): Promise<SnapshotReading> {
   for (let tries = 0; tries < LIVE_TRIES; tries++) {
@@ -67,7 +68,7 @@ export async function readDatabase(real: string, shown: string): Promise<Snapsho
   throw new NeverStill();
 }
 
-/** The transaction that the database stands at; -1 where no meta page is whole. */
+/** The database's current transaction ID; -1 if neither meta page is valid. */
 async function stateOf(real: string): Promise<number> {
   const file = await nodeDisk.open(real, "read");
   try {
@@ -80,14 +81,14 @@ async function stateOf(real: string): Promise<number> {
   }
 }
 
-/** A member's `.snap` file: the members and the place in the log, no keys. */
+/** Reads a member's `.snap` file, which has the membership and the Raft term and index, but no keys. */
 export async function readRaftSnapshot(real: string, shown: string): Promise<SnapshotReading> {
   const file = await nodeDisk.open(real, "read");
   try {
     const bytes = Buffer.alloc(file.size());
     await file.read(bytes, 0);
     const { metadata, data } = decodeSnapFile(bytes, real);
-    const members = metadata.confState.voters.concat(metadata.confState.learners).map((id) => id.toString(16));
+    const members = metadata.confState.voters.concat(metadata.confState.learners).map(idHex);
     const report: SnapshotReport = {
       hash: "",
       revision: 0,
@@ -114,7 +115,7 @@ async function checkDigest(
   const rest = bytes % SECTOR_BYTES;
   if (rest === 0) return { digest: "none", damage: null };
   if (rest !== DIGEST_BYTES) {
-    const text = `${shown} is ${bytes} bytes long: a database is a multiple of ${SECTOR_BYTES}, a snapshot of etcdctl has ${DIGEST_BYTES} more. It was cut short or added to`;
+    const text = `${shown} is ${bytes} bytes long, but a database is a multiple of ${SECTOR_BYTES} bytes, and an etcdctl snapshot has ${DIGEST_BYTES} more. The file was truncated or appended to`;
     return {
       digest: "none",
       damage: {
@@ -147,7 +148,7 @@ async function checkDigest(
       offset: end,
       expected,
       found,
-      text: `${shown}: the SHA-256 at offset ${end} is not that of what stands before it`,
+      text: `${shown}: the SHA-256 at offset ${end} does not match the file's contents`,
     },
   };
 }

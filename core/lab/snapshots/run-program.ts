@@ -1,4 +1,4 @@
-/** Runs etcdctl or etcdutl as somebody at a host's shell would, and keeps what it says. */
+/** Runs etcdctl or etcdutl as if from a host's shell, and captures its output. */
 import type { Program, ProgramOutput } from "../../programs/program.ts";
 import type { ShellHost } from "../../userland/world.ts";
 

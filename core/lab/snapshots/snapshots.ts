@@ -1,6 +1,6 @@
 /**
- * The lab's snapshot files: found in the hosts' trees, read one after the other in the background, compared with each other and
- * with the cluster. What was read is remembered as long as the file is the same.
+ * The lab's snapshot files: finds them on the hosts, verifies them one at a time in the background, and compares them
+ * with each other and with the cluster. Results are cached until a file changes.
  */
 import { existsSync } from "node:fs";
 import { basename, relative, sep } from "node:path";
@@ -36,7 +36,7 @@ interface Known {
   readonly host: LabHostMachine;
   readonly file: FoundFile;
   readonly path: string;
-  /** the database of the member that ran when the trees were searched */
+  /** the file is the database of a member that was running during the search */
   ofMember: boolean;
   reading: SnapshotReading | "checking" | undefined;
 }
@@ -44,11 +44,11 @@ interface Known {
 interface KeptDiff {
   readonly diff: SnapshotDiff;
   readonly comparison: Comparison;
-  /** of the kinds that were asked for last, so that paging through them filters once */
+  /** the rows of the kinds requested last, so that pagination filters only once */
   filtered: { readonly kinds: string; readonly rows: readonly Difference[] };
 }
 
-/** While somebody looks, the trees are searched this often. */
+/** Interval between searches while a window is subscribed. */
 const SEARCH_MS = 2000;
 const DIFFS_MAX = 4;
 const VALUE_BYTES_MAX = 256 * 1024;
@@ -68,7 +68,7 @@ export class Snapshots {
 
   constructor(private readonly options: SnapshotsOptions) {}
 
-  /** Goes on looking as long as somebody does. */
+  /** Starts or stops the periodic search. */
   look(on: boolean): void {
     this.timer?.cancel();
     this.timer = undefined;
@@ -88,9 +88,9 @@ export class Snapshots {
     return { snapshots: this.views(), searched: this.searched };
   }
 
-  /** Reads one now, also what is read only when asked. @throws CommandError */
+  /** Reads one file now, even a live database. @throws CommandError */
   async inspect(side: SnapshotSide): Promise<{ snapshot: SnapshotView }> {
-    // a search that is under way may have passed the place before the file was there
+    // a search in progress may have passed the directory before the file was created
     await this.searching;
     await this.search();
     const known = this.find(side);
@@ -103,7 +103,7 @@ export class Snapshots {
     return { snapshot: viewOf(known) };
   }
 
-  /** @throws CommandError with what etcdctl said */
+  /** @throws CommandError with etcdctl's error message */
   async save({ host, path }: SnapshotSide): Promise<{ output: string }> {
     const { etcdctl } = this.options;
     const machine = this.machine(host);
@@ -117,7 +117,7 @@ export class Snapshots {
         machine,
         this.closing.signal,
       );
-    // `snapshot save` waits for a member without end
+    // check the member first, because `snapshot save` would wait for it forever
     const status = await run("endpoint", "status");
     if (status.code !== 0) throw new CommandError("failed", lastWords(status.stderr));
     const { code, stdout, stderr } = await run("snapshot", "save", path);
@@ -209,7 +209,7 @@ export class Snapshots {
   private async searchOnce(): Promise<void> {
     const found: Known[] = [];
     for (const host of this.options.hosts()) {
-      // stands in its unit's files: asked once, and not for each of its snapshots
+      // parsed from the unit's files, so look it up once per host rather than per snapshot
       const folder = host.member.runs ? host.findDataDirectory() : undefined;
       for (const file of await this.finder.find(host.files.root)) {
         const ofMember =
@@ -220,7 +220,7 @@ export class Snapshots {
         const before = this.known.find(
           (one) => one.file.real === file.real && one.file.bytes === file.bytes && one.file.at === file.at,
         );
-        // the same object: a reading that is under way leaves its result there
+        // reuse the object, because a read in progress stores its result there
         if (before !== undefined) before.ofMember = ofMember;
         found.push(before ?? { host, file, path: shownPath(host, file.real), ofMember, reading: undefined });
       }
@@ -232,7 +232,7 @@ export class Snapshots {
     this.checking ??= this.checkAll().finally(() => (this.checking = undefined));
   }
 
-  /** One after the other: a file of a gigabyte must not starve the lab. */
+  /** One at a time, so that gigabyte files do not starve the lab. */
   private async checkAll(): Promise<void> {
     for (;;) {
       const next = this.known.find((one) => one.reading === undefined && one.file.kind !== "database");
@@ -298,13 +298,13 @@ export class Snapshots {
 
   private kept(id: string): KeptDiff {
     const kept = this.diffs.get(id);
-    if (kept === undefined) throw new CommandError("failed", "this comparison is no longer kept: compare again");
+    if (kept === undefined) throw new CommandError("failed", "this comparison has expired: compare again");
     return kept;
   }
 
   private machine(name: string): LabHostMachine {
     const host = this.options.hosts().find((one) => one.name === name);
-    if (host === undefined) throw new CommandError("unknown-host", `no host is called ${name}`);
+    if (host === undefined) throw new CommandError("unknown-host", `unknown host ${name}`);
     return host;
   }
 
@@ -315,7 +315,7 @@ export class Snapshots {
   private find({ host, path }: SnapshotSide): Known {
     const real = this.real({ host, path });
     const known = this.known.find((one) => one.file.real === real);
-    if (known === undefined) throw new CommandError("failed", `${path} on ${host} is no snapshot that could be found`);
+    if (known === undefined) throw new CommandError("failed", `no snapshot found at ${path} on ${host}`);
     return known;
   }
 }
@@ -360,18 +360,18 @@ function quoted(word: string): string {
   return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }
 
-/** etcdctl logs as JSON and says at last, in words, what was wrong. */
+/** etcdctl writes JSON log lines, followed by a plain-text error. */
 function lastWords(stderr: string): string {
   const lines = stderr.trim().split("\n");
   return (
     (lines.findLast((line) => !line.startsWith("{")) ?? lines.at(-1) ?? "").replace(/^Error: /, "") ||
-    "etcdctl failed without a word"
+    "etcdctl failed without an error message"
   );
 }
 
 function unanswered(error: unknown): CommandError {
   const message = error instanceof Error ? error.message : String(error);
-  return new CommandError(error instanceof StatusError ? "failed" : "unavailable", `no member answered: ${message}`, {
+  return new CommandError(error instanceof StatusError ? "failed" : "unavailable", `no member responded: ${message}`, {
     cause: error,
   });
 }

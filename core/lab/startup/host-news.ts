@@ -1,4 +1,4 @@
-/** What hosts and their members tell goes to the parts of the lab that it concerns. */
+/** Routes events from the hosts and their members to the parts of the lab that need them. */
 import type { Clock } from "../../base/platform/clock.ts";
 import type { ProcessState, RaftView, TimelineEvent } from "../../contract/state.ts";
 import type { LabFaults } from "../faults/lab-faults.ts";
@@ -11,21 +11,21 @@ import type { Registry } from "../registry/registry.ts";
 import type { HostListener, LabHosts } from "./lab-hosts.ts";
 import type { StateKeeper } from "./state-keeper.ts";
 
-interface Concerned {
+interface EventTargets {
   readonly clock: Clock;
   readonly hosts: LabHosts;
   readonly seen: Observation;
   readonly mail: Mail;
   readonly faults: LabFaults;
   readonly registry: Registry;
-  readonly lookouts: Lookouts;
+  readonly subscriptions: Lookouts;
   readonly services: ServiceNews;
   readonly keeper: StateKeeper;
 }
 
-export function hostNews(parts: Concerned): HostListener {
+export function hostNews(parts: EventTargets): HostListener {
   const { seen, mail, faults, registry, services, keeper } = parts;
-  const telemetry = memberNews(parts);
+  const telemetry = memberTelemetry(parts);
   return {
     word: (host, word) => telemetry.accept(host, word),
     apiserverWord: (host, word) => registry.accept(host, word),
@@ -36,18 +36,18 @@ export function hostNews(parts: Concerned): HostListener {
       keeper.changed();
     },
     processTurned(host, state, failure) {
-      const [text, tone] = processWords(state, failure);
+      const [text, tone] = processEvent(state, failure);
       const down = state !== "starting" && state !== "running";
       if (down && state !== "paused") mail.lost(host);
       seen.note({ host, kind: "process", text, tone, what: down ? "down" : "up" });
       faults.processTurned(host, state === "paused");
-      // a member must not reach its peers over a cut link while its hello is being answered
+      // send the faults now, so that the member cannot use a cut link before its hello is answered
       if (state === "starting" && faults.list().length > 0) faults.tell();
     },
   };
 }
 
-function memberNews({ clock, hosts, seen, mail, faults, lookouts }: Concerned): Telemetry {
+function memberTelemetry({ clock, hosts, seen, mail, faults, subscriptions }: EventTargets): Telemetry {
   const observed = (host: string, raft: RaftView): void => {
     const machine = hosts.machine(host);
     machine.member.observed(raft);
@@ -57,7 +57,7 @@ function memberNews({ clock, hosts, seen, mail, faults, lookouts }: Concerned): 
     onHello(host, id, clusterId) {
       const { member } = hosts.machine(host);
       member.hello(id, clusterId);
-      member.send({ type: "watching", on: lookouts.isLooking("watching") });
+      member.send({ type: "watching", on: subscriptions.isLooking("watching") });
       faults.tell();
       mail.brief(host);
     },
@@ -71,14 +71,14 @@ function memberNews({ clock, hosts, seen, mail, faults, lookouts }: Concerned): 
   });
 }
 
-function processWords(state: ProcessState, failure: string): [string, TimelineEvent["tone"]] {
+function processEvent(state: ProcessState, failure: string): [string, TimelineEvent["tone"]] {
   const text: Record<ProcessState, [string, TimelineEvent["tone"]]> = {
     starting: ["etcd was started", "plain"],
-    running: ["etcd runs", "good"],
-    paused: ["etcd was stopped with SIGSTOP", "warn"],
-    stopped: ["etcd has ended", "plain"],
+    running: ["etcd is running", "good"],
+    paused: ["etcd was paused with SIGSTOP", "warn"],
+    stopped: ["etcd stopped", "plain"],
     killed: [`etcd was killed with SIGKILL${failure === "" ? "" : `: ${failure}`}`, "bad"],
-    failed: [failure === "" ? "etcd has failed" : `etcd has failed: ${failure.slice(0, 200)}`, "bad"],
+    failed: [failure === "" ? "etcd failed" : `etcd failed: ${failure.slice(0, 200)}`, "bad"],
   };
   return text[state];
 }

@@ -1,4 +1,4 @@
-/** A lab's folder, taken: locked, read, and with an address for each host. */
+/** Opens a lab's directory: locks it, reads lab.json and allocates an address for each host. */
 import { existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { type AddressPlan, blockOf, type HostAddress, planAddresses, planPorts } from "../../hosts/addresses.ts";
@@ -9,17 +9,17 @@ import { type LabFile, lockLab, readLabFile, shapeOf, writeLabFile } from "../li
 import { refuseLaterSideFiles } from "../side-files.ts";
 import type { LabOptions } from "./lab-options.ts";
 
-/** Addresses that a lab remembers having had: those of nine hosts after a hundred moves. */
+/** Maximum past addresses that a lab remembers: nine hosts times a hundred moves. */
 const PAST_MAX = 900;
 
 export class LabFolder {
   readonly shape: LabShape;
-  /** from the addresses that the lab had when it was last open; undefined: it is new */
+  /** the move from the addresses that the lab had when it was last open; undefined for a new lab */
   readonly move: AddressMove | undefined;
-  /** it is of kubeadm, and from before scheduler and controller manager were pods */
+  /** a kubeadm lab whose lab.json has no `parts`: it lacks the scheduler and controller manager pods */
   readonly lacksParts: boolean;
 
-  /** @param file what lab.json is to say. It is written by `remember`, once the hosts' files agree with it */
+  /** @param file the new contents of lab.json, which `remember` writes once the hosts' files match */
   private constructor(
     readonly path: string,
     public file: LabFile,
@@ -32,7 +32,7 @@ export class LabFolder {
     this.lacksParts = lacksParts(previous);
   }
 
-  /** @throws LabFolderError when the folder is in use or cannot be read */
+  /** @throws LabDirectoryError if the directory is in use or cannot be read */
   static async take(options: LabOptions): Promise<LabFolder> {
     const { folder, clock } = options;
     const wanted = settledShape(options.shape ?? { ...PLAIN_SHAPE, voters: options.members });
@@ -48,7 +48,7 @@ export class LabFolder {
       const shape = known === undefined ? wanted : shapeOf(known);
       const createdAt = known?.createdAt ?? clock.now();
       if (opened === undefined)
-        beginAnew(folder, {
+        resetIncomplete(folder, {
           name: options.name,
           founded: false,
           ...known,
@@ -67,8 +67,7 @@ export class LabFolder {
         addresses: plan.hosts,
         shape,
         usedAt: clock.now(),
-        // a lab from before there were shapes is what it is
-        // and to what an earlier release has stored in etcd nothing is added
+        // a lab.json without `shape` needs no bootstrap, and one without `parts` gets nothing added to its etcd data
         founded:
           (lacksParts(opened) && shape.learners === 0) ||
           (known?.founded ?? (known !== undefined && known.shape === undefined)),
@@ -89,7 +88,7 @@ export class LabFolder {
     writeLabFile(this.path, this.file);
   }
 
-  /** Folder and addresses are free for others. */
+  /** Releases the lock and the addresses. */
   release(): void {
     this.plan.release();
     this.unlock();
@@ -98,7 +97,7 @@ export class LabFolder {
 
 function planFor(names: readonly string[], opened: LabFile | undefined, options: LabOptions): Promise<AddressPlan> {
   const preferred = opened === undefined || opened.copied === true ? [] : opened.addresses;
-  // members that have told each other ports of 127.0.0.1 are found by those alone, on every system
+  // members that have advertised ports on 127.0.0.1 can only be reached by port, on any operating system
   if (opened !== undefined && blockOf(opened.original) === undefined && blockOf(opened.addresses) === undefined)
     return planPorts(names, preferred);
   return planAddresses(
@@ -114,11 +113,14 @@ const lacksParts = (file: LabFile | undefined): boolean => file?.shape?.flavour 
 const moveOf = ({ addresses, moving = [] }: LabFile, now: readonly HostAddress[]): AddressMove =>
   new AddressMove([...addresses, ...moving], now);
 
-/** What a lab's first opening makes in its folder. */
+/** The directories that a lab's first opening creates. */
 const MADE = ["hosts", "pki", "journal", "owners"];
 
-/** A first opening that was cut off has left half a lab, with addresses that others may have by now. What was there before it stays. */
-function beginAnew(folder: string, file: LabFile): void {
+/**
+ * Removes what an interrupted first opening created, because its addresses may be taken by now. Anything that existed
+ * before is kept.
+ */
+function resetIncomplete(folder: string, file: LabFile): void {
   const parts = MADE.map((part) => join(folder, part));
   if (file.begun === true) for (const part of parts) rmSync(part, { recursive: true, force: true });
   else if (!parts.some((part) => existsSync(part))) writeLabFile(folder, { ...file, begun: true });

@@ -1,4 +1,6 @@
-/** The hosts of a lab as they are before anything runs: with their files, certificates and units, at the addresses that the lab has now. */
+/**
+ * Creates a lab's hosts with their files, certificates and units, at the lab's current addresses. Nothing is started.
+ */
 import { realpathSync } from "node:fs";
 import { join } from "node:path";
 import { configureNetwork } from "../../hosts/kubelet/pod-network.ts";
@@ -24,21 +26,21 @@ import type { ReplacedFile } from "../faults/file-faults.ts";
 import type { AddressMove } from "../library/address-move.ts";
 
 export interface HostsOptions {
-  /** of the lab */
+  /** the lab's directory */
   readonly folder: string;
   readonly shape: LabShape;
-  /** how many hosts form the cluster, those that come first; absent: all that vote */
+  /** number of hosts, from the first, that form the initial cluster; absent: all voters */
   readonly founders?: number;
   readonly plan: readonly HostAddress[];
-  /** the addresses exist in the hosts' books alone */
+  /** the addresses are virtual, and exist only in the hosts' address books */
   readonly folded: boolean;
   /** addresses that the lab has had */
   readonly original: readonly HostAddress[];
-  /** from the addresses that a lab had when it was last open; undefined: it is new */
+  /** the move from the addresses that the lab had when it was last open; undefined for a new lab */
   readonly move: AddressMove | undefined;
   /** files whose originals need the new addresses too */
   readonly replaced: readonly ReplacedFile[];
-  /** it is of kubeadm, and from before scheduler and controller manager were pods */
+  /** a kubeadm lab whose lab.json has no `parts`: it lacks the scheduler and controller manager pods */
   readonly lacksParts: boolean;
   readonly clock: Clock;
   readonly etcdProgram: string;
@@ -48,7 +50,7 @@ export interface HostsOptions {
   readonly world: () => ShellWorld;
 }
 
-/** Who is told of what happens on hosts, by the host's name. */
+/** Receives the hosts' events. */
 export interface HostListener {
   word(host: string, word: MemberWord): void;
   apiserverWord(host: string, word: ApiserverWord): void;
@@ -71,16 +73,16 @@ export class LabHosts {
   /** @throws CommandError "unknown-host" */
   machine(name: string): LabHostMachine {
     const host = this.all.find((one) => one.name === name);
-    if (host === undefined) throw new CommandError("unknown-host", `no host is called ${name}`);
+    if (host === undefined) throw new CommandError("unknown-host", `unknown host ${name}`);
     return host;
   }
 
-  /** By any of its names or by its address, as somebody types it. */
+  /** Finds a host by any of its names or by its address, as typed by a user. */
   called(name: string): LabHostMachine | undefined {
     return this.all.find((host) => namesOf(host.name).includes(name) || host.address === name);
   }
 
-  /** The name of the host whose member has this id now. */
+  /** The name of the host whose member currently has this ID. */
   ofMember(id: string): string | undefined {
     return this.all.find((host) => host.member.id === id)?.name;
   }
@@ -95,7 +97,7 @@ function furnishHosts(options: HostsOptions, listeners: readonly HostListener[])
   const furnishKubernetes = (tree: HostTree, own: HostAddress): void => {
     if (shape.empty === true) return;
     const { flavour, spare, member } = planOf(own);
-    // on systemd's hosts no kubeadm runs that would bind its group to a role
+    // on systemd hosts, kubeadm does not run, so nothing would bind its admin group to a role
     kubernetes.furnish(tree, own, etcd, flavour === "kubeadm" ? CLUSTER_ADMINS : "system:masters");
     if (flavour !== "kubeadm") return;
     furnishKubeconfigs(tree, member, own.host === plan[0]!.host, (identity) => kubernetes.accessFor(own, identity));
@@ -156,7 +158,7 @@ function withOriginal(tree: HostTree, { real, original }: ReplacedFile): HostFil
   };
 }
 
-/** For a lab of an earlier release, whose API servers did the work of these. */
+/** Adds the pod network and the scheduler and controller manager manifests to a lab whose lab.json has no `parts`. */
 function addParts(tree: HostTree, { member }: HostPlan): void {
   unlessInTheWay(() => configureNetwork(tree, "lab"));
   const isControlPlane = ["/etc/kubernetes/manifests", "/etc/kubernetes"].some(
@@ -170,7 +172,7 @@ function hostPlan(own: HostAddress, { plan, shape, founders: count }: HostsOptio
   const at = plan.indexOf(own);
   const joins = at >= voters && at < voters + learners;
   const founders = plan.slice(0, count ?? voters);
-  // a learner names those that are there when its turn has come; a host of no cluster names itself
+  // a learner lists the members that exist when it joins; a host outside the cluster lists only itself
   const cluster = joins ? plan.slice(0, at + 1) : founders.includes(own) ? founders : [own];
   return {
     all: plan,
@@ -182,7 +184,7 @@ function hostPlan(own: HostAddress, { plan, shape, founders: count }: HostsOptio
   };
 }
 
-/** What starts with the hosts that form the cluster. */
+/** Enables the units that start at boot on the cluster's hosts. */
 function enable(hosts: readonly LabHostMachine[], { flavour, kubernetes }: LabShape): void {
   const units = flavour === "kubeadm" ? ["kubelet"] : kubernetes ? ["etcd", "kube-apiserver"] : ["etcd"];
   for (const host of hosts) for (const unit of units) host.services.setEnabled(unit, true);

@@ -1,4 +1,4 @@
-/** What a lab is opened with. */
+/** The options for opening a lab. */
 import type { Clock } from "../../base/platform/clock.ts";
 import type { SpawnMember } from "../../hosts/member/member-process.ts";
 import type { Program } from "../../programs/program.ts";
@@ -8,31 +8,31 @@ import type { PublishedPort } from "../published-ports.ts";
 export interface LabOptions {
   readonly folder: string;
   readonly name: string;
-  /** the lab's id in the library; absent: it belongs to none */
+  /** the lab's ID in the library; absent if it is in none */
   readonly id?: string;
-  /** hosts of a new lab; a lab that exists has as many as it has */
+  /** number of hosts of a new lab; ignored for an existing lab */
   readonly members: number;
-  /** of a new lab; absent: all hosts vote, in plaintext */
+  /** for a new lab; absent: all hosts are voters, without TLS */
   readonly shape?: LabShape;
   /**
-   * of a new lab: how many of its hosts form the cluster, those that come first. The others are spare: etcd is there, but belongs to no cluster and
-   * is not enabled. Absent: all
+   * For a new lab: the number of hosts, from the first, that form the initial cluster. On the others, etcd is
+   * installed, but is not enabled and belongs to no cluster. Absent: all.
    */
   readonly founders?: number;
-  /** blocks of addresses (127.0.L.x) that other labs have, which may not run just now */
+  /** address blocks (127.0.L.x) that belong to other labs, running or not */
   readonly otherBlocks?: ReadonlySet<number>;
-  /** its URLs have to work as they are written: they are for programs that ask no address book */
+  /** the lab's URLs must work literally, for programs that do not use an address book */
   readonly literalAddresses?: boolean;
-  /** ports of this machine that are to lead to its hosts, while it is open */
+  /** local ports to forward to the hosts while the lab is open */
   readonly published?: readonly PublishedPort[];
-  /** told of every command line of every shell of the lab */
+  /** called for every command line in any of the lab's shells */
   readonly onCommand?: (host: string, line: string, status: number, tookMs: number) => void;
   readonly version: string;
   readonly clock: Clock;
   readonly spawnMember: SpawnMember;
   /** dist/bin/etcd, or any etcd */
   readonly etcdProgram: string;
-  /** absent: the one that lies beside etcdProgram */
+  /** absent: the one in the same directory as etcdProgram */
   readonly kubeApiserverProgram?: string;
   /** etcdctl and etcdutl for the shell */
   readonly programs: Readonly<Record<string, Program>>;

@@ -1,4 +1,7 @@
-/** Puts a lab together in phases. Each is whole when it ends, and knows only those before it. Nothing runs yet. */
+/**
+ * Assembles a lab in phases. Each phase is complete when it returns, and depends only on earlier ones. Nothing is
+ * started.
+ */
 import { renewCertificates } from "../../hosts/certificate-renewal.ts";
 import { HostChannel } from "../../hosts/host-channel.ts";
 import type { ShellWorld } from "../../userland/world.ts";
@@ -33,12 +36,12 @@ import { StateKeeper } from "./state-keeper.ts";
 export interface LabParts extends CommandedParts {
   readonly hosts: LabHosts;
   readonly follower: KeyFollower;
-  readonly glances: Glances;
+  readonly poller: Glances;
   readonly services: ServiceNews;
   readonly world: ShellWorld;
   readonly keeper: StateKeeper;
   /** undefined: there is nothing to do once a leader is elected */
-  readonly founding: Founding | undefined;
+  readonly bootstrap: Founding | undefined;
 }
 
 type Watched = Pick<LabParts, "hosts" | "seen" | "disk"> & { readonly countExpired: () => void };
@@ -49,7 +52,7 @@ export function assemble(options: LabOptions, folder: LabFolder): LabParts {
   const { clock } = options;
   const { shape, plan, move, lacksParts, file } = folder;
   const fileFaults = new FileFaults(options.folder, () => clock.now());
-  // the one circle: the units of a host run scripts, and a script may ask for everything
+  // the only circular dependency: a host's units run scripts, and a script can use the whole lab
   const furnish = (replaced: readonly ReplacedFile[]): LabHosts =>
     new LabHosts({
       ...options,
@@ -71,15 +74,15 @@ export function assemble(options: LabOptions, folder: LabFolder): LabParts {
   folder.remember();
   const readers = makeReaders(options, watched);
   if (shape.auth) readers.keys.assume({ name: "root", password: LAB_USERS.root });
-  const { lookouts, glances } = attend(options, watched, readers);
+  const { subscriptions, poller } = attend(options, watched, readers);
   const world: ShellWorld = shellWorld(options, hosts, faults, mail, readers.keys);
   const services = new ServiceNews(hosts.all, seen, clock);
-  hosts.listen(hostNews({ clock, hosts, seen, mail, faults, registry: readers.registry, lookouts, services, keeper }));
+  hosts.listen(hostNews({ clock, hosts, seen, mail, faults, registry: readers.registry, subscriptions, services, keeper }));
   for (const host of hosts.all) seen.feed.member(host.view());
   services.tellSoon();
   const terminals = new LabTerminals(world, seen.feed);
-  const founding = foundingOf(options, folder, watched, readers.keys, world);
-  return { ...watched, ...readers, mail, faults, lookouts, glances, services, world, terminals, founding, keeper };
+  const bootstrap = bootstrapOf(options, folder, watched, readers.keys, world);
+  return { ...watched, ...readers, mail, faults, subscriptions, poller, services, world, terminals, bootstrap, keeper };
 }
 
 function watch({ id, folder, version, clock }: LabOptions, name: string, hosts: LabHosts): Watched {
@@ -139,7 +142,10 @@ function makeBreakable(
   return { mail, faults };
 }
 
-/** So that a lab opens after years as it did on its first day. A fault that somebody has made stays: there they are to have ended. */
+/**
+ * Renews certificates, so that a lab still works after years. Skips hosts whose certificates an injected fault has
+ * expired.
+ */
 function renewUnlessExpiredOnPurpose({ folder, clock }: LabOptions, hosts: LabHosts, faults: LabFaults): void {
   const expired = new Set(
     faults
@@ -150,7 +156,7 @@ function renewUnlessExpiredOnPurpose({ folder, clock }: LabOptions, hosts: LabHo
   renewCertificates(folder, others, clock.now());
 }
 
-/** What looks into the cluster and into the hosts' files. */
+/** Creates the parts that read from the cluster and from the hosts' files. */
 function makeReaders({ clock, programs }: LabOptions, { hosts, seen }: Watched): Readers {
   const { feed, ways } = seen;
   const keys = new Keys(hosts.all.map((host) => (options) => new HostChannel(host, options)));
@@ -187,7 +193,7 @@ function makeReaders({ clock, programs }: LabOptions, { hosts, seen }: Watched):
   return { keys, follower, pastKeys: new PastKeys(book, keys), registry, logs, snapshots };
 }
 
-/** What is watched closely while a window shows it, and glanced at for the recording while none does. */
+/** Sets up live updates for subscribed topics, and background polling for the recording. */
 function attend(
   { clock }: LabOptions,
   { hosts, countExpired }: Watched,
@@ -196,26 +202,26 @@ function attend(
   const tellOfWatchers = (on: boolean): void => {
     for (const host of hosts.all) host.member.send({ type: "watching", on });
   };
-  const lookouts = new Lookouts((topic, host, on) => {
+  const subscriptions = new Lookouts((topic, host, on) => {
     if (topic === "watching") tellOfWatchers(on);
     else if (topic === "snapshots") snapshots.look(on);
     else if (topic === "kubernetes") registry.look(on);
     else logs.follow(hosts.machine(host), on);
   });
-  const glances = new Glances(clock, {
+  const poller = new Glances(clock, {
     watching() {
-      if (lookouts.isLooking("watching")) return;
-      // a member that begins to tell of watchers and leases tells at once, and once is enough
+      if (subscriptions.isLooking("watching")) return;
+      // a member reports its watchers and leases as soon as reporting is turned on, and one report is enough
       tellOfWatchers(true);
       tellOfWatchers(false);
     },
     certificates: countExpired,
     snapshots: () => void snapshots.list(),
   });
-  return { lookouts, glances };
+  return { subscriptions, poller };
 }
 
-function foundingOf(
+function bootstrapOf(
   { clock }: LabOptions,
   folder: LabFolder,
   { hosts, seen }: Watched,

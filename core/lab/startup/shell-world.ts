@@ -1,4 +1,4 @@
-/** The lab as the shells of its hosts know it. */
+/** The view of the lab that its hosts' shells get. */
 import type { ShellWorld } from "../../userland/world.ts";
 import { letterWords } from "../../contract/letter-words.ts";
 import type { LabFaults } from "../faults/lab-faults.ts";

@@ -1,4 +1,7 @@
-/** state.json: the part of a lab's state that is in no host's files. A lab in which nothing is broken, stopped or started by hand has no such file. */
+/**
+ * state.json: the part of a lab's state that is not in any host's files. It exists only if there are faults, or units
+ * that were stopped or started by hand.
+ */
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
@@ -15,7 +18,7 @@ export const STATE_VERSION = 1;
 
 export interface HostState {
   readonly name: string;
-  /** link faults name members by their ids, and must be in force before the peer has started; "" if not known */
+  /** link faults refer to member IDs, and must be active before the peer has started; "" if unknown */
   readonly memberId: string;
   readonly units: readonly UnitState[];
   /** containers that were still running after the kubelet had been stopped */
@@ -35,10 +38,10 @@ const ENTRIES_MAX = 10_000;
 const words = anyText(4096);
 const whole = integer(0, Number.MAX_SAFE_INTEGER);
 const finite: Check<number> = (value, name) =>
-  typeof value === "number" && Number.isFinite(value) ? value : bad(`${name}: wanted a number`);
+  typeof value === "number" && Number.isFinite(value) ? value : bad(`${name}: expected a number`);
 const many = <T>(check: Check<T>): Check<readonly T[]> => list(check, ENTRIES_MAX);
 
-/** @param names of the lab's hosts @throws LabFolderError */
+/** @param names the lab's host names @throws LabDirectoryError */
 export function readState(folder: string, names: readonly string[]): StoredState {
   const [host, hostOrNone] = [oneOf(...names), oneOf("", ...names)];
   const kind = oneOf(
@@ -65,7 +68,7 @@ export function readState(folder: string, names: readonly string[]): StoredState
     hosts: many(
       record<HostState>({
         name: host,
-        memberId: text(/^[0-9a-f]{0,16}$/, "a member id"),
+        memberId: text(/^[0-9a-f]{0,16}$/, "a member ID"),
         units: many(unit),
         containers: many(words),
       }),

@@ -15,9 +15,9 @@ import type { LabHosts } from "./lab-hosts.ts";
 import { type HostState, readState, STATE_FILE, type StoredState, writeState } from "./state-file.ts";
 
 const WRITE_DELAY_MS = 100;
-/** For the programs of a host to start. */
+/** How long to wait for a host's programs to start. */
 const START_MS = 45_000;
-/** Containers go on running when these are stopped. */
+/** Containers keep running when these units are stopped. */
 const CONTAINER_UNITS: ReadonlySet<string> = new Set(["kubelet.service", "containerd.service"]);
 
 /** A part of the state that can only be restored once a program runs. Until then it stays in the file. */
@@ -43,7 +43,7 @@ export class StateKeeper {
   private writeTimer: Timer | undefined;
   private deadline: Timer | undefined;
 
-  /** Puts the stored faults on the board. @throws LabFolderError */
+  /** Restores the stored faults. @throws LabDirectoryError */
   constructor(private readonly options: KeeperOptions) {
     const { folder, hosts, faults, move } = options;
     this.stored = readState(
@@ -87,7 +87,7 @@ export class StateKeeper {
     this.writeTimer ??= this.options.clock.after(WRITE_DELAY_MS, () => this.write());
   }
 
-  /** To be called before anything is stopped: what the closing does is not the lab's state. */
+  /** Call before anything is stopped, so that the effects of closing are not stored as the lab's state. */
   close(): void {
     this.deadline?.cancel();
     if (this.phase === "booted") this.write();
@@ -120,7 +120,10 @@ export class StateKeeper {
     });
   }
 
-  /** A member that started without its data would write new data, over which the fault cannot be undone. */
+  /**
+   * Deletes the data directory again once the member has opened it. A member that started without its data would write
+   * new data, which would block the undo.
+   */
   private deleteOnceOpen(id: string): void {
     const { hosts, faults } = this.options;
     const host = faults.reinstate(id);
@@ -145,7 +148,7 @@ export class StateKeeper {
   private current(): StoredState {
     const { hosts, faults } = this.options;
     const kept = [...this.steps].map((step) => step.kept);
-    // a member that was started in a terminal ends with the lab
+    // a member that was started in a terminal is not restarted when the lab reopens
     const lasting = faults.lasting().filter(({ kind, host }) => kind !== "paused" || isManaged(hosts.machine(host)));
     const stateOf = (host: LabHostMachine): HostState => {
       const units = host.off ? [] : host.services.states();

@@ -1,4 +1,4 @@
-/** A saved lab that is still being unpacked whenever a test looks, however fast the machine is: a named pipe that delivers it slowly. */
+/** A saved lab that never finishes unpacking, however fast the computer is: a named pipe that delivers it slowly. */
 import { execFileSync } from "node:child_process";
 import { createWriteStream } from "node:fs";
 import { Readable } from "node:stream";

@@ -1,9 +1,9 @@
-/** Members that are no processes: they say hello, are ready, hear words and end, as a test tells them to. */
+/** Fake member processes that a test controls: they send hello, become ready, receive lab messages and exit. */
 import type { LabWord, MemberWord } from "../../base/probe/channel.ts";
 import type { ProbeRecord } from "../../base/probe/records.ts";
 import type { MemberProcess, MemberSpawn, SpawnMember } from "../../hosts/member/member-process.ts";
 
-/** What it is told and tells is a member's; a test that starts another program speaks to it in that program's words. */
+/** Typed with a member's messages. A test that fakes another program uses that program's messages instead. */
 export class FakeMember implements MemberProcess {
   readonly heard: LabWord[] = [];
   readonly signals: string[] = [];
@@ -55,7 +55,7 @@ export class FakeMember implements MemberProcess {
   }
 }
 
-/** @param autoReady members say hello and are ready as soon as they are started */
+/** @param autoReady members send hello and become ready as soon as they are started */
 export function fakeMembers(autoReady = true): { spawn: SpawnMember; started: FakeMember[] } {
   const started: FakeMember[] = [];
   return {

@@ -1,4 +1,4 @@
-/** A process that is killed between two changes of files, or in the midst of one. */
+/** Simulates a process that is killed between two file operations, or during one. */
 import fs from "node:fs";
 import promises from "node:fs/promises";
 import { syncBuiltinESMExports } from "node:module";
@@ -32,15 +32,15 @@ class Killed extends Error {
   override readonly name = "Killed";
 }
 
-/** More than any system gives. */
+/** A PID above the maximum of any system. */
 const DEAD = 4194305;
 
 type Call = (...args: unknown[]) => unknown;
 
 /**
- * Runs something whose change number `at`, from 1, is its last: a file that was to be written then is there and empty, and from then on
- * nothing changes any more. What notes the number of this process in `folder` names a dead one afterwards.
- * @returns whether it came to that; what it failed with for another reason is thrown
+ * Runs `run` as if it were killed at its file operation number `at`, counted from 1: a file that was being written is
+ * left empty, and all later operations fail. Locks in `folder` then name a dead process.
+ * @returns whether that operation was reached; any earlier error is rethrown
  */
 export async function killedAt(at: number, folder: string, run: () => unknown): Promise<boolean> {
   let changes = 0;
@@ -70,7 +70,7 @@ export async function killedAt(at: number, folder: string, run: () => unknown): 
   return changes >= at;
 }
 
-/** Locks of a lab name the process that has them. */
+/** Rewrites the lab locks to name a dead process. */
 function bury(folder: string): void {
   for (const entry of fs.readdirSync(folder, { withFileTypes: true, recursive: true })) {
     if (!entry.isFile() || !entry.name.startsWith("lab.lock")) continue;

@@ -1,17 +1,20 @@
 /**
- * Who may talk to the loopback server: only pages of its own origin, and only with the token of this start. The Host check
- * stops DNS rebinding, the Origin check stops other sites' pages, the token stops other users of the same machine.
+ * Access control for the loopback server: only pages of its own origin, with this run's token. The Host check stops DNS
+ * rebinding, the Origin check stops other sites' pages, and the token stops other users of the same computer.
  */
 import { randomBytes, timingSafeEqual } from "node:crypto";
 import type { IncomingHttpHeaders, OutgoingHttpHeaders } from "node:http";
 
 const LOOPBACK_NAMES = ["127.0.0.1", "localhost"] as const;
 
-/** The sub-protocol a window asks for; the token follows as a second one, `token.` in front, so that it is in no URL. */
+/**
+ * The WebSocket subprotocol. The token is sent as a second one, prefixed with `token.`, so that it is in no request
+ * URL.
+ */
 export const SUBPROTOCOL = "quorum-lab";
 export const TOKEN_PREFIX = "token.";
 
-/** 192 random bits, in letters that need no escape in a fragment or a sub-protocol. */
+/** 192 random bits, in characters that need no escaping in a URL fragment or a subprotocol. */
 export function newToken(): string {
   return randomBytes(24).toString("base64url");
 }
@@ -20,7 +23,7 @@ export function hostAllowed(header: string | undefined, port: number): boolean {
   return header !== undefined && LOOPBACK_NAMES.some((name) => header.toLowerCase() === `${name}:${port}`);
 }
 
-/** A page's origin; absent (a plain navigation, a tool) is allowed where `absentAllowed`. */
+/** Checks the Origin header. `absentAllowed` accepts a missing one, as in a plain navigation or a command-line tool. */
 export function originAllowed(header: string | undefined, port: number, absentAllowed: boolean): boolean {
   if (header === undefined) return absentAllowed;
   return LOOPBACK_NAMES.some((name) => header.toLowerCase() === `http://${name}:${port}`);
@@ -38,10 +41,10 @@ export function tokenGiven(headers: IncomingHttpHeaders, token: string): boolean
 }
 
 /**
- * The policy of the page. Scripts, styles, pictures and fonts come from the built folder alone. Two allowances, both for
- * xterm's DOM renderer: it makes `<style>` elements for its theme and cell size (they carry the nonce of this answer), and
- * it writes 24-bit colours as `style` attributes, for which CSP knows no nonce. Neither can load or run anything.
- * @param sockets origins that the page may connect to beside its own, such as `ws://127.0.0.1:8080`
+ * The page's CSP. Scripts, styles, images and fonts come only from the build directory. There are two exceptions, both
+ * for xterm's DOM renderer: it creates `<style>` elements for its theme and cell size (with this response's nonce), and
+ * it writes 24-bit colors as `style` attributes, for which CSP has no nonce. Neither can load or run anything.
+ * @param sockets origins that the page may connect to besides its own, such as `ws://127.0.0.1:8080`
  */
 export function contentSecurityPolicy(nonce: string, sockets: readonly string[]): string {
   return [
@@ -60,7 +63,7 @@ export function contentSecurityPolicy(nonce: string, sockets: readonly string[])
   ].join("; ");
 }
 
-/** The headers of every answer. */
+/** The headers of every response. */
 export function safeHeaders(nonce: string, port: number): OutgoingHttpHeaders {
   return {
     "Content-Security-Policy": contentSecurityPolicy(

@@ -1,6 +1,6 @@
 /**
- * The lab in a browser: one loopback port that serves the built window and carries the contract over a WebSocket.
- * Safe by construction: loopback only, Host and Origin checked, a token a start, a strict policy, files from one list.
+ * Serves the lab to a browser: one loopback port for the built UI and for the contract over a WebSocket. It is secured
+ * by Host and Origin checks, a new token per run, a strict CSP and a fixed list of files.
  */
 import { randomBytes } from "node:crypto";
 import { createServer } from "node:http";
@@ -17,15 +17,15 @@ import type { WindowSettings } from "./window-settings.ts";
 
 export interface ServeWindowOptions {
   readonly host: LabHost | LabHosts;
-  /** the built window: dist/window */
+  /** the built UI: dist/window */
   readonly folder: string;
-  /** 0 takes a free one */
+  /** 0 picks a free port */
   readonly port: number;
-  /** drawn anew at every start unless given */
+  /** generated at every start unless given */
   readonly token?: string;
-  /** where windows keep what their user chose; absent: each browser has to */
+  /** where the UI settings are stored; absent: each browser stores its own */
   readonly settings?: WindowSettings;
-  /** windows at a time; one more is refused */
+  /** maximum concurrent windows; further ones are rejected */
   readonly windowsMax?: number;
 }
 
@@ -58,10 +58,10 @@ export async function serveWindow(options: ServeWindowOptions): Promise<ServedWi
       response.writeHead(status, { ...headers, "Content-Type": "text/plain; charset=utf-8", Connection: "close" });
       response.end(request.method === "HEAD" ? undefined : `${text}\n`);
     };
-    if (!hostAllowed(request.headers.host, port)) return refuse(421, "This server answers to its loopback name alone.");
+    if (!hostAllowed(request.headers.host, port)) return refuse(421, "This server accepts only loopback host names.");
     if (!originAllowed(request.headers.origin, port, true))
-      return refuse(403, "This server answers to its own page alone.");
-    if (request.method !== "GET" && request.method !== "HEAD") return refuse(405, "Only GET and HEAD.");
+      return refuse(403, "This server accepts only requests from its own origin.");
+    if (request.method !== "GET" && request.method !== "HEAD") return refuse(405, "Only GET and HEAD are allowed.");
     const file = files.find(request.url ?? "");
     if (file === undefined) return refuse(404, "No such file.");
     const body = answerOf(file, nonce, options.settings?.text);
@@ -90,7 +90,7 @@ export async function serveWindow(options: ServeWindowOptions): Promise<ServedWi
     if (windows.size >= windowsMax) return refuseUpgrade(socket, "503 Service Unavailable");
     const known = tokenGiven(request.headers, token);
     sockets.handleUpgrade(request, socket, head, (webSocket) => {
-      // A page with an old token is told so, with a close code that it can read; it gets nothing else.
+      // A page with a stale token gets only a close code that it can recognize.
       if (!known) {
         webSocket.close(SocketWindow.WRONG_TOKEN, "wrong token");
         return;

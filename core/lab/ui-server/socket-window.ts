@@ -1,6 +1,6 @@
 /**
- * A window over a WebSocket. Bounded in both directions: frames from it have a size limit (set at the server), and a window
- * that does not read is let go when too much waits for it; it comes back by itself and gets a new snapshot.
+ * A window connected over a WebSocket. Both directions are bounded: incoming frames have a size limit (set by the
+ * server), and a window that stops reading is disconnected. It then reconnects and gets a new snapshot.
  */
 import type { RawData, WebSocket } from "ws";
 import type { LabHost, LabHosts } from "../../contract/host.ts";
@@ -13,7 +13,7 @@ interface Served {
   readonly settings?: WindowSettings;
 }
 
-/** Bytes that may wait in a socket before the window counts as not reading. */
+/** Buffered bytes above which the window counts as not reading. */
 const UNREAD_BYTES_MAX = 16 * 1024 * 1024;
 
 function textOf(data: RawData): string {
@@ -48,7 +48,7 @@ export class SocketWindow {
     this.#session.start();
   }
 
-  /** Called at an interval: whoever did not answer the last ping is gone. */
+  /** Called periodically. Terminates the connection if the last ping got no response. */
   checkAlive(): void {
     if (!this.#alive) {
       this.#socket.terminate();
@@ -60,7 +60,7 @@ export class SocketWindow {
 
   close(): void {
     this.#end();
-    this.#socket.close(1001, "the lab ends");
+    this.#socket.close(1001, "the lab is closing");
   }
 
   #receive(data: RawData, binary: boolean): void {
@@ -69,8 +69,8 @@ export class SocketWindow {
       if (binary) throw new SyntaxError("binary");
       value = JSON.parse(textOf(data));
     } catch {
-      // Not JSON: no command id to answer to, so the socket is closed with the reason.
-      this.#socket.close(SocketWindow.BAD_FRAME, "frames are JSON text");
+      // Not JSON, so there is no command ID to reply to: close the socket with the reason.
+      this.#socket.close(SocketWindow.BAD_FRAME, "frames must be JSON text");
       return;
     }
     if (typeof value === "object" && value !== null && (value as { type?: unknown }).type === "resync") {

@@ -1,11 +1,11 @@
 /**
- * The built window's files, found once at the start: a request can only name one of them, so no path can lead out of the
- * folder. The page carries a placeholder for the nonce, which is put in answer by answer.
+ * The files of the built UI, read once at startup. A request can only name one of them, so path traversal is
+ * impossible. The page has a placeholder for the nonce, which is filled in for each response.
  */
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 
-/** What `renderer/index.html` says where the nonce of an answer goes, and what the user chose. */
+/** The placeholders in `renderer/index.html` for the nonce and the UI settings. */
 const NONCE_PLACEHOLDER = "__CSP_NONCE__";
 const SETTINGS_PLACEHOLDER = "__WINDOW_SETTINGS__";
 
@@ -24,7 +24,7 @@ const TYPES: Readonly<Record<string, string>> = {
 export interface StaticFile {
   readonly type: string;
   readonly body: Buffer;
-  /** names with a hash in them never change: a browser may keep them */
+  /** the name contains a content hash, so a browser may cache the file forever */
   readonly immutable: boolean;
 }
 
@@ -36,12 +36,12 @@ export class StaticFiles {
   }
 
   /**
-   * Reads the folder whole (it is small). Source maps and files of unknown type are left out.
-   * @throws Error when the folder has no index.html: it was not built
+   * Reads the whole directory, which is small. Skips source maps and files of unknown type.
+   * @throws Error if the directory has no index.html, because the UI has not been built
    */
   static async read(folder: string): Promise<StaticFiles> {
     const files = new Map<string, StaticFile>();
-    // Folder by folder and not with `recursive`: inside Electron's asar archive only the plain form works.
+    // One directory at a time, because `recursive` does not work inside Electron's asar archive.
     const visit = async (under: string): Promise<void> => {
       for (const entry of await readdir(join(folder, under), { withFileTypes: true })) {
         const name = `${under}/${entry.name}`;
@@ -53,18 +53,18 @@ export class StaticFiles {
     };
     await visit("");
     if (!files.has("/index.html"))
-      throw new Error(`${folder} has no index.html: the window is not built (npm run build)`);
+      throw new Error(`${folder} has no index.html: the UI is not built (npm run build)`);
     return new StaticFiles(files);
   }
 
-  /** @param target of the request line, such as `/assets/index-abc.js?x`; anything but an exact name is undefined */
+  /** @param target the request target, such as `/assets/index-abc.js?x`; only an exact name matches */
   find(target: string): StaticFile | undefined {
     const path = target.split(/[?#]/, 1)[0] ?? "";
     return this.#files.get(path === "/" ? "/index.html" : path);
   }
 }
 
-/** A file as it is answered: the page with the nonce of this answer in it, and with what the user chose. */
+/** The response body for a file. The page gets this response's nonce and the UI settings. */
 export function answerOf(file: StaticFile, nonce: string, settings = ""): Buffer {
   if (!file.type.startsWith("text/html")) return file.body;
   const attribute = settings.replace(/[&"'<>]/g, (character) => `&#${character.charCodeAt(0)};`);

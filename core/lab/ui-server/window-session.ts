@@ -1,6 +1,6 @@
 /**
- * One window's side of the contract, whatever carries it: a snapshot, then changes in order, and commands answered by id.
- * The carrier gives a way to send a value and calls `receive`; nothing here knows sockets or IPC.
+ * One window's session, independent of the transport: a snapshot, then changes in order, and replies to commands by ID.
+ * The transport provides a send function and calls `receive`.
  */
 import { checkFrame } from "../../contract/check.ts";
 import { CommandError } from "../../contract/host.ts";
@@ -8,7 +8,7 @@ import type { LabHost, LabHosts, WindowHost } from "../../contract/host.ts";
 import type { CommandName, Commands, HostFrame } from "../../contract/protocol.ts";
 import type { WindowSettings } from "./window-settings.ts";
 
-/** Commands of one window that may be under way at a time; the next one is refused as "busy". */
+/** Maximum commands in flight per window. Further ones are rejected as "busy". */
 const COMMANDS_IN_FLIGHT_MAX = 128;
 
 type Look = Commands["view.look"]["args"];
@@ -31,20 +31,20 @@ let sessions = 0;
 
 export class WindowSession {
   readonly #host: LabHost;
-  /** where several labs can be shown */
+  /** set if the backend has several labs */
   readonly #window: WindowHost | undefined;
   readonly #send: (frame: HostFrame) => void;
   readonly #settings: WindowSettings | undefined;
-  /** changes up to here are in what the window has */
+  /** the sequence number of the last frame or snapshot sent */
   #sent = -1;
   #inFlight = 0;
   readonly #number = ++sessions;
-  /** what it said that it looks at, by name */
+  /** the window's subscriptions, by name */
   readonly #looks = new Map<string, Look>();
   #closed = false;
   #stop: () => void = () => undefined;
 
-  /** @param send gives one frame to the window; must not throw */
+  /** @param send sends one frame to the window; must not throw */
   constructor(host: LabHost | LabHosts, send: (frame: HostFrame) => void, settings?: WindowSettings) {
     this.#window = "forWindow" in host ? host.forWindow() : undefined;
     this.#host = "forWindow" in host ? this.#window! : host;
@@ -63,7 +63,7 @@ export class WindowSession {
     });
   }
 
-  /** A new snapshot: the window missed something, or has just come. */
+  /** Sends a new snapshot, when the window has just connected or has missed a frame. */
   resync(): void {
     if (this.#closed) return;
     const { seq, state } = this.#host.snapshot();
@@ -79,7 +79,7 @@ export class WindowSession {
       return;
     }
     if (this.#inFlight >= COMMANDS_IN_FLIGHT_MAX) {
-      this.#reply(failure(checked.id, new CommandError("busy", "too many commands are under way")));
+      this.#reply(failure(checked.id, new CommandError("busy", "too many commands are in progress")));
       return;
     }
     this.#inFlight += 1;
@@ -94,7 +94,7 @@ export class WindowSession {
   }
 
   async #execute(name: CommandName, args: unknown): Promise<unknown> {
-    // whatever lab or recording is shown
+    // independent of the lab or recording that is shown
     if (name === "window.keep") return this.#settings?.keep((args as Commands["window.keep"]["args"]).settings);
     return this.#host.execute(name, name === "view.look" ? this.#remember(args as Look) : args);
   }
@@ -102,14 +102,17 @@ export class WindowSession {
   close(): void {
     if (this.#closed) return;
     this.#closed = true;
-    // a window that is closed or torn off says no more that it has ended to look, and members would tell it for ever
+    // a closed or disconnected window cannot unsubscribe, and members would otherwise report forever
     for (const look of this.#looks.values())
       this.#host.execute("view.look", { ...look, on: false }).catch(() => undefined);
     this.#stop();
     this.#window?.close();
   }
 
-  /** A window that comes back is another viewer: its earlier connection may be known dead only later. */
+  /**
+   * Makes the viewer ID unique per session, because a reconnected window's old connection may be detected as dead only
+   * later.
+   */
   #remember(asked: Look): Look {
     const look = { ...asked, viewer: `${this.#number}:${asked.viewer}` };
     const name = `${look.viewer} ${look.topic} ${look.host}`;

@@ -1,6 +1,6 @@
 /**
- * What a user chose in the window, as one file of the user's data folder: the same on every port, and in the desktop app. A page has it
- * with its first bytes, so that it never stands there in the wrong colours. Only the window knows what it means.
+ * The UI settings, stored as one file in the user's data directory, and shared by all ports and the desktop app. They
+ * are embedded in the page, so that it never flashes the wrong theme. Only the UI interprets them.
  */
 import { mkdirSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
@@ -13,18 +13,18 @@ const VERSION = 1;
 export class WindowSettings {
   constructor(private readonly file: string) {}
 
-  /** "" where nothing was kept yet, or what was is refused */
+  /** "" if nothing has been stored, or if the file is rejected */
   get text(): string {
     return this.refusal === "" ? this.read() : "";
   }
 
-  /** Why the file is neither used nor written over; "" when it is. */
+  /** Why the file is neither used nor overwritten; "" if it is usable. */
   get refusal(): string {
     try {
       const later = laterFormat((JSON.parse(this.read()) as { readonly version?: unknown } | null)?.version, VERSION);
       return later === "" ? "" : `${this.file} ${later}`;
     } catch {
-      // what is no JSON is of no release
+      // invalid JSON cannot be from a later release
       return "";
     }
   }
@@ -33,12 +33,12 @@ export class WindowSettings {
     try {
       return decodeText(readFileSync(this.file));
     } catch {
-      // nor can it be read: a window opens all the same, as on its first day
+      // missing or unreadable: the UI opens with its defaults
       return "";
     }
   }
 
-  /** @throws Error with the refusal; the system's error */
+  /** @throws Error with the `refusal`; a system error */
   keep(text: string): void {
     const { refusal } = this;
     if (refusal !== "") throw new Error(refusal);

@@ -1,4 +1,4 @@
-/** The one certificate that every client of a host's API server is shown, the same but expired yesterday. */
+/** Replaces the serving certificate of a host's API server with an identical one that expired yesterday. */
 import { readFileSync } from "node:fs";
 import { expiredCopy } from "../../../base/tls/expired-copy.ts";
 import { KUBE_PKI } from "../../../hosts/apiserver/kubernetes-pki.ts";
@@ -8,7 +8,7 @@ export const damage: Damage = (host, now) => {
   const read = (path: string): Buffer => readFileSync(existing(host, path));
   const instead = expiredCopy(read(KUBE_PKI.apiserverCert), read(KUBE_PKI.ca), read(KUBE_PKI.caKey), new Date(now));
   return {
-    text: `the certificate of the API server of ${host.name} expired yesterday`,
+    text: `the API server certificate of ${host.name} expired yesterday`,
     changes: [{ how: "moved", real: existing(host, KUBE_PKI.apiserverCert), instead }],
   };
 };

@@ -1,4 +1,4 @@
-/** One flipped bit, where a reader meets it. */
+/** Flips one bit at a location that readers of the file will encounter. */
 import { posix } from "node:path";
 import type { FileRegion } from "../../../contract/file-faults.ts";
 import { kindOf } from "../../disk/data-dir.ts";
@@ -7,7 +7,7 @@ import { readAt, weakSpot } from "../../disk/weak-spots.ts";
 import type { LabHostMachine } from "../../../hosts/lab-host.ts";
 import { existing, type Wound } from "./damage.ts";
 
-/** bytes before a flipped bit that must be as they were, for it to be the same place */
+/** This many bytes before the flipped bit must be unchanged for the undo to apply. */
 const BEFORE_BYTES = 24;
 
 export interface Flip {
@@ -17,7 +17,7 @@ export interface Flip {
   readonly bit: number;
 }
 
-/** @throws as a Damage does */
+/** @throws the same errors as a DamagePlanner */
 export async function flipBit(host: LabHostMachine, { file, region, offset, bit }: Flip): Promise<Wound> {
   const shown = posix.join(host.dataDirectory(), file);
   const real = existing(host, shown);

@@ -1,4 +1,4 @@
-/** Certificates that are the same, but expired yesterday. */
+/** Replaces a member's certificates with identical ones that expired yesterday. */
 import { readFileSync } from "node:fs";
 import { expiredCopy } from "../../../base/tls/expired-copy.ts";
 import { CommandError } from "../../../contract/host.ts";

@@ -1,9 +1,12 @@
-/** Damage to the files of a host. Each is a file of this folder that exports one as `damage`, named as its entry in core/contract/host-faults. */
+/**
+ * Damage to a host's files. Each kind is a file in this directory that exports `damage`, named like its entry in
+ * core/contract/host-faults.
+ */
 import { existsSync } from "node:fs";
 import { CommandError } from "../../../contract/host.ts";
 import type { LabHostMachine } from "../../../hosts/lab-host.ts";
 
-/** What changes at one place; `real` is where it lies on the laptop's disk. */
+/** One change to a file. `real` is its path on the user's computer. */
 export type Change =
   | {
       readonly how: "bytes";
@@ -12,25 +15,25 @@ export type Change =
       readonly before: Buffer;
       readonly after: Buffer;
     }
-  /** taken away, and with a file in its place where one is given */
+  /** moved away, and replaced with `instead` if that is given */
   | { readonly how: "moved"; readonly real: string; readonly instead?: Buffer };
 
 export interface Wound {
-  /** what the fault is called while it is there */
+  /** describes the fault while it is active */
   readonly text: string;
   readonly changes: readonly Change[];
 }
 
 /**
- * Says what is to change, and changes nothing.
+ * Plans the changes without making them.
  * @param now wall ms
- * @throws CommandError "failed"; what the formats' readers throw
+ * @throws CommandError "failed"; the errors of the format readers
  */
 export type Damage = (host: LabHostMachine, now: number) => Wound | Promise<Wound>;
 
-/** @throws CommandError where the host has no such file */
+/** @throws CommandError if the host has no such file */
 export function existing(host: LabHostMachine, shown: string): string {
   const real = host.files.real(shown);
-  if (!existsSync(real)) throw new CommandError("failed", `there is no ${shown} on ${host.name}`);
+  if (!existsSync(real)) throw new CommandError("failed", `${shown} does not exist on ${host.name}`);
   return real;
 }

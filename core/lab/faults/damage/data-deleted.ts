@@ -1,10 +1,10 @@
-/** As `rm -rf` would, but the bytes lie where no host sees them. A member that runs keeps what it has open. */
+/** Acts like `rm -rf`, but keeps the files where no host can see them. A running member keeps its open files. */
 import { type Damage, existing } from "./damage.ts";
 
 export const damage: Damage = (host) => {
   const shown = host.dataDirectory();
   return {
-    text: `the data-dir ${shown} of ${host.name} is deleted`,
+    text: `the data directory ${shown} of ${host.name} is deleted`,
     changes: [{ how: "moved", real: existing(host, shown) }],
   };
 };

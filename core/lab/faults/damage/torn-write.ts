@@ -1,4 +1,4 @@
-/** A crash takes back what the disk had not finished: the end of the last write is zeros, from a sector's start on. */
+/** Simulates a crash during a write: the end of the last WAL write is zeroed, starting at a sector boundary. */
 import { readdirSync } from "node:fs";
 import { posix } from "node:path";
 import { CommandError } from "../../../contract/host.ts";
@@ -14,13 +14,13 @@ export const damage: Damage = async (host) => {
     .filter((one) => one.endsWith(".wal"))
     .sort()
     .at(-1);
-  if (name === undefined) throw new CommandError("failed", `there is no log in ${below} on ${host.name}`);
+  if (name === undefined) throw new CommandError("failed", `there is no WAL in ${below} on ${host.name}`);
   const shown = posix.join(below, name);
   const real = host.files.real(shown);
   const { recordAt, from, to } = await lastWrite(real, shown, new WalRecords());
   const before = readAt(real, recordAt, to - recordAt);
   return {
-    text: `the last write of ${host.name}'s log is torn: ${shown} is zeros from byte ${from} on`,
+    text: `the last WAL write of ${host.name} is torn: ${shown} is zeroed from byte ${from}`,
     changes: [{ how: "bytes", real, offset: recordAt, before, after: Buffer.from(before).fill(0, from - recordAt) }],
   };
 };
