@@ -22,7 +22,9 @@ const requestId = text(/^[a-zA-Z0-9.-]{1,63}\/\d{1,9}\/\d{1,15}$/, "a request na
 /** A resource path below the registry root, such as "deployments" or "services/specs". */
 const place: Check<string> = (value, name) => {
   const words = anyText(NAME_CHARS_MAX)(value, name);
-  return words !== "" && words.split("/").every((part) => part !== "") ? words : bad(`${name}: expected a resource path`);
+  return words !== "" && words.split("/").every((part) => part !== "")
+    ? words
+    : bad(`${name}: expected a resource path`);
 };
 
 export const kubernetesChecks: { readonly [K in keyof KubernetesCommands]: (args: unknown) => Args<K> } = {

@@ -166,8 +166,7 @@ export function checkFrame(value: unknown): CheckedFrame {
   });
   if (frame["type"] !== "command") return refuse("bad-argument", 'type: expected "command"');
   const name = frame["name"];
-  if (!isCommandName(name))
-    return refuse("unknown-command", `unknown command ${JSON.stringify(name)?.slice(0, 80)}`);
+  if (!isCommandName(name)) return refuse("unknown-command", `unknown command ${JSON.stringify(name)?.slice(0, 80)}`);
   try {
     return { ok: true, id: frameId, name, args: checkArgs(name, frame["args"]) };
   } catch (error) {

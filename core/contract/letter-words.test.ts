@@ -19,14 +19,14 @@ const letter: WaitingLetter = {
 
 test("a waiting message says what decides about it", () => {
   const put = { term: 4, operation: "put", key: "a" };
-  expect(letterWords(letter)).toBe("append nothing after 7 (term 2), commit 6");
+  expect(letterWords(letter)).toBe("empty append after 7 (term 2), commit 6");
   expect(letterWords({ ...letter, entries: [put], entryCount: 3 })).toBe(
     "append put a (term 4) and 2 more after 7 (term 2), commit 6",
   );
   expect(letterWords({ ...letter, type: "MsgProp", entries: [{ ...put, term: 0 }], entryCount: 1 })).toBe(
-    "passes on put a",
+    "forwarded proposal: put a",
   );
-  expect(letterWords({ ...letter, type: "MsgVote" })).toBe("asks for a vote in term 4, last entry 7 of term 2");
-  expect(letterWords({ ...letter, type: "MsgVoteResp", reject: true })).toBe("no vote in term 4");
+  expect(letterWords({ ...letter, type: "MsgVote" })).toBe("vote request for term 4, last entry 7 (term 2)");
+  expect(letterWords({ ...letter, type: "MsgVoteResp", reject: true })).toBe("vote rejected in term 4");
   expect(letterWords({ ...letter, type: "MsgNew" })).toBe("MsgNew");
 });

@@ -122,7 +122,7 @@ describe("a recording's file", () => {
     for (const length of [1, 19, 27, 200, bytes.length - 1]) {
       const error = await refusal(bytes.slice(0, length));
       expect([length, error.code, error.file]).toEqual([length, "damaged-recording", "a.qrec"]);
-      expect(error.found).toMatch(/cut off|^1f/);
+      expect(error.found).toMatch(/truncated|^1f/);
     }
     const first = readMember(bytes, 0, "").end;
     expect(await refusal(bytes.slice(0, first))).toMatchObject({
@@ -182,18 +182,18 @@ describe("a recording's file", () => {
       ...segment(0),
       key: { at: 0, state: { ...empty, members: [{ host: "m1" }] }, terminals: {} },
     } as unknown as Segment;
-    expect((await refusal(await file([broken]))).found).toContain("key.state.members[0].id: expected text");
+    expect((await refusal(await file([broken]))).found).toContain("key.state.members[0].id: expected a string");
     const lines = segmentText(segment(0)).replace('"type":"log"', '"type":"explode"');
     expect(() => readSegment(lines, "a.qrec", 7)).toThrow(
       'a.qrec: at offset 7: expected a frame in line 2, found frame.changes[0].type: expected a change, found "explode"',
     );
     const twice = { ...empty, terminals: [...empty.terminals, ...empty.terminals] };
     expect((await refusal(await file([{ ...segment(0), key: { at: 0, state: twice, terminals: {} } }]))).found).toBe(
-      "key.state.terminals: expected no two alike",
+      "key.state.terminals: expected no duplicates",
     );
     const again = { ...segment(0), frames: [...segment(0).frames, { ...segment(0).frames[9]!, at: 11_000 }] };
     expect(() => readSegment(segmentText(again), "a.qrec", 0)).toThrow(
-      "expected an event in line 12 that was not told before, found number 10 again",
+      "expected a new event ID in line 12, found ID 10 again",
     );
     const back = segmentText({ ...segment(0), frames: segment(0).frames.toReversed() });
     expect(() => readSegment(back, "a.qrec", 0)).toThrow(

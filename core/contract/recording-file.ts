@@ -57,12 +57,7 @@ export function readSegment(text: string, file: string, offset: number): Segment
     last = frame.at;
     for (const event of frame.changes.flatMap((change) => (change.type === "timeline" ? change.events : []))) {
       if (events.has(event.id))
-        throw new RecordingError(
-          file,
-          offset,
-          `a new event ID in line ${at + 2}`,
-          `ID ${event.id} again`,
-        );
+        throw new RecordingError(file, offset, `a new event ID in line ${at + 2}`, `ID ${event.id} again`);
       events.add(event.id);
     }
     frames.push(frame);

@@ -30,7 +30,8 @@ const truth: Shape = (value, name) => typeof value === "boolean" || bad(`${name}
 const upTo =
   (chars: number): Shape =>
   (value, name) =>
-    (typeof value === "string" && value.length <= chars) || bad(`${name}: expected a string of at most ${chars} characters`);
+    (typeof value === "string" && value.length <= chars) ||
+    bad(`${name}: expected a string of at most ${chars} characters`);
 
 const one =
   (...allowed: readonly string[]): Shape =>

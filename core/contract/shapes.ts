@@ -18,7 +18,8 @@ export function bad(what: string): never {
 export type Check<T> = (value: unknown, name: string) => T;
 
 export function text(pattern: RegExp, wanted: string): Check<string> {
-  return (value, name) => (typeof value === "string" && pattern.test(value) ? value : bad(`${name}: expected ${wanted}`));
+  return (value, name) =>
+    typeof value === "string" && pattern.test(value) ? value : bad(`${name}: expected ${wanted}`);
 }
 
 export function base64(charsMax: number, emptyAllowed: boolean): Check<string> {

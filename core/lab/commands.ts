@@ -53,8 +53,7 @@ const handlers: Handlers = {
   "member.resume": (lab, { host }) => done(lab.faults.resume(host)),
   "member.stop": async (lab, { host }) => done(await lab.hosts.machine(host).stopMember()),
   // a member without quorum takes long to become ready; the UI sees that in the state
-  "member.start": (lab, { host }) =>
-    begun(lab, host, "failed to start etcd", lab.hosts.machine(host).startMember()),
+  "member.start": (lab, { host }) => begun(lab, host, "failed to start etcd", lab.hosts.machine(host).startMember()),
   "member.restart": (lab, { host }) =>
     begun(lab, host, "failed to restart etcd", lab.hosts.machine(host).restartMember()),
   "part.turn": (lab, { host, part, on }) =>

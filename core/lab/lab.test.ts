@@ -192,7 +192,7 @@ describe("a lab", () => {
         said("systemctl disable etcd 2> /dev/null; reboot\nsystemctl is-active etcd cron", "m3"),
       ]);
       expect([away, here]).toEqual([
-        "m1\noff:m2\tm2 reboots\nConnection to m2 closed by remote host.\n",
+        "m1\noff:m2\tm2 is rebooting\nConnection to m2 closed by remote host.\n",
         "inactive\nactive\n",
       ]);
       expect(members[1]!.signals.at(-1)).toBe("SIGTERM");

@@ -38,7 +38,7 @@ describe.each(["journal/m1.jsonl", "owners/m1.jsonl", "file-faults.json"])("%s",
     writeFileSync(join(folder, name), read(name).replace(/(?<="version": ?)1/, "2"));
     const before = [read(name), read("lab.json")];
     await expect(open()).rejects.toThrow(
-      `${join(folder, name)} was written by a later release of Quorum Lab: it has version 2`,
+      `${join(folder, name)} was written by a later release of Quorum Lab: its format version is 2`,
     );
     expect([read(name), read("lab.json")]).toEqual(before);
   });

@@ -2,7 +2,15 @@ import type { LinkFaultEntry } from "./entry.ts";
 
 export const fault: LinkFaultEntry = {
   at: 7,
-  amount: { word: "BYTES", unit: "bytes per second", one: 1, highest: 1e12, usual: 65_536, most: 1_048_576, step: 1024 },
+  amount: {
+    word: "BYTES",
+    unit: "bytes per second",
+    one: 1,
+    highest: 1e12,
+    usual: 65_536,
+    most: 1_048_576,
+    step: 1024,
+  },
   usage: "limit the bandwidth between A and B, in bytes per second",
   text: (from, to, amount) => `${from} to ${to} is limited to ${amount} bytes per second`,
   apply: (link, amount) => ({ ...link, bandwidth: amount }),

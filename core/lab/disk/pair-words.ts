@@ -9,7 +9,6 @@ import { WireError } from "../../base/proto/wire.ts";
 import { idHex } from "../../base/proto/id-hex.ts";
 import { printable } from "./printable.ts";
 
-
 /** Formats a bucket key for display. */
 export function keyWords(bucket: string, key: Buffer): string {
   if (bucket === "key" && (key.length === 17 || isTombstone(key)))

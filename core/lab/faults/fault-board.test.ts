@@ -34,7 +34,7 @@ describe("the board of faults", () => {
     faults.slowMotion(2);
     expect(faults.list()).toHaveLength(2);
     for (const wrong of [0, 1, 101, Number.NaN])
-      expect(() => faults.slowMotion(wrong)).toThrow("the slowdown must be 1 to 100 times slower");
+      expect(() => faults.slowMotion(wrong)).toThrow("the slowdown must be 1 to 100");
     for (const { id } of faults.list()) faults.undo(id);
     expect(faults.membersFaults("m1", ids, none)).toEqual(noMemberFaults);
   });
@@ -99,7 +99,7 @@ describe("the board of faults", () => {
     for (const wrong of [0, Number.NaN, 1e15]) expect(() => faults.skew("m1", wrong)).toThrow("ten years");
   });
   it("refuses links that are none and hosts that are not there", () => {
-    expect(() => board().link("m1", "m1", "cut", 0)).toThrow("two ends");
+    expect(() => board().link("m1", "m1", "cut", 0)).toThrow("two different hosts");
     expect(() => board().link("m1", "m9", "cut", 0)).toThrow(expect.objectContaining({ code: "unknown-host" }));
     expect(() => board().link("m1", "m2", "loss", 0)).toThrow("amount");
   });

@@ -56,7 +56,14 @@ export class FaultBoard {
 
   off(host: string, reboots = false): ActiveFault {
     this.known(host);
-    return this.put(`off:${host}`, "powered-off", host, "", 0, reboots ? `${host} is rebooting` : `${host} is switched off`);
+    return this.put(
+      `off:${host}`,
+      "powered-off",
+      host,
+      "",
+      0,
+      reboots ? `${host} is rebooting` : `${host} is switched off`,
+    );
   }
 
   /** Slows Raft's ticks and messages on all members. @param slowdown 2 to SLOWDOWN_MAX */

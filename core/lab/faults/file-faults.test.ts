@@ -131,7 +131,7 @@ describe("faults of files", () => {
   });
 
   it("only a crash tears a write: not while the member runs, and not where there is no log", async () => {
-    await expect(faults().damage(host, "torn-write")).rejects.toThrow("there is no /var/lib/etcd/member/wal on m1");
+    await expect(faults().damage(host, "torn-write")).rejects.toThrow("/var/lib/etcd/member/wal does not exist on m1");
     running.yes = true;
     await expect(faults().damage(host, "torn-write")).rejects.toThrow("stop or kill etcd on m1 first");
   });
@@ -197,7 +197,7 @@ describe("faults of files", () => {
       "has 3 bytes",
     );
     await expect(faults().flip(host, { file: "none", region: "start", offset: 0, bit: 0 })).rejects.toThrow(
-      "there is no /var/lib/etcd/none on m1",
+      "/var/lib/etcd/none does not exist on m1",
     );
     await faults().flip(host, { file: "note", region: "offset", offset: 1, bit: 0 });
     expect(readFileSync(path, "utf8")).toBe("acc");

@@ -357,7 +357,8 @@ export class LabFaults implements FaultDesk {
   private signalled(host: string, signal: "SIGKILL" | "SIGSTOP" | "SIGCONT"): void {
     const machine = this.parts.machine(host);
     const { pid } = machine.member;
-    if (pid === undefined || !machine.signal(pid, signal)) throw new CommandError("failed", `etcd is not running on ${host}`);
+    if (pid === undefined || !machine.signal(pid, signal))
+      throw new CommandError("failed", `etcd is not running on ${host}`);
   }
 
   /** Records that a process was paused or resumed. A pause is listed and healed like any other fault. */

@@ -52,7 +52,7 @@ describe("the mail of a stepped lab", () => {
       ["m1", { type: "letters", letters: [1], fate: "delivered" }],
     ]);
     expect(ids()).toHaveLength(3);
-    expect(() => mail.settle(["m1/77"], "dropped")).toThrow("no message m1/77 waits");
+    expect(() => mail.settle(["m1/77"], "dropped")).toThrow("message m1/77 is not held");
   });
   it("stops all clocks alike, and moves them only while they stand", () => {
     const { mail, sent } = make();

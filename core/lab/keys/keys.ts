@@ -72,7 +72,7 @@ export class Keys {
     this.userChanged = listener;
   }
 
-  /** @param id hex. @throws CommandError */
+  /** @param id the lease ID in hex @throws CommandError */
   async revokeLease(id: string): Promise<void> {
     await this.answer(this.client.leaseRevoke({ ID: BigInt.asIntN(64, BigInt(`0x${id}`)) }, { timeoutMs: CALL_MS }));
   }

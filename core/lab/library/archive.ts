@@ -226,17 +226,18 @@ async function readManifest(entries: Entries): Promise<Manifest> {
     if (seen.has(entry.path)) throw new ArchiveError(`${entry.path}: duplicate entry`);
     // an entry's parent must be a directory that was listed before it
     const parent = posix.dirname(entry.path);
-    if (parent !== "." && !seen.has(`${parent}/`)) throw new ArchiveError(`${entry.path}: listed before its parent directory`);
+    if (parent !== "." && !seen.has(`${parent}/`))
+      throw new ArchiveError(`${entry.path}: listed before its parent directory`);
     seen.add(entry.path);
     if (entry.kind === "folder") seen.add(`${entry.path}/`);
     else if (entry.kind === "link") checkLink(entry.path, entry);
     else if (entry.kind !== "file" || !/^[0-9a-f]{64}$/.test(entry.sha256 ?? ""))
       throw new ArchiveError(`${entry.path}: not a file, a directory or a link`);
-    if (!Number.isSafeInteger(entry.size) || entry.size! < 0)
-      throw new ArchiveError(`${entry.path}: invalid size`);
+    if (!Number.isSafeInteger(entry.size) || entry.size! < 0) throw new ArchiveError(`${entry.path}: invalid size`);
     bytes += entry.size!;
   }
-  if (bytes > BYTES_MAX) throw new ArchiveError(`the archive is too large: ${Math.round(bytes / 1024 ** 3)} GiB unpacked`);
+  if (bytes > BYTES_MAX)
+    throw new ArchiveError(`the archive is too large: ${Math.round(bytes / 1024 ** 3)} GiB unpacked`);
   return value as Manifest;
 }
 

@@ -82,12 +82,12 @@ describe("shapes and names", () => {
     [{ voters: 0 }, "1 to 9 hosts"],
     [{ voters: 8, spare: 2 }, "1 to 9 hosts"],
     [{ learners: 3 }, "at most 2 learners"],
-    [{ voters: 0, learners: 1 }, "needs members that vote"],
+    [{ voters: 0, learners: 1 }, "learner requires at least one voting member"],
     [{ learners: 2, flags: "3.4" }, "at most one learner"],
-    [{ voters: 0, spare: 1, auth: true }, "nobody to ask"],
-    [{ voters: 1.5 }, "whole numbers"],
-    [{ kubernetes: true, auth: true }, "no password for etcd"],
-    [{ flavour: "kubeadm", flags: "3.4" }, "flags of 3.6"],
+    [{ voters: 0, spare: 1, auth: true }, "auth requires at least one voting member"],
+    [{ voters: 1.5 }, "non-negative integers"],
+    [{ kubernetes: true, auth: true }, "cannot use an etcd password"],
+    [{ flavour: "kubeadm", flags: "3.4" }, "requires 3.6 flags"],
   ])("%j is refused", (change, words) => expect(shapeProblem({ ...shape, ...change })).toContain(words));
   it("kubeadm's hosts have Kubernetes and TLS, whoever asks", () => {
     expect(settledShape({ ...shape, flavour: "kubeadm" })).toMatchObject({ kubernetes: true, tls: true });
@@ -105,7 +105,7 @@ describe("the library", () => {
     expect(id).toBe("ubung-eins");
     expect(catalogue.create("..", shape)).toBe("lab");
     expect(catalogue.create("übung eins", shape)).toBe("ubung-eins-2");
-    expect(() => catalogue.create("..", shape)).toThrow("another lab is called .. already");
+    expect(() => catalogue.create("..", shape)).toThrow("a lab named .. already exists");
     expect(() => catalogue.create("x", { ...shape, voters: 10 })).toThrow("1 to 9");
     expect((await list()).map((lab) => [lab.id, lab.name, lab.state, lab.usedAt, lab.outside])).toEqual([
       ["lab", "..", "stopped", 0, false],
@@ -113,7 +113,7 @@ describe("the library", () => {
       ["ubung-eins-2", "übung eins", "stopped", 0, false],
     ]);
     expect(catalogue.find("Übung: eins!")).toBe(id);
-    expect(() => catalogue.find("nobody")).toThrow("there are lab, ubung-eins, ubung-eins-2");
+    expect(() => catalogue.find("nobody")).toThrow("available labs: lab, ubung-eins, ubung-eins-2");
     expect(readdirSync(catalogue.folder).sort()).toEqual(["lab", "ubung-eins", "ubung-eins-2"]);
   });
   it("knows labs from before there were shapes, and labs elsewhere, which it does not delete", async () => {
@@ -156,12 +156,12 @@ describe("the library", () => {
     },
   );
   it.each([
-    [{ addresses: [{ host: "../../x", address: "127.0.1.1", clientPort: 1, peerPort: 2 }] }, "a host that can be none"],
+    [{ addresses: [{ host: "../../x", address: "127.0.1.1", clientPort: 1, peerPort: 2 }] }, "an invalid host name"],
     [{ addresses: [{ host: "m1", address: "0.0.0.0", clientPort: 1, peerPort: 2 }] }, "not on loopback"],
-    [{ shape: { ...shape, voters: 99 } }, "no lab can have"],
-    [{ version: 4 }, "was written by a later release of Quorum Lab: it has version 4"],
-    [{ shape: { ...shape, etcd: "3.5" } }, "a shape that this program does not know"],
-    [{ version: "1" }, "of no version"],
+    [{ shape: { ...shape, voters: 99 } }, "an invalid shape"],
+    [{ version: 4 }, "was written by a later release of Quorum Lab: its format version is 4"],
+    [{ shape: { ...shape, etcd: "3.5" } }, "an unknown shape"],
+    [{ version: "1" }, "an unknown format version"],
   ])("refuses a lab.json that %j", (change, words) => {
     const id = catalogue.create("a", shape);
     const path = join(catalogue.folderOf(id), "lab.json");
@@ -251,7 +251,7 @@ describe("deleting", () => {
   it("takes the typed name, and nothing but that lab", async () => {
     const id = furnished("doomed");
     const kept = furnished("kept");
-    await expect(catalogue.delete(id, "Doomed")).rejects.toThrow("is not doomed");
+    await expect(catalogue.delete(id, "Doomed")).rejects.toThrow("does not match the lab name doomed");
     await catalogue.delete(id, "doomed");
     expect((await list()).map((lab) => lab.id)).toEqual([kept]);
     expect(readdirSync(catalogue.folder)).toEqual([kept]);
@@ -409,27 +409,27 @@ describe("a saved lab", () => {
     };
 
   it.each<[string, Parameters<typeof forged>[0], string]>([
-    ["a path that goes up", addFile("hosts/../../x"), "leads out of the lab"],
-    ["an absolute path", addFile("/tmp/x"), "leads out of the lab"],
-    ["a path of Windows", addFile("hosts\\x"), "leads out of the lab"],
-    ["a drive", addFile("C:/x"), "leads out of the lab"],
-    ["an absolute link", addLink("hosts/m1/root/l", "/etc"), "leads out of its host"],
-    ["a link that goes up too far", addLink("hosts/m1/root/l", "../../m2"), "leads out of its host"],
-    ["a link that goes down and up again", addLink("hosts/m1/root/l", "data/../../../.."), "leads out of its host"],
-    ["a link in the lab's own folders", addLink("journal-link", "hosts"), "leads out of its host"],
-    ["an absolute target that goes up", addLink("hosts/m1/root/l", "data", "/../../x"), "leads out of its host"],
-    ["an absolute target that is relative", addLink("hosts/m1/root/l", "data", "../../../x"), "leads out of its host"],
-    ["a link in the place of run", addLink("run", ".", "/root"), "leads out of its host"],
-    ["a link in the place of a host", addLink("hosts/m9", "m1"), "leads out of its host"],
+    ["a path that goes up", addFile("hosts/../../x"), "points outside the lab"],
+    ["an absolute path", addFile("/tmp/x"), "points outside the lab"],
+    ["a path of Windows", addFile("hosts\\x"), "points outside the lab"],
+    ["a drive", addFile("C:/x"), "points outside the lab"],
+    ["an absolute link", addLink("hosts/m1/root/l", "/etc"), "points outside its host"],
+    ["a link that goes up too far", addLink("hosts/m1/root/l", "../../m2"), "points outside its host"],
+    ["a link that goes down and up again", addLink("hosts/m1/root/l", "data/../../../.."), "points outside its host"],
+    ["a link in the lab's own folders", addLink("journal-link", "hosts"), "points outside its host"],
+    ["an absolute target that goes up", addLink("hosts/m1/root/l", "data", "/../../x"), "points outside its host"],
+    ["an absolute target that is relative", addLink("hosts/m1/root/l", "data", "../../../x"), "points outside its host"],
+    ["a link in the place of run", addLink("run", ".", "/root"), "points outside its host"],
+    ["a link in the place of a host", addLink("hosts/m9", "m1"), "points outside its host"],
     [
       "a file below a link",
       (manifest, entries) => (
         addLink("hosts/m1/root/l", "data")(manifest, entries),
         addFile("hosts/m1/root/l/x")(manifest, entries)
       ),
-      "comes before its folder",
+      "listed before its parent directory",
     ],
-    ["the same path twice", addFile("lab.json"), "stands there twice"],
+    ["the same path twice", addFile("lab.json"), "duplicate entry"],
     [
       "another content than the manifest says",
       (_, entries) => void entries.find(([head]) => head.path.endsWith("0.wal"))![1].fill(8),
@@ -438,9 +438,9 @@ describe("a saved lab", () => {
     [
       "a file that the manifest does not know",
       (manifest) => void manifest.entries.pop(),
-      "more in the archive than its manifest says",
+      "entries that are not in its manifest",
     ],
-    ["a file less", (_, entries) => void entries.pop(), "not as its manifest says"],
+    ["a file less", (_, entries) => void entries.pop(), "does not match its manifest"],
     [
       "a host that leads out, in lab.json",
       replaceLabFile((text) => text.replaceAll('"m1"', '"../../m1"')),
@@ -451,7 +451,7 @@ describe("a saved lab", () => {
       replaceLabFile((text) => text.replaceAll("127.0.7.1", "0.0.0.0")),
       "not on loopback",
     ],
-    ["another format", (manifest) => void Object.assign(manifest, { format: "x" }), "no saved lab"],
+    ["another format", (manifest) => void Object.assign(manifest, { format: "x" }), "not a saved lab"],
     [
       "a later version of the format",
       (manifest) => void Object.assign(manifest, { version: 2 }),
@@ -471,8 +471,8 @@ describe("a saved lab", () => {
     const whole = readFileSync(path);
     const broken = join(base, "broken");
     for (const [data, words] of [
-      [Buffer.from("hello"), "no gzip file"],
-      [whole.subarray(0, whole.length / 2), /ends in the middle|no gzip file/],
+      [Buffer.from("hello"), "not a gzip file"],
+      [whole.subarray(0, whole.length / 2), /ends in the middle|not a gzip file/],
       [gzipSync("hello".repeat(1000)), "no tar archive"],
       [gzipSync(""), "does not begin with manifest.json"],
     ] as const) {
@@ -483,7 +483,7 @@ describe("a saved lab", () => {
       });
     }
     await expect(catalogue.import(join(base, "nowhere"), "x")).rejects.toThrow("no such file");
-    await expect(catalogue.import(base, "x")).rejects.toThrow("is a folder");
+    await expect(catalogue.import(base, "x")).rejects.toThrow("is a directory");
     expect(readdirSync(catalogue.folder)).toEqual(["good"]);
     expect(lstatSync(catalogue.folder).isDirectory()).toBe(true);
   });

@@ -101,10 +101,7 @@ export class LabCatalogue {
     if (ids.includes(given)) return given;
     const named = ids.filter((id) => nameOf(this.folderOf(id)) === given);
     if (named.length > 1)
-      throw new CommandError(
-        "unknown-lab",
-        `more than one lab is named ${given}: use its ID, ${named.join(" or ")}`,
-      );
+      throw new CommandError("unknown-lab", `more than one lab is named ${given}: use its ID, ${named.join(" or ")}`);
     if (named[0] === undefined)
       throw new CommandError(
         "unknown-lab",

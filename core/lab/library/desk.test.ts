@@ -202,7 +202,7 @@ describe("several labs", () => {
     await expect(window.ask("labs.delete", { id, confirm: "second" })).rejects.toMatchObject({ code: "lab-shown" });
     await expect(window.ask("labs.stop", { id })).rejects.toMatchObject({ code: "lab-shown" });
     await window.ask("labs.open", { id: "~1", left: "runs" });
-    await expect(window.ask("labs.delete", { id, confirm: "x" })).rejects.toThrow("is not second");
+    await expect(window.ask("labs.delete", { id, confirm: "x" })).rejects.toThrow("does not match the lab name second");
     expect(await window.labs()).toMatchObject({ second: "running, 0" });
     await window.ask("labs.delete", { id, confirm: "second" });
     expect(await window.labs()).toEqual({ lab: "running, shown, 1" });

@@ -273,10 +273,7 @@ export class LabDesk implements LabHosts {
     return this.inTurn(id, async () => {
       if (!this.running.has(id)) return action();
       if (!stopFirst)
-        throw new CommandError(
-          "lab-running",
-          "this lab is running: stop it first, or the copy would be inconsistent",
-        );
+        throw new CommandError("lab-running", "this lab is running: stop it first, or the copy would be inconsistent");
       const windows = this.shownIn(id);
       await this.running.get(id)!.close();
       try {

@@ -79,7 +79,8 @@ export class Founding {
         await this.pause(POLL_MS);
       } catch (error) {
         const message = error instanceof Error ? error.message : String(error);
-        if (!this.over && message !== told) this.options.note("", `lab setup failed and will be retried: ${message}`, "warn");
+        if (!this.over && message !== told)
+          this.options.note("", `lab setup failed and will be retried: ${message}`, "warn");
         told = message;
         await this.pause(RETRY_MS);
       }

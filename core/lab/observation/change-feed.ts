@@ -119,7 +119,9 @@ export class ChangeFeed {
     this.members.set(view.host, view);
     const now = this.clock.monotonic();
     const change = changeIn(view.raft, before?.raft ?? null);
-    this.arm(change === "who" ? this.memberPace.need(now) : this.memberPace.want(now, change === "how far" ? 0 : CALM_MS));
+    this.arm(
+      change === "who" ? this.memberPace.need(now) : this.memberPace.want(now, change === "how far" ? 0 : CALM_MS),
+    );
   }
 
   /** Entries appended to the Raft log of `host`. */

@@ -29,17 +29,17 @@ it("a part is told of when it begins, leads and ends, and other units are not", 
       pod("failed", "exit code 1: why"),
     ),
   ).toEqual([
-    "the scheduler runs",
+    "the scheduler is running",
     "the scheduler acquired the leader lease",
     "the scheduler failed with exit code 1: why",
   ]);
   expect(told(pod("active", "leads"), pod("active", "running")).at(-1)).toBe(
     "the scheduler lost the leader lease and was restarted",
   );
-  expect(told(pod("active", "running"), [])).toEqual(["the scheduler runs", "the scheduler has ended"]);
+  expect(told(pod("active", "running"), [])).toEqual(["the scheduler is running", "the scheduler stopped"]);
   expect(told(pod("active", "leads"), [], pod("active", "running")).slice(1)).toEqual([
-    "the scheduler has ended",
-    "the scheduler runs",
+    "the scheduler stopped",
+    "the scheduler is running",
   ]);
 });
 
@@ -47,7 +47,7 @@ it("a unit that is started again and again has failed once", () => {
   const waits = [unit("kubelet", "activating", "auto-restart")];
   const runs = [unit("kubelet", "active")];
   expect(told(waits, runs, waits, runs, waits)).toEqual(["the kubelet failed: see journalctl -u kubelet"]);
-  expect(told(waits, runs, runs, runs).at(-1)).toBe("the kubelet runs");
+  expect(told(waits, runs, runs, runs).at(-1)).toBe("the kubelet is running");
 });
 
 it("the node controller's writes say that a node is lost and a pod evicted; those of others do not", () => {

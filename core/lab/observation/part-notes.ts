@@ -59,8 +59,7 @@ function turned(was: ServiceView | undefined, part: PartView): Note | undefined 
   });
   const [from, to] = [statusOf(was), statusOf(part)];
   const led = from === "active" && was?.detail === LEADS;
-  if (to === "active" && part.detail === LEADS && !led)
-    return note("acquired the leader lease", "good", "part-leads");
+  if (to === "active" && part.detail === LEADS && !led) return note("acquired the leader lease", "good", "part-leads");
   // the kubelet's first restart has no backoff
   if (to === "active" && led && part.detail !== LEADS)
     return note("lost the leader lease and was restarted", "bad", "part-down");

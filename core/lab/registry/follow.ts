@@ -94,16 +94,14 @@ class Chain {
         heard: this.known.heard
           .filter((one) => since(one) && one.key === key)
           .map(({ host, at: when }) => ({ host, at: when })),
-        told: this.known.told
-          .filter(since)
-          .map(({ host, at: when, stream, from, agent, command }) => ({
-            host,
-            at: when,
-            stream,
-            from,
-            agent,
-            command,
-          })),
+        told: this.known.told.filter(since).map(({ host, at: when, stream, from, agent, command }) => ({
+          host,
+          at: when,
+          stream,
+          from,
+          agent,
+          command,
+        })),
       };
     });
     this.followed.push({ request, depth, cause, because, written });

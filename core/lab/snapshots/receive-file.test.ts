@@ -11,7 +11,7 @@ it("a file has its name only when it is whole: a gap is refused, and a new begin
   const send = (offset: number, text: string, last: boolean) =>
     receivePart(files, { host: "m1", path: "/a.db", offset, data: btoa(text), last });
   await send(0, "cut off", false);
-  await expect(send(9, "late", true)).rejects.toThrow("7 bytes of /a.db have come");
+  await expect(send(9, "late", true)).rejects.toThrow("received 7 bytes of /a.db");
   expect(readdirSync(files.root)).toEqual(["a.db.part"]);
   await send(0, "who", false);
   await send(3, "le", true);

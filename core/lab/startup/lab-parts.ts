@@ -77,7 +77,9 @@ export function assemble(options: LabOptions, folder: LabFolder): LabParts {
   const { subscriptions, poller } = attend(options, watched, readers);
   const world: ShellWorld = shellWorld(options, hosts, faults, mail, readers.keys);
   const services = new ServiceNews(hosts.all, seen, clock);
-  hosts.listen(hostNews({ clock, hosts, seen, mail, faults, registry: readers.registry, subscriptions, services, keeper }));
+  hosts.listen(
+    hostNews({ clock, hosts, seen, mail, faults, registry: readers.registry, subscriptions, services, keeper }),
+  );
   for (const host of hosts.all) seen.feed.member(host.view());
   services.tellSoon();
   const terminals = new LabTerminals(world, seen.feed);
@@ -198,7 +200,7 @@ function attend(
   { clock }: LabOptions,
   { hosts, countExpired }: Watched,
   { snapshots, registry, logs }: Readers,
-): Pick<LabParts, "lookouts" | "glances"> {
+): Pick<LabParts, "subscriptions" | "poller"> {
   const tellOfWatchers = (on: boolean): void => {
     for (const host of hosts.all) host.member.send({ type: "watching", on });
   };

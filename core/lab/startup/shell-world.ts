@@ -23,12 +23,10 @@ export function shellWorld(
     steps: {
       set: (on) => faults.step(on),
       letters: () =>
-        mail
-          .view()
-          .letters.map((letter) => ({
-            id: letter.id,
-            text: `${letter.from} to ${hosts.ofMember(letter.to) ?? letter.to}: ${letterWords(letter)}`,
-          })),
+        mail.view().letters.map((letter) => ({
+          id: letter.id,
+          text: `${letter.from} to ${hosts.ofMember(letter.to) ?? letter.to}: ${letterWords(letter)}`,
+        })),
       settle: (ids, fate) => mail.settle(ids, fate),
       ticks: (host, count) => faults.ticks(host, count),
     },

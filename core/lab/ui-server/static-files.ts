@@ -52,8 +52,7 @@ export class StaticFiles {
       }
     };
     await visit("");
-    if (!files.has("/index.html"))
-      throw new Error(`${folder} has no index.html: the UI is not built (npm run build)`);
+    if (!files.has("/index.html")) throw new Error(`${folder} has no index.html: the UI is not built (npm run build)`);
     return new StaticFiles(files);
   }
 

@@ -13,7 +13,7 @@ it("settings of a later release are refused by name, and stay as they are", () =
   settings.keep('{"version":2}');
   expect(settings.text).toBe("");
   expect(() => settings.keep('{"version":1}')).toThrow(
-    `${file} was written by a later release of Quorum Lab: it has version 2`,
+    `${file} was written by a later release of Quorum Lab: its format version is 2`,
   );
   expect(readFileSync(file, "utf8")).toBe('{"version":2}');
 });
