@@ -418,7 +418,11 @@ describe("a saved lab", () => {
     ["a link that goes down and up again", addLink("hosts/m1/root/l", "data/../../../.."), "points outside its host"],
     ["a link in the lab's own folders", addLink("journal-link", "hosts"), "points outside its host"],
     ["an absolute target that goes up", addLink("hosts/m1/root/l", "data", "/../../x"), "points outside its host"],
-    ["an absolute target that is relative", addLink("hosts/m1/root/l", "data", "../../../x"), "points outside its host"],
+    [
+      "an absolute target that is relative",
+      addLink("hosts/m1/root/l", "data", "../../../x"),
+      "points outside its host",
+    ],
     ["a link in the place of run", addLink("run", ".", "/root"), "points outside its host"],
     ["a link in the place of a host", addLink("hosts/m9", "m1"), "points outside its host"],
     [
