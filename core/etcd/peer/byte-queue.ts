@@ -1,8 +1,8 @@
-/** Bytes as they come from a socket, taken out in exact lengths. Pieces within one chunk are views, others are copies. */
+/** Buffers bytes from a socket and returns them in exact lengths: as a view within one chunk, otherwise as a copy. */
 
 export class ByteQueue {
   private chunks: Buffer[] = [];
-  /** start of what is left in the first chunk */
+  /** offset of the first unread byte in the first chunk */
   private head = 0;
   private total = 0;
 

@@ -1,4 +1,4 @@
-/** The peer transport over HTTP/1.1 (rafthttp/transport.go): who the peers are, and the one way out for all messages. */
+/** The peer transport over HTTP/1.1 (rafthttp/transport.go): tracks the peers and routes all outgoing messages. */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { Message, MessageType } from "../../base/proto/gen/raftpb.ts";
 import type { DropReason } from "./link-events.ts";
@@ -11,7 +11,10 @@ import { RemoteOnly, RemotePeer } from "./remote-peer.ts";
 import { Tally } from "./tally.ts";
 import type { DatabaseSource, LinkFaults, PeerCounters, Transport, TransportOptions } from "./transport.ts";
 
-/** Starts with no peers. The peer port's server is the caller's: requestTimeout 0, keepAliveTimeout above 5 s. */
+/**
+ * Starts with no peers. The caller owns the peer port's server, which needs requestTimeout 0 and keepAliveTimeout above
+ * 5 s.
+ */
 export function createTransport(options: TransportOptions): Transport {
   return new HttpTransport(options);
 }
@@ -20,7 +23,7 @@ class HttpTransport implements Transport {
   private readonly peers = new Map<bigint, RemotePeer>();
   private readonly remotes = new Map<bigint, RemoteOnly>();
   private readonly shapers = new Map<bigint, LinkShaper>();
-  /** of what comes in */
+  /** shapers for incoming messages */
   private readonly incoming = new Map<bigint, LinkShaper>();
   private readonly context: PeerContext;
   private readonly requests: PeerRequests;
@@ -68,7 +71,7 @@ class HttpTransport implements Transport {
     }
     let gone = false;
     const go = (): void => {
-      // a duplicated message has one database only
+      // a duplicated message still has only one database to send
       if (!gone) peer.sendSnapshot(message, database);
       gone = true;
     };
@@ -149,7 +152,7 @@ class HttpTransport implements Transport {
     await Promise.resolve();
   }
 
-  /** The one way out: every message of raft passes here, to be held by the mail room, shaped by faults, or sent. */
+  /** Every outgoing Raft message except snapshots passes here, to be held in step mode, shaped by faults, and sent. */
   private post(message: Message): void {
     if (message.to === 0n || this.stopped) return;
     const target = this.targetOf(message.to);

@@ -1,3 +1,4 @@
+/** Tests the encoders and decoders of both stream formats. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Entry, Message, MessageType } from "../../base/proto/gen/raftpb.ts";

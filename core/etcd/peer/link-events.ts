@@ -1,11 +1,14 @@
-/** What the transport tells about single messages and links, to whoever listens (the lab's telemetry). Plain data, made only on demand. */
+/**
+ * Events about single messages and links, which the transport emits for the lab's telemetry. Plain data, created only
+ * if there is a listener.
+ */
 import type { Message } from "../../base/proto/gen/raftpb.ts";
 
 export type DropReason = "cut" | "loss" | "buffer full" | "unreachable" | "removed" | "unknown peer" | "stopped";
 
 export type LinkEvent =
   | {
-      /** sent: handed to the socket; received: handed to raft; dropped: see reason */
+      /** sent: written to the socket; received: passed to Raft; dropped: see `reason` */
       readonly kind: "sent" | "received" | "dropped";
       readonly message: Message;
       /** encoded bytes of the message itself */

@@ -1,3 +1,4 @@
+/** Tests the injected link faults. */
 import { describe, expect, it } from "vitest";
 import type { Clock } from "../../base/platform/clock.ts";
 import { seededRandom } from "../../base/platform/random.ts";

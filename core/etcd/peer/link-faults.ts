@@ -1,15 +1,16 @@
 /**
- * Shapes what a member sends to one peer: cut, loss, duplication, reordering, delay, bandwidth. Deterministic for a given
- * Random and order of messages. Sits where messages leave the member, so it is the same for streams and POSTs.
+ * Injects faults into one direction of a link: partition, packet loss, duplication, reordering, latency and a bandwidth
+ * limit. Deterministic for a given Random and order of messages. It works on whole messages, so streams and POSTs are
+ * affected alike.
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { Random } from "../../base/platform/random.ts";
 import { type LinkFault, noLinkFault } from "../../base/probe/faults.ts";
 import type { DropReason } from "./link-events.ts";
 
-/** as many as a stream's own buffer */
+/** the size of a stream's own buffer */
 const IN_FLIGHT_MAX = 4096;
-/** a message held back for reordering goes alone when no other came in this time */
+/** a message held back for reordering is released if no other arrives within this time */
 const REORDER_WAIT_MS = 100;
 
 interface InFlight {
@@ -32,12 +33,12 @@ function isHealthy(fault: LinkFault): boolean {
 
 export class LinkShaper {
   private fault: LinkFault = noLinkFault;
-  /** by time of delivery, which never goes back */
+  /** sorted by delivery time, which never decreases */
   private inFlight: InFlight[] = [];
   private heldBack: InFlight | undefined;
   private holdTimer: Timer | undefined;
   private timer: Timer | undefined;
-  /** when the line has sent what it took so far */
+  /** when the link finishes transmitting what it has accepted so far */
   private lineFreeAt = 0;
 
   constructor(
@@ -54,7 +55,7 @@ export class LinkShaper {
     return isHealthy(this.fault) && this.inFlight.length === 0 && this.heldBack === undefined;
   }
 
-  /** In force from now on. A cut loses what is on its way; other changes leave it to arrive as it would have. */
+  /** Takes effect immediately. A cut drops the messages in flight; other changes do not affect them. */
   set(fault: LinkFault): void {
     this.fault = fault;
     if (fault.cut) this.dropAll("cut");
@@ -66,8 +67,9 @@ export class LinkShaper {
   }
 
   /**
-   * @param bytes of the message, for the bandwidth
-   * @param once it is never doubled: raft takes every message twice but a proposal, and no connection brings one twice
+   * @param bytes the message's size, for the bandwidth limit
+   * @param once never duplicate it: Raft tolerates duplicates of every message but a proposal, and TCP never duplicates
+   *   one
    */
   submit(bytes: number, deliver: () => void, drop: (reason: DropReason) => void, once = false): void {
     const { fault } = this;
@@ -77,7 +79,7 @@ export class LinkShaper {
     if (!once && fault.duplicate > 0 && this.random.float() < fault.duplicate) this.schedule(bytes, deliver, drop);
   }
 
-  /** Milliseconds to wait before `bytes` more may go: for bodies that are streamed past the queue. */
+  /** Milliseconds to wait before sending `bytes` more. For streamed bodies, which bypass the queue. */
   lineDelay(bytes: number): number {
     const now = this.clock.monotonic();
     return this.occupyLine(now, bytes) - now;

@@ -1,14 +1,14 @@
 /**
- * The message stream: 8 bytes big-endian length, then raftpb.Message, without end (rafthttp/msg_codec.go). The same frame
- * stands before the database in a snapshot's POST.
+ * Framing of the message stream: repeated 8-byte big-endian length, then raftpb.Message (rafthttp/msg_codec.go). The
+ * same frame precedes the database in a snapshot POST.
  */
 import { Message, MessageType } from "../../base/proto/gen/raftpb.ts";
 import { Writer } from "../../base/proto/wire.ts";
 import { ByteQueue } from "./byte-queue.ts";
 
-/** etcd's bound of one message on a stream */
+/** etcd's size limit for a message on a stream */
 export const STREAM_MESSAGE_BYTES_MAX = 512 * 1024 * 1024;
-/** and of the message before a database */
+/** etcd's size limit for the message that precedes a database */
 export const SNAPSHOT_MESSAGE_BYTES_MAX = 64 * 1024 * 1024;
 
 export class FrameError extends Error {
@@ -16,7 +16,7 @@ export class FrameError extends Error {
   readonly code = "peer.frame";
 }
 
-/** Keeps an idle stream alive; never given to raft, which sets From and To always. */
+/** Keeps an idle stream alive. Never passed to Raft, whose own messages always have From and To. */
 export const linkHeartbeat: Message = Message.create({ type: MessageType.MsgHeartbeat });
 
 export function isLinkHeartbeat(message: Message): boolean {
@@ -29,13 +29,13 @@ export interface StreamEncoder {
 
 export interface StreamDecoder {
   /**
-   * Feeds bytes and hands out the messages completed by them, link heartbeats included.
-   * @throws FrameError, WireError: the stream is lost
+   * Consumes bytes and delivers the messages that they complete, including link heartbeats.
+   * @throws FrameError, WireError: the stream is unusable
    */
   push(chunk: Buffer, deliver: (message: Message, bytes: number) => void): void;
 }
 
-/** Reads a length that must fit memory. */
+/** Reads an 8-byte length. @throws FrameError if it exceeds `max` */
 export function readLength(bytes: Buffer, position: number, max: number): number {
   const length = bytes.readUInt32BE(position) * 4294967296 + bytes.readUInt32BE(position + 4);
   if (length > max) throw new FrameError("error limit exceeded");
@@ -61,7 +61,7 @@ export const messageStreamEncoder: StreamEncoder = { encode: encodeMessageFrame 
 
 export class MessageStreamDecoder implements StreamDecoder {
   private readonly queue = new ByteQueue();
-  /** of the body awaited; undefined: the length is */
+  /** length of the body being read; undefined while the length itself is being read */
   private length: number | undefined;
 
   push(chunk: Buffer, deliver: (message: Message, bytes: number) => void): void {

@@ -20,7 +20,7 @@ import {
 } from "./message-frames.ts";
 
 const heartbeatFrame = Buffer.from([0]);
-/** more entries than any message can hold within its bytes */
+/** more entries than fit within the message size limit */
 const ENTRIES_MAX = 64 * 1024 * 1024;
 
 export class MsgAppEncoder implements StreamEncoder {
@@ -76,7 +76,10 @@ export class MsgAppDecoder implements StreamDecoder {
   private count = 0;
   private entries: Entry[] = [];
 
-  /** @param local this member, @param remote the one at the other end: they stand in for From and To */
+  /**
+   * @param local this member's ID, the implied To
+   * @param remote the peer's ID, the implied From
+   */
   constructor(
     private readonly local: bigint,
     private readonly remote: bigint,

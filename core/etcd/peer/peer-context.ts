@@ -1,4 +1,4 @@
-/** What the parts of one transport share. */
+/** State and constants shared by the components of one transport. */
 import type { Message } from "../../base/proto/gen/raftpb.ts";
 import type { LinkShaper } from "./link-faults.ts";
 import type { DropReason, LinkEvent } from "./link-events.ts";
@@ -6,9 +6,12 @@ import type { Tally } from "./tally.ts";
 import type { PeerAgents } from "./peer-request.ts";
 import type { TransportOptions } from "./transport.ts";
 
-/** Socket patience of etcd's streams, one read or one write, where nobody asks for more. */
+/** etcd's default timeout for one read or write on a stream. */
 export const STREAM_TIMEOUT_MS = 5000;
-/** Pause between heartbeats of a stream. etcd: a third of the patience of a reader here, in the hope that the other one has as much */
+/**
+ * Interval between link heartbeats. As in etcd, a third of the local read timeout, assuming that the peer uses the
+ * same.
+ */
 export function linkHeartbeatMs({
   readTimeoutMs = STREAM_TIMEOUT_MS,
 }: Pick<TransportOptions, "readTimeoutMs">): number {
@@ -25,11 +28,11 @@ export interface PeerContext {
   readonly options: TransportOptions;
   readonly tally: Tally;
   readonly agents: PeerAgents;
-  /** undefined where no fault was ever set on what goes to the peer */
+  /** undefined if no fault was ever set on messages to this peer */
   outgoing(id: bigint): LinkShaper | undefined;
-  /** nothing may pass between the two, in one direction or the other */
+  /** whether the link is cut in either direction */
   isCut(id: bigint): boolean;
-  /** Shapes a message that came from the peer: delivered now, later, twice, or lost to a fault. */
+  /** Applies faults to a message from the peer: it is delivered now, later or twice, or dropped. */
   shapeIncoming(
     id: bigint,
     message: Message,
@@ -37,11 +40,11 @@ export interface PeerContext {
     deliver: () => void,
     drop: (reason: DropReason) => void,
   ): void;
-  /** undefined when nobody listens */
+  /** undefined if there is no listener */
   readonly observe: ((event: LinkEvent) => void) | undefined;
 }
 
-/** Notes a message that went nowhere. */
+/** Reports a dropped message. */
 export function noteDrop(
   context: PeerContext,
   message: Message,

@@ -1,4 +1,4 @@
-/** What peers say about themselves in headers, and when they refuse each other (rafthttp/util.go, http.go). */
+/** The identity headers that peers exchange, and the compatibility checks on them (rafthttp/util.go, http.go). */
 import type { IncomingHttpHeaders } from "node:http";
 
 export const INCOMPATIBLE_VERSION = "incompatible version";
@@ -12,7 +12,6 @@ export interface PeerIdentity {
   localUrls(): readonly string[];
 }
 
-/** Lower-case, unpadded. */
 export const hexId = (id: bigint): string => id.toString(16);
 
 /** As Go's ParseUint of base 16: no sign, no prefix, at most 64 bits. */
@@ -46,14 +45,14 @@ export function urlsOf(headers: IncomingHttpHeaders): string[] {
   return urls ? urls.split(",") : [];
 }
 
-/** Major and minor as one number; a missing version is 2.0 (that old), a malformed one undefined. */
+/** Major and minor as one number. A missing version means 2.0, which sent none; a malformed one gives undefined. */
 export function majorMinor(version: string | undefined): number | undefined {
   if (!version) return 2_000_000;
   const match = /^(\d{1,6})\.(\d{1,6})\.\d+/.exec(version);
   return match ? Number(match[1]) * 1_000_000 + Number(match[2]) : undefined;
 }
 
-/** @returns the text of the 412 answer; undefined: compatible. The version is looked at first. */
+/** @returns the body of the 412 response, or undefined if compatible. The version is checked before the cluster ID. */
 export function incompatibility(headers: IncomingHttpHeaders, identity: PeerIdentity): string | undefined {
   const server = majorMinor(header(headers, "x-server-version"));
   const minimum = majorMinor(header(headers, "x-min-cluster-version"));

@@ -1,4 +1,4 @@
-/** Requests to peers: headers, the address book, TLS, patience, and what answers mean (rafthttp/util.go). */
+/** Outgoing requests to peers: headers, address resolution, TLS, timeouts and status codes (rafthttp/util.go). */
 import {
   type Agent,
   type ClientRequest,
@@ -40,13 +40,13 @@ export class PeerError extends Error {
 
 /** Connections to peers, over TLS to https URLs and in plaintext to the others. */
 export class PeerAgents {
-  /** stay until the peer closes them; etcd does so after 5 s of idling, which a request on one then has to survive */
+  /** kept open until the peer closes them; etcd does so after 5 s idle, so a request must handle a stale connection */
   private readonly pooled: Readonly<Record<"secure" | "plain", Agent>>;
   private readonly single: Readonly<Record<"secure" | "plain", Agent>>;
 
   constructor(options: TransportOptions) {
     const dialer = options.dialer ?? new TlsDialer(noTls, []);
-    // node hands these on to the sockets, whatever its types say
+    // Node.js passes localAddress on to the sockets, although its types omit it
     const from = options.localAddress === undefined ? {} : { localAddress: options.localAddress };
     const pool = { keepAlive: true, maxFreeSockets: 8, ...from };
     const once = { keepAlive: false, ...from };
@@ -54,7 +54,7 @@ export class PeerAgents {
     this.single = { secure: new TlsAgent(dialer, once), plain: plainAgent(once, options.connect) };
   }
 
-  /** @param pooled false: a connection of its own, closed afterwards */
+  /** @param pooled false: a dedicated connection, closed afterward */
   of(secure: boolean, pooled: boolean): Agent {
     return (pooled ? this.pooled : this.single)[secure ? "secure" : "plain"];
   }
@@ -67,14 +67,14 @@ export class PeerAgents {
   }
 }
 
-/** What went wrong with a request, in Go's words where TLS is to blame. */
+/** The message of a request error, in Go's wording for TLS errors. */
 export function requestErrorText(error: Error): string {
   return tlsErrorText(error) ?? error.message;
 }
 
 /**
- * Begins a request; the caller ends it. The address is looked up here and now.
- * @param pooled false: a connection of its own, closed afterwards
+ * Starts a request, which the caller must `end`. The address is resolved on every call.
+ * @param pooled false: a dedicated connection, closed afterward
  */
 export function openRequest(
   context: PeerContext,
@@ -107,7 +107,7 @@ export function openRequest(
 
 const bareHost = (url: URL): string => url.hostname.replace(/^\[|\]$/g, "");
 
-/** Connecting may take so long and no longer; what comes after has limits of its own. */
+/** Applies the dial timeout. Reads and writes have their own timeouts. */
 function limitDial(context: PeerContext, request: ClientRequest): void {
   const limitMs = context.options.dialTimeoutMs ?? 2000;
   let timer: Timer | undefined = context.options.clock.after(limitMs, () =>
@@ -130,7 +130,7 @@ export interface PostAnswer {
   readonly body: string;
 }
 
-/** Reads an answer to its end. @param limit bytes kept of the body */
+/** Reads a whole response. @param limit body bytes to keep */
 export function readAnswer(response: IncomingMessage, limit = 64 * 1024): Promise<PostAnswer> {
   return new Promise((resolve, reject) => {
     const chunks: Buffer[] = [];
@@ -151,10 +151,13 @@ export function readAnswer(response: IncomingMessage, limit = 64 * 1024): Promis
   });
 }
 
-/** With 403, of Quorum Lab 0.1: the URL is another member's by now. Its sender was not removed by that. */
+/**
+ * Quorum Lab 0.1 sends this with status 403 when the URL now belongs to another member. It does not mean that the
+ * sender was removed.
+ */
 const FOR_ANOTHER = "cannot process message to mismatch member";
 
-/** @throws PeerError unless the POST was taken. 403 means that this member was removed. */
+/** @throws PeerError unless the POST was accepted. 403 means that this member was removed. */
 export function checkPostAnswer(answer: PostAnswer, url: URL, path: string): void {
   if (answer.status === 204) return;
   if (answer.status === 403 && !answer.body.includes(FOR_ANOTHER)) throw new PeerError("peer.removed", REMOVED_TEXT);

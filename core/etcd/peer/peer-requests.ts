@@ -7,12 +7,12 @@ import type { DropReason } from "./link-events.ts";
 import { noteDrop, type PeerContext } from "./peer-context.ts";
 import { header, hexId, incompatibility, parseHexId, senderOf, urlsOf } from "./peer-headers.ts";
 
-/** What requests may do to the transport. */
+/** The transport operations that the request handlers use. */
 export interface StreamHost {
-  /** false: the sender is no peer of ours */
+  /** false if the sender is not a known peer */
   hasPeer(id: bigint): boolean;
   attach(id: bigint, channel: "message" | "msgapp", response: ServerResponse): void;
-  /** What a sender says of itself. @param urls none: it did not say; @param version undefined: neither that */
+  /** Records a sender's URLs (empty if it sent none) and version (undefined if it sent none). */
   met(id: bigint, urls: readonly string[], version: string | undefined): void;
 }
 
@@ -30,7 +30,7 @@ export class PeerRequests {
       request.socket.destroy();
       return true;
     }
-    // a sender that goes away is noticed by who reads or writes; the socket's own error has no other listener
+    // the code that reads or writes notices a disconnect; the error event only needs a listener
     request.on("error", (error) =>
       this.context.options.log?.("debug", "peer request failed", { error: error.message }),
     );
@@ -156,7 +156,7 @@ export class PeerRequests {
     response.writeHead(204).end();
   }
 
-  /** What POSTs have in common; a failure that nobody expected ends the connection, as a panic does in etcd. */
+  /** Common checks for POSTs. An unexpected error closes the connection, as a panic does in etcd. */
   private guarded(request: IncomingMessage, response: ServerResponse, run: () => Promise<void>): void {
     if (!this.allowed(request, response, "POST") || !this.compatible(request, response)) return;
     const sender = senderOf(request.headers);
@@ -199,7 +199,7 @@ export class PeerRequests {
     return false;
   }
 
-  /** A fault on the way in: the sender must not learn more than that there was no answer, or that it came late. */
+  /** Applies incoming link faults. The sender must only see a missing or delayed response. @returns true if dropped */
   private async lost(
     message: Message,
     bytes: number,
@@ -229,7 +229,7 @@ export class PeerRequests {
   }
 }
 
-/** A frame with the message, then the database to the end. */
+/** The body of a snapshot POST: one message frame, followed by the database. */
 class SnapshotBody {
   private readonly chunks: AsyncIterator<Buffer>;
   private readonly queue = new ByteQueue();
@@ -263,7 +263,7 @@ class SnapshotBody {
   }
 }
 
-/** An answer as Go's http.Error gives it. */
+/** Responds like Go's http.Error. */
 function answer(response: ServerResponse, status: number, text: string): void {
   if (response.headersSent || response.destroyed) return;
   response.writeHead(status, { "Content-Type": "text/plain; charset=utf-8", "X-Content-Type-Options": "nosniff" });

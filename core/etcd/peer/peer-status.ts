@@ -1,4 +1,4 @@
-/** Whether a peer can be reached, as streams, POSTs and dials tell (rafthttp/peer_status.go). */
+/** Tracks whether a peer is reachable, from the results of streams, POSTs and dials (rafthttp/peer_status.go). */
 import type { Clock } from "../../base/platform/clock.ts";
 import type { LinkEvent } from "./link-events.ts";
 import { hexId } from "./peer-headers.ts";
@@ -6,7 +6,7 @@ import type { PeerLog } from "./transport.ts";
 
 export class PeerStatus {
   private since: number | undefined;
-  /** of the program that the peer runs, "3.6.14", as it said last; undefined: it has not said anything yet */
+  /** the server version that the peer last reported, such as "3.6.14"; undefined until it has reported one */
   version: string | undefined;
 
   constructor(
@@ -17,7 +17,7 @@ export class PeerStatus {
     private readonly onChange: (active: boolean) => void,
   ) {}
 
-  /** Monotonic milliseconds of the change to active. */
+  /** When the peer became active, monotonic ms. */
   get activeSince(): number | undefined {
     return this.since;
   }

@@ -1,4 +1,7 @@
-/** Single messages by POST: for what streams cannot carry, and for peers without a stream (rafthttp/pipeline.go). */
+/**
+ * Sends single messages by POST: those unsuitable for streams, and all while a peer has no stream
+ * (rafthttp/pipeline.go).
+ */
 import type { ClientRequest } from "node:http";
 import { Message, MessageType } from "../../base/proto/gen/raftpb.ts";
 import { noteDrop, type PeerContext, PIPELINE_CONNECTIONS, PIPELINE_QUEUE_MAX } from "./peer-context.ts";
@@ -61,7 +64,7 @@ export class Pipeline {
     const url = this.picker.pick();
     const body = Message.encode(message);
     try {
-      // a proposal that is sent again after the peer has taken it is written twice: it never meets a connection that is kept
+      // proposals never use a pooled connection: a retry after the peer has accepted one would append it twice
       const answer = await this.exchange(url, body, message.type !== MessageType.MsgProp);
       checkPostAnswer(answer, url, "/raft");
       return body.length;
@@ -71,7 +74,7 @@ export class Pipeline {
     }
   }
 
-  /** A kept connection may have been closed by the peer meanwhile: then once more on a new one, as Go does. */
+  /** The peer may have closed a pooled connection. Like Go, this retries once on a new one. */
   private async exchange(url: URL, body: Buffer, pooled: boolean): Promise<PostAnswer> {
     const request = openRequest(
       this.context,

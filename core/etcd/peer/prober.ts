@@ -1,4 +1,4 @@
-/** Asks a peer every four seconds whether it is there: only for round trip time and warnings (rafthttp/probing_status.go). */
+/** Probes a peer every four seconds, only for the round-trip metric and for warnings (rafthttp/probing_status.go). */
 import type { Timer } from "../../base/platform/clock.ts";
 import type { PeerContext } from "./peer-context.ts";
 import { hexId } from "./peer-headers.ts";

@@ -1,4 +1,4 @@
-/** Messages of one peer on their way into raft: in order, one at a time, bounded. */
+/** A bounded queue that passes one peer's messages to Raft in order, one at a time. */
 import type { Message } from "../../base/proto/gen/raftpb.ts";
 
 /** etcd's buffer of received messages, and of proposals waiting for a leader */
@@ -27,7 +27,7 @@ export class ReceiveQueue {
     this.queue = [];
   }
 
-  /** Without waiting for as long as raft takes messages at once. */
+  /** Runs synchronously for as long as Raft accepts messages synchronously. */
   private run(): void {
     this.busy = true;
     while (this.queue.length > 0) {

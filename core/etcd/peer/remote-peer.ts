@@ -1,4 +1,4 @@
-/** All links to one other member (rafthttp/peer.go, remote.go), and the choice between them. */
+/** The connections to one other member, and the choice of one for each message (rafthttp/peer.go, remote.go). */
 import { type Message, MessageType } from "../../base/proto/gen/raftpb.ts";
 import { type Channel, noteDrop, type PeerContext } from "./peer-context.ts";
 import { hexId } from "./peer-headers.ts";
@@ -31,7 +31,7 @@ export class RemoteOnly {
     this.pipeline = new Pipeline(context, id, this.picker, this.status);
   }
 
-  /** Of the program that it runs, "3.6.14"; undefined: not known yet. */
+  /** The peer's server version, such as "3.6.14"; undefined until it is known. */
   get version(): string | undefined {
     return this.status.version;
   }
@@ -128,7 +128,7 @@ export class RemotePeer extends RemoteOnly {
   }
 
   private pick(message: Message): "pipeline" | "message" | "msgapp" {
-    // a snapshot may be large and would hold up everything behind it on a stream
+    // a snapshot may be large and would block all later messages on a stream
     if (message.type === MessageType.MsgSnap) return "pipeline";
     if (message.type === MessageType.MsgApp && this.writers.msgapp.attached) return "msgapp";
     return this.writers.message.attached ? "message" : "pipeline";

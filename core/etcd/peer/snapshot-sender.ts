@@ -1,4 +1,4 @@
-/** MsgSnap with the whole database behind it in one POST (rafthttp/snapshot_sender.go). */
+/** Sends MsgSnap followed by the whole database in one POST (rafthttp/snapshot_sender.go). */
 import type { ClientRequest } from "node:http";
 import { Message } from "../../base/proto/gen/raftpb.ts";
 import { encodeMessageFrame } from "./message-frames.ts";
@@ -27,7 +27,7 @@ export class SnapshotSender {
     private readonly status: PeerStatus,
   ) {}
 
-  /** Resolves when it is over, well or not; the outcome is told to raft. */
+  /** Resolves when the transfer has succeeded or failed. The outcome is reported to Raft. */
   async send(message: Message, database: DatabaseSource): Promise<void> {
     const { options, tally, observe } = this.context;
     const fields = {
@@ -70,7 +70,7 @@ export class SnapshotSender {
     this.requests.add(request);
     try {
       const answered = this.answer(request);
-      // a refusal may come while the body is still going out: then there is no use in sending the rest
+      // the peer may reject the request while the body is being sent; then the rest is not sent
       const answer = await Promise.race([answered, this.body(request, message, database).then(() => answered)]);
       checkPostAnswer(answer, url, path);
     } catch (error) {
@@ -98,7 +98,7 @@ export class SnapshotSender {
           .finally(() => limit.cancel());
       });
     });
-    answered.catch(() => undefined); // awaited in `post`, but perhaps later than it fails
+    answered.catch(() => undefined); // awaited in `post`, but it may reject before that
     return answered;
   }
 
@@ -137,7 +137,7 @@ export class SnapshotSender {
   }
 }
 
-/** Until the request takes more or is over. It leaves no listener behind: a database makes one request wait thousands of times. */
+/** Waits until the request drains or closes. Removes its listeners, because one transfer waits thousands of times. */
 function roomIn(request: ClientRequest): Promise<void> {
   return new Promise((resolve) => {
     const over = (): void => {

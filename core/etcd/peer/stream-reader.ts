@@ -1,6 +1,6 @@
 /**
- * The receiving half of one stream: dials the peer, reads its endless answer, and dials again (rafthttp/stream.go,
- * streamReader). At most one dial in 100 ms.
+ * The receiving half of one stream: dials the peer, reads the streamed response, and redials when it closes
+ * (rafthttp/stream.go, streamReader). Dials at most once every 100 ms.
  */
 import type { ClientRequest, IncomingMessage } from "node:http";
 import type { Timer } from "../../base/platform/clock.ts";
@@ -75,7 +75,7 @@ export class StreamReader {
       if (action === "dial") this.picker.unreachable(url);
       this.failed(action, error);
     };
-    // from connecting to the headers is one read of the peer's answer
+    // one read timeout covers the time from connecting to receiving the headers
     this.watch(() => end("dial", new PeerError("peer.timeout", "i/o timeout")));
     request.on("error", (error) => end("dial", error));
     const closed = (): void => end("dial", new PeerError("peer.short", "connection closed"));
@@ -97,7 +97,7 @@ export class StreamReader {
     request.end();
   }
 
-  /** @param error undefined: the peer ended the stream in good order */
+  /** @param error undefined if the peer closed the stream normally */
   private failed(action: string, error: Error | undefined): void {
     if (error) this.status.deactivate(this.source, action, requestErrorText(error));
     this.start();
@@ -145,7 +145,7 @@ export class StreamReader {
     this.log("info", "established TCP streaming connection with remote peer");
     this.watch(() => end("read", new PeerError("peer.timeout", "i/o timeout")));
     response.on("data", (chunk: Buffer) => {
-      // bytes over a cut link never came
+      // bytes received over a cut link do not reset the read timeout
       if (!this.context.isCut(this.peer)) this.lastRead = options.clock.monotonic();
       try {
         decoder.push(chunk, this.receive);
@@ -158,7 +158,7 @@ export class StreamReader {
       end("read", error);
     };
     response.once("end", () => lost(undefined));
-    // "aborted": the peer went away; that is how a stream ends and tells nothing new
+    // "aborted" (ECONNRESET) means that the peer disconnected, which is the normal way for a stream to close
     response.once("error", (error: NodeJS.ErrnoException) => lost(error.code === "ECONNRESET" ? undefined : error));
     response.once("close", () => lost(undefined));
   }
@@ -186,7 +186,7 @@ export class StreamReader {
     this.log("warn", "dropped Raft message since receiving buffer is full (overloaded network)");
   }
 
-  /** Calls `expire` once nothing was read for the stream's patience. */
+  /** Calls `expire` when nothing has been read for the read timeout. */
   private watch(expire: () => void): void {
     const { clock, readTimeoutMs = STREAM_TIMEOUT_MS } = this.context.options;
     this.watchdog?.cancel();

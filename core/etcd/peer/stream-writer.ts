@@ -1,7 +1,8 @@
 /**
- * The sending half of one stream: messages into the response of a GET that the peer made (rafthttp/stream.go, streamWriter).
- * What is sent within one turn of the event loop leaves in one write, and has left before that turn's own fsync begins: so
- * the chunks of the response are made here and go to its socket at once. Node's response would send them one tick later.
+ * The sending half of one stream: writes messages to the response of the peer's GET (rafthttp/stream.go, streamWriter).
+ * Messages of one turn of the event loop are sent in one write, before that turn's fsync begins. For this the HTTP
+ * chunks are built here and written directly to the socket; the response object of Node.js would send them one tick
+ * later.
  */
 import type { ServerResponse } from "node:http";
 import type { Socket } from "node:net";
@@ -13,9 +14,9 @@ import { linkHeartbeatMs, noteDrop, type PeerContext, STREAM_QUEUE_MAX, STREAM_T
 import { hexId } from "./peer-headers.ts";
 import type { PeerStatus } from "./peer-status.ts";
 
-/** written at one go; more waits until the socket has taken it */
+/** bytes per write; the rest waits until the socket drains */
 const WRITE_BYTES_MAX = 4 * 1024 * 1024;
-/** a chunk up to this size is copied together, of larger ones the frames are written as they are */
+/** chunks up to this size are copied into one buffer; the frames of larger ones are written separately */
 const GATHER_BYTES_MAX = 64 * 1024;
 const lineEnd = Buffer.from("\r\n");
 
@@ -25,7 +26,7 @@ export class StreamWriter {
   private encoder: StreamEncoder = messageStreamEncoder;
   private queue: Message[] = [];
   private flushing = false;
-  /** the socket has not taken everything yet */
+  /** waiting for the socket to drain */
   private blocked = false;
   private heartbeat: Timer | undefined;
   private writeLimit: Timer | undefined;
@@ -41,11 +42,11 @@ export class StreamWriter {
     return this.response !== undefined;
   }
 
-  /** Takes a stream that the peer has opened, its header sent; the one before is closed. */
+  /** Adopts a stream that the peer has opened, with its response headers already sent. Closes the previous one. */
   attach(response: ServerResponse): void {
     this.release(undefined);
     const { socket } = response;
-    // gone already
+    // already closed
     if (socket === null) return;
     this.response = response;
     this.socket = socket;
@@ -104,7 +105,7 @@ export class StreamWriter {
     else queue.splice(0, taken);
     tally.add("sentBytes", this.peer, bytes);
     this.write(response, frames);
-    // what did not fit waits for the socket; where the socket took everything there is nothing to wait for
+    // a blocked socket flushes again on "drain"; otherwise no such event will come
     if (this.queue.length > 0 && !this.blocked) setImmediate(() => this.flush());
   }
 
@@ -122,7 +123,7 @@ export class StreamWriter {
     const { options } = this.context;
     this.heartbeat = options.clock.after(linkHeartbeatMs(options), () => {
       if (response !== this.response) return;
-      // a cut or stuck link is to be found out by the peer
+      // send nothing on a cut or blocked link, so that the peer's read times out
       if (!this.blocked && !this.context.isCut(this.peer)) this.write(response, [this.encoder.encode(linkHeartbeat)]);
       this.beat(response);
     });
@@ -158,7 +159,7 @@ export class StreamWriter {
   }
 }
 
-/** @returns false when the socket has enough and will say when it wants more */
+/** @returns false if the socket's buffer is full; it then emits "drain" */
 function writeChunk(socket: Socket, frames: readonly Buffer[], chunked: boolean): boolean {
   let bytes = 0;
   for (const frame of frames) bytes += frame.length;

@@ -1,4 +1,4 @@
-/** Counters behind etcd's peer metrics; keys are peer ids in lower-case hex. */
+/** Counters behind etcd's peer metrics. Keys are peer IDs in lowercase hex. */
 import { Histogram, exponentialBounds } from "../../base/platform/histogram.ts";
 import { hexId } from "./peer-headers.ts";
 import type { PeerCounters } from "./transport.ts";
@@ -39,7 +39,7 @@ export class Tally {
     this.observe(this.counters.roundTripSeconds, id, seconds, () => exponentialBounds(0.0001, 2, 16));
   }
 
-  /** A database has gone out, or come in. */
+  /** Records the duration of a snapshot transfer. */
   transferred(direction: "snapshotSendSeconds" | "snapshotReceiveSeconds", id: bigint, seconds: number): void {
     this.observe(this.counters[direction], id, seconds, () => exponentialBounds(0.1, 2, 10));
   }

@@ -1,4 +1,4 @@
-/** Transports on loopback with a raft that only records; for the tests of this folder. */
+/** Test fixture: transports on loopback, with a fake Raft node that records its calls. */
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { plainAddressBook } from "../../base/platform/address-book.ts";
@@ -87,7 +87,7 @@ export async function startMembers(count: number, overrides: Partial<TransportOp
   return members;
 }
 
-/** Waits for something that others do; the test's own timeout is the bound. */
+/** Polls until the condition holds. The test's own timeout limits the wait. */
 export async function until(condition: () => boolean): Promise<void> {
   while (!condition()) await new Promise((resolve) => setTimeout(resolve, 5));
 }

@@ -1,3 +1,4 @@
+/** Tests the peer transport over loopback connections. */
 import { request } from "node:http";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { afterEach, describe, expect, it } from "vitest";

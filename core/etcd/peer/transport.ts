@@ -1,7 +1,7 @@
 /**
- * The peer transport as the member sees it: etcd's rafthttp (server/etcdserver/api/rafthttp), made by `createTransport`. A
- * simulation gives it a network of its own (`connect`).
- * Ids are raft member ids. Nothing here blocks, and nothing is promised to arrive: raft repeats what it needs.
+ * The interface of the peer transport, the equivalent of etcd's rafthttp (server/etcdserver/api/rafthttp).
+ * `createTransport` implements it; the simulator supplies its own network through `connect`. IDs are Raft member IDs.
+ * Nothing blocks and delivery is not guaranteed: Raft retransmits what it needs.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { AddressBook } from "../../base/platform/address-book.ts";
@@ -14,29 +14,29 @@ import type { Connect } from "../../base/tls/plain-agent.ts";
 import type { TlsDialer } from "../../base/tls/tls-dial.ts";
 import type { LinkEvent } from "./link-events.ts";
 
-/** What the transport needs of the member. */
+/** The transport's callbacks into the member. */
 export interface RaftSink {
   /**
-   * Hands a peer's message to raft. Resolves when raft has taken it (a pipeline POST is answered then).
-   * Calls for one peer come in the order of arrival; MsgProp goes beside the others, because it may wait for a leader.
-   * @throws Error the message is refused, and answered 500: the sender drops it and goes on
+   * Passes a peer's message to Raft. Resolves when Raft has accepted it; a pipeline POST is answered then. Calls for
+   * one peer come in order of arrival. MsgProp has a separate queue, because it may wait for a leader.
+   * @throws Error if the message is rejected; a POST is then answered with 500, and the sender drops the message
    */
   process(message: Message): Promise<void> | void;
   isIdRemoved(id: bigint): boolean;
   reportUnreachable(id: bigint): void;
   /** The outcome of a MsgSnap sent to `id`. */
   reportSnapshot(id: bigint, ok: boolean): void;
-  /** A peer answered that this member was removed for good: the member must stop. May be called more than once. */
+  /** A peer reported that this member was permanently removed, so it must stop. May be called more than once. */
   onRemoved(): void;
 }
 
-/** The receiving side of databases: core/etcd/snap's Snapshotter is one. */
+/** Stores received databases. Implemented by Snapshotter in core/etcd/snap. */
 export interface DatabaseReceiver {
-  /** Stores the stream as `<index>.snap.db`, durably; returns its bytes. */
+  /** Stores the stream durably as `<index>.snap.db`. @returns its size in bytes */
   receiveDatabase(chunks: AsyncIterable<Buffer>, index: number): Promise<number>;
 }
 
-/** A database to send after a MsgSnap: core/etcd/backend's BackendSnapshot is one. */
+/** A database to send after a MsgSnap. Implemented by BackendSnapshot in core/etcd/backend. */
 export interface DatabaseSource {
   readonly size: number;
   read(): AsyncIterable<Buffer>;
@@ -46,25 +46,25 @@ export interface DatabaseSource {
 export type LogLevel = "debug" | "info" | "warn" | "error";
 export type PeerLog = (level: LogLevel, message: string, fields: Readonly<Record<string, unknown>>) => void;
 
-/** Faults of this member's links, by peer id; what is not named is healthy. Replaces what was in force before. */
+/** Faults of this member's links, by peer ID. Links that are not listed are healthy. Replaces all earlier faults. */
 export interface LinkFaults {
-  /** on what this member sends to the peer */
+  /** for messages to the peer */
   readonly outgoing: ReadonlyMap<bigint, LinkFault>;
-  /** on what comes from the peer; only `cut` and `loss` mean something here */
+  /** for messages from the peer */
   readonly incoming: ReadonlyMap<bigint, LinkFault>;
 }
 
 export interface TransportOptions {
   readonly localId: bigint;
   readonly clusterId: bigint;
-  /** this member's advertised peer URLs, as they are now */
+  /** this member's current advertised peer URLs */
   localUrls(): readonly string[];
   /** this member's version, such as 3.6.14 */
   readonly version: string;
-  /** oldest cluster version it can be in; etcd: 3.0.0 */
+  /** oldest cluster version that this member can join; etcd: 3.0.0 */
   readonly minClusterVersion: string;
   readonly clock: Clock;
-  /** draws for the link faults only */
+  /** used only for link faults */
   readonly random: Random;
   readonly addressBook: AddressBook;
   readonly raft: RaftSink;
@@ -72,11 +72,13 @@ export interface TransportOptions {
   /** see LinkEvent; costs nothing when absent */
   readonly observe?: (event: LinkEvent) => void;
   readonly log?: PeerLog;
-  /** for https URLs; absent: the system's authorities, and no certificate of its own. The listener belongs to who owns it. */
+  /**
+   * for https URLs; absent: the system's CAs and no client certificate. TLS for the listener is set up by its owner.
+   */
   readonly dialer?: TlsDialer;
   /** for http URLs; absent: the system's sockets */
   readonly connect?: Connect;
-  /** address to dial peers from (gate SetMemberLocalAddr); absent: the system's choice */
+  /** source address for peer connections (feature gate SetMemberLocalAddr); absent: chosen by the system */
   readonly localAddress?: string;
   /** etcd: 1 s + the election timeout. Default 2000 */
   readonly dialTimeoutMs?: number;
@@ -84,21 +86,21 @@ export interface TransportOptions {
   readonly readTimeoutMs?: number;
   readonly writeTimeoutMs?: number;
   /**
-   * What of a message goes to a peer whose program has this version; the version is undefined until the peer has said it. undefined:
-   * nothing yet, as if the peer were unreachable. Absent: the message as it is
+   * Converts a message for a peer with this server version (undefined until the peer has reported it). If it returns
+   * undefined, the message is dropped as if the peer were unreachable. Absent: messages are sent unchanged.
    */
   readonly readableBy?: (message: Message, version: string | undefined) => Message | undefined;
-  /** Asks whether MsgApp etc. may go at all, one by one: the mail room of step mode. See `post` in create-transport.ts */
+  /** can hold each outgoing message in step mode; see `post` in create-transport.ts */
   readonly mailRoom?: MailRoom;
 }
 
-/** Holds outgoing messages until somebody lets them go. */
+/** Holds outgoing messages in step mode until the user delivers or drops them. */
 export interface MailRoom {
-  /** @returns true: the room keeps the message and calls `deliver` when it is let go, or `drop` when it is lost; false: it goes at once */
+  /** @returns true if the queue keeps the message and later calls `deliver` or `drop`; false: send it now */
   hold(message: Message, deliver: () => void, drop: () => void): boolean;
 }
 
-/** Counters since the start, for etcd's peer metrics. Keys of the maps are peer ids in lower-case hex. */
+/** Counters since startup, for etcd's peer metrics. Map keys are peer IDs in lowercase hex. */
 export interface PeerCounters {
   readonly sentBytes: ReadonlyMap<string, number>;
   readonly receivedBytes: ReadonlyMap<string, number>;
@@ -108,7 +110,7 @@ export interface PeerCounters {
   readonly snapshotSendFailures: ReadonlyMap<string, number>;
   readonly snapshotReceiveSuccess: ReadonlyMap<string, number>;
   readonly snapshotReceiveFailures: ReadonlyMap<string, number>;
-  /** databases on their way, and how long each took */
+  /** snapshot transfers in progress, and their durations */
   readonly snapshotSendInflight: ReadonlyMap<string, number>;
   readonly snapshotSendSeconds: ReadonlyMap<string, Histogram>;
   readonly snapshotReceiveInflight: ReadonlyMap<string, number>;
@@ -122,25 +124,32 @@ export interface PeerCounters {
 
 export interface Transport {
   /**
-   * Answers a request on the peer port's HTTP/1.1 server if it is one of /raft, /raft/stream/*, /raft/snapshot, /raft/probing.
-   * @returns false when the path is not its own (nothing was done)
+   * Handles a request on the peer port's HTTP/1.1 server if its path is /raft, /raft/stream/*, /raft/snapshot or
+   * /raft/probing.
+   * @returns false, without responding, for other paths
    */
   handle(request: IncomingMessage, response: ServerResponse): boolean;
-  /** Never blocks. What does not fit a peer's buffer is dropped and reported unreachable. Messages to 0 or to unknown ids are ignored. */
+  /**
+   * Never blocks. If a peer's buffer is full, the message is dropped and the peer is reported unreachable. Messages to
+   * ID 0 or to unknown IDs are ignored.
+   */
   send(messages: readonly Message[]): void;
-  /** Sends MsgSnap with the database behind it; the outcome goes to `raft.reportSnapshot`. Releases `database` in any case. */
+  /**
+   * Sends MsgSnap followed by the database, and reports the outcome to `raft.reportSnapshot`. Always releases
+   * `database`.
+   */
   sendSnapshot(message: Message, database: DatabaseSource): void;
   addPeer(id: bigint, urls: readonly string[]): void;
   updatePeer(id: bigint, urls: readonly string[]): void;
   removePeer(id: bigint): void;
   removeAllPeers(): void;
-  /** A member known by URL only, while this one catches up: reached by POST alone. */
+  /** Adds a member known only by URL while this one catches up. It is reached by POST only. */
   addRemote(id: bigint, urls: readonly string[]): void;
-  /** Monotonic milliseconds since when the link has been up; undefined while it is down. */
+  /** When the link came up, monotonic ms; undefined while it is down. */
   activeSince(id: bigint): number | undefined;
   activePeers(): number;
   setFaults(faults: LinkFaults): void;
-  /** True when a fault cuts HTTP with the peer; for the server's own requests to peers (/members, /leases, hashkv). */
+  /** Whether an injected fault cuts the link. For the server's own requests to peers (/members, /leases, hashkv). */
   isCut(id: bigint): boolean;
   counters(): PeerCounters;
   /** Closes all streams and requests; later calls do nothing. */

@@ -1,4 +1,4 @@
-/** Which of a peer's URLs to use: the same one until it fails (rafthttp/urlpick.go). */
+/** Picks one of a peer's URLs and keeps it until it fails (rafthttp/urlpick.go). */
 
 export class UrlPicker {
   private urls: readonly URL[];
@@ -20,7 +20,7 @@ export class UrlPicker {
     return url;
   }
 
-  /** Moves on, if `url` is still the one in use. */
+  /** Switches to the next URL if `url` is still the current one. */
   unreachable(url: URL): void {
     if (url === this.urls[this.picked]) this.picked = (this.picked + 1) % this.urls.length;
   }

@@ -1,7 +1,7 @@
 /**
- * The listeners of a member's client URLs (embed/etcd.go, configureClientListeners). They are bound before the member starts,
- * so that an address in use is told at once; whoever connects meanwhile waits. URLs of one address share a port, and may
- * be plaintext, TLS, or one of each.
+ * Listeners for a member's client URLs (embed/etcd.go, configureClientListeners). They are bound before the member
+ * starts, so that an address in use is reported immediately; early connections wait. URLs with the same address share a
+ * port, which may serve plaintext, TLS or both.
  */
 import { rmSync } from "node:fs";
 import type { Socket } from "node:net";
@@ -25,13 +25,13 @@ export type Traffic = "grpc" | "http" | "grpc+http" | "metrics";
 
 export interface ClientListenOptions {
   readonly listenUrls: readonly string[];
-  /** listen-client-http-urls: HTTP/1.1 moves there and `listenUrls` speak gRPC alone */
+  /** listen-client-http-urls: if set, HTTP/1.1 is served there and `listenUrls` serve only gRPC */
   readonly listenHttpUrls?: readonly string[];
   /** for https and unixs URLs */
   readonly tls?: TlsInfo;
   readonly addressBook?: HostAddressBook;
   readonly log?: Log;
-  /** other processes may listen on the same ports (SO_REUSEPORT); Node.js can since 23.1 */
+  /** other processes may listen on the same ports (SO_REUSEPORT); requires Node.js 23.1 */
   readonly reusePort?: boolean;
 }
 
@@ -77,7 +77,7 @@ export class ClientListener {
     );
   }
 
-  /** @throws TlsError, or the system's error in Go's words with its code */
+  /** @throws TlsError, or a system error with its code and Go's message */
   static async bind(
     traffic: Traffic,
     targets: readonly ListenTarget[],
@@ -85,7 +85,7 @@ export class ClientListener {
   ): Promise<ClientListener> {
     const listener = new ClientListener(targets[0]!, traffic, targets, options);
     const { at } = listener.target;
-    // what an earlier life has left there would be in the way
+    // remove a stale socket file of an earlier process
     if ("path" in at) rmSync(at.path, { force: true });
     try {
       await listener.port.listen(
@@ -97,7 +97,7 @@ export class ClientListener {
     return listener;
   }
 
-  /** host:port as its host sees it, with the port that was given out, or the socket's path */
+  /** host:port as the member's host sees it, with the assigned port; or the socket's path */
   get address(): string {
     const { address, written } = this.target;
     return address === undefined
@@ -105,12 +105,12 @@ export class ClientListener {
       : listenerAddress({ host: address.host, port: address.port === 0 ? this.port.port : address.port });
   }
 
-  /** Connections beyond so many at a time are closed at once. */
+  /** Limits concurrent connections; further ones are closed immediately. */
   admit(connections: number): void {
     this.port.admit(connections);
   }
 
-  /** From now on connections are served, those that waited first. */
+  /** Starts serving connections, beginning with those that have been waiting. */
   serve(handlers: SocketHandlers): void {
     this.handlers = handlers;
     this.port.release();
@@ -121,7 +121,7 @@ export class ClientListener {
   }
 }
 
-/** What ALPN may choose, the preferred one first. */
+/** ALPN protocols, in order of preference. */
 const PROTOCOLS: Readonly<Record<Traffic, readonly string[]>> = {
   "grpc+http": ["h2", "http/1.1"],
   grpc: ["h2"],
@@ -129,10 +129,10 @@ const PROTOCOLS: Readonly<Record<Traffic, readonly string[]>> = {
   metrics: ["http/1.1"],
 };
 
-/** Files that a member opens for itself, its peers among them: clients never take those (etcd's reservedInternalFDNum). */
+/** File descriptors reserved for the member's own files and peer connections (etcd's reservedInternalFDNum). */
 const RESERVED_FILES = 150;
 
-/** How many clients may be connected to one listener. Where etcd would not start, ours does with what there is, as it always has. */
+/** The connection limit per listener. If the descriptor limit is so low that etcd would not start, this only warns. */
 function connectionsMax(log: Log): number | undefined {
   const limit = openFilesMax();
   if (limit === undefined || limit > RESERVED_FILES) return limit === undefined ? undefined : limit - RESERVED_FILES;
@@ -143,7 +143,7 @@ function connectionsMax(log: Log): number | undefined {
   return Math.max(1, Math.floor(limit / 4));
 }
 
-/** @throws Error with etcd's or Go's words; nothing is left listening then */
+/** @throws Error with etcd's or Go's message; all listeners are closed then */
 export async function bindClients(options: ClientListenOptions): Promise<ClientListener[]> {
   const { listenUrls, listenHttpUrls = [], tls } = options;
   const log = options.log ?? silentLog;
@@ -168,14 +168,15 @@ export async function bindClients(options: ClientListenOptions): Promise<ClientL
   const byAddress = new Map<string, { readonly httpOnly: boolean; readonly targets: ListenTarget[] }>();
   for (const [at, { url, target }] of all.entries()) {
     const httpOnly = at >= listenUrls.length;
-    // names of one address, as 127.0.0.1 and a host's own are in a lab, are one port; "all addresses" is refused beside one of them, as on any host
+    // Names for the same address (in a lab, 127.0.0.1 and the host's own) share a listener. A wildcard address does
+    // not, so binding it next to one of them fails, as on a real host.
     const place =
       "path" in target.at
         ? target.at.path
         : isEverywhere(target.address?.host ?? "")
           ? `all, ${target.written}`
           : `${target.at.host}:${target.at.port}`;
-    // a port of 0 is another port each time
+    // each port 0 is assigned a different port
     const address = /:0$/.test(target.written) ? `${target.written} ${at}` : place;
     const same = byAddress.get(address);
     if (same !== undefined && httpOnly && !same.httpOnly)
@@ -202,7 +203,7 @@ export async function bindClients(options: ClientListenOptions): Promise<ClientL
   return bound;
 }
 
-/** `--listen-metrics-urls`. @throws Error with etcd's words */
+/** Binds `--listen-metrics-urls`. @throws Error with etcd's message */
 export async function bindMetrics(urls: readonly string[], options: ClientListenOptions): Promise<ClientListener[]> {
   const bound: ClientListener[] = [];
   const places = new ListeningPlaces();

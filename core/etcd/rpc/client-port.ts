@@ -1,14 +1,15 @@
 /**
- * One port for HTTP/2 and HTTP/1.1, in plaintext, over TLS, or both. Node has no server for that, so the first bytes decide:
- * a TLS handshake goes through the gate and begins anew behind it; the rest is HTTP/2's preface ("PRI * HTTP/2.0") or it is
- * not. The bytes are put back and the socket goes to the one or the other.
+ * Serves HTTP/2 and HTTP/1.1 on one port, in plaintext, over TLS, or both. Node.js has no such server, so the protocol
+ * is detected from the first bytes. A TLS handshake goes to the `TlsGate`, and detection is repeated on the decrypted
+ * stream. Anything else is compared with the HTTP/2 preface ("PRI * HTTP/2.0"). The bytes are then pushed back and the
+ * socket is passed to the matching server.
  */
 import { createServer, type Server, type Socket } from "node:net";
 import { TLSSocket } from "node:tls";
 import type { TlsGate } from "../../base/tls/tls-gate.ts";
 import { PREFACE } from "../../base/h2/protocol.ts";
 
-/** A connection may say nothing for as long as it likes; after so long the system looks whether its other end is still there, ms (etcd's). */
+/** Idle connections never time out, but TCP keepalive probes start after this long, ms (etcd's value). */
 const KEEPALIVE_MS = 30_000;
 
 interface PortHandlers {
@@ -20,25 +21,25 @@ interface PortHandlers {
 const TLS_HANDSHAKE = 0x16;
 
 interface PortSecurity {
-  /** plaintext is spoken here */
+  /** plaintext is accepted */
   readonly plain: boolean;
-  /** makes the gate of TLS, which calls `accepted` with what comes through; absent: TLS is not spoken here */
+  /** creates the TLS gate, which calls `accepted` after each successful handshake; absent: TLS is not accepted */
   readonly gate?: (accepted: (socket: Socket) => void) => TlsGate;
-  /** connections wait until `release`: the port is bound, and nobody serves yet */
+  /** the port is bound, but connections wait until `release` */
   readonly held?: boolean;
 }
 
-/** Connections that may wait for a port to be released, as many as in a listen queue. */
+/** Limit on connections waiting for `release`, the size of a listen backlog. */
 const HELD_MAX = 512;
 
 export class ClientPort {
   private readonly server: Server;
   private readonly undecided = new Set<Socket>();
   private readonly gate: TlsGate | undefined;
-  /** undefined: connections are greeted at once */
+  /** undefined: connections are served immediately */
   private held: Set<Socket> | undefined;
 
-  /** @throws TlsError where the gate cannot be made */
+  /** @throws TlsError if the TLS gate cannot be created */
   constructor(
     private readonly handlers: PortHandlers,
     private readonly security: PortSecurity = { plain: true },
@@ -51,7 +52,7 @@ export class ClientPort {
     });
   }
 
-  /** Greets those who wait, and from now on everybody at once. */
+  /** Serves the waiting connections, and from now on new ones immediately. */
   release(): void {
     const waiting = this.held;
     this.held = undefined;
@@ -74,23 +75,23 @@ export class ClientPort {
     });
   }
 
-  /** Connections beyond so many at a time are closed at once. */
+  /** Limits concurrent connections; further ones are closed immediately. */
   admit(connections: number): void {
     this.server.maxConnections = connections;
   }
 
-  /** The port that was given out, where 0 was asked for. */
+  /** The bound port, which the system assigns if 0 was requested. */
   get port(): number {
     const address = this.server.address();
     return address !== null && typeof address === "object" ? address.port : 0;
   }
 
-  /** Stops taking connections; those handed on belong to their servers. */
+  /** Stops accepting connections. Those already passed on are closed by their servers. */
   close(): Promise<void> {
     for (const socket of this.undecided) socket.destroy();
     for (const socket of this.held ?? []) socket.destroy();
     this.gate?.close();
-    // not awaited: the server's end waits for connections that were handed on, and those end with their own servers
+    // not awaited: the close event waits for all connections, including those that other servers now own
     this.server.close();
     return new Promise((resolve) => setImmediate(resolve));
   }
@@ -145,7 +146,7 @@ export class ClientPort {
         if (known === PREFACE.length) handOn(seen, this.handlers.http2);
         return;
       }
-      // behind TLS, Go's server answers whatever comes with 400; in front of it cmux lets only HTTP/1 in
+      // over TLS, Go's server answers anything with 400; in plaintext, cmux passes on only HTTP/1
       const speaks = socket instanceof TLSSocket ? true : speaksHttp1(seen);
       if (speaks === true) handOn(seen, this.handlers.http1);
       else if (speaks === false) socket.destroy();
@@ -156,10 +157,10 @@ export class ClientPort {
   }
 }
 
-/** A longer request line is none. */
+/** A longer first line is not treated as HTTP/1. */
 const REQUEST_LINE_BYTES_MAX = 4096;
 
-/** Whether a request line of HTTP/1 stands first; undefined while that cannot be said. */
+/** Whether the bytes start with an HTTP/1 request line; undefined if more bytes are needed. */
 function speaksHttp1(bytes: Buffer): boolean | undefined {
   const end = bytes.indexOf(10);
   if (end < 0) return bytes.length < REQUEST_LINE_BYTES_MAX ? undefined : false;

@@ -1,4 +1,6 @@
-/** A listen URL, "https://127.0.0.1:2379" or "unix://host:port" (etcd's unix sockets are named by host and port). */
+/**
+ * Parses a listen URL: "https://127.0.0.1:2379" or "unix://host:port" (etcd names its Unix sockets by host and port).
+ */
 import type { Address, HostAddressBook } from "../../base/platform/address-book.ts";
 import { placeFor } from "../../base/platform/listening.ts";
 
@@ -6,13 +8,13 @@ export interface ListenTarget {
   readonly at: Address | { readonly path: string };
   /** https, unixs */
   readonly secure: boolean;
-  /** host and port as written, for log and errors */
+  /** host and port as written, for log lines and errors */
   readonly written: string;
-  /** the written ones apart; a path has none */
+  /** the written host and port, parsed; absent for a Unix socket */
   readonly address?: Address;
 }
 
-/** @throws Error with etcd's words where the URL cannot be listened on */
+/** @throws Error with etcd's message if the URL is not a valid listen URL */
 export function listenTarget(url: string, book: HostAddressBook): ListenTarget {
   const match = /^(https?|unixs?):\/\/([^?#]*?)\/?$/.exec(url.trim());
   if (match === null) throw new Error(`URL scheme must be http, https, unix, or unixs: ${url}`);

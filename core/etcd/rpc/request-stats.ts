@@ -1,6 +1,6 @@
 /**
- * `request stats`: one line for a unary call that took longer than --warning-unary-request-duration, and for each of them
- * at level debug (etcd server/etcdserver/api/v3rpc/interceptor.go). Values are left out, only their sizes are told.
+ * Logs `request stats` for unary calls slower than --warning-unary-request-duration, or for all of them at debug level
+ * (etcd server/etcdserver/api/v3rpc/interceptor.go). Only the sizes of values are logged.
  */
 import type * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import type { MethodInfo } from "../../base/proto/wire.ts";
@@ -28,7 +28,7 @@ export class RequestStats {
     return performance.now();
   }
 
-  /** @param begun what `now` said when the call came */
+  /** @param begun the result of `now` when the call arrived */
   ended(
     begun: number,
     call: Call,

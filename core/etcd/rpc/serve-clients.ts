@@ -1,5 +1,5 @@
 /**
- * Everything on a member's client URLs (etcd server/embed/serve.go): gRPC, the JSON gateway, health, version, metrics, v2.
+ * Serves a member's client URLs (etcd server/embed/serve.go): gRPC, the JSON gateway, health, version, metrics and v2.
  */
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
@@ -44,19 +44,22 @@ import { addRangeStream } from "./services/range-stream.ts";
 import { addWatch } from "./services/watch.ts";
 import { addV2 } from "./v2/serve-v2.ts";
 
-/** etcd's allowance of a gRPC message over max-request-bytes. */
+/** etcd lets a gRPC message exceed max-request-bytes by this much. */
 const MESSAGE_OVERHEAD_BYTES = 512 * 1024;
 const MAX_REQUEST_BYTES = 1572864;
-/** etcd's sending bound: math.MaxInt32. */
+/** etcd's send limit: math.MaxInt32. */
 const SEND_BYTES_MAX = 2147483647;
 
 /** Defaults are etcd 3.6's flags. */
 export interface ServeOptions extends ClientListenOptions {
   /** listeners of `listenUrls` and `listenHttpUrls` that are bound already; absent: they are bound now */
   readonly bound?: readonly ClientListener[];
-  /** listen-metrics-urls: /metrics and the health checks alone */
+  /** listen-metrics-urls: only /metrics and the health checks */
   readonly listenMetricsUrls?: readonly string[];
-  /** clients wait until `release`; the metrics URLs answer at once, or a probe would take a member without a quorum for dead */
+  /**
+   * clients wait until `release`; metrics URLs answer immediately, so that a member without quorum passes liveness
+   * probes
+   */
   readonly held?: boolean;
   readonly maxRequestBytes?: number;
   readonly maxTxnOps?: number;
@@ -72,13 +75,13 @@ export interface ServeOptions extends ClientListenOptions {
   readonly enablePprof?: boolean;
   /** extensive: with a histogram of handling times for each method */
   readonly metrics?: "basic" | "extensive";
-  /** makes handlers of handlers that tell of each call; absent: nobody is told */
+  /** wraps the handlers for tracing; absent: no tracing */
   readonly traced?: (table: ServiceTable) => ServiceTable;
-  /** the v2 API, which etcd 3.6 itself has no more: what is written for it can be practised */
+  /** the v2 API, which etcd 3.6 has removed; provided for practicing with older tools and tutorials */
   readonly enableV2?: boolean;
   readonly cors?: readonly string[];
   readonly hostWhitelist?: readonly string[];
-  /** in a lab; absent: pages of any site may come in, as far as `cors` and `hostWhitelist` let them */
+  /** in a lab; absent: web pages of any site have access, subject to `cors` and `hostWhitelist` */
   readonly visitors?: VisitorRules;
 }
 
@@ -90,18 +93,21 @@ export interface ServedTraffic {
 }
 
 export interface ClientService {
-  /** host:port (or path) of each listen URL, in their order, with the ports that were given out */
+  /** host:port (or path) of each listen URL, in order, with the assigned ports */
   readonly addresses: readonly string[];
   readonly served: readonly ServedTraffic[];
   /** Serves the clients that were `held`. */
   release(): void;
-  /** Takes no more clients and calls, but on the metrics URLs. Resolves when all calls that had begun are over, watches too. */
+  /**
+   * Stops accepting clients and calls, except on the metrics URLs. Resolves when all calls, including watches, have
+   * finished.
+   */
   drain(): Promise<void>;
-  /** Stops listening, lets unary calls finish, ends streams, closes what is left after two seconds. */
+  /** Stops listening, lets unary calls finish, fails streams, and closes remaining connections after two seconds. */
   close(): Promise<void>;
 }
 
-/** @throws the system's error where an address cannot be listened on; nothing is left listening then */
+/** @throws a system error if an address cannot be bound; all listeners are closed then */
 export async function serveClients(server: EtcdServer, options: ServeOptions): Promise<ClientService> {
   const log = options.log ?? silentLog;
   const limits: CarrierLimits = {
@@ -135,7 +141,7 @@ export async function serveClients(server: EtcdServer, options: ServeOptions): P
     onRebinding: (host) => log.warn("rejecting HTTP request to prevent DNS rebinding attacks", { host }),
   });
   addPages(http, sources, limits, options, log);
-  // etcd serves these ports without its access controller: pages of other sites are not told that they may read
+  // etcd serves these ports without its access controller, so they send no CORS headers
   const metricsHttp = new Http1Server({ ...common, hostWhitelist: ["*"] });
   addMetrics(metricsHttp, sources);
   sources.health.push(addHealth(metricsHttp, server, log));

@@ -1,6 +1,6 @@
 /**
- * Builds the service table out of typed handlers: decoding, encoding, and the checks that etcd's interceptors make before
- * every call (server/etcdserver/api/v3rpc/interceptor.go): learner, `hasleader`, client API version.
+ * Builds the service table from typed handlers. Adds decoding, encoding, and the checks that etcd's interceptors make
+ * before every call (server/etcdserver/api/v3rpc/interceptor.go): learner, `hasleader`, client API version.
  */
 import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
 import type * as pb from "../../base/proto/gen/etcdserverpb.ts";
@@ -11,15 +11,15 @@ import { encodeInTurns } from "../../base/proto/in-turns.ts";
 import type { RequestStats } from "./request-stats.ts";
 import type { BidirectionalCall, Call, Handler, ServiceTable, StreamCall } from "./service.ts";
 
-/** Elections a stream with `hasleader` outlives without a leader. */
+/** Election timeouts without a leader after which streams with `hasleader` fail. */
 const NO_LEADER_ROUNDS_MAX = 3;
-/** Distinct client API versions counted by name; a client cannot make the table grow beyond that. */
+/** Limit on distinct client API versions counted, so that a client cannot grow the table without bound. */
 const API_VERSIONS_MAX = 32;
 
 type AnyMethod = MethodInfo<never, never> | MethodInfo;
 type CallType = "unary" | "stream";
 
-/** What a call says about itself, for the server. Lazy: most calls never ask for their signal. */
+/** A call's `RequestContext`. Lazy, because most calls never need their signal. */
 class CallContext implements RequestContext {
   constructor(private readonly call: Call) {}
   get signal(): AbortSignal {
@@ -32,7 +32,7 @@ class CallContext implements RequestContext {
   get client(): NonNullable<RequestContext["client"]> {
     return { address: this.call.peer, program: this.call.metadata["user-agent"] ?? "" };
   }
-  /** What comes through a gateway shows the gateway's certificate, not its client's. */
+  /** A call through a gateway presents the gateway's certificate, not its client's. */
   get commonName(): string | undefined {
     return this.call.metadata["grpcgateway-accept"] === undefined ? this.call.commonName : undefined;
   }
@@ -51,7 +51,7 @@ export class ServiceBuilder {
   private roundsWithoutLeader = 0;
   private readonly watchdog: NodeJS.Timeout;
 
-  /** @param electionTimeoutMs how often streams with `hasleader` are looked after */
+  /** @param electionTimeoutMs interval of the leader check for streams with `hasleader` */
   constructor(
     readonly server: EtcdServer,
     electionTimeoutMs: number,
@@ -74,7 +74,7 @@ export class ServiceBuilder {
     clearInterval(this.watchdog);
   }
 
-  /** @param finish last touch to each response, such as its header; in the same step as encoding, so that it costs no promise */
+  /** @param finish completes each response, for example its header; runs together with encoding to save a promise */
   unary<Request, Response>(
     method: MethodInfo<Request, Response>,
     handle: (request: Request, context: RequestContext) => Promise<Response> | Response,
@@ -147,7 +147,7 @@ export class ServiceBuilder {
     if (server.isLearner() && !servedByLearner(method, request)) throw new EtcdError("NotSupportedForLearner");
     const { metadata } = call;
     const version = metadata["client-api-version"] ?? "unknown";
-    // header values are latin1 strings in Node; what is not ASCII must be UTF-8
+    // Node.js represents header values as latin1 strings; non-ASCII bytes must be valid UTF-8
     if (/[^ -~]/.test(version) && Buffer.from(version, "latin1").toString("utf8").includes("\ufffd"))
       throw new EtcdError("InvalidClientApiVersion");
     this.countVersion(version, type);
@@ -164,7 +164,7 @@ export class ServiceBuilder {
     counts[type]++;
   }
 
-  /** A stream with `hasleader` ends when there has been no leader for three elections. */
+  /** A stream with `hasleader` fails after three election timeouts without a leader. */
   private guard(call: Call, work: Promise<void>): Promise<void> {
     if (call.metadata["hasleader"] !== "true") return work;
     return new Promise((resolve, reject) => {
@@ -190,7 +190,7 @@ export function pathOf(method: AnyMethod): string {
   return `/${method.service}/${method.name}`;
 }
 
-/** @param what could not be done, as grpc-go puts it */
+/** @param what grpc-go's description of the failure */
 function decode<T>(codec: Codec<T>, bytes: Buffer, what = "error unmarshalling request"): T {
   try {
     return codec.decode(bytes);

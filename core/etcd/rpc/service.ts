@@ -1,6 +1,6 @@
 /**
- * What a gRPC service is, whoever carries it: handlers of messages as bytes, with metadata, deadline, cancel and flow
- * control. Services are written against this file alone; `carrier/*` put it on a wire, `core/etcd/client` calls it.
+ * Transport-independent types of a gRPC service: handlers of encoded messages, with metadata, deadline, cancellation
+ * and flow control. Services depend only on these types. `grpc/` serves them over HTTP/2, and `gateway/` as JSON.
  */
 
 /** Lower-case header names; values of `-bin` headers are base64, as on the wire. */
@@ -10,38 +10,38 @@ export interface Call {
   /** "/etcdserverpb.KV/Put" */
   readonly path: string;
   readonly metadata: Metadata;
-  /** of the client's certificate, where it was asked for and verified; "" where it has none */
+  /** common name of the client certificate, if one was requested and verified; "" if the certificate has none */
   readonly commonName?: string | undefined;
   /** remote address for logs, "127.0.0.1:4711" */
   readonly peer: string;
-  /** wall ms by which the client wants its answer; undefined: it waits for ever */
+  /** the client's deadline, wall-clock ms; undefined: none */
   readonly deadline: number | undefined;
-  /** aborted when the client cancels, its deadline passes, the connection ends, or the server stops */
+  /** aborted when the client cancels, its deadline passes, the connection closes, or the server stops */
   readonly signal: AbortSignal;
 }
 
-/** More than what any carrier lets wait before it asks a sender to wait, and the largest message that is sent in a row. */
+/** Exceeds what a transport buffers before it applies backpressure, plus the largest message of a burst. */
 export const SENT_BYTES_WAITING_MAX = 128 * 1024;
 
 export interface StreamCall extends Call {
   /**
-   * Sends one message. Undefined while there is room, otherwise it resolves when the client has taken enough: awaiting it is
-   * the flow control. Rejects when the call is over. What was sent may wait for its turn: its bytes stay as they are until
-   * `SENT_BYTES_WAITING_MAX` more were sent.
+   * Sends one message. Returns undefined while the buffer has space, otherwise a promise that resolves when the client
+   * has read enough; awaiting it provides flow control. Rejects if the call has finished. The message is not copied and
+   * may stay queued, so its bytes must not change until `SENT_BYTES_WAITING_MAX` more have been sent.
    */
   send(message: Buffer): Promise<void> | undefined;
   /** Sends response headers now; without it they go with the first message. */
   sendHeaders(): void;
-  /** Ends a burst: carriers that gather what a turn sends may let go of it now. */
+  /** Marks the end of a burst: a transport that batches the writes of one turn may flush them now. */
   flush?(): void;
 }
 
 export interface BidirectionalCall extends StreamCall {
-  /** The client's messages; ends when the client has closed its side. Not reading stops the client (flow control). */
+  /** The client's messages, until it closes its side. Not reading them pauses the client (flow control). */
   readonly messages: AsyncIterable<Buffer>;
 }
 
-/** Errors thrown are told by their StatusError code and message; anything else is Unknown with its message. */
+/** A thrown StatusError is returned with its code and message; any other error as Unknown with its message. */
 export type Handler =
   | { readonly kind: "unary"; handle(request: Buffer, call: Call): Promise<Buffer> | Buffer }
   | { readonly kind: "server-stream"; handle(request: Buffer, call: StreamCall): Promise<void> }
@@ -50,9 +50,9 @@ export type Handler =
 /** Handlers by path. */
 export type ServiceTable = ReadonlyMap<string, Handler>;
 
-/** Limits that a carrier keeps. */
+/** Limits that the transport enforces. */
 export interface CarrierLimits {
-  /** largest message taken, bytes; etcd: max-request-bytes + 512 KiB */
+  /** largest message received, bytes; etcd: max-request-bytes + 512 KiB */
   readonly receiveBytesMax: number;
   /** largest message sent, bytes */
   readonly sendBytesMax: number;

@@ -1,3 +1,4 @@
+/** Tests the spans created for gRPC calls, and their sampling. */
 import { describe, expect, it } from "vitest";
 import { Code, StatusError } from "../../base/proto/errors.ts";
 import type { BidirectionalCall, Call, Handler, Metadata } from "./service.ts";

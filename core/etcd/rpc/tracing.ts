@@ -1,7 +1,8 @@
 /**
- * A span for each gRPC call of clients, as etcd has them from OpenTelemetry's otelgrpc (server/embed/config_tracing.go): named after the
- * method, with its service, the caller's address and the status; below the caller's own span where its metadata names one
- * (W3C Trace Context), which then also decides whether it is kept. Of the others a share is kept, by trace id.
+ * Creates a span for each client gRPC call, as etcd does with OpenTelemetry's otelgrpc
+ * (server/embed/config_tracing.go). The span is named after the method and records the service, the caller's address
+ * and the status. If the metadata names a parent span (W3C Trace Context), that span also decides the sampling. Other
+ * calls are sampled by trace ID.
  */
 import { randomBytes } from "node:crypto";
 import { isIP } from "node:net";
@@ -13,7 +14,7 @@ export interface Span {
   readonly traceId: Buffer;
   /** 8 bytes */
   readonly spanId: Buffer;
-  /** undefined: the first of its trace */
+  /** undefined for the root span of a trace */
   readonly parentId: Buffer | undefined;
   /** as the caller sent it; "": none */
   readonly traceState: string;
@@ -23,7 +24,7 @@ export interface Span {
   readonly begun: bigint;
   readonly ended: bigint;
   readonly attributes: readonly (readonly [name: string, value: string | number])[];
-  /** what went wrong on this side; undefined: nothing, or it was the caller's fault */
+  /** the server-side error; undefined on success or on a client error */
   readonly failure: string | undefined;
 }
 
@@ -35,7 +36,7 @@ interface Parent {
 
 type Begun = Pick<Span, "traceId" | "spanId" | "parentId" | "traceState" | "begun">;
 
-/** Codes that are the server's doing (otelgrpc, serverStatus). */
+/** Codes that count as server errors (otelgrpc, serverStatus). */
 const serverFaults: ReadonlySet<number> = new Set([
   Code.Unknown,
   Code.DeadlineExceeded,
@@ -46,10 +47,10 @@ const serverFaults: ReadonlySet<number> = new Set([
 ]);
 
 export class Tracing {
-  /** trace ids whose last eight bytes, halved, are below it are kept */
+  /** a trace is sampled if the last eight bytes of its ID, halved, are below this */
   private readonly bound: bigint;
 
-  /** @param perMillion share of calls without a caller's span that is kept, 0 to 1,000,000 */
+  /** @param perMillion sampling rate for calls without a parent span, 0 to 1,000,000 */
   constructor(
     perMillion: number,
     private readonly take: (span: Span) => void,
@@ -57,7 +58,7 @@ export class Tracing {
     this.bound = (BigInt(perMillion) << 63n) / 1_000_000n;
   }
 
-  /** The same handlers, told of. */
+  /** Wraps each handler to trace its calls. */
   trace(table: ServiceTable): ServiceTable {
     return new Map([...table].map(([path, handler]) => [path, this.traced(handler)]));
   }
@@ -93,7 +94,7 @@ export class Tracing {
     }
   }
 
-  /** @returns undefined where the call is not to be kept */
+  /** @returns undefined if the call is not sampled */
   private begin(metadata: Metadata): Begun | undefined {
     const parent = parentOf(metadata);
     if (parent?.sampled === false) return undefined;
@@ -127,7 +128,7 @@ export class Tracing {
         ["rpc.service", name.slice(0, slash)],
         ["rpc.method", name.slice(slash + 1)],
         ["rpc.system", "grpc"],
-        // an answer that is nothing but its status has no headers, with which otelgrpc tells the address
+        // otelgrpc records the address with the response headers, which a trailers-only response lacks
         ...(unary && error !== undefined ? [] : peerAttributes(peer)),
         ["rpc.grpc.status_code", code],
       ],
@@ -136,7 +137,7 @@ export class Tracing {
   }
 }
 
-/** The caller's span (W3C Trace Context, section 3.2); undefined where there is none that can be read. */
+/** The caller's span (W3C Trace Context, section 3.2); undefined if it is missing or malformed. */
 function parentOf({ traceparent }: Metadata): Parent | undefined {
   if (traceparent === undefined) return undefined;
   const match = /^([0-9a-f]{2})-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})(-.*)?$/.exec(traceparent);

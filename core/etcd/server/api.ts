@@ -1,24 +1,24 @@
 /**
- * One member, as `core/etcd/rpc` serves it. Each method is the behaviour behind one call of the gRPC API (etcd
- * server/etcdserver/v3_server.go): propose, wait for the apply, or read. Requests are already decoded and their form is
- * checked by the caller (`core/etcd/rpc/checks`); everything semantic is decided here.
- * All throw EtcdError with etcd's text.
+ * The interface through which `core/etcd/rpc` calls a member. Each method implements one call of the gRPC API (etcd
+ * server/etcdserver/v3_server.go): it proposes and waits for the apply, or it reads. The caller has already decoded the
+ * request and validated its form (`core/etcd/rpc/checks`); all semantic checks happen here. Methods throw EtcdError
+ * with etcd's text.
  */
 import { CHUNK_BYTES } from "../backend/hot-copy.ts";
 import type { WatchClient, WatchStream } from "../mvcc/api.ts";
 import type { Histogram } from "../../base/platform/histogram.ts";
 import type * as pb from "../../base/proto/gen/etcdserverpb.ts";
 
-/** Who calls, until when. */
+/** The caller's identity and cancellation signal. */
 export interface RequestContext {
   readonly signal: AbortSignal;
   /** auth token that the request carries */
   readonly token: string | undefined;
-  /** of the client's certificate, where one is required and was shown; "" where it has none */
+  /** common name of the client certificate, if one is required and was presented; "" if the certificate has none */
   readonly commonName?: string | undefined;
-  /** where the request came from; absent for the member's own */
+  /** the calling client; absent for the member's internal requests */
   readonly client?: WatchClient;
-  /** the member's own request, which may do everything */
+  /** an internal request of the member, which has all permissions */
   readonly root?: true;
 }
 
@@ -30,7 +30,7 @@ export interface MemberFacts {
   readonly serverVersion: string;
   /** undefined until decided */
   clusterVersion(): string | undefined;
-  /** "" where the schema is older than 3.6 */
+  /** "" if the schema is older than 3.6 */
   storageVersion(): string;
   leader(): bigint;
   term(): number;
@@ -48,7 +48,9 @@ export const DATABASE_CHUNK_BYTES = CHUNK_BYTES;
 /** A stream of the database for Maintenance.Snapshot: raw bytes without the trailer. */
 export interface DatabaseStream {
   readonly size: number;
-  /** @param scratch buffers of `DATABASE_CHUNK_BYTES` that are filled in turn; absent: each chunk has its own */
+  /**
+   * @param scratch buffers of `DATABASE_CHUNK_BYTES` that are reused in rotation; absent: each chunk gets a new buffer
+   */
   read(scratch?: readonly Buffer[]): AsyncIterable<Buffer>;
   release(): void;
 }
@@ -65,7 +67,7 @@ export interface KvCalls {
 export interface LeaseCalls {
   grant(request: pb.LeaseGrantRequest, context: RequestContext): Promise<pb.LeaseGrantResponse>;
   revoke(request: pb.LeaseRevokeRequest, context: RequestContext): Promise<pb.LeaseRevokeResponse>;
-  /** @returns the TTL after renewal; 0 where the lease is gone */
+  /** @returns the TTL after renewal; 0 if the lease no longer exists */
   renew(id: bigint, context: RequestContext): Promise<number>;
   timeToLive(request: pb.LeaseTimeToLiveRequest, context: RequestContext): Promise<pb.LeaseTimeToLiveResponse>;
   list(context: RequestContext): Promise<pb.LeaseLeasesResponse>;
@@ -91,7 +93,7 @@ export interface MaintenanceCalls {
   downgrade(request: pb.DowngradeRequest): Promise<pb.DowngradeResponse>;
 }
 
-/** Who may do what; nothing is refused while auth is off. */
+/** Permission checks. They all pass while auth is disabled. */
 export interface GateCalls {
   readonly enabled: boolean;
   /** @throws EtcdError InvalidAuthToken | UserEmpty */
@@ -102,7 +104,7 @@ export interface GateCalls {
   checkWatch(key: Buffer, rangeEnd: Buffer, context: RequestContext): Promise<void>;
 }
 
-/** Users, roles, and auth itself. */
+/** Users, roles, and enabling or disabling auth. */
 export interface AuthCalls {
   enable(request: pb.AuthEnableRequest, context: RequestContext): Promise<pb.AuthEnableResponse>;
   disable(request: pb.AuthDisableRequest, context: RequestContext): Promise<pb.AuthDisableResponse>;
@@ -145,21 +147,21 @@ export interface EtcdServer extends MemberFacts {
 
   header(): pb.ResponseHeader;
 
-  /** @param client who watches, for whoever shows it */
+  /** @param client the client that opened the stream, for display in the UI */
   watchStream(client?: WatchClient): WatchStream;
-  /** previous value for prev_kv: the key at one revision, undefined where absent or compacted */
+  /** previous value for prev_kv: the key at one revision; undefined if it is absent or compacted */
   keyAt(key: Buffer, revision: number): pb.RangeResponse["kvs"][number] | undefined;
   revision(): number;
 
   /** Waits until a read that starts now would see every write acknowledged before (ReadIndex). */
   linearizable(context: RequestContext): Promise<void>;
-  /** What raft says of itself, as etcd shows it in /debug/vars: ids in hex. */
+  /** The Raft node's status as etcd shows it in /debug/vars, with IDs in hex. */
   raftStatus(): Readonly<Record<string, unknown>>;
   /** Numbers for /metrics and /debug/vars that only the server knows; names are etcd's. */
   metrics(): Iterable<MetricSample>;
 }
 
-/** One series. Type and help of its name are known where it is written out. */
+/** One time series. The metrics catalog supplies the type and help text for its name. */
 export interface MetricSample {
   readonly name: string;
   readonly labels: Readonly<Record<string, string>>;

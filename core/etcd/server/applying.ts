@@ -1,7 +1,7 @@
 /**
- * Applies committed entries to the state of this member, in order (etcd server/etcdserver/server.go: apply,
- * applyEntryNormal, applyConfChange). One entry is one step of the event loop, together with the consistent index; many
- * entries give the loop its turns in between.
+ * Applies committed entries to this member's state, in order (etcd server/etcdserver/server.go: apply,
+ * applyEntryNormal, applyConfChange). An entry and the consistent index are updated in the same turn of the event loop.
+ * Long batches yield to the event loop between entries.
  */
 import type { AlarmStore } from "../apply/alarm-store.ts";
 import type { Applier, ApplyResult } from "../apply/applier.ts";
@@ -26,19 +26,19 @@ export interface ApplyingParts {
   readonly alarms: AlarmStore;
   readonly cluster: Cluster;
   readonly consistentIndex: ConsistentIndex;
-  /** what the store still has to do of the entry that it was just given */
+  /** the store's unfinished work on the entry that was just applied, if any */
   readonly finishing: () => Promise<void> | undefined;
-  /** keeps the database from a commit until this has ended */
+  /** blocks backend commits until `work` has finished */
   readonly keepTogether: (work: Promise<void>) => void;
   readonly proposals: Proposals<ApplyResult>;
   readonly applyToRaft: (change: ConfChange) => ConfState;
   readonly clock: Clock;
   readonly log: Log;
-  /** gives the event loop a turn */
+  /** yields to the event loop */
   readonly turn: () => Promise<void>;
   readonly warningMs: number;
   readonly meters: ServerMeters;
-  /** a password's hash, in base 64: entries of 3.4 carry the password itself */
+  /** returns the password's hash in base64; needed because entries written by 3.4 carry the plaintext password */
   readonly hashPassword: (password: string) => Promise<string>;
 }
 
@@ -46,14 +46,14 @@ export interface ApplyingListener {
   /** the empty entry with which a leader begins its term */
   onFirstEntryOfTerm(): void;
   onBatch(index: number): void;
-  /** the quota was exceeded by what was just applied; resolves when the alarm is raised or could not be */
+  /** the entry just applied exceeded the quota; resolves when the alarm is raised or raising it has failed */
   raiseNoSpace(): Promise<void>;
   onSelfRemoved(): void;
-  /** a request that was waited for, or a configuration change, was applied */
+  /** a configuration change was applied */
   onConfChange(change: ConfChange): void;
 }
 
-/** Longest stretch of applying without a turn for the event loop, ms. */
+/** Longest time to apply entries without yielding to the event loop, ms. */
 const STRETCH_MS = 8;
 
 export class Applying {
@@ -61,16 +61,16 @@ export class Applying {
   term: number;
   confState: ConfState;
   readonly waiters: IndexWaiters;
-  /** answers to configuration changes, held until raft allows the next one */
+  /** results of configuration changes, held until Raft allows the next change */
   private changed: { readonly id: bigint; readonly result: ApplyResult }[] = [];
-  /** payload applied since the start */
+  /** payload bytes applied since startup */
   bytes = 0;
-  /** batches that took longer than the warning allows, for metrics */
+  /** batches that exceeded the warning threshold, for metrics */
   slow = 0;
 
   /**
-   * @param legacy the backend was written by 3.4 or older, whose index does not count configuration changes: those are
-   * taken up again from the snapshot on
+   * @param legacy the backend was written by 3.4 or older, whose consistent index ignores configuration changes, so
+   *   those are replayed from the snapshot on
    */
   constructor(
     private readonly parts: ApplyingParts,
@@ -86,7 +86,7 @@ export class Applying {
   private readonly legacy: boolean;
   private listener!: ApplyingListener;
 
-  /** Before anything is applied. */
+  /** Must be called before anything is applied. */
   listen(listener: ApplyingListener): void {
     this.listener = listener;
   }
@@ -99,7 +99,7 @@ export class Applying {
     this.waiters.reach(index);
   }
 
-  /** @throws anything that makes going on impossible */
+  /** @throws any error that is fatal for the member */
   async apply(entries: readonly Entry[]): Promise<void> {
     const { clock } = this.parts;
     const begun = clock.monotonic();
@@ -111,7 +111,7 @@ export class Applying {
         throw new Error(`unexpected committed entry index ${entry.index}; applied is ${this.index}`);
       const rest = this.applyOne(entry);
       if (rest !== undefined) await rest;
-      // the clock is not asked for every small entry
+      // read the clock only every 16 entries
       if ((at & 15) === 15 && clock.monotonic() - stretch > STRETCH_MS) {
         this.reached();
         await this.parts.turn();
@@ -130,7 +130,7 @@ export class Applying {
     }
   }
 
-  /** Waits until this index is applied. @returns false when that takes longer */
+  /** Waits until this index is applied. @returns false on timeout */
   reaches(index: number, timeoutMs: number): Promise<boolean> {
     return new Promise((resolve) => {
       let timer: Timer | undefined = undefined;
@@ -146,7 +146,7 @@ export class Applying {
     });
   }
 
-  /** Raft has heard of everything applied so far: configuration changes are answered now. */
+  /** Answers pending configuration changes. Call it once Raft knows that everything so far is applied. */
   settle(): void {
     if (this.changed.length === 0) return;
     const changed = this.changed;
@@ -159,14 +159,14 @@ export class Applying {
     this.listener.onBatch(this.index);
   }
 
-  /** @returns undefined where it is applied already, which is nearly always */
+  /** @returns undefined if the entry was applied synchronously, which is the usual case */
   private applyOne(entry: Entry): Promise<void> | undefined {
     const fresh = entry.index > this.parts.consistentIndex.index;
     if (entry.type === EntryType.EntryNormal) {
       const rest = this.applyNormal(entry, fresh);
       if (rest !== undefined) {
         const applied = rest.then(() => this.passed(entry, fresh));
-        // a commit holds whole entries, and the index of the last of them
+        // a backend commit must contain whole entries only, together with the index of the last one
         if (this.parts.finishing() !== undefined) this.parts.keepTogether(applied);
         return applied;
       }
@@ -248,7 +248,7 @@ export class Applying {
     } catch (error) {
       if (!(error instanceof EtcdError)) throw error;
       log.warn("Validation on configuration change failed", { error: error.message, "node-id": hex(change.nodeId) });
-      // raft must hear that the change is over, but nothing changes
+      // Raft must learn that the change is no longer pending, but the configuration stays the same
       applyToRaft({ ...change, nodeId: NONE });
       this.changed.push({ id: change.id, result: { error } });
       return;
@@ -267,7 +267,7 @@ export class Applying {
   }
 }
 
-/** The part of a request that holds a password and no hash of it. */
+/** The part of a request that holds a plaintext password without a hash, if any. */
 function passwordIn({
   authUserAdd,
   authUserChangePassword,
@@ -283,7 +283,7 @@ function passwordIn({
   return part;
 }
 
-/** Operations by the field of the request that asks for them, as etcd's metric of applies names them. */
+/** Operation labels of etcd's apply duration metric, by request field. */
 const operations = Object.entries({
   put: "Put",
   txn: "Txn",
@@ -320,7 +320,10 @@ function operationOf(request: InternalRaftRequest): string {
   return "unknown";
 }
 
-/** undefined: a bare v2 request, as 3.4 and 3.5 write attributes and version. */
+/**
+ * @returns undefined for a bare v2 request, the format in which 3.4 and 3.5 write member attributes and the cluster
+ *   version
+ */
 export function decodeRequest(data: Buffer): InternalRaftRequest | undefined {
   try {
     return InternalRaftRequest.decode(data);

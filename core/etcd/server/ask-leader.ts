@@ -1,15 +1,18 @@
-/** What only the leader can answer is sent on to it over HTTP: renewals, times to live, promotions (server/etcdserver/v3_server.go, waitLeader). */
+/**
+ * Forwards requests that only the leader can answer over HTTP: lease renewals, lease TTL queries and learner promotions
+ * (server/etcdserver/v3_server.go, waitLeader).
+ */
 import { EtcdError } from "../../base/proto/errors.ts";
 import type { MemberParts } from "./member-parts.ts";
 import { electionTicks, requestTimeoutMs } from "./options.ts";
 
-/** pause before a leader that did not answer is asked again */
+/** delay before retrying a leader that did not answer */
 const RETRY_MS = 50;
 
 /**
- * Asks until there is an answer, a refusal that counts, or the time is over.
- * @param counts which refusals are final; default: all that etcd has a name for
- * @throws EtcdError that refusal; NoLeader where there is none in the end, Timeout where it does not answer; Stopped
+ * Retries until the leader answers, returns a final error, or the request times out.
+ * @param isFinal which errors are not retried; default: every EtcdError
+ * @throws EtcdError the final error; on timeout, NoLeader if no leader is known and Timeout otherwise; Stopped
  */
 export async function askLeader<T>(
   { options, clock, log, state, standing, transport }: MemberParts,

@@ -1,6 +1,6 @@
 /**
- * Who asks, and whether he may (server/etcdserver/v3_server.go: AuthInfoFromCtx, doSerialize, the checks of leases;
- * api/v3rpc/auth.go: AuthAdmin). What goes through the log is checked again when it is applied.
+ * Authenticates callers and checks their permissions (server/etcdserver/v3_server.go: AuthInfoFromCtx, doSerialize, the
+ * lease checks; api/v3rpc/auth.go: AuthAdmin). Requests that go through Raft are checked again when they are applied.
  */
 import { createHash } from "node:crypto";
 import type { AuthStore } from "../auth/auth-store.ts";
@@ -19,7 +19,7 @@ export class AuthGate {
     return this.auth.enabled;
   }
 
-  /** undefined while auth is off, and for who shows nothing. @throws EtcdError InvalidAuthToken */
+  /** @returns undefined if auth is disabled or the caller has no credentials. @throws EtcdError InvalidAuthToken */
   async identify(context: RequestContext): Promise<AuthInfo | undefined> {
     const { auth } = this;
     if (!auth.enabled) return undefined;
@@ -28,7 +28,7 @@ export class AuthGate {
     if (token === undefined)
       return commonName === undefined ? undefined : { username: commonName, revision: auth.revision };
     const index = auth.tokens.indexOf(token);
-    // etcd waits for the entry that the token names, and may then not know yet what the next one made
+    // etcd waits only for the index in the token, although the token may have been created by the entry after it
     const madeAt = index === undefined ? undefined : index + tokenLag(this.parts.state.cluster.version());
     if (madeAt !== undefined && (await this.applied(madeAt, context.signal))) {
       const info = auth.tokens.info(token, auth.revision);
@@ -39,13 +39,13 @@ export class AuthGate {
     throw new EtcdError("InvalidAuthToken");
   }
 
-  /** Somebody known. @throws EtcdError InvalidAuthToken | UserEmpty */
+  /** Requires an authenticated user. @throws EtcdError InvalidAuthToken | UserEmpty */
   async requireUser(context: RequestContext): Promise<void> {
     if (!this.enabled) return;
     if ((await this.identify(context)) === undefined && this.enabled) throw new EtcdError("UserEmpty");
   }
 
-  /** Somebody with the role root. @throws EtcdError InvalidAuthToken | UserEmpty | UserNotFound | PermissionDenied */
+  /** Requires the root role. @throws EtcdError InvalidAuthToken | UserEmpty | UserNotFound | PermissionDenied */
   async requireAdmin(context: RequestContext): Promise<void> {
     if (!this.enabled) return;
     this.auth.checkAdmin(await this.identify(context));
@@ -57,9 +57,9 @@ export class AuthGate {
   }
 
   /**
-   * A read past the log.
-   * @param check of the permissions
-   * @throws EtcdError, AuthOldRevision also where users or roles changed since the token was made
+   * Authorizes a read that does not go through the Raft log.
+   * @param check checks the caller's permissions
+   * @throws EtcdError, including AuthOldRevision if users or roles changed since the token was issued
    */
   async read<T>(
     context: RequestContext,
@@ -73,12 +73,12 @@ export class AuthGate {
     return get();
   }
 
-  /** All keys of a lease must be his to write. */
+  /** The caller needs write permission for all keys attached to the lease. */
   checkRenewal(id: bigint, context: RequestContext): Promise<void> {
     return this.checkLeases([id], context, (info, key) => this.auth.checkPut(info, key));
   }
 
-  /** All keys of these leases must be his to read. */
+  /** The caller needs read permission for all keys attached to these leases. */
   checkLeaseKeys(ids: readonly bigint[], context: RequestContext): Promise<void> {
     return this.checkLeases(ids, context, (info, key) => this.auth.checkRange(info, key, none));
   }
@@ -99,7 +99,7 @@ export class AuthGate {
     if (revision !== auth.revision) throw new EtcdError("AuthOldRevision");
   }
 
-  /** Waits until a token can be known here. @returns false when the caller goes before */
+  /** Waits until the entry that created a token is applied here. @returns false if the caller cancels first */
   private async applied(index: number, signal: AbortSignal): Promise<boolean> {
     const { applying } = this.parts;
     if (applying.index >= index) return true;

@@ -1,3 +1,4 @@
+/** Tests the handlers of the Auth API. */
 import { describe, expect, it } from "vitest";
 import { AuthRoleGrantPermissionRequest, AuthUserAddRequest } from "../../base/proto/gen/etcdserverpb.ts";
 import type { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";

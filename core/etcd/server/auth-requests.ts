@@ -1,4 +1,4 @@
-/** Users, roles and auth itself as clients ask for them (server/etcdserver/v3_server.go). Passwords are hashed before they go into the log. */
+/** Handlers of the Auth API (server/etcdserver/v3_server.go). Passwords are hashed before they enter the Raft log. */
 import type { ApplyResponse } from "../apply/applier.ts";
 import { EtcdError, StatusError } from "../../base/proto/errors.ts";
 import * as pb from "../../base/proto/gen/etcdserverpb.ts";
@@ -29,7 +29,7 @@ export class AuthRequests implements AuthCalls {
 
   async status(request: pb.AuthStatusRequest, context: RequestContext): Promise<pb.AuthStatusResponse> {
     if (!this.beforeVersion35()) return this.propose({ authStatus: request }, context);
-    // an entry of this kind would end a 3.4 member
+    // an entry of this kind would crash a 3.4 member
     await this.parts.reads.wait();
     if (!isSince37(this.parts.options.version)) await this.parts.gate.requireAdmin(context);
     const { auth } = this.parts.state;
@@ -55,7 +55,7 @@ export class AuthRequests implements AuthCalls {
           log.warn("invalid authentication was requested", { user: name, error: error.message });
         throw error;
       }
-      // the password itself does not go into the log
+      // the password itself does not enter the Raft log
       const authenticate = InternalAuthenticateRequest.create({ name, simpleToken: state.auth.tokens.prefix() });
       const result = await proposals.propose({ authenticate });
       if (result.error !== undefined) throw result.error;
@@ -124,7 +124,7 @@ export class AuthRequests implements AuthCalls {
     request: pb.AuthRoleGrantPermissionRequest,
     context: RequestContext,
   ): Promise<pb.AuthRoleGrantPermissionResponse> {
-    // a 3.4 member would not survive it
+    // such an entry would crash a 3.4 member
     if (request.perm === undefined && this.beforeVersion35()) {
       await this.parts.gate.requireAdmin(context);
       throw new EtcdError("PermissionNotGiven");
@@ -143,7 +143,10 @@ export class AuthRequests implements AuthCalls {
     return throughRaft<T>(this.parts, request, context);
   }
 
-  /** While the cluster has members that know no hash in a request, they need the password, and hash it when they apply it. */
+  /**
+   * Replaces the password by its hash. Members older than 3.5 ignore the hash and compute their own at apply time, so
+   * the plaintext stays in the request while the cluster may have such members.
+   */
   private async hashed<T extends { readonly password: string }>(request: T): Promise<T & { hashedPassword: string }> {
     const { passwords, state } = this.parts;
     const hash = await passwords.hash(request.password, state.bcryptCost);
@@ -155,7 +158,10 @@ export class AuthRequests implements AuthCalls {
     };
   }
 
-  /** That takes a moment after a new cluster's first election. Without waiting, the first password of any cluster might stand in its log. */
+  /**
+   * The cluster version is decided shortly after a new cluster's first election. Without this wait, the first password
+   * of any cluster could end up in the Raft log as plaintext.
+   */
   private async untilVersionIsDecided(): Promise<void> {
     const { state, clock, options } = this.parts;
     const deadline = clock.monotonic() + requestTimeoutMs(options);
@@ -163,7 +169,7 @@ export class AuthRequests implements AuthCalls {
       await new Promise<void>((resolve) => clock.after(VERSION_POLL_MS, resolve));
   }
 
-  /** Also while nobody knows. */
+  /** Also true while the cluster version is undecided. */
   private beforeVersion35(): boolean {
     return /^3\.[0-4]\./.test(this.parts.state.cluster.version() ?? "3.0.0");
   }

@@ -1,3 +1,4 @@
+/** Tests automatic compaction. */
 import { describe, expect, it } from "vitest";
 import { ManualClock } from "../mvcc/testing/manual-clock.ts";
 import { EtcdError } from "../../base/proto/errors.ts";

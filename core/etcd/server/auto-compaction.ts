@@ -1,7 +1,8 @@
 /**
- * Compaction without being asked (etcd server/etcdserver/api/v3compactor). Periodic: what is older than the retention goes,
- * first after one whole period, then every min(period, 1 h); the revision of a period ago is known by sampling ten times
- * an interval. Revision: every five minutes all but the last N revisions go. Only a leader compacts.
+ * Automatic compaction (etcd server/etcdserver/api/v3compactor). Only the leader compacts.
+ * - Periodic mode removes history older than the retention period: first after one full period, then every min(period,
+ *   1 h). The revision is sampled ten times per interval to know what it was one period ago.
+ * - Revision mode removes all but the last N revisions every five minutes.
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { EtcdError } from "../../base/proto/errors.ts";
@@ -41,7 +42,7 @@ export class AutoCompactor {
     this.next();
   }
 
-  /** A follower samples on, but leaves compacting to the leader. */
+  /** A follower keeps sampling but does not compact. */
   setLeading(leading: boolean): void {
     this.paused = !leading;
   }
@@ -60,7 +61,7 @@ export class AutoCompactor {
     const pause = this.mode.mode === "periodic" ? this.intervalMs / 10 : REVISION_PAUSE_MS;
     this.timer = this.clock.after(pause, () => {
       const due = this.mode.mode === "periodic" ? this.periodicDue() : this.revisionDue(this.mode.retention);
-      // samples are taken on time, whatever a compaction takes
+      // the next sample follows the compaction, whether or not it succeeded
       void (due === undefined ? Promise.resolve() : this.compact(due)).finally(() => {
         if (this.mode.mode === "periodic") this.sample();
         this.next();

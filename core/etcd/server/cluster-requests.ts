@@ -1,4 +1,4 @@
-/** Membership as clients change it (server/etcdserver/server.go: AddMember, RemoveMember, UpdateMember, PromoteMember). */
+/** Handlers of the Cluster API (server/etcdserver/server.go: AddMember, RemoveMember, UpdateMember, PromoteMember). */
 import { computeMemberId } from "../membership/ids.ts";
 import { type Member as ClusterMember, encodeMember, encodePromotion } from "../membership/member.ts";
 import { EtcdError } from "../../base/proto/errors.ts";
@@ -10,10 +10,10 @@ import { type Log, hex } from "./log.ts";
 import type { MemberParts } from "./member-parts.ts";
 import { staysHealthyWithOneMore, staysHealthyWithout } from "./quorum-checks.ts";
 
-/** A learner may be promoted when it has so much of the leader's log. */
+/** Fraction of the leader's Raft log that a learner needs before it can be promoted. */
 const READY_SHARE = 0.9;
 
-/** As the metric of failed promotions names it: two of the errors come from etcd's membership package. */
+/** The reason label of the failed-promotions metric. Two of the texts come from etcd's membership package. */
 function promotionReason(error: Error): string {
   const reason = error instanceof EtcdError ? error.reason : undefined;
   if (reason === "MemberNotFound") return "membership: ID not found";
@@ -60,7 +60,7 @@ export class ClusterRequests {
     return pb.MemberUpdateResponse.create({ members: this.wireMembers() });
   }
 
-  /** On the leader, which alone knows how far a learner is; elsewhere it is asked. */
+  /** Only the leader knows a learner's progress, so other members forward the request to it. */
   async promote(request: pb.MemberPromoteRequest, context: RequestContext): Promise<pb.MemberPromoteResponse> {
     const { server } = this.parts.meters;
     try {

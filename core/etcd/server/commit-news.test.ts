@@ -1,3 +1,4 @@
+/** Tests when the Raft loop notifies followers of a new commit index. */
 import { describe, expect, it } from "vitest";
 import type { Clock } from "../../base/platform/clock.ts";
 import {

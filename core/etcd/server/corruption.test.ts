@@ -1,3 +1,4 @@
+/** Tests the corruption checks. */
 import { beforeEach, describe, expect, it } from "vitest";
 import type { KvHash } from "../mvcc/api.ts";
 import { ManualClock } from "../mvcc/testing/manual-clock.ts";

@@ -1,6 +1,7 @@
 /**
- * Whether all members hold the same data (server/etcdserver/corrupt.go): before serving, from time to time on the leader,
- * and by the hashes that compactions leave behind. What differs raises the alarm CORRUPT.
+ * Checks that all members hold the same data (server/etcdserver/corrupt.go): once before serving, periodically on the
+ * leader, and by comparing the hashes computed during compactions. A mismatch at startup stops the member; a later one
+ * raises the CORRUPT alarm.
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { EtcdError } from "../../base/proto/errors.ts";
@@ -11,21 +12,21 @@ import type { PeerHashKv } from "./peer-http.ts";
 export interface PeerHash {
   readonly id: bigint;
   readonly urls: readonly string[];
-  /** what it answered, or why it did not */
+  /** the peer's response, or the error */
   readonly answer: PeerHashKv | Error;
 }
 
 export interface CorruptionHost {
   readonly memberId: bigint;
   isLeader(): boolean;
-  /** @param revision 0: now */
+  /** @param revision 0: the current revision */
   hashKv(revision: number): Promise<KvHash>;
   revision(): number;
   peerHashes(revision: number): Promise<readonly PeerHash[]>;
-  /** hashes that the last compactions left, by revision */
+  /** hashes computed by the most recent compactions, by revision */
   compactionHashes(): readonly KvHash[];
   linearizable(): Promise<void>;
-  /** @param member 0n: nobody knows which */
+  /** @param member 0n if the corrupt member cannot be identified */
   raiseCorrupt(member: bigint): void;
 }
 
@@ -41,7 +42,10 @@ export class CorruptionChecker {
     private readonly log: Log,
   ) {}
 
-  /** @param periodicMs 0: none. @param compactionMs undefined: none */
+  /**
+   * @param periodicMs 0 disables the periodic check
+   * @param compactionMs undefined disables the compaction hash check
+   */
   start(periodicMs: number, compactionMs: number | undefined): void {
     if (periodicMs > 0) {
       this.log.info("enabled corruption checking", {
@@ -68,7 +72,7 @@ export class CorruptionChecker {
     this.compaction?.cancel();
   }
 
-  /** Before anything is served. @throws Error when peers hold other data for the same revision */
+  /** Runs before serving clients. @throws Error if a peer holds different data for the same revision */
   async initialCheck(): Promise<void> {
     const { log, host } = this;
     log.info("starting initial corruption check", { "local-member-id": hex(host.memberId) });
@@ -103,7 +107,7 @@ export class CorruptionChecker {
     log.info("initial corruption checking passed; no corruption", { "local-member-id": hex(host.memberId) });
   }
 
-  /** One comparison by the leader of everything, now. */
+  /** Runs one periodic check: the leader compares the hash of the whole key space with every peer. */
   async checkNow(): Promise<void> {
     const { log, host } = this;
     const before = await host.hashKv(0);
@@ -161,7 +165,7 @@ export class CorruptionChecker {
     log.info("finished peer corruption check", { "number-of-peers-checked": checked });
   }
 
-  /** Compares hashes of compactions, newest first, until one could be compared with every member. */
+  /** Compares compaction hashes, newest first, until one has been compared with every member or a mismatch is found. */
   async checkCompactions(): Promise<void> {
     this.log.info("starting compact hash check", { "local-member-id": hex(this.host.memberId) });
     const hashes = [...this.host.compactionHashes()]
@@ -176,7 +180,7 @@ export class CorruptionChecker {
     this.log.info("finished compaction hash check", { "number-of-hashes-checked": count });
   }
 
-  /** @returns true when nothing older need be looked at */
+  /** @returns true if older hashes need not be checked */
   private compare(own: KvHash, peers: readonly PeerHash[]): boolean {
     const { log, host } = this;
     const holders = new Map<number, bigint[]>([[own.hash, [host.memberId]]]);

@@ -1,4 +1,4 @@
-/** What a database says of itself, in its bucket `meta`: up to which entry of the log it has everything. */
+/** Reads the database's `meta` bucket, which records the last Raft entry that the database contains. */
 import type { Backend } from "../backend/backend.ts";
 import { readNumber64 } from "../backend/number-record.ts";
 
@@ -15,7 +15,7 @@ export function consistentTermOf(backend: Backend): number | undefined {
   return readNumber64(backend, "meta", termKey);
 }
 
-/** Keys that differ between members that hold the same data: no hash of a database counts them. */
+/** Keys that may differ between members with the same data. Database hashes exclude them. */
 export function isMembersOwn(bucket: string, key: Buffer): boolean {
   return bucket === "meta" && ["consistent_index", "term", "storageVersion"].includes(key.toString());
 }

@@ -1,3 +1,4 @@
+/** Tests the conversion of entries between the v2 and v3 formats. */
 import { describe, expect, it } from "vitest";
 import { attributesRequest, versionRequest } from "../membership/v2-request.ts";
 import { PutRequest } from "../../base/proto/gen/etcdserverpb.ts";

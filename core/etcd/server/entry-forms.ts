@@ -1,7 +1,8 @@
 /**
- * A member's attributes and the cluster version stand in the log in one of two forms: as bare v2 requests, which is how 3.4 and 3.5
- * write them, or as requests like all others, which is how 3.6 does and ours do. 3.4 ends at the new form, 3.7.1 at the old one. So each
- * peer is sent the form that it writes itself: to raft, which compares terms and indexes, it is the same entry.
+ * Converts entries for peers of other versions. Member attributes and the cluster version have two formats in the Raft
+ * log: bare v2 requests (written by 3.4 and 3.5) and ordinary v3 requests (written by 3.6 and by this implementation).
+ * 3.4 crashes on the v3 format and 3.7.1 on the v2 format, so each peer is sent a format that it can read. This is safe
+ * because Raft identifies an entry by term and index only.
  */
 import { attributesRequest, readV2Request, versionRequest } from "../membership/v2-request.ts";
 import {
@@ -18,17 +19,17 @@ import { type Version, parseVersion } from "./semver.ts";
 
 type Form = "v2" | "v3";
 
-/** The form that a program of this version can read in any case; 3.5 and 3.6 read both. */
+/** A format that this version can read; 3.5 and 3.6 read both. */
 function formFor({ major, minor }: Version): Form {
   return major === 3 && minor < 5 ? "v2" : "v3";
 }
 
 /**
- * @param version of the program that the message goes to; undefined: nobody knows yet
- * @returns what to send it; undefined: nothing before its version is known
+ * @param version the recipient's server version; undefined if it is not known yet
+ * @returns the message to send; undefined if it cannot be sent until the version is known
  */
 export function readableBy(message: Message, version: string | undefined): Message | undefined {
-  // entries of other messages are no entries of the log: that of MsgReadIndex names a question
+  // other messages carry no log entries: the entry of a MsgReadIndex holds the ID of the read request
   if (message.type !== MessageType.MsgApp && message.type !== MessageType.MsgProp) return message;
   const { entries } = message;
   let changed: Entry[] | undefined;
@@ -48,8 +49,9 @@ export function readableBy(message: Message, version: string | undefined): Messa
 }
 
 /**
- * By the first bytes alone, since every entry passes here: a v2 request begins with its id. The new form begins with its header, as do
- * only requests about users and the cluster: those about keys and leases have smaller numbers, and stand before it.
+ * Inspects only the first bytes, because it runs for every entry. A v2 request starts with its ID. The v3 format starts
+ * with the header only for auth and cluster requests: key and lease requests have smaller field numbers, so they
+ * precede the header.
  */
 function possibleForm({ type, data }: Entry): Form | undefined {
   if (type !== EntryType.EntryNormal || data === undefined) return undefined;
@@ -57,7 +59,7 @@ function possibleForm({ type, data }: Entry): Form | undefined {
   return data[0] === 0xa2 && data[1] === 0x06 ? "v3" : undefined;
 }
 
-/** @returns undefined: it is something else */
+/** @returns undefined if the entry sets neither member attributes nor the cluster version */
 function toV3(data: Buffer): Buffer | undefined {
   if (decodeRequest(data) !== undefined) return undefined;
   const old = Request.decode(data);
@@ -73,7 +75,7 @@ function toV3(data: Buffer): Buffer | undefined {
   });
 }
 
-/** @returns undefined: it is something else */
+/** @returns undefined if the entry sets neither member attributes nor the cluster version */
 function toV2(data: Buffer): Buffer | undefined {
   const { header, clusterVersionSet, clusterMemberAttrSet } = InternalRaftRequest.decode(data);
   const id = header?.ID ?? 0n;

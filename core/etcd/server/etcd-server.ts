@@ -1,4 +1,4 @@
-/** The member as `core/etcd/rpc` serves it: the parts that answer its calls, and what it says of itself. */
+/** Implements `EtcdServer` for `core/etcd/rpc`: holds the request handlers and reports the member's status. */
 import type { WatchClient, WatchStream } from "../mvcc/api.ts";
 import { executeRange } from "../apply/execute-range.ts";
 import * as pb from "../../base/proto/gen/etcdserverpb.ts";

@@ -1,7 +1,7 @@
 /**
- * A disk with the lab's faults in front of a real one: slow fsync, failing fsync, no space. Without faults it only passes
- * on. "No space" is meant as a file system without reserved blocks has it: allocating ahead succeeds as long as there is
- * space, and yet a write beyond what was ever written can fail.
+ * Wraps a disk to inject faults: slow fsync, failing fsync and a full disk. Without faults it forwards every call. A
+ * full disk behaves like a file system that does not reserve blocks: preallocation succeeds while there is space, but a
+ * later write beyond the highest offset written so far can still fail.
  */
 import type { Clock } from "../../base/platform/clock.ts";
 import { type Disk, DiskError, type DiskFile, type HeldLock, type LockKind } from "../../base/platform/disk.ts";
@@ -9,7 +9,7 @@ import { type DiskFault, noDiskFault } from "../../base/probe/faults.ts";
 
 export class FaultyDisk implements Disk {
   private fault: DiskFault = noDiskFault;
-  /** end of what was written, by path: up to there a file has its space */
+  /** highest offset written, by path: a file owns its blocks up to there */
   private readonly written = new Map<string, number>();
 
   constructor(
@@ -43,7 +43,7 @@ export class FaultyDisk implements Disk {
 
   async rename(from: string, to: string): Promise<void> {
     await this.disk.rename(from, to);
-    // a directory takes what is in it along
+    // renaming a directory also renames the files in it
     for (const [path, end] of [...this.written]) {
       if (path !== from && !path.startsWith(`${from}/`)) continue;
       this.written.delete(path);

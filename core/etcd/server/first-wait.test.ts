@@ -1,3 +1,4 @@
+/** Tests how a starting member shortens its wait for a leader. */
 import { describe, expect, it } from "vitest";
 import { type FirstWaitParts, shortenFirstWait } from "./first-wait.ts";
 

@@ -1,13 +1,13 @@
 /**
- * The wait for a leader when a member starts (etcd server/etcdserver/server.go, adjustTicks), made shorter where nothing is
- * won by it. With several peers in reach there is no need to wait the whole first election timeout. And with a quorum in reach,
- * of which nobody has heard of a leader, there is no need to leave it to chance who asks first: the one with the smallest id
- * does. Asking costs nobody anything, since pre-vote is answered with no where a leader lives after all.
+ * Shortens a starting member's wait for a leader (etcd server/etcdserver/server.go, adjustTicks). With several peers
+ * connected, it need not wait for the whole first election timeout. If a quorum is connected and no leader has been
+ * heard from, the member with the smallest ID starts a pre-vote without waiting for its randomized timeout. This cannot
+ * disrupt the cluster: members that do have a leader reject the pre-vote.
  */
 
-/** How long after the start this is looked after at all, ms. */
+/** How long after startup this applies, ms. */
 const LOOK_MS = 5000;
-/** Time between two looks, ms. */
+/** Polling interval, ms. */
 const STEP_MS = 10;
 
 export interface FirstWaitParts {
@@ -15,12 +15,15 @@ export interface FirstWaitParts {
   readonly preVote: boolean;
   readonly electionTicks: number;
   readonly heartbeatMs: number;
-  /** how long a quorum must have been in reach without a word of a leader: a heartbeat tells whoever joins or comes back */
+  /**
+   * how long a quorum must be connected without a leader being heard from; a leader's heartbeat would arrive in this
+   * time
+   */
   readonly silenceMs: number;
   /** monotonic ms */
   now(): number;
   pause(ms: number): Promise<void>;
-  /** false ends it: a leader is known, the member stops, its clock stands still */
+  /** false once a leader is known, the member stops, or step mode pauses its clock */
   waiting(): boolean;
   voters(): readonly bigint[];
   inReach(id: bigint): boolean;
@@ -38,7 +41,7 @@ export async function shortenFirstWait(parts: FirstWaitParts): Promise<void> {
     if (parts.preVote && asksFirst(parts)) {
       const now = parts.now();
       inReachSince ??= now;
-      // whoever heard of a leader while it paused has nothing to ask
+      // a leader may have been heard from during the pause
       if (now - inReachSince >= parts.silenceMs && parts.waiting()) {
         parts.campaign();
         await parts.pause(parts.heartbeatMs);
@@ -51,7 +54,7 @@ export async function shortenFirstWait(parts: FirstWaitParts): Promise<void> {
   }
 }
 
-/** Whether a quorum is in reach and this is its member with the smallest id. */
+/** Whether a quorum is reachable and this member has the smallest ID in it. */
 function asksFirst({ localId, voters, inReach }: FirstWaitParts): boolean {
   const all = voters();
   const reached = all.filter((id) => id === localId || inReach(id));

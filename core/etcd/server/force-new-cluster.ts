@@ -1,7 +1,7 @@
 /**
- * `--force-new-cluster`: a cluster of one from a member's data, when the others are lost for good
- * (server/etcdserver/bootstrap.go, server/storage/util.go). What is not known to be committed is dropped, and removals of
- * all other members are written behind it as committed.
+ * `--force-new-cluster`: builds a single-member cluster from one member's data when the others are permanently lost
+ * (server/etcdserver/bootstrap.go, server/storage/util.go). Entries not known to be committed are discarded, and
+ * removals of all other members are appended as committed entries.
  */
 import { encodeMember } from "../membership/member.ts";
 import { ConfChange, ConfChangeType, type ConfState, type Entry, EntryType } from "../../base/proto/gen/raftpb.ts";
@@ -12,14 +12,15 @@ type Members = Map<bigint, "voter" | "learner">;
 export interface ForcedLog {
   /** committed entries, then the new ones */
   readonly entries: readonly Entry[];
-  /** those to be written */
+  /** the new entries, which must be written to the WAL */
   readonly added: readonly Entry[];
   readonly commit: number;
 }
 
 /**
- * A learner cannot go on alone. etcd panics with these words when it applies the last removal; here nothing is written first, so that the
- * data-dir stays good for a restore, or for its cluster if that comes back.
+ * A learner cannot form a cluster alone. etcd panics with this message when it applies the last removal. Here it is
+ * thrown before anything is written, so the data directory remains usable for a restore, or for its cluster if that
+ * comes back.
  */
 class NoVoterLeft extends Error {
   override readonly name = "NoVoterLeft";
@@ -31,9 +32,9 @@ class NoVoterLeft extends Error {
 }
 
 /**
- * @param entries of the log behind its snapshot
- * @param applied index that `confState` stands for
- * @param commit last index known to be committed
+ * @param entries the log entries after the snapshot
+ * @param applied the index at which `confState` is valid
+ * @param at the current term and the last index known to be committed
  * @throws NoVoterLeft
  */
 export function forceNewCluster(
@@ -51,7 +52,7 @@ export function forceNewCluster(
   for (const entry of committed) if (entry.index > applied) follow(members, entry);
   if (members.get(self) === "learner") throw new NoVoterLeft();
   const changes: ConfChange[] = [];
-  // one's own addition first: a configuration without voters is refused
+  // add this member first, because Raft rejects a configuration without voters
   if (!members.has(self)) {
     const context = encodeMember({
       id: self,

@@ -1,4 +1,7 @@
-/** What the member measures, and who watches and holds leases, as its lab is told once a second. Bounded, however many there are. */
+/**
+ * Builds the telemetry records that the member sends once a second: measurements, watchers and leases. Their size is
+ * bounded.
+ */
 import type { Histogram } from "../../base/platform/histogram.ts";
 import type { MetersRecord, WatchingRecord } from "../../base/probe/records.ts";
 import { hex } from "./log.ts";
@@ -7,7 +10,7 @@ import type { MemberParts } from "./member-parts.ts";
 const WATCHERS_MAX = 256;
 const LEASES_MAX = 256;
 const LEASE_KEYS_MAX = 16;
-/** bytes of a key that are told */
+/** keys are truncated to this length */
 const KEY_BYTES_MAX = 512;
 
 export function metersRecord({ state, proposals, meters, transport, telemetry, standing }: MemberParts): MetersRecord {

@@ -1,7 +1,7 @@
 /**
- * First start of a member: who the members are, and which of them it is itself (server/etcdserver/bootstrap.go,
- * cluster_util.go, server/config/config.go). A new cluster follows from the command line or from a discovery service; an
- * existing one is asked.
+ * Determines the cluster's members and this member's ID on its first start (server/etcdserver/bootstrap.go,
+ * cluster_util.go, server/config/config.go). For a new cluster they come from the flags or a discovery service; for an
+ * existing cluster they are fetched from its members.
  */
 import { computeClusterId } from "../membership/ids.ts";
 import {
@@ -19,13 +19,13 @@ import { clusterVersionOf, compareVersions, parseVersion, printVersion } from ".
 import { decodeMembers } from "./members-json.ts";
 import { RESOLVE_DEADLINE_MS, type UrlMatchParts, urlMismatch } from "./url-match.ts";
 
-/** A cluster that this member cannot begin or join; etcd's words. */
+/** This member cannot bootstrap or join the cluster. The messages are etcd's. */
 export class BootstrapError extends Error {
   override readonly name: string = "BootstrapError";
   readonly code = "server.bootstrap";
 }
 
-/** The discovery service did not name the members. */
+/** The discovery service did not return the members. */
 class DiscoveryError extends BootstrapError {
   override readonly name = "DiscoveryError";
   constructor(cause: Error) {
@@ -34,9 +34,10 @@ class DiscoveryError extends BootstrapError {
 }
 
 /**
- * Registers a member with a discovery service and waits for the others. What it throws is told as the reason.
+ * Registers a member with a discovery service and waits for the others. An error that it throws is reported as the
+ * cause.
  * @param self `name=url,...` of this member
- * @returns all members, in the form of `--initial-cluster`
+ * @returns all members, in the format of `--initial-cluster`
  */
 export type Discover = (id: bigint, self: string) => Promise<string>;
 
@@ -44,9 +45,9 @@ export interface FirstMembers {
   readonly memberId: bigint;
   readonly clusterId: bigint;
   readonly members: readonly Member[];
-  /** members of a running cluster that is joined: reached by URL until the log names them */
+  /** members of the running cluster being joined; reached by URL until the Raft log adds them as peers */
   readonly remotes: readonly Member[];
-  /** a new cluster: its first entries name the members */
+  /** true for a new cluster, whose first entries add the members */
   readonly isNew: boolean;
 }
 
@@ -54,13 +55,13 @@ export interface JoiningParts extends UrlMatchParts {
   readonly options: MemberOptions;
   readonly remote: Remote;
   readonly calls: PeerCalls;
-  /** undefined: the command line names the members */
+  /** undefined: the flags list the members */
   readonly discover: Discover | undefined;
 }
 
-/** for each URL of a running cluster */
+/** per URL, when joining a running cluster */
 const ASK_TIMEOUT_MS = 10_000;
-/** for each URL of a cluster that is only beginning (etcd: BootstrapTimeoutEffective) */
+/** per URL, when bootstrapping a new cluster (etcd: BootstrapTimeoutEffective) */
 const BOOTSTRAP_TIMEOUT_MS = 1000;
 
 /** @throws BootstrapError */
@@ -73,7 +74,8 @@ export async function firstMembers(parts: JoiningParts): Promise<FirstMembers> {
     );
   if (options.newCluster) await checkAdvertised(parts, own);
   refuseDuplicates("initial", options.initialCluster);
-  // only here: beside a data directory the flag is ignored, and may have been copied with it
+  // only on the first start: with an existing data directory the flag is ignored, and may have been copied along with
+  // it
   for (const url of [...options.initialCluster.values()].flat()) parts.addressBook.stored?.register(url);
   return options.newCluster ? newCluster(parts) : existingCluster(parts);
 }
@@ -82,7 +84,7 @@ async function newCluster(parts: JoiningParts): Promise<FirstMembers> {
   const { options, log, discover } = parts;
   let members: readonly Member[] = membersOf(options.initialCluster, options.initialClusterToken);
   const { id: memberId } = members.find(({ name }) => name === options.name)!;
-  // a peer that already knows this member's client URLs has seen it run: its data is lost, and it must not begin anew
+  // a peer that knows this member's client URLs has seen it run: it lost its data and must not bootstrap again
   const running = await askMembers(parts, otherUrls(members, options.name), BOOTSTRAP_TIMEOUT_MS, false);
   if (
     !(running instanceof Error) &&
@@ -111,7 +113,7 @@ async function discovered(
   refuseDuplicates("discovery", named);
   for (const url of [...named.values()].flat()) addressBook.stored?.register(url);
   const members = membersOf(named, options.initialClusterToken);
-  // etcd would go on and fail later, without a member of its own
+  // etcd would continue without a local member and fail later
   if (!members.some(({ id }) => id === self))
     throw new BootstrapError(`discovery cluster ${printInitialCluster(named)} does not name member ${hex(self)}`);
   return members;
@@ -140,7 +142,7 @@ async function existingCluster(parts: JoiningParts): Promise<FirstMembers> {
   };
 }
 
-/** More learners than this member is told to allow. @throws BootstrapError */
+/** @throws BootstrapError if the cluster has more learners than `--max-learners` allows */
 export function checkLearners({ maxLearners }: MemberOptions, members: readonly Member[]): void {
   const count = members.filter(({ isLearner }) => isLearner).length;
   if (count > maxLearners) throw new BootstrapError("membership: too many learner members in cluster");
@@ -161,7 +163,7 @@ function refuseDuplicates(which: "initial" | "discovery", cluster: ReadonlyMap<s
     throw new BootstrapError(`${which} cluster ${printInitialCluster(cluster)} has duplicate url`);
 }
 
-/** `--initial-cluster` and `--initial-advertise-peer-urls` must say the same of this member. */
+/** `--initial-cluster` and `--initial-advertise-peer-urls` must list the same URLs for this member. */
 async function checkAdvertised(parts: JoiningParts, own: readonly string[]): Promise<void> {
   const { options, clock } = parts;
   const reason = await urlMismatch(options.advertisePeerUrls, own, parts, clock.monotonic() + RESOLVE_DEADLINE_MS);
@@ -174,7 +176,7 @@ async function checkAdvertised(parts: JoiningParts, own: readonly string[]): Pro
     );
   }
   const missing = advertised.filter((url) => !own.includes(url));
-  // the list behind "missing from" is what was advertised: so etcd prints it
+  // like etcd, print the advertised URLs after "missing from"
   const printed = printInitialCluster(new Map([[options.name, advertised]]));
   if (missing.length > 0)
     throw new BootstrapError(
@@ -197,7 +199,7 @@ interface RunningCluster {
   readonly members: readonly Member[];
 }
 
-/** Members as the first URL that answers knows them. */
+/** Fetches the member list from the first URL that answers. */
 async function askMembers(
   { remote, log }: JoiningParts,
   urls: readonly string[],
@@ -220,7 +222,7 @@ async function askMembers(
   return new BootstrapError("could not retrieve cluster information from the given URLs");
 }
 
-/** The members of the command line with the ids of the running cluster. */
+/** Assigns the running cluster's IDs to the members listed in `--initial-cluster`. */
 async function matchMembers(
   parts: JoiningParts,
   wanted: readonly Member[],
@@ -247,7 +249,7 @@ async function matchMembers(
   return [...ids].map(([candidate, { id, isLearner }]) => ({ ...candidate, id, isLearner }));
 }
 
-/** At least one member must be known to run in a cluster version that this program can be part of, and none in another. */
+/** At least one peer must report a compatible cluster version, and none an incompatible one. */
 async function checkCompatible({ options, calls, log }: JoiningParts, others: readonly Member[]): Promise<void> {
   const timeoutMs = requestTimeoutMs(options);
   const known: { readonly id: string; readonly text: string }[] = [];

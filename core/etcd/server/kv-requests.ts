@@ -1,4 +1,4 @@
-/** Keys and values as clients ask for them (server/etcdserver/v3_server.go; quota checks of api/v3rpc/quota.go). */
+/** Handlers of the KV API (server/etcdserver/v3_server.go; quota checks from api/v3rpc/quota.go). */
 import type { ApplyResponse, ApplyResult } from "../apply/applier.ts";
 import { checkTxnAuth } from "../apply/auth-checks.ts";
 import { executeRange } from "../apply/execute-range.ts";
@@ -13,13 +13,16 @@ import type { AuthGate } from "./auth-gate.ts";
 import type { MemberParts } from "./member-parts.ts";
 import { raiseAlarm } from "./raise-alarm.ts";
 
-/** Proposes in the name of who asks, and waits. @throws EtcdError InvalidAuthToken; the error that the apply answered */
+/**
+ * Proposes a request as the calling user and waits until it is applied.
+ * @throws EtcdError InvalidAuthToken, or the error from applying the request
+ */
 export function throughRaft<T extends ApplyResponse>(
   { gate, proposals }: MemberParts,
   request: Partial<InternalRaftRequest>,
   context: RequestContext,
 ): Promise<T> {
-  // no promise more while auth is off
+  // saves one promise while auth is disabled
   if (!gate.enabled) return proposals.propose(request, undefined, context).then(responseOf<T>);
   return gate
     .identify(context)
@@ -32,7 +35,9 @@ function responseOf<T extends ApplyResponse>(result: ApplyResult): T {
   return result.response as T;
 }
 
-/** Space that is used up is told before anything is proposed, and raises the alarm. @throws EtcdError NoSpace */
+/**
+ * Rejects a request that would exceed the quota before it is proposed, and raises the alarm. @throws EtcdError NoSpace
+ */
 export async function checkQuota(
   parts: MemberParts,
   request: Pick<InternalRaftRequest, "put" | "txn" | "leaseGrant">,
@@ -76,7 +81,7 @@ export class KvRequests {
 
   put(request: pb.PutRequest, context: RequestContext): Promise<pb.PutResponse> {
     const { state } = this.parts;
-    // not async, and made of few objects: what a put leaves behind has to be collected
+    // hot path: not async, and allocates few objects, to limit garbage collection
     const asked = { put: request, txn: undefined, leaseGrant: undefined };
     if (!state.quota.fits(state.backend, asked)) {
       return checkQuota(this.parts, asked).then(() => throughRaft(this.parts, { put: request }, context));
@@ -124,7 +129,7 @@ export class KvRequests {
     return response;
   }
 
-  /** What does not go through the log. @param check of the caller's permissions, while auth is on */
+  /** Serves a read that does not go through the Raft log. @param check checks permissions while auth is enabled */
   private async read<T>(
     kind: string,
     serializable: boolean,

@@ -1,11 +1,11 @@
-/** Leadership as a member must be sure of it before it acts in its name, and as it is handed to another one. */
+/** Confirms that this member is still the leader before it acts as one, and transfers leadership. */
 import type { Clock } from "../../base/platform/clock.ts";
 import { type Log, hex } from "./log.ts";
 import type { RaftLoop } from "./raft-loop.ts";
 import type { ReadIndex } from "./read-index.ts";
 import type { Standing } from "./standing.ts";
 
-/** Looked for so often whether the other one leads, ms. */
+/** How often to check whether the transferee has become leader, ms. */
 const LOOK_MS = 20;
 
 export class Leadership {
@@ -20,7 +20,9 @@ export class Leadership {
     },
   ) {}
 
-  /** A leader that has not ticked for a while may be one no more: it asks the others first. */
+  /**
+   * A leader that has not ticked recently may have been deposed, so it confirms its leadership with a ReadIndex round.
+   */
   async ensure(): Promise<boolean> {
     const { standing, loop, clock, reads, log } = this.parts;
     if (clock.monotonic() - loop.lastTick < 3 * loop.tickMs) return standing.isLeader;
@@ -34,8 +36,8 @@ export class Leadership {
   }
 
   /**
-   * Hands it to another member and waits until that one has it.
-   * @param given ends the wait
+   * Transfers leadership and waits until the transferee is leader.
+   * @param signal cancels the wait
    */
   async handOver(to: bigint, given: AbortSignal, timeoutMs: number): Promise<boolean> {
     const { standing, loop, clock, log, heartbeatMs } = this.parts;

@@ -1,3 +1,4 @@
+/** Tests the handlers of the Lease API. */
 import { describe, expect, it } from "vitest";
 import { LeaseRequests } from "./lease-requests.ts";
 import type { MemberParts } from "./member-parts.ts";

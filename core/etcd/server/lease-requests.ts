@@ -1,4 +1,7 @@
-/** Leases as clients ask for them; time is kept by the leader, to whom renewals are sent on (server/etcdserver/v3_server.go). */
+/**
+ * Handlers of the Lease API (server/etcdserver/v3_server.go). The leader tracks expiry, so renewals are forwarded to
+ * it.
+ */
 import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
 import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import type { RequestContext } from "./api.ts";
@@ -7,10 +10,10 @@ import { checkQuota, throughRaft } from "./kv-requests.ts";
 import type { MemberParts } from "./member-parts.ts";
 import { NotPrimary } from "./peer-http.ts";
 
-/** wait for what is committed to be applied */
+/** how long to wait for committed entries to be applied */
 const APPLY_TIMEOUT_MS = 1000;
 
-/** etcd has no name for it on the wire. */
+/** etcd has no gRPC error for this, so clients see the code Unknown. */
 function notPrimary(): StatusError {
   return new StatusError(Code.Unknown, "not a primary lessor");
 }
@@ -22,7 +25,7 @@ export class LeaseRequests {
     await checkQuota(this.parts, { put: undefined, txn: undefined, leaseGrant: request });
     const { ids, gate } = this.parts;
     let ID = request.ID;
-    // only positive ids are made up
+    // generated IDs are always positive
     while (ID === 0n) ID = ids.next() & 0x7fff_ffff_ffff_ffffn;
     await gate.requireUser(context);
     return throughRaft(this.parts, { leaseGrant: { ...request, ID } }, context);
@@ -38,7 +41,7 @@ export class LeaseRequests {
     const { gate, options, state } = this.parts;
     if (this.parts.standing.isLeader) {
       if (!(await this.parts.leadership.ensure())) throw notPrimary();
-      // the grant of a lease that is unknown may be among what is not applied yet
+      // an unknown lease may have been granted by an entry that is not applied yet
       if (options.gates.FastLeaseKeepAlive !== true || state.lessor.lookup(id) === undefined) await this.waitApplied();
       if (gate.enabled) await gate.checkRenewal(id, context);
       try {
@@ -88,13 +91,13 @@ export class LeaseRequests {
     );
   }
 
-  /** As the primary lessor; undefined where there is no such lease. @throws NotPrimary */
+  /** As the primary lessor; undefined if there is no such lease. @throws NotPrimary */
   timeToLiveHere(id: bigint, keys: boolean): pb.LeaseTimeToLiveResponse | undefined {
     const { lessor } = this.parts.state;
     if (!lessor.isLeading) throw new NotPrimary();
     const found = lessor.timeToLive(id, keys);
     if (found === undefined) return undefined;
-    // an empty header, not none: the follower that asked fills it in, and a real one cannot do without
+    // the header must be present, though empty: the forwarding follower fills it in, and upstream etcd requires it
     return pb.LeaseTimeToLiveResponse.create({
       header: pb.ResponseHeader.create(),
       ID: id,

@@ -1,3 +1,4 @@
+/** Tests the message queue of step mode. */
 import { describe, expect, it } from "vitest";
 import { Message, MessageType } from "../../base/proto/gen/raftpb.ts";
 import { SteppedMailRoom } from "./mail-room.ts";

@@ -1,12 +1,12 @@
 /**
- * Step mode: what this member would send to others waits here until somebody lets it go, in whichever order, or drops it. Raft is
- * none the wiser: to it the network is slow. Letters are held as they left; they do not change while they wait.
+ * In step mode, holds this member's outgoing Raft messages until the user delivers or drops them, in any order. To Raft
+ * this looks like a slow network. Held messages are never modified.
  */
 import type { Message } from "../../base/proto/gen/raftpb.ts";
 import type { MailRoom } from "../peer/transport.ts";
 import type { LetterFate } from "../../base/probe/records.ts";
 
-/** Letters held at most; the oldest is dropped for the next, as by a peer's full buffer. */
+/** Capacity. When it is reached the oldest message is dropped, which Raft sees as packet loss. */
 const LETTERS_MAX = 512;
 
 interface Letter {
@@ -20,10 +20,10 @@ export class SteppedMailRoom implements MailRoom {
   private readonly letters = new Map<number, Letter>();
   private nextId = 1;
 
-  /** @param tell what became of a letter */
+  /** @param report called when a message is held, delivered or dropped */
   constructor(private readonly tell: (id: number, fate: LetterFate, message: Message) => void) {}
 
-  /** Off: everything that waits goes, in the order in which it came. */
+  /** Turning step mode off delivers all held messages in their original order. */
   setStepping(on: boolean): void {
     this.stepping = on;
     if (!on) this.settle([...this.letters.keys()], "delivered");
@@ -39,7 +39,7 @@ export class SteppedMailRoom implements MailRoom {
     return true;
   }
 
-  /** In the order given; one that is no longer here is passed over: it may have gone meanwhile. */
+  /** Delivers or drops messages in the given order. Unknown IDs are skipped: they may have been settled already. */
   settle(ids: readonly number[], fate: Exclude<LetterFate, "waiting">): void {
     for (const id of ids) {
       const letter = this.letters.get(id);

@@ -1,3 +1,4 @@
+/** Tests the handlers of the Maintenance API. */
 import { expect, it } from "vitest";
 import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import { MaintenanceRequests } from "./maintenance-requests.ts";

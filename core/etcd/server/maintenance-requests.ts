@@ -1,4 +1,4 @@
-/** Upkeep as clients ask for it (server/etcdserver/api/v3rpc/maintenance.go, server/etcdserver/v3_server.go). */
+/** Handlers of the Maintenance API (server/etcdserver/api/v3rpc/maintenance.go, server/etcdserver/v3_server.go). */
 import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
 import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import { DowngradeInfoSetRequest } from "../../base/proto/gen/membershippb.ts";
@@ -12,7 +12,7 @@ import { clusterVersionOf, compareVersions, downgradeTargetOf, parseVersion, pri
 import { isMembersOwn } from "./database-marks.ts";
 import { isSince37, minorOf } from "../../base/platform/etcd-versions.ts";
 
-/** As a client's own deadline; etcd waits as long as the call lives. */
+/** Upper limit for calls without an earlier deadline; etcd waits for as long as the call is open. */
 const MOVE_LEADER_MAX_MS = 60_000;
 
 export class MaintenanceRequests {
@@ -36,7 +36,7 @@ export class MaintenanceRequests {
     const downgrade = state.cluster.downgradeInfo();
     const errors: string[] = [];
     if (standing.lead === NONE) errors.push(new EtcdError("NoLeader").message);
-    // as the library of protobuf prints them that each version has
+    // the protobuf library used before 3.7 prints a trailing space
     const end = isSince37(options.version) ? "" : " ";
     for (const alarm of state.alarms.list(pb.AlarmType.NONE))
       errors.push(`${alarm.memberID === 0n ? "" : `memberID:${alarm.memberID} `}alarm:${alarmName(alarm.alarm)}${end}`);
@@ -56,7 +56,7 @@ export class MaintenanceRequests {
     });
   }
 
-  /** "3.7.0"; 3.5.0 where the schema has a term and no version of its own; undefined for one still older. */
+  /** For example "3.7.0"; "3.5.0" if the schema has a term but no version; undefined for older schemas. */
   storageVersion(): string | undefined {
     const { backend } = this.parts.state;
     return detectSchema(backend);
@@ -121,7 +121,7 @@ export class MaintenanceRequests {
         break;
       }
       case pb.DowngradeRequest_DowngradeAction.CANCEL:
-        // etcd tells its log alone when there is nothing to cancel
+        // if there is nothing to cancel, etcd only logs it
         await this.cancelDowngrade().catch((error: unknown) => {
           if (!(error instanceof StatusError)) throw error;
           log.warn("failed to cancel downgrade", { error: error.message });

@@ -1,3 +1,4 @@
+/** Tests how a member opens its data directory. */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

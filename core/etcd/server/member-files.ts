@@ -1,7 +1,6 @@
 /**
- * The folder of a member, and how its parts are brought together at a start (etcd server/storage/datadir,
- * server/etcdserver/bootstrap.go, server/storage/backend.go): which snapshot counts, which database belongs to it, and
- * what must be refused because files contradict each other.
+ * Opens a member's data directory at startup (etcd server/storage/datadir, server/etcdserver/bootstrap.go,
+ * server/storage/backend.go): selects the snapshot and the database that belongs to it, and rejects inconsistent files.
  */
 import { join } from "node:path";
 import { giveName, openBackend } from "../backend/open-backend.ts";
@@ -24,7 +23,7 @@ import type { Log } from "./log.ts";
 import { validateSchema } from "./schema-version.ts";
 import { isSince37 } from "../../base/platform/etcd-versions.ts";
 
-/** Files that contradict each other. The text is etcd's where it has one. */
+/** The files are inconsistent with each other. The message is etcd's where etcd has one. */
 class MemberFilesError extends Error {
   override readonly name = "MemberFilesError";
   readonly code = "server.files";
@@ -52,26 +51,26 @@ export interface OpenFiles {
   readonly snapshotter: Snapshotter;
   readonly backend: Backend;
   readonly haveWal: boolean;
-  /** the database file was there before */
+  /** the database file already existed */
   readonly hadDatabase: boolean;
-  /** newest snapshot that the WAL knows as committed */
+  /** newest snapshot that the WAL records as committed */
   readonly snapshot: Snapshot | undefined;
 }
 
 export interface FilesOptions {
-  /** of this program */
+  /** this member's server version */
   readonly version: string;
   readonly dataDir: string;
   readonly walDir: string | undefined;
   readonly backend: BackendOptions;
-  /** ends the waiting for a database that another program has */
+  /** cancels the wait for a database that another process has locked */
   readonly stop: AbortSignal | undefined;
 }
 
-/** After so long etcd says that it waits for the database, ms. */
+/** After this long, etcd logs that it is waiting for the database lock, ms. */
 const WAITING_TOLD_MS = 10_000;
 
-/** Proves that a folder can be written, as etcd does. @param what it is, for what is said when it cannot. @throws DiskError */
+/** Checks that a directory is writable, as etcd does. @param what names it in the error message. @throws DiskError */
 async function touch(disk: Disk, directory: string, what: string): Promise<void> {
   try {
     await disk.makeDirectory(directory);
@@ -104,9 +103,9 @@ export async function openFiles(disk: Disk, clock: Clock, options: FilesOptions,
   const { hadDatabase } = opened;
   let { backend } = opened;
   try {
-    // from here on they are nobody else's: neither a copy that a defragmentation is making, nor a log that is only just being begun
+    // safe now that we hold the database lock: no other process can be defragmenting or creating a WAL here
     await snapshotter.removeLeftovers();
-    // a member that was killed may have renamed a database, and not made that durable
+    // a member that was killed may have renamed a database without syncing the directory
     await disk.syncDirectory(names.snap);
     const haveWal = await walExists(disk, names.wal);
     const index = consistentIndexOf(backend);
@@ -119,7 +118,7 @@ export async function openFiles(disk: Disk, clock: Clock, options: FilesOptions,
         const { metadata } = snapshot;
         if (metadata.index > (hadDatabase ? index : 0)) {
           log.info("Recovering from snapshot backend", { "consistent-index": index, "snapshot-index": metadata.index });
-          // its lock goes last, lest somebody who waits for it comes between
+          // release the old file's lock last, so that a process waiting for it cannot take over in between
           const replaced = backend;
           backend = await openReceived(disk, clock, snapshotter, names, metadata, options.backend);
           await replaced.close();
@@ -148,7 +147,9 @@ export async function openFiles(disk: Disk, clock: Clock, options: FilesOptions,
   }
 }
 
-/** The snapshot from which the log is read. 3.7 needs no file of it: the log's own record tells where it is, and who belonged then. */
+/**
+ * The snapshot from which to replay the WAL. 3.7 needs no .snap file: the WAL record has the index and the membership.
+ */
 async function newestSnapshot(
   snapshotter: Snapshotter,
   recorded: readonly WalSnapshot[],
@@ -166,13 +167,13 @@ async function newestSnapshot(
     return filed;
   }
   const { index = 0, term = 0, confState } = furthestSnapshot(recorded) ?? {};
-  // a record of 3.4 does not tell who belonged
+  // a record written by 3.4 has no membership
   if (index === 0 || confState === undefined) return filed;
   log.info("constructed a snapshot from WAL record", { "snapshot-index": index, "walSnaps-count": recorded.length });
   return filed?.metadata.index === index ? filed : Snapshot.create({ metadata: { index, term, confState } });
 }
 
-/** The member's database, when no other program has it. */
+/** Opens the member's database, waiting while another process has it locked. */
 async function openOwn(
   disk: Disk,
   clock: Clock,
@@ -194,7 +195,7 @@ async function openOwn(
   return opened;
 }
 
-/** A database that had been moved aside for its successor when the member died. @returns whether there was one */
+/** Restores a database that was moved aside for its replacement just before a crash. @returns whether there was one */
 async function putBack(disk: Disk, path: string): Promise<boolean> {
   const aside = asidePath(path);
   if (!(await disk.exists(aside))) return false;
@@ -204,15 +205,15 @@ async function putBack(disk: Disk, path: string): Promise<boolean> {
   return true;
 }
 
-/** User keys of the v2 store: 3.6 has no API for them any more. @throws MemberFilesError */
+/** Rejects user keys in the v2 store, for which 3.6 has no API. @throws MemberFilesError */
 function refuseV2Keys({ data }: Snapshot): void {
   if (data === undefined || data.length === 0 || !decodeV2Snapshot(data).hasCustomContent) return;
   throw new MemberFilesError("detected disallowed custom content in v2store for stage --v2-deprecation=write-only");
 }
 
 /**
- * Puts a database received from a peer in the place of the member's own and opens it.
- * @param at of the snapshot that it came with
+ * Replaces the member's database with one received from a peer, and opens it.
+ * @param at metadata of the snapshot that the database came with
  * @throws SnapError
  */
 export async function openReceived(
@@ -240,8 +241,9 @@ export async function openReceived(
 }
 
 /**
- * Brings the index in a received database up to its snapshot's, before it takes its name: 3.4 does not count
- * configuration changes there, and a database that lags behind its snapshot would be refused at the next start.
+ * Raises the consistent index of a received database to the snapshot's index before the file is renamed. In 3.4 that
+ * index ignores configuration changes, and a database that lags behind its snapshot would be rejected at the next
+ * start.
  */
 async function raiseIndex(
   disk: Disk,
@@ -270,7 +272,7 @@ export interface OpenWal {
   readonly contents: WalContents;
 }
 
-/** Opens the log at the snapshot, repairing a torn end at most once. @throws WalError what cannot be repaired */
+/** Opens the WAL at the snapshot, repairing a torn tail at most once. @throws WalError if it cannot be repaired */
 export async function openWal(
   disk: Disk,
   directory: string,

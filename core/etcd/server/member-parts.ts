@@ -1,4 +1,4 @@
-/** The parts of a member, made and put together by `start-member.ts`. Whoever works with them is given them when it is made. */
+/** The components of a member. `start-member.ts` creates them and passes them to the code that uses them. */
 import type { ApplyResult } from "../apply/applier.ts";
 import type { Passwords } from "../auth/passwords.ts";
 import type { Transport } from "../peer/transport.ts";

@@ -1,6 +1,7 @@
 /**
- * One member, alive: what raft and the applied entries tell goes to the parts that it concerns, and the loops around them are started
- * and ended (server/etcdserver/server.go). Requests of clients stand in `*-requests.ts`; `start-member.ts` puts all together.
+ * A running member (server/etcdserver/server.go): routes events from the Raft loop and the apply loop to the other
+ * components, and starts and stops the background tasks. Client requests are handled in `requests/`; `start-member.ts`
+ * wires everything together.
  */
 import { ROOT_NAME } from "../auth/auth-store.ts";
 import type { Checkpoint } from "../lease/lessor.ts";
@@ -31,7 +32,7 @@ import { isLower } from "./semver.ts";
 import type { Snapshots } from "./snapshots.ts";
 import type { VersionMonitor } from "./version-monitor.ts";
 
-/** What only the member itself works with. */
+/** Adds the components that only `Member` uses. */
 interface OwnParts extends MemberParts {
   readonly wal: Wal;
   readonly snapshots: Snapshots;
@@ -42,14 +43,14 @@ interface OwnParts extends MemberParts {
 export class Member implements RaftLoopListener, ApplyingListener {
   private compactor: AutoCompactor | undefined;
   private ready: (() => void) | undefined;
-  /** resolves when it has told the cluster where its clients find it */
+  /** resolves when the member has published its client URLs to the cluster */
   readonly published: Promise<void> = new Promise((resolve) => {
     this.ready = resolve;
   });
   private stopped: Promise<void> | undefined;
   private campaigned = false;
   private ledTerm = 0;
-  /** the last handover that was told: its message goes again with every answer of who is to take over */
+  /** the last leadership transfer reported; MsgTimeoutNow is sent again with every response from the transferee */
   private handover = "";
 
   constructor(private readonly parts: OwnParts) {
@@ -57,7 +58,7 @@ export class Member implements RaftLoopListener, ApplyingListener {
     parts.applying.listen(this);
   }
 
-  /** Starts everything but serving. */
+  /** Starts everything except the client listeners. */
   start(publish: () => Promise<void>): void {
     const {
       options,
@@ -78,14 +79,14 @@ export class Member implements RaftLoopListener, ApplyingListener {
       state.lessor.onCheckpoint((checkpoints) => this.checkpointLeases(checkpoints));
     state.cluster.onMemberChange((change) => this.follow(change));
     state.cluster.onVersionChange((version, before) => {
-      // what such a cluster writes from now on this program need not understand
+      // this server version may not understand what a newer cluster writes from now on
       refuseDowngrade(version, options.version, log);
       log.info(before === undefined ? "set initial cluster version" : "updated cluster version", {
         "cluster-version": version,
         ...(before === undefined ? {} : { from: before }),
       });
       if (isLower(version, before)) {
-        // an older program starts from the snapshot, and does not read the entries that a newer one wrote before it
+        // an older version then starts from the snapshot and never reads the earlier entries that a newer one wrote
         log.info("Cluster version downgrade detected, forcing snapshot", {
           "prev-cluster-version": before,
           "new-cluster-version": version,
@@ -106,7 +107,7 @@ export class Member implements RaftLoopListener, ApplyingListener {
     versions.start();
     corruption.start(options.corruptCheckMs, options.compactHashCheckMs);
     telemetry.happening("started", standing.term, `member ${hex(memberId)} runs`);
-    // nobody else need be there to say so
+    // a removed member exits without waiting for a peer to report the removal
     if (state.cluster.isRemoved(memberId) && !belongs(memberId, this.parts.applying.confState)) standing.leave();
     this.campaignAlone();
     this.shortenFirstWait();
@@ -116,7 +117,7 @@ export class Member implements RaftLoopListener, ApplyingListener {
     });
   }
 
-  // ---- raft loop
+  // ---- Raft loop
 
   onRole(lead: bigint, role: Role): void {
     const { state, log, loop, telemetry, memberId, clock, standing } = this.parts;
@@ -230,12 +231,12 @@ export class Member implements RaftLoopListener, ApplyingListener {
     this.parts.standing.fail(error);
   }
 
-  // ---- applying
+  // ---- apply loop
 
   onFirstEntryOfTerm(): void {
     const { options, state, versions, standing } = this.parts;
     standing.firstCommit.notify();
-    // all entries of earlier terms are applied: from here on this member's clock counts for leases
+    // all entries of earlier terms are applied, so this member can take over tracking lease expiry
     if (standing.isLeader) state.lessor.promote(options.electionMs);
     versions.now();
   }
@@ -265,9 +266,9 @@ export class Member implements RaftLoopListener, ApplyingListener {
       telemetry.happening("member-added", standing.term, `voter ${hex(nodeId)} was added`);
   }
 
-  // ---- the end
+  // ---- shutdown
 
-  /** Ends it in order: hands over leadership, lets what is in flight finish, closes files. */
+  /** Shuts down gracefully: transfers leadership, lets in-flight work finish, and closes the files. */
   shutDown(handOver: boolean): Promise<void> {
     this.stopped ??= this.close(handOver);
     return this.stopped;
@@ -301,7 +302,7 @@ export class Member implements RaftLoopListener, ApplyingListener {
     await loop.stop();
     await transport.stop();
     await snapshots.stop();
-    // what cannot be written any more was told already; the files are closed all the same
+    // a write failure has been reported already; close the files anyway
     for (const [name, closing] of [
       ["WAL", wal.close()],
       ["backend", state.close()],
@@ -326,9 +327,9 @@ export class Member implements RaftLoopListener, ApplyingListener {
       log.warn("leadership transfer failed", { "local-member-id": hex(memberId) });
   }
 
-  // ---- private loops
+  // ---- background tasks
 
-  /** A lone voter need not wait for an election timeout: nobody else could lead. */
+  /** The only voter need not wait for an election timeout, because no other member can become leader. */
   private campaignAlone(): void {
     const { state, loop, memberId, standing } = this.parts;
     if (this.campaigned || standing.lead !== NONE) return;
@@ -346,7 +347,7 @@ export class Member implements RaftLoopListener, ApplyingListener {
       preVote: options.preVote,
       electionTicks: electionTicks(options),
       heartbeatMs: options.heartbeatMs,
-      // at the birth of a cluster there is no leader to be heard of
+      // a new cluster has no leader whose heartbeat could arrive
       silenceMs: options.newCluster && standing.committed === 0 ? 0 : 1.5 * options.heartbeatMs,
       now: () => clock.monotonic(),
       pause: (ms) => standing.pause(ms),
@@ -376,7 +377,7 @@ export class Member implements RaftLoopListener, ApplyingListener {
     else transport.updatePeer(id, peerUrls);
   }
 
-  /** @throws EtcdError what kept it from being applied */
+  /** @throws EtcdError if the checkpoints were not applied */
   private async checkpointLeases(checkpoints: readonly Checkpoint[]): Promise<void> {
     const { proposals } = this.parts;
     const leaseCheckpoint = LeaseCheckpointRequest.create({
@@ -395,7 +396,7 @@ export class Member implements RaftLoopListener, ApplyingListener {
       }
       for (const ID of leases) {
         const { auth } = state;
-        // whoever's keys are on it
+        // revoke as root, because the attached keys may belong to any user
         const info = auth.enabled ? { username: ROOT_NAME, revision: auth.revision } : undefined;
         meters.leases.expired++;
         proposals.propose({ leaseRevoke: { ID } }, info).catch((error: Error) => {

@@ -1,4 +1,4 @@
-/** The list of members as `/members` carries it between peers: a JSON array with exact ids. */
+/** Encodes and decodes the body of the peer endpoint `/members`: a JSON array with exact 64-bit IDs. */
 import { GoJsonError, isGoJsonObject, parseGoJson, stringifyGoJson } from "../membership/go-json.ts";
 import { type Member, decodeMember, encodeMember } from "../membership/member.ts";
 

@@ -1,6 +1,6 @@
 /**
- * Numbers that only the member knows, under etcd's names (server/etcdserver/metrics.go and its neighbours). Types and help
- * stand in `core/etcd/rpc/metrics/catalog.ts`.
+ * The member's metrics under etcd's names (server/etcdserver/metrics.go and related files). Types and help texts are in
+ * `core/etcd/rpc/metrics/catalog.ts`.
  */
 import type { PeerCounters } from "../peer/transport.ts";
 import type { Histogram } from "../../base/platform/histogram.ts";
@@ -40,7 +40,7 @@ function* serverMetrics(parts: MemberParts): IterableIterator<MetricSample> {
   yield one("etcd_server_go_version", 1, { server_go_version: `node${process.version}` });
   const clusterVersion = state.cluster.version();
   if (clusterVersion !== undefined) yield one("etcd_cluster_version", 1, { cluster_version: minorOf(clusterVersion) });
-  // the gates that switch a whole stage on are never on by themselves
+  // AllAlpha and AllBeta, which enable a whole stage, are off by default
   for (const [name, on] of [["AllAlpha", false], ["AllBeta", false], ...Object.entries(options.gates)] as const)
     yield one("etcd_server_feature_enabled", on ? 1 : 0, {
       name,
@@ -116,7 +116,7 @@ function* diskMetrics(parts: MemberParts): IterableIterator<MetricSample> {
   const { disk } = parts.meters;
   yield one("etcd_mvcc_db_total_size_in_bytes", backend.size());
   yield one("etcd_mvcc_db_total_size_in_use_in_bytes", backend.sizeInUse());
-  // what is read is read from the last commit
+  // constant: all reads use the last committed transaction
   yield one("etcd_mvcc_db_open_read_transactions", 1);
   yield one("etcd_disk_wal_write_bytes_total", disk.walBytes);
   yield spread("etcd_disk_wal_write_duration_seconds", disk.walWrite);

@@ -1,10 +1,10 @@
 /**
- * Everything a member is started with, already checked for form: what the command line, environment and config file of
- * `bin/etcd` come down to. Durations are milliseconds, sizes bytes. Defaults are etcd's (server/embed/config.go).
+ * A member's validated configuration, from the flags, environment and configuration file of `bin/etcd`. Durations are
+ * in milliseconds and sizes in bytes. Defaults are etcd's (server/embed/config.go).
  */
 
 export interface MemberOptions {
-  /** the etcd that it is, "3.7.4": to clients, to peers, and in the data that it writes and refuses */
+  /** the etcd version to behave as, such as "3.7.4": toward clients and peers, and in the data it writes and accepts */
   readonly version: string;
   readonly name: string;
   readonly dataDir: string;
@@ -23,7 +23,7 @@ export interface MemberOptions {
 
   readonly heartbeatMs: number;
   readonly electionMs: number;
-  /** patience with a read and a write on a peer's stream; absent: 5 s, which is the least */
+  /** read and write timeouts of peer streams; absent: 5 s, which is the minimum */
   readonly raftReadMs?: number;
   readonly raftWriteMs?: number;
   readonly initialElectionTickAdvance: boolean;
@@ -65,7 +65,7 @@ export interface MemberOptions {
   readonly authTokenTtlSeconds: number;
 
   readonly warningApplyMs: number;
-  /** feature gates by name, the groups AllAlpha and AllBeta among them */
+  /** feature gates by name, including the groups AllAlpha and AllBeta */
   readonly gates: Readonly<Record<string, boolean>>;
   readonly bootstrapDefragThresholdBytes: number;
 }
@@ -77,7 +77,7 @@ export type AutoCompaction =
   | { readonly mode: "periodic"; readonly retentionMs: number }
   | { readonly mode: "revision"; readonly retention: number };
 
-/** Oldest cluster that it can be a member of. */
+/** Oldest cluster version that a member can join. */
 export const MIN_CLUSTER_VERSION = "3.0.0";
 
 /** Ticks of an election timeout. */
@@ -85,7 +85,7 @@ export function electionTicks(options: MemberOptions): number {
   return Math.floor(options.electionMs / options.heartbeatMs);
 }
 
-/** How long a request may take before it is answered with a timeout: 5 s for queue, disk and network, plus two elections. */
+/** The request timeout: 5 s for queueing, disk and network, plus two election timeouts. */
 export function requestTimeoutMs(options: MemberOptions): number {
   return 5000 + 2 * electionTicks(options) * options.heartbeatMs;
 }

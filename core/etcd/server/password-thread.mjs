@@ -1,8 +1,8 @@
-/** Hashes passwords, in a thread that password-worker.ts starts. Plain JavaScript, so that node also takes it as it lies in the source. */
+/** The worker thread of password-worker.ts. Plain JavaScript, so that Node.js can also run it unbundled. */
 import { parentPort } from "node:worker_threads";
 import bcrypt from "bcryptjs";
 
-// "$2a$" as Go writes it, "$2b$" as bcryptjs would: they mean the same
+// Go writes the prefix "$2a$" and bcryptjs "$2b$"; they are equivalent
 const saltOf = (cost) => bcrypt.genSaltSync(cost).replace("$2b$", "$2a$");
 
 parentPort.on("message", ({ id, password, cost, hash }) => {

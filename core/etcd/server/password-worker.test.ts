@@ -1,3 +1,4 @@
+/** Tests password hashing in the worker thread. */
 import { afterAll, describe, expect, it } from "vitest";
 import { PasswordWorker } from "./password-worker.ts";
 

@@ -1,14 +1,16 @@
-/** bcrypt in a thread of its own, started with the first password and stopped with the member. */
+/** Runs bcrypt in a worker thread, which starts on first use and stops with the member. */
 import { Worker } from "node:worker_threads";
 import { bcryptCost, type Passwords } from "../auth/passwords.ts";
 import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
 
-/** Passwords that wait for the thread; at the default cost it does some ten a second. */
+/** Queue limit. At the default cost the thread handles about ten passwords a second. */
 const WAITING_MAX = 1000;
-/** Of a longer one only these count: etcd refuses to make a hash of it, and still knows the one that it has. */
+/**
+ * bcrypt ignores further bytes. etcd refuses to hash a longer password, but still checks one against an existing hash.
+ */
 const PASSWORD_BYTES_MAX = 72;
 
-/** What the thread is asked: a hash at this cost, or whether the password is the one behind this hash. */
+/** A job for the thread: hash the password at this cost, or compare it with this hash. */
 type Question = { readonly password: string } & ({ readonly cost: number } | { readonly hash: string });
 
 interface Waiting {
@@ -57,7 +59,7 @@ export class PasswordWorker implements Passwords {
     worker.on("message", ({ id, answer }: { readonly id: number; readonly answer: string | boolean }) => {
       const waiting = this.waiting.get(id);
       this.waiting.delete(id);
-      // an idle thread keeps no process alive
+      // an idle thread must not keep the process alive
       if (this.waiting.size === 0) worker.unref();
       waiting?.resolve(answer);
     });

@@ -1,4 +1,4 @@
-/** What a member asks its peers over plain HTTP: the other side of `peer-http.ts`, with the same texts. */
+/** HTTP requests to peers outside Raft: the client side of `peer-http.ts`, with the same error texts. */
 import { EtcdError } from "../../base/proto/errors.ts";
 import {
   LeaseKeepAliveRequest,
@@ -16,7 +16,7 @@ export interface PeerAddress {
   readonly peerUrls: readonly string[];
 }
 
-/** A leader that could not catch up with itself in time: worth asking again. */
+/** The leader timed out waiting for its committed entries to be applied. The request can be retried. */
 class PeerBusy extends Error {
   override readonly name = "PeerBusy";
   readonly code = "server.peer_busy";
@@ -27,11 +27,11 @@ export class PeerCalls {
     private readonly remote: Remote,
     private readonly clusterId: () => bigint,
     private readonly log: Log,
-    /** a fault of the lab cuts this peer off */
+    /** whether an injected fault cuts the link to this peer */
     private readonly isCut: (id: bigint) => boolean,
   ) {}
 
-  /** "3.6.14"-like versions of a peer; undefined when no URL of it answers. */
+  /** A peer's server and cluster versions, such as "3.6.14"; undefined if none of its URLs answers. */
   async versions(
     peer: PeerAddress,
     timeoutMs: number,
@@ -53,7 +53,7 @@ export class PeerCalls {
     return undefined;
   }
 
-  /** Whether a downgrade runs, as the first peer that answers says; false when none does. */
+  /** Whether a downgrade is in progress, according to the first peer that answers; false if none does. */
   async downgradeEnabled(peers: readonly PeerAddress[], timeoutMs: number): Promise<boolean> {
     for (const peer of peers) {
       for (const url of this.urlsOf(peer)) {
@@ -72,7 +72,7 @@ export class PeerCalls {
     return false;
   }
 
-  /** @returns the hash, or why there is none */
+  /** @returns the hash, or the last error */
   async hashKv(peer: PeerAddress, revision: number, timeoutMs: number): Promise<PeerHashKv | Error> {
     let last: Error = new RemoteError(`${hex(peer.id)} has no peer URL`);
     for (const url of this.urlsOf(peer)) {

@@ -1,4 +1,4 @@
-/** The member as its peers ask it over plain HTTP. */
+/** Connects the peer HTTP handlers (`peer-http.ts`) to the member's components. */
 import type { MemberServer } from "./etcd-server.ts";
 import type { MemberParts } from "./member-parts.ts";
 import { encodeMembers } from "./members-json.ts";

@@ -1,6 +1,6 @@
 /**
- * What a member answers its peers over plain HTTP, beside raft's own routes (server/etcdserver/api/etcdhttp/peer.go,
- * server/lease/leasehttp, server/etcdserver/corrupt.go): members, promotion, hashes, leases, version, downgrade.
+ * Handlers of the peer HTTP endpoints outside Raft (server/etcdserver/api/etcdhttp/peer.go, server/lease/leasehttp,
+ * server/etcdserver/corrupt.go): members, promotion, hashes, leases, version and downgrade.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { EtcdError, StatusError } from "../../base/proto/errors.ts";
@@ -17,30 +17,30 @@ export interface PeerHashKv {
   readonly hash: number;
   readonly hashRevision: number;
   readonly compactRevision: number;
-  /** the store's revision now */
+  /** the store's current revision */
   readonly revision: number;
 }
 
 export interface PeerHttpHost {
   readonly clusterId: bigint;
-  /** JSON array, ids as exact numbers */
+  /** a JSON array with exact 64-bit IDs */
   membersJson(): string;
   /** @throws EtcdError */
   promote(id: bigint, token: string | undefined, signal: AbortSignal): Promise<void>;
   versions(): { readonly etcdserver: string; readonly etcdcluster: string; readonly storage: string };
   /** @throws EtcdError Compacted, FutureRevision */
   hashKv(revision: number): Promise<PeerHashKv>;
-  /** Waits until all that is committed here is applied. @returns false when that takes longer */
+  /** Waits until all entries committed here are applied. @returns false on timeout */
   caughtUp(timeoutMs: number): Promise<boolean>;
   /** as the primary lessor. @returns TTL. @throws EtcdError LeaseNotFound; NotPrimary */
   renewLease(id: bigint): Promise<number> | number;
-  /** undefined where there is no such lease. @throws NotPrimary */
+  /** undefined if there is no such lease. @throws NotPrimary */
   leaseTimeToLive(id: bigint, keys: boolean): LeaseTimeToLiveResponse | undefined;
   /** linearizable */
   downgradeEnabled(): Promise<boolean>;
 }
 
-/** This member does not keep the leases' time: only a leader does. */
+/** This member is not the primary lessor: only the leader tracks lease expiry. */
 export class NotPrimary extends Error {
   override readonly name = "NotPrimary";
   readonly code = "server.not_primary";
@@ -82,7 +82,7 @@ function allow(request: IncomingMessage, response: ServerResponse, method: strin
   return false;
 }
 
-/** As etcd's lease pages have it, which name no other method. */
+/** Like etcd's lease handlers, sends no Allow header. */
 function isPost(request: IncomingMessage, response: ServerResponse): boolean {
   if (request.method === "POST") return true;
   refuse(response, 405, "Method Not Allowed");
@@ -95,7 +95,7 @@ export class PeerHttp {
     private readonly log: Log,
   ) {}
 
-  /** Answers any request that the transport does not. Never rejects. */
+  /** Handles every request that the Raft transport does not. Never rejects. */
   async handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const path = (request.url ?? "/").split("?", 1)[0]!;
     try {
@@ -142,7 +142,7 @@ export class PeerHttp {
     response.end(`${this.host.membersJson()}\n`);
   }
 
-  /** The texts are those of the server's own errors, which the caller's side compares. */
+  /** The texts must be those of etcd's internal errors, because the calling peer compares them. */
   private refusePromotion(response: ServerResponse, error: Error): void {
     const reason = error instanceof EtcdError ? error.reason : undefined;
     if (reason === "MemberNotFound") refuse(response, 404, "membership: ID not found");

@@ -1,7 +1,7 @@
 /**
- * The peer URLs' listeners (embed/etcd.go, configurePeerListeners), plaintext or TLS. They are bound before the member
- * starts, so that a port in use is told at once, and answer 503 until the member can: a peer that asks meanwhile goes on to
- * the next one instead of waiting.
+ * Listeners for the peer URLs, plaintext or TLS (embed/etcd.go, configurePeerListeners). They are bound before the
+ * member starts, so that a port in use is reported immediately. They answer 503 until the member is ready, so that a
+ * peer tries the next member instead of waiting.
  */
 import type { IncomingMessage, Server, ServerResponse } from "node:http";
 import { rmSync } from "node:fs";
@@ -22,7 +22,7 @@ interface PeerPortOptions {
   /** for https URLs */
   readonly tls?: TlsInfo;
   readonly log?: Log;
-  /** other processes may listen on the same ports (SO_REUSEPORT); Node.js can since 23.1 */
+  /** other processes may listen on the same ports (SO_REUSEPORT); requires Node.js 23.1 */
   readonly reusePort?: boolean;
 }
 
@@ -33,7 +33,7 @@ const starting: PeerHandler = (_request, response) => {
 
 export class PeerPort {
   private handler: PeerHandler = starting;
-  /** in a lab: who has no business here */
+  /** in a lab: rules that reject requests from web pages */
   private visitors: VisitorRules | undefined;
   private readonly http: Server;
   private readonly servers: NetServer[] = [];
@@ -52,13 +52,13 @@ export class PeerPort {
           .writeHead(403, { "content-type": "text/plain; charset=utf-8", connection: "close" })
           .end(`${refusal}\n`);
     });
-    // a peer that sends nonsense is dropped; node's own answer would only confuse it
+    // close the connection on a malformed request; the default response of Node.js would only confuse the peer
     this.http.on("clientError", (_error, socket) => socket.destroy());
   }
 
   /**
-   * @param urls as --listen-peer-urls
-   * @throws TlsError, or the system's error, such as EADDRINUSE, in Go's words; nothing is left listening then
+   * @param urls as in --listen-peer-urls
+   * @throws TlsError, or a system error such as EADDRINUSE with Go's message; all listeners are closed then
    */
   async listen(
     urls: readonly string[],
@@ -83,7 +83,7 @@ export class PeerPort {
         const gate = secure && tls !== undefined ? this.gate(tls, addressBook, log) : undefined;
         if (url.startsWith("unix")) {
           const path = url.slice(url.indexOf("://") + 3);
-          // what an earlier life has left there would be in the way
+          // remove a stale socket file of an earlier process
           rmSync(path, { force: true });
           await this.bind({ path }, gate, path);
           continue;

@@ -1,3 +1,4 @@
+/** Tests how pending proposals are answered, rejected and timed out. */
 import { describe, expect, it } from "vitest";
 import { ServerMeters } from "../../base/platform/meters.ts";
 import { EtcdError } from "../../base/proto/errors.ts";

@@ -1,7 +1,7 @@
 /**
- * Requests on their way through the log (etcd server/etcdserver/v3_server.go, processInternalRaftRequestOnce): proposed with
- * an id, waited for until this member has applied them. A caller that goes away changes nothing once there is a leader: what is
- * proposed happens. What still waits for a leader by then is never proposed.
+ * Tracks pending proposals (etcd server/etcdserver/v3_server.go, processInternalRaftRequestOnce). Each request is
+ * proposed with an ID and waited for until this member has applied it. Canceling a call does not undo a request that
+ * Raft has accepted; a request that is still waiting for a leader is never proposed.
  */
 import { AscendingMap } from "../../base/platform/ascending-map.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
@@ -15,11 +15,13 @@ import { encodeRequest, kindOf } from "./request-bytes.ts";
 import { type RequestIds, sequenceOf } from "./request-ids.ts";
 import { type Telemetry, describeRequest } from "./telemetry.ts";
 
-/** Entries that may be committed and not applied before new requests are refused. */
+/** New requests are rejected while more than this many committed entries are not applied. */
 const GAP_MAX = 5000;
-/** The same for revocations that go first: leases that cannot expire keep their keys, which adds to the load. */
+/** The limit for prioritized lease revocations: leases that cannot expire keep their keys, which adds to the load. */
 const PRIORITY_GAP_MAX = 2 * GAP_MAX;
-/** Timeouts are looked for so often while somebody waits, ms: they need not be exact, and one timer serves all. */
+/**
+ * Interval of the timeout sweep while requests are pending, ms. Timeouts need not be exact, so one timer serves all.
+ */
 const SWEEP_MS = 250;
 
 export interface ProposalsParts {
@@ -28,22 +30,25 @@ export interface ProposalsParts {
   readonly telemetry: Telemetry;
   readonly meters: ServerMeters;
   readonly timeoutMs: number;
-  /** the gate PriorityRequest */
+  /** the feature gate PriorityRequest */
   readonly revocationsFirst: boolean;
   readonly maxRequestBytes: number;
   /** committed minus applied */
   readonly gap: () => number;
-  /** why a request that began at `begun` (monotonic) was not answered in time */
+  /** the error for a request that started at `begun` (monotonic ms) and timed out */
   readonly timeoutError: (begun: number) => EtcdError;
 }
 
-/** Who waits for an entry to be applied here. One object for each, and no functions of its own: it is made with every put. */
+/**
+ * A request waiting for its entry to be applied. Every put allocates one, so it is a single object without closures of
+ * its own.
+ */
 class Waiter<T> implements Proposal {
   constructor(
     private readonly proposals: Proposals<T>,
     readonly id: bigint,
     readonly entry: Entry,
-    /** "leaseGrant"; undefined: a change of members */
+    /** such as "leaseGrant"; undefined for a configuration change */
     readonly kind: string | undefined,
     readonly asker: Asker | undefined,
     /** monotonic ms */
@@ -58,14 +63,14 @@ class Waiter<T> implements Proposal {
   }
 }
 
-/** @typeParam T what applying an entry gives back */
+/** @typeParam T the result of applying an entry */
 export class Proposals<T> {
-  /** by the part of their ids that counts on */
+  /** keyed by the sequence part of the request ID */
   private readonly waiters = new AscendingMap<Waiter<T>>();
   private sweep: Timer | undefined;
   private stopped = false;
   private loop: RaftLoop | undefined;
-  /** proposals refused or timed out, for metrics */
+  /** proposals rejected or timed out, for metrics */
   failed = 0;
 
   constructor(private readonly parts: ProposalsParts) {}
@@ -79,11 +84,11 @@ export class Proposals<T> {
   }
 
   /**
-   * @param info who asks; undefined: nobody, or auth is off
-   * @param asker the call that waits; undefined: the member's own request
-   * @returns the result of the apply on this member
-   * @throws EtcdError TooManyRequests, RequestTooLarge, Stopped, a timeout; StatusError DeadlineExceeded where no leader came;
-   *   RaftError "raft proposal dropped"
+   * @param info the authenticated user; undefined if there is none or auth is disabled
+   * @param caller the waiting call; undefined for the member's internal requests
+   * @returns the result of applying the entry on this member
+   * @throws EtcdError TooManyRequests, RequestTooLarge, Stopped or a timeout; StatusError DeadlineExceeded if no leader
+   *   was elected in time; RaftError "raft proposal dropped"
    */
   propose(request: Partial<InternalRaftRequest>, info?: AuthInfo, asker?: Asker): Promise<T> {
     const { parts } = this;
@@ -103,13 +108,13 @@ export class Proposals<T> {
     return this.enter(id, EntryType.EntryNormal, data, kind, told, asker);
   }
 
-  /** It has no time limit but that of who asks (server.go, configure). */
+  /** Only the caller's deadline limits the wait (server.go, configure). */
   proposeConfChange(change: ConfChange, asker: Asker): Promise<T> {
     const id = this.parts.ids.next();
     return this.enter(id, EntryType.EntryConfChange, ConfChange.encode({ ...change, id }), undefined, undefined, asker);
   }
 
-  /** The entry with this id was applied: answers whoever waits for it here. */
+  /** Resolves the pending request with this ID, if any, after its entry was applied. */
   answer(id: bigint, value: T): void {
     const waiter = this.take(id);
     if (waiter === undefined) return;
@@ -140,7 +145,7 @@ export class Proposals<T> {
   private take(id: bigint): Waiter<T> | undefined {
     const sequence = sequenceOf(id);
     const waiter = this.waiters.get(sequence);
-    // another member may have counted as far
+    // another member's request may have the same sequence number
     if (waiter?.id !== id) return undefined;
     this.waiters.delete(sequence);
     return waiter;
@@ -197,11 +202,12 @@ export class Proposals<T> {
     this.sweep = this.parts.clock.after(SWEEP_MS, () => {
       this.sweep = undefined;
       const now = this.parts.clock.monotonic();
-      // all have the same time to live, so the oldest come first
+      // all have the same timeout, so the oldest expire first
       for (const waiter of this.waiters.all()) {
         if (waiter.begun + this.parts.timeoutMs > now) break;
         if (waiter.entry.type === EntryType.EntryConfChange && waiter.asker?.signal.aborted === false) continue;
-        // etcd's timeouts say that a request may still happen; one that raft never took ends in the words of Go's context
+        // etcd's timeout errors mean that the request may still be applied; one that Raft never accepted fails with
+        // Go's context error instead
         const neverProposed = this.loop!.withdraw(waiter);
         this.fail(
           waiter.id,

@@ -1,6 +1,6 @@
 /**
- * What a member tells the cluster about itself, and the leader about the cluster version, in the form in which 3.6 writes them. A 3.4
- * member, which cannot read that, is sent another one (entry-forms.ts).
+ * Proposes member attributes and the cluster version, in the format that 3.6 writes. A 3.4 member cannot read it and is
+ * sent converted entries (`peers/entry-formats.ts`).
  */
 import {
   Attributes,
@@ -12,7 +12,7 @@ import type { MemberParts } from "./member-parts.ts";
 
 const RETRY_MS = 100;
 
-/** Publishes name and client URLs; tries until it works or the member stops. */
+/** Publishes the member's name and client URLs, retrying until it succeeds or the member stops. */
 export async function publishAttributes({
   options,
   memberId,
@@ -46,7 +46,7 @@ export async function publishAttributes({
     }
   }
   log.warn("stopped publish because server is stopping", fields);
-  // nobody is told that the member is ready
+  // never resolve: the member must not be reported as ready
   await new Promise<never>(() => undefined);
 }
 

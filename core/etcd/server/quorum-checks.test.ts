@@ -1,3 +1,4 @@
+/** Tests the connectivity checks for membership changes. */
 import { describe, expect, it } from "vitest";
 import type { Member } from "../membership/member.ts";
 import { longestConnected, staysHealthyWithOneMore, staysHealthyWithout } from "./quorum-checks.ts";

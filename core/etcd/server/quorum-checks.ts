@@ -1,10 +1,10 @@
 /**
- * Whether enough members are connected for a membership change (--strict-reconfig-check; server/etcdserver/server.go,
- * util.go). Whether enough of them have started, core/etcd/membership knows.
+ * Checks that enough members are connected for a membership change (--strict-reconfig-check;
+ * server/etcdserver/server.go, util.go). core/etcd/membership checks that enough of them have started.
  */
 import type { Member } from "../membership/member.ts";
 
-/** A link counts when it has been up for so long, ms. */
+/** A link counts as healthy once it has been up for this long, ms. */
 const HEALTH_INTERVAL_MS = 5000;
 
 /** Since when the link to a member has been up, monotonic ms; undefined while it is down. */
@@ -18,7 +18,7 @@ function votersOf(members: readonly Member[]): Member[] {
   return members.filter(({ isLearner }) => !isLearner);
 }
 
-/** Members that have been connected since `since` without a break, the local one included. */
+/** Counts the members that have been continuously connected since `since`, including the local one. */
 export function connectedSince(
   members: readonly Member[],
   self: bigint,
@@ -31,7 +31,7 @@ export function connectedSince(
   }).length;
 }
 
-/** The new member counts as one that is down. */
+/** The new member is counted as down. */
 export function staysHealthyWithOneMore(
   members: readonly Member[],
   self: bigint,
@@ -45,7 +45,7 @@ export function staysHealthyWithOneMore(
   );
 }
 
-/** Whether the quorum of all members is connected since `since`. */
+/** Whether a quorum of all members has been connected since `since`. */
 export function hasQuorumSince(
   members: readonly Member[],
   self: bigint,
@@ -55,7 +55,7 @@ export function hasQuorumSince(
   return connectedSince(members, self, activeSince, since) >= quorum(members.length);
 }
 
-/** A member that is down may always go; one that is up only when enough others are. */
+/** A member that is down can always be removed; one that is up, only if the remaining members keep a quorum. */
 export function staysHealthyWithout(
   members: readonly Member[],
   id: bigint,
@@ -69,7 +69,7 @@ export function staysHealthyWithout(
   return active - 1 >= 1 + Math.floor((voters.length - 1) / 2);
 }
 
-/** The voter that has been connected longest: whom a leader hands over to when it stops. */
+/** The voter that has been connected longest. A stopping leader transfers leadership to it. */
 export function longestConnected(
   members: readonly Member[],
   self: bigint,

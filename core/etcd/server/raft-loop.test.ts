@@ -1,3 +1,4 @@
+/** Tests the Raft loop: the order of writes, messages and applies, and the handling of proposals. */
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

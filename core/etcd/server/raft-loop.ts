@@ -1,24 +1,28 @@
 /**
- * Drives the raft node: ticks, messages and proposals go in; writes, messages and committed entries come out (the role of
- * etcd server/etcdserver/raft.go, with etcd raft's asynchronous storage writes).
+ * Drives the Raft node: ticks, messages and proposals go in; writes, messages and committed entries come out (the role
+ * of etcd server/etcdserver/raft.go, with etcd raft's asynchronous storage writes).
  *
- * Everything of one turn of the event loop is taken together: one Ready, one batch of proposals, one write. While that
- * write's fdatasync is in flight, further Readys hand their entries to the WAL, which gathers them for the next one.
+ * All work of one turn of the event loop is batched: one Ready, one batch of proposals, one write. While that write's
+ * fdatasync is in flight, further Readys pass their entries to the WAL, which batches them for the next one.
  *
- * Why this is safe. Raft needs four things of its storage, and each is kept by order alone:
- * - An acknowledgement or a vote counts only when durable. Those messages ride as `responses` on MsgStorageAppend and are
- *   let go after the WAL says so; a leader's own acknowledgement is one of them, so it too commits nothing before its disk
- *   has it. A leader's MsgApp may leave before its own write (thesis 10.2.1): a follower's promise is the follower's.
- * - A candidate asks for votes with a term and a log that it will still have after a crash: MsgVote is held back until its
- *   term and all earlier writes are durable (`votesAfterAppend`).
- * - Writes reach the disk in the order of the Readys. Saves enter the WAL in that order and it never reorders; completions
- *   are handled in that order too, each first entering the in-memory log and only then telling raft. Until then raft reads
- *   those entries from its own unstable part.
- * - Only what is stable here is applied here. With asynchronous writes raft hands out committed entries up to the last
- *   stable one, so the database never runs ahead of the WAL, and a crash finds every applied entry in the log.
- * A received snapshot is the exception to overlapping. Raft is not shown it before everything handed out is applied: it takes on the
- * snapshot's membership at once, and an older configuration change applied after that would undo it. Then it waits for all
- * earlier writes, and all later ones wait for it, because it replaces log and database at once.
+ * Why this is safe. Raft needs four guarantees from its storage, and ordering alone provides each:
+ * - An acknowledgment or a vote counts only when it is durable. Those messages are the `responses` of MsgStorageAppend
+ *   and are released after the WAL write completes. A leader's own acknowledgment is one of them, so it does not count
+ *   itself toward a commit before the entry is on its disk. A leader's MsgApp may be sent before its own write (thesis
+ *   10.2.1), because a follower's acknowledgment vouches only for the follower's disk.
+ * - A candidate requests votes with a term and a log that it will still have after a crash: MsgVote is held back until
+ *   its term and all earlier writes are durable (`votesAfterAppend`).
+ * - Writes reach the disk in the order of the Readys. Saves enter the WAL in that order, and the WAL never reorders
+ *   them. Completions are handled in the same order: each updates the in-memory log first and only then notifies Raft.
+ *   Until then Raft reads those entries from its unstable log.
+ * - A member applies only entries that are stable on its own disk. With asynchronous writes Raft returns committed
+ *   entries only up to the last stable one, so the database never runs ahead of the WAL, and after a crash every
+ *   applied entry is in the WAL.
+ *
+ * A received snapshot is the one operation that does not overlap with others. It is passed to Raft only after all
+ * committed entries returned so far are applied: Raft adopts the snapshot's membership immediately, and an older
+ * configuration change applied afterward would undo that. The snapshot then waits for all earlier writes, and all later
+ * writes wait for it, because it replaces both the log and the database.
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import {
@@ -44,74 +48,75 @@ import {
 } from "../raft/index.ts";
 import { Ticker } from "./ticker.ts";
 
-/** What the loop needs of the log on disk; core/etcd/wal's Wal is one. */
+/** The part of the WAL (core/etcd/wal) that the loop uses. */
 export interface DurableLog {
-  /** @param mustSync whether to wait for the disk; by default as raft demands it, which does not count the commit index */
+  /**
+   * @param mustSync whether to fsync; by default only when Raft requires it, which a new commit index alone does not
+   */
   save(state: HardState | undefined, entries: readonly Entry[], mustSync?: boolean): Promise<void>;
 }
 
 export interface RaftLoopParts {
   readonly node: RawNode;
-  /** what raft reads; the loop writes it when the WAL has it */
+  /** the in-memory log that Raft reads; the loop appends to it after the WAL write */
   readonly storage: MemoryStorage;
   readonly log: DurableLog;
   readonly clock: Clock;
   readonly heartbeatMs: number;
-  /** Lets everything of one turn come together before a Ready is taken: setImmediate, or a simulator's own. */
+  /** Defers taking a Ready to the end of the turn, for batching: setImmediate, or the simulator's equivalent. */
   readonly soon: (run: () => void) => void;
 }
 
-/** What the loop tells the member. All but `apply` and `restore` must be quick and must not throw. */
+/** Callbacks from the loop to the member. All but `apply` and `restore` must be quick and must not throw. */
 export interface RaftLoopListener {
   onRole(lead: bigint, role: Role): void;
   onHardState(state: HardState): void;
   onReadState(state: ReadState): void;
-  /** entries about to be written; those from the first one's index on replace what stood there */
+  /** entries about to be written; they replace any existing entries from the first one's index on */
   onAppend(entries: readonly Entry[]): void;
   send(messages: readonly Message[]): void;
-  /** a far-behind follower needs the state: MsgSnap without data */
+  /** a follower is too far behind and needs a snapshot; the MsgSnap has no data yet */
   sendSnapshot(message: Message): void;
-  /** Applies committed entries, in order. @throws whatever makes going on impossible */
+  /** Applies committed entries, in order. @throws any error that is fatal for the member */
   apply(entries: readonly Entry[]): Promise<void>;
-  /** after raft has heard that they are applied: only now may another configuration change be proposed */
+  /** called after Raft was notified of the applied entries; only now may another configuration change be proposed */
   onApplied(): void;
   /** Makes a received snapshot durable: .snap file and WAL record. */
   saveSnapshot(snapshot: Snapshot): Promise<void>;
-  /** Makes a received snapshot, which is durable, the state of this member. */
+  /** Replaces this member's state with a received snapshot that is already durable. */
   restore(snapshot: Snapshot): Promise<void>;
-  /** the loop has ended: the disk failed, or an invariant is broken */
+  /** the loop has stopped because the disk failed or an invariant was violated */
   onFailure(error: Error): void;
 }
 
-/** Proposals that may wait for a leader: beyond that the oldest rule of overload holds, and new ones are refused. */
+/** Limit on proposals waiting for a leader; further ones are rejected. */
 const WAITING_MAX = 20_000;
-/** bytes of entries put into one proposal message */
+/** entry bytes per proposal message */
 const PROPOSAL_BYTES = 512 * 1024;
-/** How long news of a commit may wait for entries to ride on, ms. */
 const NEWS_MS = 2;
 
-/** An entry on its way into the log. */
+/** An entry waiting to be proposed. */
 export interface Proposal {
   readonly entry: Entry;
   /**
-   * Who waits for it; undefined: the member itself. When it has gone by the time there is a leader again, nothing is proposed (etcd's
-   * Propose waits with the call's context).
+   * The call that waits for it; undefined for the member's internal requests. If the call is canceled while there is no
+   * leader, the entry is not proposed (etcd's Propose waits with the call's context).
    */
   readonly asker: Asker | undefined;
-  /** Told when raft refuses it for good; not when it is only lost on the way. */
+  /** Called when Raft rejects the proposal; not when it is merely lost in transit. */
   dropped(error: Error): void;
 }
 
-/** Sent on by a follower: its client waits there until the news of its commit come. */
+/** A proposal forwarded by a follower, whose client waits until that follower learns the new commit index. */
 class ForeignProposal implements Proposal {
   readonly asker = undefined;
   constructor(readonly entry: Entry) {}
   dropped(): void {
-    // the follower's client asks again
+    // the follower's client times out and may retry
   }
 }
 
-/** A client's call. Its signal may be made only when it is looked at. */
+/** A client's call. The signal may be created lazily, on first access. */
 export interface Asker {
   readonly signal: AbortSignal;
 }
@@ -124,7 +129,7 @@ export class ProposalQueueFull extends Error {
 export class RaftLoop {
   private readonly node: RawNode;
   private lead: bigint = NONE;
-  /** some that wait have seen no leader, and who asked for them may have gone meanwhile */
+  /** some waiting proposals were queued while there was no leader, so their callers may have canceled since */
   private leaderless = false;
   private heardAt = 0;
   private calledIn: number | undefined;
@@ -138,11 +143,9 @@ export class RaftLoop {
   private appending: Promise<void> | undefined;
   private applies: (Message | (() => Promise<void>))[] = [];
   private applying: Promise<void> | undefined;
-  /** news of a commit held back, by peer */
   private readonly news = new Map<bigint, Message>();
   private newsTimer: Timer | undefined;
   private newsSoon = false;
-  /** highest index of an entry that a follower sent on, and the highest commit index told without delay */
   private awaited = 0;
   private announced = 0;
 
@@ -160,7 +163,7 @@ export class RaftLoop {
     });
   }
 
-  /** Before anything else is asked of it. */
+  /** Must be called before any other method. */
   listen(listener: RaftLoopListener): void {
     this.listener = listener;
   }
@@ -170,7 +173,7 @@ export class RaftLoop {
     this.wake();
   }
 
-  /** Ends it: nothing is taken or handed out any more. Resolves when the write and the apply in flight are done. */
+  /** Stops the loop: no more input or output. Resolves when the write and the apply in flight have finished. */
   async stop(): Promise<void> {
     this.halt();
     await Promise.allSettled([this.appending, this.applying]);
@@ -181,7 +184,7 @@ export class RaftLoop {
     this.ticker.setInterval(this.parts.heartbeatMs * Math.max(1, factor));
   }
 
-  /** Stepping: the clock stands still but for the ticks that it is told. */
+  /** In step mode the Raft clock is paused and advances only through `tick`. */
   setStepping(on: boolean): void {
     if (on === this.stepping) return;
     this.stepping = on;
@@ -193,7 +196,10 @@ export class RaftLoop {
     return this.stepping;
   }
 
-  /** @param count "timer": until this member's own timer fires, a leader's heartbeat or anybody else's election */
+  /**
+   * @param count "timer": tick until this member's timer fires (a leader's heartbeat timeout, otherwise the election
+   *   timeout)
+   */
   tick(count: number | "timer"): void {
     const { softState, electionElapsed, randomizedElectionTimeout } = this.status();
     const ticks =
@@ -221,7 +227,7 @@ export class RaftLoop {
     this.wake();
   }
 
-  /** Runs `work` when no entries are being applied; none are until it is done. */
+  /** Runs `work` while no entries are being applied; applying resumes when it has finished. */
   betweenApplies(work: () => Promise<void>): void {
     if (this.stopped) return;
     this.applies.push(work);
@@ -229,8 +235,8 @@ export class RaftLoop {
   }
 
   /**
-   * Takes a message from a peer. A proposal sent on by a follower waits for a leader like one's own.
-   * @throws RaftError, as raft refuses it
+   * Handles a message from a peer. A proposal forwarded by a follower is queued like a local one.
+   * @throws RaftError if Raft rejects the message
    */
   step(message: Message): void {
     if (this.stopped) return;
@@ -267,7 +273,7 @@ export class RaftLoop {
     this.wake();
   }
 
-  /** Takes back what still waits for a leader. @returns false: raft has it, and it may yet be committed */
+  /** Withdraws a proposal that is still queued. @returns false if Raft already has it, so it may still be committed */
   withdraw(proposal: Proposal): boolean {
     const at = this.waiting.indexOf(proposal);
     if (at >= 0) this.waiting.splice(at, 1);
@@ -306,12 +312,12 @@ export class RaftLoop {
     return this.node.status();
   }
 
-  /** Monotonic ms at which the leader was last heard. */
+  /** Monotonic time of the last message from the leader, ms. */
   get leaderHeardAt(): number {
     return this.heardAt;
   }
 
-  /** The term in which a leader has last told it to stand for election. */
+  /** The term of the last MsgTimeoutNow, with which a leader transfers leadership to this member. */
   get calledInTerm(): number | undefined {
     return this.calledIn;
   }
@@ -320,7 +326,7 @@ export class RaftLoop {
     return this.parts.storage.lastIndex();
   }
 
-  /** The last entries of which the listener was told, `count` at most, also those that are still on their way to the disk. */
+  /** Up to `count` of the last entries passed to `onAppend`, including those that are not durable yet. */
   latestEntries(count: number): readonly Entry[] {
     const { storage } = this.parts;
     const end = storage.lastIndex() + 1;
@@ -342,7 +348,7 @@ export class RaftLoop {
     });
   }
 
-  /** Refusals go to the caller; anything else means that raft's state can no longer be trusted. */
+  /** A RaftError goes to the caller; any other error means that Raft's state can no longer be trusted. */
   private guarded(action: () => void): void {
     try {
       action();
@@ -368,7 +374,7 @@ export class RaftLoop {
     this.flushProposals();
     while (this.node.hasReady() && !this.stopped) {
       const { softState, hardState, readStates, messages } = this.node.ready();
-      // first: a new role is one of the new term
+      // hard state first, so that a new role is reported with the new term
       if (hardState !== undefined) this.listener.onHardState(hardState);
       if (softState !== undefined) {
         this.lead = softState.lead;
@@ -381,7 +387,7 @@ export class RaftLoop {
     }
   }
 
-  /** Proposals go in as few messages as their size allows, so that one round of MsgApp carries many. */
+  /** Batches proposals into as few messages as their size allows, so that one round of MsgApp carries many. */
   private flushProposals(): void {
     if (this.waiting.length === 0) return;
     if (this.lead === NONE) {
@@ -406,7 +412,7 @@ export class RaftLoop {
       } catch (error) {
         if (!(error instanceof RaftError)) throw error;
         if (this.node.basicStatus().softState.lead === NONE) {
-          // the leader was lost in this very turn: they wait on
+          // the leader was lost in this turn: keep them queued
           this.leaderless = true;
           this.waiting = [...batch, ...all.slice(from)];
           return;
@@ -425,23 +431,16 @@ export class RaftLoop {
       else if (message.type === MessageType.MsgSnap) this.listener.sendSnapshot(message);
       else if (message.type === MessageType.MsgApp && message.entries.length === 0) this.holdBack(message);
       else {
-        // later entries carry the newer commit index along
+        // these entries carry the newer commit index
         if (message.type === MessageType.MsgApp) this.outrun(message.to);
         out.push(message);
       }
     }
-    // before the write, so that followers work while this disk does
+    // send before the local write, so that followers write in parallel
     if (out.length > 0) this.listener.send(out);
     for (const message of appends) this.queueAppend(message);
   }
 
-  /**
-   * An append without entries tells a follower how far it may apply. Nobody who waits here gains by it, so it waits for entries
-   * that carry the newer commit index along, and where none come it goes two milliseconds later: one put after the other costs a
-   * follower one message, not two. Where a follower's own client waits for it, it goes at the end of the turn, after the answers.
-   * Readers do not wait for it: the heartbeats that confirm a read index carry the commit index too. Losing or delaying a
-   * message is the network's right, so raft's promises do not depend on it.
-   */
   private holdBack(message: Message): void {
     this.news.set(message.to, message);
     if (this.awaited > this.announced) {
@@ -451,7 +450,6 @@ export class RaftLoop {
     } else if (!this.newsSoon) this.newsTimer ??= this.parts.clock.after(NEWS_MS, this.tellNews);
   }
 
-  /** Entries are on their way to this peer, and the commit index with them. */
   private outrun(peer: bigint): void {
     if (!this.news.delete(peer) || this.news.size > 0) return;
     this.newsTimer?.cancel();
@@ -472,7 +470,7 @@ export class RaftLoop {
   private queueAppend(message: Message): void {
     if (message.entries.length > 0) this.listener.onAppend(message.entries);
     this.appends.push(message);
-    // behind a snapshot nothing is written before it is in place
+    // writes queued after a snapshot wait until it is installed
     const held = this.appends.some((one) => one.snapshot !== undefined);
     this.saves.push(held ? undefined : this.save(message));
     this.appending ??= this.workOffAppends();
@@ -480,7 +478,7 @@ export class RaftLoop {
 
   private save(message: Message, mustSync?: boolean): Promise<void> {
     const saved = this.parts.log.save(hardStateOf(message), message.entries, mustSync);
-    // a failure is taken up where the completion is awaited
+    // a failure is handled where the write is awaited
     saved.catch(() => undefined);
     return saved;
   }
@@ -491,8 +489,9 @@ export class RaftLoop {
         const saved = this.saves[0];
         if (message.snapshot !== undefined) {
           await this.applying;
-          // The hard state's commit index makes the record count at a restart, so it comes behind it, and must be durable before the
-          // database is replaced: else a member that dies finds a database ahead of its log and cannot go on (etcd issue 10219).
+          // At a restart the snapshot record is valid only if the hard state's commit index covers it. So the hard
+          // state is written after the record, and must be durable before the database is replaced. Otherwise a member
+          // that crashes finds its database ahead of its WAL and cannot start (etcd issue 10219).
           await this.listener.saveSnapshot(message.snapshot);
           await this.save(message, true);
           this.parts.storage.applySnapshot(message.snapshot);
@@ -513,7 +512,7 @@ export class RaftLoop {
     }
   }
 
-  /** What was held back behind a snapshot enters the log at once: nothing that comes later may overtake it. */
+  /** Passes all writes held behind a snapshot to the WAL at once, so that no later write can overtake them. */
   private saveHeld(): void {
     for (const [at, message] of this.appends.entries()) {
       if (message.snapshot !== undefined) return;
@@ -558,7 +557,8 @@ export class RaftLoop {
     try {
       this.node.step(message);
     } catch (error) {
-      // what became void while it waited does not count: a member that was removed is no peer of its own any more
+      // ignore a message that became invalid while it was queued, such as a self-acknowledgment after this member's
+      // removal
       if (!(error instanceof RaftError)) throw error;
     }
   }

@@ -1,7 +1,7 @@
 import { AlarmRequest, AlarmRequest_AlarmAction, AlarmType } from "../../base/proto/gen/etcdserverpb.ts";
 import type { MemberParts } from "./member-parts.ts";
 
-/** Raises an alarm through the log; a failure is logged only, since the next request raises it again. */
+/** Raises an alarm through Raft. A failure is only logged, because the next request raises the alarm again. */
 export async function raiseAlarm(
   { proposals, log, telemetry, standing }: Pick<MemberParts, "proposals" | "log" | "telemetry" | "standing">,
   memberID: bigint,

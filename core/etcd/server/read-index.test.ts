@@ -1,3 +1,4 @@
+/** Tests the ReadIndex rounds behind linearizable reads. */
 import { beforeEach, describe, expect, it } from "vitest";
 import { ManualClock } from "../mvcc/testing/manual-clock.ts";
 import { ReadIndex } from "./read-index.ts";

@@ -1,7 +1,7 @@
 /**
- * Linearizable reads (etcd server/etcdserver/v3_server.go, linearizableReadLoop; thesis 6.4): one round asks the leader for
- * its commit index and waits until it is applied here. All reads that come while a round runs share the next one, so a
- * read never profits from a confirmation older than itself.
+ * Linearizable reads (etcd server/etcdserver/v3_server.go, linearizableReadLoop; thesis 6.4). One round asks the leader
+ * for its commit index and waits until that index is applied here. All reads that arrive during a round share the next
+ * one, so a read never relies on a confirmation requested before it arrived.
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { EtcdError } from "../../base/proto/errors.ts";
@@ -14,9 +14,9 @@ export interface ReadIndexParts {
   readonly ids: RequestIds;
   readonly clock: Clock;
   readonly applied: IndexWaiters;
-  /** another leader was elected: what was asked of the old one is void */
+  /** a new leader was elected, so requests to the old one are invalid */
   readonly leaderChanged: Signal;
-  /** a leader could not answer before its first commit: worth asking again at once */
+  /** a leader cannot answer before its first commit, so the request is retried immediately after it */
   readonly firstCommit: Signal;
   readonly timeoutMs: number;
   readonly onSlow: (sinceMs: number) => void;
@@ -31,7 +31,7 @@ interface Reader {
 const RETRY_MS = 500;
 
 interface Round {
-  /** of its questions: all were asked after its readers came, so that any answer is good for them */
+  /** IDs of the round's requests; all were sent after its readers arrived, so any response is valid for them */
   readonly ids: Set<bigint>;
   readonly readers: Reader[];
   readonly begun: number;
@@ -61,7 +61,7 @@ export class ReadIndex {
     const { round } = this;
     if (round === undefined || state.context.length !== 8 || !round.ids.has(state.context.readBigUInt64BE(0))) return;
     this.leave(round);
-    // only leaving the round lets the next one begin, as its readers need a fresh confirmation but not this apply
+    // the leader has confirmed the index; the round finishes, and the next can start, once that index is applied
     round.stop.push(this.parts.applied.once(state.index, () => this.finish(round, undefined)));
   }
 
@@ -89,8 +89,9 @@ export class ReadIndex {
   }
 
   /**
-   * Each time by another id: a leader takes one that it has answered for a new question, and late acknowledgements of the first would confirm
-   * it, with all reads that wait before it, even after another leader was elected (etcd issue 20418).
+   * Each attempt uses a new ID. A leader treats an ID that it has already answered as a new request, and delayed
+   * acknowledgments of the first attempt would confirm it and all reads queued before it, even after another leader was
+   * elected (etcd issue 20418).
    */
   private ask(round: Round): void {
     const id = this.parts.ids.next();
@@ -124,7 +125,7 @@ export class ReadIndex {
     });
   }
 
-  /** The leader has answered: nothing about it matters any more. */
+  /** Cancels the round's retry timer and subscriptions. */
   private leave(round: Round): void {
     round.retry?.cancel();
     for (const stop of round.stop.splice(0)) stop();

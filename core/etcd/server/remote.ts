@@ -1,6 +1,6 @@
 /**
- * Plain HTTP to peers: /members, /version, /leases and their like (etcd server/etcdserver/cluster_util.go). Bodies are
- * bounded, redirects are not followed, and every request has a deadline.
+ * HTTP client for peer endpoints such as /members, /version and /leases (etcd server/etcdserver/cluster_util.go).
+ * Bodies are bounded, redirects are not followed, and every request has a deadline.
  */
 import { type Agent, type RequestOptions, request as httpRequest } from "node:http";
 import type { AddressBook } from "../../base/platform/address-book.ts";
@@ -17,7 +17,7 @@ export interface RemoteAnswer {
   readonly body: Buffer;
 }
 
-/** No answer: refused, timed out, cut off. */
+/** The request failed: the connection was refused, timed out or was closed. */
 export class RemoteError extends Error {
   override readonly name = "RemoteError";
   readonly code = "server.remote";
@@ -39,22 +39,24 @@ const BODY_MAX = 8 * 1024 * 1024;
 export interface RemoteParts {
   readonly addressBook: AddressBook;
   readonly clock: Clock;
-  /** for https URLs; absent: the system's authorities, and no certificate of its own */
+  /** for https URLs; absent: the system's CAs and no client certificate */
   readonly dialer?: TlsDialer | undefined;
-  /** address to dial from; absent: the system's choice */
+  /** source address; absent: chosen by the system */
   readonly localAddress?: string | undefined;
   /** for http URLs; absent: the system's sockets */
   readonly connect?: Connect | undefined;
 }
 
 export class Remote {
-  /** Renewals of leases come often; Go closes idle connections after five seconds, so they are left before that. */
+  /**
+   * Connections are reused, because lease renewals are frequent. Idle ones are closed before Go's five-second timeout.
+   */
   private readonly plain: Agent;
   private readonly secure: Agent;
 
   constructor(private readonly parts: RemoteParts) {
     const { dialer = new TlsDialer(noTls, []), localAddress, connect } = parts;
-    // node hands the address on to the sockets, whatever its types say
+    // Node.js passes localAddress on to the sockets, although its types omit it
     const pool = {
       keepAlive: true,
       maxFreeSockets: 4,
@@ -93,7 +95,7 @@ export class Remote {
       );
     try {
       return await send().catch((error: unknown) => {
-        // a connection kept from before was closed by the other side at this very moment
+        // the peer closed the idle connection just as it was reused
         if (error instanceof StaleConnection) return send();
         throw error;
       });
@@ -142,7 +144,7 @@ export class Remote {
   }
 }
 
-/** As Go's http client tells why there is no answer; people search for these lines. */
+/** Formats a network error as Go's HTTP client does, because users search for these messages. */
 export function dialErrorText(error: NodeJS.ErrnoException, host: string): string {
   switch (error.code) {
     case "ECONNREFUSED":

@@ -1,3 +1,4 @@
+/** Tests the fast request encoder against the generated codec. */
 import { describe, expect, it } from "vitest";
 import { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
 import { encodeRequest } from "./request-bytes.ts";

@@ -1,6 +1,6 @@
 /**
- * A request as the bytes of its log entry. InternalRaftRequest has a field for each kind of request, thirty in all, and one is set: looking for
- * it by name spares the member, with each put, an object of that many fields and the look at all of them.
+ * Encodes a request for its Raft entry. InternalRaftRequest has about thirty fields, one per kind of request, and only
+ * one is set. Finding it by name avoids allocating and scanning an object with all those fields on every put.
  */
 import { InternalRaftRequest, RequestHeader } from "../../base/proto/gen/internalpb.ts";
 import { type Codec, sizeDelimited, sizeUint, Writer } from "../../base/proto/wire.ts";
@@ -15,14 +15,14 @@ for (const { no, key, message } of InternalRaftRequest.fields)
   if (message !== undefined) kinds.set(key, { tag: no * 8 + 2, codec: message() });
 const headerTag = kinds.get("header")!.tag;
 
-/** The one field that is set, "leaseGrant". */
+/** The name of the one field that is set, such as "leaseGrant". */
 export function kindOf(request: Partial<InternalRaftRequest>): keyof InternalRaftRequest {
   let name: keyof InternalRaftRequest;
   for (name in request) if (request[name] !== undefined) return name;
   throw new Error("a request without a kind");
 }
 
-/** The same bytes as `InternalRaftRequest.encode`. @param request with one kind set, and neither header nor id */
+/** Produces the same bytes as `InternalRaftRequest.encode`. @param request has one kind set, and no header or ID */
 export function encodeRequest(header: RequestHeader, request: Partial<InternalRaftRequest>): Buffer {
   const headerBytes = RequestHeader.size(header);
   const name = kindOf(request);

@@ -1,12 +1,13 @@
 /**
- * Ids of requests in the log (etcd pkg/idutil): 2 bytes of the member's id, 5 bytes of wall milliseconds, 1 byte of
- * counter, counting on into the milliseconds. Unique across members and, since time goes on, across restarts.
+ * Generates request IDs (etcd pkg/idutil): 2 bytes of the member ID, 5 bytes of wall-clock milliseconds, and a 1-byte
+ * counter that overflows into the milliseconds. IDs are unique across members and, because time advances, across
+ * restarts.
  */
 import type { Clock } from "../../base/platform/clock.ts";
 
 const SEQUENCE_BITS = 48;
 
-/** The part of an id that counts on: all but the member's. */
+/** The incrementing part of an ID: everything but the member prefix. */
 export function sequenceOf(id: bigint): number {
   return Number(BigInt.asUintN(SEQUENCE_BITS, id));
 }

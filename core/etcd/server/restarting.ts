@@ -1,6 +1,6 @@
 /**
- * Where a member goes on that has been here before (server/etcdserver/bootstrap.go, server/etcdserver/api/membership):
- * from its database, its snapshot and its log, which need not be equally far.
+ * Recovers a restarted member from its database, snapshot and WAL, which may each be at a different index
+ * (server/etcdserver/bootstrap.go, server/etcdserver/api/membership).
  */
 import { readStorageVersion, saveMember } from "../membership/cluster-records.ts";
 import { logMembership } from "../membership/log-membership.ts";
@@ -36,9 +36,9 @@ interface Identity {
 }
 
 export interface Beginning {
-  /** at its snapshot, still without entries */
+  /** initialized with the snapshot, still without entries */
   readonly storage: MemoryStorage;
-  /** behind the snapshot */
+  /** entries after the snapshot */
   entries: readonly Entry[];
   hardState: HardState;
   readonly legacy: boolean;
@@ -47,9 +47,9 @@ export interface Beginning {
 }
 
 /**
- * Where a restarted member goes on. The database is the authority: what it has is applied and was committed, even where
- * the hard state, whose commit index is not synced by itself, says less. A database of 3.4 is none for membership: that
- * stands in the snapshot, and configuration changes behind it are taken up again.
+ * Determines where a restarted member resumes. The database is authoritative: every entry in it is applied and was
+ * committed, even if the hard state has a lower commit index (which is not synced on its own). A 3.4 database is not
+ * authoritative for membership: that comes from the snapshot, and later configuration changes are replayed.
  */
 export function whereToGoOn(
   state: MemberState,
@@ -78,7 +78,7 @@ export function whereToGoOn(
   } else if (snapshot?.data !== undefined && snapshot.data.length > 0) {
     takeUpPromotions(state, snapshot.data, log);
   }
-  // a database may know more than the log's end only where its writer applied before its own disk had the entry
+  // the database can be ahead of the WAL only if the member that wrote it applied entries before they were durable
   const lastIndex = contents.entries.at(-1)?.index ?? index;
   const appliedIndex = legacy ? index : Math.min(Math.max(consistent, index), lastIndex);
   if (!legacy) {
@@ -88,7 +88,7 @@ export function whereToGoOn(
       meetPromotionAgain(state, entry, log);
       if (old) refuseV2Writes(state, entry);
     }
-    // looking through them must not bring back what they once said, such as the version before a downgrade
+    // the scan must not restore outdated values, such as the cluster version from before a downgrade
     if (old) state.cluster.restore(files.backend);
   }
   const confState = legacy
@@ -100,8 +100,8 @@ export function whereToGoOn(
 }
 
 /**
- * Members by the word of the log, without those that the database does not know: they have no URL and could never vote. A copy made by v2's
- * `backup` has such ones, of the cluster that it was taken of.
+ * The membership according to the Raft log, without members that the database does not know: they have no URL and could
+ * never vote. A copy made by the v2 `backup` command has such members, left over from its source cluster.
  */
 function withinReach({ cluster }: MemberState, { voters, learners }: ConfState, consistent: number): ConfState {
   const isKnown = (id: bigint): boolean =>
@@ -109,14 +109,14 @@ function withinReach({ cluster }: MemberState, { voters, learners }: ConfState, 
   return ConfState.create({ voters: voters.filter(isKnown), learners: learners.filter(isKnown) });
 }
 
-/** etcd's words (membership/cluster.go, PromoteMember) */
+/** etcd's messages (membership/cluster.go, PromoteMember) */
 const PROMOTION_MET_AGAIN = {
   forced: "Forcibly apply member promotion request in v3store",
   known: "ignore already promoted member in v3store",
   absent: "Skipped forcibly promoting non-existent member in v3store",
 } as const;
 
-/** An entry of the log that the database has: a promotion among them may be missing there all the same (etcd issue 19557). */
+/** Replays a promotion that may be missing from the database although its entry was applied (etcd issue 19557). */
 function meetPromotionAgain(state: MemberState, entry: Entry, log: Log): void {
   if (entry.type !== EntryType.EntryConfChange) return;
   const change = ConfChange.decode(entry.data ?? Buffer.alloc(0));
@@ -124,14 +124,14 @@ function meetPromotionAgain(state: MemberState, entry: Entry, log: Log): void {
   if (outcome !== undefined) log.info(PROMOTION_MET_AGAIN[outcome], { "promoted-member-id": hex(change.nodeId) });
 }
 
-/** A log of 3.5 may hold writes of v2 users, which 3.6 does not take over. @throws MembershipError in etcd's words */
+/** A 3.5 WAL may contain v2 user writes, which 3.6 does not support. @throws MembershipError with etcd's message */
 function refuseV2Writes(state: MemberState, { type, data }: Entry): void {
   if (type !== EntryType.EntryNormal || data === undefined || data.length === 0 || decodeRequest(data) !== undefined)
     return;
   applyV2Request(state.cluster, Request.decode(data), false);
 }
 
-/** `--force-new-cluster`: rewrites the end of the log, on disk and in memory. */
+/** `--force-new-cluster`: rewrites the tail of the Raft log, in the WAL and in memory. */
 export async function forceAlone(
   state: MemberState,
   beginning: Beginning,
@@ -162,7 +162,7 @@ export async function forceAlone(
   });
 }
 
-/** A promotion that earlier versions had in the snapshot only (etcd issue 19557). */
+/** Applies promotions that earlier versions recorded only in the snapshot (etcd issue 19557). */
 function takeUpPromotions({ cluster, backend }: MemberState, data: Buffer, log: Log): void {
   const { members } = decodeV2Snapshot(data);
   const promoted = cluster.members().filter(({ id, isLearner }) => isLearner && members.get(id)?.isLearner === false);
@@ -175,10 +175,10 @@ function takeUpPromotions({ cluster, backend }: MemberState, data: Buffer, log: 
 }
 
 /**
- * What a restarted member knows of its cluster.
- * @param confState who belongs by the word of the log
- * @param own version of this program
- * @throws BootstrapError the cluster runs in a version newer than this program
+ * Logs and validates the cluster information that a restarted member recovered.
+ * @param confState the membership according to the Raft log
+ * @param own this member's server version
+ * @throws BootstrapError if the cluster version is newer than the server version
  * @throws UnknownMember
  */
 export function tellRecovered(
@@ -211,20 +211,23 @@ export function tellRecovered(
     throw new UnknownMember(memberId, clusterId);
 }
 
-/** A new cluster's member finds a database that was in use, and not by it: a restore was cut off. @throws UnknownMember */
+/**
+ * Rejects a used database that does not list this bootstrapping member, as an interrupted restore leaves it.
+ * @throws UnknownMember
+ */
 export function refuseForeignDatabase({ cluster, backend }: MemberState, { memberId, clusterId }: Identity): void {
   if (consistentIndexOf(backend) > 0 && cluster.member(memberId) === undefined)
     throw new UnknownMember(memberId, clusterId);
 }
 
-/** Whether a member is one by the word of the log. */
+/** Whether a member is a voter or a learner in the Raft configuration. */
 export function belongs(id: bigint, { voters, learners }: ConfState): boolean {
   return voters.includes(id) || learners.includes(id);
 }
 
 /**
- * The log, or the command line, says that this member belongs to the cluster, and the database has never heard of it: it is another cluster's.
- * etcd elects it and panics with these words when it tells its name.
+ * The Raft log or the flags list this member, but the database does not, so the database belongs to another cluster.
+ * etcd elects a leader and then panics with this message when the member publishes its attributes.
  */
 class UnknownMember extends Error {
   override readonly name = "UnknownMember";
@@ -238,7 +241,7 @@ class UnknownMember extends Error {
   }
 }
 
-/** A cluster that runs in a newer version than this program cannot go on with it. @throws BootstrapError */
+/** A member cannot run in a cluster whose version is newer than its own. @throws BootstrapError */
 export function refuseDowngrade(version: string | undefined, ownVersion: string, log: Log): void {
   const cluster = parseVersion(version);
   const own = clusterVersionOf(parseVersion(ownVersion)!);

@@ -1,6 +1,6 @@
 /**
- * The version of the database's schema (server/storage/schema): 3.6 and later write their own into the bucket `meta`, 3.5 is known by
- * the term beside the consistent index, and what is older has neither.
+ * Detects and migrates the storage schema version (server/storage/schema). 3.6 and later store it in the `meta` bucket.
+ * 3.5 is recognized by the term stored next to the consistent index. Older versions have neither.
  */
 import type { Backend } from "../backend/backend.ts";
 import { readStorageVersion, saveStorageVersion } from "../membership/cluster-records.ts";
@@ -9,25 +9,25 @@ import type { Log } from "./log.ts";
 import { clusterVersionOf, compareVersions, parseVersion, printVersion, type Version } from "./semver.ts";
 import { knowsSchemaOf } from "../../base/platform/etcd-versions.ts";
 
-/** A schema that this program cannot read or go over to; etcd's words. */
+/** This version cannot read the schema or migrate to it. The messages are etcd's. */
 class SchemaError extends Error {
   override readonly name = "SchemaError";
   readonly code = "server.schema";
 }
 
 const oldest: Version = { major: 3, minor: 5, patch: 0 };
-/** the first with a mark of its own */
+/** the first version that stores its schema version */
 const marked: Version = { major: 3, minor: 6, patch: 0 };
 
 /**
- * @param hasTerm the term of the last applied entry stands there, or will with the next commit
- * @returns "3.6.0"-like; undefined for one older than 3.5
+ * @param hasTerm the term of the last applied entry is stored, or will be with the next commit
+ * @returns a version such as "3.6.0"; undefined if the schema is older than 3.5
  */
 export function detectSchema(backend: Backend, hasTerm = consistentTermOf(backend) !== undefined): string | undefined {
   return readStorageVersion(backend) ?? (hasTerm ? printVersion(oldest) : undefined);
 }
 
-/** @param own version of this program. @throws SchemaError it was written by a later version */
+/** @param own this member's server version. @throws SchemaError if a later version wrote the database */
 export function validateSchema(backend: Backend, own: string, log: Log): void {
   const current = parseVersion(detectSchema(backend));
   if (current === undefined) {
@@ -43,7 +43,7 @@ export function validateSchema(backend: Backend, own: string, log: Log): void {
 }
 
 /**
- * Brings the schema to the cluster's version; the only change that any version made is the mark itself.
+ * Migrates the schema to the cluster version. So far, versions differ only in the stored version key.
  * @throws SchemaError
  */
 export function migrateSchema(backend: Backend, version: string, own: string, hasTerm: boolean, log: Log): void {
@@ -59,7 +59,7 @@ export function migrateSchema(backend: Backend, version: string, own: string, ha
   log.info("updated storage version", { "new-storage-version": printVersion(target) });
 }
 
-/** Every minor version between the two must be one whose changes a program of version `own` knows. */
+/** Server version `own` must know the schema changes of every minor version between the two. */
 function checkSteps(from: Version, to: Version, own: string): void {
   if (from.major !== to.major) throw new SchemaError("changing major storage version is not supported");
   const [low, high] = [Math.min(from.minor, to.minor), Math.max(from.minor, to.minor)];

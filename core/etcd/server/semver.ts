@@ -1,4 +1,4 @@
-/** Versions of servers, clusters and storage: "3.6.14". Only what etcd asks of them. */
+/** Server, cluster and storage versions such as "3.6.14", with only the operations that etcd needs. */
 
 export interface Version {
   readonly major: number;
@@ -6,7 +6,7 @@ export interface Version {
   readonly patch: number;
 }
 
-/** undefined where it is not MAJOR.MINOR.PATCH (a pre-release tail is left out). */
+/** undefined unless the text is MAJOR.MINOR.PATCH. A pre-release or build suffix is ignored. */
 export function parseVersion(text: string | undefined): Version | undefined {
   const parts = /^(\d+)\.(\d+)\.(\d+)(?:[-+].*)?$/.exec(text ?? "");
   return parts === null ? undefined : { major: Number(parts[1]), minor: Number(parts[2]), patch: Number(parts[3]) };
@@ -17,13 +17,13 @@ export function compareVersions(a: Version, b: Version): number {
   return a.major - b.major || a.minor - b.minor || a.patch - b.patch;
 }
 
-/** Whether a version, as text, is below another; false where one of them is missing or none. */
+/** Whether `version` is lower than `than`; false if either is missing or invalid. */
 export function isLower(version: string | undefined, than: string | undefined): boolean {
   const [a, b] = [parseVersion(version), parseVersion(than)];
   return a !== undefined && b !== undefined && compareVersions(a, b) < 0;
 }
 
-/** The cluster version that belongs to a server version: the patch does not count. */
+/** The cluster version for a server version: the same, with patch 0. */
 export function clusterVersionOf(version: Version): Version {
   return { ...version, patch: 0 };
 }
@@ -41,7 +41,7 @@ export function downgradeTargetOf(version: Version): Version {
   return { major: version.major, minor: version.minor - 1, patch: 0 };
 }
 
-/** Whether a cluster version may become another: any step up within a major, one minor down (server/etcdserver/version). */
+/** Whether the change is allowed: any upgrade within a major version, or one minor down (server/etcdserver/version). */
 export function isClusterVersionChange(from: Version, to: Version): boolean {
   const a = clusterVersionOf(from);
   const b = clusterVersionOf(to);

@@ -1,6 +1,6 @@
-/** Two ways in which a part of the member waits for another: for an event, and for the applied index to come far enough. */
+/** Two ways for one component to wait for another: for an event, and for the applied index to reach a value. */
 
-/** An event that happens again and again; who waits gets the next one. */
+/** A recurring event. Each waiter is notified once, of the next occurrence. */
 export class Signal {
   private waiting: (() => void)[] = [];
 
@@ -10,7 +10,7 @@ export class Signal {
     for (const wake of waiting) wake();
   }
 
-  /** @returns a function that stops waiting */
+  /** @returns a function that cancels the wait */
   once(wake: () => void): () => void {
     this.waiting.push(wake);
     return () => {
@@ -20,13 +20,15 @@ export class Signal {
   }
 }
 
-/** Whoever waits for an index, in the order of their indexes. */
+/** Callbacks waiting for an index, sorted by index. */
 export class IndexWaiters {
   private waiting: { readonly index: number; readonly wake: () => void }[] = [];
 
   constructor(private reached: number) {}
 
-  /** Calls `wake` when the index is reached: at once where it already is. @returns a function that stops waiting */
+  /**
+   * Calls `wake` when the index is reached, or immediately if it has been. @returns a function that cancels the wait
+   */
   once(index: number, wake: () => void): () => void {
     if (index <= this.reached) {
       wake();

@@ -1,7 +1,7 @@
 /**
- * A member's clock with the lab's skew on it: what the member believes the time of day to be. What raft, leases and timeouts count by
- * is the monotonic clock, as in etcd (Go's time.Time carries it along), and no skew of a real machine moves that either. So a skew shows
- * where times of day are compared: in the peers' probing ("prober found high clock drift"), and in tokens that end at a time of day.
+ * A member's wall clock with injected skew. Raft, leases and timeouts use the monotonic clock, as in etcd (Go's
+ * time.Time includes it), and skew does not affect that clock on a real host either. So skew shows only where
+ * wall-clock times are compared: in peer probing ("prober found high clock drift") and in tokens with an expiry time.
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 

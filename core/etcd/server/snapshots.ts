@@ -1,8 +1,11 @@
 /**
- * Snapshots of a member (server/etcdserver/server.go: snapshot, compactRaftLog, createMergedSnapshotMessage,
- * applySnapshot). On disk: a .snap file with the membership and a WAL record every snapshot-count entries, once the
- * database has what they stand for. In memory: the log is cut behind a catch-up distance, so that slow followers mostly
- * get entries. For those too far behind: the database itself, as of exactly the applied index.
+ * Takes, sends and restores snapshots (server/etcdserver/server.go: snapshot, compactRaftLog,
+ * createMergedSnapshotMessage, applySnapshot).
+ * - On disk: every snapshot-count entries, a .snap file with the membership and a WAL record are written, after the
+ *   database has committed those entries.
+ * - In memory: the Raft log is compacted except for the catch-up entries, so that slow followers can usually be sent
+ *   entries.
+ * - A follower that is further behind is sent the database, as of exactly the applied index.
  */
 import type { Backend, BackendOptions } from "../backend/backend.ts";
 import { decodeV2Snapshot } from "../membership/v2-snapshot.ts";
@@ -39,34 +42,36 @@ export interface SnapshotsParts {
   readonly maxWals: number;
   readonly maxSnapshots: number;
   readonly onFailure: (error: Error) => void;
-  /** the sending of a snapshot that could not be made */
+  /** reports to Raft that the snapshot for this peer could not be created */
   readonly reportFailed: (id: bigint) => void;
 }
 
-/** entries between two cuts of the log in memory */
+/** entries between two compactions of the in-memory log */
 const MEMORY_EVERY = 100;
-/** After a snapshot was sent the log is not cut for so long, so that the follower finds what comes next, ms. */
+/**
+ * After a snapshot is sent, log compaction pauses for this long so that the follower can get the following entries, ms.
+ */
 const HOLD_AFTER_SEND_MS = 30_000;
 const PURGE_EVERY_MS = 30_000;
-/** payload kept in memory behind the applied index */
+/** limit on the payload of applied entries kept in memory */
 const CATCHUP_BYTES_MAX = 256 * 1024 * 1024;
-/** followers waiting for a snapshot; more are told to ask again */
+/** limit on followers waiting for a snapshot; further requests are reported as failed, and Raft retries them */
 const WAITING_MAX = 16;
 
 export class Snapshots {
   private diskIndex: number;
   private memoryIndex: number;
-  /** of the last one from a leader, from before its record is written */
+  /** index of the last snapshot from a leader, set before its WAL record is written */
   private receivedIndex = 0;
   private saving: Promise<void> | undefined;
-  /** the next one is due whatever the count says */
+  /** take the next snapshot regardless of the entry count */
   private forced = false;
   private waiting: Message[] = [];
   private sending = 0;
   private readonly holds = new Set<Timer>();
   private purgeTimer: Timer | undefined;
   private stopped = false;
-  /** bytes applied in all at each cut, oldest first */
+  /** total bytes applied at each log compaction, oldest first */
   private readonly marks: { readonly index: number; readonly bytes: number }[] = [];
   private dropped = 0;
 
@@ -91,7 +96,7 @@ export class Snapshots {
     await this.saving;
   }
 
-  /** Lets a snapshot follow what is being applied, whatever the count says. */
+  /** Takes a snapshot after the current batch, regardless of the entry count. */
   force(): void {
     this.forced = true;
   }
@@ -112,14 +117,14 @@ export class Snapshots {
     }
   }
 
-  /** A follower needs the state. @returns false when too many wait already */
+  /** Queues a snapshot for a follower. @returns false if the queue is full */
   request(message: Message): boolean {
     if (this.waiting.length >= WAITING_MAX) return false;
     this.waiting = [...this.waiting.filter(({ to }) => to !== message.to), message];
     return true;
   }
 
-  /** Sends what was asked for; nothing may be applied meanwhile, so that database and index belong together. */
+  /** Sends the queued snapshots. Nothing may be applied meanwhile, so that the database matches the index. */
   async sendWaiting(): Promise<void> {
     for (let message = this.waiting.shift(); message !== undefined; message = this.waiting.shift()) {
       try {
@@ -134,7 +139,7 @@ export class Snapshots {
     }
   }
 
-  /** The sending to a peer has ended; the log may be cut again some time later. */
+  /** Called when a transfer has finished or failed. Log compaction resumes, after a delay if it succeeded. */
   onSent(ok: boolean): void {
     if (this.sending === 0) return;
     if (!ok) {
@@ -148,7 +153,7 @@ export class Snapshots {
     this.holds.add(hold);
   }
 
-  /** Makes a received snapshot durable. Its database is already. */
+  /** Makes a received snapshot durable. Its database file already is. */
   async saveReceived(snapshot: Snapshot): Promise<void> {
     const { snapshotter, wal } = this.parts;
     const { index, term, confState } = snapshot.metadata;
@@ -157,7 +162,7 @@ export class Snapshots {
     await wal.saveSnapshot({ index, term, confState });
   }
 
-  /** Goes over to the received database. */
+  /** Switches to the received database. */
   async restore(snapshot: Snapshot): Promise<void> {
     const { log, telemetry } = this.parts;
     const { index, term } = snapshot.metadata;
@@ -193,7 +198,7 @@ export class Snapshots {
       return backend;
     };
     await state.replace(open, index, term);
-    // a 3.4 leader keeps its membership beside the database
+    // a 3.4 leader keeps the membership in the v2 store, not in the database
     if (old && snapshot.data !== undefined && snapshot.data.length > 0)
       state.cluster.recoverFromV2(decodeV2Snapshot(snapshot.data));
     state.consistentIndex.setConfState(confState);
@@ -221,7 +226,7 @@ export class Snapshots {
     }
   }
 
-  /** Beyond what etcd does: entries kept for slow followers are also bounded by their bytes. @returns last index to give up */
+  /** Unlike in etcd, the catch-up entries are also limited by size. @returns the last index to discard */
   private boundedFrom(index: number): number {
     const { bytes } = this.applying;
     this.marks.push({ index, bytes });
@@ -237,7 +242,7 @@ export class Snapshots {
       this.parts.storage.createSnapshot(index, confState, Buffer.alloc(0));
       this.memoryIndex = index;
     } catch (error) {
-      // a received snapshot has overtaken it
+      // a received snapshot is already newer
       if (!(error instanceof RaftError) || error.code !== "raft.snapshot_out_of_date") throw error;
     }
   }
@@ -253,11 +258,12 @@ export class Snapshots {
       "snapshot-forced": this.forced,
     });
     this.forced = false;
-    // before the record says so, the database must be at least as far
+    // the database must contain this index before the WAL records the snapshot
     await state.backend.commit();
     if (index <= this.diskIndex) return;
     await snapshotter.save(Snapshot.create({ data, metadata: { confState, index, term } }));
-    // etcd 3.7 goes on from the last record, and the entries between this one and the leader's are in no log
+    // a newer snapshot was received: etcd 3.7 restarts from the last record, and the entries between the two are in no
+    // WAL
     if (index <= this.receivedIndex) return;
     await wal.saveSnapshot({ index, term, confState });
     if (index <= this.diskIndex) return;

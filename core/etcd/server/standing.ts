@@ -1,6 +1,6 @@
 /**
- * How a member stands: its place in raft, whether it goes on, and how it came to its end. Made before its other parts, which read it;
- * `member.ts` keeps it up to date.
+ * A member's Raft status (role, term, leader, commit index) and lifecycle (stopping, failed, removed). It is created
+ * before the other components, which read it; `member.ts` updates it.
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { type HardState } from "../../base/proto/gen/raftpb.ts";
@@ -9,20 +9,20 @@ import type { Log } from "./log.ts";
 import { Signal } from "./signals.ts";
 import type { Telemetry } from "./telemetry.ts";
 
-/** The member cannot go on: disk, database or an invariant. Nothing that was acknowledged is lost by it. */
+/** A fatal error: a disk or database failure, or a violated invariant. No acknowledged write is lost. */
 export class MemberFailure extends Error {
   override readonly name = "MemberFailure";
   readonly code = "server.failed";
 }
 
-/** How a member came to its end by itself. */
+/** Why a member exits without being asked to. */
 export type MemberEnd = { readonly kind: "removed" } | { readonly kind: "failed"; readonly error: Error };
 
-/** The others must still hear that its removal is committed here, ms. */
+/** Delay before a removed member exits, so that the others still learn that the removal is committed, ms. */
 const LEAVING_MS = 1000;
 
 export class Standing {
-  /** another leader than before was elected */
+  /** a different leader was elected */
   readonly leaderChanged = new Signal();
   /** a leader committed its first entry */
   readonly firstCommit = new Signal();
@@ -38,7 +38,7 @@ export class Standing {
   /** aborted when the member stops */
   readonly stopping: AbortSignal = this.stop.signal;
   private finish: ((end: MemberEnd) => void) | undefined;
-  /** resolves when the member ends by itself */
+  /** resolves when the member has failed or was removed, and must exit */
   readonly end: Promise<MemberEnd> = new Promise((resolve) => {
     this.finish = resolve;
   });
@@ -54,7 +54,7 @@ export class Standing {
     return this.lead === this.memberId;
   }
 
-  /** @returns whether more is committed than before */
+  /** @returns whether the commit index advanced */
   take({ term, vote, commit }: HardState): boolean {
     this.term = term;
     this.vote = vote;
@@ -73,7 +73,7 @@ export class Standing {
     });
   }
 
-  /** It cannot go on. */
+  /** Reports a fatal error. */
   fail(error: Error): void {
     if (this.stopping.aborted) return;
     const { telemetry, log } = this.parts;
@@ -82,7 +82,7 @@ export class Standing {
     this.finish?.({ kind: "failed", error: new MemberFailure(error.message, { cause: error }) });
   }
 
-  /** A peer has answered that this member was removed, or its removal was applied here. */
+  /** Called when a peer reports that this member was removed, or when the removal is applied here. */
   leave(): void {
     if (this.stopping.aborted || this.leaving) return;
     this.leaving = true;
@@ -92,7 +92,7 @@ export class Standing {
     void this.pause(LEAVING_MS).then(() => this.finish?.({ kind: "removed" }));
   }
 
-  /** Nobody waits any more. */
+  /** Signals `stopping` and cancels all pauses, which then never resolve. */
   abort(): void {
     this.stop.abort();
     for (const timer of this.pauses) timer.cancel();

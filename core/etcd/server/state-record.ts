@@ -1,4 +1,4 @@
-/** The member as a whole, as its lab sees it. */
+/** Builds the telemetry record with the member's overall state. */
 import { AlarmType } from "../../base/proto/gen/etcdserverpb.ts";
 import type { PeerProgress, Role, StateRecord } from "../../base/probe/records.ts";
 import { type ProgressState, type Role as RaftRole, NONE } from "../raft/index.ts";

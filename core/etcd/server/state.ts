@@ -1,4 +1,4 @@
-/** The replicated state of a member: everything that stands on its database, opened together and replaced together. */
+/** A member's replicated state: all stores backed by its database. They are opened together and replaced together. */
 import { AlarmStore } from "../apply/alarm-store.ts";
 import { type Applier, createApplier } from "../apply/applier.ts";
 import { ConsistentIndex } from "../apply/consistent-index.ts";
@@ -18,7 +18,7 @@ import type { MemberOptions } from "./options.ts";
 import { parseVersion } from "./semver.ts";
 import { isSince37 } from "../../base/platform/etcd-versions.ts";
 
-/** etcd's interval between two checkpoints of a lease's time. */
+/** etcd's interval between checkpoints of a lease's remaining TTL. */
 const CHECKPOINT_EVERY_MS = 5 * 60_000;
 
 export interface StateOptions {
@@ -28,9 +28,9 @@ export interface StateOptions {
   readonly clock: Clock;
   readonly log: Log;
   readonly tokens: Tokens;
-  /** the database cannot be written any more */
+  /** the database can no longer be written */
   readonly onFailure: (error: Error) => void;
-  /** a commit of the database took so long */
+  /** reports the duration of a backend commit */
   readonly onCommitted: (seconds: number) => void;
   readonly meters: Meters;
 }
@@ -62,7 +62,7 @@ export class MemberState {
   }
 
   readonly applier: Applier;
-  /** what `withDatabase` has begun */
+  /** work in progress under `withDatabase` */
   private readonly uses = new Set<Promise<unknown>>();
   /** never rejects */
   private replacing: Promise<unknown> | undefined;
@@ -130,8 +130,8 @@ export class MemberState {
   }
 
   /**
-   * For work on the database that takes its time: no received one takes its place meanwhile (etcd's `bemu`). A defragmentation would give
-   * the name of the file back to what it held before.
+   * Runs long work on the database and prevents a received snapshot from replacing it meanwhile (etcd's `bemu`).
+   * Otherwise a defragmentation could rename its copy of the old data over the new database.
    */
   async withDatabase<T>(work: (backend: Backend) => Promise<T>): Promise<T> {
     while (this.replacing !== undefined) await this.replacing;
@@ -141,9 +141,9 @@ export class MemberState {
   }
 
   /**
-   * Goes over to a received database.
-   * @param open gives it the name of the present one
-   * @param index of the snapshot that it came with: what it holds counts as applied up to there
+   * Switches to a received database.
+   * @param open renames the received file over the current one and opens it
+   * @param index the snapshot's index; entries up to it count as applied
    */
   async replace(open: () => Promise<Backend>, index: number, term: number): Promise<void> {
     const replaced = Promise.allSettled(this.uses).then(async () => this.goOver(await open(), index, term));
@@ -151,13 +151,13 @@ export class MemberState {
     return replaced;
   }
 
-  /** Leases first, because reading the store attaches its keys to them. */
+  /** Restores leases first, because restoring the MVCC store attaches keys to them. */
   private async goOver(backend: Backend, index: number, term: number): Promise<void> {
     const old = this.current;
     const { log } = this.options;
     this.current = backend;
     this.consistentIndex.restore(backend);
-    // a database of 3.4 has no term: from now on it has
+    // a 3.4 database has no term, so store one now
     if (this.consistentIndex.index < index || this.consistentIndex.term === 0)
       this.consistentIndex.advance(Math.max(index, this.consistentIndex.index), term);
     this.adopt(backend);
@@ -172,7 +172,7 @@ export class MemberState {
     log.info("restored auth store");
     log.info("restoring cluster configuration", { "local-member-id": hex(this.options.memberId) });
     this.cluster.restore(backend);
-    // its file has lost its name; readers that still hold it end by themselves
+    // its file is already unlinked; remaining readers finish on their own
     old.close().catch((error: Error) => log.warn("failed to close old backend", { error: error.message }));
   }
 
@@ -186,7 +186,7 @@ export class MemberState {
   private adopt(backend: Backend): void {
     let saved = -1;
     backend.onCommit((put) => {
-      // a commit that is asked for while nothing happened stays empty
+      // keep the commit empty if nothing was applied
       if (this.consistentIndex.index === saved) return;
       saved = this.consistentIndex.index;
       this.consistentIndex.save(put);
@@ -198,7 +198,7 @@ export class MemberState {
   }
 }
 
-/** A cluster of 3.6 keeps checkpoints in its databases; members before 3.5 would not know what they read. */
+/** Clusters at 3.6 or later persist lease checkpoints; members before 3.5 would not understand them. */
 function keepsCheckpoints(clusterVersion: string | undefined): boolean {
   const version = parseVersion(clusterVersion);
   return version !== undefined && (version.major > 3 || (version.major === 3 && version.minor >= 6));

@@ -1,13 +1,13 @@
-/** Which messages are none of a member to this one (server/etcdserver/server.go, Process). */
+/** Rejects Raft messages from removed members or addressed to another member (server/etcdserver/server.go, Process). */
 import type { Cluster } from "../membership/cluster.ts";
 import type { Message } from "../../base/proto/gen/raftpb.ts";
 import { isStorageThread } from "../raft/index.ts";
 import { type Log, hex } from "./log.ts";
 
 /**
- * A message that raft must not see. Its sender hears of a failure and no more: where a member was removed and another added at its
- * URL, this is how the old process answers the others, who must not take it for their own removal. Who was removed himself hears of
- * that when he asks for a stream.
+ * A message that must not reach Raft. The sender gets a generic failure, not "member removed": if a member was replaced
+ * by another at the same URL, the old process rejects messages this way, and the senders must not conclude that they
+ * were removed themselves. A removed member learns of its removal when it opens a stream.
  */
 class MessageRefused extends Error {
   override readonly name = "MessageRefused";
@@ -30,6 +30,6 @@ export function refuseStrangers(
     log.warn("rejected Raft message to mismatch member", { ...local, "mismatch-member-id": hex(to) });
     throw new MessageRefused("cannot process message to mismatch member");
   }
-  // raft trusts its own disk's word on what is durable
+  // Raft trusts messages from its storage threads about what is durable, so a peer must not use their IDs
   if (isStorageThread(from)) throw new MessageRefused(`cannot process message from ${hex(from)}, which is no member`);
 }

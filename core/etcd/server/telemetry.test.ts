@@ -1,3 +1,4 @@
+/** Tests the batching and the budgets of telemetry records. */
 import { describe, expect, it } from "vitest";
 import { ManualClock } from "../mvcc/testing/manual-clock.ts";
 import type { ProbeRecord, StateRecord } from "../../base/probe/records.ts";

@@ -1,7 +1,7 @@
 /**
- * What the member tells its lab. Records gather for about a screen frame and go out as one batch. When nobody watches,
- * only the state and happenings are told; when there is more than a budget, records are not even made, only counted.
- * Without a lab every call ends at its first line.
+ * Sends the member's telemetry to its lab. Records are collected for about one screen frame and sent as a batch. Detail
+ * records (entries, messages, fsyncs, requests) are sent only while the UI is watching, and only within a budget;
+ * beyond it they are counted but not created. Without a lab, calls return immediately.
  */
 import {
   ConfChange,
@@ -31,32 +31,34 @@ import type {
 } from "../../base/probe/records.ts";
 import { hex } from "./log.ts";
 
-/** between two batches, ms: about a frame */
+/** interval between batches, ms: about one frame */
 const BATCH_MS = 16;
 /**
- * The same in a rush, when no eye follows single entries and what each record costs is taken from the puts. All members then begin
- * their batches at the same moments of the clock, so that both ends of a link tell of the same messages.
+ * The interval under high load, when single entries are too fast to follow and every record costs write throughput. All
+ * members then align their batches to the wall clock, so that both ends of a link report the same messages.
  */
 const RUSH_MS = 200;
-/** entries a second from which a rush begins, and below which it is over */
+/** entries per second at which high load begins, and below which it is over */
 const RUSH_FROM = 4000;
 const RUSH_UNTIL = 2000;
-/** what comes after a quiet time waits only for what comes with it, ms */
+/** after an idle period, how long the first record waits for related ones, ms */
 const GATHER_MS = 2;
-/** passing records in one batch, by kind, so that one does not crowd out another: no entry is missing up to two thousand puts a second */
+/**
+ * Detail records per batch, by kind, so that no kind crowds out another. Covers every entry up to 2,000 puts a second.
+ */
 const passingMax = { entry: 32, message: 16, fsync: 6, commit: 6, applied: 6 };
-/** requests in one batch whose steps are told: whole ways of some, and not bits of all */
+/** requests traced per batch: all steps of a few requests are more useful than some steps of all */
 const REQUESTS_MAX = 4;
-/** records that may wait for a lab that is slow */
+/** records buffered while the lab is slow to read */
 const WAITING_MAX = 384;
-/** states at most this often while things change, and at least once a second; how far it has come is told between them */
+/** Minimum and maximum interval between state records. Commit and applied records report the progress in between. */
 const STATE_MIN_MS = 200;
 const STATE_MAX_MS = 1000;
-/** meters, and watchers and leases while they are asked for */
+/** interval of meter records, and of watcher and lease records while they are requested */
 const GAUGES_MS = 1000;
-/** entries of its log that a member tells when somebody begins to look */
+/** log entries sent when the UI starts watching */
 const LATEST_MAX = 256;
-/** entries of one waiting message that are told one by one */
+/** entries described per held message */
 const LETTER_ENTRIES_MAX = 4;
 
 const messageNames = new Map<number, string>(
@@ -77,7 +79,10 @@ export class Telemetry {
   private stateTimer: Timer | undefined;
   private state: (() => StateRecord) | undefined;
   private latest: ((count: number) => readonly Entry[]) | undefined;
-  /** entries were left out for the budget: the log's end is told again when a state's time has passed without new ones */
+  /**
+   * set when entries were skipped for the budget; the log's tail is sent again after a state interval without new
+   * entries
+   */
   private gap: "none" | "growing" | "quiet" = "none";
   private stateSentAt = -Infinity;
   private stateDirty = false;
@@ -91,12 +96,12 @@ export class Telemetry {
     private readonly clock: Clock,
   ) {}
 
-  /** Wall milliseconds with fractions. */
+  /** Wall-clock milliseconds with fractions. */
   now(): number {
     return this.clock.now();
   }
 
-  /** True when passing records are wanted at all: for hooks that would cost something by being there. */
+  /** Whether detail records are wanted at all. Lets callers skip costly preparation. */
   get watching(): boolean {
     return this.watched;
   }
@@ -113,19 +118,19 @@ export class Telemetry {
   }
 
   /**
-   * Starts telling states.
-   * @param latest the last entries, so many at most: told to whom begins to watch
+   * Starts sending state records.
+   * @param latest returns up to `count` of the last log entries, which are sent when the UI starts watching
    */
   start(state: () => StateRecord, latest: (count: number) => readonly Entry[]): void {
     if (this.channel === undefined) return;
     this.state = state;
     this.latest = latest;
-    // whom the lab asked before there was a log is told now
+    // the lab may have started watching before the log was available
     if (this.watched) this.tellLatest();
     this.pushState();
   }
 
-  /** Begins to tell, once a second, what the member measures, and what `watching` gives while it is asked for. */
+  /** Starts sending a meters record once a second, and a `watching` record too while it is requested. */
   startGauges(meters: () => MetersRecord, watching: () => WatchingRecord): void {
     if (this.channel === undefined) return;
     this.gauges = watching;
@@ -140,13 +145,13 @@ export class Telemetry {
     beat();
   }
 
-  /** Watchers and leases are to be told from now on, or no longer. */
+  /** Turns the reporting of watchers and leases on or off. */
   tellWatching(on: boolean): void {
     this.tellsWatching = on;
     if (on && this.gauges !== undefined) this.pass(this.gauges());
   }
 
-  /** Who leads, or what this member is, changed: that does not wait. */
+  /** The leader or this member's role changed: sends the state without rate limiting. */
   turned(): void {
     if (this.channel !== undefined) this.pushState();
   }
@@ -162,13 +167,16 @@ export class Telemetry {
     }
   }
 
-  /** @param peer the other member that it is about */
+  /** Emits a timeline event. @param peer the other member involved */
   happening(what: HappeningRecord["what"], term: number, text: string, peer: bigint = 0n): void {
     if (this.channel === undefined) return;
     this.pass({ kind: "happening", at: this.now(), what, term, text, ...(peer === 0n ? {} : { peer: hex(peer) }) });
   }
 
-  /** True when one more passing record of this kind fits; the caller then makes it and hands it to `pass`. Messages that do not are counted. */
+  /**
+   * Whether one more detail record of this kind fits the budget. If so, the caller creates it and calls `pass`.
+   * Messages that do not fit are counted as dropped.
+   */
   wants(kind: keyof typeof passingMax): boolean {
     if (!this.watched) return false;
     if (this.passing[kind]++ < passingMax[kind]) return true;
@@ -176,7 +184,7 @@ export class Telemetry {
     return false;
   }
 
-  /** True when the steps of one more request are wanted: then all of them are to be told. */
+  /** Whether one more request may be traced. If so, the caller must report all its steps. */
   wantsRequest(): boolean {
     if (!this.watched || this.requests >= REQUESTS_MAX) return false;
     this.requests++;
@@ -185,7 +193,7 @@ export class Telemetry {
 
   letter(letter: number, fate: LetterFate, message: Message): void {
     const { type, to, term, logTerm, index, commit, reject } = message;
-    // what asks for the commit index carries the question's name as an entry, which is none of a log
+    // the entry of a ReadIndex message holds the request ID and is not a log entry
     const entries = isReadIndex(type) ? [] : message.entries;
     this.pass({
       kind: "letter",
@@ -234,7 +242,7 @@ export class Telemetry {
     );
   }
 
-  /** Sends what there is and ends. */
+  /** Sends the remaining records and stops. */
   stop(): void {
     if (this.state !== undefined) this.pushState();
     this.flush();
@@ -285,7 +293,7 @@ export class Telemetry {
   private flush(): void {
     if (this.channel === undefined || this.stopped || (this.records.length === 0 && this.dropped === 0)) return;
     if (this.channel.busy?.() === true && this.records.length < WAITING_MAX) {
-      // the lab is slow: what is passing waits with the rest, within the budget
+      // the lab is slow to read: keep buffering, within the same budget
       if (this.flushTimer === undefined) this.flushIn(BATCH_MS);
       return;
     }
@@ -339,14 +347,14 @@ function messageRecord(event: Extract<LinkEvent, { message: Message }>, at: numb
 export interface Operation {
   readonly operation: string;
   readonly key: string;
-  /** id in hex, "" where none */
+  /** ID in hex; "" if there is none */
   readonly request: string;
 }
 
 // eslint-disable-next-line no-control-regex -- these are what is looked for
 const UNPRINTABLE = /[\u0000-\u001f\u007f]/g;
 
-/** A key as it can be shown: printable, not endless. */
+/** A key for display: truncated, with control characters replaced. */
 function showKey(key: Buffer): string {
   return key.toString("utf8", 0, 120).replace(UNPRINTABLE, "·");
 }
@@ -356,7 +364,7 @@ function keyOf(op: RequestOp | undefined): string {
   return key === undefined ? "" : showKey(key);
 }
 
-/** Name and first key of what a request does. */
+/** The operation name and first key of a request. */
 export function describeRequest(request: Partial<InternalRaftRequest>): {
   readonly operation: string;
   readonly key: string;
@@ -408,7 +416,10 @@ function describe(entry: Entry): Operation {
   }
 }
 
-/** A bare v2 request, as 3.4 and 3.5 write attributes and version. What is none either is no reason for a member to end. */
+/**
+ * Describes a bare v2 request, as 3.4 and 3.5 write attributes and versions. Undecodable data must not crash the
+ * member.
+ */
 function describeV2(data: Buffer): Operation {
   try {
     return { operation: "v2", key: V2Request.decode(data).path, request: "" };

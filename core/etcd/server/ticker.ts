@@ -1,14 +1,15 @@
 /**
- * Raft's clock. It ticks on the beat, as Go's ticker: being late does not add up over the ticks of an election's wait, and beats that were
- * missed are not made up for.
+ * Raft's clock. It ticks on a fixed schedule, like Go's ticker: timer delays do not accumulate over an election
+ * timeout, and missed ticks are dropped.
  *
- * Waking up is most of what an idle member costs. So ticks that can only be counted are slept through, and told when somebody asks.
+ * Wake-ups are most of an idle member's CPU cost. So the ticker sleeps through ticks that would only increment a
+ * counter, and delivers them on demand.
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 
 export interface Ticked {
   tick(): void;
-  /** How many of the coming ticks bring nothing. */
+  /** How many of the next ticks only increment a counter. */
   emptyTicks(): number;
 }
 
@@ -16,7 +17,7 @@ export class Ticker {
   private timer: Timer | undefined;
   /** monotonic ms of the next tick */
   private due = 0;
-  /** ticks before the one that the timer is set for */
+  /** ticks to sleep through before the one that the timer is set for */
   private asleep = 0;
   private tickedAt: number;
 
@@ -60,7 +61,7 @@ export class Ticker {
     if (runs) this.start();
   }
 
-  /** Ticks beside the beat. */
+  /** Delivers extra ticks outside the schedule. */
   add(count: number): void {
     this.catchUp();
     for (let done = 0; done < count; done++) this.raft.tick();
@@ -68,7 +69,7 @@ export class Ticker {
     this.reconsider();
   }
 
-  /** Tells the ticks that were slept through: before anything looks at their count, or resets it. */
+  /** Delivers the ticks slept through so far. Must run before anything reads or resets Raft's tick counters. */
   catchUp(now = this.asleep > 0 ? this.clock.monotonic() : 0): void {
     while (this.asleep > 0 && this.due <= now) {
       this.asleep--;
@@ -78,7 +79,7 @@ export class Ticker {
     }
   }
 
-  /** Fewer ticks may be empty than it was told. */
+  /** Reschedules the timer, because `emptyTicks` may have decreased. */
   reconsider(): void {
     if (this.asleep === 0) return;
     this.stop();
@@ -93,7 +94,7 @@ export class Ticker {
       this.tickedAt = this.clock.monotonic();
       this.due = (this.tickedAt - this.due < this.intervalMs ? this.due : this.tickedAt) + this.intervalMs;
       this.raft.tick();
-      // a tick that fails ends the member
+      // a failing tick stops the member, and this ticker with it
       if (this.timer !== undefined) this.sleep();
     });
   }

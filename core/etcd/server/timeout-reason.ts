@@ -4,7 +4,10 @@ import type { MemberParts } from "./member-parts.ts";
 import { electionTicks } from "./options.ts";
 import { connectedSince, hasQuorumSince } from "./quorum-checks.ts";
 
-/** Why a request that began at `begun` (monotonic ms) got no answer (server/etcdserver/errors.go, parseProposeCtxErr). */
+/**
+ * Chooses the timeout error for a request that started at `begun` (monotonic ms), as parseProposeCtxErr does
+ * (server/etcdserver/errors.go).
+ */
 export function timeoutReason(
   { standing, options, state, transport }: Pick<MemberParts, "standing" | "options" | "state" | "transport">,
   begun: number,

@@ -1,7 +1,7 @@
 /**
- * Whether two lists of URLs mean the same addresses (etcd pkg/netutil): equal as text, or after names are resolved. A name
- * that cannot be resolved is asked for again every second until the deadline: at the start of a whole site its DNS may come
- * later than its members.
+ * Checks whether two lists of URLs refer to the same addresses (etcd pkg/netutil), as text or after name resolution. A
+ * failed lookup is retried every second until the deadline, because DNS may come up after the members when a whole site
+ * starts.
  */
 import { lookup } from "node:dns/promises";
 import type { AddressBook } from "../../base/platform/address-book.ts";
@@ -19,8 +19,8 @@ export const RESOLVE_DEADLINE_MS = 30_000;
 const RETRY_MS = 1000;
 
 /**
- * @param until monotonic ms: no name is asked for again after that
- * @returns undefined when they match; else why not, in etcd's words
+ * @param until monotonic ms after which failed lookups are not retried
+ * @returns undefined if they match; otherwise etcd's message for the mismatch
  */
 export async function urlMismatch(
   a: readonly string[],
@@ -53,7 +53,7 @@ async function resolve(url: string, { addressBook, clock, log }: UrlMatchParts, 
   if (url.startsWith("unix")) return url;
   const { protocol, hostname, port, host } = new URL(url);
   const name = hostname.replace(/^\[(.*)\]$/, "$1");
-  // Go leaves this name as it stands
+  // etcd does not resolve this name
   if (name === "localhost") return url;
   const address = addressBook.resolve({ host: name, port: port === "" ? 80 : Number(port) });
   for (;;) {

@@ -1,3 +1,4 @@
+/** Tests how the cluster version is decided, including downgrades. */
 import { beforeEach, describe, expect, it } from "vitest";
 import { ManualClock } from "../mvcc/testing/manual-clock.ts";
 import { silentLog } from "./log.ts";

@@ -1,7 +1,8 @@
 /**
- * The cluster version is the lowest of all members' server versions; the leader proposes it, every 4 s and after the
- * first commit of its term (server/etcdserver/version/monitor.go). A member that does not answer leaves it as it is.
- * It decides what may stand in the log, so it never rises above what any member understands.
+ * Keeps the cluster version at the lowest server version of all members. The leader checks it every 4 s and after the
+ * first commit of its term (server/etcdserver/version/monitor.go), and leaves it unchanged while a member does not
+ * answer. The cluster version determines which entries the Raft log may contain, so it never exceeds what every member
+ * understands.
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { Log } from "./log.ts";
@@ -29,7 +30,7 @@ export interface VersionHost {
   isLeader(): boolean;
   clusterVersion(): string | undefined;
   downgrade(): DowngradeState;
-  /** server versions of all members by id in hex, own included; undefined for one that does not answer */
+  /** server versions of all members, including this one, by hex ID; undefined for a member that does not answer */
   serverVersions(): Promise<ReadonlyMap<string, string | undefined>>;
   proposeClusterVersion(version: string): Promise<void>;
   storageVersion(): string | undefined;
@@ -61,7 +62,7 @@ export class VersionMonitor {
   /** To be called after the first commit of a term, and when the cluster version changed. */
   now(): void {
     if (this.stopped) return;
-    // at once, also where it is this monitor's own round that changed the cluster version
+    // not part of `check`, which may still be running if it changed the cluster version itself
     this.followWithStorage();
     this.running ??= this.check().finally(() => {
       this.running = undefined;
@@ -141,7 +142,7 @@ export class VersionMonitor {
     return lowest;
   }
 
-  /** The schema of the database follows the cluster version, on every member by itself. */
+  /** Each member migrates its storage schema to the cluster version independently. */
   private followWithStorage(): void {
     const cluster = parseVersion(this.host.clusterVersion());
     if (cluster === undefined || printVersion(cluster) === MIN_CLUSTER_VERSION) return;

@@ -1,12 +1,12 @@
-/** Peer URLs of a member to be added (etcd client/pkg/types/urls.go). */
+/** Validates the peer URLs of a new member (etcd client/pkg/types/urls.go). */
 import { EtcdError } from "../../../base/proto/errors.ts";
 
 const HTTP_URL = /^https?:\/\/(?:[^@/?#]*@)?(?:\[[^\]]*\]|[^:[\]/?#]*):[^:/?#]*(?:[?#].*)?$/i;
 const UNIX_URL = /^unixs?:/i;
 
 /**
- * The URLs trimmed and sorted, as etcd keeps them.
- * @throws EtcdError BadMemberUrls where there is none, or one is not scheme://host:port
+ * @returns the URLs trimmed and sorted, as etcd stores them
+ * @throws EtcdError BadMemberUrls if there are none, or one is not scheme://host:port
  */
 export function checkMemberUrls(urls: readonly string[]): string[] {
   if (urls.length === 0) throw new EtcdError("BadMemberUrls");

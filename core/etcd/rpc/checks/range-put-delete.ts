@@ -1,4 +1,7 @@
-/** Form of the single-key-space requests, in etcd's order (server/etcdserver/api/v3rpc/key.go). All throw EtcdError. */
+/**
+ * Validates Range, Put and DeleteRange requests, in etcd's order (server/etcdserver/api/v3rpc/key.go). All throw
+ * EtcdError.
+ */
 import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { EtcdError } from "../../../base/proto/errors.ts";
 

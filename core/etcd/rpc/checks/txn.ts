@@ -1,13 +1,13 @@
 /**
- * Form of a transaction (etcd server/etcdserver/api/v3rpc/key.go): sizes and every operation first, then what may not
- * stand together in one branch. All throw EtcdError.
+ * Validates a transaction (etcd server/etcdserver/api/v3rpc/key.go): first the sizes and each operation, then
+ * conflicting writes within a branch. All functions throw EtcdError.
  */
 import { addAll } from "../../../base/platform/long-lists.ts";
 import type * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { EtcdError } from "../../../base/proto/errors.ts";
 import { checkDeleteRange, checkPut, checkRange } from "./range-put-delete.ts";
 
-/** @param opsMax max-txn-ops; a nested transaction has what its parent's largest list left of it */
+/** @param opsMax max-txn-ops; a nested transaction gets this minus the length of its parent's longest list */
 export function checkTxn(request: pb.TxnRequest, opsMax: number): void {
   checkOperations(request, opsMax);
   branchWrites(request.success);
@@ -43,9 +43,9 @@ interface Writes {
 }
 
 /**
- * What a branch writes, nested transactions included.
- * @throws EtcdError DuplicateKey where a key is put twice, or put and deleted; the two branches of one nested
- * transaction exclude each other, so the same key may be put in both
+ * Collects the writes of a branch, including nested transactions.
+ * @throws EtcdError DuplicateKey if a key is put twice, or put and deleted. The two branches of a nested transaction
+ *   are mutually exclusive, so both may put the same key.
  */
 function branchWrites(operations: readonly pb.RequestOp[]): Writes {
   const deletions: Deletion[] = [];
@@ -81,7 +81,7 @@ function deletedBy(key: string, deletions: readonly Deletion[]): boolean {
   const bytes = Buffer.from(key, "latin1");
   return deletions.some(({ from, end }) => {
     const order = bytes.compare(from);
-    // etcd takes the end as written here, so a delete of everything from a key on (end "\0") is in nobody's way
+    // etcd compares the range end literally, so an open-ended delete (end "\0") conflicts with no put
     return end === undefined ? order === 0 : order >= 0 && bytes.compare(end) < 0;
   });
 }

@@ -1,6 +1,6 @@
 /**
- * The JSON gateway under /v3/ (grpc-gateway v2 as etcd sets it up in server/embed/serve.go): POST only, a unary answer as
- * one object, a stream as one `{"result":...}` a line, errors as `{"code":..,"message":..}`.
+ * The JSON gateway under /v3/ (grpc-gateway v2 as etcd configures it in server/embed/serve.go). It accepts only POST. A
+ * unary response is one object, a stream is one `{"result":...}` per line, and errors are `{"code":..,"message":..}`.
  */
 import { Code, StatusError } from "../../../base/proto/errors.ts";
 import { nextTurn } from "../../../base/platform/next-turn.ts";
@@ -36,7 +36,7 @@ const HTTP_STATUS: Readonly<Record<Code, number>> = {
   [Code.Unauthenticated]: 401,
 };
 
-/** One request for the gateway, however it came. */
+/** A gateway request, over plain HTTP or a WebSocket. */
 export interface GatewayRequest {
   readonly method: string;
   /** percent-decoded, without query */
@@ -45,21 +45,21 @@ export interface GatewayRequest {
   readonly body: AsyncIterable<string>;
   /** remote address */
   readonly peer: string;
-  /** aborted when the client has gone, or the member stops */
+  /** aborted when the client disconnects or the member stops */
   readonly signal: AbortSignal;
 }
 
-/** Where its answer goes. */
+/** The destination of the response. */
 export interface GatewayReply {
   /** Status and headers; at most once, before anything is written. */
   begin(status: number, headers: Readonly<Record<string, string>>): void;
-  /** @param last the answer's end; a whole answer is one such write. Resolves when there is room for more. */
+  /** Resolves when more can be written. @param last finishes the response; a unary response is one such write */
   write(text: string, last: boolean): Promise<void>;
-  /** The end of an answer of which nothing, or everything, was written. */
+  /** Finishes the response without writing more. */
   end(): void;
 }
 
-/** Answers one request. Never rejects with what the client has done. */
+/** Handles one request. Client errors never cause a rejection. */
 export type Gateway = (request: GatewayRequest, reply: GatewayReply) => Promise<void>;
 
 const CHARACTERS_PER_TURN = 1024 * 1024;
@@ -79,7 +79,7 @@ export function newGateway(routes: Routes, limits: CarrierLimits): Gateway {
   };
 }
 
-/** A form that says it means another method: grpc-gateway believes it, and no method but POST leads anywhere. */
+/** Whether a form overrides the HTTP method. grpc-gateway honors the override, and only POST has routes. */
 function overridden({ headers }: GatewayRequest): boolean {
   const method = headers["x-http-method-override"];
   if (typeof method !== "string" || method === "" || method.toUpperCase() === "POST") return false;
@@ -96,7 +96,7 @@ function statusJson(error: StatusError): string {
   return JSON.stringify({ code: error.code, message: error.message });
 }
 
-/** What answers a method, and within which bounds. */
+/** A method's route and limits. */
 interface Service {
   readonly route: Route;
   readonly limits: CarrierLimits;
@@ -122,7 +122,7 @@ async function unary(
   await reply.write(body, true);
 }
 
-/** Raft has its turns while a large range is written out. */
+/** Yields to the event loop while encoding a large response, so that Raft keeps running. */
 async function jsonInTurns({ response }: MethodInfo, bytes: Buffer): Promise<string> {
   const parts: string[] = [];
   let pieces: string[] = [];

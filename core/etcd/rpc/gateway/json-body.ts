@@ -1,16 +1,16 @@
-/** Messages out of a JSON body, as grpc-gateway's decoder takes them: one value after the other, each as soon as it is whole. */
+/** Reads messages from a JSON body like grpc-gateway's decoder: one value at a time, each as soon as it is complete. */
 import { Code, StatusError } from "../../../base/proto/errors.ts";
 import { JsonCutter, JsonError, JsonSyntaxError } from "../../../base/proto/exact-json.ts";
 import { fromJson, ProtoJsonError } from "../../../base/proto/json.ts";
 import type { MethodInfo } from "../../../base/proto/wire.ts";
 import type { CarrierLimits } from "../service.ts";
 
-/** JSON may be longer than the message in it: base64, names, and room to breathe. */
+/** JSON is longer than the protobuf message because of base64, field names and whitespace. */
 const BODY_FACTOR = 2;
 
 /**
- * The messages of a body, encoded.
- * @throws StatusError InvalidArgument with the decoder's text; ResourceExhausted where one is longer than any message may be
+ * Yields the messages of a body, encoded as protobuf.
+ * @throws StatusError InvalidArgument with the decoder's text; ResourceExhausted if one exceeds the size limit
  */
 export async function* messagesOf(
   body: AsyncIterable<string>,
@@ -39,7 +39,7 @@ export async function* messagesOf(
   }
 }
 
-/** The first message, and an empty one where the body has none; what follows it is nobody's. */
+/** Yields the first message, or an empty one if the body has none. The rest is ignored. */
 export async function* onlyMessageOf(
   body: AsyncIterable<string>,
   method: MethodInfo,
@@ -53,8 +53,8 @@ export async function* onlyMessageOf(
 }
 
 /**
- * The messages of a streaming call: the first that cannot be read ends the stream as if the client had closed its side,
- * because the gateway sends what it reads from behind the answer's back.
+ * Yields the messages of a streaming call. An invalid message closes the request stream as if the client had, because
+ * grpc-gateway reads the body in the background and does not report such errors in the response.
  */
 export async function* readableMessagesOf(
   body: AsyncIterable<string>,

@@ -1,4 +1,4 @@
-/** A call that comes from inside the member, such as the JSON gateway's: the same handlers and counters as over gRPC. */
+/** Runs a call in-process, as the JSON gateway does, with the same handlers and counters as over gRPC. */
 import { Code, StatusError } from "../../../base/proto/errors.ts";
 import { statusOf } from "../grpc/exchange.ts";
 import type { Route } from "../grpc/route.ts";
@@ -8,18 +8,18 @@ export interface LocalCallOptions {
   readonly path: string;
   readonly metadata: Metadata;
   readonly peer: string;
-  /** wall ms; undefined: none */
+  /** wall-clock ms; undefined: none */
   readonly deadline: number | undefined;
-  /** aborted with a StatusError where the call ends for a reason of its own, such as its deadline */
+  /** its abort reason is a StatusError if there is a specific cause, such as the deadline */
   readonly signal: AbortSignal;
   readonly limits: CarrierLimits;
   /** the client's messages; one for all but bidirectional calls */
   readonly messages: AsyncIterable<Buffer>;
-  /** takes a message of the answer; resolves when there is room for the next */
+  /** receives each response message; resolves when it can accept the next */
   readonly deliver: (message: Buffer) => Promise<void>;
 }
 
-/** Runs a call to its end. @throws StatusError */
+/** Runs a call to completion. @throws StatusError */
 export async function callLocally(route: Route, options: LocalCallOptions): Promise<void> {
   const { counters, handler } = route;
   const { signal, limits, path, metadata, peer } = options;
@@ -76,7 +76,7 @@ function reasonOf(signal: AbortSignal): StatusError {
   return reason instanceof StatusError ? reason : new StatusError(Code.Canceled, "context canceled");
 }
 
-/** The work, or the signal's reason as soon as it has one. */
+/** Runs the work, but rejects with the signal's reason as soon as it is aborted. */
 function untilAborted(signal: AbortSignal, work: () => Promise<void>): Promise<void> {
   return new Promise((resolve, reject) => {
     const abort = (): void => reject(reasonOf(signal));

@@ -1,4 +1,4 @@
-/** The gateway on its HTTP/1.1 routes: plain requests under /v3/, and websockets there for the streams of browsers. */
+/** Registers the gateway's HTTP/1.1 routes under /v3/: plain requests, and WebSockets for streaming from browsers. */
 import type { Http1Server } from "../http/http1-server.ts";
 import type { HttpExchange } from "../http/reply.ts";
 import type { Gateway, GatewayReply } from "./gateway.ts";

@@ -1,4 +1,4 @@
-/** Which path of the JSON gateway stands for which method (the google.api.http annotations of etcd's rpc.proto). */
+/** Maps the paths of the JSON gateway to gRPC methods (the google.api.http annotations of etcd's rpc.proto). */
 import {
   AuthService,
   ClusterService,

@@ -1,8 +1,8 @@
-/** What an HTTP request hands on to the call behind it (grpc-gateway's runtime/context.go): token, metadata, timeout. */
+/** Extracts the token, metadata and timeout of a call from HTTP headers (grpc-gateway's runtime/context.go). */
 import { Code, StatusError } from "../../../base/proto/errors.ts";
 import type { Metadata } from "../service.ts";
 
-/** Header names in lower case; a list where a header came several times. */
+/** Header names are lowercase. A repeated header has a list of values. */
 export type RequestHeaders = Readonly<Record<string, string | readonly string[] | undefined>>;
 
 const PREFIX = "grpc-metadata-";
@@ -11,7 +11,7 @@ const PREFIX = "grpc-metadata-";
 const UNIT_MS: Readonly<Record<string, number>> = { H: 3_600_000, M: 60_000, S: 1000, m: 1, u: 1e-3, n: 1e-6 };
 
 /**
- * The token, and what is marked as gRPC metadata.
+ * The authorization header and all Grpc-Metadata-* headers.
  * @throws StatusError InvalidArgument
  */
 export function metadataOf(headers: RequestHeaders): Metadata {
@@ -27,7 +27,7 @@ export function metadataOf(headers: RequestHeaders): Metadata {
       );
     }
     if (name === "authorization") metadata[name] = text;
-    // what is not printable ASCII is no metadata
+    // values that are not printable ASCII are skipped
     else if (name.startsWith(PREFIX) && /^[ -~]*$/.test(text)) metadata[name.slice(PREFIX.length)] = text;
   }
   return metadata;

@@ -1,3 +1,4 @@
+/** Tests the gateway's limit on concurrent calls. */
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { Code } from "../../../base/proto/errors.ts";
 import { type ClientService, serveClients } from "../serve-clients.ts";

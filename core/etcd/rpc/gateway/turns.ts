@@ -1,17 +1,19 @@
 /**
- * At most so many calls at once, the others in the order in which they came. etcd's gateway is a gRPC client of its own member with
- * one connection, and waits like any client where --max-concurrent-streams lets it open no more streams.
+ * Limits concurrent gateway calls and queues the rest in order of arrival. etcd's gateway is a gRPC client of its own
+ * member with one connection, so it waits like any client once --max-concurrent-streams is reached.
  */
 import { Code, StatusError } from "../../../base/proto/errors.ts";
 
 export class Turns {
   private running = 0;
-  /** whoever waits, in order: a set, so that one who leaves is found at once */
+  /** waiting calls in order; a set, so that a canceled one is removed in constant time */
   private readonly waiting = new Set<() => void>();
 
   constructor(private readonly most: number) {}
 
-  /** Resolves when a call may begin; it must say when it has `ended`. @throws the signal's reason, if that comes first */
+  /**
+   * Resolves when a call may start; it must call `ended` afterward. @throws the signal's reason if it is aborted first
+   */
   begin(signal: AbortSignal): Promise<void> | undefined {
     if (signal.aborted) return Promise.reject(reasonOf(signal));
     if (this.running < this.most) {
@@ -32,7 +34,7 @@ export class Turns {
     });
   }
 
-  /** A call is over: the one that has waited longest takes its place. */
+  /** Frees a call's slot for the call that has waited longest. */
   ended(): void {
     for (const go of this.waiting) {
       this.waiting.delete(go);

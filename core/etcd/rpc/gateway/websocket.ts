@@ -1,20 +1,20 @@
 /**
- * Websockets on the gateway's paths, as etcd has them through grpc-websocket-proxy: each text a client sends is a line of
- * the request's body, each line of the answer is a text to the client; the connection ends with the answer. A token comes
- * as the second word of Sec-WebSocket-Protocol ("Bearer, TOKEN") or as the cookie "token".
+ * WebSockets on the gateway's paths, as etcd provides them through grpc-websocket-proxy. Each client message is a line
+ * of the request body, and each response line is a message to the client. The connection closes when the response is
+ * complete. A token is passed as the second value of Sec-WebSocket-Protocol ("Bearer, TOKEN") or as the cookie "token".
  */
 import type { IncomingMessage } from "node:http";
 import { type RawData, WebSocket, WebSocketServer } from "ws";
 import type { Upgrade } from "../http/reply.ts";
 import type { Gateway, GatewayReply } from "./gateway.ts";
 
-/** Longest text taken from a client; a call's own limits are checked behind it. */
+/** Size limit for a client message. The call's own limits are checked later. */
 const TEXT_BYTES_MAX = 8 * 1024 * 1024;
-/** Texts waiting to be read by the call before the client is held back. */
+/** Unread client messages at which the socket is paused. */
 const WAITING_MAX = 64;
-/** Bytes waiting to be sent before the call is held back. */
+/** Unsent bytes at which the call is paused. */
 const SENDING_BYTES_MAX = 1024 * 1024;
-/** How long a client that does not read keeps the call waiting between two looks, ms. */
+/** Polling interval while waiting for a slow client to read, ms. */
 const LOOK_AGAIN_MS = 20;
 
 export function serveWebSocket(gateway: Gateway): (upgrade: Upgrade) => void {
@@ -56,7 +56,7 @@ async function proxy(
   } finally {
     stopping.removeEventListener("abort", leave);
     leave();
-    // the proxy closes the connection and says nothing more, once what it wrote is out
+    // like the proxy, close without a close frame if everything has been sent
     if (client.bufferedAmount === 0) client.terminate();
     else client.close();
   }
@@ -71,7 +71,7 @@ function tokenOf({ headers }: IncomingMessage): string | undefined {
   return mark < 0 ? undefined : `Bearer ${protocol.slice(mark + "Bearer,".length).trim()}`;
 }
 
-/** What the client says, one line a text. */
+/** The client's messages, as one line each. */
 class Lines implements AsyncIterable<string> {
   private readonly waiting: string[] = [];
   private ended = false;
@@ -105,7 +105,7 @@ class Lines implements AsyncIterable<string> {
   }
 }
 
-/** Status and headers have no place in a websocket. */
+/** A WebSocket cannot carry the status and headers. */
 function replyTo(client: WebSocket): GatewayReply {
   return {
     begin: () => undefined,
@@ -119,7 +119,7 @@ function replyTo(client: WebSocket): GatewayReply {
   };
 }
 
-/** Resolves when the text is on its way, or its connection is not there any more. */
+/** Resolves when the message has been written or the connection has closed. */
 function sent(client: WebSocket, text: string): Promise<void> {
   return new Promise((resolve) => client.send(text, () => resolve()));
 }

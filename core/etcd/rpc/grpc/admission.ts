@@ -1,5 +1,5 @@
 /**
- * Which call a request's headers ask for, or how it is refused: grpc-go's checks, order and texts
+ * Maps a request's headers to a call, or rejects the request, with grpc-go's checks, order and texts
  * (internal/transport/http2_server.go operateHeaders, server.go handleStream).
  */
 import { Code } from "../../../base/proto/errors.ts";
@@ -13,9 +13,9 @@ export interface Admission {
   readonly path: string;
   readonly metadata: Metadata;
   readonly timeoutMs: number | undefined;
-  /** messages come compressed, and answers go the same way, as grpc-go's do */
+  /** requests are compressed, and so are the responses, as in grpc-go */
   readonly gzip: boolean;
-  /** of the answer: the request's own subtype */
+  /** content type of the response, with the request's subtype */
   readonly contentType: string;
 }
 
@@ -45,7 +45,7 @@ export class Admissions {
     this.services = new Set([...routes.values()].map((route) => route.counters.service));
   }
 
-  /** @param hosts how many host headers there are */
+  /** @param hosts the number of host headers */
   decide(method: string, path: string, metadata: Metadata, hosts: number): Admission | Refusal {
     const type = metadata["content-type"];
     if (hosts > 1) {
@@ -54,7 +54,8 @@ export class Admissions {
     }
     if (!isGrpc(type))
       return refuse(415, Code.InvalidArgument, `invalid gRPC request content-type ${JSON.stringify(type ?? "")}`, GRPC);
-    // "application/grpc;x" is answered as "application/grpc+x": grpc-go takes either sign for the start of a subtype
+    // "application/grpc;x" is answered as "application/grpc+x": grpc-go treats both characters as the start of a
+    // subtype
     const contentType =
       type!.length <= GRPC.length + 1 ? GRPC : `${GRPC}+${type!.slice(GRPC.length + 1).toLowerCase()}`;
     const timeout = metadata["grpc-timeout"];
@@ -117,7 +118,7 @@ function binaryFlaw(metadata: Metadata): string | undefined {
   return undefined;
 }
 
-/** Where Go's decoder stops (padded where the length is a multiple of four, else unpadded); -1 where it does not. */
+/** The offset at which Go's decoder fails, or -1. Padding is expected only if the length is a multiple of four. */
 function illegalBase64At(value: string): number {
   const padded = value.length % 4 === 0;
   const match = (padded ? /^[A-Za-z0-9+/]*={0,2}$/ : /^[A-Za-z0-9+/]*$/).test(value);

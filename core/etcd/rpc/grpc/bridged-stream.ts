@@ -1,4 +1,4 @@
-/** A request over our own HTTP/2 that is not gRPC, on its way to the HTTP/1.1 server and back. */
+/** Forwards a non-gRPC HTTP/2 request to the HTTP/1.1 server, and its response back. */
 import type { IncomingMessage } from "node:http";
 import type { Connection } from "../../../base/h2/connection.ts";
 import type { HeaderList } from "../../../base/h2/header-field.ts";
@@ -20,7 +20,7 @@ export function bridgeStream(
   http: HttpAccept,
 ): void {
   let response: IncomingMessage | undefined;
-  // an answer waits a moment for the end of its request: a stream that both sides have closed needs no reset
+  // a response waits briefly for the request to finish, because a stream that both sides have closed needs no reset
   let requestEnded = ended;
   let begin: (() => void) | undefined;
   let timer: NodeJS.Timeout | undefined;
@@ -30,7 +30,7 @@ export function bridgeStream(
     request.end();
     begin?.();
   };
-  /** body bytes that wait for the server's side to take them */
+  /** body bytes that the HTTP/1.1 server has not consumed yet */
   let held = 0;
   const headers = list.fields
     .filter(({ name }) => !name.startsWith(":"))
@@ -95,5 +95,5 @@ export function bridgeStream(
 }
 
 const EMPTY = Buffer.alloc(0);
-/** How long an answer waits for the end of its request, ms. */
+/** How long a response waits for its request to finish, ms. */
 const EARLY_ANSWER_MS = 50;

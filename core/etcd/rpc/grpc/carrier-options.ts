@@ -1,4 +1,4 @@
-/** What a carrier is told, and how it calls who is at the other end. */
+/** Options of the gRPC server, and the format of client addresses. */
 import type { Duplex } from "node:stream";
 import type { CarrierLimits } from "../service.ts";
 import type { KeepaliveLimits } from "./ping-guard.ts";
@@ -6,16 +6,16 @@ import type { KeepaliveLimits } from "./ping-guard.ts";
 export interface CarrierOptions {
   readonly limits: CarrierLimits;
   readonly keepalive: KeepaliveLimits;
-  /** a connection that broke its protocol; worth a line at level debug */
+  /** called when a connection violates the protocol; meant for a debug log line */
   readonly onConnectionError?: (error: Error, peer: string) => void;
-  /** Told of every field of every request's headers, for those who look for a client's mistake. */
+  /** Called for every header field of every request, for debugging clients. */
   readonly onHeaderField?: (name: string, value: string) => void;
 }
 
-/** Takes one HTTP/1.1 connection, such as `Http1Server.accept`. */
+/** Accepts one HTTP/1.1 connection, as `Http1Server.accept` does. */
 export type HttpAccept = (socket: Duplex) => void;
 
-/** "127.0.0.1:4711"; "@" where a socket has no address, as Go says it */
+/** "127.0.0.1:4711"; "@" if the socket has no address, as in Go */
 export function peerOf(socket: Duplex): string {
   const { remoteAddress = "", remotePort = 0 } = socket as { remoteAddress?: string; remotePort?: number };
   return remoteAddress === "" ? "@" : `${remoteAddress}:${remotePort}`;

@@ -1,3 +1,4 @@
+/** Tests the gRPC server over HTTP/2 connections. */
 import { connect as connectHttp2, constants, type ClientHttp2Session, type IncomingHttpHeaders } from "node:http2";
 import { once } from "node:events";
 import { createServer } from "node:http";

@@ -1,4 +1,7 @@
-/** What puts the service table on HTTP/2 connections (`core/base/h2`). Refusals and their texts are grpc-go's. */
+/**
+ * The gRPC server: serves the service table on HTTP/2 connections (`core/base/h2`). Errors and their texts are
+ * grpc-go's.
+ */
 import type { Duplex } from "node:stream";
 import type { HeaderList } from "../../../base/h2/header-field.ts";
 import type { RequestHead } from "../../../base/h2/request-head.ts";
@@ -8,7 +11,7 @@ import type { CarrierOptions, HttpAccept } from "./carrier-options.ts";
 import type { Routes } from "./route.ts";
 import { type ConnectionOwner, ServerConnection } from "./server-connection.ts";
 
-/** Longest wait for a graceful end of calls when the member stops, ms. */
+/** How long calls may take to finish when the member stops, ms. */
 const CLOSE_GRACE_MS = 2000;
 
 export class Carrier implements ConnectionOwner {
@@ -25,9 +28,9 @@ export class Carrier implements ConnectionOwner {
   }
 
   /**
-   * Takes a connection, plain or TLS, that starts with HTTP/2's preface; what was read of it already was put back with
-   * `unshift`. With `http`, requests that are not gRPC go there, as etcd does it on TLS; without, they are refused as
-   * grpc-go refuses them, as etcd does it on plaintext.
+   * Accepts a plaintext or TLS connection that starts with the HTTP/2 preface; bytes already read must have been pushed
+   * back with `unshift`. With `http`, non-gRPC requests are forwarded to it, as etcd does over TLS. Without it they are
+   * rejected as in grpc-go, as etcd does in plaintext.
    */
   accept(socket: Duplex, http?: HttpAccept): void {
     if (this.drained !== undefined) socket.destroy();
@@ -39,7 +42,7 @@ export class Carrier implements ConnectionOwner {
     return this.open.size;
   }
 
-  /** Takes no more connections and calls. Resolves when all that had begun are over. */
+  /** Stops accepting connections and calls. Resolves when all running calls have finished. */
   drain(): Promise<void> {
     return (this.drained ??= new Promise((resolve) => {
       this.allClosed = resolve;
@@ -48,7 +51,7 @@ export class Carrier implements ConnectionOwner {
     }));
   }
 
-  /** Lets unary calls finish, ends streams with `reason`, then closes the connections. */
+  /** Lets unary calls finish, fails streams with `reason`, then closes the connections. */
   async close(reason: StatusError): Promise<void> {
     const closed = this.drain();
     for (const connection of this.open) connection.endStreams(reason);
@@ -59,7 +62,7 @@ export class Carrier implements ConnectionOwner {
     clearTimeout(overdue);
   }
 
-  /** Answers of the same header list are the same, and header lists that come again are the same object. */
+  /** The decision depends only on the header list, and a repeated list is the same object, so it is cached there. */
   decide(head: RequestHead, list: HeaderList, http: boolean): Admission | Refusal | undefined {
     const known = head.memo as Admission | Refusal | undefined;
     if (known !== undefined) return known;

@@ -1,6 +1,6 @@
 /**
- * One gRPC call on an HTTP/2 stream, whichever the carrier: request messages cut out of the data, the handler run, and its
- * answer written as headers, messages and trailers, or as trailers alone where nothing was sent before an error.
+ * One gRPC call on an HTTP/2 stream: extracts the request messages from the data, runs the handler, and writes the
+ * response as headers, messages and trailers, or as trailers only if an error occurs before anything was sent.
  */
 import { gunzipSync, gzipSync } from "node:zlib";
 import { Code, StatusError } from "../../../base/proto/errors.ts";
@@ -12,16 +12,16 @@ import type { Wire } from "./wire.ts";
 
 const GZIP_HEADER_BYTES = 10;
 
-/** Requests of one stream waiting for their handler before the client is held back. */
+/** Unhandled requests of one stream at which flow control pauses the client. */
 const REQUESTS_WAITING_MAX = 64;
 
-/** An error as a status; what is not a StatusError is Unknown with its own text, as grpc-go does. */
+/** Converts an error to a status. As in grpc-go, anything but a StatusError becomes Unknown with the same message. */
 export function statusOf(error: unknown): StatusError {
   if (error instanceof StatusError) return error;
   return new StatusError(Code.Unknown, error instanceof Error ? error.message : String(error), { cause: error });
 }
 
-/** Who calls: a connection knows it. */
+/** The client's identity, taken from its connection. */
 export interface CallingClient {
   readonly peer: string;
   readonly commonName: string | undefined;
@@ -37,7 +37,7 @@ export class Exchange implements BidirectionalCall {
   /** handler was started */
   private running = false;
   private headersSent = false;
-  /** the status is on its way, or nobody is there to take it */
+  /** the status has been written, or the stream is gone */
   private over = false;
   private readonly waiting: Buffer[] = [];
   private paused = false;
@@ -127,8 +127,8 @@ export class Exchange implements BidirectionalCall {
     this.inputEnded = true;
     if (this.over) return;
     const { kind } = this.route.handler;
-    // grpc-go tells what went wrong while it read a unary call as it is, and gives it a code of its own on a stream; of a unary
-    // call it reads one message, and what comes after that no more
+    // grpc-go reports a read error as Unknown for a unary call and as Internal for a stream. For a unary call it reads
+    // only one message and ignores the rest.
     if (this.deframer?.inMessage === true && !(kind === "unary" && this.running))
       this.fail(new StatusError(kind === "unary" ? Code.Unknown : Code.Internal, "unexpected EOF"));
     else if (kind === "bidirectional") this.wakeReader?.();
@@ -245,7 +245,7 @@ export class Exchange implements BidirectionalCall {
     this.wire.finish(Code.OK, "", this.headersSent);
   }
 
-  /** Ends the call with an error; aborts the handler if it still runs. */
+  /** Fails the call, and aborts the handler if it is still running. */
   fail(error: StatusError): void {
     if (this.over) return;
     this.settle(error.code);
@@ -292,7 +292,7 @@ export class Exchange implements BidirectionalCall {
     this.wire.flush?.();
   }
 
-  /** The stream took what was written. */
+  /** The stream's send buffer has drained. */
   drained(): void {
     const waking = this.wakeSenders;
     if (waking === undefined) return;
@@ -324,7 +324,7 @@ export class Exchange implements BidirectionalCall {
   }
 }
 
-/** compress/gzip's words. */
+/** The error text of Go's compress/gzip. */
 function gzipFlaw(error: NodeJS.ErrnoException, length: number): string {
   if (length < GZIP_HEADER_BYTES) return length === 0 ? "EOF" : "unexpected EOF";
   if (error.code === "Z_BUF_ERROR") return "unexpected EOF";

@@ -1,4 +1,4 @@
-/** A gRPC call's stream on our own HTTP/2. */
+/** Implements `Wire` for a gRPC call on a stream of `core/base/h2`. */
 import type { Connection } from "../../../base/h2/connection.ts";
 import type { Pairs } from "../../../base/h2/hpack-encoder.ts";
 import type { Stream, StreamHandler } from "../../../base/h2/stream.ts";
@@ -12,7 +12,7 @@ const TRAILERS_OK: Pairs = ["grpc-status", "0", "grpc-message", ""];
 const HEADERS: Pairs = [":status", "200", "content-type", "application/grpc"];
 const HEADERS_GZIP: Pairs = [...HEADERS, "grpc-encoding", "gzip"];
 
-/** Who writes what the machine has gathered. */
+/** Writes the HTTP/2 state machine's buffered output to the socket. */
 export interface Flusher {
   wantFlush(): void;
   flushMuch(): void;
@@ -21,7 +21,7 @@ export interface Flusher {
 export class GrpcStream implements Wire, StreamHandler {
   exchange: Exchange | undefined;
   private paused = false;
-  /** data taken while paused: told to the client when it may go on */
+  /** bytes received while paused; returned to the client's flow-control window on resume */
   private held = 0;
 
   constructor(
@@ -92,10 +92,10 @@ export class GrpcStream implements Wire, StreamHandler {
       );
   }
 
-  // ---- from the machine
+  // ---- from the HTTP/2 state machine
 
   onHeaders(): void {
-    // trailers of a request say nothing in gRPC
+    // gRPC ignores request trailers
     this.exchange!.endInput();
   }
 
@@ -115,10 +115,10 @@ export class GrpcStream implements Wire, StreamHandler {
   }
 }
 
-/** How long a refusal waits for the end of its request, ms: a stream that both sides have closed needs no reset. */
+/** How long a rejection waits for its request to finish, ms: a stream that both sides have closed needs no reset. */
 const REFUSAL_MS = 50;
 
-/** Answers a request that is no call: when it has ended, or soon. */
+/** Rejects a request when it has finished, or after REFUSAL_MS. */
 export function refuseStream(
   flusher: Flusher,
   machine: Connection,

@@ -1,3 +1,4 @@
+/** Tests the header trace of GODEBUG=http2debug=2. */
 import { connect } from "node:http2";
 import { once } from "node:events";
 import { afterEach, expect, it, vi } from "vitest";

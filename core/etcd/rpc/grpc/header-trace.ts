@@ -1,9 +1,9 @@
-/** What Go programs show of HTTP/2 when they are asked to. */
+/** Imitates the HTTP/2 debug output of Go programs. */
 import type { CarrierOptions } from "./carrier-options.ts";
 
 /**
- * GODEBUG=http2debug=2 writes each header field that was read to stderr, in the line that Go's HTTP/2 writes: people (and etcd's own tests)
- * look at `:authority` with it.
+ * GODEBUG=http2debug=2 writes each received header field to stderr in Go's format. Users and etcd's own tests inspect
+ * `:authority` with it.
  */
 export function headerTrace(
   environment: Readonly<Record<string, string | undefined>>,

@@ -1,6 +1,6 @@
 /**
- * HTTP/2 requests that are not gRPC, put to the HTTP/1.1 server of the same port over a connection in memory: on TLS, etcd
- * serves its gateway, health and metrics over both (server/embed/serve.go, grpcHandlerFunc).
+ * Passes non-gRPC HTTP/2 requests to the same port's HTTP/1.1 server over an in-memory connection. Over TLS, etcd
+ * serves its gateway, health checks and metrics with both protocols (server/embed/serve.go, grpcHandlerFunc).
  */
 import { type ClientRequest, type IncomingMessage, request as httpRequest } from "node:http";
 import { Duplex } from "node:stream";
@@ -9,7 +9,7 @@ import type { HttpAccept } from "./carrier-options.ts";
 export interface BridgedRequest {
   readonly method: string;
   readonly path: string;
-  /** host of the request; "" where it named none */
+  /** the request's host; "" if it has none */
   readonly authority: string;
   /** without pseudo-header fields */
   readonly headers: readonly (readonly [name: string, value: string])[];
@@ -25,13 +25,13 @@ const CONNECTION_HEADERS: ReadonlySet<string> = new Set([
   "upgrade",
 ]);
 
-/** One end of a connection in memory; what is written at one end is read at the other, with its back-pressure. */
+/** One end of an in-memory connection, with backpressure. */
 class MemorySocket extends Duplex {
   private other: MemorySocket | undefined;
   private taken: (() => void) | undefined;
   readonly remoteAddress: string;
   readonly remotePort: number;
-  /** as node's own TLS sockets say it; only TLS is bridged */
+  /** as on a TLS socket of Node.js; only TLS connections are bridged */
   readonly encrypted = true;
 
   constructor(peer: string) {
@@ -56,7 +56,7 @@ class MemorySocket extends Duplex {
 
   override _write(chunk: Buffer, _encoding: string, done: () => void): void {
     const other = this.other!;
-    // the reader may keep what it gets, the writer may reuse what it gave
+    // copy, because the reader may keep the chunk and the writer may reuse it
     if (other.push(Buffer.from(chunk))) done();
     else other.taken = done;
   }
@@ -72,7 +72,7 @@ class MemorySocket extends Duplex {
     done(error);
   }
 
-  // what node:http asks of a socket
+  // socket methods that node:http calls
   setTimeout(): this {
     return this;
   }
@@ -98,8 +98,8 @@ class MemorySocket extends Duplex {
 }
 
 /**
- * Opens the request; its body is to be written to what is returned. `answered` gets the response, `failed` whatever keeps
- * it from coming.
+ * Starts the request; the caller writes the body to the returned object. `answered` receives the response, and `failed`
+ * any error.
  */
 export function bridge(
   accept: HttpAccept,
@@ -128,7 +128,7 @@ export function bridge(
   return request;
 }
 
-/** The response's headers as HTTP/2 has them: names and values in turn. */
+/** The response's headers for HTTP/2, as alternating names and values. */
 export function bridgedHeaders(response: IncomingMessage): string[] {
   const pairs: string[] = [];
   for (const [name, value] of Object.entries(response.headers)) {

@@ -8,7 +8,7 @@ export class MethodCounters {
   started = 0;
   received = 0;
   sent = 0;
-  /** marshalled messages, without frames */
+  /** size of the marshaled messages, without framing */
   receivedBytes = 0;
   sentBytes = 0;
   /** by gRPC code */
@@ -25,7 +25,7 @@ export class MethodCounters {
     this.type = kind === "unary" ? "unary" : kind === "server-stream" ? "server_stream" : "bidi_stream";
   }
 
-  /** Messages sent as etcd counts them: the failure of a unary call is one too. */
+  /** Messages sent, as etcd counts them: a failed unary call also counts as one. */
   get answers(): number {
     return this.type === "unary" ? this.handled.reduce((sum, count) => sum + count) : this.sent;
   }

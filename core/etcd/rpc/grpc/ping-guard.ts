@@ -1,35 +1,34 @@
 /**
- * Keepalive on the server's side, as grpc-go's keepalive policy does it for etcd: a client that pings more often than it
- * may is told so with GOAWAY ENHANCE_YOUR_CALM "too_many_pings"; a connection that stays silent is pinged, and ended
- * when it does not answer.
+ * Server-side keepalive, following grpc-go's policy as etcd configures it. A client that pings too often is sent GOAWAY
+ * ENHANCE_YOUR_CALM "too_many_pings". An idle connection is pinged, and closed if it does not answer.
  */
 
 export interface KeepaliveLimits {
   /** shortest time between a client's pings, ms (etcd: grpc-keepalive-min-time, 5 s) */
   readonly minTimeMs: number;
-  /** ping a silent connection after this, ms (grpc-keepalive-interval, 2 h); 0 = never */
+  /** ping an idle connection after this long, ms (grpc-keepalive-interval, 2 h); 0 = never */
   readonly intervalMs: number;
-  /** end it when the ping stays unanswered so long, ms (grpc-keepalive-timeout, 20 s) */
+  /** close it if the ping is unanswered for this long, ms (grpc-keepalive-timeout, 20 s) */
   readonly timeoutMs: number;
 }
 
-/** The connection that is guarded. */
+/** The monitored connection. */
 export interface Pinged {
   readonly openStreams: number;
-  /** true where headers or data were sent since it was last asked */
+  /** whether headers or data were sent since the last call */
   spokeSince(): boolean;
   ping(): void;
-  /** GOAWAY ENHANCE_YOUR_CALM "too_many_pings", and the end */
+  /** sends GOAWAY ENHANCE_YOUR_CALM "too_many_pings" and closes the connection */
   refuse(): void;
-  /** it is dead */
+  /** destroys an unresponsive connection */
   abandon(): void;
 }
 
-/** Early pings forgiven before the connection is ended. */
+/** Early pings tolerated before the connection is closed. */
 const STRIKES_MAX = 2;
 /** Without an open stream a client may ping only this often, ms. */
 const IDLE_PING_MS = 2 * 3_600_000;
-/** A timer takes no more, ms. */
+/** The longest delay that setTimeout accepts, ms. */
 const TIMER_MAX_MS = 2_147_483_647;
 
 export class PingGuard {
@@ -55,7 +54,7 @@ export class PingGuard {
     const now = performance.now();
     this.lastHeardAt = now;
     const allowed = this.connection.openStreams > 0 ? this.limits.minTimeMs : IDLE_PING_MS;
-    // a ping after something was sent to the client is not an idle one
+    // a ping does not count as early if data was sent to the client since the last one
     if (this.connection.spokeSince()) this.strikes = 0;
     else if (this.lastPingAt + allowed > now) this.strikes++;
     this.lastPingAt = now;

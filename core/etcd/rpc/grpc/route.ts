@@ -1,4 +1,4 @@
-/** A method's handler and its counters: what a call needs to know, found by one look-up. Shared by all carriers. */
+/** A method's handler and counters, found with one lookup per call. Shared by the gRPC server and the JSON gateway. */
 import type { Handler, ServiceTable } from "../service.ts";
 import { MethodCounters } from "./method-counters.ts";
 

@@ -1,4 +1,6 @@
-/** One client's connection over our own HTTP/2: the state machine of `core/base/h2` on a socket, its requests made calls. */
+/**
+ * One client connection: runs the HTTP/2 state machine of `core/base/h2` on a socket and turns its requests into calls.
+ */
 import type { Duplex } from "node:stream";
 import { Connection, type ConnectionEvents } from "../../../base/h2/connection.ts";
 import type { HeaderList } from "../../../base/h2/header-field.ts";
@@ -15,35 +17,35 @@ import { type Pinged, PingGuard } from "./ping-guard.ts";
 import { GrpcStream, refuseStream } from "./grpc-stream.ts";
 import { bridgeStream } from "./bridged-stream.ts";
 
-/** Bytes a client may have in flight towards us: for one stream, and for a connection. */
+/** Flow-control windows for receiving: per stream and per connection. */
 const STREAM_WINDOW_BYTES = 256 * 1024;
 const CONNECTION_WINDOW_BYTES = 4 * 1024 * 1024;
-/** That of Go's HTTP server, which carries etcd's gRPC over TLS. */
+/** The limit of Go's HTTP server, which serves etcd's gRPC over TLS. */
 const HEADER_LIST_BYTES_MAX = 1024 * 1024;
-/** Streams of one connection where max-concurrent-streams allows more. */
+/** Hard limit on streams per connection, even if max-concurrent-streams is higher. */
 const STREAMS_MAX = 100_000;
-/** How long a connection that is at its end waits for the client to close, ms; grpc-go's. */
+/** How long a finished connection waits for the client to close, ms; grpc-go's value. */
 const LINGER_MS = 1000;
-/** How long a graceful end waits for the client to have seen GOAWAY, ms. */
+/** How long a graceful shutdown waits for the client to acknowledge the first GOAWAY, ms. */
 const WARNED_MS = 1000;
 /** grpc-go's ping between its two GOAWAYs. */
 const GOAWAY_PING = Buffer.from([1, 6, 1, 8, 0, 3, 3, 9]);
 const KEEPALIVE_PING = Buffer.alloc(8);
 
-/** What a connection needs of its carrier. */
+/** The part of the gRPC server that a connection uses. */
 export interface ConnectionOwner {
   readonly options: CarrierOptions;
-  /** which call a request is, or why it is none; undefined: no gRPC at all, and there is a server for that */
+  /** admits or rejects a request; undefined: it is not gRPC and goes to the HTTP/1.1 server */
   decide(head: RequestHead, list: HeaderList, http: boolean): Admission | Refusal | undefined;
   closed(connection: ServerConnection): void;
 }
 
 export class ServerConnection implements ConnectionEvents, LinkEvents, Pinged {
   readonly peer: string;
-  /** of the client's certificate */
+  /** from the client certificate */
   readonly commonName: string | undefined;
   private readonly machine: Connection;
-  /** calls that go on until somebody ends them */
+  /** streaming calls, which do not finish on their own */
   private readonly streaming = new Set<Exchange>();
   private readonly guard: PingGuard;
   private readonly link: SocketLink;
@@ -98,7 +100,7 @@ export class ServerConnection implements ConnectionEvents, LinkEvents, Pinged {
     this.owner.closed(this);
   }
 
-  /** Everything is said: our side is closed, and the client has a moment to close its own. */
+  /** Closes the sending side once everything is written, and gives the client a moment to close its side. */
   private finish(): void {
     this.guard.close();
     clearTimeout(this.warned);
@@ -108,9 +110,9 @@ export class ServerConnection implements ConnectionEvents, LinkEvents, Pinged {
     setTimeout(() => this.socket.destroy(), LINGER_MS).unref();
   }
 
-  // ---- the carrier
+  // ---- the gRPC server
 
-  /** Graceful end: GOAWAY twice, as grpc-go. Calls that have begun go on. */
+  /** Graceful shutdown: sends GOAWAY twice, as grpc-go does. Running calls continue. */
   drain(): void {
     this.machine.warnGoaway("graceful_stop");
     this.machine.ping(GOAWAY_PING);
@@ -164,7 +166,7 @@ export class ServerConnection implements ConnectionEvents, LinkEvents, Pinged {
   };
 
   onSettings(): void {
-    // in force at once; nothing to be done here
+    // the state machine has applied them already
   }
 
   onPing(): void {
@@ -176,7 +178,7 @@ export class ServerConnection implements ConnectionEvents, LinkEvents, Pinged {
   }
 
   onGoaway(): void {
-    // a client that goes closes the connection when its calls are done
+    // the client closes the connection itself when its calls have finished
   }
 
   onFault(fault: ConnectionFault): void {

@@ -1,18 +1,21 @@
-/** What one gRPC call needs of the HTTP/2 stream under it, whoever's stream it is. */
+/** The operations that a gRPC call needs from its HTTP/2 stream. */
 import type { Code } from "../../../base/proto/errors.ts";
 
 export interface Wire {
   /** Response headers. */
   headers(): void;
-  /** One message, after the headers. @returns false: the client has to take some first; `Exchange.drained` tells when it did */
+  /**
+   * Sends one message after the headers. @returns false if the buffer is full; `Exchange.drained` is called when it
+   * drains
+   */
   message(bytes: Buffer, compressed: boolean): boolean;
   /** Headers, the only message and the status OK, all at once. */
   answer(bytes: Buffer, compressed: boolean): void;
-  /** The status, in trailers after what was sent, or in the headers where nothing was. No call comes after it. */
+  /** Sends the status: in trailers, or in the headers if none were sent yet. Must be the last call. */
   finish(code: Code, message: string, headersSent: boolean): void;
-  /** Ends a burst of messages, where the wire gathers them. */
+  /** Flushes a burst of messages, if the stream buffers them. */
   flush?(): void;
-  /** Stops and starts the client: its flow control. */
+  /** Pauses and resumes the client through flow control. */
   pause(): void;
   resume(): void;
 }

@@ -33,7 +33,7 @@ const ALARM_NAME: Readonly<Record<number, string>> = Object.fromEntries(
   Object.entries(pb.AlarmType).map(([name, value]) => [value, name]),
 );
 
-/** The cheapest read there is; it goes the whole way all the same. */
+/** The cheapest possible read that still uses the whole read path. */
 function read(server: EtcdServer, serializable: boolean): Check {
   return async (context) => {
     await server.kv.range(pb.RangeRequest.create({ keysOnly: true, limit: 1, serializable }), context);
@@ -125,7 +125,7 @@ async function run(
   answer(exchange.response, "text/plain; charset=utf-8", `${exchange.query.has("verbose") ? report : ""}ok\n`);
 }
 
-/** Why /health says false; undefined where it says true. */
+/** The reason why /health fails; undefined if the member is healthy. */
 async function unhealthy(server: EtcdServer, exchange: HttpExchange, log: Log): Promise<string | undefined> {
   const excluded = new Set(exchange.query.getAll("exclude"));
   for (const { alarm } of server.alarms()) {

@@ -11,17 +11,17 @@ import { errorText, type HttpHandler, type Upgrade } from "./reply.ts";
 import { handedServer } from "../../../base/platform/node/handed-server.ts";
 
 export interface Http1Options {
-  /** allowed origins; "*" or none: any; absent: nothing is said of origins, and OPTIONS is a method like others */
+  /** allowed origins; "*" or empty: any; absent: no CORS headers, and OPTIONS gets no special handling */
   readonly cors?: readonly string[];
-  /** host names a plaintext request may ask for; "*" or none: any */
+  /** host names that a plaintext request may use; "*" or empty: any */
   readonly hostWhitelist: readonly string[];
-  /** a handler failed in a way it should not have */
+  /** a handler threw an unexpected error */
   readonly onDefect: (error: unknown, path: string) => void;
-  /** a plaintext request asked for a host that is not on the list */
+  /** a plaintext request used a host that is not on the list */
   readonly onRebinding?: (host: string) => void;
-  /** in a lab: pages of other sites, and names that no host has, are refused before anything is done; absent: as etcd has it */
+  /** in a lab: rejects cross-site requests and unknown host names before routing; absent: etcd's behavior */
   readonly visitors?: VisitorRules | undefined;
-  /** the gateway cannot tell who a client's certificate names, and somebody wants to know: such clients are refused */
+  /** whether to reject gateway clients with a certificate, because auth is on and the gateway cannot pass on its CN */
   readonly refusesCommonNames?: () => boolean;
 }
 
@@ -35,7 +35,7 @@ export class Http1Server {
   private readonly prefixes: (readonly [string, HttpHandler])[] = [];
   private readonly upgrades: (readonly [string, (upgrade: Upgrade) => void])[] = [];
   private readonly sockets = new Set<Duplex>();
-  /** answers and websockets that are not at their end */
+  /** responses and WebSockets in progress */
   private readonly running = new Set<ServerResponse | Socket>();
   private draining = false;
   private readonly stopping = new AbortController();
@@ -70,8 +70,8 @@ export class Http1Server {
   }
 
   /**
-   * A websocket where one is served; any other offer to upgrade (curl's h2c) is passed over, as Go's server does: the
-   * request is read once more, without the offer.
+   * Accepts a WebSocket on paths that serve one. Other upgrade offers (such as curl's h2c) are ignored, as in Go's
+   * server: the request is parsed again without the offer.
    */
   private upgrade(request: IncomingMessage, socket: Socket, head: Buffer): void {
     const path = (request.url ?? "/").split("?", 1)[0]!.replace(/^\/v3beta\//, "/v3/");
@@ -102,12 +102,12 @@ export class Http1Server {
     this.prefixes.push([prefix, handler]);
   }
 
-  /** Websockets on paths below `prefix`. */
+  /** Serves WebSockets on paths below `prefix`. */
   upgradeBelow(prefix: string, handler: (upgrade: Upgrade) => void): void {
     this.upgrades.push([prefix, handler]);
   }
 
-  /** @param socket plain, TLS, or a connection in memory */
+  /** @param socket a plaintext, TLS or in-memory connection */
   accept(socket: Duplex): void {
     this.sockets.add(socket);
     socket.once("close", () => {
@@ -117,7 +117,7 @@ export class Http1Server {
     this.server.emit("connection", socket);
   }
 
-  /** Keeps no connection for a further request. Resolves when all that have begun are answered. */
+  /** Disables keep-alive. Resolves when all running requests are answered. */
   async drain(): Promise<void> {
     this.draining = true;
     for (const one of this.running) await new Promise((resolve) => one.once("close", resolve));
@@ -128,14 +128,16 @@ export class Http1Server {
     one.once("close", () => this.running.delete(one));
   }
 
-  /** Ends what waits (watches, long polls) and closes all connections. */
+  /** Aborts waiting requests (watches, long polls) and closes all connections. */
   close(): void {
     this.stopping.abort();
     for (const socket of this.sockets) (socket as Duplex & { destroySoon(): void }).destroySoon();
     this.endWithLast();
   }
 
-  /** Not before: node would cut off an answer that is complete and not yet sent. */
+  /**
+   * Closes the servers after the last socket. Earlier, Node.js would truncate responses that are not yet fully sent.
+   */
   private endWithLast(): void {
     if (!this.stopping.signal.aborted || this.sockets.size > 0) return;
     this.server.close();
@@ -239,7 +241,7 @@ function allows(list: readonly string[], name: string): boolean {
   return list.length === 0 || list.includes("*") || list.includes(name);
 }
 
-/** Go's ServeMux sends clients with "//" or ".." in their path to the clean one. */
+/** Go's ServeMux redirects paths that contain "//" or ".." to the cleaned path. */
 function cleanPath(path: string): string {
   if (!/\/\/|\/\.\.?(?:\/|$)/.test(path) && path.startsWith("/")) return path;
   const names: string[] = [];

@@ -1,4 +1,4 @@
-/** Profiles of V8 as pprof's: call trees become samples with their stacks. */
+/** Converts V8 profiles to the pprof format: call trees become samples with stacks. */
 import type { Profiler } from "node:inspector";
 import {
   type Function as PprofFunction,
@@ -11,7 +11,7 @@ import {
 export interface CallNode {
   readonly callFrame: { readonly functionName: string; readonly url: string; readonly lineNumber: number };
   readonly children?: readonly CallNode[];
-  /** bytes alive that this frame allocated; of heap profiles */
+  /** in heap profiles: live bytes that this frame allocated */
   readonly selfSize?: number;
 }
 
@@ -24,7 +24,7 @@ interface Meaning {
   readonly durationMs: number;
 }
 
-/** A whole profile, not compressed. */
+/** Encodes a whole profile, uncompressed. */
 export function profileOf(roots: readonly CallNode[], meaning: Meaning): Buffer {
   const strings = new Strings();
   const functions: PprofFunction[] = [];
@@ -48,7 +48,7 @@ export function profileOf(roots: readonly CallNode[], meaning: Meaning): Buffer 
     type: strings.of(name),
     unit: strings.of(unit),
   });
-  // stacks are told from the innermost frame out
+  // stacks list the innermost frame first
   const open: { readonly node: CallNode; readonly stack: readonly bigint[] }[] = roots.map((node) => ({
     node,
     stack: [],
@@ -72,7 +72,7 @@ export function profileOf(roots: readonly CallNode[], meaning: Meaning): Buffer 
   });
 }
 
-/** The strings of a profile, each once; the first is empty, as the format wants it. */
+/** A profile's string table. The format requires the first string to be empty. */
 class Strings {
   readonly all: string[] = [""];
   private readonly known = new Map<string, bigint>([["", 0n]]);
@@ -89,7 +89,7 @@ class Strings {
 }
 
 export const CpuProfile = {
-  /** @param profile of V8's profiler: flat nodes, and which of them was seen when */
+  /** @param profile a V8 CPU profile: a flat list of nodes, and the node of each sample */
   toPprof(profile: Profiler.Profile, begunMs: number): Buffer {
     const counts = new Map<number, { samples: number; micros: number }>();
     for (const [at, id] of (profile.samples ?? []).entries()) {
@@ -111,7 +111,7 @@ export const CpuProfile = {
       valuesOf: (node) => {
         const { id, callFrame } = node as CallNode & { id: number };
         const seen = counts.get(id);
-        // waiting is no use of the CPU
+        // idle time is not CPU time
         return seen === undefined || callFrame.functionName === "(idle)" ? [0, 0] : [seen.samples, seen.micros * 1000];
       },
       period: ["cpu", "nanoseconds", Math.round((total / Math.max(1, profile.samples?.length ?? 1)) * 1000)],

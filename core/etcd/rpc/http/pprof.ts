@@ -1,7 +1,7 @@
 /**
- * /debug/pprof (--enable-pprof, Go's net/http/pprof): CPU and heap profiles of this program in pprof's own format, so that
- * `go tool pprof` and what is built on it read them. What this runtime has no like of (goroutines, blocking, mutexes, execution
- * traces) is refused by name rather than answered with an empty profile.
+ * /debug/pprof (--enable-pprof, Go's net/http/pprof): CPU and heap profiles in the pprof format, for `go tool pprof`
+ * and compatible tools. Profiles that Node.js lacks (goroutines, blocking, mutexes, execution traces) return an error
+ * instead of an empty profile.
  */
 import { Session } from "node:inspector/promises";
 import { gzipSync } from "node:zlib";
@@ -11,12 +11,12 @@ import { type CallNode, CpuProfile, profileOf } from "./pprof-profile.ts";
 import { pause } from "../../../base/platform/pause.ts";
 
 const BASE = "/debug/pprof";
-/** Default and longest time of a CPU profile, s. */
+/** Default and maximum duration of a CPU profile, s. */
 const SECONDS = 30;
 const SECONDS_MAX = 300;
 /** Bytes allocated between two samples of the heap. */
 const HEAP_INTERVAL = 512 * 1024;
-/** How long the heap is sampled, where nobody says, ms: allocations before that are not seen. */
+/** Default duration of heap sampling, ms. Earlier allocations are not included. */
 const HEAP_MS = 1000;
 
 const OFFERED: readonly (readonly [string, string])[] = [

@@ -1,21 +1,21 @@
-/** Plain answers over HTTP/1.1 in the words and headers of Go's net/http, which etcd's clients and probes match on. */
+/** HTTP/1.1 responses with the texts and headers of Go's net/http, which etcd's clients and probes match on. */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 
-/** One request on its way to an answer. */
+/** A request and its response. */
 export interface HttpExchange {
   readonly request: IncomingMessage;
   readonly response: ServerResponse;
   /** path without query, percent-decoded */
   readonly path: string;
   readonly query: URLSearchParams;
-  /** aborted when the client has gone, or the member stops */
+  /** aborted when the client disconnects or the member stops */
   readonly signal: AbortSignal;
 }
 
 export type HttpHandler = (exchange: HttpExchange) => void | Promise<void>;
 
-/** A request to speak another protocol on its connection. */
+/** A request to switch the connection to another protocol. */
 export interface Upgrade {
   readonly request: IncomingMessage;
   readonly socket: Socket;
@@ -25,7 +25,7 @@ export interface Upgrade {
   readonly signal: AbortSignal;
 }
 
-/** http.Error: text and a newline, not to be sniffed. */
+/** Like Go's http.Error: plain text with a newline and the nosniff header. */
 export function errorText(response: ServerResponse, status: number, text: string): void {
   response.statusCode = status;
   response.setHeader("Content-Type", "text/plain; charset=utf-8");
@@ -40,7 +40,7 @@ export function answer(response: ServerResponse, type: string, body: string | Bu
   response.end(body);
 }
 
-/** False, and answered with 405, where the method is none of `allowed`. */
+/** Responds with 405 and returns false unless the method is in `allowed`. */
 export function allowMethod({ request, response }: HttpExchange, ...allowed: readonly string[]): boolean {
   if (allowed.includes(request.method ?? "")) return true;
   response.setHeader("Allow", allowed.join(","));

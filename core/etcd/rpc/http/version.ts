@@ -16,7 +16,7 @@ export function addVersion(http: Http1Server, server: EtcdServer): void {
   });
 }
 
-/** Variables by name, in order: the runtime's share holds what this one has of Go's fields. */
+/** Variables are sorted by name. `memstats` has only those of Go's fields that Node.js can supply. */
 export function addDebugVars(http: Http1Server, server: EtcdServer): void {
   http.route("/debug/vars", (exchange) => {
     if (!allowMethod(exchange, "GET")) return;

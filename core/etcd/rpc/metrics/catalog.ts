@@ -1,7 +1,7 @@
 /**
- * Every metric that an etcd 3.6 or 3.7 member may show, with its type and help as etcd tells them (etcd tests/e2e/metrics_test.go and
- * the collectors of Prometheus' Go client): what is sampled elsewhere takes its help from here, and what nobody samples
- * stands here as 0, so that a dashboard finds its series.
+ * All metrics of an etcd 3.6 or 3.7 member, with etcd's types and help texts (etcd tests/e2e/metrics_test.go and the
+ * collectors of the Prometheus Go client). Samples taken elsewhere get their help text from here. Metrics that are
+ * never sampled are exported as 0, so that dashboards still find the series.
  */
 
 export type MetricType = "counter" | "gauge" | "histogram" | "summary";
@@ -333,7 +333,7 @@ export const catalog: ReadonlyMap<string, MetricKind> = new Map(
   Object.entries(kinds).map(([name, [type, help]]) => [name, { type, help }]),
 );
 
-/** Counters and gauges without labels that this program has nothing to count for. */
+/** Unlabeled counters and gauges for which this implementation has nothing to count. */
 export const alwaysZero: readonly string[] = [
   "etcd_debugging_store_expires_total",
   "etcd_debugging_store_watch_requests_total",

@@ -4,7 +4,7 @@ import { catalog } from "./catalog.ts";
 
 export const EXPOSITION_TYPE = "text/plain; version=0.0.4; charset=utf-8; escaping=underscores";
 
-/** @throws Error where a sample's name is not in the catalog */
+/** @throws Error if a sample's name is not in the catalog */
 export function exposition(samples: Iterable<MetricSample>): string {
   const families = new Map<string, MetricSample[]>();
   for (const sample of samples) {
@@ -21,7 +21,7 @@ export function exposition(samples: Iterable<MetricSample>): string {
       `# TYPE ${name} ${kind.type}`,
     );
     const family = families.get(name)!;
-    // series stand in the order of their labels' values
+    // series are sorted by their label values
     if (family.length > 1) family.sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
     for (const sample of family) write(sample, lines);
   }

@@ -1,8 +1,8 @@
-/** Pauses of the garbage collector, for go_gc_duration_seconds: what Go's runtime tells of itself, this one's does. */
+/** Records V8's garbage collection pauses for go_gc_duration_seconds. */
 import { PerformanceObserver } from "node:perf_hooks";
 import type { MetricSample } from "../../server/api.ts";
 
-/** Pauses that quantiles are taken of; Go's runtime keeps as many. */
+/** Recent pauses kept for the quantiles; Go's runtime keeps the same number. */
 const KEPT = 256;
 const QUANTILES = [0, 0.25, 0.5, 0.75, 1];
 

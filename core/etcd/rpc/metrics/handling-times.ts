@@ -8,7 +8,7 @@ const BOUNDS = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
 export class HandlingTimes {
   private readonly histograms = new Map<string, Histogram>();
 
-  /** The same handlers, measured. */
+  /** Wraps each handler to measure its duration. */
   measure(table: ServiceTable): ServiceTable {
     return new Map([...table].map(([path, handler]) => [path, this.measured(path, handler)]));
   }

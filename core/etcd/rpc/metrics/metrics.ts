@@ -1,4 +1,6 @@
-/** /metrics: what this layer counts, what the member says of itself, the process, and zeros for the rest of etcd's names. */
+/**
+ * /metrics: combines the metrics of the RPC layer, the member and the process, with zeros for etcd's remaining names.
+ */
 import { Code } from "../../../base/proto/errors.ts";
 import type { EtcdServer, MetricSample } from "../../server/api.ts";
 import type { MethodCounters } from "../grpc/method-counters.ts";
@@ -26,7 +28,7 @@ export interface MetricSources {
   readonly scrapes: Scrapes;
 }
 
-/** Counts of this page's own requests, as promhttp keeps them. */
+/** Counts requests to /metrics itself, as promhttp does. */
 export class Scrapes {
   inFlight = 0;
   readonly byCode = new Map<string, number>([
@@ -68,12 +70,18 @@ function allSamples(sources: MetricSources): MetricSample[] {
   ];
 }
 
-/** Methods registered after etcd has preset its counters, and one that came with 3.7: shown once they were called. */
+/**
+ * Methods that appear only after their first call: those that etcd registers after initializing its counters, and
+ * RangeStream before 3.7.
+ */
 function isLate({ service, method }: MethodCounters, since37: boolean): boolean {
   return service.startsWith("v3") || (method === "RangeStream" && !since37);
 }
 
-/** etcd 3.6 takes each keep-alive stream that is cancelled for one that lost its leader (v3rpc/lease.go), and alert rules are written around that. */
+/**
+ * etcd 3.6 counts every canceled keep-alive stream as having lost its leader (v3rpc/lease.go), and alerting rules allow
+ * for that.
+ */
 function handledWith({ method, handled }: MethodCounters, code: Code, since37: boolean): number {
   if (since37 || method !== "LeaseKeepAlive") return handled[code]!;
   if (code === Code.Canceled) return 0;

@@ -1,6 +1,6 @@
 /**
- * process_*, os_* and go_*: what Prometheus' Go client says about its process. Dashboards and etcd's own tests ask for the
- * go_* names; what this runtime has no like of is 0.
+ * The process_*, os_* and go_* metrics of the Prometheus Go client. Dashboards and etcd's own tests expect the go_*
+ * names; those without an equivalent in Node.js are 0.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { getHeapStatistics } from "node:v8";
@@ -8,11 +8,11 @@ import type { MetricSample } from "../../server/api.ts";
 import { GcPauses } from "./gc-pauses.ts";
 
 const START_SECONDS = Date.now() / 1000 - process.uptime();
-/** What Linux tells of limits that are none, as Go reads them. */
+/** The value that Go reads for a resource limit of "unlimited". */
 const UNLIMITED = 2 ** 64;
 const PAGE_BYTES = 4096;
 
-/** One for the process, from the first look on. */
+/** One per process, created on the first scrape. */
 let pauses: GcPauses | undefined;
 
 function sample(name: string, value: number, labels: MetricSample["labels"] = {}): MetricSample {
@@ -64,7 +64,7 @@ const ABSENT: readonly string[] = [
   "go_memstats_stack_sys_bytes",
 ];
 
-/** Linux tells these in /proc; elsewhere they are left out, as Prometheus' client does. */
+/** Read from /proc on Linux. Elsewhere they are omitted, as in the Prometheus client. */
 function linuxSamples(): MetricSample[] {
   if (process.platform !== "linux") return [sample("go_threads", 0)];
   const limits = readFileSync("/proc/self/limits", "utf8");
@@ -89,7 +89,7 @@ function linuxSamples(): MetricSample[] {
   ];
 }
 
-/** Of the network namespace: Linux counts them for no process alone. */
+/** For the whole network namespace: Linux has no per-process counters. */
 function networkOctets(): { readonly received: number; readonly sent: number } {
   const [names = [], values = []] = readFileSync("/proc/self/net/netstat", "utf8")
     .split("\n")

@@ -1,4 +1,4 @@
-/** How long it takes to tell watchers, waiting for slow ones included: the histograms of 3.7's send loop (v3rpc/metrics.go there). */
+/** Histograms of 3.7's watch send loop (v3rpc/metrics.go): time to send responses, including waits for slow clients. */
 import { exponentialBounds, Histogram } from "../../../base/platform/histogram.ts";
 import type { MetricSample } from "../../server/api.ts";
 
@@ -9,9 +9,9 @@ export class WatchTimes {
   /** a response with events */
   readonly events = new Histogram(BOUNDS);
   readonly perEvent = new Histogram(BOUNDS);
-  /** that a watcher was made, refused or cancelled */
+  /** a response that a watcher was created, rejected or canceled */
   readonly control = new Histogram(BOUNDS);
-  /** a round of progress notices */
+  /** a round of progress notifications */
   readonly progress = new Histogram(BOUNDS);
 
   samples(): MetricSample[] {

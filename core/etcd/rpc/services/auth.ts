@@ -1,4 +1,4 @@
-/** etcdserverpb.Auth (etcd server/etcdserver/api/v3rpc/auth.go). Headers are those of the apply. */
+/** etcdserverpb.Auth (etcd server/etcdserver/api/v3rpc/auth.go). Response headers come from applying the request. */
 import { AuthService } from "../../../base/proto/gen/etcdserverpb.ts";
 import type { ServiceBuilder } from "../service-builder.ts";
 import { fillHeader } from "./header.ts";

@@ -1,6 +1,6 @@
 /**
- * Locks and elections as etcd keeps them for clients (client/v3/concurrency): a waiter is a key `<name>/<lease hex>`, and
- * the one with the lowest create revision owns. Nothing here is special to the store; it is plain transactions and watches.
+ * Shared logic of the Lock and Election services (etcd client/v3/concurrency). Each waiter is a key `<name>/<lease
+ * hex>`, and the one with the lowest create revision is the owner. It uses only ordinary transactions and watches.
  */
 import { Code, EtcdError, StatusError } from "../../../base/proto/errors.ts";
 import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
@@ -9,7 +9,7 @@ import { prefixEnd } from "../../../base/proto/prefix-end.ts";
 import type { EtcdServer, RequestContext } from "../../server/api.ts";
 import { checkTxn } from "../checks/txn.ts";
 
-/** Lease of a session that brings none, seconds. */
+/** TTL of the lease granted to a session that supplies none, seconds. */
 const SESSION_TTL_SECONDS = 60;
 
 function waiterKey(name: Buffer, lease: bigint): Buffer {
@@ -22,7 +22,7 @@ export async function sessionLease(server: EtcdServer, lease: bigint, context: R
   return (await server.leases.grant(pb.LeaseGrantRequest.create({ TTL: SESSION_TTL_SECONDS }), context)).ID;
 }
 
-/** A transaction as a client would send it: its form is checked first. */
+/** Validates and runs a transaction, as if a client had sent it. */
 export function transact(
   server: EtcdServer,
   request: Partial<pb.TxnRequest>,
@@ -36,14 +36,14 @@ export function transact(
 export interface Waiter {
   readonly key: Buffer;
   readonly createRevision: number;
-  /** value that was there already, where the lease waited before */
+  /** the existing key, if this lease was already queued */
   readonly existing: KeyValue | undefined;
-  /** the oldest of the queue, this one included */
+  /** the oldest waiter, which may be this one */
   readonly oldest: KeyValue | undefined;
   readonly header: pb.ResponseHeader | undefined;
 }
 
-/** Queues a key of this lease, or finds the one it queued before. */
+/** Queues a key for this lease, or finds the one queued earlier. */
 export async function enqueue(
   server: EtcdServer,
   name: Buffer,
@@ -80,7 +80,7 @@ export async function enqueue(
   };
 }
 
-/** Whoever waits longest under a name. */
+/** A request for the oldest waiter under a name. */
 export function oldestOf(name: Buffer): pb.RangeRequest {
   const prefix = Buffer.concat([name, Buffer.from("/")]);
   return pb.RangeRequest.create({
@@ -135,11 +135,11 @@ async function waitForDeletion(
 
 export interface Seen {
   readonly event: pb.WatchResponse["events"][number];
-  /** the store's revision when it was told */
+  /** the store's revision when the event was delivered */
   readonly revision: number;
 }
 
-/** Events of one watcher, until the caller has had enough. @throws StatusError Canceled when the call is over; Compacted */
+/** Yields a watcher's events until the caller stops iterating. @throws StatusError Canceled with the call; Compacted */
 export async function* eventsOf(
   server: EtcdServer,
   what: { readonly key: Buffer; readonly rangeEnd: Buffer; readonly startRevision: number },
@@ -163,17 +163,19 @@ export async function* eventsOf(
   }
 }
 
-/** Takes a waiter out of the queue, when its client went away or gave up: in the client's name, for as long as the member lives. */
+/**
+ * Removes a waiter whose client disconnected or canceled. Runs with the client's permissions, until the member stops.
+ */
 export async function leaveQueue(server: EtcdServer, key: Buffer, context: RequestContext): Promise<void> {
   await server.kv.deleteRange(pb.DeleteRangeRequest.create({ key }), afterwards(server, context));
 }
 
-/** The caller's rights without its end. */
+/** The caller's context, but aborted only when the member stops. */
 export function afterwards(server: EtcdServer, context: RequestContext): RequestContext {
   return Object.create(context, { signal: { value: server.stopping } }) as RequestContext;
 }
 
-/** etcd's in-process client hands errors on as plain text, so they reach the wire as Unknown. */
+/** etcd's in-process client passes errors on as plain text, so clients receive them with the code Unknown. */
 export async function asUnknown<T>(work: Promise<T>): Promise<T> {
   try {
     return await work;

@@ -62,7 +62,7 @@ async function campaign(
       await proclaim(server, leaderKey, request.value, context);
     await waitForTurn(server, request.name, waiter.createRevision, context);
   } catch (error) {
-    // a candidate that failed in another way than by leaving stays in the queue, for as long as its lease lives
+    // a candidate that fails for any reason but cancellation stays queued until its lease expires
     if (context.signal.aborted) await resign(server, leaderKey, afterwards(server, context));
     throw error;
   }
@@ -115,7 +115,7 @@ async function leader(server: EtcdServer, name: Buffer, context: RequestContext)
   return fillHeader(server, { header: response.header, kv });
 }
 
-/** Each leader and each of its proclamations, one after the other. A watch that history has overtaken ends the stream. */
+/** Streams each leader and each of its proclamations. The stream closes if the watched revision is compacted. */
 async function observe(
   server: EtcdServer,
   name: Buffer,
@@ -129,7 +129,7 @@ async function observe(
   }
 }
 
-/** One leader, from its election to its end. */
+/** Follows one leader from its election until its key is deleted. */
 async function observeOne(
   server: EtcdServer,
   name: Buffer,

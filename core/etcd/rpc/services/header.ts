@@ -1,8 +1,8 @@
-/** Response headers, filled where the member has left them empty (etcd server/etcdserver/api/v3rpc/header.go). */
+/** Fills in response headers (etcd server/etcdserver/api/v3rpc/header.go). */
 import type { ResponseHeader } from "../../../base/proto/gen/etcdserverpb.ts";
 import type { EtcdServer } from "../../server/api.ts";
 
-/** Ids and term always; the revision where the answer does not say its own. */
+/** Always sets the IDs and the term; sets the revision only if the response has none. */
 export function fillHeader<T extends { header: ResponseHeader | undefined }>(server: EtcdServer, response: T): T {
   const header = response.header;
   if (header === undefined) response.header = headerAt(server, server.revision());
@@ -15,7 +15,7 @@ export function fillHeader<T extends { header: ResponseHeader | undefined }>(ser
   return response;
 }
 
-/** @param revision 0 for answers about the cluster, which carry none */
+/** @param revision 0 for Cluster API responses, which have none */
 export function headerAt(server: EtcdServer, revision: number): ResponseHeader {
   return { clusterId: server.clusterId, memberId: server.memberId, revision, raftTerm: server.term() };
 }

@@ -1,4 +1,4 @@
-/** etcdserverpb.KV (etcd server/etcdserver/api/v3rpc/key.go): the form checked, the rest is the member's. */
+/** etcdserverpb.KV (etcd server/etcdserver/api/v3rpc/key.go): validates each request and passes it to the member. */
 import { KVService, type ResponseHeader } from "../../../base/proto/gen/etcdserverpb.ts";
 import { checkDeleteRange, checkPut, checkRange } from "../checks/range-put-delete.ts";
 import { checkTxn } from "../checks/txn.ts";
@@ -8,7 +8,7 @@ import { fillHeader } from "./header.ts";
 export function addKv(builder: ServiceBuilder, maxTxnOps: number): void {
   const { server } = builder;
   const fill = <T extends { header: ResponseHeader | undefined }>(response: T): T => fillHeader(server, response);
-  // not async: on this path every promise counts
+  // hot path: not async, to avoid extra promises
   builder.unary(
     KVService.Range,
     (request, context) => {

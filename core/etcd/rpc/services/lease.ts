@@ -34,7 +34,7 @@ export function addLease(builder: ServiceBuilder): void {
   });
   builder.bidirectional(LeaseService.LeaseKeepAlive, async (stream, context) => {
     for await (const request of stream.requests) {
-      // the header is of before the renewal: a client must not see a lease kept alive at a revision that revoked it
+      // take the header before the renewal: a client must not see a lease renewed at a revision that revoked it
       const header = headerAt(server, server.revision());
       let ttl: number;
       try {

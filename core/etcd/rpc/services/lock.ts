@@ -26,7 +26,7 @@ async function lock(server: EtcdServer, request: LockRequest, context: RequestCo
     throw error;
   }
   const held = await server.kv.range(pb.RangeRequest.create({ key: waiter.key }), context);
-  // its lease ran out meanwhile
+  // the lease expired while waiting
   if (held.kvs.length === 0) throw new Error("mutex: session is expired");
   return fillHeader(server, { header: held.header, key: waiter.key });
 }

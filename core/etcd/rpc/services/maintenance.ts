@@ -15,11 +15,11 @@ import { fillHeader } from "./header.ts";
 
 /** Size of a snapshot message's blob; only the last data message may be shorter. */
 const BLOB_BYTES = 32 * 1024;
-/** Room for what a snapshot's message has beside its blob. */
+/** Space for the fields of a snapshot message other than the blob. */
 const MESSAGE_REST_BYTES = 256;
 const NOTHING: Buffer = Buffer.alloc(0);
 
-/** What the health service wants to know. */
+/** Notifies the health service of defragmentations. */
 export interface DefragListener {
   started(): void;
   finished(): void;
@@ -72,7 +72,7 @@ export function addMaintenance(builder: ServiceBuilder, defrag: DefragListener):
     const version = server.storageVersion();
     const database = await server.maintenance.snapshot();
     const hash = createHash("sha256");
-    // each chunk is copied into its messages before the one after the next is read
+    // two buffers suffice: each chunk is copied into messages before the next but one is read
     const messages = new ReusedMessages();
     const scratch = [Buffer.allocUnsafeSlow(DATABASE_CHUNK_BYTES), Buffer.allocUnsafeSlow(DATABASE_CHUNK_BYTES)];
     try {
@@ -81,7 +81,7 @@ export function addMaintenance(builder: ServiceBuilder, defrag: DefragListener):
       for await (const read of ahead(database.read(scratch))) {
         hash.update(read);
         const chunk = scraps.length === 0 ? read : Buffer.concat([scraps, read]);
-        // all blobs are of one size but the last
+        // all blobs but the last have the same size
         const whole = left === chunk.length ? chunk.length : chunk.length - (chunk.length % BLOB_BYTES);
         for (let at = 0; at < whole; at += BLOB_BYTES) {
           if (call.signal.aborted) return;
@@ -101,7 +101,10 @@ export function addMaintenance(builder: ServiceBuilder, defrag: DefragListener):
   });
 }
 
-/** A snapshot's messages, each in memory that served before: with memory of its own for each, a quarter of the time went into collecting it. */
+/**
+ * Encodes snapshot messages into reused buffers. With a new buffer each, garbage collection takes a quarter of the
+ * time.
+ */
 class ReusedMessages {
   private readonly buffers = Array.from({ length: SENT_BYTES_WAITING_MAX / BLOB_BYTES + 1 }, () =>
     Buffer.allocUnsafeSlow(BLOB_BYTES + MESSAGE_REST_BYTES),

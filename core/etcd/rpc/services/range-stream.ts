@@ -1,7 +1,7 @@
 /**
- * KV.RangeStream, which etcd has from 3.7 on (server/etcdserver/v3_server.go there): a range in chunks of about
- * max-request-bytes, all of one revision; header, `more` and `count` come with the last one. Answers of it put together
- * are the answer of Range.
+ * KV.RangeStream, new in etcd 3.7 (server/etcdserver/v3_server.go): returns a range in chunks of about
+ * max-request-bytes, all at one revision. The last chunk carries the header, `more` and `count`. Merged, the chunks
+ * equal the response of Range.
  */
 import { Code, StatusError } from "../../../base/proto/errors.ts";
 import {
@@ -21,7 +21,7 @@ import { fillHeader } from "./header.ts";
 const FIRST_CHUNK_KEYS = 10;
 const NUL = Buffer.from([0]);
 
-/** @param chunkBytes what a chunk should come near to: max-request-bytes */
+/** @param chunkBytes the target chunk size: max-request-bytes */
 export function addRangeStream(builder: ServiceBuilder, chunkBytes: number): void {
   const { server } = builder;
   builder.serverStream(KVService.RangeStream, async (request, send, context) => {
@@ -37,7 +37,7 @@ export function addRangeStream(builder: ServiceBuilder, chunkBytes: number): voi
       request.maxCreateRevision !== 0
     )
       throw new StatusError(Code.Unimplemented, "RangeStream does not support revision filters");
-    // a target without an order passes, and ascends: that can be sorted only as a whole
+    // a sort target without an order is allowed and sorts ascending, which needs the whole range at once
     if (request.countOnly || request.sortTarget !== RangeRequest_SortTarget.KEY)
       await send({ rangeResponse: fillHeader(server, await server.kv.range(request, context)) });
     else await inChunks(server, request, context, chunkBytes, send);
@@ -58,7 +58,7 @@ async function inChunks(
   let header: RangeResponse["header"];
   for (;;) {
     const chunk = await server.kv.range({ ...request, key, revision, serializable, limit }, context);
-    // the first chunk decides which revision all are of; the rest is read here, from the past
+    // the first chunk fixes the revision; later chunks are read locally at that revision
     header ??= chunk.header;
     if (revision <= 0) revision = chunk.header!.revision;
     serializable = true;
@@ -84,7 +84,7 @@ async function inChunks(
   }
 }
 
-/** Doubled or halved only where the chunk was far from what is wanted. */
+/** Doubles or halves the key limit if the chunk was far from the target size. */
 function nextLimit(limit: number, bytes: number, chunkBytes: number): number {
   if (bytes < chunkBytes / 2) return limit * 2;
   if (bytes > chunkBytes * 2) return Math.max(1, Math.floor(limit / 2));

@@ -1,4 +1,4 @@
-/** The services over the wire, with our own client and a member in memory. */
+/** Tests the services over the wire, with this project's client and an in-memory member. */
 import { createHash } from "node:crypto";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { Client, type ClientStream, connect } from "../../client/index.ts";

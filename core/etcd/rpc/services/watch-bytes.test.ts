@@ -1,3 +1,4 @@
+/** Tests the shared encoding of watch responses. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { WatchResponse } from "../../../base/proto/gen/etcdserverpb.ts";

@@ -1,6 +1,6 @@
 /**
- * Answers of watchers as bytes. What differs between the watchers of one event is their id alone: header and events are
- * encoded once for all of them and copied behind each other, so a thousand watchers of one key cost one encoding.
+ * Encodes watch responses. The responses for one event differ only in the watch ID, so the header and the events are
+ * encoded once and copied for each watcher. A thousand watchers of one key cost one encoding.
  */
 import { nextTurn } from "../../../base/platform/next-turn.ts";
 import { WatchResponse } from "../../../base/proto/gen/etcdserverpb.ts";
@@ -11,12 +11,12 @@ import { headerAt } from "./header.ts";
 
 /** tag of WatchResponse.watch_id */
 const WATCH_ID = 16;
-/** Encoded events that are kept for the next watcher, at most so many bytes. */
+/** Size limit for the encoded events cached for the next watcher. */
 const KEPT_BYTES_MAX = 256 * 1024;
 export const LOOK_UPS_PER_TURN = 1000;
 const NOTHING: Buffer = Buffer.alloc(0);
 
-/** The last list of events seen, and what became of it. */
+/** The most recent list of events, and its encoding. */
 interface Kept {
   readonly events: readonly Event[];
   readonly told: readonly Event[];
@@ -35,8 +35,8 @@ export class WatchBytes {
   constructor(private readonly server: EtcdServer) {}
 
   /**
-   * A response that carries events and nothing else, in a buffer of its own.
-   * @param prevKv whether each event says what its key had before
+   * Encodes a response that carries only events into a new buffer.
+   * @param prevKv whether each event includes the previous key-value pair
    */
   encode(watchId: number, revision: number, events: readonly Event[], prevKv: boolean): Buffer {
     const head = this.headOf(revision);
@@ -54,12 +54,12 @@ export class WatchBytes {
     return bytes;
   }
 
-  /** The events as a watcher is told them. */
+  /** The events as the watcher receives them: with previous values if it requested those. */
   told(events: readonly Event[], prevKv: boolean): readonly Event[] {
     return prevKv ? this.kept(events, true).told : events;
   }
 
-  /** As `told` with earlier values, for more events than can be looked up in one turn of the event loop. */
+  /** Adds previous values to more events than can be looked up in one turn of the event loop. */
   async toldInTurns(events: readonly Event[]): Promise<Event[]> {
     const told: Event[] = [];
     for (const event of events) if (told.push(this.previous(event)) % LOOK_UPS_PER_TURN === 0) await nextTurn();
@@ -95,7 +95,7 @@ export class WatchBytes {
   }
 }
 
-/** The same events, though perhaps in another list. */
+/** Whether both lists hold the same event objects. */
 function same(some: readonly Event[], others: readonly Event[]): boolean {
   if (some === others) return true;
   if (some.length !== others.length) return false;

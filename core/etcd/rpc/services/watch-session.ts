@@ -1,7 +1,7 @@
 /**
- * One watch stream between a client and the store's hub. Control answers are written in the same turn in which the
- * watcher is made, so "created" always stands before its events; a progress answer is written only when nothing is
- * waiting, so every event up to its revision stands before it.
+ * One watch stream between a client and the store's watch hub. Control responses are written in the turn that creates
+ * the watcher, so "created" always precedes its events. A progress response is written only when no events are pending,
+ * so every event up to its revision precedes it.
  */
 import type { WatchNotice, WatchStream } from "../../mvcc/api.ts";
 import { Code, EtcdError } from "../../../base/proto/errors.ts";
@@ -17,7 +17,7 @@ import type { WatchTimes } from "../metrics/watch-times.ts";
 import { headerAt } from "./header.ts";
 import { LOOK_UPS_PER_TURN, type WatchBytes } from "./watch-bytes.ts";
 
-/** Watch id of answers that belong to no watcher. */
+/** Watch ID of responses that belong to no watcher. */
 const NO_WATCH_ID = -1;
 
 interface Watcher {
@@ -39,7 +39,7 @@ export class WatchSession {
 
   constructor(
     private readonly server: EtcdServer,
-    /** undefined: there is room for more */
+    /** returns undefined while the send buffer has space */
     private readonly sendBytes: (response: Buffer) => Promise<void> | undefined,
     private readonly burstSent: () => void,
     /** shared by all sessions */
@@ -61,18 +61,18 @@ export class WatchSession {
     }
   }
 
-  /** Sends what the store has, until the stream is closed. */
+  /** Sends the store's events until the stream is closed. */
   async pump(): Promise<void> {
     for (;;) {
       this.idle = true;
       if (this.progressForAll || this.progressFor.size > 0) this.speakWhenQuiet();
       const notice = await this.stream.next();
-      // who wrote is answered before all who watch are told
+      // answer the writer before notifying all watchers
       await new Promise<void>((resolve) => process.nextTick(resolve));
       this.idle = false;
       if (notice === undefined) return;
       let begun = performance.now();
-      // whatever is there already goes without a promise for each
+      // send notices that are already queued without a promise for each
       for (let one: WatchNotice | undefined = notice; one !== undefined; one = this.stream.take()) {
         const sending = this.forward(one);
         if (sending !== undefined) await sending;
@@ -82,12 +82,12 @@ export class WatchSession {
         this.times.events.observe(seconds);
         if (one.events.length > 0) this.times.perEvent.observe(seconds / one.events.length);
       }
-      // a thousand watchers are on many connections: the first to be told are not to wait for the last
+      // with watchers on many connections, flush now so that the first need not wait for the last
       this.burstSent();
     }
   }
 
-  /** Time for the periodic progress notices. */
+  /** Sends the periodic progress notifications. */
   notifyProgress(): void {
     const begun = performance.now();
     for (const [id, watcher] of this.watchers) {
@@ -108,7 +108,7 @@ export class WatchSession {
     if (request.startRevision < 0) return this.refuse(new EtcdError("Compacted").message);
     const key = request.key.length === 0 ? Buffer.from([0]) : request.key;
     if (!this.server.gate.enabled) return this.begin(request, key);
-    // asked once: a watcher that is there goes on whatever becomes of its owner's permissions, as in etcd
+    // checked only once: as in etcd, an existing watcher continues even if its owner loses permission
     return this.server.gate.checkWatch(key, request.rangeEnd, this.context).then(
       () => this.begin(request, key),
       (error: Error) => this.refuse(refusal(error)),
@@ -147,7 +147,7 @@ export class WatchSession {
     );
   }
 
-  /** An id that is unknown gets no answer. */
+  /** An unknown ID gets no response. */
   private cancel(id: number): Promise<void> | void {
     if (!this.stream.cancel(id)) return;
     this.watchers.delete(id);
@@ -160,7 +160,7 @@ export class WatchSession {
   private forward(notice: WatchNotice): Promise<void> | undefined {
     const { watchId, events, revision, compactRevision } = notice;
     const watcher = this.watchers.get(watchId);
-    if (watcher === undefined) return undefined; // cancelled while this notice was on its way
+    if (watcher === undefined) return undefined; // canceled while this notice was queued
     if (compactRevision !== 0) {
       this.watchers.delete(watchId);
       this.progressFor.delete(watchId);
@@ -216,7 +216,7 @@ export class WatchSession {
    */
   private speakWhenQuiet(): void {
     setImmediate(() => {
-      if (!this.idle || this.closed) return; // the pump asks again when it has sent what it holds
+      if (!this.idle || this.closed) return; // the pump retries after sending its events
       if (this.progressForAll) {
         this.progressForAll = false;
         this.progress(NO_WATCH_ID, this.stream.progressAll());
@@ -228,7 +228,7 @@ export class WatchSession {
 
   private progress(watchId: number, revision: number | undefined): void {
     if (revision === undefined) return;
-    // progress answers are small and at most one a watcher and round: nobody needs to wait for them
+    // progress responses are small and at most one per watcher and round, so they skip flow control
     this.send(WatchResponse.create({ header: this.header(revision), watchId }))?.catch(() => this.close());
   }
 
@@ -237,7 +237,7 @@ export class WatchSession {
   }
 }
 
-/** The text of a Go error, which is what etcd's server puts there. */
+/** The cancel reason, formatted as a Go error as in etcd. */
 function refusal(error: Error): string {
   const known =
     error instanceof EtcdError && ["InvalidAuthToken", "AuthOldRevision", "UserEmpty"].includes(error.reason)
@@ -247,7 +247,7 @@ function refusal(error: Error): string {
   return `rpc error: code = ${code} desc = ${known.message}`;
 }
 
-/** Parts of a response, each below the limit unless a single event is larger; all but the last say `fragment`. */
+/** Splits a response into parts below the limit, unless a single event exceeds it. All but the last set `fragment`. */
 function fragments(response: WatchResponse, bytesMax: number): WatchResponse[] {
   const parts: WatchResponse[] = [];
   const empty = WatchResponse.size({ ...response, events: [], fragment: true });

@@ -35,9 +35,9 @@ export function addWatch(builder: ServiceBuilder, limits: WatchLimits, times: Wa
       context,
       times,
     );
-    // up to a tenth is added, so that streams opened together do not all speak at once
+    // up to 10% jitter, so that streams opened together do not all send at once
     const timer = setInterval(() => session.notifyProgress(), interval + Math.floor((Math.random() * interval) / 10));
-    // a client that had closed its side already is only heard of through the signal when it goes
+    // once a client has closed its sending side, only the signal reports its disconnect
     const close = (): void => session.close();
     context.signal.addEventListener("abort", close, { once: true });
     try {
@@ -49,8 +49,8 @@ export function addWatch(builder: ServiceBuilder, limits: WatchLimits, times: Wa
       context.signal.removeEventListener("abort", close);
       session.close();
     }
-    // a pump that ended first did so because the call is over or the member stops; a stream that ended without an error would be the end of
-    // the watch for etcd's client, which goes on elsewhere after Unavailable
+    // The pump stopped because the call was canceled or the member is stopping. etcd's client treats a stream that
+    // closes without an error as the end of the watch, but resumes on another member after Unavailable.
     context.signal.throwIfAborted();
     throw new EtcdError("Stopped");
   });

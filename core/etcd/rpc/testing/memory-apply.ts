@@ -1,4 +1,4 @@
-/** Range and Txn of the member in memory, the plain way (the real ones are in core/etcd/server). */
+/** Simple Range and Txn implementations for the in-memory member (the real ones are in core/etcd/apply). */
 import type { ReadView, WriteTransaction } from "../../mvcc/api.ts";
 import { EtcdError } from "../../../base/proto/errors.ts";
 import * as pb from "../../../base/proto/gen/etcdserverpb.ts";

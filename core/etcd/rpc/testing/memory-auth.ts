@@ -1,4 +1,4 @@
-/** Auth calls of a member in memory: the real store, applied at once. Passwords are kept as they are given. */
+/** Auth calls of the in-memory member: applied directly to the real auth store. Passwords are not hashed. */
 import { applyAuth, type AuthResponse } from "../../apply/auth-requests.ts";
 import { AuthStore } from "../../auth/auth-store.ts";
 import { SimpleTokens } from "../../auth/simple-tokens.ts";

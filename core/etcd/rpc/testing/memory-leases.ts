@@ -1,4 +1,4 @@
-/** Leases of the member in memory: nothing expires by itself, time passes when a test says so. */
+/** Leases of the in-memory member. They never expire on their own; tests set the remaining TTL. */
 import { EtcdError } from "../../../base/proto/errors.ts";
 import type { LeaseAttachments } from "../../mvcc/api.ts";
 

@@ -1,6 +1,6 @@
 /**
- * A member in memory for tests of this layer: the real store, and around it the least that answers as one member does.
- * No raft, no disk; every write is applied at once.
+ * An in-memory member for tests of the RPC layer: the real MVCC store with a minimal single-member server around it.
+ * There is no Raft and no disk; every write is applied immediately.
  */
 import type { Store, WatchStream, WriteTransaction } from "../../mvcc/api.ts";
 import { openStore } from "../../mvcc/store.ts";
@@ -35,7 +35,7 @@ export class MemoryServer implements EtcdServer, KvCalls, MaintenanceCalls, Gate
   readonly maintenance = this;
   readonly gate = this;
   readonly auth = new MemoryAuth(() => this.header());
-  /** what a test may change */
+  /** tests may change these */
   leaderId = this.memberId;
   learner = false;
   alarmList: pb.AlarmMember[] = [];
@@ -233,7 +233,7 @@ export class MemoryServer implements EtcdServer, KvCalls, MaintenanceCalls, Gate
     };
   }
 
-  /** Bytes that tell their own position, in chunks that fit nothing. */
+  /** Each 4 bytes hold their own offset. The odd chunk size aligns with no buffer boundary. */
   async snapshot(): Promise<DatabaseStream> {
     const database = Buffer.alloc(DATABASE_BYTES);
     for (let offset = 0; offset + 4 <= database.length; offset += 4) database.writeUInt32BE(offset, offset);
@@ -280,7 +280,7 @@ export class MemoryServer implements EtcdServer, KvCalls, MaintenanceCalls, Gate
     return member;
   }
 
-  /** The header is made in the same turn: a turn later it may tell the revision of somebody else's write. */
+  /** Creates the header in the same turn; a turn later it could report the revision of another client's write. */
   private write<T>(change: (write: WriteTransaction) => T): {
     readonly response: T;
     readonly header: pb.ResponseHeader;

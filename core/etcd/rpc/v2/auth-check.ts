@@ -1,4 +1,4 @@
-/** Who asks over the v2 API, and whether that is allowed (etcd 3.4 etcdserver/api/v2http/client_auth.go). */
+/** Authenticates and authorizes v2 API requests (etcd 3.4 etcdserver/api/v2http/client_auth.go). */
 import type { IncomingMessage } from "node:http";
 import { verifiedChainNames } from "../../../base/tls/tls-gate.ts";
 import { allowsKey, AuthError, GUEST_ROLE, ROOT_ROLE, type User } from "./auth-records.ts";
@@ -6,19 +6,19 @@ import type { V2AuthStore } from "./auth-store.ts";
 
 export const NO_CREDENTIALS = "Insufficient credentials";
 
-/** May users and roles be seen and changed? Anybody may while auth is off. */
+/** Whether the caller has the root role. Always true while auth is disabled. */
 export async function isRoot(auth: V2AuthStore, request: IncomingMessage): Promise<boolean> {
   if (!auth.enabled()) return true;
   const user = hasAuthorization(request) ? await userOfHeader(auth, request) : userOfCertificate(auth, request);
   return user?.roles?.includes(ROOT_ROLE) === true;
 }
 
-/** The same for what only writing needs root for. */
+/** For endpoints that anyone may read but only root may write. */
 export async function mayWrite(auth: V2AuthStore, request: IncomingMessage): Promise<boolean> {
   return isReading(request) || (await isRoot(auth, request));
 }
 
-/** @param path of the key, as in the URL */
+/** @param path the key's path, as in the URL */
 export async function mayUseKey(
   auth: V2AuthStore,
   request: IncomingMessage,

@@ -1,4 +1,4 @@
-/** /v2/auth: users, roles and auth itself (etcd 3.4 etcdserver/api/v2http/client_auth.go). */
+/** /v2/auth: users, roles, and enabling or disabling auth (etcd 3.4 etcdserver/api/v2http/client_auth.go). */
 import { StatusError } from "../../../base/proto/errors.ts";
 import type { EtcdServer } from "../../server/api.ts";
 import { hex } from "../../server/log.ts";
@@ -64,7 +64,7 @@ export function addV2Auth(http: Http1Server, server: EtcdServer, auth: V2AuthSto
   );
 }
 
-/** In the words of httptypes.HTTPError: an answer without a new line. */
+/** Responds like httptypes.HTTPError: JSON without a trailing newline. */
 function refuse(exchange: HttpExchange, error: unknown): void {
   if (error instanceof AuthError)
     answer(exchange.response, JSON_TYPE, JSON.stringify({ message: error.message }), error.status);

@@ -1,10 +1,10 @@
 /**
- * Users and roles of v2 (etcd 3.4 etcdserver/api/v2auth/auth.go): their JSON as Go reads and writes it, grants and revokes, and what a role
- * lets its holder do. Nothing is read or stored here.
+ * v2 users and roles (etcd 3.4 etcdserver/api/v2auth/auth.go): their JSON as Go reads and writes it, grants and
+ * revocations, and permission checks. No I/O.
  */
 import { goString } from "./node.ts";
 
-/** An answer that is no success: status of HTTP and text. */
+/** An error response: HTTP status and message. */
 export class AuthError extends Error {
   override readonly name = "AuthError";
   constructor(
@@ -19,12 +19,14 @@ export function authError(status: number, text: string): AuthError {
   return new AuthError(status, `auth: ${text}`);
 }
 
-/** Go's nil slices are kept apart from empty ones: they are told differently, and make a user count as changed. */
+/**
+ * null is Go's nil slice. It is encoded differently from an empty one, and the difference counts as a change to a user.
+ */
 type Names = readonly string[] | null;
 
 export interface User {
   readonly user: string;
-  /** bcrypt, in a stored one; as typed in a request */
+  /** a bcrypt hash when stored; plaintext in a request */
   readonly password: string;
   readonly roles: Names;
   readonly grant: Names;
@@ -52,7 +54,7 @@ export const guestRole: Role = { role: GUEST_ROLE, permissions: everything, gran
 
 // ---- JSON
 
-/** The text's first value; what follows it is not looked at, as by Go's Decoder. @throws SyntaxError */
+/** Parses the first JSON value and ignores the rest, like Go's Decoder. @throws SyntaxError */
 function firstValue(text: string): unknown {
   const start = text.search(/[^ \t\r\n]/);
   if (start < 0 || !/[{n]/.test(text[start]!)) throw new SyntaxError("no object");
@@ -66,7 +68,7 @@ function firstValue(text: string): unknown {
   throw new SyntaxError("unexpected end");
 }
 
-/** A field by its name in any case, the last one counting. */
+/** Finds a field by case-insensitive name; the last match wins. */
 function field(object: object, name: string): unknown {
   return Object.entries(object).findLast(([key]) => key.toLowerCase() === name)?.[1];
 }
@@ -139,7 +141,7 @@ export function roleJson({ role, permissions, grant, revoke }: Role): string {
   return `{"role":${goString(role)},"permissions":${permissionsJson(permissions)}${some("grant", grant)}${some("revoke", revoke)}}`;
 }
 
-/** A user as it is told: with its roles in full, without its password. */
+/** A user as the API returns it: with full roles and without the password. */
 export function userWithRolesJson(user: string, roles: readonly Role[]): string {
   return `{"user":${goString(user)}${roles.length === 0 ? "" : `,"roles":[${roles.map(roleJson).join(",")}]`}}`;
 }
@@ -154,7 +156,7 @@ export function allowsNothing(permissions: Permissions | null): boolean {
   return permissions === null || (isEmpty(permissions.read) && isEmpty(permissions.write));
 }
 
-/** The user root has the role root, whatever is stored. */
+/** The user root always has the root role, regardless of what is stored. */
 export function withRootRole(user: User): User {
   if (user.user !== "root" || user.roles?.includes(ROOT_ROLE) === true) return user;
   return { ...user, roles: [...(user.roles ?? []), ROOT_ROLE] };
@@ -163,7 +165,7 @@ export function withRootRole(user: User): User {
 const inByteOrder = (names: Iterable<string>): string[] =>
   [...names].sort((a, b) => Buffer.compare(Buffer.from(a), Buffer.from(b)));
 
-/** @param hash of a new password; undefined: the old one stays. @throws AuthError */
+/** @param hash the new password's hash; undefined keeps the old one. @throws AuthError */
 export function changedUser(old: User, change: User, hash: string | undefined): User {
   const roles = new Set(old.roles ?? []);
   for (const role of change.grant ?? []) {
@@ -204,7 +206,7 @@ function revoked(old: Names, less: Names): Names {
 
 // ---- access
 
-/** @param recursive all below the key too: only a pattern with a star allows that */
+/** @param recursive also everything below the key, which only a pattern ending in a star allows */
 export function allowsKey({ role, permissions }: Role, key: string, write: boolean, recursive: boolean): boolean {
   if (role === ROOT_ROLE) return true;
   return ((write ? permissions.write : permissions.read) ?? []).some((pattern) =>

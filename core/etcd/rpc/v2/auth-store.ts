@@ -1,6 +1,7 @@
 /**
- * v2's users and roles, kept beside the v2 tree in the v3 store as etcd 3.4 keeps them beside its v2 keys (etcdserver/api/v2auth). Every
- * change is one guarded transaction; one that lost a race reads again. v3's own users and roles are others.
+ * Stores v2 users and roles next to the v2 tree in the v3 store, as etcd 3.4 stores them next to its v2 keys
+ * (etcdserver/api/v2auth). Every change is one conditional transaction, retried on conflict. They are separate from v3
+ * users and roles.
  */
 import { createHash, timingSafeEqual } from "node:crypto";
 import { V2_PREFIX } from "../../mvcc/v2-range.ts";
@@ -26,11 +27,11 @@ import {
 
 const BASE = `${V2_PREFIX}/auth`;
 const ENABLED = Buffer.from(`${BASE}/enabled`);
-/** Races lost before a change is given up. */
+/** Attempts before a conflicting change fails. */
 const ATTEMPTS_MAX = 32;
-/** bcrypt's default, which 3.4 always takes. */
+/** bcrypt's default, which 3.4 always uses. */
 const BCRYPT_COST = 10;
-/** Passwords remembered to be right, so that not every request takes bcrypt's time. */
+/** Size of the cache of verified passwords, which avoids running bcrypt for every request. */
 const KNOWN_MAX = 1000;
 
 interface Kept {
@@ -40,7 +41,7 @@ interface Kept {
 
 export class V2AuthStore {
   private readonly passwords = new PasswordWorker();
-  /** digests of the passwords that were found right, by the bcrypt hash that they stand behind */
+  /** SHA-256 digests of verified passwords, by bcrypt hash */
   private readonly known = new Map<string, Buffer>();
 
   constructor(private readonly server: EtcdServer) {
@@ -144,7 +145,7 @@ export class V2AuthStore {
     if (!(await this.remove(roleKey(name)))) throw authError(404, `Role ${name} doesn't exist.`);
   }
 
-  // ---- auth itself
+  // ---- enabling and disabling
 
   async enable(): Promise<void> {
     if (this.enabled()) throw authError(409, "already enabled");
@@ -159,7 +160,7 @@ export class V2AuthStore {
     await this.write(ENABLED, "false");
   }
 
-  // ---- keeping
+  // ---- storage
 
   private read(key: Buffer): Kept | undefined {
     const kv = this.server.keyAt(key, this.server.revision());
@@ -188,7 +189,7 @@ export class V2AuthStore {
     throw authError(500, "too many concurrent changes");
   }
 
-  /** @param revision the key must be at; 0: absent; undefined: whatever it is */
+  /** @param revision the required mod revision; 0: the key must be absent; undefined: unconditional */
   private async write(key: Buffer, text: string, revision?: number): Promise<boolean> {
     const success = [pb.RequestOp.create({ requestPut: pb.PutRequest.create({ key, value: Buffer.from(text) }) })];
     const unchanged = { key, target: pb.Compare_CompareTarget.MOD, result: pb.Compare_CompareResult.EQUAL } as const;
@@ -204,7 +205,7 @@ export class V2AuthStore {
     return (await this.passwords.hash(password, BCRYPT_COST)).toString();
   }
 
-  /** v3's users have no say here, as in 3.4. */
+  /** Bypasses v3 auth, as in 3.4. */
   private context(): RequestContext {
     return { signal: this.server.stopping, token: undefined, root: true };
   }

@@ -1,4 +1,4 @@
-/** Errors of the v2 key space: code, text, cause, index, and the HTTP status they travel with (etcd 3.4 api/v2error). */
+/** Errors of the v2 key space: code, message, cause, index and HTTP status (etcd 3.4 api/v2error). */
 
 const table = {
   100: ["Key not found", 404],
@@ -27,7 +27,7 @@ export class V2Error extends Error {
   override readonly name = "V2Error";
   readonly status: number;
 
-  /** @param index the store's index when it happened; 0 where the request was not understood */
+  /** @param index the store's index at the time of the error; 0 for a malformed request */
   constructor(
     readonly code: V2Code,
     /** "" = none */

@@ -1,4 +1,4 @@
-/** /v2/keys: requests to store operations, events and errors to answers (etcd 3.4 api/v2http/client.go). */
+/** /v2/keys: maps requests to store operations, and events and errors to responses (etcd 3.4 api/v2http/client.go). */
 import type { ServerResponse } from "node:http";
 import { StatusError } from "../../../base/proto/errors.ts";
 import type { EtcdServer, RequestContext } from "../../server/api.ts";
@@ -103,7 +103,8 @@ async function watch(
   const events = eventsFrom(server, request.waitIndex === 0 ? index + 1 : request.waitIndex, signal, options.now);
   options.stats.watchers++;
   try {
-    // headers go out at once, so that a client knows that it is heard; only history that is gone comes before them
+    // send the headers immediately so that the client knows the watch is active, unless its history is already
+    // compacted
     let begun = false;
     const begin = (): void => {
       if (begun) return;
@@ -150,7 +151,7 @@ function setHeaders(response: ServerResponse, server: EtcdServer, index: number)
   response.setHeader("X-Raft-Term", String(server.term()));
 }
 
-/** What the member refused is told as a Raft internal error, with its text as cause. */
+/** Reports the member's errors as "Raft Internal Error", with their message as the cause. */
 function asV2Error(error: unknown): V2Error {
   if (error instanceof V2Error) return error;
   if (error instanceof StatusError) return new V2Error(300, error.message, 0, { cause: error });

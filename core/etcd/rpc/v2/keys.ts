@@ -1,16 +1,16 @@
 /**
- * Where the v2 tree lies in the v3 key space: `<prefix>/<depth>/<path>`, as etcd 3.4's v2v3 store lays it out, so that the
- * children of a directory are one range. `<prefix>/act` holds the last event, whose history is the event history.
+ * Maps the v2 tree to v3 keys: `<prefix>/<depth>/<path>`, as in etcd 3.4's v2v3 store, so that the children of a
+ * directory are one range. `<prefix>/act` holds the last event; its earlier revisions are the event history.
  */
 
 import { V2_ACTION_KEY, V2_PREFIX, v2Range } from "../../mvcc/v2-range.ts";
 
 export const ACTION_KEY = V2_ACTION_KEY;
-/** Everything of the tree, for one watcher. */
+/** The range of the whole tree, so that one watcher can cover it. */
 export const TREE_START = v2Range.key;
 export const TREE_END = v2Range.rangeEnd;
 
-/** Deepest path taken; each ancestor costs a comparison in every write below it. */
+/** Maximum path depth. Each ancestor adds a comparison to every write below it. */
 export const DEPTH_MAX = 63;
 
 /** path.Clean("/" + path): one slash between names, no dots, no slash at the end; "/" for the root. */
@@ -36,19 +36,19 @@ export function nodeKey(path: string): Buffer {
   return Buffer.from(`${V2_PREFIX}/${depthText(depthOf(path))}${path}`);
 }
 
-/** The path that a key stands for; undefined for keys that are no nodes. */
+/** The path for a key; undefined if the key is not a node. */
 export function pathOfKey(key: Buffer): string | undefined {
   const match = /^\/\d{3}(\/.*)$/s.exec(key.toString("utf8").slice(V2_PREFIX.length));
   return match?.[1];
 }
 
-/** Range of what stands `levels` (from 1) below a directory. */
+/** The range of the nodes `levels` (1 or more) below a directory. */
 export function levelBelow(path: string, levels: number): { readonly key: Buffer; readonly rangeEnd: Buffer } {
   const base = `${V2_PREFIX}/${depthText(depthOf(path) + levels)}${path === "/" ? "" : path}`;
   return { key: Buffer.from(`${base}/`), rangeEnd: Buffer.from(`${base}0`) };
 }
 
-/** "/a", "/a/b", "/a/b/c" of "/a/b/c"; nothing for the root. */
+/** For "/a/b/c": "/a", "/a/b", "/a/b/c". Empty for the root. */
 export function chainOf(path: string): string[] {
   if (path === "/") return [];
   const names = path.slice(1).split("/");

@@ -9,9 +9,12 @@ import { mayWrite, NO_CREDENTIALS } from "./auth-check.ts";
 import type { V2AuthStore } from "./auth-store.ts";
 
 const MEMBERS = "/v2/members";
-/** A member's description is a few URLs. */
+/** A member's description is only a few URLs. */
 const BODY_BYTES_MAX = 64 * 1024;
-/** A change of members waits as long as its caller, and those of v2 have no deadline of their own: etcd's default for requests. */
+/**
+ * A membership change waits until its caller's deadline. v2 callers have none, so etcd's default request timeout is
+ * used.
+ */
 const CHANGE_MS = 7000;
 const JSON_TYPE = "application/json";
 
@@ -22,7 +25,7 @@ interface MemberView {
   readonly clientURLs: readonly string[];
 }
 
-/** An answer that is no success: `{"message":...}`. */
+/** An error response: `{"message":...}`. */
 class Refusal extends Error {
   override readonly name = "Refusal";
   constructor(

@@ -1,30 +1,30 @@
 /**
- * Nodes of the v2 tree: how they are kept under a v3 key, and how they are told to clients. A node is one v3 pair whose
- * value is a JSON document; an index is the v3 revision.
+ * Nodes of the v2 tree: their stored form and their JSON for clients. A node is one v3 key whose value is a JSON
+ * document. A v2 index is a v3 revision.
  */
 import type { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
 
-/** Value of a node's v3 key. Indexes are only written down where the pair's own revisions do not tell them. */
+/** The value of a node's v3 key. Indexes are stored only if they differ from the key's mod revision. */
 interface StoredNode {
   readonly dir?: true;
   readonly value?: string;
   /** RFC 3339 */
   readonly expiration?: string;
-  /** absent: the node was made by the write that made this value */
+  /** absent: the node was created by the write of this value */
   readonly created?: number;
-  /** absent: as the pair's mod revision */
+  /** absent: the key's mod revision */
   readonly modified?: number;
 }
 
 export interface V2Node {
-  /** "/a/b"; "" for the root, which is not told */
+  /** "/a/b"; "" for the root, whose key is omitted from responses */
   readonly path: string;
   readonly dir: boolean;
   readonly value: string;
   readonly expiration: string | undefined;
   readonly createdIndex: number;
   readonly modifiedIndex: number;
-  /** v3 mod revision, to be compared with in transactions; 0 = not stored */
+  /** v3 mod revision, for comparisons in transactions; 0 = not stored */
   readonly revision: number;
 }
 
@@ -52,8 +52,8 @@ export const ROOT: V2Node = {
 };
 
 /**
- * The v3 revision itself: as in a v2 store whose first indexes went to the members and the version, the first write comes after
- * index 1, and a watch --after-index=1 has it.
+ * The index equals the v3 revision. As in a v2 store, whose first indexes are used for the members and the version, the
+ * first write comes after index 1, so a watch with --after-index=1 receives it.
  */
 export function indexOf(revision: number): number {
   return revision;
@@ -77,7 +77,7 @@ export function writeNode(node: StoredNode): Buffer {
   return Buffer.from(JSON.stringify(node));
 }
 
-/** Seconds left, rounded up; 0 where there is no expiration, or it has passed. */
+/** Seconds left, rounded up; 0 if there is no expiration or it has passed. */
 function ttlOf(expiration: string | undefined, nowMs: number): number {
   return expiration === undefined ? 0 : Math.max(0, Math.ceil((Date.parse(expiration) - nowMs) / 1000));
 }

@@ -22,7 +22,7 @@ const FALSE = new Set(["0", "f", "F", "FALSE", "false", "False"]);
 
 /** @throws V2Error with index 0 */
 export function parseKeyRequest(method: string, query: URLSearchParams, form: URLSearchParams): KeyRequest {
-  // a form's fields stand before the query's of the same name
+  // form fields take precedence over query parameters
   const first = (name: string): string | null => form.get(name) ?? query.get(name);
   const bool = (name: string, cause = `invalid value for ${JSON.stringify(name)}`): boolean | undefined => {
     const text = first(name);

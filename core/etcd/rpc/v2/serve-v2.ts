@@ -1,4 +1,4 @@
-/** The v2 API of etcd 3.4 (`--enable-v2`) beside the v3 one, on the v3 store: nothing of it goes into the log by itself. */
+/** Serves the v2 API of etcd 3.4 (`--enable-v2`) on top of the v3 store. It writes only v3 entries to the Raft log. */
 import type { EtcdServer } from "../../server/api.ts";
 import type { Http1Server } from "../http/http1-server.ts";
 import { addV2Auth } from "./auth-handler.ts";

@@ -1,6 +1,6 @@
 /**
- * The v2 tree over the v3 store: every change is one guarded transaction that also records its event; a change that lost
- * a race reads again. Semantics and order of checks: etcd 3.4 server/etcdserver/api/v2store/store.go.
+ * The v2 tree on top of the v3 store. Every change is one conditional transaction that also records its event, and is
+ * retried on conflict. Semantics and order of checks follow etcd 3.4 server/etcdserver/api/v2store/store.go.
  */
 import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import type { EtcdServer, RequestContext } from "../../server/api.ts";
@@ -20,17 +20,17 @@ import {
 } from "./node.ts";
 import type { StoreStats } from "./stats.ts";
 
-/** Races lost before a change is given up. */
+/** Attempts before a conflicting change fails. */
 const ATTEMPTS_MAX = 64;
 
 export interface Expiry {
-  /** undefined: for ever */
+  /** undefined: never expires */
   readonly ttlSeconds: number | undefined;
-  /** keeps the value, and no watcher is told */
+  /** keeps the value and notifies no watchers */
   readonly refresh: boolean;
 }
 
-/** What a path's ancestors and the path itself looked like at one revision. */
+/** The state of a path and its ancestors at one revision. */
 interface Sight {
   readonly path: string;
   /** store index */
@@ -90,7 +90,7 @@ export class V2Store {
     });
   }
 
-  /** @param unique makes a name of its own below `path`, in order */
+  /** @param unique generates an in-order key below `path` */
   create(
     path: string,
     dir: boolean,
@@ -140,7 +140,7 @@ export class V2Store {
       if (recursive) return this.removal("delete", node, await this.levelsBelow(sight, context));
       const children = levelBelow(sight.path, 1);
       if ((await this.count(children, sight.revision, context)) > 0) throw new V2Error(108, node.path, sight.index);
-      // no child may slip in meanwhile: an existing key of the range would have a version
+      // guard against a concurrently created child: any existing key in the range has a nonzero version
       const guard = pb.Compare.create({
         ...children,
         target: pb.Compare_CompareTarget.VERSION,
@@ -181,7 +181,7 @@ export class V2Store {
       revision,
       chain: chain.map((ancestor, position) => {
         const kv = response.responses[position]?.responseRange?.kvs[0];
-        // what an expired directory left behind is not there, but its key still is
+        // children of an expired directory count as absent, although their keys still exist
         const node = alive && kv !== undefined ? readNode(ancestor, kv) : undefined;
         alive = node !== undefined && node.dir;
         return { path: ancestor, node, revision: kv?.modRevision ?? 0 };
@@ -189,7 +189,7 @@ export class V2Store {
     };
   }
 
-  /** The node, or undefined where it does not exist. @throws V2Error 104 where a file stands in the way */
+  /** The node, or undefined if it does not exist. @throws V2Error 104 if an ancestor is a file */
   private existing(sight: Sight): V2Node | undefined {
     if (sight.chain.length === 0) return ROOT;
     for (const step of sight.chain.slice(0, -1)) {
@@ -310,7 +310,7 @@ export class V2Store {
     };
   }
 
-  /** New value or TTL for a node that stays. A directory keeps its modified index, as etcd's does. */
+  /** Changes the value or TTL of an existing node. A directory keeps its modified index, as in etcd. */
   private rewrite(
     action: V2Action,
     node: V2Node,
@@ -371,7 +371,7 @@ export class V2Store {
       for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
         await this.server.linearizable(context);
         const sight = await this.look(typeof path === "string" ? path : path(), context);
-        await decide(sight, 0n, expiration); // an error now spares a lease
+        await decide(sight, 0n, expiration); // dry run, to fail before granting a lease
         if (ttl !== undefined && lease === 0n)
           lease = (await this.server.leases.grant(pb.LeaseGrantRequest.create({ TTL: Math.max(1, ttl) }), context)).ID;
         const change = await decide(sight, lease, expiration);
@@ -388,7 +388,7 @@ export class V2Store {
     throw new V2Error(300, "too many concurrent changes", 0);
   }
 
-  /** The index of the change; undefined where something it relied on had changed. */
+  /** @returns the index of the change; undefined on a conflict */
   private async commit(sight: Sight, change: Change, context: RequestContext): Promise<number | undefined> {
     const compare = [...sight.chain.map((step) => unchanged(step.path, step.revision)), ...(change.guards ?? [])];
     const success = [
@@ -404,7 +404,7 @@ export class V2Store {
     return response.succeeded ? indexOf(response.header?.revision ?? this.server.revision()) : undefined;
   }
 
-  /** Children that an expired directory of the same name left must not come back with the new one. */
+  /** Deletes the children of an expired directory with the same name, so that they do not reappear in the new one. */
   private async clearLeftovers(sight: Sight, change: Change, context: RequestContext): Promise<void> {
     for (const { path, value } of change.puts ?? []) {
       const step = sight.chain.find((candidate) => candidate.path === path);

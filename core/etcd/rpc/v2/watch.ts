@@ -1,4 +1,6 @@
-/** Events of the v2 tree from an index on: the history of `<prefix>/act`, and what leases took away without an action. */
+/**
+ * Watches the v2 tree from an index on: the history of `<prefix>/act`, plus expirations, which have no stored action.
+ */
 import type { Event } from "../../../base/proto/gen/mvccpb.ts";
 import { Event_EventType } from "../../../base/proto/gen/mvccpb.ts";
 import type { EtcdServer } from "../../server/api.ts";
@@ -8,8 +10,8 @@ import { ACTION_KEY, pathOfKey, TREE_END, TREE_START } from "./keys.ts";
 import { indexOf, readNode, viewNode } from "./node.ts";
 
 /**
- * @param fromIndex first index of interest; must be above 0
- * @throws V2Error 401 where the history does not reach back so far
+ * @param fromIndex the first index to return; must be above 0
+ * @throws V2Error 401 if that index has been compacted
  */
 export async function* eventsFrom(
   server: EtcdServer,
