@@ -1,10 +1,10 @@
 /** The peer transport over HTTP/1.1 (rafthttp/transport.go): tracks the peers and routes all outgoing messages. */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { Message, MessageType } from "../../base/proto/gen/raftpb.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import type { DropReason } from "./link-events.ts";
 import { LinkShaper } from "./link-faults.ts";
 import { noteDrop, type PeerContext } from "./peer-context.ts";
-import { hexId } from "./peer-headers.ts";
 import { PeerAgents } from "./peer-request.ts";
 import { PeerRequests } from "./peer-requests.ts";
 import { RemoteOnly, RemotePeer } from "./remote-peer.ts";
@@ -76,7 +76,7 @@ class HttpTransport implements Transport {
       gone = true;
     };
     const lost = (): void => this.snapshotLost(message, database);
-    if (this.options.mailRoom?.hold(message, go, lost) !== true) this.shape(message, go, lost);
+    if (this.options.stepQueue?.hold(message, go, lost) !== true) this.shape(message, go, lost);
   }
 
   addPeer(id: bigint, urls: readonly string[]): void {
@@ -158,7 +158,7 @@ class HttpTransport implements Transport {
     const target = this.targetOf(message.to);
     if (!target) {
       this.options.log?.("debug", "ignored message send request; unknown remote peer target", {
-        "unknown-target-peer-id": hexId(message.to),
+        "unknown-target-peer-id": idHex(message.to),
       });
       this.drop(message, "unknown peer");
       return;
@@ -169,7 +169,7 @@ class HttpTransport implements Transport {
         () => this.write(message, target),
         (reason) => this.drop(message, reason),
       );
-    if (this.options.mailRoom?.hold(message, go, () => this.drop(message, "loss")) !== true) go();
+    if (this.options.stepQueue?.hold(message, go, () => this.drop(message, "loss")) !== true) go();
   }
 
   private targetOf(id: bigint): RemoteOnly | undefined {
@@ -213,8 +213,8 @@ class HttpTransport implements Transport {
 
   private fields(id: bigint, urls?: readonly string[]): Record<string, unknown> {
     return {
-      "local-member-id": hexId(this.options.localId),
-      "remote-peer-id": hexId(id),
+      "local-member-id": idHex(this.options.localId),
+      "remote-peer-id": idHex(id),
       ...(urls ? { "remote-peer-urls": urls } : {}),
     };
   }

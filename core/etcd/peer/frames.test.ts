@@ -47,7 +47,7 @@ describe("the append stream", () => {
       `01${u64(1)}${u64(10)}08001001180622026162${u64(4)}`,
     );
     expect(encoder.encode(append(6, 1, 1, 0, 6)).toString("hex")).toBe(`01${u64(0)}${u64(6)}`);
-    // another term of the log before it: whole again
+    // a different log term: sent as a full message again
     expect(
       encoder
         .encode(append(6, 1, 2, 1))
@@ -60,7 +60,7 @@ describe("the append stream", () => {
         .subarray(0, 1)
         .toString("hex"),
     ).toBe("01");
-    // back in the log: whole
+    // an earlier index: sent as a full message
     expect(
       encoder
         .encode(append(3, 2, 2, 1))

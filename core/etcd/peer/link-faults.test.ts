@@ -5,7 +5,7 @@ import { seededRandom } from "../../base/platform/random.ts";
 import { type LinkFault, noLinkFault } from "../../base/probe/faults.ts";
 import { LinkShaper } from "./link-faults.ts";
 
-/** A clock that stands until it is told to go on. */
+/** A clock that advances only when the test moves it. */
 class HandClock implements Clock {
   private at = 0;
   private timers: { at: number; fire: () => void }[] = [];

@@ -1,5 +1,6 @@
 /** The identity headers that peers exchange, and the compatibility checks on them (rafthttp/util.go, http.go). */
 import type { IncomingHttpHeaders } from "node:http";
+import { idHex } from "../../base/proto/id-hex.ts";
 
 export const INCOMPATIBLE_VERSION = "incompatible version";
 export const CLUSTER_ID_MISMATCH = "cluster ID mismatch";
@@ -12,8 +13,6 @@ export interface PeerIdentity {
   localUrls(): readonly string[];
 }
 
-export const hexId = (id: bigint): string => id.toString(16);
-
 /** As Go's ParseUint of base 16: no sign, no prefix, at most 64 bits. */
 export function parseHexId(text: string): bigint | undefined {
   return /^[0-9a-fA-F]+$/.test(text) && text.replace(/^0+/, "").length <= 16 ? BigInt(`0x${text}`) : undefined;
@@ -21,10 +20,10 @@ export function parseHexId(text: string): bigint | undefined {
 
 export function requestHeaders(identity: PeerIdentity): Record<string, string> {
   const headers: Record<string, string> = {
-    "X-Server-From": hexId(identity.localId),
+    "X-Server-From": idHex(identity.localId),
     "X-Server-Version": identity.version,
     "X-Min-Cluster-Version": identity.minClusterVersion,
-    "X-Etcd-Cluster-ID": hexId(identity.clusterId),
+    "X-Etcd-Cluster-ID": idHex(identity.clusterId),
   };
   const urls = identity.localUrls();
   if (urls.length > 0) headers["X-PeerURLs"] = urls.join(",");
@@ -60,7 +59,7 @@ export function incompatibility(headers: IncomingHttpHeaders, identity: PeerIden
   const local = majorMinor(identity.version) ?? 0;
   if (server === undefined || minimum === undefined || server < localMinimum || minimum > local)
     return INCOMPATIBLE_VERSION;
-  return header(headers, "x-etcd-cluster-id") === hexId(identity.clusterId) ? undefined : CLUSTER_ID_MISMATCH;
+  return header(headers, "x-etcd-cluster-id") === idHex(identity.clusterId) ? undefined : CLUSTER_ID_MISMATCH;
 }
 
 /** Streams exist since 2.1. */

@@ -1,11 +1,12 @@
 /** The receiving side on the peer port: /raft, /raft/stream/*, /raft/snapshot, /raft/probing (rafthttp/http.go). */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { Message, MessageType } from "../../base/proto/gen/raftpb.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import { ByteQueue } from "./byte-queue.ts";
 import { FrameError, readLength, SNAPSHOT_MESSAGE_BYTES_MAX, STREAM_MESSAGE_BYTES_MAX } from "./message-frames.ts";
 import type { DropReason } from "./link-events.ts";
 import { noteDrop, type PeerContext } from "./peer-context.ts";
-import { header, hexId, incompatibility, parseHexId, senderOf, urlsOf } from "./peer-headers.ts";
+import { header, incompatibility, parseHexId, senderOf, urlsOf } from "./peer-headers.ts";
 
 /** The transport operations that the request handlers use. */
 export interface StreamHost {
@@ -67,7 +68,7 @@ export class PeerRequests {
       this.warn("failed to find remote peer in cluster", from);
       return answer(response, 404, "error sender not found");
     }
-    if (header(request.headers, "x-raft-to") !== hexId(options.localId)) {
+    if (header(request.headers, "x-raft-to") !== idHex(options.localId)) {
       this.warn("ignored streaming request; ID mismatch", from);
       return answer(response, 412, "to field mismatch");
     }
@@ -126,7 +127,7 @@ export class PeerRequests {
       return answer(response, 400, "wrong raft message type");
     }
     if (await this.lost(message, bytes, "snapshot", request)) return;
-    const fields = { "remote-snapshot-sender-id": hexId(from), "incoming-snapshot-index": metadata.index };
+    const fields = { "remote-snapshot-sender-id": idHex(from), "incoming-snapshot-index": metadata.index };
     options.log?.("info", "receiving database snapshot", fields);
     let size: number;
     const begun = options.clock.monotonic();
@@ -180,15 +181,15 @@ export class PeerRequests {
 
   private compatible(request: IncomingMessage, response: ServerResponse): boolean {
     const { options } = this.context;
-    response.setHeader("X-Etcd-Cluster-ID", hexId(options.clusterId));
+    response.setHeader("X-Etcd-Cluster-ID", idHex(options.clusterId));
     const refusal = incompatibility(request.headers, options);
     if (refusal === undefined) return true;
     options.log?.(
       "warn",
       refusal === "cluster ID mismatch" ? "request cluster ID mismatch" : "failed version compatibility check",
       {
-        "local-member-id": hexId(options.localId),
-        "local-member-cluster-id": hexId(options.clusterId),
+        "local-member-id": idHex(options.localId),
+        "local-member-cluster-id": idHex(options.clusterId),
         "local-member-server-version": options.version,
         "remote-peer-server-name": header(request.headers, "x-server-from") ?? "",
         "remote-peer-server-version": header(request.headers, "x-server-version") ?? "",
@@ -222,9 +223,9 @@ export class PeerRequests {
   private warn(text: string, from: bigint): void {
     const { options } = this.context;
     options.log?.("warn", text, {
-      "local-member-id": hexId(options.localId),
-      "remote-peer-id-from": hexId(from),
-      "cluster-id": hexId(options.clusterId),
+      "local-member-id": idHex(options.localId),
+      "remote-peer-id-from": idHex(from),
+      "cluster-id": idHex(options.clusterId),
     });
   }
 }

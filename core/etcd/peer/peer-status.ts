@@ -1,7 +1,7 @@
 /** Tracks whether a peer is reachable, from the results of streams, POSTs and dials (rafthttp/peer_status.go). */
 import type { Clock } from "../../base/platform/clock.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import type { LinkEvent } from "./link-events.ts";
-import { hexId } from "./peer-headers.ts";
 import type { PeerLog } from "./transport.ts";
 
 export class PeerStatus {
@@ -26,20 +26,20 @@ export class PeerStatus {
     if (this.since !== undefined) return;
     this.since = this.clock.monotonic();
     this.onChange(true);
-    this.log?.("info", "peer became active", { "peer-id": hexId(this.id) });
+    this.log?.("info", "peer became active", { "peer-id": idHex(this.id) });
     this.observe?.({ kind: "active", peer: this.id, reason: "" });
   }
 
   /** @param source stream or pipeline, @param action dial, read, write, heartbeat, post */
   deactivate(source: string, action: string, reason: string): void {
-    const error = `failed to ${action} ${hexId(this.id)} on ${source} (${reason})`;
+    const error = `failed to ${action} ${idHex(this.id)} on ${source} (${reason})`;
     if (this.since === undefined) {
-      this.log?.("debug", "peer deactivated again", { "peer-id": hexId(this.id), error });
+      this.log?.("debug", "peer deactivated again", { "peer-id": idHex(this.id), error });
       return;
     }
     this.since = undefined;
     this.onChange(false);
-    this.log?.("warn", "peer became inactive (message send to peer failed)", { "peer-id": hexId(this.id), error });
+    this.log?.("warn", "peer became inactive (message send to peer failed)", { "peer-id": idHex(this.id), error });
     this.observe?.({ kind: "inactive", peer: this.id, reason: error });
   }
 }

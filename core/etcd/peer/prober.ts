@@ -1,7 +1,7 @@
 /** Probes a peer every four seconds, only for the round-trip metric and for warnings (rafthttp/probing_status.go). */
 import type { Timer } from "../../base/platform/clock.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import type { PeerContext } from "./peer-context.ts";
-import { hexId } from "./peer-headers.ts";
 import { openRequest, PeerError, readAnswer, requestErrorText } from "./peer-request.ts";
 import type { UrlPicker } from "./url-picker.ts";
 
@@ -57,7 +57,7 @@ export class Prober {
 
   private checkClock(answer: string, seconds: number): void {
     const health = JSON.parse(answer) as { OK?: unknown; Now?: unknown };
-    if (health.OK !== true) throw new PeerError("peer.status", "peer is not well");
+    if (health.OK !== true) throw new PeerError("peer.status", "peer is unhealthy");
     const drift = this.context.options.clock.now() - Date.parse(String(health.Now));
     if (Math.abs(drift) > CLOCK_DRIFT_MAX_MS)
       this.warn("prober found high clock drift", { "clock-drift": `${drift}ms`, rtt: `${seconds}s` });
@@ -68,6 +68,6 @@ export class Prober {
     const now = options.clock.monotonic();
     if (this.stopped || now - this.lastWarning < WARN_EVERY_MS) return;
     this.lastWarning = now;
-    options.log?.("warn", message, { "remote-peer-id": hexId(this.peer), ...fields });
+    options.log?.("warn", message, { "remote-peer-id": idHex(this.peer), ...fields });
   }
 }

@@ -1,7 +1,7 @@
 /** The connections to one other member, and the choice of one for each message (rafthttp/peer.go, remote.go). */
 import { type Message, MessageType } from "../../base/proto/gen/raftpb.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import { type Channel, noteDrop, type PeerContext } from "./peer-context.ts";
-import { hexId } from "./peer-headers.ts";
 import { PeerStatus } from "./peer-status.ts";
 import { Pipeline } from "./pipeline.ts";
 import { Prober } from "./prober.ts";
@@ -52,9 +52,9 @@ export class RemoteOnly {
     const { options, tally } = this.context;
     options.log?.("warn", "dropped internal Raft message since sending buffer is full", {
       "message-type": messageName(message.type),
-      "local-member-id": hexId(options.localId),
-      from: hexId(message.from),
-      "remote-peer-id": hexId(this.id),
+      "local-member-id": idHex(options.localId),
+      from: idHex(message.from),
+      "remote-peer-id": idHex(this.id),
       "remote-peer-name": channel,
       "remote-peer-active": this.status.activeSince !== undefined,
     });

@@ -1,9 +1,9 @@
 /** Sends MsgSnap followed by the whole database in one POST (rafthttp/snapshot_sender.go). */
 import type { ClientRequest } from "node:http";
 import { Message } from "../../base/proto/gen/raftpb.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import { encodeMessageFrame } from "./message-frames.ts";
 import { noteDrop, type PeerContext, STREAM_TIMEOUT_MS } from "./peer-context.ts";
-import { hexId } from "./peer-headers.ts";
 import {
   checkPostAnswer,
   openRequest,
@@ -32,7 +32,7 @@ export class SnapshotSender {
     const { options, tally, observe } = this.context;
     const fields = {
       "snapshot-index": message.snapshot?.metadata.index ?? 0,
-      "remote-peer-id": hexId(this.peer),
+      "remote-peer-id": idHex(this.peer),
       bytes: Message.size(message) + database.size,
     };
     options.log?.("info", "sending database snapshot", fields);
@@ -111,7 +111,7 @@ export class SnapshotSender {
       await this.write(request, chunk);
     }
     if (bytes !== database.size)
-      throw new PeerError("peer.short", `snapshot of ${database.size} bytes ended after ${bytes}`);
+      throw new PeerError("peer.short", `snapshot of ${database.size} bytes was truncated after ${bytes} bytes`);
     request.end();
   }
 
@@ -120,7 +120,7 @@ export class SnapshotSender {
     const delay = this.context.outgoing(this.peer)?.lineDelay(chunk.length) ?? 0;
     if (delay > 0) await new Promise<void>((resolve) => clock.after(delay, resolve));
     if (request.destroyed) throw new PeerError("peer.short", "connection closed");
-    if (!request.write(chunk)) await roomIn(request);
+    if (!request.write(chunk)) await drainedOrClosed(request);
   }
 
   private failed(message: Message, error: Error, fields: Readonly<Record<string, unknown>>): void {
@@ -138,7 +138,7 @@ export class SnapshotSender {
 }
 
 /** Waits until the request drains or closes. Removes its listeners, because one transfer waits thousands of times. */
-function roomIn(request: ClientRequest): Promise<void> {
+function drainedOrClosed(request: ClientRequest): Promise<void> {
   return new Promise((resolve) => {
     const over = (): void => {
       request.off("drain", over);

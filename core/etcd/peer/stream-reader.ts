@@ -5,10 +5,11 @@
 import type { ClientRequest, IncomingMessage } from "node:http";
 import type { Timer } from "../../base/platform/clock.ts";
 import { type Message, MessageType } from "../../base/proto/gen/raftpb.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import { MsgAppDecoder } from "./msgapp-frames.ts";
 import { isLinkHeartbeat, MessageStreamDecoder } from "./message-frames.ts";
 import { noteDrop, type PeerContext, REDIAL_MS, STREAM_TIMEOUT_MS } from "./peer-context.ts";
-import { header, hexId, majorMinor, supportsStreams } from "./peer-headers.ts";
+import { header, majorMinor, supportsStreams } from "./peer-headers.ts";
 import {
   openRequest,
   PeerError,
@@ -62,8 +63,8 @@ export class StreamReader {
     const { context } = this;
     if (context.isCut(this.peer)) return this.failed("dial", new PeerError("peer.cut", "link is cut"));
     const url = this.picker.pick();
-    const path = `/raft/stream/${this.channel}/${hexId(context.options.localId)}`;
-    const request = openRequest(context, url, "GET", path, { "X-Raft-To": hexId(this.peer) }, false);
+    const path = `/raft/stream/${this.channel}/${idHex(context.options.localId)}`;
+    const request = openRequest(context, url, "GET", path, { "X-Raft-To": idHex(this.peer) }, false);
     this.request = request;
     let over = false;
     const end = (action: string, error: Error | undefined): void => {
@@ -121,7 +122,7 @@ export class StreamReader {
       case 404:
         return new PeerError(
           "peer.status",
-          `peer ${hexId(this.peer)} failed to find local node ${hexId(options.localId)}`,
+          `peer ${idHex(this.peer)} failed to find local node ${idHex(options.localId)}`,
         );
       case 412: {
         const error = preconditionError(answer.body);
@@ -205,8 +206,8 @@ export class StreamReader {
     const { options } = this.context;
     options.log?.(level, message, {
       "stream-reader-type": this.source,
-      "local-member-id": hexId(options.localId),
-      "remote-peer-id": hexId(this.peer),
+      "local-member-id": idHex(options.localId),
+      "remote-peer-id": idHex(this.peer),
       ...(error ? { error: requestErrorText(error) } : {}),
     });
   }
@@ -214,12 +215,12 @@ export class StreamReader {
   private warn(message: string, error: Error, response?: IncomingMessage): void {
     const { options } = this.context;
     options.log?.("warn", message, {
-      "remote-peer-id": hexId(this.peer),
-      "local-member-id": hexId(options.localId),
+      "remote-peer-id": idHex(this.peer),
+      "local-member-id": idHex(options.localId),
       ...(response
         ? {
             "remote-peer-cluster-id": header(response.headers, "x-etcd-cluster-id") ?? "",
-            "local-member-cluster-id": hexId(options.clusterId),
+            "local-member-cluster-id": idHex(options.clusterId),
           }
         : {}),
       error: error.message,

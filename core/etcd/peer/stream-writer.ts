@@ -8,10 +8,10 @@ import type { ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import type { Timer } from "../../base/platform/clock.ts";
 import type { Message } from "../../base/proto/gen/raftpb.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import { MsgAppEncoder } from "./msgapp-frames.ts";
 import { linkHeartbeat, messageStreamEncoder, type StreamEncoder } from "./message-frames.ts";
 import { linkHeartbeatMs, noteDrop, type PeerContext, STREAM_QUEUE_MAX, STREAM_TIMEOUT_MS } from "./peer-context.ts";
-import { hexId } from "./peer-headers.ts";
 import type { PeerStatus } from "./peer-status.ts";
 
 /** bytes per write; the rest waits until the socket drains */
@@ -153,8 +153,8 @@ export class StreamWriter {
   private log(level: "info" | "warn", message: string): void {
     this.context.options.log?.(level, message, {
       "stream-writer-type": this.channel === "msgapp" ? "stream MsgApp v2" : "stream Message",
-      "local-member-id": hexId(this.context.options.localId),
-      "remote-peer-id": hexId(this.peer),
+      "local-member-id": idHex(this.context.options.localId),
+      "remote-peer-id": idHex(this.peer),
     });
   }
 }

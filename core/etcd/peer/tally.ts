@@ -1,6 +1,6 @@
 /** Counters behind etcd's peer metrics. Keys are peer IDs in lowercase hex. */
 import { Histogram, exponentialBounds } from "../../base/platform/histogram.ts";
-import { hexId } from "./peer-headers.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import type { PeerCounters } from "./transport.ts";
 
 type Counted = {
@@ -57,7 +57,7 @@ export class Tally {
   private nameOf(id: bigint): string {
     let name = this.names.get(id);
     if (name === undefined) {
-      name = hexId(id);
+      name = idHex(id);
       this.names.set(id, name);
     }
     return name;

@@ -12,15 +12,15 @@ import { Message, MessageType } from "../../base/proto/gen/raftpb.ts";
 import { FakeMember, until } from "./transport-fixture.ts";
 
 const hasOpenssl = spawnSync("openssl", ["version"]).error === undefined;
-const folder = hasOpenssl ? mkdtempSync(join(tmpdir(), "peer-tls-")) : "";
+const directory = hasOpenssl ? mkdtempSync(join(tmpdir(), "peer-tls-")) : "";
 afterAll(() => {
-  if (folder) rmSync(folder, { recursive: true, force: true });
+  if (directory) rmSync(directory, { recursive: true, force: true });
 });
 
 describe.skipIf(!hasOpenssl)("peers over TLS (needs openssl: apt-get install openssl)", () => {
   it("exchange messages when both show a certificate of the CA, and a stranger gets nothing", async () => {
-    const key = join(folder, "key.pem");
-    const cert = join(folder, "cert.pem");
+    const key = join(directory, "key.pem");
+    const cert = join(directory, "cert.pem");
     const names = "subjectAltName=IP:127.0.0.1,DNS:localhost";
     execFileSync(
       "openssl",

@@ -73,7 +73,7 @@ describe("two members", () => {
     one.transport.addRemote(2n, [two.url]);
     one.transport.send([append(1n, 2n, 0), heartbeat(1n, 2n, 1)]);
     await until(() => two.received.length === 2);
-    // the POST told the receiver where the sender is
+    // the POST gave the receiver the sender's URL
     two.transport.send([heartbeat(2n, 1n, 7)]);
     await until(() => one.received.length === 1);
     expect(one.transport.activeSince(2n)).toBeUndefined();
@@ -121,7 +121,7 @@ describe("two members", () => {
     one.transport.addRemote(2n, [two.url]);
     one.transport.send([heartbeat(1n, 2n, 1)]);
     await until(() => two.received.length === 1);
-    // a connection is kept by now; the peer dies with the message taken and nothing answered
+    // a connection is pooled by now; the peer crashes after accepting the message, without responding
     two.process = () => new Promise(() => two.server.closeAllConnections());
     one.transport.send([
       Message.create({
@@ -248,7 +248,7 @@ describe("removal", () => {
     await until(() => one.snapshots.filter(([, ok]) => !ok).length === 2);
     expect(one.removedNotices).toBe(0);
     await Promise.all(members.map((member) => member.stop()));
-    // so members of Quorum Lab 0.1 put it
+    // the text that members of Quorum Lab 0.1 send
     expect((await answering(403, '{"message":"cannot process message to mismatch member"}')).removedNotices).toBe(0);
   });
 });
@@ -446,7 +446,7 @@ describe("faults", () => {
   it("the mail room holds what it wants until it is let go", async () => {
     const held: (() => void)[] = [];
     const [one, two] = await start(2, {
-      mailRoom: { hold: (message, deliver) => message.type === MessageType.MsgApp && held.push(deliver) > 0 },
+      stepQueue: { hold: (message, deliver) => message.type === MessageType.MsgApp && held.push(deliver) > 0 },
     });
     one.transport.send([append(1n, 2n, 0), append(1n, 2n, 1), heartbeat(1n, 2n, 0)]);
     await until(() => two.received.length === 1);

@@ -91,7 +91,7 @@ export interface TransportOptions {
    */
   readonly readableBy?: (message: Message, version: string | undefined) => Message | undefined;
   /** can hold each outgoing message in step mode; see `post` in create-transport.ts */
-  readonly mailRoom?: MailRoom;
+  readonly stepQueue?: MailRoom;
 }
 
 /** Holds outgoing messages in step mode until the user delivers or drops them. */

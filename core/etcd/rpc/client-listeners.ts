@@ -184,7 +184,7 @@ export async function bindClients(options: ClientListenOptions): Promise<ClientL
     if (same === undefined) byAddress.set(address, { httpOnly, targets: [target] });
     else same.targets.push(target);
   }
-  const room = connectionsMax(log);
+  const connectionLimit = connectionsMax(log);
   const bound: ClientListener[] = [];
   try {
     for (const { httpOnly, targets } of byAddress.values()) {
@@ -193,7 +193,7 @@ export async function bindClients(options: ClientListenOptions): Promise<ClientL
         targets,
         options,
       );
-      if (room !== undefined) listener.admit(room);
+      if (connectionLimit !== undefined) listener.admit(connectionLimit);
       bound.push(listener);
     }
   } catch (error) {

@@ -44,7 +44,7 @@ export class ClientPort {
     private readonly handlers: PortHandlers,
     private readonly security: PortSecurity = { plain: true },
   ) {
-    this.gate = security.gate?.((socket) => this.greet(socket));
+    this.gate = security.gate?.((socket) => this.detectProtocol(socket));
     if (security.held === true) this.held = new Set();
     this.server = createServer({ noDelay: true, keepAlive: true, keepAliveInitialDelay: KEEPALIVE_MS }, (socket) => {
       if (this.held === undefined) this.begin(socket);
@@ -97,7 +97,7 @@ export class ClientPort {
   }
 
   private begin(socket: Socket): void {
-    if (this.security.plain || this.gate === undefined) this.greet(socket);
+    if (this.security.plain || this.gate === undefined) this.detectProtocol(socket);
     else this.gate.accept(socket);
   }
 
@@ -111,7 +111,7 @@ export class ClientPort {
     socket.once("close", () => waiting.delete(socket));
   }
 
-  private greet(socket: Socket): void {
+  private detectProtocol(socket: Socket): void {
     this.undecided.add(socket);
     const giveUp = (): void => {
       socket.destroy();
@@ -119,7 +119,7 @@ export class ClientPort {
     let seen: Buffer | undefined;
     const forget = (): void => {
       this.undecided.delete(socket);
-      socket.removeListener("readable", look);
+      socket.removeListener("readable", inspect);
       socket.removeListener("error", giveUp);
       socket.removeListener("close", forget);
     };
@@ -128,7 +128,7 @@ export class ClientPort {
       socket.unshift(bytes);
       take(socket);
     };
-    const look = (): void => {
+    const inspect = (): void => {
       const chunk = socket.read() as Buffer | null;
       if (chunk === null) return;
       const { gate } = this;
@@ -151,7 +151,7 @@ export class ClientPort {
       if (speaks === true) handOn(seen, this.handlers.http1);
       else if (speaks === false) socket.destroy();
     };
-    socket.on("readable", look);
+    socket.on("readable", inspect);
     socket.on("error", giveUp);
     socket.on("close", forget);
   }

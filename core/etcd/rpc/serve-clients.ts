@@ -120,7 +120,7 @@ export async function serveClients(server: EtcdServer, options: ServeOptions): P
   const handling = options.metrics === "extensive" ? new HandlingTimes() : undefined;
   const table = options.traced?.(builder.table) ?? builder.table;
   const routes = routesOf(handling?.measure(table) ?? table);
-  const carrier = new Carrier(routes, {
+  const grpcServer = new Carrier(routes, {
     limits,
     keepalive: options.keepalive ?? { minTimeMs: 5000, intervalMs: 7_200_000, timeoutMs: 20_000 },
     onConnectionError: (error, peer) =>
@@ -152,7 +152,7 @@ export async function serveClients(server: EtcdServer, options: ServeOptions): P
     await Promise.all(listeners.map((listener) => listener.close()));
     http.close();
     metricsHttp.close();
-    await carrier.close(new EtcdError("Stopped"));
+    await grpcServer.close(new EtcdError("Stopped"));
   };
   try {
     if (options.bound === undefined) listeners.push(...(await bindClients(options)));
@@ -173,7 +173,7 @@ export async function serveClients(server: EtcdServer, options: ServeOptions): P
     listener.serve({
       http2: traffic.startsWith("grpc")
         ? (socket) =>
-            carrier.accept(
+            grpcServer.accept(
               socket,
               traffic === "grpc+http" && socket instanceof TLSSocket ? bridgeFor(socket) : undefined,
             )
@@ -190,7 +190,7 @@ export async function serveClients(server: EtcdServer, options: ServeOptions): P
   for (const listener of listeners) if (options.held !== true || listener.traffic === "metrics") serve(listener);
   const release = (): void => ofClients.forEach(serve);
   const drain = async (): Promise<void> => {
-    await Promise.all([...ofClients.map((listener) => listener.close()), carrier.drain(), http.drain()]);
+    await Promise.all([...ofClients.map((listener) => listener.close()), grpcServer.drain(), http.drain()]);
   };
   const served = listeners.flatMap(({ traffic, plain, secure, address }) =>
     [plain, secure].flatMap((on, at): ServedTraffic[] => (on ? [{ traffic, secure: at === 1, address }] : [])),

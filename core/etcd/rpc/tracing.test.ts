@@ -115,7 +115,7 @@ describe("spans of calls", () => {
       "a=1",
     ]);
     expect(await spansOf(1_000_000, answers, callOf({ traceparent: `00-${traceId}-${parentId}-00` }))).toEqual([]);
-    // a later version may have more to say
+    // a later version may have more fields
     expect(await spansOf(0, answers, callOf({ traceparent: `01-${traceId}-${parentId}-01-more` }))).toHaveLength(1);
   });
 

@@ -16,8 +16,9 @@ import { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
 import { ConfChange, ConfChangeType, type ConfState, type Entry, EntryType } from "../../base/proto/gen/raftpb.ts";
 import { Request } from "../../base/proto/gen/v2pb.ts";
 import { WireError } from "../../base/proto/wire.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import { NONE } from "../raft/index.ts";
-import { type Log, hex } from "./log.ts";
+import type { Log } from "./log.ts";
 import type { Proposals } from "./proposals.ts";
 import { IndexWaiters } from "./signals.ts";
 
@@ -247,7 +248,7 @@ export class Applying {
       if (fresh) cluster.validate(change);
     } catch (error) {
       if (!(error instanceof EtcdError)) throw error;
-      log.warn("Validation on configuration change failed", { error: error.message, "node-id": hex(change.nodeId) });
+      log.warn("Validation on configuration change failed", { error: error.message, "node-id": idHex(change.nodeId) });
       // Raft must learn that the change is no longer pending, but the configuration stays the same
       applyToRaft({ ...change, nodeId: NONE });
       this.changed.push({ id: change.id, result: { error } });
@@ -257,7 +258,7 @@ export class Applying {
     consistentIndex.setConfState(this.confState);
     cluster.apply(change, true);
     log.info("applied a configuration change through raft", {
-      "raft-conf-change-node-id": hex(change.nodeId),
+      "raft-conf-change-node-id": idHex(change.nodeId),
       index: entry.index,
     });
     this.changed.push({ id: change.id, result: {} });

@@ -15,26 +15,26 @@ const RETRY_MS = 50;
  * @throws EtcdError the final error; on timeout, NoLeader if no leader is known and Timeout otherwise; Stopped
  */
 export async function askLeader<T>(
-  { options, clock, log, state, standing, transport }: MemberParts,
+  { options, clock, log, state, status, transport }: MemberParts,
   ask: (url: string, timeoutMs: number) => Promise<T>,
-  counts: (refusal: EtcdError) => boolean = () => true,
+  isFinal: (error: EtcdError) => boolean = () => true,
 ): Promise<T> {
   const deadline = clock.monotonic() + requestTimeoutMs(options);
   const leftMs = (): number => Math.max(1, deadline - clock.monotonic());
   for (;;) {
-    const leader = state.cluster.member(standing.lead);
+    const leader = state.cluster.member(status.lead);
     if (clock.monotonic() >= deadline) throw new EtcdError(leader === undefined ? "NoLeader" : "Timeout");
     for (const url of leader === undefined || transport.isCut(leader.id) ? [] : leader.peerUrls) {
       try {
         return await ask(url, leftMs());
       } catch (error) {
-        if (error instanceof EtcdError && counts(error)) throw error;
+        if (error instanceof EtcdError && isFinal(error)) throw error;
         log.debug("the leader did not answer", { url, error: (error as Error).message });
       }
     }
-    await standing.pause(
+    await status.pause(
       Math.min(leftMs(), leader === undefined ? electionTicks(options) * options.heartbeatMs : RETRY_MS),
     );
-    if (standing.stopping.aborted) throw new EtcdError("Stopped");
+    if (status.stopping.aborted) throw new EtcdError("Stopped");
   }
 }

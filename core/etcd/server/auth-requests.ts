@@ -17,13 +17,13 @@ export class AuthRequests implements AuthCalls {
 
   async enable(request: pb.AuthEnableRequest, context: RequestContext): Promise<pb.AuthEnableResponse> {
     const response = await this.propose<pb.AuthEnableResponse>({ authEnable: request }, context);
-    this.parts.telemetry.happening("auth-turned", this.parts.standing.term, "authentication was turned on");
+    this.parts.telemetry.timelineEvent("auth-turned", this.parts.status.term, "authentication was enabled");
     return response;
   }
 
   async disable(request: pb.AuthDisableRequest, context: RequestContext): Promise<pb.AuthDisableResponse> {
     const response = await this.propose<pb.AuthDisableResponse>({ authDisable: request }, context);
-    this.parts.telemetry.happening("auth-turned", this.parts.standing.term, "authentication was turned off");
+    this.parts.telemetry.timelineEvent("auth-turned", this.parts.status.term, "authentication was disabled");
     return response;
   }
 

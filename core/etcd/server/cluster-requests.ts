@@ -4,9 +4,10 @@ import { type Member as ClusterMember, encodeMember, encodePromotion } from "../
 import { EtcdError } from "../../base/proto/errors.ts";
 import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import { ConfChange, ConfChangeType } from "../../base/proto/gen/raftpb.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import type { RequestContext } from "./api.ts";
 import { askLeader } from "./ask-leader.ts";
-import { type Log, hex } from "./log.ts";
+import type { Log } from "./log.ts";
 import type { MemberParts } from "./member-parts.ts";
 import { staysHealthyWithOneMore, staysHealthyWithout } from "./quorum-checks.ts";
 
@@ -80,7 +81,7 @@ export class ClusterRequests {
   async promoteHere(id: bigint, context: RequestContext): Promise<void> {
     await this.parts.gate.requireAdmin(context);
     const { state, loop, options, log } = this.parts;
-    if (!(await this.parts.applying.reaches(this.parts.standing.committed, 1000)))
+    if (!(await this.parts.applying.reaches(this.parts.status.committed, 1000)))
       throw new EtcdError("TimeoutWaitAppliedIndex");
     const { progress } = loop.status();
     if (progress.length === 0) throw new EtcdError("NotLeader");
@@ -102,7 +103,11 @@ export class ClusterRequests {
       ConfChange.create({ type: ConfChangeType.ConfChangeAddNode, nodeId: id, context: encodePromotion(id) }),
       context,
     );
-    this.parts.telemetry.happening("member-promoted", this.parts.standing.term, `learner ${hex(id)} became a voter`);
+    this.parts.telemetry.timelineEvent(
+      "member-promoted",
+      this.parts.status.term,
+      `learner ${idHex(id)} was promoted to a voter`,
+    );
   }
 
   async list(request: pb.MemberListRequest, context: RequestContext): Promise<pb.MemberListResponse> {
@@ -152,7 +157,7 @@ export class ClusterRequests {
       log.warn(
         "rejecting member remove request; local member has not been connected to all peers, reconfigure breaks active quorum",
         {
-          "requested-member-remove": hex(id),
+          "requested-member-remove": idHex(id),
         },
       );
       throw new EtcdError("Unhealthy");
@@ -165,19 +170,19 @@ export class ClusterRequests {
   }
 
   private async promoteThere(id: bigint, token: string | undefined): Promise<void> {
-    const { calls, applying, standing } = this.parts;
+    const { calls, applying, status } = this.parts;
     await askLeader(
       this.parts,
       (url, timeoutMs) => calls.promote(url, id, token, timeoutMs),
       ({ reason }) => ["LearnerNotReady", "MemberNotFound", "MemberNotLearner"].includes(reason),
     );
-    await applying.reaches(standing.committed, 1000);
+    await applying.reaches(status.committed, 1000);
   }
 }
 
 function refused(log: Log, what: string, id: bigint): void {
   log.warn(`rejecting member ${what} request; not enough healthy members`, {
-    "requested-member": hex(id),
+    "requested-member": idHex(id),
     error: new EtcdError("NotEnoughStarted").message,
   });
 }

@@ -13,7 +13,7 @@ import {
 import { MemoryStorage, RawNode } from "../raft/index.ts";
 import { RaftLoop } from "./raft-loop.ts";
 
-/** A leader of three whose disk is done at once and whose clock stands still; what it sends is kept. */
+/** A leader of three with an instant disk and a paused clock. Records the messages that it sends. */
 class Leader {
   readonly sent: Message[] = [];
   private timers: { readonly at: number; readonly fire: () => void }[] = [];
@@ -88,7 +88,7 @@ class Leader {
     return this.loop.status().hardState.term;
   }
 
-  /** Lets everything happen that needs no timer. */
+  /** Runs all pending work that needs no timer. */
   async settle(): Promise<void> {
     for (let turn = 0; turn < 10; turn++) await new Promise<void>((resolve) => setImmediate(resolve));
   }
@@ -104,17 +104,17 @@ class Leader {
     const dropped = (error: Error): void => {
       throw error;
     };
-    this.loop.propose({ entry: entry(text), asker: undefined, dropped });
+    this.loop.propose({ entry: entry(text), caller: undefined, dropped });
   }
 
-  /** The others have all that there is. */
+  /** The followers acknowledge all entries. */
   acknowledge(): void {
     const index = this.loop.status().lastIndex;
     for (const from of [2n, 3n])
       this.loop.step({ ...Message.create(), type: MessageType.MsgAppResp, from, to: 1n, term: this.term, index });
   }
 
-  /** What was sent since this was last asked: "to: entries commit". */
+  /** The messages sent since the last call: "to: entries commit". */
   said(): string[] {
     return this.sent
       .splice(0)

@@ -5,8 +5,9 @@
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { EtcdError } from "../../base/proto/errors.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import type { KvHash } from "../mvcc/api.ts";
-import { type Log, hex } from "./log.ts";
+import type { Log } from "./log.ts";
 import type { PeerHashKv } from "./peer-http.ts";
 
 export interface PeerHash {
@@ -49,7 +50,7 @@ export class CorruptionChecker {
   start(periodicMs: number, compactionMs: number | undefined): void {
     if (periodicMs > 0) {
       this.log.info("enabled corruption checking", {
-        "local-member-id": hex(this.host.memberId),
+        "local-member-id": idHex(this.host.memberId),
         interval: `${periodicMs / 1000}s`,
       });
       this.every(
@@ -75,13 +76,13 @@ export class CorruptionChecker {
   /** Runs before serving clients. @throws Error if a peer holds different data for the same revision */
   async initialCheck(): Promise<void> {
     const { log, host } = this;
-    log.info("starting initial corruption check", { "local-member-id": hex(host.memberId) });
+    log.info("starting initial corruption check", { "local-member-id": idHex(host.memberId) });
     const own = await host.hashKv(0);
     let mismatches = 0;
     for (const peer of await host.peerHashes(own.revision)) {
       const fields = {
         ...fieldsOf(host.memberId, own),
-        "remote-peer-id": hex(peer.id),
+        "remote-peer-id": idHex(peer.id),
         "remote-peer-endpoints": peer.urls,
       };
       if (peer.answer instanceof Error) {
@@ -103,8 +104,8 @@ export class CorruptionChecker {
         mismatches++;
       } else log.warn("found different compact revision values from remote peer", found);
     }
-    if (mismatches > 0) throw new Error(`${hex(host.memberId)} found data inconsistency with peers`);
-    log.info("initial corruption checking passed; no corruption", { "local-member-id": hex(host.memberId) });
+    if (mismatches > 0) throw new Error(`${idHex(host.memberId)} found data inconsistency with peers`);
+    log.info("initial corruption checking passed; no corruption", { "local-member-id": idHex(host.memberId) });
   }
 
   /** Runs one periodic check: the leader compares the hash of the whole key space with every peer. */
@@ -138,7 +139,7 @@ export class CorruptionChecker {
     for (const { id, answer } of peers) {
       if (answer instanceof Error) continue;
       checked++;
-      const peer = { "follower-peer-id": hex(id) };
+      const peer = { "follower-peer-id": idHex(id) };
       if (answer.revision > revision) {
         mismatch(id, "revision from follower must be less than or equal to leader's", {
           ...peer,
@@ -167,7 +168,7 @@ export class CorruptionChecker {
 
   /** Compares compaction hashes, newest first, until one has been compared with every member or a mismatch is found. */
   async checkCompactions(): Promise<void> {
-    this.log.info("starting compact hash check", { "local-member-id": hex(this.host.memberId) });
+    this.log.info("starting compact hash check", { "local-member-id": idHex(this.host.memberId) });
     const hashes = [...this.host.compactionHashes()]
       .filter(({ revision }) => revision > this.checkedRevision)
       .sort((a, b) => b.revision - a.revision);
@@ -193,8 +194,8 @@ export class CorruptionChecker {
             : `the peer's CompactRevision ${answer.compactRevision} doesn't match leader's CompactRevision ${own.compactRevision}`;
         log.warn("Skipped peer's hash", {
           "number-of-peers": peers.length,
-          "leader-id": hex(host.memberId),
-          "peer-id": hex(id),
+          "leader-id": idHex(host.memberId),
+          "peer-id": idHex(id),
           reason,
         });
         continue;
@@ -230,7 +231,7 @@ export class CorruptionChecker {
         ...fields,
         "leader-hash": own.hash,
         "peer-hash": hash,
-        "peer-ids": ids.map(hex).join(", "),
+        "peer-ids": ids.map(idHex).join(", "),
         "quorum-exist": majority !== undefined,
       });
       if (majority !== undefined) for (const id of ids) host.raiseCorrupt(id);
@@ -256,7 +257,7 @@ export class CorruptionChecker {
 
 function fieldsOf(memberId: bigint, hash: KvHash): Readonly<Record<string, unknown>> {
   return {
-    "local-member-id": hex(memberId),
+    "local-member-id": idHex(memberId),
     "local-member-revision": hash.revision,
     "local-member-compact-revision": hash.compactRevision,
     "local-member-hash": hash.hash,

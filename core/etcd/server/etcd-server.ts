@@ -2,13 +2,13 @@
 import type { WatchClient, WatchStream } from "../mvcc/api.ts";
 import { executeRange } from "../apply/execute-range.ts";
 import * as pb from "../../base/proto/gen/etcdserverpb.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import type { EtcdServer, GateCalls, MetricSample } from "./api.ts";
 import { AuthRequests } from "./auth-requests.ts";
 import { ClusterRequests } from "./cluster-requests.ts";
 import { KvRequests } from "./kv-requests.ts";
 import { LeaseRequests } from "./lease-requests.ts";
 import { MaintenanceRequests } from "./maintenance-requests.ts";
-import { hex } from "./log.ts";
 import type { MemberParts } from "./member-parts.ts";
 import { memberMetrics } from "./metrics.ts";
 
@@ -42,7 +42,7 @@ export class MemberServer implements EtcdServer {
     return this.parts.options.name;
   }
   get stopping(): AbortSignal {
-    return this.parts.standing.stopping;
+    return this.parts.status.stopping;
   }
   clusterVersion(): string | undefined {
     return this.parts.state.cluster.version();
@@ -51,13 +51,13 @@ export class MemberServer implements EtcdServer {
     return this.maintenance.storageVersion() ?? "";
   }
   leader(): bigint {
-    return this.parts.standing.lead;
+    return this.parts.status.lead;
   }
   term(): number {
-    return this.parts.standing.term;
+    return this.parts.status.term;
   }
   committedIndex(): number {
-    return this.parts.standing.committed;
+    return this.parts.status.committed;
   }
   appliedIndex(): number {
     return this.parts.applying.index;
@@ -73,7 +73,7 @@ export class MemberServer implements EtcdServer {
       clusterId: this.clusterId,
       memberId: this.memberId,
       revision: this.revision(),
-      raftTerm: this.parts.standing.term,
+      raftTerm: this.parts.status.term,
     };
   }
 
@@ -95,17 +95,17 @@ export class MemberServer implements EtcdServer {
   raftStatus(): Readonly<Record<string, unknown>> {
     const { id, hardState, softState, applied, transferee, progress } = this.parts.loop.status();
     return {
-      id: hex(id),
+      id: idHex(id),
       term: hardState.term,
-      vote: hex(hardState.vote),
+      vote: idHex(hardState.vote),
       commit: hardState.commit,
-      lead: hex(softState.lead),
+      lead: idHex(softState.lead),
       raftState: softState.role,
       applied,
       progress: Object.fromEntries(
-        progress.map((one) => [hex(one.id), { match: one.match, next: one.next, state: one.state }]),
+        progress.map((one) => [idHex(one.id), { match: one.match, next: one.next, state: one.state }]),
       ),
-      leadtransferee: hex(transferee),
+      leadtransferee: idHex(transferee),
     };
   }
   metrics(): Iterable<MetricSample> {

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { type FirstWaitParts, shortenFirstWait } from "./first-wait.ts";
 
-/** A member's first seconds on a clock that only pauses move. What happens is told as "word@ms". */
+/** A member's first seconds on a clock that advances only in pauses. Events are recorded as "name@ms". */
 async function firstSeconds(
   parts: Partial<Omit<FirstWaitParts, "waiting">> & {
     waiting?: (now: number) => boolean;
@@ -76,7 +76,7 @@ describe("the first wait for a leader", () => {
     expect(told).toEqual(["asks@450"]);
   });
 
-  it("a quorum that goes out of reach begins that silence anew", async () => {
+  it("a quorum that goes out of reach restarts that wait", async () => {
     const told = await firstSeconds({ silenceMs: 150, reach: (_, now) => now !== 100, waiting: (now) => now < 300 });
     expect(told).toEqual(["asks@260"]);
   });

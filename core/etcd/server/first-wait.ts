@@ -6,7 +6,7 @@
  */
 
 /** How long after startup this applies, ms. */
-const LOOK_MS = 5000;
+const WINDOW_MS = 5000;
 /** Polling interval, ms. */
 const STEP_MS = 10;
 
@@ -36,9 +36,9 @@ export async function shortenFirstWait(parts: FirstWaitParts): Promise<void> {
   const begun = parts.now();
   let inReachSince: number | undefined;
   let advanced = false;
-  while (parts.now() - begun < LOOK_MS && parts.waiting()) {
+  while (parts.now() - begun < WINDOW_MS && parts.waiting()) {
     await parts.pause(STEP_MS);
-    if (parts.preVote && asksFirst(parts)) {
+    if (parts.preVote && campaignsFirst(parts)) {
       const now = parts.now();
       inReachSince ??= now;
       // a leader may have been heard from during the pause
@@ -55,7 +55,7 @@ export async function shortenFirstWait(parts: FirstWaitParts): Promise<void> {
 }
 
 /** Whether a quorum is reachable and this member has the smallest ID in it. */
-function asksFirst({ localId, voters, inReach }: FirstWaitParts): boolean {
+function campaignsFirst({ localId, voters, inReach }: FirstWaitParts): boolean {
   const all = voters();
   const reached = all.filter((id) => id === localId || inReach(id));
   return (

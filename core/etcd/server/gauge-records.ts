@@ -4,7 +4,7 @@
  */
 import type { Histogram } from "../../base/platform/histogram.ts";
 import type { MetersRecord, WatchingRecord } from "../../base/probe/records.ts";
-import { hex } from "./log.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import type { MemberParts } from "./member-parts.ts";
 
 const WATCHERS_MAX = 256;
@@ -13,7 +13,7 @@ const LEASE_KEYS_MAX = 16;
 /** keys are truncated to this length */
 const KEY_BYTES_MAX = 512;
 
-export function metersRecord({ state, proposals, meters, transport, telemetry, standing }: MemberParts): MetersRecord {
+export function metersRecord({ state, proposals, meters, transport, telemetry, status }: MemberParts): MetersRecord {
   const roundTrip: Record<string, readonly [number, number]> = {};
   for (const [id, histogram] of transport.counters().roundTripSeconds) roundTrip[id] = totals(histogram);
   return {
@@ -22,7 +22,7 @@ export function metersRecord({ state, proposals, meters, transport, telemetry, s
     fsync: totals(meters.disk.walSync),
     backendCommit: totals(meters.disk.commit),
     roundTrip,
-    committed: standing.committed,
+    committed: status.committed,
     pending: proposals.pending,
     dbSize: state.backend.size(),
     dbSizeInUse: state.backend.sizeInUse(),
@@ -52,7 +52,7 @@ export function watchingRecord({ state, telemetry }: MemberParts): WatchingRecor
     streamCount: store.watchStreamCount(),
     timesLeases: lessor.isLeading,
     leases: lessor.soonest(LEASES_MAX, LEASE_KEYS_MAX).map((lease) => ({
-      id: hex(lease.id),
+      id: idHex(lease.id),
       grantedSeconds: lease.grantedTtlSeconds,
       leftMs: Number.isFinite(lease.leftMs) ? Math.max(0, Math.round(lease.leftMs)) : -1,
       keys: lease.keys.map(shown),

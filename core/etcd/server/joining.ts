@@ -3,6 +3,7 @@
  * cluster_util.go, server/config/config.go). For a new cluster they come from the flags or a discovery service; for an
  * existing cluster they are fetched from its members.
  */
+import { idHex } from "../../base/proto/id-hex.ts";
 import { computeClusterId } from "../membership/ids.ts";
 import {
   bootstrapMembers,
@@ -11,7 +12,6 @@ import {
   printInitialCluster,
 } from "../membership/initial-cluster.ts";
 import { type Member, formatMember, parseId } from "../membership/member.ts";
-import { hex } from "./log.ts";
 import { type MemberOptions, MIN_CLUSTER_VERSION, requestTimeoutMs } from "./options.ts";
 import type { PeerCalls } from "./peer-calls.ts";
 import { type Remote, RemoteError } from "./remote.ts";
@@ -90,11 +90,11 @@ async function newCluster(parts: JoiningParts): Promise<FirstMembers> {
     !(running instanceof Error) &&
     running.members.some(({ id, clientUrls }) => id === memberId && clientUrls.length > 0)
   ) {
-    throw new BootstrapError(`member ${hex(memberId)} has already been bootstrapped`);
+    throw new BootstrapError(`member ${idHex(memberId)} has already been bootstrapped`);
   }
   if (discover !== undefined) members = await discovered(parts, discover, memberId);
   const clusterId = computeClusterId(members.map(({ id }) => id));
-  log.info("starting local member", { "local-member-id": hex(memberId), "cluster-id": hex(clusterId) });
+  log.info("starting local member", { "local-member-id": idHex(memberId), "cluster-id": idHex(clusterId) });
   return { memberId, clusterId, members, remotes: [], isNew: true };
 }
 
@@ -115,7 +115,7 @@ async function discovered(
   const members = membersOf(named, options.initialClusterToken);
   // etcd would continue without a local member and fail later
   if (!members.some(({ id }) => id === self))
-    throw new BootstrapError(`discovery cluster ${printInitialCluster(named)} does not name member ${hex(self)}`);
+    throw new BootstrapError(`discovery cluster ${printInitialCluster(named)} does not name member ${idHex(self)}`);
   return members;
 }
 
@@ -132,7 +132,7 @@ async function existingCluster(parts: JoiningParts): Promise<FirstMembers> {
     members.filter(({ id }) => id !== self.id),
   );
   checkLearners(options, running.members);
-  log.info("starting local member", { "local-member-id": hex(self.id), "cluster-id": hex(running.clusterId) });
+  log.info("starting local member", { "local-member-id": idHex(self.id), "cluster-id": idHex(running.clusterId) });
   return {
     memberId: self.id,
     clusterId: running.clusterId,
@@ -204,7 +204,7 @@ async function askMembers(
   { remote, log }: JoiningParts,
   urls: readonly string[],
   timeoutMs: number,
-  tell: boolean,
+  logErrors: boolean,
 ): Promise<RunningCluster | Error> {
   for (const url of urls) {
     try {
@@ -215,7 +215,7 @@ async function askMembers(
       if (members.length === 0) return new BootstrapError("failed to get raft cluster member(s) from the given URLs");
       return { clusterId, members: members.sort((a, b) => (a.id < b.id ? -1 : 1)) };
     } catch (error) {
-      if (tell)
+      if (logErrors)
         log.warn("failed to get cluster response", { address: `${url}/members`, error: (error as Error).message });
     }
   }
@@ -243,7 +243,7 @@ async function matchMembers(
     }
     if (reason !== undefined)
       throw refuse(
-        `PeerURLs: no match found for existing member (${hex(member.id)}, [${member.peerUrls.join(" ")}]), last resolver error (${reason})`,
+        `PeerURLs: no match found for existing member (${idHex(member.id)}, [${member.peerUrls.join(" ")}]), last resolver error (${reason})`,
       );
   }
   return [...ids].map(([candidate, { id, isLearner }]) => ({ ...candidate, id, isLearner }));
@@ -255,7 +255,7 @@ async function checkCompatible({ options, calls, log }: JoiningParts, others: re
   const known: { readonly id: string; readonly text: string }[] = [];
   for (const peer of others) {
     const versions = await calls.versions(peer, timeoutMs);
-    if (versions !== undefined) known.push({ id: hex(peer.id), text: versions.cluster });
+    if (versions !== undefined) known.push({ id: idHex(peer.id), text: versions.cluster });
   }
   const own = clusterVersionOf(parseVersion(options.version)!);
   const downgrading = await calls.downgradeEnabled(others, timeoutMs);
@@ -293,5 +293,5 @@ async function checkCompatible({ options, calls, log }: JoiningParts, others: re
 
 /** As Go prints a cluster. */
 function printRunning({ clusterId, members }: RunningCluster): string {
-  return `{ClusterID:${hex(clusterId)} Members:[${members.map((member) => `&${formatMember(member)}`).join(" ")}] RemovedMemberIDs:[]}`;
+  return `{ClusterID:${idHex(clusterId)} Members:[${members.map((member) => `&${formatMember(member)}`).join(" ")}] RemovedMemberIDs:[]}`;
 }

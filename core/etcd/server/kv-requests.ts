@@ -121,10 +121,10 @@ export class KvRequests {
       });
       await state.backend.commit();
     }
-    telemetry.happening(
+    telemetry.timelineEvent(
       "compacted",
-      this.parts.standing.term,
-      `history before revision ${request.revision} was compacted in ${Math.round(telemetry.now() - begun)} ms`,
+      this.parts.status.term,
+      `compacted the history before revision ${request.revision} in ${Math.round(telemetry.now() - begun)} ms`,
     );
     return response;
   }

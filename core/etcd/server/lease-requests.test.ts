@@ -9,7 +9,7 @@ describe("a renewal at a leader that is behind with applying", () => {
     new LeaseRequests({
       options: { gates: { FastLeaseKeepAlive } },
       gate: { enabled: false },
-      standing: { isLeader: true },
+      status: { isLeader: true },
       leadership: { ensure: async () => true },
       applying: { reaches: async () => false },
       state: { lessor: { lookup: (one: bigint) => (one === KNOWN ? {} : undefined), renew: async () => 60 } },

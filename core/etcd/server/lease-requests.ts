@@ -39,7 +39,7 @@ export class LeaseRequests {
   /** @returns TTL, seconds. @throws EtcdError LeaseNotFound, a timeout */
   async renew(id: bigint, context: RequestContext): Promise<number> {
     const { gate, options, state } = this.parts;
-    if (this.parts.standing.isLeader) {
+    if (this.parts.status.isLeader) {
       if (!(await this.parts.leadership.ensure())) throw notPrimary();
       // an unknown lease may have been granted by an entry that is not applied yet
       if (options.gates.FastLeaseKeepAlive !== true || state.lessor.lookup(id) === undefined) await this.waitApplied();
@@ -75,7 +75,7 @@ export class LeaseRequests {
   }
 
   private async times(request: pb.LeaseTimeToLiveRequest): Promise<pb.LeaseTimeToLiveResponse> {
-    if (this.parts.standing.isLeader) {
+    if (this.parts.status.isLeader) {
       await this.waitApplied();
       try {
         const found = this.timeToLiveHere(request.ID, request.keys);
@@ -115,7 +115,7 @@ export class LeaseRequests {
   }
 
   private async waitApplied(): Promise<void> {
-    if (!(await this.parts.applying.reaches(this.parts.standing.committed, APPLY_TIMEOUT_MS)))
+    if (!(await this.parts.applying.reaches(this.parts.status.committed, APPLY_TIMEOUT_MS)))
       throw new EtcdError("TimeoutWaitAppliedIndex");
   }
 }

@@ -20,7 +20,3 @@ export const silentLog: Log = { debug() {}, info() {}, warn() {}, error() {}, en
 export function peerLog(log: Log): PeerLog {
   return (level, message, fields) => log[level](message, fields);
 }
-
-export function hex(id: bigint): string {
-  return id.toString(16);
-}

@@ -6,12 +6,12 @@ import type { MemberParts } from "./member-parts.ts";
 
 it("tells whose alarm is being disarmed, and where it is nobody's", async () => {
   const told: string[] = [];
-  const telemetry = { happening: (_what: string, _term: number, text: string) => void told.push(text) };
+  const telemetry = { timelineEvent: (_what: string, _term: number, text: string) => void told.push(text) };
   const proposals = { propose: () => Promise.reject(new Error("no leader")) };
-  const parts = { standing: { term: 1 }, telemetry, proposals, gate: { enabled: false } } as unknown as MemberParts;
+  const parts = { status: { term: 1 }, telemetry, proposals, gate: { enabled: false } } as unknown as MemberParts;
   const requests = new MaintenanceRequests(parts);
   for (const memberID of [0n, 0xabcn]) {
-    // what is told is told before anything is proposed, which this member cannot
+    // the event is emitted before the proposal, which fails on this stub
     await expect(
       requests.alarm(
         pb.AlarmRequest.create({
@@ -23,5 +23,5 @@ it("tells whose alarm is being disarmed, and where it is nobody's", async () => 
       ),
     ).rejects.toThrow();
   }
-  expect(told).toEqual(["an alarm that names no member is being disarmed", "alarm of abc is being disarmed"]);
+  expect(told).toEqual(["is disarming an alarm that has no member ID", "is disarming the alarm of abc"]);
 });

@@ -5,12 +5,12 @@ import { DowngradeInfoSetRequest } from "../../base/proto/gen/membershippb.ts";
 import { NONE } from "../raft/index.ts";
 import type { DatabaseStream, RequestContext } from "./api.ts";
 import { throughRaft } from "./kv-requests.ts";
-import { hex } from "./log.ts";
 import type { MemberParts } from "./member-parts.ts";
 import { detectSchema } from "./schema-version.ts";
 import { clusterVersionOf, compareVersions, downgradeTargetOf, parseVersion, printVersion } from "./semver.ts";
 import { isMembersOwn } from "./database-marks.ts";
 import { isSince37, minorOf } from "../../base/platform/etcd-versions.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 
 /** Upper limit for calls without an earlier deadline; etcd waits for as long as the call is open. */
 const MOVE_LEADER_MAX_MS = 60_000;
@@ -21,21 +21,21 @@ export class MaintenanceRequests {
   alarm(request: pb.AlarmRequest, context: RequestContext): Promise<pb.AlarmResponse> {
     const { telemetry } = this.parts;
     if (request.action === pb.AlarmRequest_AlarmAction.DEACTIVATE)
-      telemetry.happening(
+      telemetry.timelineEvent(
         "alarm-disarmed",
-        this.parts.standing.term,
+        this.parts.status.term,
         request.memberID === 0n
-          ? "an alarm that names no member is being disarmed"
-          : `alarm of ${hex(request.memberID)} is being disarmed`,
+          ? "is disarming an alarm that has no member ID"
+          : `is disarming the alarm of ${idHex(request.memberID)}`,
       );
     return throughRaft(this.parts, { alarm: request }, context);
   }
 
   status(): pb.StatusResponse {
-    const { state, applying, standing, options } = this.parts;
+    const { state, applying, status, options } = this.parts;
     const downgrade = state.cluster.downgradeInfo();
     const errors: string[] = [];
-    if (standing.lead === NONE) errors.push(new EtcdError("NoLeader").message);
+    if (status.lead === NONE) errors.push(new EtcdError("NoLeader").message);
     // the protobuf library used before 3.7 prints a trailing space
     const end = isSince37(options.version) ? "" : " ";
     for (const alarm of state.alarms.list(pb.AlarmType.NONE))
@@ -45,9 +45,9 @@ export class MaintenanceRequests {
       dbSize: state.backend.size(),
       dbSizeInUse: state.backend.sizeInUse(),
       dbSizeQuota: state.quota.bytes,
-      leader: standing.lead,
-      raftIndex: standing.committed,
-      raftTerm: standing.term,
+      leader: status.lead,
+      raftIndex: status.committed,
+      raftTerm: status.term,
       raftAppliedIndex: applying.index,
       errors,
       isLearner: state.cluster.isLocalLearner(),
@@ -70,9 +70,9 @@ export class MaintenanceRequests {
     await state.withDatabase((backend) => backend.defragment());
     const took = clock.monotonic() - begun;
     log.info("finished defragment", { took: `${took}ms`, "current-db-size-bytes-diff": state.backend.size() - before });
-    telemetry.happening(
+    telemetry.timelineEvent(
       "defragmented",
-      this.parts.standing.term,
+      this.parts.status.term,
       `defragmented its database from ${before} to ${state.backend.size()} bytes`,
     );
     return pb.DefragmentResponse.create();
@@ -101,8 +101,8 @@ export class MaintenanceRequests {
   async moveLeader(request: pb.MoveLeaderRequest, context: RequestContext): Promise<pb.MoveLeaderResponse> {
     const target = this.parts.state.cluster.member(request.targetID);
     if (target === undefined || target.isLearner) throw new EtcdError("BadLeaderTransferee");
-    if (!this.parts.standing.isLeader) throw new EtcdError("NotLeader");
-    if (!(await this.parts.leadership.handOver(request.targetID, context.signal, MOVE_LEADER_MAX_MS))) {
+    if (!this.parts.status.isLeader) throw new EtcdError("NotLeader");
+    if (!(await this.parts.leadership.transfer(request.targetID, context.signal, MOVE_LEADER_MAX_MS))) {
       throw new StatusError(Code.Unknown, "etcdserver: request timed out, leader transfer took too long");
     }
     return pb.MoveLeaderResponse.create();

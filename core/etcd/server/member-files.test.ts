@@ -15,9 +15,9 @@ import { silentLog } from "./log.ts";
 import { openFiles, openWal } from "./member-files.ts";
 
 it("a data-dir that cannot be had is told in etcd's words", async () => {
-  const folder = mkdtempSync(join(tmpdir(), "quorum-files-"));
+  const directory = mkdtempSync(join(tmpdir(), "quorum-files-"));
   try {
-    const file = join(folder, "file");
+    const file = join(directory, "file");
     writeFileSync(file, "");
     const dataDir = join(file, "d");
     const opened = openFiles(
@@ -31,7 +31,7 @@ it("a data-dir that cannot be had is told in etcd's words", async () => {
       message: `cannot access data directory: mkdir ${dataDir}: not a directory`,
     });
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
   }
 });
 

@@ -36,7 +36,7 @@ export interface FolderNames {
   readonly database: string;
 }
 
-function folderNames(dataDir: string, walDir: string | undefined): FolderNames {
+function pathsOf(dataDir: string, walDir: string | undefined): FolderNames {
   const member = join(dataDir, "member");
   return {
     member,
@@ -68,7 +68,7 @@ export interface FilesOptions {
 }
 
 /** After this long, etcd logs that it is waiting for the database lock, ms. */
-const WAITING_TOLD_MS = 10_000;
+const LOCK_WARNING_MS = 10_000;
 
 /** Checks that a directory is writable, as etcd does. @param what names it in the error message. @throws DiskError */
 async function touch(disk: Disk, directory: string, what: string): Promise<void> {
@@ -88,7 +88,7 @@ async function touch(disk: Disk, directory: string, what: string): Promise<void>
 
 /** Opens database and snapshots. @throws DiskError, SnapError, WalError, MemberFilesError */
 export async function openFiles(disk: Disk, clock: Clock, options: FilesOptions, log: Log): Promise<OpenFiles> {
-  const names = folderNames(options.dataDir, options.walDir);
+  const names = pathsOf(options.dataDir, options.walDir);
   await touch(disk, options.dataDir, "data");
   await touch(disk, names.member, "member");
   await touch(disk, names.snap, "snapshot");
@@ -186,17 +186,17 @@ async function openOwn(
     log.info("db file is flocked by another process, or taking too long", { path, took: printMs(waitedMs) });
   const opened = await untilUnlocked(
     async () => {
-      const hadDatabase = (await disk.exists(path)) || (await putBack(disk, path));
+      const hadDatabase = (await disk.exists(path)) || (await restoreMovedAside(disk, path));
       return { hadDatabase, backend: await openBackend(disk, clock, path, options.backend) };
     },
-    { clock, signal: options.stop, late: { afterMs: WAITING_TOLD_MS, tell } },
+    { clock, signal: options.stop, late: { afterMs: LOCK_WARNING_MS, tell } },
   );
   log.info("opened backend db", { path, took: printMs(clock.monotonic() - begun) });
   return opened;
 }
 
 /** Restores a database that was moved aside for its replacement just before a crash. @returns whether there was one */
-async function putBack(disk: Disk, path: string): Promise<boolean> {
+async function restoreMovedAside(disk: Disk, path: string): Promise<boolean> {
   const aside = asidePath(path);
   if (!(await disk.exists(aside))) return false;
   const lock = await disk.lock(aside);

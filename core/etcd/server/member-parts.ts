@@ -29,7 +29,7 @@ export interface MemberParts {
   readonly telemetry: Telemetry;
   readonly meters: Meters;
   readonly ids: RequestIds;
-  readonly standing: Standing;
+  readonly status: Standing;
   readonly state: MemberState;
   readonly loop: RaftLoop;
   readonly applying: Applying;

@@ -17,11 +17,11 @@ import {
   MessageType,
   type Snapshot,
 } from "../../base/proto/gen/raftpb.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import type { ApplyingListener } from "./applying.ts";
 import { AutoCompactor } from "./auto-compaction.ts";
 import type { CorruptionChecker } from "./corruption.ts";
 import { shortenFirstWait } from "./first-wait.ts";
-import { hex } from "./log.ts";
 import type { MemberParts } from "./member-parts.ts";
 import { electionTicks, requestTimeoutMs } from "./options.ts";
 import { longestConnected } from "./quorum-checks.ts";
@@ -51,7 +51,7 @@ export class Member implements RaftLoopListener, ApplyingListener {
   private campaigned = false;
   private ledTerm = 0;
   /** the last leadership transfer reported; MsgTimeoutNow is sent again with every response from the transferee */
-  private handover = "";
+  private reportedTransfer = "";
 
   constructor(private readonly parts: OwnParts) {
     parts.loop.listen(this);
@@ -72,7 +72,7 @@ export class Member implements RaftLoopListener, ApplyingListener {
       corruption,
       telemetry,
       memberId,
-      standing,
+      status,
     } = this.parts;
     state.lessor.onExpired((ids) => this.revokeExpired(ids));
     if (options.gates.LeaseCheckpoint === true)
@@ -106,13 +106,13 @@ export class Member implements RaftLoopListener, ApplyingListener {
     snapshots.start();
     versions.start();
     corruption.start(options.corruptCheckMs, options.compactHashCheckMs);
-    telemetry.happening("started", standing.term, `member ${hex(memberId)} runs`);
+    telemetry.timelineEvent("started", status.term, `member ${idHex(memberId)} started`);
     // a removed member exits without waiting for a peer to report the removal
-    if (state.cluster.isRemoved(memberId) && !belongs(memberId, this.parts.applying.confState)) standing.leave();
+    if (state.cluster.isRemoved(memberId) && !belongs(memberId, this.parts.applying.confState)) status.leave();
     this.campaignAlone();
     this.shortenFirstWait();
     void publish().then(() => {
-      telemetry.happening("ready", standing.term, "serves clients");
+      telemetry.timelineEvent("ready", status.term, "is ready to serve clients");
       this.ready?.();
     });
   }
@@ -120,56 +120,56 @@ export class Member implements RaftLoopListener, ApplyingListener {
   // ---- Raft loop
 
   onRole(lead: bigint, role: Role): void {
-    const { state, log, loop, telemetry, memberId, clock, standing } = this.parts;
-    const before = { lead: standing.lead, role: standing.role };
-    standing.lead = lead;
-    standing.role = role;
-    if (role === "StateLeader") this.ledTerm = standing.term;
+    const { state, log, telemetry, memberId, clock, status } = this.parts;
+    const before = { lead: status.lead, role: status.role };
+    status.lead = lead;
+    status.role = role;
+    if (role === "StateLeader") this.ledTerm = status.term;
     else if (before.role === "StateLeader")
-      telemetry.happening(
+      telemetry.timelineEvent(
         "stepped-down",
-        standing.term,
-        `is no longer leader: ${standing.term === this.ledTerm ? "no majority answers" : "there is a later term"}`,
+        status.term,
+        `stepped down as leader (${status.term === this.ledTerm ? "lost quorum" : "saw a higher term"})`,
       );
     if (lead !== NONE && lead !== before.lead) {
-      standing.leaderChanges++;
-      standing.leadElectedAt = clock.monotonic();
-      standing.leaderChanged.notify();
+      status.leaderChanges++;
+      status.leadElectedAt = clock.monotonic();
+      status.leaderChanged.notify();
       const text =
         before.lead === NONE
-          ? `elected leader ${hex(lead)}`
-          : `changed leader from ${hex(before.lead)} to ${hex(lead)}`;
-      log.info(`raft.node: ${hex(memberId)} ${text} at term ${standing.term}`, { logger: "raft" });
-      if (lead === memberId) telemetry.happening("leader-elected", standing.term, "was elected leader");
-      else telemetry.happening("leader-followed", standing.term, `follows leader ${hex(lead)}`, lead);
+          ? `elected leader ${idHex(lead)}`
+          : `changed leader from ${idHex(before.lead)} to ${idHex(lead)}`;
+      log.info(`raft.node: ${idHex(memberId)} ${text} at term ${status.term}`, { logger: "raft" });
+      if (lead === memberId) telemetry.timelineEvent("leader-elected", status.term, "was elected leader");
+      else telemetry.timelineEvent("leader-followed", status.term, `follows leader ${idHex(lead)}`, lead);
     } else if (lead === NONE && before.lead !== NONE) {
-      log.info(`raft.node: ${hex(memberId)} lost leader ${hex(before.lead)} at term ${standing.term}`, {
+      log.info(`raft.node: ${idHex(memberId)} lost leader ${idHex(before.lead)} at term ${status.term}`, {
         logger: "raft",
       });
       if (before.lead !== memberId)
-        telemetry.happening("leader-lost", standing.term, `lost leader ${hex(before.lead)}`, before.lead);
+        telemetry.timelineEvent("leader-lost", status.term, `lost leader ${idHex(before.lead)}`, before.lead);
     }
     if (role !== before.role && (role === "StateCandidate" || role === "StatePreCandidate")) {
-      const silence = `heard nothing of ${hex(before.lead)} for ${Math.round(clock.monotonic() - loop.leaderHeardAt)} ms`;
-      const why =
-        before.lead === NONE || before.lead === memberId
-          ? ""
-          : `: ${role === "StateCandidate" && loop.calledInTerm === standing.term - 1 ? `${hex(before.lead)} has told it to` : silence}`;
-      telemetry.happening(
-        "campaign",
-        standing.term,
-        `${role === "StateCandidate" ? "asks for votes" : "asks whether it would be voted for"}${why}`,
-        before.lead,
-      );
+      const action = role === "StateCandidate" ? "started an election" : "started a pre-vote";
+      telemetry.timelineEvent("campaign", status.term, action + this.campaignCause(before.lead), before.lead);
     }
-    if (!standing.isLeader) state.lessor.demote();
-    this.compactor?.setLeading(standing.isLeader);
-    telemetry.turned();
+    if (!status.isLeader) state.lessor.demote();
+    this.compactor?.setLeading(status.isLeader);
+    telemetry.roleChanged();
+  }
+
+  /** The cause of an election, as a suffix for its timeline event; "" unless another member was the leader. */
+  private campaignCause(oldLeader: bigint): string {
+    const { loop, memberId, clock, status } = this.parts;
+    if (oldLeader === NONE || oldLeader === memberId) return "";
+    if (status.role === "StateCandidate" && loop.transferTerm === status.term - 1)
+      return ` (leadership transfer from ${idHex(oldLeader)})`;
+    return ` (no heartbeat from ${idHex(oldLeader)} for ${Math.round(clock.monotonic() - loop.leaderHeardAt)} ms)`;
   }
 
   onHardState(hard: HardState): void {
-    const { telemetry, standing } = this.parts;
-    if (standing.take(hard) && telemetry.wants("commit"))
+    const { telemetry, status } = this.parts;
+    if (status.take(hard) && telemetry.wants("commit"))
       telemetry.pass({ kind: "commit", at: telemetry.now(), index: hard.commit });
     telemetry.touch();
   }
@@ -188,15 +188,15 @@ export class Member implements RaftLoopListener, ApplyingListener {
   }
 
   send(messages: readonly Message[]): void {
-    for (const message of messages) if (message.type === MessageType.MsgTimeoutNow) this.handsOver(message);
+    for (const message of messages) if (message.type === MessageType.MsgTimeoutNow) this.reportTransfer(message);
     this.parts.transport.send(messages);
   }
 
-  private handsOver({ to, term }: Message): void {
-    const { telemetry, standing } = this.parts;
-    if (this.handover !== `${term} ${to}`)
-      telemetry.happening("hands-over", standing.term, `hands leadership to ${hex(to)}`, to);
-    this.handover = `${term} ${to}`;
+  private reportTransfer({ to, term }: Message): void {
+    const { telemetry, status } = this.parts;
+    if (this.reportedTransfer !== `${term} ${to}`)
+      telemetry.timelineEvent("hands-over", status.term, `started a leadership transfer to ${idHex(to)}`, to);
+    this.reportedTransfer = `${term} ${to}`;
   }
 
   sendSnapshot(message: Message): void {
@@ -228,16 +228,16 @@ export class Member implements RaftLoopListener, ApplyingListener {
   }
 
   onFailure(error: Error): void {
-    this.parts.standing.fail(error);
+    this.parts.status.fail(error);
   }
 
   // ---- apply loop
 
   onFirstEntryOfTerm(): void {
-    const { options, state, versions, standing } = this.parts;
-    standing.firstCommit.notify();
+    const { options, state, versions, status } = this.parts;
+    status.firstCommit.notify();
     // all entries of earlier terms are applied, so this member can take over tracking lease expiry
-    if (standing.isLeader) state.lessor.promote(options.electionMs);
+    if (status.isLeader) state.lessor.promote(options.electionMs);
     versions.now();
   }
 
@@ -253,28 +253,28 @@ export class Member implements RaftLoopListener, ApplyingListener {
   }
 
   onSelfRemoved(): void {
-    this.parts.standing.leave();
+    this.parts.status.leave();
   }
 
   onConfChange({ type, nodeId }: ConfChange): void {
-    const { telemetry, standing } = this.parts;
+    const { telemetry, status } = this.parts;
     if (type === ConfChangeType.ConfChangeRemoveNode)
-      telemetry.happening("member-removed", standing.term, `member ${hex(nodeId)} was removed`);
+      telemetry.timelineEvent("member-removed", status.term, `member ${idHex(nodeId)} was removed`);
     else if (type === ConfChangeType.ConfChangeAddLearnerNode)
-      telemetry.happening("member-added", standing.term, `learner ${hex(nodeId)} was added`);
+      telemetry.timelineEvent("member-added", status.term, `learner ${idHex(nodeId)} was added`);
     else if (type === ConfChangeType.ConfChangeAddNode)
-      telemetry.happening("member-added", standing.term, `voter ${hex(nodeId)} was added`);
+      telemetry.timelineEvent("member-added", status.term, `voter ${idHex(nodeId)} was added`);
   }
 
   // ---- shutdown
 
   /** Shuts down gracefully: transfers leadership, lets in-flight work finish, and closes the files. */
-  shutDown(handOver: boolean): Promise<void> {
-    this.stopped ??= this.close(handOver);
+  shutDown(transferLeadership: boolean): Promise<void> {
+    this.stopped ??= this.close(transferLeadership);
     return this.stopped;
   }
 
-  private async close(handOver: boolean): Promise<void> {
+  private async close(transferLeadership: boolean): Promise<void> {
     const {
       telemetry,
       loop,
@@ -288,11 +288,11 @@ export class Member implements RaftLoopListener, ApplyingListener {
       wal,
       log,
       passwords,
-      standing,
+      status,
     } = this.parts;
-    telemetry.happening("stopping", standing.term, "stops");
-    if (handOver) await this.handOverOnStop();
-    standing.abort();
+    telemetry.timelineEvent("stopping", status.term, "is shutting down");
+    if (transferLeadership) await this.transferLeadershipOnStop();
+    status.abort();
     this.compactor?.stop();
     versions.stop();
     corruption.stop();
@@ -312,27 +312,27 @@ export class Member implements RaftLoopListener, ApplyingListener {
     telemetry.stop();
   }
 
-  private async handOverOnStop(): Promise<void> {
-    const { state, transport, memberId, log, options, standing, leadership } = this.parts;
-    if (!standing.isLeader || state.cluster.votingMembers().length < 2) {
+  private async transferLeadershipOnStop(): Promise<void> {
+    const { state, transport, memberId, log, options, status, leadership } = this.parts;
+    if (!status.isLeader || state.cluster.votingMembers().length < 2) {
       log.info(
-        standing.isLeader
+        status.isLeader
           ? "skipped leadership transfer for single voting member cluster"
           : "skipped leadership transfer; local server is not leader",
       );
       return;
     }
     const to = longestConnected(state.cluster.members(), memberId, (id) => transport.activeSince(id));
-    if (to === undefined || !(await leadership.handOver(to, standing.stopping, requestTimeoutMs(options))))
-      log.warn("leadership transfer failed", { "local-member-id": hex(memberId) });
+    if (to === undefined || !(await leadership.transfer(to, status.stopping, requestTimeoutMs(options))))
+      log.warn("leadership transfer failed", { "local-member-id": idHex(memberId) });
   }
 
   // ---- background tasks
 
   /** The only voter need not wait for an election timeout, because no other member can become leader. */
   private campaignAlone(): void {
-    const { state, loop, memberId, standing } = this.parts;
-    if (this.campaigned || standing.lead !== NONE) return;
+    const { state, loop, memberId, status } = this.parts;
+    if (this.campaigned || status.lead !== NONE) return;
     const voters = state.cluster.votingMembers();
     if (voters.length !== 1 || voters[0]!.id !== memberId) return;
     this.campaigned = true;
@@ -340,7 +340,7 @@ export class Member implements RaftLoopListener, ApplyingListener {
   }
 
   private shortenFirstWait(): void {
-    const { options, transport, loop, clock, state, memberId, standing } = this.parts;
+    const { options, transport, loop, clock, state, memberId, status } = this.parts;
     if (!options.initialElectionTickAdvance) return;
     void shortenFirstWait({
       localId: memberId,
@@ -348,11 +348,11 @@ export class Member implements RaftLoopListener, ApplyingListener {
       electionTicks: electionTicks(options),
       heartbeatMs: options.heartbeatMs,
       // a new cluster has no leader whose heartbeat could arrive
-      silenceMs: options.newCluster && standing.committed === 0 ? 0 : 1.5 * options.heartbeatMs,
+      silenceMs: options.newCluster && status.committed === 0 ? 0 : 1.5 * options.heartbeatMs,
       now: () => clock.monotonic(),
-      pause: (ms) => standing.pause(ms),
+      pause: (ms) => status.pause(ms),
       waiting: () =>
-        !standing.stopping.aborted && standing.lead === NONE && standing.role === "StateFollower" && !loop.isStepping,
+        !status.stopping.aborted && status.lead === NONE && status.role === "StateFollower" && !loop.isStepping,
       voters: () => state.cluster.votingMembers().map(({ id }) => id),
       inReach: (id) => transport.activeSince(id) !== undefined,
       activePeers: () => transport.activePeers(),
@@ -388,7 +388,7 @@ export class Member implements RaftLoopListener, ApplyingListener {
   }
 
   private revokeExpired(leases: readonly bigint[]): void {
-    const { proposals, log, state, meters, standing, leadership } = this.parts;
+    const { proposals, log, state, meters, status, leadership } = this.parts;
     void leadership.ensure().then((leading) => {
       if (!leading) {
         log.warn("Ignore the lease revoking request because current member isn't a leader");
@@ -400,8 +400,8 @@ export class Member implements RaftLoopListener, ApplyingListener {
         const info = auth.enabled ? { username: ROOT_NAME, revision: auth.revision } : undefined;
         meters.leases.expired++;
         proposals.propose({ leaseRevoke: { ID } }, info).catch((error: Error) => {
-          if (!standing.stopping.aborted)
-            log.warn("failed to revoke lease", { "lease-id": hex(ID), error: error.message });
+          if (!status.stopping.aborted)
+            log.warn("failed to revoke lease", { "lease-id": idHex(ID), error: error.message });
         });
       }
     });

@@ -10,9 +10,9 @@ export function encodeMembers(members: readonly Member[]): string {
 export function decodeMembers(json: Buffer): Member[] {
   const list = parseGoJson(json.toString());
   if (list === null) return [];
-  if (!Array.isArray(list)) throw new GoJsonError("members are no array", 0);
+  if (!Array.isArray(list)) throw new GoJsonError("the member list is not an array", 0);
   return (list as readonly unknown[]).map((item) => {
-    if (!isGoJsonObject(item as never)) throw new GoJsonError("a member is no object", 0);
+    if (!isGoJsonObject(item as never)) throw new GoJsonError("a member is not an object", 0);
     return decodeMember(stringifyGoJson(item as never));
   });
 }

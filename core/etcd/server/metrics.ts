@@ -7,10 +7,10 @@ import type { Histogram } from "../../base/platform/histogram.ts";
 import { AlarmType } from "../../base/proto/gen/etcdserverpb.ts";
 import { NONE } from "../raft/index.ts";
 import type { MetricSample } from "./api.ts";
-import { hex } from "./log.ts";
 import type { MemberParts } from "./member-parts.ts";
 import { BETA_GATES } from "./options.ts";
 import { minorOf } from "../../base/platform/etcd-versions.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 
 type Labels = MetricSample["labels"];
 
@@ -30,12 +30,12 @@ export function* memberMetrics(parts: MemberParts): IterableIterator<MetricSampl
 }
 
 function* serverMetrics(parts: MemberParts): IterableIterator<MetricSample> {
-  const { state, proposals, applying, reads, memberId, meters, options, standing } = parts;
+  const { state, proposals, applying, reads, memberId, meters, options, status } = parts;
   const { server, leases } = meters;
-  yield one("etcd_server_has_leader", standing.lead === NONE ? 0 : 1);
-  yield one("etcd_server_is_leader", standing.isLeader ? 1 : 0);
+  yield one("etcd_server_has_leader", status.lead === NONE ? 0 : 1);
+  yield one("etcd_server_is_leader", status.isLeader ? 1 : 0);
   yield one("etcd_server_is_learner", state.cluster.isLocalLearner() ? 1 : 0);
-  yield one("etcd_server_id", 1, { server_id: hex(memberId) });
+  yield one("etcd_server_id", 1, { server_id: idHex(memberId) });
   yield one("etcd_server_version", 1, { server_version: options.version });
   yield one("etcd_server_go_version", 1, { server_go_version: `node${process.version}` });
   const clusterVersion = state.cluster.version();
@@ -46,18 +46,18 @@ function* serverMetrics(parts: MemberParts): IterableIterator<MetricSample> {
       name,
       stage: name === "AllBeta" || BETA_GATES.includes(name) ? "BETA" : "ALPHA",
     });
-  yield one("etcd_server_leader_changes_seen_total", standing.leaderChanges);
+  yield one("etcd_server_leader_changes_seen_total", status.leaderChanges);
   yield one("etcd_server_learner_promote_successes", server.learnersPromoted);
   for (const [Reason, value] of server.promotionsFailed)
     yield one("etcd_server_learner_promote_failures", value, { Reason });
   for (const { memberID, alarm, raised } of state.alarms.seen())
     yield one("etcd_debugging_server_alarms", raised ? 1 : 0, {
       alarm_type: alarm === AlarmType.CORRUPT ? "CORRUPT" : "NOSPACE",
-      server_id: hex(memberID),
+      server_id: idHex(memberID),
     });
   yield one("etcd_server_heartbeat_send_failures_total", server.heartbeatFailures);
   yield one("etcd_server_snapshot_apply_in_progress_total", server.applyingSnapshots);
-  yield one("etcd_server_proposals_committed_total", standing.committed);
+  yield one("etcd_server_proposals_committed_total", status.committed);
   yield one("etcd_server_proposals_applied_total", applying.index);
   yield one("etcd_server_proposals_pending", proposals.pending);
   yield one("etcd_server_proposals_failed_total", proposals.failed);
@@ -138,8 +138,8 @@ function* diskMetrics(parts: MemberParts): IterableIterator<MetricSample> {
 function* peerMetrics(parts: MemberParts): IterableIterator<MetricSample> {
   const { transport, state, memberId } = parts;
   const counters: PeerCounters = transport.counters();
-  const Local = hex(memberId);
-  for (const { id } of state.cluster.members()) yield one("etcd_network_known_peers", 1, { Local, Remote: hex(id) });
+  const Local = idHex(memberId);
+  for (const { id } of state.cluster.members()) yield one("etcd_network_known_peers", 1, { Local, Remote: idHex(id) });
   for (const [Remote, value] of counters.active) yield one("etcd_network_active_peers", value, { Local, Remote });
   for (const [Remote, value] of counters.disconnected)
     yield one("etcd_network_disconnected_peers_total", value, { Local, Remote });

@@ -7,7 +7,8 @@ import {
   type LeaseTimeToLiveResponse,
 } from "../../base/proto/gen/etcdserverpb.ts";
 import { LeaseInternalRequest, LeaseInternalResponse } from "../../base/proto/gen/leasepb.ts";
-import { type Log, hex } from "./log.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
+import type { Log } from "./log.ts";
 import { LEASE_TIMEOUT_TEXT, type PeerHashKv } from "./peer-http.ts";
 import { type Remote, RemoteError } from "./remote.ts";
 
@@ -25,7 +26,7 @@ class PeerBusy extends Error {
 export class PeerCalls {
   constructor(
     private readonly remote: Remote,
-    private readonly clusterId: () => bigint,
+    private readonly clusterId: bigint,
     private readonly log: Log,
     /** whether an injected fault cuts the link to this peer */
     private readonly isCut: (id: bigint) => boolean,
@@ -45,7 +46,7 @@ export class PeerCalls {
       } catch (error) {
         this.log.warn("failed to reach the peer URL", {
           address: `${url}/version`,
-          "remote-member-id": hex(peer.id),
+          "remote-member-id": idHex(peer.id),
           error: (error as Error).message,
         });
       }
@@ -63,7 +64,7 @@ export class PeerCalls {
           if (status === 200) return body.toString().trim() === "true";
         } catch (error) {
           this.log.warn("failed to get downgrade enabled status", {
-            "remote-member-id": hex(peer.id),
+            "remote-member-id": idHex(peer.id),
             error: (error as Error).message,
           });
         }
@@ -74,7 +75,7 @@ export class PeerCalls {
 
   /** @returns the hash, or the last error */
   async hashKv(peer: PeerAddress, revision: number, timeoutMs: number): Promise<PeerHashKv | Error> {
-    let last: Error = new RemoteError(`${hex(peer.id)} has no peer URL`);
+    let last: Error = new RemoteError(`${idHex(peer.id)} has no peer URL`);
     for (const url of this.urlsOf(peer)) {
       try {
         return await this.hashKvAt(url, revision, timeoutMs);
@@ -132,7 +133,7 @@ export class PeerCalls {
   }
 
   private async hashKvAt(url: string, revision: number, timeoutMs: number): Promise<PeerHashKv> {
-    const headers = { "content-type": "application/json", "x-etcd-cluster-id": hex(this.clusterId()) };
+    const headers = { "content-type": "application/json", "x-etcd-cluster-id": idHex(this.clusterId) };
     const body = Buffer.from(JSON.stringify(revision === 0 ? {} : { revision }));
     const answer = await this.remote.fetch(url, "/members/hashkv", { headers, body, timeoutMs });
     const text = answer.body.toString();

@@ -6,7 +6,7 @@ import { PeerHttp } from "./peer-http.ts";
 
 export function memberPeerHttp(
   { leases, cluster, maintenance, serverVersion }: MemberServer,
-  { state, log, clusterId, reads, standing, applying }: MemberParts,
+  { state, log, clusterId, reads, status, applying }: MemberParts,
 ): PeerHttp {
   return new PeerHttp(
     {
@@ -28,7 +28,7 @@ export function memberPeerHttp(
         } = await state.withDatabase(() => state.store.hashKv(revision));
         return { hash, hashRevision, compactRevision, revision: state.store.revision() };
       },
-      caughtUp: (timeoutMs) => applying.reaches(standing.committed, timeoutMs),
+      caughtUp: (timeoutMs) => applying.reaches(status.committed, timeoutMs),
       renewLease: (id) => leases.renewHere(id),
       leaseTimeToLive: (id, keys) => leases.timeToLiveHere(id, keys),
       downgradeEnabled: async () => {

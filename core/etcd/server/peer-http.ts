@@ -11,7 +11,8 @@ import {
 } from "../../base/proto/gen/etcdserverpb.ts";
 import { LeaseInternalRequest, LeaseInternalResponse } from "../../base/proto/gen/leasepb.ts";
 import { WireError } from "../../base/proto/wire.ts";
-import { type Log, hex } from "./log.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
+import type { Log } from "./log.ts";
 
 export interface PeerHashKv {
   readonly hash: number;
@@ -118,13 +119,13 @@ export class PeerHttp {
 
   private members(request: IncomingMessage, response: ServerResponse): void {
     if (!allow(request, response, "GET")) return;
-    response.writeHead(200, { "x-etcd-cluster-id": hex(this.host.clusterId), "content-type": "application/json" });
+    response.writeHead(200, { "x-etcd-cluster-id": idHex(this.host.clusterId), "content-type": "application/json" });
     response.end(`${this.host.membersJson()}\n`);
   }
 
   private async promote(request: IncomingMessage, response: ServerResponse, text: string): Promise<void> {
     if (!allow(request, response, "POST")) return;
-    response.setHeader("x-etcd-cluster-id", hex(this.host.clusterId));
+    response.setHeader("x-etcd-cluster-id", idHex(this.host.clusterId));
     if (!/^\d{1,20}$/.test(text)) {
       refuse(response, 404, `member ${text} not found in cluster`);
       return;
@@ -134,7 +135,10 @@ export class PeerHttp {
     try {
       await this.host.promote(BigInt(text), request.headers.authorization, gone.signal);
     } catch (error) {
-      this.log.warn("failed to promote a member", { "member-id": hex(BigInt(text)), error: (error as Error).message });
+      this.log.warn("failed to promote a member", {
+        "member-id": idHex(BigInt(text)),
+        error: (error as Error).message,
+      });
       this.refusePromotion(response, error as Error);
       return;
     }
@@ -161,7 +165,7 @@ export class PeerHttp {
   private async hashKv(request: IncomingMessage, response: ServerResponse): Promise<void> {
     if (!allow(request, response, "GET")) return;
     const asked = request.headers["x-etcd-cluster-id"];
-    if (asked !== undefined && asked !== hex(this.host.clusterId)) {
+    if (asked !== undefined && asked !== idHex(this.host.clusterId)) {
       refuse(response, 412, "cluster ID mismatch");
       return;
     }
@@ -177,7 +181,7 @@ export class PeerHttp {
     }
     try {
       const hash = await this.host.hashKv(revision);
-      response.writeHead(200, { "x-etcd-cluster-id": hex(this.host.clusterId), "content-type": "application/json" });
+      response.writeHead(200, { "x-etcd-cluster-id": idHex(this.host.clusterId), "content-type": "application/json" });
       response.end(
         JSON.stringify({
           header: { revision: hash.revision },
@@ -231,7 +235,7 @@ export class PeerHttp {
 
   private async downgradeEnabled(request: IncomingMessage, response: ServerResponse): Promise<void> {
     if (!allow(request, response, "GET")) return;
-    response.setHeader("x-etcd-cluster-id", hex(this.host.clusterId));
+    response.setHeader("x-etcd-cluster-id", idHex(this.host.clusterId));
     const enabled = await this.host.downgradeEnabled();
     response.writeHead(200, { "content-type": "text/plain" });
     response.end(String(enabled));

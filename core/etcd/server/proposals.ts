@@ -50,10 +50,10 @@ class Waiter<T> implements Proposal {
     readonly entry: Entry,
     /** such as "leaseGrant"; undefined for a configuration change */
     readonly kind: string | undefined,
-    readonly asker: Asker | undefined,
+    readonly caller: Asker | undefined,
     /** monotonic ms */
     readonly begun: number,
-    readonly told: string | undefined,
+    readonly traced: string | undefined,
     readonly resolve: (value: T) => void,
     readonly reject: (error: Error) => void,
   ) {}
@@ -90,7 +90,7 @@ export class Proposals<T> {
    * @throws EtcdError TooManyRequests, RequestTooLarge, Stopped or a timeout; StatusError DeadlineExceeded if no leader
    *   was elected in time; RaftError "raft proposal dropped"
    */
-  propose(request: Partial<InternalRaftRequest>, info?: AuthInfo, asker?: Asker): Promise<T> {
+  propose(request: Partial<InternalRaftRequest>, info?: AuthInfo, caller?: Asker): Promise<T> {
     const { parts } = this;
     if (this.stopped || this.loop === undefined) return Promise.reject(new EtcdError("Stopped"));
     const kind = kindOf(request);
@@ -99,26 +99,33 @@ export class Proposals<T> {
     const id = parts.ids.next();
     const data = encodeRequest({ ID: id, username: info?.username ?? "", authRevision: info?.revision ?? 0 }, request);
     if (data.length > parts.maxRequestBytes) return Promise.reject(new EtcdError("RequestTooLarge"));
-    let told: string | undefined;
+    let traced: string | undefined;
     if (parts.telemetry.wantsRequest()) {
       const { operation, key } = describeRequest(request);
-      told = `${operation} ${key}`;
+      traced = `${operation} ${key}`;
       parts.telemetry.request("received", id, operation, key);
     }
-    return this.enter(id, EntryType.EntryNormal, data, kind, told, asker);
+    return this.enter(id, EntryType.EntryNormal, data, kind, traced, caller);
   }
 
   /** Only the caller's deadline limits the wait (server.go, configure). */
-  proposeConfChange(change: ConfChange, asker: Asker): Promise<T> {
+  proposeConfChange(change: ConfChange, caller: Asker): Promise<T> {
     const id = this.parts.ids.next();
-    return this.enter(id, EntryType.EntryConfChange, ConfChange.encode({ ...change, id }), undefined, undefined, asker);
+    return this.enter(
+      id,
+      EntryType.EntryConfChange,
+      ConfChange.encode({ ...change, id }),
+      undefined,
+      undefined,
+      caller,
+    );
   }
 
   /** Resolves the pending request with this ID, if any, after its entry was applied. */
   answer(id: bigint, value: T): void {
     const waiter = this.take(id);
     if (waiter === undefined) return;
-    if (waiter.told !== undefined) this.tell("answered", id, waiter.told);
+    if (waiter.traced !== undefined) this.trace("answered", id, waiter.traced);
     this.measure(waiter, true);
     waiter.resolve(value);
   }
@@ -127,7 +134,7 @@ export class Proposals<T> {
     const waiter = this.take(id);
     if (waiter === undefined) return;
     this.failed++;
-    if (waiter.told !== undefined) this.tell("failed", id, waiter.told, error.message);
+    if (waiter.traced !== undefined) this.trace("failed", id, waiter.traced, error.message);
     this.measure(waiter, false);
     waiter.reject(error);
   }
@@ -156,8 +163,8 @@ export class Proposals<T> {
     type: Entry["type"],
     data: Buffer,
     kind: string | undefined,
-    told: string | undefined,
-    asker?: Asker,
+    traced: string | undefined,
+    caller?: Asker,
   ): Promise<T> {
     const { loop } = this;
     if (this.stopped || loop === undefined) return Promise.reject(new EtcdError("Stopped"));
@@ -168,9 +175,9 @@ export class Proposals<T> {
         id,
         { term: 0, index: 0, type, data },
         kind,
-        asker,
+        caller,
         begun,
-        told,
+        traced,
         resolve,
         reject,
       );
@@ -178,7 +185,7 @@ export class Proposals<T> {
       if (this.sweep === undefined) this.scheduleSweep();
       try {
         loop.propose(waiter);
-        if (told !== undefined) this.tell("proposed", id, told);
+        if (traced !== undefined) this.trace("proposed", id, traced);
       } catch (error) {
         this.fail(
           id,
@@ -193,9 +200,9 @@ export class Proposals<T> {
       this.parts.meters.requests.observe(kind, success, (this.parts.clock.monotonic() - begun) / 1000);
   }
 
-  private tell(step: "proposed" | "answered" | "failed", id: bigint, told: string, error?: string): void {
-    const at = told.indexOf(" ");
-    this.parts.telemetry.request(step, id, told.slice(0, at), told.slice(at + 1), error);
+  private trace(step: "proposed" | "answered" | "failed", id: bigint, traced: string, error?: string): void {
+    const at = traced.indexOf(" ");
+    this.parts.telemetry.request(step, id, traced.slice(0, at), traced.slice(at + 1), error);
   }
 
   private scheduleSweep(): void {
@@ -205,7 +212,7 @@ export class Proposals<T> {
       // all have the same timeout, so the oldest expire first
       for (const waiter of this.waiters.all()) {
         if (waiter.begun + this.parts.timeoutMs > now) break;
-        if (waiter.entry.type === EntryType.EntryConfChange && waiter.asker?.signal.aborted === false) continue;
+        if (waiter.entry.type === EntryType.EntryConfChange && waiter.caller?.signal.aborted === false) continue;
         // etcd's timeout errors mean that the request may still be applied; one that Raft never accepted fails with
         // Go's context error instead
         const neverProposed = this.loop!.withdraw(waiter);

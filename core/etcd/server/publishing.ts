@@ -7,7 +7,7 @@ import {
   ClusterMemberAttrSetRequest,
   ClusterVersionSetRequest,
 } from "../../base/proto/gen/membershippb.ts";
-import { hex } from "./log.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import type { MemberParts } from "./member-parts.ts";
 
 const RETRY_MS = 100;
@@ -19,16 +19,16 @@ export async function publishAttributes({
   clusterId,
   proposals,
   log,
-  standing,
+  status,
 }: MemberParts): Promise<void> {
   const { name } = options;
   const clientUrls = [...options.advertiseClientUrls];
   const fields = {
-    "local-member-id": hex(memberId),
+    "local-member-id": idHex(memberId),
     "local-member-attributes": `{Name:${name} ClientURLs:[${clientUrls.join(" ")}]}`,
-    "cluster-id": hex(clusterId),
+    "cluster-id": idHex(clusterId),
   };
-  while (!standing.stopping.aborted) {
+  while (!status.stopping.aborted) {
     try {
       const memberAttributes = Attributes.create({ name, clientUrls });
       await proposals.propose({
@@ -37,12 +37,12 @@ export async function publishAttributes({
       log.info("published local member to cluster through raft", fields);
       return;
     } catch (error) {
-      if (standing.stopping.aborted) break;
+      if (status.stopping.aborted) break;
       log.warn("failed to publish local member to cluster through raft", {
         ...fields,
         error: (error as Error).message,
       });
-      await standing.pause(RETRY_MS);
+      await status.pause(RETRY_MS);
     }
   }
   log.warn("stopped publish because server is stopping", fields);

@@ -37,15 +37,15 @@ class Member implements RaftLoopListener {
     private readonly network: Map<bigint, Member>,
   ) {}
 
-  async open(folder: string, ids: readonly bigint[], failing = false): Promise<void> {
+  async open(directory: string, ids: readonly bigint[], failing = false): Promise<void> {
     const storage = new MemoryStorage();
-    const exists = await nodeDisk.exists(folder);
+    const exists = await nodeDisk.exists(directory);
     if (exists) {
-      this.wal = await Wal.open(nodeDisk, folder, { index: 0, term: 0 });
+      this.wal = await Wal.open(nodeDisk, directory, { index: 0, term: 0 });
       const contents = await this.wal.readAll();
       storage.setHardState(contents.hardState);
       storage.append(contents.entries);
-    } else this.wal = await Wal.create(nodeDisk, folder, undefined);
+    } else this.wal = await Wal.create(nodeDisk, directory, undefined);
     const random = seededRandom(Number(this.id));
     const node = new RawNode({
       id: this.id,
@@ -142,7 +142,7 @@ function quiet(parts: Partial<RaftLoopListener>): RaftLoopListener {
 interface Ticking {
   readonly manual: ManualClock;
   readonly loop: RaftLoop;
-  /** how many were set, and how late those fire that are set from now on */
+  /** the number of timers set, and the extra delay for new ones */
   readonly timers: { set: number; lateMs: number };
 }
 
@@ -168,11 +168,11 @@ function ticking(lateMs: number): Ticking {
 }
 
 describe("raft loop", () => {
-  let folder: string;
+  let directory: string;
   let members: Map<bigint, Member>;
 
   beforeEach(async () => {
-    folder = await mkdtemp(join(tmpdir(), "raft-loop-"));
+    directory = await mkdtemp(join(tmpdir(), "raft-loop-"));
     members = new Map();
   });
   afterEach(async () => {
@@ -180,7 +180,7 @@ describe("raft loop", () => {
       await loop.stop();
       await wal.close();
     }
-    await rm(folder, { recursive: true });
+    await rm(directory, { recursive: true });
   });
 
   const until = async (condition: () => boolean): Promise<void> => {
@@ -188,14 +188,14 @@ describe("raft loop", () => {
   };
   const start = async (ids: readonly bigint[], failing = false): Promise<void> => {
     for (const id of ids) members.set(id, new Member(id, members));
-    for (const member of members.values()) await member.open(join(folder, String(member.id)), ids, failing);
+    for (const member of members.values()) await member.open(join(directory, String(member.id)), ids, failing);
   };
-  const propose = (member: Member, text: string, asker?: AbortController): void => {
+  const propose = (member: Member, text: string, caller?: AbortController): void => {
     const dropped = (error: Error): void => {
       throw error;
     };
     const entry = { term: 0, index: 0, type: EntryType.EntryNormal, data: Buffer.from(text) };
-    member.loop.propose({ entry, asker, dropped });
+    member.loop.propose({ entry, caller, dropped });
   };
 
   it("three members apply the same entries in the same order, proposed on any of them, also before there is a leader", async () => {
@@ -211,16 +211,16 @@ describe("raft loop", () => {
   it("what nobody waits for any more by the time there is a leader is not proposed", async () => {
     const ids = [1n, 2n, 3n];
     for (const id of ids) members.set(id, new Member(id, members));
-    const asker = new AbortController();
+    const caller = new AbortController();
     const member = members.get(1n)!;
-    // alone of three it stays without a leader, however long that takes
-    await member.open(join(folder, "1"), ids);
+    // one member of three has no quorum, so there is never a leader
+    await member.open(join(directory, "1"), ids);
     propose(member, "stays", new AbortController());
-    propose(member, "goes", asker);
+    propose(member, "goes", caller);
     await new Promise((resolve) => setImmediate(resolve));
-    asker.abort();
+    caller.abort();
     propose(member, "last");
-    for (const id of [2n, 3n]) await members.get(id)!.open(join(folder, String(id)), ids);
+    for (const id of [2n, 3n]) await members.get(id)!.open(join(directory, String(id)), ids);
     await until(() => member.applied.length >= 2 && member.applied.includes("last"));
     expect(member.applied).toEqual(["stays", "last"]);
   });

@@ -24,7 +24,7 @@
  * configuration change applied afterward would undo that. The snapshot then waits for all earlier writes, and all later
  * writes wait for it, because it replaces both the log and the database.
  */
-import type { Clock, Timer } from "../../base/platform/clock.ts";
+import type { Clock } from "../../base/platform/clock.ts";
 import {
   type ConfState,
   type Entry,
@@ -46,6 +46,7 @@ import {
   type Status,
   votesAfterAppend,
 } from "../raft/index.ts";
+import { CommitNotifier } from "./commit-notifier.ts";
 import { Ticker } from "./ticker.ts";
 
 /** The part of the WAL (core/etcd/wal) that the loop uses. */
@@ -93,7 +94,6 @@ export interface RaftLoopListener {
 const WAITING_MAX = 20_000;
 /** entry bytes per proposal message */
 const PROPOSAL_BYTES = 512 * 1024;
-const NEWS_MS = 2;
 
 /** An entry waiting to be proposed. */
 export interface Proposal {
@@ -102,14 +102,14 @@ export interface Proposal {
    * The call that waits for it; undefined for the member's internal requests. If the call is canceled while there is no
    * leader, the entry is not proposed (etcd's Propose waits with the call's context).
    */
-  readonly asker: Asker | undefined;
+  readonly caller: Asker | undefined;
   /** Called when Raft rejects the proposal; not when it is merely lost in transit. */
   dropped(error: Error): void;
 }
 
 /** A proposal forwarded by a follower, whose client waits until that follower learns the new commit index. */
-class ForeignProposal implements Proposal {
-  readonly asker = undefined;
+class ForwardedProposal implements Proposal {
+  readonly caller = undefined;
   constructor(readonly entry: Entry) {}
   dropped(): void {
     // the follower's client times out and may retry
@@ -132,7 +132,7 @@ export class RaftLoop {
   /** some waiting proposals were queued while there was no leader, so their callers may have canceled since */
   private leaderless = false;
   private heardAt = 0;
-  private calledIn: number | undefined;
+  private timeoutNowTerm: number | undefined;
   private stepping = false;
   private scheduled = false;
   private stopped = false;
@@ -143,16 +143,13 @@ export class RaftLoop {
   private appending: Promise<void> | undefined;
   private applies: (Message | (() => Promise<void>))[] = [];
   private applying: Promise<void> | undefined;
-  private readonly news = new Map<bigint, Message>();
-  private newsTimer: Timer | undefined;
-  private newsSoon = false;
-  private awaited = 0;
-  private announced = 0;
+  private readonly commitNotifier: CommitNotifier;
 
   private listener!: RaftLoopListener;
 
   constructor(private readonly parts: RaftLoopParts) {
     this.node = parts.node;
+    this.commitNotifier = new CommitNotifier(parts.clock, parts.soon, (messages) => this.listener.send(messages));
     this.ticker = new Ticker(parts.clock, parts.heartbeatMs, {
       tick: () => {
         if (this.stopped) return;
@@ -241,7 +238,7 @@ export class RaftLoop {
   step(message: Message): void {
     if (this.stopped) return;
     if (message.type === MessageType.MsgProp) {
-      for (const entry of message.entries) this.propose(new ForeignProposal(entry));
+      for (const entry of message.entries) this.propose(new ForwardedProposal(entry));
       return;
     }
     if (message.type === MessageType.MsgSnap && this.applying !== undefined) {
@@ -250,7 +247,7 @@ export class RaftLoop {
     }
     this.ticker.catchUp();
     if (message.from === this.lead) this.heardAt = this.parts.clock.monotonic();
-    if (message.type === MessageType.MsgTimeoutNow) this.calledIn = message.term;
+    if (message.type === MessageType.MsgTimeoutNow) this.timeoutNowTerm = message.term;
     this.guarded(() => this.node.step(message));
     this.wake();
   }
@@ -318,8 +315,8 @@ export class RaftLoop {
   }
 
   /** The term of the last MsgTimeoutNow, with which a leader transfers leadership to this member. */
-  get calledInTerm(): number | undefined {
-    return this.calledIn;
+  get transferTerm(): number | undefined {
+    return this.timeoutNowTerm;
   }
 
   get durableIndex(): number {
@@ -361,7 +358,7 @@ export class RaftLoop {
   private halt(): void {
     this.stopped = true;
     this.ticker.stop();
-    this.newsTimer?.cancel();
+    this.commitNotifier.stop();
   }
 
   private fail(error: Error): void {
@@ -394,7 +391,7 @@ export class RaftLoop {
       this.leaderless = true;
       return;
     }
-    const all = this.leaderless ? this.waiting.filter(({ asker }) => asker?.signal.aborted !== true) : this.waiting;
+    const all = this.leaderless ? this.waiting.filter(({ caller }) => caller?.signal.aborted !== true) : this.waiting;
     this.leaderless = false;
     this.waiting = [];
     let from = 0;
@@ -408,7 +405,8 @@ export class RaftLoop {
       }
       try {
         this.node.proposeBatch(batch.map(({ entry }) => entry));
-        if (batch.some((proposal) => proposal instanceof ForeignProposal)) this.awaited = this.node.lastIndex;
+        if (batch.some((proposal) => proposal instanceof ForwardedProposal))
+          this.commitNotifier.onForwarded(this.node.lastIndex);
       } catch (error) {
         if (!(error instanceof RaftError)) throw error;
         if (this.node.basicStatus().softState.lead === NONE) {
@@ -429,10 +427,10 @@ export class RaftLoop {
       if (message.to === APPEND_THREAD) appends.push(message);
       else if (message.to === APPLY_THREAD) this.queueApply(message);
       else if (message.type === MessageType.MsgSnap) this.listener.sendSnapshot(message);
-      else if (message.type === MessageType.MsgApp && message.entries.length === 0) this.holdBack(message);
+      else if (message.type === MessageType.MsgApp && message.entries.length === 0) this.commitNotifier.hold(message);
       else {
         // these entries carry the newer commit index
-        if (message.type === MessageType.MsgApp) this.outrun(message.to);
+        if (message.type === MessageType.MsgApp) this.commitNotifier.discard(message.to);
         out.push(message);
       }
     }
@@ -440,32 +438,6 @@ export class RaftLoop {
     if (out.length > 0) this.listener.send(out);
     for (const message of appends) this.queueAppend(message);
   }
-
-  private holdBack(message: Message): void {
-    this.news.set(message.to, message);
-    if (this.awaited > this.announced) {
-      if (this.newsSoon) return;
-      this.newsSoon = true;
-      this.parts.soon(this.tellNews);
-    } else if (!this.newsSoon) this.newsTimer ??= this.parts.clock.after(NEWS_MS, this.tellNews);
-  }
-
-  private outrun(peer: bigint): void {
-    if (!this.news.delete(peer) || this.news.size > 0) return;
-    this.newsTimer?.cancel();
-    this.newsTimer = undefined;
-  }
-
-  private readonly tellNews = (): void => {
-    this.newsTimer?.cancel();
-    this.newsTimer = undefined;
-    this.newsSoon = false;
-    const news = [...this.news.values()];
-    this.news.clear();
-    if (news.length === 0 || this.stopped) return;
-    for (const { commit } of news) this.announced = Math.max(this.announced, commit);
-    this.listener.send(news);
-  };
 
   private queueAppend(message: Message): void {
     if (message.entries.length > 0) this.listener.onAppend(message.entries);

@@ -3,7 +3,7 @@ import type { MemberParts } from "./member-parts.ts";
 
 /** Raises an alarm through Raft. A failure is only logged, because the next request raises the alarm again. */
 export async function raiseAlarm(
-  { proposals, log, telemetry, standing }: Pick<MemberParts, "proposals" | "log" | "telemetry" | "standing">,
+  { proposals, log, telemetry, status }: Pick<MemberParts, "proposals" | "log" | "telemetry" | "status">,
   memberID: bigint,
   alarm: number,
 ): Promise<void> {
@@ -11,10 +11,10 @@ export async function raiseAlarm(
     await proposals.propose({
       alarm: AlarmRequest.create({ action: AlarmRequest_AlarmAction.ACTIVATE, memberID, alarm }),
     });
-    telemetry.happening(
+    telemetry.timelineEvent(
       "alarm-raised",
-      standing.term,
-      alarm === AlarmType.NOSPACE ? "raised the alarm NOSPACE" : "raised the alarm CORRUPT",
+      status.term,
+      alarm === AlarmType.NOSPACE ? "raised the NOSPACE alarm" : "raised the CORRUPT alarm",
     );
   } catch (error) {
     log.warn("failed to raise alarm", { error: (error as Error).message });

@@ -78,7 +78,7 @@ describe("linearizable reads", () => {
     expect(asked).toHaveLength(2);
     firstCommit.notify();
     expect(asked).toHaveLength(3);
-    // a leader must not take one question for another
+    // the leader must be able to distinguish the requests
     expect(new Set(asked.map((context) => context.toString("hex"))).size).toBe(3);
     await clock.advance(7000);
     expect(done).toEqual(["a: etcdserver: request timed out"]);

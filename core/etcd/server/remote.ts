@@ -117,7 +117,7 @@ export class Remote {
         let size = 0;
         response.on("data", (chunk: Buffer) => {
           size += chunk.length;
-          if (size > BODY_MAX) call.destroy(new Error("answer is too large"));
+          if (size > BODY_MAX) call.destroy(new Error("response is too large"));
           else chunks.push(chunk);
         });
         response.on("error", reject);

@@ -24,11 +24,12 @@ import { decodeRequest } from "./applying.ts";
 import { consistentIndexOf, consistentTermOf } from "./database-marks.ts";
 import { forceNewCluster } from "./force-new-cluster.ts";
 import { BootstrapError } from "./joining.ts";
-import { type Log, hex } from "./log.ts";
+import type { Log } from "./log.ts";
 import type { OpenFiles } from "./member-files.ts";
 import { clusterVersionOf, compareVersions, parseVersion } from "./semver.ts";
 import type { MemberState } from "./state.ts";
 import { minorOf } from "../../base/platform/etcd-versions.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 
 interface Identity {
   readonly memberId: bigint;
@@ -76,7 +77,7 @@ export function whereToGoOn(
     log.info("recovering membership from the snapshot of an older version", { "snapshot-index": index });
     state.cluster.recoverFromV2(decodeV2Snapshot(snapshot.data));
   } else if (snapshot?.data !== undefined && snapshot.data.length > 0) {
-    takeUpPromotions(state, snapshot.data, log);
+    applySnapshotPromotions(state, snapshot.data, log);
   }
   // the database can be ahead of the WAL only if the member that wrote it applied entries before they were durable
   const lastIndex = contents.entries.at(-1)?.index ?? index;
@@ -85,7 +86,7 @@ export function whereToGoOn(
     const old = readStorageVersion(files.backend) === undefined;
     for (const entry of contents.entries) {
       if (entry.index > appliedIndex) break;
-      meetPromotionAgain(state, entry, log);
+      replayPromotion(state, entry, log);
       if (old) refuseV2Writes(state, entry);
     }
     // the scan must not restore outdated values, such as the cluster version from before a downgrade
@@ -110,18 +111,18 @@ function withinReach({ cluster }: MemberState, { voters, learners }: ConfState, 
 }
 
 /** etcd's messages (membership/cluster.go, PromoteMember) */
-const PROMOTION_MET_AGAIN = {
+const PROMOTION_MESSAGES = {
   forced: "Forcibly apply member promotion request in v3store",
   known: "ignore already promoted member in v3store",
   absent: "Skipped forcibly promoting non-existent member in v3store",
 } as const;
 
 /** Replays a promotion that may be missing from the database although its entry was applied (etcd issue 19557). */
-function meetPromotionAgain(state: MemberState, entry: Entry, log: Log): void {
+function replayPromotion(state: MemberState, entry: Entry, log: Log): void {
   if (entry.type !== EntryType.EntryConfChange) return;
   const change = ConfChange.decode(entry.data ?? Buffer.alloc(0));
   const outcome = state.cluster.catchUpPromotion(change);
-  if (outcome !== undefined) log.info(PROMOTION_MET_AGAIN[outcome], { "promoted-member-id": hex(change.nodeId) });
+  if (outcome !== undefined) log.info(PROMOTION_MESSAGES[outcome], { "promoted-member-id": idHex(change.nodeId) });
 }
 
 /** A 3.5 WAL may contain v2 user writes, which 3.6 does not support. @throws MembershipError with etcd's message */
@@ -134,13 +135,13 @@ function refuseV2Writes(state: MemberState, { type, data }: Entry): void {
 /** `--force-new-cluster`: rewrites the tail of the Raft log, in the WAL and in memory. */
 export async function forceAlone(
   state: MemberState,
-  beginning: Beginning,
+  recovery: Beginning,
   { memberId, clusterId }: Identity,
   contents: WalContents,
   wal: Wal,
   log: Log,
 ): Promise<void> {
-  const { hardState, appliedIndex, confState } = beginning;
+  const { hardState, appliedIndex, confState } = recovery;
   const forced = forceNewCluster(memberId, contents.entries, appliedIndex, confState, hardState);
   const dropped = contents.entries.length - (forced.entries.length - forced.added.length);
   if (dropped > 0) {
@@ -151,19 +152,19 @@ export async function forceAlone(
     });
   }
   state.consistentIndex.cutTo(hardState.commit, contents.entries.at(-1)?.term ?? hardState.term);
-  beginning.entries = forced.entries;
-  beginning.hardState = { ...hardState, commit: forced.commit };
-  await wal.save(beginning.hardState, forced.added);
+  recovery.entries = forced.entries;
+  recovery.hardState = { ...hardState, commit: forced.commit };
+  await wal.save(recovery.hardState, forced.added);
   log.info("forcing restart member", {
-    "cluster-id": hex(clusterId),
-    "local-member-id": hex(memberId),
+    "cluster-id": idHex(clusterId),
+    "local-member-id": idHex(memberId),
     "wal-commit-index": contents.hardState.commit,
     "commit-index": forced.commit,
   });
 }
 
 /** Applies promotions that earlier versions recorded only in the snapshot (etcd issue 19557). */
-function takeUpPromotions({ cluster, backend }: MemberState, data: Buffer, log: Log): void {
+function applySnapshotPromotions({ cluster, backend }: MemberState, data: Buffer, log: Log): void {
   const { members } = decodeV2Snapshot(data);
   const promoted = cluster.members().filter(({ id, isLearner }) => isLearner && members.get(id)?.isLearner === false);
   for (const member of promoted) {
@@ -199,9 +200,9 @@ export function tellRecovered(
   if (version !== undefined) log.info("enabled capabilities for version", { "cluster-version": minorOf(version) });
   for (const { id, peerUrls, isLearner } of cluster.members()) {
     log.info("recovered/added member from store", {
-      "cluster-id": hex(clusterId),
-      "local-member-id": hex(memberId),
-      "recovered-remote-peer-id": hex(id),
+      "cluster-id": idHex(clusterId),
+      "local-member-id": idHex(memberId),
+      "recovered-remote-peer-id": idHex(id),
       "recovered-remote-peer-urls": peerUrls,
       "recovered-remote-peer-is-learner": isLearner,
     });

@@ -14,12 +14,13 @@ import type { Meters } from "../../base/platform/meters.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { Disk } from "../../base/platform/disk.ts";
 import { type ConfState, type Message, Snapshot } from "../../base/proto/gen/raftpb.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import { type MemoryStorage, RaftError } from "../raft/index.ts";
 import type { Snapshotter } from "../snap/snapshotter.ts";
 import type { Wal } from "../wal/wal.ts";
 import type { Applying } from "./applying.ts";
 import { consistentTermOf } from "./database-marks.ts";
-import { type Log, hex } from "./log.ts";
+import type { Log } from "./log.ts";
 import { type FolderNames, openReceived } from "./member-files.ts";
 import type { MemberState } from "./state.ts";
 import type { Telemetry } from "./telemetry.ts";
@@ -130,8 +131,8 @@ export class Snapshots {
       try {
         await this.send(message);
       } catch (error) {
-        this.parts.log.warn("failed to make a snapshot for a peer", {
-          to: hex(message.to),
+        this.parts.log.warn("failed to create a snapshot for a peer", {
+          to: idHex(message.to),
           error: (error as Error).message,
         });
         this.parts.reportFailed(message.to);
@@ -176,15 +177,15 @@ export class Snapshots {
     const { server } = this.parts.meters;
     server.applyingSnapshots++;
     try {
-      await this.goOver(snapshot);
+      await this.switchTo(snapshot);
     } finally {
       server.applyingSnapshots--;
     }
-    telemetry.happening("snapshot-received", term, `took over the leader's database as of entry ${index}`);
+    telemetry.timelineEvent("snapshot-received", term, `applied a snapshot from the leader at index ${index}`);
     log.info("applied snapshot", fields);
   }
 
-  private async goOver(snapshot: Snapshot): Promise<void> {
+  private async switchTo(snapshot: Snapshot): Promise<void> {
     const { disk, clock, snapshotter, names, backendOptions, state, wal, log } = this.parts;
     const { index, term, confState } = snapshot.metadata;
     if (index <= this.applying.index)
@@ -270,7 +271,7 @@ export class Snapshots {
     this.diskIndex = index;
     await wal.releaseLockTo(index);
     await snapshotter.releaseDatabases(index);
-    telemetry.happening("snapshot-saved", term, `saved a snapshot at entry ${index}`);
+    telemetry.timelineEvent("snapshot-saved", term, `saved a snapshot at index ${index}`);
     log.info("saved snapshot", { "snapshot-index": index });
   }
 
@@ -279,12 +280,12 @@ export class Snapshots {
     const { index, term, confState } = this.applying;
     const data = state.cluster.snapshotData();
     const database = await state.backend.snapshot();
-    log.info("sending merged snapshot", { to: hex(message.to), index, bytes: database.size });
+    log.info("sending merged snapshot", { to: idHex(message.to), index, bytes: database.size });
     this.sending++;
-    telemetry.happening(
+    telemetry.timelineEvent(
       "snapshot-sent",
       term,
-      `sends its database as of entry ${index} (${database.size} bytes) to ${hex(message.to)}, whose next entry is no longer in the log`,
+      `is sending a snapshot at index ${index} (${database.size} bytes) to ${idHex(message.to)}, which needs entries that are no longer in the Raft log`,
       message.to,
     );
     transport.sendSnapshot(

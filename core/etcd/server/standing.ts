@@ -77,8 +77,8 @@ export class Standing {
   fail(error: Error): void {
     if (this.stopping.aborted) return;
     const { telemetry, log } = this.parts;
-    telemetry.happening("failed", this.term, error.message);
-    log.error("the member cannot go on", { error: error.message });
+    telemetry.timelineEvent("failed", this.term, error.message);
+    log.error("fatal error; the member will exit", { error: error.message });
     this.finish?.({ kind: "failed", error: new MemberFailure(error.message, { cause: error }) });
   }
 

@@ -1,8 +1,8 @@
 /** Builds the telemetry record with the member's overall state. */
 import { AlarmType } from "../../base/proto/gen/etcdserverpb.ts";
 import type { PeerProgress, Role, StateRecord } from "../../base/probe/records.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import { type ProgressState, type Role as RaftRole, NONE } from "../raft/index.ts";
-import { hex } from "./log.ts";
 import type { MemberParts } from "./member-parts.ts";
 
 const roles: Readonly<Record<RaftRole, Role>> = {
@@ -18,7 +18,7 @@ const progressStates: Readonly<Record<ProgressState, PeerProgress["state"]>> = {
 };
 const alarmNames = new Map<number, string>(Object.entries(AlarmType).map(([name, value]) => [value as number, name]));
 
-const idOrNone = (id: bigint): string => (id === NONE ? "" : hex(id));
+const idOrNone = (id: bigint): string => (id === NONE ? "" : idHex(id));
 
 export function stateRecord({ state, applying, loop, telemetry, meters }: MemberParts): StateRecord {
   const status = loop.status();
@@ -42,11 +42,11 @@ export function stateRecord({ state, applying, loop, telemetry, meters }: Member
     electionTimeout: status.randomizedElectionTimeout,
     tickMs: loop.tickMs,
     stepping: loop.isStepping,
-    votes: Object.fromEntries([...status.votes].map(([id, granted]) => [hex(id), granted])),
+    votes: Object.fromEntries([...status.votes].map(([id, granted]) => [idHex(id), granted])),
     progress: status.progress
       .filter(({ id }) => id !== status.id)
       .map(({ id, match, next, state: progress, recentActive, inflightCount }) => ({
-        id: hex(id),
+        id: idHex(id),
         match,
         next,
         state: progressStates[progress],

@@ -13,10 +13,11 @@ import { type MvccStore, openStore } from "../mvcc/store.ts";
 import type { Clock } from "../../base/platform/clock.ts";
 import type { Meters } from "../../base/platform/meters.ts";
 import { printMs } from "./durations.ts";
-import { hex, type Log } from "./log.ts";
+import type { Log } from "./log.ts";
 import type { MemberOptions } from "./options.ts";
 import { parseVersion } from "./semver.ts";
 import { isSince37 } from "../../base/platform/etcd-versions.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 
 /** etcd's interval between checkpoints of a lease's remaining TTL. */
 const CHECKPOINT_EVERY_MS = 5 * 60_000;
@@ -146,13 +147,13 @@ export class MemberState {
    * @param index the snapshot's index; entries up to it count as applied
    */
   async replace(open: () => Promise<Backend>, index: number, term: number): Promise<void> {
-    const replaced = Promise.allSettled(this.uses).then(async () => this.goOver(await open(), index, term));
+    const replaced = Promise.allSettled(this.uses).then(async () => this.switchTo(await open(), index, term));
     this.replacing = Promise.allSettled([replaced]).then(() => (this.replacing = undefined));
     return replaced;
   }
 
   /** Restores leases first, because restoring the MVCC store attaches keys to them. */
-  private async goOver(backend: Backend, index: number, term: number): Promise<void> {
+  private async switchTo(backend: Backend, index: number, term: number): Promise<void> {
     const old = this.current;
     const { log } = this.options;
     this.current = backend;
@@ -170,7 +171,7 @@ export class MemberState {
     log.info("restoring auth store");
     this.auth.recover(backend);
     log.info("restored auth store");
-    log.info("restoring cluster configuration", { "local-member-id": hex(this.options.memberId) });
+    log.info("restoring cluster configuration", { "local-member-id": idHex(this.options.memberId) });
     this.cluster.restore(backend);
     // its file is already unlinked; remaining readers finish on their own
     old.close().catch((error: Error) => log.warn("failed to close old backend", { error: error.message }));

@@ -1,8 +1,9 @@
 /** Rejects Raft messages from removed members or addressed to another member (server/etcdserver/server.go, Process). */
 import type { Cluster } from "../membership/cluster.ts";
 import type { Message } from "../../base/proto/gen/raftpb.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import { isStorageThread } from "../raft/index.ts";
-import { type Log, hex } from "./log.ts";
+import type { Log } from "./log.ts";
 
 /**
  * A message that must not reach Raft. The sender gets a generic failure, not "member removed": if a member was replaced
@@ -21,15 +22,16 @@ export function refuseStrangers(
   cluster: Pick<Cluster, "isRemoved">,
   log: Log,
 ): void {
-  const local = { "local-member-id": hex(memberId) };
+  const local = { "local-member-id": idHex(memberId) };
   if (cluster.isRemoved(from)) {
-    log.warn("rejected Raft message from removed member", { ...local, "removed-member-id": hex(from) });
+    log.warn("rejected Raft message from removed member", { ...local, "removed-member-id": idHex(from) });
     throw new MessageRefused("cannot process message from removed member");
   }
   if (to !== memberId) {
-    log.warn("rejected Raft message to mismatch member", { ...local, "mismatch-member-id": hex(to) });
+    log.warn("rejected Raft message to mismatch member", { ...local, "mismatch-member-id": idHex(to) });
     throw new MessageRefused("cannot process message to mismatch member");
   }
   // Raft trusts messages from its storage threads about what is durable, so a peer must not use their IDs
-  if (isStorageThread(from)) throw new MessageRefused(`cannot process message from ${hex(from)}, which is no member`);
+  if (isStorageThread(from))
+    throw new MessageRefused(`cannot process message from ${idHex(from)}, which is not a member`);
 }

@@ -29,7 +29,7 @@ function make() {
   return { clock, telemetry, records, batches, dropped: () => dropped };
 }
 
-/** A second of a leader's life: so many puts each ms, and what goes with them. */
+/** Simulates one second on a leader: the given puts per ms, and their related records. */
 async function leadThrough(clock: ManualClock, telemetry: Telemetry, puts = 1): Promise<void> {
   const message = Message.create({ type: MessageType.MsgApp, to: 2n, from: 1n });
   for (let index = 1; index <= 1000 * puts; index++) {
@@ -65,7 +65,7 @@ describe("what a member tells its lab under load", () => {
     expect(new Set(batches.slice(-3).map((at) => at % 200))).toEqual(new Set([0]));
     expect(records.length).toBeGreaterThan(250);
     expect(records.length).toBeLessThan(750);
-    // the batch in which it ends is still the rush's own
+    // the batch in which the high load stops still uses the long interval
     await leadThrough(clock, telemetry);
     expect(records.flatMap((record) => (record.kind === "entry" ? [record.index] : [])).slice(-900)).toEqual(
       Array.from({ length: 900 }, (_, at) => 101 + at),
@@ -109,7 +109,7 @@ describe("what a member tells its lab under load", () => {
     const { clock, telemetry, records } = make();
     const data = Buffer.from("cbb3a29414060e04", "hex");
     for (const type of [MessageType.MsgReadIndex, MessageType.MsgProp])
-      telemetry.letter(1, "waiting", Message.create({ type, to: 2n, entries: [Entry.create({ data })] }));
+      telemetry.heldMessage(1, "waiting", Message.create({ type, to: 2n, entries: [Entry.create({ data })] }));
     await clock.advance(100);
     expect(records.flatMap((record) => (record.kind === "letter" ? [record.entries] : []))).toEqual([
       [],

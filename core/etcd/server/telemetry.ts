@@ -29,7 +29,7 @@ import type {
   StateRecord,
   WatchingRecord,
 } from "../../base/probe/records.ts";
-import { hex } from "./log.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 
 /** interval between batches, ms: about one frame */
 const BATCH_MS = 16;
@@ -37,16 +37,16 @@ const BATCH_MS = 16;
  * The interval under high load, when single entries are too fast to follow and every record costs write throughput. All
  * members then align their batches to the wall clock, so that both ends of a link report the same messages.
  */
-const RUSH_MS = 200;
+const HIGH_LOAD_BATCH_MS = 200;
 /** entries per second at which high load begins, and below which it is over */
-const RUSH_FROM = 4000;
-const RUSH_UNTIL = 2000;
+const HIGH_LOAD_FROM = 4000;
+const HIGH_LOAD_UNTIL = 2000;
 /** after an idle period, how long the first record waits for related ones, ms */
 const GATHER_MS = 2;
 /**
  * Detail records per batch, by kind, so that no kind crowds out another. Covers every entry up to 2,000 puts a second.
  */
-const passingMax = { entry: 32, message: 16, fsync: 6, commit: 6, applied: 6 };
+const detailMax = { entry: 32, message: 16, fsync: 6, commit: 6, applied: 6 };
 /** requests traced per batch: all steps of a few requests are more useful than some steps of all */
 const REQUESTS_MAX = 4;
 /** records buffered while the lab is slow to read */
@@ -59,23 +59,23 @@ const GAUGES_MS = 1000;
 /** log entries sent when the UI starts watching */
 const LATEST_MAX = 256;
 /** entries described per held message */
-const LETTER_ENTRIES_MAX = 4;
+const HELD_ENTRIES_MAX = 4;
 
 const messageNames = new Map<number, string>(
   Object.entries(MessageType).map(([name, value]) => [value as number, name]),
 );
 
-const nothingPassed = { entry: 0, message: 0, fsync: 0, commit: 0, applied: 0 };
+const noDetails = { entry: 0, message: 0, fsync: 0, commit: 0, applied: 0 };
 
 export class Telemetry {
   private watched = false;
   private records: ProbeRecord[] = [];
-  private passing: Record<keyof typeof passingMax, number> = { ...nothingPassed };
+  private details: Record<keyof typeof detailMax, number> = { ...noDetails };
   private requests = 0;
   private dropped = 0;
   private flushTimer: Timer | undefined;
   private flushedAt = -Infinity;
-  private rush = false;
+  private highLoad = false;
   private stateTimer: Timer | undefined;
   private state: (() => StateRecord) | undefined;
   private latest: ((count: number) => readonly Entry[]) | undefined;
@@ -88,7 +88,7 @@ export class Telemetry {
   private stateDirty = false;
   private stopped = false;
   private gaugeTimer: Timer | undefined;
-  private tellsWatching = false;
+  private reportsWatchers = false;
   private gauges: (() => WatchingRecord) | undefined;
 
   constructor(
@@ -113,7 +113,7 @@ export class Telemetry {
   watch(level: "off" | "on"): void {
     const before = this.watched;
     this.watched = this.channel !== undefined && level === "on";
-    if (this.watched && !before) this.tellLatest();
+    if (this.watched && !before) this.sendLatest();
     this.touch();
   }
 
@@ -126,7 +126,7 @@ export class Telemetry {
     this.state = state;
     this.latest = latest;
     // the lab may have started watching before the log was available
-    if (this.watched) this.tellLatest();
+    if (this.watched) this.sendLatest();
     this.pushState();
   }
 
@@ -138,7 +138,7 @@ export class Telemetry {
       this.gaugeTimer = this.clock.after(GAUGES_MS, () => {
         if (this.stopped) return;
         this.pass(meters());
-        if (this.tellsWatching) this.pass(watching());
+        if (this.reportsWatchers) this.pass(watching());
         beat();
       });
     };
@@ -146,13 +146,13 @@ export class Telemetry {
   }
 
   /** Turns the reporting of watchers and leases on or off. */
-  tellWatching(on: boolean): void {
-    this.tellsWatching = on;
+  reportWatchers(on: boolean): void {
+    this.reportsWatchers = on;
     if (on && this.gauges !== undefined) this.pass(this.gauges());
   }
 
   /** The leader or this member's role changed: sends the state without rate limiting. */
-  turned(): void {
+  roleChanged(): void {
     if (this.channel !== undefined) this.pushState();
   }
 
@@ -168,18 +168,18 @@ export class Telemetry {
   }
 
   /** Emits a timeline event. @param peer the other member involved */
-  happening(what: HappeningRecord["what"], term: number, text: string, peer: bigint = 0n): void {
+  timelineEvent(what: HappeningRecord["what"], term: number, text: string, peer: bigint = 0n): void {
     if (this.channel === undefined) return;
-    this.pass({ kind: "happening", at: this.now(), what, term, text, ...(peer === 0n ? {} : { peer: hex(peer) }) });
+    this.pass({ kind: "happening", at: this.now(), what, term, text, ...(peer === 0n ? {} : { peer: idHex(peer) }) });
   }
 
   /**
    * Whether one more detail record of this kind fits the budget. If so, the caller creates it and calls `pass`.
    * Messages that do not fit are counted as dropped.
    */
-  wants(kind: keyof typeof passingMax): boolean {
+  wants(kind: keyof typeof detailMax): boolean {
     if (!this.watched) return false;
-    if (this.passing[kind]++ < passingMax[kind]) return true;
+    if (this.details[kind]++ < detailMax[kind]) return true;
     if (kind === "message") this.dropped++;
     return false;
   }
@@ -191,7 +191,7 @@ export class Telemetry {
     return true;
   }
 
-  letter(letter: number, fate: LetterFate, message: Message): void {
+  heldMessage(letter: number, fate: LetterFate, message: Message): void {
     const { type, to, term, logTerm, index, commit, reject } = message;
     // the entry of a ReadIndex message holds the request ID and is not a log entry
     const entries = isReadIndex(type) ? [] : message.entries;
@@ -201,11 +201,11 @@ export class Telemetry {
       letter,
       fate,
       type: messageNames.get(type) ?? String(type),
-      to: hex(to),
+      to: idHex(to),
       term,
       logTerm,
       index,
-      entries: entries.slice(0, LETTER_ENTRIES_MAX).map((entry) => {
+      entries: entries.slice(0, HELD_ENTRIES_MAX).map((entry) => {
         const { operation, key } = describe(entry);
         return { term: entry.term, operation, key };
       }),
@@ -219,22 +219,23 @@ export class Telemetry {
     if ("message" in event) {
       if (this.wants("message")) this.pass(messageRecord(event, this.now()));
     } else if (event.kind === "active")
-      this.happening("peer-active", term, `link with ${hex(event.peer)} is up`, event.peer);
-    else this.happening("peer-inactive", term, `link with ${hex(event.peer)} is down: ${event.reason}`, event.peer);
+      this.timelineEvent("peer-active", term, `link with ${idHex(event.peer)} is up`, event.peer);
+    else
+      this.timelineEvent("peer-inactive", term, `link with ${idHex(event.peer)} is down: ${event.reason}`, event.peer);
   }
 
   entries(entries: readonly Entry[]): void {
     if (!this.watched) return;
-    const room = Math.max(0, passingMax.entry - this.passing.entry);
-    this.passing.entry += entries.length;
-    if (entries.length > room || this.gap === "quiet") this.gap = "growing";
-    for (const entry of entries.slice(0, room)) this.pass(entryRecord(entry, this.now()));
+    const capacity = Math.max(0, detailMax.entry - this.details.entry);
+    this.details.entry += entries.length;
+    if (entries.length > capacity || this.gap === "quiet") this.gap = "growing";
+    for (const entry of entries.slice(0, capacity)) this.pass(entryRecord(entry, this.now()));
   }
 
   request(step: RequestRecord["step"], id: bigint, operation: string, key: string, error?: string): void {
     if (!this.watched) return;
     const at = this.now();
-    const request = hex(id);
+    const request = idHex(id);
     this.pass(
       error === undefined
         ? { kind: "request", at, request, step, operation, key }
@@ -257,12 +258,12 @@ export class Telemetry {
     this.stateDirty = false;
     this.stateSentAt = this.clock.monotonic();
     if (this.gap === "growing") this.gap = "quiet";
-    else if (this.gap === "quiet" && this.watched) this.tellLatest();
+    else if (this.gap === "quiet" && this.watched) this.sendLatest();
     this.pass(this.state());
     this.pushStateIn(STATE_MAX_MS);
   }
 
-  private tellLatest(): void {
+  private sendLatest(): void {
     this.gap = "none";
     for (const entry of this.latest?.(LATEST_MAX) ?? []) this.pass(entryRecord(entry, 0));
   }
@@ -277,8 +278,8 @@ export class Telemetry {
     this.records.push(record);
     if (this.flushTimer === undefined)
       this.flushIn(
-        this.rush
-          ? RUSH_MS - (this.now() % RUSH_MS)
+        this.highLoad
+          ? HIGH_LOAD_BATCH_MS - (this.now() % HIGH_LOAD_BATCH_MS)
           : Math.max(GATHER_MS, this.flushedAt + BATCH_MS - this.clock.monotonic()),
       );
   }
@@ -298,12 +299,12 @@ export class Telemetry {
       return;
     }
     const now = this.clock.monotonic();
-    const entriesASecond = (this.passing.entry * 1000) / (now - this.flushedAt);
-    this.rush = entriesASecond >= (this.rush ? RUSH_UNTIL : RUSH_FROM);
+    const entriesASecond = (this.details.entry * 1000) / (now - this.flushedAt);
+    this.highLoad = entriesASecond >= (this.highLoad ? HIGH_LOAD_UNTIL : HIGH_LOAD_FROM);
     this.flushedAt = now;
     const records = this.records;
     this.records = [];
-    this.passing = { ...nothingPassed };
+    this.details = { ...noDetails };
     this.requests = 0;
     this.channel.send({ type: "records", records, dropped: this.dropped });
     this.dropped = 0;
@@ -331,8 +332,8 @@ function messageRecord(event: Extract<LinkEvent, { message: Message }>, at: numb
     at,
     direction: event.kind,
     type: messageNames.get(message.type) ?? String(message.type),
-    from: hex(message.from),
-    to: hex(message.to),
+    from: idHex(message.from),
+    to: idHex(message.to),
     term: message.term,
     logTerm: message.logTerm,
     index: message.index,
@@ -399,8 +400,8 @@ function describe(entry: Entry): Operation {
       );
       return {
         operation: "conf-change",
-        key: `${verbs.get(change.type) ?? ""} ${hex(change.nodeId)}`,
-        request: hex(change.id),
+        key: `${verbs.get(change.type) ?? ""} ${idHex(change.nodeId)}`,
+        request: idHex(change.id),
       };
     }
     return { operation: "conf-change", key: "", request: "" };
@@ -409,7 +410,7 @@ function describe(entry: Entry): Operation {
   try {
     const request = InternalRaftRequest.decode(entry.data);
     const id = request.header?.ID ?? request.ID;
-    return { ...describeRequest(request), request: id === 0n ? "" : hex(id) };
+    return { ...describeRequest(request), request: id === 0n ? "" : idHex(id) };
   } catch (error) {
     if (error instanceof WireError) return describeV2(entry.data);
     throw error;

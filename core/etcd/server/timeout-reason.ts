@@ -9,15 +9,15 @@ import { connectedSince, hasQuorumSince } from "./quorum-checks.ts";
  * (server/etcdserver/errors.go).
  */
 export function timeoutReason(
-  { standing, options, state, transport }: Pick<MemberParts, "standing" | "options" | "state" | "transport">,
+  { status, options, state, transport }: Pick<MemberParts, "status" | "options" | "state" | "transport">,
   begun: number,
 ): EtcdError {
-  const { lead, leadElectedAt, memberId } = standing;
+  const { lead, leadElectedAt, memberId } = status;
   const lostAt = leadElectedAt - 2 * electionTicks(options) * options.heartbeatMs;
   if (begun > lostAt && begun < leadElectedAt) return new EtcdError("TimeoutLeaderFail");
   const members = state.cluster.members();
   const since = (id: bigint): number | undefined => transport.activeSince(id);
-  if (standing.isLeader) {
+  if (status.isLeader) {
     if (!hasQuorumSince(members, memberId, since, begun)) return new EtcdError("TimeoutLostConnection");
   } else if (lead !== NONE) {
     const leader = members.filter(({ id }) => id === lead);

@@ -15,7 +15,7 @@ const WAITING_MAX = 64;
 /** Unsent bytes at which the call is paused. */
 const SENDING_BYTES_MAX = 1024 * 1024;
 /** Polling interval while waiting for a slow client to read, ms. */
-const LOOK_AGAIN_MS = 20;
+const POLL_MS = 20;
 
 export function serveWebSocket(gateway: Gateway): (upgrade: Upgrade) => void {
   const server = new WebSocketServer({
@@ -113,7 +113,7 @@ function replyTo(client: WebSocket): GatewayReply {
       for (const line of text.split("\n"))
         if (line !== "" && client.readyState === WebSocket.OPEN) await sent(client, line);
       while (client.readyState === WebSocket.OPEN && client.bufferedAmount > SENDING_BYTES_MAX)
-        await new Promise((resolve) => setTimeout(resolve, LOOK_AGAIN_MS));
+        await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     },
     end: () => undefined,
   };

@@ -39,9 +39,9 @@ export class GrpcStream implements Wire, StreamHandler {
   }
 
   message(bytes: Buffer, compressed: boolean): boolean {
-    const room = this.machine.message(this.stream, compressed, bytes, false);
+    const writable = this.machine.message(this.stream, compressed, bytes, false);
     this.flusher.wantFlush();
-    return room;
+    return writable;
   }
 
   answer(bytes: Buffer, compressed: boolean): void {

@@ -297,7 +297,7 @@ describe("the JSON gateway", () => {
         .split("\n")
         .map((line) => (JSON.parse(line) as { result: { ID: string } }).result.ID),
     ).toEqual(["7", "8"]);
-    // what cannot be read ends the stream, and nobody is told
+    // an invalid message closes the request stream without an error
     expect(await post("/v3/lease/keepalive", '{"ID":"7"}{"ID":"x"}{"ID":"8"}')).toMatchObject({
       status: 200,
       text: expect.stringMatching(/^{"result".*"ID":"7".*}\n$/),

@@ -21,7 +21,7 @@ const HEAP_MS = 1000;
 
 const OFFERED: readonly (readonly [string, string])[] = [
   ["cmdline", "The command line invocation of the current program"],
-  ["heap", "A sampling of memory allocations that are live, of the seconds that the seconds parameter names."],
+  ["heap", "A sampling of live memory allocations. You can specify the duration in the seconds GET parameter."],
   ["profile", "CPU profile. You can specify the duration in the seconds GET parameter."],
 ];
 const REFUSED = ["allocs", "block", "goroutine", "mutex", "threadcreate", "trace"];

@@ -6,6 +6,7 @@ import { Code, EtcdError, StatusError } from "../../../base/proto/errors.ts";
 import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { Event_EventType, type KeyValue } from "../../../base/proto/gen/mvccpb.ts";
 import { prefixEnd } from "../../../base/proto/prefix-end.ts";
+import { idHex } from "../../../base/proto/id-hex.ts";
 import type { EtcdServer, RequestContext } from "../../server/api.ts";
 import { checkTxn } from "../checks/txn.ts";
 
@@ -13,7 +14,7 @@ import { checkTxn } from "../checks/txn.ts";
 const SESSION_TTL_SECONDS = 60;
 
 function waiterKey(name: Buffer, lease: bigint): Buffer {
-  return Buffer.concat([name, Buffer.from(`/${BigInt.asUintN(64, lease).toString(16)}`)]);
+  return Buffer.concat([name, Buffer.from(`/${idHex(lease)}`)]);
 }
 
 /** The lease given, or a fresh one. */

@@ -144,14 +144,14 @@ async function observeOne(
     kv = await firstPut(server, { key: prefix, rangeEnd: prefixEnd(prefix), startRevision: revision }, context);
     revision = kv.modRevision;
   }
-  await send(told(server, kv, revision));
+  await send(leaderResponse(server, kv, revision));
   for await (const { event, revision: now } of eventsOf(
     server,
     { key: kv.key, rangeEnd: Buffer.alloc(0), startRevision: revision + 1 },
     context,
   )) {
     if (event.type === Event_EventType.DELETE) return;
-    await send(told(server, event.kv!, now));
+    await send(leaderResponse(server, event.kv!, now));
   }
 }
 
@@ -165,6 +165,6 @@ async function firstPut(
   throw new EtcdError("Stopped");
 }
 
-function told(server: EtcdServer, kv: KeyValue, revision: number): LeaderResponse {
+function leaderResponse(server: EtcdServer, kv: KeyValue, revision: number): LeaderResponse {
   return { header: headerAt(server, revision), kv };
 }

@@ -27,11 +27,11 @@ export function addHealth(builder: ServiceBuilder, stopOnDefrag: boolean, log: L
   builder.unary(HealthService.List, () => ({ statuses: [{ key: "", value: { status: serving } }] }));
   builder.serverStream(HealthService.Watch, async (request, send, context) => {
     const { signal } = context;
-    let told: number | undefined;
+    let lastSent: number | undefined;
     while (!signal.aborted) {
       const current = request.service === "" ? serving : Status.SERVICE_UNKNOWN;
-      if (current !== told) {
-        told = current;
+      if (current !== lastSent) {
+        lastSent = current;
         await send({ status: current });
         continue;
       }

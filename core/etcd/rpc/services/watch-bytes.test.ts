@@ -13,7 +13,7 @@ const made = (key: string, modRevision: number, createRevision = modRevision): E
   prevKv: undefined,
 });
 
-/** As much of a member as answers of watchers need; counts the look-ups of earlier values. */
+/** A member stub for watch responses. Counts the lookups of previous values. */
 function member(): { readonly server: EtcdServer; term: number; looked: number } {
   const told = { term: 3, looked: 0 };
   const server = {
@@ -59,7 +59,7 @@ describe("answers of watchers as bytes", () => {
             WatchResponse.create({ header: headerAt(told.server, revision), watchId: id, events: expected }),
           );
           expect(bytes.encode(id, revision, asked, prevKv).equals(whole)).toBe(true);
-          expect(bytes.told(asked, prevKv)).toEqual(expected);
+          expect(bytes.delivered(asked, prevKv)).toEqual(expected);
         }
       }),
     );

@@ -19,11 +19,11 @@ const NOTHING: Buffer = Buffer.alloc(0);
 /** The most recent list of events, and its encoding. */
 interface Kept {
   readonly events: readonly Event[];
-  readonly told: readonly Event[];
+  readonly delivered: readonly Event[];
   readonly bytes: Buffer;
 }
 
-const nothingKept: Kept = { events: [], told: [], bytes: NOTHING };
+const nothingKept: Kept = { events: [], delivered: [], bytes: NOTHING };
 
 export class WatchBytes {
   private revision = -1;
@@ -55,15 +55,15 @@ export class WatchBytes {
   }
 
   /** The events as the watcher receives them: with previous values if it requested those. */
-  told(events: readonly Event[], prevKv: boolean): readonly Event[] {
-    return prevKv ? this.kept(events, true).told : events;
+  delivered(events: readonly Event[], prevKv: boolean): readonly Event[] {
+    return prevKv ? this.kept(events, true).delivered : events;
   }
 
   /** Adds previous values to more events than can be looked up in one turn of the event loop. */
-  async toldInTurns(events: readonly Event[]): Promise<Event[]> {
-    const told: Event[] = [];
-    for (const event of events) if (told.push(this.previous(event)) % LOOK_UPS_PER_TURN === 0) await nextTurn();
-    return told;
+  async withPreviousInTurns(events: readonly Event[]): Promise<Event[]> {
+    const delivered: Event[] = [];
+    for (const event of events) if (delivered.push(this.previous(event)) % LOOK_UPS_PER_TURN === 0) await nextTurn();
+    return delivered;
   }
 
   private headOf(revision: number): Buffer {
@@ -79,8 +79,12 @@ export class WatchBytes {
   private kept(events: readonly Event[], prevKv: boolean): Kept {
     const last = prevKv ? this.withPrevious : this.plain;
     if (same(events, last.events)) return last;
-    const told = prevKv ? events.map((event) => this.previous(event)) : events;
-    const kept = { events, told, bytes: WatchResponse.encode(WatchResponse.create({ events: told as Event[] })) };
+    const delivered = prevKv ? events.map((event) => this.previous(event)) : events;
+    const kept = {
+      events,
+      delivered,
+      bytes: WatchResponse.encode(WatchResponse.create({ events: delivered as Event[] })),
+    };
     const keep = kept.bytes.length <= KEPT_BYTES_MAX ? kept : nothingKept;
     if (prevKv) this.withPrevious = keep;
     else this.plain = keep;

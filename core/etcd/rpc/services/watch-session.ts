@@ -25,7 +25,7 @@ interface Watcher {
   readonly fragment: boolean;
   readonly progressNotify: boolean;
   /** something was sent since the last progress round, so the next one is skipped */
-  spoke: boolean;
+  sentEvents: boolean;
 }
 
 export class WatchSession {
@@ -57,7 +57,7 @@ export class WatchSession {
     if (request.cancelRequest !== undefined) return this.cancel(request.cancelRequest.watchId);
     if (request.progressRequest !== undefined) {
       this.progressForAll = true;
-      this.speakWhenQuiet();
+      this.sendProgressWhenIdle();
     }
   }
 
@@ -65,7 +65,7 @@ export class WatchSession {
   async pump(): Promise<void> {
     for (;;) {
       this.idle = true;
-      if (this.progressForAll || this.progressFor.size > 0) this.speakWhenQuiet();
+      if (this.progressForAll || this.progressFor.size > 0) this.sendProgressWhenIdle();
       const notice = await this.stream.next();
       // answer the writer before notifying all watchers
       await new Promise<void>((resolve) => process.nextTick(resolve));
@@ -92,10 +92,10 @@ export class WatchSession {
     const begun = performance.now();
     for (const [id, watcher] of this.watchers) {
       if (!watcher.progressNotify) continue;
-      if (!watcher.spoke) this.progressFor.add(id);
-      watcher.spoke = false;
+      if (!watcher.sentEvents) this.progressFor.add(id);
+      watcher.sentEvents = false;
     }
-    if (this.progressFor.size > 0) this.speakWhenQuiet();
+    if (this.progressFor.size > 0) this.sendProgressWhenIdle();
     this.times.progress.observe((performance.now() - begun) / 1000);
   }
 
@@ -133,7 +133,7 @@ export class WatchSession {
       prevKv: request.prevKv,
       fragment: request.fragment,
       progressNotify: request.progressNotify,
-      spoke: false,
+      sentEvents: false,
     });
     return this.control(
       WatchResponse.create({ header: this.header(this.server.revision()), watchId: id, created: true }),
@@ -169,14 +169,14 @@ export class WatchSession {
       );
     }
     if (events.length > 0) {
-      watcher.spoke = true;
+      watcher.sentEvents = true;
       if (this.progressFor.size > 0) this.progressFor.delete(watchId);
     }
     if (!watcher.prevKv || events.length <= LOOK_UPS_PER_TURN)
       return this.sendEvents(notice, watcher.prevKv, watcher.fragment);
-    return this.bytes.toldInTurns(events).then((told) => {
+    return this.bytes.withPreviousInTurns(events).then((delivered) => {
       if (this.closed || this.watchers.get(watchId) !== watcher) return undefined;
-      return this.sendEvents({ ...notice, events: told }, false, watcher.fragment);
+      return this.sendEvents({ ...notice, events: delivered }, false, watcher.fragment);
     });
   }
 
@@ -191,7 +191,7 @@ export class WatchSession {
       WatchResponse.create({
         header: this.header(revision),
         watchId,
-        events: this.bytes.told(events, prevKv) as Event[],
+        events: this.bytes.delivered(events, prevKv) as Event[],
       }),
     );
   }
@@ -214,7 +214,7 @@ export class WatchSession {
    * The store resolves `next` in the turn in which it queues a notice, and promise reactions and ticks run before the
    * next immediate: if the pump is still idle there, every event up to now has been sent.
    */
-  private speakWhenQuiet(): void {
+  private sendProgressWhenIdle(): void {
     setImmediate(() => {
       if (!this.idle || this.closed) return; // the pump retries after sending its events
       if (this.progressForAll) {

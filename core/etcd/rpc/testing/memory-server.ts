@@ -9,6 +9,7 @@ import { nodeClock } from "../../../base/platform/node/clock.ts";
 import { EtcdError } from "../../../base/proto/errors.ts";
 import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import type { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
+import { idHex } from "../../../base/proto/id-hex.ts";
 import type {
   ClusterCalls,
   DatabaseStream,
@@ -262,10 +263,10 @@ export class MemoryServer implements EtcdServer, KvCalls, MaintenanceCalls, Gate
 
   raftStatus(): Readonly<Record<string, unknown>> {
     return {
-      id: this.memberId.toString(16),
+      id: idHex(this.memberId),
       term: 2,
       commit: this.applied,
-      lead: this.leaderId.toString(16),
+      lead: idHex(this.leaderId),
       applied: this.applied,
     };
   }

@@ -1,7 +1,7 @@
 /** /v2/auth: users, roles, and enabling or disabling auth (etcd 3.4 etcdserver/api/v2http/client_auth.go). */
 import { StatusError } from "../../../base/proto/errors.ts";
+import { idHex } from "../../../base/proto/id-hex.ts";
 import type { EtcdServer } from "../../server/api.ts";
-import { hex } from "../../server/log.ts";
 import type { Http1Server } from "../http/http1-server.ts";
 import { allowMethod, answer, type HttpExchange, readBody } from "../http/reply.ts";
 import { isRoot, mayWrite, NO_CREDENTIALS } from "./auth-check.ts";
@@ -28,7 +28,7 @@ export function addV2Auth(http: Http1Server, server: EtcdServer, auth: V2AuthSto
       if (!allowMethod(exchange, ...methods)) return;
       try {
         if (!(await may(auth, exchange.request))) throw new AuthError(401, NO_CREDENTIALS);
-        exchange.response.setHeader("X-Etcd-Cluster-Id", hex(server.clusterId));
+        exchange.response.setHeader("X-Etcd-Cluster-Id", idHex(server.clusterId));
         await action(exchange);
       } catch (error) {
         refuse(exchange, error);

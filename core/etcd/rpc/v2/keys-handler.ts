@@ -1,8 +1,8 @@
 /** /v2/keys: maps requests to store operations, and events and errors to responses (etcd 3.4 api/v2http/client.go). */
 import type { ServerResponse } from "node:http";
 import { StatusError } from "../../../base/proto/errors.ts";
+import { idHex } from "../../../base/proto/id-hex.ts";
 import type { EtcdServer, RequestContext } from "../../server/api.ts";
-import { hex } from "../../server/log.ts";
 import type { Http1Server } from "../http/http1-server.ts";
 import { allowMethod, type HttpExchange, readBody } from "../http/reply.ts";
 import { mayUseKey, NO_CREDENTIALS } from "./auth-check.ts";
@@ -29,7 +29,7 @@ export function addV2Keys(http: Http1Server, server: EtcdServer, options: KeysOp
   const store = new V2Store(server, options.stats, options.now);
   const handle = async (exchange: HttpExchange): Promise<void> => {
     if (!allowMethod(exchange, "HEAD", "GET", "PUT", "POST", "DELETE")) return;
-    exchange.response.setHeader("X-Etcd-Cluster-Id", hex(server.clusterId));
+    exchange.response.setHeader("X-Etcd-Cluster-Id", idHex(server.clusterId));
     try {
       await serve(exchange, server, store, options);
     } catch (error) {

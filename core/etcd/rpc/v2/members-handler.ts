@@ -1,8 +1,8 @@
 /** /v2/members and /v2/machines (etcd 3.4 api/v2http). */
 import { EtcdError, StatusError } from "../../../base/proto/errors.ts";
 import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
+import { idHex } from "../../../base/proto/id-hex.ts";
 import type { EtcdServer, RequestContext } from "../../server/api.ts";
-import { hex } from "../../server/log.ts";
 import type { Http1Server } from "../http/http1-server.ts";
 import { allowMethod, answer, errorText, type HttpExchange, readBody } from "../http/reply.ts";
 import { mayWrite, NO_CREDENTIALS } from "./auth-check.ts";
@@ -38,7 +38,7 @@ class Refusal extends Error {
 
 export function addV2Members(http: Http1Server, server: EtcdServer, auth: V2AuthStore): void {
   const handle = async (exchange: HttpExchange): Promise<void> => {
-    exchange.response.setHeader("X-Etcd-Cluster-Id", hex(server.clusterId));
+    exchange.response.setHeader("X-Etcd-Cluster-Id", idHex(server.clusterId));
     if (!allowMethod(exchange, "GET", "POST", "DELETE", "PUT")) return;
     try {
       if (!(await mayWrite(auth, exchange.request))) throw new Refusal(401, NO_CREDENTIALS);
@@ -62,7 +62,7 @@ async function list(server: EtcdServer, exchange: HttpExchange): Promise<MemberV
 }
 
 function view(member: pb.Member): MemberView {
-  return { id: hex(member.ID), name: member.name, peerURLs: member.peerURLs, clientURLs: member.clientURLs };
+  return { id: idHex(member.ID), name: member.name, peerURLs: member.peerURLs, clientURLs: member.clientURLs };
 }
 
 function contextOf(exchange: HttpExchange): RequestContext {
@@ -81,7 +81,7 @@ async function serveMembers(exchange: HttpExchange, server: EtcdServer): Promise
       if (rest === "") answer(response, JSON_TYPE, `${JSON.stringify({ members: await list(server, exchange) })}\n`);
       else if (rest === "leader") {
         if (server.leader() === 0n) throw new Refusal(503, "During election");
-        const leader = (await list(server, exchange)).find((member) => member.id === hex(server.leader()));
+        const leader = (await list(server, exchange)).find((member) => member.id === idHex(server.leader()));
         if (leader === undefined) throw new Refusal(503, "During election");
         answer(response, JSON_TYPE, `${JSON.stringify(leader)}\n`);
       } else throw new Refusal(404, "Not found");

@@ -1,6 +1,6 @@
 /** /v2/stats: self, store, leader (etcd 3.4 server/etcdserver/api/v2stats). Counters are this process's own. */
+import { idHex } from "../../../base/proto/id-hex.ts";
 import type { EtcdServer } from "../../server/api.ts";
-import { hex } from "../../server/log.ts";
 import type { Http1Server } from "../http/http1-server.ts";
 import { allowMethod, answer } from "../http/reply.ts";
 import { formatTime } from "./node.ts";
@@ -33,11 +33,11 @@ export function addV2Stats(http: Http1Server, server: EtcdServer, stats: StoreSt
     if (server.leader() !== leader.id) leader = { id: server.leader(), since: now() };
     const body = {
       name: server.name,
-      id: hex(server.memberId),
+      id: idHex(server.memberId),
       state: leader.id === server.memberId ? "StateLeader" : "StateFollower",
       startTime: formatTime(startedAt),
       leaderInfo: {
-        leader: leader.id === 0n ? "" : hex(leader.id),
+        leader: leader.id === 0n ? "" : idHex(leader.id),
         uptime: `${((now() - leader.since) / 1000).toFixed(3)}s`,
         startTime: formatTime(leader.since),
       },
@@ -53,6 +53,7 @@ export function addV2Stats(http: Http1Server, server: EtcdServer, stats: StoreSt
     if (!allowMethod(exchange, "GET")) return;
     if (server.leader() !== server.memberId)
       answer(exchange.response, "application/json", '{"message":"not current leader"}', 403);
-    else answer(exchange.response, "application/json", JSON.stringify({ leader: hex(server.memberId), followers: {} }));
+    else
+      answer(exchange.response, "application/json", JSON.stringify({ leader: idHex(server.memberId), followers: {} }));
   });
 }

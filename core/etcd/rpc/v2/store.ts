@@ -31,7 +31,7 @@ export interface Expiry {
 }
 
 /** The state of a path and its ancestors at one revision. */
-interface Sight {
+interface PathState {
   readonly path: string;
   /** store index */
   readonly index: number;
@@ -64,22 +64,22 @@ export class V2Store {
   }
 
   async get(path: string, recursive: boolean, context: RequestContext): Promise<Outcome> {
-    const sight = await this.look(path, context);
-    const node = this.found(sight, "gets");
+    const state = await this.readPath(path, context);
+    const node = this.found(state, "gets");
     const view = node.dir
-      ? viewNode(node, this.now(), await this.children(sight, recursive, context))
+      ? viewNode(node, this.now(), await this.children(state, recursive, context))
       : viewNode(node, this.now());
     this.stats.count("gets", true);
-    return { event: { action: "get", node: view }, index: sight.index };
+    return { event: { action: "get", node: view }, index: state.index };
   }
 
   set(path: string, dir: boolean, value: string, expiry: Expiry, context: RequestContext): Promise<Outcome> {
-    return this.change(path, expiry, "sets", context, (sight, lease, expiration) => {
-      const existing = this.existing(sight);
-      if (expiry.refresh && existing === undefined) throw this.missing(sight);
+    return this.change(path, expiry, "sets", context, (state, lease, expiration) => {
+      const existing = this.existing(state);
+      if (expiry.refresh && existing === undefined) throw this.missing(state);
       return this.creation(
         "set",
-        sight,
+        state,
         dir,
         expiry.refresh ? existing!.value : value,
         true,
@@ -100,16 +100,16 @@ export class V2Store {
     context: RequestContext,
   ): Promise<Outcome> {
     const name = (): string => (unique ? cleanPath(`${path}/${String(this.index() + 1).padStart(20, "0")}`) : path);
-    return this.change(name, expiry, "create", context, (sight, lease, expiration) =>
-      this.creation("create", sight, dir, value, false, expiry, lease, expiration),
+    return this.change(name, expiry, "create", context, (state, lease, expiration) =>
+      this.creation("create", state, dir, value, false, expiry, lease, expiration),
     );
   }
 
   update(path: string, value: string, expiry: Expiry, context: RequestContext): Promise<Outcome> {
-    return this.change(path, expiry, "update", context, (sight, lease, expiration) => {
-      this.writable(sight);
-      const node = this.found(sight);
-      if (node.dir && value !== "") throw new V2Error(102, node.path, sight.index);
+    return this.change(path, expiry, "update", context, (state, lease, expiration) => {
+      this.writable(state);
+      const node = this.found(state);
+      if (node.dir && value !== "") throw new V2Error(102, node.path, state.index);
       return this.rewrite("update", node, expiry.refresh ? node.value : value, expiry, lease, expiration);
     });
   }
@@ -122,24 +122,24 @@ export class V2Store {
     expiry: Expiry,
     context: RequestContext,
   ): Promise<Outcome> {
-    return this.change(path, expiry, "compareAndSwap", context, (sight, lease, expiration) => {
-      this.writable(sight);
-      const node = this.found(sight);
-      if (node.dir) throw new V2Error(102, node.path, sight.index);
-      compare(node, prevValue, prevIndex, sight.index);
+    return this.change(path, expiry, "compareAndSwap", context, (state, lease, expiration) => {
+      this.writable(state);
+      const node = this.found(state);
+      if (node.dir) throw new V2Error(102, node.path, state.index);
+      compare(node, prevValue, prevIndex, state.index);
       return this.rewrite("compareAndSwap", node, expiry.refresh ? node.value : value, expiry, lease, expiration);
     });
   }
 
   delete(path: string, dir: boolean, recursive: boolean, context: RequestContext): Promise<Outcome> {
-    return this.change(path, undefined, "delete", context, async (sight) => {
-      this.writable(sight);
-      const node = this.found(sight);
+    return this.change(path, undefined, "delete", context, async (state) => {
+      this.writable(state);
+      const node = this.found(state);
       if (!node.dir) return this.removal("delete", node);
-      if (!dir && !recursive) throw new V2Error(102, node.path, sight.index);
-      if (recursive) return this.removal("delete", node, await this.levelsBelow(sight, context));
-      const children = levelBelow(sight.path, 1);
-      if ((await this.count(children, sight.revision, context)) > 0) throw new V2Error(108, node.path, sight.index);
+      if (!dir && !recursive) throw new V2Error(102, node.path, state.index);
+      if (recursive) return this.removal("delete", node, await this.levelsBelow(state, context));
+      const children = levelBelow(state.path, 1);
+      if ((await this.count(children, state.revision, context)) > 0) throw new V2Error(108, node.path, state.index);
       // guard against a concurrently created child: any existing key in the range has a nonzero version
       const guard = pb.Compare.create({
         ...children,
@@ -152,17 +152,17 @@ export class V2Store {
   }
 
   compareAndDelete(path: string, prevValue: string, prevIndex: number, context: RequestContext): Promise<Outcome> {
-    return this.change(path, undefined, "compareAndDelete", context, (sight) => {
-      const node = this.found(sight);
-      if (node.dir) throw new V2Error(102, node.path, sight.index);
-      compare(node, prevValue, prevIndex, sight.index);
+    return this.change(path, undefined, "compareAndDelete", context, (state) => {
+      const node = this.found(state);
+      if (node.dir) throw new V2Error(102, node.path, state.index);
+      compare(node, prevValue, prevIndex, state.index);
       return this.removal("compareAndDelete", node);
     });
   }
 
   // ---- reading
 
-  private async look(path: string, context: RequestContext): Promise<Sight> {
+  private async readPath(path: string, context: RequestContext): Promise<PathState> {
     if (depthOf(path) > DEPTH_MAX) throw new V2Error(210, `path deeper than ${DEPTH_MAX}`, 0);
     const chain = chainOf(path);
     if (chain.length === 0) {
@@ -190,19 +190,19 @@ export class V2Store {
   }
 
   /** The node, or undefined if it does not exist. @throws V2Error 104 if an ancestor is a file */
-  private existing(sight: Sight): V2Node | undefined {
-    if (sight.chain.length === 0) return ROOT;
-    for (const step of sight.chain.slice(0, -1)) {
+  private existing(state: PathState): V2Node | undefined {
+    if (state.chain.length === 0) return ROOT;
+    for (const step of state.chain.slice(0, -1)) {
       if (step.node === undefined) return undefined;
-      if (!step.node.dir) throw new V2Error(104, step.path, sight.index);
+      if (!step.node.dir) throw new V2Error(104, step.path, state.index);
     }
-    return sight.chain.at(-1)!.node;
+    return state.chain.at(-1)!.node;
   }
 
-  private found(sight: Sight, kind?: "gets"): V2Node {
+  private found(state: PathState, kind?: "gets"): V2Node {
     try {
-      const node = this.existing(sight);
-      if (node === undefined) throw this.missing(sight);
+      const node = this.existing(state);
+      if (node === undefined) throw this.missing(state);
       return node;
     } catch (error) {
       if (kind !== undefined) this.stats.count(kind, false);
@@ -210,24 +210,24 @@ export class V2Store {
     }
   }
 
-  private missing(sight: Sight): V2Error {
-    return new V2Error(100, sight.chain.find((step) => step.node === undefined)?.path ?? sight.path, sight.index);
+  private missing(state: PathState): V2Error {
+    return new V2Error(100, state.chain.find((step) => step.node === undefined)?.path ?? state.path, state.index);
   }
 
-  private writable(sight: Sight): void {
-    if (sight.path === "/") throw new V2Error(107, "/", sight.index);
+  private writable(state: PathState): void {
+    if (state.path === "/") throw new V2Error(107, "/", state.index);
   }
 
-  private async children(sight: Sight, recursive: boolean, context: RequestContext): Promise<NodeView[]> {
+  private async children(state: PathState, recursive: boolean, context: RequestContext): Promise<NodeView[]> {
     interface Branch {
       readonly node: V2Node;
       readonly branches: Branch[];
     }
     const now = this.now();
     const top: Branch[] = [];
-    let parents = new Map<string, Branch[]>([[sight.path, top]]);
+    let parents = new Map<string, Branch[]>([[state.path, top]]);
     for (let level = 1; parents.size > 0; level++) {
-      const kvs = await this.range(levelBelow(sight.path, level), sight.revision, context);
+      const kvs = await this.range(levelBelow(state.path, level), state.revision, context);
       const next = new Map<string, Branch[]>();
       for (const kv of kvs) {
         const path = pathOfKey(kv.key);
@@ -267,13 +267,13 @@ export class V2Store {
   }
 
   private async levelsBelow(
-    sight: Sight,
+    state: PathState,
     context: RequestContext,
   ): Promise<{ readonly key: Buffer; readonly rangeEnd: Buffer }[]> {
     const levels = [];
-    for (let level = 1; level + depthOf(sight.path) <= DEPTH_MAX; level++) {
-      const range = levelBelow(sight.path, level);
-      if ((await this.count(range, sight.revision, context)) > 0) levels.push(range);
+    for (let level = 1; level + depthOf(state.path) <= DEPTH_MAX; level++) {
+      const range = levelBelow(state.path, level);
+      if ((await this.count(range, state.revision, context)) > 0) levels.push(range);
     }
     return levels;
   }
@@ -282,7 +282,7 @@ export class V2Store {
 
   private creation(
     action: V2Action,
-    sight: Sight,
+    state: PathState,
     dir: boolean,
     value: string,
     replace: boolean,
@@ -290,20 +290,20 @@ export class V2Store {
     lease: bigint,
     expiration: string | undefined,
   ): Change {
-    this.writable(sight);
-    const node = this.existing(sight);
+    this.writable(state);
+    const node = this.existing(state);
     if (node !== undefined) {
-      if (!replace) throw new V2Error(105, node.path, sight.index);
-      if (node.dir) throw new V2Error(102, node.path, sight.index);
+      if (!replace) throw new V2Error(105, node.path, state.index);
+      if (node.dir) throw new V2Error(102, node.path, state.index);
     }
-    const parents = sight.chain.slice(0, -1).filter((step) => step.node === undefined);
+    const parents = state.chain.slice(0, -1).filter((step) => step.node === undefined);
     const puts = parents.map(({ path }) => ({ path, value: writeNode({ dir: true }) }));
     const own = writeNode({ ...(dir ? { dir } : { value }), ...(expiration === undefined ? {} : { expiration }) });
     return {
-      puts: [...puts, { path: sight.path, value: own, lease }],
+      puts: [...puts, { path: state.path, value: own, lease }],
       event: {
         action,
-        node: { key: sight.path, ...(dir ? { dir } : { value }), ...lifetime(expiry, expiration) },
+        node: { key: state.path, ...(dir ? { dir } : { value }), ...lifetime(expiry, expiration) },
         ...(node === undefined ? {} : { prevNode: viewNode(node, this.now()) }),
         ...(expiry.refresh ? { refresh: true } : {}),
       },
@@ -362,7 +362,7 @@ export class V2Store {
     expiry: Expiry | undefined,
     kind: "sets" | "create" | "update" | "compareAndSwap" | "delete" | "compareAndDelete",
     context: RequestContext,
-    decide: (sight: Sight, lease: bigint, expiration: string | undefined) => Change | Promise<Change>,
+    decide: (state: PathState, lease: bigint, expiration: string | undefined) => Change | Promise<Change>,
   ): Promise<Outcome> {
     const ttl = expiry?.ttlSeconds;
     const expiration = ttl === undefined ? undefined : formatTime(this.now() + ttl * 1000);
@@ -370,13 +370,13 @@ export class V2Store {
     try {
       for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
         await this.server.linearizable(context);
-        const sight = await this.look(typeof path === "string" ? path : path(), context);
-        await decide(sight, 0n, expiration); // dry run, to fail before granting a lease
+        const state = await this.readPath(typeof path === "string" ? path : path(), context);
+        await decide(state, 0n, expiration); // dry run, to fail before granting a lease
         if (ttl !== undefined && lease === 0n)
           lease = (await this.server.leases.grant(pb.LeaseGrantRequest.create({ TTL: Math.max(1, ttl) }), context)).ID;
-        const change = await decide(sight, lease, expiration);
-        await this.clearLeftovers(sight, change, context);
-        const index = await this.commit(sight, change, context);
+        const change = await decide(state, lease, expiration);
+        await this.clearLeftovers(state, change, context);
+        const index = await this.commit(state, change, context);
         if (index === undefined) continue;
         this.stats.count(kind, true);
         return { event: atIndex(change.event, index), index };
@@ -389,8 +389,8 @@ export class V2Store {
   }
 
   /** @returns the index of the change; undefined on a conflict */
-  private async commit(sight: Sight, change: Change, context: RequestContext): Promise<number | undefined> {
-    const compare = [...sight.chain.map((step) => unchanged(step.path, step.revision)), ...(change.guards ?? [])];
+  private async commit(state: PathState, change: Change, context: RequestContext): Promise<number | undefined> {
+    const compare = [...state.chain.map((step) => unchanged(step.path, step.revision)), ...(change.guards ?? [])];
     const success = [
       ...(change.puts ?? []).map(({ path, value, lease }) =>
         pb.RequestOp.create({ requestPut: pb.PutRequest.create({ key: nodeKey(path), value, lease: lease ?? 0n }) }),
@@ -405,18 +405,18 @@ export class V2Store {
   }
 
   /** Deletes the children of an expired directory with the same name, so that they do not reappear in the new one. */
-  private async clearLeftovers(sight: Sight, change: Change, context: RequestContext): Promise<void> {
+  private async clearLeftovers(state: PathState, change: Change, context: RequestContext): Promise<void> {
     for (const { path, value } of change.puts ?? []) {
-      const step = sight.chain.find((candidate) => candidate.path === path);
+      const step = state.chain.find((candidate) => candidate.path === path);
       if (step?.node !== undefined || JSON.parse(value.toString("utf8")).dir !== true) continue;
       const children = levelBelow(path, 1);
-      if ((await this.count(children, sight.revision, context)) === 0) continue;
+      if ((await this.count(children, state.revision, context)) === 0) continue;
       const success = [
         pb.RequestOp.create({ requestDeleteRange: pb.DeleteRangeRequest.create(children) }),
         pb.RequestOp.create({ requestPut: pb.PutRequest.create({ key: ACTION_KEY, value: storeEvent(null) }) }),
       ];
       await this.server.kv.txn(
-        pb.TxnRequest.create({ compare: sight.chain.map((each) => unchanged(each.path, each.revision)), success }),
+        pb.TxnRequest.create({ compare: state.chain.map((each) => unchanged(each.path, each.revision)), success }),
         context,
       );
     }
