@@ -1,6 +1,6 @@
 /**
- * `npm run bench`: ours and, where it is installed, real etcd, alternating in one run; medians and ratios.
- * A ratio above 1 always means that ours is better. The options stand in docs/performance.md.
+ * `npm run bench`: measures our etcd and, if installed, real etcd, alternating within one run, and prints medians and
+ * ratios. A ratio above 1 always means that ours is better. The options are listed in docs/performance.md.
  */
 import { writeFileSync } from "node:fs";
 import { availableParallelism, cpus, type } from "node:os";
@@ -13,9 +13,10 @@ import { hasReal, rival } from "./pair.ts";
 import { shellFigures } from "./shell.ts";
 import { hasChromium, windowFigures } from "./window.ts";
 
-// the program as it is built: with the flags and the code cache that it has in use, which a bundle made for a test has not
+// Measure the built program: a test bundle lacks its Node.js flags and its code cache.
 process.env.OUR_ETCD ??= fileURLToPath(new URL("../../dist/bin/etcd", import.meta.url));
-// what its first lines do beside node's flags: the harness starts it with node itself. Real etcd heeds neither
+// The harness starts the program with node directly, so repeat what its launcher does besides setting Node.js flags.
+// Real etcd ignores both variables.
 delete process.env.NODE_EXTRA_CA_CERTS;
 process.env.MALLOC_ARENA_MAX = "1";
 
@@ -56,8 +57,8 @@ const plan: Plan = values.quick
 const windowRounds = values.quick ? 1 : 3;
 
 const figures = new Figures();
-if (!hasReal) console.error("real etcd is not there (npm run real-etcd): only ours is measured");
-if (!hasChromium) console.error("chromium is not installed (apt-get install chromium): the window is not measured");
+if (!hasReal) console.error("real etcd is not installed (npm run real-etcd): measuring only Quorum Lab");
+if (!hasChromium) console.error("chromium is not installed (apt-get install chromium): skipping the UI benchmarks");
 const measures: Readonly<Record<string, () => Promise<void>>> = {
   single: () => singleMember(figures, plan),
   three: () => threeMembers(figures, plan),
@@ -78,7 +79,7 @@ for (const name of values.only?.split(",") ?? Object.keys(measures)) {
 }
 const rows = figures.rows();
 console.log(
-  `${availableParallelism()} cores of ${cpus()[0]?.model}, ${type()}, Node ${process.versions.node}, beside etcd ${rival?.version ?? "(none)"}\n`,
+  `${availableParallelism()} cores of ${cpus()[0]?.model}, ${type()}, Node ${process.versions.node}, compared with etcd ${rival?.version ?? "(none)"}\n`,
 );
 (values.markdown ? printMarkdown : printTable)(rows);
 if (values.json !== undefined) writeFileSync(values.json, `${JSON.stringify(rows, undefined, 2)}\n`);

@@ -1,10 +1,10 @@
-/** The calls that the generator makes: ready-made messages in which only the key's number changes. */
+/** The load generator's requests: pre-encoded messages in which only the key number changes. */
 import { PutRequest, RangeRequest } from "../../core/base/proto/gen/etcdserverpb.ts";
 import type { Call } from "./generator.ts";
 
 export const VALUE = Buffer.alloc(128, 0x76);
 const DIGITS = 10;
-/** keys that are written over and over */
+/** number of distinct keys, which are overwritten repeatedly */
 const KEYS = 100_000;
 
 export function keyOf(number: number): Buffer {

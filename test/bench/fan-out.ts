@@ -1,6 +1,6 @@
 /**
- * From a put to its watchers. They share the processors with what is measured, so they do as little as can be: an event is the one
- * message that each watcher gets of a put, and is counted, not decoded.
+ * Measures the latency from a put to its watchers. The watchers share the CPUs with the cluster, so they do as little
+ * as possible: each receives exactly one message per put, which it counts without decoding.
  */
 import { once } from "node:events";
 import { connect as dial } from "node:net";
@@ -16,7 +16,7 @@ const key = Buffer.from("bench-watch");
 const createRequest = WatchRequest.encode(WatchRequest.create({ createRequest: WatchCreateRequest.create({ key }) }));
 const WATCHERS_A_CONNECTION = 100;
 const RECEIVE_BYTES_MAX = 1 << 30;
-/** no pings of its own */
+/** no keepalive pings */
 const keepalive = { timeMs: 0, timeoutMs: 0, withoutCalls: false };
 
 /** Opens a watch stream on a connection of its own. @param onMessage called for each message of the server */
@@ -58,11 +58,11 @@ async function watchStream(
     onReset: () => undefined,
     onDrain: () => undefined,
   });
-  if (stream === undefined) throw new Error(`${endpoint} takes no watch stream`);
+  if (stream === undefined) throw new Error(`${endpoint} refused the watch stream`);
   return { session, stream };
 }
 
-/** Time from a put's start until all watchers of its key have the event, ms: median over puts one after the other. */
+/** Median time in ms from the start of a put until all watchers of its key have the event, over sequential puts. */
 export async function fanOut(endpoint: string, watchers: number, puts: number): Promise<number> {
   let missing = watchers;
   let done = (): void => undefined;

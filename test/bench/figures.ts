@@ -1,4 +1,4 @@
-/** What was measured, by name: several values of ours and of real etcd's, and the table of their medians. */
+/** Collects named samples for our etcd and for real etcd, and prints the table of their medians. */
 
 export interface Row {
   readonly name: string;
@@ -71,7 +71,7 @@ export function printTable(rows: readonly Row[]): void {
 }
 
 export function printMarkdown(rows: readonly Row[]): void {
-  console.log("| Measure | Quorum Lab | real | Ratio |\n|---|---|---|---|");
+  console.log("| Benchmark | Quorum Lab | Reference | Ratio |\n|---|---|---|---|");
   for (const { name, unit, ours, etcd, ratio } of rows) {
     const shown = (value: number | null): string =>
       value === null ? "" : `${value.toLocaleString("en", { maximumSignificantDigits: 3 })} ${unit}`;

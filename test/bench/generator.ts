@@ -1,7 +1,7 @@
 /**
- * The load generator: unary gRPC calls over HTTP/2 with as little work of its own as can be, because it shares the
- * processors with what it measures. Requests are ready-made bytes in which only ids and numbers change; of answers no more is
- * read than frames' heads: an answer counts when it carried a message, which gRPC's errors never do.
+ * The load generator: unary gRPC calls over HTTP/2 with minimal overhead, because it shares the CPUs with the cluster.
+ * Requests are pre-encoded bytes in which only IDs and numbers change. Only the frame headers of responses are read: a
+ * response counts as a success if it carried a message, which gRPC errors never do.
  */
 import { type Socket, connect } from "node:net";
 
@@ -16,7 +16,7 @@ const END_STREAM = 1;
 const ACK = 1;
 const END_HEADERS = 4;
 const windowMax = 0x7fffffff;
-/** what the peer may send before it hears from us; renewed at half */
+/** our flow-control window; replenished when half of it is used */
 const ownWindow = 1 << 30;
 
 function frame(type: number, flags: number, stream: number, payload: Buffer): Buffer {
@@ -31,7 +31,7 @@ function frame(type: number, flags: number, stream: number, payload: Buffer): Bu
 
 const text = (value: string): Buffer => Buffer.concat([Buffer.from([value.length]), Buffer.from(value)]);
 
-/** Header block of the first request, which teaches the peer's table all five fields, and of all later ones, which name them. */
+/** Header blocks: the first adds all five fields to the server's HPACK table, and later ones refer to them by index. */
 function headerBlocks(path: string, authority: string): { readonly first: Buffer; readonly later: Buffer } {
   const learn = (index: number, value: string): Buffer => Buffer.concat([Buffer.from([0x40 | index]), text(value)]);
   // RFC 7541, appendix A: 3 is :method POST, 6 :scheme http, 4 the name :path, 1 :authority, 31 content-type
@@ -53,7 +53,7 @@ export interface Call {
   readonly fill?: (message: Buffer, number: number) => void;
 }
 
-/** One connection. Streams are numbered on, so it serves a billion calls. */
+/** One connection. Stream IDs are never reused, so it can serve about a billion calls. */
 class Connection {
   private readonly socket: Socket;
   private rest: Buffer | undefined;
@@ -67,7 +67,7 @@ class Connection {
   private readonly open = new Map<number, { readonly at: number; answered: boolean }>();
   private pieces: Buffer[] = [];
   private flushing = false;
-  /** calls that wait for the peer's window */
+  /** calls that are blocked by the server's flow-control window */
   private waiting = 0;
   closed = false;
 
@@ -90,7 +90,7 @@ class Connection {
     settings.writeUInt16BE(4, 0);
     settings.writeUInt32BE(windowMax, 2);
     settings.writeUInt16BE(1, 6);
-    // header table of 0 bytes: what the peer's encoder would teach us is not listened to
+    // header table size 0: response headers are never decoded
     const window = Buffer.alloc(4);
     window.writeUInt32BE(ownWindow, 0);
     this.socket.write(
@@ -105,7 +105,7 @@ class Connection {
     this.socket.on("close", () => this.end(new Error(`${url} closed the connection`)));
   }
 
-  /** Sends one call, or remembers to when the peer's window lets it. */
+  /** Sends one call, or queues it until the server's flow-control window allows it. */
   start(): void {
     const bytes = this.call.message.length + 5;
     if (bytes > this.sendWindow || bytes > this.streamWindow) {
@@ -188,7 +188,7 @@ class Connection {
       this.waiting = 0;
       for (let count = 0; count < waiting; count++) this.start();
     } else if (type === GOAWAY || type === RST_STREAM)
-      this.end(new Error(`the peer ended ${type === GOAWAY ? "the connection" : `call ${stream}`}`));
+      this.end(new Error(`the server aborted ${type === GOAWAY ? "the connection" : `call ${stream}`}`));
   }
 
   private finish(stream: number): void {
@@ -206,14 +206,14 @@ class Connection {
 
 export interface LoadResult {
   readonly perSecond: number;
-  /** of the calls' times, ms */
+  /** latency in ms */
   readonly median: number;
   readonly calls: number;
 }
 
 /**
- * Keeps `inFlight` calls at once over up to `connections` connections for `seconds`.
- * @throws the first failure: nothing is to fail while measuring
+ * Keeps `inFlight` calls in flight over up to `connections` connections for `seconds`.
+ * @throws the first failure: no call may fail during a measurement
  */
 export function generate(
   endpoints: readonly string[],

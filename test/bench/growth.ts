@@ -1,4 +1,6 @@
-/** A store that grows as Kubernetes' does: filled with pods in no order, started anew, and listed page by page. */
+/**
+ * A store that grows as a Kubernetes store does: filled with pods in random order, restarted, and listed page by page.
+ */
 import { Client, connect } from "../../core/etcd/client/index.ts";
 import { PutRequest, RequestOp } from "../../core/base/proto/gen/etcdserverpb.ts";
 import { type Figures, median } from "./figures.ts";
@@ -9,13 +11,13 @@ const PODS = "/registry/pods/";
 const PODS_END = Buffer.from("/registry/pods0");
 const POD = Buffer.alloc(200, 0x70);
 const PUTS_A_TRANSACTION = 100;
-/** as kubectl asks */
+/** kubectl's default page size */
 const PAGE = 500;
 const PAGES_MAX = 100;
 const RESTARTS = 3;
 const PATIENCE_MS = 120_000;
 
-/** Neighbours in a list were written at other times, so they lie on other pages of the database. */
+/** Adjacent keys are written at different times, so they are stored on different database pages. */
 function podKey(number: number): Buffer {
   const scattered = Math.imul(number, 0x9e_37_79_b1) >>> 0;
   return Buffer.from(`${PODS}team-${scattered % 50}/web-${scattered.toString(36)}`);
@@ -38,7 +40,10 @@ async function fill(url: string, pods: number): Promise<void> {
   client.close();
 }
 
-/** As an API server lists: all pages at the revision of the first, while others write. @returns ms of each page */
+/**
+ * Lists as an API server does: all pages at the revision of the first, during concurrent writes.
+ * @returns the duration of each page in ms
+ */
 async function list(url: string, pods: number): Promise<number[]> {
   const client = new Client(connect(url));
   const write = (): Promise<unknown> =>
@@ -50,7 +55,7 @@ async function list(url: string, pods: number): Promise<number[]> {
     const begun = performance.now();
     const { kvs, count, header } = await client.range({ key, rangeEnd: PODS_END, limit: PAGE, revision });
     times.push(performance.now() - begun);
-    if (count !== left) throw new Error(`${count} pods are left to list, and not ${left}`);
+    if (count !== left) throw new Error(`expected ${left} remaining pods, got ${count}`);
     key = Buffer.concat([kvs.at(-1)!.key, Buffer.of(0)]);
     revision ||= header!.revision;
   }
@@ -62,7 +67,11 @@ async function grow(figures: Figures, { real, cluster }: Side, pods: number): Pr
   const member = cluster.members[0]!;
   const note = (name: string, unit: string, value: number): void =>
     figures.note(real, `${pods.toLocaleString("en")} pods: ${name}`, unit, "lower", value);
-  note(`filling, ${PUTS_A_TRANSACTION} a transaction`, "ms", await timed(() => fill(member.clientUrl, pods)));
+  note(
+    `initial load, ${PUTS_A_TRANSACTION} puts per transaction`,
+    "ms",
+    await timed(() => fill(member.clientUrl, pods)),
+  );
   for (let round = 0; round < RESTARTS; round++) {
     await member.stop("SIGTERM");
     const restart = await timed(async () => {
@@ -72,9 +81,9 @@ async function grow(figures: Figures, { real, cluster }: Side, pods: number): Pr
     });
     note("restart", "ms", restart);
     const [first, ...later] = await list(member.clientUrl, pods);
-    note(`first page of ${PAGE} after it`, "ms", first!);
-    note("each later page", "ms", median(later));
-    note("resident memory then", "MB", residentMegabytes(member.pid));
+    note(`first page of ${PAGE} after restart`, "ms", first!);
+    note("each subsequent page", "ms", median(later));
+    note("resident memory after listing", "MB", residentMegabytes(member.pid));
   }
 }
 

@@ -1,4 +1,4 @@
-/** The measures: each takes figures of both kinds of cluster, alternating. */
+/** The cluster benchmarks. Each alternates between our cluster and a real one. */
 import { execFile } from "node:child_process";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -17,7 +17,7 @@ const run = promisify(execFile);
 const dist = (name: string): string => fileURLToPath(new URL(`../../dist/bin/${name}`, import.meta.url));
 
 export interface Plan {
-  /** of each load */
+  /** duration of each load */
   readonly seconds: number;
   readonly rounds: number;
   readonly idleRounds: number;
@@ -47,15 +47,15 @@ async function targetsOf(sides: readonly Side[]): Promise<Target[]> {
   );
 }
 
-/** Calls after which code that is compiled as it runs has been compiled, and how long they may take on a slow machine, ms. */
+/** The number of calls that warms up the JIT compiler, and their time limit on a slow computer in ms. */
 const WARM_CALLS = 20_000;
 const WARM_MS = 15_000;
-/** Idle members are looked at for so long, and more than once: the first seconds are still the end of a start. */
+/** Idle members are sampled for this long, more than once: the first seconds still include startup work. */
 const IDLE_MS = 4000;
 
 /**
- * Both have run for a while before anything counts: compiled code, open files, grown databases. By calls and not by time: a
- * member's first thousand calls cost several times what later ones do, and a second holds few of them where one waits for the other.
+ * Warms up both clusters (compiled code, open files, grown databases) before measuring. Counts calls rather than time:
+ * a member's first thousand calls cost several times more than later ones, and few sequential calls fit in a second.
  */
 async function warmUp(targets: readonly Target[], plan: Plan): Promise<void> {
   const second = Math.max(0.7, plan.seconds / 2);
@@ -68,7 +68,7 @@ async function warmUp(targets: readonly Target[], plan: Plan): Promise<void> {
     for (const { endpoints } of targets) await generate(endpoints, put, inFlight, second);
 }
 
-/** Who was measured second comes first the next time: neither has always the quieter or the warmer moment. */
+/** Alternates the order in each round, so that neither side always gets the quieter or warmer slot. */
 const inTurn = <T>(sides: readonly T[], round: number): readonly T[] =>
   round % 2 === 0 ? sides : [...sides].reverse();
 
@@ -89,7 +89,7 @@ async function loads(
       if (withCpu)
         figures.note(
           real,
-          `${name}, ${inFlight} in flight: CPU of members a call`,
+          `${name}, ${inFlight} in flight: member CPU time per call`,
           "us",
           "lower",
           ((cpuOf(pids) - before) / calls) * 1e6,
@@ -117,14 +117,14 @@ export async function threeMembers(figures: Figures, plan: Plan): Promise<void> 
       for (const [at, { real, pids }] of targets.entries()) {
         figures.note(
           real,
-          "three members: CPU of all, idle",
+          "three members: total CPU, idle",
           "% of a core",
           "lower",
           ((cpuOf(pids) - before[at]!) / IDLE_MS) * 1e5,
         );
         figures.note(
           real,
-          "three members: resident memory of one, idle",
+          "three members: resident memory per member, idle",
           "MB",
           "lower",
           median(pids.map(residentMegabytes)),
@@ -137,7 +137,7 @@ export async function threeMembers(figures: Figures, plan: Plan): Promise<void> 
     for (const { real, pids } of targets)
       figures.note(
         real,
-        "three members: resident memory of one, under load",
+        "three members: resident memory per member, under load",
         "MB",
         "lower",
         median(pids.map(residentMegabytes)),
@@ -147,21 +147,21 @@ export async function threeMembers(figures: Figures, plan: Plan): Promise<void> 
     await loads(figures, targets, plan, "three members: serializable gets", get(true), 64, false);
     await loads(figures, targets, plan, "three members: ranges of 1,000 keys", rangeOf(1000), 4, false);
     await loads(figures, targets, plan, "three members: ranges of 10,000 keys", rangeOf(10_000), 2, false);
-    // as before puts: what compiles as it runs has compiled
+    // warm up the JIT compiler, as before the puts
     for (const { endpoints } of targets)
       for (const watchers of [1, 1000]) await fanOut(endpoints[0]!, watchers, 10 * plan.watchPuts);
     for (let round = 0; round < plan.watchRounds; round++) {
       for (const { real, endpoints } of inTurn(targets, round)) {
         figures.note(
           real,
-          "three members: put to watch event",
+          "three members: watch latency",
           "ms",
           "lower",
           await fanOut(endpoints[0]!, 1, 4 * plan.watchPuts),
         );
         figures.note(
           real,
-          "three members: put to the last of 1,000 watchers",
+          "three members: watch latency, last of 1,000 watchers",
           "ms",
           "lower",
           await fanOut(endpoints[0]!, 1000, plan.watchPuts),
@@ -182,7 +182,10 @@ async function fill(endpoint: string, keys: number): Promise<void> {
   client.channel.close();
 }
 
-/** Many times: real etcd waits for an election by chance, from a third of a second to over two, so that few starts tell nothing. */
+/**
+ * Takes many samples: real etcd waits for a randomized election timeout, from a third of a second to over two, so a few
+ * starts are not representative.
+ */
 export async function starts(figures: Figures, plan: Plan): Promise<void> {
   for (let round = 0; round < plan.starts; round++) {
     for (const real of inTurn(kinds, round)) {
@@ -194,7 +197,7 @@ export async function starts(figures: Figures, plan: Plan): Promise<void> {
         const started = performance.now();
         await Promise.all(members.map((member) => member.start(cluster.initialCluster, "new")));
         await firstWrite(members.map(({ clientUrl }) => clientUrl));
-        figures.note(real, "three members: first write after start", "ms", "lower", performance.now() - started);
+        figures.note(real, "three members: time from start to first write", "ms", "lower", performance.now() - started);
       } finally {
         await cluster.end();
       }
@@ -202,7 +205,10 @@ export async function starts(figures: Figures, plan: Plan): Promise<void> {
   }
 }
 
-/** When a member first stood for election after `since`, by its log; both times in ms since 1970. Infinity: none did */
+/**
+ * When a member first started an election after `since`, according to its log, or Infinity if none did. Both times are
+ * Unix times in ms.
+ */
 function firstCandidate(cluster: ClusterProcesses, since: number): number {
   const lines = cluster.members
     .flatMap(({ output }) => output.split("\n"))
@@ -213,8 +219,8 @@ function firstCandidate(cluster: ClusterProcesses, since: number): number {
 }
 
 /**
- * Kills the leader of a cluster that has run for a while, again and again, and brings it back each time. Which follower stands first, and
- * when, is drawn anew, and makes nearly all of the time; so the time from then on is told by itself.
+ * Repeatedly kills and restarts the leader of a warmed-up cluster. The randomized election timeout accounts for nearly
+ * all of the failover time, so the time from the first candidate on is reported separately.
  */
 export async function failovers(figures: Figures, plan: Plan): Promise<void> {
   await withBoth(3, async (sides) => {
@@ -236,7 +242,7 @@ export async function failovers(figures: Figures, plan: Plan): Promise<void> {
         );
         figures.note(
           real,
-          "three members: of it, from the first candidate to the first write",
+          "three members: failover, from first candidate to first write",
           "ms",
           "lower",
           took - (firstCandidate(cluster, since) - since),

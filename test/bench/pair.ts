@@ -1,4 +1,4 @@
-/** Clusters of both kinds beside each other, so that runs can alternate: what disturbs one disturbs the other. */
+/** Runs our cluster and a real one side by side, so that measurements can alternate and noise affects both equally. */
 import { Client, connectAll } from "../../core/etcd/client/index.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import type { MemberProcess } from "../peers/harness/member-process.ts";
@@ -10,12 +10,12 @@ const installed =
   realEtcd === undefined || realEtcdctl === undefined
     ? undefined
     : { version: "installed", etcd: realEtcd, etcdctl: realEtcdctl, etcdutl: realEtcdctl };
-/** The real etcd beside ours: the newest that is there, or the one that REAL_ETCD names. */
+/** The real etcd to compare with: the newest that is installed, or the one that REAL_ETCD names. */
 export const rival = [...pinnedReleases.filter(isBuilt), installed].find(
   (one) => one?.version === (process.env.REAL_ETCD ?? one?.version),
 );
 export const hasReal = rival !== undefined;
-/** As the harness of members takes it. */
+/** The program, in the form that the member harness expects. */
 export const programOf = (real: boolean): string | false => real && rival!.etcd;
 /** false: ours, true: real etcd */
 export const kinds: readonly boolean[] = hasReal ? [false, true] : [false];
@@ -27,7 +27,7 @@ export interface Side {
   readonly cluster: ClusterProcesses;
 }
 
-/** Starts one cluster of each kind and gives them to `measure`; they end with it. */
+/** Starts one cluster of each kind, passes them to `measure`, and stops them afterwards. */
 export async function withBoth(members: number, measure: (sides: readonly Side[]) => Promise<void>): Promise<void> {
   const sides: Side[] = [];
   try {
@@ -44,8 +44,8 @@ export async function withBoth(members: number, measure: (sides: readonly Side[]
 }
 
 /**
- * How long one attempt at a first write may take, ms: one that is sent on to a leader which is no more is lost, and hides for so long
- * that another takes writes.
+ * Timeout in ms of one attempt at a first write. A write that is forwarded to a dead leader is lost, and hides for this
+ * long that a new leader accepts writes.
  */
 const ATTEMPT_MS = 100;
 
@@ -68,7 +68,7 @@ export async function firstWrite(endpoints: readonly string[], timeoutMs = 30_00
   }
 }
 
-/** The member that says of itself that it leads, asked over the gateway, which both kinds have. */
+/** The member that reports itself as the leader, queried through the JSON gateway, which both kinds have. */
 export async function leaderOf(cluster: ClusterProcesses, timeoutMs = 20_000): Promise<MemberProcess> {
   const deadline = performance.now() + timeoutMs;
   for (;;) {
@@ -88,7 +88,7 @@ interface GatewayStatus {
   readonly raftAppliedIndex?: string;
 }
 
-/** undefined: it does not answer (yet) */
+/** undefined: the member does not respond (yet) */
 async function statusOf(url: string): Promise<GatewayStatus | undefined> {
   try {
     const response = await fetch(`${url}/v3/maintenance/status`, {
@@ -108,7 +108,7 @@ export async function follows(member: MemberProcess, timeoutMs = 20_000): Promis
   for (;;) {
     const leader = (await statusOf(member.clientUrl))?.leader;
     if (leader !== undefined && leader !== "0") return;
-    if (performance.now() > deadline) throw new Error(`${member.plan.name} follows nobody`);
+    if (performance.now() > deadline) throw new Error(`${member.plan.name} has no leader`);
     await pause(50);
   }
 }

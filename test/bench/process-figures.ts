@@ -1,4 +1,4 @@
-/** What the system says of processes: resident memory and CPU time (Linux /proc). */
+/** Reads the resident memory and CPU time of a process from Linux's /proc. */
 import { readdirSync, readFileSync } from "node:fs";
 
 const PAGE_BYTES = 4096;
@@ -7,7 +7,10 @@ export function residentMegabytes(pid: number): number {
   return (Number(readFileSync(`/proc/${pid}/statm`, "utf8").split(" ")[1]) * PAGE_BYTES) / 1e6;
 }
 
-/** CPU seconds that its threads have used so far. From the scheduler's nanoseconds: an idle member uses only a few of the ticks that `stat` counts. */
+/**
+ * CPU seconds used by all threads so far. Uses the scheduler's nanoseconds, because an idle member uses only a few of
+ * the ticks that `stat` counts.
+ */
 export function cpuSeconds(pid: number): number {
   const ofThread = (thread: string): number =>
     Number.parseInt(readFileSync(`/proc/${pid}/task/${thread}/schedstat`, "utf8"));

@@ -1,4 +1,7 @@
-/** From Enter to the next prompt: the terminal of a host, and bash with the machine's own tools. Both ask the same member. */
+/**
+ * Measures the time from Enter to the next prompt, in a simulated host's terminal and in real bash with the local
+ * tools. Both query the same member.
+ */
 import { spawn, spawnSync } from "node:child_process";
 import { ShellSession } from "../../core/userland/shell-session.ts";
 import { CapturingTerminal } from "../../core/userland/terminal.ts";
@@ -12,7 +15,7 @@ import { labPrograms } from "../../core/userland/programs.ts";
 import { ourEtcd } from "../peers/harness/programs.ts";
 import { hasReal, rival } from "./pair.ts";
 
-/** with how often each is typed in a round */
+/** each line, and how many times it is run per round */
 const LINES: readonly (readonly [line: string, times: number])[] = [
   ["true", 200],
   ["ls /etc > /dev/null", 50],
@@ -34,7 +37,7 @@ async function timed(type: Type, line: string, times: number): Promise<number> {
   return (performance.now() - begun) / times;
 }
 
-/** bash that reads its commands from a pipe, and says when it has done one. */
+/** A bash that reads commands from a pipe and signals when each has finished. */
 function realBash(endpoint: string): { readonly type: Type; readonly end: () => void } {
   const PATH = [...(rival === undefined ? [] : [dirname(rival.etcdctl)]), process.env.PATH].join(delimiter);
   const bash = spawn("bash", ["--norc"], {
@@ -68,7 +71,7 @@ export async function shellFigures(figures: Figures, rounds: number): Promise<vo
   const host = lab.world.host("m1")!;
   const session = new ShellSession({ world: lab.world, host, terminal: new CapturingTerminal(), interactive: true });
   const ours: Type = async (line) => {
-    if ((await session.run(line, new AbortController().signal)) !== 0) throw new Error(`it failed: ${line}`);
+    if ((await session.run(line, new AbortController().signal)) !== 0) throw new Error(`command failed: ${line}`);
   };
   const real = spawnSync("bash", ["--norc", "-c", ":"]).status === 0 ? realBash(host.clientUrl) : undefined;
   const measure = async (lines: typeof LINES, when: string): Promise<void> => {

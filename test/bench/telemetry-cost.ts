@@ -1,4 +1,4 @@
-/** What telling a window costs the members. */
+/** Measures the overhead on the members of sending telemetry to the UI. */
 import { once } from "node:events";
 import { WebSocket } from "ws";
 import { put } from "./calls.ts";
@@ -6,16 +6,19 @@ import type { Figures } from "./figures.ts";
 import { generate } from "./generator.ts";
 import { cpuSeconds } from "./process-figures.ts";
 
-/** Pairs of loads, one with somebody who looks and one with nobody; seconds of each, so that its first moments do not decide. */
+/**
+ * Pairs of loads, one with a UI connected and one without. Each load lasts long enough that its start does not
+ * dominate.
+ */
 const PAIRS = 3;
 const SECONDS = 4;
 /**
- * What a window reads once when it comes, the whole store, is not what telling costs: ms until that is over. Both sides wait as long, for
- * after a rest a member is slower.
+ * Time in ms for the UI's initial read of the whole store, which is not telemetry overhead. Both sides wait equally
+ * long, because a member is slower after a pause.
  */
 const SETTLE_MS = 3000;
 
-/** Somebody who looks as a window does, and draws nothing. */
+/** A client that subscribes as the UI does, and renders nothing. */
 async function lookAt(url: string): Promise<WebSocket> {
   const { host, origin, hash } = new URL(url);
   const socket = new WebSocket(`ws://${host}/contract`, ["quorum-lab", `token.${hash.slice(1)}`], { origin });
@@ -24,10 +27,10 @@ async function lookAt(url: string): Promise<WebSocket> {
 }
 
 /**
- * With one that looks against none: the members' CPU a put, and puts a second. The second is what people feel; where members, lab and
- * load share few cores, it counts what the lab itself takes, too.
- * @param url of the window
- * @param members their pids
+ * Compares member CPU time per put, and throughput, with and without a UI connected. Users notice the throughput; when
+ * members, lab and load share few cores, it also includes the lab's own CPU use.
+ * @param url the URL of the UI
+ * @param members the members' process IDs
  */
 export async function telemetryCost(
   figures: Figures,
@@ -51,19 +54,19 @@ export async function telemetryCost(
     return some;
   };
   for (let pair = 0; pair < PAIRS; pair++) {
-    // the second of two loads finds a larger store: neither is always the second
+    // the second load of a pair sees a larger store, so alternate the order
     const first = pair % 2 === 0 ? await putSome() : await putWatched();
     const [alone, watched] = pair % 2 === 0 ? [first, await putWatched()] : [await putSome(), first];
     figures.note(
       false,
-      "telemetry: CPU of members a put, with a window that looks",
+      "telemetry: member CPU time per put, UI connected",
       "% more",
       "lower",
       (watched.cpu / alone.cpu - 1) * 100,
     );
     figures.note(
       false,
-      "telemetry: puts a second, with a window that looks",
+      "telemetry: puts per second, UI connected",
       "% fewer",
       "lower",
       (1 - watched.calls / alone.calls) * 100,

@@ -1,4 +1,4 @@
-/** What can be measured of an open window while the cluster works: age of what it paints, time between frames, CPU of its renderer. */
+/** Measurements of an open UI under cluster load: event-to-paint latency, frame times and renderer CPU. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
@@ -13,7 +13,7 @@ export function share(values: readonly number[], part: number): number {
   return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * part))] ?? Number.NaN;
 }
 
-/** Writes at a steady pace, whatever the answers take, until it is stopped. */
+/** Writes at a constant rate, regardless of response times, until it is stopped. */
 export class SteadyPuts {
   private readonly client: Client;
   private readonly timer: NodeJS.Timeout;
@@ -26,13 +26,13 @@ export class SteadyPuts {
     this.client = new Client(connect(endpoint));
     this.timer = setInterval(() => {
       const due = ((performance.now() - this.begun) / 1000) * perSecond;
-      // a cluster that does not keep up is not buried: the rate that is told says so
+      // do not overload a cluster that falls behind: the reported rate shows it
       for (; this.sent < due && this.waiting < perSecond; this.sent++) void this.put(this.sent);
       if (this.sent < due) this.sent = Math.floor(due);
     }, 5);
   }
 
-  /** Returns how many a second there were. */
+  /** Returns the achieved puts per second. */
   stop(): number {
     clearInterval(this.timer);
     const perSecond = (this.answered * 1000) / (performance.now() - this.begun);
@@ -46,15 +46,16 @@ export class SteadyPuts {
       await this.client.put({ key: keyOf(number), value: VALUE });
       this.answered++;
     } catch {
-      // on its way when it was stopped, or refused by an election: the rate says so
+      // in flight at the stop, or rejected during an election: the reported rate shows it
     }
     this.waiting--;
   }
 }
 
 /**
- * How old entries are when they come on the screen of the log view, ms: from the member's own time of putting them into its log to the
- * end of the frame that painted them. A message that is sent while a frame is being made comes when it has been painted.
+ * The age in ms of entries when they appear in the log view: from the time at which the member appended them to its
+ * Raft log to the end of the frame that painted them. A message that is posted during a frame is delivered after the
+ * frame is painted.
  */
 export async function agesOfEntries(page: Page, ms: number): Promise<readonly number[]> {
   await page.getByTestId("entry-list").waitFor();
@@ -92,7 +93,7 @@ export async function frameTimes(page: Page, ms: number): Promise<readonly numbe
   return at.slice(2).map((one, place) => one - at[place + 1]!);
 }
 
-/** What the page's own process took of one core while `run` went on, %. */
+/** CPU use of the renderer process during `run`, in percent of one core. */
 export async function rendererLoad(page: Page, run: () => Promise<unknown>): Promise<number> {
   const session = await page.context().newCDPSession(page);
   await session.send("Performance.enable");
@@ -106,7 +107,7 @@ export async function rendererLoad(page: Page, run: () => Promise<unknown>): Pro
   return load;
 }
 
-/** All of the built window as it would travel packed, kB. */
+/** The compressed size of the built UI, in kB. */
 export function packedWindow(folder: string): number {
   const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((one) => one.isFile());
   return files.reduce((sum, one) => sum + gzipSync(readFileSync(join(one.parentPath, one.name))).length, 0) / 1000;

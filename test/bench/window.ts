@@ -1,4 +1,7 @@
-/** Figures of the window, in headless Chromium: first paint of a led cluster, an event's way to the screen, what drawing and telling cost. */
+/**
+ * UI benchmarks in headless Chromium: time to the first paint of a cluster with a leader, event-to-paint latency, and
+ * the cost of rendering and telemetry.
+ */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
@@ -17,7 +20,7 @@ import { agesOfEntries, frameTimes, packedWindow, rendererLoad, share, SteadyPut
 const project = fileURLToPath(new URL("../../", import.meta.url));
 export const hasChromium = chromiumPath !== undefined;
 
-/** A process and all that descend from it. */
+/** A process and all its descendants. */
 function family(root: number): number[] {
   const parents = new Map<number, number>();
   for (const name of readdirSync("/proc")) {
@@ -38,13 +41,13 @@ function family(root: number): number[] {
   return found;
 }
 
-/** Puts one by one, with nothing else going on. */
+/** Sequential puts on an otherwise idle cluster. */
 const QUIET_PUTS = 20;
-/** Puts a second that the window is measured with. */
+/** The load under which the UI is measured, in puts per second. */
 const PUTS = 1000;
 const MEASURED_MS = 8000;
 const IDLE_MS = 5000;
-/** Opening a view is not idling: ms until that is over. */
+/** Time in ms to wait after opening a view, before the UI counts as idle. */
 const OPENED_MS = 4000;
 
 async function underLoad(figures: Figures, page: Page, endpoint: string): Promise<void> {
@@ -52,7 +55,7 @@ async function underLoad(figures: Figures, page: Page, endpoint: string): Promis
   await new Promise((resolve) => setTimeout(resolve, OPENED_MS));
   figures.note(
     false,
-    "renderer, idle",
+    "renderer CPU, idle",
     "% of a core",
     "lower",
     await rendererLoad(page, () => new Promise((resolve) => setTimeout(resolve, IDLE_MS))),
@@ -61,27 +64,30 @@ async function underLoad(figures: Figures, page: Page, endpoint: string): Promis
   let frames: readonly number[] = [];
   figures.note(
     false,
-    "renderer, cluster view under load",
+    "renderer CPU, cluster view under load",
     "% of a core",
     "lower",
     await rendererLoad(page, async () => (frames = await frameTimes(page, MEASURED_MS))),
   );
-  figures.note(false, "between frames of the cluster view under load, p95", "ms", "lower", share(frames, 0.95));
+  figures.note(false, "frame time, cluster view under load, p95", "ms", "lower", share(frames, 0.95));
   await page.getByTestId("view-log").click();
   let ages: readonly number[] = [];
   figures.note(
     false,
-    "renderer, log view under load",
+    "renderer CPU, log view under load",
     "% of a core",
     "lower",
     await rendererLoad(page, async () => (ages = await agesOfEntries(page, MEASURED_MS))),
   );
-  figures.note(false, "event to pixel under load (in a member's log to painted)", "ms", "lower", median(ages));
-  figures.note(false, "event to pixel under load, p95", "ms", "lower", share(ages, 0.95));
-  figures.note(false, "puts a second meanwhile", "/s", "higher", puts.stop());
+  figures.note(false, "event-to-paint latency under load (from Raft log append)", "ms", "lower", median(ages));
+  figures.note(false, "event-to-paint latency under load, p95", "ms", "lower", share(ages, 0.95));
+  figures.note(false, "puts per second during UI load", "/s", "higher", puts.stop());
 }
 
-/** Notes in the page itself when it has painted a led cluster: a wait from outside looks only every half second. */
+/**
+ * Records inside the page when it has painted a cluster with a leader: a wait from outside polls only every half
+ * second.
+ */
 const NOTE_LED = `new MutationObserver((_, observer) => {
   if (!/leads term/.test(document.body?.textContent ?? "")) return;
   observer.disconnect();
@@ -133,10 +139,10 @@ export async function windowFigures(figures: Figures): Promise<void> {
     client.channel.close();
     const ages = await quiet;
     const memory = family(lab.pid!).reduce((sum, pid) => sum + residentMegabytes(pid), 0);
-    figures.note(false, "npm start to the first paint of a led cluster", "ms", "lower", painted);
-    figures.note(false, "event to pixel (in a member's log to painted)", "ms", "lower", median(ages));
-    figures.note(false, "the whole lab, resident", "MB", "lower", memory);
-    figures.note(false, "the window, packed", "kB", "lower", packedWindow(join(project, "dist/window")));
+    figures.note(false, "npm start to first paint of a cluster with a leader", "ms", "lower", painted);
+    figures.note(false, "event-to-paint latency (from Raft log append)", "ms", "lower", median(ages));
+    figures.note(false, "resident memory of the whole lab", "MB", "lower", memory);
+    figures.note(false, "UI bundle size, compressed", "kB", "lower", packedWindow(join(project, "dist/window")));
     await underLoad(figures, page, endpoint);
     await page.goto("about:blank");
     const members = family(lab.pid!).filter((pid) =>

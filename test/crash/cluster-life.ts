@@ -1,4 +1,4 @@
-/** A cluster whose members die and come back by themselves, round after round, while clients write to it. */
+/** A cluster whose members crash and restart, round after round, while clients write to it. */
 import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Client, connect } from "../../core/etcd/client/index.ts";

@@ -1,6 +1,7 @@
 /**
- * `npm run crash -- --rounds N [--from SEED] [--rows N] [--verbose]`: members die at named points and at moments of chance, and nothing that was
- * acknowledged may be lost by it. A round that fails prints the command that repeats it. Closes with `N passed, N failed`.
+ * `npm run crash -- --rounds N [--from SEED] [--rows N] [--verbose]`: crashes members at named crash points and at
+ * random times, and checks that no acknowledged write is lost. A failed round prints the command that reproduces it.
+ * The last line is `N passed, N failed`.
  */
 import { parseArgs } from "node:util";
 import { points } from "./points.ts";

@@ -1,4 +1,6 @@
-/** Whether the database that a dead member left is sound: by our check of it, and by etcd's own programs where they are. */
+/**
+ * Checks the integrity of a crashed member's database, with our checker and with etcd's tools if they are installed.
+ */
 import { execFile } from "node:child_process";
 import { Database } from "../../core/etcd/bbolt/database.ts";
 import { problemsOf } from "../../core/etcd/bbolt/check.ts";

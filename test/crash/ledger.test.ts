@@ -1,3 +1,4 @@
+/** Tests the ledger that the crash test uses to detect lost writes. */
 import { describe, expect, it } from "vitest";
 import { KeyValue } from "../../core/base/proto/gen/mvccpb.ts";
 import { Ledger, twinOf } from "./ledger.ts";

@@ -1,6 +1,6 @@
 /**
- * The book of what a cluster acknowledged, and what must be found of it later. Each write goes to a key and to its twin in one
- * transaction, so that a transaction that was kept by half shows. One writer alone writes to a key, one write after the other.
+ * Records the writes that a cluster acknowledged, and verifies them later. Each write updates a key and its twin in one
+ * transaction, so a partially applied transaction is detected. Each key has a single writer, which writes sequentially.
  */
 import type { KeyValue } from "../../core/base/proto/gen/mvccpb.ts";
 

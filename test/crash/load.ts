@@ -1,4 +1,4 @@
-/** Clients that write to a cluster side by side and keep its ledger; between them somebody grants leases and compacts. */
+/** Concurrent clients that write to a cluster and update the ledger, interleaved with lease grants and compactions. */
 import { Client, ConnectionError, connect } from "../../core/etcd/client/index.ts";
 import type { Random } from "../../core/base/platform/random.ts";
 import { StatusError } from "../../core/base/proto/errors.ts";

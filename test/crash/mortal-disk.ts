@@ -1,4 +1,4 @@
-/** The real disk beneath a member that is to die at a certain call: by SIGKILL, so that nothing of the program gets to run after it. */
+/** Wraps the real disk and kills the member at a chosen call. Uses SIGKILL, so that no cleanup code runs. */
 import type { Disk, DiskFile } from "../../core/base/platform/disk.ts";
 import { type Operation, pointOf } from "./points.ts";
 

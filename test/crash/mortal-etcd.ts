@@ -1,8 +1,8 @@
 /**
- * Our etcd as a process that dies where it is told to. It is the program itself: only the disk beneath it is another one, and what a
- * member does once in a long while comes soon: a new segment of the log, the clearing away of old files.
+ * Our etcd as a process that crashes at a chosen point. It is the real program, except that the disk is wrapped and
+ * rare operations (cutting a WAL segment, purging old files) happen sooner.
  *
- * Its death stands in the file DATA-DIR.death, which it reads and removes at its start and at SIGHUP.
+ * The crash point is in the file DATA-DIR.death, which the process reads and removes at startup and on SIGHUP.
  */
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { run } from "../../core/programs/etcd/run.ts";

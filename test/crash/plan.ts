@@ -1,4 +1,4 @@
-/** What happens in a round, as its seed decides. */
+/** Derives the plan of a round from its seed. */
 import { type Random, seededRandom } from "../../core/base/platform/random.ts";
 import type { Death } from "./mortal-disk.ts";
 import { type Occasion, points } from "./points.ts";
@@ -6,9 +6,9 @@ import { type Occasion, points } from "./points.ts";
 export interface Plan {
   /** of the cluster: a lone member has nobody to get back from what its disk did not keep */
   readonly members: 1 | 3;
-  /** undefined: killed from outside, at a moment of chance */
+  /** undefined: killed from outside, at a random time */
   readonly at: (Death & { readonly occasion: Occasion }) | undefined;
-  /** which member it befalls first */
+  /** the member that crashes first */
   readonly victim: number;
   /** how many others are killed with it: with all of them, only disks know what was acknowledged */
   readonly others: number;
@@ -42,6 +42,6 @@ export function planOf(seed: number): Plan {
 
 export function describePlan({ members, at, victim, others }: Plan): string {
   const where =
-    at === undefined ? "at a moment of chance" : `${at.moment} "${at.point}", call ${at.nth}, occasion: ${at.occasion}`;
-  return `m${victim + 1} of ${members} dies ${where}${others === 0 ? "" : `, ${others} more with it`}`;
+    at === undefined ? "at a random time" : `${at.moment} "${at.point}", call ${at.nth}, occasion: ${at.occasion}`;
+  return `m${victim + 1} of ${members} crashes ${where}${others === 0 ? "" : `, ${others} more with it`}`;
 }

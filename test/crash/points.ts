@@ -1,4 +1,4 @@
-/** Where a member can die: its calls to the disk, each named by what it does and which of a member's files it is for. */
+/** The crash points: a member's disk calls, each named after the operation and the file. */
 
 /** What must go on for a member to come to a point. */
 export type Occasion =

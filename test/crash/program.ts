@@ -1,4 +1,6 @@
-/** Makes a program of mortal-etcd.ts, once for each state of the sources, that starts as quickly as the product's: with a code cache. */
+/**
+ * Bundles crash-etcd.ts with a code cache, so that it starts as fast as the product. Cached by the hash of the bundle.
+ */
 import { createHash } from "node:crypto";
 import {
   chmodSync,

@@ -1,4 +1,4 @@
-/** Rounds one after the other, over clusters that live from one birth to the next; several such rows may go on side by side. */
+/** Runs rounds in sequence, reusing a cluster until a round needs a new one. Several sequences can run in parallel. */
 import { ClusterLife } from "./cluster-life.ts";
 import { type Plan, describePlan, planOf } from "./plan.ts";
 import { MortalProgram } from "./program.ts";

@@ -1,6 +1,7 @@
 /**
- * Every command of a host, with words that nobody meant. It does something or refuses in a program's words: never in those of
- * JavaScript, and never with a path of this machine. Ctrl-C ends it. What it leaves behind throws nothing, which vitest would tell.
+ * Runs every host command with random arguments. The command must succeed or print its own error, never a JavaScript
+ * error or a path on the local computer, and Ctrl-C must interrupt it. Its background work must not throw, which vitest
+ * would report.
  */
 import { expect, it } from "vitest";
 import { type Random, seededRandom } from "../../core/base/platform/random.ts";

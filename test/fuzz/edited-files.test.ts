@@ -1,6 +1,6 @@
 /**
- * People edit the files of a host, and slip. Whatever comes of it, the host's programs say it in their own words, nothing in the
- * background throws, which vitest would tell, and the lab opens again.
+ * Makes random editing mistakes in a host's files. The host's programs must report them with their own errors, no
+ * background task may throw (vitest would report it), and the lab must reopen.
  */
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,4 +1,7 @@
-/** Files that a member opens: whatever stands in them is read, repaired as etcd repairs it, or refused by name. */
+/**
+ * Fuzzes the files that a member opens: any content is read, repaired as etcd repairs it, or rejected with a specific
+ * error.
+ */
 import { describe, it } from "vitest";
 import { everything, problemsOf } from "../../core/etcd/bbolt/check.ts";
 import { Database } from "../../core/etcd/bbolt/database.ts";

@@ -1,4 +1,7 @@
-/** Both ends of the HTTP/2 edge: any bytes are answered, waited with or end the connection; nothing is thrown, no stream is kept for good. */
+/**
+ * Fuzzes the HTTP/2 client and server: on any input they respond, wait for more, or close the connection. They never
+ * throw or leak a stream.
+ */
 import { describe, expect, it } from "vitest";
 import { Connection } from "../../core/base/h2/connection.ts";
 import { HpackDecoder } from "../../core/base/h2/hpack-decoder.ts";

@@ -1,4 +1,4 @@
-/** Every message of every schema, the gateway's JSON, and the streams between members: any bytes are read or refused. */
+/** Fuzzes every protobuf message, the gateway's JSON and the peer streams: any input is decoded or rejected. */
 import { describe, expect, it } from "vitest";
 import { FrameError, MessageStreamDecoder, encodeMessageFrame } from "../../core/etcd/peer/message-frames.ts";
 import { MsgAppDecoder, MsgAppEncoder } from "../../core/etcd/peer/msgapp-frames.ts";

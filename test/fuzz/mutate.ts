@@ -1,4 +1,4 @@
-/** Random bytes, and valid ones changed at a few places: what the decoders are to take without harm. */
+/** Fuzzer inputs for the decoders: random bytes, and valid input with a few mutations. */
 import { type Random, seededRandom } from "../../core/base/platform/random.ts";
 
 /** Cases of each target; `FUZZ_CASES=100000` for the long form, `FUZZ_SEED` for other ones. */

@@ -1,4 +1,6 @@
-/** What the fuzzers of a host have in common: the words that no program of it may say, and sockets that lead nowhere. */
+/**
+ * Helpers for the host fuzzers: detection of output that no host program may print, and stubs that refuse all sockets.
+ */
 import { Server, Socket } from "node:net";
 import { vi } from "vitest";
 

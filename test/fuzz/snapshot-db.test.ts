@@ -1,6 +1,6 @@
 /**
- * snapshot.db as a member's state and as etcdutl's input: a sound bbolt file whose records lie. Whatever stands in them is read or
- * refused in words of ours, never by an error of the language. Cases are made and shrunk by fast-check.
+ * Fuzzes snapshot.db as a member's state and as etcdutl's input: a valid bbolt file with invalid records. Any content
+ * is read or rejected with one of our errors, never a JavaScript error. fast-check generates and shrinks the cases.
  */
 import { createHash } from "node:crypto";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

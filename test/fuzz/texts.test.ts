@@ -1,4 +1,7 @@
-/** What people write: configuration, command lines, transactions and shell scripts. Any text is understood or refused in words. */
+/**
+ * Fuzzes user-written text (configuration, command lines, transactions, shell scripts): any text is parsed or rejected
+ * with an error message.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** Raw connections that do what no client should, and the question whether the member still serves the others. */
+/** Raw connections that violate the protocol, and a check that the member still serves other clients. */
 import { readFileSync } from "node:fs";
 import { connect, type Socket } from "node:net";
 import { Connection, framed, type RawAnswer } from "../peers/differential/grpc-wire.ts";

@@ -1,6 +1,7 @@
 /**
- * What strangers may send to a member: it answers as etcd does or lets go of them, goes on serving everybody else, and its
- * memory stays bounded. Whatever the carrier. `HOSTILE_SCALE=10` for ten times as many connections and watchers.
+ * Sends malformed and abusive traffic to a member, on every transport. The member must respond as etcd does or
+ * disconnect the client, keep serving other clients, and keep its memory bounded. `HOSTILE_SCALE=10` uses ten times as
+ * many connections and watchers.
  */
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";

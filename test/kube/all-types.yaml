@@ -2,7 +2,7 @@ apiVersion: v1
 kind: Namespace
 metadata: {name: shop}
 ---
-# nobody's machine: nothing is to run there
+# not a real host: nothing should run on it
 apiVersion: v1
 kind: Node
 metadata: {name: spare}

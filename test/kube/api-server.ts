@@ -1,4 +1,4 @@
-/** An API server of ours on one of our members, for a real kubectl. */
+/** Starts our API server on one of our members, for tests with a real kubectl. */
 import { execFileSync, spawn } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";

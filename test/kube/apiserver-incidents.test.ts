@@ -1,4 +1,7 @@
-/** Incidents as an API server shows them. The same expectations hold for ours and for Kubernetes' own, with its namespace controller. */
+/**
+ * How an API server behaves during incidents. The same expectations apply to ours and to the upstream one with its
+ * namespace controller.
+ */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, writeFileSync } from "node:fs";
@@ -206,13 +209,11 @@ for (const [title, program, isOurs] of [
         service,
       };
       await create(API_SERVICES, "v1beta1.metrics.k8s.io", { spec });
-      await expect
-        .poll(available, EVENTUALLY)
-        .toMatchObject({
-          status: "False",
-          reason: "ServiceNotFound",
-          message: 'service/gone in "kube-system" is not present',
-        });
+      await expect.poll(available, EVENTUALLY).toMatchObject({
+        status: "False",
+        reason: "ServiceNotFound",
+        message: 'service/gone in "kube-system" is not present',
+      });
       await expect
         .poll(() => call("GET", "/apis/metrics.k8s.io/v1beta1"), EVENTUALLY)
         .toEqual({ code: 503, text: "service unavailable\n" });

@@ -1,4 +1,7 @@
-/** Kubernetes' own kube-apiserver and ours beside each other, each with a prefix of its own on members of ours: one for most resources, and one for some. */
+/**
+ * Runs the upstream kube-apiserver and ours side by side, each with its own key prefix on our members: one member for
+ * most resources, and another for the rest.
+ */
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";

@@ -1,4 +1,7 @@
-/** Disruption budgets of every kind, and what they come to once their pods are ready: with Kubernetes' own controller manager and with ours. */
+/**
+ * Pod disruption budgets of every kind, and their expected status once the pods are ready, with the upstream controller
+ * manager and with ours.
+ */
 import { join } from "node:path";
 
 export const BUDGETS = join(import.meta.dirname, "budgets.yaml");

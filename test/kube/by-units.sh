@@ -1,4 +1,5 @@
-# A control plane without kubeadm, as guides to "the hard way" make it: downloaded programs as units. m1 becomes control-1, and m2 worker-1.
+# A control plane without kubeadm, as in "Kubernetes the Hard Way": downloaded binaries run as systemd units.
+# m1 becomes control-1, and m2 worker-1.
 set -euo pipefail
 hostnamectl set-hostname control-1
 ssh m2 hostnamectl set-hostname worker-1
@@ -8,7 +9,7 @@ for host in m1 m2; do
 done
 
 download() {
-  # the newest release, and its sum
+  # the newest release, and its checksum
 
   local place="https://dl.k8s.io/release/$(curl -Ls https://dl.k8s.io/release/stable.txt)/bin/linux/$ARCH"
   for program; do

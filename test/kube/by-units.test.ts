@@ -1,4 +1,4 @@
-/** A control plane of downloaded programs and units, on hosts that have been given names. */
+/** Sets up a control plane from downloaded binaries and systemd units, on renamed hosts. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";

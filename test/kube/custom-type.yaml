@@ -1,4 +1,4 @@
-# before all-types.yaml, which has one of them
+# Apply before all-types.yaml, which contains an object of this type.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: {name: crontabs.stable.example.com}

@@ -1,4 +1,4 @@
-/** Our own kubectl and the real one read the same objects, which no controller touches: both must tell the same of them. */
+/** Our kubectl and the real one must print the same output for the same objects, which no controller modifies. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";

@@ -1,4 +1,4 @@
-# Objects as clusters at work have them, each with the status that it is to keep: somebody who opens a snapshot meets these.
+# Objects as found in the snapshot of a production cluster, each with a fixed status.
 apiVersion: v1
 kind: Namespace
 metadata: { name: field, labels: { team: a, team-size: "3" } }
@@ -119,7 +119,7 @@ spec:
   automountServiceAccountToken: false
   containers: [{ name: app, image: nginx, resources: { requests: { cpu: "0.5", memory: 1.5Gi }, limits: { memory: 2Gi } } }]
 ---
-# the mirror of a static pod, and what its kubelet tells of it
+# the mirror pod of a static pod, with the status that its kubelet reports
 apiVersion: v1
 kind: Pod
 metadata: { name: etcd-other, namespace: field, annotations: { kubernetes.io/config.mirror: abc123 } }
@@ -373,7 +373,7 @@ spec:
       containers: [{ name: app, image: busybox, volumeDevices: [{ name: claim, devicePath: /dev/xvda }] }]
       volumes: [{ name: claim, persistentVolumeClaim: { claimName: copy } }]
 ---
-# both are about a group that nobody serves: neither is ever called
+# both match an API group that is not served, so neither is ever called
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata: { name: guard }

@@ -1,5 +1,5 @@
 # "Set up a High Availability etcd Cluster with kubeadm" on m1 to m3, then the external way of "Creating Highly Available Clusters with
-# kubeadm" on m4 to m6, behind m7. The commands are the pages'; what they say in words, such as "on every host", is a loop here.
+# kubeadm" on m4 to m6, behind m7. The commands are from those pages; instructions such as "on every host" are loops.
 set -e
 address() { getent hosts "$1" | awk '{print $1}'; }
 for host in m1 m2 m3; do ssh $host <<'ON_EACH'; done

@@ -1,4 +1,4 @@
-/** A lab of the template "empty hosts" for a test, and lines typed on it. */
+/** Opens a lab from the "empty hosts" template for a test, and runs commands on its hosts. */
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";

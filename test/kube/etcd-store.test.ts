@@ -1,4 +1,4 @@
-/** The API server's store on a member that nobody else writes to. */
+/** Tests the API server's store on a member that has no other writers. */
 import { expect, it } from "vitest";
 import { Client, connect, Watches } from "../../core/etcd/client/index.ts";
 import { EtcdStore } from "../../core/kubernetes/server/etcd-store.ts";

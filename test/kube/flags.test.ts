@@ -1,4 +1,7 @@
-/** No flag that Kubernetes' own programs list in their help is unknown to ours: a unit or a manifest from work starts here. */
+/**
+ * Our programs accept every flag that the upstream programs list in their help, so production units and manifests start
+ * here.
+ */
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";

@@ -1,4 +1,4 @@
-/** kubeadm's documented examples, commands and flags: each works, or is refused by name. */
+/** kubeadm's documented examples, commands and flags: each works, or is rejected with an error that names it. */
 import { spawnSync } from "node:child_process";
 import { existsSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";

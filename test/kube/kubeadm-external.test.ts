@@ -1,4 +1,4 @@
-/** Kubernetes' pages on a cluster with etcd on hosts of its own, typed on seven empty ones; then a member is lost, and a node is cut off. */
+/** Follows the Kubernetes guides for external etcd on seven empty hosts, then loses a member and partitions a node. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";

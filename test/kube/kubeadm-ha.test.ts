@@ -1,4 +1,4 @@
-/** Kubernetes' page on highly available clusters, typed on empty hosts; then its parts are broken, as the window does it. */
+/** Follows the Kubernetes guide for highly available clusters on empty hosts, then injects faults as the UI does. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";

@@ -1,6 +1,6 @@
 /**
- * Kubernetes' own kubeadm beside ours: the dry run of `init` with one configuration, which touches nothing but a folder. What they say,
- * the files that they write and the objects that they would make are to be the same.
+ * Compares our `kubeadm init --dry-run` with the upstream one, using the same configuration: output, files and objects
+ * must match. A dry run writes only to one directory.
  */
 import { spawnSync } from "node:child_process";
 import { X509Certificate } from "node:crypto";

@@ -1,4 +1,4 @@
-/** The template `kubeadm` is what kubeadm makes, and kubeadm's runbooks work on it. */
+/** The `kubeadm` template matches what kubeadm creates, and kubeadm's runbooks work on it. */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { PagesLab } from "../shell/pages.ts";
 import { isBuilt } from "./empty-hosts.ts";

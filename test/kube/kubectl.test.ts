@@ -1,4 +1,4 @@
-/** A real kubectl against our API server on one of our members: what people type, and what they are told. */
+/** Runs common commands with a real kubectl against our API server on one of our members, and checks the output. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
@@ -133,7 +133,7 @@ describe
       );
     });
 
-    it("what it made lies in etcd as Kubernetes puts it there", () => {
+    it("stores the created objects in etcd as Kubernetes does", () => {
       const value = etcdctl("get", "/registry/deployments/shop/web", "--print-value-only");
       expect(value.subarray(0, 4)).toEqual(Buffer.from("k8s\0"));
       expect(etcdctl("get", "/registry/services/specs/shop/web", "--keys-only").toString().trim()).toBe(
@@ -454,7 +454,7 @@ describe
     });
 
     comparison?.(
-      "debugs a pod by a container that is pretended too, and is told why no port is forwarded (KUBECTL: one of version 1.32)",
+      "debugs a pod with a simulated container, and explains why port forwarding is unavailable (KUBECTL: one of version 1.32)",
       async () => {
         await run(
           "-n",

@@ -1,4 +1,4 @@
-/** Incidents of kubelets and certificates, replayed on a control plane and a worker that kubeadm has set up. */
+/** Replays kubelet and certificate incidents on a control-plane node and a worker that kubeadm has set up. */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
 

@@ -1,4 +1,7 @@
-/** The kubelet of a kubeadm host, reached by a real kubectl, from outside and typed on the host: logs of static pods, and streams to them. */
+/**
+ * Reaches the kubelet of a kubeadm host with a real kubectl, from outside the lab and on the host: static pod logs and
+ * streams.
+ */
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdtempSync, rmSync } from "node:fs";

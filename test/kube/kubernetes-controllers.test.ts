@@ -1,6 +1,6 @@
 /**
- * Kubernetes' own controller manager and scheduler at work on our API server, in place of the lab's small ones: what they watch, list
- * and write is all there.
+ * Runs the upstream controller manager and scheduler against our API server, in place of the lab's simplified ones.
+ * Everything that they watch, list and write must be served.
  *
  *   PEER_KUBE_APISERVER=/path/to/kube-apiserver npm test -- test/kube/kubernetes-controllers.test.ts
  */

@@ -1,6 +1,6 @@
 /**
- * Kubernetes' own kube-apiserver on a lab's members, in place of ours: it works there, and what either of them stored the other
- * reads as it was meant, field by field.
+ * Runs the upstream kube-apiserver on a lab's members, in place of ours. It must work there, and each server must read
+ * the objects that the other stored, field by field.
  *
  *   PEER_KUBE_APISERVER=/path/to/kube-apiserver npm test -- test/kube/kubernetes-own.test.ts
  */

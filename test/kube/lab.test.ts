@@ -1,4 +1,4 @@
-/** A lab of three control-plane hosts with Kubernetes, seen by a real kubectl from outside with the kubeconfigs of its hosts. */
+/** Tests a Kubernetes lab of three control-plane hosts from outside, with a real kubectl and the hosts' kubeconfigs. */
 import { execFile } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer, type Server } from "node:net";

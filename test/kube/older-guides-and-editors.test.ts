@@ -1,4 +1,4 @@
-/** One kubeadm host, used with what people bring along: YAML saved by other editors, and commands and versions from guides for etcd 3.5. */
+/** Tests one kubeadm host with YAML saved by other editors, and with commands and versions from guides for etcd 3.5. */
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";

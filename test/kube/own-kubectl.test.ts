@@ -1,6 +1,6 @@
 /**
- * Our own kubectl beside the real one, each with an API server of its own on which nothing else happens: the lines of typed-lines.txt
- * must print the same, end alike, and leave the same objects and kubeconfig behind.
+ * Compares our kubectl with the real one, each against its own idle API server. The commands in typed-lines.txt must
+ * produce the same output, exit codes, objects and kubeconfig.
  */
 import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

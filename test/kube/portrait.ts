@@ -1,4 +1,6 @@
-/** What controllers have made of a namespace, in lines that do not depend on chance: without made-up names, addresses, times and order. */
+/**
+ * Summarizes the state of a namespace in deterministic lines, without generated names, addresses, times or ordering.
+ */
 import type { KubeClient } from "../../core/kubernetes/client/kube-client.ts";
 import type { KubeObject } from "../../core/kubernetes/schema/index.ts";
 import { conditionOf } from "../../core/kubernetes/server/conditions.ts";

@@ -1,4 +1,7 @@
-/** The real kubectls to judge by: KUBECTL names one or more, as PATH names folders; without it, the machine's own. */
+/**
+ * The reference kubectl binaries. KUBECTL lists one or more, separated as in PATH; the default is the installed
+ * kubectl.
+ */
 import { execFileSync } from "node:child_process";
 import { delimiter } from "node:path";
 

@@ -1,4 +1,4 @@
-/** Objects that a real, later Kubernetes stored, under our API server's writes and controllers. */
+/** Tests our API server's writes and controllers on objects that a newer, real Kubernetes stored. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";

@@ -1,10 +1,10 @@
 /**
- * The same requests to Kubernetes' own kube-apiserver and to ours, each with a store of its own that went the same way: every status,
- * warning and field of the answers is to be the same.
+ * Sends the same requests to the upstream kube-apiserver and to ours, each with its own store with the same history.
+ * Every status, warning and response field must match.
  *
  *   PEER_KUBE_APISERVER=/path/to/kube-apiserver npm test -- test/kube/same-answers.test.ts
  *
- * Of the slips in each object it tries every tenth; `SLIPS=all` tries all.
+ * By default, every tenth mutation of each object is tried; `SLIPS=all` tries them all.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

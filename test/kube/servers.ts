@@ -1,4 +1,7 @@
-/** What every API server of a test stands on: a folder, an authority, a member of ours, and processes that end with the test. */
+/**
+ * The fixture shared by API servers in tests: a directory, a CA, one of our members, and processes that stop with the
+ * test.
+ */
 import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

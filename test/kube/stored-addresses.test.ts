@@ -1,4 +1,7 @@
-/** A lab connects to no address that it finds in another cluster's data. All those addresses lead to one mock on loopback, which counts connections. */
+/**
+ * A lab never connects to an address that it finds in another cluster's data. All such addresses point to one mock on
+ * loopback, which counts connections.
+ */
 import { once } from "node:events";
 import { cpSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { createServer, type Server } from "node:https";

@@ -1,4 +1,4 @@
-/** What people point at a cluster beside kubectl, against our API server: helm, kustomize and k9s. */
+/** Runs helm, kustomize and k9s against our API server. */
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, writeFileSync } from "node:fs";

@@ -1,5 +1,6 @@
 /**
- * The stories of stories/workloads.txt, played with our controllers and with Kubernetes' own: both must do what is written there.
+ * Runs the scenarios in scenarios/workloads.txt with our controllers and with the upstream ones. Both must produce the
+ * listed results.
  *
  *   PEER_KUBE_APISERVER=/path/to/kube-apiserver npm test -- test/kube/workloads.test.ts
  */
@@ -20,19 +21,19 @@ import { isBuilt } from "./empty-hosts.ts";
 import { portraitOf } from "./portrait.ts";
 import { realKubectl, realKubectls } from "./real-kubectl.ts";
 
-/** Each look of each story is eleven lists: more often, they keep the server from what is waited for. */
+/** Each look of each scenario is eleven lists: more often, they keep the server from what is waited for. */
 const WAIT = { timeout: 120_000, interval: 1000 };
-const FOLDER = join(import.meta.dirname, "stories");
+const FOLDER = join(import.meta.dirname, "scenarios");
 const theirs = (name: string): string => join(dirname(process.env["PEER_KUBE_APISERVER"] ?? "/none/none"), name);
 
-const stories = readFileSync(join(FOLDER, "workloads.txt"), "utf8")
+const scenarios = readFileSync(join(FOLDER, "workloads.txt"), "utf8")
   .split(/^# /m)
   .slice(1)
   .map((text, index) => {
     const [title, ...steps] = text.trim().split("\n$ ") as [string, ...string[]];
     return {
       title,
-      namespace: `story-${index}`,
+      namespace: `scenario-${index}`,
       steps: steps.map((step) => step.split("\n") as [string, ...string[]]),
     };
   });
@@ -47,7 +48,7 @@ const clientOf = ({ folder }: ApiServer): KubeClient =>
 async function play(
   server: ApiServer,
   client: KubeClient,
-  { namespace, steps }: (typeof stories)[number],
+  { namespace, steps }: (typeof scenarios)[number],
   expect: ExpectStatic,
 ): Promise<void> {
   const kubectl = (...args: string[]) => server.own(["-n", namespace, ...args]);
@@ -86,11 +87,11 @@ function playAll(start: (server: ApiServer) => Promise<(() => Promise<void>) | v
   });
   // they mostly wait: all at once
   let played: Promise<PromiseSettledResult<void>[]> | undefined;
-  it.for(stories.map(({ title }, index) => [title, index] as const))(
+  it.for(scenarios.map(({ title }, index) => [title, index] as const))(
     "%s",
     { timeout: 400_000 },
     async ([, index], { expect }) => {
-      played ??= Promise.allSettled(stories.map((story) => play(server, client, story, expect)));
+      played ??= Promise.allSettled(scenarios.map((scenario) => play(server, client, scenario, expect)));
       const result = (await played)[index]!;
       if (result.status === "rejected") throw result.reason;
     },

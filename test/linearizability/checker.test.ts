@@ -1,4 +1,7 @@
-/** The check of linearizability itself: what it takes, what it refuses, and that it agrees with a search that tries every order. */
+/**
+ * Tests the linearizability checker: the histories that it accepts and rejects, and its agreement with a brute-force
+ * search.
+ */
 import { describe, expect, it } from "vitest";
 import { type Random, seededRandom } from "../../core/base/platform/random.ts";
 import { check } from "./checker.ts";
@@ -166,7 +169,7 @@ describe("random histories", () => {
       expect(violationsOf(honest(seededRandom(seed), 60).operations), `seed ${seed}`).toEqual([]);
   });
 
-  it("with a lie in them are judged as trying every order does, and most lies are found", () => {
+  it("with a falsified result get the same verdict as from a brute-force search, and most are rejected", () => {
     let refused = 0;
     for (let seed = 1; seed <= 400; seed++) {
       const random = seededRandom(seed);

@@ -1,8 +1,9 @@
 /**
- * Whether a history is linearizable: whether its operations can be put into one order that a model of the object allows and in
- * which none comes before one that had ended when it began. Wing and Gong's search (Testing and verifying concurrent objects,
- * 1993) with Lowe's memory of configurations seen (Testing for linearizability, 2017). An operation without a known outcome may
- * take effect at any time after its call, or never: at the very end, where nobody sees it, is as good as never.
+ * Checks whether a history is linearizable: whether its operations have a total order that the model allows, in which
+ * no operation precedes one that returned before it was called. Uses Wing and Gong's search (Testing and verifying
+ * concurrent objects, 1993) with Lowe's memoization of configurations (Testing for linearizability, 2017). An operation
+ * with an unknown outcome may take effect at any time after its call, or never; taking effect last, unobserved, is
+ * equivalent to never.
  */
 import type { Operation } from "./history.ts";
 

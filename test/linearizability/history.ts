@@ -1,4 +1,4 @@
-/** What clients did and what they were told, with the times at which they began and were answered: the input of the check. */
+/** The checker's input: client operations and their results, with call and return times. */
 
 export interface Operation<Input, Output> {
   /** who did it: for people who read a failure */

@@ -1,4 +1,7 @@
-/** One key of a store, and the check of a history over many keys: each key by itself, as linearizability is local. */
+/**
+ * The model of a single key, and the check of a multi-key history. Linearizability is local, so each key is checked
+ * separately.
+ */
 import { type Model, type Verdict, check } from "./checker.ts";
 import type { Operation } from "./history.ts";
 

@@ -1,7 +1,8 @@
 /**
- * What happens to a cluster over the years, in short: limits, quotas, damage, compaction, files that pile up, members that come and go.
- * The same tests hold for real etcd 3.7: `LIFE_OF=real PEER_ETCD=/path/to/etcd npm test -- test/member/cluster-life.test.ts`.
- * Clusters of several tests run side by side, as most of the time is spent waiting.
+ * Events in the life of a long-running cluster: limits, quotas, corruption, compaction, accumulating files, membership
+ * changes. The tests' clusters run concurrently, because most of the time is spent waiting. The tests also pass with
+ * real etcd 3.7:
+ * `LIFE_OF=real PEER_ETCD=/path/to/etcd npm test -- test/member/cluster-life.test.ts`.
  */
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,3 +1,6 @@
+/**
+ * Tests our member processes with the real etcdctl: the basic API, restarts, failover, leases and leadership transfer.
+ */
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { keptHashes } from "../peers/harness/kept-hashes.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";

@@ -1,4 +1,7 @@
-/** Members that find each other by way of another etcd (--discovery-endpoints, and --discovery with v2 keys), ours and a real one as that service. */
+/**
+ * Bootstraps clusters through a discovery service (--discovery-endpoints, and --discovery with v2 keys), with our etcd
+ * and a real one as the service.
+ */
 import { rm } from "node:fs/promises";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";

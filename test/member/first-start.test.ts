@@ -1,4 +1,7 @@
-/** First starts in a folder that somebody has begun to fill: a member that was killed before its first entry, a restore that was cut off. */
+/**
+ * First starts in a partially initialized data directory: after a kill before the first entry, or an interrupted
+ * restore.
+ */
 import { cp, mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";

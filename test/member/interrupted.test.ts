@@ -1,4 +1,7 @@
-/** The program is stopped for a while, as a laptop that sleeps does it, and killed: its lab goes on, and comes up again at once. */
+/**
+ * A lab keeps running after its process is suspended, as when a laptop sleeps, and reopens immediately after the
+ * process is killed.
+ */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** The member's one private channel: what it tells its lab, and what the lab does to it. No peer program needed. */
+/** Tests the private channel between a member and its lab: telemetry and commands. Needs no reference program. */
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { connect } from "../../core/etcd/client/index.ts";
 import { type MemberFaults, noDiskFault, noLinkFault, noMemberFaults } from "../../core/base/probe/faults.ts";

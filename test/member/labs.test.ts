@@ -1,4 +1,7 @@
-/** Labs whose members ask for certificates and users, with real processes: everything that a lab does works in them, also in two at a time. */
+/**
+ * Labs with real member processes that require client certificates and authentication: every lab feature works, also
+ * with two labs at once.
+ */
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";

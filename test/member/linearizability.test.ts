@@ -1,7 +1,8 @@
 /**
- * Three members as processes under kills, pauses, cut and bad links and slow disks, with clients and watchers at all of them: what clients
- * were told is what one copy could have told them, no acknowledged write is lost, and watchers hear of every change, once and in order.
- * `LINEAR_SECONDS=600` for a long storm, `LINEAR_SEED` for another one; a failure leaves the history in test/results.
+ * Runs three member processes under kills, pauses, partitions, degraded links and slow disks, with clients and watchers
+ * on all of them. The history must be linearizable, no acknowledged write may be lost, and watchers must receive every
+ * event once and in order.
+ * `LINEAR_SECONDS=600` runs longer and `LINEAR_SEED` changes the seed. A failure saves the history in test/results.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";

@@ -1,4 +1,7 @@
-/** Nothing of a lab listens outside of loopback, whatever its hosts' files and commands say: the kernel's own tables are asked. */
+/**
+ * A lab listens only on loopback, regardless of its hosts' files and commands. Verified against the kernel's socket
+ * tables.
+ */
 import { execFile } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";

@@ -1,3 +1,4 @@
+/** Tests membership changes with member processes: learners, removal, snapshot catch-up and --force-new-cluster. */
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import { etcdctl, needsPeers, realEtcdctl } from "../peers/harness/programs.ts";

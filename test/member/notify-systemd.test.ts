@@ -1,4 +1,7 @@
-/** READY=1 as systemd gets it: a datagram socket that python3 reads, for Node.js has no unix datagrams; ours beside a real etcd. */
+/**
+ * Compares our READY=1 notification to systemd with real etcd's. python3 reads the socket, because Node.js has no Unix
+ * datagram sockets.
+ */
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** The program itself: exit codes, refusals, what it prints. No peer program needed. */
+/** Tests the etcd program's exit codes, errors and output. Needs no reference program. */
 import { spawn } from "node:child_process";
 import { mkdir, mkdtemp, readdir, rm, truncate, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";

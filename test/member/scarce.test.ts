@@ -1,4 +1,4 @@
-/** Where a machine has too little of something: a full disk, one that cannot be written, few open files. */
+/** Resource exhaustion: a full disk, an unwritable disk, and a low limit on open files. */
 import { execFile, spawnSync } from "node:child_process";
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { connect, type Socket } from "node:net";

@@ -1,4 +1,7 @@
-/** What a lab writes down and gives away has no secret in it, and its folders are nobody else's: with users, TLS, a talkative log and Kubernetes' Secrets. */
+/**
+ * A lab's logs and exports contain no secrets, and only the owner can access its directories. Tested with
+ * authentication, TLS, debug logging and Kubernetes Secrets.
+ */
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -174,7 +177,7 @@ describe.skipIf(!existsSync(etcdProgram))("secrets of a lab (npm run build)", { 
       ),
     ).toEqual([]);
   });
-  it.skipIf(process.platform === "win32")("lie in folders and files that only their user opens", async () => {
+  it.skipIf(process.platform === "win32")("are in directories and files that only their user opens", async () => {
     const others = (path: string): number => statSync(path).mode & 0o077;
     expect(["deep", "deep/labs", `deep/labs/${id}`].map((name) => others(join(base, name)))).toEqual([0, 0, 0]);
     await lab.close();

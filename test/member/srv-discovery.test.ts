@@ -1,6 +1,6 @@
 /**
- * Members and proxies that find each other by DNS, with a DNS server of the test's own. Node.js asks the servers of resolv.conf, which only
- * root could change, so a script that the test preloads into the programs (NODE_OPTIONS) names it.
+ * DNS SRV discovery for members and proxies, with the test's own DNS server. Node.js uses the servers in resolv.conf,
+ * which only root can change, so the test preloads a script (NODE_OPTIONS) that selects its server.
  */
 import type { Socket } from "node:dgram";
 import { spawn } from "node:child_process";

@@ -1,6 +1,7 @@
 /**
- * Something else answers at the URL of a third member: a proxy, a web server, an etcd of another kind. Whatever it says, the other two go
- * on. (Only 410 to a stream and 403 to a message tell a member that it was removed: core/etcd/peer/transport.test.ts.)
+ * A different server (a proxy, a web server, another etcd) responds at the third member's peer URL. The other two
+ * members must keep running, regardless of its responses. Only a 410 on a stream or a 403 on a message means that a
+ * member was removed; see core/etcd/peer/transport.test.ts.
  */
 import { type Server, type ServerResponse, createServer } from "node:http";
 import { once } from "node:events";

@@ -1,4 +1,4 @@
-/** Distributed tracing as an OpenTelemetry collector sees it: a collector made with grpc-js and protobufjs, spans of a member's calls. */
+/** Checks the spans of a member's RPCs with an OpenTelemetry collector built on grpc-js and protobufjs. */
 import { Server, ServerCredentials, type ServerUnaryCall, type sendUnaryData } from "@grpc/grpc-js";
 import protobuf from "protobufjs";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";

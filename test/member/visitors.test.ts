@@ -1,4 +1,4 @@
-/** Pages of other sites, open in the browser of whoever runs a lab: they neither read nor write on any port of its members. */
+/** Web pages from other origins, open in the user's browser, can neither read nor write on any member port. */
 import { appendFileSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { request } from "node:http";
 import { tmpdir } from "node:os";

@@ -1,4 +1,7 @@
-/** Sizes and the sum are those that auger itself prints for this database. It does not judge here: its module is not among the pinned ones. */
+/**
+ * The expected sizes and checksum are those that upstream auger prints for this database. The test does not run auger,
+ * whose module is not pinned.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** Commands about users, roles and auth: our etcdctl against a real etcd, and the real one against ours, print the same. */
+/**
+ * The user, role and auth commands print the same output for our etcdctl against real etcd and for the real etcdctl
+ * against our member.
+ */
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";

@@ -1,4 +1,7 @@
-/** Data-dirs and snapshots with users in them, opened and restored by the other kind of member, in both directions. */
+/**
+ * Data directories and snapshots that contain users are opened and restored by the other implementation, in both
+ * directions.
+ */
 import { cp } from "node:fs/promises";
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";

@@ -1,4 +1,4 @@
-/** Users and roles in clusters of ours and real etcd: made through one kind of member, known to the other, tokens and all. */
+/** In mixed clusters, users, roles and tokens that are created through one implementation are valid on the other. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { ClusterProcesses } from "./harness/cluster-processes.ts";
 import { keptHashes } from "./harness/kept-hashes.ts";

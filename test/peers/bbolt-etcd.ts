@@ -1,4 +1,4 @@
-/** A real etcd of one member for the bbolt tests: started on free loopback ports, stopped by its process id. */
+/** A single real etcd member for the bbolt tests, started on free loopback ports and stopped by process ID. */
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { freePort } from "./harness/ports.ts";

@@ -1,4 +1,7 @@
-/** Database files in both directions: what real etcd wrote, also when killed in the middle of it, and what real etcd reads of ours. */
+/**
+ * Database compatibility in both directions: we read real etcd's files, even after a kill during a write, and real etcd
+ * reads ours.
+ */
 import { createHash } from "node:crypto";
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,22 +1,22 @@
 /**
- * Why tests of etcd 3.4's end-to-end suite fail with our programs where the real 3.4 ones pass: what 3.6 decided otherwise. A test that
- * is not in this list and fails is a defect, or the machine was too slow for the suite's own limits (15 s for a command).
+ * Why tests of etcd 3.4's end-to-end suite fail with our programs: behavior that changed in 3.6. Any other failure is a
+ * defect, or the computer was too slow for the suite's own timeouts (15 s per command).
  */
 
-const liveKeys = "3.6 decided otherwise: snapshot status counts the live keys, not all records of all buckets";
+const liveKeys = "changed in 3.6: snapshot status counts live keys, not all records in all buckets";
 
-const noErrorField = '3.6 decided otherwise: errors of the gateway have no field "error" any more';
-const failsToo = "3.6 decided otherwise: real 3.6.14 fails here too";
+const noErrorField = 'changed in 3.6: gateway errors have no "error" field';
+const failsToo = "changed in 3.6: real etcd 3.6.14 also fails this test";
 
 export const reasons: Readonly<Record<string, string>> = {
-  TestCtlV3Alarm: '3.6 decided otherwise: /health tells the reason beside "false"',
+  TestCtlV3Alarm: 'changed in 3.6: /health reports a reason along with "false"',
   TestCtlV3AuthSnapshot: liveKeys,
   TestCtlV3AuthSnapshotJWT: liveKeys,
   TestCtlV3Snapshot: liveKeys,
   TestCtlV3MemberAddForLearner:
-    '3.6 decided otherwise: a learner is "added as learner to cluster", the test wants "added to cluster"',
+    'changed in 3.6: etcdctl prints "added as learner to cluster", and the test expects "added to cluster"',
   TestCtlV3Migrate:
-    "3.6 decided otherwise: etcdctl migrate (v2 store to v3) is gone; v2 keys live in the v3 store here",
+    "changed in 3.6: etcdctl migrate (v2 store to v3) was removed; our member keeps v2 keys in the v3 store",
   TestV3MetricsSecure: failsToo,
   TestV3MetricsInsecure: failsToo,
   TestV3CurlCipherSuitesValid: failsToo,
@@ -25,5 +25,5 @@ export const reasons: Readonly<Record<string, string>> = {
   TestV3CurlAuthClientTLSCertAuth: noErrorField,
   TestV3CurlProclaimMissiongLeaderKeyNoTLS: noErrorField,
   TestV3CurlResignMissiongLeaderKeyNoTLS: noErrorField,
-  TestCtlV3Version: "3.6 decided otherwise: the test wants 3.4.23, our programs say their own version",
+  TestCtlV3Version: "changed in 3.6: the test expects version 3.4.23, and our programs report their own version",
 };

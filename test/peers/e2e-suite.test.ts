@@ -1,4 +1,4 @@
-/** A fast part of etcd 3.4's own end-to-end suite against dist/bin; all of it: see e2e-3.4.md. */
+/** Runs a fast subset of etcd 3.4's end-to-end suite against dist/bin. For the whole suite, see e2e-3.4.md. */
 import { rmSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";

@@ -1,6 +1,6 @@
 /**
- * etcd 3.4's own end-to-end suite, as Debian ships its source (golang-etcd-server-dev), built by `npm run real-etcd` and run against
- * programs in a folder. Its ports are fixed, so one run at a time.
+ * etcd 3.4's end-to-end suite, built by `npm run real-etcd` from Debian's source package (golang-etcd-server-dev) and
+ * run against the programs in a directory. Its ports are fixed, so only one run at a time is possible.
  */
 import { execFile } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, renameSync, statSync } from "node:fs";
@@ -15,7 +15,7 @@ const SOURCE = join(GOPATH, "src/go.etcd.io/etcd");
 export const SUITE_FROM =
   "needs Go and etcd 3.4's sources: apt-get install golang-go golang-etcd-server-dev, then npm run real-etcd";
 
-/** Other sources make another program: their files bear the date of their package. */
+/** Part of the cache key: the source files have the date of their package. */
 const sourceDate = statSync(join(SOURCE, "tests/e2e/main_test.go"), { throwIfNoEntry: false })?.mtimeMs;
 const PROGRAM = join(cache, `e2e-3.4-${sourceDate}`);
 
@@ -23,7 +23,10 @@ export const hasSuite = existsSync(PROGRAM);
 
 const run = promisify(execFile);
 
-/** Two minutes of Go's compiler, once for each user. @returns where the program lies; undefined without its sources */
+/**
+ * Compiles the suite, which takes about two minutes, once per user.
+ * @returns the path of the program, or undefined if the sources are not installed
+ */
 export async function buildSuite(): Promise<string | undefined> {
   if (sourceDate === undefined) return undefined;
   if (hasSuite) return PROGRAM;
@@ -41,7 +44,7 @@ export type Verdict = "PASS" | "FAIL" | "SKIP";
 export interface SuiteResult {
   readonly test: string;
   readonly verdict: Verdict;
-  /** what the suite said of it, where it failed */
+  /** the suite's failure message */
   readonly said: string;
 }
 
@@ -52,7 +55,7 @@ export class EtcdSuite {
     private readonly fixtures: string,
   ) {}
 
-  /** Gives it a folder of its own, which the caller removes. */
+  /** Sets up a temporary directory, which the caller removes. */
   static setUp(): { suite: EtcdSuite; folder: string } {
     const folder = mkdtempSync(join(tmpdir(), "etcd-suite-"));
     const cwd = join(folder, "tests/e2e");
@@ -68,8 +71,8 @@ export class EtcdSuite {
   }
 
   /**
-   * Runs tests in one process; a panic of the suite ends it, and what did not run then counts as failed.
-   * @param binDir folder with etcd and etcdctl
+   * Runs tests in one process. If the suite panics, the remaining tests count as failed.
+   * @param binDir the directory that contains etcd and etcdctl
    */
   async run(tests: readonly string[], binDir: string, timeoutSeconds: number): Promise<readonly SuiteResult[]> {
     const args = [

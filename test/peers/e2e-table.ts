@@ -1,7 +1,8 @@
 /**
- * All of etcd 3.4's end-to-end suite, test by test, with ours and with real programs where they are installed:
- * `node tools/run-ts.mjs test/peers/e2e-table.ts [--real FOLDER] [PATTERN]`. Prints a row of e2e-3.4.md for each test, with the reason from e2e-reasons.ts
- * where a failure has one; the exit code is 1 where one has none.
+ * Runs etcd 3.4's whole end-to-end suite, one test at a time, against our programs and optionally against real ones:
+ * `node tools/run-ts.mjs test/peers/e2e-table.ts [--real DIRECTORY] [PATTERN]`.
+ * Prints a Markdown table row for each test, with the reason from e2e-reasons.ts for an expected failure. Exits with 1
+ * if a failure has no reason.
  */
 import { rmSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -20,7 +21,7 @@ if (!hasSuite) {
   process.exit(1);
 }
 
-/** Nothing for what passes; where a failure is decided, the decision; otherwise the suite's own words. */
+/** The known reason for a failure, or else the suite's message. Empty if the test did not fail. */
 function reasonOf(test: string, { verdict, said }: SuiteResult): string {
   return verdict === "FAIL" ? (reasons[test] ?? said) : "";
 }
@@ -28,7 +29,7 @@ function reasonOf(test: string, { verdict, said }: SuiteResult): string {
 const { suite, folder } = EtcdSuite.setUp();
 let failed = 0;
 try {
-  process.stdout.write("| test | ours | real | reason, or what it said |\n|---|---|---|---|\n");
+  process.stdout.write("| test | ours | real | reason or failure message |\n|---|---|---|---|\n");
   for (const test of (await suite.names()).filter((name) => pattern.test(name))) {
     const [ours] = await suite.run([test], fileURLToPath(new URL("../../dist/bin", import.meta.url)), TEST_SECONDS);
     const theirs = real === undefined ? undefined : (await suite.run([test], real, TEST_SECONDS))[0];

@@ -1,4 +1,4 @@
-/** Command lines that a real etcdctl and ours are both given, and what is left of their output without ids and times. */
+/** Command lines for both the real etcdctl and ours, and masking of IDs and times in their output. */
 import { VERSION_VARIABLE } from "../../core/base/platform/etcd-versions.ts";
 import { etcdctl } from "../../core/programs/etcdctl/index.ts";
 import { type ProgramOutcome, runProgram } from "./program-run.ts";

@@ -1,6 +1,7 @@
 /**
- * The same command lines with real etcdctl 3.4 and with ours as a 3.6: stdout, stderr and exit code are equal but for ids and times, against
- * a real member and against one of ours. Where 3.6 decided otherwise than 3.4, its text stands here as real 3.6 printed it.
+ * Runs the same commands with real etcdctl 3.4 and with ours as 3.6, against a real member and one of ours. stdout,
+ * stderr and exit code must match, except for IDs and times. Where 3.6 changed the output, the expected text is what
+ * real 3.6 printed.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

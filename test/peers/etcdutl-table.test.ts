@@ -1,7 +1,7 @@
 /**
- * Every command and flag of etcdutl 3.6, judged: against Debian's real 3.4 etcdctl where both have the command, and against what the real
- * etcdutl 3.6.14 printed for files like these (texts and exit codes of the table) for the rest. What is deliberately otherwise: where the
- * real tool crashes on a damaged file (SIGBUS, SIGSEGV, a panic), ours names what is wrong and exits 1.
+ * Tests every command and flag of etcdutl 3.6: against Debian's etcdctl 3.4 where both have the command, and otherwise
+ * against the output and exit codes recorded from etcdutl 3.6.14. One difference is intentional: where the real tool
+ * crashes on a corrupt file (SIGBUS, SIGSEGV, a panic), ours reports the problem and exits with 1.
  */
 import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";

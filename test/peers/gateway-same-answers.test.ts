@@ -1,7 +1,7 @@
 /**
- * curl's view: the same requests to the JSON gateway of a member of ours and of a real etcd 3.4 have the same status and the
- * same JSON, but for ids and sizes. What 3.6 says otherwise (the gateway's own texts about broken JSON, the `error` field) is
- * not compared here but pinned in `core/etcd/rpc/http/http.test.ts` and `core/base/proto/json.test.ts`.
+ * The JSON gateways of our member and of real etcd 3.4 return the same status and JSON, except for IDs and sizes.
+ * Changes in 3.6 (the messages for malformed JSON, the `error` field) are tested in `core/etcd/rpc/http/http.test.ts`
+ * and `core/base/proto/json.test.ts` instead.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,6 +1,7 @@
 /**
- * Real programs that are built from their published Go modules. A folder with go.mod and go.sum pins them; `npm run real-etcd` builds them and
- * keeps them in a cache folder of the user. Tests only look there: what is missing makes them skipped, by name.
+ * Reference programs that are built from their published Go modules, pinned by a go.mod and go.sum. `npm run real-etcd`
+ * builds them into the user's cache directory. Tests never build them: a test whose program is missing is skipped and
+ * names it.
  */
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";

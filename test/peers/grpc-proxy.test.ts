@@ -1,6 +1,6 @@
 /**
- * `etcd grpc-proxy` beside the real one: ours before a real etcd, the real one before ours, and the same lines of the real
- * etcdctl through both, with the same output.
+ * Compares our `etcd grpc-proxy` in front of real etcd with the real proxy in front of our member. The real etcdctl
+ * must print the same output through both.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";

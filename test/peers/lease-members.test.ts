@@ -1,4 +1,4 @@
-/** Leases in a cluster of ours and real members: renewed and asked about through followers, counted on by a new leader. */
+/** Leases in a mixed cluster: renewed and queried through followers, and taken over by a new leader. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,6 +1,6 @@
 /**
- * Locks and elections kept by a member of ours and by a real one at once: the npm client and etcdctl contend through a real
- * 3.4 member and ours in one cluster, and what one side takes the other side waits for.
+ * Locks and elections in a mixed cluster: the npm client and etcdctl contend through a real 3.4 member and one of ours,
+ * and each side waits for what the other holds.
  */
 import { spawn } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";

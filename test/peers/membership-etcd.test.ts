@@ -1,4 +1,4 @@
-/** Ids, the members bucket and the v2 store in .snap, held against a real etcd. */
+/** Compares IDs, the members bucket and the v2 store in .snap files with real etcd's. */
 import { mkdtemp, readFile, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,6 +1,6 @@
 /**
- * /metrics beside a real etcd 3.4's: what 3.4 shows and 3.6 has kept, ours shows too, with the same type and the same labels;
- * and every metric that etcd's own Grafana dashboard and alert rules (contrib/mixin) ask for is there after some use.
+ * Compares /metrics with real etcd 3.4's: we export every metric that 3.6 kept, with the same type and labels. After
+ * some load, we also export every metric that etcd's Grafana dashboard and alert rules (contrib/mixin) use.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

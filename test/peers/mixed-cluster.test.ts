@@ -1,4 +1,4 @@
-/** Ours and real etcd members in one cluster: the truth test of the peer protocol and of what goes into the log. */
+/** Our members and real ones in one cluster: the end-to-end test of the peer protocol and the Raft log entries. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { Client, connect } from "../../core/etcd/client/index.ts";
 import { WatchCreateRequest, WatchRequest } from "../../core/base/proto/gen/etcdserverpb.ts";

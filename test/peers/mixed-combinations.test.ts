@@ -1,8 +1,8 @@
 /**
- * Ours and real etcd as one cluster, of three and of five, with every combination of who leads and who follows: under load
- * and with kills, with a follower so far behind that it gets the database, with members added and removed. In the end all
- * hold the same. Two of the combinations by themselves; `MIXED=all` runs all of them, `MIXED=3,7` these,
- * and `REAL_ETCD=3.7.4` has another real etcd in them.
+ * Mixed clusters of three and five members, with every combination of leader and followers: under load, with kills,
+ * with a follower that needs a snapshot, and with members added and removed. All members must finish with the same
+ * data. Two combinations run by default; `MIXED=all` runs all, `MIXED=3,7` the listed ones, and `REAL_ETCD=3.7.4`
+ * selects another real etcd.
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { Churn } from "./harness/churn.ts";

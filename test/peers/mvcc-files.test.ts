@@ -1,6 +1,6 @@
 /**
- * Our store over the database that a real etcd wrote, and a real etcd over what our store wrote into it: every key at
- * every revision, every event, leases, and HashKV.
+ * Opens real etcd's database with our store, and our store's changes to it with real etcd. Compares every key at every
+ * revision, events, leases and HashKV.
  */
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -1,4 +1,4 @@
-"""What python3-etcd3 sees of a member: one step after the other, told as one JSON list. The argument is the client port."""
+"""Runs python3-etcd3 against a member and prints the results as a JSON list. The argument is the client port."""
 
 import io
 import json

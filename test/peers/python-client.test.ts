@@ -1,4 +1,4 @@
-/** Python's client (Debian's python3-etcd3) against a member of ours and a real one: it sees the same. */
+/** The Python client (Debian's python3-etcd3) gets the same results from our member as from a real one. */
 import { execFile, spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

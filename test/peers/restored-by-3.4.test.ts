@@ -1,7 +1,8 @@
 /**
- * Snapshots of a 3.6 member that a 3.4 `etcdctl` restores: it leaves the old cluster's members in the database. Raft goes by the log, so
- * one member of three goes on alone; but a member that the database does not know cannot be one. Real 3.6 does the same in both cases.
- * (Real 3.7 goes by the database: it runs for ever and serves nobody. Ours goes by the log as a 3.7 too.)
+ * Restores snapshots of a 3.6 member with `etcdctl` 3.4, which leaves the old cluster's members in the database. Raft
+ * takes its membership from the WAL, so one member of three runs alone, but a member that is missing from the database
+ * cannot start. Real 3.6 does the same in both cases. (Real 3.7 uses the database: it keeps running but serves no
+ * requests. Ours uses the WAL as 3.7 too.)
  */
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";

@@ -1,6 +1,6 @@
 /**
- * Data-dirs that our etcdutl has restored, with every flag that `snapshot restore` has, started by real 3.4 and by ours: each
- * serves every key, and goes on.
+ * Restores data directories with our etcdutl, covering every `snapshot restore` flag. Real 3.4 and our member must both
+ * start from them, serve every key, and keep working.
  */
 import { copyFileSync, truncateSync, statSync } from "node:fs";
 import { join } from "node:path";
@@ -17,7 +17,7 @@ const BUMP = 1_000_000;
 interface Case {
   readonly title: string;
   readonly members?: number;
-  /** a database as it lies in a data-dir, without the hash at its end */
+  /** a database as stored in a data directory, without the trailing hash */
   readonly bare?: boolean;
   readonly flags?: readonly string[];
   readonly bumped?: boolean;

@@ -1,4 +1,4 @@
-/** Refusals and gateway answers beside a real etcd 3.4's, where 3.6 says the same. */
+/** Compares errors and gateway responses with real etcd 3.4's, where 3.6 behaves the same. */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type CallOptions, Client, connect } from "../../core/etcd/client/index.ts";
 import { Code, StatusError } from "../../core/base/proto/errors.ts";

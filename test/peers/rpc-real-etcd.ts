@@ -1,4 +1,4 @@
-/** A real etcd 3.4 on free loopback ports and a folder of its own, for comparison. */
+/** A real etcd 3.4 on free loopback ports with its own directory, for comparison. */
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";

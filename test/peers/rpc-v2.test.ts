@@ -1,4 +1,4 @@
-/** The v2 key space beside that of a real etcd 3.4: the same requests, answers compared byte for byte but for indexes, ids and times. */
+/** Compares the v2 API with real etcd 3.4's: responses must match byte for byte, except for indexes, IDs and times. */
 import { request as httpRequest } from "node:http";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type ClientService, serveClients } from "../../core/etcd/rpc/serve-clients.ts";

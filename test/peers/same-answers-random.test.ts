@@ -1,12 +1,13 @@
 /**
- * Random requests of the whole client API, valid and invalid, to our member and a real one in lockstep: every field, every
- * code and every text is equal, but for what `differential/known-differences.ts` lists. Ours is a 3.7 beside a 3.7, and else a 3.6.
+ * Sends random valid and invalid requests from the whole client API to our member and a real one in lockstep. Every
+ * field, code and message must match, except as listed in `differential/known-differences.ts`. Our member runs as 3.7
+ * against a real 3.7, and as 3.6 otherwise.
  *
- *   DIFF_SEED=1,2 DIFF_COUNT=5000  these seeds, each of so many requests, instead of the short run; CI makes 20,000 in all
- *   DIFF_KEEP=3,17,40             only these of its requests: how a failure says it can be replayed
- *   DIFF_TRACE=1                  prints each request and answer
- *   DIFF_ALL=20                   goes on after a difference and prints them, so many at most
- *   REAL_ETCD=3.7.4               all of that with one real etcd, or with `all`; by themselves, releases of today get one short run each
+ *   DIFF_SEED=1,2 DIFF_COUNT=5000  seeds and requests per seed, instead of the short run; CI sends 20,000 in total
+ *   DIFF_KEEP=3,17,40              sends only these requests; a failure prints the list that reproduces it
+ *   DIFF_TRACE=1                   prints each request and response
+ *   DIFF_ALL=20                    continues after a difference, and prints up to this many
+ *   REAL_ETCD=3.7.4                selects one real etcd, or `all`; by default, each pinned release gets one short run
  */
 import { expect, it } from "vitest";
 import { ourEtcd } from "./harness/programs.ts";

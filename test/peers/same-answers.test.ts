@@ -1,6 +1,6 @@
 /**
- * The same script against a member of ours and a real one, with real etcdctl (v3 and v2) and the etcd3 npm client: what
- * they print and return is equal, but for ids, times and sizes.
+ * Runs the same script against our member and a real one, with the real etcdctl (v3 and v2) and the etcd3 npm client.
+ * Results must match, except for IDs, times and sizes.
  */
 import { spawn } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";

@@ -1,7 +1,7 @@
 /**
- * Snapshots and restored data-dirs, ours and real etcd's, in both directions (the files' judge of the first issue, b and c): a cluster of
- * ours is killed under load and its snapshot starts a real cluster with every acknowledged key; ours and real snapshots, restored
- * by ours and by the real tool, start both kinds of members.
+ * Snapshot and restore compatibility in both directions. Our cluster is killed under load, and its snapshot starts a
+ * real cluster with every acknowledged key. Snapshots from either implementation, restored by either tool, start both
+ * kinds of member.
  */
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";

@@ -1,4 +1,7 @@
-/** Mutual TLS with real etcd at either end: its clients at our member, ours at its, and both as members of one cluster. */
+/**
+ * mTLS with real etcd: real clients against our member, our clients against a real member, and both as peers in one
+ * cluster.
+ */
 import { execFile } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";

@@ -1,4 +1,7 @@
-/** v2's users, roles and auth: what etcdctl's v2 commands print, our program and the real 3.4 one, each against a real 3.4 member and against ours. */
+/**
+ * Compares the v2 user, role and auth commands of our etcdctl and of real 3.4, each against a real 3.4 member and
+ * against ours.
+ */
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { etcdctl } from "../../core/programs/etcdctl/index.ts";
 import { ClusterProcesses } from "./harness/cluster-processes.ts";

@@ -1,7 +1,7 @@
 /**
- * v2's `etcdctl backup` between ours and real 3.4, as its documentation has it: a data-dir is copied while nobody uses it, and
- * `etcd --force-new-cluster` makes a new cluster of one of the copy. Both programs copy both members' data-dirs, with a .snap and
- * without one.
+ * The documented v2 `etcdctl backup` procedure, between our programs and real 3.4: copy an unused data directory, then
+ * start a single-member cluster from the copy with `etcd --force-new-cluster`. Both tools copy both members' data
+ * directories, with and without a .snap file.
  */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";

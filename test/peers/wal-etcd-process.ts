@@ -1,4 +1,4 @@
-/** A real etcd with a folder and flags of one's choice, for the WAL and peer protocol tests. Stopped by its own process id. */
+/** A real etcd with a given directory and flags, for the WAL and peer protocol tests. Stopped by process ID. */
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { run } from "./harness/run.ts";

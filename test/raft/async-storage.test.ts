@@ -1,4 +1,4 @@
-/** Asynchronous storage writes: order, durability before promises, and writes that a later term has overtaken. */
+/** Asynchronous storage writes: ordering, durability before acknowledgment, and writes that a later term supersedes. */
 import { describe, expect, test } from "vitest";
 import {
   ConfState,

@@ -1,4 +1,4 @@
-/** A membership that is changed by a conf-change file, command by command. */
+/** Applies the commands of a data-driven confchange file to a membership configuration. */
 import { changeSimply, enterJoint, leaveJoint, type ChangeContext } from "../../core/etcd/raft/changer.ts";
 import { describeConfiguration, describeProgress, parseConfChanges, RaftError } from "../../core/etcd/raft/index.ts";
 import { EMPTY_CONFIGURATION, type Membership } from "../../core/etcd/raft/tracker.ts";

@@ -1,3 +1,4 @@
+/** Tests the parser of data-driven test files. */
 import { describe, expect, test } from "vitest";
 import { parseCases } from "./data-driven.ts";
 

@@ -22,7 +22,7 @@ function ledByFirst(config: GroupConfig, members = 3): Group {
 }
 
 describe("election timeouts", () => {
-  test("are drawn from [E, 2E) anew at each change, by the random source given", () => {
+  test("are drawn from [E, 2E) again at each change, using the given random source", () => {
     const draws: number[] = [];
     const group = new Group(idsTo(3), {
       random: (n) => {

@@ -1,4 +1,7 @@
-/** What bounds a leader: window and message size to each follower, quota for uncommitted bytes, pages of committed entries. */
+/**
+ * A leader's limits: the in-flight window and message size per follower, the quota of uncommitted bytes, and pagination
+ * of committed entries.
+ */
 import { describe, expect, test } from "vitest";
 import { Entry, Message, MessageType } from "../../core/base/proto/gen/raftpb.ts";
 import { Group, idsTo, type GroupConfig } from "./group.ts";
@@ -142,7 +145,7 @@ describe("the quota for uncommitted bytes", () => {
     expect(group.commit(S1)).toBe(5);
   });
 
-  test("is counted anew by the next leader, and never below zero", () => {
+  test("is reset by the next leader, and never drops below zero", () => {
     const group = led(3, { maxUncommittedEntriesSize: 20 });
     group.isolate(S1);
     group.raw(S1).propose(Buffer.alloc(20));

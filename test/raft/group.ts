@@ -1,6 +1,7 @@
 /**
- * A raft group in one process for behaviour tests: storage in memory, a network whose links can be cut and whose messages can be held
- * back, crashes that keep only what was made durable. Everything goes in order of member and of sending: no clock, no chance.
+ * An in-process Raft group for behavior tests: in-memory storage, a network that can cut links and hold messages, and
+ * crashes that keep only durable state. It is deterministic: steps run in member order and send order, without a clock
+ * or randomness.
  */
 import {
   ConfState,

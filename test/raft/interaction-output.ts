@@ -1,4 +1,6 @@
-/** What a step of an interaction file prints: log lines of all nodes and the harness's own words, with a level that silences them. */
+/**
+ * The output of a step in an interaction file: all nodes' log lines and the harness's messages, filtered by log level.
+ */
 import type { LogLevel, RaftLogger } from "../../core/etcd/raft/index.ts";
 
 const LEVELS: readonly LogLevel[] = ["debug", "info", "warn", "error", "fatal"];

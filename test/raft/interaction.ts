@@ -1,4 +1,4 @@
-/** A whole raft group that is played by an interaction file, command by command. */
+/** A Raft group that is driven by the commands of an interaction file. */
 import {
   ConfChange,
   ConfChangeTransition,

@@ -1,4 +1,7 @@
-/** The figures and rules of the Raft paper ("In Search of an Understandable Consensus Algorithm", extended version), played out. */
+/**
+ * Tests the figures and rules of the Raft paper ("In Search of an Understandable Consensus Algorithm", extended
+ * version).
+ */
 import { describe, expect, test } from "vitest";
 import { MessageType } from "../../core/base/proto/gen/raftpb.ts";
 import { Group, idsTo, type Disk } from "./group.ts";

@@ -1,6 +1,7 @@
 /**
- * Groups led through thousands of random steps (ticks, proposals, membership changes, deliveries out of order, twice or never,
- * crashes, restarts), each step checked against Raft's safety properties (figure 3). Seeds are fixed, so runs repeat.
+ * Drives Raft groups through thousands of random steps (ticks, proposals, membership changes, reordered, duplicated and
+ * dropped messages, crashes, restarts), and checks Raft's safety properties (figure 3) after each. Seeds are fixed, so
+ * runs are reproducible.
  */
 import { describe, expect, test } from "vitest";
 import { describeEntry, parseConfChanges, RaftError } from "../../core/etcd/raft/index.ts";

@@ -1,4 +1,4 @@
-/** Linearizable reads through the leader (Raft 8, thesis 6.4), by a quorum's word or by lease. */
+/** Linearizable reads through the leader (Raft 8, thesis 6.4), confirmed by a quorum or by a lease. */
 import { describe, expect, test } from "vitest";
 import { MessageType } from "../../core/base/proto/gen/raftpb.ts";
 import { Group, idsTo, type GroupConfig } from "./group.ts";

@@ -1,4 +1,7 @@
-/** What admission gives and refuses: limits, quotas, Pod Security, runtime classes, webhooks, and the CEL rules of a custom type. */
+/**
+ * Admission defaults and rejections: limits, quotas, Pod Security, runtime classes, webhooks, and the CEL rules of a
+ * custom resource.
+ */
 import { MERGE, type Question } from "./question.ts";
 
 type Json = Readonly<Record<string, unknown>>;

@@ -1,4 +1,7 @@
-/** What is given out when an object is made or changed, and what may change of it later. These are no dry runs, which give out nothing. */
+/**
+ * Values that are allocated on create or update, and the updates that are allowed later. These requests are not dry
+ * runs, because dry runs allocate nothing.
+ */
 import { MERGE, type Question } from "./question.ts";
 
 const SPACE = "/namespaces/changes";

@@ -1,4 +1,4 @@
-/** Evictions against budgets whose counts are set by hand, as no controller runs. */
+/** Evictions against disruption budgets whose status is set manually, because no controller runs. */
 import { MERGE, type Question } from "./question.ts";
 
 const PODS = "/api/v1/namespaces/shop/pods";

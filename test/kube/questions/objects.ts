@@ -1,4 +1,7 @@
-/** What people and programs do with any object: make it, read it in each form, change it in each way, and err. */
+/**
+ * Requests that apply to any object: create it, read it in each format, update it in each way, and make common
+ * mistakes.
+ */
 import { APPLY, homeOf, type Manifest, MERGE, OPERATIONS, type Question, STRATEGIC } from "./question.ts";
 
 const TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json";

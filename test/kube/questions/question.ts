@@ -1,3 +1,4 @@
+/** The request type and helpers for the comparison of our API server with the upstream one. */
 import { RESOURCES } from "../../../core/kubernetes/schema/index.ts";
 import { groupVersion } from "../../../core/kubernetes/server/served-type.ts";
 

@@ -1,4 +1,4 @@
-/** Requests that are wrong in themselves: bodies, patches, options, selectors and paths. */
+/** Malformed requests: invalid bodies, patches, options, selectors and paths. */
 import { APPLY, MERGE, OPERATIONS, type Question, STRATEGIC } from "./question.ts";
 
 const MAPS = "/api/v1/namespaces/default/configmaps";

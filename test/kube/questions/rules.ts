@@ -1,4 +1,7 @@
-/** Objects that break a rule of their kind, and changes that are not allowed, after those of all-types.yaml were made. */
+/**
+ * Objects that fail the validation of their kind, and forbidden updates. Sent after the objects of all-types.yaml are
+ * created.
+ */
 import { APPLY, MERGE, type Question } from "./question.ts";
 
 const SHOP = "/api/v1/namespaces/shop";

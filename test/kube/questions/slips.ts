@@ -1,4 +1,4 @@
-/** What comes of a manifest when one of its fields is forgotten, left empty, given twice or mistyped. */
+/** Mutations of a manifest in which one field is omitted, empty, duplicated or mistyped. */
 import { isMap, sameJson } from "../../../core/kubernetes/server/kube-object.ts";
 import type { Manifest } from "./question.ts";
 

@@ -1,4 +1,4 @@
-/** Objects that are taken with a warning; and the same again, changed, since not every change is warned anew. */
+/** Objects that are accepted with a warning, and updates to them, because not every update repeats the warning. */
 import { homeOf, type Manifest, MERGE, type Question } from "./question.ts";
 
 type Json = Readonly<Record<string, unknown>>;

@@ -1,4 +1,4 @@
-/** Who listens on this machine, as the kernel tells it: Linux only. */
+/** Lists the listening sockets on the local computer from the kernel's tables. Linux only. */
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 
 const LISTEN = "0A";

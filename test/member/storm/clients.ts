@@ -1,6 +1,7 @@
 /**
- * Clients that read, write, compare and delete a few keys side by side through all members, and note what they asked and what they
- * were told. After some hundred operations they go on to new keys: an outcome that nobody knows does not weigh on the check for ever.
+ * Concurrent clients that get, put, compare and delete a few keys through all members, and record each request and
+ * response. They switch to new keys every few hundred operations, so that an operation with an unknown outcome does not
+ * slow the checker forever.
  */
 import { Client, ConnectionError, connect } from "../../../core/etcd/client/index.ts";
 import type { Random } from "../../../core/base/platform/random.ts";

@@ -1,4 +1,7 @@
-/** What must hold between the answers that clients got and the history that members keep. Texts of what does not. */
+/**
+ * Invariants between the clients' responses and the members' event history. Each check returns descriptions of the
+ * violations.
+ */
 import type { StormOperation, Told } from "./clients.ts";
 import type { Seen } from "./watchers.ts";
 

@@ -1,4 +1,7 @@
-/** What strikes a cluster of processes, one thing after the other, as a seed decides: kills, pauses, cut and bad links, slow disks. */
+/**
+ * Injects a seeded sequence of faults into a cluster of processes: kills, pauses, partitions, degraded links and slow
+ * disks.
+ */
 import {
   noDiskFault,
   noLinkFault,
@@ -25,7 +28,7 @@ export class Nemesis {
     this.running.catch(() => undefined);
   }
 
-  /** All is mended when this resolves. */
+  /** All faults are healed when this resolves. */
   async stop(): Promise<void> {
     this.stopped = true;
     await this.running;

@@ -1,6 +1,6 @@
 /**
- * Watchers that follow all keys of a storm from member to member: where one lets go they go on at the next, from behind the last event
- * or the last progress that they were told, whichever is further.
+ * Watchers of all the test's keys. When a stream closes, the watcher resumes on the next member after its last event or
+ * progress notification, whichever is later.
  */
 import { Client, connect } from "../../../core/etcd/client/index.ts";
 import { StatusError } from "../../../core/base/proto/errors.ts";

@@ -1,6 +1,6 @@
 /**
- * Answers in the form in which they are compared: ids that each member makes for itself by name, and what etcd leaves open put
- * into one order. Nothing else is hidden.
+ * Normalizes responses for comparison: replaces member-generated IDs with names, and sorts lists whose order etcd
+ * leaves unspecified. Nothing else is masked.
  */
 import { createHash } from "node:crypto";
 import type { RawAnswer } from "./grpc-wire.ts";

@@ -1,4 +1,7 @@
-/** Requests of etcdserverpb.Auth: users, roles and permissions come and go, authentication is switched on and off. */
+/**
+ * Generates etcdserverpb.Auth requests, which add and remove users, roles and permissions, and enable and disable
+ * authentication.
+ */
 import { AuthService as Auth } from "../../../core/base/proto/gen/etcdserverpb.ts";
 import type { MethodInfo } from "../../../core/base/proto/wire.ts";
 import { aKey, anEnd, type Dice, type Known, type Step } from "./step.ts";

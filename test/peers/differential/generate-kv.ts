@@ -1,4 +1,4 @@
-/** Requests of etcdserverpb.KV: valid for the most part, with every field used, and some that must be refused. */
+/** Generates etcdserverpb.KV requests: mostly valid ones that cover every field, and some that must be rejected. */
 import { KVService as KV } from "../../../core/base/proto/gen/etcdserverpb.ts";
 import { aKey, aNamedLease, anEnd, aRevision, aValue, type Dice, type Known, type Step } from "./step.ts";
 import type { Values } from "./values.ts";

@@ -1,4 +1,4 @@
-/** Requests of Watch, Lease, Cluster and Maintenance. */
+/** Generates Watch, Lease, Cluster and Maintenance requests. */
 import {
   ClusterService as Cluster,
   LeaseService as Lease,

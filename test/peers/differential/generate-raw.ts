@@ -1,4 +1,4 @@
-/** Calls that are wrong below the API: bytes that are no message, frames that are no frames, headers that gRPC refuses. */
+/** Generates calls that are invalid below the API level: malformed messages, frames and gRPC headers. */
 import { framed } from "./grpc-wire.ts";
 import type { Dice, Known, Step } from "./step.ts";
 

@@ -1,4 +1,7 @@
-/** gRPC as bytes over node:http2: bodies as they are given, answers with their headers, so that nothing is smoothed over. */
+/**
+ * Raw gRPC over node:http2. Sends bodies unchanged and returns responses with their headers, so that no client library
+ * hides a difference.
+ */
 import { type ClientHttp2Session, connect, type ClientHttp2Stream, type IncomingHttpHeaders } from "node:http2";
 
 export interface RawAnswer {

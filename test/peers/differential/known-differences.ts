@@ -1,6 +1,7 @@
 /**
- * Where our member answers otherwise than real ones. As a 3.6 it differs from 3.4 because 3.6 decided so, and from 3.6 in nothing that is known
- * but the version; as a 3.7 it differs from 3.7 in a few things. Each names where etcd does it.
+ * Known differences between our member's responses and real etcd's. Running as 3.6, it differs from 3.4 where 3.6
+ * changed, and from 3.6 only in the version. Running as 3.7, it differs from 3.7 in a few details. Each entry cites the
+ * etcd source.
  */
 import type { Comparable } from "./comparable.ts";
 import type { Step, Target } from "./step.ts";
@@ -8,9 +9,12 @@ import { show, type Value, type Values } from "./values.ts";
 
 export interface KnownDifference {
   readonly what: string;
-  /** in the sources of the later version */
+  /** a location in the source of the later version */
   readonly source: string;
-  /** the real member's answer as ours would give it; as it was where this does not concern it */
+  /**
+   * Converts the real member's response to the one expected of ours; returns it unchanged if this difference does not
+   * apply.
+   */
   settle(step: Step, real: Comparable, ours: Comparable): Comparable;
 }
 
@@ -26,7 +30,7 @@ const withoutIn36 = (names: readonly string[], from: Comparable, to: Comparable)
 
 const SINCE_34: readonly KnownDifference[] = [
   {
-    what: "Status tells the storage version, the quota and the downgrade; what stands in the log of itself is not the same",
+    what: "Status also reports the storage version, the quota and the downgrade state; the version and the Raft indexes differ",
     source: "server/etcdserver/api/v3rpc/maintenance.go, Status",
     settle: (step, real, ours) =>
       step.kind === "call" && step.method.name === "Status"
@@ -38,19 +42,19 @@ const SINCE_34: readonly KnownDifference[] = [
         : real,
   },
   {
-    what: "HashKV tells the revision that it is of",
+    what: "HashKV also reports the revision that it hashed",
     source: "server/etcdserver/api/v3rpc/maintenance.go, HashKV",
     settle: (step, real, ours) =>
       step.kind === "call" && step.method.name === "HashKV" ? withoutIn36(["hash_revision"], real, ours) : real,
   },
   {
-    what: "a snapshot's messages tell the storage version",
+    what: "Snapshot responses include the storage version",
     source: "server/etcdserver/api/v3rpc/maintenance.go, Snapshot",
     settle: (step, real, ours) =>
       step.kind === "call" && step.method.name === "Snapshot" ? withoutIn36(["version"], real, ours) : real,
   },
   {
-    what: "3.4 has no Downgrade and no AuthStatus",
+    what: "3.4 has no Downgrade or AuthStatus RPC",
     source: "api/etcdserverpb/rpc.proto",
     settle: (step, real, ours) =>
       step.kind === "call" && ["Downgrade", "AuthStatus"].includes(step.method.name) && real.status === "12"
@@ -58,37 +62,37 @@ const SINCE_34: readonly KnownDifference[] = [
         : real,
   },
   {
-    what: "an answer about alarms has a header",
+    what: "Alarm responses have a header",
     source: "server/etcdserver/apply/apply.go, Alarm, and v3rpc/maintenance.go",
     settle: (step, real, ours) =>
       step.kind === "call" && step.method.name === "Alarm" ? withoutIn36(["header"], real, ours) : real,
   },
   {
-    what: "a token is not looked at while authentication is disabled",
+    what: "Tokens are ignored while authentication is disabled",
     source: "server/auth/store.go, AuthInfoFromCtx",
     settle: (step, real, ours) =>
       real.status === "16" && ours.status === "0" && step.kind === "raw" && step.title === "metadata" ? ours : real,
   },
   {
-    what: "MemberList takes a field, so that it can be wrong",
+    what: "The MemberList request has a field, so it can be malformed",
     source: "api/etcdserverpb/rpc.proto, MemberListRequest",
     settle: (step, real, ours) =>
       step.kind === "raw" && step.path === "/etcdserverpb.Cluster/MemberList" ? ours : real,
   },
   {
-    what: "the operations of a transaction are checked in their order; 3.4 checks all puts before all ranges",
+    what: "The operations of a transaction are validated in order; 3.4 validates all puts before all ranges",
     source: "server/etcdserver/txn/txn.go, checkTxn",
     settle: (step, real, ours) =>
       step.kind === "call" && step.method.name === "Txn" && isCheck(real) && isCheck(ours) ? ours : real,
   },
   {
-    what: "grpc-go 1.82 refuses what is not gRPC with statuses of HTTP and gRPC, where 3.4's resets the stream or has another code",
+    what: "Malformed gRPC requests are rejected with the HTTP and gRPC statuses of grpc-go 1.82; 3.4 resets the stream or returns a different code",
     source: "google.golang.org/grpc, internal/transport/http2_server.go and server.go",
     settle: (step, real, ours) =>
       step.kind === "raw" && BELOW_THE_API.has(step.title) && real.status !== "0" && ours.status !== "0" ? ours : real,
   },
   {
-    what: "a negative timeout is refused; for 3.4 it has passed, which it may notice only after it has answered",
+    what: "A negative timeout is rejected; 3.4 treats it as expired, and may notice that only after it has responded",
     source: "google.golang.org/grpc, internal/transport/http_util.go, decodeTimeout",
     settle: (step, real, ours) =>
       step.kind === "raw" && step.headers["grpc-timeout"]?.startsWith("-") === true && ours.status === "13"
@@ -96,12 +100,12 @@ const SINCE_34: readonly KnownDifference[] = [
         : real,
   },
   {
-    what: "with authentication enabled nobody is served who has not said who he is",
+    what: "With authentication enabled, unauthenticated requests are rejected",
     source: "server/etcdserver/v3_server.go and v3rpc/maintenance.go, the calls of AuthInfoFromCtx",
     settle: (step, real, ours) => (real.status !== "0" && notSaid(step, ours) ? ours : real),
   },
   {
-    what: "RoleGet tells that root may do everything",
+    what: "RoleGet reports that the root role has all permissions",
     source: "server/auth/store.go, RoleGet",
     settle: (step, real, ours) =>
       step.kind === "call" && step.method.name === "RoleGet" && step.requests[0]!.role === "root"
@@ -109,7 +113,7 @@ const SINCE_34: readonly KnownDifference[] = [
         : real,
   },
   {
-    what: "HashKV at the compacted revision answers with the hash that was taken when it was compacted",
+    what: "HashKV at the compacted revision returns the hash that was computed during compaction",
     source: "server/storage/mvcc/hash.go, HashByRev",
     settle: (step, real, ours) =>
       step.kind === "call" &&
@@ -120,7 +124,7 @@ const SINCE_34: readonly KnownDifference[] = [
         : real,
   },
   {
-    what: "3.6 reads gzip",
+    what: "3.6 accepts gzip-compressed requests",
     source: "server/etcdserver/api/v3rpc/grpc.go, the import of encoding/gzip",
     settle: (step, real, ours) =>
       step.kind === "raw" &&
@@ -132,7 +136,7 @@ const SINCE_34: readonly KnownDifference[] = [
 ];
 
 const OWN_VERSION: KnownDifference = {
-  what: "Status tells the member's own version",
+  what: "Status reports the member's own version",
   source: "api/version/version.go",
   settle: (step, real, ours) =>
     step.kind === "call" && step.method.name === "Status" ? withoutIn36(["version"], real, ours) : real,
@@ -141,7 +145,7 @@ const OWN_VERSION: KnownDifference = {
 const FROM_37: readonly KnownDifference[] = [
   OWN_VERSION,
   {
-    what: "messages are read by Google's own library: it has one text for all that is broken, and passes over a field of another type, so that such a request may come as far as the log",
+    what: "3.7 decodes requests with Google's protobuf library, which has one error message for all malformed input and skips a field with the wrong wire type, so such a request can reach the Raft log",
     source: "google.golang.org/protobuf, proto/decode.go",
     settle: (step, real, ours) => {
       if (step.kind === "raw" && ours.message.startsWith("grpc: error unmarshalling request")) return ours;
@@ -151,7 +155,7 @@ const FROM_37: readonly KnownDifference[] = [
     },
   },
   {
-    what: "an alarm in Status is printed by that library too, which sets spaces at will",
+    what: "3.7 formats alarms in Status with the same library, whose whitespace is not stable",
     source: "google.golang.org/protobuf, internal/encoding/text/encode.go",
     settle: (step, real, ours) => {
       const told = ({ bodies }: Comparable): string => show(bodies[0]?.errors).replaceAll(" ", "");
@@ -160,7 +164,7 @@ const FROM_37: readonly KnownDifference[] = [
     },
   },
   {
-    what: "keys without their values come from the index, which does not know their leases; ours does",
+    what: "3.7 serves keys-only ranges from the index and omits the lease IDs; Quorum Lab includes them",
     source: "server/storage/mvcc/kvstore_txn.go, FastKeysOnly",
     settle: (step, real, ours) =>
       step.kind === "call" && show(step.requests[0]!).includes("keys_only:true")
@@ -175,7 +179,7 @@ export const KNOWN_DIFFERENCES: Readonly<Record<Target, readonly KnownDifference
   "3.7": FROM_37,
 };
 
-/** Keys that stand there without a value and without a lease have the lease that ours tells. */
+/** Copies the lease that our member reports to each key that has neither a value nor a lease in the real response. */
 function withLeases(real: Value, ours: Value | undefined): Value {
   if (Array.isArray(real))
     return (real as readonly Value[]).map((one, index) =>
@@ -194,7 +198,7 @@ function withLeases(real: Value, ours: Value | undefined): Value {
     : whole;
 }
 
-/** Refused for who asks. */
+/** Whether our member rejected the request as unauthenticated or unauthorized. */
 function notSaid(step: Step, ours: Comparable): boolean {
   return step.kind === "call" && step.token !== undefined
     ? ours.status === "7"
@@ -209,16 +213,16 @@ const BELOW_THE_API = new Set([
   "no message",
 ]);
 
-/** What the checks before a transaction refuse. */
+/** Whether the error comes from the validation that precedes a transaction. */
 function isCheck({ message }: Comparable): boolean {
   return /key not found|requested lease not found|required revision (?:has been compacted|is a future revision)/.test(
     message,
   );
 }
 
-/** Of the watch streams, where answers are not compared one by one. */
+/** Applies to watch streams, whose responses are not compared one by one. */
 export const PROGRESS_ALWAYS_ANSWERED = {
-  what: "3.4 answers every progress request, 3.6 only where all watchers of the stream are up to date",
+  what: "3.4 answers every progress request; 3.6 answers only when all watchers on the stream are synced",
   source: "server/storage/mvcc/watcher.go, RequestProgressAll",
   concerns: (response: Values): boolean => response.watch_id === -1n && response.created !== true,
 };

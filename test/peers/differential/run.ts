@@ -1,6 +1,7 @@
 /**
- * A run: steps made from a seed, done to both members in lockstep, answers compared. Steps are made from what was told so
- * far, each with chance of its own, so that a run with steps left out is a run too: that is how a failing one is shrunk.
+ * One run: generates steps from a seed, sends them to both members in lockstep, and compares the responses. Each step
+ * is generated from the responses so far with its own random source, so a run stays valid when steps are dropped.
+ * Shrinking relies on that.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import {

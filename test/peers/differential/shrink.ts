@@ -1,4 +1,6 @@
-/** Makes a failing run short: steps are dropped in halves, quarters and so on, as long as a difference of the same kind remains. */
+/**
+ * Shrinks a failing run: drops halves, quarters and so on of its steps, as long as the same kind of difference remains.
+ */
 import { type Difference, type Plan, run } from "./run.ts";
 
 export interface Shrunk {
@@ -6,7 +8,7 @@ export interface Shrunk {
   readonly difference: Difference;
 }
 
-/** @param runsMax members are started anew for each attempt */
+/** @param runsMax limits the attempts, each of which starts new members */
 export async function shrink(plan: Plan, found: Difference, runsMax: number): Promise<Shrunk> {
   let keep = (plan.keep ?? Array.from({ length: plan.count }, (_, index) => index)).filter(
     (index) => index <= found.at,

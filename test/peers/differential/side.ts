@@ -1,4 +1,4 @@
-/** One of the two members under comparison: its process, its connection, its watch streams, and the ids it made itself. */
+/** One of the two members under comparison: its process, connection, watch streams and generated IDs. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import type { ClientHttp2Stream } from "node:http2";

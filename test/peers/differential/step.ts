@@ -1,4 +1,4 @@
-/** One thing done to both members, and what the generators know when they make one. */
+/** A step that is applied to both members, and the state from which the generators create steps. */
 import { type Random, seededRandom } from "../../../core/base/platform/random.ts";
 import type { MethodInfo } from "../../../core/base/proto/wire.ts";
 import type { Value, Values } from "./values.ts";

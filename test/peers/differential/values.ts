@@ -1,7 +1,7 @@
 /**
- * Protobuf by table, apart from the product's codecs: requests may hold what those would refuse to write (any 64-bit number,
- * bytes in place of text), and answers are read with nothing left out: fields that no schema knows, and zeros that were written.
- * A message is a record by proto name.
+ * A table-driven protobuf codec, independent of the product's. Requests can hold values that the product refuses to
+ * encode (any 64-bit number, bytes in place of text), and decoding keeps unknown fields and explicit zeros. A message
+ * is a record keyed by proto field name.
  */
 import type { Codec, FieldInfo } from "../../../core/base/proto/wire.ts";
 

@@ -1,6 +1,6 @@
 /**
- * Everything a log can carry, some hundred a second and in a random order: puts, deletes of ranges, transactions, leases with keys,
- * revocations, compactions. What fails is left; what members hold afterwards is compared elsewhere.
+ * A random workload of a few hundred operations per second: puts, range deletes, transactions, leases with keys,
+ * revocations and compactions. Failures are ignored; the caller compares the members' data afterwards.
  */
 import { Client, connectAll } from "../../../core/etcd/client/index.ts";
 import {

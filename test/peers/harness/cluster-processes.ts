@@ -1,4 +1,4 @@
-/** Several members as processes, with a folder that goes away with them. */
+/** A cluster of member processes, with a temporary directory that is removed with them. */
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

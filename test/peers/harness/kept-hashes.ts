@@ -1,4 +1,7 @@
-/** Whether members hold the same data: the hash of all keys and revisions up to one revision, asked of each of them alone. */
+/**
+ * Checks that members hold the same data, by requesting from each the hash of all keys and revisions up to one
+ * revision.
+ */
 import { Client, Credentials, type User, authenticated, connect } from "../../../core/etcd/client/index.ts";
 import type { MemberProcess } from "./member-process.ts";
 

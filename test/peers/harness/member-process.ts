@@ -1,4 +1,4 @@
-/** One member as a process, ours or a real one, on loopback ports of its own. */
+/** One member process, ours or real etcd, on its own loopback ports. */
 import { type ChildProcess, type StdioOptions, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";

@@ -1,7 +1,7 @@
 /**
- * Ports on loopback for processes that are started a moment later. They lie below what the system gives to outgoing connections
- * (32768 and up on Linux) and below the fixed ones of etcd's own suites (20000 and up), and a claim on each is held until this
- * process ends, so that test files side by side never get the same one.
+ * Allocates loopback ports for processes that start shortly afterwards. The ports are below the ephemeral range (32768
+ * and up on Linux) and the fixed ports of etcd's suites (20000 and up). Each stays reserved until this process exits,
+ * so parallel test files never get the same port.
  */
 import { once } from "node:events";
 import { type Server, createServer } from "node:net";

@@ -1,7 +1,7 @@
 /**
- * The real etcds that a test has beside ours, one after the other: the installed one, which is Debian's 3.4, and pinned releases of today.
- * Each file names the releases that it takes by itself, so that all of them have a part in the whole and none takes all the time;
- * `REAL_ETCD=all` runs it with each, `REAL_ETCD=installed,3.7.4` with these.
+ * The real etcd versions that a test runs against in turn: the installed one (Debian's 3.4) and the pinned releases.
+ * Each test file selects its default releases, so that all are covered without running every file against each.
+ * `REAL_ETCD=all` selects all of them, and `REAL_ETCD=installed,3.7.4` the listed ones.
  */
 import { describe } from "vitest";
 import { isBuilt, needsRelease, pinnedReleases } from "../real-etcd/releases.ts";

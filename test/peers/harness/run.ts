@@ -1,6 +1,6 @@
 /**
- * Runs a program to its end. A small process starts it: node starts programs by a copy of itself, and that of a process with all tests
- * in it costs more than most of the thousands of programs that they run.
+ * Runs a program until it exits. A small helper process spawns it, because Node.js spawns by forking, and forking the
+ * large test process costs more than running most of the thousands of programs that the tests start.
  */
 import { type ChildProcess, fork } from "node:child_process";
 import { fileURLToPath } from "node:url";

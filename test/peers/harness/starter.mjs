@@ -1,4 +1,4 @@
-/** The small process that runs programs for run.ts. What still runs when its owner goes is ended. */
+/** The helper process that spawns programs for run.ts. It kills any that are still running when its parent exits. */
 import { spawn } from "node:child_process";
 
 /** @type {Set<() => void>} */

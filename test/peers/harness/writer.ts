@@ -1,6 +1,6 @@
 /**
- * Writes keys all the time and remembers which were acknowledged: what must be there afterwards, whatever happened. It is as quick as it
- * can be while somebody waits for a number of them, and leaves the processors to the members and to other tests otherwise.
+ * Writes keys continuously and records the acknowledged ones, which must survive any fault. It runs at full speed while
+ * a test waits for a number of writes, and otherwise slows down to leave CPU for the members and other tests.
  */
 import { Http2Channel } from "../../../core/etcd/client/http2-channel.ts";
 import { KVService, PutRequest, RangeRequest } from "../../../core/base/proto/gen/etcdserverpb.ts";

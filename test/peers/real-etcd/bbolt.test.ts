@@ -1,4 +1,7 @@
-/** Our bbolt beside the real one, on the database of a real member and on a copy that stores its freelist; and the dump tools on that member's files. */
+/**
+ * Compares our bbolt with the real one on a real member's database and on a copy with a stored freelist. Also runs the
+ * dump tools on that member's files.
+ */
 import { copyFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -134,7 +137,7 @@ describe.skipIf(!isBuilt(release))(`the files of a member of ${release.version} 
       expect((await same(line)).code).toBe(0);
   });
 
-  it("bbolt finds the pages that a surgery has lost, and the freelist made anew has them", async () => {
+  it("bbolt finds the pages that a surgery has lost, and the rebuilt freelist has them", async () => {
     await same(`surgery clear-page listed.db --pageId ${await pageOf("listed.db", /leaf +\d+ +\d/)} --output out.db`);
     copyFileSync(at("out.db"), at("cleared.db"));
     expect((await same("check cleared.db")).stdout).toMatch(/unreachable unfreed\n\d errors found\n$/);

@@ -1,4 +1,7 @@
-/** `npm run real-etcd`: builds what is not there yet of each pinned release, cfssl, and etcd 3.4's end-to-end suite. Wants Go and its module proxy. */
+/**
+ * `npm run real-etcd`: builds each pinned etcd release, cfssl and etcd 3.4's end-to-end suite, unless already built.
+ * Needs Go and its module proxy.
+ */
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";

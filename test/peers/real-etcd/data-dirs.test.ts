@@ -1,7 +1,7 @@
 /**
- * One data-dir in both hands, for each real etcd of today: ours fills it and is killed, their tools read and defragment it, a real member
- * goes on with it, our tools do the same to what that left, and ours takes over again. Ours is of the same version. Whoever opens it tells
- * the same of it; so do both `etcdutl`.
+ * Passes one data directory between our member and each pinned release of the same version. Ours fills it and is
+ * killed, the real tools read and defragment it, a real member runs on it, our tools do the same, and ours runs on it
+ * again. Both members and both `etcdutl` programs must report the same contents.
  */
 import { readdir, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";

@@ -1,4 +1,7 @@
-/** A downgrade by one version, as ours and a real etcd prepare for it: the schema of the older version, and a snapshot that it can start from. */
+/**
+ * Our member and real etcd prepare for a one-version downgrade in the same way: the older schema, and a snapshot that
+ * the older version can start from.
+ */
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";

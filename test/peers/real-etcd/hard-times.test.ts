@@ -1,4 +1,7 @@
-/** A member before its first quorum, without a leader, and when it is told to stop. Ours and the real ones wait for their timeouts side by side. */
+/**
+ * A member before its first quorum, without a leader, and during shutdown. Our members and the real ones wait for their
+ * timeouts concurrently.
+ */
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { Client, connect } from "../../../core/etcd/client/index.ts";

@@ -1,4 +1,7 @@
-/** Requests that a member of ours does in several turns of its event loop, beside a real member of the same cluster, which does them at one go. */
+/**
+ * Requests that our member splits across event loop iterations, compared with a real member of the same cluster, which
+ * handles them in one step.
+ */
 import { afterEach, describe, expect, it } from "vitest";
 import { Client, connect } from "../../../core/etcd/client/index.ts";
 import { minorOf } from "../../../core/base/platform/etcd-versions.ts";

@@ -1,5 +1,6 @@
 /**
- * A data-dir that one program has open is left alone by all others, whichever of the two is real: they wait for it, as etcd's own do.
+ * File locks work across implementations: while one program has a data directory open, the others wait for it, as
+ * etcd's programs do.
  */
 import { execFile } from "node:child_process";
 import { readdirSync, readlinkSync } from "node:fs";

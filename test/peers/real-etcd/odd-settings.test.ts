@@ -1,4 +1,7 @@
-/** One member with a config file as configuration tools write it and limits at their edges: the same is expected of ours and of the real programs. */
+/**
+ * One member with a tool-generated configuration file and boundary values for its limits. The same expectations apply
+ * to our programs and the real ones.
+ */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

@@ -1,4 +1,7 @@
-/** Every page that a member serves over HTTP/1.1, on each of its ports, with users on and nobody signed in: as each real etcd of today answers. */
+/**
+ * Compares every HTTP/1.1 endpoint on each member port with each pinned release, for an anonymous client with
+ * authentication enabled.
+ */
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { ClusterProcesses } from "../harness/cluster-processes.ts";
 import { freePort } from "../harness/ports.ts";

@@ -1,4 +1,4 @@
-/** Real etcd of today. Each folder here pins one release. */
+/** The pinned etcd releases. Each subdirectory pins one. */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";

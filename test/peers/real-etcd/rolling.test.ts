@@ -1,6 +1,6 @@
 /**
- * Rolling upgrades and downgrades between ours and real etcd, member by member in their own data-dirs, with clients all the time. Each kind of
- * member goes on with what the other has left, in both versions.
+ * Rolling upgrades and downgrades between our etcd and real etcd, in place and under client load. Each implementation
+ * runs on the other's data directory, in both versions.
  */
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { Client, connect } from "../../../core/etcd/client/index.ts";

@@ -1,6 +1,6 @@
 /**
- * Snapshots between ours and etcd of today, by each other's tools: real etcdctl takes one of ours, real etcdutl restores it and a real member
- * starts with it; and the other way round. Ours is of the same version as the real one.
+ * Moves snapshots between our etcd and a pinned release of the same version: real etcdctl saves a snapshot of our
+ * member, real etcdutl restores it, and a real member starts from it; and the reverse.
  */
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";

@@ -1,4 +1,7 @@
-/** Our etcdctl and etcdutl beside those of the newest 3.7: what they print of a member, and the help of every command. */
+/**
+ * Compares our etcdctl and etcdutl with those of the newest 3.7: their output for a member, and the help of every
+ * command.
+ */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { etcdctl } from "../../../core/programs/etcdctl/index.ts";
 import { etcdutl } from "../../../core/programs/etcdutl/index.ts";

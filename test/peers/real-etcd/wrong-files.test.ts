@@ -1,4 +1,7 @@
-/** A backup or restore with the wrong file, or onto a disk that takes too little: our tools say what the newest real ones say, and leave what they leave. */
+/**
+ * Backup and restore with the wrong file or too little disk space: our tools print the same errors and leave the same
+ * files as the newest real ones.
+ */
 import { mkdtempSync, readFileSync, readdirSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";

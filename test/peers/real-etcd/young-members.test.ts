@@ -1,6 +1,6 @@
 /**
- * Members of ours in their first moments, beside each real etcd of today: what they write before the cluster version is known is read by
- * all of them, in a log of ours that a real one goes on with and in a cluster that both begin.
+ * Every pinned release can read the entries that our members write before the cluster version is known, both from our
+ * WAL and in a newly bootstrapped mixed cluster.
  */
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { Client, connect } from "../../../core/etcd/client/index.ts";

@@ -1,12 +1,12 @@
 /**
- * Why a test of etcd 3.7's suites fails with our programs. One that fails and does not stand here is a defect, or the machine was too busy for the
- * suite's limits.
+ * Why tests of etcd 3.7's suites fail with our programs. Any other failure is a defect, or the computer was too busy
+ * for the suite's timeouts.
  */
 export const reasons: Readonly<Record<string, string>> = {
   TestEtcdExampleConfig: "it reads a sample file that is not in the published module",
   TestForceNewCluster_BackendConsistentIndexAheadOfWAL:
-    "on purpose: ours starts with a database that is ahead of its log, as a backup of 3.4 is",
-  TestEtcdPeerLocalAddr: "it wants a route to the internet, which a test's network has not",
+    "intentional: our member starts with a database that is ahead of its WAL, as in a 3.4 backup",
+  TestEtcdPeerLocalAddr: "it needs a route to the internet, which the test's network namespace lacks",
   TestEtcdHealthyWithTinySnapshotCatchupEntries:
-    "it starts etcdctl 1000 times within 30 s, and ours is a program of node",
+    "it starts etcdctl 1,000 times within 30 s, and our etcdctl, a Node.js program, starts too slowly",
 };

@@ -1,6 +1,7 @@
 /**
- * `npm run etcd-suites -- [SUITE...] [--only PATTERN] [--real] [--at-once N]`: etcd 3.7's own suites against our programs or, with --real, against
- * its own. Prints each test that does not pass, and keeps its output in test/results. The exit code is 1 where a failure has no reason in reasons.ts.
+ * `npm run etcd-suites -- [SUITE...] [--only PATTERN] [--real] [--at-once N]`: runs etcd 3.7's test suites against our
+ * programs or, with --real, against real etcd. Prints each test that does not pass and saves its output in
+ * test/results. Exits with 1 if a failure has no reason in reasons.ts.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";

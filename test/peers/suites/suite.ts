@@ -1,4 +1,7 @@
-/** The suites of etcd 3.7's published test module, pinned by go.mod here: each is built once for a user, and run against programs in a folder. */
+/**
+ * The suites of etcd 3.7's published test module, pinned by go.mod in this directory. Each is built once per user and
+ * run against the programs in a directory.
+ */
 import { execFile, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import {
@@ -30,7 +33,7 @@ const run = promisify(execFile);
 const go = async (...args: string[]): Promise<string> =>
   (await run("go", args, { cwd: here, env: { ...process.env, CGO_ENABLED: "0" } })).stdout;
 
-/** The suites' ports are fixed: with a network of its own for each test, several run at a time. */
+/** The suites use fixed ports, so tests can run in parallel only in separate network namespaces. */
 const OWN_NETWORK = [
   "unshare",
   "--map-root-user",
@@ -47,7 +50,7 @@ export const runsSideBySide = spawnSync(OWN_NETWORK[0], [...OWN_NETWORK.slice(1)
 
 export interface Result {
   readonly verdict: Verdict;
-  /** all that it printed */
+  /** the test's complete output */
   readonly output: string;
 }
 
@@ -68,7 +71,10 @@ export class Suite {
     private readonly cwd: string,
   ) {}
 
-  /** Lays out what its tests expect around them, as in etcd's repository. @param programs folder with etcd, etcdctl and etcdutl */
+  /**
+   * Creates the directory layout of etcd's repository, which the tests expect.
+   * @param programs the directory that contains etcd, etcdctl and etcdutl
+   */
   static async open(name: SuiteName, programs: string): Promise<Suite> {
     const program = await built(name);
     const source = (JSON.parse(await go("mod", "download", "-json", MODULE)) as { readonly Dir: string }).Dir;
@@ -88,7 +94,7 @@ export class Suite {
     return stdout.split("\n").filter((line) => line.startsWith("Test"));
   }
 
-  /** One test in a process of its own, since a panic of the suite ends all that would follow. */
+  /** Runs one test in its own process, because a panic would abort all later tests. */
   async run(test: string, timeoutSeconds: number): Promise<Result> {
     const [command, ...args] = [
       ...(runsSideBySide ? OWN_NETWORK : []),
