@@ -1,4 +1,4 @@
-/** `quorum-lab drill` with the files that teachers and learners really have, and what its report says of a Kubernetes drill. */
+/** Tests `quorum-lab drill` with realistic, imperfect input files, and its report for a Kubernetes drill. */
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

@@ -1,12 +1,13 @@
 /**
- * Every drill keeps its promise: the set-up alone fails, the reference and each correct solution pass, each wrong solution fails for its stated reason.
- * Here the short ones; `DRILLS=all DRILL_SEEDS=1,2,3` runs the whole set (`npm run test:drills`), `DRILLS=first-key,learner` some.
+ * Verifies drills: the setup alone fails, the reference and every correct solution pass, and every wrong solution fails
+ * for its stated reason. Runs two short drills by default. `DRILLS=all DRILL_SEEDS=1,2,3` runs all of them (`npm run
+ * test:drills`); `DRILLS=first-key,learner` runs the named ones.
  */
 import { existsSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { judge, library, program } from "./judge.ts";
 
-/** one without and one with a workload; neither takes long */
+/** Two quick drills: one without a workload and one with. */
 const SHORT = ["first-key", "restore-one-member"];
 const TIMEOUT = 1_200_000;
 
@@ -15,13 +16,13 @@ const names = wanted === "all" ? library.names() : wanted === "" ? SHORT : wante
 const seeds = (process.env.DRILL_SEEDS ?? "1").split(",").map(Number);
 const missing = !existsSync(program);
 
-describe("the drills' folder", () => {
-  it.each(library.names())("%s is as the format says", (name) => {
+describe("the bundled drills", () => {
+  it.each(library.names())("%s is valid", (name) => {
     expect(library.lint(name)).toEqual([]);
   });
 
   it.each(library.names())(
-    "%s has another correct solution and a near miss, and its checks explain themselves",
+    "%s has a second correct solution, two wrong ones, and messages for its command checks",
     (name) => {
       const { solutions, checks, kubernetes } = library.read(name, 1);
       expect(solutions.map((one) => one.name)).toEqual(expect.arrayContaining(["correct-1", "wrong-1", "wrong-2"]));

@@ -1,4 +1,4 @@
-/** `quorum-lab exam` with real members. How tasks are drawn and marked is held beside core/drills/exam. */
+/** Tests `quorum-lab exam` with real members. Task selection and scoring are tested in core/drills/exam. */
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { describe, expect, it } from "vitest";
@@ -23,7 +23,7 @@ describe.skipIf(!existsSync(program))("an exam (npm run build)", { timeout: 180_
     );
   });
 
-  it("says what is wrong with a wish", () => {
+  it("rejects invalid options with a reason", () => {
     expect(exam("--level", "1", "--topic", "security", "--solution", "reference")).toBe(
       "no drill on security has a level of 1 or below\n(status 1)",
     );

@@ -1,4 +1,7 @@
-/** Runs one solution of one drill with dist/bin/quorum-lab and says what is not as the drill promises. */
+/**
+ * Runs one solution of a drill with dist/bin/quorum-lab and reports where the result differs from what the drill
+ * declares.
+ */
 import { spawn } from "node:child_process";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -6,7 +9,7 @@ import { DrillLibrary, type Report, solutionOf } from "../../core/drills/index.t
 
 const project = fileURLToPath(new URL("../../", import.meta.url));
 export const program = process.env.DRILL_PROGRAM ?? join(project, "dist/bin/quorum-lab");
-/** A run that has not ended by then waits for something that does not come; it is told to end, and its lab with it. */
+/** A run that takes longer is assumed to hang and gets SIGTERM, which also stops its lab. */
 const RUN_MS = 600_000;
 export const library = new DrillLibrary(join(project, "resources/drills"));
 
@@ -41,8 +44,8 @@ function runDrill(
   );
 }
 
-/** What happened, for a failure that does not come again. */
-const story = ({ timeline, startedAt }: Report): string =>
+/** The timeline as text, to diagnose failures that cannot be reproduced. */
+const timelineText = ({ timeline, startedAt }: Report): string =>
   timeline.map(({ at, host, text }) => `${((at - startedAt) / 1000).toFixed(1)} s ${host} ${text}`).join("\n");
 
 export interface Judgement {
@@ -50,28 +53,33 @@ export interface Judgement {
   readonly report: Report | undefined;
 }
 
-/** The set-up alone must score as failed; the reference and every correct solution must pass; a wrong solution must fail for its stated reasons. */
+/**
+ * The setup alone must fail. The reference and every correct solution must pass. A wrong solution must fail for its
+ * stated reasons.
+ */
 export async function judge(name: string, seed: number, solutionName: string): Promise<Judgement> {
   const solution = solutionOf(library.read(name, seed), solutionName);
   const { report, text, code } = await runDrill(name, seed, solutionName);
   if (report === undefined) return { report, problems: [`no report, exit ${code}: ${text}`] };
   const problems: string[] = [];
   const seen = report.checks.map((check) => `${check.passed ? "[x]" : "[ ]"} ${check.id}: ${check.reason}`).join("\n");
-  if (report.atHandover.every((check) => check.passed)) problems.push("the set-up alone passes");
+  if (report.atHandover.every((check) => check.passed)) problems.push("the setup alone passes");
   if (solution.correct) {
-    if (!report.passed || code !== 0) problems.push(`it does not pass (exit ${code}):\n${seen}\n${story(report)}`);
+    if (!report.passed || code !== 0)
+      problems.push(`it does not pass (exit ${code}):\n${seen}\n${timelineText(report)}`);
     for (const danger of report.dangers)
       if (danger.counts) problems.push(`it does something dangerous: ${danger.text}`);
   } else {
     if (report.passed || code !== 1) problems.push(`it passes (exit ${code})`);
     for (const { check, because } of solution.fails) {
       const outcome = report.checks.find((one) => one.id === check)!;
-      if (outcome.passed) problems.push(`check ${check} is green: ${outcome.reason}\n${seen}`);
+      if (outcome.passed) problems.push(`check ${check} passes: ${outcome.reason}\n${seen}`);
       else if (!because.test(outcome.reason))
         problems.push(`check ${check} fails because "${outcome.reason}", not because ${String(because)}`);
     }
     for (const danger of solution.dangers)
-      if (!report.dangers.some((one) => one.name === danger)) problems.push(`it was not told of ${danger}`);
+      if (!report.dangers.some((one) => one.name === danger))
+        problems.push(`the dangerous action ${danger} was not reported`);
   }
   return { problems, report };
 }

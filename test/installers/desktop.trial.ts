@@ -1,4 +1,7 @@
-/** Every installer in the folder INSTALLERS, or in `out`: installed, used and removed. The tests of one installer follow each other. */
+/**
+ * Installs, uses and uninstalls every installer in the directory $INSTALLERS (default: `out`). The tests of one
+ * installer depend on their order.
+ */
 import { execFile, execFileSync } from "node:child_process";
 import {
   copyFileSync,

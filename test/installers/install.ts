@@ -1,17 +1,17 @@
-/** Each kind of installer, installed and removed as docs/install.md tells people to. */
+/** Installs and uninstalls each installer format as docs/install.md describes. */
 import { execFileSync } from "node:child_process";
 import { copyFileSync, cpSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, join, resolve } from "node:path";
 
 export interface Installed {
-  /** what a menu starts */
+  /** The executable that the application menu starts. */
   readonly app: string;
-  /** `quorum-lab` */
+  /** The path of `quorum-lab`. */
   readonly command: string;
-  /** the folder with `etcdctl`; an AppImage has none */
+  /** The directory that contains `etcdctl`. An AppImage has none. */
   readonly commands?: string;
-  /** Copies the app into an empty directory. @returns Electron's binary there */
+  /** Copies the app into an empty directory. @returns the path of the copied Electron binary */
   copy(into: string): string;
   remove(): void;
 }
@@ -29,7 +29,7 @@ const onLinux = (folder: string) => ({
   copy: (into: string) => copied(folder, into, "quorum-lab-app"),
 });
 
-/** By the ending of the file. `into` is an empty folder, for those that let their user choose. */
+/** By file extension. `into` is an empty directory, used by formats that let the user choose a location. */
 export const installers: Readonly<Record<string, (file: string, into: string) => Installed>> = {
   ".deb": (file) => {
     asRoot("apt-get", "-oDPkg::Lock::Timeout=120", "install", "-y", "--reinstall", "--no-install-recommends", file);
@@ -87,7 +87,10 @@ interface Fuses {
   flipFuses(binary: string, config: Readonly<Record<string, unknown>>): Promise<unknown>;
 }
 
-/** For a test that has to reach into the main process: a copy that differs from the installed app only in allowing `--inspect`. */
+/**
+ * Makes a copy of the installed app that differs only in allowing `--inspect`, for tests that need access to the main
+ * process.
+ */
 export async function inspectableCopy(installed: Installed, into: string): Promise<string> {
   const binary = installed.copy(into);
   const fuses = createRequire(resolve("tools/installers/package.json"))("@electron/fuses") as Fuses;

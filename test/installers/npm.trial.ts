@@ -1,4 +1,7 @@
-/** The npm package from the last commit, on a machine that has built nothing. npm fetches the build tools where its cache lacks them. */
+/**
+ * Installs the npm package from the last commit, without an existing build. npm downloads the build tools that are not
+ * in its cache.
+ */
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -27,18 +30,18 @@ describe.skipIf(process.platform === "win32")("the npm package (needs an npm tha
     return run("npx", ["--offline", "quorum-lab", ...LINE], folder);
   }
 
-  it("runs a line after `npm pack` in a fresh clone", () => {
+  it("runs a command after `npm pack` in a fresh clone", () => {
     const clone = join(home, "clone");
     run("git", ["clone", project, clone], home);
     const file = npm(clone, "pack").trim().split("\n").at(-1)!;
     expect(installAndAsk("packed", join(clone, file))).toBe(ANSWER);
   });
 
-  it("runs a line after an install from git", () => {
+  it("runs a command after an install from git", () => {
     expect(installAndAsk("from-git", url)).toBe(ANSWER);
   });
 
-  it("runs a line after a global install from git", () => {
+  it("runs a command after a global install from git", () => {
     npm(home, "install", "-g", "--allow-git=root", "--prefix", join(home, "global"), url);
     expect(run(join(home, "global/bin/quorum-lab"), LINE, home)).toBe(ANSWER);
   });

@@ -1,4 +1,4 @@
-/** Trials install into the system or ask a registry, so they are no part of `npm test`: `npm run test:installers` runs them. */
+/** These tests install software on the system or contact a registry, so only `npm run test:installers` runs them. */
 import { defineConfig } from "vitest/config";
 
 export default defineConfig({

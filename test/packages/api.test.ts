@@ -1,4 +1,6 @@
-/** `import { startCluster } from "quorum-lab"`: the examples of its page, and what they leave out. */
+/**
+ * Tests `import { startCluster } from "quorum-lab"`: the examples in docs/testing.md, and cases that they do not cover.
+ */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -36,7 +38,7 @@ describe.skipIf(!isBuilt)(`a cluster for tests${needs}`, () => {
   const examples = [...page.matchAll(/^```js\n([^]*?)^```$/gm)].map(([, text = ""]) => text);
   const runners = { vitest: ["node_modules/vitest/vitest.mjs", "run"], "node:test": ["--test"], "": [] } as const;
 
-  it.each(examples)("does what example %$ of its page says", (text) => {
+  it.each(examples)("runs example %$ of docs/testing.md", (text) => {
     const runner = text.includes('from "vitest"') ? "vitest" : text.includes('from "node:test"') ? "node:test" : "";
     writeFileSync(join(folder, "example.test.mjs"), text);
     run(process.execPath, [...runners[runner], "example.test.mjs"], folder);
@@ -46,7 +48,7 @@ describe.skipIf(!isBuilt)(`a cluster for tests${needs}`, () => {
     expect(examples.join("")).toContain(`from "${name}"`);
   });
 
-  it("goes on without a member that was killed, and takes it back", async () => {
+  it("stays available when a member is killed, and lets it rejoin", async () => {
     const { members, endpoints } = await start();
     const first = await cluster!.leader();
     await cluster!.kill(first);
@@ -60,35 +62,35 @@ describe.skipIf(!isBuilt)(`a cluster for tests${needs}`, () => {
     expect(await client.get("a")).toBe("1");
   });
 
-  it("leaves a member that is cut off without an answer until it is healed", async () => {
+  it("fails requests to an isolated member until the partition is healed", async () => {
     const { endpoints } = await start();
     await cluster!.cut("m3");
     client = new Etcd3({ hosts: endpoints[2]!, defaultCallOptions: () => ({ deadline: Date.now() + 1500 }) });
     await expect(client.get("a")).rejects.toThrow();
     await cluster!.heal();
-    // etcd3 itself asks a member that failed again after a pause only
+    // etcd3 retries a failed member only after a backoff.
     await expect.poll(() => client!.get("a")).toBeNull();
   });
 
-  it("is etcd 3.6 where that is asked for", async () => {
+  it("emulates etcd 3.6 on request", async () => {
     const { endpoints } = await start({ members: 1, compatibleWith: "3.6" });
     expect(await (await fetch(`${endpoints[0]}/version`)).json()).toMatchObject({ etcdserver: "3.6.14" });
   });
 
-  it("has its namespaces as soon as it is there", async () => {
+  it("has the Kubernetes namespaces as soon as it has started", async () => {
     client = new Etcd3({ hosts: (await start({ members: 1, kubernetes: true })).endpoints });
     expect(await client.getAll().prefix("/registry/namespaces/").keys()).toContain("/registry/namespaces/default");
   });
 
-  it("names a member that is not there", async () => {
+  it("rejects an unknown member by name", async () => {
     await expect((await start({ members: 1 })).kill("m2")).rejects.toThrow("no host is called m2");
   });
 
-  it("refuses a size that no cluster has, and leaves nothing", async () => {
+  it("rejects an invalid cluster size", async () => {
     await expect(start({ members: 10 })).rejects.toThrow("a lab has 1 to 9 hosts");
   });
 
-  it("ends with its process, and the next one removes what that left", async () => {
+  it("stops when its process is killed, and the next cluster removes the leftover files", async () => {
     const temporary = join(home, "tmp");
     mkdirSync(temporary);
     const env = { ...process.env, TMPDIR: temporary };

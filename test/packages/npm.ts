@@ -1,4 +1,4 @@
-/** The package as people get it: packed, and installed into an empty folder without a network. */
+/** Packs the npm package and installs it offline into an empty directory. */
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";

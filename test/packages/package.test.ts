@@ -1,4 +1,4 @@
-/** What the npm package brings, and what it does not. */
+/** Tests the contents of the installed npm package. */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,11 +1,14 @@
-/** Reference solutions pass on every system. Here a short one; `PLATFORM_DRILLS=all` runs all, `PLATFORM_DRILLS=learner,nospace` some. */
+/**
+ * Runs reference solutions on macOS and Windows: one short drill each by default. `PLATFORM_DRILLS=all` runs all
+ * drills; `PLATFORM_DRILLS=learner,nospace` runs the named ones.
+ */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { lacks, Laptop, systems } from "./systems.ts";
 
 const all = readdirSync(join(import.meta.dirname, "../../resources/drills")).filter((name) => name !== "README.md");
-/** one that writes each host's addresses itself, and one that installs programs and enables a unit */
+/** The first writes each host's addresses explicitly; the second installs programs and enables a unit. */
 const SHORT: Readonly<Record<string, string>> = { darwin: "ha-from-empty", win32: "install-from-scratch" };
 
 describe.skipIf(lacks !== "").each(systems)("drills on $name", ({ platform }) => {

@@ -1,4 +1,4 @@
-/** Where hosts have most ports and links, and where the clients are other people's. */
+/** Tests on macOS and Windows for kubeadm hosts, which use the most ports and symlinks, and for third-party clients. */
 import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
@@ -14,7 +14,7 @@ describe.skipIf(lacks !== "").each(systems)("on $name", ({ platform }) => {
     "each host of a kubeadm lab has its etcd, API server and kubelet at the usual ports",
     { timeout: 400_000 },
     async () => {
-      // hosts can be in each other's way only where they share an address
+      // Ports can conflict only where the hosts share an address.
       const hosts = platform === "darwin" ? ["m1", "m2"] : ["m1"];
       await laptop.run(
         "quorum-lab",
@@ -51,7 +51,7 @@ describe.skipIf(lacks !== "").each(systems)("on $name", ({ platform }) => {
     },
   );
 
-  // elsewhere the hosts' addresses are real ones
+  // On other systems the hosts' addresses are real.
   if (platform !== "darwin") return;
   it("a cluster for tests advertises URLs that any client can dial", async () => {
     const script = `require(process.argv[1]).startCluster({ members: 1 }).then(async (cluster) => {

@@ -1,4 +1,4 @@
-/** A lab in the built program, used as its window uses it: commands, state, and a terminal on m1. */
+/** Runs a lab in the built program and drives it as the UI does: commands, state, and a terminal on m1. */
 import { once } from "node:events";
 import { stripVTControlCharacters } from "node:util";
 import { expect, vi } from "vitest";
@@ -50,7 +50,7 @@ export class OpenLab {
     });
   }
 
-  /** @returns what stands between the line and the next prompt */
+  /** @returns the output between the command line and the next prompt */
   async type(line: string): Promise<string> {
     this.screen = "";
     await this.ask("terminal.input", { id: this.terminal, data: `${line}\r` });
@@ -58,7 +58,7 @@ export class OpenLab {
     return whole.exec(await this.shown(whole))![1]!;
   }
 
-  /** Types a line again until it says that. */
+  /** Repeats a command until its output matches. */
   async until(line: string, says: RegExp | string): Promise<void> {
     try {
       await vi.waitFor(async () => expect(await this.type(line)).toMatch(says), { ...PATIENT, interval: 500 });
@@ -67,7 +67,7 @@ export class OpenLab {
       const logs = await this.type("journalctl -n 20 --no-pager; tail -n 20 /var/log/containers/etcd-*").catch(
         () => "",
       );
-      throw new Error(`${line} never said ${String(says)}; ${members}\n${logs}`, { cause });
+      throw new Error(`${line} never printed ${String(says)}; ${members}\n${logs}`, { cause });
     }
   }
 
@@ -85,7 +85,7 @@ export class OpenLab {
     await vi.waitFor(() => expect(this.members.get(host)).toMatchObject({ process: state }), PATIENT);
   }
 
-  /** As a crash does; the members end by themselves. */
+  /** Simulates a crash of the lab process. The members then exit on their own. */
   async kill(): Promise<void> {
     this.socket?.terminate();
     this.program.child.kill("SIGKILL");

@@ -1,4 +1,7 @@
-/** What no emulation shows: backslashes and drive letters, the case of names, and what npm makes a command of. */
+/**
+ * Tests what the emulations do not cover: backslashes, drive letters, case-insensitive names, and npm's command
+ * wrappers.
+ */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
@@ -7,7 +10,7 @@ import { lacks } from "./systems.ts";
 
 const project = join(import.meta.dirname, "../..");
 
-it("shows paths of Windows as a host's own, in plain text and in JSON", () => {
+it("shows Windows paths as host paths, in plain text and in JSON", () => {
   const root = String.raw`C:\Users\Zoë K\lab\hosts\m1`;
   const text = `open ${root}\\var\\lib/db: denied in ${root}\nand ${root}\\new\nnext`;
   const shown = "open /var/lib/db: denied in /\nand /new\nnext";
@@ -16,9 +19,9 @@ it("shows paths of Windows as a host's own, in plain text and in JSON", () => {
   expect(withPlaceShown(`${root} ${root}\\member`, root, "/data")).toBe("/data /data/member");
 });
 
-it("has no source whose name Windows refuses, or differs from another's by case alone", () => {
-  for (const room of ["core", "docs", "electron", "renderer", "resources", "test", "tools"]) {
-    const names = readdirSync(join(project, room), { recursive: true, encoding: "utf8" }).map((name) =>
+it("has no file names that are invalid on Windows or differ only by case", () => {
+  for (const directory of ["core", "docs", "electron", "renderer", "resources", "test", "tools"]) {
+    const names = readdirSync(join(project, directory), { recursive: true, encoding: "utf8" }).map((name) =>
       name.toLowerCase(),
     );
     expect(
@@ -30,11 +33,8 @@ it("has no source whose name Windows refuses, or differs from another's by case 
   }
 });
 
-it.skipIf(lacks !== "")(
-  "names node in the first line of each command, which is what npm's wrapper runs on Windows",
-  () => {
-    const { bin } = JSON.parse(readFileSync(join(project, "package.json"), "utf8")) as { bin: Record<string, string> };
-    const firstLines = Object.values(bin).map((path) => readFileSync(join(project, path), "utf8").split("\n")[0]);
-    expect([...new Set(firstLines)]).toEqual(["#!/usr/bin/env node"]);
-  },
-);
+it.skipIf(lacks !== "")("has a node shebang in each command, which npm's wrapper needs on Windows", () => {
+  const { bin } = JSON.parse(readFileSync(join(project, "package.json"), "utf8")) as { bin: Record<string, string> };
+  const firstLines = Object.values(bin).map((path) => readFileSync(join(project, path), "utf8").split("\n")[0]);
+  expect([...new Set(firstLines)]).toEqual(["#!/usr/bin/env node"]);
+});

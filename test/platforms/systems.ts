@@ -1,6 +1,6 @@
 /**
- * The systems that these tests run on: macOS or Windows itself, and on Linux an emulation of each. WINDOWS_NODE names Windows' own
- * node.exe, which then runs under Wine instead, in the prefix WINEPREFIX: .ci/wine sets that up.
+ * The systems under test: macOS or Windows natively, and an emulation of each on Linux. If WINDOWS_NODE points to a
+ * Windows node.exe, that runs under Wine instead, in the prefix WINEPREFIX. .ci/wine sets this up.
  */
 import { spawn, spawnSync } from "node:child_process";
 import { closeSync, existsSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, symlinkSync } from "node:fs";
@@ -11,7 +11,7 @@ import { wine } from "./wine.ts";
 
 const dist = join(import.meta.dirname, "../../dist");
 const isEmulated = process.platform === "linux" && wine === undefined;
-/** A program that has not ended by then waits for something that does not come. */
+/** A program that runs longer is assumed to hang. */
 const RUN_MS = 900_000;
 
 function whatLacks(): string {
@@ -27,10 +27,10 @@ export const systems = Object.entries({ darwin: "macOS", win32: wine === undefin
     name: `${isEmulated ? "emulated " : ""}${name}${lacks === "" ? "" : ` (skipped: ${lacks})`}`,
   }));
 
-/** A user of such a system, with a home of their own. */
+/** A user's computer with one of these systems and a separate home directory. */
 export class Laptop {
   private readonly folder = mkdtempSync(join(wine?.driveC ?? tmpdir(), "quorum-lab-laptop-"));
-  /** with a blank, as the folders of both systems have */
+  /** Contains a space, as is common on both systems. */
   private readonly home = join(this.folder, "Zoë K");
   private readonly command: readonly [string, ...string[]];
   private readonly env: NodeJS.ProcessEnv;
@@ -39,23 +39,23 @@ export class Laptop {
     const { home, folder } = this;
     const place = platform === "darwin" ? join(folder, "private home") : home;
     mkdirSync(place);
-    // as /tmp and /var are there
+    // On macOS, /tmp and /var are symlinks too.
     if (place !== home) symlinkSync(place, home);
     this.command = wine?.node ?? [
       process.execPath,
       ...(isEmulated ? ["--require", join(import.meta.dirname, "emulation", `${platform}.cjs`)] : []),
     ];
-    // Wine finds its server by TMPDIR
+    // Wine locates its server through TMPDIR.
     this.env = { ...process.env, HOME: home, LOCALAPPDATA: home, ...(wine === undefined && { TMPDIR: home }) };
   }
 
-  /** A path that a program has told, for the tests. */
+  /** Converts a path that a program printed into one that the tests can open. */
   ours(path: string): string {
     return wine?.outside(path) ?? path;
   }
 
   node(...args: readonly string[]) {
-    // Wine cannot hand a pipe of Linux's to a program
+    // Wine cannot pass a Linux pipe to a program.
     const folder = mkdtempSync(join(this.folder, "output-"));
     const stdio = ["in", "out", "err"].map((name) => openSync(join(folder, name), "a+"));
     const [program, ...flags] = this.command;
@@ -77,14 +77,14 @@ export class Laptop {
     return this.node(wine?.inside(path) ?? path, ...args);
   }
 
-  /** @returns what it printed. @throws where it fails */
+  /** @returns its stdout. @throws if it exits with a nonzero code */
   async run(program: string, ...args: readonly string[]): Promise<string> {
     const { code, out, err } = await this.start(program, ...args).finished;
     if (code !== 0) throw new Error(`${program} ${args.join(" ")}: exit ${code}\n${out}${err}`);
     return out;
   }
 
-  /** Wine has numbers of its own for processes. */
+  /** Wine has its own process IDs. */
   async runs(pid: number): Promise<boolean> {
     return wine === undefined ? alive(pid) : (await this.node("-e", `process.kill(${pid}, 0)`).finished).code === 0;
   }

@@ -1,4 +1,4 @@
-/** The tour of docs/tour.md and the further life of its lab. In order: later tests stand on what earlier ones did. */
+/** Runs docs/tour.md on macOS and Windows, then further operations on the same lab. The tests depend on their order. */
 import { readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -6,7 +6,7 @@ import { OpenLab, PATIENT } from "./open-lab.ts";
 import { lacks, Laptop, systems } from "./systems.ts";
 
 const tour = readFileSync(join(import.meta.dirname, "../../docs/tour.md"), "utf8");
-/** The lines to type below a heading. */
+/** The commands in the first code block below a heading. */
 const linesOf = (heading: string): string[] =>
   tour.split(`. ${heading}\n`)[1]!.split("```")[1]!.replaceAll("\\\n", "").trim().split("\n");
 
@@ -32,13 +32,13 @@ describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => 
     laptop.remove();
   });
 
-  it("takes first keys and a backup", async () => {
+  it("writes the first keys and takes a backup", async () => {
     await lab.until("etcdctl put /color blue", "OK");
     expect(await play("First keys")).toMatch(/^value1$[^]*^value1$[^]*^\/color$/m);
     expect(await play("A backup")).toMatch(/Snapshot saved at snapshot\.db[^]*^[0-9a-f]+, \d+, \d+, /m);
   });
 
-  it("gives each host an address with the usual ports, and other programs a way in", async () => {
+  it("gives each host an address with the standard ports, and is reachable by external programs", async () => {
     const list = await lab.type("etcdctl member list");
     for (const n of [1, 2, 3])
       expect(list).toMatch(new RegExp(`m${n}, http://(127\\.0\\.[1-9]\\d*\\.${n}):2380, http://\\1:2379`));
@@ -59,7 +59,7 @@ describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => 
     ).toContain(id);
   });
 
-  it("starts a leader again that was killed with its files open", async () => {
+  it("restarts a leader that was killed with its files open", async () => {
     const host = await lab.leader();
     await lab.ask("member.kill", { host });
     await lab.becomes(host, "killed");
@@ -75,7 +75,7 @@ describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => 
     await lab.until("etcdctl get /color", "blue");
   });
 
-  it("holds messages back, and splits the cluster", async () => {
+  it("holds messages in step mode, and partitions the cluster", async () => {
     await lab.type("step on; step timer m1");
     await lab.until("step list", "m1 to m2");
     await lab.type("step off; fault isolate m3");
@@ -86,7 +86,7 @@ describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => 
     await lab.until("etcdctl --endpoints m3:2379 get /split --consistency=s", "yes");
   });
 
-  it("shows what is on the disks, in the host's own paths", async () => {
+  it("shows the files on disk with host paths", async () => {
     const saved = async () =>
       (await lab.ask("snapshots.list", {})).snapshots.find(({ path }) => path === "/root/snapshot.db")?.state;
     await expect.poll(saved, { ...PATIENT, interval: 300 }).toBe("sound");
@@ -94,7 +94,7 @@ describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => 
     expect(await lab.type("journalctl -u etcd | grep 'opened backend db'")).toContain('"/var/lib/etcd/member/snap/db"');
   });
 
-  it("pauses a member, or has the reason for the menus", async () => {
+  it("pauses a member, or reports why it cannot", async () => {
     if (platform === "win32") {
       expect(lab.members.get("m2")!.impossible?.paused).toBe("Windows has no signal that stops a process");
       await expect(lab.ask("member.pause", { host: "m2" })).rejects.toThrow("Windows has no signal");
@@ -109,7 +109,7 @@ describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => 
     await allServe();
   });
 
-  it("replaces and moves files that a member has open, and lets the member end in order", async () => {
+  it("replaces and moves files that a member has open, and stops the member gracefully", async () => {
     expect(await lab.type("etcdctl defrag; ls /var/lib/etcd/member/snap | grep db")).toMatch(
       /^Finished defragmenting.*\ndb\n$/,
     );
@@ -124,7 +124,7 @@ describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => 
     expect(await ends()).toBe(before + 1);
   });
 
-  it("finds a database again that was moved aside when its member died", async () => {
+  it("recovers a database that was moved aside when its member crashed", async () => {
     const database = join(lab.folder, "hosts/m1/var/lib/etcd/member/snap/db");
     renameSync(database, `${database}.replaced`);
     expect(await lab.type("systemctl start etcd; etcdctl get /color --consistency=s")).toContain("blue");
@@ -137,7 +137,7 @@ describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => 
       "a\n/root/d\nd/g\nl/f l/g\n",
     ],
     [
-      "names with colons and of devices",
+      "file names with colons, and reserved device names",
       'mkdir n; for f in 12:00.db \'a?\' nul z.; do echo "$f" > "n/$f"; done; cat n/*:*; echo n/*',
       "12:00.db\nn/12:00.db n/a? n/nul n/z.\n",
     ],
@@ -147,7 +147,7 @@ describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => 
       "IN\nin\n",
     ],
     [
-      "both in archives",
+      "such links and names in archives",
       "tar cf t.tar d n; rm -r d n; tar xf t.tar; tar tf t.tar | grep :; cat n/nul; readlink d/g",
       "n/12:00.db\nnul\nf\n",
     ],
@@ -156,14 +156,14 @@ describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => 
       "scp -q n/z. m2:/tmp/; rsync -a n/nul m2:/tmp/new/; ssh m2 cat /tmp/z. /tmp/new/nul",
       "z.\nnul\n",
     ],
-    ["links that a search follows or leaves", "ln -s ../n d/to; grep -rl nul d; grep -Rl nul d; rm d/to", "d/to/nul\n"],
+    ["links that grep follows or skips", "ln -s ../n d/to; grep -rl nul d; grep -Rl nul d; rm d/to", "d/to/nul\n"],
     [
-      "copies that are new, unless they are to keep their times",
+      "copies with a new mtime, unless times are preserved",
       "mkdir c; touch -d 2020-01-01 old; cp old c/1; scp -q old m1:c/2; rsync old c/3; cp -p old c/4; scp -qp old m1:c/5; find c -mtime +1 | sort",
       "c/4\nc/5\n",
     ],
     [
-      "the words of Linux for a folder in the place of a file",
+      "Linux error messages for the wrong file type",
       "{ unlink d; rmdir old; truncate -s 0 d; } 2>&1 | sed 's/.*: //'",
       "Is a directory\nNot a directory\nIs a directory\n",
     ],
@@ -200,14 +200,14 @@ describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => 
     );
   });
 
-  it("keeps others out while it is open", async () => {
+  it("is locked against other processes while it is open", async () => {
     await expect(laptop.run("quorum-lab", "sh", "--lab", "tour", "-c", "true")).rejects.toThrow(
       /is open in process \d+/,
     );
     expect(await lab.type("timeout 1 etcdutl defrag --data-dir /var/lib/etcd; echo $?")).toMatch(/^124$/m);
   });
 
-  it("opens after a crash, though another process has the number in its lock", async () => {
+  it("opens after a crash, even if another process has the PID in its lock file", async () => {
     await lab.kill();
     const lock = join(lab.folder, "lab.lock");
     writeFileSync(lock, readFileSync(lock, "utf8").replace(/^\d+/, String(process.pid)));

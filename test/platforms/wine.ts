@@ -1,4 +1,6 @@
-/** Windows' own node under Wine. Users' files lie on C: and the programs on Z:, which is all of this machine. */
+/**
+ * Runs Node for Windows under Wine. User files are on C:. The programs are on Z:, which maps the Linux root directory.
+ */
 import { join } from "node:path";
 
 const { WINDOWS_NODE, WINEPREFIX } = process.env;

@@ -9,7 +9,7 @@ import { createLab, spawnNodeMember } from "../../core/lab/index.ts";
 
 const LEADER_MS = 60_000;
 
-/** Opens the lab, has m1's shell run the script, and closes the lab. @returns what it printed */
+/** Opens the lab, runs the script on m1, and closes the lab. @returns stdout followed by stderr */
 export async function inLab(folder: string, script: string): Promise<string> {
   const lab = await createLab({
     folder,

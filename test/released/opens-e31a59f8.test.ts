@@ -1,4 +1,7 @@
-/** What the build of commit e31a59f8 stored opens in this release, whole. The README in the archive says what must be found, in this order. */
+/**
+ * Checks that everything stored by the build of commit e31a59f8 still opens. The README in the archive lists the
+ * expected contents, in this order.
+ */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -50,7 +53,7 @@ const HA_SAYS = [
   "",
 ];
 
-describe.skipIf(missing.length > 0)(`what e31a59f8 stored${needs}`, { timeout: 240_000 }, () => {
+describe.skipIf(missing.length > 0)(`data stored by e31a59f8${needs}`, { timeout: 240_000 }, () => {
   let base: string;
   let catalogue: LabCatalogue;
   const stored = (path: string): string => join(base, path);
@@ -135,23 +138,23 @@ describe.skipIf(missing.length > 0)(`what e31a59f8 stored${needs}`, { timeout: 2
     expect(said.split("\n")).toEqual([...checks.flatMap(([, ...says]) => says), ""]);
   });
 
-  it("the library: ha, a cluster that kubeadm has built, still works", async () => {
+  it("saved labs: the kubeadm cluster ha still works", async () => {
     expect((await catalogue.list(() => false)).map(({ id, problem }) => id + problem)).toEqual(["ha", "secure"]);
     expect((await inLab(catalogue.folderOf("ha"), HA)).split("\n")).toEqual(HA_SAYS);
   });
 
-  it("the library: secure has its expired certificate, and a clone of it can be healed too", async () => {
+  it("saved labs: secure keeps its expired certificate, and a clone of it can be healed too", async () => {
     const end = "ssh m3 openssl x509 -noout -enddate -in /etc/etcd/pki/server.crt | awk '{ print $1, $2, $4 }'";
     for (const id of [await catalogue.clone("secure", "secure clone"), "secure"]) {
       expect(await inLab(catalogue.folderOf(id), `${SECURE}; ${end}; fault heal; ${end}`)).toBe(
         `${SECURE_SAYS}certificate-expired:m3:1\nnotAfter=Dec 29 2026\nall faults are healed\nnotAfter=Dec 30 2027\n`,
       );
     }
-    // from December 2027 on, the certificates that came back are renewed by this opening
+    // From December 2027 on, opening the lab renews the restored certificates.
     expect(await inLab(catalogue.folderOf("secure"), ALL_HEALTHY)).toBe(" 572247963, 2\n".repeat(3));
   });
 
-  it("the record of drills", () => {
+  it("drill progress", () => {
     const { learner, attempts } = readProgress(stored("data/quorum-lab/drills.json"), "somebody");
     expect(learner).toBe("root");
     expect(attempts).toMatchObject([
@@ -160,7 +163,7 @@ describe.skipIf(missing.length > 0)(`what e31a59f8 stored${needs}`, { timeout: 2
     ]);
   });
 
-  it.skipIf(chromiumPath === undefined)("the window's settings, in Chromium (apt-get install chromium)", async () => {
+  it.skipIf(chromiumPath === undefined)("the UI settings, in Chromium (apt-get install chromium)", async () => {
     const lab = new RecordedLab();
     const served = await serveWindow({
       host: lab,
@@ -180,14 +183,14 @@ describe.skipIf(missing.length > 0)(`what e31a59f8 stored${needs}`, { timeout: 2
     expect(await page.locator("html").getAttribute("data-theme")).toBe("dark");
   });
 
-  it("saved labs", async () => {
+  it("lab archives", async () => {
     expect(await inLab(await imported("secure"), `${SECURE}; ${ALL_HEALTHY}`)).toBe(
       `${SECURE_SAYS}nothing is broken\n${" 572247963, 2\n".repeat(3)}`,
     );
     expect((await inLab(await imported("ha"), HA)).split("\n")).toEqual(HA_SAYS);
   });
 
-  it("a recording, with the keys and the terminal of its end", async () => {
+  it("a recording, with its final keys and terminal", async () => {
     const host = await openRecordingFile(stored("files/lab.qrec"));
     const { facts, segments } = host.recording;
     expect(facts.note).toBe("released at e31a59f8");

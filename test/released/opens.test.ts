@@ -1,6 +1,6 @@
 /**
- * What version 0.1.0 stored opens in this release, whole. The README in the archive says what must be found; the names of tests are its
- * headings. An archive is never changed: whoever changes a format writes a migration, and finds here whether it holds.
+ * Checks that everything stored by version 0.1.0 still opens. The README in the archive lists the expected contents.
+ * Never modify an archive: a format change needs a migration, which these tests verify.
  */
 import { execFileSync } from "node:child_process";
 import { cpSync, lstatSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -20,7 +20,7 @@ import { inLab } from "./in-lab.ts";
 
 const archive = join(import.meta.dirname, "2b63522.tar.gz");
 
-describe.skipIf(missing.length > 0)(`what 0.1.0 stored${needs}`, { timeout: 240_000 }, () => {
+describe.skipIf(missing.length > 0)(`data stored by 0.1.0${needs}`, { timeout: 240_000 }, () => {
   let base: string;
   let catalogue: LabCatalogue;
   const stored = (path: string): string => join(base, path);
@@ -38,7 +38,7 @@ describe.skipIf(missing.length > 0)(`what 0.1.0 stored${needs}`, { timeout: 240_
   });
   afterAll(() => rmSync(base, { recursive: true, force: true }));
 
-  it("a host that is killed while its files get owners loses nothing, and the next opening does the rest", async () => {
+  it("a crash during the migration of file owners loses nothing, and the next start completes it", async () => {
     const contents = (root: string): string[][] =>
       (readdirSync(root, { recursive: true }) as string[])
         .filter((name) => lstatSync(join(root, name)).isFile())
@@ -127,13 +127,13 @@ describe.skipIf(missing.length > 0)(`what 0.1.0 stored${needs}`, { timeout: 240_
     ls /etc/kubernetes/manifests | xargs`;
   const PRACTICE_SAYS = `green\ncorrect-horse\n1\ndeployment "later" successfully rolled out\netcd.yaml kube-apiserver.yaml kube-controller-manager.yaml kube-scheduler.yaml\n`;
 
-  it("the library: a lab with TLS, and one of kubeadm", async () => {
+  it("saved labs: one with TLS, and one with kubeadm", async () => {
     expect((await catalogue.list(() => false)).map(({ id, problem }) => id + problem)).toEqual(["practice", "secure"]);
     expect(await inLab(catalogue.folderOf("secure"), SECURE)).toBe(SECURE_SAYS);
     expect(await inLab(catalogue.folderOf("practice"), PRACTICE)).toBe(PRACTICE_SAYS);
   });
 
-  it("a lab whose certificates have ended meanwhile", async () => {
+  it("a lab whose certificates have since expired", async () => {
     const folder = catalogue.folderOf("secure");
     const [ca, key] = ["ca.crt", "ca.key"].map((name) => readFileSync(join(folder, "pki", name))) as [Buffer, Buffer];
     for (const host of ["m1", "m2", "m3"]) {
@@ -144,7 +144,7 @@ describe.skipIf(missing.length > 0)(`what 0.1.0 stored${needs}`, { timeout: 240_
     expect(await inLab(folder, SECURE)).toBe(SECURE_SAYS);
   });
 
-  it("saved labs", async () => {
+  it("lab archives", async () => {
     const open = async (name: string): Promise<string> => {
       const { id } = await catalogue.import(stored(`files/${name}.quorum-lab.tar.gz`), `${name} again`);
       return catalogue.folderOf(id);
@@ -153,7 +153,7 @@ describe.skipIf(missing.length > 0)(`what 0.1.0 stored${needs}`, { timeout: 240_
     expect(await inLab(await open("practice"), PRACTICE)).toBe(PRACTICE_SAYS);
   });
 
-  it("a recording, with the keys of its time", async () => {
+  it("a recording, with the keys at its start and end", async () => {
     const host = await openRecordingFile(stored("files/lab.qrec"));
     const { facts } = host.recording;
     expect(facts.note).toBe("released 0.1.0 at 2b63522");
@@ -170,13 +170,13 @@ describe.skipIf(missing.length > 0)(`what 0.1.0 stored${needs}`, { timeout: 240_
         .map(({ key }) => Buffer.from(key, "base64").toString())
         .filter((key) => key === "/recorded/key" || key === "/app/item/39");
     };
-    // a window began to look a while after the recording did
+    // Key capture began when a UI connected, some time after the recording started.
     const [{ from, to }] = facts.keys!.spans as [KeySpan];
     expect(await keysAt(from)).toEqual(["/app/item/39"]);
     expect(await keysAt(to)).toEqual(["/recorded/key"]);
   });
 
-  it("the record of drills", () => {
+  it("drill progress", () => {
     const { learner, attempts } = readProgress(stored("data/quorum-lab/drills.json"), "somebody");
     expect(learner).toBe("root");
     expect(attempts.map(({ drill, seed, passed, points }) => [drill, seed, passed, points])).toEqual([

@@ -1,4 +1,7 @@
-/** Some hundred short programs in the machine's awk and in ours: what they print, how they end and which files they leave. */
+/**
+ * Runs several hundred short programs in the system's awk and in ours, and compares output, exit code and created
+ * files.
+ */
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -27,11 +30,11 @@ async function* typed(text: string): AsyncGenerator<Buffer> {
   if (text !== "") yield await Promise.resolve(Buffer.from(text));
 }
 
-describe.skipIf(missing)(`awk does as the machine's${missing ? ", which is not installed" : ""}`, () => {
+describe.skipIf(missing)(`awk matches the system's awk${missing ? ", which is not installed" : ""}`, () => {
   const base = mkdtempSync(join(tmpdir(), "quorum-lab-awk-"));
   afterAll(() => rmSync(base, { recursive: true, force: true }));
 
-  /** Runs in a fresh folder, and tells what is new in it. */
+  /** Runs in a fresh directory, and adds the created files to the result. */
   async function inFolder(
     run: (folder: string) => Promise<{ readonly out: string; readonly code: number | null }>,
   ): Promise<Result> {
@@ -57,14 +60,11 @@ describe.skipIf(missing)(`awk does as the machine's${missing ? ", which is not i
     });
 
   const cases = [...FIELD_CASES, ...LANGUAGE_CASES, ...SCRIPT_CASES];
-  it.skipIf(!hasGawk)(
-    "what is called right where mawk is not is what gawk prints (needs gawk, or PEER_GAWK)",
-    async () => {
-      for (const one of cases)
-        if (one.right !== undefined && one.right.why !== "undefined")
-          expect.soft((await theirs(one, GAWK)).out, one.words.join(" ")).toBe(one.right.out);
-    },
-  );
+  it.skipIf(!hasGawk)("the expected output matches gawk where mawk differs (needs gawk, or PEER_GAWK)", async () => {
+    for (const one of cases)
+      if (one.right !== undefined && one.right.why !== "undefined")
+        expect.soft((await theirs(one, GAWK)).out, one.words.join(" ")).toBe(one.right.out);
+  });
 
   for (const one of cases) {
     const { words, input, right } = one;

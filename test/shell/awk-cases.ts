@@ -1,12 +1,12 @@
-/** Short awk programs as people write them, with the files that they read. `awk-as-real.test.ts` runs them in two awks. */
+/** Typical awk one-liners and their input files, for `awk-as-real.test.ts`. */
 
 export interface AwkCase {
-  /** what stands behind `awk` */
+  /** The arguments of `awk`. */
   readonly words: readonly string[];
   readonly input?: string;
   /**
-   * The machine's awk is mawk, which here is `older` than POSIX or a `bug` of it is known: then this is the right output, and gawk's. Of what POSIX
-   * leaves `undefined` it is only ours.
+   * The expected output where the system's awk (mawk) cannot be the reference, for example because it is `older` than
+   * POSIX or has a known `bug`. It matches gawk's output, except for behavior that POSIX leaves `undefined`.
    */
   readonly right?: { readonly why: "older" | "bug" | "bytes" | "gawk" | "undefined"; readonly out: string };
 }
@@ -69,7 +69,7 @@ kube-system   etcd-m1              1/1     Running            0             9d
   leaders: "91bc3c398fb3c146 leader\n8211f1d0f64f3269 follower\n",
 };
 
-/** The same file or option for several programs. */
+/** Builds one case per program, with the same options and files. */
 export function each(
   before: readonly string[],
   files: readonly string[],

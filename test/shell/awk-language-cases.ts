@@ -1,4 +1,4 @@
-/** Every part of the language, one short program each. */
+/** One short program for each feature of the awk language. */
 import { type AwkCase, each } from "./awk-cases.ts";
 
 type Why = NonNullable<AwkCase["right"]>["why"];

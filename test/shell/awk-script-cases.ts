@@ -1,4 +1,4 @@
-/** Longer awk programs: each reads a table of sizes and dates, or works on what it holds itself. */
+/** Longer awk programs. Each reads a table of sizes and dates, or uses its own data. */
 import type { AwkCase } from "./awk-cases.ts";
 
 const TABLE = `alpha 10 x=1 2026-01-02

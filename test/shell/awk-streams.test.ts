@@ -1,4 +1,4 @@
-/** awk beside programs that never end: what it shows while it waits, and how it is stopped. */
+/** Tests awk on endless input: when it flushes output, and how it is interrupted. */
 import { tmpdir } from "node:os";
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, it } from "vitest";
@@ -12,7 +12,7 @@ interface Running {
   readonly stdin: Pipe;
   readonly stop: AbortController;
   readonly done: Promise<Outcome>;
-  /** what was written until now */
+  /** The output so far. */
   shown(): string;
 }
 
@@ -29,7 +29,7 @@ function start(...words: string[]): Running {
   return { stdin, stop, done, shown: () => text };
 }
 
-it("shows each line when it comes, and what it kept back when the input pauses", async () => {
+it("prints each line as it arrives, and flushes buffered output when the input pauses", async () => {
   const flushing = start("/PUT/ { getline key; print key; fflush() }");
   flushing.stdin.write("PUT\nfoo\nbar\n");
   await expect.poll(flushing.shown).toBe("foo\n");
@@ -46,7 +46,7 @@ it("shows each line when it comes, and what it kept back when the input pauses",
   expect((await plain.done).out.toString()).toBe("1 a\n2 b\n");
 });
 
-it("ends on Ctrl-C, whether it waits, counts or runs a command", async () => {
+it("exits on Ctrl-C while it waits, loops or runs a command", async () => {
   for (const program of [
     "{ print } END { print 1 }",
     "BEGIN { printf 0; while (1) n++ }",
@@ -62,13 +62,13 @@ it("ends on Ctrl-C, whether it waits, counts or runs a command", async () => {
   }
 });
 
-it("calls itself deeper than the stack is", async () => {
+it("recurses deeper than the JavaScript stack allows", async () => {
   const { out } = await start("function depth(n) { return n == 0 ? 0 : 1 + depth(n - 1) } BEGIN { print depth(30000) }")
     .done;
   expect(out.toString()).toBe("30000\n");
 });
 
-it("lets bytes through that are no text, and makes characters of bytes", async () => {
+it("passes invalid UTF-8 through, and builds characters from bytes", async () => {
   const running = start('{ $1 = $1; printf "%c%c\\n", 195, 169 } 1');
   const bytes = Buffer.from([0xff, 0x20, 0xc3, 0xa9, 0x80, 0x0a]);
   running.stdin.write(bytes);
@@ -76,12 +76,12 @@ it("lets bytes through that are no text, and makes characters of bytes", async (
   expect((await running.done).out).toEqual(Buffer.concat([Buffer.from("é\n"), bytes]));
 });
 
-it("does not wait for a command that no one reads any more", async () => {
+it("does not wait for a command whose output is no longer read", async () => {
   const { out } = await start('BEGIN { "yes" | getline x; print x, close("yes"); "yes" | getline; print }').done;
   expect(out.toString()).toBe("y 141\ny\n");
 });
 
-it("says what is wrong in mawk's words", async () => {
+it("prints mawk's error messages", async () => {
   const say = async (...words: string[]): Promise<string> => (await start(...words).done).err;
   expect(await say("{ print }", "nofile")).toBe("awk: cannot open nofile (No such file or directory)\n");
   expect(await say('BEGIN { print > "/no/x" }')).toBe(

@@ -1,6 +1,7 @@
 /**
- * Pages about certificates, typed on a host as they stand there: etcd's "Generate self-signed certificates" and Kubernetes' "Generate
- * Certificates Manually". Only what they leave to the reader is filled in: names in angle brackets, and files that they show.
+ * Runs the commands of certificate guides verbatim on a host: etcd's "Generate self-signed certificates" and
+ * Kubernetes' "Generate Certificates Manually". Only placeholders in angle brackets and the files that the guides show
+ * are filled in.
  */
 import { X509Certificate } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
@@ -130,11 +131,11 @@ cd cert
   "../cfssl-certinfo -cert server.pem",
 ];
 
-describe("pages about certificates", () => {
+describe("certificate guides", () => {
   let world: ReturnType<typeof smallWorld> | undefined;
   afterEach(() => world?.remove());
 
-  /** @returns what was said, and where its files are */
+  /** @returns the output, and a function that resolves the names of created files */
   async function typed(
     lines: readonly string[],
     folder: string,
@@ -146,8 +147,11 @@ describe("pages about certificates", () => {
     return { out, err, file: (name) => join(root, name) };
   }
 
-  /** @param purposes by certificate, as openssl calls them. @param how more of its options */
-  function judged(
+  /**
+   * Verifies certificates with the real openssl. @param purposes openssl's purpose name for each certificate. @param
+   * how further options
+   */
+  function verify(
     file: (name: string) => string,
     ca: string,
     purposes: Readonly<Record<string, string>>,
@@ -158,8 +162,11 @@ describe("pages about certificates", () => {
       expect(openssl("verify", ...how, "-CAfile", file(ca), "-purpose", purpose, file(name)), name).toContain("OK");
   }
 
-  /** Unedited, both pages give the server its authority's subject. So it is with the real cfssl: Go trusts that, and OpenSSL does not. */
-  function judgedAsNamesake(file: (name: string) => string): void {
+  /**
+   * Unedited, both guides give the server the same subject as its CA, with the real cfssl too. Go accepts that; OpenSSL
+   * does not.
+   */
+  function verifySameSubject(file: (name: string) => string): void {
     const [server, authority] = ["server.pem", "ca.pem"].map((name) => new X509Certificate(readFileSync(file(name))));
     expect(server!.verify(authority!.publicKey)).toBe(true);
     expect(server!.keyUsage).toContain(PURPOSE.server);
@@ -167,14 +174,14 @@ describe("pages about certificates", () => {
       expect(() => openssl("verify", "-CAfile", file("ca.pem"), file("server.pem"))).toThrow("self-signed certificate");
   }
 
-  it(`etcd, Generate self-signed certificates (${needsOpenssl}, to judge them)`, async () => {
+  it(`etcd, Generate self-signed certificates (${needsOpenssl}, to verify them)`, async () => {
     const { out, err, file } = await typed(ETCD, "cfssl");
     expect(err).toMatch(/\[INFO\] signed certificate with serial number \d+\n/);
     expect(out).toContain("Issuer: C = US, ST = CA, L = San Francisco, CN = example.net");
     expect((statSync(file("ca-key.pem")).mode & 0o777).toString(8)).toBe("600");
     expect(readFileSync(file("server.csr"), "utf8")).toContain("BEGIN CERTIFICATE REQUEST");
-    judged(file, "ca.pem", { "member1.pem": "sslclient", "client.pem": "sslclient" }, "-x509_strict");
-    judgedAsNamesake(file);
+    verify(file, "ca.pem", { "member1.pem": "sslclient", "client.pem": "sslclient" }, "-x509_strict");
+    verifySameSubject(file);
   });
 
   it("Kubernetes, Generate Certificates Manually: openssl", async () => {
@@ -182,10 +189,10 @@ describe("pages about certificates", () => {
     expect(out).toContain("DNS:kubernetes.default.svc.cluster.local, IP Address:10.0.0.1, IP Address:10.96.0.1");
     expect(out).toContain("1 added, 0 removed; done.\n");
     expect(out).toMatch(/server.crt: OK\n$/);
-    judged(file, "ca.crt", { "server.crt": "sslserver" });
+    verify(file, "ca.crt", { "server.crt": "sslserver" });
   });
 
-  it("Docker, Protect the Docker daemon socket: a locked key, and questions", async () => {
+  it("Docker, Protect the Docker daemon socket: an encrypted key, and prompts", async () => {
     world = smallWorld(labPrograms);
     const keys = ["secret\r", "secret\r", "secret\r", "DE\n", "Berlin\n", ".\n", "Acme\n", "\n", "m1\n", "\n"];
     const next = (): Buffer | undefined => (keys.length === 0 ? undefined : Buffer.from(keys.shift()!));
@@ -209,6 +216,6 @@ describe("pages about certificates", () => {
   it("Kubernetes, Generate Certificates Manually: cfssl", async () => {
     const { out, file } = await typed(KUBERNETES_CFSSL, "cert");
     expect(out).toContain('"common_name": "kubernetes"');
-    judgedAsNamesake(file);
+    verifySameSubject(file);
   });
 });

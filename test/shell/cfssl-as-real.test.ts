@@ -1,6 +1,7 @@
 /**
- * cfssl of a lab's hosts beside the real one. The same lines give the same texts and exit codes; certificates, requests and lists are the same
- * value by value, but for keys, serials and signatures. Each signs with the authorities, and signs the requests, that the other one has made.
+ * Compares the hosts' cfssl with the real one. The same commands give the same output and exit codes. Certificates,
+ * CSRs and CRLs match value by value, except for keys, serial numbers and signatures. Each side also uses the CAs and
+ * CSRs that the other has created.
  */
 import { X509Certificate, createHash, createPrivateKey } from "node:crypto";
 import { mkdtempSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
@@ -30,7 +31,7 @@ const PASSWORD = "a secret";
 let top: string;
 let env: Record<string, string>;
 
-/** @param line begins with the program. @param input undefined: nothing */
+/** @param line starts with the program name. @param input stdin; empty by default */
 type Side = (line: string, input?: string, folder?: string) => Promise<Said>;
 
 const ours: Side = async (line, input = "", folder = top) => {
@@ -50,52 +51,52 @@ const real: Side = async (line, input = "", folder = top) => {
 
 const bytesOf = (pem: string): Buffer => Buffer.from(pem.replace(/-----.*-----|^.*: .*$/gm, ""), "base64");
 
-/** All values of some DER, one in a line. Its times go to `times`; what is by chance has a word. */
-function valuesOf(bytes: Buffer, times: number[], chance: Set<string> = new Set(), depth = 0): string[] {
+/** Lists all DER values, one per line. Times are collected in `times`; random values are replaced by placeholders. */
+function valuesOf(bytes: Buffer, times: number[], keyIds: Set<string> = new Set(), depth = 0): string[] {
   return readDer(bytes).flatMap(({ tag, content }) => {
     const line = (text: string): string => `${" ".repeat(depth)}${tag.toString(16)} ${text}`;
-    if ((tag & 0x20) !== 0) return [line(""), ...valuesOf(content, times, chance, depth + 1)];
+    if ((tag & 0x20) !== 0) return [line(""), ...valuesOf(content, times, keyIds, depth + 1)];
     if (tag === TAG.utcTime || tag === TAG.generalizedTime) {
       const digits = (tag === TAG.utcTime ? "20" : "") + content.toString();
       times.push(Date.parse(digits.replace(/^(....)(..)(..)(..)(..)/, "$1-$2-$3T$4:$5:")));
       return [line("TIME")];
     }
     if (tag === TAG.bitString) {
-      chance.add(createHash("sha1").update(content.subarray(1)).digest("hex"));
+      keyIds.add(createHash("sha1").update(content.subarray(1)).digest("hex"));
       return [line(depth === 1 ? "SIGNATURE" : `KEY OF ${content.length}`)];
     }
     if (tag === TAG.integer && depth === 2 && content.length > 4)
       return [line(content.length > 8 ? "LONG SERIAL" : "SERIAL")];
-    return [line([...chance].reduce((text, id) => text.replace(id, "ITS OWN KEY"), content.toString("hex")))];
+    return [line([...keyIds].reduce((text, id) => text.replace(id, "ITS OWN KEY"), content.toString("hex")))];
   });
 }
 
-/** What came, without what is by chance or of this moment. How commands are used is said in our own words. */
+/** Normalizes a result: removes random and time-dependent values, and usage texts, which are worded differently. */
 function steady({ out, err, code }: Said, times: number[]): object {
-  const told = err
+  const stderr = err
     .replace(/^\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d /gm, "TIME ")
     .replace(/serial number \d+/, "serial number N")
     .replace(/^(\t+cfssl|Usage)[^]*/m, "USAGE")
-    // the real one leaves this line open
+    // The real cfssl prints no newline after this message.
     .replace(/^(Failed to load config file.*)\n/, "$1");
-  if (/^MI[\w+/=]+\n$/.test(out)) return { code, told, list: valuesOf(Buffer.from(out, "base64"), times) };
-  if (!out.startsWith('{"c')) return { code, told, out };
+  if (/^MI[\w+/=]+\n$/.test(out)) return { code, stderr, list: valuesOf(Buffer.from(out, "base64"), times) };
+  if (!out.startsWith('{"c')) return { code, stderr, out };
   const parts = Object.entries(JSON.parse(out) as Record<string, string>);
   return {
     code,
-    told,
+    stderr,
     parts: parts.map(([name, pem]) => [name, pem.split("\n")[0], name === "key" ? "" : valuesOf(bytesOf(pem), times)]),
   };
 }
 
-/** @returns what ours said */
+/** Runs a command on both sides and compares the results. @returns our result */
 async function same(line: string, input?: unknown): Promise<Said> {
   const text = typeof input === "string" ? input : JSON.stringify(input);
   const began = Date.now();
   const [wanted, came] = [await real(line, text), await ours(line, text)];
   const [wantedTimes, times]: [number[], number[]] = [[], []];
   expect(steady(came, times)).toEqual(steady(wanted, wantedTimes));
-  // a certificate begins at a whole minute, and the next one may have come
+  // Validity starts at a whole minute, and the minute may have changed between the two runs.
   for (const [at, time] of times.entries())
     expect(Math.abs(time - wantedTimes[at]!)).toBeLessThanOrEqual(Date.now() - began + 60_000);
   return came;
@@ -161,7 +162,7 @@ const PROFILES = {
   deep: profile({ ...AUTHORITY, ca_constraint: { is_ca: true, max_path_len: 2 } }),
 };
 
-/** What people write into the file of a request, rightly or not. */
+/** Valid and invalid contents of a CSR file. */
 const REQUESTS: readonly unknown[] = [
   MEMBER,
   {},
@@ -270,7 +271,7 @@ const POLICIES: readonly unknown[] = [
 const BY_CA = "-ca=ca.pem -ca-key=ca-key.pem";
 
 describe.skipIf(!isBuilt(realCfssl) || !hasOpenssl)(
-  `cfssl beside the real one (needs cfssl: npm run real-etcd; ${needsOpenssl})`,
+  `cfssl matches the real one (needs cfssl: npm run real-etcd; ${needsOpenssl})`,
   () => {
     beforeAll(async () => {
       top = mkdtempSync(join(tmpdir(), "cfssl-"));
@@ -446,7 +447,7 @@ describe.skipIf(!isBuilt(realCfssl) || !hasOpenssl)(
       ...["print-defaults config", "print-defaults csr", "print-defaults"],
     ])("cfssl %s", async (line) => void (await same(`cfssl ${line}`, MEMBER)));
 
-    it("signs what verifies, with a key that is locked too", async () => {
+    it("signs a valid certificate with an encrypted CA key", async () => {
       env["CFSSL_CA_PK_PASSWORD"] = PASSWORD;
       const { cert, key } = partsOf(await same("cfssl gencert -ca ca.pem -ca-key locked.key -", MEMBER));
       delete env["CFSSL_CA_PK_PASSWORD"];
@@ -455,21 +456,21 @@ describe.skipIf(!isBuilt(realCfssl) || !hasOpenssl)(
       expect(certificate.checkPrivateKey(createPrivateKey(key))).toBe(true);
     });
 
-    it("renews an authority so that what it has signed stays good", async () => {
+    it("renews a CA so that its certificates stay valid", async () => {
       writeFileSync(join(top, "renewed.pem"), partsOf(await ours(`cfssl gencert -renewca ${BY_CA}`)).cert);
       expect((await run("openssl", ["verify", "-CAfile", "renewed.pem", "m1.pem"], { cwd: top })).stdout).toBe(
         "m1.pem: OK\n",
       );
     });
 
-    it("makes keys of Ed25519 under a label of its own, which a member reads as Go does", () => {
+    it("writes Ed25519 keys with cfssl's own PEM label, which a member reads as Go does", () => {
       expect(textOf("leaves-key.pem")).toContain("BEGIN Ed25519 PRIVATE KEY");
       expect(
         createPrivateKey(readPair(join(top, "leaves.pem"), join(top, "leaves-key.pem")).key).asymmetricKeyType,
       ).toBe("ed25519");
     });
 
-    it("lists revoked certificates, as etcd's --client-crl-file takes them", async () => {
+    it("generates a CRL that etcd's --client-crl-file accepts", async () => {
       const { serialNumber } = new X509Certificate(textOf("m1.pem"));
       const serials = `${BigInt(`0x${serialNumber}`)}\n\n255\n`;
       const list = Buffer.from((await same("cfssl gencrl - ca.pem ca-key.pem", serials)).out, "base64");
@@ -490,7 +491,7 @@ describe.skipIf(!isBuilt(realCfssl) || !hasOpenssl)(
       await same("cfssl gencrl - own.pem own-key.pem");
     });
 
-    it("refuses a serial that is not decimal, of which the real one revokes what digits it begins with", async () => {
+    it("rejects a non-decimal serial number, where the real one revokes its leading digits", async () => {
       expect(await ours("cfssl gencrl - ca.pem ca-key.pem", "7F3A\n")).toEqual({
         code: 1,
         out: "",
@@ -498,7 +499,7 @@ describe.skipIf(!isBuilt(realCfssl) || !hasOpenssl)(
       });
     });
 
-    it("refuses a host's name that is not ASCII, at which the real one crashes", async () => {
+    it("rejects a non-ASCII host name, on which the real one panics", async () => {
       const [wanted, came] = await Promise.all(
         [real, ours].map((side) => side("cfssl genkey -", '{"hosts": ["bücher.example"]}')),
       );
@@ -508,7 +509,7 @@ describe.skipIf(!isBuilt(realCfssl) || !hasOpenssl)(
       expect(came).toMatchObject({ code: 1, out: "", err: expect.stringContaining(why) as string });
     });
 
-    it("tells what is in a certificate or a request", async () => {
+    it("prints the contents of a certificate or a CSR", async () => {
       for (const file of [
         "ca.pem",
         "own.pem",
@@ -542,7 +543,7 @@ describe.skipIf(!isBuilt(realCfssl) || !hasOpenssl)(
       }
     });
 
-    it("tells which certificate a server shows", async () => {
+    it("prints the certificate that a server presents", async () => {
       const server = createServer({ cert: textOf("m1.pem"), key: textOf("m1-key.pem") });
       await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
       const line = `cfssl certinfo -domain 127.0.0.1:${(server.address() as AddressInfo).port}`;

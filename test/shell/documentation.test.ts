@@ -1,6 +1,6 @@
 /**
- * What Kubernetes' page on operating etcd and etcd's pages on maintenance, runtime reconfiguration and disaster recovery tell their
- * readers to type, on hosts with systemd. In the order of the table: later lines stand on what earlier ones did.
+ * Runs the commands from Kubernetes' page on operating etcd and from etcd's pages on maintenance, runtime
+ * reconfiguration and disaster recovery, on systemd hosts. Later commands depend on earlier ones.
  */
 import { afterAll, beforeAll, describe, it } from "vitest";
 import { type Pasted, PagesLab, REPLACING } from "./pages.ts";
@@ -125,7 +125,7 @@ $ etcd --listen-client-urls http://10.0.1.13:2379 --advertise-client-urls http:/
   ],
 };
 
-describe.skipIf(missing.length > 0)(`pages of documentation, pasted${needs}`, { timeout: 300_000 }, () => {
+describe.skipIf(missing.length > 0)(`commands pasted from upstream documentation${needs}`, { timeout: 300_000 }, () => {
   let hosts: PagesLab;
   beforeAll(async () => {
     hosts = await PagesLab.open({ spare: 1 });

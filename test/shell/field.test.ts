@@ -1,4 +1,4 @@
-/** What people do in the field, reduced from public bug reports and guides. Those cases that need no lab stand in corpus/field.sh. */
+/** Real-world usage, reduced from public bug reports and guides. Cases that need no lab are in corpus/field.sh. */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { PagesLab } from "./pages.ts";
 import { missing, needs } from "./quorum-lab.ts";
@@ -23,20 +23,20 @@ const unit = (...lines: string[]): string =>
 const START = 'systemctl start etcd; echo "start $?"; journalctl -u etcd -n 4 -o cat';
 
 inLab("on hosts with systemd", { voters: 1, spare: 1 }, () => {
-  it("a command in a variable keeps words with an equals sign", () =>
+  it("a command in a variable keeps arguments that contain an equals sign", () =>
     says('CTL="etcdctl -w simple"; $CTL put a host=x < /dev/null; $CTL get a', "host=x"));
 
-  it("a watch in the background is ended by its process id", () =>
+  it("a background watch can be killed by its PID", () =>
     says('etcdctl watch foo > /tmp/w & kill $!; wait $!; echo "wait $?"', "wait 143"));
 
-  it("a stopped holder of a lease loses it", async () => {
+  it("a lease expires while its keep-alive process is stopped", async () => {
     await out("L=$(etcdctl lease grant 2 | cut -d' ' -f2); etcdctl lease keep-alive $L > /tmp/kept &");
     await soon("cat /tmp/kept", "lease");
     await soon("kill -STOP $!; etcdctl lease timetolive $L", "already expired");
     await says("kill -CONT $!; wait $!; cat /tmp/kept", "expired or revoked");
   });
 
-  it("a script is the same behind ssh, in its input and in a unit", async () => {
+  it("a script behaves the same as an ssh argument, on ssh's stdin and in a unit", async () => {
     const script = "trap 'echo bye $(hostname)' EXIT; a=(1 2); cat <(echo ${a[1]})";
     await out(`cat > /tmp/s <<'X'\n${script}\nX`);
     expect(await out('ssh m2 < /tmp/s; ssh m2 "$(cat /tmp/s)"; cat /tmp/s | ssh m2; hostname')).toBe(
@@ -45,7 +45,7 @@ inLab("on hosts with systemd", { voters: 1, spare: 1 }, () => {
     await says("systemd-run --wait -u s bash /tmp/s; journalctl -u s -o cat", "2\nbye m1");
   });
 
-  it("a unit does not start for a user that is not there", async () => {
+  it("a unit fails to start if its user does not exist", async () => {
     await says("etcdctl snapshot save /tmp/s.db", "Snapshot saved");
     await says(
       unit("User=etcd", `ExecStart=${ETCD}`) + START,
@@ -53,7 +53,7 @@ inLab("on hosts with systemd", { voters: 1, spare: 1 }, () => {
     );
   });
 
-  it("User=etcd fails on what root has restored, until all of it is etcd's", async () => {
+  it("User=etcd fails on data that root restored, until etcd owns all of it", async () => {
     await out("useradd -r etcd; rm -rf /var/lib/etcd; etcdutl snapshot restore /tmp/s.db --data-dir /var/lib/etcd");
     await says(START, /start 1\n.*"failed to list data directory".*"open \/var\/lib\/etcd: permission denied"/);
     await says(
@@ -68,7 +68,7 @@ inLab("on hosts with systemd", { voters: 1, spare: 1 }, () => {
     expect(await out("ps -ef | awk '/[e]tcd / {print $1}'")).toBe("etcd");
   });
 
-  it("files are of whoever has made them: etcd, or a user's etcdctl", async () => {
+  it("files are owned by the user that created them", async () => {
     await says("etcdctl defrag", "Finished");
     expect(await out("find /var/lib/etcd ! -user etcd")).toBe("");
     await says("sudo -u etcd etcdutl snapshot restore /tmp/s.db --data-dir /tmp/r", / \/tmp\/s.db: permission denied/);
@@ -78,7 +78,7 @@ inLab("on hosts with systemd", { voters: 1, spare: 1 }, () => {
     ).toBe("/var/lib/etcd/member/snap/db");
   });
 
-  it("through bash -c a unit is started when etcd is ready, and fails when etcd does", async () => {
+  it("a unit that runs etcd through bash -c is active when etcd is ready, and fails when etcd fails", async () => {
     await says(
       unit('ExecStart=/bin/bash -c "GOMAXPROCS=2 /usr/bin/etcd --no-such-flag"') + START,
       /start 1\n[^]*Failed to start etcd.service.*\nJob for etcd/,
@@ -88,7 +88,7 @@ inLab("on hosts with systemd", { voters: 1, spare: 1 }, () => {
     await soon("systemctl is-active etcd; ps -C etcd -o user=; etcdctl get a", /^active\netcd\na\nhost=x/);
   });
 
-  it("etcd as a job is frozen with it", async () => {
+  it("SIGSTOP to a job pauses its etcd", async () => {
     await out(`systemctl stop etcd; ${ETCD} 2> /dev/null &`);
     await soon("etcdctl get a", "host=x");
     expect(await out("kill -STOP %+; ps -o stat= -p $(pgrep -x etcd)")).toBe("T");
@@ -106,8 +106,8 @@ inLab("on hosts with systemd", { voters: 1, spare: 1 }, () => {
   });
 });
 
-inLab("on kubeadm's host", { voters: 1, flavour: "kubeadm", tls: true, kubernetes: true }, () => {
-  it("certificates that an alias or a function gives are not given twice", async () => {
+inLab("on a kubeadm host", { voters: 1, flavour: "kubeadm", tls: true, kubernetes: true }, () => {
+  it("certificate flags from an alias or a function are not duplicated", async () => {
     const files = "--cacert=$P/ca.crt --cert=$P/server.crt --key=$P/server.key";
     await says(
       `P=/etc/kubernetes/pki/etcd; alias etcdctl='ETCDCTL_API=3 etcdctl ${files}'\netcdctl member list\nunalias etcdctl`,
@@ -116,10 +116,10 @@ inLab("on kubeadm's host", { voters: 1, flavour: "kubeadm", tls: true, kubernete
     await says(`etcdctl() { command etcdctl ${files} "$@"; }\netcdctl member list`, "started, m1");
   });
 
-  it("etcd tells its version in its pod", () =>
+  it("etcd prints its version in its pod", () =>
     soon("kubectl -n kube-system exec etcd-m1 -- etcd --version", /^etcd Version: 3\.6/));
 
-  it("kubeadm's map and containerd's unit are there", async () => {
+  it("the kubeadm-config ConfigMap and the containerd unit exist", async () => {
     await soon("kubectl -n kube-system get cm kubeadm-config -o yaml", "dataDir: /var/lib/etcd");
     await says("systemctl status containerd --no-pager", /containerd container runtime[^]*active \(running\)/);
     await says(
@@ -161,7 +161,7 @@ inLab("on kubeadm's host", { voters: 1, flavour: "kubeadm", tls: true, kubernete
     await soon("pgrep -f 0.0.0.0:2381 && curl -s http://$(hostname -I | tr -d ' '):2381/health", '"health":"true"');
   });
 
-  it("static pods are stopped and started in the folder that the kubelet was told to watch", async () => {
+  it("static pods are stopped and started in the kubelet's configured manifest directory", async () => {
     const [usual, own] = ["/etc/kubernetes/manifests", "/etc/kubelet.d"];
     await out(
       `cp -r ${usual} ${own}; sed -i 's|${usual}|${own}|' /var/lib/kubelet/config.yaml; systemctl restart kubelet; rm -r ${usual}`,
@@ -190,7 +190,7 @@ inLab("on hosts with etcd 3.6", { voters: 1, etcd: "3.6" }, () => {
     ).toBe("etcd Version: 3.6.14\netcdctl version: 3.6.14\netcdutl version: 3.6.14\nNAME:");
   });
 
-  it("a downloaded release upgrades them, and the way back leads over a downgrade", async () => {
+  it("a downloaded release upgrades them, and a rollback requires `downgrade enable`", async () => {
     await says(`etcdctl put kept yes; ${install("3.7.2")}`, "start 0");
     await soon(VERSIONS, "3.7.2 on 3.7.0");
     await says("etcdctl version", "etcdctl version: 3.7.2");

@@ -1,4 +1,7 @@
-/** What guides write into haproxy.cfg, and the slips that people make, are taken and refused as by Debian's haproxy. It only checks, and listens nowhere. */
+/**
+ * Checks that typical haproxy.cfg files and typical mistakes are accepted or rejected as by Debian's haproxy. The real
+ * haproxy only validates the file; it opens no port.
+ */
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -23,7 +26,7 @@ backend planes
     server m1 127.0.1.1:6443 check
 `;
 
-/** What is written in the place of a part of it; with `+` behind that part. */
+/** Replacements for a part of BASE. A leading `+` appends to that part instead. */
 const EDITS: Readonly<Record<string, readonly string[]>> = {
   daemon: [
     "log /dev/log local0 notice",
@@ -107,11 +110,11 @@ const EDITS: Readonly<Record<string, readonly string[]>> = {
   "check\n": ["check"],
 };
 
-describe.skipIf(!existsSync(REAL))("haproxy.cfg beside the real haproxy (apt-get install haproxy)", () => {
+describe.skipIf(!existsSync(REAL))("haproxy.cfg validation matches the real haproxy (apt-get install haproxy)", () => {
   const folder = mkdtempSync(join(tmpdir(), "quorum-lab-haproxy-"));
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-  it.each(Object.entries(EDITS))("in the place of %j", async (part, edits) => {
+  it.each(Object.entries(EDITS))("replacing %j", async (part, edits) => {
     const file = join(folder, "haproxy.cfg");
     const verdicts: Record<"real" | "ours", Record<string, string>> = { real: {}, ours: {} };
     for (const edit of edits) {

@@ -1,4 +1,7 @@
-/** The tools that examine a host, beside the machine's own. What they measure differs, so their forms are compared, and what scripts cut out of them. */
+/**
+ * Compares the hosts' diagnostic tools with the system's. Measured values differ, so the tests compare the output
+ * format and the fields that scripts extract.
+ */
 import { execFile, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
@@ -26,14 +29,14 @@ describe.skipIf(lacks("fio --version"))("fio (apt-get install fio)", () => {
       .replace(/\[ +/g, "[")
       .replace(/,\n {5}\|/g, ",")
       .split("\n");
-  /** How many percentiles stand in a row depends on the digits of what was measured. */
+  /** The number of percentiles per row depends on the width of the measured values. */
   function expectRowsFilled(text: string): void {
     const firstRows = text.match(/^ {5}\| {2}1\.00th.*/gm) ?? [];
     expect(firstRows).toHaveLength(2);
     for (const row of firstRows) expect(row.match(/th=/g), row).toHaveLength(/\[.{5,6}?\]/.test(row) ? 4 : 3);
   }
 
-  it("has the real one's lines in their order, without those of what it does not measure", async () => {
+  it("prints the real fio's lines in order, except for values that it does not measure", async () => {
     const said = { ours: await own(JOB), real: real(JOB) };
     const ours = form(said.ours).filter(Boolean);
     expect(form(said.real).filter((line) => ours.includes(line))).toEqual(ours);
@@ -65,14 +68,14 @@ describe.skipIf(lacks("ping -V && ping -c1 127.0.0.1"))("ping (apt-get install i
 });
 
 describe.skipIf(lacks("ss -V && netstat -V && fuser -V"))("sockets (apt-get install iproute2 net-tools psmisc)", () => {
-  it("are told as the machine's programs tell them", async () => {
+  it("are listed as the system's tools list them", async () => {
     const host = world.host("m1")!;
     const server = createServer().listen({ host: host.address, port: 0, backlog: 4096 });
     await once(server, "listening");
     const { port } = server.address() as AddressInfo;
     const client = connect({ host: host.address, port, localAddress: host.address });
     await Promise.all([once(client, "connect"), once(server, "connection")]);
-    // this process stands for the host's etcd
+    // This process plays the role of the host's etcd.
     host.processes = () => [
       { pid: process.pid, ports: [port], user: "root", state: "S", startedAt: 0, command: "etcd" },
     ];
@@ -98,7 +101,7 @@ describe.skipIf(lacks("ss -V && netstat -V && fuser -V"))("sockets (apt-get inst
 
 describe.skipIf(lacks("nc -h"))("nc and /dev/tcp (apt-get install netcat-openbsd)", () => {
   const { address } = world.host("m2")!;
-  // it answers each line in capitals, and closes after "bye"
+  // Echoes each line in uppercase, and closes the connection after "bye".
   const server = createServer((socket) => {
     socket.on("error", () => undefined);
     socket.on("data", (data) =>

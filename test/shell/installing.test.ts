@@ -1,28 +1,35 @@
-/** What guides install on a host: packages, and files in /usr/bin and /dev/shm beside the lab's own programs and devices. */
+/**
+ * Tests installing software on a host as guides do: packages, and files in /usr/bin and /dev/shm next to the built-in
+ * programs and devices.
+ */
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { missing, needs, sh, start } from "./quorum-lab.ts";
 
-describe.skipIf(missing.length > 0)(`what is put among a host's own files${needs}`, { timeout: 90_000 }, () => {
-  it("is listed, runs and can be removed; a release of etcd is the version that it says", async () => {
-    const script = String.raw`set -e
+describe.skipIf(missing.length > 0)(
+  `files installed in a host's system directories${needs}`,
+  { timeout: 90_000 },
+  () => {
+    it("are listed, run and can be removed; a downloaded etcd release reports its version", async () => {
+      const script = String.raw`set -e
       printf '#!/bin/sh\necho hello $1\n' > /usr/bin/greet; chmod +x /usr/bin/greet
       greet you; which greet; find /usr/bin -name 'gre*' | sort; rm /usr/bin/greet; test ! -e /usr/bin/greet
       mkdir -p /dev/shm/etcd; touch /dev/shm/etcd/a; ls /dev/shm/etcd
       curl -sL https://github.com/etcd-io/etcd/releases/download/v3.6.4/etcd-v3.6.4-linux-amd64.tar.gz | tar xz
       rm /usr/local/bin/etcd*; mv etcd-v3.6.4-linux-amd64/etcd* /usr/bin
       etcdutl version | head -1`;
-    const lines = ["hello you", "/usr/bin/greet", "/usr/bin/greet", "/usr/bin/grep", "a", "etcdutl version: 3.6.4"];
-    expect(await sh(script, "--members", "1")).toEqual({ code: 0, out: `${lines.join("\n")}\n`, err: "" });
-  });
-});
+      const lines = ["hello you", "/usr/bin/greet", "/usr/bin/greet", "/usr/bin/grep", "a", "etcdutl version: 3.6.4"];
+      expect(await sh(script, "--members", "1")).toEqual({ code: 0, out: `${lines.join("\n")}\n`, err: "" });
+    });
+  },
+);
 
 const DEBIANS = "/lib/systemd/system/etcd.service";
 
 describe.skipIf(missing.length > 0)(`packages${needs}`, { timeout: 90_000 }, () => {
-  /** On an empty host beside one member. */
+  /** Runs a script on an empty host in a lab with one member. */
   async function onSpare(script: string): ReturnType<typeof sh> {
     const labs = mkdtempSync(join(tmpdir(), "quorum-lab-packages-"));
     onTestFinished(() => rmSync(labs, { recursive: true, force: true }));
@@ -30,7 +37,7 @@ describe.skipIf(missing.length > 0)(`packages${needs}`, { timeout: 90_000 }, () 
     return sh(`set -e\n${script}`, "--labs", labs, "--lab", "one", "--host", "m2");
   }
 
-  it("Debian's etcd starts as a cluster of one, which has to forget that before it joins another", async () => {
+  it("Debian's etcd starts as a single-member cluster, and needs its data removed to join another", async () => {
     const { code, out, err } = await onSpare(String.raw`
       ufw allow 2380/tcp; ufw status; sed -i /swap/d /etc/fstab; lsb_release -is
       apt-get install -y socat etcd-server etcd-client
@@ -49,7 +56,7 @@ describe.skipIf(missing.length > 0)(`packages${needs}`, { timeout: 90_000 }, () 
     expect(err).toContain("lab: passed over, as nothing in a lab needs them: socat\n");
   });
 
-  it.skipIf(!existsSync(DEBIANS))("its unit says nothing that Debian's does not (needs etcd-server)", async () => {
+  it.skipIf(!existsSync(DEBIANS))("its unit has only lines that Debian's has (needs etcd-server)", async () => {
     const { out } = await onSpare(
       "apt-get install -y etcd > /dev/null; sed -n '/^.Service/,$p' /usr/lib/systemd/system/etcd.service",
     );
@@ -57,7 +64,7 @@ describe.skipIf(missing.length > 0)(`packages${needs}`, { timeout: 90_000 }, () 
     expect(readFileSync(DEBIANS, "utf8").split("\n")).toEqual(expect.arrayContaining(out.split("\n")));
   });
 
-  it("Red Hat's waits until it is started", async () => {
+  it("Red Hat's etcd does not start automatically", async () => {
     const { out } = await onSpare(
       "yum install -y etcd; systemctl is-active etcd || systemctl start etcd; etcdctl member list | cut -d, -f3; ls /var/lib/etcd",
     );

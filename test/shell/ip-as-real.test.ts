@@ -1,4 +1,7 @@
-/** How scripts take a host's address from `ip`: in the lab, and from the machine's own in a network of its own that is laid out like a host. */
+/**
+ * Compares the `ip` commands that scripts use to find a host's address with the system's `ip`, which runs in a network
+ * namespace configured like a host.
+ */
 import { spawnSync } from "node:child_process";
 import { afterAll, describe, expect, it } from "vitest";
 import { runLines, smallWorld } from "../../core/userland/testing/small-world.ts";
@@ -11,7 +14,7 @@ const real = (line: string) =>
   });
 
 describe.skipIf(real("true").status !== 0)(
-  "as the machine's ip (needs iproute2, and network namespaces with bridges)",
+  "ip matches the system's (needs iproute2, and network namespaces with bridges)",
   () => {
     const world = smallWorld();
     afterAll(() => world.remove());

@@ -1,4 +1,6 @@
-/** The same pages on kubeadm's hosts, whose etcd is a static pod and speaks TLS only. */
+/**
+ * Runs the upstream pages of documentation.test.ts on kubeadm hosts, where etcd is a static pod and accepts only TLS.
+ */
 import { describe, it } from "vitest";
 import { type Pasted, PagesLab, REPLACING } from "./pages.ts";
 import { missing, needs } from "./quorum-lab.ts";
@@ -26,7 +28,7 @@ const start = (name: string): string => `$ etcd \\
   --listen-peer-urls http://host${name[1]!}:2380 &`;
 
 describe.skipIf(missing.length > 0)(
-  `pages of documentation, pasted on kubeadm's hosts${needs}`,
+  `commands pasted from upstream documentation, on kubeadm hosts${needs}`,
   { timeout: 300_000 },
   () => {
     it("Kubernetes, Operating etcd clusters: backing up and restoring", () =>
@@ -48,11 +50,11 @@ describe.skipIf(missing.length > 0)(
         ["m1", "etcdutl --write-out=table snapshot status snapshot.db ", /HASH .*REVISION/],
         ["m1", "kubectl create namespace after", "created"],
         ["m1", "etcdutl --data-dir <data-dir-location> snapshot restore snapshot.db", "restored snapshot"],
-        // the page tells it in words: change the volume's path to that folder
+        // The page describes this step in prose: point the volume at the restored directory.
         ["m1", "sed -i 's#path: /var/lib/etcd$#path: /var/lib/etcd-restored#' /etc/kubernetes/manifests/etcd.yaml", ""],
         ["m1", "systemctl restart kubelet.service", ""],
         ["m1", "kubectl get namespace after", "NotFound", "eventually"],
-        // lists come from the stale watch cache until the API server restarts, which the page also demands in words
+        // Lists come from the stale watch cache until the API server restarts. The page asks for this restart in prose.
         ["m1", "crictl stop $(crictl ps --name kube-apiserver -q)", ""],
         ["m1", "kubectl get namespaces | grep -c -e before -e after", /^1$/m, "eventually"],
         ["m1", "kubectl get namespaces", "before", "eventually"],
@@ -70,7 +72,8 @@ describe.skipIf(missing.length > 0)(
   member list`,
           /(.*, started, m\d, https.*\n){3}/,
         ],
-        // a kubelet registers its node once: one that is not in the snapshot stays away after the restore
+        // A kubelet registers its node only once, so a node that is not in the snapshot would be missing after the
+        // restore.
         ["m1", "kubectl get nodes", /(m\d +Ready .*\n){3}/, "eventually"],
         ["m1", "etcdctl put /registry/some/thing before", "OK"],
         ["m1", "mv /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/", ""],
@@ -93,7 +96,7 @@ describe.skipIf(missing.length > 0)(
         ...["m1", "m2", "m3"].map((name) => [name, start(name), "etcd listens on addresses"] as const),
         ["m2", "etcdctl get /registry/some/thing", "before", "eventually"],
         ["m3", "etcdctl endpoint health --cluster", /(.*is healthy.*\n){3}/, "eventually"],
-        // its API servers find the restored cluster where the old one was
+        // The API servers find the restored cluster at the old endpoints.
         ["m1", "kubectl get nodes", /(m\d +Ready .*\n){3}/, "eventually"],
       ]));
   },

@@ -1,4 +1,7 @@
-/** A lab on three real members: what they tell is what the lab shows, and what the lab does to them works. */
+/**
+ * Tests a lab with three real members: its state reflects what the members report, and its commands and faults affect
+ * them.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -58,7 +61,7 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
 
   it("shows three members, one leader, its progress, and messages that arrived", async () => {
     await expect.poll(() => leader()?.raft?.progress.length, WAIT).toBeGreaterThanOrEqual(2);
-    // a leader may stand before the others are ready to serve
+    // A leader may be elected before the other members are ready to serve.
     await expect
       .poll(() => state.members.map((member) => member.process), WAIT)
       .toEqual(["running", "running", "running"]);
@@ -75,9 +78,9 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
     await expect.poll(() => state.timeline.some((event) => event.kind === "leader"), WAIT).toBe(true);
   });
 
-  it("puts, lists, reads and remembers keys, and tells when they change", async () => {
+  it("puts, lists and gets keys, keeps their history, and reports changes", async () => {
     const key = base64("history");
-    // the watch of all keys says that it stands: what was before is to be asked for
+    // An empty change signals that the watch on all keys is established. Earlier changes are not reported.
     await expect
       .poll(() => changes.some((change) => change.type === "keys" && change.keys.length === 0), WAIT)
       .toBe(true);
@@ -98,7 +101,7 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
     for (let at = 0; at < 5; at++) await run("keys.put", { key: base64(`list/${at}`), value: "" });
     const page = await run("keys.list", { prefix: base64("list/"), after: base64("list/1"), limit: 2, revision: 0 });
     expect(page.keys.map((one) => Buffer.from(one.key, "base64").toString())).toEqual(["list/2", "list/3"]);
-    // of all keys below the prefix, not only of those behind the last page
+    // The count covers all keys with the prefix, not only those after the previous page.
     expect(page).toMatchObject({ more: true, count: 5 });
     await expect
       .poll(() => changes.some((change) => change.type === "keys" && change.keys.includes(key)), WAIT)
@@ -112,16 +115,16 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
       .toBe(true);
   });
 
-  it("lists keys with very long values without reading all of them, and knows how long each is", async () => {
+  it("lists keys with very long values and their sizes, without reading all values", async () => {
     const value = Buffer.alloc(1_000_000, "a").toString("base64");
     for (let at = 10; at < 22; at++) await run("keys.put", { key: base64(`long/${at}`), value });
-    // the last one may still be on its way to the lab's own watch
+    // The lab's watch may not have received the last key yet.
     const sizes = async (): Promise<number[]> =>
       (await run("keys.list", { prefix: base64("long/"), after: "", limit: 1000, revision: 0 })).keys.map(
         (one) => one.valueBytes,
       );
     await expect.poll(sizes, WAIT).toEqual(Array.from({ length: 12 }, () => 1_000_000));
-    // a history of long values names them all, and carries the newest
+    // A history of long values lists every revision, but includes only the newest values.
     const key = base64("long/10");
     for (let times = 0; times < 4; times++) await run("keys.put", { key, value });
     const { revisions } = await run("keys.history", { key, limit: 10 });
@@ -129,7 +132,7 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
     expect((await run("keys.get", { key, revision: revisions[4]!.revision })).found?.value).toBe(value);
   });
 
-  it("remembers what the store held, also where its revisions are gone", async () => {
+  it("records past key values, even after compaction", async () => {
     const key = base64("past");
     const at = async (value: string): Promise<number> => {
       await run("keys.put", { key, value: base64(value) });
@@ -153,7 +156,7 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
     expect(keys).toHaveLength(1);
   });
 
-  it("finds a new leader when the old one is isolated, and one cluster again when it is healed", async () => {
+  it("elects a new leader when the old one is isolated, and reunites after healing", async () => {
     await expect.poll(leader, WAIT).toBeDefined();
     const old = leader()!;
     await run("fault.isolate", { host: old.host });
@@ -170,7 +173,7 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
         WAIT,
       )
       .toBe(true);
-    // calls go round the members, and none is to stay with the one that is cut off
+    // Requests rotate over the members, and none may get stuck on the isolated one.
     await expect.poll(() => state.members.find(({ host }) => host === old.host)?.raft?.role, WAIT).not.toBe("leader");
     const key = base64("meanwhile");
     for (const value of ["1", "2", "3"].map(base64)) await run("keys.put", { key, value });
@@ -185,7 +188,7 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
       .toBe(true);
   });
 
-  it("goes on without a killed leader, and takes it back", async () => {
+  it("stays available when the leader is killed, and lets it rejoin", async () => {
     const old = leader()!;
     await run("member.kill", { host: old.host });
     await expect.poll(() => state.members.find((member) => member.host === old.host)?.process, WAIT).toBe("killed");
@@ -203,7 +206,7 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
       .toBe(true);
   });
 
-  it("shows a stopped member as paused until it goes on", async () => {
+  it("shows a member as paused until it is resumed", async () => {
     const follower = state.members.find((member) => member.raft?.role === "follower")!;
     await run("member.pause", { host: follower.host });
     await expect
@@ -216,7 +219,7 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
     expect(state.faults).toEqual([]);
   });
 
-  it("slows a disk down, which its fsyncs show", async () => {
+  it("shows a slow disk in the fsync latency", async () => {
     const { host } = leader()!;
     await run("fault.disk", { host, kind: "slow-fsync", amount: 60 });
     for (let at = 0; at < 3; at++) await run("keys.put", { key: base64("slow"), value: base64(String(at)) });
@@ -226,7 +229,7 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
     await run("fault.heal", {});
   });
 
-  it("tells that a leader has handed over, and blames neither silence nor its old fault", async () => {
+  it("attributes an election to a leadership transfer, not to a timeout or an earlier fault", async () => {
     const old = leader()!;
     await run("fault.disk", { host: old.host, kind: "slow-fsync", amount: 1 });
     await run("member.stop", { host: old.host });
@@ -243,7 +246,7 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
       ]);
   });
 
-  it("shows an etcd on other ports until the host's member starts, and then that one, whatever the other does", async () => {
+  it("shows an etcd on other ports only until the host's own member starts", async () => {
     const host = lab.machine("m1");
     const typed = async (script: string): Promise<string> => {
       const terminal = new CapturingTerminal();

@@ -1,4 +1,4 @@
-/** No process outlives the program that started it, however that one ends. */
+/** Checks that no member outlives its lab process, and that failures inside a lab do not terminate it. */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -11,7 +11,7 @@ afterEach(() => {
   for (const folder of folders.splice(0)) rmSync(folder, { recursive: true, force: true });
 });
 
-/** A lab that waits, and the process ids of its members. */
+/** Starts a lab whose script blocks, and returns it with the PIDs of its members. */
 async function waiting() {
   const folder = mkdtempSync(join(tmpdir(), "quorum-lab-life-"));
   folders.push(folder);
@@ -28,22 +28,26 @@ async function waiting() {
   return { ...lab, pids };
 }
 
-describe.skipIf(missing.length > 0)(`the end of a lab${needs}`, () => {
-  it("at Ctrl-C ends the running command, the script and every member, with 130", { timeout: TIMEOUT }, async () => {
-    const { child, finished, pids } = await waiting();
-    child.kill("SIGINT");
-    const { code, out } = await finished;
-    expect(code).toBe(130);
-    expect(out).not.toContain("never");
-    expect(pids.filter(alive)).toEqual([]);
-  });
-  it("is not brought about by a program that takes all memory: that one is killed", { timeout: TIMEOUT }, async () => {
+describe.skipIf(missing.length > 0)(`the lab process${needs}`, () => {
+  it(
+    "stops the running command, the script and every member on Ctrl-C, and exits with 130",
+    { timeout: TIMEOUT },
+    async () => {
+      const { child, finished, pids } = await waiting();
+      child.kill("SIGINT");
+      const { code, out } = await finished;
+      expect(code).toBe(130);
+      expect(out).not.toContain("never");
+      expect(pids.filter(alive)).toEqual([]);
+    },
+  );
+  it("survives a program that runs out of memory, which is killed", { timeout: TIMEOUT }, async () => {
     const script = `awk 'BEGIN { while (1) a[i++] = toupper(sprintf("%300sx", i)) }' | sort\necho $?\netcdctl put a 1`;
     const { finished } = start(["sh", "--members", "1", "-c", script], ["--max-old-space-size=400"]);
     expect(await finished).toEqual({ code: 0, out: "137\nOK\n", err: "Killed (out of memory)\n" });
   });
   it(
-    "with a window is not brought about by faults of its own: each is told once, and by the exit code",
+    "survives internal errors while serving the UI, logs each once, and reports them in its exit code",
     { timeout: TIMEOUT },
     async () => {
       const folder = mkdtempSync(join(tmpdir(), "quorum-lab-life-"));
@@ -74,7 +78,7 @@ describe.skipIf(missing.length > 0)(`the end of a lab${needs}`, () => {
       expect([code, err.match(/a fault of Quorum Lab itself/g)?.length]).toEqual([1, 2]);
     },
   );
-  it("by kill -9 takes its members with it", { timeout: TIMEOUT }, async () => {
+  it("leaves no member running after kill -9", { timeout: TIMEOUT }, async () => {
     const { child, finished, pids } = await waiting();
     child.kill("SIGKILL");
     await finished;

@@ -1,4 +1,7 @@
-/** A link on a host that names a folder of the user's machine leads to the host's own folder of that name, whatever program follows it. */
+/**
+ * Checks that a symlink on a host that names a real directory of the user's computer resolves inside the host,
+ * whichever program follows it.
+ */
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -8,7 +11,7 @@ import { missing, needs, sh } from "./quorum-lab.ts";
 const SECRET = "of-the-users-machine";
 const UP = "../../../../../../../../../../../../../../../..";
 
-/** They read `out`, a folder, and `f`, a file in it. */
+/** Commands that read `out`, a link to the directory, and `f`, a link to a file in it. */
 const READERS = [
   "cat f out/secret; cat < f; head f; tail f; tac f; sort f; rev f | rev; nl f; od -c f; base64 f | base64 -d; strings f; dd if=f",
   "jq -R . f; jq -n --rawfile a f '$a'; yq . f; yq -p ini . f",
@@ -25,20 +28,20 @@ const WRITERS = [
   "yq -i .a=1 f; unlink out/secret; openssl base64 -in /etc/hosts -out out/j",
   "chmod -R 777 out/; find -L . -name 'secret' -delete; find out/ -delete; rm -rf out/sub out/* out/",
 ] as const;
-/** After them the host's own file is gone. */
+/** Runs after the writers, which have deleted the host's own copy of the file. */
 const KUBECTL = `echo '{current-context: c, contexts: [{name: c, context: {cluster: c}}], clusters: [{name: c, cluster: {server: "https://m1", certificate-authority: f}}]}' > k
 kubectl --kubeconfig k get nodes`;
 
-describe.skipIf(missing.length > 0)(`a link that leads out${needs}`, { timeout: 90_000 }, () => {
+describe.skipIf(missing.length > 0)(`a link that points outside the host${needs}`, { timeout: 90_000 }, () => {
   it.each([
-    ["from the root", ""],
-    ["up and up", UP],
+    ["an absolute link", ""],
+    ["a relative link", UP],
   ])("%s stays inside", async (_, start) => {
     const outside = realpathSync(mkdtempSync(join(tmpdir(), "quorum-outside-")));
     try {
       mkdirSync(join(outside, "sub"));
       for (const name of ["secret", "sub/secret"]) writeFileSync(join(outside, name), `${SECRET}\n`);
-      // the host has a folder of that name too, so that there is something to follow
+      // The host has a directory with the same path, so that the links resolve.
       const own = `mkdir -p ${outside}/sub; echo inside | tee ${outside}/secret > ${outside}/sub/secret`;
       const lines = [
         own,
@@ -91,7 +94,7 @@ describe.skipIf(missing.length > 0)(`a link that leads out${needs}`, { timeout: 
 });
 
 describe.skipIf(missing.length > 0)(`a link to an older snapshot${needs}`, { timeout: 90_000 }, () => {
-  it("is replaced by a new snapshot of its name, and the older one stays", async () => {
+  it("is replaced when a snapshot is saved under its name, and the older snapshot is kept", async () => {
     const { out } = await sh(
       "echo old > old.db; ln -s old.db latest.db; etcdctl snapshot save latest.db >&2; cat old.db; stat -c %F latest.db\n",
       "--members",

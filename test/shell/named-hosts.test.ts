@@ -1,4 +1,7 @@
-/** A cluster as most guides set it up: by names in /etc/hosts, with certificates that name one host each and know nothing of 127.0.0.1. */
+/**
+ * Sets up a cluster as most guides do: with names in /etc/hosts, and per-host certificates that do not include
+ * 127.0.0.1.
+ */
 import { expect, it } from "vitest";
 import { missing, needs, sh } from "./quorum-lab.ts";
 
@@ -30,14 +33,14 @@ member() {
 member a node-a.lab.test DNS:node-a.lab.test
 member b node-b.lab.test 'DNS:*.lab.test'
 member c $IP3 IP:$IP3
-# forgotten at first: members that run learn of the names too
+# added late on purpose: running members must pick up the names too
 for host in node-b node-c; do echo "$lines" | ssh $host 'cat >> /etc/hosts'; done
 until etcdctl --endpoints node-a:2379 endpoint health --cluster 2>&1 | grep -c 'is healthy' | grep -q 3; do sleep 0.3; done
 curl -s node-b:2379/version | jq -r 'keys[0]'
 `;
 
 it.skipIf(missing.length > 0)(
-  `members find each other by names of /etc/hosts, and take certificates for a name, a domain or an address${needs}`,
+  `members resolve each other through /etc/hosts, and accept certificates for a name, a wildcard or an address${needs}`,
   async () => {
     const { code, out, err } = await sh(GUIDE);
     expect({ code, out }, err).toEqual({ code: 0, out: "1 received\nm3\netcdcluster\n" });

@@ -1,6 +1,6 @@
 /**
- * openssl of a lab's hosts beside the real one: the same lines in two folders give the same texts, exit codes, files and modes, but for
- * keys, serials and times. What one has written the other one reads.
+ * Compares the hosts' openssl with the real one. The same commands, run in two directories, give the same output, exit
+ * codes, files and modes, except for keys, serial numbers and times. Each side can read the other's files.
  */
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
@@ -50,7 +50,7 @@ function real(folder: string, line: string, input = ""): Said {
   return { out: ran.stdout, err: ran.stderr, code: ran.status ?? -1 };
 }
 
-/** Without what is by chance or of this moment, and without openssl's lines about its own source and its progress. */
+/** Removes random and time-dependent values, openssl's error stack and its progress output. */
 function steady(text: string): string {
   return text
     .replace(/^(?:[\dA-F]+:)?error:.*\n/gm, "")
@@ -62,7 +62,7 @@ function steady(text: string): string {
     .replace(/^(?:( *serial[:=])|(Modulus=))[\dA-F:]+$/gm, "$1$2NUMBER");
 }
 
-/** Mode, name, and what the first block in it is. */
+/** Lists each file's mode, name and first PEM label. */
 const filesOf = (folder: string): string[] =>
   readdirSync(folder)
     .sort()
@@ -136,7 +136,7 @@ nsCertType=server
 nsComment="made by hand"
 `;
 
-/** Lines in the order in which they are typed; those with a second part are answered with it. */
+/** Commands, in order. In a pair, the second element is the command's stdin. */
 const LINES: readonly (string | readonly [line: string, input: string])[] = [
   // keys
   "genrsa -out rsa.key 2048",
@@ -169,7 +169,7 @@ const LINES: readonly (string | readonly [line: string, input: string])[] = [
   "ec -in ec8.key -text",
   "ec -in ec8.key -check -noout",
   "ec -in ec8.key -pubout",
-  // an authority, and a request from a configuration file
+  // a CA, and a CSR from a configuration file
   'req -x509 -new -nodes -key rsa.key -subj "/O=etcd/CN=etcd-ca" -days 3650 -out ca.crt',
   "x509 -in ca.crt -noout -text",
   "req -new -key ec.key -config steady.cnf -out m1.csr",
@@ -196,7 +196,7 @@ const LINES: readonly (string | readonly [line: string, input: string])[] = [
   "req -new -key ec8.key -sha256 -config steady.cnf -section node-0 -out node-0.csr",
   "x509 -req -days 3653 -in node-0.csr -copy_extensions copyall -sha256 -CA ca.crt -CAkey rsa.key -CAcreateserial -out node-0.crt",
   "x509 -in node-0.crt -noout -text -certopt no_pubkey,no_sigdump",
-  // by which kubeadm knows an authority
+  // the public key by which kubeadm identifies a CA
   "x509 -pubkey -in ca.crt -out ca.pub",
   "rsa -pubin -in ca.pub -outform der -out ca.der",
   "pkey -pubin -in ca.der -noout -text",
@@ -205,7 +205,7 @@ const LINES: readonly (string | readonly [line: string, input: string])[] = [
   "ec -in ec.key -noout -text -out ec.txt",
   "pkey -in ec.key -outform der -out ec.der",
   "ec -in ec.der -noout -text",
-  // an authority below the first one, made in one go
+  // an intermediate CA, with its key and CSR from one command
   'req -newkey rsa:2048 -nodes -keyout sub.key -subj "/CN=sub" -out sub.csr',
   "x509 -req -in sub.csr -CA ca.crt -CAkey rsa.key -out sub.crt -extfile steady.cnf -extensions v3_ca",
   "x509 -req -in m1.csr -CA sub.crt -CAkey sub.key -out below.crt -extfile steady.cnf -extensions v3_req",
@@ -213,7 +213,7 @@ const LINES: readonly (string | readonly [line: string, input: string])[] = [
   "x509 -in own.crt -noout -text -certopt no_pubkey,no_sigdump",
   'req -new -key ec.key -subj "/O=a+OU=b/CN=x\\/y/nonsense=1/L=" -addext keyUsage=critical,digitalSignature -noout -text -reqopt no_pubkey,no_sigdump',
   "req -x509 -new -key ec.key -config steady.cnf -extensions v3_ca -noout -text -reqopt no_pubkey,no_sigdump",
-  // what is wrong
+  // errors
   "req -new -key missing.key -subj /CN=a",
   "req -new -key ec.key -subj CN=a",
   "req -new -key ec.key -subj /C=Germany",
@@ -246,7 +246,7 @@ const LINES: readonly (string | readonly [line: string, input: string])[] = [
   "verify -CAfile ca.crt damaged.crt",
   "req -new -key ec.key -config damaged.cnf",
   "x509 -req -in m1.csr -CA ca.crt -CAkey rsa.key -extfile damaged.cnf",
-  // whether it holds
+  // verification
   "verify -CAfile ca.crt m1.crt ca.crt own.crt",
   "verify m1.crt",
   "verify own.crt",
@@ -270,16 +270,16 @@ const LINES: readonly (string | readonly [line: string, input: string])[] = [
   "x509 -req -in m1.csr -CA ca.crt -CAkey rsa.key -days -1 -extfile steady.cnf -extensions v3_client -out client.crt",
   "verify -CAfile ca.crt -purpose sslclient client.crt",
   "verify -CAfile ca.crt -purpose sslserver client.crt",
-  // the authority in the middle lets none below it
+  // the intermediate CA has pathlen:0
   "x509 -req -in node-0.csr -CA sub.crt -CAkey sub.key -extfile steady.cnf -extensions v3_ca -out deep.crt",
   "x509 -req -in m1.csr -CA deep.crt -CAkey ec8.key -out deepest.crt",
   "verify -CAfile ca.crt -untrusted sub.crt -untrusted deep.crt deepest.crt",
   "verify -CAfile ca.crt -untrusted deep.crt deepest.crt",
-  // questions
+  // prompts
   ["req -new -key ec.key -noout -subject", "DE\nBerlin\n.\nAcme\n\nm1\n\n\n\n"],
   ["req -new -key ec.key -noout -text -reqopt no_pubkey,no_sigdump", "Germany\nDE\n\n\n\n\n\n\nsecret\nacme company\n"],
   ["req -new -key ec.key", "DE\n"],
-  // sums
+  // digests
   "dgst -sha256 steady.cnf",
   "dgst steady.cnf missing",
   "dgst -sha256 -r steady.cnf",
@@ -321,8 +321,8 @@ describe.skipIf(!hasOpenssl)(`openssl of a host and the real one (${needsOpenssl
     expect(filesOf(folders.ours)).toEqual(filesOf(folders.real));
   });
 
-  it("read what the other one has written", async () => {
-    const judge = [
+  it("read each other's files", async () => {
+    const checks = [
       "verify -CAfile ca.crt m1.crt full.crt copied.crt",
       "verify -CAfile ca.crt -untrusted sub.crt -purpose sslserver below.crt",
       "req -in m1.csr -noout -verify",
@@ -330,13 +330,13 @@ describe.skipIf(!hasOpenssl)(`openssl of a host and the real one (${needsOpenssl
       "rsa -in locked.key -passin pass:secret -noout -check",
       "dgst -sha256 -verify ec.pub -signature signature steady.cnf",
     ];
-    for (const line of judge) {
+    for (const line of checks) {
       expect(real(folders.ours, line), line).toMatchObject({ code: 0 });
       expect(await ours(folders.real, line), line).toMatchObject({ code: 0 });
     }
     const sum = "dgst -sha256 -hex ca.der";
     expect(await ours(folders.real, sum)).toEqual(real(folders.real, sum));
-    // and print it in the same way, to the letter
+    // Both also print them identically.
     cpSync(folders.real, join(root, "copy"), { recursive: true });
     for (const name of readdirSync(folders.real).filter((file) => /^(?!damaged).*\.(crt|csr)$/.test(file))) {
       const line = `${name.endsWith(".csr") ? "req" : "x509"} -in ${name} -text`;
@@ -345,7 +345,7 @@ describe.skipIf(!hasOpenssl)(`openssl of a host and the real one (${needsOpenssl
   });
 });
 
-/** An authority, and certificates of a server and of a peer that it signs, as guides tell it. */
+/** Creates a CA and signs a server and a peer certificate, as guides do. */
 const BY_HAND = [
   "genrsa -out ca.key 2048",
   "req -x509 -new -key ca.key -subj /CN=etcd-ca -days 10 -out ca.crt",
@@ -356,7 +356,7 @@ const BY_HAND = [
   ]),
 ];
 
-describe("certificates made by hand", () => {
+describe("manually created certificates", () => {
   const folder = mkdtempSync(join(tmpdir(), "quorum-by-hand-"));
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 

@@ -1,4 +1,4 @@
-/** Lines of documentation pages, pasted into shells of a lab's hosts as the pages print them. */
+/** Pastes commands from documentation pages verbatim into shells on a lab's hosts. */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -11,10 +11,12 @@ import { ShellSession } from "../../core/userland/shell-session.ts";
 import { CapturingTerminal } from "../../core/userland/terminal.ts";
 import { usualEtcd } from "../../core/contract/labs.ts";
 
-/** Host, lines, and what they must print; a pattern that is not there at once is waited for by running the lines again. */
+/**
+ * A host, commands, and their expected output. With "eventually", the commands are repeated until the output matches.
+ */
 export type Pasted = readonly [host: string, lines: string, says: RegExp | string, when?: "eventually"];
 
-/** Kubernetes' page on replacing a failed member, as it tells it; the same on every kind of host. */
+/** The commands of Kubernetes' page on replacing a failed member. They are the same for every host flavor. */
 export const REPLACING: readonly Pasted[] = [
   ["m2", "etcdctl --endpoints=http://10.0.0.2,http://10.0.0.3 member list", /(.*, started, m\d, .*\n){3}/],
   ["m2", "etcdctl member remove 8211f1d0f64f3269", /Member +[0-9a-f]+ removed from cluster/],
@@ -30,10 +32,13 @@ etcd [flags] 2> /dev/null &`,
   ["m2", "etcdctl member list", /started, member4/, "eventually"],
 ];
 
-/** A machine that is busy makes a command time out, and a cluster takes no member in its first seconds; that says nothing about the lines. */
+/**
+ * Errors that are retried: commands time out on a busy computer, and a cluster rejects new members in its first
+ * seconds.
+ */
 const BUSY = /timed out|deadline exceeded|request timed out|no leader|unhealthy cluster/;
 const PATIENCE_MS = 240_000;
-/** What a reader with a busy machine would export; the lines stay as they are. */
+/** Longer timeouts for busy computers, set in the environment so that the commands stay unchanged. */
 const PATIENT = "export ETCDCTL_COMMAND_TIMEOUT=60s ETCDCTL_DIAL_TIMEOUT=30s\n";
 
 export class PagesLab {
@@ -75,7 +80,7 @@ export class PagesLab {
     return new PagesLab(lab, folder);
   }
 
-  /** In the one shell that a reader has open on that host, so that variables and jobs stay. */
+  /** Runs commands in one persistent shell per host, so that variables and jobs are kept. */
   async run(host: string, lines: string): Promise<{ readonly out: string; readonly err: string }> {
     let shell = this.shells.get(host);
     if (shell === undefined) {

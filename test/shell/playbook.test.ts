@@ -1,4 +1,4 @@
-/** The playbook's three plays, line by line as its text has them, on three real members: of systemd's hosts and of kubeadm's. */
+/** Runs the playbook's three plays verbatim on three real members, on both systemd and kubeadm hosts. */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -8,7 +8,7 @@ import { missing, needs, sh, start } from "./quorum-lab.ts";
 const TIMEOUT = 180_000;
 
 describe.skipIf(missing.length > 0)(`the playbook${needs}`, () => {
-  it("does what it means, from the first key to the restored cluster", { timeout: TIMEOUT }, async () => {
+  it("works as intended, from the first key to the restored cluster", { timeout: TIMEOUT }, async () => {
     const { out, err, code } = await sh(` ./etcdctl set key1 value1
 
  ./etcdctl get key1
@@ -74,7 +74,7 @@ etcdctl endpoint health --cluster | grep -c 'is healthy'
     }
   });
 
-  it("does the same on kubeadm's hosts, for an object of Kubernetes", { timeout: TIMEOUT }, async () => {
+  it("works on kubeadm hosts, with a Kubernetes object", { timeout: TIMEOUT }, async () => {
     const labs = mkdtempSync(join(tmpdir(), "quorum-lab-playbook-"));
     try {
       expect(await start(["lab", "create", "kubeadm", "--template", "kubeadm", "--labs", labs]).finished).toMatchObject(
@@ -133,36 +133,30 @@ describe.skipIf(missing.length > 0)(`quorum-lab sh${needs}`, () => {
     expect(out).toBe("OK\na\n1\netcd on m2 was killed with SIGKILL\nfailed\nOK\n");
     expect(code).toBe(7);
   });
-  it(
-    "runs another kube-apiserver on the hosts where it is told to, with files and members of the host",
-    { timeout: TIMEOUT },
-    async () => {
-      const labs = mkdtempSync(join(tmpdir(), "quorum-lab-apiserver-"));
-      const program = join(labs, "kube-apiserver");
-      // what Kubernetes' own says when it serves, and here what it was told
-      writeFileSync(program, '#!/bin/sh\necho "$@" >&2\necho "Serving securely on x" >&2\nexec sleep 60\n', {
-        mode: 0o755,
-      });
-      vi.stubEnv("KUBE_APISERVER", program);
-      try {
-        await start(["lab", "create", "k", "--template", "kubernetes", "--members", "1", "--labs", labs]).finished;
-        const { out } = await sh(
-          "until systemctl is-active kube-apiserver; do sleep 0.1; done; journalctl -u kube-apiserver -o cat | grep etcd-servers",
-          "--labs",
-          labs,
-          "--lab",
-          "k",
-        );
-        expect(out).toMatch(
-          /^active\n.*--client-ca-file=\/etc\/kubernetes\/pki\/ca\.crt .*--etcd-servers=https:\/\/127/,
-        );
-      } finally {
-        vi.unstubAllEnvs();
-        rmSync(labs, { recursive: true, force: true });
-      }
-    },
-  );
-  it("keeps a lab that was given a folder", { timeout: TIMEOUT }, async () => {
+  it("runs the program in KUBE_APISERVER, with the host's files and etcd endpoints", { timeout: TIMEOUT }, async () => {
+    const labs = mkdtempSync(join(tmpdir(), "quorum-lab-apiserver-"));
+    const program = join(labs, "kube-apiserver");
+    // A stub that prints its arguments and the real API server's readiness message.
+    writeFileSync(program, '#!/bin/sh\necho "$@" >&2\necho "Serving securely on x" >&2\nexec sleep 60\n', {
+      mode: 0o755,
+    });
+    vi.stubEnv("KUBE_APISERVER", program);
+    try {
+      await start(["lab", "create", "k", "--template", "kubernetes", "--members", "1", "--labs", labs]).finished;
+      const { out } = await sh(
+        "until systemctl is-active kube-apiserver; do sleep 0.1; done; journalctl -u kube-apiserver -o cat | grep etcd-servers",
+        "--labs",
+        labs,
+        "--lab",
+        "k",
+      );
+      expect(out).toMatch(/^active\n.*--client-ca-file=\/etc\/kubernetes\/pki\/ca\.crt .*--etcd-servers=https:\/\/127/);
+    } finally {
+      vi.unstubAllEnvs();
+      rmSync(labs, { recursive: true, force: true });
+    }
+  });
+  it("keeps a lab that was given a directory", { timeout: TIMEOUT }, async () => {
     const folder = mkdtempSync(join(tmpdir(), "quorum-lab-kept-"));
     try {
       expect(await sh("etcdctl put kept yes; echo note > /root/note", "--lab", folder, "--members", "1")).toMatchObject(

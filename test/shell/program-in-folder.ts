@@ -1,4 +1,4 @@
-/** Runs a program of ours in a real folder, with the machine's own `sh` for what it starts. */
+/** Runs one of our programs in a real directory. The commands that it spawns run as real processes. */
 import { spawn } from "node:child_process";
 import { resolve } from "node:path";
 import { plainAddressBook } from "../../core/base/platform/address-book.ts";
@@ -30,7 +30,7 @@ export interface Place {
   readonly env: Readonly<Record<string, string>>;
   readonly stdin: AsyncIterable<Buffer>;
   readonly signal?: AbortSignal;
-  /** sees what the program writes as it comes */
+  /** Receives the program's stdout as it is written. */
   readonly onOutput?: (data: Buffer) => void;
 }
 
@@ -47,7 +47,7 @@ export async function runInFolder(program: Program, argv: readonly string[], pla
     running.add(child.pid!);
     child.stdout.on("data", (data: Buffer) => (streams.stdout ?? stdout).write(data));
     child.stderr.on("data", (data: Buffer) => (streams.stderr ?? stderr).write(data));
-    // a command may end before it has read everything
+    // A command may exit before it has read all its input.
     child.stdin.on("error", () => undefined);
     const ended = new Promise<number>((done) =>
       child.once("close", (code) => (running.delete(child.pid!), done(code ?? 1))),
@@ -73,11 +73,11 @@ export async function runInFolder(program: Program, argv: readonly string[], pla
   return { out: stdout.all(), err: stderr.all().toString(), code };
 }
 
-/** Ends a child with all that it started: each child has a group of its own. */
+/** Kills a child and its descendants. Each child has its own process group. */
 function endGroup(group: number): void {
   try {
     process.kill(-group);
   } catch {
-    // it has ended by itself, and its streams have not
+    // The process has already exited, but its streams are still open.
   }
 }

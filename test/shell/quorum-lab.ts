@@ -5,7 +5,7 @@ import { join } from "node:path";
 
 const bin = join(import.meta.dirname, "../../dist/bin");
 
-/** What is not built; a suite that needs it is skipped with this in its name. */
+/** The programs that are not built. Suites that need them are skipped, with `needs` appended to their name. */
 export const missing = ["quorum-lab", "etcd", "etcdctl", "etcdutl"].filter((name) => !existsSync(join(bin, name)));
 export const needs =
   missing.length === 0 ? "" : ` (skipped: dist/bin/${missing.join(", dist/bin/")} not built; npm run build)`;

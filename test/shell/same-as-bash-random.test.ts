@@ -1,8 +1,8 @@
 /**
- * Random scripts have the same output and exit code in the lab's shell as in bash.
+ * Checks that random scripts have the same output and exit code in the lab's shell as in bash.
  *
- *   BASH_COUNT=1000   so many, instead of the short run
- *   BASH_SEED=17      the first one's seed, by which a failure is named; alone it means this one only
+ * - `BASH_COUNT=1000`: the number of scripts, instead of the short run.
+ * - `BASH_SEED=17`: the first seed. A failure is named by its seed. Without BASH_COUNT, only this seed runs.
  */
 import { afterAll, describe, it } from "vitest";
 import { smallWorld } from "../../core/userland/testing/small-world.ts";
@@ -13,7 +13,7 @@ const { BASH_SEED, BASH_COUNT } = process.env;
 const SHORT_RUN = 150;
 const FIRST = Number(BASH_SEED ?? 1);
 const COUNT = Number(BASH_COUNT ?? (BASH_SEED === undefined ? SHORT_RUN : 1));
-/** Failures whose script is made short, which takes a hundred runs. */
+/** How many failing scripts are minimized. Each takes about a hundred runs. */
 const SHORTENED_MAX = 3;
 
 describe.skipIf(!hasBash)(`random scripts are the same as in bash${hasBash ? "" : " (skipped: no bash)"}`, () => {
@@ -21,7 +21,7 @@ describe.skipIf(!hasBash)(`random scripts are the same as in bash${hasBash ? "" 
   afterAll(() => world.remove());
   let shortened = 0;
 
-  /** @returns nothing when both do the same, or when lines are missing that others need */
+  /** @returns an empty string if both shells agree, or if removing lines has made the script invalid */
   async function differs(script: string): Promise<string> {
     const real = await inBash(script);
     return /syntax error|here-document at|command not found/.test(real)
@@ -29,7 +29,7 @@ describe.skipIf(!hasBash)(`random scripts are the same as in bash${hasBash ? "" 
       : difference(real, await inLab(world, script));
   }
 
-  /** Takes lines away as long as a difference stays. */
+  /** Removes lines as long as the difference remains. */
   async function shorten(script: string): Promise<string> {
     let lines = script.split("\n");
     for (const size of [8, 4, 3, 2, 1])

@@ -1,9 +1,9 @@
 /**
- * Scripts as people paste them have the same output, exit code and files in the lab's shell as in bash with the machine's own tools, but
- * for what `corpus/differences.ts` lists.
+ * Checks that the corpus scripts have the same output, exit code and files in the lab's shell as in bash with the
+ * system's tools, except for those listed in `corpus/differences.ts`.
  *
- *   BASH_DIFFERENCES=show    fails for those that are listed too, and so shows how they differ
- *   BASH_DIFFERENCES=write   writes the list anew
+ * - `BASH_DIFFERENCES=show`: also fails for the listed scripts, which shows how they differ.
+ * - `BASH_DIFFERENCES=write`: regenerates the list.
  */
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -26,7 +26,7 @@ describe.skipIf(!hasBash)(`the same as in bash${hasBash ? "" : " (skipped: no ba
     world.remove();
     const equal = [...differing.values()].filter((differs) => !differs).length;
     process.stdout.write(
-      `corpus: ${differing.size} of ${snippets.length} scripts ran beside bash: ${equal} equal, ${differences.length} listed as different\n`,
+      `corpus: ${differing.size} of ${snippets.length} scripts compared with bash: ${equal} equal, ${differences.length} listed as different\n`,
     );
     if (mode === "write")
       writeList(snippets.filter((snippet) => differing.get(snippet) ?? known(snippet) !== undefined));
@@ -35,7 +35,7 @@ describe.skipIf(!hasBash)(`the same as in bash${hasBash ? "" : " (skipped: no ba
   for (const snippet of snippets) {
     const lacks = lacking(snippet.script);
     const needs = lacks.length === 0 ? "" : ` (skipped: no ${lacks.join(", ")})`;
-    // side by side, as many of them wait for something
+    // Concurrent, because many scripts spend their time waiting.
     const test = lacks.length > 0 ? it.skip : it.concurrent;
     test(`${snippet.topic}: ${snippet.title}${needs}`, async () => {
       const [real, ours] = await Promise.all([inBash(snippet.script), inLab(world, snippet.script)]);
@@ -43,7 +43,7 @@ describe.skipIf(!hasBash)(`the same as in bash${hasBash ? "" : " (skipped: no ba
       differing.set(snippet, found !== "");
       if (mode === "write") return;
       if (known(snippet) !== undefined && mode !== "show")
-        expect(found, "it is the same now: its line in corpus/differences.ts can go").not.toBe("");
+        expect(found, "no longer differs: remove it from corpus/differences.ts").not.toBe("");
       else if (found !== "") throw new Error(`\n${snippet.script}\n${found}`);
     });
   }

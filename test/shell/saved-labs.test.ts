@@ -12,7 +12,7 @@ describe.skipIf(missing.length > 0)(`labs on the command line${needs}`, { timeou
   const run = (...args: string[]): Promise<Finished> => start([...args, "--labs", library]).finished;
   afterAll(() => rmSync(base, { recursive: true, force: true }));
 
-  it("a broken lab reaches its students as broken as it was, and can be healed there", async () => {
+  it("an exported lab keeps its faults, which can be healed after the import", async () => {
     await run("lab", "create", "teacher", "--template", "tls");
     const prepare = `until etcdctl endpoint health --cluster; do sleep 0.2; done
       fault isolate m3; until etcdctl put late 2; do sleep 0.2; done; fault delete-data m2`;
@@ -28,7 +28,7 @@ describe.skipIf(missing.length > 0)(`labs on the command line${needs}`, { timeou
     expect(out, err).toBe("5\ndeleted\n2\nactivating\nall faults are healed\ndb\n2\n2\n");
   });
 
-  it("sh says that it creates a lab, and an undo over new data fails with the reason", async () => {
+  it("sh reports that it creates a lab, and an undo that would overwrite new data fails with the reason", async () => {
     const folder = join(base, "typo");
     const first = await run(
       "sh",
@@ -54,7 +54,7 @@ describe.skipIf(missing.length > 0)(`labs on the command line${needs}`, { timeou
   });
 
   it.skipIf(process.platform === "win32")(
-    "lab open shows its progress, and removes what it has unpacked at Ctrl-C",
+    "lab open shows its progress, and removes the unpacked files on Ctrl-C",
     async () => {
       const [path, empty] = [join(base, "big.qlab"), join(base, "empty")];
       const served = serveEndlessArchive(path);

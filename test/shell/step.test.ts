@@ -1,6 +1,6 @@
 /**
- * Figure 8 of the Raft paper, made by hand on five real members: an entry of an old term that lies on a majority is not committed by
- * that, and is overwritten, until a leader has committed an entry of its own term.
+ * Reproduces figure 8 of the Raft paper in step mode on five real members. An entry from an earlier term is not
+ * committed just because a majority stores it. It can be overwritten until a leader commits an entry from its own term.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -53,34 +53,35 @@ describe.skipIf(missing.length > 0)(`a lab in step mode${needs}`, { timeout: 120
   const settled = async (): Promise<void> => new Promise((done) => setTimeout(done, 60));
 
   /**
-   * Lets the messages go for which `goes` says so and loses the others, until `reached`. When nothing waits, `leader`'s heartbeat is due: lost
-   * appends are sent again after its answer.
+   * Delivers the messages that `goes` accepts and drops the others, until `reached` is true. When the queue is empty,
+   * triggers a heartbeat on `leader`, whose response makes the leader resend dropped appends.
    */
   async function play(
     what: string,
-    goes: (letter: WaitingLetter, to: string) => boolean,
+    goes: (message: WaitingLetter, to: string) => boolean,
     reached: () => boolean,
     leader = "",
   ): Promise<void> {
     for (const deadline = Date.now() + 20_000; !reached(); await settled()) {
-      if (Date.now() > deadline) throw new Error(`in vain: ${what}\n${JSON.stringify(state.mail.letters.slice(0, 8))}`);
+      if (Date.now() > deadline)
+        throw new Error(`timed out waiting until ${what}\n${JSON.stringify(state.mail.letters.slice(0, 8))}`);
       if (leader !== "" && state.mail.letters.length === 0) await run("step.ticks", { host: leader, count: 0 });
-      for (const letter of state.mail.letters)
+      for (const message of state.mail.letters)
         await run("step.settle", {
-          letters: [letter.id],
-          fate: goes(letter, hostOf(letter.to)) ? "delivered" : "dropped",
+          letters: [message.id],
+          fate: goes(message, hostOf(message.to)) ? "delivered" : "dropped",
         }).catch(() => undefined);
     }
   }
 
-  /** `host` campaigns, and only `voters` hear of it. */
+  /** Makes `host` start an election whose messages reach only `voters`. */
   async function elect(host: string, voters: readonly string[]): Promise<void> {
-    // so long that nobody keeps to the leader it had
+    // Enough ticks for each voter's leader lease to expire.
     for (const one of voters) await run("step.ticks", { host: one, count: 10 });
-    const election = (letter: WaitingLetter, to: string): boolean =>
-      letter.type.includes("Vote") &&
-      ((letter.from === host && voters.includes(to)) || (voters.includes(letter.from) && to === host));
-    // a first try may only teach it the others' term
+    const election = (message: WaitingLetter, to: string): boolean =>
+      message.type.includes("Vote") &&
+      ((message.from === host && voters.includes(to)) || (voters.includes(message.from) && to === host));
+    // The first attempt may only update the candidate's term.
     for (let tries = 0; tries < 3 && raft(host)?.role !== "leader"; tries++) {
       await settled();
       await run("step.ticks", { host, count: 0 });
@@ -102,7 +103,7 @@ describe.skipIf(missing.length > 0)(`a lab in step mode${needs}`, { timeout: 120
   const restart = async (host: string): Promise<void> => {
     const since = Date.now();
     await run("member.start", { host });
-    // it serves nobody without a leader, and so is not ready; it is there when it tells of itself
+    // Without a leader the member never becomes ready, so wait for its first status report instead.
     await expect
       .poll(() => (raft(host)?.observedAt ?? 0) > since && raft(host)?.stepping, { timeout: 20_000 })
       .toBe(true);
@@ -131,12 +132,12 @@ describe.skipIf(missing.length > 0)(`a lab in step mode${needs}`, { timeout: 120
       string,
     ];
     await play(
-      "the line is quiet",
+      "the queue is empty",
       () => true,
       () => state.mail.letters.length === 0,
     );
 
-    // (a) S1 leads and brings an entry to S2 alone
+    // (a) S1 is the leader and replicates an entry to S2 only.
     const index = raft(s1)!.lastIndex + 1;
     const old = raft(s1)!.term;
     const commit = raft(s1)!.commit;
@@ -149,24 +150,25 @@ describe.skipIf(missing.length > 0)(`a lab in step mode${needs}`, { timeout: 120
     );
     await play(
       "the entry is on S1 and S2",
-      (letter, to) => letter.type === "MsgProp" || (letter.from === s1 && to === s2),
+      (message, to) => message.type === "MsgProp" || (message.from === s1 && to === s2),
       () => entryOf(s2, index)?.term === old && logOf(s2).durableIndex >= index,
     );
     expect([s3, s4, s5].map((host) => entryOf(host, index))).toEqual([undefined, undefined, undefined]);
 
-    // (b) S1 crashes; S5 is elected by S3 and S4 and has another entry there
+    // (b) S1 crashes. S5 is elected by S3 and S4, and appends a different entry at that index.
     await crash(s1);
     await elect(s5, [s3, s4]);
     const other = raft(s5)!.term;
     await expect.poll(() => entryOf(s5, index)?.term, { timeout: 10_000 }).toBe(other);
 
-    // (c) S5 crashes; S1 comes back, is elected, and goes on: the old entry is on a majority now, and not committed
+    // (c) S5 crashes. S1 restarts, is elected, and continues to replicate. The old entry is now on a majority, but not
+    // committed.
     await crash(s5);
     await restart(s1);
     await elect(s1, [s2, s3, s4]);
-    const toThird = (letter: WaitingLetter, to: string): boolean =>
-      (letter.from === s1 && to === s3 && (letter.type === "MsgApp" || letter.type === "MsgHeartbeat")) ||
-      (letter.from === s3 && to === s1);
+    const toThird = (message: WaitingLetter, to: string): boolean =>
+      (message.from === s1 && to === s3 && (message.type === "MsgApp" || message.type === "MsgHeartbeat")) ||
+      (message.from === s3 && to === s1);
     await play(
       "the old entry is on S3 too",
       toThird,
@@ -183,13 +185,13 @@ describe.skipIf(missing.length > 0)(`a lab in step mode${needs}`, { timeout: 120
     expect(raft(s1)!.term).toBeGreaterThan(old);
     for (const host of [s1, s2, s3]) expect(raft(host)!.commit).toBe(commit);
 
-    // (d) S1 crashes; S5 comes back, is elected by S2 and S4, and its entry overwrites the old one everywhere
+    // (d) S1 crashes. S5 restarts, is elected by S2 and S4, and its entry overwrites the old one everywhere.
     await crash(s1);
     await restart(s5);
     await elect(s5, [s2, s4]);
     await play(
       "the old entry is overwritten",
-      (letter, to) => letter.from === s5 || to === s5,
+      (message, to) => message.from === s5 || to === s5,
       () => [s2, s3].every((host) => entryOf(host, index)?.term === other),
       s5,
     );
@@ -197,7 +199,7 @@ describe.skipIf(missing.length > 0)(`a lab in step mode${needs}`, { timeout: 120
       expect(logOf(host).overwritten.some((entry) => entry.index === index && entry.term === old)).toBe(true);
     expect(await put).toBe("not acknowledged");
 
-    // and by itself again: one cluster, without what was never acknowledged
+    // After step mode the cluster converges, without the unacknowledged write.
     await run("step.set", { on: false });
     await run("member.start", { host: s1 });
     await expect

@@ -1,10 +1,10 @@
-/** When a timer elapses, and which expressions are refused, beside the machine's systemd-analyze. */
+/** Compares timer expressions with the system's systemd-analyze: when they elapse, and which are rejected. */
 import { spawnSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
 import { CalendarError, nextTime, parseCalendar } from "../../core/base/schedule/calendar.ts";
 import { parseSpan } from "../../core/base/schedule/time-span.ts";
 
-/** A day before the clocks change in Europe. */
+/** The day before daylight saving time starts in Europe. */
 const BASE = Date.UTC(2027, 2, 27, 10, 20, 30);
 const TIMES = 3;
 
@@ -47,12 +47,12 @@ function real(event: string): string {
     : "refused";
 }
 
-describe.skipIf(analyze("--version").status !== 0)("beside systemd-analyze (apt-get install systemd)", () => {
-  it("OnCalendar means the same", () => {
+describe.skipIf(analyze("--version").status !== 0)("timers match systemd-analyze (apt-get install systemd)", () => {
+  it("OnCalendar expressions elapse at the same times", () => {
     expect(EVENTS.map((event) => `${event}: ${own(event)}`)).toEqual(EVENTS.map((event) => `${event}: ${real(event)}`));
   });
 
-  it("a span is as long", () => {
+  it("time spans have the same length", () => {
     const micros = (span: string): number => Number(/μs: (\d+)/.exec(analyze("timespan", "--", span).stdout)?.[1]);
     expect(SPANS.map((span) => [span, Math.min((parseSpan(span) ?? Number.NaN) * 1000, 2 ** 64)])).toEqual(
       SPANS.map((span) => [span, micros(span)]),

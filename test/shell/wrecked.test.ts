@@ -1,4 +1,7 @@
-/** Root may do anything to the files of a running host: its programs fail as they would at work, and the lab goes on. */
+/**
+ * Deletes system directories of a running host as root. Its programs fail as they would in production, and the lab
+ * keeps running.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -9,7 +12,7 @@ const SCRIPT = `
 running() { crictl ps -q --name "$1" | grep -q .; }
 until running etcd && running kube-scheduler; do sleep 0.2; done
 
-# as people make room on a full disk; a container that ends has words to say
+# a common way to free disk space; a container still writes to its log when it stops
 rm -rf /var/log/*
 crictl logs "$(crictl ps -q --name etcd)" > /dev/null 2>&1; echo "logs are read: $?"
 crictl stop "$(crictl ps -q --name etcd)" > /dev/null
@@ -31,12 +34,12 @@ rm -rf /*
 echo alive
 `;
 
-describe.skipIf(missing.length > 0)(`a host whose files are wrecked${needs}`, () => {
+describe.skipIf(missing.length > 0)(`a host whose system files are deleted${needs}`, () => {
   const labs = mkdtempSync(join(tmpdir(), "quorum-lab-wrecked-"));
   afterAll(() => rmSync(labs, { recursive: true, force: true }));
   const run = (...args: string[]) => start([...args, "--labs", labs]).finished;
 
-  it("loses logs and pods, while its lab goes on and opens again", async () => {
+  it("loses logs and pods, while its lab keeps running and can be reopened", async () => {
     expect(await run("lab", "create", "one", "--template", "kubeadm", "--members", "1")).toMatchObject({ code: 0 });
     expect(await run("sh", "--lab", "one", "-c", SCRIPT)).toMatchObject({
       code: 0,

@@ -1,4 +1,4 @@
-/** What the hosts' programs say of a file that they cannot have: why, in the words of the real ones, and nothing of node or of the user's machine. */
+/** Checks that the hosts' programs report file errors as the real tools do, without Node messages or real paths. */
 import { describe, expect, it } from "vitest";
 import { missing, needs, sh } from "./quorum-lab.ts";
 
@@ -18,8 +18,8 @@ const LINES = [
   [`scp secret m2:${LONG}/x`, `scp: ${LONG}/x: File name too long`],
 ] as const;
 
-describe.skipIf(missing.length > 0)(`a file that cannot be had${needs}`, { timeout: 90_000 }, () => {
-  it("is told of as at work", async () => {
+describe.skipIf(missing.length > 0)(`an inaccessible file${needs}`, { timeout: 90_000 }, () => {
+  it("is reported as by the real tools", async () => {
     const files = "cd /tmp; useradd ann; mkdir -m 700 shut; touch shut/config; install -m 600 /etc/hosts secret";
     const { out } = await sh(
       [files, ...LINES.map(([line]) => `{ ${line}; } 2>&1 | tail -1`), ""].join("\n"),

@@ -1,4 +1,4 @@
-/** The hosts' yq beside the one that guides mean, Mike Farah's: what is printed, the exit code, and what becomes of the file. */
+/** Compares the hosts' yq with Mike Farah's, which guides use: output, exit code, and in-place edits. */
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -54,7 +54,7 @@ const world = smallWorld();
 afterAll(() => world.remove());
 
 describe.skipIf(!existsSync(join(tools, "yq")))(
-  "yq beside the real one (needs conda-forge's go-yq in PEER_KUBE_TOOLS)",
+  "yq matches the real one (needs conda-forge's go-yq in PEER_KUBE_TOOLS)",
   () => {
     it.each(LINES)("%s", async (line) => {
       const cwd = mkdtempSync(join(tmpdir(), "quorum-lab-yq-"));
@@ -69,12 +69,12 @@ describe.skipIf(!existsSync(join(tools, "yq")))(
   },
 );
 
-it("yq quotes a new text that Kubernetes would read as true", async () => {
+it("yq quotes a new string that Kubernetes would parse as a boolean", async () => {
   const { out } = await runLines(world, `echo 'a: on' > f.yaml; yq -i '.a = "yes" | .b = ["no"]' f.yaml; cat f.yaml`);
   expect(out).toBe('a: "yes"\nb:\n  - "no"\n');
 });
 
-it("yq leaves other formats, and words that jq has not, to the library", async () => {
+it("yq falls back to just-bash for other formats and for filters that jq lacks", async () => {
   const lines = [
     "printf 'a,b\\n1,2\\n' | yq -p csv '.[0].b'",
     "echo 'a: {b: 1, c: 2}' | yq '.a.b | parent | .c'",

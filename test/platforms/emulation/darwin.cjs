@@ -1,4 +1,6 @@
-/** "macOS": of loopback there is 127.0.0.1 alone, sockets have no abstract names, and open(2) takes locks. */
+/**
+ * Emulates macOS: 127.0.0.1 is the only loopback address, there are no abstract sockets, and open(2) can take locks.
+ */
 const fs = require("node:fs");
 const { Server, Socket } = require("node:net");
 const { disguise, failure, locked, wrap } = require("./disguise.cjs");
@@ -26,7 +28,7 @@ wrap(Server.prototype, "listen", function (listen, ...args) {
   return this;
 });
 
-// another test's lab may be at such an address
+// Another test's lab may be listening on such an address.
 wrap(Socket.prototype, "connect", function (connect, ...args) {
   if (!namesAbsent(args.flat())) return connect(...args);
   this.connecting = true;

@@ -1,8 +1,11 @@
-/** What both emulations share. They are loaded with `node --require` before a program, on Linux, and change node's own modules. */
+/**
+ * Shared by both emulations. An emulation is preloaded with `node --require` on Linux and patches Node's built-in
+ * modules.
+ */
 const childProcess = require("node:child_process");
 const fs = require("node:fs");
 const { syncBuiltinESMExports } = require("node:module");
-// these look at the platform once, when they are loaded, and have to see the true one
+// These modules read the platform once, at load time, and must see the real one.
 for (const name of ["os", "net", "tls", "tty", "dns", "http", "url"]) require(`node:${name}`);
 
 const real = { ...fs, spawnSync: childProcess.spawnSync };
@@ -10,7 +13,7 @@ const real = { ...fs, spawnSync: childProcess.spawnSync };
 const failure = (code, syscall, what = "") =>
   Object.assign(new Error(`${code}: refused by the emulated system, ${syscall} '${what}'`), { code, syscall });
 
-/** Puts `instead(original, ...args)` in the place of a method. */
+/** Replaces a method with `instead(original, ...args)`. */
 function wrap(owner, name, instead) {
   const original = owner[name];
   owner[name] = Object.assign(function (...args) {
@@ -18,7 +21,10 @@ function wrap(owner, name, instead) {
   }, original);
 }
 
-/** Asks before each of these calls of node:fs, in its three forms. @param refusal gives the code of an error, or nothing */
+/**
+ * Guards the sync, promise and callback forms of these node:fs calls. @param refusal returns an error code, or a falsy
+ * value to allow the call
+ */
 function guard(names, refusal) {
   for (const name of names) {
     const errorOf = (args) => {
@@ -39,14 +45,17 @@ function guard(names, refusal) {
   }
 }
 
-/** The kernel's own lock, so that it ends with its process. @throws an error with `code` where another has it */
+/**
+ * Takes a kernel lock, which is released when the process exits. @throws an error with `code` if the file is already
+ * locked
+ */
 function locked(fd, how, code) {
   if (real.spawnSync("flock", [how, "-n", "0"], { stdio: [fd, "ignore", "ignore"] }).status === 0) return fd;
   real.closeSync(fd);
   throw failure(code, "open");
 }
 
-/** No /proc, and none of Linux's programs; each node that is started gets the same emulation. */
+/** Hides /proc and Linux programs, and preloads the same emulation in every Node child process. */
 function disguise(platform, emulation) {
   guard(["open", "readFile", "readdir", "readlink"], (path) => String(path).startsWith("/proc/") && "ENOENT");
   for (const name of ["spawn", "spawnSync"]) {

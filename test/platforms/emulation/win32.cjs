@@ -1,4 +1,7 @@
-/** "Windows", for a user without the right to make links: its file names, modes, open files, locks, pipes and signals. Paths keep their slashes. */
+/**
+ * Emulates Windows for a user who may not create symlinks: file names, modes, open files, locks, pipes and signals.
+ * Paths keep forward slashes.
+ */
 const { ChildProcess } = require("node:child_process");
 const fs = require("node:fs");
 const { Server } = require("node:net");
@@ -11,7 +14,7 @@ const isRefused = (path) =>
 guard(["open", "writeFile", "appendFile", "mkdir"], (path) => isRefused(path) && "ENOENT");
 guard(["rename", "copyFile", "link"], (_, to) => isRefused(to) && "ENOENT");
 
-/** Of a mode there is only whether the file may be written. */
+/** On Windows, a mode only records whether the file is writable. */
 function withoutMode(stats) {
   if (typeof stats?.mode === "number") stats.mode = (stats.mode & ~0o7777) | (stats.mode & 0o200 ? 0o666 : 0o444);
   return stats;
@@ -20,13 +23,13 @@ for (const name of ["stat", "lstat"]) {
   wrap(fs, `${name}Sync`, (call, ...args) => withoutMode(call(...args)));
   wrap(fs.promises, name, (call, ...args) => call(...args).then(withoutMode));
 }
-// or a folder that is copied with its mode could not be entered here
+// Otherwise a directory that is copied with its mode could not be entered on Linux.
 wrap(fs, "chmodSync", (chmod, path, mode) => chmod(path, mode | 0o500));
 
-/** The first of the emulated processes, whose children the others are. */
+/** The PID of the first emulated process. The others are its children. */
 const first = (process.env.EMULATED_FIRST ??= String(process.pid));
 
-/** Processes and their files come and go. */
+/** Processes and their descriptors can disappear at any time. */
 function unlessGone(look) {
   try {
     return look();
@@ -45,7 +48,7 @@ function openFiles() {
   return descriptors.flatMap((path) => unlessGone(() => [real.readlinkSync(path)]));
 }
 
-// neither a folder nor an open file is replaced, and no folder is moved in which a file is open
+// A rename cannot replace a directory or an open file, or move a directory that contains an open file.
 guard(["rename"], (from, to) => {
   const there = real.lstatSync(to, { throwIfNoEntry: false });
   const [source, target] = [real.realpathSync(from), there && real.realpathSync(to)];
@@ -62,12 +65,12 @@ wrap(fs, "openSync", (open, path, flags, mode) =>
     : open(path, flags, mode),
 );
 
-// a named pipe goes with its process, as an abstract socket does
+// Like an abstract socket, a named pipe disappears when its process exits.
 wrap(Server.prototype, "listen", (listen, place, ...rest) =>
   listen(typeof place === "string" ? place.replace("\\\\.\\pipe\\", "\0pipe-") : place, ...rest),
 );
 
-// four signals end a process on the spot, and there are no others
+// Only four signals exist, and each kills the process immediately.
 const ENDING = ["SIGINT", "SIGQUIT", "SIGTERM", "SIGKILL"];
 wrap(ChildProcess.prototype, "kill", function (kill, signal = "SIGTERM") {
   if (!ENDING.includes(signal)) throw failure("ERR_UNKNOWN_SIGNAL", "kill", signal);

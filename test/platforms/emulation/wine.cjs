@@ -1,2 +1,2 @@
-/** Wine tells every program the folders of its one user: here they are the folder in which the first program is started. */
+/** Wine gives every program the directories of its single user. Redirects them to the working directory. */
 for (const name of ["USERPROFILE", "LOCALAPPDATA", "TEMP", "TMP"]) process.env[name] = process.cwd();

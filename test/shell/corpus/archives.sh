@@ -2,7 +2,7 @@
 mkdir data; echo 1 > data/a; echo 2 > data/b
 tar -czf b.tar.gz data; tar -tzf b.tar.gz | sort
 rm -r data; tar -xzf b.tar.gz; cat data/a data/b
-### without the folder in front
+### without the directory in front
 mkdir -p var/etcd; echo x > var/etcd/db
 tar -C var -czf b.tgz etcd; tar -tf b.tgz | sort
 mkdir out; tar -xf b.tgz -C out; cat out/etcd/db
@@ -16,13 +16,13 @@ tar --exclude='*.tmp' --exclude=d/wal -cf d.tar d; tar -tf d.tar | sort
 mkdir -p etcd-v3/bin; echo x > etcd-v3/bin/etcd
 tar -czf e.tar.gz etcd-v3; rm -r etcd-v3; mkdir opt
 tar -xzf e.tar.gz -C opt --strip-components=1; find opt | sort
-### what is done is told
+### what is done is reported
 mkdir d; touch d/a
 tar -cvf d.tar d; tar -xvf d.tar
 ### an archive that is missing or broken
 tar -xf none.tar 2> /dev/null; echo "code $?"
 echo junk > bad.tar.gz; tar -xzf bad.tar.gz 2> /dev/null; echo "code $?"
-### a missing file is told at packing
+### a missing file is reported at packing
 tar -cf a.tar none 2> errors; echo "code $?"; head -n 1 errors
 ### through a pipe
 mkdir d; echo hello > d/f
@@ -75,7 +75,7 @@ head -c 100000 /dev/zero > z; echo hello > h; gzip -v z; gzip -kv h; gzip -l z.g
 echo a > a; mkdir d; echo b > d/b; ln -s a l; echo c > c; ln c e
 gzip d; echo "code $?"; gzip l; echo "code $?"; gzip e; echo "code $?"; gzip none; echo "code $?"; gunzip a; echo "code $?"
 gzip a; gzip a.gz; echo "code $?"; echo x > a; gunzip a.gz; echo "code $?"; gzip -x a; echo "code $?"; gzip --none a; gzip -f l; gzip -q d; echo "code $?"
-### a folder of logs packed
+### a directory of logs packed
 mkdir -p d/e; echo 1 > d/a.log; echo 2 > d/e/b.log; gzip -r d; find d -type f | sort; gzip -rv d 2>&1 | sort; gunzip -r d; cat d/a.log d/e/b.log
 ### another ending, and those of tar
 echo x > f; gzip -S .pack f; ls; gunzip -S .pack f.pack; tar -czf a.tgz f; gunzip a.tgz; tar -tf a.tar; gzip -k9 f; gunzip -c f; gunzip -f f; ls
@@ -105,17 +105,17 @@ for o in --exclude=e --exclude='d/*' --exclude=/d/e --exclude='*/c' --exclude=d/
 tar -cf x.tar --exclude=./e -C d .; tar -tf x.tar; tar -cf x.tar d; tar -tf x.tar --exclude=e | sort; tar -X none -cf y.tar d; rm -f y.tar
 ### patterns for what is taken out
 mkdir d; touch d/a.db d/b.txt; tar -cf x.tar d; rm -r d; tar -xf x.tar '*.db'; echo "code $?"; tar -xvf x.tar --wildcards '*.db'; ls d; tar -tf x.tar --wildcards 'd/b*' 'x*'; echo "code $?"
-### from several folders
+### from several directories
 mkdir -p a/b c; touch a/1 a/b/2 c/3; tar -cf x.tar -C a 1 -C b 2 -C "$PWD/c" 3; tar -tf x.tar; tar -C a -cf y.tar .; tar -tf y.tar | sort; tar -cf z.tar a/b/ ./c//3; tar -tf z.tar
 ### what is there already
 echo old > f; tar -cf x.tar f; echo new > f; tar -xkf x.tar; echo "code $?"; cat f; tar -xf x.tar --skip-old-files; cat f; tar -xf x.tar --overwrite; cat f
-### packed files go, their folder too
+### packed files go, their directory too
 mkdir -p d/e; touch d/a d/e/b f; tar -czf x.tgz --remove-files d f; ls; tar -tzf x.tgz | sort
 ### only what is newer is added
 mkdir d; touch -d 2026-01-01 d/a d/b d; tar -cf x.tar d; touch -d 2026-01-02 d/a; tar -uvf x.tar d; tar -tf x.tar | sort; tar -rvf new.tar d/b; tar -tf new.tar; stat -c %s x.tar new.tar; tar -czf z.tgz d; tar -rf z.tgz d; echo "code $?"
 ### two names of one file
 echo x > a; ln a b; tar -cf x.tar a b; tar -tvf x.tar | cut -c1,48-; rm a b; tar -xf x.tar; cat b; [ a -ef b ] && echo same
-### an archive in its own folder
+### an archive in its own directory
 mkdir d; touch d/a; tar -cf d/x.tar d; echo "code $?"; tar -tf d/x.tar; (cd d && tar -czf all.tgz ./*) ; tar -tzf d/all.tgz | sort
 ### out of the way of other files
 mkdir -p d/in; echo x > f; (cd d/in && tar -cf ../x.tar ../../f); tar -tf d/x.tar; cd d/in; tar -cPf ../p.tar ../../f; tar -xf ../p.tar; echo "code $?"
@@ -123,9 +123,9 @@ mkdir -p d/in; echo x > f; (cd d/in && tar -cf ../x.tar ../../f); tar -tf d/x.ta
 seq 20000 > f; tar -cf x.tar f; head -c 30720 x.tar > y.tar; tar -xf y.tar; echo "code $?"; seq 20000 > f; tar -czf x.tgz f; head -c 9000 x.tgz > y.tgz; tar -tzf y.tgz > /dev/null; echo "code $?"; tar -xzOf y.tgz > /dev/null; tar -tzf x.tar; echo "code $?"; tar -t < x.tgz; : > e.tar; tar -tf e.tar; tar -xzf e.tar; echo "code $?"
 ### an archive to look into before it counts
 mkdir -p snap; echo data > snap/db; tar czf s.tgz snap && tar tzf s.tgz > /dev/null && echo good; tar xzOf s.tgz snap/db | sha256sum -c <(sha256sum < snap/db); tar -xzOf s.tgz snap/db; if ! tar -tzf <(head -c 50 s.tgz) > /dev/null 2>&1; then echo broken; fi
-### folders keep their modes and times
+### directories keep their modes and times
 mkdir -p d/e; touch d/e/f; chmod 700 d/e; touch -d 2026-01-02 d/e d; tar -cf x.tar d; rm -r d; tar -xpf x.tar; stat -c '%a %n' d d/e; date -r d/e +%F; date -r d +%F; tar -xmf x.tar; [ "$(date -r d/e/f +%Y)" = "$(date +%Y)" ] && echo now
-### a copy of a folder through a pipe
+### a copy of a directory through a pipe
 mkdir -p d/e out; echo 1 > d/e/f; ln -s f d/e/l; tar -C d -cf - . | tar -C out -xvf - | sort; cat out/e/l; tar cf - d | (cd out && tar xpf -); ls out; tar -czf - d | cat > p.tgz; tar -tf p.tgz | sort
 ### long names and those of other languages
 n=$(printf 'x%.0s' {1..90}); mkdir -p "$n/$n"; echo 1 > "$n/$n/$n"; echo 2 > 'grüße welt'; tar -cf x.tar "$n" 'grüße welt'; rm -r "$n" gr*; tar -xf x.tar; cat "$n/$n/$n" gr*

@@ -1,4 +1,4 @@
-/** Runs a script in real bash and in the lab's shell, each in an empty folder of its own, and tells how the outcomes differ. */
+/** Runs a script in real bash and in the lab's shell, each in its own empty directory, and compares the results. */
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import {
@@ -23,19 +23,25 @@ import type { SmallWorld } from "../../../core/userland/testing/small-world.ts";
 import { runToEnd } from "../../peers/harness/run.ts";
 
 const SCRIPT = "script.sh";
-/** For a script that hangs. Three run in one process, and on a slow and busy machine one may hold up the others for ten seconds. */
+/**
+ * Timeout for a script that hangs. Three scripts share a process, and on a slow, busy computer one can block the others
+ * for ten seconds.
+ */
 const LIMIT_MS = 60_000;
-/** What a shell that does not heed the end of its time still gets. */
+/** Extra time for a shell that does not react to the timeout. */
 const GRACE_MS = 1000;
-/** Files that are no longer are told by their contents, so that a diff shows them. */
+/** Files up to this size are shown by content, so that a diff is readable. Larger ones are shown by hash. */
 const SHOWN_BYTES = 400;
 const DIFF_LINES = 40;
-/** Their bytes hold times, owners and a packer's choices; scripts that care list or unpack them. */
+/**
+ * Archives are not compared: their bytes depend on times, owners and the compressor. Scripts list or extract them
+ * instead.
+ */
 const ARCHIVE = /\.(tar|t?gz|bz2|xz|zst)$/;
 
 const PATH = "/usr/bin:/bin";
 
-/** Programs that not every machine has. */
+/** Programs that may not be installed. */
 const OPTIONAL = [
   "bc",
   "bzip2",
@@ -63,17 +69,21 @@ const absent = OPTIONAL.filter(
     spawnSync("bash", ["--norc", "-c", `type -P ${name}`], { env: { PATH: `${PATH}:/usr/sbin` } }).status !== 0,
 );
 
-/** @returns the programs that a script runs and this machine does not have */
+/** @returns the programs that a script runs and that are not installed */
 export function lacking(script: string): readonly string[] {
   return absent.filter((name) => new RegExp(`(^|[|;&({]) *${name}\\b`, "m").test(script));
 }
 
-/** Tests may run as root: a script that sets the clock, the network or the kernel's modules is to fail, and not to change the machine. */
-const RIGHTS = "-sys_time,-sys_boot,-sys_module,-sys_rawio,-sys_admin,-net_admin,-mknod";
-const mayAll = process.getuid?.() === 0 && spawnSync("setpriv", ["--bounding-set", RIGHTS, "--", "true"]).status === 0;
-const HARMLESS = mayAll ? ["setpriv", "--bounding-set", RIGHTS, "--"] : [];
+/**
+ * Capabilities to drop when tests run as root, so that a script cannot change the real clock, network or kernel
+ * modules.
+ */
+const DROPPED_CAPABILITIES = "-sys_time,-sys_boot,-sys_module,-sys_rawio,-sys_admin,-net_admin,-mknod";
+const canDropCapabilities =
+  process.getuid?.() === 0 && spawnSync("setpriv", ["--bounding-set", DROPPED_CAPABILITIES, "--", "true"]).status === 0;
+const HARMLESS = canDropCapabilities ? ["setpriv", "--bounding-set", DROPPED_CAPABILITIES, "--"] : [];
 
-/** Node's own are sockets, which /dev/stderr cannot open. */
+/** Node's stdio streams are sockets, which cannot be opened through /dev/stderr. */
 const THROUGH_PIPES = "> >(cat) 2> >(cat >&2)";
 
 const environment = (home: string): Record<string, string> => ({ PATH, HOME: home, LC_ALL: "C.UTF-8", TZ: "UTC" });
@@ -104,7 +114,7 @@ export async function inBash(script: string): Promise<string> {
 let folders = 0;
 const unlessSooner = (ms: number): Promise<null> => sleep(ms, null, { ref: false });
 
-/** The same on the first host of a world. */
+/** Like `inBash`, but in the lab's shell on host m1. */
 export async function inLab(world: SmallWorld, script: string): Promise<string> {
   const host = world.host("m1")!;
   const shown = `/root/${++folders}`;
@@ -141,10 +151,10 @@ export function difference(real: string, ours: string): string {
   return ["- bash", "+ the lab", ...lines.slice(0, DIFF_LINES), ...rest].join("\n");
 }
 
-/** @param shown the folder as the script knows it */
+/** @param shown the directory's path as the script sees it */
 function outcome(code: number | null, out: string, err: string, folder: string, shown: string): string {
   const parts = [
-    `exit code ${code ?? "none: it did not end"}`,
+    `exit code ${code ?? "none: timed out"}`,
     `stdout:\n${out}`,
     `stderr:\n${err}`,
     `files:\n${tree(folder).join("\n")}\n`,
@@ -152,7 +162,7 @@ function outcome(code: number | null, out: string, err: string, folder: string, 
   return parts.join("\n").replaceAll(shown, "DIR");
 }
 
-/** Without the script itself, which is the same on both sides. */
+/** Omits the script itself, which is the same on both sides. */
 function tree(folder: string, under = ""): string[] {
   return readdirSync(join(folder, under))
     .filter((name) => name !== SCRIPT)

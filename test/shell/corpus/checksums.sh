@@ -20,7 +20,7 @@ echo a > x; cp x y
 if [ "$(sha256sum < x)" = "$(sha256sum < y)" ]; then echo same; fi
 ### a list that is no list
 echo junk > sums; sha256sum -c sums; echo "code $?"
-### a whole folder
+### a whole directory
 mkdir -p d/e; echo 1 > d/a; echo 2 > d/e/b
 (cd d && find . -type f -print0 | sort -z | xargs -0 sha256sum) > sums
 (cd d && sha256sum -c) < sums
@@ -62,7 +62,7 @@ echo "$sum" | md5sum -c; echo "MD5(f)= $sum" | md5sum -c; md5sum -b f; md5sum -t
 echo 1 > a; echo 2 > b; sha1sum a none b; echo "code $?"; sha1sum a b > s1; sha1sum a > s2; sha1sum -c s1 s2
 ### nothing to check is a failure
 sha256sum -c /dev/null; echo "code $?"; sha256sum /dev/null
-### what changed in a folder since the last run
+### what changed in a directory since the last run
 mkdir d; echo 1 > d/a; echo 2 > d/b; find d -type f | sort | xargs sha256sum > before
 echo 3 > d/b; echo 4 > d/c
 sha256sum -c before 2> /dev/null | grep -v ': OK$'; find d -type f | sort | xargs sha256sum | diff before - | grep -c '^[<>]'

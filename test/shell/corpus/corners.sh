@@ -265,6 +265,6 @@ false; for i in; do :; done; echo "$?"; false; if false; then :; fi; echo "$?"
 a=(7 "" x ""); b=${a[@]}; c=x${a[@]}y; echo "[$b] [$c]"; a[1]=${a[@]}; echo "${a[1]}"
 ### a list with gaps is cut by its numbers
 a=([3]=x [5]=y [9]=z); echo "${a[@]:1}" "|" "${a[@]:4:1}" "|" "${a[@]: -1}" "|" "${a[*]:5}" "|" "${#a[@]}"
-### a folder that is read, and links that go in circles
+### a directory that is read, and links that go in circles
 mkdir d; read -r x < d; echo "$?"; mapfile a < d; echo "$?"; ln -s b a; ln -s a b
 [ -e a ]; echo "$?"; [ -L a ]; echo "$?"; [[ a -nt d ]]; echo "$?"; ./a; echo "$?"; PATH=$PWD:$PATH; a; echo "$?"; cd a; echo > a; . ./a; echo "$?"

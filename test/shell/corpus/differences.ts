@@ -1,14 +1,17 @@
-/** Snippets that the lab's shell answers otherwise than bash, and why. `BASH_DIFFERENCES=write` writes this list anew and keeps its reasons. */
+/**
+ * Snippets for which the lab's shell differs from bash, and why. `BASH_DIFFERENCES=write` regenerates this list and
+ * keeps the reasons.
+ */
 
 export interface Difference {
   readonly topic: string;
   readonly title: string;
-  /** "open": not looked at yet */
+  /** "open" if the difference has not been investigated. */
   readonly reason: string;
 }
 
 export const differences: readonly Difference[] = [
-  { topic: "archives", title: "xz and bzip2", reason: "hosts of a lab have gzip only, and say so" },
+  { topic: "archives", title: "xz and bzip2", reason: "lab hosts support only gzip, and report that" },
   { topic: "functions", title: "type tells what a name is", reason: "functions are shown as they were written" },
   { topic: "functions", title: "shown by declare", reason: "functions are shown as they were written" },
   { topic: "pipelines", title: "named pipes", reason: "hosts of a lab have no named pipes" },

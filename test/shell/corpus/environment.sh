@@ -103,7 +103,7 @@ X
 getent passwd root | cut -d: -f1,3; id -gn root; getent hosts localhost > /dev/null; echo $?; [[ $EUID -eq $UID ]] && echo same; echo ${OSTYPE%%-*}; which -a nothing; echo $?
 ### settings of the machine, and whether a person is there
 [ "$(getconf _NPROCESSORS_ONLN)" -ge 1 ] && echo y; getconf LONG_BIT; getconf NAME_MAX /; getconf FOO; echo $?; getconf constructor; tty; echo $?; tty -s || echo cron
-### env in another folder, and with its words in one
+### env in another directory, and with its words in one
 mkdir d; env -C d pwd; env --chdir=d sh -c 'echo x > f'; env -C none true; echo $?; env -C d/f true; env -C d; env -S 'A=1 printenv A'; env -0 true; echo $?
 B=b; export B; env -S 'printf [%s] "one ${B}" '\''${B} \n'\'' a\$b' last; echo; env -S 'echo a\ b'; env -S '-i C=3' | cat; env -i -0 A=1 B=2 A=3 | od -c; env - A=1; env -u B -S 'printenv B'; echo $?
 ### the machine's kind, by long options
@@ -117,7 +117,7 @@ printenv ETCDCTL_API
 ### source looks along PATH, also for what is no program
 mkdir lib; echo 'echo from lib' > lib/common.sh; echo 'echo from here' > common.sh
 . common.sh; PATH=$PWD/lib:$PATH; . common.sh
-### the last folder is handed on
+### the last directory is handed on
 mkdir a; cd a; bash -c 'cd - > /dev/null; ls -d a'
 ### set and declare list maps too
 declare -A my_map=([a]="b c"); my_text="d e"

@@ -4,7 +4,7 @@ echo "code $?"
 ### a path that is not there
 ./backup.sh; echo "code $?"
 /usr/local/sbin/none-such -v; echo "code $?"
-### a folder as a command
+### a directory as a command
 mkdir d; ./d; echo "code $?"
 ### spaces around the equals sign
 NAME = m1

@@ -17,7 +17,7 @@ cert=$(awk -F= '/--cert-file/ {print $2}' etcd.yaml)
 key=$(grep -oP '(?<=--key-file=).*' etcd.yaml)
 ca=$(sed -n 's/.*--trusted-ca-file=//p' etcd.yaml)
 echo "etcdctl --cacert=$ca --cert=$cert --key=$key snapshot save /opt/backup.db"
-### the data folder of the manifest changed
+### the data directory of the manifest changed
 cat > etcd.yaml <<X
     - --data-dir=/var/lib/etcd
     volumeMounts:

@@ -1,12 +1,12 @@
-### folders made and removed
+### directories made and removed
 mkdir a; mkdir a; echo "code $?"
 mkdir -p x/y/z; rmdir x/y/z; rmdir x; echo "code $?"
 mkdir p/q; echo "code $?"
 ### copies
 echo 1 > a; cp a b; mkdir d; cp a b d/; cp -r d e; find . -type f | sort
-### a folder copied without -r
+### a directory copied without -r
 mkdir d; cp d e; echo "code $?"
-### a copy into a folder that is there
+### a copy into a directory that is there
 mkdir -p src dst; echo 1 > src/f
 cp -r src dst; cp -r src/. dst; find dst | sort
 ### moved and renamed
@@ -15,13 +15,13 @@ mv none x; echo "code $?"
 ### many files renamed
 touch a.txt b.txt
 for f in *.txt; do mv -- "$f" "${f%.txt}.md"; done; ls
-### a folder set aside with a date
+### a directory set aside with a date
 mkdir data; echo x > data/f
 mv data "data.$(date -d 2026-01-02 +%Y%m%d)"; ls
 ### removed
 touch a b; rm a; rm none; echo "code $?"; rm -f none; echo "code $?"
 mkdir d; rm d; rm -r d; ls
-### a folder removed that is not empty
+### a directory removed that is not empty
 mkdir d; touch d/f; rmdir d; echo "code $?"
 ### touched with a date
 touch -d '2026-01-02 03:04:05' f
@@ -81,7 +81,7 @@ cp -u a b; cat b; cp -u b a; cat a
 echo 1 > a; echo 2 > b; cp -n a b 2> /dev/null; cat b; mv -n a b 2> /dev/null; cat b
 ### a backup before writing
 echo 1 > a; echo 2 > b; cp --backup=simple a b; cat b b~
-### what was done is told
+### what was done is reported
 echo 1 > a; cp -v a b; mv -v b c; mkdir -pv x/y; rm -v c; rm -rv x; ln -sv a l
 ### stat formats
 echo abc > f; touch -d '2026-01-02 03:04:05' f; chmod 600 f
@@ -92,12 +92,12 @@ file d empty t
 ### cd and back
 mkdir -p a/b; cd a/b; basename "$PWD"; cd ..; basename "$PWD"; cd - > /dev/null; basename "$OLDPWD"
 cd none; echo "code $?"; cd; [ "$PWD" = "$HOME" ] && echo home
-### the stack of folders
+### the stack of directories
 mkdir a b; pushd a > /dev/null; pushd ../b > /dev/null; dirs -p | wc -l; popd > /dev/null; basename "$PWD"; popd > /dev/null; popd; echo "code $?"
 ### where the script lies
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 [ "$here" = "$HOME" ] && echo found
-### sizes of folders
+### sizes of directories
 mkdir d; head -c 5000 /dev/zero > d/a; head -c 100 /dev/zero > d/b
 du -sb --apparent-size d/a d/b | awk '{s += $1} END {print s}'
 ### a tree copied with tar
@@ -107,7 +107,7 @@ tar -C src -cf - . | tar -C dst -xf -; cat dst/sub/f
 mkdir d; echo a > a; echo b > b
 cp a b d; ls d; cp a b c; echo "code $?"; cp a; echo "code $?"; cp; echo "code $?"; cp d e; echo "code $?"; cp -r d e; ls e; cp -r d e; ls e e/d; cp none x; echo "code $?"; cp a a; echo "code $?"
 cp -t d a; cp -T a d; echo "code $?"; cp -n a b; cat b; cp -v a b; cp -rv d f; cp a none/x; echo "code $?"; cp a none/; echo "code $?"; cp -r d b; echo "code $?"; cp -r d d/in; echo "code $?"; rm -rf d/in; cp -x2 a b; cp a d/; cp -t none a; cp a d c d2
-### cp keeps what it is told to
+### cp keeps what it is reported to
 echo a > a; chmod 755 a; touch -d 2026-01-01 a; ln -s a l
 cp a b; stat -c '%a' b; cp -p a c; stat -c '%a %y' c; cp -a l m; readlink m; cp l n; stat -c %F n; cp -P l o; cp -d l p; stat -c %F o p
 mkdir -p x/y; echo 1 > x/y/f; cp --parents x/y/f m2; echo "code $?"; mkdir out; cp --parents x/y/f out; find out | sort; cp -r x/. out; find out | sort; cp a /dev/null; echo "code $?"
@@ -165,7 +165,7 @@ echo conf > etcd.yaml; cp etcd.yaml{,.bak}; ls; mkdir old; mv *.bak old/; ls old
 touch 'a b' "it's" '-x' '*'; ls; rm -- -x; rm ./'*'; cp 'a b' 'c d'; mv "it's" its; rm -v 'c d'; cp "no'ne" x; rm 'no ne'; mv 'no"ne' x; ls 'no ne'; cat "no ne"; mkdir 'a b'; stat 'no ne'; touch 'no ne/x'; chmod 600 'no ne'; du 'no ne'; head 'no ne'; ls -1
 ### permissions kept and changed
 umask 022; echo k > key; chmod 600 key; cp key copy; stat -c %a copy; cp -p key kept; stat -c %a kept; cp --preserve=mode key m; stat -c %a m; cp --no-preserve=mode key n; stat -c %a n; mv key moved; stat -c %a moved; cat moved > plain; stat -c %a plain; install -m 640 moved i; stat -c %a i; echo x >> moved; stat -c %a moved; chmod a=r,u+w n; stat -c '%a %A' n; mkdir -m 700 d; cp -r d e; stat -c %a e
-### a folder is emptied
+### a directory is emptied
 mkdir -p data/member/{snap,wal}; touch data/member/{snap/db,wal/0.wal} data/.lock; rm -rf data/member; ls -A data; rm -rf data/* ; ls -A data; rm -rf data/.[!.]*; ls -A data | wc -l; rmdir data && echo gone; rm -r none/*; echo "code $?"; rm -rf none/*; echo "code $?"
 ### where things stand
 mkdir -p a/b; cd a/b; pwd; ls ../..; cd - > /dev/null; test -d a/b && echo yes; [ -s script.sh ] && echo full; basename "$PWD" | wc -w; ls -d */; ls -d a/*/ ; ls -la a | awk 'NR==2 {print $1, $NF}'
@@ -179,11 +179,11 @@ echo a > s; echo b > u; yes | cp -i s u; cat u; echo n | mv -i s u; echo "code $
 echo 1 > f; cp f{,.$(date -d 2026-01-02 +%F)}; ls; cp --suffix=.bak -b f f2; echo 2 > g; cp -S .bak g f; ls; cat f.bak; VERSION_CONTROL=numbered cp -b g f; ls
 ### links that lead nowhere
 ln -s gone x; cat x; cp x y; echo "code $?"; find . -xtype l; test -L x && echo link; [ -e x ] || echo broken; chmod 600 x; echo "code $?"; ls; readlink -f x | sed 's,.*/,,'; touch x; ls; rm x; ls
-### reading what is a folder, writing where is none
+### reading what is a directory, writing where is none
 mkdir d; sort d; cut -c1 d; head d; wc -l d; nl d; paste d; cp f d/e/f; echo "code $?"; tee d < /dev/null; echo "code $?"; base64 d; cat d; comm d d; split d; diff d none; echo "code $?"; truncate -s 0 d; echo "code $?"; mktemp d/none/XXX
-### folders behind links
+### directories behind links
 mkdir -p a/b; ln -s a/b l; cd l; basename "$PWD"; basename "$(pwd -P)"; cd ..; ls; cd nope || echo $?; cd -P l; cd ..; basename $PWD; CDPATH= cd "" && echo ok
-### a data folder is moved about
+### a data directory is moved about
 mkdir -p s/m; echo 1 > s/m/db; cp -a s t; cp -a s t; cp -r s/. u; mv s/m s/m.bak-$(date +%Y -d @0); mv -f t/s t/m; cp -al u v; ln -sr u/m/db link; readlink link; ln -sfT u cur; mv -T u w; cp -b w/m/db v/x; cp -b w/m/db v/x; mv -vt v link; rmdir -p --ignore-fail-on-non-empty s/m.bak-1970; rm -rf -- "${d:-t}"/*; unlink cur; find . | sort
 unlink none; unlink w
 ### room on the disk, by stat
@@ -194,7 +194,7 @@ mkdir d; echo secret > d/key; ln d/key twin; shred -n 1 d/key; wc -c < twin; gre
 echo abcdef > b; shred -n0 -z -s 2 b; od -An -c b; shred -v --remove=unlink -n0 b; : > e; shred -v e
 ### what is named twice takes room once
 mkdir d; head -c 10000 /dev/zero > d/f; du -cb d/f d/f; du -clb d/f d/f
-### a variable that is not set names no file, and not the folder that one is in
+### a variable that is not set names no file, and not the directory that one is in
 mkdir d; echo x > a; echo x > d/b
 try() { "$@" > /dev/null 2>&1 < /dev/null; echo "$* $?"; }
 try find "$DIR" -type f -delete; try rm -rf "$DIR"; try rm "$DIR"; try rmdir "$DIR"
@@ -203,7 +203,7 @@ try mkdir -p "$DIR"; try touch "$DIR"; try chmod -R 700 "$DIR"; try gzip -r "$DI
 try ls "$DIR"; try stat "$DIR"; try du -s "$DIR"; try df "$DIR"; try grep -r x "$DIR"; try sed -i s/x/y/ "$DIR"
 try diff -r "$DIR" d; try sha256sum "$DIR"; try wc "$DIR"; try flock "$DIR" true
 find "$DIR" -name a; cat "$DIR"
-### dd cuts a file behind what it writes, unless it is told not to
+### dd cuts a file behind what it writes, unless it is reported not to
 for name in cut kept; do printf 0123456789 > $name; done
 printf ab | dd of=cut bs=1 seek=2 status=none
 printf ab | dd of=kept bs=4 seek=2 oflag=seek_bytes conv=notrunc status=none

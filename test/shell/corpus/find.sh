@@ -23,7 +23,7 @@ find . -name '*.db' -exec echo all {} + | wc -l
 ### how deep
 mkdir -p a/b/c
 find a -maxdepth 1 | sort; find a -mindepth 2 | sort
-### a folder left out
+### a directory left out
 mkdir -p keep skip; touch keep/f skip/f
 find . -path ./skip -prune -o -type f -name f -print
 find . -type f -name f -not -path './skip/*'
@@ -47,7 +47,7 @@ find . -name '*.db' -print0 | sort -z | while IFS= read -r -d '' f; do echo "<${
 touch a.txt b.txt
 find . -name '*.txt' -exec sh -c 'for f; do mv "$f" "${f%.txt}.md"; done' sh {} +
 ls
-### a folder that is missing
+### a directory that is missing
 find none; echo "code $?"
 find none -name x 2> /dev/null || echo missing
 ### links
@@ -67,7 +67,7 @@ find . -name '*.db' -print -quit | wc -l
 ### counted by ending
 touch a.db b.db c.txt
 find . -type f | sed 's/.*\.//' | sort | uniq -c
-### empty folders
+### empty directories
 mkdir -p a/b c; touch c/f
 find . -mindepth 1 -type d -empty; find . -type d -empty -delete; find . -type d | sort
 ### find by kind, size and links

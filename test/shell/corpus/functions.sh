@@ -40,7 +40,7 @@ ls() { echo "my ls $*"; }
 ls -l
 command ls
 unset -f ls
-### arguments set anew
+### arguments replaced by set
 set -- a b c
 f() { set -- x; echo "$1 $#"; }
 f; echo "$1 $#"

@@ -33,7 +33,7 @@ seq 10 | grep -C1 -E '^(2|8)$'
 if printf 'healthy\n' | grep -q healthy; then echo up; fi
 ### a limit
 seq 100 | grep -m 3 5
-### folders with all that is in them
+### directories with all that is in them
 mkdir -p conf/sub; echo "url=x" > conf/a; echo "url=y" > conf/sub/b; echo none > conf/c
 grep -r url conf | sort
 grep -rl url conf | sort
@@ -101,7 +101,7 @@ echo a > f
 grep a f none; echo "code $?"
 grep -q a none f; echo "code $?"
 grep -qs a none f; echo "code $?"
-### a folder without -r
+### a directory without -r
 mkdir d; echo a > f
 grep a d f; echo "code $?"
 grep -s a d; echo "code $?"
@@ -288,17 +288,17 @@ printf 'a\n' > f; grep -T a f; grep -nT a f; grep -HnbT a f
 echo a | grep -H a; echo a | grep --label=stdin -H a; echo a | grep -c a -; echo a | grep -n a - /dev/null; echo a | grep -l a
 ### the input among files
 echo 'a 1' > f; echo 'a 2' | grep a f -; echo 'a 2' | grep a - f
-### folders in several ways
+### directories in several ways
 mkdir -p conf/sub; echo "url=x" > conf/a.yaml; echo "url=y" > conf/sub/b.conf; echo "url=z" > conf/sub/c.yaml
 grep -r url . | grep -v script.sh | sort; grep -r url conf/sub | sort; (cd conf; grep -r url | sort); grep -rn url conf/a.yaml; grep -rH url conf/a.yaml; grep -rc url conf | sort
-### folders with only some of the files
+### directories with only some of the files
 mkdir -p d/sub/deep; for f in a.log b.txt sub/c.log sub/deep/d.log; do echo x > d/$f; done
 grep -rl --include='*.log' x d | sort; echo; grep -rl --exclude='*.log' x d; echo; grep -rl --exclude-dir=deep x d | sort; echo
 grep -rl --include='*.txt' --include='c*' x d | sort; echo; grep -rl --exclude-dir=sub --include='*.log' x d; grep -l --include='*.log' x d/a.log d/b.txt; grep -rl --exclude-dir=d x d; grep -rl --include='[ab].*' x d | sort
-### links in folders
+### links in directories
 mkdir d e; echo x > e/f; ln -s ../e/f d/l; ln -s ../e d/m
 grep -r x d; echo "code $?"; grep -R x d | sort; grep -r x d/l
-### a missing folder
+### a missing directory
 grep -r x none; echo "code $?"
 ### hidden files are searched, too
 mkdir d; echo x > d/.hidden; grep -r x d; grep x d/*; echo "code $?"
@@ -344,7 +344,7 @@ grep -q ok f && echo yes || echo no; grep -q bad f && echo yes || echo no; if ! 
 while :; do echo y; done | grep -q y; echo "code $?"; seq 100000 | grep -q '^5$'; echo "code $?"; while :; do echo y; done | grep -m2 y
 ### lines as they come
 (echo a; sleep 0.1; echo b) | grep --line-buffered . | while read -r line; do echo "got $line"; done
-### into a file of the same folder
+### into a file of the same directory
 echo a > f; grep a f > found; cat found; grep -h a f found >> all; cat all
 ### a process by its name
 printf '  1 ?  etcd\n 22 ?  sshd\n' | grep -w 'etcd$' | grep -o '[0-9]\+'

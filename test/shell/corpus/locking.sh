@@ -1,4 +1,4 @@
-### a folder as a lock
+### a directory as a lock
 if mkdir lock 2> /dev/null; then echo mine; fi
 if mkdir lock 2> /dev/null; then echo "mine too"; else echo taken; fi
 rmdir lock
@@ -87,7 +87,7 @@ kill $!; wait; flock -n l echo free
 ### the lock ends with the subshell
 (flock -n 9 || exit 1; echo inside) 9> l; (flock -n 9 || exit 1; echo "inside again") 9> l
 { flock 9; flock -n l echo never || echo held; } 9> l; flock -n l echo free
-### a folder is locked, and its names do not matter
+### a directory is locked, and its names do not matter
 mkdir d; ln -s d e; exec 7< d; flock -x 7; flock -n e echo never || echo "the same folder"; flock -n ./d/../d true; echo "code $?"
 ### a copy of the descriptor is the same lock
 exec 8> l 9>&8; flock 8; flock -n 9 && echo "mine already"; flock -u 9; flock -n l echo free

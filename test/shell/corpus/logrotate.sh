@@ -109,7 +109,7 @@ $PWD/log/etcd.log {
 }
 END
 touch log/etcd.log-2020-01-0{1,2}.gz; turn -f
-### in a folder of their own
+### in a directory of their own
 PATH=$PATH:/usr/sbin; umask 022; mkdir log; seq 3 > log/etcd.log
 turn() { logrotate -s state "$@" conf 2>&1 | sed "s/$(date +%Y%m%d)/TODAY/"; echo "${PIPESTATUS[0]}:" $(cd log; find . -type f | sort | sed "s/$(date +%Y%m%d)/TODAY/; s/$(date +%F)/DAY/"); }
 trap 'rm -rf state conf log/*-2*' EXIT
@@ -121,7 +121,7 @@ $PWD/log/etcd.log {
 }
 END
 for i in 1 2 3 4; do echo $i >> log/etcd.log; turn -f; done; stat -c %a log/old
-### a folder that is missing
+### a directory that is missing
 PATH=$PATH:/usr/sbin; umask 022; mkdir log; seq 3 > log/etcd.log
 turn() { logrotate -s state "$@" conf 2>&1 | sed "s/$(date +%Y%m%d)/TODAY/"; echo "${PIPESTATUS[0]}:" $(cd log; find . -type f | sort | sed "s/$(date +%Y%m%d)/TODAY/; s/$(date +%F)/DAY/"); }
 trap 'rm -rf state conf log/*-2*' EXIT

@@ -190,7 +190,7 @@ getopt ab: -a -b 1 c; getopt -T; echo "code $?"; getopt -o +a -- -a b -a; getopt
 eval set -- "$(getopt -o '' -l dir: -- --dir "x'y" z)"; printf '<%s>' "$@"; echo
 ### where set -e looks away
 set -e; f() { false; echo in; }; f || echo no; if f; then :; fi; x=$(f); echo $x; [ a = b ] && echo no; { false && true; }; ! f; false | true; g() { [ a = b ] && echo no; }; g; echo unreachable
-### getopts starts anew on fewer words
+### getopts restarts on fewer arguments
 set -- -a -b; while getopts ab name; do :; done
 set --; getopts ab name; echo "$OPTIND"
 ### scripts find out that the tools are GNU's

@@ -80,7 +80,7 @@ seq 3 | while read -r n; do echo "$((n * n))"; done | paste -sd+ | bc
 ### a long chain in one substitution
 ver=$(echo 'etcd Version: 3.5.12' | grep -o '[0-9.]*$' | cut -d. -f1-2)
 echo "$ver"
-### time is told on the side
+### time is reported on the side
 { time true; } 2>&1 | grep -c real
 ### named pipes
 mkfifo p

@@ -1,4 +1,4 @@
-/** Harmless scripts that a seed decides: the same seed makes the same script. */
+/** Generates harmless random scripts. The same seed gives the same script. */
 import { type Random, seededRandom } from "../../../core/base/platform/random.ts";
 
 export function randomScript(seed: number): string {
@@ -35,10 +35,13 @@ const READERS = [
   ),
   ..."grep a|grep -v a|grep -c .|grep -n '[0-9]'|sed 's/a/<&>/g'|sed -n 1p|sed 2d|sed 's/ .*//'".split("|"),
 ];
-/** `head` does not read to the end: a writer of several parts would be cut off sooner or later. */
+/**
+ * `head` exits before the end of its input, so a producer that writes several times would get SIGPIPE
+ * nondeterministically.
+ */
 const FILTERS = [...READERS, "head -n 2", "head -c 5"];
 
-/** What is deeper is plain. */
+/** Statements and expressions at this depth are not nested further. */
 const DEPTH = 3;
 
 class Writer {

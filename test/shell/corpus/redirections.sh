@@ -65,7 +65,7 @@ ls none
 echo data | tee a b > /dev/null
 echo more | tee -a a
 cat a b
-### a missing folder
+### a missing directory
 echo x > none/f
 echo "code $?"
 ### a missing input file
@@ -128,7 +128,7 @@ cat f
 f=
 echo x > $f
 echo "code $?"
-### a folder as output
+### a directory as output
 mkdir d
 echo x > d
 echo "code $?"

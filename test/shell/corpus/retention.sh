@@ -48,7 +48,7 @@ touch -d '2 days ago' a.log; touch -d '10 days ago' b.log; touch -d '40 days ago
 find . -name '*.log' -mtime +30 -exec rm {} \;
 find . -name '*.log' -mtime +7 -exec gzip {} \;
 ls *.log*
-### one folder a day
+### one directory a day
 mkdir 2026-01-0{1..5}
 ls -d 2026-* | sort -r | tail -n +3 | while read -r d; do rm -r "$d"; done
 ls -d 2026-*

@@ -1,4 +1,4 @@
-### a folder, or what is in it
+### a directory, or what is in it
 mkdir -p s/d/e s/tmp; echo 1 > s/a.db; echo 22 > s/b.part; echo 3 > s/d/c.db; echo 4 > s/d/e/f.log; echo 5 > s/tmp/g; ln -s a.db s/new; find s -exec touch -h -d 2026-01-02 {} +
 rsync -a s one; rsync -a s/ two; rsync -a s/. three/; rsync -r s/d/ four; stat -c '%n %Y' one/s two two/d/c.db
 ### what it tells, the first time and the second
@@ -9,7 +9,7 @@ said -avz s/ t; said -avz s/ t; echo x >> s/d/c.db; echo y > s/n; said -avzh s/ 
 mkdir -p s/d/e s/tmp; echo 1 > s/a.db; echo 22 > s/b.part; echo 3 > s/d/c.db; echo 4 > s/d/e/f.log; echo 5 > s/tmp/g; ln -s a.db s/new; find s -exec touch -h -d 2026-01-02 {} +
 said() { rsync "$@" 2>&1 | sed -E '/^sent /s/[0-9][0-9,.]*[KM]?/N/g; s/speedup is [0-9.,]+/speedup is N/; s/ at [a-z_]+\.c\(.*| \[[a-z]+=[0-9.]+\]$//'; echo "ends with ${PIPESTATUS[0]}"; }
 rsync -a s/ t; rm -r s/d/e s/a.db; said -avn --delete s/ t | sort; said -av --delete s/ t | sort
-### what is excluded stays in the mirror, unless it is told otherwise
+### what is excluded stays in the mirror, unless it is reported otherwise
 mkdir -p s/d/e s/tmp; echo 1 > s/a.db; echo 22 > s/b.part; echo 3 > s/d/c.db; echo 4 > s/d/e/f.log; echo 5 > s/tmp/g; ln -s a.db s/new; find s -exec touch -h -d 2026-01-02 {} +
 rsync -a s/ t; rm s/b.part; rsync -a --delete --exclude '*.part' s/ t; ls t; rsync -a --delete-excluded --exclude '*.part' --exclude tmp/ s/ t; rsync -a --delete-after s/d/ t/d
 ### only the snapshots
@@ -43,17 +43,17 @@ rsync -a s/ t; echo x >> s/a.db; rsync -ab s/ t; echo y >> s/d/c.db; rm s/b.part
 ### one file under another name, and paths that are kept
 mkdir -p s/d/e s/tmp; echo 1 > s/a.db; echo 22 > s/b.part; echo 3 > s/d/c.db; echo 4 > s/d/e/f.log; echo 5 > s/tmp/g; ln -s a.db s/new; find s -exec touch -h -d 2026-01-02 {} +
 rsync s/a.db x; rsync -a s/a.db y/; rsync -aR s/d/e/f.log z; rsync -aR s/./d/c.db s/a.db w; rsync -a --mkpath s/a.db p/q/r; rsync -a s/a.db s/d/c.db many
-### links and folders without -a
+### links and directories without -a
 mkdir -p s/d/e s/tmp; echo 1 > s/a.db; echo 22 > s/b.part; echo 3 > s/d/c.db; echo 4 > s/d/e/f.log; echo 5 > s/tmp/g; ln -s a.db s/new; find s -exec touch -h -d 2026-01-02 {} +
 rsync -r s/ t; rsync s u; rsync -rL s/ v; rsync -d s/ w; rsync -a --no-links s/ x
-### rights
+### permissions
 mkdir -p s/d/e s/tmp; echo 1 > s/a.db; echo 22 > s/b.part; echo 3 > s/d/c.db; echo 4 > s/d/e/f.log; echo 5 > s/tmp/g; ln -s a.db s/new; find s -exec touch -h -d 2026-01-02 {} +
 chmod 600 s/a.db; chmod 700 s/d; rsync -a s/ t; rsync -r s/ u 2>&1; chmod 640 s/a.db; echo x >> s/a.db; rsync s/a.db u/; rsync -a --chmod=D750,F440 s/ v; rsync -a --no-perms --no-o --no-g s/ t; stat -c '%n %a' [tuv]/a.db [tuv]/d
 ### what goes wrong
 mkdir -p s/d/e s/tmp; echo 1 > s/a.db; echo 22 > s/b.part; echo 3 > s/d/c.db; echo 4 > s/d/e/f.log; echo 5 > s/tmp/g; ln -s a.db s/new; find s -exec touch -h -d 2026-01-02 {} +
 said() { rsync "$@" 2>&1 | sed -E '/^sent /s/[0-9][0-9,.]*[KM]?/N/g; s/speedup is [0-9.,]+/speedup is N/; s/ at [a-z_]+\.c\(.*| \[[a-z]+=[0-9.]+\]$//'; echo "ends with ${PIPESTATUS[0]}"; }
 said -a none t; said -a none s/a.db t; said -a s no/such/t; said --nonsense s t | head -1; said -a s/a.db s/d s/b.part; said -a s/a.db no/such
-### a file in the place of a folder
+### a file in the place of a directory
 mkdir -p s/d/e s/tmp; echo 1 > s/a.db; echo 22 > s/b.part; echo 3 > s/d/c.db; echo 4 > s/d/e/f.log; echo 5 > s/tmp/g; ln -s a.db s/new; find s -exec touch -h -d 2026-01-02 {} +
 said() { rsync "$@" 2>&1 | sed -E '/^sent /s/[0-9][0-9,.]*[KM]?/N/g; s/speedup is [0-9.,]+/speedup is N/; s/ at [a-z_]+\.c\(.*| \[[a-z]+=[0-9.]+\]$//'; echo "ends with ${PIPESTATUS[0]}"; }
 mkdir -p t/a.db/in; echo x > t/d; said -a s/ t | sort; said -a --force s/ t
@@ -78,7 +78,7 @@ rsync -a s/ t; said -a --delete none/ t; mkdir empty; rsync -a --delete empty/ t
 mkdir -p s/d/e s/tmp; echo 1 > s/a.db; echo 22 > s/b.part; echo 3 > s/d/c.db; echo 4 > s/d/e/f.log; echo 5 > s/tmp/g; ln -s a.db s/new; find s -exec touch -h -d 2026-01-02 {} +
 said() { rsync "$@" 2>&1 | sed -E '/^sent /s/[0-9][0-9,.]*[KM]?/N/g; s/speedup is [0-9.,]+/speedup is N/; s/ at [a-z_]+\.c\(.*| \[[a-z]+=[0-9.]+\]$//'; echo "ends with ${PIPESTATUS[0]}"; }
 rsync -a s/ t; ln -sfn b.part s/new; touch -d 2026-01-02 s; rsync -a s/ t; rm s/new; echo f > s/new; rm s/a.db; ln -s d s/a.db; rsync -a s/ t; ln -s nowhere s/lost; said -aL s/ u | tail -1
-### a dry run into a folder that is not there
+### a dry run into a directory that is not there
 mkdir -p s/d/e s/tmp; echo 1 > s/a.db; echo 22 > s/b.part; echo 3 > s/d/c.db; echo 4 > s/d/e/f.log; echo 5 > s/tmp/g; ln -s a.db s/new; find s -exec touch -h -d 2026-01-02 {} +
 said() { rsync "$@" 2>&1 | sed -E '/^sent /s/[0-9][0-9,.]*[KM]?/N/g; s/speedup is [0-9.,]+/speedup is N/; s/ at [a-z_]+\.c\(.*| \[[a-z]+=[0-9.]+\]$//'; echo "ends with ${PIPESTATUS[0]}"; }
 said -avn s/ t; said -avn s u; rsync -ain s/a.db x; ls

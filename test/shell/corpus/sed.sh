@@ -46,7 +46,7 @@ cat > etcd.yaml <<X
 X
 sed -i '/--name=/a\    - --quota-backend-bytes=8589934592' etcd.yaml
 cat etcd.yaml
-### the data folder of a manifest replaced
+### the data directory of a manifest replaced
 printf -- '- --data-dir=/var/lib/etcd\n  path: /var/lib/etcd\n' > m.yaml
 sed -i 's#/var/lib/etcd#/var/lib/etcd-restored#g' m.yaml; cat m.yaml
 ### a variable in the script
@@ -287,7 +287,7 @@ echo a > f; ln -s f l; sed -i --follow-symlinks s/a/b/ l; cat f; [ -L l ] && ech
 ### in place, wrongly
 mkdir d; echo a > f
 sed -i s/a/b/ none; echo "code $?"; sed -i s/a/b/ d f; echo "code $?"; cat f; sed -i s/a/b/; echo "code $?"
-### a folder and a missing file
+### a directory and a missing file
 mkdir d; echo a > f
 sed p d; echo "code $?"; sed p none f; echo "code $?"; sed -n 1p f none; echo "code $?"
 ### scripts that are broken

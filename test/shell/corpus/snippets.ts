@@ -1,9 +1,9 @@
-/** The scripts of this folder. In each file a line `### TITLE` begins the next one. */
+/** Loads the scripts in this directory. In each file, a line `### TITLE` starts a new script. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
 export interface Snippet {
-  /** the file's name */
+  /** The file name without its extension. */
   readonly topic: string;
   readonly title: string;
   readonly script: string;

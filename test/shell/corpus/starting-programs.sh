@@ -1,6 +1,6 @@
 ### stdbuf in a pipe
 printf 'a\nb\n' | stdbuf -oL cat | stdbuf -i0 -o0 -e0 tail -1
-### stdbuf is told wrongly
+### stdbuf is reported wrongly
 stdbuf echo a; echo "code $?"
 stdbuf -oL; echo "code $?"
 stdbuf -oX echo a; echo "code $?"
@@ -21,7 +21,7 @@ fallocate -l 1M f; stat -c %s f
 fallocate -l 10 f; stat -c %s f
 fallocate -o 1M -l 1KiB f; stat -c %s f
 fallocate -n -l 5M f; stat -c %s f
-### fallocate is told wrongly
+### fallocate is reported wrongly
 fallocate f; echo "code $?"
 fallocate -l 10; echo "code $?"
 fallocate -l nonsense f; echo "code $?"

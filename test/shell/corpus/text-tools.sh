@@ -102,7 +102,7 @@ diff -u --label old --label new l r
 ### a diff in context
 seq 20 > l; sed '1d; s/^6$/six/; 12a new' l > r; printf 'end' >> r; : > none
 for n in -c '-C 1' -C0; do diff $n --label old --label new l r; done; diff -c -L a -L b none r; diff -c -L a -L b l none; diff -c l l; echo "code $?"
-### diff of folders
+### diff of directories
 mkdir a b; echo 1 > a/x; echo 2 > b/x; echo 3 > a/y
 diff -r a b; diff -rq a b
 ### cmp
@@ -147,11 +147,11 @@ strings b
 ### csplit
 printf 'a\n---\nb\n' > f
 csplit -s f '/^---/'; ls xx*; cat xx00
-### wrong options are told
+### wrong options are reported
 cut f; echo "code $?"
 sort --nosuch; echo "code $?"
 head -n x f; echo "code $?"
-### files that are missing are told
+### files that are missing are reported
 cat none; sort none; wc -l none; head none; cut -c1 none; tail none
 echo "code $?"
 ### sort and its keys
@@ -228,7 +228,7 @@ hexdump -C f; hexdump f; hexdump -C -n 4 f; hexdump -C -s 4 f; head -c 64 /dev/z
 ### cmp and its words
 printf 'a\nb\n' > a; printf 'a\nc\n' > b; printf 'a\n' > c; printf 'a\nb' > d; : > e
 cmp a b; echo "code $?"; cmp a a; echo "code $?"; cmp -s a b; echo "code $?"; cmp a c; cmp a d; cmp a e; cmp -l a b; cmp -b a b; cmp a none; echo "code $?"; cmp; echo "code $?"; cmp -n 2 a b; echo "code $?"; cmp -i 3 a b; echo "code $?"
-### names of files and folders
+### names of files and directories
 basename a/b/; basename /; basename ''; basename a.db a.db; basename a b c; echo "code $?"; basename; echo "code $?"; basename -a x/a y/b; basename -z a | od -c
 dirname; echo "code $?"; dirname a/b/ /a a//b .; for f in a/b.tar.gz; do echo "$(dirname "$f")/$(basename "$f" .tar.gz)"; done
 ### where names lead
@@ -248,7 +248,7 @@ column -t f; column -t -o ' | ' f; column -t -N A,B,C f; column -s: -t <<< $'a::
 ### diff and what it overlooks
 printf 'a\nb \n\nc\n' > l; printf 'A\nb\nc\n' > r
 diff l r; echo "code $?"; diff -i l r; diff -w l r; diff -iwB l r; echo "code $?"; diff -q l r; diff -s l l; diff l; echo "code $?"; diff l none; echo "code $?"; diff -U1 --label a --label b l r; diff -U x l r; diff --nosuch; echo "code $?"; diff -I '^[aA]' l r; diff --strip-trailing-cr <(printf 'a\r\n') <(printf 'a\n') && echo same; cat l | diff - r > /dev/null; echo "code $?"; diff l r l
-### diff of folders, once more
+### diff of directories, once more
 mkdir -p a/s b/s a/only; echo 1 > a/f; echo 2 > b/f; echo x > a/x; echo y > b/s/y; mkdir b/k; echo k > a/k
 diff a b; echo "code $?"; diff -r a b; diff -rq a b; diff -rq -x f a b; diff -rN a b; diff a/f b
 ### patch in its ways

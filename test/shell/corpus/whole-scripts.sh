@@ -405,7 +405,7 @@ done
 echo "${#ini[@]} values"
 ### health asked side by side
 #!/usr/bin/env bash
-# every member is asked at the same time; the answers lie in files
+# all members are queried concurrently; the responses are stored in files
 MEMBERS=(m1 m2 m3 m4 m5)
 OUT=$(mktemp -d)
 trap 'rm -rf "$OUT"' EXIT
