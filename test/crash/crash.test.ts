@@ -4,14 +4,10 @@ import { runRounds } from "./rounds.ts";
 
 const ROUNDS = 30;
 
-it(
-  "members that die at any point come back by themselves, with all that was acknowledged",
-  { timeout: 900_000 },
-  async () => {
-    const { failures, deaths, acknowledged } = await runRounds({ from: 1, count: ROUNDS, rows: 3 });
-    expect(failures).toEqual([]);
-    expect(acknowledged).toBeGreaterThan(ROUNDS * 10);
-    // the others were killed where they were
-    expect([...deaths.keys()].filter((point) => point !== "").length).toBeGreaterThan(ROUNDS / 3);
-  },
-);
+it("members that crash at any point recover with all acknowledged writes", { timeout: 900_000 }, async () => {
+  const { failures, deaths, acknowledged } = await runRounds({ from: 1, count: ROUNDS, rows: 3 });
+  expect(failures).toEqual([]);
+  expect(acknowledged).toBeGreaterThan(ROUNDS * 10);
+  // the others were killed where they were
+  expect([...deaths.keys()].filter((point) => point !== "").length).toBeGreaterThan(ROUNDS / 3);
+});

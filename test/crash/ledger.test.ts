@@ -18,7 +18,7 @@ describe("the ledger", () => {
   ledger.wrote("c", "3", 9);
   ledger.lost("c", "4");
 
-  it("takes what was acknowledged, and either outcome of a write without an answer", () => {
+  it("accepts acknowledged writes, and either outcome of an unanswered write", () => {
     expect(ledger.judgePairs([...both("a", "2", 7), ...both("c", "3", 9)])).toBe("");
     expect(ledger.judgePairs([...both("a", "2", 7), ...both("c", "4", 12)])).toBe("");
   });

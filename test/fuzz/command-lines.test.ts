@@ -137,7 +137,7 @@ it.each(await commandNames())("%s", { timeout: FUZZ_TIMEOUT_MS }, async (name) =
   expect(problems).toEqual([]);
 });
 
-it("scripts of the corpus with a wrong word", { timeout: FUZZ_TIMEOUT_MS }, async () => {
+it("corpus scripts with one mutated argument", { timeout: FUZZ_TIMEOUT_MS }, async () => {
   const random = seededRandom(SEED);
   const problems = await wronglyAnswered(async function* (world) {
     for (let count = 0; count < CASES / 10; count++) {

@@ -131,7 +131,7 @@ async function lookAround(lab: Lab): Promise<string> {
 }
 
 it.each(["systemd", "kubeadm"] as const)(
-  "a %s host with slips in its files",
+  "a %s host with editing mistakes in its files",
   { timeout: 60_000 + ROUNDS * 5000 },
   async (flavour) => {
     const [whole, folder] = [join(base, flavour), join(base, "copy")];

@@ -74,7 +74,7 @@ describe("a .snap file", () => {
   it("any bytes are a snapshot or refused", { timeout: FUZZ_TIMEOUT_MS }, () =>
     fuzz([encodeSnapFile(snapshot)], (input) => decodeSnapFile(input, "a.snap"), isSnap),
   );
-  it("also with a checksum that is right", { timeout: FUZZ_TIMEOUT_MS }, () =>
+  it("also with a valid checksum", { timeout: FUZZ_TIMEOUT_MS }, () =>
     fuzz(
       [Snapshot.encode(snapshot)],
       (data) => decodeSnapFile(SnapshotFile.encode({ crc: crc32c(data), data }), "a.snap"),
@@ -101,38 +101,42 @@ async function smallDatabase(): Promise<Buffer> {
 }
 
 describe("a database file", () => {
-  it("any pages are read or refused, and writing to what opened ends too", { timeout: FUZZ_TIMEOUT_MS }, async () => {
-    const sound = await smallDatabase();
-    const pages = sound.length / 4096;
-    await fuzz(
-      [],
-      async (_input, random) => {
-        const file = damaged(sound, pages, random);
-        const disk = new SimulatedDisk(random);
-        disk.plant("/db", file);
-        const readOnly = random.below(2) === 0;
-        const database = await Database.open(disk, "/db", { readOnly });
-        try {
-          problemsOf(database);
-          const reader = database.beginRead();
+  it(
+    "any pages are read or rejected, and writes to a file that opened terminate",
+    { timeout: FUZZ_TIMEOUT_MS },
+    async () => {
+      const sound = await smallDatabase();
+      const pages = sound.length / 4096;
+      await fuzz(
+        [],
+        async (_input, random) => {
+          const file = damaged(sound, pages, random);
+          const disk = new SimulatedDisk(random);
+          disk.plant("/db", file);
+          const readOnly = random.below(2) === 0;
+          const database = await Database.open(disk, "/db", { readOnly });
           try {
-            for (const _pair of everything(reader.root));
+            problemsOf(database);
+            const reader = database.beginRead();
+            try {
+              for (const _pair of everything(reader.root));
+            } finally {
+              reader.rollback();
+            }
+            if (!readOnly) {
+              const writer = database.beginWrite();
+              writer.root.createBucketIfAbsent(Buffer.from("key")).put(Buffer.from("new"), Buffer.alloc(100));
+              await writer.commit();
+            }
           } finally {
-            reader.rollback();
+            await database.close();
           }
-          if (!readOnly) {
-            const writer = database.beginWrite();
-            writer.root.createBucketIfAbsent(Buffer.from("key")).put(Buffer.from("new"), Buffer.alloc(100));
-            await writer.commit();
-          }
-        } finally {
-          await database.close();
-        }
-      },
-      (error) => error instanceof BboltError || error instanceof DiskError,
-      Math.ceil(CASES / 4),
-    );
-  });
+        },
+        (error) => error instanceof BboltError || error instanceof DiskError,
+        Math.ceil(CASES / 4),
+      );
+    },
+  );
 });
 
 /** Headers and tables of pages are where a lie tells most: most changes go there. */

@@ -47,21 +47,18 @@ const codecs = [etcdserverpb, internalpb, membershippb, mvccpb, raftpb, v2pb].fl
 const isWire = (error: unknown): boolean => error instanceof WireError;
 
 describe("protobuf", () => {
-  it(
-    "any bytes are a message, which encodes again to what reads the same, or are refused",
-    { timeout: FUZZ_TIMEOUT_MS },
-    () =>
-      fuzz(
-        requests,
-        (input, random) => {
-          const codec = codecs[random.below(codecs.length)]!;
-          const message = codec.decode(input);
-          const again = codec.encode(message);
-          expect(again.length).toBe(codec.size(message));
-          expect(codec.encode(codec.decode(again)).equals(again)).toBe(true);
-        },
-        isWire,
-      ),
+  it("any bytes are rejected, or decode to a message that round-trips", { timeout: FUZZ_TIMEOUT_MS }, () =>
+    fuzz(
+      requests,
+      (input, random) => {
+        const codec = codecs[random.below(codecs.length)]!;
+        const message = codec.decode(input);
+        const again = codec.encode(message);
+        expect(again.length).toBe(codec.size(message));
+        expect(codec.encode(codec.decode(again)).equals(again)).toBe(true);
+      },
+      isWire,
+    ),
   );
 
   it("messages nested deeper than any stack are refused", () => {
@@ -104,7 +101,7 @@ describe("the streams between members", () => {
   };
   const decoders = { message: () => new MessageStreamDecoder(), msgappv2: () => new MsgAppDecoder(2n, 1n) };
   for (const name of ["message", "msgappv2"] as const)
-    it(`${name}: any bytes, cut anywhere, are messages or end the stream`, { timeout: FUZZ_TIMEOUT_MS }, () =>
+    it(`${name}: any bytes, split anywhere, decode to messages or close the stream`, { timeout: FUZZ_TIMEOUT_MS }, () =>
       fuzz(
         samples[name],
         (input, random) => {

@@ -168,7 +168,7 @@ function mustBeOurs(error: unknown): void {
   if (!isOurs) throw error;
 }
 
-describe("a snapshot whose records lie", () => {
+describe("a snapshot with invalid records", () => {
   const folder = mkdtempSync(join(tmpdir(), "fuzz-snapshot-"));
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
   let sound: DiskImage;
@@ -189,7 +189,7 @@ describe("a snapshot whose records lie", () => {
     return { disk, backend };
   }
 
-  it("is a member's state, or refused", { timeout: FUZZ_TIMEOUT_MS }, () =>
+  it("is loaded by a member, or rejected", { timeout: FUZZ_TIMEOUT_MS }, () =>
     fc.assert(
       fc.asyncProperty(lies, async (what) => {
         const { backend } = await lying(what);

@@ -28,7 +28,7 @@ describe("etcd's configuration", () => {
     "name: m1\ndata-dir: /tmp/x\nlisten-client-urls: http://127.0.0.1:2379\nadvertise-client-urls: http://127.0.0.1:2379\nheartbeat-interval: 100\nauto-compaction-retention: '5m'\nclient-transport-security:\n  cert-file: a.pem\n  client-cert-auth: true\nlog-outputs: [stderr]\n",
     'initial-cluster: "a=http://1.2.3.4:2380,b=http://[::1]:2380"\nquota-backend-bytes: 8589934592\nstrict-reconfig-check: false\nfeature-gates: "InitialCorruptCheck=true"\n',
   ].map((text) => Buffer.from(text));
-  it("any file is settings or refused", { timeout: FUZZ_TIMEOUT_MS }, () =>
+  it("any file is parsed or rejected", { timeout: FUZZ_TIMEOUT_MS }, () =>
     fuzz(
       files,
       async (input) => {
@@ -46,7 +46,7 @@ describe("etcd's configuration", () => {
     "--name=m1 --listen-client-urls http://127.0.0.1:2379 --advertise-client-urls=http://127.0.0.1:2379 --initial-cluster m1=http://127.0.0.1:2380 --heartbeat-interval=100",
     "--auto-compaction-mode=revision --auto-compaction-retention 1000 --snapshot-count 5 --log-level debug -- x",
   ];
-  it("any command line is settings or refused", { timeout: FUZZ_TIMEOUT_MS }, () =>
+  it("any command line is parsed or rejected", { timeout: FUZZ_TIMEOUT_MS }, () =>
     fuzz(
       lines.map((line) => Buffer.from(line)),
       (input) => settingsOf(new FlagValues(parseFlags(input.toString().split(" ")).values)),
@@ -56,7 +56,7 @@ describe("etcd's configuration", () => {
 });
 
 describe("etcdctl's transactions", () => {
-  it("any comparison is one or refused", { timeout: FUZZ_TIMEOUT_MS }, () =>
+  it("any comparison is parsed or rejected", { timeout: FUZZ_TIMEOUT_MS }, () =>
     fuzz(
       ['value("k") = "v"', 'mod("key \\"q\\"") > "5"', 'lease("a") != "1a"', 'create("x")<"0"'].map((text) =>
         Buffer.from(text),
@@ -65,7 +65,7 @@ describe("etcdctl's transactions", () => {
       isOurs,
     ),
   );
-  it("any operation is one or refused", { timeout: FUZZ_TIMEOUT_MS }, () =>
+  it("any operation is parsed or rejected", { timeout: FUZZ_TIMEOUT_MS }, () =>
     fuzz(
       [
         'put "a b" v --lease=1 --prev-kv',
@@ -80,7 +80,7 @@ describe("etcdctl's transactions", () => {
 });
 
 describe("the shell", () => {
-  it("any text is a script, half of one, or wrong", { timeout: FUZZ_TIMEOUT_MS }, () =>
+  it("any text is a complete script, an incomplete one, or a syntax error", { timeout: FUZZ_TIMEOUT_MS }, () =>
     fuzz(
       [
         'for i in 1 2 3; do etcdctl put k$i "v $i" | cat; done',

@@ -77,7 +77,7 @@ describe("garbage", () => {
       await Promise.all(Array.from({ length: 30 }, () => throwAt(port, randomBytes(random, 1 + random.below(2000)))));
   });
 
-  it("HTTP/2 that is cut at any byte, and random frames behind a good beginning", async () => {
+  it("HTTP/2 truncated at any byte, and random frames after a valid preface", async () => {
     const call = Buffer.concat([
       begin,
       http2Frame(1, 4, 1, block),
@@ -98,7 +98,7 @@ describe("garbage", () => {
     );
   });
 
-  it("lengths that lie: frames of 16 MiB, messages of 4 GiB", async () => {
+  it("false lengths: frames of 16 MiB, messages of 4 GiB", async () => {
     await throwAt(member.plan.clientPort, Buffer.concat([begin, http2Frame(0, 0, 1, Buffer.alloc(100), 0xffffff)]));
     const connection = new Connection(member.clientUrl);
     const answer = await connection.call("/etcdserverpb.KV/Put", Buffer.from("00ffffffff", "hex"));
@@ -108,7 +108,7 @@ describe("garbage", () => {
     );
   });
 
-  it("HTTP/1 with headers that do not end, on every port", async () => {
+  it("endless HTTP/1 headers, on every port", async () => {
     const endless = Buffer.from(
       `GET /health HTTP/1.1\r\n${Array.from({ length: 12_000 }, (_, index) => `x-${index}: ${"y".repeat(100)}\r\n`).join("")}`,
     );
@@ -117,7 +117,7 @@ describe("garbage", () => {
 });
 
 describe("floods", () => {
-  it("header fields without end", async () => {
+  it("endless header fields", async () => {
     const many = headerBlock([
       ...CALL_HEADERS,
       ...Array.from({ length: 100 }, (_, index): [string, string] => [`x-${index}`, "y".repeat(100)]),
@@ -142,7 +142,7 @@ describe("floods", () => {
     );
   });
 
-  it("settings and pings without end, whose answers nobody reads", async () => {
+  it("endless settings and pings whose acknowledgments are never read", async () => {
     const flood = Buffer.concat(
       Array.from({ length: 20_000 }, (_, index) => (index % 2 === 0 ? settings : http2Frame(6, 0, 0, Buffer.alloc(8)))),
     );
@@ -153,8 +153,8 @@ describe("floods", () => {
   });
 });
 
-describe("slowness", () => {
-  it("readers that never read what they asked for", async () => {
+describe("slow clients", () => {
+  it("clients that never read their responses", async () => {
     const connection = new Connection(member.clientUrl);
     const value = Buffer.alloc(1_000_000, 1);
     const put = Buffer.concat([Buffer.from([0x0a, 3, 98, 105, 103, 0x12, 0xc0, 0x84, 0x3d]), value]);
@@ -177,7 +177,7 @@ describe("slowness", () => {
     await new Promise((resolve) => setTimeout(resolve, 1000));
   });
 
-  it("writers that send one byte and wait, and connections that say nothing", { timeout: 180_000 }, async () => {
+  it("clients that send one byte and wait, and idle connections", { timeout: 180_000 }, async () => {
     for (let count = 0; count < 1000 * SCALE; count += 100) {
       const sockets = await Promise.all(Array.from({ length: 100 }, () => dial(member.plan.clientPort)));
       sockets.forEach((socket, index) => index % 2 === 0 && socket.write("P"));
@@ -188,8 +188,8 @@ describe("slowness", () => {
   });
 });
 
-describe("too much of what is allowed", () => {
-  it("many watchers on one key all hear of it", { timeout: 120_000 }, async () => {
+describe("valid requests in excess", () => {
+  it("many watchers on one key all receive the event", { timeout: 120_000 }, async () => {
     const count = 10_000;
     const connection = new Connection(member.clientUrl);
     const stream = connection.open("/etcdserverpb.Watch/Watch");
@@ -261,7 +261,7 @@ describe("too much of what is allowed", () => {
   });
 });
 
-describe("strangers on the peer port", () => {
+describe("non-members on the peer port", () => {
   const headers = {
     "X-Etcd-Cluster-ID": "1234",
     "X-Server-From": "8e9e05c52164694d",
@@ -270,7 +270,7 @@ describe("strangers on the peer port", () => {
     "X-Raft-To": "1",
   };
 
-  it("another cluster, and versions too low, are told so", async () => {
+  it("a wrong cluster ID and an old version are rejected with the reason", async () => {
     const post = (more: Record<string, string>): Promise<Response> =>
       fetch(`${member.peerUrl}/raft`, { method: "POST", headers: { ...headers, ...more }, body: "x" });
     expect((await post({})).status).toBe(412);
@@ -317,7 +317,7 @@ describe("strangers on the peer port", () => {
     expect(status.raftTerm).toBe("2");
   });
 
-  it("an upload that ends in the middle", async () => {
+  it("a truncated upload", async () => {
     const socket = await dial(member.plan.peerPort);
     socket.write(
       "POST /raft/snapshot HTTP/1.1\r\nHost: x\r\nContent-Length: 1000000\r\nX-Etcd-Cluster-ID: 1\r\n\r\n0123",

@@ -161,7 +161,7 @@ for (const [title, program, isOurs] of [
       await expectHere.poll(() => code(path), EVENTUALLY).toBe(200);
     });
 
-    it.concurrent("a namespace names the finalizer that keeps it; what a forced finalize leaves cannot be changed", async ({
+    it.concurrent("a namespace reports the finalizer that blocks it; objects left by a forced finalize cannot be changed", async ({
       expect: expectHere,
     }) => {
       await create("/api/v1/namespaces", "held");
@@ -196,7 +196,7 @@ for (const [title, program, isOurs] of [
       );
     });
 
-    it("an unavailable APIService keeps every namespace until it is deleted", async () => {
+    it("an unavailable APIService blocks namespace deletion until it is deleted", async () => {
       const path = `${API_SERVICES}/v1beta1.metrics.k8s.io`;
       const available = async (): Promise<unknown> => listAt(await json("GET", path), "status.conditions")[0];
       const service = { name: "gone", namespace: "kube-system" };
@@ -246,7 +246,7 @@ for (const [title, program, isOurs] of [
       ["k8s\0\x0c", "proto: Unknown: wiretype end group for non-group"],
       ["k8s\0\x0a\x20ab", "unexpected EOF"],
       ["k8s\0", "empty body"],
-    ])("a value that is no object is a decoding error: %j", async (value, message) => {
+    ])("a value that is not an object is a decoding error: %j", async (value, message) => {
       await put("/registry/configmaps/default/damaged", value);
       const status = await json("GET", `${MAPS}/damaged`);
       await remove("/registry/configmaps/default/damaged");

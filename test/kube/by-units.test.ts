@@ -39,7 +39,7 @@ describe.skipIf(!isBuilt)("a control plane without kubeadm (npm run build)", () 
   });
 
   // as Kubernetes' page on cfssl makes one: OpenSSL takes it for self-signed, and Go's programs do not
-  it("trusts a certificate that has the subject of its authority, of the server and of a client", async () => {
+  it("trusts a server or client certificate that has the same subject as its CA", async () => {
     const made = await typed(`set -e
       openssl ecparam -name prime256v1 -genkey -noout -out namesake-key.pem
       openssl req -new -key namesake-key.pem -subj /CN=ca | openssl x509 -req -CA ca.crt -CAkey ca.key -out namesake.pem \\
@@ -66,7 +66,7 @@ describe.skipIf(!isBuilt)("a control plane without kubeadm (npm run build)", () 
     );
   });
 
-  it("keeps a key of cfssl's in a secret as it is written, under a label that OpenSSL does not know", async () => {
+  it("stores a cfssl key in a Secret unchanged, with a PEM label that OpenSSL does not know", async () => {
     const said = await typed(`
       echo '{"CN": "edwards", "key": {"algo": "ed25519"}}' | cfssl gencert -ca ca.crt -ca-key ca.key - 2> /dev/null | cfssljson -bare edwards
       kubectl create secret tls edwards --cert edwards.pem --key edwards-key.pem 2>&1
@@ -87,7 +87,7 @@ describe.skipIf(!isBuilt)("a control plane without kubeadm (npm run build)", () 
     expect(said).toMatch(/^OK\ntransport: certificate serial \w+ revoked\n$/);
   });
 
-  it("lets the window stop and start its member by the unit, and finds its log and its data", async () => {
+  it("lets the UI stop and start its member through the unit, and finds its log and data", async () => {
     const host = hosts.lab.machine("m1");
     expect(host.dataDirectory()).toBe("/var/lib/by-hand");
     expect((await host.memberLog.read("etcd.service")).some(({ text }) => text.includes('"name":"control-1"'))).toBe(
@@ -99,7 +99,7 @@ describe.skipIf(!isBuilt)("a control plane without kubeadm (npm run build)", () 
     expect(await typed("systemctl is-active etcd")).toBe("active\n");
   });
 
-  it("keeps the name that was written down, and not the one that was only said", async () => {
+  it("keeps the persistent host name, not the transient one", async () => {
     expect(await typed("hostname for-now; hostname", "m2")).toBe("for-now\n");
     await typed("fault power-off m2; fault heal");
     await expect.poll(() => typed("hostname", "m2")).toBe("worker-1\n");

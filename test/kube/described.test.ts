@@ -18,7 +18,7 @@ const objects = parseAllDocuments(readFileSync(file, "utf8")).map((one) => one.t
 const kinds = [...new Set(objects.map(({ kind }) => kind.toLowerCase()))].filter((kind) => kind !== "event");
 
 describe.skipIf(kubectl === undefined)(
-  "our own kubectl tells what the real one tells (KUBECTL: one of version 1.32)",
+  "our kubectl prints the same as the real one (KUBECTL: one of version 1.32)",
   () => {
     const server = new ApiServer(kubectl ?? NO_KUBECTL);
     const must = async (...words: string[]): Promise<void> =>

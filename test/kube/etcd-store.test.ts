@@ -5,7 +5,7 @@ import { EtcdStore } from "../../core/kubernetes/server/etcd-store.ts";
 import type { EventLeases } from "../../core/kubernetes/server/event-leases.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 
-it("a watch tells its progress, though another one waits for a revision that does not come", async () => {
+it("a watch reports progress while another waits for a future revision", async () => {
   const cluster = await ClusterProcesses.create();
   await cluster.startNew([false]);
   const client = new Client(connect(cluster.endpoints[0]!));

@@ -117,14 +117,14 @@ it("... also in an object that is stored as protobuf", async () => {
   expect(await kubectl("get rc a -o yaml")).toContain(`terminationGracePeriodSeconds: ${BIG}\n`);
 });
 
-it("digits in strings, fractions and numbers beyond int64 are no 64-bit integers", () => {
+it("digits in strings, fractions and numbers beyond int64 are not treated as 64-bit integers", () => {
   const text = `{"a":"\\",${BIG},","b":0.${BIG},"c":[${BIG},-${BIG},1000000000000000],"d":9223372036854775808}`;
   const value = { a: `",${BIG},`, b: Number(`0.${BIG}`), c: [BigInt(BIG), -BigInt(BIG), 1e15], d: 2 ** 63 };
   expect(jsonValue(text)).toEqual(value);
   expect(jsonValue(jsonText(value))).toEqual(value);
 });
 
-it("the window indents JSON without rounding it", () => {
+it("the UI indents JSON without rounding numbers", () => {
   expect(prettyJson(`{"n":[${BIG},"n1 \\"2\\""]}`)).toBe(`{\n  "n": [\n    ${BIG},\n    "n1 \\"2\\""\n  ]\n}`);
 });
 

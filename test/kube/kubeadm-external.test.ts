@@ -16,7 +16,7 @@ describe.skipIf(!isBuilt)("a control plane with external etcd (npm run build)", 
   beforeAll(() => hosts.start(7), 60_000);
   afterAll(() => hosts.close(), 60_000);
 
-  it("has three members, and three control planes without any", async () => {
+  it("has three members, and three control-plane nodes without local etcd", async () => {
     expect(await typed(readFileSync(join(import.meta.dirname, "documented-external.sh"), "utf8"))).toMatch(
       /node\/m6 condition met\n$/,
     );
@@ -43,7 +43,7 @@ describe.skipIf(!isBuilt)("a control plane with external etcd (npm run build)", 
     await expect.poll(nodes, WAIT).toMatch(/^m4 Ready /);
   });
 
-  it("has an API server that ends where etcd is not, and names the address", async () => {
+  it("has an API server that exits when etcd is unreachable, and logs the address", async () => {
     await typed("sed -i '/--etcd-servers/s/:2379/:12379/g' /etc/kubernetes/manifests/kube-apiserver.yaml", "m6");
     const ended = "crictl logs $(crictl ps -aq --name kube-apiserver --state exited | head -1) 2>&1";
     await expect
@@ -51,7 +51,7 @@ describe.skipIf(!isBuilt)("a control plane with external etcd (npm run build)", 
       .toMatch(/failed to connect to \{Addr: "[\d.]+:12379"[^]*Error creating leases/);
   });
 
-  it("leaves a host empty that is reset", async () => {
+  it("leaves a host empty after a reset", async () => {
     expect(await typed("kubeadm reset -f > /dev/null; find /etc/kubernetes -type f; crictl ps -q", "m6")).toBe("");
   });
 });

@@ -53,7 +53,7 @@ describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", { 
     expect(await typed("kubectl get pods -o jsonpath='{.items[*].spec.nodeName}'")).toBe("m4 m4");
   });
 
-  it("has the parts, maps and taints that kubeadm gives a cluster, and packages of the next version", async () => {
+  it("has the components, ConfigMaps and taints that kubeadm creates, and packages of the next version", async () => {
     const names = await typed("kubectl get deploy,ds,cm -n kube-system -o name; kubectl get cm -n kube-public -o name");
     for (const name of [
       "deployment.apps/coredns",
@@ -78,7 +78,7 @@ describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", { 
     );
   });
 
-  it("keeps pods apart that ask for it, and tells of an init container", async () => {
+  it("honors pod anti-affinity, and reports init containers", async () => {
     const apart =
       "{requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: web}}}]}";
     const pod = (name: string, spec: string): string =>
@@ -98,7 +98,7 @@ describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", { 
     expect(await typed("kubectl logs prepared -c i")).toContain("busybox");
   });
 
-  it("tells of a request who asked, which rule allowed it and what admission changed", async () => {
+  it("traces a request: the user, the rule that allowed it, and the admission changes", async () => {
     const said = await typed(`
       set -e; cp ~/.kube/config robot.conf; k() { kubectl --kubeconfig robot.conf "$@"; }
       kubectl create serviceaccount robot; kubectl create rolebinding robot --clusterrole edit --serviceaccount default:robot
@@ -119,14 +119,14 @@ describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", { 
   });
 
   it.runIf(process.platform === "linux")(
-    "listens on no network of the machine, although haproxy is told to bind *",
+    "listens on no network of the local computer, although haproxy binds *",
     () => {
       expect(listening()).toContain(`${hosts.lab.machine("m5").address}:6443`);
       expect(listening().filter((address) => !isLoopback(address))).toEqual([]);
     },
   );
 
-  it("lets no host join twice, or by a wrong hash", async () => {
+  it("rejects a second join, and a join with a wrong hash", async () => {
     const command = (await typed("kubeadm token create --print-join-command")).trim();
     expect(await typed(command, "m4")).toMatch(
       /ERROR FileAvailable--etc-kubernetes-kubelet.conf[^]*ERROR Port-10250[^]*\(status 1\)$/,
@@ -137,7 +137,7 @@ describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", { 
     );
   });
 
-  it("lets no host join by a token that has expired", async () => {
+  it("rejects a join with an expired token", async () => {
     const token = (await typed("kubeadm token create --ttl 1s")).trim();
     const [id] = token.split(".");
     await expect
@@ -153,7 +153,7 @@ describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", { 
     );
   });
 
-  it("lets in a user by a signed request, and a service account by the token of a Secret", async () => {
+  it("authenticates a user by a signed CSR, and a service account by a Secret's token", async () => {
     const said = await typed(`
       set -e
       openssl genrsa -out jane.key 2048 && openssl req -new -key jane.key -subj /CN=jane -out jane.csr
@@ -202,7 +202,7 @@ END
     ]);
   });
 
-  it("has a map of its certificates, which goes by their signatures", async () => {
+  it("has a certificate map that is based on signatures", async () => {
     const map = async (): Promise<string[]> =>
       (
         (await hosts.lab.execute("kubernetes.certificates", {
@@ -226,7 +226,7 @@ END
     await typed(`cp /root/good.crt ${damaged}`, "m2");
   });
 
-  it("has kubelets that fail for what is wrong with them", async () => {
+  it("has kubelets that report the cause of their failure", async () => {
     await hosts.lab.execute("fault.part", { host: "m4", part: "kubelet" });
     await expect
       .poll(() => typed("journalctl -u kubelet", "m4"), WAIT)
@@ -235,7 +235,7 @@ END
     await expect.poll(() => typed("systemctl is-active kubelet", "m4"), WAIT).toBe("active\n");
   });
 
-  it("hands the scheduler's lease on when its holder has a wrong setting, and tells why", async () => {
+  it("transfers the scheduler's lease when its holder is misconfigured, and reports why", async () => {
     await expect.poll(() => leaderOf("kube-scheduler"), WAIT).toBeDefined();
     const first = leaderOf("kube-scheduler")!;
     await hosts.lab.execute("fault.part", { host: first, part: "kube-scheduler" });
@@ -265,7 +265,7 @@ END
     await expect.poll(standing, WAIT).toBe("active");
   });
 
-  it("is out of reach while the load balancer is wrong", async () => {
+  it("is unreachable while the load balancer is misconfigured", async () => {
     await hosts.lab.execute("fault.part", { host: "m5", part: "haproxy" });
     await expect.poll(() => typed("kubectl get namespace default -o name"), WAIT).toMatch(/\(status 1\)$/);
     hosts.lab.faults.heal();
@@ -281,7 +281,7 @@ END
     await expect.poll(() => typed("kubectl --server https://m3:6443 get node m3 -o name"), WAIT).toBe("node/m3\n");
   });
 
-  it("survives the loss of the control plane whose controllers work", async () => {
+  it("survives the loss of the control-plane node that runs the active controllers", async () => {
     await expect.poll(() => leaderOf("kube-controller-manager"), WAIT).toBeDefined();
     const lost = leaderOf("kube-controller-manager")!;
     const left = lost === "m1" ? "m2" : "m1";
@@ -295,7 +295,7 @@ END
     );
   });
 
-  it.each([2, 11])("has good certificates of the same authorities when it is opened after %i years", async (years) => {
+  it.each([2, 11])("has valid certificates from the same CAs when it is opened after %i years", async (years) => {
     const later = years * 365 * 86_400_000;
     await hosts.openAfter(later);
     const held = hosts.lab.hosts.flatMap(({ name, files }) =>

@@ -71,7 +71,7 @@ describe.skipIf(!existsSync(program) || !isBuilt)(
     }, 120_000);
     afterAll(() => hosts.close());
 
-    it("they tell the same steps, and end with the same words", () => {
+    it("they print the same steps and the same final message", () => {
       expect(runs[0].said).toContain("Your Kubernetes control-plane has initialized successfully!");
       alike(({ said }) =>
         plain(said)
@@ -108,7 +108,7 @@ describe.skipIf(!existsSync(program) || !isBuilt)(
       );
     });
 
-    it("certificates are of the same subjects, issuers, names, uses and years", () => {
+    it("certificates have the same subjects, issuers, names, usages and lifetimes", () => {
       const facts = (pem: string | Buffer): unknown => {
         const { subject, issuer, subjectAltName, keyUsage, ca, validTo } = new X509Certificate(pem);
         return {
@@ -135,7 +135,7 @@ describe.skipIf(!existsSync(program) || !isBuilt)(
       );
     });
 
-    it("they would make the same objects, and give the same rights", () => {
+    it("they would create the same objects and grant the same permissions", () => {
       const objects = ({ said }: Run): { kind: string; metadata: { name: string } }[] =>
         [...said.matchAll(/action CREATE .*\n\[dryrun\] Attached object:\n((?:(?!\[).*\n)+)/g)].map(
           (match) => parse(match[1]!) as never,

@@ -175,7 +175,7 @@ describe
       expect(await run("-n", "shop", "describe", "deploy", "web")).toContain("ScalingReplicaSet");
     });
 
-    it("makes, updates and takes away the pods of a stateful set in their order", async () => {
+    it("creates, updates and deletes the pods of a StatefulSet in order", async () => {
       const pods = (): Promise<string> =>
         run(
           "-n",
@@ -219,7 +219,7 @@ describe
       expect(await image("agent")).toBe("busybox");
     });
 
-    it("runs jobs to their end, and by a timetable", async () => {
+    it("runs Jobs to completion, and on a schedule", async () => {
       await run("-n", "shop", "wait", "--for=condition=complete", "job/once", "--timeout=60s");
       expect(await run("-n", "shop", "get", "job", "once")).toMatch(/once +Complete +1\/1 +\d+s /);
       expect(await run("-n", "shop", "get", "pods", "-l", "job-name=once")).toMatch(/once-\w{5} +0\/1 +Completed /);
@@ -263,7 +263,7 @@ describe
       );
     });
 
-    it("tells how the control plane's parts are", async () => {
+    it("reports the status of the control-plane components", async () => {
       expect(await run("get", "componentstatuses")).toMatch(
         /controller-manager +Healthy +ok +\nscheduler +Healthy +ok +\netcd-0 +Healthy +ok/,
       );
@@ -363,7 +363,7 @@ describe
       await comesTo("Released", ".status.phase", "pv/disk-0");
     });
 
-    it("keeps what has a finalizer until that is gone", async () => {
+    it("keeps an object until its finalizer is removed", async () => {
       await run(
         "-n",
         "shop",
@@ -423,14 +423,14 @@ describe
       await expect.poll(() => run(...GET_BUDGETS), WAIT).toBe("one-missing 3 2 3 1 SufficientPods\n");
     });
 
-    it("lets people do what roles allow", async () => {
+    it("authorizes users by their roles", async () => {
       expect(await run("auth", "can-i", "list", "pods", "-n", "shop", "--context", "jane")).toBe("yes\n");
       expect(await refused("-n", "shop", "delete", "pod", "single", "--context", "jane")).toContain(
         'pods "single" is forbidden: User "jane" cannot delete resource "pods" in API group "" in the namespace "shop"',
       );
     });
 
-    it("is told in Kubernetes' words what it may not", async () => {
+    it("gets Kubernetes' error messages for forbidden requests", async () => {
       expect(await refused("get", "pod", "nobody")).toContain('Error from server (NotFound): pods "nobody" not found');
       expect(await refused("create", "ns", "shop")).toContain(
         'Error from server (AlreadyExists): namespaces "shop" already exists',

@@ -92,7 +92,7 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
       );
     });
 
-    it("shows of a log what is asked for", async () => {
+    it("shows the requested part of a log", async () => {
       await expect.poll(() => run("logs", "etcd-m1", "--tail=1").catch(String), WAIT).toMatch(/^\{"level"/);
       expect((await run("logs", "kube-apiserver-m1", "--tail=2", "--timestamps")).trim().split("\n")).toEqual([
         expect.stringMatching(/^\d{4}-\S*Z \S/),
@@ -123,7 +123,7 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
     });
 
     it.each(["true", "false"])(
-      "forwards a port, and says where nobody listens; through a WebSocket: %s",
+      "forwards a port, and reports a port without a listener; through a WebSocket: %s",
       async (websockets) => {
         const config = lab.machine("m1").files.real("/etc/kubernetes/admin.conf");
         const words = [
@@ -173,7 +173,7 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
       );
     });
 
-    it("answers paths that are none and goes on, as its API server does", async () => {
+    it("survives invalid paths, as its API server does", async () => {
       expect(await said("for path in %zz / %; do curl -sk -m 20 https://localhost:10250/$path; echo; done")).toBe(
         "Unauthorized\n".repeat(3),
       );
@@ -223,7 +223,7 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
       );
     });
 
-    it("has a kubeadm that knows what there is to upgrade to, and comes back with its pods when its host was switched off", async () => {
+    it("has a kubeadm that lists the available upgrades, and restarts its pods after a power cycle", async () => {
       expect(await said("kubeadm upgrade plan")).toMatch(/\nAwesome, you're up-to-date! Enjoy!\n$/);
       expect(await said("kubeadm init")).toMatch(/ERROR FileAvailable--etc-kubernetes-manifests-etcd.yaml/);
       await lab.faults.powerOff("m1");

@@ -62,7 +62,7 @@ describe.skipIf(apiserver === undefined || realKubectls.length === 0)(
     });
     afterAll(() => server.close());
 
-    it("say why a pod has no place, in the words of our scheduler", async () => {
+    it("report why a pod is unschedulable, with the same message as our scheduler", async () => {
       const apart = {
         requiredDuringSchedulingIgnoredDuringExecution: [
           { topologyKey: "kubernetes.io/hostname", labelSelector: { matchLabels: { app: "none" } } },
@@ -99,7 +99,7 @@ describe.skipIf(apiserver === undefined || realKubectls.length === 0)(
         .toBe(`${ours.join("|")}|`);
     });
 
-    it("make the pods of everything that has some, and find them a place", async () => {
+    it("create and schedule the pods of every workload type", async () => {
       const placed = async (): Promise<string[]> =>
         [
           ...new Set(
@@ -121,7 +121,7 @@ describe.skipIf(apiserver === undefined || realKubectls.length === 0)(
       await expect.poll(() => inShop("deploy", "web", "-o", "jsonpath={.status.updatedReplicas}"), WAIT).toBe("2");
     });
 
-    it("furnish a namespace, and tell where a service leads", async () => {
+    it("populate a namespace, and publish a service's endpoints", async () => {
       await expect
         .poll(() => inShop("serviceaccount,configmap", "-o", "name"), WAIT)
         .toMatch(/serviceaccount\/default\n[^]*configmap\/kube-root-ca.crt\n/);
@@ -146,7 +146,7 @@ describe.skipIf(apiserver === undefined || realKubectls.length === 0)(
       await expect.poll(counted, WAIT).toBe(COUNTED);
     });
 
-    it("take away what belonged to what is gone, and all of a namespace", async () => {
+    it("garbage-collect dependents, and the contents of a deleted namespace", async () => {
       const force = ["--force", "--grace-period=0"]; // there is no kubelet that would say that they have ended
       await run("-n", "shop", "delete", "deploy", "web");
       await expect.poll(() => inShop("rs", "-o", "name"), WAIT).toBe("replicaset.apps/lone\n");

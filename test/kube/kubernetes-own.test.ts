@@ -136,7 +136,7 @@ describe.skipIf(program === undefined || realKubectls.length === 0)(
       rmSync(folder, { recursive: true, force: true });
     });
 
-    it("stores in our members what it is told, and goes on without one of them", async () => {
+    it("stores objects in our members, and survives the loss of one", async () => {
       await open(program, "systemd", ["m3"]);
       // what Kubernetes' controller manager does for every namespace
       await at("m1", "create", "namespace", "shop");
@@ -204,7 +204,7 @@ describe.skipIf(program === undefined || realKubectls.length === 0)(
       );
     });
 
-    it("works on kubeadm's hosts: etcd is on 127.0.0.1, and their kubelets may what it lets them", async () => {
+    it("works on kubeadm's hosts: etcd is on 127.0.0.1, and it authorizes their kubelets", async () => {
       await open(program, "kubeadm");
       await at("m2", "create", "configmap", "settings", "--from-literal=colour=blue");
       expect(await at("m1", "get", "configmap", "settings", "-o", "jsonpath={.data.colour}")).toBe("blue");

@@ -92,7 +92,7 @@ describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
         .toMatch(/m1 +Ready .*\nm2 +Ready .*\nm3 +Ready /);
     });
 
-    it("what one host's API server was told, another's answers", async () => {
+    it("an object written through one host's API server is served by another's", async () => {
       await at("m1", "create", "configmap", "told", "--from-literal=a=1");
       expect(await at("m2", "get", "configmap", "told", "-o", "jsonpath={.data.a}")).toBe("1");
       await at("m2", "create", "deployment", "web", "--image=nginx", "--replicas=2");
@@ -108,7 +108,7 @@ describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
       expect(lab.machine("m1").services.status("kube-apiserver").pid).toBe(row!.pid);
     });
 
-    it("one whose only member is down fails, says why, and serves again with it", async () => {
+    it("an API server whose only member is down fails with the reason, and recovers with it", async () => {
       await lab.machine("m1").services.stop("etcd");
       await expect.poll(() => asked("m1", "get", "--raw", "/readyz"), WAIT).toMatch(/etcd failed|error|unavailable/i);
       expect(units()).toEqual(["active", "active", "active"]);
@@ -120,7 +120,7 @@ describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
         .toContain("annotate");
     });
 
-    it("one that was told of all members goes on without its own", async () => {
+    it("an API server that knows all members survives the loss of its local one", async () => {
       const { files, services } = lab.machine("m1");
       const unit = files.real("/etc/systemd/system/kube-apiserver.service");
       writeFileSync(
@@ -140,7 +140,7 @@ describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
       await services.start("etcd");
     });
 
-    it("is held and let go by signals, and systemd starts one again that was killed", async () => {
+    it("is paused and resumed by signals, and restarted by systemd after a kill", async () => {
       const host = lab.machine("m2");
       const { pid } = apiserverOf("m2")!;
       expect(host.signal(pid, "SIGSTOP")).toBe(true);
@@ -153,7 +153,7 @@ describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
       await expect.poll(() => asked("m2", "get", "ns", "default", "-o", "name"), WAIT).toBe("namespace/default\n");
     });
 
-    it("ends with the lab, and elsewhere its certificates and kubeconfigs name the new addresses", async () => {
+    it("stops with the lab, and after a move its certificates and kubeconfigs name the new addresses", async () => {
       for (const host of lab.hosts)
         for (const row of host.processes()) if (/etcd|kube-apiserver/.test(row.command)) pids.add(row.pid);
       const before = lab.machine("m1").address;

@@ -147,7 +147,7 @@ describe.skipIf(program === undefined)(
       return found;
     }
 
-    it("objects are refused alike with a slip, and made alike without", async () => {
+    it("invalid mutations of objects are rejected alike, and valid objects are created alike", async () => {
       for (const object of objects) {
         expect.soft(await slipsTakenDifferently(object)).toEqual([]);
         expect(await differences([making(object)])).toEqual([]);
@@ -191,7 +191,7 @@ describe.skipIf(program === undefined)(
       },
     );
 
-    it("--etcd-servers-overrides moves the same resources, and its etcd is told of alike", async () => {
+    it("--etcd-servers-overrides moves the same resources, and its etcd is reported alike", async () => {
       const moved = ["cronjobs", "events", "jobs"];
       expect(await servers.keptAside()).toEqual([moved, moved]);
       const names = (await servers.both({ method: "GET", path: "/api/v1/componentstatuses" })).map(({ body }) =>
@@ -204,15 +204,15 @@ describe.skipIf(program === undefined)(
       expect(await differences(WATCHES)).toEqual([]);
     });
 
-    it("what is wrong with a request is said alike", async () => {
+    it("malformed requests get the same errors", async () => {
       expect(await differences(REFUSALS)).toEqual([]);
     });
 
-    it("evictions ask their budgets alike", async () => {
+    it("evictions check their budgets alike", async () => {
       expect(await differences(EVICTIONS)).toEqual([]);
     });
 
-    it("admission gives and refuses alike", async () => {
+    it("admission sets defaults and rejects alike", async () => {
       expect.soft(await differences(ADMISSION_GROUND)).toEqual([]);
       await expect
         .poll(async () => (await servers.both(ADMISSION_READY)).map(({ status }) => status), { timeout: 30_000 })
@@ -220,12 +220,12 @@ describe.skipIf(program === undefined)(
       expect(await differences(ADMISSION)).toEqual([]);
     });
 
-    it("ports and addresses are given out alike, and what is fixed stays so", async () => {
+    it("ports and addresses are allocated alike, and immutable fields stay immutable", async () => {
       expect.soft(await differences(CHANGES_GROUND)).toEqual([]);
       expect(await differences(CHANGES)).toEqual([]);
     });
 
-    it("the lowest ports are kept for those who name them", async () => {
+    it("the lowest ports are reserved for explicit requests", async () => {
       // drawn from the whole range, some of so many would be among its lowest 62 in all but 1 of 10,000 runs
       const ports = Array.from({ length: 300 }, (_, at) => ({ name: `p${at}`, port: at + 1 }));
       const path = "/api/v1/namespaces/default/services";
@@ -242,7 +242,7 @@ describe.skipIf(program === undefined)(
       }
     });
 
-    it("what is out of date or hardly meant is warned of alike", async () => {
+    it("deprecated and suspicious values get the same warnings", async () => {
       expect.soft(await differences(WARNINGS_GROUND)).toEqual([]);
       expect(await differences(WARNINGS)).toEqual([]);
     });
@@ -273,15 +273,15 @@ describe.skipIf(program === undefined)(
         }
     });
 
-    it("rules are the same, and what follows from a change", async () => {
+    it("validation rules and the effects of updates are the same", async () => {
       expect(await differences(RULES)).toEqual([]);
     });
 
-    it("what two managers apply is shared alike", async () => {
+    it("fields that two managers apply are shared alike", async () => {
       expect(await differences(SHARING)).toEqual([]);
     });
 
-    it("objects as clusters at work have them are made, given their status and listed alike", async () => {
+    it("production objects are created, given their status and listed alike", async () => {
       for (const object of objectsOf("described.yaml")) {
         // admission learns of what was made before, such as a priority class, a moment later
         const trial: Question = { ...making(object), path: `${homeOf(object)}?dryRun=All` };

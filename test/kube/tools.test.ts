@@ -11,7 +11,7 @@ import { realKubectl, realKubectls } from "./real-kubectl.ts";
 const tools = process.env["PEER_KUBE_TOOLS"];
 
 describe.skipIf(tools === undefined || realKubectls.length === 0 || process.platform !== "linux")(
-  "helm, kustomize and k9s (PEER_KUBE_TOOLS: their folder, as conda-forge has them; apt-get install kubernetes-client; Linux)",
+  "helm, kustomize and k9s (PEER_KUBE_TOOLS: their directory, as installed from conda-forge; apt-get install kubernetes-client; Linux)",
   { timeout: 180_000 },
   () => {
     const server = new ApiServer(realKubectl);
@@ -35,7 +35,7 @@ describe.skipIf(tools === undefined || realKubectls.length === 0 || process.plat
     beforeAll(() => server.start(), 120_000);
     afterAll(() => server.close());
 
-    it("helm installs its own sample, tests it, upgrades it, goes back and takes it away", async () => {
+    it("helm installs, tests, upgrades, rolls back and uninstalls its sample chart", async () => {
       await tool("helm", "create", "shop");
       expect(await tool("helm", "install", "shop", "./shop", "--wait")).toContain("STATUS: deployed");
       expect(await tool("helm", "test", "shop")).toMatch(/Phase: +Succeeded/);
@@ -64,7 +64,7 @@ describe.skipIf(tools === undefined || realKubectls.length === 0 || process.plat
       await expect.poll(() => ready("site-web"), { timeout: 60_000 }).toBe("1");
     });
 
-    it("k9s shows a pod that is made while it looks", async () => {
+    it("k9s shows a pod that is created while it runs", async () => {
       write(".config/k9s/config.yaml", "k9s:\n  skipLatestRevCheck: true\n  refreshRate: 2\n");
       // it wants a terminal, which script gives it
       const k9s = spawn(

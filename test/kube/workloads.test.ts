@@ -21,7 +21,7 @@ import { isBuilt } from "./empty-hosts.ts";
 import { portraitOf } from "./portrait.ts";
 import { realKubectl, realKubectls } from "./real-kubectl.ts";
 
-/** Each look of each scenario is eleven lists: more often, they keep the server from what is waited for. */
+/** Each poll makes eleven list requests per scenario, so polling more often would slow the server down. */
 const WAIT = { timeout: 120_000, interval: 1000 };
 const FOLDER = join(import.meta.dirname, "scenarios");
 const theirs = (name: string): string => join(dirname(process.env["PEER_KUBE_APISERVER"] ?? "/none/none"), name);

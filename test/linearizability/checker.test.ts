@@ -33,7 +33,7 @@ const remove = (called: number, returned: number, done?: boolean): KeyOperation 
 const isLinearizable = (...operations: KeyOperation[]): boolean => violationsOf(operations).length === 0;
 
 describe("a history is linearizable", () => {
-  it("when operations one after the other see each other", () => {
+  it("when sequential operations see each other", () => {
     expect(
       isLinearizable(
         get(0, 1, null),
@@ -47,11 +47,11 @@ describe("a history is linearizable", () => {
       ),
     ).toBe(true);
   });
-  it("when a read beside a write sees it or does not, and later ones do not go back", () => {
+  it("when a read concurrent with a write sees either value, and later reads do not go back", () => {
     expect(isLinearizable(put(0, 10, "a"), get(1, 2, null), get(3, 4, "a"), get(5, 6, "a"))).toBe(true);
     expect(isLinearizable(put(0, 10, "a"), get(1, 2, "a"), get(3, 4, null))).toBe(false);
   });
-  it("when one of unknown outcome is seen late, or never", () => {
+  it("when an operation with an unknown outcome is seen late, or never", () => {
     expect(isLinearizable(put(0, Infinity, "a"), get(1, 2, null), get(3, 4, null), get(5, 6, "a"))).toBe(true);
     expect(isLinearizable(put(0, Infinity, "a"), get(1, 2, null))).toBe(true);
     expect(isLinearizable(put(0, Infinity, "a"), get(1, 2, "a"), get(3, 4, null))).toBe(false);
@@ -66,7 +66,7 @@ describe("a history is linearizable", () => {
       ),
     ).toBe(true);
   });
-  it("when keys are judged apart", () => {
+  it("when keys are checked separately", () => {
     const other = (one: KeyOperation): KeyOperation => ({ ...one, input: { ...one.input, key: "other" } });
     expect(isLinearizable(put(0, 1, "a"), other(get(2, 3, null)), get(4, 5, "a"))).toBe(true);
   });
@@ -93,7 +93,7 @@ describe("a history is refused", () => {
     expect(text).toContain("key k: not linearizable");
     expect(text).toContain("one of these is next");
   });
-  it("says that it does not know rather than searching without end", () => {
+  it("returns an unknown verdict instead of searching forever", () => {
     const many = Array.from({ length: 14 }, (_, at) => put(at, 100 + at, `v${at}`));
     expect(violationsOf([...many, get(200, 201, "none")], 1000)).toEqual(["key k: too much to search"]);
   });
@@ -164,7 +164,7 @@ function byAllOrders(operations: readonly KeyOperation[], value: Value = null): 
 }
 
 describe("random histories", () => {
-  it("of one honest copy are linearizable, however many overlap", () => {
+  it("of a correct single copy are linearizable, however many operations overlap", () => {
     for (let seed = 1; seed <= 200; seed++)
       expect(violationsOf(honest(seededRandom(seed), 60).operations), `seed ${seed}`).toEqual([]);
   });

@@ -94,7 +94,7 @@ async function leaderOf(members: readonly MemberProcess[]): Promise<MemberProces
 }
 
 describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
-  it("old revisions go by themselves after a period", () =>
+  it("old revisions are compacted automatically after a period", () =>
     withCluster(async (cluster) => {
       const [member] = await start(cluster, 1, "--auto-compaction-mode=periodic", "--auto-compaction-retention=1s");
       await withClient(member!, async (client) => {
@@ -147,7 +147,7 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
       });
     }));
 
-  it("a full database refuses writes until it is compacted, defragmented and the alarm is taken back", () =>
+  it("a full database rejects writes until it is compacted and defragmented and the alarm is disarmed", () =>
     withCluster(async (cluster) => {
       const [member] = await start(cluster, 1, `--quota-backend-bytes=${4 << 20}`);
       await withClient(member!, async (client) => {
@@ -204,7 +204,7 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
         expect(await missingFrom(member.clientUrl, writer.acknowledged, 60_000)).toEqual([]);
     }));
 
-  it("old log and snapshot files go by themselves under load", () =>
+  it("old WAL and snapshot files are purged under load", () =>
     withCluster(async (cluster) => {
       const [member] = await start(cluster, 1, "--max-wals=2", "--max-snapshots=2", "--snapshot-count=10");
       const files = async (folder: string, ending: string): Promise<string[]> =>
@@ -227,7 +227,7 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
       expect(await missingFrom(member!.clientUrl, ["k0", "k1", "k2", "last"])).toEqual([]);
     }));
 
-  it("a member that is stopped in order answers what it has begun, ends streams and goes by the signal", () =>
+  it("a member that shuts down gracefully finishes its requests, closes streams and exits by the signal", () =>
     withCluster(async (cluster) => {
       const [member] = await start(cluster, 1);
       await withClient(member!, async (client) => {
@@ -257,7 +257,7 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
       });
     }));
 
-  it("a database that was changed behind its member's back is found at the start", () =>
+  it("a database that was modified externally is detected at startup", () =>
     withCluster(async (cluster) => {
       const victim = await damaged(cluster);
       await victim.start(cluster.initialCluster, "new", ["--feature-gates=InitialCorruptCheck=true"]);
@@ -266,7 +266,7 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
       expect(victim.lastOutput).toMatch(/checkInitialHashKV failed/);
     }));
 
-  it("or when hashes of compactions are compared, and the cluster is said to be corrupt", () =>
+  it("or when compaction hashes are compared, and the cluster is reported as corrupt", () =>
     withCluster(async (cluster) => {
       const flags = ["--feature-gates=CompactHashCheck=true", "--compact-hash-check-time=1s"];
       const victim = await damaged(cluster, flags);
@@ -290,7 +290,7 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
       });
     }));
 
-  it("a downgrade is checked, begun and taken back", () =>
+  it("a downgrade is validated, enabled and canceled", () =>
     withCluster(async (cluster) => {
       const [member] = await start(cluster, 1);
       await until("the cluster has a version", async () =>
@@ -326,7 +326,7 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
       await withClient(member!, (client) => put(client, "after", "all"));
     }));
 
-  it("a member that was removed ends by itself, and when it is started again", () =>
+  it("a removed member exits, and exits again when restarted", () =>
     withCluster(async (cluster) => {
       const members = await start(cluster, 3);
       const leader = await leaderOf(members);

@@ -38,7 +38,7 @@ describe.skipIf(realEtcdctl === undefined)(`members as processes, seen by the re
     expect((await etcdctl(e, "endpoint", "health")).code).toBe(0);
   });
 
-  it("a member that is stopped in order ends by the signal and has everything when it starts again", async () => {
+  it("a member that shuts down gracefully exits by the signal, and has all its data after a restart", async () => {
     await cluster.startNew([false]);
     const member = cluster.members[0]!;
     await etcdctl(cluster.endpoints, "put", "kept", "yes");
@@ -66,7 +66,7 @@ describe.skipIf(realEtcdctl === undefined)(`members as processes, seen by the re
     expect(new Set(await keptHashes(cluster.members)).size).toBe(1);
   });
 
-  it("a follower sends renewals of leases to the leader, and expired leases take their keys along everywhere", async () => {
+  it("a follower forwards lease renewals to the leader, and expired leases delete their keys on all members", async () => {
     await cluster.startNew([false, false, false]);
     const leader = await cluster.leader();
     const follower = cluster.members.find((member) => member !== leader)!;
@@ -87,7 +87,7 @@ describe.skipIf(realEtcdctl === undefined)(`members as processes, seen by the re
     );
   });
 
-  it("leadership moves when it is asked to, and when a leader stops in order", async () => {
+  it("leadership is transferred on request, and when the leader shuts down gracefully", async () => {
     await cluster.startNew([false, false, false]);
     const leader = await cluster.leader();
     const other = cluster.members.find((member) => member !== leader)!;

@@ -100,7 +100,7 @@ describe.skipIf(!havePeers)(`v2 discovery (${needsPeers})`, () => {
     );
   });
 
-  it("one whose data is lost is told that its id is taken, and what to do about it", async () => {
+  it("a member that lost its data reports that its ID is taken, and what to do", async () => {
     await service.startNew([false], ["--enable-v2=true"]);
     const at = service.members[0]!;
     await fetch(`${at.clientUrl}/v2/keys/meeting/_config/size`, {

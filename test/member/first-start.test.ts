@@ -18,33 +18,36 @@ beforeEach(async () => {
 });
 afterEach(() => cluster.end());
 
-it.each([1, 3])("members whose logs name nobody yet begin their cluster of %i at the next start", async (count) => {
-  for (let at = 1; at <= count; at++) await cluster.add(`m${at}`);
-  const members = bootstrapMembers(
-    new Map(cluster.members.map(({ plan, peerUrl }) => [plan.name, [peerUrl]])),
-    "etcd-cluster",
-  );
-  const clusterID = computeClusterId(members.map(({ id }) => id));
-  for (const { dataDir, plan } of cluster.members) {
-    const folder = join(dataDir, "member");
-    await nodeDisk.makeDirectory(folder);
-    const nodeID = members.find(({ name }) => name === plan.name)!.id;
-    await (await Wal.create(nodeDisk, join(folder, "wal"), Metadata.encode({ nodeID, clusterID }))).close();
-  }
-  await Promise.all(cluster.members.map((member) => member.start(cluster.initialCluster, "new")));
-  await Promise.all(cluster.members.map((member) => member.ready()));
-  await cluster.members[0]!.puts([["a", "1"]]);
-  // what it has is its own from now on, whatever the flags say
-  await cluster.members[0]!.stop();
-  await cluster.members[0]!.start("", "new");
-  await cluster.members[0]!.ready();
-  const { kvs } = await cluster.members[0]!.call<{ kvs: readonly { readonly value: string }[] }>("kv/range", {
-    key: Buffer.from("a").toString("base64"),
-  });
-  expect(Buffer.from(kvs[0]!.value, "base64").toString()).toBe("1");
-});
+it.each([1, 3])(
+  "members whose WALs have no membership yet bootstrap their cluster of %i at the next start",
+  async (count) => {
+    for (let at = 1; at <= count; at++) await cluster.add(`m${at}`);
+    const members = bootstrapMembers(
+      new Map(cluster.members.map(({ plan, peerUrl }) => [plan.name, [peerUrl]])),
+      "etcd-cluster",
+    );
+    const clusterID = computeClusterId(members.map(({ id }) => id));
+    for (const { dataDir, plan } of cluster.members) {
+      const folder = join(dataDir, "member");
+      await nodeDisk.makeDirectory(folder);
+      const nodeID = members.find(({ name }) => name === plan.name)!.id;
+      await (await Wal.create(nodeDisk, join(folder, "wal"), Metadata.encode({ nodeID, clusterID }))).close();
+    }
+    await Promise.all(cluster.members.map((member) => member.start(cluster.initialCluster, "new")));
+    await Promise.all(cluster.members.map((member) => member.ready()));
+    await cluster.members[0]!.puts([["a", "1"]]);
+    // what it has is its own from now on, whatever the flags say
+    await cluster.members[0]!.stop();
+    await cluster.members[0]!.start("", "new");
+    await cluster.members[0]!.ready();
+    const { kvs } = await cluster.members[0]!.call<{ kvs: readonly { readonly value: string }[] }>("kv/range", {
+      key: Buffer.from("a").toString("base64"),
+    });
+    expect(Buffer.from(kvs[0]!.value, "base64").toString()).toBe("1");
+  },
+);
 
-it("a member does not start on a database that was another's, as a restore leaves it that was cut off", async () => {
+it("a member does not start on another member's database, as left by an interrupted restore", async () => {
   const other = await cluster.add("other");
   await other.start(cluster.initialCluster, "new");
   await other.ready();

@@ -18,7 +18,7 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
 
 it.skipIf(missing.length > 0 || process.platform !== "linux")(
-  `a lab that slept goes on, and one whose program was killed has all that was acknowledged${needs}`,
+  `a suspended lab resumes, and a killed lab keeps all acknowledged writes${needs}`,
   async () => {
     const lab = join(folder, "lab");
     const { child, text, finished } = start([

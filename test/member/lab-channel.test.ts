@@ -40,7 +40,7 @@ describe("the channel between a member and its lab", () => {
   const fault = (member: MemberProcess, faults: Partial<MemberFaults>): void =>
     member.tell({ type: "faults", faults: { ...noMemberFaults, ...faults } });
 
-  it("says who it is, its state as it changes, and what happens; passing things only when watched", async () => {
+  it("reports the member's identity, state changes and events; transient events only while watched", async () => {
     await cluster.startNew([false]);
     const [member] = cluster.members;
     const hello = member!.words.find((word) => word.type === "hello");
@@ -71,7 +71,7 @@ describe("the channel between a member and its lab", () => {
     expect(steps).toEqual(["received", "proposed", "answered"]);
   });
 
-  it("a leader whose links are cut loses the lead, keeps nothing that it acknowledged alone, and comes back when healed", async () => {
+  it("a partitioned leader steps down, keeps no uncommitted write, and rejoins when healed", async () => {
     await cluster.startNew([false, false, false]);
     const leader = await leading(cluster.members);
     const others = cluster.members.filter((member) => member !== leader);
@@ -108,7 +108,7 @@ describe("the channel between a member and its lab", () => {
     expect(await missingFrom(member!.clientUrl, writer.acknowledged)).toEqual([]);
   });
 
-  it("a slow disk slows writes down and is told in fsync times", async () => {
+  it("a slow disk slows writes and shows in the fsync latency", async () => {
     await cluster.startNew([false]);
     const [member] = cluster.members;
     member!.tell({ type: "watch", level: "on" });

@@ -25,7 +25,7 @@ const DEEDS_MIN = 3;
 const WRITES_MIN = 100;
 const MORE_MS = 120_000;
 
-describe("a storm over three members", () => {
+describe("random faults on three members", () => {
   let cluster: ClusterProcesses;
   beforeEach(async () => {
     cluster = await ClusterProcesses.create(true);
@@ -33,7 +33,7 @@ describe("a storm over three members", () => {
   afterEach(() => cluster.end());
 
   it(
-    `of ${SECONDS} s, seed ${SEED}: clients and watchers see one copy`,
+    `for ${SECONDS} s, seed ${SEED}: clients and watchers see a linearizable history`,
     { timeout: 300_000 + SECONDS * 3000 },
     async () => {
       await cluster.startNew([false, false, false]);

@@ -27,29 +27,26 @@ const able = existsSync(etcdProgram) && process.platform === "linux";
 const PLACES = ["/etc/etcd/etcd.conf.yml", "/etc/systemd/system/etcd.service", "/etc/kubernetes/manifests/etcd.yaml"];
 const APISERVERS = ["/etc/systemd/system/kube-apiserver.service", "/etc/kubernetes/manifests/kube-apiserver.yaml"];
 
-it.runIf(process.platform === "linux")(
-  "sees who listens everywhere, which is what the tests below look for",
-  async () => {
-    // a port that is open for as long as the kernel's tables are read: nobody is let in, as the connection is destroyed
-    const servers = await Promise.all(
-      ["127.0.0.1", "::1"].map(
-        (host) =>
-          new Promise<ReturnType<typeof createServer>>((done) => {
-            const server = createServer((socket) => socket.destroy()).listen(0, host, () => done(server));
-          }),
-      ),
-    );
-    const [v4, v6] = servers.map((server) => (server.address() as { port: number }).port);
-    const found = listening();
-    for (const server of servers) server.close();
-    expect(found).toEqual(expect.arrayContaining([`127.0.0.1:${v4}`, `[0:0:0:0:0:0:0:1]:${v6}`]));
-    expect(
-      ["127.0.1.1:2379", "[0:0:0:0:0:0:0:1]:1", "0.0.0.0:2379", "[0:0:0:0:0:0:0:0]:2379", "192.168.1.2:2379"].map(
-        isLoopback,
-      ),
-    ).toEqual([true, true, false, false, false]);
-  },
-);
+it.runIf(process.platform === "linux")("detects a wildcard listener, which the tests below look for", async () => {
+  // a port that is open for as long as the kernel's tables are read: nobody is let in, as the connection is destroyed
+  const servers = await Promise.all(
+    ["127.0.0.1", "::1"].map(
+      (host) =>
+        new Promise<ReturnType<typeof createServer>>((done) => {
+          const server = createServer((socket) => socket.destroy()).listen(0, host, () => done(server));
+        }),
+    ),
+  );
+  const [v4, v6] = servers.map((server) => (server.address() as { port: number }).port);
+  const found = listening();
+  for (const server of servers) server.close();
+  expect(found).toEqual(expect.arrayContaining([`127.0.0.1:${v4}`, `[0:0:0:0:0:0:0:1]:${v6}`]));
+  expect(
+    ["127.0.1.1:2379", "[0:0:0:0:0:0:0:1]:1", "0.0.0.0:2379", "[0:0:0:0:0:0:0:0]:2379", "192.168.1.2:2379"].map(
+      isLoopback,
+    ),
+  ).toEqual([true, true, false, false, false]);
+});
 
 describe.skipIf(!able)(
   "a lab whose hosts listen on all of their addresses (Linux, npm run build)",

@@ -7,7 +7,7 @@ import { Writer, missingFrom } from "../peers/harness/writer.ts";
 /** generous, for machines that are busy with other things */
 vi.setConfig({ testTimeout: 180_000 });
 
-describe.skipIf(realEtcdctl === undefined)(`members that come and go (${needsPeers})`, () => {
+describe.skipIf(realEtcdctl === undefined)(`membership changes (${needsPeers})`, () => {
   let cluster: ClusterProcesses;
   beforeEach(async () => {
     cluster = await ClusterProcesses.create();
@@ -67,7 +67,7 @@ describe.skipIf(realEtcdctl === undefined)(`members that come and go (${needsPee
     expect(await gone.ended()).toBe(0);
   });
 
-  it("a member whose own log says that it was removed does not wait for the others to say so", async () => {
+  it("a member whose own WAL records its removal exits without waiting for its peers", async () => {
     await cluster.startNew([false, false, false], ["--strict-reconfig-check=false"]);
     // nobody else is sure to hear that its own removal is committed
     const leader = await cluster.leader();
@@ -106,7 +106,7 @@ describe.skipIf(realEtcdctl === undefined)(`members that come and go (${needsPee
     },
   );
 
-  it("a follower that is far behind gets the database, and goes on from there", async () => {
+  it("a follower that is far behind receives a snapshot and continues from it", async () => {
     // fewer entries than the log is otherwise cut by: a snapshot on disk cuts it too
     const extra = ["--snapshot-count=20", "--snapshot-catchup-entries=10"];
     await cluster.startNew([false, false, false], extra);
@@ -129,7 +129,7 @@ describe.skipIf(realEtcdctl === undefined)(`members that come and go (${needsPee
     expect(await missingFrom(behind.clientUrl, writer.acknowledged)).toEqual([]);
   });
 
-  it("one member goes on alone when the others are lost and it is forced to", async () => {
+  it("--force-new-cluster recovers one member after the others are lost", async () => {
     await cluster.startNew([false, false, false]);
     await etcdctl(cluster.endpoints, "put", "kept", "yes");
     // what a member does not know to be committed it drops: its database must have it, and one that is defragmented does
@@ -148,7 +148,7 @@ describe.skipIf(realEtcdctl === undefined)(`members that come and go (${needsPee
     expect((await etcdctl([survivor!.clientUrl], "get", "alone")).stdout).toBe("alone\n1\n");
   });
 
-  it("a learner cannot be forced to go on alone, and is none the worse for the attempt", async () => {
+  it("--force-new-cluster fails on a learner, and leaves its data intact", async () => {
     await cluster.startNew([false]);
     const [first] = cluster.members;
     await cluster.decided();

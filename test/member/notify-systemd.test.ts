@@ -68,7 +68,7 @@ describe.skipIf(absent.length > 0)(
       },
     );
 
-    it("a socket that is not there is told and ends nothing", async () => {
+    it("a missing socket is logged and is not fatal", async () => {
       vi.stubEnv("NOTIFY_SOCKET", join(cluster.folder, "nobody"));
       await cluster.startNew([false]);
       const [member] = cluster.members;

@@ -40,7 +40,7 @@ describe("the program etcd", () => {
     expect(help.code).toBe(0);
     expect(help.stdout).toContain("--initial-cluster-state 'new'");
   });
-  it("an unknown flag is exit code 2, a word too many exit code 1", async () => {
+  it("an unknown flag exits with 2, an extra argument with 1", async () => {
     expect(await run(["--nonsense"])).toMatchObject({
       code: 2,
       stderr: expect.stringContaining("flag provided but not defined: -nonsense\nUsage:") as string,
@@ -58,7 +58,7 @@ describe("the program etcd", () => {
     expect(stderr).toContain('"environment-variable":"ETCD_NAME"');
     expect(stderr).toContain("conflicting environment variable is shadowed by corresponding command-line flag");
   });
-  it("what cannot be honoured is refused and leaves no data behind", async () => {
+  it("an unsupported setting is rejected and leaves no data behind", async () => {
     expect((await run(["--memory-mlock"])).stderr).toContain("--memory-mlock is not supported by this program");
     expect(await readdir(folder)).not.toContain("member");
   });
@@ -81,7 +81,7 @@ describe("the program etcd", () => {
       "--initial-cluster has a=http://127.0.0.1:23801 but missing from --initial-advertise-peer-urls=http://127.0.0.1:23802",
     );
   });
-  it("a data folder of the old proxy is refused", async () => {
+  it("a data directory of the v2 proxy is rejected", async () => {
     await mkdir(join(folder, "default.etcd", "proxy"), { recursive: true });
     expect((await run([])).stderr).toContain("v2 http proxy has already been deprecated in 3.6");
   });
@@ -101,7 +101,7 @@ describe("the program etcd", () => {
       return member!.output;
     };
 
-    it("without its database a member has everything again from its log", async () => {
+    it("a member rebuilds a missing database from its WAL", async () => {
       const [member] = cluster.members;
       await member!.start(cluster.initialCluster, "new");
       await member!.said(/ready to serve client requests[^]*ready to serve client requests/);
@@ -114,7 +114,7 @@ describe("the program etcd", () => {
       expect(writer.acknowledged.length).toBeGreaterThanOrEqual(20);
       expect(await missingFrom(member!.clientUrl, writer.acknowledged, 60_000)).toEqual([]);
     });
-    it("once a snapshot stands for the log's beginning, a missing database is refused", async () => {
+    it("once a snapshot replaces the start of the WAL, a missing database is an error", async () => {
       const [member] = cluster.members;
       await member!.start(cluster.initialCluster, "new", ["--snapshot-count=5"]);
       await member!.said(/ready to serve client requests[^]*ready to serve client requests/);
@@ -126,17 +126,17 @@ describe("the program etcd", () => {
       await rm(join(member!.dataDir, "member/snap/db"));
       expect(await restart()).toContain("failed to find database snapshot file (snap: snapshot file doesn't exist)");
     });
-    it("a damaged log is refused with file and place", async () => {
+    it("a corrupt WAL is rejected with file and offset", async () => {
       const wal = join(cluster.members[0]!.dataDir, "member/wal");
       const name = (await readdir(wal)).find((one) => one.endsWith(".wal"))!;
       await writeFile(join(wal, name), Buffer.from([0xff]), { flag: "r+" });
       expect(await restart()).toContain(name);
     });
-    it("a database cut short is refused", async () => {
+    it("a truncated database is rejected", async () => {
       await truncate(join(cluster.members[0]!.dataDir, "member/snap/db"), 5000);
       expect(await restart()).toMatch(/"level":"fatal".*member\/snap\/db/);
     });
-    it("a port that is taken is told", async () => {
+    it("a port in use is reported", async () => {
       const [member] = cluster.members;
       await member!.start(cluster.initialCluster, "new");
       await member!.said(/ready to serve client requests[^]*ready to serve client requests/);

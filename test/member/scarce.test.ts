@@ -27,7 +27,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 describe.skipIf(!mayMount || missing.length > 0)(
   `a lab on a small disk${needs}${mayMount ? "" : " (needs Linux and the right to mount)"}`,
   () => {
-    it("keeps all that was acknowledged before the disk was full, goes on when there is room, and says that a disk is read-only", async () => {
+    it("keeps all writes acknowledged before the disk was full, resumes when there is free space, and reports a read-only disk", async () => {
       const write =
         'v=$(printf "%01000d" 0); v=$v$v$v$v$v$v$v$v$v$v; v=$v$v$v$v$v$v$v$v$v$v; for i in $(seq 1 200); do etcdctl --command-timeout=2s put k$i $v > /dev/null 2>&1 || break; echo acknowledged; done';
       const script = `
@@ -56,14 +56,14 @@ describe.skipIf(!mayMount || missing.length > 0)(
   },
 );
 
-describe("a member that may open few files", () => {
+describe("a member with a low limit on open files", () => {
   let cluster: ClusterProcesses;
   beforeEach(async () => {
     cluster = await ClusterProcesses.create();
   });
   afterEach(() => cluster.end());
 
-  it.skipIf(process.platform !== "linux")("keeps some for itself, however many clients connect", async () => {
+  it.skipIf(process.platform !== "linux")("reserves file descriptors, however many clients connect", async () => {
     const program = join(folder, "etcd");
     writeFileSync(program, `#!/bin/sh\nulimit -n 200\nexec '${process.execPath}' '${await ourEtcd()}' "$@"\n`);
     chmodSync(program, 0o755);

@@ -48,7 +48,7 @@ describe("discovery by DNS", () => {
     return members.map(({ name }) => name).sort();
   };
 
-  it("three members begin a cluster, each with its own name, and one whom no record names is refused", async () => {
+  it("three named members bootstrap a cluster, and a member without a record is rejected", async () => {
     for (const name of ["a", "b", "c"]) await cluster.add(name);
     zone["_etcd-server-lab._tcp.lab.test"] = cluster.members.map(({ plan }) => record(plan.peerPort));
     const flags = ["--discovery-srv=lab.test", "--discovery-srv-name=lab"];
@@ -72,7 +72,7 @@ describe("discovery by DNS", () => {
     expect(stranger.output).toContain('cannot find local etcd member \\"d\\" in SRV records');
   });
 
-  it("without records nobody starts", async () => {
+  it("no member starts without records", async () => {
     const member = await cluster.add("a");
     await member.start("", "new", ["--discovery-srv=lab.test"]);
     expect(await member.ended()).toBe(1);

@@ -56,7 +56,7 @@ afterEach(async () => {
   await cluster.end();
 });
 
-it("members outlive whatever answers at the URL of another", async () => {
+it("members survive any response from a peer URL", async () => {
   const [first, second, third] = [await cluster.add("m1"), await cluster.add("m2"), await cluster.add("m3")];
   // of each kind of request every answer comes, one after the other
   const turns = new Map<string, number>();

@@ -100,7 +100,7 @@ describe("distributed tracing", () => {
       resourceSpans.flatMap(({ scopeSpans }) => scopeSpans.flatMap((scope) => scope.spans)),
     );
 
-  it("a member tells of calls that their caller traces, and at its end of what is left", async () => {
+  it("a member exports spans for calls that the client traces, and flushes the rest at exit", async () => {
     await cluster.startNew(
       [false],
       [
@@ -146,7 +146,7 @@ describe("distributed tracing", () => {
     expect(scopeSpans[0]!.scope.version).toMatch(/^3\.7\./);
   });
 
-  it("with a full share all calls are told of, and a collector that is away does no harm", async () => {
+  it("at the full sampling rate all calls are exported, and an unreachable collector is harmless", async () => {
     server.forceShutdown();
     await cluster.startNew(
       [false],

@@ -99,7 +99,7 @@ describe.skipIf(!existsSync(etcdProgram))(
       expect((await ask(2379, "GET", "/version", { Host: "member.test:2379" }))[0]).toBe(200);
       expect((await ask(2379, "GET", "/version", { Host: "page.example:2379" }))[0]).toBe(403);
     });
-    it("tools come in as ever, and pages that the member's flags name", async () => {
+    it("non-browser clients are served, and so are origins that the member's flags allow", async () => {
       expect((await put("by-tool", {}))[0]).toBe(200);
       expect(await joins({})).toBe(true);
       const config = lab.hosts[0]!.files.real(CONFIG);

@@ -31,7 +31,7 @@ describeWithEach("auth in clusters with etcd", ["installed", "3.7.1"], ({ etcd: 
   it.each([
     ["ours and real ones", [false, real, real]],
     ["real and ours", [real, false, false]],
-  ] as const)("%s: users of each are known to all, and nobody may do more on one than on another", async (_, kinds) => {
+  ] as const)("%s: users are replicated to all members, and have the same permissions on each", async (_, kinds) => {
     await cluster.startNew(kinds, ["--bcrypt-cost=4"]);
     const [first, second, third] = cluster.members as [MemberProcess, MemberProcess, MemberProcess];
     expect(await ask(first, "user", "add", "root:rootpw")).toBe("User root created");
@@ -69,7 +69,7 @@ describeWithEach("auth in clusters with etcd", ["installed", "3.7.1"], ({ etcd: 
       expect(await ask(member, "get", "b", "--print-value-only")).not.toContain("Error");
   });
 
-  it("a token of one member is good on the others", async () => {
+  it("a token from one member is valid on the others", async () => {
     await cluster.startNew([false, real, false], ["--bcrypt-cost=4"]);
     const [first] = cluster.members as [MemberProcess];
     await ask(first, "user", "add", "root:rootpw");
@@ -98,7 +98,7 @@ describeWithEach("auth in clusters with etcd", ["installed", "3.7.1"], ({ etcd: 
   it.each([
     ["ours", 0],
     ["the real one", 1],
-  ])("a lease of somebody's keys runs out while %s leads", async (_, at) => {
+  ])("a lease on a user's keys expires while %s leads", async (_, at) => {
     await cluster.startNew([false, real, false], ["--bcrypt-cost=4"]);
     await cluster.lead(cluster.members[at]!);
     const [first] = cluster.members as [MemberProcess];

@@ -256,7 +256,7 @@ describe("etcdutl's table: commands, flags, texts and exit codes of 3.6.14", () 
     for (const word of ["defrag", "restore", "target-version"]) expect(stdout).toContain(word);
   });
 
-  it("snapshot status tells hash, revision, live keys, size and version in every format, and leaves the file as it is", async () => {
+  it("snapshot status reports hash, revision, live keys, size and version in every format, and leaves the file unchanged", async () => {
     const before = readFileSync(at("snapshot"));
     const { hash } = JSON.parse((await run("snapshot status @snapshot -w json")).stdout) as { hash: number };
     const size = statSync(at("plain")).size;
@@ -289,13 +289,16 @@ describe("etcdutl's table: commands, flags, texts and exit codes of 3.6.14", () 
     expect((await run("hashkv @snapshot --rev 5")).stdout).toMatch(/^\d+, 5, -1\n$/);
   });
 
-  it.each(["truncated", "text", "zeros"])("a file that is no sound database is refused by name: %s", async (name) => {
-    for (const command of ["snapshot status", "hashkv"]) {
-      const { code, stdout, stderr } = await run(`${command} @${name}`);
-      expect([code, stdout]).toEqual([1, ""]);
-      expect(told(stderr)).toMatch(new RegExp(`^Error: (?:invalid database: )?@${name}\\b`));
-    }
-  });
+  it.each(["truncated", "text", "zeros"])(
+    "an invalid database file is rejected with a specific error: %s",
+    async (name) => {
+      for (const command of ["snapshot status", "hashkv"]) {
+        const { code, stdout, stderr } = await run(`${command} @${name}`);
+        expect([code, stdout]).toEqual([1, ""]);
+        expect(told(stderr)).toMatch(new RegExp(`^Error: (?:invalid database: )?@${name}\\b`));
+      }
+    },
+  );
 
   it("restore checks the hash, unless told not to", async () => {
     const decimals = (bytes: Buffer): string => `[${[...bytes].join(" ")}]`;
@@ -310,7 +313,7 @@ describe("etcdutl's table: commands, flags, texts and exit codes of 3.6.14", () 
     expect((await run("snapshot restore @wrong-hash --data-dir @hash4 --skip-hash-check")).code).toBe(0);
   });
 
-  it("restore logs what it does in etcd's words, on stderr only", async () => {
+  it("restore logs etcd's messages, on stderr only", async () => {
     const { code, stdout, stderr } = await run(
       "snapshot restore @snapshot --data-dir @logged --bump-revision 100 --mark-compacted",
     );
@@ -398,7 +401,7 @@ describe.skipIf(realEtcdctl === undefined)(
       },
     );
 
-    it("a file with a wrong hash, or none, is refused with the same words", async () => {
+    it("a file with a wrong or missing hash is rejected with the same message", async () => {
       const lastLine = (text: string): string => text.trim().split("\n").at(-1)!;
       for (const [at3, name] of ["wrong-hash", "plain"].entries()) {
         const [ours, theirs] = [
@@ -409,7 +412,7 @@ describe.skipIf(realEtcdctl === undefined)(
       }
     });
 
-    it("either one's restored database says the same of itself as the other's", async () => {
+    it("both tools' restored databases have the same status", async () => {
       expect((await run("snapshot restore @snapshot34 --data-dir @by-ours")).code).toBe(0);
       await real("snapshot", "restore", at("snapshot34"), "--data-dir", at("by-real"));
       const hash = async (name: string): Promise<string> => (await run(`hashkv @${name}/member/snap/db`)).stdout;

@@ -194,12 +194,12 @@ describe.skipIf(!hasRealEtcd)(`the JSON gateway beside etcd 3.4's (${WHERE_FROM}
       for (const request of requests) await both(request);
     });
 
-  it("the path of 3.3, and what is no path", async () => {
+  it("the 3.3 path prefix, and invalid paths", async () => {
     await both(["kv/range", { key: b("a") }], "/v3beta/");
     for (const path of ["", "nosuch"]) await both([path, "", "GET"], "/");
   });
 
-  it("a watch tells creation, history and cancellation, one result a line", { timeout: 180_000 }, async () => {
+  it("a watch reports creation, history and cancellation, one result per line", { timeout: 180_000 }, async () => {
     const watch = async (url: string): Promise<unknown[]> => {
       const put = (value: string): Promise<unknown> => ask(url, ["kv/put", { key: b("w"), value: b(value) }]);
       await put("1");

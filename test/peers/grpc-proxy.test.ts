@@ -130,7 +130,7 @@ async function outputs(endpoint: string): Promise<string[]> {
 }
 
 describe.skipIf(!havePeers)(`grpc-proxy (${needsPeers})`, () => {
-  it("of ours before a real etcd says what the real one says", { timeout: 180_000 }, async () => {
+  it("ours in front of real etcd responds as the real proxy does", { timeout: 180_000 }, async () => {
     const [mine, theirs] = [await clusterOf(true), await clusterOf(true)];
     const ours = await outputs(await proxyOf(false, mine.endpoints));
     const real = await outputs(await proxyOf(true, theirs.endpoints));
@@ -193,7 +193,7 @@ describe.skipIf(!havePeers)(`grpc-proxy (${needsPeers})`, () => {
     ["our members", false],
     ["a real member", true],
   ])(
-    "two proxies that own keys, ours and a real one, before %s: nobody reads what is old",
+    "two leasing proxies, ours and a real one, in front of %s: no read is stale",
     { timeout: 180_000 },
     async (_whose, real) => {
       const cluster = await clusterOf(real);

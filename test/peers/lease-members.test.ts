@@ -84,7 +84,7 @@ describeWithEach("leases across members with etcd", ["installed", "3.6.17"], ({ 
       }
     });
 
-  it("run out on whoever leads, and are gone everywhere", { timeout: 180_000 }, async () => {
+  it("expire on any leader, and are deleted on all members", { timeout: 180_000 }, async () => {
     for (const leader of [1, 0]) {
       await lead(leader);
       const { ID } = await clients[2]!.leaseGrant({ TTL: 2, ID: 0n });

@@ -41,7 +41,7 @@ describe.skipIf(!hasRealEtcd)(`locks and elections across members (${WHERE_FROM}
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it("a lock is held by one at a time, in the order of asking", { timeout: 180_000 }, async () => {
+  it("a lock has one holder at a time, in request order", { timeout: 180_000 }, async () => {
     const order: string[] = [];
     const lock = async (client: Client, who: string): Promise<Buffer> => {
       const { key } = await client.call(LockService.Lock, { name: b("lock"), lease: 0n });
@@ -62,7 +62,7 @@ describe.skipIf(!hasRealEtcd)(`locks and elections across members (${WHERE_FROM}
     expect(order).toEqual(["ours", "theirs", "ours again"]);
   });
 
-  it("who stops waiting leaves the queue", { timeout: 180_000 }, async () => {
+  it("a canceled waiter leaves the queue", { timeout: 180_000 }, async () => {
     const { key } = await theirs.call(LockService.Lock, { name: b("lock"), lease: 0n });
     const stop = new AbortController();
     const waiting = ours.call(LockService.Lock, { name: b("lock"), lease: 0n }, { signal: stop.signal });
@@ -128,7 +128,7 @@ describe.skipIf(!hasRealEtcd)(`locks and elections across members (${WHERE_FROM}
     },
   );
 
-  it("a lock's keys go with its lease, and the next in line has it", { timeout: 180_000 }, async () => {
+  it("a lock's keys are deleted with its lease, and the next waiter acquires it", { timeout: 180_000 }, async () => {
     const { ID } = await theirs.leaseGrant({ TTL: 60, ID: 0n });
     await ours.call(LockService.Lock, { name: b("lock"), lease: ID });
     const next = theirs.call(LockService.Lock, { name: b("lock"), lease: 0n });

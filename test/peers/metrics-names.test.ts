@@ -93,7 +93,7 @@ describe.skipIf(!hasRealEtcd)(`metrics beside etcd 3.4's (${WHERE_FROM})`, () =>
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it("what 3.4 has is there, of the same type and with the same labels", async () => {
+  it("the metrics of 3.4 exist, with the same type and labels", async () => {
     const [theirs, ours] = await Promise.all([familiesOf(real.url), familiesOf(members[0]!.clientUrl)]);
     const wrong: string[] = [];
     for (const [name, family] of theirs) {
@@ -108,7 +108,7 @@ describe.skipIf(!hasRealEtcd)(`metrics beside etcd 3.4's (${WHERE_FROM})`, () =>
     expect(wrong).toEqual([]);
   });
 
-  it("etcd's dashboard and alert rules find what they ask for", { timeout: 120_000 }, async () => {
+  it("the metrics of etcd's dashboard and alert rules exist", { timeout: 120_000 }, async () => {
     let missing: string[] = MIXIN;
     // round trips are measured every four seconds; who leads has sent to the other, and heard of it
     while (missing.length > 0) {

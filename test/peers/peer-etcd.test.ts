@@ -148,7 +148,7 @@ describe.skipIf(!hasEtcd34())(`a real etcd's peer port and ours (${whereFrom})`,
     expect(shape(mine)).toEqual(shape(theirs));
   });
 
-  it("speak raft over streams: ours is a follower whose acknowledgements commit, and it sees every entry once", async () => {
+  it("exchange Raft messages over streams: our follower's acknowledgments commit, and it sees every entry once", async () => {
     // removal right after joining would count as unhealthy
     const real = await startEtcd("--strict-reconfig-check=false");
     const follower = await joinAsFollower(real);
@@ -171,7 +171,7 @@ describe.skipIf(!hasEtcd34())(`a real etcd's peer port and ours (${whereFrom})`,
     });
   });
 
-  it("hand over a snapshot: the message to raft, the database to disk", async () => {
+  it("transfer a snapshot: the message to Raft, the database to disk", async () => {
     const real = await startEtcd("--snapshot-count", "20");
     const value = Buffer.alloc(1000, "x");
     const client = new Client(connect(real.client));

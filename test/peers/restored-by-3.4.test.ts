@@ -53,7 +53,7 @@ describe.skipIf(!havePeers || realMinor !== "3.4")(`restored by etcdctl 3.4 (${n
     );
 
   describe.each(programs)("$name", (program) => {
-    it.skipIf(!program.there)("a member that the database has never heard of ends", async () => {
+    it.skipIf(!program.there)("a member that is missing from the database exits", async () => {
       await source.startNew([false]);
       await save(source.members[0]!);
       const stranger = await target.add("m1", { real: program.real });

@@ -240,7 +240,7 @@ describe.skipIf(!hasRealEtcd)(`v2 answers as a real etcd 3.4 gives them (${WHERE
       }
     });
 
-  it("watchers hear of the same events, from the past and live", async () => {
+  it("watchers receive the same events, past and live", async () => {
     for (const base of [real.url, ours]) {
       const first = Number((await ask(base, "PUT /keys/w/a value=1")).headers["x-etcd-index"]);
       await ask(base, "PUT /keys/w/_h value=1");

@@ -121,7 +121,7 @@ describe.skipIf(realEtcd === undefined || realEtcdctl === undefined || !hasOpens
     it.each([
       ["ours", false],
       ["a real etcd", true],
-    ])("%s serves both etcdctl with certificates of its authority, and neither without", async (_name, kind) => {
+    ])("%s serves both etcdctl programs with certificates from its CA, and neither without", async (_name, kind) => {
       const [endpoint] = await start([kind], () => [...mutual(server), ...mutual(server, "peer-")]);
       for (const [at, etcdctl] of [real, ours].entries()) {
         expect(await etcdctl([endpoint!], ...withCert(), "put", `k${at}`, "v")).toMatchObject({
@@ -156,7 +156,7 @@ describe.skipIf(realEtcd === undefined || realEtcdctl === undefined || !hasOpens
       expect(members[0]!.output).toMatch(/"error":"remote error: tls: bad certificate"/);
     });
 
-    it("a certificate that was renewed counts at once, in our member", async () => {
+    it("our member uses a renewed certificate immediately", async () => {
       const pair = authority.issue("renewed");
       const [endpoint] = await start([false], () => [...mutual(pair), ...mutual(server, "peer-")]);
       expect((await real([endpoint!], ...withCert(), "put", "a", "b")).code).toBe(0);
@@ -171,7 +171,7 @@ describe.skipIf(realEtcd === undefined || realEtcdctl === undefined || !hasOpens
       expect((await real([endpoint!], ...withCert(), "get", "a")).stdout).toBe("a\nb\n");
     });
 
-    it("what is revoked stays out of our member, and so does a host that is not allowed", async () => {
+    it("our member rejects revoked certificates and hosts that are not allowed", async () => {
       const [revoked, other] = [
         authority.issue("revoked"),
         authority.issue("other", { names: "DNS:other,IP:127.0.0.1" }),
@@ -226,7 +226,7 @@ describe.skipIf(realEtcd === undefined || realEtcdctl === undefined || !hasOpens
       expect((await get(`https://127.0.0.1:${metricsPort}`, "/version")).status).toBe(404);
     });
 
-    it("ours and real ones are one cluster with mutual TLS between them, whoever leads", async () => {
+    it("our members and real ones form one cluster with peer mTLS, with any leader", async () => {
       const allowed = (at: number): string[] => (at === 1 ? [] : ["--peer-cert-allowed-cn=server"]);
       const endpoints = await start([false, true, false], (at) => [
         ...mutual(server),
@@ -264,7 +264,7 @@ describe.skipIf(realEtcd === undefined || realEtcdctl === undefined || !hasOpens
       expect([...new Set(hashes)]).toEqual([expect.stringMatching(/^\d+$/)]);
     });
 
-    it("so they are with certificates that each made on the spot", async () => {
+    it("also with automatically generated certificates", async () => {
       const endpoints = await start([true, false, false], () => ["--auto-tls", "--peer-auto-tls"]);
       for (const etcdctl of [real, ours]) {
         expect(
@@ -274,7 +274,7 @@ describe.skipIf(realEtcd === undefined || realEtcdctl === undefined || !hasOpens
       expect(members[1]!.output).toContain("automatically generate certificates");
     });
 
-    it("a peer with the wrong common name stays out, and is told why", async () => {
+    it("a peer with the wrong common name is rejected with the reason", async () => {
       const wrong = authority.issue("wrong");
       const names = ["a", "b"];
       for (const name of names) {

@@ -32,8 +32,8 @@ function respond(member: Member, work: Message): void {
   for (const response of work.responses) if (response.to === member.id) member.raw.step(response);
 }
 
-describe("promises", () => {
-  test("votes and acknowledgements leave only as responses of the write that they rest on", () => {
+describe("durability", () => {
+  test("votes and acknowledgments are sent only after the write that they depend on", () => {
     const group = new Group(idsTo(3), ASYNC);
     const { raw } = group.node(S1);
     raw.step(Message.create({ type: MessageType.MsgVote, from: S2, to: S1, term: 1 }));
@@ -73,8 +73,8 @@ describe("promises", () => {
   });
 });
 
-describe("writes under way", () => {
-  test("are worked off one after the other, many at a time", () => {
+describe("in-flight writes", () => {
+  test("are processed in order, with many in flight", () => {
     const group = new Group(idsTo(3), ASYNC);
     group.elect(S1);
     group.writes = false;
@@ -95,7 +95,7 @@ describe("writes under way", () => {
     for (const id of group.ids) expect(group.node(id).applied).toHaveLength(5);
   });
 
-  test("that a later term has overtaken do not count as stable, even if the same entries come back (ABA)", () => {
+  test("that a later term has superseded do not count as stable, even if the same entries come back (ABA)", () => {
     const group = new Group(idsTo(3), ASYNC);
     const member = group.node(S1);
     const { raw } = member;
@@ -117,7 +117,7 @@ describe("writes under way", () => {
     expect([raw.status().unstableOffset, group.terms(S1)]).toEqual([3, [1, 1]]);
   });
 
-  test("whose word was void are made up for by the next write, even one without entries", () => {
+  test("whose acknowledgment was discarded are covered by the next write, even one without entries", () => {
     const group = new Group(idsTo(3), ASYNC);
     const member = group.node(S1);
     const { raw } = member;
@@ -133,7 +133,7 @@ describe("writes under way", () => {
     expect(raw.status().unstableOffset).toBe(2);
   });
 
-  test("of a snapshot count in any term, for what it holds is committed", () => {
+  test("of a snapshot count in any term, because its contents are committed", () => {
     const group = new Group(idsTo(3), ASYNC);
     const member = group.node(S1);
     const { raw } = member;

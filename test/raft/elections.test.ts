@@ -38,7 +38,7 @@ describe("election timeouts", () => {
     expect(randomizedElectionTimeout).toBeLessThan(2 * electionTimeout);
   });
 
-  test("start an election exactly when they pass, and can be set by whoever injects faults", () => {
+  test("start an election exactly when they expire, and can be set by fault injection", () => {
     const group = new Group(idsTo(3));
     group.raw(S1).setRandomizedElectionTimeout(4);
     group.tick(S1, 3);
@@ -49,7 +49,7 @@ describe("election timeouts", () => {
     expect(group.leaders()).toEqual([S1]);
   });
 
-  test("mean nothing to those who may not lead: learners and strangers", () => {
+  test("have no effect on learners and non-members", () => {
     const group = new Group(idsTo(1));
     group.add(9n);
     group.tick(9n, 100);
@@ -115,7 +115,7 @@ describe("thesis 4.2.3: a member that is cut off and comes back", () => {
 });
 
 describe("pre-votes", () => {
-  test("leave term and vote of who gives them as they were", () => {
+  test("do not change the voter's term or vote", () => {
     const group = new Group(idsTo(3), { preVote: true });
     group.raw(S1).campaign();
     group.handleReady();
@@ -130,7 +130,7 @@ describe("pre-votes", () => {
     expect([group.leaders(), group.term(S1)]).toEqual([[S1], 1]);
   });
 
-  test("of which a majority is refused send the candidate back to following", () => {
+  test("that a majority rejects make the pre-candidate a follower again", () => {
     const group = ledByFirst({ preVote: true });
     group.isolate(S3);
     group.propose(S1, "newer");
@@ -145,7 +145,7 @@ describe("pre-votes", () => {
     expect([group.role(S3), group.term(S3)]).toEqual(["StateFollower", 1]);
   });
 
-  test("are answered with the own term by who is ahead, so that the candidate catches up", () => {
+  test("are answered with the voter's term if it is higher, so that the candidate catches up", () => {
     const group = new Group(
       idsTo(3),
       { preVote: true },
@@ -191,7 +191,7 @@ describe("forgetting a leader", () => {
     expect([group.leaders(), group.term(S2)]).toEqual([[S2], 2]);
   });
 
-  test("is nothing to a leader, and refused where leases answer reads", () => {
+  test("has no effect on a leader, and is refused with lease-based reads", () => {
     const group = ledByFirst({ ...GUARDED, readOnly: "lease-based" });
     group.raw(S1).forgetLeader();
     group.raw(S2).forgetLeader();
@@ -199,7 +199,7 @@ describe("forgetting a leader", () => {
   });
 });
 
-describe("handing leadership over", () => {
+describe("leadership transfer", () => {
   test("goes to an up-to-date member at once, lease and pre-vote notwithstanding", () => {
     const group = ledByFirst(GUARDED);
     heartbeats(group, S1);
@@ -208,7 +208,7 @@ describe("handing leadership over", () => {
     expect([group.leaders(), group.term(S2)]).toEqual([[S2], 2]);
   });
 
-  test("may be asked of a follower, which passes it on", () => {
+  test("can be requested from a follower, which forwards it", () => {
     const group = ledByFirst({});
     group.raw(S3).transferLeader(S2);
     group.settle();
@@ -241,7 +241,7 @@ describe("handing leadership over", () => {
     expect(group.node(S2).applied).toEqual(["taken"]);
   });
 
-  test("to another target replaces the one under way; to itself, a learner or a stranger nothing happens", () => {
+  test("to another target replaces the pending one; to itself, a learner or a non-member it has no effect", () => {
     const group = ledByFirst({}, 4);
     group.raw(S1).proposeConfChange({ type: 3, nodeId: 4n, context: undefined, id: 0n });
     group.settle();
@@ -255,7 +255,7 @@ describe("handing leadership over", () => {
     expect(group.raw(S1).basicStatus().transferee).toBe(S3);
   });
 
-  test("ends when the target is removed", () => {
+  test("is aborted when the target is removed", () => {
     const group = ledByFirst({});
     group.loses = ({ type }) => type === MessageType.MsgTimeoutNow;
     group.raw(S1).proposeConfChange({ type: 1, nodeId: S3, context: undefined, id: 0n });

@@ -48,7 +48,7 @@ describe("the window to a follower", () => {
     expect(group.commit(S2)).toBe(11);
   });
 
-  test("full of lost messages, an answered heartbeat lets one empty message out, and its answer the rest", () => {
+  test("when full of lost messages, allows one empty message after a heartbeat response, and the rest after its response", () => {
     const group = led(2, { maxInflightMsgs: 2 });
     group.loses = ({ type }) => type === MessageType.MsgApp;
     flood(group, 5);
@@ -74,7 +74,7 @@ describe("the window to a follower", () => {
     expect(group.raw(S1).status().progress[1]).toMatchObject({ state: "StateReplicate", match: 6 });
   });
 
-  test("is closed while a snapshot is on its way, until the follower or the transport says what became of it", () => {
+  test("is closed while a snapshot is in flight, until the follower or the transport reports the result", () => {
     for (const outcome of ["acknowledged", "reported", "failed"] as const) {
       const group = led(2);
       const { raw, storage } = group.node(S1);

@@ -39,7 +39,7 @@ describe("adding and removing one member", () => {
     expect(group.node(S1).applied).not.toContain("alone");
   });
 
-  test("removing a dead member lets what waits for it be committed", () => {
+  test("removing a dead member lets pending entries commit", () => {
     const group = led(3);
     group.crash(S3);
     group.raw(S1).proposeConfChange(changeOf("r3"));
@@ -65,7 +65,7 @@ describe("adding and removing one member", () => {
     expect(configurationOf(group)).toBe("voters=(1 2 3 4) learners=(5)");
   });
 
-  test("a new leader takes no change before what it found is applied", () => {
+  test("a new leader accepts no change until it has applied its existing entries", () => {
     const group = led(3);
     group.isolate(S3);
     group.propose(S1, "tail");
@@ -93,7 +93,7 @@ describe("adding and removing one member", () => {
 });
 
 describe("learners", () => {
-  test("get the log but have no say in commits, do not campaign, and do when promoted", () => {
+  test("replicate the log, but neither count for commits nor campaign until they are promoted", () => {
     const group = led(2);
     group.add(S3);
     group.raw(S1).proposeConfChange(changeOf("l3"));
@@ -228,8 +228,8 @@ describe("a leader that removes itself", () => {
   );
 });
 
-describe("changes that do not fit", () => {
-  test("are not checked when so configured, and then end the member that applies them", () => {
+describe("invalid changes", () => {
+  test("are not checked when so configured, and then crash the member that applies them", () => {
     const group = led(1, { disableConfChangeValidation: true });
     group.raw(S1).proposeConfChange(changeOf("r1"));
     expect(() => group.settle()).toThrow(InvariantError);

@@ -115,7 +115,7 @@ for (const asyncStorageWrites of [false, true]) {
     });
 
     describe("5.2: elections", () => {
-      test("a member votes once in a term, for the first who asks, also after a restart", () => {
+      test("a member votes once per term, for the first candidate, also after a restart", () => {
         const group = new Group(idsTo(3), { asyncStorageWrites });
         group.isolate(S3);
         group.raw(S1).campaign();
@@ -132,7 +132,7 @@ for (const asyncStorageWrites of [false, true]) {
         expect([group.leaders(), group.term(S3)]).toEqual([[S3], 2]);
       });
 
-      test("a split vote ends in no leader, and in one when somebody asks again", () => {
+      test("a split vote elects no leader, and the next election elects one", () => {
         const group = new Group(idsTo(4), { asyncStorageWrites });
         group.cut(S1, 4n);
         group.cut(S3, S2);

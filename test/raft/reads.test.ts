@@ -15,7 +15,7 @@ function answers(group: Group, id: bigint): string[] {
   return group.node(id).readStates.map(({ index, context }) => `${context.toString()}@${index}`);
 }
 
-describe("a read by a quorum's word", () => {
+describe("a quorum-confirmed read", () => {
   test("is answered with the commit index at its arrival, on the leader and through a follower", () => {
     const group = led(3);
     group.propose(S1, "x");
@@ -53,7 +53,7 @@ describe("a read by a quorum's word", () => {
     expect(answers(group, S1)).toEqual(["a@1", "b@1", "c@1"]);
   });
 
-  test("waits for a new leader's first commit, which tells it what is committed", () => {
+  test("waits for a new leader's first commit, which establishes the commit index", () => {
     const group = new Group(idsTo(3));
     group.loses = ({ type }) => type === MessageType.MsgApp;
     group.elect(S1);
@@ -74,7 +74,7 @@ describe("a read by a quorum's word", () => {
     expect(answers(group, S1)).toEqual(["alone@1"]);
   });
 
-  test("without a leader is lost, to be asked again", () => {
+  test("is dropped without a leader, and must be retried", () => {
     const group = new Group(idsTo(3));
     group.raw(S2).readIndex(Buffer.from("lost"));
     group.settle();

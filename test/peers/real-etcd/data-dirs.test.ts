@@ -129,7 +129,7 @@ async function refusal(member: MemberProcess): Promise<unknown> {
 const newest36 = pinnedReleases.find(({ version }) => version.startsWith("3.6."))!;
 
 describe.each(pinnedReleases.map((release) => [needsRelease(release), release] as const))(
-  "a data-dir of ours and a real etcd (%s)",
+  "a data directory shared between ours and real etcd (%s)",
   (_needs, release) => {
     let cluster: ClusterProcesses;
     beforeEach(async () => {
@@ -151,7 +151,7 @@ describe.each(pinnedReleases.map((release) => [needsRelease(release), release] a
       return member;
     };
 
-    it.skipIf(!isBuilt(release))("is the same in both hands", async () => {
+    it.skipIf(!isBuilt(release))("has the same contents for both", async () => {
       await cluster.startNew([false], flags);
       const [ours] = cluster.members;
       const database = join(ours!.dataDir, "member", "snap", "db");

@@ -45,6 +45,7 @@ describe.each([
     }
   };
 
-  it("saves a snapshot when the cluster version goes down, long before the count says so", () => savesSnapshot(false));
+  it("saves a snapshot when the cluster version is lowered, long before the snapshot count is reached", () =>
+    savesSnapshot(false));
   it.skipIf(!isBuilt(real))(`and so does a real one (${needsRelease(real)})`, () => savesSnapshot(real.etcd));
 });

@@ -65,7 +65,7 @@ function fixes(real: string | false): void {
     return (await client.call(pb.AuthService.Authenticate, { name: "u", password: "u" })).token;
   };
 
-  it("who may read one key cannot watch all from it on (GHSA-xg4h-6gfc-h4m8), nor reach others in a nested transaction (CVE-2026-33343)", async () => {
+  it("a user who may read one key cannot watch an open range from it (GHSA-xg4h-6gfc-h4m8), nor reach other keys in a nested transaction (CVE-2026-33343)", async () => {
     const metadata = { token: await startWithReader() };
     const stream = client.channel.stream(pb.WatchService.Watch, { metadata });
     await stream.write(
@@ -85,7 +85,7 @@ function fixes(real: string | false): void {
       await expect(client.call(pb.KVService.Txn, nested(operation), { metadata })).rejects.toThrow("permission denied");
   });
 
-  it("strangers learn nothing of members, alarms and leases, and compact nothing (CVE-2026-33413); a websocket takes a bearer's token", async () => {
+  it("unauthenticated clients cannot list members, alarms or leases, or compact (CVE-2026-33413); a WebSocket accepts a bearer token", async () => {
     const token = await startWithReader();
     for (const line of ["member list", "alarm list", "lease list", "compaction 2"])
       expect(await ctl(line), line).toContain("user name is empty");
@@ -99,7 +99,7 @@ function fixes(real: string | false): void {
     expect([result.created, result.canceled]).toEqual([true, undefined]);
   });
 
-  it("a put in a nested transaction counts when there is no space", async () => {
+  it("a put in a nested transaction is subject to the NOSPACE alarm", async () => {
     await start();
     await client.call(pb.MaintenanceService.Alarm, {
       action: pb.AlarmRequest_AlarmAction.ACTIVATE,
@@ -109,7 +109,7 @@ function fixes(real: string | false): void {
     await expect(client.txn(nested(put("a")))).rejects.toThrow("database space exceeded");
   });
 
-  it("a transaction that was refused for a range's revision is refused again where nobody waits for its answer", async () => {
+  it("a transaction that failed on a range's revision also fails on a member where no client waits for it", async () => {
     // the database is not written in between: the next life takes all from the log
     await start("--backend-batch-interval=1h");
     const future = pb.RequestOp.create({ requestRange: pb.RangeRequest.create({ key: b("a"), revision: 1000 }) });
@@ -120,7 +120,7 @@ function fixes(real: string | false): void {
     expect(await ctl("get a c --keys-only")).toBe("b\n\n");
   });
 
-  it("peers' requests are not read without bound: of leases, and the message before a snapshot", async () => {
+  it("peer requests have a size limit: lease requests, and the message before a snapshot", async () => {
     await start();
     const clusterId = (await client.status()).header!.clusterId.toString(16);
     const headers = {
@@ -144,7 +144,7 @@ function fixes(real: string | false): void {
     expect(await claim("/raft/snapshot", Buffer.from("0000000010000000", "hex"))).toMatch(/ 400 /);
   });
 
-  it("a downgrade looks at the log behind its last snapshot only", async () => {
+  it("a downgrade checks only the WAL after the last snapshot", async () => {
     await start();
     await member.said(/"new-storage-version":"3\.7\.0"/);
     expect(await ctl("downgrade enable 3.6")).toContain("success");

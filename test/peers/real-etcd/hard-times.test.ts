@@ -119,7 +119,7 @@ async function hardTimes(real: string | false): Promise<void> {
   for (const end of ends) if (end.status === "rejected") throw end.reason;
 }
 
-it.concurrent("a member is probed before its quorum, gives requests up without a leader, and tells watchers while it stops", () =>
+it.concurrent("a member answers probes before it has a quorum, times out requests without a leader, and notifies watchers during shutdown", () =>
   hardTimes(false));
 for (const release of ["3.6", "3.7"].map(newestOf))
   it.skipIf(!isBuilt(release)).concurrent(`and so does a real one (${needsRelease(release)})`, () =>

@@ -47,55 +47,51 @@ describe(`large requests (${needsRelease(release)})`, () => {
     return pb.WatchResponse.encode(told);
   }
 
-  it.skipIf(!isBuilt(release))(
-    "are answered alike, are told alike to watchers, and leave the same hash",
-    { timeout: 120_000 },
-    async () => {
-      cluster = await ClusterProcesses.create();
-      cluster.compatibleWith = minorOf(release.version);
-      await cluster.startNew([false, release.etcd]);
-      clients = cluster.members.map(({ clientUrl }) => new Client(connect(clientUrl)));
-      const ours = clients[0]!;
-      const same = async (ask: (client: Client) => Promise<Buffer>): Promise<void> => {
-        const [own, real] = await Promise.all(clients.map(ask));
-        expect([own!.length > KEYS * 800, own!.equals(real!)]).toEqual([true, true]);
-      };
-      const sameRange = (request: Partial<pb.RangeRequest>): Promise<void> =>
-        same(async (client) =>
-          pb.RangeResponse.encode({ ...(await client.range({ ...prefix, ...request })), header: undefined }),
-        );
+  it.skipIf(!isBuilt(release))("get the same responses, watch events and hash", { timeout: 120_000 }, async () => {
+    cluster = await ClusterProcesses.create();
+    cluster.compatibleWith = minorOf(release.version);
+    await cluster.startNew([false, release.etcd]);
+    clients = cluster.members.map(({ clientUrl }) => new Client(connect(clientUrl)));
+    const ours = clients[0]!;
+    const same = async (ask: (client: Client) => Promise<Buffer>): Promise<void> => {
+      const [own, real] = await Promise.all(clients.map(ask));
+      expect([own!.length > KEYS * 800, own!.equals(real!)]).toEqual([true, true]);
+    };
+    const sameRange = (request: Partial<pb.RangeRequest>): Promise<void> =>
+      same(async (client) =>
+        pb.RangeResponse.encode({ ...(await client.range({ ...prefix, ...request })), header: undefined }),
+      );
 
-      const { ID } = await ours.leaseGrant({ TTL: 600 });
-      const revision = await fill(ours, ID);
-      await sameRange({});
-      await sameRange({
-        limit: KEYS - 1,
-        sortOrder: pb.RangeRequest_SortOrder.DESCEND,
-        sortTarget: pb.RangeRequest_SortTarget.VALUE,
-      });
-      const success = [pb.RequestOp.create({ requestRange: pb.RangeRequest.create(prefix) })];
-      await same(async (client) => pb.ResponseOp.encode((await client.txn({ success })).responses[0]!));
-      const body = JSON.stringify({
-        key: prefix.key.toString("base64"),
-        range_end: prefix.rangeEnd.toString("base64"),
-      });
-      await same(async (client) => {
-        const { kvs } = (await (
-          await fetch(`${client.channel.endpoint}/v3/kv/range`, { method: "POST", body })
-        ).json()) as { kvs: unknown };
-        return Buffer.from(JSON.stringify(kvs));
-      });
-      const watched = same((client) => eventsFrom(client, revision + 1));
-      expect((await ours.leaseRevoke({ ID })).header).toMatchObject({ revision: revision + 1 });
-      const { kvs } = await clients[1]!.range(prefix);
-      const { prevKvs, ...removal } = await ours.deleteRange({ ...prefix, prevKv: true });
-      expect(removal).toMatchObject({ deleted: KEYS / 2, header: { revision: revision + 2 } });
-      const bytesOf = (pairs: typeof kvs): Buffer => pb.RangeResponse.encode(pb.RangeResponse.create({ kvs: pairs }));
-      expect(bytesOf(prevKvs).equals(bytesOf(kvs))).toBe(true);
-      await watched;
-      await sameRange({ revision });
-      const [own, real] = await Promise.all(clients.map((client) => client.hashKv({ revision: revision + 2 })));
-      expect(own!.hash).toBe(real!.hash);
-    },
-  );
+    const { ID } = await ours.leaseGrant({ TTL: 600 });
+    const revision = await fill(ours, ID);
+    await sameRange({});
+    await sameRange({
+      limit: KEYS - 1,
+      sortOrder: pb.RangeRequest_SortOrder.DESCEND,
+      sortTarget: pb.RangeRequest_SortTarget.VALUE,
+    });
+    const success = [pb.RequestOp.create({ requestRange: pb.RangeRequest.create(prefix) })];
+    await same(async (client) => pb.ResponseOp.encode((await client.txn({ success })).responses[0]!));
+    const body = JSON.stringify({
+      key: prefix.key.toString("base64"),
+      range_end: prefix.rangeEnd.toString("base64"),
+    });
+    await same(async (client) => {
+      const { kvs } = (await (
+        await fetch(`${client.channel.endpoint}/v3/kv/range`, { method: "POST", body })
+      ).json()) as { kvs: unknown };
+      return Buffer.from(JSON.stringify(kvs));
+    });
+    const watched = same((client) => eventsFrom(client, revision + 1));
+    expect((await ours.leaseRevoke({ ID })).header).toMatchObject({ revision: revision + 1 });
+    const { kvs } = await clients[1]!.range(prefix);
+    const { prevKvs, ...removal } = await ours.deleteRange({ ...prefix, prevKv: true });
+    expect(removal).toMatchObject({ deleted: KEYS / 2, header: { revision: revision + 2 } });
+    const bytesOf = (pairs: typeof kvs): Buffer => pb.RangeResponse.encode(pb.RangeResponse.create({ kvs: pairs }));
+    expect(bytesOf(prevKvs).equals(bytesOf(kvs))).toBe(true);
+    await watched;
+    await sameRange({ revision });
+    const [own, real] = await Promise.all(clients.map((client) => client.hashKv({ revision: revision + 2 })));
+    expect(own!.hash).toBe(real!.hash);
+  });
 });

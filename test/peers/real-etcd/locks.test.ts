@@ -115,7 +115,7 @@ describe.skipIf(!isBuilt(release))(isBuilt(release) ? `etcd ${release.version}` 
     ["our", "a real member", true],
     ["real", "a member of ours", false],
   ])(
-    "%s etcdutl snapshot status reads the database of %s when that has ended",
+    "%s etcdutl snapshot status reads the database of %s after that has exited",
     async (_tool, _holder, holderIsReal) => {
       const holder = await started(holderIsReal);
       await holder.ready();

@@ -141,7 +141,7 @@ function oddMember(minor: EtcdMinor, release?: Release): void {
       });
     });
 
-  it("tells that it has no quota", async () => {
+  it("reports that it has no quota", async () => {
     expect((await client.status()).dbSizeQuota).toBe(-1);
     expect(await metric("etcd_server_quota_backend_bytes")).toBe(-1);
     expect((await ctl("endpoint status")).stdout).toContain(", 18 EB, ");

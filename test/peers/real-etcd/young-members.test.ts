@@ -13,7 +13,7 @@ import { minorOf } from "../../../core/base/platform/etcd-versions.ts";
 vi.setConfig({ testTimeout: 180_000 });
 
 describe.each(pinnedReleases.map((release) => [needsRelease(release), release] as const))(
-  "a young member of ours (%s)",
+  "our member before the cluster version is known (%s)",
   (_needs, release) => {
     let cluster: ClusterProcesses;
     beforeEach(async () => {
@@ -31,7 +31,7 @@ describe.each(pinnedReleases.map((release) => [needsRelease(release), release] a
       }
     };
 
-    it.skipIf(!isBuilt(release))("leaves a data-dir with which a real one goes on", async () => {
+    it.skipIf(!isBuilt(release))("leaves a data directory that a real member can use", async () => {
       await cluster.startNew([false]);
       const [ours] = cluster.members;
       await ours!.puts([["k", "ours"]]);
