@@ -1,19 +1,19 @@
 /**
- * What axe finds wrong on a page. Its code goes into a page once, and only what is wrong comes back: most of the time went into carrying
- * the one there and whole reports back.
+ * Accessibility checks with axe. axe is injected once per page and returns only violations, because transferring its
+ * source and full reports takes longer than the checks.
  */
 import axe from "axe-core";
 import type { Page } from "playwright-core";
 
 interface Look {
-  /** only these rules; all when there are none */
+  /** the rules to run; all if empty */
   readonly rules?: readonly string[];
   readonly without?: readonly string[];
-  /** a selector: only what stands there */
+  /** a selector that limits the check */
   readonly within?: string;
 }
 
-/** @returns a text for each rule that is broken, with the elements that break it */
+/** @returns one line for each violated rule, with the offending elements */
 export async function violations(
   page: Page,
   { rules = [], without = [], within = "html" }: Look = {},
@@ -32,13 +32,13 @@ export async function violations(
   })()`);
 }
 
-/** Behind it all is dimmed and cannot be used. */
+/** Overlays. The page behind them is dimmed and inert. */
 const OVER = "dialog[open], [role=menu]";
 
 /**
- * In both themes. The other theme has the same elements in other colours, so there only those are looked at.
+ * Checks both themes. They have the same elements, so only color contrast is checked in the dark one.
  *
- * @returns what is wrong, with the theme before it
+ * @returns the violations, each prefixed with its theme
  */
 export async function violationsInThemes(page: Page): Promise<string[]> {
   const within = (await page.locator(OVER).count()) > 0 ? OVER : "html";

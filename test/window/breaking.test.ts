@@ -1,4 +1,6 @@
-/** Breaking the recorded lab by hand: members dragged away, files hurt, clocks skewed, and what cannot be done with its reason. */
+/**
+ * Fault injection in the UI, on the recorded lab: partitions by dragging, file damage, clock skew, and disabled faults.
+ */
 import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { chromiumPath } from "./browser.ts";
@@ -29,7 +31,7 @@ describe.skipIf(chromiumPath === undefined)(
       const box = (await node(host).boundingBox())!;
       return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
     }
-    /** Carries a member; it stays in the hand until `drop`. */
+    /** Drags a member and keeps the mouse button pressed. */
     async function carry(host: string, to: { x: number; y: number }): Promise<void> {
       const from = await middle(host);
       await page.mouse.move(from.x, from.y);
@@ -49,7 +51,7 @@ describe.skipIf(chromiumPath === undefined)(
       expect(cuts()).toEqual([]);
       await page.mouse.up();
       await expect.poll(cuts).toEqual(between(["m3"], ["m1", "m2", "m4", "m5"]));
-      // it stands where it was put, also when the lab goes on, and a drag was no press
+      // it stays where it was dropped while the lab keeps running, and a drag does not count as a click
       expect(Math.hypot((await middle("m3")).x - away.x, (await middle("m3")).y - away.y)).toBeLessThan(30);
       await expect.poll(() => page.getByTestId("details").count()).toBe(0);
       await carry("m4", { x: away.x - 90, y: away.y });
@@ -115,7 +117,7 @@ describe.skipIf(chromiumPath === undefined)(
       await faults().getByText("data-deleted on m1").waitFor();
       await page.keyboard.press("h");
       await expect.poll(() => faults().count()).toBe(0);
-      // the same in the menu
+      // the context menu gives the same reason
       await node("m2").click({ button: "right" });
       await expect
         .poll(() => page.getByRole("menuitem", { name: "Let the certificate of m2 expire" }).getAttribute("title"))

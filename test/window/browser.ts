@@ -1,9 +1,9 @@
-/** The system's Chromium under Playwright, for tests of the window and for pictures of it. */
+/** Launches the system's Chromium with Playwright, for UI tests and screenshots. */
 import { existsSync } from "node:fs";
 import { chromium } from "playwright-core";
 import type { Browser, BrowserContextOptions } from "playwright-core";
 
-/** The shell without windows of its own first: it is the same browser, and opens pages sooner. */
+/** The headless shell comes first: it is the same browser, and opens pages faster. */
 const candidates = [
   process.env["CHROMIUM"],
   "/usr/bin/chromium-headless-shell",
@@ -13,15 +13,15 @@ const candidates = [
 ];
 
 /**
- * For pages whose host goes away: in a page without a quiet moment the code of what is not open is not on its way just then,
- * which the browser would complain of.
+ * Disables idle prefetching, for tests that stop the backend. Otherwise a chunk could be loading at that moment, and
+ * the browser would log an error.
  */
 export const WITHOUT_QUIET = "window.requestIdleCallback = () => 0";
 
-/** Moving marks take half of what a page costs: those tests have them that look at them, with `reducedMotion: "no-preference"`. */
+/** Animations take half of a page's CPU time. Tests that need them set `reducedMotion: "no-preference"`. */
 export const CALM: BrowserContextOptions = { viewport: { width: 1280, height: 800 }, reducedMotion: "reduce" };
 
-/** Where Chromium is, or undefined: then the tests that need it are skipped by name. */
+/** The path of Chromium. If it is undefined, the tests that need a browser are skipped. */
 export const chromiumPath = candidates.find(
   (path): path is string => path !== undefined && path !== "" && existsSync(path),
 );

@@ -1,4 +1,7 @@
-/** The colours themselves, without a browser: terms are told apart by those who see fewer colours, and text is read on what it stands on. */
+/**
+ * Checks the color tokens without a browser: term colors stay distinct with color blindness, and text has enough
+ * contrast.
+ */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 
@@ -17,7 +20,7 @@ function linear(hex: string): Rgb {
   return [channel(1), channel(3), channel(5)];
 }
 
-/** A token's colour as a sheet has it. @param contrast true: as those see it who want more */
+/** A token's color in the style sheet. @param contrast true for the high-contrast theme */
 function token(name: string, scheme: Scheme, contrast = false): Rgb {
   const found = (sheet: string): RegExpExecArray | null =>
     new RegExp(`--${name}: (?:light-dark\\((#\\w{6}), (#\\w{6})\\)|(#\\w{6}))`).exec(sheet);
@@ -64,7 +67,7 @@ function times(rows: readonly [Rgb, Rgb, Rgb], [r, g, b]: Rgb): Rgb {
   return rows.map(([x, y, z]) => x * r + y * g + z * b) as unknown as Rgb;
 }
 
-/** Distance in OKLab (Ottosson 2020), in hundredths: 2 is just noticed side by side, 10 is plainly another colour. */
+/** Distance in OKLab (Ottosson 2020), in hundredths: 2 is barely noticeable side by side, 10 is clearly different. */
 function distance(a: Rgb, b: Rgb): number {
   const lab = (colour: Rgb): Rgb => {
     const cone = times(
@@ -96,7 +99,7 @@ describe("the colours of terms", () => {
   test.each(Object.entries(sights))("are told apart with %s", (_, sight) => {
     for (const [a, b] of pairs) {
       const apart = distance(times(sight, token(`term-${a}`, "light")), times(sight, token(`term-${b}`, "light")));
-      // terms that follow each other stand side by side; of the others the printed number tells as well
+      // consecutive terms appear side by side; the others are also distinguished by their printed number
       const neighbours = b - a === 1 || b - a === terms.length - 1;
       expect(apart, `term ${a} and term ${b}`).toBeGreaterThan(neighbours ? 8 : 7);
     }

@@ -1,4 +1,4 @@
-/** What the Kubernetes and Drills views make of what they are told, without a window. */
+/** The pure functions behind the Kubernetes view, tested without a browser. */
 import { describe, expect, it } from "vitest";
 import { commandsOf } from "../../core/contract/kube-commands.ts";
 import type { ApiserverView, EtcdOperation, FollowedRequest, KubeRequest } from "../../core/contract/kubernetes.ts";
@@ -54,7 +54,7 @@ const operation = (what: Partial<EtcdOperation>): EtcdOperation => ({
   ...what,
 });
 
-/** A request that made a revision, because of another one. */
+/** A request that created `revision`, caused by revision `cause`. */
 function written(
   revision: number,
   cause: number,

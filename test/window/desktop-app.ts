@@ -1,4 +1,4 @@
-/** The app in Electron, driven from outside: from the working copy, or packed as people install it. */
+/** Launches and drives the desktop app in Electron, from the working copy or as a packaged app. */
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { chmodSync, existsSync, readFileSync, writeFileSync } from "node:fs";
@@ -7,7 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { chromium, _electron as electron, type ElectronApplication, type Page } from "playwright-core";
 import { freePort } from "../peers/harness/ports.ts";
 
-/** Where the electron package keeps its runtime, when it was fetched. */
+/** The path of the electron package's runtime, if it has been downloaded. */
 function runtime(): string | undefined {
   const own = process.env["ELECTRON_OVERRIDE_DIST_PATH"];
   if (own !== undefined && own !== "") return join(own, "electron");
@@ -20,7 +20,7 @@ function runtime(): string | undefined {
 const hasDisplay = process.platform !== "linux" || Boolean(process.env["DISPLAY"] ?? process.env["WAYLAND_DISPLAY"]);
 const built = existsSync(resolve("dist/electron/main.mjs")) && existsSync(resolve("dist/bin/etcd"));
 
-// Chromium's sandbox refuses root: who is root here is somebody else in a user namespace
+// Chromium's sandbox refuses to run as root, so root runs the app as another user in a user namespace
 const isRoot = process.getuid?.() === 0;
 const AS_SOMEBODY = ["--user", "--map-user=1000", "--map-group=1000"];
 const mayRun = !isRoot || spawnSync("unshare", [...AS_SOMEBODY, "unshare", "--user", "true"]).status === 0;
@@ -30,18 +30,18 @@ export const electronPath = hasDisplay && built && mayRun ? runtime() : undefine
 export const WHAT_ELECTRON_NEEDS =
   "needs the runtime of the electron package, which `npm start` fetches, a display, `npm run build`, and for root user namespaces";
 
-/** Packs the app into `folder` as electron-builder does for people. @returns its program */
+/** Packages the app into `folder` with electron-builder, as for a release. @returns its executable */
 export function packed(folder: string): string {
   const env = { ...process.env, ELECTRON_OVERRIDE_DIST_PATH: dirname(electronPath!) };
   execFileSync(process.execPath, ["tools/installers/make.mjs", "dir", "--out", folder], { env, stdio: "pipe" });
   return join(folder, "linux-unpacked", "quorum-lab-app");
 }
 
-/** A command line that starts the app, for whoever runs the tests. */
+/** Wraps a command line so that it can start the app even when the tests run as root. */
 export const asUser = (words: readonly string[]): readonly string[] =>
   isRoot ? ["unshare", ...AS_SOMEBODY, ...words] : words;
 
-/** With all that belongs to a user below `home`, on every system. */
+/** An environment that keeps all user data under `home`, on every platform. */
 export function userEnvironment(home: string): Record<string, string> {
   const data = join(home, "data");
   return {
@@ -62,8 +62,8 @@ const switchesFor = (port: number): string[] => [
 const ATTACH_MS = 10_000;
 
 /**
- * Playwright never ends its launch when it attaches in the 80 ms in which a window commits its page: Chromium shows it the empty
- * frame, and never tells of the navigation. So a second driver has a page that is loaded, and still waited for, loaded again.
+ * Playwright's launch hangs if it attaches during the 80 ms in which a window commits its page: Chromium reports the
+ * empty frame, but never the navigation. So a second driver reloads a loaded page while the launch is still pending.
  */
 async function helpToAttach(port: number, launch: Promise<unknown>): Promise<void> {
   const ended = launch.then(
@@ -72,7 +72,7 @@ async function helpToAttach(port: number, launch: Promise<unknown>): Promise<voi
   );
   const endsSoon = (): Promise<boolean> => Promise.race([ended, sleep(ATTACH_MS, false, { ref: false })]);
   while (!(await endsSoon())) {
-    // a slow app does not listen yet
+    // a slow app may not be listening yet
     const second = await chromium
       .connectOverCDP(`http://127.0.0.1:${port}`, { timeout: ATTACH_MS, noDefaults: true })
       .catch(() => undefined);
@@ -83,9 +83,9 @@ async function helpToAttach(port: number, launch: Promise<unknown>): Promise<voi
 }
 
 /**
- * With access to the main process.
- * @param program the runtime, or a copy of a packed app that allows `--inspect`
- * @param home where it keeps what belongs to its user
+ * Launches the app with access to its main process.
+ * @param program the runtime, or a copy of a packaged app that allows `--inspect`
+ * @param home the directory for its user data
  */
 export async function openDesktopApp(
   program: string,
@@ -121,7 +121,7 @@ async function showsPage(port: number): Promise<boolean> {
     }[];
     return targets.some(({ title }) => title.includes("Quorum Lab"));
   } catch {
-    // it does not listen yet
+    // not listening yet
     return false;
   }
 }
@@ -143,7 +143,7 @@ export async function openPackedApp(program: string, args: readonly string[], ho
     pid: child.pid!,
     page: context.pages()[0]!,
     async close() {
-      // the connection ends with the last window
+      // the connection closes with the last window
       if (runs()) await Promise.allSettled(context.pages().map((page) => page.close()));
       await exited;
     },

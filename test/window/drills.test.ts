@@ -1,7 +1,6 @@
 /**
- * Drills as a learner sees them, one of each flavour, with real members: hint, checks that go green by themselves, debrief, export,
- * the record. The second one's control plane is looked at in the Kubernetes view on the way. The drills here are as short as they can
- * be; what the real ones promise is held by test/drills.
+ * The drill UI with real members, with one drill of each flavor: hints, live checks, debrief, export and results. The
+ * kubeadm drill also covers the Kubernetes view. These drills are minimal; test/drills tests the built-in ones.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -76,7 +75,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
     const press = async (...keys: string[]): Promise<void> => {
       for (const key of keys) await page.keyboard.press(key);
     };
-    /** All that a learner needs is a few steps away without a mouse. */
+    /** Every control that a student needs must be within a few Tab presses. */
     const tabTo = async (id: string): Promise<void> => {
       await page.getByTestId(id).waitFor();
       for (let stops = 0; stops < 10; stops++) {
@@ -97,13 +96,13 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
     };
 
     async function begin(name: string, seed: string): Promise<void> {
-      // a window that comes back from another lab draws its view anew, and the focus is gone with the old one
+      // after a switch from another lab the view is rendered again, which loses the focus
       const inView = (): Promise<boolean> => page.evaluate("document.activeElement.closest('main') !== null");
       for (let tries = 0; tries === 0 || (tries < 5 && !(await inView())); tries++) {
         await press("9");
         await page.getByTestId("drills-list").waitFor();
       }
-      // the list is one stop, at what comes next for this learner
+      // the list is a single tab stop, on the student's next drill
       await tabTo((await page.getByTestId("drills-list").locator("[tabindex='0']").getAttribute("data-testid"))!);
       await press(name === "one-key" ? "Home" : "End", "Enter");
       await tabTo("drill-seed");
@@ -177,7 +176,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       expect(await violations()).toEqual([]);
       await press("8", "Tab", "ArrowRight");
       await expect.poll(() => page.getByRole("radio", { name: "Commands" }).getAttribute("aria-checked")).toBe("true");
-      // it was asked before anybody looked
+      // this command ran before the view was opened
       await page.getByTestId("journey").getByText("kubectl label").waitFor();
       await type("kubectl scale deployment shop --replicas=2");
       await page.getByTestId("journey").getByText("kubectl scale").waitFor();
@@ -191,7 +190,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       await press("8", "Tab", "ArrowRight");
       await page.getByTestId("revisions").getByText("serves").waitFor();
       expect(await violations()).toEqual([]);
-      // before that, one is asked whether to finish all the same
+      // finishing before the check passes would ask for confirmation
       await state("check-done", "passed", "true").first().waitFor();
       await page.getByTestId("drill-finish").click();
       await page.getByText("Passed, 100 of 100 points").waitFor();

@@ -1,11 +1,11 @@
-/** A window that has been open for a working day: what it keeps is as much at the end as after the first hours. */
+/** Leak test: after eight simulated hours, the UI uses about as much memory as after three. */
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { chromiumPath } from "./browser.ts";
 import { browserForWindow, RecordedWindow } from "./recorded-window.ts";
 
 const HOUR = 3600_000;
-/** A tenth of a second's events stand for this much time. */
+/** Simulated time per step of the recorded lab, which normally covers 100 ms. */
 const STEP_MS = 4000;
 const VIEWS = ["cluster", "log", "keys", "timeline", "members", "watchers", "snapshots"] as const;
 
@@ -37,7 +37,7 @@ describe.skipIf(chromiumPath === undefined)(
           for (let step = 0; step < 300; step++) {
             now += STEP_MS;
             lab.step();
-            // no more than a window can take at once
+            // let the UI keep up
             if (step % 50 === 0) await page.evaluate("new Promise(requestAnimationFrame)");
           }
           await lab.execute("fault.link", { from: "m1", to: "m2", kind: "delay", amount: 5 });
@@ -45,12 +45,12 @@ describe.skipIf(chromiumPath === undefined)(
           await lab.execute("fault.heal", {});
         }
         await page.getByTestId("view-cluster").click();
-        // what is fetched at ease has come, and marks have landed, however long that takes a busy machine
+        // wait for prefetching and message animations to finish, however long that takes under load
         await page.waitForTimeout(1500);
         await expect.poll(() => page.locator(".flight").count()).toBe(0);
         return settled();
       };
-      /** What is left once nothing more goes: elements that the page let go of may take some collections. */
+      /** Collects garbage until the DOM node count stops falling: detached elements may take several collections. */
       const settled = async (before = Infinity): Promise<{ megabytes: number; nodes: number; listeners: number }> => {
         await devtools.send("HeapProfiler.collectGarbage");
         const { usedSize } = await devtools.send("Runtime.getHeapUsage");

@@ -1,4 +1,4 @@
-/** The desktop app: as `npm start` opens it, and packed as people install it. With WINDOW_IN=electron other tests of the window run in it too. */
+/** The desktop app, as `npm start` opens it and as a packaged app. WINDOW_IN=electron runs other UI tests in it too. */
 import { execFile } from "node:child_process";
 import {
   existsSync,
@@ -59,7 +59,7 @@ describe.skipIf(electronPath === undefined)(
       await serving(app.page, 1);
       return app;
     }
-    /** Types into the terminal of m1 and waits for what it answers. */
+    /** Types a line into the terminal of m1 and waits for the given output. */
     async function typed(page: Page, line: string, answer: string | RegExp): Promise<void> {
       await page.getByTestId("terminal-input-m1").focus();
       await page.keyboard.type(`clear; ${line}\n`);
@@ -130,7 +130,7 @@ describe.skipIf(electronPath === undefined)(
           });
           return details;
         });
-        // the same command line again is no error
+        // repeating the same command line is not an error
         await startAgain(...args);
         await startAgain("--labs", "elsewhere");
         await startAgain("--lab", "./other", "--publish", "127.0.0.1:0:m7:2379");

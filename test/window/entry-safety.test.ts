@@ -18,7 +18,7 @@ interface Member {
   readonly overwritten?: readonly LogEntryView[];
 }
 
-/** What is said about m1's copy of `selected` in term `term`. */
+/** The explanation for m1's copy of `selected` in term `term`. */
 function explained(selected: LogEntryView, term: number, ...members: readonly Member[]): string {
   const state: LabState = {
     ...base,

@@ -1,7 +1,7 @@
 /**
- * Figure 8 of the Raft paper, made by hand in the window on five real members: messages are let go or lost one by one, timers are
- * fired, members killed. An entry of an old term that lies on a majority may still be overwritten; what a leader's own entry has
- * committed may not.
+ * Reproduces figure 8 of the Raft paper in step mode, on five real members, by delivering and dropping single messages,
+ * firing timers and killing members. An entry from an old term can be overwritten even when a majority has it. It is
+ * safe once an entry from the leader's own term has committed it.
  */
 import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
@@ -19,7 +19,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
     beforeAll(async () => {
       window = await ProgramWindow.open(60_000, () => ["--members", "5"]);
       ({ page } = window);
-      // the mail room draws only the letters that it has room for
+      // the message queue renders only the rows that fit
       await page.getByTestId("welcome-close").click();
     });
     afterAll(() => window?.close());
@@ -30,7 +30,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
     const letters = (): Locator => page.getByTestId("letters").getByRole("option");
     const role = async (host: string): Promise<string> =>
       (await lane(host).getByRole("rowheader").innerText()).replace(host, "").trim();
-    /** What the lane shows at an index, in words; "" where it has nothing. */
+    /** The label of the lane's cell at an index; "" if there is no entry. */
     const cell = async (host: string, index: number): Promise<string> => {
       const name = await lane(host)
         .getByRole("gridcell", { name: `entry ${index},` })
@@ -59,8 +59,9 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
     }
 
     /**
-     * Takes the letters from the top by key, lets those go of which `goes` says so and loses the others, until `reached`. When nothing waits,
-     * `asks` has its next tick: a leader's heartbeat is due, after whose answer it sends again what was lost, or a candidate asks once more.
+     * Works through the message queue by keyboard until `reached`: delivers the messages that `goes` accepts and drops
+     * the rest. When the queue is empty, it fires the timer of `asks`. A leader then sends a heartbeat and, after the
+     * response, resends dropped entries; a candidate starts another election.
      */
     async function play(
       what: string,
@@ -70,7 +71,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
     ): Promise<void> {
       await until(what, async () => {
         await page.getByTestId("letters").focus();
-        // some at a time: where a leader serves, each read brings more of them than a busy machine takes away
+        // in batches: while a leader is serving, reads add messages faster than a loaded computer removes them
         for (let left = 12; left > 0; left--) {
           const waiting = await letters().allInnerTexts();
           if (waiting.length === 0) break;
@@ -81,17 +82,18 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
         if (await reached()) return true;
         if (asks !== "" && (await letters().count()) === 0) {
           await page.getByTestId(`fire-${asks}`).click();
-          // ten ticks before the window has shown the letters of one would be an election timeout without an answer: a leader steps down
+          // wait for this tick's messages: ten ticks without a response are an election timeout, and a leader steps
+          // down
           await letters().first().waitFor();
         }
         return false;
       });
     }
 
-    /** `host` campaigns, and only `voters` hear of it. */
+    /** `host` starts an election, and only `voters` receive its requests. */
     async function elect(host: string, voters: readonly string[]): Promise<void> {
       await page.getByTestId("pass-time").click();
-      // a first try may only teach it the others' term
+      // the first attempt may only update it to the others' term
       await until(`${host} leads`, async () => {
         await page.getByTestId(`fire-${host}`).click();
         let quiet = 0;
@@ -120,7 +122,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
 
     test("an old entry on a majority is overwritten; what is committed by a leader's own entry stays (figure 8)", async () => {
       await page.getByTestId("sentence").getByText("5 of 5 members serve.").waitFor();
-      // the last entry of a founding is the cluster's version, up to four seconds later: it is not to take the figure's index
+      // bootstrap's last entry sets the cluster version, up to four seconds later; it must not take the figure's index
       await page.getByTestId("terminal-input-m1").focus();
       await page.keyboard.type(
         `until etcdctl endpoint status -w fields | grep -q 'StorageVersion.*"${ETCD_MINORS[0]}'; do sleep 0.2; done; echo founded\n`,
@@ -146,7 +148,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       const index = Number(before) + 1;
       const old = `term ${term}, not committed yet`;
 
-      // (a) S1 leads and brings an entry to S2 alone
+      // (a) S1 is the leader and replicates an entry to S2 only
       await page.getByTestId(`terminal-tab-${s1}`).click();
       await page.getByTestId(`terminal-input-${s1}`).focus();
       await page.keyboard.type("etcdctl put figure 8 && echo acknowledged\n");
@@ -161,14 +163,14 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
         .click();
       await why(/on disk at 2 of the 3 members that a majority takes/);
 
-      // (b) S1 crashes; S5 is elected by S3 and S4 and has another entry there
+      // (b) S1 crashes; S5 is elected by S3 and S4 and appends a different entry at that index
       await crash(s1);
       await elect(s5, [s3, s4]);
       await until("S5 has an entry of its own", async () => (await cell(s5, index)).endsWith("not committed yet"));
       const other = /term \d+/.exec(await cell(s5, index))![0];
       expect(other).not.toBe(`term ${term}`);
 
-      // (c) S5 crashes; S1 comes back, is elected, and goes on: the old entry is on a majority now, and not committed
+      // (c) S5 crashes; S1 restarts, is elected, and replicates the old entry to a majority, which does not commit it
       await crash(s5);
       await restart(s1);
       await elect(s1, [s2, s3, s4]);
@@ -181,7 +183,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       await why(/^A majority has it on disk, and it may still be overwritten/);
       expect(await Promise.all([s1, s2, s3].map((host) => cell(host, index)))).toEqual([old, old, old]);
 
-      // (d) S1 crashes; S5 comes back, is elected by S2 and S4, and its entry overwrites the old one
+      // (d) S1 crashes; S5 restarts, is elected by S2 and S4, and its entry overwrites the old one
       await crash(s1);
       await restart(s5);
       await elect(s5, [s2, s4]);
@@ -194,7 +196,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
         s5,
       );
       await why(/^A leader of a later term overwrote it/);
-      // S5's own entry of the old term lies on two now, and nothing of its present term on a majority: still nothing is committed
+      // two members now have S5's older entry, and no majority has an entry from its current term: nothing is committed
       await until("S5's entry is on S2's disk, and not committed", async () =>
         (await cell(s2, index)).startsWith(`${other}, not committed yet`),
       );
@@ -205,7 +207,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
         s5,
       );
 
-      // (e) an entry of S5's present term is on a majority: S1, whose log is as long, is not elected any more, and what is committed stays
+      // (e) a majority has an entry from S5's current term: S1 cannot be elected, although its log is as long
       await restart(s1);
       await page.getByTestId("pass-time").click();
       await page.getByTestId(`fire-${s1}`).click();
@@ -221,7 +223,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       );
       expect(await role(s1)).not.toBe("leader");
 
-      // and by itself again: one log, without what was never acknowledged
+      // exit step mode: the logs converge, without the entry that was never acknowledged
       await page.keyboard.press("h");
       for (const host of hosts)
         await until(`${host} has what was committed`, async () =>

@@ -1,4 +1,6 @@
-/** A recorded lab whose members write as fast as one wants: its changes go through the lab's own feed, which gathers and samples them. */
+/**
+ * A recorded lab with any write rate. Its changes pass through the real change feed, which batches and samples them.
+ */
 import { ChangeFeed } from "../../core/lab/observation/change-feed.ts";
 import type { ChangesFrame, LabHost } from "../../core/contract/host.ts";
 import type { CommandName } from "../../core/contract/protocol.ts";
@@ -26,7 +28,7 @@ export class FloodedLab implements LabHost {
     return this.last;
   }
 
-  /** So many puts go through the cluster at once: entries, messages, keys and what members say of themselves; and an event each hundred. */
+  /** Simulates `count` puts at once: entries, messages, key changes, member status, and one event per hundred puts. */
   write(count: number): void {
     const { members } = this.feed.state;
     const leader = members[0]!;

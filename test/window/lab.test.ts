@@ -1,6 +1,6 @@
 /**
- * The real thing as a user has it: `npm start`, a browser, three members, the playbook typed into the terminal, the leader killed with
- * its button, a key seen to appear, the cluster restored from a snapshot. Pictures of every view in both themes go to test/screens.
+ * End-to-end test with `npm start`, a browser and three real members: types the playbook into the terminal, kills the
+ * leader, and restores the cluster from a snapshot. Screenshots of every view in both themes go to test/screens.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -13,7 +13,7 @@ import { chromiumPath, launchChromium } from "./browser.ts";
 
 const screens = resolve("test/screens");
 
-/** Polls until `found` gives something. */
+/** Polls until `found` returns a value. */
 async function eventually<T>(
   what: string,
   found: () => T | undefined | Promise<T | undefined>,
@@ -44,7 +44,7 @@ describe.skipIf(chromiumPath === undefined)(
       lab = spawn("npm", ["start", "--silent", "--", "--browser", "--no-open", "--lab", join(folder, "lab")], {
         stdio: ["ignore", "pipe", "pipe"],
         detached: true,
-        // what somebody chose in the window lies in the user's data folder
+        // UI settings are stored in the user data directory
         env: { ...process.env, XDG_DATA_HOME: join(folder, "data") },
       });
       for (const stream of [lab.stdout!, lab.stderr!])
@@ -62,7 +62,7 @@ describe.skipIf(chromiumPath === undefined)(
         if (message.type() === "error") errors.push(message.text());
       });
       await page.goto(url);
-      // a build that is not fresh is made anew first
+      // a stale build is rebuilt first
     }, 180_000);
 
     afterAll(async () => {
@@ -74,7 +74,7 @@ describe.skipIf(chromiumPath === undefined)(
       expect(errors).toEqual([]);
     });
 
-    // what the window showed says more than what was waited for
+    // a screenshot explains a failure better than the timeout message
     beforeEach(({ task }) => {
       onTestFailed(async () => {
         await page.screenshot({ path: join(screens, `failed-${task.name.slice(0, 30).replace(/\W+/g, "-")}.png`) });
@@ -87,7 +87,7 @@ describe.skipIf(chromiumPath === undefined)(
       );
     };
     const terminal = (): Promise<string> => page.locator(".xterm-rows").first().innerText();
-    /** Types a line and waits for what it makes appear. */
+    /** Types a line and waits for the given output. */
     const type = async (line: string, appears?: RegExp): Promise<void> => {
       await page.getByTestId("terminal-input-m1").focus();
       await page.keyboard.type(`${line}\n`);
@@ -197,7 +197,7 @@ describe.skipIf(chromiumPath === undefined)(
       await lease.click();
       await page.getByTestId("lease-deletes").getByText("this key is deleted").waitFor();
       await page.screenshot({ path: join(screens, "lab-watchers-lease.png") });
-      // what is selected is told of in every view
+      // the inspector shows the selection in every view
       await page.getByTestId("view-cluster").click();
       await page.getByTestId("lease-deletes").getByText("this key is deleted").waitFor();
       await page.getByTestId("lease-revoke").click();

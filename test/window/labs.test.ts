@@ -1,6 +1,6 @@
 /**
- * Labs in the window, with real members: one is made from a template, shown beside the first, copied, and deleted; with the mouse
- * and by keyboard alone. The first lab goes on meanwhile.
+ * Lab management in the UI, with real members: create from a template, switch, clone and delete, by mouse and by
+ * keyboard. The first lab keeps running meanwhile.
  */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -61,7 +61,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       await page.keyboard.type("env | grep -c ETCDCTL_; etcdctl put only/here 1\n");
       await page.getByTestId("view-keys").click();
       await page.getByTestId("key-list").getByText("only/").first().waitFor();
-      // a window that begins anew shows what it showed
+      // a reload keeps the lab and the view
       await page.reload();
       await shown("With certificates");
       await page.getByTestId("key-list").getByText("only/").first().waitFor();

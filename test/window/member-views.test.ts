@@ -1,4 +1,4 @@
-/** Snapshots, Members, Watchers: what each shows and does on recorded data in a real browser, by keyboard too, without axe's complaints. */
+/** The Snapshots, Members and Watchers views on the recorded lab, including keyboard use and accessibility. */
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Browser, BrowserContext, Page } from "playwright-core";
@@ -211,7 +211,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId("view-snapshots").click();
       await page.getByText("No snapshot files yet").waitFor();
       await clean("empty");
-      // where nobody leads the terminal's code comes a while after the start: it is not to be on its way when the host goes
+      // without a leader the terminal's code loads late; it must not be loading when the backend stops
       await expect
         .poll(() =>
           page.evaluate<number>(
@@ -222,7 +222,7 @@ describe.skipIf(chromiumPath === undefined)(
       await served.close();
       await page.getByTestId("disconnected").waitFor();
       await expect.poll(() => page.getByTestId("snapshot-save").isDisabled()).toBe(true);
-      // what was not opened before is not asked for while nobody is there to give it
+      // a view that is not loaded yet is not requested while the backend is down
       await page.getByTestId("view-log").click();
       await page.getByText("This part of the window is still with the lab").waitFor();
       served = await serveWindow({ host: lab, folder, port: served.port, token: served.token });

@@ -1,3 +1,4 @@
+/** The packaging configuration and the command line of the desktop app, tested without Electron. */
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { describe, expect, test } from "vitest";

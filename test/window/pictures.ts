@@ -1,6 +1,6 @@
 /**
- * `npm run pictures`: makes resources/window.png from a real run: a lab of five members under load, whose leader was killed, with one
- * link slow. A second of what happened then is worth more than a quiet cluster.
+ * `npm run pictures`: creates resources/window.png from a real run. It shows five members under load, just after the
+ * leader was killed, with latency on one link, because a failover shows more than an idle cluster.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -53,7 +53,7 @@ try {
     page,
     "clear; etcdctl put /shop/carts/7 half; etcdctl member list -w table",
     leader === "m1" ? "m2" : "m1",
-  ); // a host whose member lives
+  ); // a host whose member is running
   await page.locator(".xterm-rows").first().getByText("started").first().waitFor();
   await page
     .getByTestId("happened")
@@ -61,7 +61,7 @@ try {
     .first()
     .click();
   await page.mouse.move(5, SIZE.height - 5);
-  // somebody writes meanwhile: the picture is taken when an entry is on its way, and nothing is left of the menu
+  // keep writing: the screenshot is taken while an append is in flight and after the menu has closed
   const busy = leader === "m5" ? "m4" : "m5";
   await type(page, "for i in $(seq 80); do etcdctl put /shop/carts/$i full; done > /dev/null", busy);
   await page.getByTestId(`terminal-tab-${leader === "m1" ? "m2" : "m1"}`).click();

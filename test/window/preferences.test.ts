@@ -1,4 +1,4 @@
-/** What a window remembers of its user: on every port, and whatever an earlier or a later release has stored. */
+/** UI settings persist across ports and browsers, and tolerate values stored by earlier or later releases. */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -10,7 +10,7 @@ import { CALM, chromiumPath } from "./browser.ts";
 import { RecordedLab } from "./recorded-lab.ts";
 import { browserForWindow, RecordedWindow } from "./recorded-window.ts";
 
-/** As 0.1.0 at 2b63522 left it (test/released). */
+/** The settings as 0.1.0 at 2b63522 stored them (test/released). */
 const RELEASED =
   '{"theme":"dark","contrast":"system","view":"keys","layout":"ring","memberHost":"","memberTab":"metrics","moving":true,"dockOpen":true,"dockHeight":0,"sideWidth":304,"dockSide":"bottom","dockWidth":520,"inspector":"right","drillSide":"left","drillWidth":304,"terminalSize":12}';
 
@@ -39,7 +39,7 @@ describe.skipIf(chromiumPath === undefined)(
     test("are the same on another port and in another browser, and what only a browser had is taken over", async () => {
       const folder = mkdtempSync(join(tmpdir(), "quorum-preferences-"));
       const file = join(folder, "data", "window.json");
-      /** A start of the program, on a port of its own, and a browser that has never seen it but for what is stored in it. */
+      /** Starts a server on a new port, and a fresh browser context that has only `stored` in its local storage. */
       const start = async (look: (page: Page) => Promise<void>, stored?: string): Promise<void> => {
         const lab = new RecordedLab();
         const served = await serveWindow({

@@ -1,4 +1,4 @@
-/** The window as a tool for teaching: presenter mode, windows of their own, panes, links in the terminal, more contrast. */
+/** UI features for teaching: presenter mode, separate windows, pane layout, terminal links and high contrast. */
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { chromiumPath, WITHOUT_QUIET } from "./browser.ts";
@@ -112,7 +112,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.keyboard.type("etcdctl put linked/key 1 # m2, revision 3\n");
       const rows = page.locator(".xterm-rows").first();
       await rows.getByText("OK").first().waitFor();
-      // a key is known from the log, which the window takes in late while no view shows it, and a menu stays as it was opened
+      // key links come from the Raft log, which updates late while hidden, and an open menu does not update
       await expect
         .poll(async () => {
           if (await page.getByRole("menu").isVisible()) await page.keyboard.press("Escape");
@@ -179,7 +179,7 @@ describe.skipIf(chromiumPath === undefined)(
       await window.serveAgain();
       await page.getByTestId("disconnected").waitFor({ state: "detached" });
       await page.getByTestId("terminal-input-m1").waitFor({ state: "attached" });
-      // the browser says what it could not load
+      // the browser logs the failed load
       expect(new Set(window.errors.splice(0))).toEqual(new Set(["Failed to load resource: net::ERR_FAILED"]));
     });
   },

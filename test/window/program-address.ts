@@ -1,6 +1,6 @@
 import type { ChildProcess } from "node:child_process";
 
-/** What it prints when its window can be opened. */
+/** Resolves to the URL that quorum-lab prints once its UI is ready. */
 export function addressOf(lab: ChildProcess): Promise<string> {
   return new Promise((found, reject) => {
     let output = "";

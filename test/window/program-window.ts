@@ -1,6 +1,6 @@
 /**
- * The program itself with real members, and its window: started, watched for errors, and put away with its folder. In Chromium, or
- * with WINDOW_IN=electron as the desktop app.
+ * Runs quorum-lab with real members and opens its UI, in Chromium or, with WINDOW_IN=electron, as the desktop app.
+ * Collects page errors, and removes the temporary directory on close.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -19,15 +19,15 @@ export const programIsThere = existsSync(program);
 
 interface Shown {
   readonly page: Page;
-  /** @returns what the page gives to be saved when `ask` asks for it, as text */
+  /** @returns the text of the download that `ask` triggers */
   saved(ask: () => Promise<void>): Promise<string>;
-  /** ends the program and its window */
+  /** stops the program and closes its window */
   close(): Promise<void>;
 }
 
-/** @param watch takes the page before it loads */
+/** @param watch called with the page before it loads */
 async function inChromium(args: readonly string[], base: string, watch: (page: Page) => void): Promise<Shown> {
-  // the learner's record lies in the user's data folder
+  // drill results are stored in the user data directory
   const env = { ...process.env, XDG_DATA_HOME: join(base, "data"), HOME: base };
   const lab: ChildProcess = spawn(program, ["start", "--no-open", ...args], {
     stdio: ["ignore", "pipe", "inherit"],
@@ -62,7 +62,7 @@ async function inElectron(args: readonly string[], base: string, watch: (page: P
     page,
     async saved(ask) {
       const path = join(base, "saved");
-      // where a person would be asked
+      // replaces the save dialog
       const done = app.evaluate(
         ({ session }, where) =>
           new Promise<string>((resolve) =>
@@ -92,7 +92,7 @@ export class ProgramWindow {
     this.page = shown.page;
   }
 
-  /** A lab of one member. @param prepare puts what it needs into its folder, and says with which arguments it starts */
+  /** Opens a lab with one member. @param prepare creates files in the base directory and returns extra arguments */
   static async open(
     timeoutMs: number,
     prepare: (base: string) => readonly string[] = () => [],
@@ -104,7 +104,7 @@ export class ProgramWindow {
       page.setDefaultTimeout(timeoutMs);
       page.on("pageerror", (error) => errors.push(error.message));
       page.on("console", (message) => {
-        // a page that begins anew leaves its connection
+        // a reload closes the WebSocket
         if (message.type() === "error" && !/WebSocket/.test(message.text())) errors.push(message.text());
       });
     };
@@ -112,12 +112,12 @@ export class ProgramWindow {
     return new ProgramWindow(base, shown, errors);
   }
 
-  /** @returns what the page gives to be saved when `ask` asks for it, as text */
+  /** @returns the text of the download that `ask` triggers */
   saved(ask: () => Promise<void>): Promise<string> {
     return this.shown.saved(ask);
   }
 
-  /** For a test that is about to begin: a picture of where it failed. */
+  /** Call before a test to take a screenshot if it fails. */
   pictureOnFailure({ task }: TestContext): void {
     onTestFailed(async () => {
       mkdirSync(screens, { recursive: true });

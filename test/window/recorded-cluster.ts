@@ -1,6 +1,6 @@
 /**
- * The cluster of the recorded lab: members that look like Raft from outside, from one seed. Everything that happens is told as a change,
- * which also makes the state.
+ * The fake cluster of the recorded lab: members that resemble Raft from outside, deterministic for a seed. Every event
+ * is emitted as a change, and the state is reduced from those changes.
  */
 import { linkFaults } from "../../core/contract/link-faults/index.ts";
 import { CommandError } from "../../core/contract/host.ts";
@@ -53,7 +53,7 @@ function impossible(runs: boolean): ImpossibleFaults {
 export class RecordedCluster {
   state: LabState;
   readonly ways = new Map<number, RequestWay>();
-  /** tenths of a second that have gone by */
+  /** elapsed steps of 100 ms */
   steps = 0;
   /** the newest entry's index */
   last = 1180;
@@ -91,13 +91,13 @@ export class RecordedCluster {
     if (members > 0) this.#past(names, at);
   }
 
-  /** A change that somebody else made: it is told, and the state is as it says. */
+  /** Applies a change to the state and emits it. */
   add(change: Change): void {
     this.state = reduce(this.state, change);
     this.#onChange(change);
   }
 
-  /** One tenth of a second of the lab's life. */
+  /** Advances the cluster by 100 ms. */
   step(): void {
     this.steps += 1;
     this.#elect();
@@ -114,7 +114,7 @@ export class RecordedCluster {
     }
   }
 
-  /** As members of a quiet lab told it. */
+  /** A request trace with the timings of an idle lab. */
   #recordedWay(leader: string, { index, term, key, operation, at }: LogEntryView): RequestWay {
     const steps: WayStep[] = [];
     const tell = (ms: number, step: WayStep["step"], host: string, other = ""): void => {
@@ -142,7 +142,7 @@ export class RecordedCluster {
     return { request: index.toString(16), operation, key, index, term, steps };
   }
 
-  /** A put through the leader; false when nobody leads. */
+  /** Puts a key through the leader; false if there is no leader. */
   write(key: string, value: string): boolean {
     const leader = this.#leader();
     if (leader === null) return false;
@@ -291,7 +291,7 @@ export class RecordedCluster {
       if (!this.#reaches(leader, other)) continue;
       const mind = this.mind(other);
       this.#message(other, leader, "MsgHeartbeatResp", {});
-      // Whoever comes back takes the leader's term and catches up.
+      // A member that rejoins adopts the leader's term and catches up.
       Object.assign(mind, { elapsed: 0, term: this.mind(leader).term, lead: leader, role: "follower" });
       const behind =
         this.state.logs.find((log) => log.host === leader)?.entries.filter((entry) => entry.index > mind.match) ?? [];
@@ -496,7 +496,7 @@ export class RecordedCluster {
     if (member !== undefined) this.add({ type: "member", member: { ...member, raft: this.#raft(host) } });
   }
 
-  /** What happened before the window opened: two terms, a hundred and fifty entries, a few words. */
+  /** The history before the UI opened: two terms, their log entries and a few events. */
   #past(names: readonly string[], at: number): void {
     const leader = names[0] ?? "m1";
     const other = names[1] ?? leader;
@@ -559,7 +559,7 @@ export class RecordedCluster {
       });
   }
 
-  /** A follower with entries of its own that a later leader overwrote: for the pictures. */
+  /** Gives a follower entries that a later leader overwrote. */
   overwrite(host: string): void {
     const mind = this.mind(host);
     const from = this.last - 5;

@@ -1,4 +1,4 @@
-/** A small store with revisions, for the recorded lab: sorted keys, history, compaction. Made up, but of the true shape. */
+/** A small fake key-value store for the recorded lab, with sorted keys, revisions and history. */
 import { CommandError } from "../../core/contract/host.ts";
 import type { Commands, KeyDetail, KeyRevision, KeySummary } from "../../core/contract/protocol.ts";
 
@@ -23,7 +23,7 @@ export class RecordedKeys {
   readonly #keys = new Map<string, Stored>();
   #sorted: string[] | null = null;
 
-  /** @param onStep told of each change: the key as characters, its facts and its value */
+  /** @param onStep called for each change with the key as a Latin-1 string, its metadata and its value */
   constructor(private readonly onStep: (name: string, facts: KeySummary, value: string) => void = () => undefined) {}
 
   get count(): number {
@@ -136,7 +136,7 @@ export class RecordedKeys {
   }
 }
 
-/** @param revision 0: now */
+/** @param revision 0 for the latest */
 function stepAt(stored: Stored | undefined, revision: number): Step | undefined {
   return revision === 0 ? stored?.steps.at(-1) : stored?.steps.findLast((step) => step.revision <= revision);
 }
@@ -155,7 +155,7 @@ function lowerBound(sorted: readonly string[], wanted: string): number {
 const namespaces = ["default", "kube-system", "shop"];
 const words = ["api", "cart", "catalog", "checkout", "front", "ledger", "mail", "orders", "search", "users"];
 
-/** What a small Kubernetes would keep, and `many` plain keys beside it. */
+/** Adds the keys of a small Kubernetes cluster, and `many` plain keys. */
 export function fillKeys(store: RecordedKeys, many: number): void {
   for (const node of ["m1", "m2", "m3"]) {
     store.put(

@@ -1,6 +1,6 @@
 /**
- * A lab that plays believable, made-up data from one seed, so that the window can be seen, judged and tested without a
- * cluster. It follows the contract and looks like Raft from outside; nothing in it is Raft.
+ * A fake backend that generates plausible data from a seed, so that the UI can be viewed and tested without a cluster.
+ * It implements the contract and resembles Raft from outside, but does not run Raft.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { diskFaults } from "../../core/contract/host-faults/index.ts";
@@ -22,18 +22,18 @@ import { RecordedShell } from "./recorded-shell.ts";
 export interface RecordedLabOptions {
   readonly members?: number;
   readonly seed?: number;
-  /** plain keys beside the Kubernetes-like ones */
+  /** the number of plain keys in addition to the Kubernetes-like ones */
   readonly keys?: number;
   /** keys that differ between a snapshot and now */
   readonly differences?: number;
-  /** false: no time passes but through `step` */
+  /** false: time advances only through `step` */
   readonly live?: boolean;
   readonly now?: () => number;
-  /** nothing has happened yet and no member is there */
+  /** no members and no history */
   readonly empty?: boolean;
-  /** hosts on which etcd is still to be set up */
+  /** hosts without etcd */
   readonly bare?: boolean;
-  /** false: the past knows what happened, and not what windows asked; all there is to ask is much to write down every 15 s of hours */
+  /** false: record events only, without traces and samples, which are costly to record every 15 s for hours */
   readonly answers?: boolean;
 }
 
@@ -52,9 +52,9 @@ export class RecordedLab implements LabHost {
   );
   readonly views: RecordedViews;
   readonly recorder: Recorder;
-  /** every command that came, in order */
+  /** every command received, in order */
   readonly executed: CommandName[] = [];
-  /** so long an answer is on its way, as that of a busy cluster */
+  /** response latency, to simulate a busy cluster */
   answerMs = 0;
   readonly #shells = new Map<string, RecordedShell>();
   readonly #listeners = new Set<(frame: ChangesFrame) => void>();
@@ -92,7 +92,7 @@ export class RecordedLab implements LabHost {
       }));
       this.#cluster.state = { ...this.state, members, logs: [], timeline: [] };
     }
-    // what brought the first state about is in it already
+    // the initial state already includes these changes
     this.#pending = [];
     this.recorder = new Recorder({
       clock: { ...nodeClock, now: this.#now },
@@ -128,19 +128,19 @@ export class RecordedLab implements LabHost {
     return this.#cluster.state;
   }
 
-  /** One tenth of a second of the lab's life. */
+  /** Advances the lab by 100 ms. */
   step(): void {
     this.#cluster.step();
     for (const change of this.views.tell(this.#cluster.steps)) this.#cluster.add(change);
     this.#flush();
   }
 
-  /** A put through the leader; false when nobody leads. */
+  /** Puts a key through the leader; false if there is no leader. */
   write(key: string, value: string): boolean {
     return this.#cluster.write(key, value);
   }
 
-  /** A follower with entries of its own that a later leader overwrote: for the pictures. */
+  /** Gives a follower entries that a later leader overwrote. */
   overwrite(host: string): void {
     this.#cluster.overwrite(host);
     this.#flush();

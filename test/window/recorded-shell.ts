@@ -1,4 +1,4 @@
-/** What the recorded lab answers in a terminal: a prompt, an echo, and a handful of lines that look like the real ones. */
+/** The fake shell of the recorded lab: a prompt, echo, and realistic output for a few commands. */
 import type { RecordedLab } from "./recorded-lab.ts";
 
 const GREEN = "\x1b[32m";

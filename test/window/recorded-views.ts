@@ -1,4 +1,4 @@
-/** What the recorded lab answers to the Snapshots, Member and Watchers views: made up, of the true shape, with one damaged file. */
+/** The recorded lab's fake data for the Snapshots, Members and Watchers views, including one corrupt snapshot. */
 import { CommandError } from "../../core/contract/host.ts";
 import type { DataFile, PageRow, PairRow, WalRow } from "../../core/contract/data-dir.ts";
 import type { LogLineView, MeterSample } from "../../core/contract/member-page.ts";
@@ -11,7 +11,7 @@ export interface RecordedViewsOptions {
   readonly now: () => number;
   readonly hosts: () => readonly { readonly host: string; readonly id: string }[];
   readonly revision: () => number;
-  /** differing keys of a comparison */
+  /** the number of keys that differ in a comparison */
   readonly differences: number;
 }
 
@@ -47,13 +47,13 @@ export class RecordedViews {
     this.leases.set("694d8e2a11f00c44", { granted: 900, endsAt: at + 900_000, keys: [] });
   }
 
-  /** What is told in one tenth of a second, `steps` since the beginning. */
+  /** The changes of one step of 100 ms. @param steps the number of steps so far */
   tell(steps: number): Change[] {
     if (steps % 10 !== 0) return [];
     const changes: Change[] = steps % 150 === 0 ? [this.changed()] : [];
     for (const { host } of this.options.hosts()) {
       changes.push({ type: "meters", host, sample: this.#sample(host, steps) });
-      // as a lab asks for the recording, also while nobody looks
+      // like a real lab, poll for the recording even while the view is closed
       if (this.looked.has("watching ") || steps % 50 === 0) changes.push(this.#watching(host));
       if (this.looked.has(`journal ${host}`))
         changes.push({
@@ -66,7 +66,7 @@ export class RecordedViews {
     return changes;
   }
 
-  /** undefined: not of these views. */
+  /** @returns undefined if the command does not belong to these views */
   execute(name: CommandName, args: unknown): unknown {
     const a = args as Record<string, never> & { host: string; file: string; from: number; limit: number; id: string };
     switch (name) {

@@ -1,4 +1,4 @@
-/** The built window on a recorded lab in Chromium: opened, watched for errors, and put away. One browser serves a whole file of tests. */
+/** Opens the built UI on a recorded lab in Chromium and collects page errors. The tests of a file share one browser. */
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from "playwright-core";
@@ -13,7 +13,7 @@ const folder = resolve(process.env["WINDOW_FOLDER"] ?? "dist/window");
 
 export class RecordedWindow {
   served!: ServedWindow;
-  /** what the page complained of: among it would be every breach of the content security policy */
+  /** page and console errors, including any Content Security Policy violations */
   readonly errors: string[] = [];
 
   private constructor(
@@ -51,7 +51,7 @@ export class RecordedWindow {
     });
   }
 
-  /** The host comes back at the address that it had. */
+  /** Restarts the UI server at the same address. */
   async serveAgain(): Promise<void> {
     this.served = await serveWindow({ host: this.lab, folder, port: this.served.port, token: this.served.token });
   }
@@ -62,7 +62,7 @@ export class RecordedWindow {
     await this.page.keyboard.press("Enter");
   }
 
-  /** @param rules only these; all when there are none */
+  /** @param rules the rules to run; all if empty */
   violations(...rules: string[]): Promise<string[]> {
     return violations(this.page, { rules });
   }
@@ -75,7 +75,7 @@ export class RecordedWindow {
   }
 }
 
-/** The browser for a file of tests; the window is built where it is not there. */
+/** Launches the browser for a test file, and builds the UI first if it is missing. */
 export async function browserForWindow(): Promise<Browser> {
   if (!existsSync(`${folder}/index.html`)) {
     const { build } = await import("vite");

@@ -1,4 +1,4 @@
-/** Going back in the window: by hand and played, what is shown and what is not, saved to a file and opened without a cluster. */
+/** Rewind: scrubbing and playback, what each view shows of the past, and saving and opening recordings. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -35,14 +35,17 @@ describe.skipIf(chromiumPath === undefined)(
     const sentence = (): ReturnType<Page["getByTestId"]> => page.getByTestId("sentence");
     const clock = (at: number): string => new Date(at).toTimeString().slice(0, 8);
 
-    /** A lab with half a minute behind it: a line is typed at 5 s, the leader m1 is killed at 12 s and comes back at 20 s. Then time stands still. */
+    /**
+     * A lab with 30 s of history: a command is typed at 5 s, the leader m1 is killed at 12 s and restarts at 20 s. Then
+     * time stops.
+     */
     async function open(): Promise<void> {
       let at = Date.now() - PAST_MS;
       began = at;
       window = await RecordedWindow.open(browser, { live: false, now: () => at });
       ({ page } = window);
       const { lab } = window;
-      // the past shows a host's newest terminal, which is not to be the window's own
+      // rewind shows a host's newest terminal, which must not be the one that the UI opened
       await expect.poll(() => lab.executed).toContain("terminal.open");
       const { id } = (await lab.execute("terminal.open", { host: "m1", columns: 80, rows: 10 })) as { id: string };
       for (let step = 1; step <= PAST_MS / STEP_MS; step++) {
@@ -93,7 +96,7 @@ describe.skipIf(chromiumPath === undefined)(
       await expect.poll(() => page.getByTestId("kill-m1").first().isDisabled()).toBe(true);
       await expect.poll(() => page.getByTestId("kill-m1").first().getAttribute("title")).toContain("This is the past");
       await expect.poll(() => scrub().getAttribute("aria-valuetext")).toMatch(/ ago$/);
-      // to the next thing that happened, and past it
+      // jump to the next event, then past it
       await page.keyboard.press(".");
       await then()
         .getByText(`Not live: ${clock(began + 12_000)}`)
@@ -104,7 +107,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.keyboard.press("ArrowLeft");
       await expect.poll(() => page.getByTestId("member-m1").getAttribute("data-process")).toBe("running");
       await axe("past", ["light", "dark"]);
-      // who watched and which leases there were is shown as it was told then, and nothing can be revoked
+      // watchers and leases are shown as recorded, and leases cannot be revoked
       await page.keyboard.press("6");
       await page.getByTestId("watcher-list").getByRole("option").first().waitFor();
       const lease = page.getByTestId("lease-list").getByRole("option").first();
@@ -114,7 +117,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.keyboard.press("Escape");
       await scrub().focus();
       await page.keyboard.press("ArrowLeft");
-      // it had more time left then
+      // the lease had more time left then
       await expect.poll(() => lease.textContent()).not.toBe(left);
       await axe("watchers then", ["light"]);
       await page.keyboard.press("7");
@@ -125,13 +128,13 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId("snapshot-check").waitFor();
       await expect.poll(() => page.getByTestId("snapshot-restore").count()).toBe(0);
       await axe("snapshots then", ["light"]);
-      // what asks the cluster says that it cannot tell of then
+      // a view that needs a live cluster reports that it was not recorded
       await page.keyboard.press("8");
       await page.getByTestId("not-then").getByText("Kubernetes: not recorded").waitFor();
       await page.keyboard.press("2");
       await page.getByTestId("entry-list").getByRole("option").nth(3).click();
       await page.getByTestId("way").getByText("put it in its log").first().waitFor();
-      // what the store held, by the recording
+      // the keys come from the recording
       await page.keyboard.press("3");
       await page.getByTestId("keys-at").getByText("as of revision").waitFor();
       await page.getByTestId("key-list").getByRole("option").first().waitFor();
@@ -162,7 +165,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId("past-terminal-none").or(page.getByTestId("past-terminal")).waitFor();
       await expect.poll(() => page.getByText("etcdctl put secret 42").count()).toBe(0);
       await page.mouse.up();
-      // to a second before the line: at the speed of life there are 25 s to stop in, on a busy machine too
+      // go to one second before the command: at normal speed that leaves 25 s to pause, enough under load
       for (let second = 1; second <= 4; second++) await page.keyboard.press("ArrowRight");
       await play().click();
       await page.getByTestId("past-terminal").getByText("etcdctl put secret 42").first().waitFor();
@@ -195,7 +198,7 @@ describe.skipIf(chromiumPath === undefined)(
       lab.execute = (name, args) =>
         name === "recording.span" ? held.then(() => execute(name, args)) : execute(name, args);
       await page.keyboard.press(" ");
-      // the cursor stands still where playing waits for the answer
+      // the cursor stops while playback waits for the response
       let before: string | null = null;
       const head = (): Promise<string | null> => scrub().locator(".head").getAttribute("style");
       await expect.poll(async () => before === (before = await head()), { interval: 500 }).toBe(true);
@@ -246,7 +249,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.keyboard.press("2");
       await page.getByTestId("entry-list").getByRole("option").nth(3).click();
       await page.getByTestId("way").getByText("put it in its log").first().waitFor();
-      // what the store held is in the file, with each value that was not too long
+      // the file contains the keys, and their values up to the size limit
       await page.keyboard.press("3");
       await page.getByTestId("keys-filter").fill("secret");
       await scrub().focus();
@@ -264,7 +267,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId("close-recording").click();
       await live();
 
-      // the same file in the place of a lab
+      // serve the same file instead of a lab
       const folder = mkdtempSync(join(tmpdir(), "rewind-"));
       try {
         const path = join(folder, "lesson.qrec");

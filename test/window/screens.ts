@@ -1,6 +1,7 @@
 /**
- * `node tools/run-ts.mjs test/window/screens.ts [NAME|SIZE|THEME ...]`: pictures of every view and state from recorded data, into
- * test/screens/. For looking at, not for comparing. A size is like 1024x700, a theme is light, dark, light-more or dark-more (contrast).
+ * `node tools/run-ts.mjs test/window/screens.ts [NAME|SIZE|THEME ...]`: writes screenshots of every view and state of
+ * the recorded lab to test/screens/, for manual review. A size looks like 1024x700. A theme is light, dark, or (with
+ * high contrast) light-more or dark-more.
  */
 import { mkdirSync } from "node:fs";
 import { resolve } from "node:path";
@@ -43,7 +44,7 @@ async function lines(page: Page): Promise<void> {
   await type(page, "etcdctl get key1 -keys-only");
 }
 
-/** Half a minute of a lab's life in a moment, then back to its middle, in this view. */
+/** Fast-forwards the lab by 40 s, then rewinds and opens this view. */
 function past(view: "keys" | "watchers" | "snapshots", row: string): Scene {
   let now = Date.now() - 40_000;
   return {

@@ -1,3 +1,4 @@
+/** The pure functions behind the status bar, recent events, active faults, the time slider and a few views. */
 import { describe, expect, test, vi } from "vitest";
 import type { ActiveFault, LabState, ProcessState, RaftView, TimelineEvent } from "../../core/contract/state.ts";
 import { diffLines } from "../../renderer/derive/diff.ts";
@@ -320,7 +321,7 @@ describe("the strip's history", () => {
       [2, false],
       [2, true],
     ]);
-    // who follows a leader says that there is one
+    // an event about following a leader implies that there is one
     const told = (at: number, kind: "leader" | "election", what: string): TimelineEvent =>
       ({ id: at, at, host: "m1", kind, term: 2, text: "", tone: "plain", what }) as TimelineEvent;
     const timeline = [

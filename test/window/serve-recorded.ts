@@ -1,4 +1,4 @@
-/** `node tools/run-ts.mjs test/window/serve-recorded.ts [MEMBERS] [PORT]`: the built window on recorded data, to look at. */
+/** `node tools/run-ts.mjs test/window/serve-recorded.ts [MEMBERS] [PORT]`: serves the built UI on the recorded lab. */
 import { resolve } from "node:path";
 import { serveWindow } from "../../core/lab/ui-server/serve-window.ts";
 import { RecordedLab } from "./recorded-lab.ts";

@@ -1,4 +1,4 @@
-/** What is large stays usable: a million log entries, ten thousand events a second, values of a mebibyte. */
+/** The UI stays usable at scale: a million log entries, ten thousand events per second, and 1 MiB values. */
 import { resolve } from "node:path";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -24,12 +24,12 @@ describe.skipIf(chromiumPath === undefined)(
       page.setDefaultTimeout(60_000);
       await page.goto(served.url);
       const rows = (list: string): Promise<number> => page.getByTestId(list).getByRole("option").count();
-      /** A quarter of a million puts while this view is looked at. */
+      /** Writes 250,000 puts while this view is open. */
       const flood = async (view: string): Promise<void> => {
         await page.getByTestId(`view-${view}`).click();
         for (let batch = 0; batch < 25; batch++) {
           lab.write(10_000);
-          // no more than a window can take at once
+          // let the UI keep up
           await page.evaluate("new Promise(requestAnimationFrame)");
         }
       };

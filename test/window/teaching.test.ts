@@ -1,4 +1,4 @@
-/** The pure parts of the window's tools for teaching: sides of a split cluster, panes, names in a terminal's line, keys in words. */
+/** The pure functions behind partitions by dragging, pane layout, terminal links and keystroke labels. */
 import { describe, expect, test } from "vitest";
 import { sideAt, sidesOf } from "../../renderer/derive/partition.ts";
 import { arrange, type Panes } from "../../renderer/frame/arrangement.ts";

@@ -1,4 +1,4 @@
-/** Input that does not come from the keyboard, from the window to a file on the host. */
+/** Pasted, inserted and IME text, tested from the UI through to a file on the host. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";

@@ -1,6 +1,6 @@
 /**
- * The window on recorded data in a real browser: what each view shows and does, by keyboard too, and that axe finds nothing
- * in any of them. The window is built for it when dist/window is not there.
+ * The main views on the recorded lab in a real browser, including keyboard use and accessibility. The UI is built first
+ * if dist/window is missing.
  */
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
@@ -65,7 +65,7 @@ describe.skipIf(chromiumPath === undefined)(
       await context.close();
       lab.stop();
       await served.close();
-      // Among these would be every breach of the content security policy.
+      // This includes any Content Security Policy violations.
       expect(errors).toEqual([]);
     });
 
@@ -114,7 +114,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId("keys-filter").fill("hello");
       await page.getByTestId("key-list").getByRole("option").filter({ hasText: "hello/world" }).click();
       await page.getByTestId("key-value").getByText("1", { exact: true }).waitFor();
-      // Newer entries would push that row down while the browser aims at it.
+      // Newer entries would move that row while the browser clicks it.
       lab.freeze();
       await page.getByTestId("view-log").click();
       await page.getByTestId("entry-list").getByRole("option").filter({ hasText: "hello/world" }).click();
@@ -133,7 +133,7 @@ describe.skipIf(chromiumPath === undefined)(
       for (let times = 0; times < 3; times++) await page.keyboard.press("ArrowRight");
       await page.getByTestId("faults").getByText("raft goes 10 times slower").waitFor();
       await expect.poll(() => pace.getAttribute("aria-valuetext")).toBe("1/10");
-      // a slider takes no letters: they are commands there as anywhere
+      // shortcuts still work while a slider has the focus
       await page.keyboard.press("h");
       await expect.poll(() => pace.getAttribute("aria-valuetext")).toBe("real time");
     });
@@ -234,7 +234,7 @@ describe.skipIf(chromiumPath === undefined)(
       const before = await newest();
       await expect.poll(newest).not.toBe(before);
       expect(await under()).toBe(pointed);
-      // A press that entries come in the midst of is still one of that row.
+      // A click still selects that row if entries arrive between mouse down and mouse up.
       for (let times = 0; times < 3; times++) {
         const index = (await under()).split("\n")[0]!;
         await page.mouse.down();
@@ -281,7 +281,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId("message-words").waitFor();
       await page.keyboard.press("Escape");
       await page.getByTestId("message-words").waitFor({ state: "detached" });
-      // until then heartbeats are all that was said
+      // until then there are only heartbeats
       await page
         .locator(".flight")
         .getByText(/^append/)
@@ -357,7 +357,7 @@ describe.skipIf(chromiumPath === undefined)(
 
     test("when the host goes away all is marked as not live, and it comes back by itself", async () => {
       await open();
-      // The terminal's code comes after the first picture: on its way it would be one more thing that the host's going breaks.
+      // The terminal's code loads after the first paint. It must not be loading when the backend stops.
       await page.getByTestId("terminal-input-m1").waitFor({ state: "attached" });
       const { port, token } = served;
       await served.close();

@@ -1,6 +1,7 @@
 /**
- * The first five minutes, with real members: each offer of the first page is taken to its end, from a lab of one member that holds a user's key.
- * Each starts a lab, so some need WELCOME=all. Pictures go to test/screens; with WELCOME=looks, every step is pictured at two sizes and judged by axe.
+ * The welcome page with real members: runs each tour to completion, from a one-member lab that holds user data. Each
+ * tour starts a lab, so some run only with WELCOME=all. Screenshots go to test/screens. WELCOME=looks also takes
+ * screenshots of every step at two sizes and checks it with axe.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -50,7 +51,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       }
     }
 
-    /** Waits until this step is due, can go on, and points at something. */
+    /** Waits until this step is current, its button is enabled, and its pointer is shown. */
     async function step(title: string): Promise<void> {
       const due = page.locator("[aria-current=step]", { has: page.getByRole("heading", { name: title }) });
       await due.locator("[aria-disabled=false]").waitFor();
@@ -63,7 +64,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       await page.keyboard.press("Enter");
     }
 
-    /** Key by key a line would cost more than all else here. */
+    /** Pastes the line, because typing it would take longer than the rest of the test. */
     async function type(line: string, host = "m1"): Promise<void> {
       await focused(`terminal-input-${host}`);
       await page.evaluate(`{
@@ -100,7 +101,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       expect(await page.evaluate("document.activeElement.tagName")).toBe("BODY");
       await look("page");
       await click("terminal-tab-m1");
-      // the snapshot is to be larger than one part
+      // the snapshot must be larger than one upload chunk
       await type(
         "etcdctl put hello world && etcdctl member list && printf %0900000d 0 | etcdctl put large && etcdctl snapshot save my.db",
       );
